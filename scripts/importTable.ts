@@ -89,7 +89,7 @@ const inOrder = (names: readonly string[], others: readonly string[] = []) =>
 
 const viewImports = [...publicFiles, ...sceneInputs, ...sharedScene];
 
-const viewParts = [
+const surveyViewFiles = [
   'type:engine/survey/views/relationsView',
   'type:engine/survey/views/dataView',
   'type:engine/survey/views/growthView',
@@ -147,7 +147,7 @@ const folders: Readonly<Record<string, readonly string[]>> = {
   'engine/survey/views/timerView': [],
   'engine/survey/views/growthView': ['type:engine/actions/refusals', 'type:engine/operator'],
   'engine/survey/views/messageView': ['type:engine/cluster'],
-  'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...viewParts],
+  'engine/survey/view': ['type:engine/checkers', 'type:engine/versions', ...surveyViewFiles],
   'engine/world': [...processes, 'engine/checkers', 'type:engine/survey/view'],
   'engine/actions/notes': ['engine/actions/fields', 'type:engine/record'],
   'engine/actions/fields': ['engine/actions/ranges', 'engine/versions'],

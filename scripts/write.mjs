@@ -30,7 +30,7 @@ const sections = {
   gallery: (isWanted) => writers.writeGallery(published, isWanted),
   async site() {
     if (isMissing('site/site.js')) await viteBuild({ mode: 'site', build: { outDir: join(folder, 'site') } });
-    return writers.writeSite(repository().read, published);
+    return writers.writeGlossaryAndIndex(repository().read, published);
   },
   async manual(isWanted) {
     if (isMissing('docs/manual.js'))

@@ -99,7 +99,7 @@ function workerRate(page: Page, { config, seconds, timeline = [] }: FixedRun): P
 
 // ── The page with a thousand nodes ─────────────────────────────────────────────────────────────────────────────
 
-interface Driven {
+interface DrivenWorker {
   /** Virtual µs of the latest frame. */
   at: number;
   send(message: object): void;
@@ -108,7 +108,7 @@ interface Driven {
 test('the rate of a page that shows a thousand nodes, after a kill', async ({ page }) => {
   await page.addInitScript(
     (world) => {
-      const driven: Driven = { at: 0, send: () => {} };
+      const driven: DrivenWorker = { at: 0, send: () => {} };
       Object.assign(window, { driven });
       const Engine = Worker;
       window.Worker = class extends Engine {
@@ -132,7 +132,7 @@ test('the rate of a page that shows a thousand nodes, after a kill', async ({ pa
   );
   await openPage(page, '?speed=100');
   const rate = await page.evaluate(async (seconds) => {
-    const { driven } = window as unknown as { driven: Driven };
+    const { driven } = window as unknown as { driven: DrivenWorker };
     driven.send({ type: 'act', run: 1, action: { type: 'kill', id: 'n1' } });
     const from = driven.at;
     const began = performance.now();

@@ -52,7 +52,7 @@ export function paste(field: HTMLTextAreaElement, text: string): void {
 }
 
 /** The frame of the first figure, once its scene is there. */
-export function liveFrame(): Element | null {
+export function liveIframe(): Element | null {
   const player = document.querySelector('hashslot-player');
   player?.scrollIntoView();
   return player?.shadowRoot?.querySelector('.live ~ iframe') ?? null;

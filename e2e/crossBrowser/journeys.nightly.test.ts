@@ -214,7 +214,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await page.evaluate(() => {
       document.body.innerHTML = '<hashslot-player scenario="three-masters" t="2s"></hashslot-player>';
     });
-    const frame = await vi.waitUntil(() => page.evaluate(inPage.liveFrame), patience);
+    const frame = await vi.waitUntil(() => page.evaluate(inPage.liveIframe), patience);
     const player = await page.find('hashslot-player');
     const theme = () =>
       page.evaluate(
@@ -253,7 +253,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await page.evaluate(() => (document.documentElement.style.colorScheme = 'light'));
     await expectColours(dark, ['#0f1318']); // the dark paper
     await press('[part=play]');
-    await vi.waitUntil(() => page.evaluate(inPage.liveFrame), patience);
+    await vi.waitUntil(() => page.evaluate(inPage.liveIframe), patience);
   });
 
   test('the tour begins, Shards shows load, and the search finds a word', async () => {

@@ -11,7 +11,7 @@ import * as engine from '../../src/api/engine';
 import * as markdownIt from '../../src/api/markdownIt';
 import * as remark from '../../src/api/remark';
 import { hashslot, tempFolder } from '../../src/node/cli/testdata/program';
-import type { Ended } from '../../src/node/cli/testdata/program';
+import type { ProgramResult } from '../../src/node/cli/testdata/program';
 import { commandLinesIn, examples, examplesOf, runExample, showsResults, transcripts } from './manual';
 import { block } from './markdown';
 
@@ -83,7 +83,7 @@ describe('the commands', () => {
   });
 
   /** Servers get free ports, and a simulated cluster takes the place of the reader's. */
-  async function run(argv: readonly string[]): Promise<Ended> {
+  async function run(argv: readonly string[]): Promise<ProgramResult> {
     if (argv[0] === 'serve') {
       const ended = await hashslot([...argv, '--port', '0'], { onOut: (_, child) => void child.kill() });
       return { ...ended, code: ended.out.startsWith('ready ') ? 0 : 1 };

@@ -20,11 +20,13 @@ import {
 } from './manual';
 
 /** If the manual outgrows this, shorten it. */
-const MOST_WORDS = 18_000;
+const MAX_MANUAL_WORDS = 18_000;
 
 test('the README and the English manual stay short', () => {
   const pages = ['README.md', ...manualPages.filter((page) => !page.startsWith('docs/ko/'))];
-  expect(pages.reduce((sum, page) => sum + writtenWords(read(page)), 0)).toBeLessThanOrEqual(MOST_WORDS);
+  expect(pages.reduce((sum, page) => sum + writtenWords(read(page)), 0)).toBeLessThanOrEqual(
+    MAX_MANUAL_WORDS,
+  );
 });
 
 test('prose and written tables count as words, code and generated text do not', () => {

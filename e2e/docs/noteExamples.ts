@@ -4,15 +4,15 @@ import type { NoteType } from '../../src/engine/record';
 import { OK, bulk, push } from '../../src/engine/server/reply';
 import type { NoteOf } from '../../src/i18n/catalogue';
 
-type Own<T extends NoteType> = Required<
+type OwnNoteFields<T extends NoteType> = Required<
   Omit<NoteOf<T>, 'type' | 'n' | 'at' | 'process' | 'causes' | 'context'>
 >;
 
 /** Without `by=chaos`, which the page explains once. */
 export type FieldsOf<T extends NoteType> = {
-  readonly [K in keyof Own<T> as Own<T>[K] extends 'chaos' | 'operator' ? never : K]: Own<T>[K] extends number
-    ? number
-    : Own<T>[K];
+  readonly [
+    K in keyof OwnNoteFields<T> as OwnNoteFields<T>[K] extends 'chaos' | 'operator' ? never : K
+  ]: OwnNoteFields<T>[K] extends number ? number : OwnNoteFields<T>[K];
 };
 
 export type Examples = { readonly [T in NoteType]: readonly [process: string, fields: FieldsOf<T>] };

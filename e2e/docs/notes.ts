@@ -5,7 +5,7 @@ import { catalogue } from '../../src/i18n/en';
 import { plain } from '../../src/i18n/text';
 import type { Text } from '../../src/i18n/text';
 import { printNote } from '../../src/runs/transcript';
-import { weightOf } from '../../src/worker/director/weights';
+import { noteWeightOf } from '../../src/worker/director/weights';
 import { code, codes, entries, table } from './markdown';
 import type { Regions } from './markdown';
 import { examples, groups } from './noteExamples';
@@ -37,7 +37,7 @@ function rowOf(type: NoteType): string[] {
   const [line = ''] = printNote(note);
   const pairs = line.match(/\w+=(?:"[^"]*"|\S+)/g) ?? [];
   const unprinted = Object.keys(examples[type][1]).filter((name) => !line.includes(` ${name}=`));
-  const mark = weightOf(type).maxShown === 0 ? ' †' : '';
+  const mark = noteWeightOf(type).maxShown === 0 ? ' †' : '';
   return [code(type) + mark, codes([...pairs, ...unprinted]), sentenceOf(note)];
 }
 

@@ -2,7 +2,7 @@
 import { MAX_PRELOAD, MAX_SEED } from '../../src/engine/config';
 import { versions } from '../../src/engine/versions';
 import { optionNames } from '../../src/export/codeBlock/info';
-import { MOST_FOLLOWED } from '../../src/runs/share/followedKeys';
+import { MAX_FOLLOWED_KEYS } from '../../src/runs/share/followedKeys';
 import { languageCodes } from '../../src/runs/share/languages';
 import { firstPresets } from '../../src/runs/share/presets';
 import {
@@ -37,7 +37,7 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   view: ['what is shown; the last two only in a figure', codes(views)],
   follow: [
     'shows its value at each server',
-    `a key, or up to ${MOST_FOLLOWED} with spaces between them. Several choose Shards in a cluster. If the run uses the whole text as a key, it is one key.`,
+    `a key, or up to ${MAX_FOLLOWED_KEYS} with spaces between them. Several choose Shards in a cluster. If the run uses the whole text as a key, it is one key.`,
   ],
   from: ['where a sequence diagram begins; the default of `t`', 'a time, or a mark', 'figure'],
   until: ['where it ends', 'a time, a mark, a type of [note](notes.md), or `outcome`', 'figure'],

@@ -73,7 +73,7 @@ const tableOf = (topic: string): string =>
     ),
   );
 
-const serverParts: Readonly<
+const serverFields: Readonly<
   Record<keyof PlacedServer, readonly [part: string, meaning: string, preset: string]>
 > = {
   name: [
@@ -113,5 +113,5 @@ const serverParts: Readonly<
 
 export const settings: Regions = {
   ...Object.fromEntries(topics.map((topic) => [topic, tableOf(topic)])),
-  serverLine: table(['part', 'meaning', 'default'], Object.values(serverParts)),
+  serverLine: table(['part', 'meaning', 'default'], Object.values(serverFields)),
 };

@@ -2,7 +2,7 @@
 // Boundary: measures shapes. tiles.ts judges which writes they stand for.
 import type { FlowScene } from '../../src/scene/flow/shapes';
 
-interface Measured {
+interface MeasuredAmount {
   readonly name: string;
   /** Strips are compared only while the layout gives them the same room. */
   readonly room: string;
@@ -11,7 +11,7 @@ interface Measured {
 }
 
 /** Lost writes may lie beneath those that took their place, and then a strip has no single amount. A disk follows its memory. */
-const measured = ({ strips, layout }: FlowScene): Measured[] =>
+const measured = ({ strips, layout }: FlowScene): MeasuredAmount[] =>
   strips
     .map((strip) => ({ ...strip, tiles: strip.tiles.filter(({ x }) => x < strip.end - 0.01) }))
     .filter(({ key, server, tiles }) => key === server && new Set(tiles.map(({ y }) => y)).size === 1)
@@ -22,13 +22,14 @@ const measured = ({ strips, layout }: FlowScene): Measured[] =>
       length: Math.max(...tiles.map(({ x, width }) => x + width)) - box.left,
     }));
 
-const told = ({ name, writes, length }: Measured): string => `${writes} writes on ${name} take ${length} px`;
-const isShorter = (more: Measured, fewer: Measured): boolean =>
+const told = ({ name, writes, length }: MeasuredAmount): string =>
+  `${writes} writes on ${name} take ${length} px`;
+const isShorter = (more: MeasuredAmount, fewer: MeasuredAmount): boolean =>
   more.room === fewer.room && more.writes >= fewer.writes && more.length < fewer.length - 0.01;
 
 /** Give it the scenes of one run in their order. It returns what is wrong with each. */
 export function createLengthJudge(): (scene: FlowScene) => string[] {
-  const earlier: Measured[] = [];
+  const earlier: MeasuredAmount[] = [];
   return (scene) => {
     const now = measured(scene);
     const wrong = now.flatMap((strip) => {

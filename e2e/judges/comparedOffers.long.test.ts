@@ -4,7 +4,7 @@ import type { Action, Instant } from '../../src/engine';
 import type { Version } from '../../src/engine/versions';
 import { offers as english } from '../../src/i18n/en/offers';
 import { offerContextOf } from '../../src/story/offers/context';
-import { offersFor } from '../../src/story/offers/offers';
+import { offersForNode } from '../../src/story/offers/offers';
 import { offerText } from '../../src/story/offers/offerText';
 import { emptied, kill, scenarioAfter } from './comparedWorlds';
 import type { Steps } from './comparedWorlds';
@@ -43,7 +43,7 @@ function buttons(own: Screen, other: Screen) {
   const context = { ...contextOf(own), compared: { own: 'A', other: 'B', context: contextOf(other) } };
   const untouched = outcome(other, []);
   return context.nodes
-    .flatMap((node) => offersFor(node, context))
+    .flatMap((node) => offersForNode(node, context))
     .filter(({ kind }) => roleChanges.has(kind))
     .map((offer) => ({
       text: offerText(offer, context, english),

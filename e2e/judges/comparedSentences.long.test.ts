@@ -5,9 +5,9 @@ import { catalogue as en } from '../../src/i18n/en';
 import { catalogue as ko } from '../../src/i18n/ko';
 import { rankOffers } from '../../src/story/offers/ranking';
 import { MOVE_SLOTS } from '../../src/story/offers/typed';
-import { bySentinels } from '../../src/story/chapters/slotlessAhead';
-import { differenceOf, isSameFailover } from '../../src/story/headline/difference';
-import { sentenceOf } from '../../src/story/headline/sentence';
+import { forecastSentinels } from '../../src/story/chapters/slotlessAhead';
+import { explainVersionDifference, isSameFailover } from '../../src/story/headline/difference';
+import { chooseSentence } from '../../src/story/headline/sentence';
 import { contextOf } from './claims/offers/press';
 import { comparedOf, emptied, kill, order, scenarioAfter } from './comparedWorlds';
 import type { Steps } from './comparedWorlds';
@@ -15,9 +15,9 @@ import type { Screen } from './screens';
 
 const both = (name: string, steps: Steps, own: Version = 'redis-7.0') =>
   [scenarioAfter(name, own, steps), scenarioAfter(name, 'valkey-9.1', steps)] as const;
-const between = ([a, b]: readonly [Screen, Screen]) => differenceOf(comparedOf(a), comparedOf(b));
+const between = ([a, b]: readonly [Screen, Screen]) => explainVersionDifference(comparedOf(a), comparedOf(b));
 const said = ({ look }: Screen, isCompared: boolean, words = en) =>
-  sentenceOf(look, words, { keyView: null, ofStep: null, isCompared });
+  chooseSentence(look, words, { keyView: null, ofStep: null, isCompared });
 
 const lostDisk: Steps = [[0, kill('n1'), emptied('n1')], [7.8]];
 
@@ -58,8 +58,8 @@ test('the time of a failover is not the sentence when a larger difference has no
   const [a, b] = both('three-masters', [[2, kill('n1')], [20]]);
   const own = comparedOf(a);
   const other = comparedOf(b);
-  expect(differenceOf({ ...own, lost: own.lost + 200 }, other)).toBeNull();
-  expect(differenceOf(own, { ...other, unserved: other.unserved + 10_000_000 })).toBeNull();
+  expect(explainVersionDifference({ ...own, lost: own.lost + 200 }, other)).toBeNull();
+  expect(explainVersionDifference(own, { ...other, unserved: other.unserved + 10_000_000 })).toBeNull();
 });
 
 test('the delay before an election still explains a partition', () => {
@@ -117,7 +117,7 @@ test('when the replicas are too far behind, the story says so, and each suggesti
   const waited: Steps = [[1, kill('s1'), kill('s2'), kill('n1')], [70]];
   const offersOn = ({ run }: Screen) => rankOffers(contextOf(run.simulation), 'sentinel');
   const neverOn = ({ look }: Screen) =>
-    bySentinels({ ...look, nodes: [...look.nodes, ...look.sentinels] }).never?.why;
+    forecastSentinels({ ...look, nodes: [...look.nodes, ...look.sentinels] }).never?.why;
   const before = scenarioAfter('sentinel', 'valkey-9.1', waited);
   expect(neverOn(before)).toBe('tooFewSentinels');
   expect(offersOn(before)[0]).toMatchObject({ kind: 'restart', who: 's1' });

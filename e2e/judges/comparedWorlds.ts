@@ -4,9 +4,9 @@ import type { Action, Instant, Note } from '../../src/engine';
 import type { Version } from '../../src/engine/versions';
 import { onVersion } from '../../src/runs/share/compared';
 import { presetNamed } from '../../src/runs/share/presets';
-import type { Compared } from '../../src/story/headline/difference';
-import { eyes } from '../../src/story/headline/eyes';
-import { isShown } from '../../src/worker/frames/story';
+import type { ComparedRun } from '../../src/story/headline/difference';
+import { createStateReader } from '../../src/story/headline/eyes';
+import { shouldShowNote } from '../../src/worker/frames/story';
 import { createStrip } from '../../src/worker/frames/strip';
 import type { Screen } from './screens';
 
@@ -36,14 +36,14 @@ export function scenarioAfter(name: string, version: Version, steps: Steps): Scr
     for (const action of actions) simulation.act(action);
   }
   const counts = new Map<string, number>();
-  const shown = notes.filter((note) => isShown(note, counts));
+  const shown = notes.filter((note) => shouldShowNote(note, counts));
   return {
-    look: eyes(simulation, createStrip(), shown)(),
+    look: createStateReader(simulation, createStrip(), shown)(),
     run: { simulation, notes, timeline: [], step: () => false },
   };
 }
 
-export function comparedOf({ look, run }: Screen): Compared {
+export function comparedOf({ look, run }: Screen): ComparedRun {
   const { totals, nodes } = run.simulation.survey();
   return { notes: look.notes, nodes, lost: totals.writesLost + totals.keysLost, unserved: totals.unserved };
 }

@@ -6,8 +6,8 @@ import type { Traits, Version } from '../../src/engine/versions';
 import type { Difference } from '../../src/i18n/compare';
 import { compare as en } from '../../src/i18n/en/compare';
 import { compare as ko } from '../../src/i18n/ko/compare';
-import { differenceOf, isSameFailover } from '../../src/story/headline/difference';
-import { isShown } from '../../src/worker/frames/story';
+import { explainVersionDifference, isSameFailover } from '../../src/story/headline/difference';
+import { shouldShowNote } from '../../src/worker/frames/story';
 import { screenAfter } from './claims/labels/screenAfter';
 import { comparedOf } from './comparedWorlds';
 
@@ -18,7 +18,7 @@ function play(script: Script, version: Version) {
   const counts = new Map<string, number>();
   return {
     ...comparedOf({ look, run }),
-    notes: run.notes.filter((note) => isShown(note, counts)),
+    notes: run.notes.filter((note) => shouldShowNote(note, counts)),
     all: run.notes,
   };
 }
@@ -66,8 +66,8 @@ function isDecisive(script: Script, difference: Difference): boolean {
 function ruleOf(script: Script, other: Version = 'valkey-9.1', own: Version = 'redis-8.8'): string | null {
   const a = play(script, own);
   const b = play(script, other);
-  const difference = differenceOf(a, b);
-  expect(differenceOf(b, a)).toEqual(difference);
+  const difference = explainVersionDifference(a, b);
+  expect(explainVersionDifference(b, a)).toEqual(difference);
   if (!difference) return null;
   expect(isDecisive(script, difference), en.why(difference)).toBe(true);
   expect(en.why(difference) + ko.why(difference)).not.toMatch(/undefined|NaN/);
@@ -150,7 +150,7 @@ test('nothing is said of versions with the same rules, of a manual failover, or 
   expect(ruleOf(quick('kill n1'), 'redis-7.0')).toBeNull();
   expect(ruleOf(quick('node n4 CLUSTER FAILOVER'))).toBeNull();
   const later = play(quick('run for=400ms; kill n1'), 'redis-8.8');
-  expect(differenceOf(later, play(quick('kill n1'), 'valkey-9.1'))).toBeNull();
+  expect(explainVersionDifference(later, play(quick('kill n1'), 'valkey-9.1'))).toBeNull();
 });
 
 test('two failovers are called alike if they are less than a tenth of a second apart', () => {

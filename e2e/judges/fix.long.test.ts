@@ -1,7 +1,7 @@
 // The judges of the fix: brute force, layouts that are known to have a fix, and the simulation, which gets the steps as commands.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { presentOf } from '../../src/audit/verdict';
+import { currentStateScenario } from '../../src/audit/verdict';
 import type { Model } from '../../src/audit/verdict';
 import { planFix } from '../../src/audit/fix';
 import type { Fix, FixStep } from '../../src/audit/fix';
@@ -107,7 +107,7 @@ function linesOf(step: FixStep, { config, dead }: Model): readonly string[] {
 /** The simulation after the steps of the fix, and after these lines. Replica migration stays on. */
 function run(model: Model, { steps }: Fix, lines: readonly string[]): Simulation {
   const all = [
-    ...presentOf(model).lines,
+    ...currentStateScenario(model).lines,
     'run for=6s',
     ...steps.flatMap((step) => linesOf(step, model)),
     ...lines,

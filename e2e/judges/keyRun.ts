@@ -3,7 +3,7 @@ import type { Flight, Note, TimedAction } from '../../src/engine';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { keyViewOf } from '../../src/worker/key/keyView';
 import type { KeyView } from '../../src/worker/key/keyView';
-import { hearFate, hearReply } from '../../src/worker/key/ownWrites';
+import { trackWritesInNote, trackWritesInMessage } from '../../src/worker/key/ownWrites';
 import type { OwnWrites } from '../../src/worker/key/record';
 import { createHistory, watchKey } from './claims/key/truth';
 import type { History } from './claims/key/truth';
@@ -34,11 +34,11 @@ export function following(run: RandomRun, key: string): KeyRun {
       run.tap?.({
         ...other,
         note(note: Note) {
-          hearFate(writes, note, simulation);
+          trackWritesInNote(writes, note, simulation);
           other.note?.(note);
         },
         flight(flight: Flight) {
-          hearReply(writes, flight, simulation.processes, simulation);
+          trackWritesInMessage(writes, flight, simulation.processes, simulation);
           other.flight?.(flight);
         },
       }),

@@ -7,8 +7,8 @@ import { builtInLessons } from '../../src/lessons/known';
 import type { Part, Step } from '../../src/lessons/lesson';
 import { isServer } from '../../src/story/state/servers';
 import type { ServerView } from '../../src/story/state/run';
-import { momentsOf } from '../../src/web/articles/moments';
-import type { Moment } from '../../src/web/articles/moments';
+import { takeStepSnapshots } from '../../src/web/articles/moments';
+import type { StepSnapshot } from '../../src/web/articles/moments';
 
 interface Picture {
   readonly node: (name?: string) => ServerView | undefined;
@@ -59,7 +59,7 @@ const claims: readonly Claim[] = [
   ],
 ];
 
-function pictureOf({ nodes, keyView, follows }: Moment): Picture {
+function pictureOf({ nodes, keyView, follows }: StepSnapshot): Picture {
   const servers = nodes.filter(isServer);
   return {
     node: (name) => servers.find((one) => one.name === name),
@@ -70,7 +70,7 @@ function pictureOf({ nodes, keyView, follows }: Moment): Picture {
   };
 }
 
-const untrue = (texts: readonly (string | null | undefined)[], moment: Moment): readonly string[] =>
+const untrue = (texts: readonly (string | null | undefined)[], moment: StepSnapshot): readonly string[] =>
   claims.flatMap(([words, holds]) =>
     [...texts.join('\n').matchAll(words)].flatMap(([said, ...found]) =>
       holds(pictureOf(moment), ...found) ? [] : said,
@@ -78,16 +78,16 @@ const untrue = (texts: readonly (string | null | undefined)[], moment: Moment): 
   );
 
 /** With a step that does nothing before the first, there is a moment before and after each step. */
-function momentsAround(part: Part): readonly Moment[] {
+function momentsAround(part: Part): readonly StepSnapshot[] {
   const steps = part.steps.map((step) => ({ ...step, challenge: null }));
-  return momentsOf({ ...part, steps: [{ ...(steps[0] as Step), does: null }, ...steps] });
+  return takeStepSnapshots({ ...part, steps: [{ ...(steps[0] as Step), does: null }, ...steps] });
 }
 
 test.for([...builtInLessons('en')])('the pictures of %s agree with its words', ([, { parts }]) => {
   const found = parts.flatMap((part) => {
     const moments = momentsAround(part);
     return part.steps.flatMap((step, i) => {
-      const [before, after] = moments.slice(i) as [Moment, Moment];
+      const [before, after] = moments.slice(i) as [StepSnapshot, StepSnapshot];
       const right = step.question?.answers.find(({ isRight }) => isRight)?.text;
       const outcome = [saidAt(after, en, false).headline, step.outcome, right, ...step.because];
       // The text of a task is read after its event.

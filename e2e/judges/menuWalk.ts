@@ -7,13 +7,18 @@ import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import type { Chance } from '../../src/node/cli/swarm/faults';
 import { menuOffers } from '../../src/story/menus/entries';
 import type { MenuContext } from '../../src/story/menus/entries';
-import { choicesOf, maySettingLoseData, settingActions, settingsIn } from '../../src/story/menus/settings';
+import {
+  settingChoices,
+  maySettingLoseData,
+  settingActions,
+  settingsIn,
+} from '../../src/story/menus/settings';
 import { offerKinds } from '../../src/story/offers/kinds';
 import { nodeMenuOffers } from '../../src/story/offers/nodeMenu';
 import type { Offer } from '../../src/story/offers/offer';
 import { offerText } from '../../src/story/offers/offerText';
-import { withStandingSettings } from '../../src/story/offers/standing';
-import type { Target } from '../../src/story/state/targets';
+import { withBroadcastSettings } from '../../src/story/offers/standing';
+import type { MenuTarget } from '../../src/story/state/targets';
 import { contextOf, textOf } from './claims/offers/press';
 import { oneOf } from './randomWorld';
 import type { Plan } from './replay';
@@ -46,7 +51,7 @@ export const menuContextOf = (simulation: Simulation, past: readonly Action[] = 
   past,
 });
 
-export const targetsIn = ({ servers, ring }: MenuContext): Target[] => [
+export const targetsIn = ({ servers, ring }: MenuContext): MenuTarget[] => [
   { kind: 'world' },
   { kind: 'add' },
   { kind: 'client', name: 'w1' },
@@ -68,7 +73,7 @@ function drawPress(context: MenuContext, chance: Chance): Press | null {
   const place = chance(3);
   if (place === 0) {
     const name = oneOf(chance, settingsIn(context));
-    const values = oneOf(chance, choicesOf(name, context));
+    const values = oneOf(chance, settingChoices(name, context));
     const press = { text: JSON.stringify(values), isAnnounced: maySettingLoseData(context) };
     return { ...press, actions: settingActions(name, values, context) };
   }
@@ -107,7 +112,7 @@ export function menuWalk(seed: number): { readonly plan: Plan; readonly unannoun
     const past = timeline.map(({ action }) => action);
     const press = drawPress(menuContextOf(simulation, past), chance);
     if (!press) continue;
-    const actions = press.actions.flatMap((action) => withStandingSettings(action, past, 'mymaster'));
+    const actions = press.actions.flatMap((action) => withBroadcastSettings(action, past, 'mymaster'));
     const loss = press.isAnnounced ? 0 : lossAfter(simulation, actions);
     if (loss > 0 && loss > lossAfter(simulation, []))
       unannounced.push(`${press.text} at ${simulation.now / SECOND} s`);

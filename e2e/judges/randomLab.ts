@@ -2,7 +2,7 @@
 import type { Chance } from '../../src/node/cli/swarm/faults';
 import { deploymentOf, oneOf } from './randomWorld';
 
-export interface Planned {
+export interface PlannedLine {
   readonly line: string;
   /** µs until the next one. */
   readonly wait: number;
@@ -67,7 +67,7 @@ function restores(seed: number, start: string): string[] {
 }
 
 /** Some begin with a server of an earlier try, and some end with a start on other files. The last line has time to take effect. */
-export function drawSetUp(seed: number, chance: Chance): Planned[] {
+export function drawSetUp(seed: number, chance: Chance): PlannedLine[] {
   const earlier = chance(4) === 0 ? [serverAt(6379, ''), 'redis-cli SET a b', 'redis-cli SHUTDOWN'] : [];
   const isRestored = seed % 5 === 2 && deploymentOf(seed) !== 'sentinel';
   const lines = [...earlier, ...(isRestored ? foreignData : []), ...linesFor(seed, chance)];

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { create } from '../../src/engine';
 import type { Config, Instant, Note } from '../../src/engine';
 import { actionOf } from './randomRun';
-import { wrongFigures, wrongSum } from './readBack';
+import { wrongCounts, wrongSum } from './readBack';
 import { wrongValues } from './readBackValues';
 
 const plain = { deployment: 'replication', replicas: 2 } as const;
@@ -34,7 +34,7 @@ test.each<[string, Partial<Config>, (string | number)[]]>([
   for (const step of steps)
     if (typeof step === 'number') simulation.runUntil((step * 1_000_000) as Instant);
     else expect(simulation.act(actionOf(step))).toBe(null);
-  expect([...wrongFigures(simulation, notes), ...wrongSum(simulation)]).toEqual([]);
+  expect([...wrongCounts(simulation, notes), ...wrongSum(simulation)]).toEqual([]);
 });
 
 const alone = { deployment: 'standalone', parameters: { save: '', appendonly: 'no' } } as const;

@@ -53,7 +53,7 @@ export function wrongSum(simulation: Simulation): string[] {
 }
 
 /** Clients stop, the run comes to rest, and the figures are taken. Then the cuts heal, and the figures must come true. */
-export function wrongFigures(simulation: Simulation, earlier: readonly Note[]): string[] {
+export function wrongCounts(simulation: Simulation, earlier: readonly Note[]): string[] {
   const notes = [...earlier];
   const fork = create(configAtStart(simulation.config), simulation.seed, {
     listener: { note: (note) => void notes.push(note) },

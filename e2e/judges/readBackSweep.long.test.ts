@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { sweep } from '../../scripts/seeds';
 import type { Action } from '../../src/engine';
 import { randomRun, transcriptOf } from './randomRun';
-import { wrongFigures, wrongSum } from './readBack';
+import { wrongCounts, wrongSum } from './readBack';
 import { linesOf, pushesOf, queuesOf, worldOf } from './readBackRun';
 import { wrongValues } from './readBackValues';
 
@@ -26,7 +26,7 @@ test.each(runs)('[W11] writes that cannot be read back are lost or at risk: %s, 
     while (goesOn && simulation.now < second * 1_000_000) goesOn = run.step(second * 1_000_000);
     const wrong = [
       ...wrongSum(simulation),
-      ...((second + seed) % 8 === 0 ? wrongFigures(simulation, notes) : []),
+      ...((second + seed) % 8 === 0 ? wrongCounts(simulation, notes) : []),
     ];
     expect(wrong, transcriptOf(run, `seed ${seed}`)).toEqual([]);
   }

@@ -13,7 +13,7 @@ const SETTLING = 12_000_000;
 /** Null is a key that does not exist. */
 type Value = string | null;
 
-interface Expected {
+interface ExpectedValue {
   /** What was last acknowledged. Undefined if the judge cannot know. */
   readonly last: Value | undefined;
   /** What a client may read if nothing is lost: also values of writes without an answer, and of a replica's own writes. */
@@ -21,15 +21,15 @@ interface Expected {
   /** The replica that took the last write, if that gave the key a value. */
   readonly setOn?: string;
 }
-type Expectations = Map<string, Expected>;
-const ABSENT: Expected = { last: null, allowed: [null] };
+type Expectations = Map<string, ExpectedValue>;
+const ABSENT: ExpectedValue = { last: null, allowed: [null] };
 
 const pass = (simulation: Simulation, us: number): void =>
   simulation.runUntil((simulation.now + us) as Instant);
 
-function effectsOf([name, ...rest]: readonly string[], keys: Expectations): [string, Expected][] {
+function effectsOf([name, ...rest]: readonly string[], keys: Expectations): [string, ExpectedValue][] {
   const [key = '', other = ''] = rest;
-  const valued = (value: Value): Expected => ({ last: value, allowed: [value] });
+  const valued = (value: Value): ExpectedValue => ({ last: value, allowed: [value] });
   if (name === 'SET' || name === 'MSET')
     return rest.flatMap((each, i) => (i % 2 === 0 ? [[each, valued(rest[i + 1] ?? '')]] : []));
   if (name === 'RENAME') return [[other, keys.get(key) ?? ABSENT], ...effectsOf(['DEL', key], keys)];
@@ -104,7 +104,7 @@ function atRest(simulation: Simulation, repairs: readonly Action[]) {
 type Lists = Map<string, string[]>;
 
 /** The old and the new name of a list. Each name is given once, and nothing is pushed to a list under its old name. */
-type Renaming = readonly [string, string];
+type ListRename = readonly [string, string];
 
 /** A moved element is expected under its new key. The count is exact only if the moves leave the old key empty. */
 function expectElements(lists: Lists, [name, key = '', ...rest]: readonly string[]): void {
@@ -127,7 +127,7 @@ function expectElements(lists: Lists, [name, key = '', ...rest]: readonly string
 
 interface Elements {
   readonly lists: Lists;
-  readonly renamings: Renaming[];
+  readonly renamings: ListRename[];
   /** The key and the element of each LPOP and SPOP. */
   readonly popped: [string, string][];
   /** By key: the server that has last handed it over, and its elements then. */

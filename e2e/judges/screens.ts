@@ -2,9 +2,9 @@
 import { configAtStart } from '../../src/engine/config';
 import { create } from '../../src/engine';
 import type { Instant, Note, Simulation } from '../../src/engine';
-import { eyes } from '../../src/story/headline/eyes';
-import type { Look } from '../../src/story/headline/eyes';
-import { isShown } from '../../src/worker/frames/story';
+import { createStateReader } from '../../src/story/headline/eyes';
+import type { HeadlessState } from '../../src/story/headline/eyes';
+import { shouldShowNote } from '../../src/worker/frames/story';
 import { createStrip, markNote } from '../../src/worker/frames/strip';
 import type { RandomRun } from './randomRun';
 import { tapWire } from './wire';
@@ -12,7 +12,7 @@ import type { Wire } from './wire';
 
 export interface Screen {
   /** What the page knows. Only the code under test may read it. */
-  readonly look: Look;
+  readonly look: HeadlessState;
   /** The truth, for claims: `simulation.state`, all notes and all actions. Valid until the next screen. */
   readonly run: RandomRun;
   /** Absent where no messages were recorded. */
@@ -27,14 +27,14 @@ export function* screensOf(run: RandomRun, { withEnd = false } = {}): Generator<
   const counts = new Map<string, number>();
   const strip = createStrip();
   const shown = [] as Note[];
-  const look = eyes(simulation, strip, shown);
+  const look = createStateReader(simulation, strip, shown);
   const wire = tapWire(run);
   for (let read = 0, next = EVERY; run.step(next);) {
     const before = shown.length;
     for (; read < notes.length; read++) {
       const note = notes[read] as Note;
       markNote(strip, note);
-      if (isShown(note, counts)) shown.push(note);
+      if (shouldShowNote(note, counts)) shown.push(note);
     }
     if (simulation.now >= next) next += EVERY;
     else if (shown.length === before) continue;

@@ -1,9 +1,14 @@
 // The messages of a run: all that were sent, for claims, and what the worker makes of them for the stage.
 import type { BusMessage, Flight } from '../../src/engine';
 import type { Exchange } from '../../src/story/state/run';
-import { playingRequest, reportRequest } from '../../src/worker/messages/exchanges';
-import { createTraffic, onFlight, onNote, printTraffic } from '../../src/worker/messages/traffic';
-import { inWords } from '../../src/worker/messages/wording';
+import { featuredRequestInPlay, requestForFrame } from '../../src/worker/messages/exchanges';
+import {
+  createTraffic,
+  onTrafficFlight,
+  onTrafficNote,
+  trafficForFrame,
+} from '../../src/worker/messages/traffic';
+import { formatRequest } from '../../src/worker/messages/wording';
 import type { RandomRun } from './randomRun';
 
 export interface Wire {
@@ -22,9 +27,9 @@ export function tapWire(run: RandomRun): () => Wire {
   );
   const log = new Map<string, Flight[]>();
   run.tap?.({
-    note: (note) => onNote(traffic, note),
+    note: (note) => onTrafficNote(traffic, note),
     flight(flight) {
-      onFlight(traffic, flight);
+      onTrafficFlight(traffic, flight);
       const message = flight.message as BusMessage;
       if ((message.kind === 'ping' || message.kind === 'pong') && !message.aside.failing) return;
       const { processes } = simulation.state;
@@ -33,15 +38,15 @@ export function tapWire(run: RandomRun): () => Wire {
     },
   });
   function print(): ReturnType<Wire['frame']> {
-    const sample = playingRequest(traffic.exchanges, simulation.now);
+    const sample = featuredRequestInPlay(traffic.exchanges, simulation.now);
     // A stuck request (id 0) is left over from the last paused picture.
-    const playing = sample?.id ? reportRequest(sample, simulation.config.deployment === 'cluster') : null;
-    const { flights, exchanges } = printTraffic(traffic, simulation, {
+    const playing = sample?.id ? requestForFrame(sample, simulation.config.deployment === 'cluster') : null;
+    const { flights, exchanges } = trafficForFrame(traffic, simulation, {
       survey: simulation.survey(),
       exact: true,
     });
     traffic.exchanges.age = Infinity; // the next request is the next sample
-    return { flights, requests: [playing, exchanges[0]].map((each) => (each ? inWords(each) : null)) };
+    return { flights, requests: [playing, exchanges[0]].map((each) => (each ? formatRequest(each) : null)) };
   }
   return () => {
     let frame: ReturnType<Wire['frame']> | undefined;

@@ -1,7 +1,7 @@
 // The Writes tool in random runs, and in the cases that people meet first.
 import { expect, test } from 'vitest';
 import { sweep } from '../../scripts/seeds';
-import { placesIn } from '../../src/web/panels/writes/summary';
+import { countWritesByPlace } from '../../src/web/panels/writes/summary';
 import { runOf } from './claims/judged';
 import { pageOf, wrongWrites } from './writes';
 
@@ -16,7 +16,7 @@ function after(world: string, ...lines: string[]) {
   const run = runOf([world, 'run for=1s', ...steps].join('\n'));
   while (run.step(Infinity));
   const page = pageOf(run.simulation);
-  const places = Object.fromEntries(placesIn(page).filter(([, writes]) => writes > 0));
+  const places = Object.fromEntries(countWritesByPlace(page).filter(([, writes]) => writes > 0));
   return { places, since: page.rows.map(({ since }) => since) };
 }
 

@@ -6,13 +6,13 @@ import { databaseAt, findEntry } from '../../src/engine/server/keyspace/dataset'
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { readLedger } from '../../src/engine/insight/ledger';
 import type { LedgerPage } from '../../src/engine/insight/ledger';
-import { othersIn, placesIn, verdictOf } from '../../src/web/panels/writes/summary';
+import { otherWriteCounts, countWritesByPlace, summarizeWrites } from '../../src/web/panels/writes/summary';
 import { truthOf } from './claims/labels/truth';
 import type { Truth } from './claims/labels/truth';
 import { randomRun } from './randomRun';
 
 type Row = LedgerPage['rows'][number];
-type Place = ReturnType<typeof placesIn>[number][0];
+type Place = ReturnType<typeof countWritesByPlace>[number][0];
 
 const WRITER = 'c9';
 const EVERY = 400_000; // µs
@@ -42,15 +42,15 @@ function truePlaces(truth: Truth, { on, lost }: Row): Place[] {
   return hasRival ? [...places, 'otherMaster', 'superseded'] : places;
 }
 
-function wrongFigures(simulation: Simulation, page: LedgerPage): string[] {
+function wrongCounts(simulation: Simulation, page: LedgerPage): string[] {
   const truth = truthOf(simulation);
   const rows = page.rows.filter(({ failed }) => failed === null);
   const possible = rows.map((row) => truePlaces(truth, row));
-  const wrong = placesIn(page).flatMap(([place, said]) => {
+  const wrong = countWritesByPlace(page).flatMap(([place, said]) => {
     const most = possible.filter((places) => places.includes(place)).length;
     return said >= 0 && said <= most ? [] : [`${place} is ${said}, but true of at most ${most}`];
   });
-  if (placesIn(page).reduce((sum, [, writes]) => sum + writes, 0) !== rows.length)
+  if (countWritesByPlace(page).reduce((sum, [, writes]) => sum + writes, 0) !== rows.length)
     wrong.push('the places do not add up');
   const kept = rows.filter(({ lost }) => lost === null);
   const { superseded } = page.totals;
@@ -63,9 +63,9 @@ function wrongFigures(simulation: Simulation, page: LedgerPage): string[] {
     othersOutdated: outdated,
     failed: page.rows.length - rows.length,
   };
-  for (const [figure, said] of othersIn(page))
+  for (const [figure, said] of otherWriteCounts(page))
     if (said !== counted[figure]) wrong.push(`${figure} is ${said}, but the list has ${counted[figure]}`);
-  const { verdict, writes } = verdictOf(page);
+  const { verdict, writes } = summarizeWrites(page);
   const lost = rows.length - kept.length;
   const atRisk = simulation.survey().totals.writesAtRisk;
   const isTrue = {
@@ -114,7 +114,7 @@ export function wrongWrites(seed: number): string[] {
     next += EVERY;
     const page = pageOf(simulation);
     const own = page.rows.filter(({ client }) => client === WRITER);
-    const wrong = wrongFigures(simulation, page);
+    const wrong = wrongCounts(simulation, page);
     for (const row of own) {
       const value = sent.find(({ at, key }) => at === row.sentAt && key === row.key)?.value;
       if (!value || row.failed !== null) continue;

@@ -3,7 +3,7 @@
 import { startBridge, worldOf } from '../../src/node/bridge';
 import type { Line } from '../../src/runs/transcript';
 import { runOnServers } from './served';
-import type { Opened } from './served';
+import type { ScenarioServers } from './served';
 import type { Setting } from './setting';
 import type { Story } from './replies';
 
@@ -11,7 +11,7 @@ import type { Story } from './replies';
 export const runOnBridge = (setting: Setting, world: string, lines: readonly Line[]): Promise<Story> =>
   runOnServers(setting, lines, (ip) => openBridged(world, ip));
 
-export async function openBridged(world: string, ip: string): Promise<Opened> {
+export async function openBridged(world: string, ip: string): Promise<ScenarioServers> {
   const [deployment = 'cluster', ...pairs] = world.trim().split(/\s+/);
   const options = Object.fromEntries(
     pairs.map((pair) => pair.split(/=(.*)/s).slice(0, 2) as [string, string]),

@@ -6,7 +6,7 @@ import { unordered } from './orders';
 import { masks } from './rules';
 import type { Moment } from './rules';
 import { inOrder } from './replies';
-import type { Arrival, Story, Told } from './replies';
+import type { Arrival, Story, LineReplies } from './replies';
 import { firstShardId } from '../../src/engine/cluster/shardIds';
 
 /** One line of a scenario as it is compared, recorded and shown. */
@@ -42,11 +42,11 @@ export function canonical(story: Story): Block[] {
   }));
 }
 
-type Other = Block['others'][number];
+type OtherArrival = Block['others'][number];
 
 /** A sentinel's events of one kind in a row, as +slave for each replica, come in the order of a hash table. */
-function sortEvents(others: readonly Other[]): Other[] {
-  const rows: { readonly kind: string | null; readonly events: Other[] }[] = [];
+function sortEvents(others: readonly OtherArrival[]): OtherArrival[] {
+  const rows: { readonly kind: string | null; readonly events: OtherArrival[] }[] = [];
   for (const other of others) {
     const kind = eventKind(other);
     const row = rows.at(-1);
@@ -58,13 +58,13 @@ function sortEvents(others: readonly Other[]): Other[] {
   );
 }
 
-function eventKind({ at, text }: Other): string | null {
+function eventKind({ at, text }: OtherArrival): string | null {
   const [, channel] = /^1\) "pmessage"\n2\) "[^"]*"\n3\) "([+-][^"]*)"/.exec(text) ?? [];
   return channel === undefined ? null : `${at} ${channel}`;
 }
 
 /** What comes unasked while a line is followed by waiting comes during the waiting: a few milliseconds decide it. */
-function put(told: readonly Told[]): Told[] {
+function put(told: readonly LineReplies[]): LineReplies[] {
   let early: readonly Arrival[] = [];
   return told.map((at, index) => {
     const others = inOrder([...early, ...at.others]);

@@ -3,7 +3,7 @@
 import type { Block } from './canon';
 import { saysLeftOut } from './leftOut';
 
-export interface Differing {
+export interface DifferingLine {
   readonly line: number;
   readonly text: string;
   readonly redis: string;
@@ -12,7 +12,7 @@ export interface Differing {
 
 export interface Comparison {
   readonly replies: number;
-  readonly differing: readonly Differing[];
+  readonly differing: readonly DifferingLine[];
 }
 
 const NOTHING = '(nothing)';

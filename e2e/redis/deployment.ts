@@ -74,7 +74,7 @@ function deploymentOf(processes: ReadonlyMap<string, Server>): Deployment {
 }
 
 const TIMEOUT_MS = 5000;
-const MOST_REDIRECTS = 5;
+const MAX_REDIRECTS = 5;
 
 /** Returns the last reply. */
 async function send(
@@ -104,7 +104,7 @@ async function write(all: readonly Server[], first: Server | undefined, slot: nu
   const set = ['SET', `{${tags.get(slot)}}${writes++}`, 'x'];
   let server = first;
   let isAsking = false;
-  for (let hops = 0; server && hops <= MOST_REDIRECTS; hops++) {
+  for (let hops = 0; server && hops <= MAX_REDIRECTS; hops++) {
     const text = textOf(await send(server, ...(isAsking ? [['ASKING']] : []), set));
     if (text.trim() === 'OK') return true;
     const [, kind, address] = /(MOVED|ASK) \d+ (\S+)/.exec(text) ?? [];

@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished } from 'vitest';
-import { judge, layoutOf, modelOf, stops } from '../../src/audit/verdict';
+import { judgeLoss, deploymentLayoutOf, modelOf, isFatalRuling } from '../../src/audit/verdict';
 import type { Model } from '../../src/audit/verdict';
 import { planFix } from '../../src/audit/fix';
 import { readTopology } from '../../src/audit/read';
@@ -65,9 +65,9 @@ function placed(topology: Topology, zones: Readonly<Record<number, string>>): Mo
 }
 
 const isFatal = (model: Model, zone: string): boolean =>
-  stops(
-    judge(
-      layoutOf(model),
+  isFatalRuling(
+    judgeLoss(
+      deploymentLayoutOf(model),
       model.config.servers.filter((one) => one.zone === zone).map(({ name }) => name),
     ),
   );

@@ -30,11 +30,11 @@ const PATIENCE_MS = 30_000; // of a busy machine
 const OUR_PORT = 7010; // of n1; n2 has the next one
 const BUS = 10_000; // added to a port
 
-interface Asked {
+interface NodeConnection {
   readonly asked: Connection;
   readonly id: string;
 }
-interface Member extends Asked {
+interface Member extends NodeConnection {
   readonly server: Server;
 }
 
@@ -43,8 +43,8 @@ let folder: string;
 let masters: readonly Member[];
 let replica: Member;
 let bridge: Bridge;
-let ours: Asked;
-let ourReplica: Asked;
+let ours: NodeConnection;
+let ourReplica: NodeConnection;
 const notes: Note[] = [];
 
 async function until(what: string, holds: () => Promise<boolean> | boolean): Promise<void> {
@@ -131,7 +131,7 @@ async function startOurs(): Promise<void> {
   ourReplica = await askedAt(OUR_PORT + 1);
 }
 
-async function askedAt(port: number): Promise<Asked> {
+async function askedAt(port: number): Promise<NodeConnection> {
   const asked = openConnection({ ip: place.ip, port }, () => {});
   return { asked, id: await ask({ asked }, 'CLUSTER', 'MYID') };
 }

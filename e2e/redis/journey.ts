@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Cluster } from 'ioredis';
 import { createCluster } from 'redis';
 
-export interface Travelled {
+export interface JourneyDeployment {
   readonly host: string;
   /** The ports of the first six nodes, masters first. */
   readonly ports: readonly number[];
@@ -63,7 +63,7 @@ export async function libraries(host: string, ports: readonly number[]): Promise
 }
 
 /** Throws when something that was written cannot be read back in quiet times. */
-export async function travel(world: Travelled): Promise<Errors> {
+export async function travel(world: JourneyDeployment): Promise<Errors> {
   const found = new Map<Phase, Set<string>>();
   const both = await libraries(world.host, world.ports);
   try {

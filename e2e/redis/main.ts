@@ -15,7 +15,7 @@ import type { Version } from '../../src/engine';
 import { runOnBridge } from './bridged';
 import { canonical } from './canon';
 import type { Block } from './canon';
-import { summaryOf, withNewerFigures, withNewerSummary, withSummary } from './summary';
+import { summaryOf, withNewerCounts, withNewerSummary, withSummary } from './summary';
 import { differences, knownOn } from './known';
 import { refreshMatrix } from './matrix/files';
 import { USAGE, readOptions } from './options';
@@ -73,7 +73,7 @@ async function main(options: Options): Promise<number> {
   if (flags.has('--bridge')) return overBridge(scenarios, options, began);
   // The engine first: while it computes, no real server's time may be measured.
   const told = scenarios.map((scenario) => ({ scenario, engine: runOnEngine(scenario.text) }));
-  const how: How = { program, record: flags.has('--record') };
+  const how: OracleOptions = { program, record: flags.has('--record') };
   const walks = random !== null && isWalk(random.of);
   const first = await each(told, walks ? WALKS_AT_ONCE : AT_ONCE, ({ scenario, engine }) =>
     carryOut(scenario, engine, how),
@@ -112,7 +112,11 @@ const OTHER_CHANCES = [1_000_000, 2_000_000];
  * Which of several servers or sentinels acts first is chance, in two runs of real ones as well. A walk that differs is taken again
  * with other chances on both sides: what is no chance differs again.
  */
-async function walkAgain(told: readonly Told[], first: readonly Result[], how: How): Promise<Result[]> {
+async function walkAgain(
+  told: readonly ScenarioStory[],
+  first: readonly Result[],
+  how: OracleOptions,
+): Promise<Result[]> {
   const results = [...first];
   for (const chance of OTHER_CHANCES) {
     const retold = told.flatMap(({ scenario }, index) => {
@@ -215,7 +219,7 @@ function filesWithSummary(results: readonly Result[], version: Version): Readonl
       const text = readFileSync(page, 'utf8');
       return [
         page,
-        isDefault ? withSummary(text, results) : withNewerFigures(text, version, results),
+        isDefault ? withSummary(text, results) : withNewerCounts(text, version, results),
       ] as const;
     }),
   ]);
@@ -230,22 +234,26 @@ function writeSummary(version: Version): void {
 const hasSummary = (results: readonly Result[], version: Version): boolean =>
   [...filesWithSummary(results, version)].every(([file, text]) => readFileSync(file, 'utf8') === text);
 
-interface How {
+interface OracleOptions {
   /** null where recordings stand for it. */
   readonly program: string | null;
   readonly record: boolean;
 }
 
-interface Told {
+interface ScenarioStory {
   readonly scenario: Scenario;
   readonly engine: Story;
 }
 
 /** Where a server has contradicted its own recording, the machine was too busy for its waits: once more, alone. */
-async function again(told: readonly Told[], first: readonly Result[], how: How): Promise<Result[]> {
+async function again(
+  told: readonly ScenarioStory[],
+  first: readonly Result[],
+  how: OracleOptions,
+): Promise<Result[]> {
   const results: Result[] = [];
   for (const [index, result] of first.entries()) {
-    const { scenario, engine } = told[index] as Told;
+    const { scenario, engine } = told[index] as ScenarioStory;
     const doubted = result.verdict === 'failed' ? (result.unsteady ?? []) : [];
     if (doubted.length === 0) results.push(result);
     else results.push({ ...(await carryOut(scenario, engine, how)), doubted });
@@ -253,7 +261,11 @@ async function again(told: readonly Told[], first: readonly Result[], how: How):
   return results;
 }
 
-async function carryOut(scenario: Scenario, engine: Story, { program, record }: How): Promise<Result> {
+async function carryOut(
+  scenario: Scenario,
+  engine: Story,
+  { program, record }: OracleOptions,
+): Promise<Result> {
   const { name, recorded } = scenario;
   let redis: readonly Block[] = recorded;
   if (program !== null) {

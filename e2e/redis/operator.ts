@@ -6,7 +6,7 @@ import type { Reply } from '../../src/runs/rediscli';
 import { programOf } from './server';
 import type { Setting } from './setting';
 
-type Operate = Extract<Action, { type: 'operate' }>;
+type OperatorRequest = Extract<Action, { type: 'operate' }>;
 
 const idOptions = new Set(
   ['from', 'to', 'master-id', 'primary-id', 'weight'].map((name) => `--cluster-${name}`),
@@ -15,7 +15,7 @@ const idOptions = new Set(
 const LIMIT_MS = 120_000;
 
 /** As the engine does it: n1 is its address, or its id where an id is meant. */
-function spelledOut({ argv }: Operate, { ids }: Setting, ip: string): string[] {
+function spelledOut({ argv }: OperatorRequest, { ids }: Setting, ip: string): string[] {
   let option = '';
   return argv.map((word, index) => {
     if (word.startsWith('--')) option = word;
@@ -35,7 +35,7 @@ export const cliOf = (version: Version): string => programOf(version).replace(/-
 /** Whether there is one to run. */
 export const hasRedisCli = (): boolean => spawnSync('redis-cli', ['--version']).status === 0;
 
-export async function runOperator(action: Operate, setting: Setting, ip: string): Promise<Reply> {
+export async function runOperator(action: OperatorRequest, setting: Setting, ip: string): Promise<Reply> {
   // Line by line and through one pipe, or stderr and stdout would overtake each other.
   const words = ['-oL', cliOf(setting.version), '--cluster', ...spelledOut(action, setting, ip)];
   const child = spawn('sh', ['-c', 'exec stdbuf "$@" 2>&1', 'sh', ...words], { timeout: LIMIT_MS });

@@ -9,7 +9,7 @@ import { compareBlocks } from './compare';
 import { encodeCommand, readReplies } from './resp';
 import { summaryOf, withSummary } from './summary';
 import { judge, printResult, printSum } from './result';
-import type { Known } from './result';
+import type { KnownDifferences } from './result';
 import { leftOut } from './leftOut';
 import summary from './recordings/summary.json' with { type: 'json' };
 import { unknownScenarios } from './scenario';
@@ -175,8 +175,8 @@ test('whoever asks for a scenario that there is not is told which there are', ()
 describe('the verdict', () => {
   const clean = { replies: 2, differing: [] };
   const wrong = { replies: 2, differing: [{ line: 7, text: 'node n1 GET k', redis: 'a', engine: 'b' }] };
-  const nothing: Known = { awaited: [], differences: [] };
-  const listed: Known = {
+  const nothing: KnownDifferences = { awaited: [], differences: [] };
+  const listed: KnownDifferences = {
     awaited: [],
     differences: [{ scenario: 's', line: 'node n1 GET k', reason: 'farInstants' }],
   };

@@ -2,7 +2,7 @@
 // compared. What is hidden is rules.ts.
 import type { Reply } from '../../src/runs/rediscli';
 
-interface Unordered {
+interface UnorderedReplyRule {
   readonly of: RegExp;
   /** The reply with what has no order sorted; `by` is how an item prints. */
   readonly sort: (reply: Reply, by: (item: Reply) => string) => Reply;
@@ -106,7 +106,7 @@ function sortCalled(text: string): Reply {
   return { type: 'simple', text: [asked, ...answers.toSorted(), exit].join('') };
 }
 
-export const unordered: readonly Unordered[] = [
+export const unordered: readonly UnorderedReplyRule[] = [
   {
     of: /^(?:redis|valkey)-cli --cluster/,
     sort: sortNodes,

@@ -14,7 +14,7 @@ import { openReal } from './real';
 import { findServer, programOf } from './server';
 import { readSetting } from './setting';
 
-type Ask = (...argv: string[]) => Promise<Outcome>;
+type SendCommand = (...argv: string[]) => Promise<Outcome>;
 
 async function open(side: string, world: string) {
   const setting = readSetting(world);
@@ -24,7 +24,7 @@ async function open(side: string, world: string) {
     ? openReal(setting, programOf(setting.version), ip)
     : openBridged(world, ip));
   onTestFinished(() => opened.end());
-  async function connectTo(index: number): Promise<Ask> {
+  async function connectTo(index: number): Promise<SendCommand> {
     const connection = openConnection(opened.servers[index] ?? expect.fail(), () => {});
     onTestFinished(() => connection.close());
     await connection.ask(['PING'], null);
@@ -38,7 +38,7 @@ async function open(side: string, world: string) {
   return { connectTo, signal };
 }
 
-const pipeline = (ask: Ask, count: number, argv: readonly string[]): Promise<Outcome[]> =>
+const pipeline = (ask: SendCommand, count: number, argv: readonly string[]): Promise<Outcome[]> =>
   Promise.all(Array.from({ length: count }, () => ask(...argv)));
 
 const numberIn = (reply: Outcome): number =>

@@ -6,7 +6,7 @@ import type { Line } from '../../src/runs/transcript';
 import { form } from './formation';
 import { formSentinels } from './sentinels';
 import { runOnServers } from './served';
-import type { Opened } from './served';
+import type { ScenarioServers } from './served';
 import { kill, programOf, signal, start } from './server';
 import type { Server } from './server';
 import type { Setting } from './setting';
@@ -15,12 +15,12 @@ import type { Story } from './replies';
 export const runOnRedis = (setting: Setting, lines: readonly Line[]): Promise<Story> =>
   runOnServers(setting, lines, (ip) => openReal(setting, programOf(setting.version), ip));
 
-interface OpenedReal extends Opened {
+interface RealDeployment extends ScenarioServers {
   readonly servers: readonly Server[];
   readonly sentinels: readonly Server[];
 }
 
-export async function openReal(setting: Setting, program: string, ip: string): Promise<OpenedReal> {
+export async function openReal(setting: Setting, program: string, ip: string): Promise<RealDeployment> {
   const folder = mkdtempSync(join(tmpdir(), 'hashslot-oracle-'));
   const all: Server[] = [];
   const end = async (): Promise<void> => {
@@ -34,7 +34,7 @@ export async function openReal(setting: Setting, program: string, ip: string): P
     all.push(...sentinels);
     const serverOf = (id: string): Server =>
       (id.startsWith('s') ? sentinels : servers)[Number(id.slice(1)) - 1] as Server;
-    const does: Opened['does'] = (verb, id, { version, disk } = {}) => {
+    const does: ScenarioServers['does'] = (verb, id, { version, disk } = {}) => {
       if (disk === false) emptyDisk(serverOf(id));
       if (version) serverOf(id).program = programOf(version);
       return how[verb](serverOf(id));
@@ -52,7 +52,7 @@ function emptyDisk({ folder }: Server): void {
     if (name !== 'redis.conf' && name !== 'log') rmSync(join(folder, name), { recursive: true });
 }
 
-const how: Readonly<Record<Parameters<Opened['does']>[0], (server: Server) => Promise<void>>> = {
+const how: Readonly<Record<Parameters<ScenarioServers['does']>[0], (server: Server) => Promise<void>>> = {
   kill,
   /** Whoever does not start because of what it has written itself stays dead, and the next command finds that out. */
   restart: (server) => start(server).catch(() => undefined),

@@ -15,7 +15,7 @@ export interface Arrival {
   readonly reply: Reply | Silence;
 }
 
-export interface Told {
+export interface LineReplies {
   readonly line: Line;
   /** The answer that the line waited for. */
   readonly own: Arrival | null;
@@ -26,7 +26,7 @@ export interface Told {
 }
 
 export interface Story {
-  readonly told: readonly Told[];
+  readonly told: readonly LineReplies[];
   /** Node ids and whose they are. */
   readonly names: ReadonlyMap<string, string>;
   /** Why it ended before the last line, if it did. */

@@ -10,7 +10,7 @@ export function encodeCommand(argv: readonly string[]): Buffer {
 /** Thrown inside the reader when the rest has not come yet. */
 const incomplete = Symbol('incomplete');
 
-interface Reading {
+interface RespCursor {
   readonly text: string;
   at: number;
 }
@@ -18,7 +18,7 @@ interface Reading {
 /** Whole replies at the beginning of `text`, and what is left of it. */
 export function readReplies(text: string): { readonly replies: readonly Reply[]; readonly rest: string } {
   const replies: Reply[] = [];
-  const reading: Reading = { text, at: 0 };
+  const reading: RespCursor = { text, at: 0 };
   for (;;) {
     const start = reading.at;
     try {
@@ -31,7 +31,7 @@ export function readReplies(text: string): { readonly replies: readonly Reply[];
   }
 }
 
-function readLine(reading: Reading): string {
+function readLine(reading: RespCursor): string {
   const end = reading.text.indexOf('\r\n', reading.at);
   if (end === -1) throw incomplete;
   const line = reading.text.slice(reading.at, end);
@@ -39,14 +39,14 @@ function readLine(reading: Reading): string {
   return line;
 }
 
-function readBytes(reading: Reading, length: number): string {
+function readBytes(reading: RespCursor, length: number): string {
   if (reading.text.length < reading.at + length + 2) throw incomplete;
   const bytes = reading.text.slice(reading.at, reading.at + length);
   reading.at += length + 2;
   return bytes;
 }
 
-function readReply(reading: Reading): Reply {
+function readReply(reading: RespCursor): Reply {
   const line = readLine(reading);
   const rest = line.slice(1);
   const items = (count = Number(rest)): Reply[] => Array.from({ length: count }, () => readReply(reading));

@@ -2,7 +2,7 @@
 // Boundary: nothing is run here.
 import { traitsOf } from '../../src/engine';
 import type { Version } from '../../src/engine';
-import type { Comparison, Differing } from './compare';
+import type { Comparison, DifferingLine } from './compare';
 import type { Difference } from './known';
 
 export interface Result extends Comparison {
@@ -11,17 +11,22 @@ export interface Result extends Comparison {
   /** Why it ended early or cannot be right, or null. */
   readonly broken: string | null;
   /** Lines to which the server has said something else than when it was recorded: chance is at work there. */
-  readonly unsteady?: readonly Differing[];
+  readonly unsteady?: readonly DifferingLine[];
   /** Which lines differed, or were answered otherwise than recorded, before the scenario was carried out once more, if it was. */
-  readonly doubted?: readonly Differing[];
+  readonly doubted?: readonly DifferingLine[];
 }
 
-export interface Known {
+export interface KnownDifferences {
   readonly awaited: readonly string[];
   readonly differences: readonly Difference[];
 }
 
-export function judge(name: string, compared: Comparison, broken: string | null, known: Known): Result {
+export function judge(
+  name: string,
+  compared: Comparison,
+  broken: string | null,
+  known: KnownDifferences,
+): Result {
   const listed = known.differences.filter(({ scenario }) => scenario === name).map(({ line }) => line);
   const differing = new Set(compared.differing.map(({ text }) => text));
   const isUnlisted = unlisted(name, compared, known.differences).length > 0;
@@ -37,7 +42,11 @@ export function judge(name: string, compared: Comparison, broken: string | null,
 }
 
 /** What differs and is not known to. */
-export const unlisted = (name: string, { differing }: Comparison, known: Known['differences']): Differing[] =>
+export const unlisted = (
+  name: string,
+  { differing }: Comparison,
+  known: KnownDifferences['differences'],
+): DifferingLine[] =>
   differing.filter(({ text }) => !known.some((one) => one.scenario === name && one.line === text));
 
 export function printResult(result: Result, quiet: boolean): string {
@@ -69,7 +78,7 @@ const CONTEXT = 2;
  * Prints two replies that differ. For long ones it leaves out what both begin and end with, except for a few
  * lines.
  */
-function printDiffering({ line, text, redis, engine }: Differing): string[] {
+function printDiffering({ line, text, redis, engine }: DifferingLine): string[] {
   const theirs = redis.split('\n');
   const ours = engine.split('\n');
   const isLong = Math.max(theirs.length, ours.length) > LONG;

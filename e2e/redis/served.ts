@@ -14,7 +14,7 @@ import { runOperator } from './operator';
 import { claimPlace } from './place';
 import type { Setting } from './setting';
 import { inOrder } from './replies';
-import type { Arrival, Story, Told } from './replies';
+import type { Arrival, Story, LineReplies } from './replies';
 
 const SETTLE_MS = 30; // for what other connections are told because of a command: a bus hop, a served waiter
 const REPLICATE_MS = 5; // the next line may ask a replica, and Redis 8.8 answers before the write has reached it
@@ -35,11 +35,11 @@ export interface ServedPlace {
   readonly names: ReadonlyMap<string, string>;
   /** What stands for 127.0.0.1 in this run. */
   readonly ip: string;
-  does(verb: 'kill' | 'restart' | 'freeze' | 'thaw', id: string, anew?: Anew): Promise<void>;
+  does(verb: 'kill' | 'restart' | 'freeze' | 'thaw', id: string, anew?: RestartOptions): Promise<void>;
 }
 
 /** How a restart differs from the last start. */
-interface Anew {
+interface RestartOptions {
   readonly version?: Version;
   readonly disk?: boolean;
 }
@@ -69,7 +69,7 @@ const namesIn = (
   ]);
 
 /** Servers of a world that has been begun for a scenario. */
-export interface Opened extends Pick<ServedPlace, 'servers' | 'sentinels' | 'does'> {
+export interface ScenarioServers extends Pick<ServedPlace, 'servers' | 'sentinels' | 'does'> {
   end(): Promise<void>;
 }
 
@@ -77,11 +77,11 @@ export interface Opened extends Pick<ServedPlace, 'servers' | 'sentinels' | 'doe
 export async function runOnServers(
   setting: Setting,
   lines: readonly Line[],
-  open: (ip: string) => Promise<Opened>,
+  open: (ip: string) => Promise<ScenarioServers>,
 ): Promise<Story> {
   const claimed = await claimPlace(setting.ip);
   const { ip } = claimed;
-  let opened: Opened | null = null;
+  let opened: ScenarioServers | null = null;
   try {
     opened = await open(ip);
     const names = namesIn(setting, setting.watch ? await runIds(opened.servers) : []);
@@ -101,7 +101,7 @@ async function runLines(lines: readonly Line[], place: ServedPlace): Promise<Sto
     clientIds: new Map(),
     startedAt: Date.now(),
   };
-  const told: Told[] = [];
+  const told: LineReplies[] = [];
   for (const line of lines) {
     if (line.statement === null || line.statement.type === 'world') continue;
     const own = await carryOut(stage, line.statement);

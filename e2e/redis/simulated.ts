@@ -7,11 +7,11 @@ import type { Line } from '../../src/runs/transcript';
 import { operatorReply } from './operator';
 import { inOrder } from './replies';
 import { noteClientId, withClientIds } from './clientIds';
-import type { Arrival, Story, Told } from './replies';
+import type { Arrival, Story, LineReplies } from './replies';
 import { exitCodeOf } from '../../src/engine/operator/notes';
 
 interface Recording {
-  readonly told: Told[];
+  readonly told: LineReplies[];
   readonly names: Map<string, string>;
   /** Arguments by the number of their command's note. */
   readonly commands: Map<number, readonly string[]>;

@@ -59,13 +59,13 @@ const faults: readonly Fault[] = [
   },
 ];
 
-interface Served {
+interface SoakServer {
   readonly child: ChildProcess;
   readonly first: number;
   readonly control: string;
 }
 
-async function startServing(): Promise<Served> {
+async function startServing(): Promise<SoakServer> {
   const first = await freePorts();
   // Whoever is first after a change bundles the program, and would keep the bundler's memory.
   spawnSync(process.execPath, ['scripts/run-ts.mjs', 'src/node/cli/main.ts', '--help']);
@@ -78,7 +78,7 @@ async function startServing(): Promise<Served> {
   return { child, first, control: `http://127.0.0.1:${first + 19}` };
 }
 
-async function act({ control }: Served, action: Action): Promise<void> {
+async function act({ control }: SoakServer, action: Action): Promise<void> {
   const answer = await fetch(`${control}/act`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
@@ -87,16 +87,16 @@ async function act({ control }: Served, action: Action): Promise<void> {
   if (answer.status !== 200) throw new Error(`${JSON.stringify(action)}: ${await answer.text()}`);
 }
 
-const stateOf = async ({ control }: Served): Promise<State> =>
+const stateOf = async ({ control }: SoakServer): Promise<State> =>
   (await (await fetch(`${control}/state`)).json()) as State;
 
-function megabytes({ child }: Served): number {
+function megabytes({ child }: SoakServer): number {
   const { stdout } = spawnSync('ps', ['-o', 'rss=', '-p', String(child.pid)], { encoding: 'utf8' });
   return Math.round(Number(stdout) / 1024);
 }
 
 /** Reads the session's transcript, and asks for the state of the servers meanwhile. Returns the longest wait. */
-async function silenceBesideTimeline({ control }: Served): Promise<{ longest: number; bytes: number }> {
+async function silenceBesideTimeline({ control }: SoakServer): Promise<{ longest: number; bytes: number }> {
   const read = { bytes: 0, isOver: false };
   const whole = (async () => {
     const { body } = await fetch(`${control}/timeline`);
@@ -114,7 +114,7 @@ async function silenceBesideTimeline({ control }: Served): Promise<{ longest: nu
 }
 
 /** Writes and reads until it is over; counts what was answered, and what kinds of errors an application would have seen. */
-async function work(served: Served, until: number) {
+async function work(served: SoakServer, until: number) {
   const ports = Array.from({ length: 2 * MASTERS }, (_, i) => served.first + i);
   const counted = { answers: 0, errors: new Map<string, number>() };
   const both = await libraries('127.0.0.1', ports);
@@ -137,7 +137,7 @@ async function work(served: Served, until: number) {
 }
 
 /** One after the other, each undone before the next. */
-async function trouble(served: Served, until: number): Promise<number> {
+async function trouble(served: SoakServer, until: number): Promise<number> {
   let count = 0;
   for (; Date.now() + FAULT_EVERY_MS < until; count++) {
     const next = Date.now() + FAULT_EVERY_MS;

@@ -9,7 +9,7 @@ import type { Result } from './result';
 
 const VERSION = '7.0.15';
 
-interface Stored {
+interface StoredSummary {
   newer?: Record<string, unknown>;
 }
 
@@ -25,7 +25,7 @@ export function summaryOf(
     version: VERSION,
     ...totals(judged),
     awaited: results.filter((result) => !judged.includes(result)).map(({ name }) => name),
-    newer: (JSON.parse(before) as Stored).newer ?? {}, // keeps its place among the keys
+    newer: (JSON.parse(before) as StoredSummary).newer ?? {}, // keeps its place among the keys
     leftOut,
     differences: byReason(differences),
     hidden: [...new Set(hidden)],
@@ -36,7 +36,7 @@ export function summaryOf(
 
 /** summary.json with the figures of a newer version. */
 export function withNewerSummary(before: string, version: Version, results: readonly Result[]): string {
-  const summary = JSON.parse(before) as Stored;
+  const summary = JSON.parse(before) as StoredSummary;
   const own = {
     version: traitsOf({ version }).release,
     ...totals(results),
@@ -46,7 +46,7 @@ export function withNewerSummary(before: string, version: Version, results: read
 }
 
 /** The page of the docs with the figures of a newer version, and what differs on it alone. */
-export function withNewerFigures(page: string, version: Version, results: readonly Result[]): string {
+export function withNewerCounts(page: string, version: Version, results: readonly Result[]): string {
   const { scenarios, replies, differing } = totals(results);
   const requests = byReason(knownOn(version).differences);
   const reasons = Object.entries(newerReasons).flatMap(([reason, why]) => {

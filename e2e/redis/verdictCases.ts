@@ -3,7 +3,7 @@
 import { appendFileSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Ruling } from '../../src/audit/verdict';
-import type { Ending } from '../judges/audit/damage';
+import type { DamageOutcome } from '../judges/audit/damage';
 import type { Deployment } from './deployment';
 import { until } from './formation';
 import { kill, start } from './server';
@@ -18,7 +18,7 @@ export interface VerdictCase {
   /** Processes, or the host of one. */
   readonly lose: readonly string[] | { readonly hostOf: string };
   readonly rule: Ruling['rule'];
-  readonly ending: Ending;
+  readonly ending: DamageOutcome;
 }
 
 /** Opened or deleted by some cases. It belongs to n1. */

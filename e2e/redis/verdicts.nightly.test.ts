@@ -2,9 +2,9 @@
 // Boundary: needs redis-server 7.0. The cases are in verdictCases.ts.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, vi } from 'vitest';
-import { crashOf, domainsOf, judge, layoutOf, modelOf } from '../../src/audit/verdict';
+import { crashScenario, domainsOf, judgeLoss, deploymentLayoutOf, modelOf } from '../../src/audit/verdict';
 import { printScenario } from '../../src/audit/trials/printScenario';
-import type { Ending } from '../judges/audit/damage';
+import type { DamageOutcome } from '../judges/audit/damage';
 import { topologyOf } from '../judges/audit/roundTrip';
 import { endingIn, outcomeOf } from '../judges/audit/runs';
 import { withDeployment } from './deployment';
@@ -33,19 +33,19 @@ function verdictOn(text: string, lost: readonly Server[], isHost: boolean) {
   const topology = topologyOf(text);
   const model = topology && modelOf(topology);
   if (!model || 'why' in model) throw new Error(`no model of:\n${text}`);
-  const layout = layoutOf(model);
+  const layout = deploymentLayoutOf(model);
   const names = isHost
     ? (domainsOf(layout, 'host').find(({ domain }) => domain === lost[0]?.ip)?.names ?? [])
     : model.config.servers
         .filter(({ ip, port }) => lost.some((server) => server.ip === ip && server.port === port))
         .map(({ name }) => name);
   expect(names).toHaveLength(lost.length);
-  const ending = endingIn(outcomeOf(printScenario(crashOf(model, names)), 1));
-  return { rule: judge(layout, names).rule, ending };
+  const ending = endingIn(outcomeOf(printScenario(crashScenario(model, names)), 1));
+  return { rule: judgeLoss(layout, names).rule, ending };
 }
 
 /** `patienceMs` is how long writes must fail to count as down for good. */
-async function endingOf(real: Deployment, patienceMs: number): Promise<Ending> {
+async function endingOf(real: Deployment, patienceMs: number): Promise<DamageOutcome> {
   let hasFailed = false;
   let wasServed = true;
   let since = Date.now();

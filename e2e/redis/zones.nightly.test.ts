@@ -1,7 +1,7 @@
 // A zone of a real cluster is lost, and comes back as the page had said from its CLUSTER NODES. Boundary: needs redis-server 7.0.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect } from 'vitest';
-import { crashOf, judge, layoutOf, modelOf } from '../../src/audit/verdict';
+import { crashScenario, judgeLoss, deploymentLayoutOf, modelOf } from '../../src/audit/verdict';
 import { quantile, summarise } from '../../src/runs/study/summary';
 import { printScenario } from '../../src/audit/trials/printScenario';
 import { topologyOf } from '../judges/audit/roundTrip';
@@ -56,8 +56,8 @@ withRedis.test('a real zone is back within the simulated range', { timeout: 120_
     .filter(({ port }) => all[0]?.ports.includes(port))
     .map(({ name }) => name);
   expect(lost).toHaveLength(2);
-  expect(judge(layoutOf(model), lost).rule).toBe('open');
-  const transcript = printScenario(crashOf(model, lost));
+  expect(judgeLoss(deploymentLayoutOf(model), lost).rule).toBe('open');
+  const transcript = printScenario(crashScenario(model, lost));
   const outage = summarise(Array.from({ length: SEEDS }, (_, seed) => outcomeOf(transcript, seed)))?.outage;
   const median = quantile(
     all.map(({ took }) => took).toSorted((a, b) => a - b),

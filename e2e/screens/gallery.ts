@@ -1,18 +1,18 @@
 // The walks of the gallery: its page, the editor, and the still of each figure at each mark and at its end.
 import { NARROW, figureOf, viewNames } from '../../src/export/figure';
 import { loadCatalogue } from '../../src/i18n';
-import { exampleNames, exampleOf } from '../../src/web/gallery/examples';
+import { exampleNames, readExample } from '../../src/web/gallery/examples';
 import type { ExampleName } from '../../src/web/gallery/examples';
 import { embedExample } from '../../src/web/gallery/write';
 import * as page from './page';
 import type { Tab } from './tab';
-import type { Look, Walk } from './walk';
+import type { JudgeScreen, Walk } from './walk';
 
 /** Virtual time. */
 const DRAWN_MS = 10_000;
 
-async function walkFigure(tab: Tab, look: Look, name: ExampleName): Promise<void> {
-  const { run, query } = embedExample(exampleOf(name, tab.language), tab.language);
+async function walkFigure(tab: Tab, look: JudgeScreen, name: ExampleName): Promise<void> {
+  const { run, query } = embedExample(readExample(name, tab.language), tab.language);
   const options = {
     words: await loadCatalogue(tab.language),
     theme: 'auto',
@@ -27,14 +27,14 @@ async function walkFigure(tab: Tab, look: Look, name: ExampleName): Promise<void
   }
 }
 
-async function walkPage(tab: Tab, look: Look): Promise<void> {
+async function walkPage(tab: Tab, look: JudgeScreen): Promise<void> {
   await page.openGallery(tab);
   if (!(await tab.has(page.GALLERY))) throw new Error('the site has no gallery: npm run build');
   await look('start', { isTextOnly: true });
 }
 
 /** The text field is in a shadow root, and the figure is an image. So this judges what is around them. */
-async function walkEditor(tab: Tab, look: Look): Promise<void> {
+async function walkEditor(tab: Tab, look: JudgeScreen): Promise<void> {
   await page.openEditor(tab, 'failover');
   if (!(await tab.pass(DRAWN_MS, { has: page.PREVIEW }))) throw new Error('the editor shows no figure');
   await look('start');

@@ -33,7 +33,7 @@ function outsideAndInside(findings: readonly Finding[]): string {
   return `${findings.length - inside} / ${inside}`;
 }
 
-function figuresOf(results: readonly Result[]): Record<string, string | number> {
+function summaryCountsOf(results: readonly Result[]): Record<string, string | number> {
   const screens = results.flatMap((result) => result.screens);
   const findings = screens.flatMap((screen) => screen.findings);
   const ofKind = (kind: string) => outsideAndInside(findings.filter((finding) => finding.kind === kind));
@@ -48,9 +48,9 @@ function figuresOf(results: readonly Result[]): Record<string, string | number> 
 
 export function describeTotals(results: readonly Result[]): string {
   const used = devices.filter((device) => results.some(({ job }) => job.device === device));
-  const total = figuresOf(results);
+  const total = summaryCountsOf(results);
   const columns = [
-    ...used.map((device) => figuresOf(results.filter(({ job }) => job.device === device))),
+    ...used.map((device) => summaryCountsOf(results.filter(({ job }) => job.device === device))),
     total,
   ];
   const row = (label: string, cells: readonly unknown[]): string =>

@@ -3,10 +3,10 @@ import type { Circumstances } from './rules';
 import type { Tab } from './tab';
 
 /** Judges the screen as it is now. */
-export type Look = (moment: string, circumstances?: Circumstances) => Promise<void>;
+export type JudgeScreen = (moment: string, circumstances?: Circumstances) => Promise<void>;
 
 export interface Walk {
   readonly group: string;
   readonly name: string;
-  readonly go: (tab: Tab, look: Look) => Promise<void>;
+  readonly go: (tab: Tab, look: JudgeScreen) => Promise<void>;
 }

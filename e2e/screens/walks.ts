@@ -11,10 +11,10 @@ import type { Condition } from './inPage/main';
 import * as page from './page';
 import type { Circumstances } from './rules';
 import type { Tab } from './tab';
-import type { Look, Walk } from './walk';
+import type { JudgeScreen, Walk } from './walk';
 
 // All times are virtual: what a person at the page would wait.
-const WHILE_MS = 700;
+const PLAYING_PAUSE_MS = 700;
 const AFTER_MS = 500;
 const STUCK_MS = 300_000;
 /** By then a failover has come to its suspicions or its vote. */
@@ -29,34 +29,34 @@ const RESTS = 8;
 const STOPPED = { lacks: page.PLAYING };
 
 const within =
-  (look: Look, prefix: string, usual?: Circumstances): Look =>
+  (look: JudgeScreen, prefix: string, usual?: Circumstances): JudgeScreen =>
   (moment, circumstances) =>
     look(`${prefix} ${moment}`, { ...usual, ...circumstances });
 
 /** Looks while it plays and afterwards. Returns false if `start` does. */
 async function watch(
   tab: Tab,
-  look: Look,
+  look: JudgeScreen,
   start: () => Promise<boolean | void>,
   end: Condition = STOPPED,
 ): Promise<boolean> {
   await tab.takeTrail();
   if ((await start()) === false) return false;
-  if (!(await tab.pass(WHILE_MS, end))) await look('playing');
+  if (!(await tab.pass(PLAYING_PAUSE_MS, end))) await look('playing');
   if (!(await tab.pass(STUCK_MS, end))) throw new Error('it plays without end');
   await tab.pass(AFTER_MS);
   await look('after', { trail: await tab.takeTrail() });
   return true;
 }
 
-async function showHints(tab: Tab, look: Look, { hints }: Challenge): Promise<void> {
+async function showHints(tab: Tab, look: JudgeScreen, { hints }: Challenge): Promise<void> {
   for (const index of hints.keys()) {
     await page.showHint(tab);
     await look(`hint ${index + 1}`);
   }
 }
 
-async function walkTask(tab: Tab, look: Look, challenge: Challenge): Promise<void> {
+async function walkTask(tab: Tab, look: JudgeScreen, challenge: Challenge): Promise<void> {
   await showHints(tab, look, challenge);
   await page.showSolution(tab);
   await look('solution');
@@ -64,14 +64,14 @@ async function walkTask(tab: Tab, look: Look, challenge: Challenge): Promise<voi
 }
 
 /** A move that the solution lacks, if one can be made, or else one that is out of turn. */
-async function makeWrongMove(tab: Tab, look: Look, puzzle: Puzzle): Promise<void> {
+async function makeWrongMove(tab: Tab, look: JudgeScreen, puzzle: Puzzle): Promise<void> {
   const unused = [...puzzle.moves.keys()].filter((move) => !puzzle.best.includes(move));
   for (const move of [...unused, ...puzzle.best.slice(1)])
     if (await watch(tab, within(look, 'wrong move'), () => page.makeMove(tab, puzzle, move))) return;
   throw new Error('no wrong move is offered');
 }
 
-async function walkPuzzle(tab: Tab, look: Look, challenge: Challenge, puzzle: Puzzle): Promise<void> {
+async function walkPuzzle(tab: Tab, look: JudgeScreen, challenge: Challenge, puzzle: Puzzle): Promise<void> {
   await makeWrongMove(tab, look, puzzle);
   await showHints(tab, look, challenge);
   await page.undoMove(tab);
@@ -89,7 +89,7 @@ function worstAnswer({ answers }: Question): number {
 
 async function walkStep(
   tab: Tab,
-  look: Look,
+  look: JudgeScreen,
   step: Step,
   place: { id: string; step: number },
 ): Promise<void> {
@@ -106,7 +106,7 @@ async function walkStep(
   if (question || does) await watch(tab, look, () => page.playStep(tab));
 }
 
-async function walkLesson(tab: Tab, look: Look, id: string): Promise<void> {
+async function walkLesson(tab: Tab, look: JudgeScreen, id: string): Promise<void> {
   const steps =
     builtInLessons(tab.language)
       .get(id)
@@ -128,7 +128,7 @@ async function walkLesson(tab: Tab, look: Look, id: string): Promise<void> {
 }
 
 /** A scenario with a script of its own suggests nothing until that has played. */
-async function followSuggestions(tab: Tab, look: Look, count: number): Promise<void> {
+async function followSuggestions(tab: Tab, look: JudgeScreen, count: number): Promise<void> {
   const playOut = async (name: string): Promise<void> => {
     await tab.pass(MIDWAY_MS);
     if (!(await tab.has(page.SUGGESTION))) await look(`${name} playing`);
@@ -149,7 +149,7 @@ async function followSuggestions(tab: Tab, look: Look, count: number): Promise<v
   }
 }
 
-async function walkScenario(tab: Tab, look: Look, name: string): Promise<void> {
+async function walkScenario(tab: Tab, look: JudgeScreen, name: string): Promise<void> {
   await page.openScenario(tab, name);
   await followSuggestions(tab, look, SUGGESTIONS);
   const preset = presetNamed(name);

@@ -19,7 +19,13 @@ export function firstScreen(): Plugin {
       order: 'post',
       async handler(html, { filename, bundle = {}, chunk }) {
         if (normalizePath(filename) === EDITOR_PAGE) return html;
-        const { boot, fit, show, bootOptions, firstScreen: templates } = await writer;
+        const {
+          boot,
+          fitPicture: fit,
+          showFirstScreen: show,
+          bootOptions,
+          renderFirstScreens: templates,
+        } = await writer;
         const worker = Object.keys(bundle).find((name) => name.startsWith('assets/worker-'));
         if (!worker) throw new Error('the build has no worker');
         const shared = chunk?.imports.find((name) => name.startsWith('assets/shared-'));

@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';
 import type { startTexts } from '../../src/web/player/startTexts.ts';
-import { inLanguage, isSupported } from '../../src/web/player/support.ts';
+import { pickTextsByLanguage, isBrowserSupported } from '../../src/web/player/support.ts';
 import { root } from '../install.mjs';
 
 type Texts = typeof startTexts;
@@ -58,8 +58,8 @@ export function notStarted(): Plugin {
           join(root, 'src/web/player/startTexts.ts'),
         );
         const chosen = "(/[?&]lang=([a-z]+)/i.exec(location.search) || [])[1] || ''";
-        const texts = call(inLanguage, JSON.stringify(module.startTexts), chosen);
-        const script = call(watchStart, call(isSupported), texts, `'${basename(filename, '.html')}'`);
+        const texts = call(pickTextsByLanguage, JSON.stringify(module.startTexts), chosen);
+        const script = call(watchStart, call(isBrowserSupported), texts, `'${basename(filename, '.html')}'`);
         return html.replace('</title>', () => `</title>\n    <script>${script}</script>`);
       },
     },

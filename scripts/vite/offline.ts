@@ -6,12 +6,12 @@ import { join } from 'node:path';
 import type { Plugin } from 'vite';
 import {
   ASSET_MARK,
-  PARTS_META,
+  LAZY_MODULES_META,
   SINGLE_FILE_META,
   VERSION_META,
   WHOLE_SITE,
 } from '../../src/runs/share/siteFiles.ts';
-import type { Build, Unhashed } from '../../src/web/offline/precache.ts';
+import type { PrecacheManifest, UnhashedFile } from '../../src/web/offline/precache.ts';
 import { root } from '../install.mjs';
 
 const MANIFEST = 'hashslot.webmanifest';
@@ -58,7 +58,7 @@ function writeManifest(): void {
 }
 
 /** The figure and the editor are known by the names of their scripts, and an article by its title. */
-function describe(path: string): Unhashed {
+function describe(path: string): UnhashedFile {
   if (!/\.html?$/.test(path)) return { path, sha256: hash(read(path)).digest('base64') };
   const page = read(path).toString();
   const [text] =
@@ -67,7 +67,7 @@ function describe(path: string): Unhashed {
   return { path, text };
 }
 
-function prepare(): Build {
+function prepare(): PrecacheManifest {
   writeManifest();
   addToPage(
     `link rel="manifest" href="./${MANIFEST}"`,
@@ -77,7 +77,7 @@ function prepare(): Build {
   );
   const assets = filesIn('assets');
   const parts = assets.filter((path) => /^assets\/(?!worker-|embed-).*\.js$/.test(path));
-  addToPage(`meta name="${PARTS_META}" content="${parts.join(' ')}"`);
+  addToPage(`meta name="${LAZY_MODULES_META}" content="${parts.join(' ')}"`);
   const others = [
     MANIFEST,
     'embed.html',

@@ -5,7 +5,7 @@ import process from 'node:process';
 import { keySlot } from '../engine';
 import type { Note as EngineNote } from '../engine/record';
 import { openBridge } from '../node/bridge';
-import type { Opened } from '../node/bridge';
+import type { OpenedBridge } from '../node/bridge';
 import type { FixtureOptions } from '../node/bridge/world';
 import {
   describeHint,
@@ -54,14 +54,14 @@ const DISPOSE: typeof Symbol.asyncDispose = Symbol.asyncDispose ?? Symbol.for('n
 
 type Follower = Parameters<Fixture['notes']>[0];
 
-interface Held {
-  bridge: Opened;
+interface FixtureState {
+  bridge: OpenedBridge;
   readonly isJoined: boolean;
   readonly followers: Set<{ readonly follower: Follower }>;
   /** The notes that `until` has returned. */
   readonly returned: WeakSet<EngineNote>;
   /** The bridges that a reset has ended. */
-  readonly replaced: WeakSet<Opened>;
+  readonly replaced: WeakSet<OpenedBridge>;
   /** The promise of the latest reset or close. These run one after another. */
   changing: Promise<unknown>;
   isClosed: boolean;
@@ -72,7 +72,7 @@ interface Held {
  * system's error when a port is taken. With `port: 0` the system chooses all ports, so that many can run side by side.
  */
 export async function serve(options: FixtureOptions = {}): Promise<Fixture> {
-  const held: Held = {
+  const held: FixtureState = {
     bridge: await openBridge(options, () => null),
     isJoined: options.join !== undefined,
     followers: new Set(),
@@ -111,7 +111,7 @@ export async function serve(options: FixtureOptions = {}): Promise<Fixture> {
   };
 }
 
-function act({ bridge }: Held, given: SpelledAction): number {
+function act({ bridge }: FixtureState, given: SpelledAction): number {
   const action = actionOf(given);
   const read = readAction(action); // the engine trusts the types, and would end the run
   if (isWrongAction(read)) throw new Error(read.wrong);
@@ -123,7 +123,7 @@ function act({ bridge }: Held, given: SpelledAction): number {
   throw new Error(result.error);
 }
 
-function masterOf({ bridge }: Held, key: string | Uint8Array): string {
+function masterOf({ bridge }: FixtureState, key: string | Uint8Array): string {
   if (typeof key !== 'string' && !ArrayBuffer.isView(key))
     throw new RangeError(`masterOf: expected a key, as a string or bytes, not ${String(key)}`);
   const slot = keySlot(Buffer.from(key).toString('latin1'));
@@ -137,9 +137,9 @@ function masterOf({ bridge }: Held, key: string | Uint8Array): string {
  * ended".
  */
 async function skipping<Result>(
-  held: Held,
+  held: FixtureState,
   name: string,
-  skip: (bridge: Opened) => Promise<Result>,
+  skip: (bridge: OpenedBridge) => Promise<Result>,
 ): Promise<Result> {
   const { bridge, isJoined } = held;
   if (isJoined) throw new Error('time cannot be skipped with join, since real servers would stay behind');
@@ -151,13 +151,13 @@ async function skipping<Result>(
   }
 }
 
-function inTurn(held: Held, change: () => Promise<void>): Promise<void> {
+function inTurn(held: FixtureState, change: () => Promise<void>): Promise<void> {
   const done = held.changing.then(change);
   held.changing = done.catch(() => {}); // its caller gets the error
   return done;
 }
 
-async function reset(held: Held): Promise<void> {
+async function reset(held: FixtureState): Promise<void> {
   if (held.isClosed) throw new Error('the simulation has ended');
   held.replaced.add(held.bridge);
   await held.bridge.close();
@@ -165,7 +165,7 @@ async function reset(held: Held): Promise<void> {
   follow(held);
 }
 
-function follow({ bridge, followers }: Held): void {
+function follow({ bridge, followers }: FixtureState): void {
   bridge.notes.follow((note) => {
     for (const { follower } of followers) notify(follower, note);
   });

@@ -6,7 +6,7 @@ import type { Action, Note } from './engine';
 
 export type { NoteType };
 
-type Plain<Value> = Value extends number
+type WidenedNumbers<Value> = Value extends number
   ? number
   : Value extends readonly number[]
     ? readonly number[]
@@ -14,7 +14,9 @@ type Plain<Value> = Value extends number
 type Member<Type, Each = EngineNote> = Each extends { readonly type: infer Types }
   ? Type extends Types
     ? {
-        readonly [Key in keyof Each as Exclude<Key, 'context'>]: Key extends 'type' ? Type : Plain<Each[Key]>;
+        readonly [Key in keyof Each as Exclude<Key, 'context'>]: Key extends 'type'
+          ? Type
+          : WidenedNumbers<Each[Key]>;
       }
     : never
   : never;
@@ -26,12 +28,12 @@ export type NoteOf<Type extends NoteType = NoteType> = Member<Type>;
 export type Time = number | `${number}${'us' | 'ms' | 's' | 'm'}`;
 
 type Share = 'loss' | 'duplicate' | 'reads';
-type Spelled<Each> = Each extends { readonly type: 'cut' }
+type WithSpelledValues<Each> = Each extends { readonly type: 'cut' }
   ? Omit<Each, 'oneWay'> & { readonly oneWay?: boolean }
   : { [Key in keyof Each]: Key extends Share ? Each[Key] | `${number}%` : Each[Key] };
 
 /** An action whose times and shares may be spelled as in the options: '5ms', '10%'. Without `oneWay`, a cut blocks both ways. */
-export type SpelledAction = Spelled<ActionOf<Time>>;
+export type SpelledAction = WithSpelledValues<ActionOf<Time>>;
 
 export interface UntilOptions<Type extends NoteType = NoteType> {
   /** Only a note for which this returns true counts. */

@@ -2,7 +2,7 @@
 // Boundary: node/bridge/skip.ts lets the time pass.
 import type { Note } from '../engine/record';
 import type { ServerView, Survey } from '../engine/survey/view';
-import type { Opened } from '../node/bridge';
+import type { OpenedBridge } from '../node/bridge';
 import { isNoteType } from '../runs/transcript/notes';
 import { printTime } from '../runs/transcript/quantities';
 import type { NoteOf, NoteType, UntilOptions } from './served';
@@ -11,21 +11,21 @@ import { microsecondsOf } from './spelling';
 /** How long after a failover the others may take to agree. Sentinels tell each other every 2 s. */
 const AGREEMENT_US = 3_000_000;
 /** How often agreement is checked. A survey after every event would be too slow. */
-const LOOK_EVERY_US = 5000;
+const CHECK_EVERY_US = 5000;
 
 const ANY = (): boolean => true;
 
-export type Wanted<Type extends NoteType> = UntilOptions<Type> | UntilOptions<Type>['where'];
+export type UntilArgument<Type extends NoteType> = UntilOptions<Type> | UntilOptions<Type>['where'];
 
 /**
  * Skips time up to a matching note and returns it, or throws with the likely reasons. `returned` has the
  * notes that earlier calls have returned.
  */
 export async function until<Type extends NoteType>(
-  bridge: Opened,
+  bridge: OpenedBridge,
   returned: WeakSet<Note>,
   type: Type,
-  wanted: Wanted<Type>,
+  wanted: UntilArgument<Type>,
 ): Promise<NoteOf<Type>> {
   if (!isNoteType(type)) throw new RangeError(`until: there is no note ${type}`);
   const { deployment } = bridge.config;
@@ -61,7 +61,7 @@ function answerOf(answer: unknown): boolean {
   return Boolean(answer);
 }
 
-function readWanted<Type extends NoteType>(wanted: Wanted<Type> = {}): Required<UntilOptions<Type>> {
+function readWanted<Type extends NoteType>(wanted: UntilArgument<Type> = {}): Required<UntilOptions<Type>> {
   if (typeof wanted === 'function') return readWanted({ where: wanted });
   if (typeof wanted !== 'object' || wanted === null)
     throw new RangeError(`until: expected a function or { where, within }, not ${String(wanted)}`);
@@ -73,12 +73,12 @@ function readWanted<Type extends NoteType>(wanted: Wanted<Type> = {}): Required<
 }
 
 /** The notes that are still kept, from that number on. */
-function* notesFrom({ notes }: Opened, first: number): Generator<Note> {
+function* notesFrom({ notes }: OpenedBridge, first: number): Generator<Note> {
   for (let note = notes.from(first); note !== null; note = notes.from(note.n + 1)) yield note;
 }
 
 /** Whether this is another sentinel's note of a failover that has been returned. */
-function repeats(bridge: Opened, returned: WeakSet<Note>, note: Note): boolean {
+function repeats(bridge: OpenedBridge, returned: WeakSet<Note>, note: Note): boolean {
   if (note.type !== '+switch-master') return false;
   let isReturned = false;
   for (const earlier of notesFrom(bridge, 1)) {
@@ -93,13 +93,13 @@ function repeats(bridge: Opened, returned: WeakSet<Note>, note: Note): boolean {
  * Skips time until the others agree with a failover. Until then, they refuse clients or send them to the old
  * master.
  */
-async function skipToAgreement(bridge: Opened, note: Note): Promise<void> {
+async function skipToAgreement(bridge: OpenedBridge, note: Note): Promise<void> {
   const leftUs = note.at + AGREEMENT_US - bridge.now();
   if (leftUs <= 0) return;
   const informed = new Set([note.process]);
   const seen = { next: Number(note.n), at: -Infinity, isAgreed: false };
   const isAgreed = (): boolean => {
-    if (seen.isAgreed || bridge.now() < seen.at + LOOK_EVERY_US) return seen.isAgreed;
+    if (seen.isAgreed || bridge.now() < seen.at + CHECK_EVERY_US) return seen.isAgreed;
     for (const later of notesFrom(bridge, seen.next)) {
       if (later.type === 'slotsUpdated' && later.owner === note.process) informed.add(later.process);
       seen.next = later.n + 1;
@@ -132,7 +132,7 @@ const inTouch =
 
 /** Returns phrases for the error message that say why notes of the awaited type did not count. */
 function passedOver(
-  bridge: Opened,
+  bridge: OpenedBridge,
   returned: WeakSet<Note>,
   type: NoteType,
   { from, hasWhere }: { from: number; hasWhere: boolean },
@@ -153,7 +153,7 @@ const OF_SENTINELS = /^(?:[+-]|downReported$|leaderVoteReceived$)/;
 const OF_CLUSTER =
   /^(?:p?fail(?:Cleared|ureReported)?$|demoted$|cluster|election|vote|slot|epoch|manualFailover)/;
 
-function obstacles(bridge: Opened, type: NoteType): string[] {
+function obstacles(bridge: OpenedBridge, type: NoteType): string[] {
   const { nodes, sentinels, outlook } = bridge.survey();
   if (OF_SENTINELS.test(type) && sentinels.length === 0) return ['only sentinels have this note'];
   if (OF_CLUSTER.test(type) && bridge.config.deployment !== 'cluster')

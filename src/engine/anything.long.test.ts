@@ -26,7 +26,7 @@ const said = {
 };
 
 /** What can be done in that world, one thing after the other. */
-function stepsIn({ deployment }: (typeof worlds)[number], { ids, names, ports }: Known) {
+function stepsIn({ deployment }: (typeof worlds)[number], { ids, names, ports }: KnownArguments) {
   const hosts = fc.constantFrom('127.0.0.1', '127.0.0.1', '127.0.0.1', 'localhost', '::1', '');
   const places: Record<string, fc.Arbitrary<string>> = {
     H: hosts,
@@ -62,7 +62,7 @@ function stepsIn({ deployment }: (typeof worlds)[number], { ids, names, ports }:
   return fc.array(fc.record({ action, wait: fc.nat(150) }), { minLength: 100, maxLength: 100 });
 }
 
-interface Known {
+interface KnownArguments {
   readonly ids: readonly string[];
   readonly names: readonly string[];
   readonly ports: readonly string[];

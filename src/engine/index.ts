@@ -11,7 +11,7 @@ export { promises } from './checkers/promises';
 export { historyOf, service, whatIsWrongAtRest } from './survey/observers';
 export type { Service } from './survey/observers';
 export { ConfigRefusal, create } from './create';
-export type { Checkpoint, CreateOptions, Seen, Simulation } from './simulation';
+export type { Checkpoint, CreateOptions, ReadableRun, Simulation } from './simulation';
 export type * from './record';
 export { selfWatchers } from './checkers/watchers';
 export { overLiveConnection } from './actions/connection';
@@ -37,7 +37,7 @@ export { canCopy, canStartOn } from './versions';
 export type { Traits, Version } from './versions';
 export type { BusMessage } from './cluster/messages';
 export type { ServerMessage } from './server/messages';
-export { crc16, hashedPart, keySlot } from './server/keyspace/slot';
+export { crc16, hashedRange, keySlot } from './server/keyspace/slot';
 export type { TypeName, Value } from './server/keyspace/value';
 export {
   elementsOf,
@@ -47,7 +47,7 @@ export {
   programWritesTo,
   storedAt,
 } from './insight/keyCopies';
-export type { KeyCopy, Stored } from './insight/keyCopies';
+export type { KeyCopy, StoredKeyValue } from './insight/keyCopies';
 export { processStateOf } from './insight/processState';
 export type { ProcessState } from './insight/processState';
 export { redacted } from './server/clients/redacted';
@@ -57,7 +57,7 @@ export { sha1 } from './server/scripts/sha1';
 export { readSpec } from './server/specs/parse';
 export { stuckRequest } from './survey/pending';
 export { waitTotalsOf } from './survey/commandWaits';
-export type { Opening, SlotSync, SyncStep } from './cluster/migration/link';
+export type { OpeningRequest, SlotSync, SyncStep } from './cluster/migration/link';
 export { createPlacementReader } from './survey/placement';
 export { strainsIn } from './survey/load/shortage';
 export { slotTableOf } from './survey/slotTables';

@@ -41,14 +41,17 @@ const BUS_OFFSET = 10_000;
 /** What a caller may leave out. */
 export type GivenServer = Pick<PlacedServer, 'name'> & Partial<PlacedServer>;
 
-interface Usual {
+interface ServerDefaults {
   readonly ip: string;
   readonly port: number;
   readonly deployment: string;
 }
 
 /** Fills in what is missing, and returns the first mistake. */
-export function parseServers(given: readonly unknown[], usual: Usual): readonly PlacedServer[] | ConfigError {
+export function parseServers(
+  given: readonly unknown[],
+  usual: ServerDefaults,
+): readonly PlacedServer[] | ConfigError {
   const servers: PlacedServer[] = [];
   for (const each of given) {
     const server = complete(each, servers, usual);
@@ -67,7 +70,11 @@ const wrong = (name: unknown, what: string, value: unknown, allowed: string): Co
 const isWhole = (value: unknown, min: number, max: number): value is number =>
   Number.isInteger(value) && (value as number) >= min && (value as number) <= max;
 
-function complete(given: unknown, before: readonly PlacedServer[], usual: Usual): PlacedServer | ConfigError {
+function complete(
+  given: unknown,
+  before: readonly PlacedServer[],
+  usual: ServerDefaults,
+): PlacedServer | ConfigError {
   if (typeof given !== 'object' || given === null)
     return wrong('a server', 'is', given, 'an object with a name');
   const { name, ip, port, bus, master, slots, epoch, zone, host, parameters } = {
@@ -101,19 +108,22 @@ function complete(given: unknown, before: readonly PlacedServer[], usual: Usual)
   return { name, ip, port, bus: busPort, master, slots, epoch, zone, host, parameters, ...optional };
 }
 
-const MOST_UNLINKED = 1_000_000_000;
+const MAX_UNLINKED_S = 1_000_000_000;
 
-type Optional = Pick<PlacedServer, 'unlinked' | 'full' | 'version'>;
+type OptionalServerFields = Pick<PlacedServer, 'unlinked' | 'full' | 'version'>;
 
 /**
  * Checks a server's optional fields, and returns only those that are given, so that a list without them stays
  * the same.
  */
-function optionalOf({ unlinked, full, version }: Optional, name: string): Optional | ConfigError {
+function optionalOf(
+  { unlinked, full, version }: OptionalServerFields,
+  name: string,
+): OptionalServerFields | ConfigError {
   if (version !== undefined && !isVersion(version))
     return wrong(name, 'version', version, versions.join(' or '));
-  if (unlinked !== undefined && unlinked !== 'never' && !isWhole(unlinked, 0, MOST_UNLINKED))
-    return wrong(name, 'unlinked', unlinked, `0 to ${MOST_UNLINKED} seconds, or never`);
+  if (unlinked !== undefined && unlinked !== 'never' && !isWhole(unlinked, 0, MAX_UNLINKED_S))
+    return wrong(name, 'unlinked', unlinked, `0 to ${MAX_UNLINKED_S} seconds, or never`);
   if (full !== undefined && !isWhole(full, 1, Number.MAX_SAFE_INTEGER))
     return wrong(name, 'full', full, '1 or more bytes');
   return {
@@ -126,7 +136,10 @@ function optionalOf({ unlinked, full, version }: Optional, name: string): Option
 const isRange = (range: unknown): boolean =>
   Array.isArray(range) && isWhole(range[0], 0, LAST_SLOT) && isWhole(range[1], range[0], LAST_SLOT);
 
-const defaults = (before: readonly PlacedServer[], { ip, port }: Usual): Omit<PlacedServer, 'name'> => ({
+const defaults = (
+  before: readonly PlacedServer[],
+  { ip, port }: ServerDefaults,
+): Omit<PlacedServer, 'name'> => ({
   ip,
   port: port + before.length,
   bus: 0,

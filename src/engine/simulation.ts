@@ -14,7 +14,7 @@ import type { Config } from './config';
 import { copy } from './kernel/copy';
 import { createLoop } from './kernel/loop';
 import type { Loop } from './kernel/loop';
-import type { Behaviours, Held, Watch } from './kernel/watch';
+import type { Behaviours, RunHolder, Watch } from './kernel/watch';
 import type { NoteBody, NoteNumber } from './kernel/process';
 import { combine } from './kernel/random';
 import { type RunState, processAtIndex } from './kernel/state';
@@ -50,7 +50,7 @@ export interface Checkpoint {
 }
 
 /** What a reader of the run gets. Readers must not change it. */
-export interface Seen {
+export interface ReadableRun {
   readonly run: RunState;
   readonly config: Config;
 }
@@ -82,7 +82,7 @@ export interface Simulation {
   /** What clients get now, and for how long they got nothing. */
   service(): Service;
   /** Hands the run to a pure reader: see insight/. */
-  read<T>(reader: (seen: Seen) => T): T;
+  read<T>(reader: (seen: ReadableRun) => T): T;
   /** What has become of all writes so far. */
   ledger(): LedgerTotals;
   /** Some rows of the ledger, in the order of acknowledgement. */
@@ -109,7 +109,7 @@ export interface CreateOptions {
 export function begin(first: Config, seed: number, kinds: Behaviours, options: CreateOptions): Simulation {
   const watch: Watch = { note: null, sent: null, handled: null };
   const loopOf = (run: RunState): Loop => createLoop({ run }, kinds, watch);
-  const held: Held = { run: buildWorld(first, seed, loopOf) };
+  const held: RunHolder = { run: buildWorld(first, seed, loopOf) };
   const loop = createLoop(held, kinds, watch);
   const observers = createObservers(held, loop, first, options.checkers ?? null);
   const config = (): Config => configNow(held.run, first);
@@ -178,7 +178,7 @@ type Readers = Pick<
   | 'hash'
 >;
 
-const readersOf = (held: Held, config: () => Config): Readers => ({
+const readersOf = (held: RunHolder, config: () => Config): Readers => ({
   survey: () => survey(held.run, config()),
   data: (servers) => dataOf(held.run, servers),
   flights: () => flightsIn(held.run),
@@ -192,7 +192,7 @@ const readersOf = (held: Held, config: () => Config): Readers => ({
   hash: () => hash(held.run),
 });
 
-function labOn(held: Held, watch: Watch, host: LabHost): Lab {
+function labOn(held: RunHolder, watch: Watch, host: LabHost): Lab {
   const lab = createLab(held, host);
   watch.system = (caller) => lab.systemFor(caller);
   return lab;
@@ -229,7 +229,7 @@ function hostFor(
  */
 const stepping =
   (
-    held: Held,
+    held: RunHolder,
     loop: Loop,
     doNow: (action: Action, actor: Actor) => Refusal,
     lab: Lab | null,
@@ -264,7 +264,12 @@ const earliest = (event: Instant | null, chaos: RunState['chaos']): Instant | nu
   chaos === null || (event !== null && event <= chaos.dueAt) ? event : (chaos.dueAt as Instant);
 
 /** Connects the loop's watch with the observers, the logs and the listener. Notes and flights are built only if they are listened to. */
-function listening(held: Held, watch: Watch, observers: Observers, lab: Lab | null): Simulation['listen'] {
+function listening(
+  held: RunHolder,
+  watch: Watch,
+  observers: Observers,
+  lab: Lab | null,
+): Simulation['listen'] {
   const logs = createLogWriter(held);
   watch.handled = observers.onHandled;
   return (listener) => {

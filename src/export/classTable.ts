@@ -1,11 +1,11 @@
 // What a class has handed in, who is missing and how each question went, as tables: for the page, a spreadsheet and the command line.
 // Boundary: words come from i18n.
 import type { ClassTexts } from '../i18n';
-import type { Unlinked } from '../lessons/class/owners';
+import type { LineWithoutLink } from '../lessons/class/owners';
 import { matchOf, missingIn } from '../lessons/class/roster';
 import type { Roster, Student } from '../lessons/class/roster';
 import type { LessonTally } from '../lessons/class/tally';
-import type { Judged, Row } from '../lessons/class/verdict';
+import type { JudgedWork, Row } from '../lessons/class/verdict';
 import { toCsv } from '../runs/share/csv';
 
 const allColumns = ['row', 'beside', 'lesson', 'goal', 'predictions', 'actions', 'seed', 'remarks'] as const;
@@ -58,7 +58,7 @@ export function linesOf(
   rows: readonly Row[],
   texts: ClassTexts,
   students: readonly Student[] | undefined,
-  lessonTitle: (verdict: Judged) => string,
+  lessonTitle: (verdict: JudgedWork) => string,
 ): readonly Cells[] {
   const titles = rows.map(({ verdict }) => (verdict.kind === 'judged' ? lessonTitle(verdict) : ''));
   const isMixed = new Set(titles.filter(Boolean)).size > 1;
@@ -95,7 +95,7 @@ export const isUnclear = (rows: readonly Row[], { students = [] }: Roster): bool
 /** A row for each listed student and each run of numbers without a link, and for each line of the list that has none. */
 export function missingCells(
   rows: readonly Row[],
-  unlinked: readonly Unlinked[],
+  unlinked: readonly LineWithoutLink[],
   roster: Roster,
   { owner }: ClassTexts,
 ): readonly Cells[] {

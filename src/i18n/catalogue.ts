@@ -11,7 +11,7 @@ import type { InitialKeysTexts } from './initialKeys';
 import type { LabTexts } from './lab';
 import type { Labels } from './labels';
 import type { OfferTexts } from './offers';
-import type { Said, Situation, SituationOf } from './situation';
+import type { HeadlineText, Situation, SituationOf } from './situation';
 import type { StageTexts } from './stage';
 import type { Text } from './text';
 import type { Language } from '../runs/share/languages';
@@ -24,7 +24,7 @@ import type { TopicTexts } from './topics';
 import type { TrafficTexts } from './traffic';
 import type { LearnTexts } from './learn';
 import type { NetworkTexts } from './network';
-import type { Reading } from './reading';
+import type { ReadingTexts } from './reading';
 import type { ScenarioTexts } from './scenarios';
 import type { SequenceTexts } from './sequence';
 import type { ShareTexts } from './share';
@@ -93,7 +93,7 @@ export type SentinelNoteType = Extract<
 >;
 
 export type SituationTexts = {
-  readonly [K in Situation['type']]: (situation: SituationOf<K>) => Said;
+  readonly [K in Situation['type']]: (situation: SituationOf<K>) => HeadlineText;
 };
 
 export interface Catalogue {
@@ -124,7 +124,7 @@ export interface Catalogue {
   readonly traffic: TrafficTexts;
   readonly learn: LearnTexts;
   readonly network: NetworkTexts;
-  readonly reading: Reading;
+  readonly reading: ReadingTexts;
   readonly sequence: SequenceTexts;
   readonly share: ShareTexts;
   readonly slots: SlotTexts;

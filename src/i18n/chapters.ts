@@ -5,7 +5,7 @@ import type { Inheritance } from '../engine/record';
 import type { Course } from './course';
 import type { NoteContext } from '../engine/record';
 import type { UnfitReplica } from '../engine/record';
-import type { Ending, LossReason, PastCondition } from '../engine/survey/view';
+import type { ExitActivity, LossReason, PastCondition } from '../engine/survey/view';
 import type { GrowthSummary } from './growth';
 import type { LoadSummary } from './load';
 import type { MigrationSummary } from './migration';
@@ -25,25 +25,25 @@ export type StartKind =
   | 'oneReplica'
   | 'standalone';
 
-export interface Opening {
+export interface OpeningText {
   readonly title: string;
   readonly line: string;
 }
 
 /** What a person, chaos or the preset did to processes. */
-export type Did = 'killed' | 'unplugged' | 'frozen' | 'thawed' | 'restarted' | 'emptied';
+export type ProcessEvent = 'killed' | 'unplugged' | 'frozen' | 'thawed' | 'restarted' | 'emptied';
 /** How redis-cli --cluster fix has ended. */
 export type FixOutcome = 'finished' | 'failed' | 'harmless';
-export type By = 'you' | 'chaos' | 'world';
+export type ChapterActor = 'you' | 'chaos' | 'world';
 
 /** A list of more names than this may be incomplete, so a text names the first ones "and others". */
-export const MOST_NAMES = 4;
+export const MAX_LISTED_NAMES = 4;
 
 /**
  * The nodes whose cluster state is `fail`. The chapter has the time of the `first`, which is null if all
  * began at once.
  */
-interface Refusing {
+interface RefusingNodes {
   readonly nodes: readonly string[];
   readonly first: string | null;
   readonly refusesReads: boolean;
@@ -52,9 +52,9 @@ interface Refusing {
 export type ChapterSummary =
   | {
       readonly type: 'action';
-      readonly did: Did;
+      readonly did: ProcessEvent;
       readonly who: readonly string[];
-      readonly by: By;
+      readonly by: ChapterActor;
       readonly hasMoved: boolean;
       /** The name of the version as which they came back, if that is another one. */
       readonly version?: string;
@@ -75,11 +75,11 @@ export type ChapterSummary =
       readonly node: string;
       readonly how: 'shutdown' | 'crash' | 'unreadable';
       /** The process is not gone yet. */
-      readonly ending?: Ending;
+      readonly ending?: ExitActivity;
       readonly isPlanned?: true;
     }
-  | ({ readonly type: 'cut'; readonly by: By } & Cut)
-  | { readonly type: 'healed'; readonly by: By; readonly isWhole: boolean }
+  | ({ readonly type: 'cut'; readonly by: ChapterActor } & Cut)
+  | { readonly type: 'healed'; readonly by: ChapterActor; readonly isWhole: boolean }
   | { readonly type: 'repointed'; readonly node: string }
   /** Any other action: the text of its note is used. */
   | { readonly type: 'did'; readonly outcome: FixOutcome | null; readonly isScripted?: true }
@@ -172,8 +172,8 @@ export type ChapterSummary =
   /**
    * Nodes that see no majority. `overAt` is when the last stopped refusing, in µs, or null if one died first.
    */
-  | ({ readonly type: 'minority'; readonly overAt?: number | null } & Refusing)
-  | ({ readonly type: 'uncovered'; readonly overAt?: null } & Refusing)
+  | ({ readonly type: 'minority'; readonly overAt?: number | null } & RefusingNodes)
+  | ({ readonly type: 'uncovered'; readonly overAt?: null } & RefusingNodes)
   /** Masters that saw no majority and went on refusing after clients had followed a failover, or the nodes of an `uncovered` chapter. */
   | { readonly type: 'resumed'; readonly nodes: readonly string[]; readonly why: 'minority' | 'uncovered' }
   | {
@@ -297,7 +297,7 @@ export type ChapterSummary =
       readonly slot: number | null;
       readonly reply: string | null;
       readonly gaveUp: 'timeout' | 'closed' | 'refused' | 'unreachable' | null;
-      readonly by: By;
+      readonly by: ChapterActor;
     })
   | {
       readonly type: 'redirected';
@@ -325,7 +325,7 @@ export type SummaryType = ChapterSummary['type'];
 export type SummaryOf<K extends SummaryType> = Extract<ChapterSummary, { readonly type: K }>;
 
 /** A step of the story that is still to come. The page shows it in grey. */
-export type Ahead =
+export type UpcomingStep =
   | 'killMaster'
   | 'killReplica'
   | 'suspect'
@@ -346,7 +346,7 @@ export type Ahead =
   | 'restart';
 
 /** Why a step of the story will not come, with the numbers of the rule that prevents it. */
-export interface Never {
+export interface BlockedStep {
   readonly why:
     | 'nobodyLeft'
     | 'noMajority'
@@ -378,12 +378,12 @@ export interface ChapterTexts {
     };
   };
   readonly operatorOutcomes: Readonly<Record<FixOutcome, string>>;
-  readonly ahead: Readonly<Record<Ahead, string>>;
+  readonly ahead: Readonly<Record<UpcomingStep, string>>;
   readonly never: Readonly<
-    Record<Never['why'], (never: Never) => { readonly title: string; readonly line: string }>
+    Record<BlockedStep['why'], (never: BlockedStep) => { readonly title: string; readonly line: string }>
   >;
   /** The first chapter: the world at its start. */
-  readonly start: Readonly<Record<StartKind, Opening>>;
+  readonly start: Readonly<Record<StartKind, OpeningText>>;
   /** An instant of the run: 8.6 s, 1:05. */
   readonly at: (us: number) => string;
   /** The button that plays again from just before the last action. */

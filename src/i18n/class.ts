@@ -1,7 +1,7 @@
 // The shape of a language's texts for classes: the student's number, handing in a run, and the table of what a class has handed in.
-import type { Judged, Remark, WorkVerdict } from '../lessons/class/verdict';
+import type { JudgedWork, Remark, WorkVerdict } from '../lessons/class/verdict';
 
-export type Unjudged = Exclude<WorkVerdict, { readonly kind: 'judged' }>;
+export type UnjudgedVerdict = Exclude<WorkVerdict, { readonly kind: 'judged' }>;
 
 export interface ClassTexts {
   /** The number that the teacher has given to the student, and who is using this browser. */
@@ -109,9 +109,9 @@ export interface ClassTexts {
     readonly seed: string;
     readonly remarks: string;
   };
-  readonly goal: Readonly<Record<Judged['goal'], string>>;
+  readonly goal: Readonly<Record<JudgedWork['goal'], string>>;
   readonly predictions: (right: number, all: number) => string;
-  readonly unjudged: (verdict: Unjudged) => string;
+  readonly unjudged: (verdict: UnjudgedVerdict) => string;
   /** The text of a remark on a row. `lesson` is the name of the row's lesson. */
   readonly remark: (remark: Remark, lesson: string) => string;
 }

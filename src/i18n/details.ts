@@ -1,5 +1,5 @@
 // The shape of a language's texts for the details of a node, a link or a message. Boundary: types only.
-import type { Held, SeenConnection } from '../engine';
+import type { HealthOpinion, SeenConnection } from '../engine';
 import type { Blocker, SentinelView, ServerView } from '../engine/survey/view';
 import type { Status, WatchStatus } from './stage';
 
@@ -120,7 +120,7 @@ export interface DetailsTexts {
     readonly who: string;
     readonly nobodySuspects: string;
     /** The text in a cell of the matrix: what one process believes of another. */
-    readonly held: Readonly<Record<Held, string>>;
+    readonly held: Readonly<Record<HealthOpinion, string>>;
     readonly disputes: string;
     readonly agree: string;
     readonly nobody: string;
@@ -129,7 +129,7 @@ export interface DetailsTexts {
       Record<'slots' | 'state' | 'role' | 'clusterState' | 'epoch', (about: string) => string>
     >;
     /** What one process believes of another, worded for a sentence. */
-    readonly states: Readonly<Record<Held, string>>;
+    readonly states: Readonly<Record<HealthOpinion, string>>;
   };
   readonly wire: {
     readonly none: string;

@@ -6,7 +6,7 @@ import type { Config } from '../engine/config';
  * The actions that are no verb of a transcript: a line writes them with another word, or only a recording has
  * them.
  */
-type Unwritten =
+type UnlistedActionName =
   | 'command'
   | 'operate'
   | 'type'
@@ -18,7 +18,7 @@ type Unwritten =
 
 /** The first word of a line. The compiler asks for a text for each new action. */
 export type Verb =
-  | Exclude<keyof typeof actionTable, Unwritten>
+  | Exclude<keyof typeof actionTable, UnlistedActionName>
   | ('client' | 'node' | 'operator' | 'terminal' | 'run' | 'mark' | 'at' | 'server');
 
 export type Setting = Exclude<

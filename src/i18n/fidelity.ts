@@ -22,7 +22,7 @@ export const leftOutCommands = leftOut.join(', ');
 
 type Milestones = Readonly<Record<string, { readonly runs: number; readonly median: number }>>;
 
-interface Measured {
+interface MeasuredMilestones {
   readonly real: Milestones;
   readonly simulated: Milestones;
 }
@@ -55,7 +55,7 @@ const sentinelEvents = {
 
 function group(
   caption: (runs: number) => string,
-  { real, simulated }: Measured,
+  { real, simulated }: MeasuredMilestones,
   names: Readonly<Record<string, string>>,
 ): TimesGroup {
   const ms = (from: Milestones, what: string): string => (from[what]?.median ?? NaN).toLocaleString('en-US');

@@ -20,9 +20,11 @@ export const secondsAndTenths = (us: number): string => (Math.floor(us / 100_000
 
 /** Formats a speed in virtual seconds per real second: 1/100k×, 1/50×, 1×, 100×. */
 export const speedText = (speed: number): string =>
-  speed >= 1 ? `${Number(speed.toPrecision(2))}×` : `1/${part(Number((1 / speed).toPrecision(2)))}×`;
+  speed >= 1
+    ? `${Number(speed.toPrecision(2))}×`
+    : `1/${denominatorText(Number((1 / speed).toPrecision(2)))}×`;
 
-const part = (n: number): string => (n < 10_000 ? String(n) : `${n / 1000}k`);
+const denominatorText = (n: number): string => (n < 10_000 ? String(n) : `${n / 1000}k`);
 
 /** Formats slots as Redis writes them, 0-5460 or 0-5460,9000, but with an en dash. */
 export const slotsText = (slots: string): string => slots.replaceAll('-', '–').replaceAll(',', ', ');

@@ -1,6 +1,6 @@
 // What is said of a world that gets sentinels or becomes a cluster. Boundary: types only.
 import type { Note } from '../engine';
-import type { Said } from './situation';
+import type { HeadlineText } from './situation';
 
 export type ConversionStep = Extract<Note, { readonly type: 'conversionStep' }>['step'];
 
@@ -24,7 +24,7 @@ export type GrowthSummary = { readonly type: 'growth'; readonly node: string } &
 
 export interface GrowthTexts {
   /** The text of a step, for the headline and for the story. */
-  readonly steps: (of: GrowthSummary) => Said;
+  readonly steps: (of: GrowthSummary) => HeadlineText;
   /** Says in the menu of the "+" why a step is missing. */
   readonly refused: (why: string) => string;
 }

@@ -6,7 +6,7 @@ import type { ServerView } from '../engine/survey/view';
 import type { ShareRefusal } from '../runs/share/refusal';
 import { actionNotes } from '../runs/transcript/testdata/anyAction';
 import type { Catalogue } from './index';
-import type { Standing, StateKind } from './stage';
+import type { ServerRoleLabel, StateKind } from './stage';
 import { clock, english, languageFor, loadCatalogue, noteText, plain, speedText, stamp } from './index';
 import { josa } from './josa';
 import { whoOf } from './who';
@@ -179,13 +179,18 @@ describe('a node in words', () => {
     );
   });
 
-  const told = ({ stage }: Catalogue, some: Partial<ServerView>, standing: Standing, kind: StateKind) => {
+  const told = (
+    { stage }: Catalogue,
+    some: Partial<ServerView>,
+    standing: ServerRoleLabel,
+    kind: StateKind,
+  ) => {
     const whole = { ...node, zone: null, ...some };
     const metrics = { ...status, kind, lag: 0, behind: 2_100_000, doubt: { have: 1, need: 2 } };
     return [stage.role(whole, standing), stage.state(whole, metrics)[0] ?? ''].join(' | ');
   };
   const replica = { name: 'n4', role: 'replica', master: 'n1', slots: [] } as const;
-  test.each<[Partial<ServerView>, Standing, StateKind, string, string]>([
+  test.each<[Partial<ServerView>, ServerRoleLabel, StateKind, string, string]>([
     [{}, 'master', 'serves', 'master | slots 0–5460', '마스터 | 슬롯 0–5460'],
     [replica, 'replica', 'up', 'replica of n1 | ', 'n1의 레플리카 | '],
     [replica, 'replica', 'behind', 'replica of n1 | 2 s behind', 'n1의 레플리카 | 2초 뒤처짐'],

@@ -13,14 +13,22 @@ export type { CompareTexts } from './compare';
 export type { DetailsSection, DetailsTexts } from './details';
 export type { Labels } from './labels';
 export type { PresetName } from '../runs/share/scenarios';
-export type { OfferGroup, OfferKind, OfferTexts, Offered } from './offers';
+export type { OfferGroup, OfferKind, OfferTexts, OfferValues } from './offers';
 export { offerGroups } from './offers';
 export { deployments } from './slotless';
 export type { LearnTexts } from './learn';
 export type { ShareTexts } from './share';
 export type { NetworkTexts } from './network';
 export type { Outage } from './outage';
-export type { Away, Cost, CutLine, Refused, Returning, Said, Situation } from './situation';
+export type {
+  AbsenceReason,
+  Cost,
+  CutLine,
+  RefusedRequests,
+  ReturnPhase,
+  HeadlineText,
+  Situation,
+} from './situation';
 export type { SlotlessSituation, SlotlessSituationTexts } from './slotlessSituation';
 export type { SlotTexts } from './slots';
 export type { StageTexts } from './stage';

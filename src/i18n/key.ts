@@ -1,6 +1,6 @@
 // Texts about the followed key. Keys and values are given as they are shown: shortened, and values with their quotes.
 import type { Course } from './course';
-import type { Said } from './situation';
+import type { HeadlineText } from './situation';
 
 /** The value of a key on a server; null if it has none. */
 export interface Copy {
@@ -17,19 +17,19 @@ export interface Spread {
   readonly odd: Copy | null;
 }
 
-interface Held extends Spread {
+interface HeldKey extends Spread {
   readonly key: string;
   readonly value: string;
   readonly slot: number | null;
 }
 
-interface Acknowledged {
+interface WriteAcknowledgement {
   /** The reply was OK. INCR, HSET and others answer with a number. */
   readonly isOk: boolean;
 }
 
 /** A write that the key's master lacks: `by` acknowledged the write of `value`, and the master has `now`. */
-interface Missing extends Acknowledged {
+interface MissingKeyWrite extends WriteAcknowledgement {
   readonly key: string;
   readonly by: string;
   /** The written value, or null for a deletion. */
@@ -44,7 +44,7 @@ interface Missing extends Acknowledged {
 }
 
 /** The writes of real programs that the key's master lacks. */
-export interface Lacked {
+export interface LackedWrites {
   readonly client: string | null;
   /** The servers that acknowledged the writes, and the times of the first and the last write, in µs. */
   readonly by: readonly string[];
@@ -57,37 +57,37 @@ export interface Lacked {
   readonly isPartial: boolean;
 }
 
-interface Bereft {
-  readonly lacked?: Lacked | undefined;
+interface WithLackedWrites {
+  readonly lacked?: LackedWrites | undefined;
 }
 
 export interface KeyNewsFields {
   /** The person's last command has set the key. */
-  readonly set: Held;
-  readonly holds: Held & Bereft;
+  readonly set: HeldKey;
+  readonly holds: HeldKey & WithLackedWrites;
   /** The master acknowledged the person's write, and the replica `node` has `old`. */
-  readonly behind: KeyNewsFields['stale'] & Acknowledged;
+  readonly behind: KeyNewsFields['stale'] & WriteAcknowledgement;
   /** The person has read the value `old` from the replica `node`. */
-  readonly stale: Held & { readonly node: string; readonly old: string | null };
-  readonly rivals: Pick<Missing, 'key' | 'master' | 'now'> & Copy;
-  readonly promoted: Held;
-  readonly loaded: Held;
-  readonly lost: Missing;
+  readonly stale: HeldKey & { readonly node: string; readonly old: string | null };
+  readonly rivals: Pick<MissingKeyWrite, 'key' | 'master' | 'now'> & Copy;
+  readonly promoted: HeldKey;
+  readonly loaded: HeldKey;
+  readonly lost: MissingKeyWrite;
   /** The value may still be somewhere, but not on the key's master. */
-  readonly missed: Missing;
+  readonly missed: MissingKeyWrite;
   /** The master lacks the write of a script that has failed. */
-  readonly undone: Pick<Missing, 'key' | 'master' | 'now'>;
-  readonly expired: Pick<Held, 'key' | 'master'>;
+  readonly undone: Pick<MissingKeyWrite, 'key' | 'master' | 'now'>;
+  readonly expired: Pick<HeldKey, 'key' | 'master'>;
   /** `node` has evicted the key, as its master. */
-  readonly evicted: Pick<Held, 'key' | 'master'> & Pick<Copy, 'node'>;
-  readonly absent: Pick<Held, 'key' | 'master' | 'slot' | 'odd'> & Bereft;
+  readonly evicted: Pick<HeldKey, 'key' | 'master'> & Pick<Copy, 'node'>;
+  readonly absent: Pick<HeldKey, 'key' | 'master' | 'slot' | 'odd'> & WithLackedWrites;
 }
 
 export type KeyNewsType = keyof KeyNewsFields;
 export type KeyNews = { [K in KeyNewsType]: { readonly type: K } & KeyNewsFields[K] }[KeyNewsType];
 
 /** A headline about the followed key. `aside` is one sentence, for the line below another headline. */
-export interface KeySaid extends Said {
+export interface KeyHeadlineText extends HeadlineText {
   readonly aside?: string | undefined;
 }
 
@@ -101,7 +101,7 @@ export interface Answer {
 }
 
 /** What the slots of its keys mean for the person's last command. Keys are text. */
-export interface Routing {
+export interface CommandRouting {
   readonly type: 'placed' | 'tagged' | 'several' | 'together' | 'crossSlot' | 'tryAgain';
   /** The server that has answered, or else the slot's owner. */
   readonly node: string;
@@ -114,12 +114,12 @@ export interface Routing {
   readonly other: string;
 }
 
-interface Told {
+interface KeyChapterText {
   readonly title: string;
   readonly line: string;
 }
 
-interface Written {
+interface KeyWriteValues {
   readonly key: string;
   readonly value: string;
   readonly node: string;
@@ -129,7 +129,7 @@ interface Written {
  * The values of the chapter in which `node` said OK to a SET. Its running replicas are listed by whether it
  * sent them the write at that time.
  */
-export interface SetChapter extends Written, Course {
+export interface SetChapter extends KeyWriteValues, Course {
   readonly slot: number | null;
   readonly sentTo: readonly string[];
   readonly notSentTo: readonly string[];
@@ -152,21 +152,25 @@ export interface KeyTexts {
     readonly curlyQuotes: string;
     readonly needsTerminal: (command: string) => string;
   };
-  readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeySaid };
-  readonly routing: Readonly<Record<Routing['type'], (routing: Routing) => Said>>;
-  readonly answers: Readonly<Record<Answer['type'], (answer: Answer) => Said>>;
+  readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeyHeadlineText };
+  readonly routing: Readonly<Record<CommandRouting['type'], (routing: CommandRouting) => HeadlineText>>;
+  readonly answers: Readonly<Record<Answer['type'], (answer: Answer) => HeadlineText>>;
   readonly chapters: {
-    readonly set: (of: SetChapter) => Told;
-    readonly moved: (of: Omit<Written, 'value'> & { readonly from: string; readonly slot: number }) => Told;
-    readonly expired: (of: Omit<Written, 'node'>) => Told;
-    readonly evicted: (of: Written) => Told;
-    readonly promoted: (of: Written) => Told;
-    readonly loaded: (of: Written) => Told;
-    readonly lost: (of: Written & Acknowledged & { readonly ttl: 'set' | 'removed' | null }) => Told;
-    readonly lostDeletion: (of: Omit<Written, 'value'>) => Told;
-    readonly stale: (of: Written) => Told;
-    readonly failed: (of: Omit<Written, 'value'>) => Told;
-    readonly undone: (of: Omit<Written, 'value'>) => Told;
+    readonly set: (of: SetChapter) => KeyChapterText;
+    readonly moved: (
+      of: Omit<KeyWriteValues, 'value'> & { readonly from: string; readonly slot: number },
+    ) => KeyChapterText;
+    readonly expired: (of: Omit<KeyWriteValues, 'node'>) => KeyChapterText;
+    readonly evicted: (of: KeyWriteValues) => KeyChapterText;
+    readonly promoted: (of: KeyWriteValues) => KeyChapterText;
+    readonly loaded: (of: KeyWriteValues) => KeyChapterText;
+    readonly lost: (
+      of: KeyWriteValues & WriteAcknowledgement & { readonly ttl: 'set' | 'removed' | null },
+    ) => KeyChapterText;
+    readonly lostDeletion: (of: Omit<KeyWriteValues, 'value'>) => KeyChapterText;
+    readonly stale: (of: KeyWriteValues) => KeyChapterText;
+    readonly failed: (of: Omit<KeyWriteValues, 'value'>) => KeyChapterText;
+    readonly undone: (of: Omit<KeyWriteValues, 'value'>) => KeyChapterText;
   };
   /**
    * Names a stream in a sentence. With `isOther`, the sentence also names another stream with as many
@@ -182,7 +186,7 @@ export interface KeyTexts {
     readonly isPartial: boolean;
     readonly gone: readonly string[];
     readonly older: readonly string[];
-  }) => Said;
+  }) => HeadlineText;
   /** The label of a stream on a key's chip. */
   readonly entries: (entries: number) => string;
   readonly offerSet: (key: string, value: string) => string;

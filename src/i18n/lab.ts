@@ -1,5 +1,5 @@
 // The lab's own situations: what is said while a deployment is being set up.
-import type { Said } from './situation';
+import type { HeadlineText } from './situation';
 
 export type LabSituation =
   /** There is no server, at most a sentinel that watches nothing. */
@@ -22,6 +22,6 @@ export type LabSituation =
 
 export interface LabTexts {
   readonly situations: {
-    readonly [K in LabSituation['type']]: (of: Extract<LabSituation, { readonly type: K }>) => Said;
+    readonly [K in LabSituation['type']]: (of: Extract<LabSituation, { readonly type: K }>) => HeadlineText;
   };
 }

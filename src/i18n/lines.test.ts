@@ -2,14 +2,14 @@
 import { expect, test, vi } from 'vitest';
 import type { Reply } from '../runs/rediscli';
 import { toBytes } from '../runs/transcript/bytes';
-import { commandLine, inWords, replyLine } from '../worker/messages/wording';
+import { formatCommandLine, formatRequest, formatReplyLine } from '../worker/messages/wording';
 import { commandText, printable, replyText } from './wire';
 
 test('an answer has the letters of any script, and escapes for binary data', () => {
-  expect(replyLine(['GET'], { type: 'bulk', value: toBytes('김철수') })).toBe('"김철수"');
-  expect(replyLine(['GET'], { type: 'bulk', value: '\x93N' })).toBe('"\\x93N"');
-  expect(replyLine(['EVAL'], { type: 'error', text: toBytes('ERR 품절') })).toBe('ERR 품절');
-  expect(replyLine(['EVAL'], { type: 'error', text: 'ERR \x93N' })).toBe('ERR \\x93N');
+  expect(formatReplyLine(['GET'], { type: 'bulk', value: toBytes('김철수') })).toBe('"김철수"');
+  expect(formatReplyLine(['GET'], { type: 'bulk', value: '\x93N' })).toBe('"\\x93N"');
+  expect(formatReplyLine(['EVAL'], { type: 'error', text: toBytes('ERR 품절') })).toBe('ERR 품절');
+  expect(formatReplyLine(['EVAL'], { type: 'error', text: 'ERR \x93N' })).toBe('ERR \\x93N');
 });
 
 test('the entries of a stream are shown by their IDs', () => {
@@ -23,8 +23,8 @@ test('the entries of a stream are shown by their IDs', () => {
     ['XREAD', list(list(word('orders'), entries))],
     ['xreadgroup', { type: 'map', pairs: [[word('orders'), entries]] }],
   ] satisfies [string, Reply][])
-    expect(replyLine([command], reply)).toBe('1-0 …, 2-0 …');
-  expect(replyLine(['XREAD'], { type: 'null' })).toBe('(nil)');
+    expect(formatReplyLine([command], reply)).toBe('1-0 …, 2-0 …');
+  expect(formatReplyLine(['XREAD'], { type: 'null' })).toBe('(nil)');
 });
 
 /** How many characters the work has searched for escapes or decoded. */
@@ -43,10 +43,10 @@ function scannedBy(work: () => unknown): number {
 const bulk = (value: string): Reply => ({ type: 'bulk', value });
 
 const lines: Readonly<Record<string, (value: string) => unknown>> = {
-  'a command on the stage': (value) => commandLine(['SET', 'k', value]),
+  'a command on the stage': (value) => formatCommandLine(['SET', 'k', value]),
   'a key on the stage': (key) =>
-    inWords({ client: 'c1', number: 1, argv: ['GET'], key, slot: 0, hops: [], done: true }),
-  'a reply on the stage': (value) => replyLine(['MGET'], { type: 'array', items: [bulk(value)] }),
+    formatRequest({ client: 'c1', number: 1, argv: ['GET'], key, slot: 0, hops: [], done: true }),
+  'a reply on the stage': (value) => formatReplyLine(['MGET'], { type: 'array', items: [bulk(value)] }),
   'a command in the story': (value) => commandText(['SET', 'k', value]),
   'a reply in the story': (value) => replyText({ type: 'array', items: [bulk(value)] }),
   'a key or an error in the story': printable,

@@ -6,7 +6,7 @@ export type Remedy = 'faster' | 'larger' | 'replicas' | 'master';
 /** Why a remedy cannot help. */
 export type Futility = 'noMemory' | 'noSpeed' | 'noRoom' | 'noWrites' | 'oneKey';
 
-interface Strained extends Pick<Strain, 'kind' | 'hotKey'> {
+interface StrainedNodes extends Pick<Strain, 'kind' | 'hotKey'> {
   readonly nodes: readonly string[];
 }
 
@@ -15,7 +15,7 @@ export type LoadSituation =
    * Servers are under strain. `remedy` is the last one since the strain began, if the workload has not
    * changed after it.
    */
-  | (Strained & {
+  | (StrainedNodes & {
       readonly type: 'strained';
       readonly remedy: Remedy | null;
       readonly futile: Futility | null;
@@ -40,7 +40,7 @@ export type LoadSummary =
       | { readonly change: 'more' | 'less' | 'keys'; readonly amount: number }
       | { readonly change: 'hot'; readonly amount?: undefined }
     ))
-  | (Strained & { readonly type: 'strain' })
+  | (StrainedNodes & { readonly type: 'strain' })
   | { readonly type: 'relief'; readonly kind: Strain['kind'] }
   | {
       readonly type: 'remedy';

@@ -10,13 +10,13 @@ export type MigrationNote =
   | 'slotsTrimmed';
 
 /** The slots of a migration, with their source and target. `slots` are written as in notes. */
-interface Moving {
+interface MovingSlots {
   readonly slots: string;
   readonly from: string;
   readonly to: string;
 }
 
-export type MigrationSummary = Moving & { readonly type: 'migration' } &
+export type MigrationSummary = MovingSlots & { readonly type: 'migration' } &
   /** `keys` are those of the snapshot, null before it has begun. */
   (
     | { readonly step: 'begun'; readonly keys: number | null }
@@ -31,7 +31,7 @@ export type MigrationSummary = Moving & { readonly type: 'migration' } &
       }
   );
 
-export interface MigrationSituation extends Omit<Moving, 'slots'> {
+export interface MigrationSituation extends Omit<MovingSlots, 'slots'> {
   readonly type: 'migrating';
   /** The target's last attempt has failed. */
   readonly isRetrying: boolean;

@@ -102,7 +102,7 @@ export const offerGroups = ['process', 'role', 'members', 'promises', 'machine']
 export type OfferGroup = (typeof offerGroups)[number];
 
 /** The values in the text of an offer. */
-export interface Offered {
+export interface OfferValues {
   /** A node or a zone; empty for an offer about the whole world. */
   readonly who: string;
   /** The second process of the offer, or the name of a version; empty if there is none. */
@@ -114,13 +114,13 @@ export interface Offered {
 }
 
 export interface OfferTexts {
-  readonly names: Readonly<Record<OfferKind, (offered: Offered) => string>>;
+  readonly names: Readonly<Record<OfferKind, (offered: OfferValues) => string>>;
   /** The name of a suggestion, with the warning that it may lose data. */
   readonly costly: (name: string) => string;
   /** Like `costly`, for a warning that holds in only one of two compared worlds, A or B. */
   readonly costlyIn: (name: string, world: string) => string;
   /** The short label that tells an offer from others of its kind: "n2", "10 ms". */
-  readonly choice: (kind: OfferKind, offered: Offered) => string;
+  readonly choice: (kind: OfferKind, offered: OfferValues) => string;
   readonly groups: Readonly<Record<OfferGroup, string>>;
   /** The accessible name of the list of such choices: "Other choices: Make n4 a replica of n2". */
   readonly others: (name: string) => string;

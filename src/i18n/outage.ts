@@ -1,9 +1,9 @@
 // The situation that all deployments share: requests fail for a cause, or a server is under strain.
 // Boundary: story/headline/outage.ts finds it, and outages.ts of each language has the words.
-import type { Ending, OutageCause, ServerView } from '../engine/survey/view';
+import type { ExitActivity, OutageCause, ServerView } from '../engine/survey/view';
 
 /** Why a process does not answer. */
-export type Away = 'killed' | 'unplugged' | 'exited' | 'frozen' | 'cutOff';
+export type AbsenceReason = 'killed' | 'unplugged' | 'exited' | 'frozen' | 'cutOff';
 
 export interface Outage {
   readonly type: 'outage';
@@ -24,12 +24,12 @@ export interface Outage {
   /** The failure is the same for every key. */
   readonly allKeys: boolean;
   /** How a dead process ended. */
-  readonly away: Away | null;
+  readonly away: AbsenceReason | null;
   /** The long command of a busy server, and the hot key of an overloaded one. */
   readonly command: string | null;
   readonly key: string | null;
   /** The server is busy or loading only until its process ends. */
-  readonly ending?: Ending;
+  readonly ending?: ExitActivity;
   /** The maxmemory-policy of a server that is out of memory. */
   readonly policy?: string;
   readonly pausedBy: ServerView['pausedBy'];

@@ -24,7 +24,7 @@ export interface GlossaryEntry {
 }
 export type Glossary = Readonly<Record<TermId, GlossaryEntry>>;
 
-export interface Reading {
+export interface ReadingTexts {
   /** Why an acknowledged write is lost. */
   readonly ledger: { readonly why: Readonly<Record<LossReason, string>> };
   readonly keys: readonly (readonly [keys: string, what: string])[];

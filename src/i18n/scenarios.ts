@@ -1,13 +1,13 @@
 // The texts of the scenarios. Boundary: types only; runs/share/scenarios has their rows.
 import type { PresetName } from '../runs/share/scenarios';
-import type { Opening } from './chapters';
+import type { OpeningText } from './chapters';
 
 interface ScenarioText {
   readonly title: string;
   /** One line for the catalogue and the search, which says what the scenario shows. */
   readonly summary: string;
   /** The first paragraph of the story. Without one, the story opens with the usual paragraph of the deployment. */
-  readonly opening?: Opening;
+  readonly opening?: OpeningText;
 }
 
 export type ScenarioTexts = Readonly<Record<PresetName, ScenarioText>>;

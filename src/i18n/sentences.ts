@@ -3,12 +3,12 @@
 export const sentences = (...parts: readonly (string | false | null | undefined)[]): string =>
   parts.filter(Boolean).join(' ');
 
-const MOST_IN_PARAGRAPH = 3;
+const MAX_PARAGRAPH_SENTENCES = 3;
 
 /**
  * Splits long advice into its sentences, because it is read while typing. Short advice stays one paragraph.
  */
 export function stepsOf(advice: string): readonly string[] {
   const all = advice.split(/(?<=\.) /);
-  return all.length > MOST_IN_PARAGRAPH ? all : [advice];
+  return all.length > MAX_PARAGRAPH_SENTENCES ? all : [advice];
 }

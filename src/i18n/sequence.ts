@@ -1,9 +1,12 @@
 // The words of the sequence diagram: on its arrows, beside its events, and for screen readers.
 import type { Note } from '../engine/record';
-import type { Says } from '../worker/trace/types';
+import type { MessageMeaning } from '../worker/trace/types';
 import type { StageViewName } from '../runs/share/query';
 
-type Labelled<S extends Says> = Exclude<S['type'], 'command' | 'reply' | 'error' | 'packet' | 'redirect'>;
+type LabelledMessageType<S extends MessageMeaning> = Exclude<
+  S['type'],
+  'command' | 'reply' | 'error' | 'packet' | 'redirect'
+>;
 
 /** What happens at one process. */
 export type SequenceEvent =
@@ -51,7 +54,7 @@ export interface SequenceTexts {
   /**
    * The labels of the arrows. Each function gets the node that the message or event names, if there is one.
    */
-  readonly arrows: Readonly<Record<Labelled<Says>, (node: string) => string>>;
+  readonly arrows: Readonly<Record<LabelledMessageType<MessageMeaning>, (node: string) => string>>;
   readonly redirect: (how: string, node: string) => string;
   readonly events: Readonly<Record<SequenceEvent, (node: string) => string>>;
   /** Says that a node counts the reports of so many masters, and marks another node as FAIL. */

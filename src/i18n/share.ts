@@ -1,5 +1,5 @@
 // The shape of a language's texts for sharing.
-import type { Idle } from '../runs/share/idle';
+import type { IdleLine } from '../runs/share/idle';
 import type { LineHint, ShareRefusal } from '../runs/share/refusal';
 
 export interface ShareTexts {
@@ -79,7 +79,7 @@ export interface ShareTexts {
     readonly otherTranscript: string;
     /** Says that the run has another hash, although the engine's rules are the same. */
     readonly changed: string;
-    readonly idle: (idle: Idle) => string;
+    readonly idle: (idle: IdleLine) => string;
   };
   readonly refused: {
     readonly title: string;

@@ -1,7 +1,7 @@
 // Everything that can be going on in a cluster, as data. The page says it in a short sentence, with a quieter line below it.
 // Boundary: types only; story/headline finds out which one holds.
 import type { CopyLoop, Range } from '../engine/survey/view';
-import type { Away, Outage } from './outage';
+import type { AbsenceReason, Outage } from './outage';
 import type { LoadSituation } from './load';
 import type { MigrationSituation } from './migration';
 import type { ResyncSituation } from './resync';
@@ -10,7 +10,7 @@ import type { ResyncSituation } from './resync';
  * A headline with the line below it. The headline begins with its subject and has at most about 45
  * characters.
  */
-export interface Said {
+export interface HeadlineText {
   readonly headline: string;
   /** One or two short sentences: what it means, or what to look at. */
   readonly line: string;
@@ -18,14 +18,22 @@ export interface Said {
   readonly essential?: string | undefined;
 }
 
-export type { Away };
+export type { AbsenceReason };
 
 /**
  * Which requests fail. The cluster refuses `all` or its `writes`; only the `own` keys of the masters in
  * question fail; or for other causes, `everyRequest` fails, all writes and `someReads`, only the writes of
  * `everyKey`, or `some` requests.
  */
-export type Refused = 'all' | 'writes' | 'own' | 'everyRequest' | 'someReads' | 'everyKey' | 'some' | 'none';
+export type RefusedRequests =
+  | 'all'
+  | 'writes'
+  | 'own'
+  | 'everyRequest'
+  | 'someReads'
+  | 'everyKey'
+  | 'some'
+  | 'none';
 
 /** The long command with which a master was busy when the others marked it FAIL. */
 export interface LongCommand {
@@ -67,7 +75,7 @@ export interface UnreadableCopy {
 }
 
 /** Replicas that have never had a link to `master`, while nothing is wrong. */
-export interface AwaitsCopy {
+export interface AwaitsCopySituation {
   readonly type: 'awaitsCopy';
   readonly nodes: readonly string[];
   readonly master: string;
@@ -118,7 +126,7 @@ export interface Cost {
  * others hold it FAIL or down), or `waits` before it serves.
  * `kept`: it came back before the two node timeouts were over for which a master with slots stays FAIL.
  */
-export type Returning = 'claims' | 'kept' | 'doubted' | 'waits';
+export type ReturnPhase = 'claims' | 'kept' | 'doubted' | 'waits';
 
 export type Situation =
   /** Every slot is served and nothing has happened yet. `each` is the number of replicas of every master, if it is the same. */
@@ -145,7 +153,7 @@ export type Situation =
       /** The masters that refuse their other keys too. With `reads`, they also refuse reads. */
       readonly down: readonly string[];
       readonly reads: boolean;
-      readonly refused: Refused;
+      readonly refused: RefusedRequests;
     }
   /** Lossy or slow links lead to these replicas. */
   | {
@@ -162,7 +170,7 @@ export type Situation =
   | CutLine
   | Outage
   | LoadSituation
-  | AwaitsCopy
+  | AwaitsCopySituation
   | RepeatedCopy
   | UnreadableCopy
   | WrongPassword
@@ -175,7 +183,7 @@ export type Situation =
   | {
       readonly type: 'unnoticed';
       readonly nodes: readonly string[];
-      readonly away: Away;
+      readonly away: AbsenceReason;
       readonly partly: boolean;
       /** A shell has more servers to stop or start, so nothing is promised. */
       readonly scripted: boolean;
@@ -201,14 +209,14 @@ export type Situation =
       readonly unaware?: readonly string[];
     }
   /** The master is marked FAIL, and timing decides whether a replica takes over. */
-  | { readonly type: 'undecided'; readonly node: string; readonly refused: Refused }
+  | { readonly type: 'undecided'; readonly node: string; readonly refused: RefusedRequests }
   /** The master is marked FAIL and keeps `count` slots, because `heir` has taken over only the others. */
   | {
       readonly type: 'stranded';
       readonly node: string;
       readonly heir: string;
       readonly count: number;
-      readonly refused: Refused;
+      readonly refused: RefusedRequests;
     }
   /** Replicas ask for votes. The masters in `yes` have voted for the first one. */
   | {
@@ -217,7 +225,7 @@ export type Situation =
       readonly masters: readonly string[];
       readonly need: number;
       readonly yes: readonly string[];
-      readonly refused: Refused;
+      readonly refused: RefusedRequests;
     }
   | {
       readonly type: 'retry';
@@ -229,23 +237,23 @@ export type Situation =
 
   // Why no promotion is coming.
   | { readonly type: 'nobodyLeft' }
-  | { readonly type: 'newAddresses'; readonly nodes: readonly string[]; readonly refused: Refused }
+  | { readonly type: 'newAddresses'; readonly nodes: readonly string[]; readonly refused: RefusedRequests }
   | {
       readonly type: 'noQuorum';
       readonly nodes: readonly string[];
       readonly have: number;
       readonly need: number;
-      readonly refused: Refused;
+      readonly refused: RefusedRequests;
     }
-  | { readonly type: 'minority'; readonly nodes: readonly string[]; readonly refused: Refused }
-  | { readonly type: 'noReplica'; readonly nodes: readonly string[]; readonly refused: Refused }
+  | { readonly type: 'minority'; readonly nodes: readonly string[]; readonly refused: RefusedRequests }
+  | { readonly type: 'noReplica'; readonly nodes: readonly string[]; readonly refused: RefusedRequests }
   | {
       readonly type: 'replicaCutOff';
       readonly node: string;
       readonly replica: string;
       readonly have: number;
       readonly need: number;
-      readonly refused: Refused;
+      readonly refused: RefusedRequests;
     }
   /**
    * The replica's data is too old for a failover. With `never`, it has not been connected since it started.
@@ -256,9 +264,9 @@ export type Situation =
   | {
       readonly type: 'forgotten';
       readonly node: string;
-      readonly away: Away;
+      readonly away: AbsenceReason;
       readonly by: readonly string[];
-      readonly refused: Refused;
+      readonly refused: RefusedRequests;
     }
 
   // What came of it.
@@ -270,7 +278,12 @@ export type Situation =
       readonly busy: LongCommand | null;
     })
   /** The node runs and can be reached again, but something is not settled yet. */
-  | { readonly type: 'returning'; readonly node: string; readonly how: Returning; readonly refused: Refused }
+  | {
+      readonly type: 'returning';
+      readonly node: string;
+      readonly how: ReturnPhase;
+      readonly refused: RefusedRequests;
+    }
   /** `node` claims slots that belong to `master` now. */
   | {
       readonly type: 'twoMasters';
@@ -281,7 +294,7 @@ export type Situation =
       readonly atRisk: number;
     }
   /** The node claims slots, but knows no other node and is known by none. `away` is null while it runs. */
-  | { readonly type: 'separate'; readonly node: string; readonly away: Away | null }
+  | { readonly type: 'separate'; readonly node: string; readonly away: AbsenceReason | null }
   | (Cost & { readonly type: 'rejoined'; readonly node: string; readonly master: string })
   | (Cost & { readonly type: 'recovered' })
 
@@ -291,7 +304,7 @@ export type Situation =
       readonly node: string;
       readonly master: string;
       readonly step: 'asked' | 'paused' | 'forced';
-      readonly refused: Refused;
+      readonly refused: RefusedRequests;
     }
   /** A manual failover is done, or has timed out. */
   | (FailoverCost & { readonly type: 'handedOver'; readonly node: string; readonly master: string })
@@ -340,7 +353,7 @@ export type Situation =
   | {
       readonly type: 'replicaAway';
       readonly nodes: readonly string[];
-      readonly away: Away;
+      readonly away: AbsenceReason;
       readonly masters: readonly string[];
       readonly alone: boolean;
       readonly atRisk: number;

@@ -1,25 +1,25 @@
 // Everything that can be going on in a world without slots, as data. Each kind has a claim in e2e/judges/claims/slotless.
 // Boundary: types only; story/headline finds out which one holds.
-import type { Prospects, SentinelObstacle, Unsuitable } from '../engine/survey/view';
+import type { Prospects, SentinelObstacle, UnsuitableReplicaReason } from '../engine/survey/view';
 import type { LoadSituation } from './load';
 import type { Outage } from './outage';
 import type {
-  AwaitsCopy,
-  Away,
+  AwaitsCopySituation,
+  AbsenceReason,
   Cost,
   FailoverCost,
   CutLine,
   RepeatedCopy,
-  Said,
+  HeadlineText,
   UnreadableCopy,
   WrongPassword,
 } from './situation';
 import type { ResyncSituation } from './resync';
 
-export type Keeps = NonNullable<Prospects['keeps']>;
+export type KeptData = NonNullable<Prospects['keeps']>;
 export type Shortage = Extract<SentinelObstacle, { type: 'tooFew' }>['why'];
 
-interface About {
+interface WithNodeName {
   readonly node: string;
 }
 
@@ -29,7 +29,7 @@ interface Count {
 }
 
 /** A master that does not answer the sentinels `by`. That is null for all that run. */
-interface Missed extends About {
+interface MissedMaster extends WithNodeName {
   readonly by: readonly string[] | null;
   readonly atRisk: number;
 }
@@ -38,7 +38,7 @@ interface Missed extends About {
  * A master that counts as down. `alone` is the sentinel that needs no second opinion, because its quorum is
  * 1.
  */
-interface Down extends About {
+interface DownMaster extends WithNodeName {
   readonly alone: string | null;
 }
 
@@ -46,7 +46,7 @@ interface Down extends About {
  * A master that the sentinels cannot replace. With `wanted`, it does not answer them; otherwise this is about
  * what would happen if it died. `served`: clients can write.
  */
-interface Irreplaceable extends About {
+interface IrreplaceableMaster extends WithNodeName {
   readonly wanted: boolean;
   readonly served: boolean;
   readonly readable: boolean;
@@ -55,24 +55,28 @@ interface Irreplaceable extends About {
 }
 
 /** What sentinels do, or cannot do. `node` is their master. */
-interface OfSentinels {
+interface SentinelSituationFields {
   /** Sentinels watch the master. With `ready`, nothing would prevent a failover. */
-  readonly watched: About & { readonly sentinels: number; readonly ready: boolean; readonly need: number };
-  readonly unwatched: About;
+  readonly watched: WithNodeName & {
+    readonly sentinels: number;
+    readonly ready: boolean;
+    readonly need: number;
+  };
+  readonly unwatched: WithNodeName;
   /** The master serves clients, but these sentinels lack its password, and no failover can come. */
-  readonly noPassword: About & { readonly by: readonly string[] };
+  readonly noPassword: WithNodeName & { readonly by: readonly string[] };
   /**
    * No sentinel holds the master down yet. `away` is null if it runs and is not cut off from all of them.
    * `timeout` is in µs, if it is the same for all. `tilt`: all are in TILT.
    */
-  readonly unnoticed: Missed & {
-    readonly away: Away | null;
+  readonly unnoticed: MissedMaster & {
+    readonly away: AbsenceReason | null;
     readonly timeout: number | null;
     readonly tilt: boolean;
   };
-  readonly sdown: Missed & Count;
+  readonly sdown: MissedMaster & Count;
   /** The master answers so many other sentinels, and no quorum of `need` comes together. */
-  readonly noQuorum: About & {
+  readonly noQuorum: WithNodeName & {
     readonly by: readonly string[];
     readonly answered: number;
     /** A sentinel that it answers has a lower quorum. */
@@ -80,11 +84,11 @@ interface OfSentinels {
     readonly need: number;
   };
   /** The sentinels `by` still hold the master down, though nothing keeps it from answering. */
-  readonly doubted: About & { readonly by: readonly string[] };
+  readonly doubted: WithNodeName & { readonly by: readonly string[] };
   /** A quorum holds the master down. With `soon`, a failover attempt is about to begin. */
-  readonly odown: Down & { readonly soon: boolean };
+  readonly odown: DownMaster & { readonly soon: boolean };
   /** `sentinel` asks for votes to lead the failover. With `agreed`, the master still counts as down. */
-  readonly leader: Down & Count & { readonly sentinel: string; readonly agreed: boolean };
+  readonly leader: DownMaster & Count & { readonly sentinel: string; readonly agreed: boolean };
   /** `sentinel` leads the failover. `stuck`: the chosen replica does not answer. */
   readonly leads: {
     readonly sentinel: string;
@@ -99,10 +103,14 @@ interface OfSentinels {
     readonly replica: string | null;
     readonly ballot: Count | null;
   };
-  readonly tooFew: Irreplaceable & Count & { readonly shortage: Shortage };
-  readonly noReplica: Irreplaceable & { readonly unsuitable: Unsuitable };
+  readonly tooFew: IrreplaceableMaster & Count & { readonly shortage: Shortage };
+  readonly noReplica: IrreplaceableMaster & { readonly unsuitable: UnsuitableReplicaReason };
   /** No attempt begins before `until`, µs. */
-  readonly delayed: About & { readonly wanted: boolean; readonly tilt: boolean; readonly until: number };
+  readonly delayed: WithNodeName & {
+    readonly wanted: boolean;
+    readonly tilt: boolean;
+    readonly until: number;
+  };
   /** The sentinels watch `node`, which is a replica now, or (null) an address without a server. */
   readonly misdirected: {
     readonly node: string | null;
@@ -115,17 +123,17 @@ interface OfSentinels {
    */
   readonly sentinelAway: Count & {
     readonly nodes: readonly string[];
-    readonly away: Away;
+    readonly away: AbsenceReason;
     readonly enough: boolean | null;
   };
   /** `node` is a running master, but sentinels give clients `master`, which does not run and which they cannot replace. */
-  readonly ignored: About & { readonly readable: boolean; readonly master: string };
+  readonly ignored: WithNodeName & { readonly readable: boolean; readonly master: string };
   readonly tilt: { readonly sentinel: string };
   /**
    * The sentinels will make `node` follow `master`. It has come back, was promoted without them, or was
    * replaced while it ran.
    */
-  readonly returning: About & {
+  readonly returning: WithNodeName & {
     readonly master: string;
     readonly how: 'back' | 'byHand' | 'replaced';
     readonly atRisk: number;
@@ -137,27 +145,27 @@ interface Keepers {
   readonly keepers: readonly string[];
 }
 
-interface OfServers {
-  readonly alone: About & { readonly keeps: Keeps | null };
-  readonly copied: About & { readonly replicas: number; readonly chained: number };
+interface ServerSituationFields {
+  readonly alone: WithNodeName & { readonly keeps: KeptData | null };
+  readonly copied: WithNodeName & { readonly replicas: number; readonly chained: number };
   /** The master does not run, and nothing replaces it. It is the only server, a replica awaits a person or a sentinel, or none runs. */
-  readonly silent: About & {
-    readonly away: Away;
+  readonly silent: WithNodeName & {
+    readonly away: AbsenceReason;
     readonly hope: 'restart' | 'hand' | 'sentinel' | 'none';
     /** All servers, if there are several and all went away like that. */
     readonly all: readonly string[] | null;
     /** Another server that does not run, if clients use its address instead of the master's. */
-    readonly awaited: (About & { readonly away: Away }) | null;
+    readonly awaited: (WithNodeName & { readonly away: AbsenceReason }) | null;
   };
   /** Clients use the address that `node` has or had. It is `master` itself if that has moved. */
-  readonly oldAddress: About & {
+  readonly oldAddress: WithNodeName & {
     readonly master: string;
     readonly readable: boolean;
     /** The server runs as a replica, and may never have been the master. */
     readonly isReplica: boolean;
   };
   /** The server that should be the master is a replica. `isLast`: no other master runs. */
-  readonly noMaster: About & {
+  readonly noMaster: WithNodeName & {
     readonly served: boolean;
     readonly readable: boolean;
     readonly isLast: boolean;
@@ -166,9 +174,9 @@ interface OfServers {
    * FAILOVER has made `node` a replica of `heir`, which has not confirmed that it took over. `isPromoted`:
    * that is a master already.
    */
-  readonly awaitsHeir: About & {
+  readonly awaitsHeir: WithNodeName & {
     readonly heir: string;
-    readonly away: Away | null;
+    readonly away: AbsenceReason | null;
     readonly isPromoted: boolean;
     readonly served: boolean;
     readonly readable: boolean;
@@ -181,42 +189,44 @@ interface OfServers {
     readonly used: string | null;
     readonly atRisk: number;
   };
-  readonly starting: About & Keepers;
-  readonly back: About & Keepers & Cost & { readonly from: 'rdb' | 'aof' | null; readonly keys: number };
+  readonly starting: WithNodeName & Keepers;
+  readonly back: WithNodeName &
+    Keepers &
+    Cost & { readonly from: 'rdb' | 'aof' | null; readonly keys: number };
   /** `node` was promoted. `others` copy another server, and no sentinel is there to change that. */
-  readonly promoted: About & FailoverCost & { readonly others: readonly string[] };
-  readonly follows: About & Cost & { readonly master: string; readonly linked: boolean };
+  readonly promoted: WithNodeName & FailoverCost & { readonly others: readonly string[] };
+  readonly follows: WithNodeName & Cost & { readonly master: string; readonly linked: boolean };
   /** A client has just read an old value from `node`. */
-  readonly staleRead: About;
+  readonly staleRead: WithNodeName;
   readonly lagging: { readonly nodes: readonly string[] };
   /** The replica has a history of its own, and shakes hands with its master. */
-  readonly connecting: About & { readonly master: string };
+  readonly connecting: WithNodeName & { readonly master: string };
   /** Running replicas that the master's writes do not reach. */
   readonly unfed: { readonly nodes: readonly string[]; readonly master: string };
   /** `master` goes on with `left` running replicas. Those in `behind` get no new writes. */
   readonly serverAway: Cost & {
     readonly nodes: readonly string[];
     readonly areReplicas: boolean;
-    readonly away: Away;
+    readonly away: AbsenceReason;
     readonly master: string;
     readonly left: number;
     readonly behind: readonly string[];
   };
   /** Nothing else is wrong, but acknowledged writes will not last. */
   readonly endangered: { readonly atRisk: number };
-  readonly spare: About;
+  readonly spare: WithNodeName;
   readonly well: Cost & { readonly afterCut: boolean };
 }
 
-type Tagged<Kinds> = { [K in keyof Kinds]: { readonly type: K } & Kinds[K] }[keyof Kinds];
+type TaggedUnion<Kinds> = { [K in keyof Kinds]: { readonly type: K } & Kinds[K] }[keyof Kinds];
 
-export type SentinelSituation = Tagged<OfSentinels>;
+export type SentinelSituation = TaggedUnion<SentinelSituationFields>;
 export type ServerSituation =
-  | Tagged<OfServers>
+  | TaggedUnion<ServerSituationFields>
   | CutLine
   | Outage
   | LoadSituation
-  | AwaitsCopy
+  | AwaitsCopySituation
   | ResyncSituation
   | RepeatedCopy
   | UnreadableCopy
@@ -224,6 +234,6 @@ export type ServerSituation =
 export type SlotlessSituation = SentinelSituation | ServerSituation;
 
 export type TextsOf<S extends SlotlessSituation> = {
-  readonly [K in S['type']]: (situation: Extract<S, { readonly type: K }>) => Said;
+  readonly [K in S['type']]: (situation: Extract<S, { readonly type: K }>) => HeadlineText;
 };
 export type SlotlessSituationTexts = TextsOf<SlotlessSituation>;

@@ -20,7 +20,7 @@ import type { ShardsTexts } from './shards';
  * `second` is a master beside the acting one, and `spare` a new server that has nothing to do with the others. A dead
  * master that is not the acting one is `former`, too. `left` was taken out.
  */
-export type Standing =
+export type ServerRoleLabel =
   | 'master'
   | 'replica'
   | 'candidate'
@@ -171,7 +171,7 @@ export interface StageTexts {
   readonly stage: string;
   /** The accessible name of a server: its role and state, without numbers that change. */
   serverName(server: ServerView, status: Status): string;
-  role(server: ServerView, standing: Standing): string;
+  role(server: ServerView, standing: ServerRoleLabel): string;
   /**
    * The wordings of a server's state, the longest first. The first one with room is used. Empty if there is
    * nothing to say.

@@ -1,6 +1,6 @@
 // The shape of a language's texts for time: the track, its marks, branches, saved runs.
 // Boundary: types only.
-import type { Saying } from '../worker/frames/marks';
+import type { MarkLabel } from '../worker/frames/marks';
 
 type Step = 'note' | 'message' | 'cron';
 
@@ -8,7 +8,7 @@ export interface TimeTexts {
   readonly timeline: string;
   /** The playhead's position; `mark` is what happened there. */
   readonly value: (at: string, end: string, mark: string) => string;
-  readonly marks: Readonly<Record<Saying, (who: string) => string>>;
+  readonly marks: Readonly<Record<MarkLabel, (who: string) => string>>;
   readonly you: (act: string) => string;
   readonly unserved: string;
   readonly undo: string;

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseFigureScript } from '../runs/share/figureScript';
 import { isMistake } from '../runs/transcript';
-import { checkedFields, figureMistakes } from './figureMistakes';
+import { checkedFigureFields, figureMistakes } from './figureMistakes';
 
 function mistakes(values: Record<string, string>, world = 'cluster masters=3 replicas=1'): string[] {
   const script = parseFigureScript(world);
@@ -34,7 +34,7 @@ test.each<[Record<string, string>, string?]>([
 test('every mistake lies within its value', () => {
   const word = fc.oneof(fc.constantFrom('kill', 'cut', 'n1', 'n9', '|', ';', '\n', 'node', '"'), fc.string());
   fc.assert(
-    fc.property(fc.constantFrom(...checkedFields), fc.array(word), (field, words) => {
+    fc.property(fc.constantFrom(...checkedFigureFields), fc.array(word), (field, words) => {
       const value = words.join(' ');
       for (const mistake of mistakes({ [field]: value })) {
         const [, line = 0, column = 0] = mistake.split(':').map(Number);

@@ -9,12 +9,12 @@ import { countsAfter, countsAtStart } from '../runs/timeline/growth';
 import { isMistake, isNoteType, orMarks, parseActionLine, processesIn } from '../runs/transcript';
 import type { Mark, Mistake } from '../runs/transcript';
 import { isMasterOf } from '../runs/transcript/processes';
-import { weightOf } from '../worker/director/weights';
+import { noteWeightOf } from '../worker/director/weights';
 
-export const checkedFields = ['from', 'until', 'actions', 'selected', 'only'] as const;
+export const checkedFigureFields = ['from', 'until', 'actions', 'selected', 'only'] as const;
 
 export interface FigureMistake extends Mistake {
-  readonly field: (typeof checkedFields)[number];
+  readonly field: (typeof checkedFigureFields)[number];
 }
 
 export interface FigureWorld {
@@ -24,14 +24,20 @@ export interface FigureWorld {
 }
 
 /** A mistake in one value. `offset` counts characters from the value's beginning. */
-interface Found {
+interface ValueMistake {
   readonly offset: number;
   readonly message: string;
 }
 
 export function figureMistakes(values: URLSearchParams, world: FigureWorld): readonly FigureMistake[] {
-  const checks = { from: inFrom, until: inUntil, actions: inActions, selected: inSelected, only: inOnly };
-  return checkedFields.flatMap((field) => {
+  const checks = {
+    from: checkFrom,
+    until: checkUntil,
+    actions: checkActions,
+    selected: checkSelected,
+    only: checkOnly,
+  };
+  return checkedFigureFields.flatMap((field) => {
     const value = values.get(field);
     if (value === null) return [];
     return checks[field](value, world).map(({ offset, message }) => {
@@ -41,27 +47,30 @@ export function figureMistakes(values: URLSearchParams, world: FigureWorld): rea
   });
 }
 
-const queryWith = (field: string, value: string, marks?: readonly Mark[]) =>
+const parseField = (field: string, value: string, marks?: readonly Mark[]) =>
   parseQuery(new URLSearchParams({ [field]: value }).toString(), marks);
 
-const whole = (value: string, message: string): Found[] => [
+const wholeValueMistake = (value: string, message: string): ValueMistake[] => [
   { offset: Math.max(0, value.search(/\S/)), message },
 ];
 
-const inFrom = (value: string, { marks = [] }: FigureWorld): Found[] =>
-  queryWith('from', value, marks).from === null
-    ? whole(value, `expected 0s to 60m${orMarks(marks)}, not ${value.trim() || 'nothing'}`)
+const checkFrom = (value: string, { marks = [] }: FigureWorld): ValueMistake[] =>
+  parseField('from', value, marks).from === null
+    ? wholeValueMistake(value, `expected 0s to 60m${orMarks(marks)}, not ${value.trim() || 'nothing'}`)
     : [];
 
-function inUntil(value: string, { marks }: FigureWorld): Found[] {
-  const { until, problems } = queryWith('until', value, marks);
-  if (problems[0]) return whole(value, `expected ${problems[0].allowed}, not ${value.trim() || 'nothing'}`);
+function checkUntil(value: string, { marks }: FigureWorld): ValueMistake[] {
+  const { until, problems } = parseField('until', value, marks);
+  if (problems[0])
+    return wholeValueMistake(value, `expected ${problems[0].allowed}, not ${value.trim() || 'nothing'}`);
   const isHidden =
-    typeof until === 'string' && isNoteType(until) && weightOf(until as NoteType).maxShown === 0;
-  return isHidden ? whole(value, `a figure does not show ${until} notes, so it cannot stop at one`) : [];
+    typeof until === 'string' && isNoteType(until) && noteWeightOf(until as NoteType).maxShown === 0;
+  return isHidden
+    ? wholeValueMistake(value, `a figure does not show ${until} notes, so it cannot stop at one`)
+    : [];
 }
 
-function inActions(value: string, { config, actions }: FigureWorld): Found[] {
+function checkActions(value: string, { config, actions }: FigureWorld): ValueMistake[] {
   const listed = config.servers.map(({ name }) => name);
   const lines = [...value.matchAll(/[^;\s][^;]*/g)].map(({ 0: text, index }) => ({
     text,
@@ -73,7 +82,7 @@ function inActions(value: string, { config, actions }: FigureWorld): Found[] {
     if (isMistake(parsed)) return { offset: index + parsed.column - 1, message: parsed.message };
     const missing = processesIn(parsed)
       .map(withoutConnection)
-      .find((name) => hasSeat(name) && !isMasterOf(name) && !exists(name, { config, actions }, offered));
+      .find((name) => hasSeat(name) && !isMasterOf(name) && !mayExist(name, { config, actions }, offered));
     if (missing === undefined) return [];
     const word = [...text.matchAll(/[^\s|]+/g)].find(([each]) => withoutConnection(each) === missing);
     return { offset: index + (word?.index ?? 0), message: `there is no ${missing}` };
@@ -84,23 +93,25 @@ function inActions(value: string, { config, actions }: FigureWorld): Found[] {
  * Returns the process name that a `selected` value means. The name of a listed server is taken as it is,
  * since it may have capitals; any other is normalized as in a link.
  */
-export function selectedIn(value: string, config: Config): string {
+export function parseSelectedName(value: string, config: Config): string {
   const name = value.trim();
   const isListed = config.servers.some((server) => server.name === name);
-  return isListed ? name : (queryWith('selected', value).selected ?? name);
+  return isListed ? name : (parseField('selected', value).selected ?? name);
 }
 
-function inSelected(value: string, world: FigureWorld): Found[] {
-  const name = selectedIn(value, world.config);
-  if (name === '') return whole(value, 'expected a process such as n1');
-  return /^[cw]\d+$/.test(name) || exists(name, world) ? [] : whole(value, `there is no ${name}`);
+function checkSelected(value: string, world: FigureWorld): ValueMistake[] {
+  const name = parseSelectedName(value, world.config);
+  if (name === '') return wholeValueMistake(value, 'expected a process such as n1');
+  return /^[cw]\d+$/.test(name) || mayExist(name, world)
+    ? []
+    : wholeValueMistake(value, `there is no ${name}`);
 }
 
-function inOnly(value: string, world: FigureWorld): Found[] {
+function checkOnly(value: string, world: FigureWorld): ValueMistake[] {
   const names = [...value.matchAll(/[^\s,]+/g)];
-  if (names.length === 0) return whole(value, 'expected names such as n1 n4');
+  if (names.length === 0) return wholeValueMistake(value, 'expected names such as n1 n4');
   return names.flatMap(({ 0: name, index }) =>
-    exists(name, world) ? [] : { offset: index, message: `there is no ${name}` },
+    mayExist(name, world) ? [] : { offset: index, message: `there is no ${name}` },
   );
 }
 
@@ -108,7 +119,7 @@ function inOnly(value: string, world: FigureWorld): Found[] {
  * Whether the run has this server or sentinel, or may get it by an action. In the lab any name may exist,
  * since people start their own servers.
  */
-function exists(name: string, { config, actions }: FigureWorld, offered: readonly Action[] = []): boolean {
+function mayExist(name: string, { config, actions }: FigureWorld, offered: readonly Action[] = []): boolean {
   const { servers, lab } = config;
   if (lab || servers.some((server) => server.name === name)) return true;
   const [, kind, digits] = /^([ns])([1-9]\d*)$/.exec(name) ?? [];

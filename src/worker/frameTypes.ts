@@ -5,7 +5,7 @@ import type { Config } from '../engine/config';
 import type { Note, NoteContent, TimedAction } from '../engine/record';
 import type { ClientView, Cut, DataView, NodeView, Outlook, Segment, Totals } from '../engine/survey/view';
 import type { PrintedBranches } from '../runs/timeline';
-import type { Saying } from './frames/marks';
+import type { MarkLabel } from './frames/marks';
 import type { KeyView } from './key/keyView';
 
 /** The kinds of message that are drawn. `Frame.flights` refers to them by index. */
@@ -39,7 +39,7 @@ export const METRIC_STRIDE = 10;
  * A client request as a frame carries it, such as the featured one in the middle of the stage. It has the raw
  * command and replies, which wording.ts formats on the page.
  */
-export interface Followed {
+export interface ClientRequest {
   readonly client: string;
   /** The name that a real program gives itself. */
   readonly program?: string;
@@ -50,7 +50,7 @@ export interface Followed {
   /** The first distinct keys of a user's command, if it has any. */
   readonly keys?: readonly string[];
   /** All hops of a user's command, or the last hops of a workload's request. */
-  readonly hops: readonly FollowedHop[];
+  readonly hops: readonly RequestHop[];
   readonly done: boolean;
   /**
    * When a role, a process or a cut last changed, so that the page can drop older requests. It is set only
@@ -59,7 +59,7 @@ export interface Followed {
   readonly changedAt?: number;
 }
 /** One attempt of a request at one server, with its reply or failure. */
-export interface FollowedHop {
+export interface RequestHop {
   readonly to: string;
   readonly askedAt: number;
   /**
@@ -137,7 +137,7 @@ export interface Frame {
    * The featured request in the middle of the stage, or an empty list. The worker picks it, and decides how
    * long it stays.
    */
-  readonly exchanges: readonly Followed[];
+  readonly exchanges: readonly ClientRequest[];
   readonly clientDetails?: readonly ClientDetails[];
   /** The view of the followed key, if there is one. */
   readonly keyView?: KeyView;
@@ -145,7 +145,7 @@ export interface Frame {
   /** The hash of the run at `at`, or null while some events of that instant have yet to happen. */
   readonly hash: string | null;
   /** The data of the timeline strip, or null if it has not changed. The same holds for `branches`. */
-  readonly strip: Strip | null;
+  readonly strip: TimelineStrip | null;
   readonly branches: BranchList | null;
   /**
    * The action that Undo would take back, sent alone if nothing else in the branches has changed. The
@@ -161,7 +161,7 @@ export interface BranchList extends PrintedBranches {
 }
 
 /** The data of the timeline strip: marks for turning points, and outages (`unserved`). Times are in µs. */
-export interface Strip {
+export interface TimelineStrip {
   readonly marks: readonly {
     readonly at: number;
     readonly kind: 'action' | 'fault' | 'mended' | 'pfail' | 'fail' | 'election' | 'promoted' | 'lost';
@@ -172,7 +172,7 @@ export interface Strip {
     readonly n: number;
     readonly who: string;
     /** The mark's label. The mark of a plain action has none. */
-    readonly says?: Saying;
+    readonly says?: MarkLabel;
   }[];
   readonly unserved: readonly (readonly [from: number, to: number])[];
   /** Whether the last outage is still going on at the end of the known time. */
@@ -181,7 +181,7 @@ export interface Strip {
   readonly actions: readonly TimedAction[];
 }
 
-export interface ClientDetails<Command = Followed> {
+export interface ClientDetails<Command = ClientRequest> {
   readonly name: string;
   /** The name from CLIENT SETNAME, or an empty string. */
   readonly label: string;

@@ -6,7 +6,7 @@ import { describeMistake, isMistake, runTranscript } from '../runs/transcript';
 import type { Script } from '../runs/transcript';
 import { readableTranscript } from '../runs/transcript/readable';
 import { runnerOf } from '../runs/study/runner';
-import type { CarriedOut, FromWorker, ToWorker } from './protocol';
+import type { TranscriptResult, FromWorker, ToWorker } from './protocol';
 
 export type Job = Extract<ToWorker, { type: 'script' | 'print' | 'study' | 'chart' }>;
 
@@ -39,7 +39,7 @@ function runTrials(transcript: string, seeds: readonly number[]): readonly Outco
 /** A running transcript reports its progress after this many lines. A shorter one reports none. */
 const LINES_BETWEEN_REPORTS = 500;
 
-function runScript(script: Script, tell: (percent: number) => void): CarriedOut {
+function runScript(script: Script, tell: (percent: number) => void): TranscriptResult {
   let done = 0;
   const finished = runTranscript(script, {
     onLine(line) {

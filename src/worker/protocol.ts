@@ -2,7 +2,7 @@
 // run.
 // The page advances time with ticks. It sends one per animation frame, and never before the last one is
 // answered, so frames do not pile up when the page is slow or hidden.
-import type { Authored } from '../runs/share/authored';
+import type { AuthoredFields } from '../runs/share/authored';
 import type { ActionRefusal } from '../engine/actions/refusals';
 import type { Action, Instant, TimedAction } from '../engine/record';
 import type { Config } from '../engine/config';
@@ -10,10 +10,10 @@ import type { Answer, Question } from '../engine';
 import type { Course, Sample } from '../runs/study/series';
 import type { Outcome } from '../runs/study/outcome';
 import type { PrintedBranches } from '../runs/timeline';
-import type { Finished, Mistake, Script, Triple } from '../runs/transcript';
+import type { FinishedTranscript, Mistake, Script, Triple } from '../runs/transcript';
 import type { ClientTotals, DataWanted } from '../engine/survey/view';
 import type { Frame } from './frameTypes';
-import type { Trace, TraceWanted } from './trace/types';
+import type { Trace, TraceQuery } from './trace/types';
 
 export * from './frameTypes';
 
@@ -87,7 +87,7 @@ export type ToWorker =
   | { readonly type: 'speed'; readonly run: RunNumber; readonly speed: number }
   | { readonly type: 'director'; readonly run: RunNumber; readonly on: boolean }
   /** Goes to the next or the previous turning point, note that the page shows, message or cron tick, and pauses there. */
-  | { readonly type: 'step'; readonly run: RunNumber; readonly by: StepBy; readonly back: boolean }
+  | { readonly type: 'step'; readonly run: RunNumber; readonly by: StepUnit; readonly back: boolean }
   /**
    * Skips a wait, as one press of a clicker. It pauses at the next turning point, first vote or recorded
    * reply. Otherwise, it plays on from the wait's end or from the next recorded action.
@@ -121,7 +121,7 @@ export type ToWorker =
   /** Runs a transcript. It needs no open run. */
   | { readonly type: 'script'; readonly run: RunNumber; readonly script: Script }
   /** Prints a run as a transcript for editing. It needs no open run. */
-  | { readonly type: 'print'; readonly run: RunNumber; readonly triple: Triple & Authored }
+  | { readonly type: 'print'; readonly run: RunNumber; readonly triple: Triple & AuthoredFields }
   /** Runs a transcript once for each seed. It needs no open run. */
   | {
       readonly type: 'study';
@@ -132,7 +132,7 @@ export type ToWorker =
   /** Computes a run from its start, and takes the samples for its charts. It needs no open run. */
   | { readonly type: 'chart'; readonly run: RunNumber; readonly course: Course }
   /** Finds the messages that led to some notes of a run. It needs no open run. */
-  | { readonly type: 'trace'; readonly run: RunNumber; readonly wanted: TraceWanted }
+  | { readonly type: 'trace'; readonly run: RunNumber; readonly wanted: TraceQuery }
   /**
    * Queries the run for something that frames do not carry: see engine/insight. The answer is `seen`. Changes
    * nothing.
@@ -184,7 +184,7 @@ export type FromWorker =
     }
   /** Reports what percentage of a transcript's lines has run. */
   | { readonly type: 'scripting'; readonly run: RunNumber; readonly percent: number }
-  | { readonly type: 'scripted'; readonly run: RunNumber; readonly done: CarriedOut }
+  | { readonly type: 'scripted'; readonly run: RunNumber; readonly done: TranscriptResult }
   | { readonly type: 'printed'; readonly run: RunNumber; readonly transcript: string }
   | { readonly type: 'traced'; readonly run: RunNumber; readonly trace: Trace }
   | { readonly type: 'charted'; readonly run: RunNumber; readonly samples: readonly Sample[] }
@@ -202,8 +202,11 @@ export type FromWorker =
     };
 
 /** The result of running a transcript: the run, or the mistake in the line that was refused. */
-export type CarriedOut =
-  | ({ readonly triple: Triple } & Pick<Finished, 'instants' | 'acted' | 'missed' | 'hints' | 'hash'>)
+export type TranscriptResult =
+  | ({ readonly triple: Triple } & Pick<
+      FinishedTranscript,
+      'instants' | 'acted' | 'missed' | 'hints' | 'hash'
+    >)
   | { readonly mistake: Mistake };
 
 /** Everything that is needed to compute a run again up to an instant, or to print it as a transcript. */
@@ -214,4 +217,4 @@ export interface RunSoFar {
   readonly end: Instant;
 }
 
-export type StepBy = 'event' | 'note' | 'message' | 'cron';
+export type StepUnit = 'event' | 'note' | 'message' | 'cron';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { create, parseConfig } from '../engine';
 import type { Config, TimedAction } from '../engine';
 import { createPlayer, runUntil, seek, stepUntil } from '../runs/timeline';
-import { createSide, recordOf } from './side';
-import type { Side } from './side';
+import { createOpenRun, hashAndTripleOf } from './side';
+import type { OpenRun } from './side';
 
 const config = parseConfig({ rate: 100, 'cluster-node-timeout': 1000 }) as Config;
 const timeline = [
@@ -14,13 +14,13 @@ const timeline = [
 ] as unknown as TimedAction[];
 const END = 5_000_000;
 
-const open = (): Side =>
-  createSide({ type: 'open', run: 1, config, seed: 7, timeline, from: 0 }, create, {
+const open = (): OpenRun =>
+  createOpenRun({ type: 'open', run: 1, config, seed: 7, timeline, from: 0 }, create, {
     note() {},
     flight() {},
   });
 
-function hashAgain({ triple }: ReturnType<typeof recordOf>): string {
+function hashAgain({ triple }: ReturnType<typeof hashAndTripleOf>): string {
   const again = createPlayer(create, { ...triple, actions: triple.timeline });
   runUntil(again, triple.end);
   return again.simulation.hash();
@@ -31,10 +31,10 @@ test('wherever a step has stopped, also in the middle of an instant', () => {
   for (let event = 0; stepUntil(side.player, END); event++) {
     const isAtAction = side.player.simulation.now === 1_000_000;
     if (event % 500 !== 0 && !isAtAction) continue;
-    const record = recordOf(side, create);
+    const record = hashAndTripleOf(side, create);
     expect(hashAgain(record)).toBe(record.hash);
   }
-  expect(recordOf(side, create).hash).toBe(side.player.simulation.hash());
+  expect(hashAndTripleOf(side, create).hash).toBe(side.player.simulation.hash());
   expect(side.player.simulation.hash()).toBe(hashAtEnd());
 });
 
@@ -43,7 +43,7 @@ test('with what lies ahead, after a look back', () => {
   const { player } = side;
   runUntil(player, END);
   seek(player, 500_000);
-  const record = recordOf(side, create);
+  const record = hashAndTripleOf(side, create);
   expect(record.triple).toMatchObject({ timeline, end: 500_000 });
   expect(hashAgain(record)).toBe(record.hash);
 });

@@ -5,7 +5,7 @@
 import { failureIn } from '../engine';
 import type { Note, TimedAction } from '../engine/record';
 
-export interface Served {
+export interface ServedRun {
   /** All actions so far. The player shares this array. */
   readonly actions: TimedAction[];
   /** The actions without those of real programs, which are too many to send with frames. */
@@ -20,15 +20,15 @@ export interface Served {
  * How far live playback may lag behind the servers, so that it moves smoothly between two lines of the
  * stream.
  */
-export const SLACK_US = 150_000;
+export const MAX_LIVE_LAG_US = 150_000;
 /** If live playback lags by more than this, it jumps to the present. */
-export const JUMP_US = 5_000_000;
+export const LIVE_JUMP_LAG_US = 5_000_000;
 
-const isByPerson = ({ action: { type } }: TimedAction): boolean => type !== 'socket' && type !== 'bus';
+const isUserAction = ({ action: { type } }: TimedAction): boolean => type !== 'socket' && type !== 'bus';
 
-export const createServed = (actions: readonly TimedAction[], until: number): Served => ({
+export const createServedRun = (actions: readonly TimedAction[], until: number): ServedRun => ({
   actions: [...actions],
-  acted: actions.filter(isByPerson),
+  acted: actions.filter(isUserAction),
   until,
   isOver: false,
 });
@@ -37,10 +37,10 @@ export const createServed = (actions: readonly TimedAction[], until: number): Se
  * Appends streamed actions to a served run, and extends it to `until`. Returns whether any of them is a
  * user's action.
  */
-export function grow(served: Served, actions: readonly TimedAction[], until: number): boolean {
+export function extendServedRun(served: ServedRun, actions: readonly TimedAction[], until: number): boolean {
   for (const timed of actions) served.actions.push(timed);
   served.until = Math.max(served.until, until);
-  const acted = actions.filter(isByPerson);
+  const acted = actions.filter(isUserAction);
   if (acted.length > 0) served.acted = [...served.acted, ...acted];
   return acted.length > 0;
 }
@@ -49,5 +49,5 @@ export function grow(served: Served, actions: readonly TimedAction[], until: num
  * Whether a served run's log keeps this note. Real programs' commands and successful replies are dropped, or
  * a busy program would push the story out of the log within minutes.
  */
-export const isWorthKeeping = (note: Note): boolean =>
+export const isServedNoteKept = (note: Note): boolean =>
   note.type === 'socketReply' ? failureIn(note.reply) !== null : note.type !== 'socketSaid';

@@ -27,76 +27,88 @@ import {
   timelineOf,
   undoOn,
 } from '../runs/timeline';
-import type { Branching, CreateSimulation, Outlasts, Player } from '../runs/timeline';
-import { createFraming, hearNote, lastSurvey, startOver, surveySoon } from './frames/frames';
-import type { Framing } from './frames/frames';
+import type { BranchingState, CreateSimulation, OutlastTest, Player } from '../runs/timeline';
+import {
+  createFramingState,
+  addNoteToFrame,
+  lastSurvey,
+  resetFraming,
+  invalidateSurvey,
+} from './frames/frames';
+import type { FramingState } from './frames/frames';
 import type { RunSoFar, ToWorker } from './protocol';
-import { outlastsIn } from './time/scheduled';
-import { createServed, isWorthKeeping } from './served';
-import type { Served } from './served';
+import { scheduledActionFilter } from './time/scheduled';
+import { createServedRun, isServedNoteKept } from './served';
+import type { ServedRun } from './served';
 import { situationOf } from './director/situation';
 import type { Situation } from './director/situation';
 import { stripUpTo } from './frames/strip';
 import type { StripLog } from './frames/strip';
-import { onFlight, saveTraffic } from './messages/traffic';
-import { hearFate, hearReply } from './key/ownWrites';
+import { onTrafficFlight, saveTraffic } from './messages/traffic';
+import { trackWritesInNote, trackWritesInMessage } from './key/ownWrites';
 
-export interface Side {
+export interface OpenRun {
   readonly player: Player;
-  readonly framing: Framing;
-  readonly branching: Branching;
-  readonly outlasts: Outlasts;
+  readonly framing: FramingState;
+  readonly branching: BranchingState;
+  readonly outlasts: OutlastTest;
   /** The timeline strips of the other branches, by branch id. */
   readonly strips: Map<number, StripLog>;
   /** The state of the stream if `hashslot serve` computes the run, or else null. */
-  readonly served: Served | null;
+  readonly served: ServedRun | null;
   /** When the latest message was sent. */
   sentAt: number;
 }
 
-export type Opening = Extract<ToWorker, { type: 'open' }>;
+export type OpenMessage = Extract<ToWorker, { type: 'open' }>;
 
 /**
  * The callbacks for each note and each message of a run. `isInStory` says whether the page shows the note.
  */
-export interface Ear {
-  note(side: Side, note: Note, isInStory: boolean): void;
+export interface RunListener {
+  note(side: OpenRun, note: Note, isInStory: boolean): void;
   flight(): void;
 }
 
-export function createSide(
-  { config, seed, timeline, branches: kept, isScheduled, servedUntil }: Opening,
+export function createOpenRun(
+  { config, seed, timeline, branches: kept, isScheduled, servedUntil }: OpenMessage,
   create: CreateSimulation,
-  listener: Ear,
-  firstSide?: Side,
-): Side {
-  const served = servedUntil === undefined ? null : createServed(timeline, servedUntil);
+  listener: RunListener,
+  firstSide?: OpenRun,
+): OpenRun {
+  const served = servedUntil === undefined ? null : createServedRun(timeline, servedUntil);
   const branches = kept ? revive(kept) : rootOf(served ? [] : timeline);
   const { actions } = served ?? currentOf(branches);
-  const framing = createFraming(() => side?.player.simulation.processes ?? []);
+  const framing = createFramingState(() => side?.player.simulation.processes ?? []);
   const early: [Note, boolean][] = [];
-  let side: Side | null = null;
+  let side: OpenRun | null = null;
   const player = createPlayer(
     create,
     { config, seed, actions },
     {
       note(note) {
-        const isInStory = hearNote(framing, note);
-        if (side) hearFate(framing.ownWrites, note, side.player.simulation);
+        const isInStory = addNoteToFrame(framing, note);
+        if (side) trackWritesInNote(framing.ownWrites, note, side.player.simulation);
         if (side) listener.note(side, note, isInStory);
         else early.push([note, isInStory]);
       },
       flight(flight) {
-        onFlight(framing.traffic, flight);
-        if (side) hearReply(framing.ownWrites, flight, framing.traffic.places.names, side.player.simulation);
+        onTrafficFlight(framing.traffic, flight);
+        if (side)
+          trackWritesInMessage(
+            framing.ownWrites,
+            flight,
+            framing.traffic.places.names,
+            side.player.simulation,
+          );
         if (side) side.sentAt = flight.sentAt;
         listener.flight();
       },
-      keeps: served ? isWorthKeeping : undefined,
+      keeps: served ? isServedNoteKept : undefined,
       save: () => saveFraming(framing),
     },
   );
-  const outlasts = firstSide?.outlasts ?? outlastsIn(branches, isScheduled);
+  const outlasts = firstSide?.outlasts ?? scheduledActionFilter(branches, isScheduled);
   side = {
     player,
     framing,
@@ -113,7 +125,7 @@ export function createSide(
 /**
  * Snapshots the traffic and the user's writes for a checkpoint, and returns a function that restores them.
  */
-function saveFraming(framing: Framing): () => void {
+function saveFraming(framing: FramingState): () => void {
   const restoreTraffic = saveTraffic(framing.traffic);
   const writes = new Map(framing.ownWrites);
   return () => {
@@ -123,16 +135,16 @@ function saveFraming(framing: Framing): () => void {
 }
 
 /** Returns the action as it must be recorded: a command gets `reuse=no` if the server has closed the idle connection that it would use. */
-export const asSent = ({ player }: Side, action: Action): Action =>
+export const actionToRecord = ({ player }: OpenRun, action: Action): Action =>
   action.type === 'command' ? player.simulation.read(({ run }) => overLiveConnection(run, action)) : action;
 
 /**
  * Applies a user's action at the current instant, which may start a new branch. Returns the reason if it is
  * refused, or else null.
  */
-export function actOn(side: Side, action: Action): Refusal {
+export function applyUserAction(side: OpenRun, action: Action): Refusal {
   const { player, framing, branching, outlasts, strips } = side;
-  const sent = asSent(side, action);
+  const sent = actionToRecord(side, action);
   const { strip } = framing;
   const { current } = branching.branches;
   if (isInPast(player)) framing.strip = stripUpTo(strip, player.simulation.now, player.log.now);
@@ -143,20 +155,23 @@ export function actOn(side: Side, action: Action): Refusal {
   }
   framing.strip.changed = true;
   if (branching.branches.current !== current) strips.set(current, strip);
-  surveySoon(framing);
+  invalidateSurvey(framing);
   return null;
 }
 
-export type Turn = Extract<ToWorker, { type: 'restart' | 'replaceTimeline' | 'undo' | 'redo' | 'switchTo' }>;
+export type BranchMessage = Extract<
+  ToWorker,
+  { type: 'restart' | 'replaceTimeline' | 'undo' | 'redo' | 'switchTo' }
+>;
 
 /**
  * Switches the run to the branch that the message asks for. Returns the instant to seek to, or null if there
  * is no such branch.
  */
-export function turn(side: Side, message: Turn): number | null {
+export function switchBranch(side: OpenRun, message: BranchMessage): number | null {
   const { player, framing, branching, strips } = side;
   const from = branching.branches.current;
-  const at = turned(side, message);
+  const at = switchPlayerBranch(side, message);
   if (at === null) return null;
   const { current, all } = branching.branches;
   const known = current === from || message.type === 'replaceTimeline' ? undefined : strips.get(current);
@@ -165,11 +180,11 @@ export function turn(side: Side, message: Turn): number | null {
     if (id === current || !all.some((branch) => branch.id === id)) strips.delete(id);
   framing.strip = known ?? stripUpTo(framing.strip, player.simulation.now, player.log.now);
   framing.strip.changed = true;
-  startOver(framing);
+  resetFraming(framing);
   return at;
 }
 
-function turned({ player, branching, outlasts }: Side, message: Turn): number | null {
+function switchPlayerBranch({ player, branching, outlasts }: OpenRun, message: BranchMessage): number | null {
   switch (message.type) {
     case 'restart':
       return restartOn(player, branching, message.at);
@@ -184,37 +199,37 @@ function turned({ player, branching, outlasts }: Side, message: Turn): number | 
   }
 }
 
-export const nameBranch = ({ branching }: Side, branch: number, name: string): void =>
+export const nameBranch = ({ branching }: OpenRun, branch: number, name: string): void =>
   renameOn(branching, branch, name);
 
 /**
  * Prepares a seek to `at`: restores an earlier checkpoint if that helps, and makes the next frame replace what
  * the page has.
  */
-export function leave({ player, framing }: Side, at: number): void {
+export function prepareSeek({ player, framing }: OpenRun, at: number): void {
   jumpBefore(player, at);
-  startOver(framing);
+  resetFraming(framing);
 }
 
-export const waitOf = ({ player, framing }: Side): Situation =>
+export const currentSituationOf = ({ player, framing }: OpenRun): Situation =>
   situationOf(lastSurvey(framing, player), player.simulation.config.deployment);
 
-export const openedAs = ({
+export const openedMessageFields = ({
   player: { simulation },
-}: Side): { readonly config: Config; readonly seed: number; readonly processes: readonly string[] } => ({
+}: OpenRun): { readonly config: Config; readonly seed: number; readonly processes: readonly string[] } => ({
   config: simulation.config.atStart ? configAtStart(simulation.config) : simulation.config,
   seed: simulation.seed,
   processes: simulation.processes,
 });
 
-export const lookAt = ({ player: { simulation, log } }: Side, question: Question): Answer | null =>
+export const queryRun = ({ player: { simulation, log } }: OpenRun, question: Question): Answer | null =>
   simulation.read((seen) => answer(question, { ...seen, notes: notesSoFar(log) }));
 
-export const totalsAt = ({ player, framing }: Side): ClientTotals =>
+export const currentTotalsOf = ({ player, framing }: OpenRun): ClientTotals =>
   totalsOf(player.simulation, lastSurvey(framing, player));
 
 /** Returns the configuration, seed and timeline that reproduce the run up to its current instant. */
-export function tripleOf({ player, served }: Side): RunSoFar {
+export function tripleOf({ player, served }: OpenRun): RunSoFar {
   const { config, seed, actions } = timelineOf(player);
   const timeline = served ? actions.filter(({ at }) => at <= player.end) : actions; // no more than was shown
   return { config, seed, timeline, end: player.simulation.now };
@@ -224,8 +239,8 @@ export function tripleOf({ player, served }: Side): RunSoFar {
  * Returns the run's triple and its hash at the end of the current instant. The hash comes from a copy of the
  * simulation, since a time slice may have stopped the original halfway through that instant.
  */
-export function recordOf(
-  side: Side,
+export function hashAndTripleOf(
+  side: OpenRun,
   create: CreateSimulation,
 ): { readonly hash: string; readonly triple: RunSoFar } {
   const { player } = side;

@@ -1,7 +1,7 @@
 // The entry point of the Web Worker that runs the engine off the main thread. It passes the page's messages
 // to the host, and posts the answers back.
 import { create, promises } from '../engine';
-import { showLife } from './page/life';
+import { signalWorkerAlive } from './page/life';
 import { createHost } from './host';
 import type { FromWorker, ToWorker } from './protocol';
 
@@ -27,4 +27,4 @@ const host = createHost({
 
 scope.addEventListener('message', (event) => host.receive(event.data));
 post({ type: 'ready' });
-showLife(post);
+signalWorkerAlive(post);

@@ -1,14 +1,15 @@
 // The embedded page in somebody else's frame: another origin, a narrow column, a sandbox; and the page's own code for it.
 import { expect, firstFrame, node, nightlyUnless, test } from '../fixtures';
 
-const framed = (site: string, query: string): string => encodeURIComponent(`${site}embed.html${query}`);
+const encodedEmbedUrl = (site: string, query: string): string =>
+  encodeURIComponent(`${site}embed.html${query}`);
 
 test('in a frame of another origin a failover can be made and watched @quick', async ({
   page,
   site,
   host,
 }) => {
-  await page.goto(`${host}?src=${framed(site, '?scenario=three-masters&seed=7&speed=10')}`);
+  await page.goto(`${host}?src=${encodedEmbedUrl(site, '?scenario=three-masters&seed=7&speed=10')}`);
   const frame = page.frameLocator('iframe');
   await firstFrame(frame);
   await node(frame, 'n1').click();
@@ -18,7 +19,7 @@ test('in a frame of another origin a failover can be made and watched @quick', a
 });
 
 test('at 320 px nothing is cut off', async ({ page, site, host }) => {
-  await page.goto(`${host}?width=320&height=420&src=${framed(site, '?seed=7&autoplay=0')}`);
+  await page.goto(`${host}?width=320&height=420&src=${encodedEmbedUrl(site, '?seed=7&autoplay=0')}`);
   const frame = page.frameLocator('iframe');
   await firstFrame(frame);
   const overflow = await frame
@@ -88,7 +89,7 @@ test('a frame in which no script can start says why, and what works there', asyn
   host,
   complaints,
 }) => {
-  await page.goto(`${host}?sandbox=allow-scripts&src=${framed(site, '')}`);
+  await page.goto(`${host}?sandbox=allow-scripts&src=${encodedEmbedUrl(site, '')}`);
   const frame = page.frameLocator('iframe');
   await expect(frame.getByText('This figure could not start')).toBeVisible();
   await expect(frame.getByRole('link', { name: 'single/embed.html' })).toBeVisible();

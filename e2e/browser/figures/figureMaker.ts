@@ -4,12 +4,12 @@ import type { Page } from '@playwright/test';
 import { expect } from '../fixtures';
 
 export const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
-const frame = (page: Page) => page.getByRole('group', { name: /^(?:Preview|미리 보기)$/ });
-export const preview = (page: Page) => frame(page).getByRole('img');
+const previewGroup = (page: Page) => page.getByRole('group', { name: /^(?:Preview|미리 보기)$/ });
+export const preview = (page: Page) => previewGroup(page).getByRole('img');
 
 /** The SVG of the preview, once that has caught up. */
 export async function shown(page: Page): Promise<string> {
-  await expect(frame(page)).toHaveAttribute('aria-busy', 'false');
+  await expect(previewGroup(page)).toHaveAttribute('aria-busy', 'false');
   return decodeURIComponent((await preview(page).getAttribute('src')) ?? '').replace(/^[^,]*,/, '');
 }
 

@@ -6,12 +6,12 @@ export type Press = (target: Locator) => Promise<void>;
 
 export const byTouch: Press = (target) => target.tap();
 
-const MOST_TABS = 80;
+const MAX_TAB_PRESSES = 80;
 
 /** Tab or Shift+Tab until the target has the focus. Enter presses a button, and Space chooses an answer. */
 export const byKeyboard: Press = async (target) => {
   const { keyboard } = target.page();
-  for (let tabs = 0; tabs < MOST_TABS; tabs++) {
+  for (let tabs = 0; tabs < MAX_TAB_PRESSES; tabs++) {
     const { way, type } = await target.evaluate((element) => {
       const focused = document.activeElement ?? document.body;
       const isBefore = element.compareDocumentPosition(focused) & Node.DOCUMENT_POSITION_PRECEDING;

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import { expect, firstFrame, node, openPage, nightlyUnless, test } from '../fixtures';
 
-interface Seen {
+interface MotionRecord {
   frames: number;
   /** Width of the ring, px. */
   least: number;
@@ -10,12 +10,12 @@ interface Seen {
   /** What was wrong, each thing once. */
   faults: string[];
 }
-type Watched = Window & { seen?: Seen };
+type RecordingWindow = Window & { seen?: MotionRecord };
 
 /** Looks at every frame that the page paints, from the first one with a ring. */
 function watch(): void {
-  const seen: Seen = { frames: 0, least: Infinity, most: 0, faults: [] };
-  (window as Watched).seen = seen;
+  const seen: MotionRecord = { frames: 0, least: Infinity, most: 0, faults: [] };
+  (window as RecordingWindow).seen = seen;
   const fault = (text: string) => void (seen.faults.includes(text) || seen.faults.push(text));
   const hit = (x: number, y: number) => document.elementFromPoint(x, y);
   const tagOf = (element: Element) => element.outerHTML.slice(0, 90);
@@ -61,18 +61,18 @@ function watch(): void {
 }
 
 /** Kills n1 by the button beside it, and sees it replaced. */
-async function failOver(page: Page, address: string): Promise<Seen> {
+async function failOver(page: Page, address: string): Promise<MotionRecord> {
   await page.addInitScript(watch);
   await page.goto(`${address}?scenario=three-masters&seed=7&speed=10`);
   await firstFrame(page);
   await page.locator('.hs-layer-segments').evaluate((ring) => ring.scrollIntoView({ block: 'center' })); // a small window scrolls
-  await page.evaluate(() => (window as Watched).seen?.faults.splice(0)); // from then on it stays whole
+  await page.evaluate(() => (window as RecordingWindow).seen?.faults.splice(0)); // from then on it stays whole
   const kill = page.locator('.scene').getByRole('button', { name: 'Kill n1' });
   await expect(kill).toBeInViewport({ ratio: 1 });
   await kill.click();
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await expect(page.locator('.headline')).toContainText('n4');
-  const seen = await page.evaluate(() => (window as Watched).seen);
+  const seen = await page.evaluate(() => (window as RecordingWindow).seen);
   if (!seen) throw new Error('nothing was watched');
   return seen;
 }
@@ -84,13 +84,13 @@ const windows = [
   [390, 844],
   [360, 225],
 ] as const;
-const frames = [
+const iframeSizes = [
   [320, 480],
   [688, 640],
 ] as const;
 const places = [
   ...windows.map((size) => ({ address: '', size, kind: 'window' })),
-  ...frames.map((size) => ({ address: 'embed.html', size, kind: 'frame' })),
+  ...iframeSizes.map((size) => ({ address: 'embed.html', size, kind: 'frame' })),
 ];
 
 for (const { address, size, kind } of places) {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
-import { TRANSCRIPT } from '../../../src/web/player/messages';
+import { TRANSCRIPT_HASH_PREFIX } from '../../../src/web/player/messages';
 import { preview, shown } from '../figures/figureMaker';
 import { expect, node, openPage, openTool, test } from '../fixtures';
 
@@ -36,7 +36,7 @@ test("a figure's author is told of another hash, and its reader is not", async (
 
 test("a line that never ran is named on the page, and in a figure's console", async ({ page }) => {
   const told = warning(page, /line 4.*never ran/);
-  await openPage(page, `embed.html#${TRANSCRIPT}${btoa(STUCK)}`);
+  await openPage(page, `embed.html#${TRANSCRIPT_HASH_PREFIX}${btoa(STUCK)}`);
   await told;
   await openPage(page, './');
   await page.evaluate((text) => {

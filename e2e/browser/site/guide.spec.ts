@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Locator, Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
-import { previewPath, previews } from '../../../src/web/site/metadata';
+import { previewPath, previewFigureByTopic } from '../../../src/web/site/metadata';
 import { expect, jumpTo, menuItem, node, openPage, test } from '../fixtures';
 
 test.use({ viewport: { width: 1180, height: 740 } });
@@ -89,7 +89,7 @@ test('the link previews are the figures of the gallery', async ({ page }) => {
   await page.setViewportSize({ width: 1200, height: 630 });
   const stored = join(root, 'e2e/docs/pictures/previews.txt');
   let hashes = '';
-  for (const name of new Set(Object.values(previews))) {
+  for (const name of new Set(Object.values(previewFigureByTopic))) {
     const svg = readFileSync(join(root, `dist/editor/gallery/en/${name}.svg`));
     hashes += `${name} ${createHash('sha256').update(svg).digest('hex').slice(0, 12)}\n`;
     if (!isUpdating()) continue;

@@ -9,7 +9,7 @@ const told = { timeout: 40_000 };
 const panel = (page: Page) => page.locator('#panel');
 const heading = (page: Page) => panel(page).getByRole('heading', { level: 2 });
 const button = (page: Page, name: string) => panel(page).getByRole('button', { name, exact: true }).first();
-const part = (page: Page, name: string) => page.locator(`[data-fold="inspect ${name}"]`);
+const detailsSection = (page: Page, name: string) => page.locator(`[data-fold="inspect ${name}"]`);
 const row = (page: Page, name: string) => page.locator(`[data-table-node="${name}"]`);
 
 async function openDetails(page: Page, address: string): Promise<void> {
@@ -40,18 +40,18 @@ test('all nodes stand in a table; one that is chosen has a sentence, its parts, 
   await row(page, 'n2').getByRole('button').click();
   await expect(heading(page)).toHaveText('n2 serves slots 5461–10922');
   await unfold(page, 'Keys');
-  await expect(part(page, 'keys').locator('tbody tr').first()).toContainText('string', told);
+  await expect(detailsSection(page, 'keys').locator('tbody tr').first()).toContainText('string', told);
   await unfold(page, 'CLUSTER NODES');
-  await expect(part(page, 'nodes')).toContainText('127.0.0.1:7001@17001 myself,master');
+  await expect(detailsSection(page, 'nodes')).toContainText('127.0.0.1:7001@17001 myself,master');
   await unfold(page, 'Replication stream');
-  await expect(part(page, 'stream')).toContainText('n5, online');
+  await expect(detailsSection(page, 'stream')).toContainText('n5, online');
   expect(await seriousViolations(page)).toEqual([]);
   await unfold(page, 'Connections');
-  await part(page, 'links').getByRole('button', { name: /^n5/ }).click();
+  await detailsSection(page, 'links').getByRole('button', { name: /^n5/ }).click();
   await expect(heading(page)).toHaveText('The link between n2 and n5 is not cut');
   await page.keyboard.press('Escape');
   await expect(heading(page)).toHaveText('n2 serves slots 5461–10922');
-  await expect(part(page, 'nodes')).toContainText('myself,master'); // which parts are open is remembered
+  await expect(detailsSection(page, 'nodes')).toContainText('myself,master'); // which parts are open is remembered
   await button(page, '‹ All nodes').click();
   await expect(row(page, 'n1')).toBeVisible();
 });
@@ -178,7 +178,7 @@ test('a server shows only what it was sent or has answered, in letters, and its 
   await row(page, 'n1').getByRole('button').click();
   await expect.soft(said.locator('[data-line="sent"]')).toHaveText([/n1> SET/, /c1> GET/]);
   await unfold(page, 'Keys');
-  const value = part(page, 'keys').locator('.details-value');
+  const value = detailsSection(page, 'keys').locator('.details-value');
   await expect.soft(value).toContainText(/^900 B.*김철수/);
   await value.evaluate((cell) => cell.scrollIntoView({ block: 'center', inline: 'start' }));
   await expect.soft(said).not.toBeInViewport();

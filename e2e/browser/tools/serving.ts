@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { root } from '../../../scripts/install.mjs';
 import { expect, test as base } from '../fixtures';
 
-interface Serving {
+interface ServeProcess {
   readonly address: string;
   readonly ports: readonly number[];
   act(action: object): Promise<unknown>;
@@ -15,7 +15,7 @@ interface Serving {
   end(): Promise<string>;
 }
 
-export const test = base.extend<{ serve: (...options: string[]) => Promise<Serving> }>({
+export const test = base.extend<{ serve: (...options: string[]) => Promise<ServeProcess> }>({
   async serve({ complaints }, use) {
     const ends: (() => void)[] = [];
     await use(async (...options) => {

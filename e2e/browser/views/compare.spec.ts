@@ -15,7 +15,7 @@ import {
 test.use(fastClock);
 
 const other = (page: Page): Locator => page.locator('.other-pane');
-const figures = async (page: Page, name: string): Promise<readonly number[]> =>
+const metricValues = async (page: Page, name: string): Promise<readonly number[]> =>
   (await page.locator(`[data-figure="${name}"] td`).allTextContents()).map((text) =>
     Number.parseFloat(text.replaceAll(',', '')),
   );
@@ -33,7 +33,7 @@ test('what was done is done in the other world, too: only one of them comes back
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await page.getByRole('button', { name: 'Play', exact: true }).click();
   await expect(async () => {
-    const [a = 0, b = 0] = await figures(page, 'unserved');
+    const [a = 0, b = 0] = await metricValues(page, 'unserved');
     expect(a).toBeGreaterThan(0);
     expect(b).toBeGreaterThan(a);
   }).toPass();
@@ -62,7 +62,7 @@ test('a pair that says much is one click away: a cut-off master takes writes, or
   await expect(page.locator('.compare-worlds')).toContainText('B No write without a replica');
   await jumpTo(page, 'n4 becomes master');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
-  const [a = 0, b = 0] = await figures(page, 'acknowledged');
+  const [a = 0, b = 0] = await metricValues(page, 'acknowledged');
   expect(a).toBeGreaterThan(b);
 });
 

@@ -177,7 +177,7 @@ export function laterWorld(before: TrueWorld): TrueWorld {
   return { ...world, isFresh: false, present: simulation.checkpoint(), survey: simulation.survey() };
 }
 
-export type Ending = 'goes on' | 'comes back' | 'stays down';
+export type DamageOutcome = 'goes on' | 'comes back' | 'stays down';
 
 /** Longer than a replica takes to be missed, and a spare one to move. */
 const CALM_S = 12;
@@ -187,7 +187,7 @@ const PATIENCE_S = 60;
  * What clients get after these processes are killed. In a rare race a spare replica moves to a dead master before that is flagged,
  * and wins with another shard's data. The keys do not come back then.
  */
-export function endingOf({ simulation, present }: TrueWorld, names: readonly string[]): Ending {
+export function endingOf({ simulation, present }: TrueWorld, names: readonly string[]): DamageOutcome {
   simulation.restore(present);
   const before = simulation.service().missing;
   const moved = new Set<string>();

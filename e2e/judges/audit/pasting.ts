@@ -3,8 +3,8 @@
 import { auditOf } from '../../../src/audit/verdict';
 import type { Model } from '../../../src/audit/verdict';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
-import { choiceForPaste, readingOf } from '../../../src/web/panels/yourCluster/pasting';
-import type { Reading, Refused } from '../../../src/web/panels/yourCluster/pasting';
+import { decidePaste, parseDeployment } from '../../../src/web/panels/yourCluster/pasting';
+import type { ParsedDeployment, RefusedText } from '../../../src/web/panels/yourCluster/pasting';
 import type { Finding } from '../checkClaims';
 import type { ProfileName } from '../profiles';
 import { laterWorld, trueWorld } from './damage';
@@ -12,7 +12,7 @@ import type { TrueWorld } from './damage';
 import { ask, outputsOf } from './print';
 import { twinsOf } from './truth';
 
-interface Checked {
+interface CheckedPaste {
   /** The kind of the fault, if there is one. */
   readonly kind: string | null;
   readonly texts: readonly string[];
@@ -34,11 +34,11 @@ function withoutPrompts(texts: readonly string[]): readonly string[] {
     .map((text) => text.replace(/^\S+> .*\n/, ''));
 }
 
-const modelIn = (reading: Reading | Refused | null): Model | null =>
+const modelIn = (reading: ParsedDeployment | RefusedText | null): Model | null =>
   reading && 'model' in reading ? reading.model : null;
-const together = (texts: readonly string[]): Model | null => modelIn(readingOf(texts.join('\n\n')));
+const together = (texts: readonly string[]): Model | null => modelIn(parseDeployment(texts.join('\n\n')));
 
-interface Pasted {
+interface PasteResult {
   readonly model: Model | null;
   readonly isReplaced: boolean;
   /** The page says why it has not taken the last text. */
@@ -46,12 +46,12 @@ interface Pasted {
 }
 
 /** As on the page, a text that is refused leaves the verdict before it. */
-function oneByOne(texts: readonly string[]): Pasted {
-  let shown: Reading | Refused | null = null;
+function oneByOne(texts: readonly string[]): PasteResult {
+  let shown: ParsedDeployment | RefusedText | null = null;
   let isReplaced = false;
   let isRefused = false;
   for (const text of texts) {
-    const { effect, taken } = choiceForPaste(shown, text);
+    const { effect, taken } = decidePaste(shown, text);
     isReplaced ||= effect === 'replaced' && modelIn(shown) !== null;
     isRefused = 'why' in taken;
     if (!isRefused || !modelIn(shown)) shown = taken;
@@ -87,7 +87,7 @@ function ofOneInstant(texts: readonly string[]): string | null {
 }
 
 /** Each request that a running server can answer. */
-function ofRequests(world: TrueWorld, texts: readonly string[]): readonly Checked[] {
+function ofRequests(world: TrueWorld, texts: readonly string[]): readonly CheckedPaste[] {
   const { model } = oneByOne(texts);
   if (!model) return [];
   const { nodes, sentinels } = world.survey;
@@ -149,7 +149,7 @@ export function checkPasting(
 ): readonly Finding[] {
   const world = trueWorld(seed, profile);
   const { chance } = world;
-  const faults: (Checked & { readonly kind: string })[] = [];
+  const faults: (CheckedPaste & { readonly kind: string })[] = [];
   const note = (what: string, kind: string | null, texts: readonly string[]): void => {
     counts.set(what, (counts.get(what) ?? 0) + 1);
     if (kind !== null) faults.push({ kind: `${what}/${kind}`, texts });

@@ -10,7 +10,7 @@ interface Process {
 }
 
 /** An answer that takes longer describes another instant. */
-const LONGEST_US = 100_000;
+const MAX_ANSWER_US = 100_000;
 
 function notesAfter({ simulation, present }: TrueWorld, action: Action, last: Note['type']): readonly Note[] {
   const notes: Note[] = [];
@@ -18,7 +18,7 @@ function notesAfter({ simulation, present }: TrueWorld, action: Action, last: No
   simulation.listen({ note: (note) => notes.push(note) });
   simulation.act(action);
   const isDone = (): boolean => notes.some(({ type }) => type === last);
-  while (!isDone() && simulation.step((present.at + LONGEST_US) as Instant));
+  while (!isDone() && simulation.step((present.at + MAX_ANSWER_US) as Instant));
   simulation.listen(null);
   return isDone() ? notes : [];
 }

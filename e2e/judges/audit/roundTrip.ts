@@ -1,7 +1,14 @@
 // The judge of verdicts. A damaged world prints a text, and the same loss must end the same way in that world and in the model
 // of the text. If not, a listed assumption must be false, and the true values must remove the difference.
 // Boundary: the true side (damage.ts, print.ts, truth.ts) shares no logic with src/audit.
-import { auditOf, crashOf, judge, layoutOf, modelOf, stops } from '../../../src/audit/verdict';
+import {
+  auditOf,
+  crashScenario,
+  judgeLoss,
+  deploymentLayoutOf,
+  modelOf,
+  isFatalRuling,
+} from '../../../src/audit/verdict';
 import type { Answers, Model } from '../../../src/audit/verdict';
 import { readTopology } from '../../../src/audit/read';
 import type { Topology } from '../../../src/audit/read';
@@ -11,12 +18,12 @@ import type { Finding } from '../checkClaims';
 import type { ProfileName } from '../profiles';
 import { oneOf } from '../randomWorld';
 import { endingOf, trueWorld } from './damage';
-import type { Ending, TrueWorld } from './damage';
+import type { DamageOutcome, TrueWorld } from './damage';
 import { askAll, textsOf } from './print';
 import { endingIn, endingsBy, outcomeOf } from './runs';
 import { correctionOf, twinsOf } from './truth';
 
-type TrueLoss = { readonly names: readonly string[]; readonly ending: Ending } & (
+type TrueLoss = { readonly names: readonly string[]; readonly ending: DamageOutcome } & (
   | { readonly of: 'servers' }
   | { readonly of: 'host' | 'zone'; readonly domain: string }
 );
@@ -52,11 +59,11 @@ const SEEDS = [1, 2, 3, 4, 5, 6, 7, 8];
 
 function agrees(world: TrueWorld, model: Model, loss: TrueLoss): boolean {
   const names = namesIn(world, model, loss);
-  const ruling = judge(layoutOf(model), names);
+  const ruling = judgeLoss(deploymentLayoutOf(model), names);
   const endings = endingsBy(ruling);
   if (!endings.includes(loss.ending)) return false;
   if (ruling.rule !== 'open' || (endings.length === 1 && names.length > 1)) return true;
-  const transcript = printScenario(crashOf(model, names));
+  const transcript = printScenario(crashScenario(model, names));
   return SEEDS.slice(0, endings.length > 1 ? undefined : 1).some(
     (seed) => endingIn(outcomeOf(transcript, seed)) === loss.ending,
   );
@@ -65,7 +72,8 @@ function agrees(world: TrueWorld, model: Model, loss: TrueLoss): boolean {
 /** False assumptions whose true value alone turns this loss from fatal to not, or back, and that the audit does not ask about. */
 function unasked(world: TrueWorld, model: Model, loss: TrueLoss): readonly string[] {
   if (loss.of !== 'servers' || loss.names.length > 1) return [];
-  const isFatal = (one: Model): boolean => stops(judge(layoutOf(one), namesIn(world, one, loss)));
+  const isFatal = (one: Model): boolean =>
+    isFatalRuling(judgeLoss(deploymentLayoutOf(one), namesIn(world, one, loss)));
   const flipping = model.assumptions.filter((assumption) => {
     const correction = correctionOf(world, model, assumption);
     // No command tells of a death in the last seconds, so nothing is asked for.
@@ -78,7 +86,7 @@ function unasked(world: TrueWorld, model: Model, loss: TrueLoss): readonly strin
 }
 
 /** An answer can open further gaps: sentinels that were not known have a quorum. */
-const MOST_ROUNDS = 6;
+const MAX_ROUNDS = 6;
 
 type Result = 'same' | 'named' | 'refused' | { readonly kind: string; readonly why: string };
 
@@ -106,8 +114,8 @@ function compare(
       else if (!pasted.has(correction.paste)) text += `\n${askAll(world, correction.paste)}`;
       if ('paste' in correction) pasted.add(correction.paste);
     }
-    if (round < MOST_ROUNDS && before !== [text, JSON.stringify(answers)].join()) continue;
-    const ruling = judge(layoutOf(model), namesIn(world, model, loss));
+    if (round < MAX_ROUNDS && before !== [text, JSON.stringify(answers)].join()) continue;
+    const ruling = judgeLoss(deploymentLayoutOf(model), namesIn(world, model, loss));
     const why = JSON.stringify({ ruling, answers, pasted: [...pasted] });
     return { kind: `${loss.ending}, but the rule is ${ruling.rule}`, why };
   }

@@ -1,10 +1,10 @@
 // Runs of a scenario, for the judges of the audit. Boundary: a refused line is thrown.
-import { stops } from '../../../src/audit/verdict';
+import { isFatalRuling } from '../../../src/audit/verdict';
 import type { Ruling } from '../../../src/audit/verdict';
 import type { Outcome } from '../../../src/runs/study/outcome';
 import { describeMistake, isMistake } from '../../../src/runs/transcript';
 import { runnerOf } from '../../../src/runs/study/runner';
-import type { Ending } from './damage';
+import type { DamageOutcome } from './damage';
 
 export function outcomeOf(transcript: string, seed: number): Outcome {
   const runner = runnerOf(transcript);
@@ -17,15 +17,15 @@ export function outcomeOf(transcript: string, seed: number): Outcome {
 export const wholeOutcomeOf = (transcript: string, seed: number): Outcome =>
   outcomeOf(`${transcript}at 80000s heal\n`, seed);
 
-export const endingIn = ({ outage }: Outcome): Ending =>
+export const endingIn = ({ outage }: Outcome): DamageOutcome =>
   outage === null ? 'stays down' : outage > 0 ? 'comes back' : 'goes on';
 
 /** What a ruling allows. It leaves everything to the trials only where a shard may be short of replicas. */
-export function endingsBy(ruling: Ruling): readonly Ending[] {
+export function endingsBy(ruling: Ruling): readonly DamageOutcome[] {
   if (ruling.rule === 'emptyHeir') return ['comes back'];
   // If a replica of another master migrates, the loss of a replica stops nothing.
   if (ruling.rule === 'minReplicas' && ruling.isChance)
     return [...(ruling.byMigration ? (['goes on'] as const) : []), 'comes back', 'stays down'];
-  if (ruling.rule !== 'open') return [stops(ruling) ? 'stays down' : 'goes on'];
+  if (ruling.rule !== 'open') return [isFatalRuling(ruling) ? 'stays down' : 'goes on'];
   return ruling.kind.includes('short') ? ['goes on', 'comes back', 'stays down'] : ['comes back'];
 }

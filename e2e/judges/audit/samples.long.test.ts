@@ -1,6 +1,6 @@
 // How long the pasted samples that come back are without service. src/audit/verdict/samples.test.ts has their verdicts.
 import { expect, test } from 'vitest';
-import { crashOf } from '../../../src/audit/verdict';
+import { crashScenario } from '../../../src/audit/verdict';
 import { samples } from '../../../src/audit/testdata/private';
 import { summarise } from '../../../src/runs/study/summary';
 import { printScenario } from '../../../src/audit/trials/printScenario';
@@ -18,7 +18,7 @@ test.each([
   const model = samples.find(({ file }) => file === name)?.model;
   if (!model) throw new Error(`no model of ${name}`);
   const names = model.config.servers.flatMap((server) => (server.ip === lost ? server.name : []));
-  const transcript = printScenario(crashOf(model, names));
+  const transcript = printScenario(crashScenario(model, names));
   const summary = summarise(Array.from({ length: 10 }, (_, seed) => outcomeOf(transcript, seed)));
   expect(summary?.stuck).toBe(0);
   expect(Math.abs((summary?.outage.median ?? 0) / 1e6 - seconds)).toBeLessThan(seconds / 5);

@@ -3,14 +3,14 @@
 import { isDeepStrictEqual } from 'node:util';
 import {
   auditOf,
-  crashOf,
-  judge,
+  crashScenario,
+  judgeLoss,
   modelOf,
-  partitionsOf,
-  presentOf,
-  rollingRestartOf,
+  partitionScenarios,
+  currentStateScenario,
+  rollingRestartScenario,
 } from '../../../src/audit/verdict';
-import type { Model, Ruling, Scenario } from '../../../src/audit/verdict';
+import type { Model, Ruling, TrialScenario } from '../../../src/audit/verdict';
 import { printScenario } from '../../../src/audit/trials/printScenario';
 import type { Finding } from '../checkClaims';
 import type { ProfileName } from '../profiles';
@@ -41,7 +41,7 @@ function modelIn(world: TrueWorld): Model | null {
 }
 
 /** What is wrong with the runs of one scenario. */
-function faultsIn(scenario: Scenario, seed: number, ruling: Ruling | null): readonly string[] {
+function faultsIn(scenario: TrialScenario, seed: number, ruling: Ruling | null): readonly string[] {
   const transcript = printScenario(scenario);
   const trial = outcomeOf(transcript, seed);
   const isStuck = ruling !== null && trial.outage === null;
@@ -68,7 +68,7 @@ export function checkScenarios(
   const { layout, losses } = auditOf(model);
   const check = (
     kind: string,
-    scenario: Scenario | null,
+    scenario: TrialScenario | null,
     ruling: Ruling | null = null,
   ): readonly Finding[] => {
     if (!scenario) return [];
@@ -81,15 +81,15 @@ export function checkScenarios(
     }
   };
   const cases = [[], ...losses.map((loss) => oneOf(world.chance, loss.cases).names)];
-  const cut = cases.length > 1 ? partitionsOf(model, oneOf(world.chance, cases.slice(1))) : {};
+  const cut = cases.length > 1 ? partitionScenarios(model, oneOf(world.chance, cases.slice(1))) : {};
   return [
     ...cases.flatMap((names) =>
       (['crash', 'power'] as const).flatMap((fault) =>
-        check(fault, crashOf(model, names, fault), judge(layout, names)),
+        check(fault, crashScenario(model, names, fault), judgeLoss(layout, names)),
       ),
     ),
-    ...Object.values<Scenario>(cut).flatMap((scenario) => check('partition', scenario)),
-    ...[false, true].flatMap((first) => check('rolling restart', rollingRestartOf(model, first, 2))),
-    ...check('present', presentOf(model)),
+    ...Object.values<TrialScenario>(cut).flatMap((scenario) => check('partition', scenario)),
+    ...[false, true].flatMap((first) => check('rolling restart', rollingRestartScenario(model, first, 2))),
+    ...check('present', currentStateScenario(model)),
   ];
 }

@@ -1,7 +1,7 @@
 // The run of a loss meets the pasted state, also where replica migration is about to change it.
 import { assert, expect, test } from 'vitest';
 import { printScenario } from '../../../src/audit/trials/printScenario';
-import { crashOf, modelOf } from '../../../src/audit/verdict';
+import { crashScenario, modelOf } from '../../../src/audit/verdict';
 import { topologyOf } from './roundTrip';
 import { endingIn, wholeOutcomeOf } from './runs';
 
@@ -22,5 +22,5 @@ test.each([1, 2, 3])('no spare replica replaces a master whose replica is dead, 
   assert(model && 'config' in model);
   const orphan = model.config.servers.find(({ name }) => model.dead.includes(name))?.master;
   assert(orphan);
-  expect(endingIn(wholeOutcomeOf(printScenario(crashOf(model, [orphan])), seed))).toBe('stays down');
+  expect(endingIn(wholeOutcomeOf(printScenario(crashScenario(model, [orphan])), seed))).toBe('stays down');
 });

@@ -2,8 +2,8 @@
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { thinned } from '../../../scripts/seeds';
-import { auditOf, crashOf, modelOf, presentOf } from '../../../src/audit/verdict';
-import type { Model, Scenario } from '../../../src/audit/verdict';
+import { auditOf, crashScenario, modelOf, currentStateScenario } from '../../../src/audit/verdict';
+import type { Model, TrialScenario } from '../../../src/audit/verdict';
 import { readTopology } from '../../../src/audit/read';
 import {
   file,
@@ -73,16 +73,18 @@ const samples = ['pasted', 'incidents', 'identity'].flatMap((folder) =>
 const modelIn = (text: string): Model => modelOf(read(text)) as Model;
 
 /** The loss of the verdict, else how it is now. */
-function scenarioOf(model: Model): Scenario {
+function scenarioOf(model: Model): TrialScenario {
   const { verdict } = auditOf(model);
   const { config, lines } =
-    verdict.type === 'fatal' ? crashOf(model, verdict.loss.cases[0].names) : presentOf(model);
+    verdict.type === 'fatal'
+      ? crashScenario(model, verdict.loss.cases[0].names)
+      : currentStateScenario(model);
   const untilLoss = lines.filter((line) => !line.includes('show=') && line !== 'workload rate=0');
   return { config: { ...config, rate: 1 }, lines: [...untilLoss, 'run for=36s'], canLoseWrites: false };
 }
 
 /** All that the page says about a run. */
-function sentencesOf(scenario: Scenario): string {
+function sentencesOf(scenario: TrialScenario): string {
   const judges = claimJudges.filter(({ deployments }) => deployments.includes(scenario.config.deployment));
   const said = new Set<string>();
   let next = 0;
@@ -123,7 +125,7 @@ test.each([...damaged, ...thinned(samples, 3)])(
   '%s: each action before the loss has a comment, and is nobody’s',
   (_, text) => {
     const model = modelIn(text);
-    const { config, lines } = crashOf(model, []);
+    const { config, lines } = crashScenario(model, []);
     const setUp = lines.slice(0, lines.findIndex(isWaitForLoss));
     if (setUp.length === 0) return;
     expect(setUp[0]).toMatch(/^# /);
@@ -135,7 +137,7 @@ test.each([...damaged, ...thinned(samples, 3)])(
 );
 
 test('the age of a link is that of the text, or a comment says that it is not', () => {
-  const transcriptOf = (text: string): string => printScenario(presentOf(modelIn(text)));
+  const transcriptOf = (text: string): string => printScenario(currentStateScenario(modelIn(text)));
   expect(transcriptOf(linkDown(4000))).toContain('unlinked=4000');
   expect(transcriptOf(linkDown(4000))).not.toContain('not from the text');
   expect(transcriptOf(linkDown(5))).toContain('not from the text');

@@ -1,14 +1,14 @@
 // The judge of failing requests: those at all servers add up to the errors that the workload has counted in the last second.
 import { requestsIn } from '../../../src/engine';
 import type { ClientState } from '../../../src/engine/client/state';
-import { failingAt } from '../../../src/scene/diagram/requests';
+import { failingRequestsAt } from '../../../src/scene/diagram/requests';
 import { packRequests } from '../../../src/worker/frames/requests';
 import type { RandomRun } from '../randomRun';
 import type { ClaimJudge } from './claim';
 
 const SECOND = 1_000_000;
 /** Above this rate, only a sample is kept (V9). */
-const MOST_EXACT = 1000;
+const MAX_EXACT_RATE = 1000;
 
 /** The count of errors at each instant that had a screen. */
 const counts = new WeakMap<RandomRun, Map<number, number>>();
@@ -20,13 +20,13 @@ export const failures: ClaimJudge = {
   statements({ look, run }) {
     const { state } = run.simulation;
     const client = state.processes.find(({ kind }) => kind === 'workload')?.state as ClientState | undefined;
-    if (!client?.workload || client.workload.rate > MOST_EXACT) return [];
+    if (!client?.workload || client.workload.rate > MAX_EXACT_RATE) return [];
     const known = counts.get(run) ?? new Map<number, number>();
     counts.set(run, known.set(state.now, client.errors));
     const before = known.get(state.now - SECOND);
     if (before === undefined) return [];
     const requests = packRequests(requestsIn(state));
-    const drawn = look.nodes.reduce((sum, node) => sum + failingAt(node, { requests }), 0);
+    const drawn = look.nodes.reduce((sum, node) => sum + failingRequestsAt(node, { requests }), 0);
     const errors = client.errors - before;
     if (drawn + errors === 0) return [];
     // One request may end in the very instant of a screen.

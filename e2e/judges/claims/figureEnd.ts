@@ -1,12 +1,12 @@
 // The claims of a figure's last sentence. A figure may end at any screen.
 import { totals } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
-import type { Known } from '../../../src/story/state/facts';
+import type { RunFacts } from '../../../src/story/state/facts';
 import { headlineOf } from '../../../src/story/headline/headline';
-import { unsaidLoss, withLoss } from '../../../src/story/headline/unsaidLoss';
+import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unsaidLoss';
 import type { ClaimJudge } from './claim';
 
-const say = (known: Known) => headlineOf(known, en);
+const say = (known: RunFacts) => headlineOf(known, en);
 
 export const figureEnd: ClaimJudge = {
   name: 'figureEnd',
@@ -16,15 +16,15 @@ export const figureEnd: ClaimJudge = {
     const { writesAtRisk, keysLost, ...counters } = totals(simulation.state);
     const writesLost = counters.writesLost - counters.writesRecovered;
     if (writesLost + writesAtRisk + keysLost === 0) return [];
-    const loss = unsaidLoss(look, writesLost, say);
+    const loss = findUnmentionedLoss(look, writesLost, say);
     function check(): string | null {
-      const { headline, line } = withLoss(say(look), loss, en);
+      const { headline, line } = appendLoss(say(look), loss, en);
       if (loss?.lost && loss.lost !== simulation.ledger().lost) return 'the ledger has another number';
       if (loss?.atRisk && loss.atRisk !== writesAtRisk) return 'another number of writes is at risk';
       if (loss?.keysLost && loss.keysLost !== keysLost) return 'another number of initial keys is lost';
       const isNamed = /writes? (?:was|were|is|are) (?:lost|gone)/.test(`${headline} ${line}`);
       return writesLost > 0 && !isNamed ? 'it does not name the lost writes' : null;
     }
-    return [{ kind: 'loss', text: (words) => withLoss(headlineOf(look, words), loss, words).line, check }];
+    return [{ kind: 'loss', text: (words) => appendLoss(headlineOf(look, words), loss, words).line, check }];
   },
 };

@@ -1,11 +1,11 @@
 // Short runs in which something keeps the usual course from happening, so the page must not promise it.
 import { expect, test } from 'vitest';
-import { offer } from '../../../src/story/offers/offer';
-import { isSafe } from '../../../src/story/offers/safety';
+import { createOffer } from '../../../src/story/offers/offer';
+import { isOfferSafe } from '../../../src/story/offers/safety';
 import { cluster, screenAfter, watched } from './labels/screenAfter';
 import { allOffers, contextOf } from './offers/press';
 import { rankOffers } from '../../../src/story/offers/ranking';
-import { fasterOffers } from '../../../src/story/offers/loadOffers';
+import { fasterServerOffers } from '../../../src/story/offers/loadOffers';
 
 const contextAfter = (lines: string) => contextOf(screenAfter(lines).run.simulation);
 
@@ -25,7 +25,7 @@ test.each([
   ['CLIENT PAUSE 20000 WRITE', false],
 ])('after %s on a master whose replicas are behind, a healing is safe: %s', (command, expected) => {
   const context = contextAfter(`${watched}; cut n1 | n2 n3; run for=14s; node n1 ${command}; run for=0.5s`);
-  expect(isSafe(offer('healAll', {}), context)).toBe(expected);
+  expect(isOfferSafe(createOffer('healAll', {}), context)).toBe(expected);
 });
 
 test('no nodes are introduced while redis-cli makes them forget each other', () => {
@@ -61,7 +61,7 @@ test('a slow master that came back empty is not sped up while its replicas have 
     const context = contextAfter(
       `sentinel rate=20; run for=1s; ${lines}; cpu n1 command-time=250ms; run for=10ms`,
     );
-    return fasterOffers(context.servers, context).map(({ kind }) => kind);
+    return fasterServerOffers(context.servers, context).map(({ kind }) => kind);
   };
   expect(speedUpsAfter('run for=1s')).toEqual(['processor']);
   expect(speedUpsAfter('kill n1; restart n1')).toEqual([]);

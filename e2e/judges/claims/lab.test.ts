@@ -4,7 +4,7 @@ import { create } from '../../../src/engine';
 import type { Instant, Note } from '../../../src/engine';
 import { dataOf } from '../../../src/engine/survey/data';
 import { catalogue as en } from '../../../src/i18n/en';
-import { eyes } from '../../../src/story/headline/eyes';
+import { createStateReader } from '../../../src/story/headline/eyes';
 import { headlineOf } from '../../../src/story/headline/headline';
 import { createStrip } from '../../../src/worker/frames/strip';
 import { labJudge } from './lab';
@@ -23,7 +23,7 @@ test.each([
   [`${node(7000)} redis-cli -p 7000 cluster addslots 1`, 'The cluster is being set up'],
 ])('after `%s`: %s', (line, headline) => {
   const simulation = create({ lab: true }, 1);
-  const see = eyes(simulation, createStrip(), []);
+  const see = createStateReader(simulation, createStrip(), []);
   simulation.act({ type: 'type', id: 't1', line });
   simulation.runUntil(1_000_000 as Instant);
   const look = see();
@@ -42,7 +42,7 @@ function replicated() {
   const notes: Note[] = [];
   const note = (one: Note): void => void notes.push(one);
   const simulation = create({ lab: true }, 1, { listener: { note, withContext: true } });
-  const see = eyes(simulation, createStrip(), notes);
+  const see = createStateReader(simulation, createStrip(), notes);
   const pass = (us: number): void => simulation.runUntil((simulation.state.now + us) as Instant);
   function type(...lines: readonly string[]): string {
     for (const line of lines) {

@@ -4,7 +4,7 @@ import { NOBODY, SLOTS, ownerOf } from '../../../src/engine/cluster/slots';
 import { listenerAt } from '../../../src/engine/kernel/state';
 import type { SentinelProcess } from '../../../src/engine/sentinel';
 import type { ServerProcess } from '../../../src/engine/server';
-import type { Said } from '../../../src/i18n';
+import type { HeadlineText } from '../../../src/i18n';
 import type { LabSituation } from '../../../src/i18n/lab';
 import { labSituationOf } from '../../../src/story/headline/lab';
 import type { Screen } from '../screens';
@@ -83,7 +83,7 @@ export const labJudge: ClaimJudge = {
       {
         kind: said.type,
         text({ lab }) {
-          const { headline, line } = (lab.situations[said.type] as (of: LabSituation) => Said)(said);
+          const { headline, line } = (lab.situations[said.type] as (of: LabSituation) => HeadlineText)(said);
           return `${headline} / ${line}`;
         },
         check: () => firstFalse(claim(said, screen)),

@@ -5,8 +5,8 @@ import { openShell } from '../../../src/engine/testdata/openShell';
 import { catalogue as en } from '../../../src/i18n/en';
 import { offerContextOf } from '../../../src/story/offers/context';
 import { rankOffers } from '../../../src/story/offers/ranking';
-import { twoMasters } from '../../../src/story/headline/cluster/calm';
-import { eyes } from '../../../src/story/headline/eyes';
+import { findTwoMasters } from '../../../src/story/headline/cluster/calm';
+import { createStateReader } from '../../../src/story/headline/eyes';
 import { headlineOf } from '../../../src/story/headline/headline';
 import { createStrip } from '../../../src/worker/frames/strip';
 import { clusterJudge } from './cluster';
@@ -19,7 +19,7 @@ function screenOf(steps: readonly (string | number)[]) {
   const lines = steps.map((step) => (typeof step === 'number' ? `run for=${step}s` : `$ ${step}`));
   const run = runOf(['lab seed=7', ...lines].join('\n'));
   while (run.step(Infinity));
-  return { run, look: eyes(run.simulation, createStrip(), run.notes)() };
+  return { run, look: createStateReader(run.simulation, createStrip(), run.notes)() };
 }
 
 function after(...steps: readonly (string | number)[]) {
@@ -88,8 +88,8 @@ test('a master that was cut off during a failover was replaced', () => {
     'cluster cluster-node-timeout=2000 rate=0 seed=7\nrun for=1s\ncut n1 | n2 n3 n4 n5 n6\nrun for=8s',
   );
   while (run.step(Infinity));
-  const look = eyes(run.simulation, createStrip(), run.notes)();
-  expect(twoMasters(look)).toMatchObject({ node: 'n1', isReplaced: true });
+  const look = createStateReader(run.simulation, createStrip(), run.notes)();
+  expect(findTwoMasters(look)).toMatchObject({ node: 'n1', isReplaced: true });
 });
 
 test('the masters of a second cluster were not replaced', () => {

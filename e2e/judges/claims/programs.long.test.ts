@@ -7,21 +7,21 @@ import { ledgerRows } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';
-import { keyHeadlineOf, keyNewsOf, newsText } from '../../../src/story/headline/key/news';
-import { keyKill } from '../../../src/story/offers/keyOffers';
-import { showIn } from '../../../src/story/key/text';
+import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../src/story/headline/key/news';
+import { keyMasterKillOffer } from '../../../src/story/offers/keyOffers';
+import { valueFormatterFor } from '../../../src/story/key/text';
 import { offerContextOf } from '../../../src/story/offers/context';
 import { rankOffers } from '../../../src/story/offers/ranking';
 import { openingKill } from '../../../src/story/offers/guideProgress';
 import { chaptersOf } from '../../../src/story/chapters';
-import { gather } from '../../../src/story/chapters/gather';
+import { gatherChapters } from '../../../src/story/chapters/gather';
 import { chapterText } from '../../../src/story/chapters/text';
 import { headlineOf } from '../../../src/story/headline/headline';
-import { hindrancesOf } from '../../../src/story/headline/hindrances';
+import { findReplicationObstacles } from '../../../src/story/headline/hindrances';
 import { pageOf } from '../writes';
-import { beginningOf } from '../../../src/story/chapters/retries';
+import { rootActionOfLoss } from '../../../src/story/chapters/retries';
 import { keyViewOf } from '../../../src/worker/key/keyView';
-import { sayingOf } from '../../../src/worker/frames/marks';
+import { markLabelOf } from '../../../src/worker/frames/marks';
 import { screenAfter } from './labels/screenAfter';
 
 const watched = 'sentinel down-after-milliseconds=2000 rate=0 seed=7; run until=2s';
@@ -99,8 +99,8 @@ test.each([
   ['cut n1 -> n2; heal n2 | n1; heal', 1],
 ])('only a heal that removes a cut has a chapter and a mark: %s', (lines, count) => {
   const { notes } = screenAfter(`${cluster}; ${lines}; run for=1s`).run;
-  const chapters = gather(notes, new Set()).filter(({ type }) => type === 'healed');
-  const marks = notes.filter((note) => note.type === 'healed' && sayingOf(note) !== null);
+  const chapters = gatherChapters(notes, new Set()).filter(({ type }) => type === 'healed');
+  const marks = notes.filter((note) => note.type === 'healed' && markLabelOf(note) !== null);
   expect([chapters.length, marks.length]).toEqual([count, count]);
 });
 
@@ -113,7 +113,7 @@ test('the cut leads the causes of a lost write, and an earlier restart is none o
   const cause = causeOf(lost, notes);
   const typesIn = ({ note, because }: Cause): string[] => [note.type, ...because.flatMap(typesIn)];
   expect(typesIn(cause)).not.toContain('restarted');
-  expect(beginningOf(cause)?.type).toBe('cut');
+  expect(rootActionOfLoss(cause)?.type).toBe('cut');
 });
 
 test('the row of a write has its connection and its command, also in a packed block', () => {
@@ -172,8 +172,12 @@ test("a followed key tells of a program's lost write to it", () => {
     `${cluster}; ${opened}; cut n1 | n4; socket 1 say SET b 2; socket 1 say SET {b}new 1; run for=1s; kill n1; run for=8s`,
   ).run;
   const line = (key: string, words = en) => {
-    const news = keyNewsOf(keyViewOf(key, simulation, simulation.survey(), new Map()), [], showIn(words));
-    return news && newsText(news, words).line;
+    const news = keyNewsOf(
+      keyViewOf(key, simulation, simulation.survey(), new Map()),
+      [],
+      valueFormatterFor(words),
+    );
+    return news && keyNewsText(news, words).line;
   };
   for (const key of ['b', '{b}new'])
     expect(line(key)).toBe('A write to it is lost: n1 had acknowledged it to mail at 3.0 s.');
@@ -214,8 +218,8 @@ describe('a followed key with several lost writes', () => {
   function told(lines: string, key = 'b', words = en) {
     const { run, look } = screenAfter(lines);
     const view = keyViewOf(key, run.simulation, run.simulation.survey(), new Map());
-    const found = keyHeadlineOf(view, look, showIn(words));
-    return found && newsText(found.news, words)[found.isAside ? 'aside' : 'line'];
+    const found = keyHeadlineOf(view, look, valueFormatterFor(words));
+    return found && keyNewsText(found.news, words)[found.isAside ? 'aside' : 'line'];
   }
 
   test('counts them, from the first to the last', () => {
@@ -271,8 +275,12 @@ test("a followed key tells of a program's write that the master lacks, also if i
     `${cluster}; ${opened}; socket 1 say SET b 2; run for=1s; cut n1 | n4; ${lock}; run for=1s; kill n1; run for=8s`,
   ).run;
   const line = (key: string, words = en) => {
-    const news = keyNewsOf(keyViewOf(key, simulation, simulation.survey(), new Map()), [], showIn(words));
-    return news && newsText(news, words).line;
+    const news = keyNewsOf(
+      keyViewOf(key, simulation, simulation.survey(), new Map()),
+      [],
+      valueFormatterFor(words),
+    );
+    return news && keyNewsText(news, words).line;
   };
   expect(line('{b}lock')).toBe(
     'A write to it is not on the master: n1 had acknowledged it to mail at 4.0 s.',
@@ -298,7 +306,7 @@ describe('what kept a lost write from the replica', () => {
     const lost = run.notes.findLast((note) => note.type === 'writeLost');
     const row = run.simulation.wholeLedger().findLast((each) => each.lost !== null);
     if (!lost || !row) throw new Error('nothing is lost');
-    return hindrancesOf(lost, row.at, look).map((note) => `${note.type} ${note.at / 1_000_000}`);
+    return findReplicationObstacles(lost, row.at, look).map((note) => `${note.type} ${note.at / 1_000_000}`);
   }
 
   test.each([
@@ -353,5 +361,5 @@ test('the suggested kill stays with the master of a lock while that is released'
   const { run, look } = screenAfter(`${cluster}; ${opened}; socket 1 say DEL b; run for=1s`);
   const view = keyViewOf('b', run.simulation, run.simulation.survey(), new Map());
   const context = offerContextOf({ ...look, run: { ...look.run, processes: run.simulation.processes } });
-  expect(keyKill(view, context)).toMatchObject({ kind: 'kill', who: 'n1' });
+  expect(keyMasterKillOffer(view, context)).toMatchObject({ kind: 'kill', who: 'n1' });
 });

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { readReplaced } from '../../../src/engine/insight/replaced';
 import { catalogue as en } from '../../../src/i18n/en';
-import { droppedIn } from '../../../src/story/chapters/dropped';
+import { droppedWritesByChapter } from '../../../src/story/chapters/dropped';
 import { chaptersOn } from './chapters';
 import { screenAfter } from './labels/screenAfter';
 
@@ -17,7 +17,7 @@ function told(lines: string) {
   const { simulation } = screen.run;
   const { dropped } = simulation.read((seen) => readReplaced({ ...seen, notes: [] }));
   const chapters = chaptersOn(screen);
-  const byChapter = droppedIn(chapters, dropped);
+  const byChapter = droppedWritesByChapter(chapters, dropped);
   const said = chapters.flatMap(({ key, summary }) =>
     (byChapter.get(key) ?? []).map(
       (each) => `${summary.type}: ${en.writes.dropped(each.node, each.writes, each.hasLock)}`,

@@ -1,14 +1,14 @@
 // The claims of the headlines that explain a command by the slots of its keys.
 import { keySlot } from '../../../src/engine/server/keyspace/slot';
-import type { Routing } from '../../../src/i18n/key';
-import { routingOf } from '../../../src/story/headline/key/routing';
+import type { CommandRouting } from '../../../src/i18n/key';
+import { findRoutingHeadline } from '../../../src/story/headline/key/routing';
 import type { Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';
 import { ownsSlot, running } from './cluster/nodes';
 import { firstFalse } from './headlines/truth';
 import type { Clauses } from './headlines/truth';
 
-function clausesOf({ type, node, command, key, tag, slot, other }: Routing, screen: Screen): Clauses {
+function clausesOf({ type, node, command, key, tag, slot, other }: CommandRouting, screen: Screen): Clauses {
   const { notes } = screen.run;
   const sent = notes.findLast((note) => note.type === 'command');
   const [name = '', ...words] = sent?.argv ?? [];
@@ -19,7 +19,7 @@ function clausesOf({ type, node, command, key, tag, slot, other }: Routing, scre
     return note.reply.type === 'error' ? note.reply.text.split(' ', 1) : 'none';
   });
   const isOwner = ownsSlot(screen, node, slot);
-  const own: Readonly<Record<Routing['type'], boolean>> = {
+  const own: Readonly<Record<CommandRouting['type'], boolean>> = {
     placed: isOwner,
     tagged: isOwner && key.includes(`{${tag}}`),
     several: new Set(words).size > 1,
@@ -37,7 +37,7 @@ function clausesOf({ type, node, command, key, tag, slot, other }: Routing, scre
 }
 
 export function routingStatements(screen: Screen, followed: string | null): Statement[] {
-  const routing = routingOf(screen.look, followed);
+  const routing = findRoutingHeadline(screen.look, followed);
   if (!routing) return [];
   return [
     {

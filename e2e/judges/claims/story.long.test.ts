@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { isOpening } from '../../../src/story/chapters/ahead';
-import { nothing } from '../../../src/story/chapters/coming';
+import { isWorldUntouched } from '../../../src/story/chapters/ahead';
+import { EMPTY_FORECAST } from '../../../src/story/chapters/coming';
 import { statementsOf } from './ahead';
 import { chaptersOn, whyFalse } from './chapters';
 import { cluster, judged, sentinel } from './judged';
@@ -203,7 +203,7 @@ describe('in a cluster', () => {
 
   test('servers that have not met are no cluster at work', () => {
     const { screen, coming } = judged('cluster formed=no seed=1', 'run for=1s');
-    expect([isOpening([], screen.look), coming]).toEqual([false, '']);
+    expect([isWorldUntouched([], screen.look), coming]).toEqual([false, '']);
   });
 });
 
@@ -341,7 +341,12 @@ describe('the judges reject', () => {
   test('a step that does not come, and a failover that is ruled out but comes', () => {
     const { screen } = judged(cluster, 'kill n1', 'run for=1s');
     const never = { why: 'noReplica', node: 'n1', have: 0, need: 1 } as const;
-    const [step, ruledOut] = statementsOf(screen, { ...nothing, about: 'n2', ahead: ['takeOver'], never });
+    const [step, ruledOut] = statementsOf(screen, {
+      ...EMPTY_FORECAST,
+      about: 'n2',
+      ahead: ['takeOver'],
+      never,
+    });
     expect(step?.checkInFork?.()).toBe('it does not come');
     expect(ruledOut?.check()).toContain('no replica runs');
     expect(ruledOut?.checkInFork?.()).toContain('n4 notes promoted');

@@ -1,8 +1,8 @@
 // The claim of a headline's subject: it has everyone whom the headline names, and only what exists.
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { LABELLED } from '../../../src/scene/diagram/bystanders';
-import { sentenceOf } from '../../../src/story/headline/sentence';
+import { ALWAYS_LABELLED_COUNT } from '../../../src/scene/diagram/bystanders';
+import { chooseSentence } from '../../../src/story/headline/sentence';
 import type { KeyView } from '../../../src/worker/key/keyView';
 import type { Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';
@@ -10,14 +10,14 @@ import { processOf } from './headlines/truth';
 
 export function subjectStatement(screen: Screen, keyView: KeyView | null): Statement {
   const { look } = screen;
-  const say = (words: typeof en) => sentenceOf(look, words, { keyView, ofStep: null });
+  const say = (words: typeof en) => chooseSentence(look, words, { keyView, ofStep: null });
   const all = [...look.nodes, ...look.sentinels];
   const exists = (name: string): boolean => all.some((node) => node.name === name);
   function check(): string | null {
     const { headline, subject } = say(look.notes.length % 2 === 0 ? en : ko);
     const { nodes, link = [], place } = subject;
     const named = [...new Set(headline.split(/[^\w-]+/).filter(exists))];
-    const first = named.length > LABELLED ? nodes : nodes.slice(0, LABELLED);
+    const first = named.length > ALWAYS_LABELLED_COUNT ? nodes : nodes.slice(0, ALWAYS_LABELLED_COUNT);
     const left = named.find((name) => !first.includes(name));
     if (left) return `${left} is not among the first of its subject: ${nodes.join(' ')}`;
     if (!nodes.every(exists) || new Set(nodes).size < nodes.length)

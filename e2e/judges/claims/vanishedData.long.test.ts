@@ -5,7 +5,7 @@ import type { Config, Version } from '../../../src/engine';
 import { createTileReader } from '../../../src/engine/survey/tiles';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { fateText } from '../../../src/story/chapters/keyChapters';
+import { keyEventText } from '../../../src/story/chapters/keyChapters';
 import { chapterText } from '../../../src/story/chapters/text';
 import { headlineOf } from '../../../src/story/headline/headline';
 import { checkClaims } from '../checkClaims';
@@ -183,7 +183,7 @@ describe('[W18] a backup', () => {
       const { config, seed, timeline, end } = planOf(lines.join('\n'));
       const page = openPage({ config: config as Config, seed, timeline }, end);
       page.press({ type: 'follow', key: 'a' });
-      return (page.picture().keyView?.fates ?? []).map((fate) => fateText(fate, 'a', en).title);
+      return (page.picture().keyView?.fates ?? []).map((fate) => keyEventText(fate, 'a', en).title);
     }
     expect(storyOfKey(...backedUp, ...wipe)).toEqual(['Your write to a is lost']);
     expect(storyOfKey(...backedUp, ...wipe, ...restore)).toEqual([expect.stringContaining('survived')]);

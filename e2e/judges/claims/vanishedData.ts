@@ -13,7 +13,7 @@ import { catalogue as en } from '../../../src/i18n/en';
 import { chapterText } from '../../../src/story/chapters/text';
 import { writesStillLost } from '../../../src/story/state/facts';
 import { headlineOf } from '../../../src/story/headline/headline';
-import { unsaidLoss, withLoss } from '../../../src/story/headline/unsaidLoss';
+import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unsaidLoss';
 import type { Screen } from '../screens';
 import { chaptersOn } from './chapters';
 import type { ClaimJudge, Statement } from './claim';
@@ -97,10 +97,10 @@ function statements(screen: Screen): readonly Statement[] {
   const vanished = simulation.config.lab ? countVanished(screen) : 0;
   const deletions = deletionsAtStart(notes.filter(({ n }) => n >= (look.notes[0]?.n ?? 0)));
   function lastSentence(words: Catalogue): string {
-    const loss = unsaidLoss(look, writesStillLost(totals(simulation.state)), (known) =>
+    const loss = findUnmentionedLoss(look, writesStillLost(totals(simulation.state)), (known) =>
       headlineOf(known, words),
     );
-    const { headline, line } = withLoss(headlineOf(look, words), loss, words);
+    const { headline, line } = appendLoss(headlineOf(look, words), loss, words);
     return `${headline} / ${line}`;
   }
   function sentence(words: Catalogue): string {

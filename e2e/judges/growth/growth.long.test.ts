@@ -12,9 +12,9 @@ import { claimJudges } from '../claims';
 import { wait } from '../menuWalk';
 import { replay } from '../replay';
 import { act, disturb, failureOf, grownWorld } from './randomGrowth';
-import type { Growing } from './randomGrowth';
+import type { GrowthRun } from './randomGrowth';
 
-function ask(run: Growing, ...argv: string[]): string {
+function ask(run: GrowthRun, ...argv: string[]): string {
   const from = run.notes.length;
   run.simulation.act({ type: 'command', id: 'c9', argv });
   const end = () => run.notes.slice(from).find(({ type }) => type === 'reply' || type === 'gaveUp');
@@ -23,7 +23,7 @@ function ask(run: Growing, ...argv: string[]): string {
   return note?.type === 'reply' ? replyText(note.reply) : 'no reply';
 }
 
-function missingKeys(run: Growing): string[] {
+function missingKeys(run: GrowthRun): string[] {
   act(run, { type: 'workload', rate: 0 });
   wait(run.simulation, 12);
   const keys = new Set(run.notes.flatMap((note) => (note.type === 'writeAcknowledged' ? note.key : [])));
@@ -31,7 +31,7 @@ function missingKeys(run: Growing): string[] {
   return [...keys].filter((key) => !ask(run, 'EXISTS', key).endsWith(' 1'));
 }
 
-const slotsOf = ({ simulation }: Growing) =>
+const slotsOf = ({ simulation }: GrowthRun) =>
   simulation.survey().ring.map(({ first, served }) => [first, served]);
 const thirds = [0, 5461, 10_923].map((first) => [first, true]);
 

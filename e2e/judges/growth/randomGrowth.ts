@@ -6,7 +6,7 @@ import type { Chance } from '../../../src/node/cli/swarm/faults';
 import { wait } from '../menuWalk';
 import { oneOf } from '../randomWorld';
 
-export interface Growing {
+export interface GrowthRun {
   readonly config: Partial<Config>;
   readonly simulation: Simulation;
   readonly notes: Note[];
@@ -48,20 +48,20 @@ function drawWorld(seed: number, chance: Chance): Partial<Config> {
   };
 }
 
-export function act({ simulation, timeline }: Growing, action: Action): void {
+export function act({ simulation, timeline }: GrowthRun, action: Action): void {
   wait(simulation, 0);
   const refusal = simulation.act(action);
   if (refusal) throw new Error(`${JSON.stringify(action)}: ${JSON.stringify(refusal)}`);
   timeline.push({ at: simulation.now, action });
 }
 
-function rest({ simulation, timeline, steps }: Growing, seconds: number): void {
+function rest({ simulation, timeline, steps }: GrowthRun, seconds: number): void {
   wait(simulation, seconds);
   steps.push([simulation.now, timeline.length, simulation.hash()]);
 }
 
 /** Waits for the operator's end. Returns its last words if it has failed. */
-export function failureOf(run: Growing): string | null {
+export function failureOf(run: GrowthRun): string | null {
   const { notes, simulation } = run;
   const from = notes.findLastIndex(({ type, process }) => type === 'command' && process === 'op');
   const end = () => notes.slice(from).find((note) => note.type === 'operatorDone');
@@ -71,7 +71,7 @@ export function failureOf(run: Growing): string | null {
 }
 
 /** Up to the press that makes it a cluster. */
-export function grownWorld(seed: number): Growing {
+export function grownWorld(seed: number): GrowthRun {
   const chance = chanceFrom(seed);
   const config = drawWorld(seed, chance);
   const notes = [] as Note[];
@@ -102,7 +102,7 @@ export function grownWorld(seed: number): Growing {
 }
 
 /** Ends a server during one of the steps, and then brings back all that are dead. */
-export function disturb(run: Growing, seed: number): void {
+export function disturb(run: GrowthRun, seed: number): void {
   const chance = chanceFrom(seed + 1);
   const { simulation, notes } = run;
   const step = oneOf(chance, ['stopping', 'joining', 'moving', 'moving']);

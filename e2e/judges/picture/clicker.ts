@@ -7,11 +7,11 @@ import { isSentinel, isServer } from '../../../src/story/state/servers';
 import { isRunGoingOn } from '../../../src/story/offers/guideProgress';
 import { nextActions } from '../../../src/story/offers/nextActions';
 import { offerContextOf } from '../../../src/story/offers/context';
-import { figuresOf, justFrom, recentFrom } from '../../../src/story/state/facts';
-import { sentenceOf } from '../../../src/story/headline/sentence';
+import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../src/story/state/facts';
+import { chooseSentence } from '../../../src/story/headline/sentence';
 import { openPage } from './page';
 
-const MOST_PRESSES = 30;
+const MAX_PRESSES = 30;
 
 /** The sentence at each rest, with the seconds by which replicas lag, forwards and backwards. The first is that of the opening. */
 export function clickThrough({ name: preset, seed, timeline, from, ...given }: Preset) {
@@ -22,7 +22,7 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
   function look() {
     const seen = page.picture();
     const run = { number: 1, config, seed, processes: [], ...state.getState().run, preset };
-    return { ...seen, ...figuresOf(seen.totals, seen.clients), run };
+    return { ...seen, ...runMetricsOf(seen.totals, seen.clients), run };
   }
   function sentence(): string {
     const seen = look();
@@ -31,17 +31,17 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
       ...seen,
       nodes: nodes.filter(isServer),
       sentinels: nodes.filter(isSentinel),
-      justFrom: justFrom(notes, at),
-      recentFrom: recentFrom(notes, at),
+      justFrom: firstBriefNoteNumber(notes, at),
+      recentFrom: firstRecentNoteNumber(notes, at),
     };
-    const { headline, line } = sentenceOf(known, en, { keyView: null, ofStep: null });
+    const { headline, line } = chooseSentence(known, en, { keyView: null, ofStep: null });
     const lags = known.nodes.flatMap(({ name, behind }) =>
       behind === null ? [] : `${name}: ${Math.ceil(behind / 1e6)} behind`,
     );
     return [headline, line, ...lags].join(' / ');
   }
   const forwards = [sentence()];
-  while (forwards.length <= MOST_PRESSES) {
+  while (forwards.length <= MAX_PRESSES) {
     const seen = look();
     const { isWaiting } = state.getState();
     const { notes, keyView } = seen;
@@ -61,5 +61,5 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
     forwards.push(sentence());
   }
   const backwards = forwards.slice(1).map(() => (page.press({ type: 'skip', back: true }), sentence()));
-  return { forwards, backwards, hasEnded: forwards.length <= MOST_PRESSES };
+  return { forwards, backwards, hasEnded: forwards.length <= MAX_PRESSES };
 }

@@ -15,10 +15,10 @@ import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import { escapeHtml } from '../../../src/runs/share/escapeHtml';
 import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
 import { isSentinel, isServer } from '../../../src/story/state/servers';
-import { figuresOf, justFrom, recentFrom } from '../../../src/story/state/facts';
-import { sentenceOf } from '../../../src/story/headline/sentence';
-import type { Known } from '../../../src/story/state/facts';
-import { unsaidLoss, withLoss } from '../../../src/story/headline/unsaidLoss';
+import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../src/story/state/facts';
+import { chooseSentence } from '../../../src/story/headline/sentence';
+import type { RunFacts } from '../../../src/story/state/facts';
+import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unsaidLoss';
 import { randomRun } from '../randomRun';
 import { oneOf } from '../randomWorld';
 import { openPage } from './page';
@@ -29,13 +29,13 @@ function saidOn({ stores }: Page, words: Catalogue, isEnd: boolean) {
   const { run, nodes, ring, outlook, cuts, notes, keyView } = stores.state.getState();
   const { at, totals, clients } = stores.live.getState();
   if (!run) throw new Error('no run is open');
-  const ages = { justFrom: justFrom(notes, at), recentFrom: recentFrom(notes, at) };
+  const ages = { justFrom: firstBriefNoteNumber(notes, at), recentFrom: firstRecentNoteNumber(notes, at) };
   const members = { nodes: nodes.filter(isServer), sentinels: nodes.filter(isSentinel) };
-  const known = { run, ring, outlook, cuts, notes, ...members, ...ages, ...figuresOf(totals, clients) };
-  const say = (of: Known) => sentenceOf(of, words, { keyView, ofStep: null });
-  return withLoss(
+  const known = { run, ring, outlook, cuts, notes, ...members, ...ages, ...runMetricsOf(totals, clients) };
+  const say = (of: RunFacts) => chooseSentence(of, words, { keyView, ofStep: null });
+  return appendLoss(
     say(known),
-    isEnd ? unsaidLoss(known, totals.writesLost - totals.writesRecovered, say) : null,
+    isEnd ? findUnmentionedLoss(known, totals.writesLost - totals.writesRecovered, say) : null,
     words,
   );
 }

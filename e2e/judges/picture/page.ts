@@ -1,12 +1,12 @@
 // A page without a browser: the real host, store and stage, with wall time counted by hand.
 import { create } from '../../../src/engine';
 import { catalogue } from '../../../src/i18n/en';
-import { advance, isCarried } from '../../../src/scene/diagram/motion';
+import { advanceMessageAnimation, isMergedWithLead } from '../../../src/scene/diagram/motion';
 import { pointAt } from '../../../src/scene/diagram/paths';
-import { createStaging, updateStaging } from '../../../src/scene/stage/staging';
-import { roughly } from '../../../src/scene/diagram/type';
+import { createStageState, updateStageState } from '../../../src/scene/stage/staging';
+import { estimateTextWidth } from '../../../src/scene/diagram/type';
 import { stageKeyOf } from '../../../src/scene/diagram/stageKey';
-import { receive } from '../../../src/web/store/receive';
+import { receiveMessage } from '../../../src/web/store/receive';
 import { stageInputOf } from '../../../src/web/store/stageInput';
 import { defaultSettings } from '../../../src/web/store/state';
 import { createRunStores } from '../../../src/web/store/stores';
@@ -20,14 +20,14 @@ import { shards } from '../../../src/scene/shards';
 export type Triple = Omit<RunSoFar, 'end'>;
 export type Page = ReturnType<typeof openPage>;
 export type Picture = ReturnType<Page['picture']>;
-type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
+type WithoutRunNumber<M> = M extends unknown ? Omit<M, 'run'> : never;
 
 const TICK_MS = 100;
 const size = { width: 1092, height: 768 };
 
 function watchStage({ frames, state }: RunStores, hasShards: boolean) {
-  const beside = hasShards ? createStaging(size, roughly, shards) : null;
-  const staging = createStaging(size, roughly, ring);
+  const beside = hasShards ? createStageState(size, estimateTextWidth, shards) : null;
+  const staging = createStageState(size, estimateTextWidth, ring);
   const { motion } = staging;
   let generation = 0;
   let wall = 0;
@@ -37,9 +37,9 @@ function watchStage({ frames, state }: RunStores, hasShards: boolean) {
       state.getState().run?.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
     const input = stageInputOf(state.getState(), latest, { texts, generation, reducedMotion: false });
     const key = stageKeyOf(state.getState().keyView, catalogue);
-    updateStaging(staging, { ...input, key }, (wall += TICK_MS));
-    if (beside) updateStaging(beside, { ...input, key }, wall);
-    advance(motion, TICK_MS, false);
+    updateStageState(staging, { ...input, key }, (wall += TICK_MS));
+    if (beside) updateStageState(beside, { ...input, key }, wall);
+    advanceMessageAnimation(motion, TICK_MS, false);
   });
   return () => ({
     scene: staging.scene as RingScene,
@@ -50,7 +50,15 @@ function watchStage({ frames, state }: RunStores, hasShards: boolean) {
     routine: motion.routine,
     dots: motion.movers.map((mover) => {
       const { from, to, kind, arrivesAt, fading, path, progress } = mover;
-      return { from, to, kind, arrivesAt, fading, carried: isCarried(mover), at: pointAt(path, progress) };
+      return {
+        from,
+        to,
+        kind,
+        arrivesAt,
+        fading,
+        carried: isMergedWithLead(mover),
+        at: pointAt(path, progress),
+      };
     }),
   });
 }
@@ -63,12 +71,12 @@ export function openPage(triple: Triple, from: number, { hasShards = false } = {
   function post(message: FromWorker): void {
     if (message.type === 'panic') throw new Error(message.error);
     if (message.type === 'frame') Object.assign(last, { at: message.frame.at, behind: message.frame.behind });
-    receive(stores, structuredClone(message), null);
+    receiveMessage(stores, structuredClone(message), null);
   }
   let looks = 0; // each look at the clock takes time, so that slices end in the middle of a jump or an instant
   const host = createHost({ post, create, wall: { now: () => looks++, sliceMs: 60, share: 0 } });
   let asked = '';
-  function send(...messages: readonly Unnumbered<ToWorker>[]): void {
+  function send(...messages: readonly WithoutRunNumber<ToWorker>[]): void {
     for (const message of messages) host.receive({ ...message, run: 1 });
     host.receive({ type: 'tick', run: 1, elapsed: TICK_MS });
     const layout = hasShards && stage().shards?.layout;
@@ -78,7 +86,7 @@ export function openPage(triple: Triple, from: number, { hasShards = false } = {
     send({ type: 'want', wanted });
   }
   /** Sends the messages, and ticks until the run has arrived. */
-  function press(...messages: readonly Unnumbered<ToWorker>[]): void {
+  function press(...messages: readonly WithoutRunNumber<ToWorker>[]): void {
     send(...messages);
     while (last.behind) send();
   }

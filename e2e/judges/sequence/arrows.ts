@@ -5,7 +5,7 @@ import type { SlotSync } from '../../../src/engine/cluster/migration/link';
 import { gossipFlags, gossipId } from '../../../src/engine/cluster/messages';
 import { FAILING, MASTER } from '../../../src/engine/cluster/table';
 import { nameOfId } from '../../../src/engine/survey/survey';
-import type { Says, TracedMessage } from '../../../src/worker/trace/types';
+import type { MessageMeaning, TracedMessage } from '../../../src/worker/trace/types';
 import type { RandomRun } from '../randomRun';
 
 type Message = BusMessage | ServerMessage;
@@ -20,7 +20,7 @@ const wordsOf = (message: Message): string =>
 const stepOf = (message: { readonly kind: string }): string =>
   message.kind === 'slotSync' ? (message as SlotSync).step : '';
 
-function holds(message: Message, says: Says, { simulation: { state } }: RandomRun): boolean {
+function holds(message: Message, says: MessageMeaning, { simulation: { state } }: RandomRun): boolean {
   const words = wordsOf(message);
   const node = 'node' in says ? says.node : '';
   const named = state.processes.find(({ name }) => name === node);
@@ -29,7 +29,7 @@ function holds(message: Message, says: Says, { simulation: { state } }: RandomRu
   const hasPort = isRenamed || words.includes(String(named?.addresses.client.port));
   const isNode = (id: number): boolean => nameOfId(state, id) === node;
   const isError = 'reply' in message && message.reply.type === 'error';
-  const claims: Readonly<Record<Says['type'], () => boolean>> = {
+  const claims: Readonly<Record<MessageMeaning['type'], () => boolean>> = {
     command: () =>
       message.kind === 'request' &&
       'text' in says &&

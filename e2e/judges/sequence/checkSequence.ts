@@ -2,12 +2,12 @@
 import type { Flight, Note } from '../../../src/engine';
 import { configAtStart } from '../../../src/engine/config';
 import { english } from '../../../src/i18n';
-import { roughly } from '../../../src/scene/diagram/type';
-import { layOut } from '../../../src/scene/sequence/layout';
+import { estimateTextWidth } from '../../../src/scene/diagram/type';
+import { layOutSequence } from '../../../src/scene/sequence/layout';
 import type { RowShape, SequenceLayout } from '../../../src/scene/sequence/layout';
-import { sequenceOf, wantedFor } from '../../../src/scene/sequence/sequence';
+import { buildSequence, traceRequestFor } from '../../../src/scene/sequence/sequence';
 import { storyOf } from '../../../src/story/chapters';
-import { isShown } from '../../../src/worker/frames/story';
+import { shouldShowNote } from '../../../src/worker/frames/story';
 import { createTracer } from '../../../src/worker/trace/tracer';
 import type { Finding } from '../checkClaims';
 import { transcriptOf } from '../randomRun';
@@ -21,7 +21,7 @@ interface Evidence {
 }
 
 const EVERY = 6_000_000;
-const room = { width: 1000, height: 520, fontSize: 13, measure: roughly };
+const room = { width: 1000, height: 520, fontSize: 13, measure: estimateTextWidth };
 
 const noteIn = ({ row }: RowShape): Note | undefined => (row.type === 'event' ? row.notes[0] : undefined);
 
@@ -110,7 +110,7 @@ export function checkSequence(run: RandomRun, reached = new Map<string, number>(
     simulation.runUntil(simulation.now);
     const counts = new Map<string, number>();
     const { nodes, totals } = simulation.survey();
-    const shown = notes.filter((note) => isShown(note, counts));
+    const shown = notes.filter((note) => shouldShowNote(note, counts));
     const chapters = storyOf(
       { notes: shown, nodes, run: { preset: null } },
       totals.writesLost - totals.writesRecovered,
@@ -121,8 +121,12 @@ export function checkSequence(run: RandomRun, reached = new Map<string, number>(
       timeline,
       end: simulation.now,
     };
-    const sequence = sequenceOf(tracer({ triple, key: null, ...wantedFor(chapters) }), chapters, english);
-    const evidence = { run, flights, layout: layOut(sequence, room, english) };
+    const sequence = buildSequence(
+      tracer({ triple, key: null, ...traceRequestFor(chapters) }),
+      chapters,
+      english,
+    );
+    const evidence = { run, flights, layout: layOutSequence(sequence, room, english) };
     for (const row of sequence.rows) {
       const kind = row.type === 'arrow' ? `${row.messages[0].says.type} ${row.fate}` : row.type;
       reached.set(kind, (reached.get(kind) ?? 0) + 1);

@@ -3,17 +3,17 @@ import { describe, expect, test } from 'vitest';
 import { mermaidOf } from '../../../src/export/figure/mermaid';
 import { english } from '../../../src/i18n';
 import { catalogue } from '../../../src/i18n/en';
-import { roughly } from '../../../src/scene/diagram/type';
-import { layOut } from '../../../src/scene/sequence/layout';
-import { sequenceOf, wantedFor } from '../../../src/scene/sequence/sequence';
+import { estimateTextWidth } from '../../../src/scene/diagram/type';
+import { layOutSequence } from '../../../src/scene/sequence/layout';
+import { buildSequence, traceRequestFor } from '../../../src/scene/sequence/sequence';
 import { storyOf } from '../../../src/story/chapters';
-import { isShown } from '../../../src/worker/frames/story';
+import { shouldShowNote } from '../../../src/worker/frames/story';
 import { createTracer } from '../../../src/worker/trace/tracer';
 import { runOf } from '../claims/judged';
 
 /** The stage of a window of 1366×768. */
-const laptop = { width: 980, height: 488, fontSize: 13, measure: roughly };
-const phone = { width: 365, height: 280, fontSize: 12, measure: roughly };
+const laptop = { width: 980, height: 488, fontSize: 13, measure: estimateTextWidth };
+const phone = { width: 365, height: 280, fontSize: 12, measure: estimateTextWidth };
 
 function drawn(lines: string, { key = null as string | null, tracer = createTracer(), room = laptop } = {}) {
   const run = runOf(lines.replaceAll('; ', '\n'));
@@ -21,7 +21,7 @@ function drawn(lines: string, { key = null as string | null, tracer = createTrac
   const { config, seed, now: end } = run.simulation;
   const counts = new Map<string, number>();
   const { nodes, totals } = run.simulation.survey();
-  const notes = run.notes.filter((note) => isShown(note, counts));
+  const notes = run.notes.filter((note) => shouldShowNote(note, counts));
   const chapters = storyOf(
     { notes, nodes, run: { preset: null } },
     totals.writesLost - totals.writesRecovered,
@@ -29,10 +29,10 @@ function drawn(lines: string, { key = null as string | null, tracer = createTrac
   const trace = tracer({
     triple: { config, seed, timeline: run.timeline, end },
     key,
-    ...wantedFor(chapters),
+    ...traceRequestFor(chapters),
   });
-  const sequence = sequenceOf(trace, chapters, english);
-  const layout = layOut(sequence, room, english);
+  const sequence = buildSequence(trace, chapters, english);
+  const layout = layOutSequence(sequence, room, english);
   return {
     sequence,
     layout,
@@ -67,7 +67,7 @@ describe.each(Object.entries(stories))('%s', (name, lines) => {
     await expect(`${text}\n`).toMatchFileSnapshot(`testdata/${name}.txt`);
     expect(layout.height).toBeLessThanOrEqual(laptop.height);
     expect(layout.width).toBe(laptop.width);
-    const narrow = layOut(sequence, phone, english);
+    const narrow = layOutSequence(sequence, phone, english);
     const labels = ({ rows }: typeof layout) => rows.map((row) => row.lines.join(' '));
     expect([narrow.width, labels(narrow)]).toEqual([phone.width, labels(layout)]);
   });
@@ -76,7 +76,7 @@ describe.each(Object.entries(stories))('%s', (name, lines) => {
 test('long names take turns in two rows before the diagram gets too wide', () => {
   const { sequence } = drawn(failover);
   const named = sequence.lanes.map((lane) => ({ ...lane, label: `cache-${lane.id}` }));
-  const { width, lanes } = layOut({ ...sequence, lanes: named }, phone, english);
+  const { width, lanes } = layOutSequence({ ...sequence, lanes: named }, phone, english);
   expect(width).toBe(phone.width);
   for (const [i, a] of lanes.entries())
     for (const b of lanes.slice(i + 1).filter(({ head }) => head.top === a.head.top))

@@ -5,9 +5,9 @@ import type { Config, Note, PlacementView, Simulation, TimedAction } from '../..
 import { catalogue } from '../../../src/i18n/en';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
-import { createStaging, updateStaging } from '../../../src/scene/stage/staging';
+import { createStageState, updateStageState } from '../../../src/scene/stage/staging';
 import { inputOf } from '../../../src/scene/testdata/played';
-import { roughly } from '../../../src/scene/diagram/type';
+import { estimateTextWidth } from '../../../src/scene/diagram/type';
 import { shards } from '../../../src/scene/shards';
 import type { ShardsScene } from '../../../src/scene/shards/shapes';
 import type { Finding } from '../checkClaims';
@@ -45,7 +45,7 @@ function drawerOf(simulation: Simulation, placement: PlacementView): Draw {
   const texts = simulation.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
   const { data, ...rest } = inputOf(simulation);
   const input = { ...rest, texts, playing: false, data: data && { ...data, placement } };
-  return (size) => updateStaging(createStaging(size, roughly, shards), input, 0).scene;
+  return (size) => updateStageState(createStageState(size, estimateTextWidth, shards), input, 0).scene;
 }
 
 /** Each look returns what is wrong, by kind. `turn` is a note of the last event. */

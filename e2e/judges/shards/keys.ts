@@ -33,13 +33,13 @@ export function memoriesOf(simulation: Simulation): Memories {
   );
 }
 
-interface Shown {
+interface ShownServerKeys {
   readonly name: string;
   readonly count: number | null;
   readonly keys: readonly Pick<PlacedKey, 'key' | 'state' | 'to'>[];
 }
 
-export function wrongKeys({ name, count, keys }: Shown, memories: Memories): string[] {
+export function wrongKeys({ name, count, keys }: ShownServerKeys, memories: Memories): string[] {
   const memory = memories.get(name);
   if (!memory) return count === null && keys.length === 0 ? [] : [`${name} has no memory, but shows keys`];
   const wrong = keys.flatMap(({ key, state, to = '' }) => {

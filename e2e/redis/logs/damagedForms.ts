@@ -1,8 +1,8 @@
 // A fuzz of the reader: exports with pieces cut out, put in or cut off still give a story that can be told.
 import fc from 'fast-check';
 import { expect } from 'vitest';
-import { dayOf } from '../../../src/audit/logs';
-import { saidOf, storyIn } from '../../../src/audit/logs/testdata/told';
+import { formatLogDay } from '../../../src/audit/logs';
+import { summaryTextOf, storyIn } from '../../../src/audit/logs/testdata/told';
 import { formsWithoutRoles, roughForms, wholeForms } from './exports';
 import { readRecording } from './recordings';
 
@@ -34,9 +34,9 @@ export function fuzzForms(seed: number, numRuns: number): void {
         }, whole);
       const files = forms[form]?.([...readRecording('redis-7.0', incident).logs]) ?? [];
       const story = storyIn(files.map(([name, text]) => [name, damaged(text)]));
-      expect(saidOf(story)).not.toMatch(/undefined|NaN|Infinity/);
+      expect(summaryTextOf(story)).not.toMatch(/undefined|NaN|Infinity/);
       expect(story.unknownCount).toBeLessThanOrEqual(story.lineCount);
-      for (const { at } of story.events) expect(() => dayOf(at)).not.toThrow();
+      for (const { at } of story.events) expect(() => formatLogDay(at)).not.toThrow();
     },
   );
   fc.assert(property, { seed, numRuns });

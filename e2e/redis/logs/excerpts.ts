@@ -1,7 +1,7 @@
 // The parts of an incident's logs that a person may have: one log left out or alone, or the logs cut off at a line.
 import type { Recording } from './recordings';
 
-export interface Stamped {
+export interface StampedLine {
   readonly text: string;
   /** A line without a stamp has the time of the next one. */
   readonly at: number;
@@ -9,10 +9,10 @@ export interface Stamped {
 
 export interface Excerpt {
   readonly what: string;
-  readonly logs: ReadonlyMap<string, readonly Stamped[]>;
+  readonly logs: ReadonlyMap<string, readonly StampedLine[]>;
 }
 
-function stamped(log: string): Stamped[] {
+function stamped(log: string): StampedLine[] {
   const lines = log.split('\n').filter((text) => text !== '');
   const times = lines.map((text) => Date.parse(`${/^\d+:[CMSX] (.{24})/.exec(text)?.[1]} UTC`));
   return lines.map((text, i) => ({ text, at: times.slice(i).find(Boolean) ?? times.findLast(Boolean) ?? 0 }));

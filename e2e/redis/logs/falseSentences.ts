@@ -1,6 +1,6 @@
 // The judge of the summary of logs: from any part of an incident's logs, no sentence is false about the real servers.
 // Boundary: splits the summary into sentences and resolves names. claims.ts says when each sentence is true.
-import { saidOf, storyIn } from '../../../src/audit/logs/testdata/told';
+import { summaryTextOf, storyIn } from '../../../src/audit/logs/testdata/told';
 import type { Version } from '../../../src/engine';
 import { claims, createCase } from './claims';
 import type { Case } from './claims';
@@ -51,7 +51,9 @@ export function falseSentences(incident: Incident, version: Version, every = 1):
     const files = [...excerpt.logs].map(
       ([name, lines]) => [`${name}.log`, lines.map(({ text }) => text).join('\n')] as const,
     );
-    for (const [, sentence = ''] of saidOf(storyIn(files)).matchAll(/((?:“[^”]*”|[^“])+?)\.(?:\s+|$)/g))
+    for (const [, sentence = ''] of summaryTextOf(storyIn(files)).matchAll(
+      /((?:“[^”]*”|[^“])+?)\.(?:\s+|$)/g,
+    ))
       if (!found.has(sentence) && !isTrue(it, sentence)) found.set(sentence, excerpt.what);
   }
   return [...found].map(([sentence, what]) => `${sentence} [${what}]`);

@@ -1,15 +1,15 @@
 // The judge of the forms of a log: each export of a recorded incident tells the story of its plain logs.
 import { describe, expect, test } from 'vitest';
-import type { Story } from '../../../src/audit/logs';
+import type { LogStory } from '../../../src/audit/logs';
 import { storyIn, titlesOf } from '../../../src/audit/logs/testdata/told';
-import { isLog } from '../../../src/audit/read';
+import { looksLikeLog } from '../../../src/audit/read';
 import type { Version } from '../../../src/engine';
 import { formsWithoutRoles, roughForms, wholeForms } from './exports';
 import { readRecording } from './recordings';
 
-const ending = (story: Story) => ({ headline: titlesOf(story)[0], isOpen: story.isOpen });
+const ending = (story: LogStory) => ({ headline: titlesOf(story)[0], isOpen: story.isOpen });
 
-const plot = (story: Story) => ({
+const plot = (story: LogStory) => ({
   ...ending(story),
   titles: titlesOf(story).toSorted(),
   processes: story.processes.map(({ name, port, hasLog }) => [name, port, hasLog].join()),
@@ -18,7 +18,7 @@ const plot = (story: Story) => ({
     .toSorted(),
 });
 
-const whole = (story: Story) => ({ ...plot(story), roles: story.processes.map(({ role }) => role) });
+const whole = (story: LogStory) => ({ ...plot(story), roles: story.processes.map(({ role }) => role) });
 
 const groups = [
   [wholeForms, whole],
@@ -33,7 +33,7 @@ export function testForms(version: Version, incident: string): void {
     for (const [forms, view] of groups)
       test.each(Object.entries(forms))('%s', (_, form) => {
         const files = form([...logs]);
-        expect(files.some(([, text]) => isLog(text))).toBe(true);
+        expect(files.some(([, text]) => looksLikeLog(text))).toBe(true);
         expect(view(storyIn(files, Date.parse(account.endedAt)))).toEqual(view(plain));
       });
   });

@@ -1,8 +1,8 @@
 // The judge of the reader of logs: for each recorded incident, the story agrees with what was done to the real servers.
 // Boundary: what is expected comes from the steps and from the servers' answers at the end, and nothing from a log.
 import { describe, expect, test } from 'vitest';
-import type { Story } from '../../../src/audit/logs';
-import { pasted, saidOf, storyIn, titlesOf } from '../../../src/audit/logs/testdata/told';
+import type { LogStory } from '../../../src/audit/logs';
+import { pasted, summaryTextOf, storyIn, titlesOf } from '../../../src/audit/logs/testdata/told';
 import { versions } from '../../../src/engine';
 import { incidents } from './incidents';
 import { readRecording } from './recordings';
@@ -45,10 +45,10 @@ const endings: Readonly<Record<string, readonly [string, boolean, ...string[]]>>
 const doneTo = ({ done }: Account, verbs: RegExp): string[] =>
   done.filter(({ step }) => verbs.test(step)).map(({ step }) => step.split(' ')[1] ?? '');
 
-const namesIn = ({ outcomes }: Story, ...kinds: string[]): string[] =>
+const namesIn = ({ outcomes }: LogStory, ...kinds: string[]): string[] =>
   outcomes.filter(({ kind }) => kinds.includes(kind)).flatMap(({ names }) => names);
 
-const kindsOf = ({ outcomes }: Story): string[] => outcomes.map(({ kind }) => kind);
+const kindsOf = ({ outcomes }: LogStory): string[] => outcomes.map(({ kind }) => kind);
 
 describe.each(versions)('%s', (version) => {
   test.each(incidents)('$name', ({ name, world }) => {
@@ -57,7 +57,7 @@ describe.each(versions)('%s', (version) => {
     const story = storyIn(files);
     const [headline, isOpen, ...parts] = endings[name] ?? [];
     expect([titlesOf(story)[0], story.isOpen]).toEqual([headline, isOpen]);
-    for (const part of parts) expect(saidOf(story)).toContain(part);
+    for (const part of parts) expect(summaryTextOf(story)).toContain(part);
     expect(story).toMatchObject({ deployment: world.split(' ')[0]?.replace('standalone', 'replication') });
     expect(story).toMatchObject({ skew: null, unknownCount: 0, unplaced: [] });
 
@@ -93,6 +93,6 @@ describe.each(versions)('%s', (version) => {
     const others = [...readRecording(version, name).logs].filter(([process]) => process !== 'n1');
     const story = storyIn(others);
     expect(titlesOf(story)[0]).toMatch(/^n[24] took over from 7000$/);
-    expect(saidOf(story)).toContain('No log was found for 7000.');
+    expect(summaryTextOf(story)).toContain('No log was found for 7000.');
   });
 });

@@ -46,7 +46,7 @@ export type Cell =
   | { readonly type: 'none'; readonly why: Reason }
   | { readonly type: 'elsewhere'; readonly scenario: string; readonly line: string };
 
-export interface Asked {
+export interface MatrixCommand {
   /** In full: `config|get`. */
   readonly name: string;
   readonly spec: CommandSpec;
@@ -73,7 +73,7 @@ const everySpec = (specs: Specs = commandSpecs): CommandSpec[] =>
 type Specs = ReadonlyMap<string, CommandSpec>;
 
 /** Every command and subcommand of the table; one without an example is a mistake. */
-export const matrix = (specs?: Specs): Asked[] => everySpec(specs).map(askedOf);
+export const matrix = (specs?: Specs): MatrixCommand[] => everySpec(specs).map(askedOf);
 
 /** One slot, which n1 has and n4 copies; another that n3 has. */
 const SLOT = '{b}';
@@ -86,7 +86,7 @@ const wordsOf = (request: string): string[] => request.match(/"(?:\\.|[^"\\])*"|
 const asked = (...requests: readonly string[]): Cell => ({ type: 'asked', requests });
 const none = (why: Reason): Cell => ({ type: 'none', why });
 
-function askedOf(spec: CommandSpec): Asked {
+function askedOf(spec: CommandSpec): MatrixCommand {
   const { name } = spec;
   const parts = inSlot(examples.get(name) ?? '').split('; ');
   const example = parts.at(-1) ?? '';

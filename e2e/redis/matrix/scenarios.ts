@@ -1,7 +1,7 @@
 // The matrix as scenarios: one for each family of commands in a cluster, one beside a replica without a cluster.
 // Boundary: what is asked is cells.ts; this says on which node and connection, and what is there before.
 import { cellNames, matrix, reasons } from './cells';
-import type { Asked, CellName } from './cells';
+import type { MatrixCommand, CellName } from './cells';
 
 /** In this order: a command belongs to the first family whose category it has. */
 const families =
@@ -17,21 +17,21 @@ export interface MatrixScenario {
 }
 
 /** A cell and the line that fills it; none where nothing is asked. */
-export interface Filled {
+export interface FilledCell {
   readonly command: string;
   readonly cell: CellName;
   readonly scenario: string;
   readonly line: string;
 }
 
-function familyOf({ name, spec }: Asked): string {
+function familyOf({ name, spec }: MatrixCommand): string {
   if (name.startsWith('cluster')) return 'cluster';
   if (name === 'monitor') return 'monitor'; // else everybody else would be told of in its world
 
   return families.find((family) => spec.categories.includes(family)) ?? 'server';
 }
 
-const scenarioOf = (command: Asked): string => `matrix-${familyOf(command)}`;
+const scenarioOf = (command: MatrixCommand): string => `matrix-${familyOf(command)}`;
 const WITHOUT_CLUSTER = 'matrix-replica';
 
 // A busy machine logs slow commands where the simulation has none, and takes so long that a keep-alive comes in between.
@@ -45,13 +45,13 @@ interface Seats {
   readonly readonly: string;
 }
 
-function seatsOf(command: Asked, index: number): Seats {
+function seatsOf(command: MatrixCommand, index: number): Seats {
   const own = stateful.includes(familyOf(command)) || command.name === 'monitor';
   if (!own) return { master: 'n1', replica: 'n4', readonly: 'n4#2' };
   return { master: `n1#${index + 100}`, replica: `n4#${index + 100}`, readonly: `n4#${index + 1000}` };
 }
 
-const requestsOf = ({ cells }: Asked, cell: CellName): readonly string[] => {
+const requestsOf = ({ cells }: MatrixCommand, cell: CellName): readonly string[] => {
   const found = cells[cell];
   return found.type === 'asked' ? found.requests : [];
 };
@@ -59,7 +59,7 @@ const requestsOf = ({ cells }: Asked, cell: CellName): readonly string[] => {
 const at = (node: string, requests: readonly string[]): string[] =>
   requests.map((request) => `node ${node} ${request}`);
 
-function linesOf(command: Asked, cell: CellName, { master, replica, readonly }: Seats): string[] {
+function linesOf(command: MatrixCommand, cell: CellName, { master, replica, readonly }: Seats): string[] {
   const requests = requestsOf(command, cell);
   if (cell === 'on a replica') return at(replica, requests);
   if (cell === 'on a replica after READONLY') return at(readonly, requests);
@@ -67,7 +67,7 @@ function linesOf(command: Asked, cell: CellName, { master, replica, readonly }: 
 }
 
 /** Two keys of a type that is not the command's. */
-function wrongKeys(command: Asked): string[] {
+function wrongKeys(command: MatrixCommand): string[] {
   const count = requestsOf(command, 'wrong type').length;
   const make = ['string', 'bitmap', 'hyperloglog'].includes(familyOf(command)) ? 'RPUSH' : 'SET';
   return Array.from({ length: count }, (_, i) => `${make} {b}w${i + 1} x`);
@@ -75,7 +75,7 @@ function wrongKeys(command: Asked): string[] {
 
 const clusterCells = cellNames.filter((name) => name !== 'on a replica without a cluster');
 
-function blockOf(command: Asked, index: number): string[] {
+function blockOf(command: MatrixCommand, index: number): string[] {
   const seats = seatsOf(command, index);
   const { cells, setup, spec } = command;
   const before = [...wrongKeys(command), ...setup];
@@ -103,7 +103,7 @@ function blockOf(command: Asked, index: number): string[] {
   ];
 }
 
-function clusterScenarios(all: readonly Asked[]): MatrixScenario[] {
+function clusterScenarios(all: readonly MatrixCommand[]): MatrixScenario[] {
   return [...new Set(all.map(scenarioOf))].map((name) => {
     const own = all.filter((command) => scenarioOf(command) === name);
     const head = [
@@ -116,7 +116,7 @@ function clusterScenarios(all: readonly Asked[]): MatrixScenario[] {
   });
 }
 
-function replicaScenario(all: readonly Asked[]): MatrixScenario {
+function replicaScenario(all: readonly MatrixCommand[]): MatrixScenario {
   const head = [
     '# Every command that writes, asked of a replica without a cluster: generated from the command table; --record writes it anew.',
     'replication replicas=1 seed=7',
@@ -131,7 +131,7 @@ export function matrixScenarios(): MatrixScenario[] {
 }
 
 /** Which line fills which cell. */
-export function filledCells(): Filled[] {
+export function filledCells(): FilledCell[] {
   const all = matrix();
   const indexOf = new Map<string, number>();
   const perScenario = new Map<string, number>();

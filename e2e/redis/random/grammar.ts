@@ -237,7 +237,7 @@ FOO {value}
 const choice = (text: string): Words =>
   fc.oneof(...text.split('|').map((word) => things[word] ?? fc.constant([word])));
 
-function part(text: string): Words {
+function grammarTerm(text: string): Words {
   const within = text.slice(1, -1);
   if (text.startsWith('[')) return fc.oneof(fc.constant([]), fc.constant([]), row(within));
   if (text.startsWith('{'))
@@ -245,7 +245,7 @@ function part(text: string): Words {
   return choice(text);
 }
 
-const row = (text: string): Words => inRow((text.match(/\[[^\]]*\]|\{[^}]*\}|\S+/g) ?? []).map(part));
+const row = (text: string): Words => inRow((text.match(/\[[^\]]*\]|\{[^}]*\}|\S+/g) ?? []).map(grammarTerm));
 
 /** Now and then a request has a word too many or too few, or is written in small letters. */
 const spoilt = (words: Words): Words =>

@@ -7,7 +7,7 @@ import { crowds } from './rates';
 import { failoversSimulated, partitionsSimulated, ratesSimulated, replacementsSimulated } from './simulated';
 import type { Summary } from './statistics';
 import { compareAll } from './timing';
-import type { Compared, Timing } from './timing';
+import type { TimingComparison, Timing } from './timing';
 
 export type { Timing } from './timing';
 
@@ -62,7 +62,7 @@ export function printTiming(timing: Timing): boolean {
   return all.every((compared) => compared.holds);
 }
 
-function lineOf({ of, what, real, simulated, holds }: Compared): string {
+function lineOf({ of, what, real, simulated, holds }: TimingComparison): string {
   const name = `${of} ${what} (${real.runs}, ${simulated.runs})`.padEnd(44);
   const three = ({ p10, median, p90 }: Summary): string =>
     [p10, median, p90].map((ms) => String(ms).padStart(7)).join('');

@@ -1,7 +1,7 @@
 // Everything that is timed, in the engine: the same for `--timing` and for the test that holds it against the recording.
 import { clustersOf, crowds, summarizePairs } from './rates';
 import { failSimulated } from './simulatedFailovers';
-import { partSimulated } from './simulatedPartitions';
+import { simulatePartition } from './simulatedPartitions';
 import { beatSimulated } from './simulatedRates';
 import { replaceSimulated } from './simulatedSentinels';
 import type { Summary } from './statistics';
@@ -27,7 +27,7 @@ export const replacementsSimulated = (count: number): Summaries =>
   summarizeEach(seeds(count).map(replaceSimulated), sentinelMilestones);
 
 export const partitionsSimulated = (count: number): Summaries =>
-  summarizeEach(seeds(count).map(partSimulated), partitionMilestones);
+  summarizeEach(seeds(count).map(simulatePartition), partitionMilestones);
 
 export const ratesSimulated = (): Summary[] =>
   crowds.map((crowd) =>

@@ -7,7 +7,7 @@ import { partitionWorld, simulate } from './worlds';
 const { line, settleMs, phasesMs, cutMs, patienceMs } = partitionWorld;
 const [ALONE, ...OTHERS] = ['n1', 'n2', 'n3', 'n4', 'n5', 'n6'] as const;
 
-export function partSimulated(seed: number): PartitionTimes {
+export function simulatePartition(seed: number): PartitionTimes {
   const notes: Note[] = [];
   const simulation = simulate(line, seed, { listener: { note: (note) => void notes.push(note) } });
   const cutAt = settleMs * 1000 + spread(seed, phasesMs * 1000);

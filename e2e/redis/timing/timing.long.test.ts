@@ -6,7 +6,7 @@ import { failoversSimulated, partitionsSimulated, ratesSimulated, replacementsSi
 import { countPing, summarizePairs } from './rates';
 import { summarize } from './statistics';
 import type { Summary } from './statistics';
-import type { Bounds, Compared } from './timing';
+import type { Bounds, TimingComparison } from './timing';
 import { closely, compareAll, compareRates, holds, roughly } from './timing';
 import { clusterMilestones, partitionMilestones, sentinelMilestones } from './story';
 import type { Summaries } from './story';
@@ -21,7 +21,7 @@ const doubting = (real: Summary, simulated: Summary): Summary => ({
   error: Math.hypot(real.error, simulated.error),
 });
 
-const outside = (compared: readonly Compared[]): string[] =>
+const outside = (compared: readonly TimingComparison[]): string[] =>
   compared.filter(({ holds: within }) => !within).map(({ of, what }) => `${of} ${what}`);
 
 describe('what was recorded', () => {

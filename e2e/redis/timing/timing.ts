@@ -23,7 +23,7 @@ export interface Timing {
   readonly rates: readonly (Crowd & Pair<Summary>)[];
 }
 
-export interface Compared {
+export interface TimingComparison {
   readonly of: string;
   readonly what: string;
   readonly real: Summary;
@@ -55,7 +55,7 @@ export function holds(real: Summary, simulated: Summary, bounds: Bounds): boolea
   );
 }
 
-export const compareAll = ({ kill, freeze, sentinel, partition, rates }: Timing): Compared[] => [
+export const compareAll = ({ kill, freeze, sentinel, partition, rates }: Timing): TimingComparison[] => [
   ...compareEach('SIGKILL', kill, clusterMilestones, closely),
   ...compareEach('SIGSTOP', freeze, clusterMilestones, closely),
   ...compareEach('Sentinel', sentinel, sentinelMilestones, roughly),
@@ -68,14 +68,14 @@ const compareEach = (
   { real, simulated }: Pair<Summaries>,
   milestones: readonly string[],
   bounds: Bounds,
-): Compared[] =>
+): TimingComparison[] =>
   milestones.map((what) => {
     const pair = { real: real[what] as Summary, simulated: simulated[what] as Summary };
     return { of, what, ...pair, holds: holds(pair.real, pair.simulated, bounds) };
   });
 
 /** Heartbeats are as many between any two nodes, not only in the mean. */
-export const compareRates = (rates: Timing['rates']): Compared[] =>
+export const compareRates = (rates: Timing['rates']): TimingComparison[] =>
   rates.map(({ nodes, nodeTimeoutMs, real, simulated }) => ({
     of: 'PINGs',
     what: `in ${MEASURE_MS / 1000} s, ${nodes} nodes, ${nodeTimeoutMs} ms`,

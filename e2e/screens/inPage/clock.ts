@@ -6,7 +6,7 @@
 export const FRAME_MS = 100;
 /** More than the longest chain of promises in the page. A real task would let the browser render at a moment of its own choice. */
 const MICROTASK_TURNS = 100;
-const MOST_ROUNDS = 200;
+const MAX_ROUNDS = 200;
 
 type Callback = (...args: unknown[]) => void;
 
@@ -16,7 +16,7 @@ const setRealTimeout = setTimeout.bind(window);
 let nowMs = 1000;
 let lastId = 0;
 const timers = new Map<number, { dueMs: number; readonly everyMs: number | null; readonly run: Callback }>();
-const frames = new Map<number, FrameRequestCallback>();
+const animationCallbacks = new Map<number, FrameRequestCallback>();
 const tasks: Callback[] = [];
 const imports: { readonly loading: Promise<unknown>; readonly release: Callback }[] = [];
 
@@ -39,8 +39,11 @@ export function installClock(): void {
     setInterval: timerSetter(true),
     clearTimeout: (id: number) => timers.delete(id),
     clearInterval: (id: number) => timers.delete(id),
-    requestAnimationFrame: (callback: FrameRequestCallback) => (frames.set(++lastId, callback), lastId),
-    cancelAnimationFrame: (id: number) => frames.delete(id),
+    requestAnimationFrame: (callback: FrameRequestCallback) => (
+      animationCallbacks.set(++lastId, callback),
+      lastId
+    ),
+    cancelAnimationFrame: (id: number) => animationCallbacks.delete(id),
     setImmediate: (task: Callback) => tasks.push(task), // React's scheduler prefers it to a MessageChannel
   });
 }
@@ -64,7 +67,7 @@ async function render(): Promise<void> {
   const observer = new MutationObserver(onChange);
   observer.observe(document, { subtree: true, childList: true, attributes: true, characterData: true });
   for (let round = 0; hasChanged; round++) {
-    if (round === MOST_ROUNDS) throw new Error('the layout does not come to rest');
+    if (round === MAX_ROUNDS) throw new Error('the layout does not come to rest');
     hasChanged = false;
     finishAnimations();
     // Scroll events and intersections of one frame arrive by the end of the next.
@@ -75,7 +78,7 @@ async function render(): Promise<void> {
 
 /** Runs all that is ready, without any time passing. */
 async function drain(): Promise<void> {
-  for (let round = 0; round < MOST_ROUNDS; round++) {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
     for (let turn = 0; turn < MICROTASK_TURNS; turn++) await Promise.resolve();
     if (tasks.length > 0) tasks.shift()?.();
     else if (imports.length === 0) return;
@@ -92,7 +95,7 @@ async function drain(): Promise<void> {
 
 /** Afterwards, nothing changes until time passes. */
 export async function settle(): Promise<void> {
-  for (let round = 0; round < MOST_ROUNDS; round++) {
+  for (let round = 0; round < MAX_ROUNDS; round++) {
     await drain();
     await render();
     if (tasks.length + imports.length === 0) return;
@@ -101,7 +104,7 @@ export async function settle(): Promise<void> {
 }
 
 /** One frame of virtual time. The browser paints nothing meanwhile. */
-export async function nextFrame(): Promise<void> {
+export async function nextAnimationFrame(): Promise<void> {
   await drain();
   nowMs += FRAME_MS;
   const due = [...timers].filter(([, { dueMs }]) => dueMs <= nowMs);
@@ -112,7 +115,7 @@ export async function nextFrame(): Promise<void> {
     timer.run();
     await drain();
   }
-  const requested = [...frames];
-  for (const [id, callback] of requested) if (frames.delete(id)) callback(nowMs);
+  const requested = [...animationCallbacks];
+  for (const [id, callback] of requested) if (animationCallbacks.delete(id)) callback(nowMs);
   await drain();
 }

@@ -1,6 +1,6 @@
 // Measures the screen: each text, what clips it, and what is painted over it. Boundary: judges nothing.
 // It does not see text on a canvas or in CSS `content`.
-import { LABELLED } from '../../../src/scene/diagram/bystanders';
+import { ALWAYS_LABELLED_COUNT } from '../../../src/scene/diagram/bystanders';
 import { clipped, hasArea, intersection, union } from '../geometry';
 import type { Box, Clip, Cover, Geometry, Item, Landmarks, SubjectItem, TextItem } from '../geometry';
 import { drawingOf } from './drawings';
@@ -245,7 +245,7 @@ function subjectsIn(
   itemOf: (node: Element) => Item,
 ): SubjectItem[] {
   return headlinesIn(marks).flatMap(({ headline, stage }) => {
-    return (headline.dataset['subject']?.match(/\S+/g) ?? []).slice(0, LABELLED).map((name) => {
+    return (headline.dataset['subject']?.match(/\S+/g) ?? []).slice(0, ALWAYS_LABELLED_COUNT).map((name) => {
       const [node, label] = ['node', 'label'].map((part) => stage.querySelector(`[data-${part}="${name}"]`));
       const body = node?.querySelector('.hs-body');
       return {

@@ -2,7 +2,7 @@
 import { isSameBox } from '../geometry';
 import type { Box } from '../geometry';
 import { landmarks } from '../page';
-import { FRAME_MS, finishAnimations, holdImport, installClock, nextFrame, settle } from './clock';
+import { FRAME_MS, finishAnimations, holdImport, installClock, nextAnimationFrame, settle } from './clock';
 import { collect, pictureBox, rendered } from './collect';
 
 /** An element is there, or is gone. */
@@ -30,7 +30,7 @@ async function pass(ms: number, until?: Condition): Promise<boolean> {
   const isOver = (): boolean => until !== undefined && holds(until);
   if (isOver()) return true;
   for (let passed = 0; passed < ms && !isOver(); passed += FRAME_MS) {
-    await nextFrame();
+    await nextAnimationFrame();
     if (extendTrail()) await settle();
   }
   await settle();

@@ -1,5 +1,5 @@
 // What a picture must show besides the nodes of its subject: the message, the link and the key, each as a selector.
-import { MOST_WITH_MESSAGES } from '../../../src/engine/config';
+import { MAX_NODES_WITH_MESSAGES } from '../../../src/engine/config';
 import type { Subject } from '../../../src/story/headline/subject';
 
 type Sign = readonly [name: string, selector: string];
@@ -24,7 +24,7 @@ export function signsOf({ dataset }: HTMLElement, stage: Element): Sign[] {
   if (
     message === 'gossip' &&
     stage.matches('[data-view="ring"]') &&
-    stage.querySelectorAll('[data-node]').length <= MOST_WITH_MESSAGES
+    stage.querySelectorAll('[data-node]').length <= MAX_NODES_WITH_MESSAGES
   )
     signs.push(['who knows whom', '[data-mesh]']);
   const [from, to] = dataset['subjectLink']?.split(' ') ?? [];

@@ -1,8 +1,8 @@
 // Computes the caveats that the text of a verdict must mention besides its ruling: dead servers, other fatal
 // pairs, guesses, and what the pasted output leaves out.
-import { stops } from '../verdict';
+import { isFatalRuling } from '../verdict';
 import { sentinelName } from '../verdict/members';
-import { lastCopyIn } from '../verdict/symptoms';
+import { lastCopySymptom } from '../verdict/symptoms';
 import type { Assumption, Audit, AuditVerdict, Loss, Ruling } from '../verdict';
 import type { Names, Topology } from '../read';
 
@@ -22,7 +22,7 @@ export function deadInLoss({ layout }: Audit, { ruling }: Loss): Names {
  * Returns how many pairs of servers are fatal in the same way as this loss. Returns 0 unless both this loss
  * and the verdict's smallest fatal loss are pairs.
  */
-export const fatalPairs = ({ verdict, losses }: Audit, loss: Loss): number =>
+export const countFatalPairs = ({ verdict, losses }: Audit, loss: Loss): number =>
   loss.of === 'pair' && verdict.type === 'fatal' && verdict.loss.of === 'pair'
     ? countPairs(losses.filter((other) => promotesEmpty(other) === promotesEmpty(loss)))
     : 0;
@@ -31,7 +31,7 @@ export const fatalPairs = ({ verdict, losses }: Audit, loss: Loss): number =>
  * Returns how many pairs are fatal in the other way: those that lose the data if this loss stops the service,
  * and the reverse.
  */
-export const otherPairs = ({ losses }: Audit, loss: Loss): number =>
+export const countOtherFatalPairs = ({ losses }: Audit, loss: Loss): number =>
   countPairs(losses.filter((other) => promotesEmpty(other) !== promotesEmpty(loss)));
 
 /** Whether an empty replica takes over after this loss, so that the service continues without the data. */
@@ -49,7 +49,7 @@ export const mayLoseAll = ({ layout }: Audit, ruling: Ruling): boolean =>
  * Returns the replicas that the pasted output shows as out of sync, for a `fatal` or `survives` verdict. They
  * are mentioned before what might fail.
  */
-export const unsyncedBefore = ({ model }: Audit, { type }: AuditVerdict): Names =>
+export const unsyncedReplicasToMention = ({ model }: Audit, { type }: AuditVerdict): Names =>
   type === 'fatal' || type === 'survives'
     ? model.topology.servers.flatMap(({ name, link }) =>
         link === 'down' && model.unsynced.includes(name) ? name : [],
@@ -81,15 +81,15 @@ export const lossesOmitVerdict = ({ verdict, losses }: Audit): boolean =>
  * neither does a last copy, which the servers' own INFO shows.
  */
 export const restsOnGuess = ({ deciding, model, now }: Audit): boolean =>
-  !lastCopyIn(model.topology) &&
+  !lastCopySymptom(model.topology) &&
   deciding.some(({ isGuess }) => isGuess) &&
-  !(stops(now) && model.topology.clusterState === 'fail');
+  !(isFatalRuling(now) && model.topology.clusterState === 'fail');
 
 /**
  * Returns the servers about which an assumption really assumes something. Those whose state the pasted output
  * shows are left out, unless the user has answered.
  */
-export const openNamesOf = ({ names, shown = [], isAnswered }: Assumption): Names =>
+export const assumedNamesOf = ({ names, shown = [], isAnswered }: Assumption): Names =>
   isAnswered ? names : names.filter((name) => !shown.includes(name));
 
 /**
@@ -97,7 +97,7 @@ export const openNamesOf = ({ names, shown = [], isAnswered }: Assumption): Name
  * value, and with a replica missing, a value above 1 could do that.
  */
 export const mayRefuseNow = ({ deciding, now, layout }: Audit): boolean =>
-  !stops(now) &&
+  !isFatalRuling(now) &&
   layout.dead.length + layout.unsynced.length > 0 &&
   deciding.some(({ key, value }) => key === 'min-replicas-to-write' && value === '1');
 
@@ -105,7 +105,7 @@ export const mayRefuseNow = ({ deciding, now, layout }: Audit): boolean =>
  * Returns the name of the audited master and of the others that the sentinels watch, or null if they watch no
  * others.
  */
-export const judgedAmong = ({
+export const auditedMasterAmongOthers = ({
   watched,
   ignored,
 }: Topology): { readonly name: string; readonly others: Names } | null => {
@@ -117,7 +117,7 @@ export const judgedAmong = ({
  * Returns the addresses in an INFO or ROLE that the cluster does not list. They may belong to another
  * deployment.
  */
-export const strangersIn = ({ deployment, ignored }: Topology): Names =>
+export const unlistedAddressesIn = ({ deployment, ignored }: Topology): Names =>
   deployment === 'cluster'
     ? ignored.flatMap(({ what, name }) => (what === 'server' && !name.startsWith(':') ? name : []))
     : [];
@@ -126,7 +126,7 @@ export const strangersIn = ({ deployment, ignored }: Topology): Names =>
  * Returns the names and addresses of the sentinels that flag the running master as down, if the pasted output
  * says which they are.
  */
-export const missingMaster = ({ model }: Audit): Names =>
+export const sentinelsMissingMaster = ({ model }: Audit): Names =>
   model.topology.sentinels.flatMap(({ missesMaster, ip, port }, index) =>
     missesMaster ? `${sentinelName(index)} (${ip}:${port})` : [],
   );
@@ -135,7 +135,10 @@ export const missingMaster = ({ model }: Audit): Names =>
  * Returns the real target of a slot move if the ruling names a stand-in for it, or else null. `name` is null
  * if no pasted output lists that node.
  */
-export function lostTarget({ model }: Audit, { slot, masters, other }: Audit['now'] & { rule: 'openSlot' }) {
+export function realMoveTargetOf(
+  { model }: Audit,
+  { slot, masters, other }: Audit['now'] & { rule: 'openSlot' },
+) {
   const { servers } = model.topology;
   const targets = servers.flatMap(({ migrating }) => migrating.filter((open) => open.slot === slot));
   if (targets.length === 0 || targets.some((open) => [other, ...masters].includes(open.other))) return null;

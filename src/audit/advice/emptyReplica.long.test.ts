@@ -1,7 +1,7 @@
 // A replica on Redis 7.0 dropped its data for a full copy that it could not read. It was elected, and its shard lost all keys.
 import { expect, test } from 'vitest';
 import { auditOf, modelOf } from '../verdict';
-import { judge } from '../verdict/judge';
+import { judgeLoss } from '../verdict/judge';
 import { findingsOf } from '../findings/findings';
 import { read } from '../testdata/reading';
 import { findings as words } from '../texts/en/findings';
@@ -23,7 +23,7 @@ function audited(text: string) {
 const BAR = 'CONFIG SET cluster-replica-no-failover yes';
 const emptied = incident('emptied-replica');
 const orphaned = incident('emptied-replica-master-down');
-const ruleFor = (text: string): string => judge(audited(text).layout, ['21383']).rule;
+const ruleFor = (text: string): string => judgeLoss(audited(text).layout, ['21383']).rule;
 const barred = (text: string): string => text.replace('myself,slave', 'myself,slave,nofailover');
 const downFor = (seconds: number): string => emptied.replace(/(?<=down_since_seconds:)\d+/, String(seconds));
 
@@ -83,11 +83,11 @@ test('[E4] a replica in sync has the better rank', () => {
       'connected_slaves:2\nslave1:ip=127.0.0.1,port=21386,state=online,offset=661,lag=0\n',
     );
   expect(ruleFor(text)).toBe('open');
-  expect(judge(audited(text).layout, ['21383', '21386']).rule).toBe('emptyHeir');
+  expect(judgeLoss(audited(text).layout, ['21383', '21386']).rule).toBe('emptyHeir');
 });
 
 const watched = incident('emptied-replica-sentinel');
-const watchedRule = (text: string, ...lost: string[]): string => judge(audited(text).layout, lost).rule;
+const watchedRule = (text: string, ...lost: string[]): string => judgeLoss(audited(text).layout, lost).rule;
 
 test('sentinels promote an emptied replica once the one in sync is lost, too', () => {
   const hosts = ['21220', '21221', '21222', 's1', 's2', 's3'].map(

@@ -1,30 +1,32 @@
 // Chooses the advice for a finding, its urgency label, and where its commands are typed.
 // Boundary: a finding whose remedy is always the same text has no steps here. That text is in its row in
 // audit/texts.
-import type { Finding, FindingType, LostMaster, Severity, CommandStep } from '../findings/types';
+import type { Finding, FindingType, LostMasterFinding, Severity, CommandStep } from '../findings/types';
 import type { Symptom } from '../read/symptomTypes';
 import type { Cli } from '../verdict/step';
-import { usualCli } from '../verdict/cli';
-import { failedMaster, masterDown } from './lostMaster';
-import { checkedPromotion } from './promotion';
+import { defaultCli } from '../verdict/cli';
+import { adviceOnFailedMaster, adviceOnMasterDown } from './lostMaster';
+import { adviceOnCheckedPromotion } from './promotion';
 import * as servers from './servers';
-import { lostAddress, openSlots, slotMigration, unownedSlots } from './slots';
-import type { Advice, AdviceStep, Steps } from './steps';
+import { adviceOnLostAddress, adviceOnOpenSlots, adviceOnSlotMigration, adviceOnUnownedSlots } from './slots';
+import type { Advice, AdviceStep, AdviceSteps } from './steps';
 
-type Advisers = { readonly [Type in FindingType]?: (finding: Finding<Type>, cli: Cli) => Advice | Steps };
+type Advisers = {
+  readonly [Type in FindingType]?: (finding: Finding<Type>, cli: Cli) => Advice | AdviceSteps;
+};
 
-function majority(of: 'host' | 'zone', commands: readonly CommandStep[]): Steps {
+function majorityAdvice(of: 'host' | 'zone', commands: readonly CommandStep[]): AdviceSteps {
   if (commands.length === 0) return [['spreadMasters', of]];
   return [commands.every(({ argv }) => argv[1] === 'FAILOVER') ? ['failOverElsewhere', of] : 'runFix'];
 }
 
 const advisers = {
-  failedMaster,
-  masterDown,
-  lostAddress,
-  unownedSlots,
-  openSlots,
-  slotMigration,
+  failedMaster: adviceOnFailedMaster,
+  masterDown: adviceOnMasterDown,
+  lostAddress: adviceOnLostAddress,
+  unownedSlots: adviceOnUnownedSlots,
+  openSlots: adviceOnOpenSlots,
+  slotMigration: adviceOnSlotMigration,
   ...servers,
   replicaDown: ({ replicas }) => [['startReplicas', replicas], 'upgradeFirst', 'checkIfRunning'],
   cutOff: ({ commands }) => [commands.length > 0 ? 'meetAtNewAddresses' : 'checkBusPorts'],
@@ -44,8 +46,8 @@ const advisers = {
   sameZone: ({ shards, commands }) => [
     commands.length > 0 ? 'runFix' : ['addReplicaElsewhere', 'zone', shards.length],
   ],
-  hostMajority: ({ commands }) => majority('host', commands),
-  zoneMajority: ({ commands }) => majority('zone', commands),
+  hostMajority: ({ commands }) => majorityAdvice('host', commands),
+  zoneMajority: ({ commands }) => majorityAdvice('zone', commands),
   replicasTogether: ({ of, commands }) => [commands.length > 0 ? 'runFix' : ['addReplicasOutside', of]],
   sentinelsTogether: ({ of, commands }) => [['spreadSentinels', of, commands.length > 0]],
 } satisfies Advisers;
@@ -57,7 +59,7 @@ export type AdvisedType = keyof typeof advisers;
  * Returns the step that replaces a finding's whole remedy, if the remedy must wait or is up to a managed
  * service's provider.
  */
-export function waitingStep(finding: Finding): AdviceStep | undefined {
+export function deferralStepOf(finding: Finding): AdviceStep | undefined {
   if (finding.awaitsLastCopy) return 'afterLastCopy';
   if (finding.isDeferred) return 'afterRepair';
   if (finding.provider) return ['askProvider', finding.provider];
@@ -66,15 +68,15 @@ export function waitingStep(finding: Finding): AdviceStep | undefined {
 }
 
 function usualAdvice<Type extends FindingType>(all: Advisers, finding: Finding<Type>): Advice {
-  const advice = all[finding.type]?.(finding, finding.cli ?? usualCli) ?? [];
+  const advice = all[finding.type]?.(finding, finding.cli ?? defaultCli) ?? [];
   return 'todo' in advice ? advice : { todo: advice };
 }
 
 /** Returns the advice for a finding. It is empty if the finding's remedy is a fixed text. */
-export function adviceOn(finding: Finding): Advice {
-  const waiting = waitingStep(finding);
+export function adviceOnFinding(finding: Finding): Advice {
+  const waiting = deferralStepOf(finding);
   if (waiting) return { todo: [waiting] };
-  if (finding.check) return checkedPromotion(finding as LostMaster, finding.check);
+  if (finding.check) return adviceOnCheckedPromotion(finding as LostMasterFinding, finding.check);
   const advice = usualAdvice(advisers, finding);
   // Saving data that the sentinels are about to delete is more urgent than the warning about mixed versions.
   return finding.isMixed && !('demoted' in finding)
@@ -89,7 +91,7 @@ export function adviceOn(finding: Finding): Advice {
 export type Urgency = Severity | 'unjudged';
 
 /** The kinds of symptom that point to a later failure, and not to a current one. */
-const latent: ReadonlySet<Symptom['kind']> = new Set([
+const latentSymptomKinds: ReadonlySet<Symptom['kind']> = new Set([
   'badSetting',
   'riskySetting',
   'blockedCommand',
@@ -103,7 +105,9 @@ const latent: ReadonlySet<Symptom['kind']> = new Set([
 ]);
 
 export const urgencyOf = (finding: Finding): Urgency =>
-  finding.type === 'unexplained' && finding.severity === 'risk' && !latent.has(finding.symptom.kind)
+  finding.type === 'unexplained' &&
+  finding.severity === 'risk' &&
+  !latentSymptomKinds.has(finding.symptom.kind)
     ? 'unjudged'
     : finding.severity;
 

@@ -1,11 +1,11 @@
 // Chooses the advice steps that summarize a planned fix: what it achieves, or what must happen before one is
 // possible.
 import type { Fix } from '../fix';
-import { underWayIn } from '../read/parsers/migration';
-import { isMixed } from '../verdict/copying';
+import { activeMigrationsIn } from '../read/parsers/migration';
+import { hasMixedVersions } from '../verdict/copying';
 import { signsOf } from '../verdict/symptoms';
-import { steps } from './steps';
-import type { AdviceStep, Steps } from './steps';
+import { adviceSteps } from './steps';
+import type { AdviceStep, AdviceSteps } from './steps';
 
 function outcomeOf({ outcome, steps: commands, after: { topology }, missing }: Fix): AdviceStep {
   if (outcome === 'needless') return 'nothingToMove';
@@ -13,7 +13,7 @@ function outcomeOf({ outcome, steps: commands, after: { topology }, missing }: F
   if (outcome === 'partial') return ['fixesSome', commands.length];
   if (outcome === 'down') return 'repairFirst';
   if (outcome === 'blocked') return 'prepareFirst';
-  if (outcome === 'openSlot') return ['endMoveFirst', underWayIn(topology).length > 0];
+  if (outcome === 'openSlot') return ['endMoveFirst', activeMigrationsIn(topology).length > 0];
   if (outcome === 'managed') return ['changeInConsole', topology.managed];
   const lack = missing[0]?.type;
   if (lack === 'masterless') return 'giveMasterFirst';
@@ -23,7 +23,7 @@ function outcomeOf({ outcome, steps: commands, after: { topology }, missing }: F
     : ['needsServers', lack === 'repair'];
 }
 
-export function adviceOnFix(fix: Fix): Steps {
+export function adviceOnFix(fix: Fix): AdviceSteps {
   const { config, assumptions, topology } = fix.after;
   const outcome = outcomeOf(fix);
   const isEnough = fix.outcome === 'needless' || fix.outcome === 'complete';
@@ -32,11 +32,11 @@ export function adviceOnFix(fix: Fix): Steps {
     ({ key, isAnswered }) => ['replicas', 'sentinels'].includes(key) && !isAnswered,
   );
   const blocked = fix.steps.length > 0 ? signsOf(topology, 'blockedFix') : '';
-  return steps(
+  return adviceSteps(
     outcome,
     isEnough && config.servers.some(({ host, zone }) => !host || !zone) && 'placesUnknown',
     lacksServers && mayExist && outcome !== 'deadSentinelsCount' && 'serversUnlisted',
-    lacksServers && isMixed(fix.after) && 'whileMixed',
+    lacksServers && hasMixedVersions(fix.after) && 'whileMixed',
     blocked !== '' && ['scriptBlocked', blocked],
   );
 }

@@ -1,31 +1,33 @@
 // Chooses the advice for recovering from a loss of servers, or from the deployment's current state.
 // Boundary: verdict/judge.ts makes the ruling that the advice responds to.
-import { applies, stops } from '../verdict';
+import { rulingApplies, isFatalRuling } from '../verdict';
 import type { Audit, Fault, Loss, Ruling } from '../verdict';
 import { mayHaveOwners } from '../verdict/assumptions';
 import { cliOf } from '../verdict/cli';
-import { isMixed } from '../verdict/copying';
-import { isIdGone, keyHoldersOf, strandedIn, unelectableOf } from '../verdict/keyHolders';
+import { hasMixedVersions } from '../verdict/copying';
+import { isIdGone, keyHoldersOf, strandedReplicasIn, unelectableReplicasOf } from '../verdict/keyHolders';
 import { canForceLate } from '../verdict/layout';
 import { recoveryOfCases, replicaFilesOf } from '../verdict/recovery';
-import type { Promotion } from '../verdict/recoveryData';
-import { sentinelsToldIn } from '../verdict/versions';
+import type { PromotionMethod } from '../verdict/recoveryData';
+import { knownSentinelVersionsIn } from '../verdict/versions';
 import type { Names } from '../read/topology';
 import type { Summary } from '../../runs/study/summary';
-import { filesFirst, keepStopped, notOnValkey, promotesFirst } from './lostMaster';
-import { withoutHeir } from './slots';
-import { steps } from './steps';
-import type { Steps } from './steps';
+import { replicaFilesStep, keepStoppedSteps, valkeyWarningStep, shouldPromoteFirst } from './lostMaster';
+import { adviceOnLostIdWithoutReplica } from './slots';
+import { adviceSteps } from './steps';
+import type { AdviceSteps } from './steps';
 
 type Cases = readonly { readonly names: Names }[];
 const present: Cases = [{ names: [] }];
 
 /** Returns the advice for the deployment's current state. It is empty if the deployment serves all keys. */
-export function adviceNow(audit: Audit): Steps {
-  const holders = beyondRules(audit);
+export function adviceOnCurrentState(audit: Audit): AdviceSteps {
+  const holders = lastCopyHoldersOf(audit);
   if (holders.length > 0) return [['saveOnlyCopy', holders, cliOf(audit.model)]];
-  if (isOwnerAway(audit)) return [...beforeStart(audit, present), 'ownerMayBeAway'];
-  return stops(audit.now) && audit.verdict.type !== 'reportedDown' ? onRuling(audit, audit.now, present) : [];
+  if (isOwnerAway(audit)) return [...stepsBeforeRestart(audit, present), 'ownerMayBeAway'];
+  return isFatalRuling(audit.now) && audit.verdict.type !== 'reportedDown'
+    ? adviceOnRuling(audit, audit.now, present)
+    : [];
 }
 
 /** Returns the advice for recovering from a loss. `runs` summarizes its trials, if any have run. */
@@ -34,19 +36,21 @@ export function adviceOnLoss(
   { ruling, cases }: Loss,
   fault: Fault,
   runs: Summary | null,
-): Steps {
-  if (!applies(audit.model, ruling)) return [];
-  if (runs?.stuck) return [...beforeStart(audit, cases), 'doNotRely'];
-  return fault === 'partition' ? ['restoreNetwork'] : onRuling(audit, ruling, cases);
+): AdviceSteps {
+  if (!rulingApplies(audit.model, ruling)) return [];
+  if (runs?.stuck) return [...stepsBeforeRestart(audit, cases), 'doNotRely'];
+  return fault === 'partition' ? ['restoreNetwork'] : adviceOnRuling(audit, ruling, cases);
 }
 
 /**
  * Returns the running servers that may have the only copy of some keys, in a state for which the rules know
  * no safe command.
  */
-function beyondRules({ model, layout, now }: Audit): Names {
-  if (now.rule === 'unowned') return strandedIn(model);
-  return now.rule === 'noAddress' ? now.masters.flatMap((name) => unelectableOf(model, layout, name)) : [];
+function lastCopyHoldersOf({ model, layout, now }: Audit): Names {
+  if (now.rule === 'unowned') return strandedReplicasIn(model);
+  return now.rule === 'noAddress'
+    ? now.masters.flatMap((name) => unelectableReplicasOf(model, layout, name))
+    : [];
 }
 
 /**
@@ -59,16 +63,18 @@ const isOwnerAway = ({ model, now }: Audit): boolean =>
     model.config.servers.some(({ name, master }) => master === null && model.dead.includes(name)));
 
 /** The rulings for which the order of promoting and restarting is the whole advice. */
-const onlyRecovery: readonly Ruling['rule'][] = ['open', 'noMajority', 'noReplica', 'overdue'];
+const recoveryOnlyRules: readonly Ruling['rule'][] = ['open', 'noMajority', 'noReplica', 'overdue'];
 /** The rulings for which the order of promoting and restarting comes before the usual advice. */
-const alsoRecovery: readonly Ruling['rule'][] = ['minReplicas', 'openSlot', 'unowned'];
+const recoveryFirstRules: readonly Ruling['rule'][] = ['minReplicas', 'openSlot', 'unowned'];
 
-function onRuling(audit: Audit, ruling: Ruling, cases: Cases): Steps {
-  const deadShards = onlyRecovery.includes(ruling.rule) ? replicaFilesOf(audit.layout, cases[0]?.names) : [];
+function adviceOnRuling(audit: Audit, ruling: Ruling, cases: Cases): AdviceSteps {
+  const deadShards = recoveryOnlyRules.includes(ruling.rule)
+    ? replicaFilesOf(audit.layout, cases[0]?.names)
+    : [];
   const files = deadShards.find(({ areBetter }) => areBetter) ?? deadShards[0];
-  if (files?.areBetter) return [filesFirst(files)];
-  return steps(
-    files && filesFirst(files),
+  if (files?.areBetter) return [replicaFilesStep(files)];
+  return adviceSteps(
+    files && replicaFilesStep(files),
     ...inSafeOrder(audit, ruling, cases),
     mayStartOlder(audit, ruling) && 'upgradeFirst',
   );
@@ -80,40 +86,41 @@ function onRuling(audit: Audit, ruling: Ruling, cases: Cases): Steps {
  */
 const mayStartOlder = ({ model }: Audit, { rule }: Ruling): boolean =>
   model.config.deployment !== 'replication' &&
-  ['served', 'minReplicas', ...onlyRecovery].includes(rule) &&
-  (isMixed(model) || (model.stopped.length > 0 && rule !== 'served'));
+  ['served', 'minReplicas', ...recoveryOnlyRules].includes(rule) &&
+  (hasMixedVersions(model) || (model.stopped.length > 0 && rule !== 'served'));
 
-function inSafeOrder(audit: Audit, ruling: Ruling, cases: Cases): Steps {
+function inSafeOrder(audit: Audit, ruling: Ruling, cases: Cases): AdviceSteps {
   const recovery = recoveryOfCases(audit.layout, cases);
-  if (!recovery || ![...onlyRecovery, ...alsoRecovery].includes(ruling.rule)) return usual(audit, ruling);
-  if (alsoRecovery.includes(ruling.rule) || !promotesFirst(recovery))
-    return [...beforeStart(audit, cases), ...usual(audit, ruling)];
+  if (!recovery || ![...recoveryOnlyRules, ...recoveryFirstRules].includes(ruling.rule))
+    return usualAdvice(audit, ruling);
+  if (recoveryFirstRules.includes(ruling.rule) || !shouldPromoteFirst(recovery))
+    return [...stepsBeforeRestart(audit, cases), ...usualAdvice(audit, ruling)];
   const barred = ruling.rule === 'noReplica' ? ruling.barred : null;
   const empty =
     barred?.flatMap(({ name, why }) => (why === 'neverSynced' ? name : [])) ?? emptyHeirs(audit, ruling);
-  return steps(
+  return adviceSteps(
     ...(empty.length > 0
-      ? steps(['skipNeverSynced', empty], ...keepStopped(recovery), 'promoteSyncedFirst')
-      : beforeStart(audit, cases)),
+      ? adviceSteps(['skipNeverSynced', empty], ...keepStoppedSteps(recovery), 'promoteSyncedFirst')
+      : stepsBeforeRestart(audit, cases)),
     barred?.length === 0 && 'othersHaveOnlyDisk',
     ruling.rule === 'overdue' && ['askWhyOverdue', true],
   );
 }
 
-const forceBySentinel = ({ model }: Audit): Steps =>
-  steps('forceBySentinel', notOnValkey(sentinelsToldIn(model.topology)));
+const forceBySentinel = ({ model }: Audit): AdviceSteps =>
+  adviceSteps('forceBySentinel', valkeyWarningStep(knownSentinelVersionsIn(model.topology)));
 
 /**
  * Returns the steps that must come before a lost master is restarted. It is empty if no replica's data is at
  * stake.
  */
-function beforeStart(audit: Audit, cases: Cases): Steps {
+function stepsBeforeRestart(audit: Audit, cases: Cases): AdviceSteps {
   const recovery = recoveryOfCases(audit.layout, cases);
   if (!recovery) return [];
-  if (!promotesFirst(recovery)) return [['checkFiles']];
+  if (!shouldPromoteFirst(recovery)) return [['checkFiles']];
   const check = 'checkDeadAndReplicas' as const;
   const force = forceBySentinel(audit);
-  const promotions: Readonly<Record<Promotion, Steps>> = {
+  const promotions: Readonly<Record<PromotionMethod, AdviceSteps>> = {
     automatic: ['startAfterFailover'],
     takeover: ['barStaleReplicas', check, 'takeOverEach', 'startWhenListed'],
     force: [check, 'forceEach', 'startWhenListed'],
@@ -122,7 +129,7 @@ function beforeStart(audit: Audit, cases: Cases): Steps {
     manual: [check, 'promoteAndPointClients', ['startAsReplica', false]],
     monitor: [check, 'promoteAndPointReplicas', 'tellSentinels', ['startAsReplica', false]],
   };
-  return [...keepStopped(recovery), ...promotions[recovery.promotion]];
+  return [...keepStoppedSteps(recovery), ...promotions[recovery.promotion]];
 }
 
 /**
@@ -138,7 +145,7 @@ const emptyHeirs = ({ layout }: Audit, ruling: Ruling): Names =>
  * Returns the advice for masters whose node id is gone and that have no running replica, or null if there are
  * none.
  */
-function onHeirless({ model, layout, now }: Audit, ruling: Ruling): Steps | null {
+function adviceWithoutReplica({ model, layout, now }: Audit, ruling: Ruling): AdviceSteps | null {
   if (ruling.rule !== 'noAddress' && (ruling.rule !== 'noReplica' || ruling !== now)) return null;
   const replicasOf = (master: string) => (layout.replicas.get(master) ?? []).map(({ name }) => name);
   const lost = ruling.masters.filter(
@@ -146,12 +153,14 @@ function onHeirless({ model, layout, now }: Audit, ruling: Ruling): Steps | null
       isIdGone(model, layout, master) && replicasOf(master).every((name) => layout.dead.includes(name)),
   );
   const holders = lost.flatMap((master) => keyHoldersOf(model.topology, master).map(({ name }) => name));
-  return lost.length > 0 ? withoutHeir({ holders, down: lost.flatMap(replicasOf) }, cliOf(model)) : null;
+  return lost.length > 0
+    ? adviceOnLostIdWithoutReplica({ holders, down: lost.flatMap(replicasOf) }, cliOf(model))
+    : null;
 }
 
-function usual(audit: Audit, ruling: Ruling): Steps {
+function usualAdvice(audit: Audit, ruling: Ruling): AdviceSteps {
   const { model, layout } = audit;
-  const heirless = onHeirless(audit, ruling);
+  const heirless = adviceWithoutReplica(audit, ruling);
   if (heirless) return heirless;
   const empty = emptyHeirs(audit, ruling);
   if (empty.length > 0) return [['skipNeverSynced', empty], ['countKeysOfSuch', empty], 'otherwiseBringBack'];

@@ -3,16 +3,16 @@
 // Source: replication.c 7.0.15: a replica copies its master, whatever data that has.
 // Boundary: verdict/recovery.ts says what is at stake.
 import type { Finding } from '../findings/types';
-import type { Recovery, ReplicaFiles, SentinelsTold } from '../verdict/recoveryData';
+import type { Recovery, ReplicaFiles, KnownSentinelVersions } from '../verdict/recoveryData';
 import type { Cli } from '../verdict/step';
-import { steps } from './steps';
-import type { Advice, AdviceStep, Steps } from './steps';
+import { adviceSteps } from './steps';
+import type { Advice, AdviceStep, AdviceSteps } from './steps';
 
 /**
  * Whether a replica should be promoted before the lost master is restarted. Only a master with an append-only
  * file may restart first, and even that one waits if a failover is coming.
  */
-export const promotesFirst = ({ persistence, promotion }: Recovery): boolean =>
+export const shouldPromoteFirst = ({ persistence, promotion }: Recovery): boolean =>
   persistence !== 'aof' || promotion === 'automatic';
 
 /**
@@ -29,9 +29,9 @@ const dangers = {
 } as const;
 
 /** Returns the steps that say to keep a lost master stopped, and what its restart would cost. */
-export function keepStopped(recovery: Recovery, master?: string): Steps {
+export function keepStoppedSteps(recovery: Recovery, master?: string): AdviceSteps {
   if (recovery.isExplained) return [['keepStoppedToo', master]];
-  return steps(
+  return adviceSteps(
     ['keepStopped', master],
     dangers[recovery.persistence],
     comparesFiles(recovery) ? ['compareFiles', master] : recovery.isBehind && 'replicaMayLag',
@@ -42,19 +42,19 @@ export function keepStopped(recovery: Recovery, master?: string): Steps {
  * Returns the step that rescues the files of a lost master's lost replicas. With `areBetter` it is the whole
  * advice. Otherwise it comes before the master's restart.
  */
-export const filesFirst = ({ master, replicas, areBetter }: ReplicaFiles): AdviceStep =>
+export const replicaFilesStep = ({ master, replicas, areBetter }: ReplicaFiles): AdviceStep =>
   areBetter ? ['startReplicasFirst', master, replicas] : ['copyReplicaFiles', master, replicas];
 
 /**
  * Returns the warning that SENTINEL FAILOVER does harm on Valkey, or false if the versions of all sentinels
  * are known and not just assumed.
  */
-export const notOnValkey = (told: SentinelsTold = 'none'): AdviceStep | false =>
+export const valkeyWarningStep = (told: KnownSentinelVersions = 'none'): AdviceStep | false =>
   told !== 'all' && (told === 'none' ? 'notOnValkey' : 'onlyOnKnownSentinel');
 
-export function failedMaster(finding: Finding<'failedMaster'>, cli: Cli): Advice {
+export function adviceOnFailedMaster(finding: Finding<'failedMaster'>, cli: Cli): Advice {
   const { master, replicas, why, mayBeEmpty, recovery, files } = finding;
-  if (files?.areBetter && why !== 'managed') return { todo: [filesFirst(files)] };
+  if (files?.areBetter && why !== 'managed') return { todo: [replicaFilesStep(files)] };
   const [heir = ''] = replicas;
   if (mayBeEmpty)
     return {
@@ -65,78 +65,78 @@ export function failedMaster(finding: Finding<'failedMaster'>, cli: Cli): Advice
       ],
     };
   const usual = {
-    noReplica: steps(
-      files && filesFirst(files),
+    noReplica: adviceSteps(
+      files && replicaFilesStep(files),
       ['startWithData', master],
       'neverRestart',
       'forceStartedReplica',
       ['giveUpSlots', cli],
       ['saveBeforeFix', cli],
     ),
-    noMajority: steps(['start', [master]], ['takeOverIfDead', master, heir]),
-    forbidden: steps(['promote', heir]),
-    oldData: steps(['start', [master]], ['promoteIfDead', heir]),
-    suspected: steps(['checkBusPort', master]),
-    managed: steps('lookAgainInMinute'),
-    soon: steps(['promoteIfUnchanged', heir]),
+    noMajority: adviceSteps(['start', [master]], ['takeOverIfDead', master, heir]),
+    forbidden: adviceSteps(['promote', heir]),
+    oldData: adviceSteps(['start', [master]], ['promoteIfDead', heir]),
+    suspected: adviceSteps(['checkBusPort', master]),
+    managed: adviceSteps('lookAgainInMinute'),
+    soon: adviceSteps(['promoteIfUnchanged', heir]),
   }[why];
   if (!recovery || why === 'suspected' || why === 'managed') return { todo: usual };
-  if (!promotesFirst(recovery))
+  if (!shouldPromoteFirst(recovery))
     return {
       todo: why === 'forbidden' ? usual : [['checkFiles', master], ...usual, ['upgradeBeforeReturn', master]],
     };
-  const promotion: Steps =
+  const promotion: AdviceSteps =
     why === 'noMajority'
       ? ['barStaleReplicas', ['takeOverFirst', heir]]
       : why === 'oldData'
         ? [['promoteFirst', heir, comparesFiles(recovery)]]
         : usual;
   return {
-    todo: [...keepStopped(recovery, master), ...promotion],
+    todo: [...keepStoppedSteps(recovery, master), ...promotion],
     afterwards: [['startWhenReplaced', master, false]],
   };
 }
 
-export function masterDown(finding: Finding<'masterDown'>): Advice {
+export function adviceOnMasterDown(finding: Finding<'masterDown'>): Advice {
   const { master, replicas, neverSynced, commands, recovery, files, cannotForce, handsOver } = finding;
   if (handsOver !== undefined)
     return {
       todo: [['abortHandover', master, handsOver]],
       afterwards: [['startAsReplicaOf', master, handsOver], 'upgradeFirst'],
     };
-  if (files?.areBetter) return { todo: [filesFirst(files)] };
+  if (files?.areBetter) return { todo: [replicaFilesStep(files)] };
   const [heir = ''] = replicas;
-  const doubt = steps(
+  const doubt = adviceSteps(
     neverSynced.length > 0 && ['skipEmptyReplicas', master, neverSynced],
     neverSynced.length > 0 && !heir && ['countKeys', neverSynced],
     neverSynced.length > 0 && !heir && ['otherwiseStart', master],
   );
   const isManual = commands.length === 0;
-  const cautions = steps(
-    !isManual && notOnValkey(finding.sentinelsTold),
+  const cautions = adviceSteps(
+    !isManual && valkeyWarningStep(finding.sentinelsTold),
     commands.length > 1 && 'waitForPriority',
     commands.length > 1 && 'priorityMayBeUnseen',
   );
-  if (recovery && promotesFirst(recovery))
+  if (recovery && shouldPromoteFirst(recovery))
     return {
-      todo: steps(
+      todo: adviceSteps(
         ...doubt,
-        ...keepStopped(recovery, master),
+        ...keepStoppedSteps(recovery, master),
         cannotForce && 'doNotForce',
         isManual ? ['promoteByHand', heir] : 'checkThenForce',
         ...cautions,
       ),
       afterwards: isManual
-        ? steps((cannotForce || recovery.promotion === 'monitor') && 'tellSentinels', [
+        ? adviceSteps((cannotForce || recovery.promotion === 'monitor') && 'tellSentinels', [
             'startAsReplica',
             false,
           ])
         : ['waitIfInProgress', ['startWhenReplaced', master, false]],
     };
-  const start = steps(recovery && ['checkFiles', master], ['start', [master]], 'neverRestart');
+  const start = adviceSteps(recovery && ['checkFiles', master], ['start', [master]], 'neverRestart');
   return {
-    todo: steps(
-      files && filesFirst(files),
+    todo: adviceSteps(
+      files && replicaFilesStep(files),
       ...(doubt.length > 0 ? doubt : start),
       cannotForce && 'doNotForce',
       replicas.length > 0 && (isManual ? ['promoteByHandIfDead', heir] : 'forceIfNotReplaced'),

@@ -9,7 +9,7 @@ import type { Server } from '../read';
 import { findingsOf } from '../findings/findings';
 import { modelIn } from '../testdata/findingsIn';
 import { watchedMaster, watchedReplica } from '../testdata/reading';
-import { restartResultOf, rowsOf } from '../trials/rows';
+import { restartResultOf, buildLossRows } from '../trials/rows';
 import { findings } from '../texts/en/findings';
 import { yours } from '../texts/en/yours';
 import { findingText } from '../texts/findings';
@@ -75,7 +75,7 @@ test.each([
   [olderReplicas, 'yes', ['back']],
   [newerReplicas, 'no', ['lost', 'lost']],
 ] as const)('a rolling restart names the servers that stay empty, case %#', (version, persistence, ends) => {
-  const { restarts } = rowsOf(auditOf(cluster(SPREAD, version, { persistence })));
+  const { restarts } = buildLossRows(auditOf(cluster(SPREAD, version, { persistence })));
   const results = restarts.map((row) => restartResultOf(row, new Map()));
   expect(results.flatMap((one) => wrongIn(inKorean.restartResult(one), 'ko'))).toEqual([]);
   expect(results.map(endOfRestart)).toEqual(ends);

@@ -1,23 +1,23 @@
 // Chooses the advice for a promotion that the pasted output does not show to be safe: what to check first,
 // and what to do for each result.
 // Boundary: findings/promotion.ts decides whether a promotion needs this check.
-import type { LostMaster, PromotionCheck } from '../findings/types';
-import { keepStopped, notOnValkey, promotesFirst } from './lostMaster';
-import { steps } from './steps';
-import type { Advice, AdviceStep, Steps } from './steps';
+import type { LostMasterFinding, PromotionCheck } from '../findings/types';
+import { keepStoppedSteps, valkeyWarningStep, shouldPromoteFirst } from './lostMaster';
+import { adviceSteps } from './steps';
+import type { Advice, AdviceStep, AdviceSteps } from './steps';
 
-const restore = ({ type, master }: LostMaster, isInstead: boolean): AdviceStep =>
+const restore = ({ type, master }: LostMasterFinding, isInstead: boolean): AdviceStep =>
   type === 'lostAddress' ? ['findData', master, isInstead] : ['startWithFiles', master, isInstead];
 
-function beforeAsking(finding: LostMaster, { command, needsVotes }: PromotionCheck): Steps {
-  if (finding.type === 'lostAddress') return steps(needsVotes && 'bringBackVoters', 'beforePromotion');
+function beforeAsking(finding: LostMasterFinding, { command, needsVotes }: PromotionCheck): AdviceSteps {
+  if (finding.type === 'lostAddress') return adviceSteps(needsVotes && 'bringBackVoters', 'beforePromotion');
   const { master, recovery } = finding;
   const why = finding.type === 'failedMaster' ? finding.why : null;
-  const mayStart = recovery && !promotesFirst(recovery);
+  const mayStart = recovery && !shouldPromoteFirst(recovery);
   const startsFirst = mayStart && why !== 'forbidden';
   const isVoted = why === 'soon' || (why === null && recovery?.promotion === 'automatic');
-  return steps(
-    ...(recovery && !mayStart ? keepStopped(recovery, master) : []),
+  return adviceSteps(
+    ...(recovery && !mayStart ? keepStoppedSteps(recovery, master) : []),
     mayStart && ['checkFiles', master],
     startsFirst && ['start', [master]],
     !command.endsWith('FORCE') && 'checkDead',
@@ -25,9 +25,12 @@ function beforeAsking(finding: LostMaster, { command, needsVotes }: PromotionChe
   );
 }
 
-function withEmptyReplicas(finding: LostMaster, { command, replicas, mayHoldCopy }: PromotionCheck): Advice {
+function withEmptyReplicas(
+  finding: LostMasterFinding,
+  { command, replicas, mayHoldCopy }: PromotionCheck,
+): Advice {
   const { master, commands } = finding;
-  const recovery = steps(
+  const recovery = adviceSteps(
     command.endsWith('TAKEOVER') && 'barStaleReplicas',
     mayHoldCopy && ['copyDump', mayHoldCopy],
     mayHoldCopy ? 'otherwiseFirst' : 'first',
@@ -44,17 +47,21 @@ function withEmptyReplicas(finding: LostMaster, { command, replicas, mayHoldCopy
   };
 }
 
-export function checkedPromotion(finding: LostMaster, check: PromotionCheck): Advice {
+export function adviceOnCheckedPromotion(finding: LostMasterFinding, check: PromotionCheck): Advice {
   if (check.areEmpty) return withEmptyReplicas(finding, check);
   const { type, master } = finding;
   const { command, replicas, masterOffset, mayHoldCopy } = check;
   const isManual = command.startsWith('REPLICAOF');
   const promotion = command.startsWith('SENTINEL')
-    ? steps(['preferAndForce', replicas, command], notOnValkey(finding.sentinelsTold), 'waitIfInProgress')
-    : steps(isManual ? ['promoteBestAndPoint', replicas, command] : ['promoteBest', replicas, command]);
+    ? adviceSteps(
+        ['preferAndForce', replicas, command],
+        valkeyWarningStep(finding.sentinelsTold),
+        'waitIfInProgress',
+      )
+    : adviceSteps(isManual ? ['promoteBestAndPoint', replicas, command] : ['promoteBest', replicas, command]);
   return {
     todo: [...beforeAsking(finding, check), ['askReplicas', replicas]],
-    afterwards: steps(
+    afterwards: adviceSteps(
       command.endsWith('TAKEOVER') && 'barStaleReplicas',
       mayHoldCopy && ['copyDump', mayHoldCopy],
       ['ifBehind', master, replicas, masterOffset],

@@ -3,10 +3,10 @@
 // Each export is named after its type of finding, because findings.ts spreads them into its table.
 import type { Finding } from '../findings/types';
 import type { Cli } from '../verdict/step';
-import { steps } from './steps';
-import type { Advice, Steps } from './steps';
+import { adviceSteps } from './steps';
+import type { Advice, AdviceSteps } from './steps';
 
-export const emptySuccessor = ({ master, stopped, isCluster }: Finding<'emptySuccessor'>): Steps => [
+export const emptySuccessor = ({ master, stopped, isCluster }: Finding<'emptySuccessor'>): AdviceSteps => [
   ['startIfMeantEmpty', master, stopped],
   ['copyAllFiles', master, stopped],
   ['restoreBestFile', master, isCluster ? 'cluster-replica-no-failover yes' : 'replica-priority 0'],
@@ -15,7 +15,7 @@ export const emptySuccessor = ({ master, stopped, isCluster }: Finding<'emptySuc
 
 export const emptyReplica = ({ replica, master, isOlder, severity }: Finding<'emptyReplica'>): Advice => ({
   todo: [['barReplica', replica]],
-  afterwards: steps(
+  afterwards: adviceSteps(
     severity === 'down' && ['copyDump', [replica]],
     severity === 'down' ? ['startIfStillMaster', master, replica] : ['noFailoverMeanwhile', master],
     isOlder ? ['upgradeReplica', master, replica] : ['readReplicaLog', replica],
@@ -27,7 +27,7 @@ export const twoMasters = (
   { alone, keyCounts, demoted, fullest, isMixed }: Finding<'twoMasters'>,
   cli: Cli,
 ) =>
-  steps(
+  adviceSteps(
     demoted && ['saveDemoted', demoted, cli],
     keyCounts && ['keyCounts', keyCounts],
     demoted && isMixed && 'whileMixed',
@@ -44,9 +44,9 @@ export function noReplica({
   replaced,
   oldIds,
   mayTakeBack,
-}: Finding<'noReplica'>): Steps {
+}: Finding<'noReplica'>): AdviceSteps {
   const needsServers = left.length > 0 && down.length === 0;
-  return steps(
+  return adviceSteps(
     down.length > 0 && ['start', down],
     down.length > 0 && 'checkIfRunning',
     replaced && ['startReplaced', replaced],
@@ -61,23 +61,23 @@ export function noReplica({
 export function emptyMaster(
   { master, runs, commands, isAlone, mayTakeBack }: Finding<'emptyMaster'>,
   cli: Cli,
-): Steps {
+): AdviceSteps {
   if (isAlone) return ['joinLoneNode'];
-  if (!runs) return steps(['startOrForget', master], 'upgradeFirst', mayTakeBack && 'dropImportMark');
+  if (!runs) return adviceSteps(['startOrForget', master], 'upgradeFirst', mayTakeBack && 'dropImportMark');
   return [commands.length > 0 ? 'makeReplica' : ['rebalance', cli]];
 }
 
-export const unsynced = ({ replicas, areOlder, isCluster }: Finding<'unsynced'>): Steps =>
+export const unsynced = ({ replicas, areOlder, isCluster }: Finding<'unsynced'>): AdviceSteps =>
   areOlder
-    ? steps(['upgradeUnsynced', replicas], !isCluster && 'barUntilSynced')
+    ? adviceSteps(['upgradeUnsynced', replicas], !isCluster && 'barUntilSynced')
     : [['waitForLink', replicas]];
 
-export function unfitReplica({ replica, master, why, commands }: Finding<'unfitReplica'>): Steps {
+export function unfitReplica({ replica, master, why, commands }: Finding<'unfitReplica'>): AdviceSteps {
   if (why !== 'noSlots') return [['replicateIfUnchanged', replica, why === 'ofReplica']];
   return [commands.length > 0 ? 'copyOwnerOfSlots' : ['giveSlots', master ?? '']];
 }
 
-export function cannotCopy({ servers, masters, why }: Finding<'cannotCopy'>): Steps {
+export function cannotCopy({ servers, masters, why }: Finding<'cannotCopy'>): AdviceSteps {
   if (why !== 'version') return why === 'tls' ? ['matchTls'] : ['setMasterauth', 'rewriteConfig'];
   return [masters.length > 0 ? ['upgradeToMasters', servers, masters] : ['continueUpgrade', servers]];
 }

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { planFix } from '../fix';
 import { findingsOf } from '../findings/findings';
 import { file, read } from '../testdata/reading';
-import { choiceForPaste, readingOf } from '../../web/panels/yourCluster/pasting';
+import { decidePaste, parseDeployment } from '../../web/panels/yourCluster/pasting';
 import { findings } from '../texts/en/findings';
 import { findingText } from '../texts/findings';
 import { audited } from '../testdata/audited';
@@ -50,10 +50,10 @@ test.each(cases)('%s: a later text ends it', (version) => {
   const done = running
     .replace('"snapshotting"', '"success"')
     .replace('"send-bulk-and-stream"', '"completed"');
-  const shown = choiceForPaste(readingOf(nodes), running).taken;
+  const shown = decidePaste(parseDeployment(nodes), running).taken;
   expect(shown).toMatchObject({ model: { topology: { migrations: [{ state: 'running' }] } } });
   for (const later of [done, `${running.split('\n')[0]}\n(empty array)`]) {
-    const { taken } = choiceForPaste(shown, later);
+    const { taken } = decidePaste(shown, later);
     expect('model' in taken && taken.model.topology).toMatchObject({ servers: { length: 5 } });
     expect('model' in taken && taken.model.topology.migrations).toBeUndefined();
   }

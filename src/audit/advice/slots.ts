@@ -2,13 +2,17 @@
 // without losing the remaining keys.
 import type { Finding } from '../findings/types';
 import type { Cli } from '../verdict/step';
-import { steps } from './steps';
-import type { Advice, AdviceStep, Steps } from './steps';
+import { adviceSteps } from './steps';
+import type { Advice, AdviceStep, AdviceSteps } from './steps';
 
 type Survivors = Pick<Finding<'lostAddress'>, 'holders' | 'down'>;
 
 /** Returns the advice for a master that has lost its address and has no running replica. */
-export function withoutHeir({ holders = [], down = [] }: Survivors, cli: Cli, hasCommands = false): Steps {
+export function adviceOnLostIdWithoutReplica(
+  { holders = [], down = [] }: Survivors,
+  cli: Cli,
+  hasCommands = false,
+): AdviceSteps {
   if (holders.length === 0)
     return [
       'noReplicaHasData',
@@ -17,7 +21,7 @@ export function withoutHeir({ holders = [], down = [] }: Survivors, cli: Cli, ha
       ['saveBeforeFix', cli],
       ['forgetAndGiveUp', cli],
     ];
-  return steps(
+  return adviceSteps(
     ['giveSlotsBack', holders],
     hasCommands ? 'byTheseCommands' : 'byForgetAndMeet',
     ['neitherMeetNorFix', cli],
@@ -25,16 +29,16 @@ export function withoutHeir({ holders = [], down = [] }: Survivors, cli: Cli, ha
   );
 }
 
-export function lostAddress(finding: Finding<'lostAddress'>, cli: Cli): Steps {
+export function adviceOnLostAddress(finding: Finding<'lostAddress'>, cli: Cli): AdviceSteps {
   const { master, replicas, commands } = finding;
   const [heir] = replicas;
-  if (heir === undefined) return withoutHeir(finding, cli, commands.length > 0);
+  if (heir === undefined) return adviceOnLostIdWithoutReplica(finding, cli, commands.length > 0);
   if (finding.isForgotten) return [['saveOnlyCopy', replicas, cli]];
   if (finding.mayBeEmpty) return [['checkHeirHasKeys', master, heir]];
   return commands.length > 0 ? [['promote', heir], 'removeOldId'] : [['forceAfterVoters', heir]];
 }
 
-export function unownedSlots(finding: Finding<'unownedSlots'>, cli: Cli): Steps {
+export function adviceOnUnownedSlots(finding: Finding<'unownedSlots'>, cli: Cli): AdviceSteps {
   if (finding.stranded) return [['saveOnlyCopy', finding.stranded, cli]];
   if (finding.unreachable.length > 0) return [['bringBackMasters', finding.unreachable, cli]];
   if (finding.hasOpenSlots) return [['addSlotsByHand', cli]];
@@ -43,18 +47,18 @@ export function unownedSlots(finding: Finding<'unownedSlots'>, cli: Cli): Steps 
     : ['askForOwner'];
 }
 
-export function openSlots(move: Finding<'openSlots'>, cli: Cli): Advice {
+export function adviceOnOpenSlots(move: Finding<'openSlots'>, cli: Cli): Advice {
   const { slots, from, to, others = [], drained, successor, newOwner, unreachable, commands } = move;
   if (successor === undefined && commands.length === 0 && unreachable.length > 0)
     return { todo: [[move.areSlotless ? 'clearSlotless' : 'bringBackMasters', unreachable, cli]] };
   const slot = slots[0]?.[0] ?? 0;
-  const close = steps(move.stranded === 'stale' && ['closeImport', slot, [to, ...others], from]);
+  const close = adviceSteps(move.stranded === 'stale' && ['closeImport', slot, [to, ...others], from]);
   const repeat = slot !== slots.at(-1)?.[1] && 'sameForOtherSlots';
   if (move.isUndone) {
     const targets = drained ?? [];
     return {
       todo: [...close, ['undoMove', from, targets]],
-      afterwards: steps(['resolveBusyKey', from, targets], ['closeUndone', slot, targets], repeat, [
+      afterwards: adviceSteps(['resolveBusyKey', from, targets], ['closeUndone', slot, targets], repeat, [
         'upgradeTargets',
         targets,
         cli,
@@ -66,13 +70,13 @@ export function openSlots(move: Finding<'openSlots'>, cli: Cli): Advice {
   if (!newOwner && move.gone && commands.length > 0) return { todo: ['leaveWithOtherSide', 'reopenMove'] };
   if (!newOwner) return { todo: ['askEveryMaster', ['fixMayDelete', cli]] };
   return {
-    todo: steps(
+    todo: adviceSteps(
       ...close,
       successor !== undefined && ['reopenWithSuccessor', to, successor],
       drained && ['gatherKeys', newOwner.name, drained],
       'moveRemainingKeys',
     ),
-    afterwards: steps(
+    afterwards: adviceSteps(
       drained && ['resolveBusyKey', newOwner.name, drained],
       drained && ['closeDrained', slot, drained],
       ['setOwner', slot, from, newOwner.name, newOwner.id],
@@ -82,10 +86,10 @@ export function openSlots(move: Finding<'openSlots'>, cli: Cli): Advice {
   };
 }
 
-export function slotMigration(
+export function adviceOnSlotMigration(
   { from, state, starter, isSourceTooOld }: Finding<'slotMigration'>,
   cli: Cli,
-): Steps {
+): AdviceSteps {
   const cancel: AdviceStep = starter === 'source' ? 'cancelAtSource' : 'cancelAtTarget';
   if (state === 'running') return ['letMigrationRun', cancel, 'pasteWhenEnded'];
   if (state === 'failed') return [starter === 'source' ? 'checkTargetKeys' : 'askTargetStatus'];

@@ -4,7 +4,7 @@ import { findingsIn } from '../testdata/findingsIn';
 import { master, sixNodes, thirds } from '../testdata/findingsSample';
 import { auditTexts } from '../texts';
 import { findingText } from '../texts/findings';
-import { adviceOn } from './findings';
+import { adviceOnFinding } from './findings';
 
 const dead = (index: 0 | 1) => master(`m${index + 1}`, [thirds[index]], { state: 'fail' });
 
@@ -14,7 +14,7 @@ test.each(['en', 'ko'] as const)(
     const { findings } = auditTexts[language];
     const [finding] = findingsIn(sixNodes(dead(0), dead(1)));
     if (!finding) throw new Error('no finding');
-    const { todo, afterwards = [] } = adviceOn(finding);
+    const { todo, afterwards = [] } = adviceOnFinding(finding);
     const steps = [...todo, ...afterwards];
     expect(steps.map((step) => (typeof step === 'string' ? step : step[0])).join(' ')).toBe(
       'keepStopped mayWipeReplicas checkDead next askReplicas barStaleReplicas ifBehind startWithFiles promoteBest startWhenReplaced',

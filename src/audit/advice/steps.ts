@@ -2,7 +2,7 @@
 // files here choose the steps and their order.
 // Boundary: each language in audit/texts has one row of text for each step. A row only formats the
 // parameters, and never chooses a step.
-import type { ManagedService, Names, Refusal } from '../read/topology';
+import type { ManagedService, Names, WriteRefusal } from '../read/topology';
 import type { Cli } from '../verdict/step';
 
 /**
@@ -175,7 +175,7 @@ export interface LossSteps {
   forceWithoutAddress: [];
   thenAssignSlots: [];
   endMove: [];
-  endRefusal: [cause: Refusal];
+  endRefusal: [cause: WriteRefusal];
   ownerMayBeAway: [];
   doNotRely: [];
   restoreNetwork: [];
@@ -268,31 +268,33 @@ export interface FixSteps {
   scriptBlocked: [commands: string];
 }
 
-type Values = LostMasterSteps & PromotionSteps & SlotSteps & LossSteps & ServerSteps & FixSteps;
+type StepParameters = LostMasterSteps & PromotionSteps & SlotSteps & LossSteps & ServerSteps & FixSteps;
 
 /** One step of advice: its name, or a tuple of its name and its parameters. */
 export type AdviceStep = {
-  [Name in keyof Values]: Values[Name] extends [] ? Name : readonly [Name, ...Values[Name]];
-}[keyof Values];
+  [Name in keyof StepParameters]: StepParameters[Name] extends []
+    ? Name
+    : readonly [Name, ...StepParameters[Name]];
+}[keyof StepParameters];
 
-export type Steps = readonly AdviceStep[];
+export type AdviceSteps = readonly AdviceStep[];
 
 /**
  * The advice for a finding. `todo` is shown above its commands and `afterwards` below them, so that the
  * commands stay in view.
  */
 export interface Advice {
-  readonly todo: Steps;
-  readonly afterwards?: Steps;
+  readonly todo: AdviceSteps;
+  readonly afterwards?: AdviceSteps;
 }
 
 /** A language's table of texts for advice steps: a string for each step, or a function of its parameters. */
-export type RowsOf<Some = Values> = {
+export type AdviceTexts<Some = StepParameters> = {
   readonly [Name in keyof Some]: Some[Name] extends []
     ? string
     : (...values: Extract<Some[Name], unknown[]>) => string;
 };
 
 /** Builds a list of advice steps, and drops the falsy entries of conditional ones. */
-export const steps = (...all: readonly (AdviceStep | false | null | undefined)[]): Steps =>
+export const adviceSteps = (...all: readonly (AdviceStep | false | null | undefined)[]): AdviceSteps =>
   all.filter((step): step is AdviceStep => Boolean(step));

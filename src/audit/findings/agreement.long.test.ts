@@ -1,7 +1,7 @@
 // The findings of pasted texts, and of random damage: they never contradict the verdict.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { auditOf, stops } from '../verdict';
+import { auditOf, isFatalRuling } from '../verdict';
 import type { Model } from '../verdict';
 import { damagedClusters, groups } from '../fix/testdata/placements';
 import { sampleNamed, samples } from '../testdata/private';
@@ -19,7 +19,7 @@ function expectAgreement(model: Model): void {
   );
   expect(has('down'), `${verdict.type}: ${typesOf(findings).join()}`).toBe(isFailing);
   if (verdict.type !== 'fatal' && verdict.type !== 'survives') return;
-  const isFatal = losses.some(({ of, ruling }) => of !== 'pair' && stops(ruling));
+  const isFatal = losses.some(({ of, ruling }) => of !== 'pair' && isFatalRuling(ruling));
   const isGuessed = model.assumptions.some(({ key }) => key === 'replicas');
   if (isFatal && !isGuessed) expect(has('risk'), 'a fatal loss has a finding').toBe(true);
   const ofFatal = ['sameHost', 'sameZone', 'hostMajority', 'zoneMajority', 'noReplica', 'replicasTogether'];

@@ -2,31 +2,31 @@
 // would replace them.
 // Boundary: verdict/copying.ts knows the obstacles. A maxmemory that is too low is reported as refused
 // writes, in masters.ts.
-import { isAboutVersion, obstaclesOf } from '../verdict/copying';
-import type { Obstacle } from '../verdict/copying';
+import { isVersionObstacle, syncObstaclesOf } from '../verdict/copying';
+import type { SyncObstacle } from '../verdict/copying';
 import type { Finding } from './types';
-import { heirsOf, mastersOf, namesOf } from './rules';
-import type { RuleFacts, Rule } from './rules';
+import { runningReplicasOf, runningMastersOf, namesOf } from './rules';
+import type { RuleFacts, FindingRule } from './rules';
 
-export function obstaclesIn(
+export function syncObstaclesBetween(
   { model, reported }: RuleFacts,
   replica: string,
   master: string,
-): readonly Obstacle[] {
+): readonly SyncObstacle[] {
   const copy = reported.get(replica);
   const source = reported.get(master);
-  return copy && source ? obstaclesOf(model, copy, source) : [];
+  return copy && source ? syncObstaclesOf(model, copy, source) : [];
 }
 
 /** Whether a replica's version may be too old to read its master's snapshots. */
 export const mayBeOlder = (facts: RuleFacts, replica: string, master: string): boolean =>
-  obstaclesIn(facts, replica, master).some(isAboutVersion);
+  syncObstaclesBetween(facts, replica, master).some(isVersionObstacle);
 
-export const cannotCopy: Rule = (facts) => {
-  const pairs = namesOf(mastersOf(facts)).flatMap((master) =>
-    namesOf(heirsOf(facts, master)).flatMap((replica) => [
-      ...obstaclesIn(facts, replica, master).map((why) => ({ why, server: replica, of: [master] })),
-      ...obstaclesIn(facts, master, replica).map((why) => ({ why, server: master, of: [] })),
+export const cannotCopy: FindingRule = (facts) => {
+  const pairs = namesOf(runningMastersOf(facts)).flatMap((master) =>
+    namesOf(runningReplicasOf(facts, master)).flatMap((replica) => [
+      ...syncObstaclesBetween(facts, replica, master).map((why) => ({ why, server: replica, of: [master] })),
+      ...syncObstaclesBetween(facts, master, replica).map((why) => ({ why, server: master, of: [] })),
     ]),
   );
   return (['version', 'masterauth', 'tls'] as const).flatMap((why) =>

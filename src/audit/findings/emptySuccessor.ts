@@ -3,9 +3,9 @@
 // Boundary: verdict/emptySuccessors.ts finds such masters.
 import { emptySuccessorsIn } from '../verdict/emptySuccessors';
 import type { Finding, FindingType } from './types';
-import type { Rule } from './rules';
+import type { FindingRule } from './rules';
 
-export const emptySuccessors: Rule = ({ model, layout, isCluster }) =>
+export const emptySuccessors: FindingRule = ({ model, layout, isCluster }) =>
   emptySuccessorsIn(model, layout).map((found) => ({
     type: 'emptySuccessor',
     severity: 'risk',
@@ -15,7 +15,7 @@ export const emptySuccessors: Rule = ({ model, layout, isCluster }) =>
   }));
 
 /** The types of finding whose remedy starts a stopped server, or restarts the master. */
-const starting: ReadonlySet<FindingType> = new Set<FindingType>([
+const serverStartingTypes: ReadonlySet<FindingType> = new Set<FindingType>([
   'noReplica',
   'replicaDown',
   'emptyMaster',
@@ -28,7 +28,9 @@ const starting: ReadonlySet<FindingType> = new Set<FindingType>([
  * Defers the remedies that start a server while an empty successor is reported, since that server may have
  * the last copy.
  */
-export const afterEmptySuccessor = (found: readonly Finding[]): readonly Finding[] =>
+export const deferForEmptySuccessor = (found: readonly Finding[]): readonly Finding[] =>
   found.some(({ type }) => type === 'emptySuccessor')
-    ? found.map((one) => (starting.has(one.type) ? { ...one, commands: [], awaitsLastCopy: true } : one))
+    ? found.map((one) =>
+        serverStartingTypes.has(one.type) ? { ...one, commands: [], awaitsLastCopy: true } : one,
+      )
     : found;

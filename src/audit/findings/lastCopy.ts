@@ -9,7 +9,7 @@ import type { RuleFacts } from './rules';
  * The types of finding whose remedy cannot harm the last copy. They only inspect, or concern sentinels or
  * other shards, since the last copy's shard has a running master and replica.
  */
-const harmless: ReadonlySet<FindingType> = new Set<FindingType>([
+const harmlessTypes: ReadonlySet<FindingType> = new Set<FindingType>([
   'emptyReplica',
   'failedMaster',
   'lostAddress',
@@ -29,7 +29,7 @@ const harmless: ReadonlySet<FindingType> = new Set<FindingType>([
  * Returns the findings to list after the `warning` about a last copy. Unsafe remedies are deferred, and
  * findings that would repair the link of its replicas are dropped.
  */
-export function besideLastCopy(
+export function protectLastCopy(
   found: readonly Finding[],
   warning: Symptom,
   { layout: { masterOf } }: RuleFacts,
@@ -43,7 +43,7 @@ export function besideLastCopy(
     // The promotion needs a priority above 0, and an empty replica must keep its 0.
     if (one.type === 'priorityZero') return one.replicas.every((name) => holders.includes(name));
     if (one.type === 'noReplica' || one.type === 'sentinelDown') return one.commands.length === 0;
-    return one.type === 'unexplained' ? one.symptom.kind === 'noQuorum' : harmless.has(one.type);
+    return one.type === 'unexplained' ? one.symptom.kind === 'noQuorum' : harmlessTypes.has(one.type);
   };
   return found.flatMap((one): readonly Finding[] => {
     if ('symptom' in one && one.symptom === warning) return [];

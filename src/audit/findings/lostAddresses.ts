@@ -1,27 +1,28 @@
 // The finding rule about a master whose node id no process has any more, with the commands that return its
 // slots to a server that has their keys.
 // Source: cluster.c 7.0.15. The repair was tried on Redis 7.0 and 8.8 and on Valkey 9.1.
-import { failsOldIds, isIdGone, keyHoldersOf, unelectableOf } from '../verdict/keyHolders';
+import { versionThatFailsOldIds, isIdGone, keyHoldersOf, unelectableReplicasOf } from '../verdict/keyHolders';
 import type { Finding, CommandStep } from './types';
-import { rangesOf } from '../read/cluster/ranges';
-import type { Range, Server } from '../read/topology';
+import { slotsToRanges } from '../read/cluster/ranges';
+import type { SlotRange, Server } from '../read/topology';
 import { deadMasters } from './masters';
-import { canElect, heirsOf, meet, namesOf, toCluster } from './rules';
-import type { RuleFacts, Rule } from './rules';
+import { canElect, runningReplicasOf, meetCommands, namesOf, clusterCliCommand } from './rules';
+import type { RuleFacts, FindingRule } from './rules';
 
 /**
  * Reports each master whose node id is gone, as after CLUSTER RESET HARD or the loss of nodes.conf. Redis
  * never marks the old id as failed.
  */
-export const lostAddresses: Rule = (facts) =>
+export const lostAddresses: FindingRule = (facts) =>
   deadMasters(facts)
     .filter(({ name }) => facts.isCluster && isIdGone(facts.model, facts.layout, name))
     .map(({ name, slots }) => {
-      const replicas = namesOf(heirsOf(facts, name));
-      const isFailed = !facts.model.noAddress.includes(name) || failsOldIds(facts.model) !== undefined;
+      const replicas = namesOf(runningReplicasOf(facts, name));
+      const isFailed =
+        !facts.model.noAddress.includes(name) || versionThatFailsOldIds(facts.model) !== undefined;
       const failed = isFailed && { isFailed };
       if (replicas.length === 0) return { ...withoutReplica(facts, name, slots), ...failed };
-      if (unelectableOf(facts.model, facts.layout, name).length > 0)
+      if (unelectableReplicasOf(facts.model, facts.layout, name).length > 0)
         return {
           type: 'lostAddress',
           severity: 'down',
@@ -41,7 +42,11 @@ export const lostAddresses: Rule = (facts) =>
       return { type: 'lostAddress', severity: 'down', ...found, ...failed };
     });
 
-function withoutReplica(facts: RuleFacts, master: string, slots: readonly Range[]): Finding<'lostAddress'> {
+function withoutReplica(
+  facts: RuleFacts,
+  master: string,
+  slots: readonly SlotRange[],
+): Finding<'lostAddress'> {
   const holders = keyHoldersOf(facts.model.topology, master);
   const down = namesOf(facts.layout.replicas.get(master) ?? []);
   const found = {
@@ -50,12 +55,12 @@ function withoutReplica(facts: RuleFacts, master: string, slots: readonly Range[
     replicas: [],
     holders: namesOf(holders),
     down,
-    commands: giveBack(facts, master, holders),
+    commands: returnSlotsCommands(facts, master, holders),
   };
   return { type: 'lostAddress', severity: 'down', ...found };
 }
 
-const slotsIn = (ranges: readonly Range[]): readonly number[] =>
+const slotsIn = (ranges: readonly SlotRange[]): readonly number[] =>
   ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
 
 /**
@@ -63,13 +68,13 @@ const slotsIn = (ranges: readonly Range[]): readonly number[] =>
  * is not safe. They raise its epoch: with epoch 0, it would lose the slots to the old id as soon as it met a
  * node that still knows that id.
  */
-function giveBack(
+function returnSlotsCommands(
   facts: RuleFacts,
   master: string,
   [holder, ...others]: readonly Server[],
 ): readonly CommandStep[] {
   const { id, slots = [] } = facts.reported.get(master) ?? {};
-  const join = holder ? meet(facts, holder.name) : [];
+  const join = holder ? meetCommands(facts, holder.name) : [];
   const isOnly =
     deadMasters(facts).filter(({ name }) => isIdGone(facts.model, facts.layout, name)).length === 1;
   if (!holder || others.length > 0 || !id || !isOnly || join.length === 0) return [];
@@ -78,7 +83,7 @@ function giveBack(
   // delete their keys.
   if (slotsIn(slots).filter((slot) => own.has(slot)).length < own.size) return [];
   const epoch = 1 + Math.max(...facts.model.topology.servers.map((one) => one.epoch ?? 0));
-  const missing = rangesOf(slotsIn(slots).filter((slot) => !own.has(slot)))
+  const missing = slotsToRanges(slotsIn(slots).filter((slot) => !own.has(slot)))
     .flat()
     .map(String);
   // `--cluster call` must start at a node that knows the others.
@@ -87,7 +92,7 @@ function giveBack(
   );
   const joined = { ...facts, model: { ...facts.model, topology: { ...facts.model.topology, servers } } };
   return [
-    ...toCluster(joined, 'call', 'CLUSTER', 'FORGET', id),
+    ...clusterCliCommand(joined, 'call', 'CLUSTER', 'FORGET', id),
     ...(missing.length > 0 ? [{ on: holder.name, argv: ['CLUSTER', 'ADDSLOTSRANGE', ...missing] }] : []),
     { on: holder.name, argv: ['CLUSTER', 'SET-CONFIG-EPOCH', String(epoch)] },
     ...join,

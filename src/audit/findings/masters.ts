@@ -3,21 +3,21 @@
 // Source: src/engine/SPEC.md (F, E, Q), and cluster.c 7.0.15.
 import type { PlacedServer } from '../../engine/servers';
 import { verdictOf } from '../verdict/audit';
-import { allowStep } from '../fix/commands';
+import { allowPromotionStep } from '../fix/commands';
 import { emptyWinnersAmong } from '../verdict/heirs';
 import { isIdGone } from '../verdict/keyHolders';
 import { areSlotsGuessed, mayMissMasters, possibleAddressesOf } from '../verdict/inferredSlots';
 import { canForceLate, canTakeOver } from '../verdict/layout';
 import { recoveryOf, replicaFilesOf } from '../verdict/recovery';
-import type { Finding, CommandStep, Stuck } from './types';
+import type { Finding, CommandStep, StuckReason } from './types';
 import type { Symptom } from '../read/symptomTypes';
-import { canElect, heirsOf, measureOf, namesOf } from './rules';
-import type { RuleFacts, Rule } from './rules';
+import { canElect, runningReplicasOf, dataMeasureOf, namesOf } from './rules';
+import type { RuleFacts, FindingRule } from './rules';
 
 export const deadMasters = ({ layout, runs }: RuleFacts): readonly PlacedServer[] =>
   [...layout.serving.values()].filter(({ name }) => !runs(name));
 
-function whyStuck(facts: RuleFacts, master: string, replicas: readonly PlacedServer[]): Stuck {
+function whyStuck(facts: RuleFacts, master: string, replicas: readonly PlacedServer[]): StuckReason {
   const { config, stuck, neverSynced, topology } = facts.model;
   if (topology.managed) return 'managed';
   if (replicas.length === 0) return 'noReplica';
@@ -39,22 +39,23 @@ function filesOf({ layout }: RuleFacts, name: string) {
  * Whether a master's replicas have different amounts of data. Such a shard is repaired first: once a majority
  * votes again, the replica with less data may win.
  */
-function areUneven(facts: RuleFacts, master: string): boolean {
-  const replicas = namesOf(heirsOf(facts, master));
-  return new Set(replicas.flatMap((name) => measureOf(facts, replicas)(name) ?? [])).size > 1;
+function haveUnevenReplicas(facts: RuleFacts, master: string): boolean {
+  const replicas = namesOf(runningReplicasOf(facts, master));
+  return new Set(replicas.flatMap((name) => dataMeasureOf(facts, replicas)(name) ?? [])).size > 1;
 }
 
-export const failedMasters: Rule = (facts) =>
+export const failedMasters: FindingRule = (facts) =>
   deadMasters(facts)
     .filter(({ name }) => facts.isCluster && !isIdGone(facts.model, facts.layout, name))
     // Skip a master that an empty replica is about to replace. The finding about that replica says how to
     // stop the failover.
     .filter(
-      ({ name }) => !canElect(facts) || emptyWinnersAmong(heirsOf(facts, name), facts.layout).length === 0,
+      ({ name }) =>
+        !canElect(facts) || emptyWinnersAmong(runningReplicasOf(facts, name), facts.layout).length === 0,
     )
-    .toSorted((a, b) => Number(areUneven(facts, b.name)) - Number(areUneven(facts, a.name)))
+    .toSorted((a, b) => Number(haveUnevenReplicas(facts, b.name)) - Number(haveUnevenReplicas(facts, a.name)))
     .map(({ name, slots }) => {
-      const replicas = heirsOf(facts, name);
+      const replicas = runningReplicasOf(facts, name);
       const why = whyStuck(facts, name, replicas);
       // FORCE asks for votes. TAKEOVER does not, so it is for clusters that have none to give.
       const argv = ['CLUSTER', 'FAILOVER', why === 'noMajority' ? 'TAKEOVER' : 'FORCE'];
@@ -75,9 +76,9 @@ export const failedMasters: Rule = (facts) =>
       };
     });
 
-export const masterDown: Rule = (facts) =>
+export const masterDown: FindingRule = (facts) =>
   (facts.isCluster ? [] : deadMasters(facts)).map(({ name }) => {
-    const all = heirsOf(facts, name);
+    const all = runningReplicasOf(facts, name);
     const neverSynced = namesOf(all).filter((one) => facts.model.mayBeEmpty.includes(one));
     const replicas = all.filter((one) => !neverSynced.includes(one.name));
     const found = {
@@ -116,7 +117,7 @@ function forceFailover(
     !replicas.some(({ unlinked, ...replica }) =>
       canTakeOver(unlinked === 'never' ? replica : { ...replica, unlinked }, model.config),
     );
-  const { argv } = allowStep(model, heir.name);
+  const { argv } = allowPromotionStep(model, heir.name);
   return [
     ...(isBarred ? [{ on: heir.name, argv }] : []),
     { on, argv: ['SENTINEL', 'FAILOVER', watched.name] },
@@ -127,16 +128,16 @@ function forceFailover(
  * Returns the running masters that accept writes for the same keys (split brain). The verdict names them only
  * if nothing else is down.
  */
-export function rivalsIn({ model }: RuleFacts): readonly string[] {
+export function rivalMastersIn({ model }: RuleFacts): readonly string[] {
   const symptoms = model.topology.symptoms.filter(({ kind }) => kind === 'sameMaster');
   const serving = { ...model, topology: { ...model.topology, symptoms } };
   const verdict = verdictOf(serving, { rule: 'served', bare: [], isGuarded: true }, []);
   return verdict.type === 'twoMasters' ? verdict.masters : [];
 }
 
-export const twoMasters: Rule = (facts) => {
+export const twoMasters: FindingRule = (facts) => {
   const { model, layout, reported, runs } = facts;
-  const masters = facts.isCluster ? [] : rivalsIn(facts);
+  const masters = facts.isCluster ? [] : rivalMastersIn(facts);
   if (masters.length === 0) return [];
   const keysOf = (name: string): number | undefined => reported.get(name)?.usage?.keys;
   const counts = masters.flatMap((name) => {
@@ -147,11 +148,11 @@ export const twoMasters: Rule = (facts) => {
     counts.length > 0 &&
     masters.some((other) => other !== name && (keysOf(name) ?? Infinity) > (keysOf(other) ?? 0));
   const hasGuessedReplica = masters
-    .flatMap((name) => heirsOf(facts, name))
+    .flatMap((name) => runningReplicasOf(facts, name))
     .some(({ name }) => !reported.get(name)?.ip && !reported.get(name)?.hostname);
   const alone = hasGuessedReplica
     ? []
-    : masters.filter((name) => heirsOf(facts, name).length === 0 && !mayHaveMore(name));
+    : masters.filter((name) => runningReplicasOf(facts, name).length === 0 && !mayHaveMore(name));
   const named = model.topology.watched?.master ?? '';
   const isWatched = masters.includes(named) && [...layout.voters].some(runs);
   const demoted = isWatched ? masters.filter((name) => name !== named && keysOf(name) !== 0) : [];
@@ -167,7 +168,7 @@ export const twoMasters: Rule = (facts) => {
 };
 
 /** The kinds of symptom that are listed whatever the verdict is, because no other finding covers them. */
-const alwaysListed: ReadonlySet<Symptom['kind']> = new Set([
+const alwaysListedKinds: ReadonlySet<Symptom['kind']> = new Set([
   'noStart',
   'sharedId',
   'staleImport',
@@ -187,10 +188,10 @@ const closeImports = ({ kind, sign, name }: Symptom): readonly CommandStep[] =>
     ? sign.split(', ').map((slot) => ({ on: name, argv: ['CLUSTER', 'SETSLOT', slot, 'STABLE'] }))
     : [];
 
-export const symptom: Rule = ({ verdict, model }) => {
+export const symptomFindings: FindingRule = ({ verdict, model }) => {
   // Stranded keys are skipped, since the finding about the open slot has their repair.
   const first = 'symptom' in verdict && verdict.symptom.kind !== 'strandedKeys' ? [verdict.symptom] : [];
-  const all = [...first, ...model.topology.symptoms.filter(({ kind }) => alwaysListed.has(kind))];
+  const all = [...first, ...model.topology.symptoms.filter(({ kind }) => alwaysListedKinds.has(kind))];
   return all
     .filter((one, i) => all.findIndex(({ kind, sign }) => kind === one.kind && sign === one.sign) === i)
     .map((one) =>
@@ -205,7 +206,7 @@ export const symptom: Rule = ({ verdict, model }) => {
     );
 };
 
-const causes = [
+const refusalCauses = [
   'loop',
   'watchedReplica',
   'loading',
@@ -223,8 +224,8 @@ const causes = [
  * Reports the servers that refuse writes, or would as masters, grouped by cause. Full memory has its own
  * rule, and so do too few replicas if the model shows that.
  */
-export const refusesWrites: Rule = ({ model, layout }) =>
-  causes.flatMap((cause) =>
+export const refusesWrites: FindingRule = ({ model, layout }) =>
+  refusalCauses.flatMap((cause) =>
     [true, false].flatMap((areMasters): readonly Finding[] => {
       const servers = model.refusing
         .filter((one) => one.cause === cause && layout.written.has(one.name) === areMasters)
@@ -241,7 +242,7 @@ export const refusesWrites: Rule = ({ model, layout }) =>
  * Reports the servers whose memory is full, with commands that raise maxmemory. A replica is only a risk,
  * since it ignores its limit until it is promoted.
  */
-export const outOfMemory: Rule = ({ model, layout, reported }) =>
+export const outOfMemory: FindingRule = ({ model, layout, reported }) =>
   [true, false].flatMap((areMasters): readonly Finding[] => {
     const servers = model.refusing
       .filter(({ name, cause }) => cause === 'outOfMemory' && layout.serving.has(name) === areMasters)
@@ -258,7 +259,7 @@ export const outOfMemory: Rule = ({ model, layout, reported }) =>
   });
 
 /** Reports a cluster with so few masters that after the loss of any one, the others are not a majority. */
-export const fewMasters: Rule = ({ isCluster, model, layout: { voters, need } }) =>
+export const fewMasters: FindingRule = ({ isCluster, model, layout: { voters, need } }) =>
   isCluster && voters.size > 0 && voters.size - 1 < need && !mayMissMasters(model.topology)
     ? [{ type: 'fewMasters', severity: 'risk', masters: [...voters], commands: [] }]
     : [];

@@ -5,15 +5,15 @@
 import { canRestore } from '../verdict/copying';
 import { traitsIn } from '../verdict/layout';
 import type { Finding, CommandStep } from './types';
-import { rangesOf } from '../read/cluster/ranges';
-import { ownersAmong, reportedSlotsOf, strandedSlotsOf } from '../read/cluster/strandedKeys';
-import type { OwnerOf } from '../read/cluster/strandedKeys';
+import { slotsToRanges } from '../read/cluster/ranges';
+import { createSlotOwnerLookup, reportedStrandedSlots, strandedSlotsOf } from '../read/cluster/strandedKeys';
+import type { SlotOwnerLookup } from '../read/cluster/strandedKeys';
 import type { Server } from '../read/topology';
 import { namesOf } from './rules';
-import type { RuleFacts, Rule } from './rules';
-import { byRedisCli } from './slots';
+import type { RuleFacts, FindingRule } from './rules';
+import { clusterFixCommand } from './slots';
 
-type Ending = Pick<
+type MoveRepair = Pick<
   Finding<'openSlots'>,
   'successor' | 'commands' | 'newOwner' | 'isUndone' | 'isLeftover' | 'drained'
 >;
@@ -40,7 +40,7 @@ interface OpenSlot extends Pick<Move, 'from' | 'stranded'> {
  * Collects the unfinished slot moves from all servers' MIGRATING and IMPORTING marks. A node shows only its
  * own marks, so either side reveals a move. The source is the slot's owner, whichever node a mark names.
  */
-function openMoves(facts: RuleFacts, ownerOf: OwnerOf): readonly Move[] {
+function openMoves(facts: RuleFacts, ownerOf: SlotOwnerLookup): readonly Move[] {
   const {
     model: { topology },
     runs,
@@ -65,7 +65,7 @@ function openMoves(facts: RuleFacts, ownerOf: OwnerOf): readonly Move[] {
   };
   for (const server of topology.servers) {
     const { name, migrating, importing } = server;
-    const stranded = new Set([...strandedSlotsOf(server, ownerOf), ...reportedSlotsOf(topology, name)]);
+    const stranded = new Set([...strandedSlotsOf(server, ownerOf), ...reportedStrandedSlots(topology, name)]);
     for (const { slot, other } of migrating)
       add(slot, runs(name) ? name : sourceOf(slot, name, other), other);
     for (const { slot, other } of importing)
@@ -77,14 +77,18 @@ function openMoves(facts: RuleFacts, ownerOf: OwnerOf): readonly Move[] {
       const owner = ownerOf(slot)?.name;
       if (owner !== undefined && owner !== name) add(slot, owner, name, 'stale');
     }
-  return inMoves(facts, [...open.values()], ownerOf);
+  return groupIntoMoves(facts, [...open.values()], ownerOf);
 }
 
 /**
  * Groups the open slots that are in the same state, and so get the same commands. A target that is gone
  * counts only if it is the only one.
  */
-function inMoves(facts: RuleFacts, open: readonly OpenSlot[], ownerOf: OwnerOf): readonly Move[] {
+function groupIntoMoves(
+  facts: RuleFacts,
+  open: readonly OpenSlot[],
+  ownerOf: SlotOwnerLookup,
+): readonly Move[] {
   const moves = new Map<string, Move>();
   for (const { slot, from, targets, stranded } of open) {
     const [to = targets[0] ?? '', ...others] = targets.filter((name) => targetOf(facts, from, name));
@@ -106,26 +110,26 @@ const sideOf = ({ reported }: RuleFacts, name: string): Server | undefined =>
 const targetOf = (facts: RuleFacts, from: string, name: string): Server | undefined =>
   sideOf(facts, name)?.master === from ? undefined : sideOf(facts, name);
 
-export const openSlots: Rule = (facts) => {
-  const ownerOf = ownersAmong(facts.model.topology.servers);
+export const openSlots: FindingRule = (facts) => {
+  const ownerOf = createSlotOwnerLookup(facts.model.topology.servers);
   return openMoves(facts, ownerOf).map((move) => findingOf(facts, move, ownerOf));
 };
 
-function findingOf(facts: RuleFacts, move: Move, ownerOf: OwnerOf): Finding {
+function findingOf(facts: RuleFacts, move: Move, ownerOf: SlotOwnerLookup): Finding {
   const { from, to, others, slots, stranded } = move;
   const { reported, now, runs } = facts;
   const source = sideOf(facts, from);
   const target = targetOf(facts, from, to);
   const gone = !source || !target;
   // The source still owns the slots. If the target is gone, the source can close them.
-  const commands = source && !target && runs(from) ? slots.map((slot) => stable(source, slot)) : [];
-  const { unreachable } = byRedisCli(facts);
+  const commands = source && !target && runs(from) ? slots.map((slot) => setSlotStable(source, slot)) : [];
+  const { unreachable } = clusterFixCommand(facts);
   const isMissing = stranded !== undefined && now.rule === 'served';
   const isDown = isMissing || (now.rule === 'openSlot' && slots.includes(now.slot));
   const areSlotless =
     now.rule === 'served' &&
     unreachable.every((name) => reported.get(name)?.slots.length === 0 && name !== from && name !== to);
-  const found = { slots: rangesOf(slots), from, to, gone, unreachable, areSlotless, commands };
+  const found = { slots: slotsToRanges(slots), from, to, gone, unreachable, areSlotless, commands };
   const { config } = facts.model;
   const isReplicated =
     config.servers.every(
@@ -133,8 +137,8 @@ function findingOf(facts: RuleFacts, move: Move, ownerOf: OwnerOf): Finding {
         ![from, to].includes(master ?? name) || traitsIn(config, name).replicatesOpenSlots,
     ) && !gone;
   const ending =
-    leftoverOf(facts, move, ownerOf) ??
-    (source && runs(from) && target && endOfMove(facts, source, move, ownerOf));
+    leftoverMarksRepair(facts, move, ownerOf) ??
+    (source && runs(from) && target && manualMoveRepair(facts, source, move, ownerOf));
   return {
     type: 'openSlots',
     severity: isDown ? 'down' : 'risk',
@@ -150,16 +154,16 @@ function findingOf(facts: RuleFacts, move: Move, ownerOf: OwnerOf): Finding {
  * Returns the commands that clear leftover marks if the source no longer owns the slots, and so has given up
  * their keys. Otherwise it returns undefined.
  */
-function leftoverOf(
+function leftoverMarksRepair(
   { reported, runs }: RuleFacts,
   { from, to, slots }: Move,
-  ownerOf: OwnerOf,
-): Ending | undefined {
+  ownerOf: SlotOwnerLookup,
+): MoveRepair | undefined {
   if (slots.some((slot) => [undefined, from].includes(ownerOf(slot)?.name))) return undefined;
   const marked = (name: string, how: 'importing' | 'migrating', slot: number): readonly CommandStep[] => {
     const server = reported.get(name);
     return server && runs(name) && server[how].some((mark) => mark.slot === slot)
-      ? [stable(server, slot)]
+      ? [setSlotStable(server, slot)]
       : [];
   };
   const commands = [...new Set(slots)].flatMap((slot) => [
@@ -173,7 +177,12 @@ function leftoverOf(
  * Returns how to finish or undo a move by hand, or undefined if that is not safe, such as when a server
  * involved is down. The keys that had moved to a replaced target are on its successor.
  */
-function endOfMove(facts: RuleFacts, source: Server, move: Move, ownerOf: OwnerOf): Ending | undefined {
+function manualMoveRepair(
+  facts: RuleFacts,
+  source: Server,
+  move: Move,
+  ownerOf: SlotOwnerLookup,
+): MoveRepair | undefined {
   const { model, now, reported, runs } = facts;
   const { to, others, slots, stranded } = move;
   const targets = [to, ...others].flatMap((name) => reported.get(name) ?? []);
@@ -185,14 +194,14 @@ function endOfMove(facts: RuleFacts, source: Server, move: Move, ownerOf: OwnerO
   // While another master is dead, the commands need a cluster that serves, and both sides must agree on the
   // owner.
   const doAgree = model.topology.symptoms.every(({ kind }) => kind !== 'disagreement');
-  const isSound = byRedisCli(facts).unreachable.length === 0 || (now.rule === 'served' && doAgree);
+  const isSound = clusterFixCommand(facts).unreachable.length === 0 || (now.rule === 'served' && doAgree);
   if (!isSound || !namesOf(heads).every(runs)) return undefined;
   // The advice says to close a stale import first.
   const ends = stranded === 'stale' ? heads.map((one) => ({ ...one, importing: [] })) : heads;
   const taker = ends.find((end) => [source, ...ends].every((one) => canRestore(model, end, one)));
   const rest = ends.filter((end) => end !== taker);
   return {
-    ...(taker ? byHand(source, taker, rest, slots) : undo(source, rest, slots)),
+    ...(taker ? finishMoveByHand(source, taker, rest, slots) : undoMove(source, rest, slots)),
     ...(rest.length > 0 && { drained: namesOf(rest) }),
     ...(target.master !== null && { successor: target.master }),
   };
@@ -204,7 +213,11 @@ const idOf = ({ id, name }: Server): string => id ?? `<id of ${name}>`;
  * Returns the SETSLOT commands for the IMPORTING and MIGRATING marks that the pasted output does not show on
  * the masters themselves.
  */
-function openings(source: Server, target: Server, slots: readonly number[]): readonly CommandStep[] {
+function missingMarkCommands(
+  source: Server,
+  target: Server,
+  slots: readonly number[],
+): readonly CommandStep[] {
   const open = (
     slot: number,
     on: Server,
@@ -226,16 +239,21 @@ function openings(source: Server, target: Server, slots: readonly number[]): rea
  * moved. An early SETSLOT NODE does the same, so it is not among the commands, and the advice says when to
  * send it.
  */
-function byHand(source: Server, target: Server, others: readonly Server[], slots: readonly number[]): Ending {
+function finishMoveByHand(
+  source: Server,
+  target: Server,
+  others: readonly Server[],
+  slots: readonly number[],
+): MoveRepair {
   const first = slots.reduce((a, b) => Math.min(a, b));
   return {
     newOwner: { name: target.name, id: idOf(target) },
     commands: [
-      ...openings(source, target, slots),
-      ...importsOf(source, others, first),
-      ...others.flatMap((other) => transfer(other, target, first)),
+      ...missingMarkCommands(source, target, slots),
+      ...importCommands(source, others, first),
+      ...others.flatMap((other) => migrateCommands(other, target, first)),
       // If both have a key, clients read it at the source, so the source's copy wins.
-      ...transfer(source, target, first, 'REPLACE'),
+      ...migrateCommands(source, target, first, 'REPLACE'),
     ],
   };
 }
@@ -244,8 +262,10 @@ function byHand(source: Server, target: Server, others: readonly Server[], slots
  * Returns the commands that set `slot` to IMPORTING on these targets. A master may send the keys of another's
  * slot only while it imports that slot. Redis 8 does not even list them otherwise.
  */
-const importsOf = (source: Server, targets: readonly Server[], slot: number): readonly CommandStep[] =>
-  targets.flatMap((target) => openings(source, target, [slot]).filter(({ on }) => on === target.name));
+const importCommands = (source: Server, targets: readonly Server[], slot: number): readonly CommandStep[] =>
+  targets.flatMap((target) =>
+    missingMarkCommands(source, target, [slot]).filter(({ on }) => on === target.name),
+  );
 
 /**
  * Returns the commands that move the first slot's keys back to the source. The source is closed first, since
@@ -253,13 +273,16 @@ const importsOf = (source: Server, targets: readonly Server[], slot: number): re
  * advice says when to close it. REPLACE is left out, so a key that a client has written to the source
  * meanwhile stays.
  */
-function undo(source: Server, targets: readonly Server[], slots: readonly number[]): Ending {
+function undoMove(source: Server, targets: readonly Server[], slots: readonly number[]): MoveRepair {
   const first = slots.reduce((a, b) => Math.min(a, b));
-  const back = targets.flatMap((target) => transfer(target, source, first));
-  return { isUndone: true, commands: [...importsOf(source, targets, first), stable(source, first), ...back] };
+  const back = targets.flatMap((target) => migrateCommands(target, source, first));
+  return {
+    isUndone: true,
+    commands: [...importCommands(source, targets, first), setSlotStable(source, first), ...back],
+  };
 }
 
-function transfer(
+function migrateCommands(
   from: Server,
   to: Server,
   slot: number,
@@ -272,7 +295,7 @@ function transfer(
   ];
 }
 
-const stable = ({ name }: Server, slot: number): CommandStep => ({
+const setSlotStable = ({ name }: Server, slot: number): CommandStep => ({
   on: name,
   argv: ['CLUSTER', 'SETSLOT', String(slot), 'STABLE'],
 });

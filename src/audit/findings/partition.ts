@@ -2,7 +2,7 @@
 // Source: cluster.c 7.0.15: a handshake with a known id updates its address, and gossip informs the others.
 import type { CommandStep } from './types';
 import type { NodeAddress, Partition } from '../read/topology';
-import type { Rule } from './rules';
+import type { FindingRule } from './rules';
 
 const meet = ({ ip, port, busPort }: NodeAddress): readonly string[] =>
   ['CLUSTER', 'MEET', ip, port, ...(busPort === null ? [] : [busPort])].map(String);
@@ -18,7 +18,7 @@ function meetSteps({ cutOff, addresses: [contact, ...others] }: Partition): read
   return others.map((other) => ({ on: null, argv: [...client, ...meet(other)] }));
 }
 
-export const cutOff: Rule = ({ now, model: { topology } }) =>
+export const cutOff: FindingRule = ({ now, model: { topology } }) =>
   now.rule === 'cutOff' && topology.partition
     ? [{ type: 'cutOff', severity: 'down', servers: now.masters, commands: meetSteps(topology.partition) }]
     : [];

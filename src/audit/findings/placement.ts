@@ -3,11 +3,11 @@
 // Boundary: the commands come from the planned fix, and are given only if they resolve the finding.
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
-import { judge, stops, votesNeeded } from '../verdict/judge';
-import type { Layout } from '../verdict/layout';
+import { judgeLoss, isFatalRuling, votesNeeded } from '../verdict/judge';
+import type { DeploymentLayout } from '../verdict/layout';
 import type { Finding } from './types';
-import { heirsOf, mastersOf, namesOf, stepsOfFix } from './rules';
-import type { RuleFacts, Rule } from './rules';
+import { runningReplicasOf, runningMastersOf, namesOf, fixCommandsIf } from './rules';
+import type { RuleFacts, FindingRule } from './rules';
 
 const placeOf = { host: hostOf, zone: ({ zone }: PlacedServer) => zone };
 
@@ -16,8 +16,8 @@ const placeOf = { host: hostOf, zone: ({ zone }: PlacedServer) => zone };
  * not listed again for its zone.
  */
 function wholeShards(facts: RuleFacts, of: 'host' | 'zone') {
-  return mastersOf(facts).flatMap((master) => {
-    const replicas = heirsOf(facts, master.name);
+  return runningMastersOf(facts).flatMap((master) => {
+    const replicas = runningReplicasOf(facts, master.name);
     const isAllIn = (what: typeof of): boolean =>
       replicas.every((replica) => placeOf[what](replica) === placeOf[what](master));
     const place = placeOf[of](master);
@@ -27,11 +27,11 @@ function wholeShards(facts: RuleFacts, of: 'host' | 'zone') {
   });
 }
 
-export const samePlace: Rule = (facts) =>
+export const samePlace: FindingRule = (facts) =>
   (['host', 'zone'] as const).flatMap((of): readonly Finding[] => {
     const shards = wholeShards(facts, of);
     if (shards.length === 0) return [];
-    const commands = stepsOfFix(
+    const commands = fixCommandsIf(
       facts,
       (layout) => wholeShards({ ...facts, layout }, of).length < shards.length,
     );
@@ -40,19 +40,19 @@ export const samePlace: Rule = (facts) =>
 
 const survives =
   (names: readonly string[]) =>
-  (after: Layout): boolean =>
-    !stops(judge(after, names));
+  (after: DeploymentLayout): boolean =>
+    !isFatalRuling(judgeLoss(after, names));
 
 /**
  * Reports each host or zone whose loss leaves no majority of masters. A cluster with one or two masters is
  * skipped, since `fewMasters` reports that.
  */
-export const majority: Rule = (facts) =>
+export const majorityInOnePlace: FindingRule = (facts) =>
   facts.places.flatMap(({ of, name: place, names, ruling }): readonly Finding[] => {
     if (ruling.rule !== 'noMajority' || ruling.voters !== 'masters' || facts.layout.voters.size < 3)
       return [];
     const { masters, have: left, need: needed } = ruling;
-    const found = { place, masters, left, needed, commands: stepsOfFix(facts, survives(names)) };
+    const found = { place, masters, left, needed, commands: fixCommandsIf(facts, survives(names)) };
     return [{ type: of === 'host' ? 'hostMajority' : 'zoneMajority', severity: 'risk', ...found }];
   });
 
@@ -61,13 +61,19 @@ export const majority: Rule = (facts) =>
  * counts only shards that lose several servers there, since `noSpareReplica` reports those for which one is
  * enough.
  */
-export const replicasTogether: Rule = (facts) =>
+export const replicasTogether: FindingRule = (facts) =>
   facts.places.flatMap(({ of, name: place, names, ruling }): readonly Finding[] => {
     if (ruling.rule !== 'minReplicas' || ruling.byMigration) return [];
     const shards = names.map((name) => facts.layout.masterOf.get(name) ?? name);
     const masters = ruling.masters.filter((name) => shards.indexOf(name) !== shards.lastIndexOf(name));
     if (masters.length === 0) return [];
-    const found = { of, place, masters, needed: ruling.need, commands: stepsOfFix(facts, survives(names)) };
+    const found = {
+      of,
+      place,
+      masters,
+      needed: ruling.need,
+      commands: fixCommandsIf(facts, survives(names)),
+    };
     return [{ type: 'replicasTogether', severity: 'risk', ...found }];
   });
 
@@ -76,7 +82,7 @@ export const replicasTogether: Rule = (facts) =>
  * is there too. Otherwise it is a hint: the master keeps running, and only its next failure would not be
  * handled.
  */
-export const sentinelsTogether: Rule = (facts) => {
+export const sentinelsTogether: FindingRule = (facts) => {
   const { voters, need, serving, dead } = facts.layout;
   const running = [...voters].filter(facts.runs).length;
   if (facts.isCluster || voters.size < 3 || running < need) return [];
@@ -85,7 +91,7 @@ export const sentinelsTogether: Rule = (facts) => {
     const together = names.filter((name) => voters.has(name)).length;
     const master = names.find((name) => serving.has(name)) ?? null;
     if (running - together >= needed || (master === null && together < 2)) return [];
-    const commands = master === null ? [] : stepsOfFix(facts, survives(names));
+    const commands = master === null ? [] : fixCommandsIf(facts, survives(names));
     const found = { of, place, master, together, left: running - together, needed, commands };
     return [{ type: 'sentinelsTogether', severity: master === null ? 'hint' : 'risk', ...found }];
   });

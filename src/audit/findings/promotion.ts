@@ -3,24 +3,24 @@
 // Boundary: masters.ts chooses the command. The texts are in audit/texts.
 import type { PlacedServer } from '../../engine/servers';
 import { showsData } from '../verdict/health';
-import { firstChoices } from '../verdict/heirs';
+import { promotionCandidates } from '../verdict/heirs';
 import { directiveOf } from '../verdict/layout';
-import type { Finding, LostMaster, PromotionCheck, CommandStep } from './types';
+import type { Finding, LostMasterFinding, PromotionCheck, CommandStep } from './types';
 import type { Server } from '../read/topology';
 import { mayBeOlder } from './copies';
-import { canElect, heirsOf, measureOf, namesOf } from './rules';
+import { canElect, runningReplicasOf, dataMeasureOf, namesOf } from './rules';
 import type { RuleFacts } from './rules';
 
 /**
  * A replica counts as far behind if it lacks more bytes than this, or more than half of its master's offset.
  */
-const FAR_BYTES = 1024 * 1024;
+const FAR_BEHIND_BYTES = 1024 * 1024;
 
-const isLost = (one: Finding): one is LostMaster =>
+const isLost = (one: Finding): one is LostMasterFinding =>
   one.type === 'failedMaster' || one.type === 'lostAddress' || one.type === 'masterDown';
 
 /** Returns the promotion command that a finding advises, or null if it advises none. */
-function commandOf(finding: LostMaster, facts: RuleFacts): string | null {
+function commandOf(finding: LostMasterFinding, facts: RuleFacts): string | null {
   if (finding.replicas.length === 0 || (finding.type === 'masterDown' && finding.handsOver)) return null;
   const step = finding.commands.find(({ argv }) => argv[1] === 'FAILOVER');
   if (step) return step.argv.join(' ');
@@ -46,12 +46,12 @@ function mayHoldCopyOf(facts: RuleFacts, replica: string, master: string): boole
 /**
  * Whether the pasted output shows that `heir` has data, is not far behind, and has no less than its rivals.
  */
-function isProven(facts: RuleFacts, heir: string, rivals: readonly string[], master: string): boolean {
+function isPromotionSafe(facts: RuleFacts, heir: string, rivals: readonly string[], master: string): boolean {
   const { reported } = facts;
-  const measure = measureOf(facts, rivals);
+  const measure = dataMeasureOf(facts, rivals);
   const { offset = null } = reported.get(heir) ?? {};
   const written = reported.get(master)?.offset ?? 0;
-  const isFarBehind = offset !== null && written - offset > Math.min(FAR_BYTES, written / 2);
+  const isFarBehind = offset !== null && written - offset > Math.min(FAR_BEHIND_BYTES, written / 2);
   const isBeaten = (name: string): boolean =>
     isEmpty(reported.get(name)) || (measure(name) ?? Infinity) <= (measure(heir) ?? -1);
   return (
@@ -66,13 +66,13 @@ function choiceOfSentinels(
   { layout, reported }: RuleFacts,
   running: readonly PlacedServer[],
 ): string | undefined {
-  const first = firstChoices(running, layout);
+  const first = promotionCandidates(running, layout);
   const restarted = running.filter(({ unlinked }) => unlinked === 'never');
   const offsetOf = ({ name }: PlacedServer): number => reported.get(name)?.offset ?? 0;
   return (first.length > 0 ? first : restarted).toSorted((a, b) => offsetOf(b) - offsetOf(a))[0]?.name;
 }
 
-const questions = (on: string): readonly CommandStep[] => [
+const dataQueries = (on: string): readonly CommandStep[] => [
   { on, argv: ['DBSIZE'] },
   { on, argv: ['INFO', 'replication'] },
 ];
@@ -98,12 +98,12 @@ export function withPromotionChecked(finding: Finding, facts: RuleFacts): Findin
   const command = commandOf(finding, facts);
   if (command === null) return finding;
   const { master } = finding;
-  const running = heirsOf(facts, master);
+  const running = runningReplicasOf(facts, master);
   const replicas = namesOf(running);
   const chosen = command.startsWith('SENTINEL') ? choiceOfSentinels(facts, running) : undefined;
   const heir = chosen ?? finding.replicas[0] ?? '';
   const rivals = replicas.filter((name) => !facts.model.mayBeEmpty.includes(name));
-  if (isProven(facts, heir, rivals, master)) return finding;
+  if (isPromotionSafe(facts, heir, rivals, master)) return finding;
   const areEmpty = replicas.every((name) => isEmpty(facts.reported.get(name)));
   const mayHoldCopy = replicas.filter((name) => mayHoldCopyOf(facts, name, master));
   const check: PromotionCheck = {
@@ -114,5 +114,5 @@ export function withPromotionChecked(finding: Finding, facts: RuleFacts): Findin
     masterOffset: facts.reported.get(master)?.offset || null,
     needsVotes: finding.type === 'lostAddress' && !canElect(facts),
   };
-  return { ...finding, check, commands: areEmpty ? barSteps(facts, running) : replicas.flatMap(questions) };
+  return { ...finding, check, commands: areEmpty ? barSteps(facts, running) : replicas.flatMap(dataQueries) };
 }

@@ -2,27 +2,36 @@
 // writes.
 // Source: src/engine/SPEC.md (E, R17), and cluster.c 7.0.15.
 import type { PlacedServer } from '../../engine/servers';
-import { allowStep } from '../fix/commands';
-import { firstChoices } from '../verdict/heirs';
-import { judge } from '../verdict/judge';
+import { allowPromotionStep } from '../fix/commands';
+import { promotionCandidates } from '../verdict/heirs';
+import { judgeLoss } from '../verdict/judge';
 import type { Ruling } from '../verdict/judge';
 import { canTakeOver, minReplicasOf, traitsIn } from '../verdict/layout';
-import { lastCopyIn } from '../verdict/symptoms';
-import type { Finding, CommandStep, Unfit } from './types';
+import { lastCopySymptom } from '../verdict/symptoms';
+import type { Finding, CommandStep, UnfitReason } from './types';
 import type { Server } from '../read/topology';
-import { mayBeOlder, obstaclesIn } from './copies';
-import { rivalsIn } from './masters';
-import { configure, heirsOf, isAssumed, mastersOf, namesOf, stepsOfFix } from './rules';
-import type { RuleFacts, Rule } from './rules';
+import { mayBeOlder, syncObstaclesBetween } from './copies';
+import { rivalMastersIn } from './masters';
+import {
+  configSetCommands,
+  runningReplicasOf,
+  isAssumed,
+  runningMastersOf,
+  namesOf,
+  fixCommandsIf,
+} from './rules';
+import type { RuleFacts, FindingRule } from './rules';
 
-export const noReplica: Rule = (facts) => {
+export const noReplica: FindingRule = (facts) => {
   const { layout, isCluster, runs } = facts;
-  const masters = namesOf(mastersOf(facts)).filter((name) => heirsOf(facts, name).length === 0);
-  const isSplit = !isCluster && rivalsIn(facts).length > 0;
+  const masters = namesOf(runningMastersOf(facts)).filter(
+    (name) => runningReplicasOf(facts, name).length === 0,
+  );
+  const isSplit = !isCluster && rivalMastersIn(facts).length > 0;
   if (masters.length === 0 || isSplit || isAssumed(facts, 'replicas')) return [];
   const down = masters.flatMap((name) => namesOf(layout.replicas.get(name) ?? []));
   let left = masters;
-  const commands = stepsOfFix(facts, ({ replicas, masterOf }) => {
+  const commands = fixCommandsIf(facts, ({ replicas, masterOf }) => {
     left = masters.filter(
       (name) => !masterOf.has(name) && !replicas.get(name)?.some((one) => runs(one.name)),
     );
@@ -39,7 +48,7 @@ export const noReplica: Rule = (facts) => {
     commands,
     ...(replaced.length > 0 && { replaced }),
     ...(oldIds.length > 0 && { oldIds }),
-    ...takingBack(facts, replaced),
+    ...takeBackFlag(facts, replaced),
   };
   return [{ type: 'noReplica', severity: 'risk', ...found }];
 };
@@ -48,7 +57,7 @@ export const noReplica: Rule = (facts) => {
  * Returns `{ mayTakeBack: true }` if one of these dead masters could raise its epoch for an open slot when it
  * starts, as on Valkey. Otherwise it returns false.
  */
-export const takingBack = ({ model }: RuleFacts, dead: readonly string[]) =>
+export const takeBackFlag = ({ model }: RuleFacts, dead: readonly string[]) =>
   dead.some((name) => traitsIn(model.config, name).replicatesOpenSlots) && ({ mayTakeBack: true } as const);
 
 /**
@@ -68,9 +77,12 @@ function replacedBy({ model, layout, reported, runs, isCluster }: RuleFacts, mas
  * Returns the running replicas that match `test`, and their masters that have no replica which can take over.
  * The severity is `risk` if the loss of a master, host or zone would then be permanent.
  */
-function barred(facts: RuleFacts, test: (replica: PlacedServer) => boolean) {
+function barredReplicas(facts: RuleFacts, test: (replica: PlacedServer) => boolean) {
   const { model, places } = facts;
-  const shards = namesOf(mastersOf(facts)).map((name) => ({ name, heirs: heirsOf(facts, name) }));
+  const shards = namesOf(runningMastersOf(facts)).map((name) => ({
+    name,
+    heirs: runningReplicasOf(facts, name),
+  }));
   const replicas = namesOf(shards.flatMap(({ heirs }) => heirs.filter(test)));
   const masters = namesOf(
     shards.filter(({ heirs }) => heirs.some(test) && !heirs.some((one) => canTakeOver(one, model.config))),
@@ -87,50 +99,57 @@ function barred(facts: RuleFacts, test: (replica: PlacedServer) => boolean) {
  * Reports the replicas that a setting bars from promotion, with the commands that allow it. Replicas that are
  * out of sync are skipped, since no setting would help them.
  */
-export const noFailover: Rule = (facts) => {
+export const noFailover: FindingRule = (facts) => {
   const { model, isCluster } = facts;
-  const found = barred(
+  const found = barredReplicas(
     facts,
     (one) =>
       !canTakeOver(one, model.config) && !model.unsynced.includes(one.name) && one.unlinked !== 'never',
   );
   if (found.replicas.length === 0 || model.config.deployment === 'replication') return [];
-  const commands = found.replicas.map((on) => ({ on, argv: allowStep(model, on).argv }));
+  const commands = found.replicas.map((on) => ({ on, argv: allowPromotionStep(model, on).argv }));
   // An older replica drops its data for a copy that it cannot read, and only this setting then keeps it from
   // being promoted.
   const older = found.replicas.filter((name) =>
     mayBeOlder(facts, name, facts.layout.masterOf.get(name) ?? ''),
   );
-  const waits = older.length > 0 && !lastCopyIn(model.topology) && { commands: [], awaitsUpgrade: older };
+  const waits = older.length > 0 &&
+    !lastCopySymptom(model.topology) && { commands: [], awaitsUpgrade: older };
   return [{ type: isCluster ? 'noFailover' : 'priorityZero', ...found, commands, ...waits }];
 };
 
-const isEmptyAndStands = ({ model, isCluster }: RuleFacts, replica: PlacedServer): boolean =>
+const isEmptyAndElectable = ({ model, isCluster }: RuleFacts, replica: PlacedServer): boolean =>
   isCluster && model.emptyReplicas.includes(replica.name) && canTakeOver(replica, model.config);
 
-export const emptyReplicas: Rule = (facts) =>
+export const emptyReplicas: FindingRule = (facts) =>
   [...facts.layout.serving.keys()].flatMap((master) =>
-    namesOf(heirsOf(facts, master).filter((one) => isEmptyAndStands(facts, one))).map((replica): Finding => ({
-      type: 'emptyReplica',
-      severity: facts.runs(master) ? 'risk' : 'down',
-      replica,
-      master,
-      isOlder: obstaclesIn(facts, replica, master).includes('version'),
-      commands: [{ on: replica, argv: ['CONFIG', 'SET', 'cluster-replica-no-failover', 'yes'] }],
-    })),
+    namesOf(runningReplicasOf(facts, master).filter((one) => isEmptyAndElectable(facts, one))).map(
+      (replica): Finding => ({
+        type: 'emptyReplica',
+        severity: facts.runs(master) ? 'risk' : 'down',
+        replica,
+        master,
+        isOlder: syncObstaclesBetween(facts, replica, master).includes('version'),
+        commands: [{ on: replica, argv: ['CONFIG', 'SET', 'cluster-replica-no-failover', 'yes'] }],
+      }),
+    ),
   );
 
-export const unsynced: Rule = (facts) => [...outOfSync(facts, true), ...outOfSync(facts, false)];
+export const unsynced: FindingRule = (facts) => [...outOfSync(facts, true), ...outOfSync(facts, false)];
 
 function outOfSync(facts: RuleFacts, areOlder: boolean): readonly Finding[] {
   const isOlder = ({ name, master }: PlacedServer): boolean =>
-    obstaclesIn(facts, name, master ?? '').includes('version');
-  const found = barred(
+    syncObstaclesBetween(facts, name, master ?? '').includes('version');
+  const found = barredReplicas(
     facts,
     (one) =>
-      facts.model.unsynced.includes(one.name) && !isEmptyAndStands(facts, one) && isOlder(one) === areOlder,
+      facts.model.unsynced.includes(one.name) &&
+      !isEmptyAndElectable(facts, one) &&
+      isOlder(one) === areOlder,
   );
-  const chosen = mastersOf(facts).flatMap(({ name }) => firstChoices(heirsOf(facts, name), facts.layout));
+  const chosen = runningMastersOf(facts).flatMap(({ name }) =>
+    promotionCandidates(runningReplicasOf(facts, name), facts.layout),
+  );
   const isWatched = facts.model.config.deployment === 'sentinel';
   const heirs = namesOf(isWatched ? chosen : []).filter((name) => found.replicas.includes(name));
   const promoted = heirs.length > 0 && ({ heirs, severity: 'risk' } as const);
@@ -150,17 +169,17 @@ function lowerMinReplicas(facts: RuleFacts, masters: readonly string[], to: numb
   const { model, layout } = facts;
   const asking = model.config.servers.filter((one) => minReplicasOf(one, model.config) > to);
   const members = asking.filter(({ name }) => masters.includes(layout.masterOf.get(name) ?? name));
-  return configure(facts, MIN_REPLICAS, String(to), namesOf(members));
+  return configSetCommands(facts, MIN_REPLICAS, String(to), namesOf(members));
 }
 
 const inSync = (facts: RuleFacts, master: string): readonly PlacedServer[] =>
-  heirsOf(facts, master).filter(({ name }) => !facts.model.unsynced.includes(name));
+  runningReplicasOf(facts, master).filter(({ name }) => !facts.model.unsynced.includes(name));
 
 const isShort = (facts: RuleFacts, master: PlacedServer): boolean =>
   inSync(facts, master.name).length < minReplicasOf(master, facts.model.config);
 
-export const fewerThanMinReplicas: Rule = (facts) => {
-  const short = mastersOf(facts).filter((master) => isShort(facts, master));
+export const fewerThanMinReplicas: FindingRule = (facts) => {
+  const short = runningMastersOf(facts).filter((master) => isShort(facts, master));
   if (short.length === 0) return [];
   const masters = namesOf(short);
   const needed = Math.max(...short.map((master) => minReplicasOf(master, facts.model.config)));
@@ -173,15 +192,18 @@ export const fewerThanMinReplicas: Rule = (facts) => {
  * Reports the shards that would fall below min-replicas-to-write after losing one server. It is only a hint
  * if a spare replica of another master may migrate there.
  */
-export const noSpareReplica: Rule = (facts) => [...tightShards(facts, false), ...tightShards(facts, true)];
+export const noSpareReplica: FindingRule = (facts) => [
+  ...shardsWithoutSpare(facts, false),
+  ...shardsWithoutSpare(facts, true),
+];
 
 /**
  * Returns the `noSpareReplica` finding for one of two cases. With `isOfHeirs`, it covers the shards in which
  * a replica's min-replicas-to-write is higher than its master's, and otherwise the rest.
  */
-function tightShards(facts: RuleFacts, isOfHeirs: boolean): readonly Finding[] {
+function shardsWithoutSpare(facts: RuleFacts, isOfHeirs: boolean): readonly Finding[] {
   const { model, layout } = facts;
-  const tight = mastersOf(facts).flatMap((master) => {
+  const tight = runningMastersOf(facts).flatMap((master) => {
     const members = [master, ...inSync(facts, master.name)];
     const needed = Math.max(...members.map((one) => minReplicasOf(one, model.config)));
     const spare = members.length - 2;
@@ -193,7 +215,7 @@ function tightShards(facts: RuleFacts, isOfHeirs: boolean): readonly Finding[] {
   if (tight.length === 0) return [];
   const masters = namesOf(tight);
   const stops = tight.some(({ members }) =>
-    members.some(({ name }) => !['open', 'served'].includes(judge(layout, [name]).rule)),
+    members.some(({ name }) => !['open', 'served'].includes(judgeLoss(layout, [name]).rule)),
   );
   const needed = Math.max(...tight.map((shard) => shard.needed));
   const commands = lowerMinReplicas(facts, masters, Math.min(...tight.map(({ spare }) => spare)));
@@ -204,18 +226,18 @@ function tightShards(facts: RuleFacts, isOfHeirs: boolean): readonly Finding[] {
   return [{ type: 'noSpareReplica', severity: stops ? 'risk' : 'hint', ...found }];
 }
 
-export const unfitReplicas: Rule = (facts) =>
+export const unfitReplicas: FindingRule = (facts) =>
   facts.model.topology.servers.flatMap((replica): readonly Finding[] => {
     const { name, role, master, state } = replica;
     const isRunning = role === 'replica' && state !== 'handshake' && facts.runs(name);
-    const why = facts.isCluster && isRunning ? unfit(facts, replica) : null;
+    const why = facts.isCluster && isRunning ? whyUnfit(facts, replica) : null;
     if (why === null) return [];
-    const remedy = why === 'noSlots' ? useOf(facts, name) : { commands: [] };
+    const remedy = why === 'noSlots' ? remedyForUnusedServer(facts, name) : { commands: [] };
     const severity = why === 'noMaster' ? 'risk' : 'hint';
     return [{ type: 'unfitReplica', severity, replica: name, master, why, ...remedy }];
   });
 
-function unfit({ reported, layout }: RuleFacts, replica: Server): Unfit | null {
+function whyUnfit({ reported, layout }: RuleFacts, replica: Server): UnfitReason | null {
   const master = reported.get(replica.master ?? '');
   if (!master) return 'noMaster';
   if (master.role === 'replica') return 'ofReplica';
@@ -227,12 +249,16 @@ function unfit({ reported, layout }: RuleFacts, replica: Server): Unfit | null {
  * else of the one with the fewest replicas. With only one or two masters there is no command, since the
  * server should get slots.
  */
-export function useOf(facts: RuleFacts, name: string): Pick<Finding, 'commands' | 'awaitsUpgrade'> {
+export function remedyForUnusedServer(
+  facts: RuleFacts,
+  name: string,
+): Pick<Finding, 'commands' | 'awaitsUpgrade'> {
   const { layout, reported, runs, fix } = facts;
-  const masters = namesOf(mastersOf(facts));
+  const masters = namesOf(runningMastersOf(facts));
   if (runs(name) && masters.length > 0 && masters.every((one) => mayBeOlder(facts, name, one)))
     return { commands: [], awaitsUpgrade: [name] };
-  if (!runs(name) || layout.voters.size < 3 || heirsOf(facts, name).length > 0) return { commands: [] };
+  if (!runs(name) || layout.voters.size < 3 || runningReplicasOf(facts, name).length > 0)
+    return { commands: [] };
   const countOf = (master: string): number =>
     layout.replicas.get(master)?.filter((one) => runs(one.name)).length ?? 0;
   const planned = fix().steps.flatMap((step) =>
@@ -241,7 +267,7 @@ export function useOf(facts: RuleFacts, name: string): Pick<Finding, 'commands' 
   const [master] = [
     ...planned.filter((one) => layout.serving.has(one)),
     ...masters.toSorted((a, b) => countOf(a) - countOf(b)),
-  ].filter((one) => obstaclesIn(facts, name, one).length === 0);
+  ].filter((one) => syncObstaclesBetween(facts, name, one).length === 0);
   if (master === undefined) return { commands: [] };
   return {
     commands: [{ on: name, argv: ['CLUSTER', 'REPLICATE', reported.get(master)?.id ?? `<id of ${master}>`] }],

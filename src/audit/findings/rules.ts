@@ -9,17 +9,17 @@ import { planFix } from '../fix';
 import type { Fix } from '../fix';
 import { failureDomains } from '../fix/domains';
 import type { FailureDomain } from '../fix/domains';
-import { judge } from '../verdict/judge';
+import { judgeLoss } from '../verdict/judge';
 import type { Ruling } from '../verdict/judge';
-import { directiveOf, layoutOf } from '../verdict/layout';
-import type { Layout } from '../verdict/layout';
+import { directiveOf, deploymentLayoutOf } from '../verdict/layout';
+import type { DeploymentLayout } from '../verdict/layout';
 import type { Model } from '../verdict/model';
 import type { Finding, CommandStep } from './types';
 import type { Names, Server } from '../read/topology';
 
 export interface RuleFacts {
   readonly model: Model;
-  readonly layout: Layout;
+  readonly layout: DeploymentLayout;
   readonly now: Ruling;
   /** The verdict on the current state alone, without any further loss. */
   readonly verdict: AuditVerdict;
@@ -37,11 +37,11 @@ export interface RuleFacts {
 }
 
 /** A check that returns the findings of one kind, or none. */
-export type Rule = (facts: RuleFacts) => readonly Finding[];
+export type FindingRule = (facts: RuleFacts) => readonly Finding[];
 
 export function ruleFactsOf(model: Model): RuleFacts {
-  const layout = layoutOf(model);
-  const now = judge(layout);
+  const layout = deploymentLayoutOf(model);
+  const now = judgeLoss(layout);
   const dead = new Set(model.dead);
   const domains = now.rule === 'served' ? failureDomains(model).all : [];
   let fix: Fix | undefined;
@@ -54,7 +54,7 @@ export function ruleFactsOf(model: Model): RuleFacts {
     reported: new Map(model.topology.servers.map((server) => [server.name, server])),
     runs: (name) => !dead.has(name),
     places: domains.flatMap(({ of, ...domain }) =>
-      of === 'server' ? [] : [{ ...domain, of, ruling: judge(layout, domain.names) }],
+      of === 'server' ? [] : [{ ...domain, of, ruling: judgeLoss(layout, domain.names) }],
     ),
     fix: () => (fix ??= planFix(model)),
   };
@@ -70,7 +70,7 @@ export const isAssumed = ({ model }: RuleFacts, key: AssumptionKey): boolean =>
   model.assumptions.some((one) => one.key === key && !one.isAnswered);
 
 /** Returns the running masters to which clients write. */
-export const mastersOf = ({ layout, runs }: RuleFacts): readonly PlacedServer[] =>
+export const runningMastersOf = ({ layout, runs }: RuleFacts): readonly PlacedServer[] =>
   [...layout.serving.values()].filter(({ name }) => runs(name));
 
 /**
@@ -78,7 +78,10 @@ export const mastersOf = ({ layout, runs }: RuleFacts): readonly PlacedServer[] 
  * unknown. If one of them was loaded from an append-only file, which restores keys but no offset, key counts
  * are used instead.
  */
-export function measureOf({ layout, reported }: RuleFacts, replicas: Names): (name: string) => number | null {
+export function dataMeasureOf(
+  { layout, reported }: RuleFacts,
+  replicas: Names,
+): (name: string) => number | null {
   const hasLostOffset = (name: string): boolean =>
     layout.neverSynced.includes(name) &&
     !layout.mayBeEmpty.includes(name) &&
@@ -89,10 +92,10 @@ export function measureOf({ layout, reported }: RuleFacts, replicas: Names): (na
 }
 
 /** Returns the master's running replicas, the one with the most data first. */
-export function heirsOf(facts: RuleFacts, master: string): readonly PlacedServer[] {
+export function runningReplicasOf(facts: RuleFacts, master: string): readonly PlacedServer[] {
   const { layout, runs } = facts;
   const running = (layout.replicas.get(master) ?? []).filter(({ name }) => runs(name));
-  const measure = measureOf(facts, namesOf(running));
+  const measure = dataMeasureOf(facts, namesOf(running));
   const dataOf = ({ name }: PlacedServer): number =>
     layout.mayBeEmpty.includes(name) ? -1 : (measure(name) ?? 0);
   const rankOf = (one: PlacedServer): number =>
@@ -107,15 +110,20 @@ export const canElect = ({ layout: { voters, need }, runs }: RuleFacts): boolean
   [...voters].filter(runs).length >= need;
 
 /** Returns the commands of the planned fix if `isFixed` holds after them, or else none. */
-export function stepsOfFix({ fix }: RuleFacts, isFixed: (after: Layout) => boolean): readonly CommandStep[] {
+export function fixCommandsIf(
+  { fix }: RuleFacts,
+  isFixed: (after: DeploymentLayout) => boolean,
+): readonly CommandStep[] {
   const { steps, after } = fix();
-  return steps.length > 0 && isFixed(layoutOf(after)) ? steps.map(({ on, argv }) => ({ on, argv })) : [];
+  return steps.length > 0 && isFixed(deploymentLayoutOf(after))
+    ? steps.map(({ on, argv }) => ({ on, argv }))
+    : [];
 }
 
 /**
  * Returns a `redis-cli --cluster` command. It contacts one running server, and finds the others through it.
  */
-export function toCluster(
+export function clusterCliCommand(
   { model, runs }: RuleFacts,
   command: string,
   ...rest: Names
@@ -130,7 +138,7 @@ export function toCluster(
  * Returns the commands that CONFIG SET one value on the running ones of `servers`, or on all running servers
  * by default.
  */
-export function configure(
+export function configSetCommands(
   facts: RuleFacts,
   name: string,
   value: string,
@@ -143,7 +151,7 @@ export function configure(
   );
   const chosen = servers?.filter(runs) ?? all;
   return isCluster && chosen.length === all.length
-    ? toCluster(facts, 'call', ...argv)
+    ? clusterCliCommand(facts, 'call', ...argv)
     : chosen.map((on) => ({ on, argv }));
 }
 
@@ -151,7 +159,7 @@ export function configure(
  * Returns the CLUSTER MEET that joins the lone node `on` to a running master, or none if no master's address
  * is known.
  */
-export function meet({ layout, reported, runs }: RuleFacts, on: string): readonly CommandStep[] {
+export function meetCommands({ layout, reported, runs }: RuleFacts, on: string): readonly CommandStep[] {
   const contact = [...layout.serving.keys()]
     .filter((name) => name !== on && runs(name))
     .map((name) => reported.get(name))

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { findingsIn } from '../testdata/findingsIn';
 import { master, commandsOf, replica, topology, typesOf } from '../testdata/findingsSample';
-import type { Sentinel, Topology, Watched } from '../read/topology';
+import type { Sentinel, Topology, WatchedMaster } from '../read/topology';
 import type { Zones } from '../read/hosts/zones';
 
 const found = (reported: Topology, zones: Zones = {}): readonly string[] =>
@@ -32,7 +32,7 @@ describe('plain replication', () => {
 });
 
 describe('sentinels', () => {
-  const watched: Watched = {
+  const watched: WatchedMaster = {
     name: 'mymaster',
     master: null,
     replicas: null,

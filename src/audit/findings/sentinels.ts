@@ -2,12 +2,12 @@
 // leader.
 // Source: src/engine/SPEC.md (Q6, Q7): a leader needs the quorum, and a majority of all known sentinels,
 // including dead ones.
-import { majorityOf, mayReset } from '../fix/group';
+import { majorityOf, canResetSentinels } from '../fix/group';
 import { votesNeeded } from '../verdict/judge';
 import { sentinelAddress, sentinelName } from '../verdict/members';
 import type { CommandStep } from './types';
-import { heirsOf, isAssumed, mastersOf, namesOf } from './rules';
-import type { RuleFacts, Rule } from './rules';
+import { runningReplicasOf, isAssumed, runningMastersOf, namesOf } from './rules';
+import type { RuleFacts, FindingRule } from './rules';
 
 /** Returns the number of sentinels, or null if there are none or the pasted output does not count them. */
 const countOf = (facts: RuleFacts): number | null =>
@@ -24,20 +24,20 @@ const setting = ({ model: { topology } }: RuleFacts, name: string, value: number
  * Returns the command that sets the quorum to a majority, or none if only one sentinel is known. A sentinel
  * that has just started watching knows no others, and with a quorum of 1 it would fail over on its own.
  */
-const toMajority = (facts: RuleFacts): readonly CommandStep[] =>
+const majorityQuorumCommands = (facts: RuleFacts): readonly CommandStep[] =>
   facts.layout.voters.size > 1 ? setting(facts, 'quorum', majorityOf(facts.layout.voters.size)) : [];
 
-export const quorum: Rule = (facts) => {
+export const quorumTooHigh: FindingRule = (facts) => {
   const sentinels = countOf(facts);
   const { need: quorum, voters } = facts.layout;
   if (sentinels === null || quorum <= majorityOf(sentinels)) return [];
   const running = [...voters].filter(facts.runs).length;
   const never = quorum > running;
-  const commands = toMajority(facts);
+  const commands = majorityQuorumCommands(facts);
   return [{ type: 'quorum', severity: never ? 'risk' : 'hint', quorum, sentinels, running, commands }];
 };
 
-export const howMany: Rule = (facts) => {
+export const sentinelCount: FindingRule = (facts) => {
   const sentinels = countOf(facts);
   if (sentinels === null) return [];
   if (sentinels < 3) return [{ type: 'fewSentinels', severity: 'risk', sentinels, commands: [] }];
@@ -45,16 +45,16 @@ export const howMany: Rule = (facts) => {
   return isEven ? [{ type: 'evenSentinels', severity: 'hint', sentinels, commands: [] }] : [];
 };
 
-export const noSentinels: Rule = (facts) =>
-  namesOf(facts.model.config.deployment === 'replication' ? mastersOf(facts) : [])
-    .filter((master) => heirsOf(facts, master).length > 0)
+export const noSentinels: FindingRule = (facts) =>
+  namesOf(facts.model.config.deployment === 'replication' ? runningMastersOf(facts) : [])
+    .filter((master) => runningReplicasOf(facts, master).length > 0)
     .map((master) => ({ type: 'noSentinels', severity: 'risk', master, commands: [] }));
 
 /**
  * Reports sentinels that watch cluster nodes. It gives no command, because clients that still ask these
  * sentinels would lose their server.
  */
-export const onCluster: Rule = ({ model }) => {
+export const sentinelsOnCluster: FindingRule = ({ model }) => {
   const nodes = model.topology.watchedNodes;
   return nodes ? [{ type: 'sentinelsOnCluster', severity: 'risk', nodes, commands: [] }] : [];
 };
@@ -62,7 +62,7 @@ export const onCluster: Rule = ({ model }) => {
 const labelOf = ({ model }: RuleFacts, name: string): string =>
   sentinelAddress(model.topology, name).address ?? name;
 
-export const sentinelDown: Rule = (facts) => {
+export const sentinelDown: FindingRule = (facts) => {
   const { model, layout, runs, isCluster, verdict } = facts;
   const all = isCluster ? [] : [...layout.voters];
   const dead = all.filter((name) => !runs(name) && !model.abstaining.includes(name));
@@ -70,7 +70,7 @@ export const sentinelDown: Rule = (facts) => {
   const { watched } = model.topology;
   const running = all.filter(runs);
   const commands =
-    watched && (verdict.type === 'survives' || verdict.type === 'fatal') && mayReset(model, layout)
+    watched && (verdict.type === 'survives' || verdict.type === 'fatal') && canResetSentinels(model, layout)
       ? running.map((on) => ({ on, argv: ['SENTINEL', 'RESET', watched.name] }))
       : [];
   const sentinels = dead.map((name) => labelOf(facts, name));
@@ -79,7 +79,7 @@ export const sentinelDown: Rule = (facts) => {
   return [{ type: 'sentinelDown', severity, sentinels, left: running.length, needed, commands }];
 };
 
-export const abstaining: Rule = (facts) => {
+export const abstainingSentinels: FindingRule = (facts) => {
   const { model, layout, runs } = facts;
   const found = model.topology.sentinels.flatMap(({ abstains: why }, index) =>
     why && model.abstaining.includes(sentinelName(index)) ? { why, name: sentinelName(index) } : [],
@@ -91,12 +91,12 @@ export const abstaining: Rule = (facts) => {
   });
 };
 
-export const unreached: Rule = ({ now }) =>
+export const masterUnreached: FindingRule = ({ now }) =>
   now.rule === 'unreached'
     ? now.masters.map((master) => ({ type: 'masterUnreached', severity: 'down', master, commands: [] }))
     : [];
 
-export const differing: Rule = (facts) => {
+export const sentinelsDiffer: FindingRule = (facts) => {
   const { topology } = facts.model;
   const { quorums = [], downAfterMs = [], masters = [] } = topology.watched?.differing ?? {};
   const own = topology.sentinels.flatMap(({ quorum: value }, index) =>
@@ -109,7 +109,7 @@ export const differing: Rule = (facts) => {
       what: 'quorum',
       severity: 'risk',
       values: isWhole ? own : quorums.map(String),
-      commands: toMajority(facts),
+      commands: majorityQuorumCommands(facts),
     },
     { what: 'down-after-milliseconds', severity: 'hint', values: downAfterMs.map(String), commands: [] },
   ] as const;
@@ -118,7 +118,7 @@ export const differing: Rule = (facts) => {
 
 const shortestDownAfterMs = 1000; // Sentinels ask once a second, or as often as down-after says.
 
-export const downAfter: Rule = (facts) => {
+export const downAfterTooShort: FindingRule = (facts) => {
   const { deployment, 'down-after-milliseconds': longest } = facts.model.config;
   const ms = facts.model.topology.watched?.differing?.downAfterMs[0] ?? longest;
   if (deployment !== 'sentinel' || ms >= shortestDownAfterMs) return [];

@@ -3,12 +3,12 @@
 // Source: src/engine/SPEC.md (F, S), and cluster.c 7.0.15.
 import type { Finding } from './types';
 import type { Server } from '../read/topology';
-import { useOf, takingBack } from './replicas';
-import { heirsOf, meet, namesOf, toCluster } from './rules';
-import type { RuleFacts, Rule } from './rules';
+import { remedyForUnusedServer, takeBackFlag } from './replicas';
+import { runningReplicasOf, meetCommands, namesOf, clusterCliCommand } from './rules';
+import type { RuleFacts, FindingRule } from './rules';
 
 /** Returns the servers of the pasted output that the model has left out. */
-const straysOf = ({ model, reported }: RuleFacts): readonly Server[] =>
+const ignoredServersOf = ({ model, reported }: RuleFacts): readonly Server[] =>
   model.ignored.flatMap(({ what, name }) => (what === 'server' && reported.get(name)) || []);
 
 const isSuspect = (server?: Server): boolean => server?.state === 'fail?' || server?.state === 'unreachable';
@@ -24,7 +24,7 @@ const isUnconnected = ({ model, reported }: RuleFacts, name: string): boolean =>
  * Reports the servers that one node flags as down, or that redis-cli could not reach. A master that counts as
  * dead has its own finding.
  */
-export const suspected: Rule = (facts) => {
+export const suspectedServers: FindingRule = (facts) => {
   const { model, layout, reported, runs, isCluster } = facts;
   const servers = namesOf(isCluster ? model.config.servers : []).filter(
     (name) => isSuspect(reported.get(name)) && (runs(name) || !layout.serving.has(name)),
@@ -36,7 +36,7 @@ export const suspected: Rule = (facts) => {
   });
 };
 
-export const podsDown: Rule = ({ model }) => {
+export const podsDown: FindingRule = ({ model }) => {
   const servers = namesOf(model.topology.servers.filter(({ isPodDown }) => isPodDown));
   return servers.length === 0 ? [] : [{ type: 'podDown', severity: 'risk', servers, commands: [] }];
 };
@@ -45,16 +45,16 @@ export const podsDown: Rule = ({ model }) => {
  * Reports the dead replicas whose master has another running replica. If it has none, `noReplica` reports
  * that instead.
  */
-export const replicasDown: Rule = (facts) => {
+export const replicasDown: FindingRule = (facts) => {
   const { layout, reported, runs, isCluster } = facts;
   const replicas = [...layout.masterOf]
-    .filter(([name, master]) => !runs(name) && heirsOf(facts, master).length > 0)
+    .filter(([name, master]) => !runs(name) && runningReplicasOf(facts, master).length > 0)
     .map(([name]) => name)
     .filter((name) => !isCluster || !isSuspect(reported.get(name)));
   return replicas.length === 0 ? [] : [{ type: 'replicaDown', severity: 'hint', replicas, commands: [] }];
 };
 
-export const handshakes: Rule = ({ model }) => {
+export const handshakes: FindingRule = ({ model }) => {
   const servers = namesOf(model.topology.servers.filter(({ state }) => state === 'handshake'));
   return servers.length === 0 ? [] : [{ type: 'handshake', severity: 'hint', servers, commands: [] }];
 };
@@ -63,16 +63,16 @@ export const handshakes: Rule = ({ model }) => {
  * Reports the old node ids that the cluster still lists, with commands to forget them. Every node must forget
  * them within a minute, or gossip brings them back.
  */
-export const leftovers: Rule = (facts) =>
+export const leftoverIds: FindingRule = (facts) =>
   (['leftover', 'oldId'] as const).flatMap((type): readonly Finding[] => {
-    const strays = straysOf(facts).filter(
+    const strays = ignoredServersOf(facts).filter(
       ({ name, state }) =>
         state !== 'handshake' &&
         !isUnconnected(facts, name) &&
         (state === 'noaddr') === (type === 'leftover'),
     );
     const commands = strays.flatMap(({ id }) =>
-      id === null ? [] : toCluster(facts, 'call', 'CLUSTER', 'FORGET', id),
+      id === null ? [] : clusterCliCommand(facts, 'call', 'CLUSTER', 'FORGET', id),
     );
     const servers = strays.map(({ name, ip, port }) => (type === 'oldId' && ip ? `${ip}:${port}` : name));
     return strays.length === 0 ? [] : [{ type, severity: 'hint', servers: [...new Set(servers)], commands }];
@@ -83,7 +83,7 @@ const isTarget = ({ model }: RuleFacts, { name, importing }: Server): boolean =>
   importing.length > 0 ||
   model.topology.servers.some(({ migrating }) => migrating.some(({ other }) => other === name));
 
-export const emptyMasters: Rule = (facts) =>
+export const emptyMasters: FindingRule = (facts) =>
   namesOf(facts.isCluster ? facts.model.config.servers : []).flatMap((master): readonly Finding[] => {
     const server = facts.reported.get(master);
     if (server?.role !== 'master' || server.slots.length > 0 || facts.layout.serving.has(master)) return [];
@@ -91,10 +91,10 @@ export const emptyMasters: Rule = (facts) =>
     const isAlone = facts.model.topology.symptoms.some(
       ({ kind, name }) => kind === 'loneNode' && name === master,
     );
-    const use = useOf(facts, master);
-    const commands = [...(isAlone && !use.awaitsUpgrade ? meet(facts, master) : []), ...use.commands];
+    const use = remedyForUnusedServer(facts, master);
+    const commands = [...(isAlone && !use.awaitsUpgrade ? meetCommands(facts, master) : []), ...use.commands];
     const found = { master, runs: facts.runs(master), ...use, commands, ...(isAlone && { isAlone }) };
     return [
-      { type: 'emptyMaster', severity: 'hint', ...found, ...takingBack(facts, found.runs ? [] : [master]) },
+      { type: 'emptyMaster', severity: 'hint', ...found, ...takeBackFlag(facts, found.runs ? [] : [master]) },
     ];
   });

@@ -1,8 +1,8 @@
 // The finding rules about redis.conf: settings that turn a small fault into a large one. Only values that
 // were reported or that the user entered are judged.
 // Source: redis.conf and cluster.c of 7.0.15.
-import { configure } from './rules';
-import type { RuleFacts, Rule } from './rules';
+import { configSetCommands } from './rules';
+import type { RuleFacts, FindingRule } from './rules';
 import type { Server } from '../read/topology';
 
 /**
@@ -27,12 +27,12 @@ const valuesOf = (facts: RuleFacts, name: string): readonly string[] =>
     ? facts.model.topology.servers.flatMap((server) => settingOf(facts, server, name) ?? [])
     : [];
 
-function leastOf(facts: RuleFacts, name: string): number | null {
+function minSettingOf(facts: RuleFacts, name: string): number | null {
   const numbers = valuesOf(facts, name).filter((text) => /^\d+$/.test(text));
   return numbers.length > 0 ? Math.min(...numbers.map(Number)) : null;
 }
 
-export const noPersistence: Rule = (facts) => {
+export const noPersistence: FindingRule = (facts) => {
   const { topology, assumptions } = facts.model;
   const keepsNothing = (server: Pick<Server, 'settings'>): boolean =>
     settingOf(facts, server, 'appendonly') !== 'yes' && settingOf(facts, server, 'save') === '';
@@ -41,11 +41,16 @@ export const noPersistence: Rule = (facts) => {
   if (!isAnswered && bare.length === 0) return [];
   const some = bare.length > 0 && bare.length < topology.servers.length && { servers: bare };
   return [
-    { type: 'noPersistence', severity: 'risk', ...some, commands: configure(facts, 'appendonly', 'yes') },
+    {
+      type: 'noPersistence',
+      severity: 'risk',
+      ...some,
+      commands: configSetCommands(facts, 'appendonly', 'yes'),
+    },
   ];
 };
 
-export const eviction: Rule = (facts) => {
+export const eviction: FindingRule = (facts) => {
   const { topology, refusing } = facts.model;
   const policy = topology.servers
     .filter((server) => (settingOf(facts, server, 'maxmemory') ?? '0') !== '0')
@@ -55,15 +60,20 @@ export const eviction: Rule = (facts) => {
   return [{ type: 'eviction', severity: 'hint', policy, commands: [] }];
 };
 
-const shortestTimeoutMs = 1000; // A slow command, a fork or a pause of the machine easily takes that long.
-const defaultTimeoutMs = 15_000;
+const MIN_TIMEOUT_MS = 1000; // A slow command, a fork or a pause of the machine easily takes that long.
+const DEFAULT_TIMEOUT_MS = 15_000;
 
-export const nodeTimeout: Rule = (facts) => {
+export const nodeTimeout: FindingRule = (facts) => {
   const name = 'cluster-node-timeout';
-  const ms = leastOf(facts, name);
-  if (ms === null || ms >= shortestTimeoutMs) return [];
+  const ms = minSettingOf(facts, name);
+  if (ms === null || ms >= MIN_TIMEOUT_MS) return [];
   return [
-    { type: 'nodeTimeout', severity: 'risk', ms, commands: configure(facts, name, String(defaultTimeoutMs)) },
+    {
+      type: 'nodeTimeout',
+      severity: 'risk',
+      ms,
+      commands: configSetCommands(facts, name, String(DEFAULT_TIMEOUT_MS)),
+    },
   ];
 };
 
@@ -72,23 +82,23 @@ export const nodeTimeout: Rule = (facts) => {
  * votes about 1.5 node timeouts after its master's death, and again four node timeouts later. Its data must
  * still count as recent then. Redis does not count one node timeout of its age.
  */
-export const validityFactor: Rule = (facts) => {
+export const validityFactor: FindingRule = (facts) => {
   const name = 'cluster-replica-validity-factor';
-  const factor = leastOf(facts, name);
+  const factor = minSettingOf(facts, name);
   if (factor === null) return [];
   const timeoutMs = facts.model.config['cluster-node-timeout'];
-  const pingMs = 1000 * (leastOf(facts, 'repl-ping-replica-period') ?? 10);
+  const pingMs = 1000 * (minSettingOf(facts, 'repl-ping-replica-period') ?? 10);
   const ageMs = factor === 0 ? null : pingMs + (factor + 1) * timeoutMs;
   if (ageMs !== null && ageMs >= 6 * timeoutMs) return [];
-  const commands = configure(facts, name, '10');
+  const commands = configSetCommands(facts, name, '10');
   return [{ type: 'validityFactor', severity: ageMs === null ? 'hint' : 'risk', factor, ageMs, commands }];
 };
 
 const hintIfYes =
-  (type: 'fullCoverage' | 'readsWhenDown', name: string): Rule =>
+  (type: 'fullCoverage' | 'readsWhenDown', name: string): FindingRule =>
   (facts) =>
     valuesOf(facts, name).includes('yes')
-      ? [{ type, severity: 'hint', commands: configure(facts, name, 'no') }]
+      ? [{ type, severity: 'hint', commands: configSetCommands(facts, name, 'no') }]
       : [];
 
 export const fullCoverage = hintIfYes('fullCoverage', 'cluster-require-full-coverage');

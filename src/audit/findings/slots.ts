@@ -1,13 +1,13 @@
 // The finding rules about the slots of a cluster: each must have exactly one owner that serves it.
 // Source: src/engine/SPEC.md (E, S, M), and `--cluster fix` of redis-cli 7.0.15, tried on real clusters.
 import { mayHaveOwners } from '../verdict/assumptions';
-import { strandedIn } from '../verdict/keyHolders';
+import { strandedReplicasIn } from '../verdict/keyHolders';
 import type { Finding } from './types';
-import type { Range, Server } from '../read/topology';
-import { SLOTS } from '../read/cluster/slotOwners';
-import { rivalsIn } from './masters';
-import { namesOf, toCluster } from './rules';
-import type { RuleFacts, Rule } from './rules';
+import type { SlotRange, Server } from '../read/topology';
+import { SLOT_COUNT } from '../read/cluster/slotOwners';
+import { rivalMastersIn } from './masters';
+import { namesOf, clusterCliCommand } from './rules';
+import type { RuleFacts, FindingRule } from './rules';
 
 interface Claim<Master> {
   readonly master: Master;
@@ -23,17 +23,17 @@ const claimsOf = <Master extends Pick<Server, 'slots'>>(
     .flatMap((master) => master.slots.map(([first, last]) => ({ master, first, last })))
     .toSorted((a, b) => a.first - b.first);
 
-export const unownedSlots: Rule = (facts) => {
+export const unownedSlots: FindingRule = (facts) => {
   if (facts.layout.unowned === 0) return [];
-  const slots: Range[] = [];
+  const slots: SlotRange[] = [];
   let next = 0;
   for (const { first, last } of claimsOf([...facts.layout.serving.values()])) {
     if (first > next) slots.push([next, first - 1]);
     next = Math.max(next, last + 1);
   }
-  if (next < SLOTS) slots.push([next, SLOTS - 1]);
-  const found = byRedisCli(facts);
-  const stranded = strandedIn(facts.model);
+  if (next < SLOT_COUNT) slots.push([next, SLOT_COUNT - 1]);
+  const found = clusterFixCommand(facts);
+  const stranded = strandedReplicasIn(facts.model);
   if (stranded.length > 0)
     return [{ type: 'unownedSlots', severity: 'down', slots, ...found, stranded, commands: [] }];
   const commands = mayHaveOwners(facts.model) ? [] : found.commands;
@@ -47,23 +47,25 @@ export const unownedSlots: Rule = (facts) => {
  * Returns the unreachable masters, and the `redis-cli --cluster fix` command if there are none. That command
  * works only while it reaches every master, even those without slots.
  */
-export function byRedisCli(facts: RuleFacts): Pick<Finding<'unownedSlots'>, 'unreachable' | 'commands'> {
+export function clusterFixCommand(
+  facts: RuleFacts,
+): Pick<Finding<'unownedSlots'>, 'unreachable' | 'commands'> {
   const { topology } = facts.model;
   const isAway = ({ name, role, state }: Server): boolean =>
     role === 'master' &&
     state !== 'handshake' &&
     (!facts.runs(name) || state === 'noaddr' || state === 'fail');
   const unreachable = namesOf(topology.servers.filter(isAway));
-  return { unreachable, commands: unreachable.length === 0 ? toCluster(facts, 'fix') : [] };
+  return { unreachable, commands: unreachable.length === 0 ? clusterCliCommand(facts, 'fix') : [] };
 }
 
 /**
  * Reports each pair of running masters that claim the same slots. It gives no command: they settle that as
  * soon as they can reach each other.
  */
-export const twoOwners: Rule = (facts) => {
-  const pairs = new Map<string, { masters: readonly [Server, Server]; slots: Range[] }>();
-  const claims = claimsOf(rivalsIn(facts).flatMap((name) => facts.reported.get(name) ?? []));
+export const twoOwners: FindingRule = (facts) => {
+  const pairs = new Map<string, { masters: readonly [Server, Server]; slots: SlotRange[] }>();
+  const claims = claimsOf(rivalMastersIn(facts).flatMap((name) => facts.reported.get(name) ?? []));
   for (const [index, { master, last }] of claims.entries()) {
     for (let at = index + 1; at < claims.length; at++) {
       const other = claims[at];

@@ -1,12 +1,12 @@
 // The types of findings: each thing that can be wrong with a deployment, with its servers, slots and numbers,
 // and the commands that fix it.
 // Boundary: types only. The rules are in the other files here, and the texts in audit/texts.
-import type { Obstacle } from '../verdict/copying';
-import type { Recovery, ReplicaFiles, SentinelsTold } from '../verdict/recoveryData';
+import type { SyncObstacle } from '../verdict/copying';
+import type { Recovery, ReplicaFiles, KnownSentinelVersions } from '../verdict/recoveryData';
 import type { Cli, CommandStep } from '../verdict/step';
-import type { Migration } from '../read/parsers/migration';
+import type { SlotMigration } from '../read/parsers/migration';
 import type { Symptom } from '../read/symptomTypes';
-import type { Abstention, ManagedService, Names, Range, Refusal } from '../read/topology';
+import type { Abstention, ManagedService, Names, SlotRange, WriteRefusal } from '../read/topology';
 
 export type { Cli, CommandStep };
 
@@ -20,13 +20,20 @@ export type Severity = 'down' | 'risk' | 'hint';
  * Why a failed master has not been replaced. With `suspected` and `soon`, a replica should still take over by
  * itself. With `managed`, the provider replaces it.
  */
-export type Stuck = 'noReplica' | 'noMajority' | 'forbidden' | 'oldData' | 'suspected' | 'soon' | 'managed';
+export type StuckReason =
+  | 'noReplica'
+  | 'noMajority'
+  | 'forbidden'
+  | 'oldData'
+  | 'suspected'
+  | 'soon'
+  | 'managed';
 
 /** Why a replica protects no slots: its master is unknown, has no slots, or is a replica itself. */
-export type Unfit = 'noMaster' | 'noSlots' | 'ofReplica';
+export type UnfitReason = 'noMaster' | 'noSlots' | 'ofReplica';
 
 /** Replicas that cannot be promoted, and those of their `masters` that have no other replica that can. */
-interface Barred {
+interface BarredReplicas {
   readonly replicas: Names;
   readonly masters: Names;
 }
@@ -40,7 +47,7 @@ export interface WholeShards {
  * A host or zone (`place`) with too many masters. Without it, `left` masters remain, and an election needs
  * `needed`.
  */
-export interface Majority {
+export interface MajorityInOnePlace {
   readonly place: string;
   readonly masters: Names;
   readonly left: number;
@@ -56,9 +63,9 @@ export interface FindingData {
   readonly failedMaster: {
     readonly master: string;
     /** The master's slots. The list is empty if the pasted output does not show them. */
-    readonly slots: readonly Range[];
+    readonly slots: readonly SlotRange[];
     readonly replicas: Names;
-    readonly why: Stuck;
+    readonly why: StuckReason;
     readonly recovery?: Recovery | null;
     readonly files?: ReplicaFiles;
     /** The master's possible addresses, if it is known only by its id. */
@@ -69,7 +76,7 @@ export interface FindingData {
   /** Other nodes still assign the slots to a node id that no process has any more. */
   readonly lostAddress: {
     readonly master: string;
-    readonly slots: readonly Range[];
+    readonly slots: readonly SlotRange[];
     readonly replicas: Names;
     readonly mayBeEmpty?: true;
     /** The servers that run outside the cluster with keys of these slots. Set if no replica runs. */
@@ -86,7 +93,7 @@ export interface FindingData {
    * those that do not.
    */
   readonly unownedSlots: {
-    readonly slots: readonly Range[];
+    readonly slots: readonly SlotRange[];
     readonly unreachable: Names;
     /** Running replicas of a forgotten master, which may have the keys. */
     readonly stranded?: Names;
@@ -98,7 +105,7 @@ export interface FindingData {
    * are equal.
    */
   readonly twoOwners: {
-    readonly slots: readonly Range[];
+    readonly slots: readonly SlotRange[];
     readonly masters: readonly [string, string];
     readonly loser: string | null;
   };
@@ -107,7 +114,7 @@ export interface FindingData {
    * its address.
    */
   readonly openSlots: {
-    readonly slots: readonly Range[];
+    readonly slots: readonly SlotRange[];
     readonly from: string;
     readonly to: string;
     readonly gone: boolean;
@@ -141,7 +148,7 @@ export interface FindingData {
     readonly newOwner?: { readonly name: string; readonly id: string };
   };
   /** An atomic slot migration. `isSourceTooOld` is set if the source's version does not support it. */
-  readonly slotMigration: Migration & { readonly isSourceTooOld?: true };
+  readonly slotMigration: SlotMigration & { readonly isSourceTooOld?: true };
 
   // Masters and replicas.
   /**
@@ -192,14 +199,18 @@ export interface FindingData {
      */
     readonly mayTakeBack?: true;
   };
-  readonly unfitReplica: { readonly replica: string; readonly master: string | null; readonly why: Unfit };
-  readonly noFailover: Barred;
-  readonly priorityZero: Barred;
+  readonly unfitReplica: {
+    readonly replica: string;
+    readonly master: string | null;
+    readonly why: UnfitReason;
+  };
+  readonly noFailover: BarredReplicas;
+  readonly priorityZero: BarredReplicas;
   /**
    * Replicas that are out of sync. `heirs` are those that the sentinels would still promote now. `areOlder`
    * is set if they may be unable to read their masters' snapshots.
    */
-  readonly unsynced: Barred & {
+  readonly unsynced: BarredReplicas & {
     readonly heirs?: Names;
     readonly areOlder?: true;
     readonly isCluster?: boolean;
@@ -218,10 +229,14 @@ export interface FindingData {
   readonly cannotCopy: {
     readonly servers: Names;
     readonly masters: Names;
-    readonly why: Exclude<Obstacle, 'memory' | 'unknownVersion'>;
+    readonly why: Exclude<SyncObstacle, 'memory' | 'unknownVersion'>;
   };
   readonly outOfMemory: { readonly servers: Names; readonly areMasters: boolean };
-  readonly refusesWrites: { readonly servers: Names; readonly cause: Refusal; readonly areMasters: boolean };
+  readonly refusesWrites: {
+    readonly servers: Names;
+    readonly cause: WriteRefusal;
+    readonly areMasters: boolean;
+  };
   /** This finding and the next match the verdicts of the same names. */
   readonly reportedDown: { readonly symptom: Symptom };
   readonly unexplained: { readonly symptom: Symptom };
@@ -230,8 +245,8 @@ export interface FindingData {
   // Hosts and zones.
   readonly sameHost: WholeShards;
   readonly sameZone: WholeShards;
-  readonly hostMajority: Majority;
-  readonly zoneMajority: Majority;
+  readonly hostMajority: MajorityInOnePlace;
+  readonly zoneMajority: MajorityInOnePlace;
   /** A host or zone without which the shards of `masters` have fewer than `needed` replicas. */
   readonly replicasTogether: {
     readonly of: 'host' | 'zone';
@@ -361,7 +376,7 @@ export type Finding<Type extends FindingType = FindingType> = {
     /** The client program that the finding's texts name, if it is not redis-cli. */
     readonly cli?: Cli;
     /** How many sentinels have reported their version. It is set only for a dead master, if any has. */
-    readonly sentinelsTold?: SentinelsTold;
+    readonly sentinelsTold?: KnownSentinelVersions;
     /**
      * The check that a promotion needs first. The commands then only query, and the promotion depends on the
      * answers.
@@ -370,4 +385,4 @@ export type Finding<Type extends FindingType = FindingType> = {
   } & FindingData[T];
 }[Type];
 
-export type LostMaster = Finding<'failedMaster' | 'lostAddress' | 'masterDown'>;
+export type LostMasterFinding = Finding<'failedMaster' | 'lostAddress' | 'masterDown'>;

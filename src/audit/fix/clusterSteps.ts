@@ -2,9 +2,9 @@
 // Source: CLUSTER REPLICATE and CLUSTER FAILOVER of 7.0.15; SPEC R17, S24.
 // Boundary: the caller chooses both layouts.
 import type { Model } from '../verdict/model';
-import { allowStep } from './commands';
+import { allowPromotionStep } from './commands';
 import type { FixStep } from './fix';
-import { harmOf, move, promote, WRITES_STOP } from './shards';
+import { riskOfLosing, moveReplica, promoteReplica, WRITES_STOP_RISK } from './shards';
 import type { FixDraft, DraftNode, DraftShard } from './shards';
 import { mastersByDomain } from './spreadMasters';
 import type { Failover } from './spreadMasters';
@@ -25,7 +25,7 @@ export function clusterSteps(
   goal: readonly DraftShard[],
 ): readonly FixStep[] | null {
   const ids = new Map(model.topology.servers.map(({ name, id }) => [name, id]));
-  const steps: FixStep[] = goal.flatMap(toAllow).map(({ name }) => allowStep(model, name));
+  const steps: FixStep[] = goal.flatMap(replicasToAllow).map(({ name }) => allowPromotionStep(model, name));
   const failovers = new Map(
     draft.shards.flatMap((shard, index) => {
       const next = goal[index]?.master;
@@ -43,7 +43,7 @@ export function clusterSteps(
     if (next) {
       const { node, to } = next;
       const from: DraftShard | null = next.from;
-      move(draft, node, from, to);
+      moveReplica(draft, node, from, to);
       moves.delete(next);
       orphan = from?.replicas.length === 0 ? from : null;
       const { name: master } = to.master;
@@ -60,7 +60,7 @@ export function clusterSteps(
       master: shard.master.name,
       argv: ['CLUSTER', 'FAILOVER'],
     });
-    promote(shard, replica);
+    promoteReplica(shard, replica);
     failovers.delete(shard);
   }
   return steps;
@@ -70,7 +70,7 @@ export function clusterSteps(
  * Returns the replica that must be allowed to take over, if none outside the master's domain is. The list has
  * at most one.
  */
-function toAllow({ master, replicas }: DraftShard): readonly DraftNode[] {
+function replicasToAllow({ master, replicas }: DraftShard): readonly DraftNode[] {
   for (const domain of master.domains.toReversed()) {
     const outside = replicas.filter(({ domains }) => !domains.includes(domain));
     if (outside.length > 0) return outside.some(({ canTakeOver }) => canTakeOver) ? [] : outside.slice(0, 1);
@@ -118,10 +118,10 @@ function nextMove(draft: FixDraft, moves: ReadonlySet<Move>, to: DraftShard | nu
   const ready = [...moves].filter((one) => one.node !== one.from?.master);
   const refilled = new Set(ready.map((one) => one.to));
   let found: Move | undefined;
-  let least = WRITES_STOP / 2;
+  let least = WRITES_STOP_RISK / 2;
   for (const one of to ? ready.filter((each) => each.to === to) : ready) {
     const isLeftAlone = one.from?.replicas.length === 1 && !refilled.has(one.from);
-    const harm = harmOf(draft, one.from, one.node) + (isLeftAlone ? WRITES_STOP / 4 : 0);
+    const harm = riskOfLosing(draft, one.from, one.node) + (isLeftAlone ? WRITES_STOP_RISK / 4 : 0);
     if (harm <= 0) return one;
     if (harm < least) [found, least] = [one, harm];
   }

@@ -4,12 +4,12 @@
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
 import type { Server } from '../read';
-import { namesIn } from '../verdict/assumptions';
+import { splitNames } from '../verdict/assumptions';
 import type { Model } from '../verdict/model';
 import type { FixStep } from './fix';
 
 /** Returns the CONFIG SET step that allows the replica `on` to be promoted. */
-export function allowStep({ config }: Model, on: string): FixStep {
+export function allowPromotionStep({ config }: Model, on: string): FixStep {
   const setting =
     config.deployment === 'cluster' ? ['cluster-replica-no-failover', 'no'] : ['replica-priority', '100'];
   return { type: 'allow', on, argv: ['CONFIG', 'SET', ...setting] };
@@ -42,7 +42,7 @@ export function applySteps(model: Model, steps: readonly FixStep[]): Model {
       change(to, { master: null, slots, ...(step.type === 'failover' && { epoch: ++epoch }) });
     }
   }
-  const ordered = inOrder([...servers.values()], model);
+  const ordered = inModelOrder([...servers.values()], model);
   const watched = topology.watched && {
     ...topology.watched,
     master: ordered[0]?.name ?? null,
@@ -55,7 +55,7 @@ export function applySteps(model: Model, steps: readonly FixStep[]): Model {
     if (master === (before.get(server.name)?.master ?? null)) return set;
     return { ...set, role: master === null ? 'master' : 'replica', master, slots, epoch: own };
   });
-  const barred = namesIn(answers['no-failover'] ?? '').filter((name) => !settings.has(name));
+  const barred = splitNames(answers['no-failover'] ?? '').filter((name) => !settings.has(name));
   return {
     ...model,
     quorums: quorum ? new Map() : model.quorums,
@@ -69,7 +69,7 @@ export function applySteps(model: Model, steps: readonly FixStep[]): Model {
  * Sorts servers as every model does: masters by their slots, then their replicas in the same order, then
  * sentinels.
  */
-function inOrder(servers: readonly PlacedServer[], { config }: Model): readonly PlacedServer[] {
+function inModelOrder(servers: readonly PlacedServer[], { config }: Model): readonly PlacedServer[] {
   const followed = new Set(servers.map(({ master }) => master));
   const rankOf = ({ name, slots }: PlacedServer): number =>
     config.deployment === 'cluster'

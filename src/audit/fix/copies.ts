@@ -1,11 +1,11 @@
 // Works out which replicas start to sync from a new master after each step of a fix, and which of these syncs
 // would fail.
 // Boundary: copying.ts knows the obstacles.
-import { isAboutVersion, obstaclesOf } from '../verdict/copying';
+import { isVersionObstacle, syncObstaclesOf } from '../verdict/copying';
 import type { Model } from '../verdict/model';
-import type { FixStep, Missing } from './fix';
+import type { FixStep, FixShortage } from './fix';
 
-export interface Copy {
+export interface Resync {
   readonly replica: string;
   readonly master: string;
   /** The replica's master before the step, or null if it was a master. */
@@ -16,9 +16,12 @@ export interface Copy {
  * Returns, for each step, the replicas that get a new master. A failover makes the old master and its other
  * running replicas sync from the new one.
  */
-export function copiesOf({ config, dead }: Model, steps: readonly FixStep[]): readonly (readonly Copy[])[] {
+export function resyncsOf(
+  { config, dead }: Model,
+  steps: readonly FixStep[],
+): readonly (readonly Resync[])[] {
   const masters = new Map(config.servers.map(({ name, master }) => [name, master]));
-  const follow = (replica: string, master: string): Copy => {
+  const follow = (replica: string, master: string): Resync => {
     const before = masters.get(replica) ?? null;
     masters.set(replica, master);
     return { replica, master, before };
@@ -34,15 +37,15 @@ export function copiesOf({ config, dead }: Model, steps: readonly FixStep[]): re
   });
 }
 
-export function failingCopies(model: Model, steps: readonly FixStep[]): readonly Missing[] {
+export function failingResyncs(model: Model, steps: readonly FixStep[]): readonly FixShortage[] {
   const servers = new Map(model.topology.servers.map((server) => [server.name, server]));
-  return copiesOf(model, steps)
+  return resyncsOf(model, steps)
     .flat()
     .flatMap(({ replica, master }) => {
       const copy = servers.get(replica);
       const source = servers.get(master);
-      const obstacles = copy && source ? obstaclesOf(model, copy, source) : [];
-      return obstacles.map((why): Missing => ({ type: 'copy', replica, master, why }));
+      const obstacles = copy && source ? syncObstaclesOf(model, copy, source) : [];
+      return obstacles.map((why): FixShortage => ({ type: 'copy', replica, master, why }));
     });
 }
 
@@ -50,14 +53,14 @@ export function failingCopies(model: Model, steps: readonly FixStep[]): readonly
  * Returns the replicas that the steps promote, or allow to be promoted, although they may be unable to read
  * their master's snapshots.
  */
-export function olderHeirs(model: Model, steps: readonly FixStep[]): readonly Missing[] {
+export function olderPromotedReplicas(model: Model, steps: readonly FixStep[]): readonly FixShortage[] {
   const servers = new Map(model.topology.servers.map((server) => [server.name, server]));
-  return steps.flatMap((step): readonly Missing[] => {
+  return steps.flatMap((step): readonly FixShortage[] => {
     if (step.type !== 'failover' && step.type !== 'sentinelFailover' && step.type !== 'allow') return [];
     const heir = servers.get(step.type === 'sentinelFailover' ? step.to : step.on);
     const master = servers.get((step.type === 'allow' ? heir?.master : step.master) ?? '');
     if (!heir || !master) return [];
-    const why = obstaclesOf(model, heir, master).find(isAboutVersion);
+    const why = syncObstaclesOf(model, heir, master).find(isVersionObstacle);
     return why ? [{ type: 'olderHeir', heir: heir.name, master: master.name, why }] : [];
   });
 }

@@ -2,8 +2,8 @@
 // Boundary: judge.ts judges each loss.
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
-import { judge, stops } from '../verdict/judge';
-import { layoutOf } from '../verdict/layout';
+import { judgeLoss, isFatalRuling } from '../verdict/judge';
+import { deploymentLayoutOf } from '../verdict/layout';
 import type { DeploymentState } from '../verdict/model';
 import type { Domain } from './fix';
 
@@ -14,7 +14,7 @@ export interface FailureDomain extends Domain {
   readonly names: readonly string[];
 }
 
-export interface Domains {
+export interface FailureDomains {
   /** All domains: servers, then hosts, then zones. */
   readonly all: readonly FailureDomain[];
   /** The domains that contain each running process, by its name, the smallest first. */
@@ -31,7 +31,7 @@ const nameIn = {
  * Returns the failure domains of all running processes. A host with one process is left out, since its loss
  * equals that of the process.
  */
-export function failureDomains({ config, dead }: DeploymentState): Domains {
+export function failureDomains({ config, dead }: DeploymentState): FailureDomains {
   const gone = new Set(dead);
   const running = config.servers.filter(({ name }) => !gone.has(name));
   const all: FailureDomain[] = [];
@@ -46,13 +46,16 @@ export function failureDomains({ config, dead }: DeploymentState): Domains {
   return { all, around };
 }
 
-export function fatalDomains(deployment: DeploymentState, { all }: Domains): ReadonlySet<FailureDomain> {
-  const layout = layoutOf(deployment);
-  return new Set(all.filter(({ names }) => stops(judge(layout, names))));
+export function fatalDomains(
+  deployment: DeploymentState,
+  { all }: FailureDomains,
+): ReadonlySet<FailureDomain> {
+  const layout = deploymentLayoutOf(deployment);
+  return new Set(all.filter(({ names }) => isFatalRuling(judgeLoss(layout, names))));
 }
 
 /** Returns the hosts and zones among these domains, for use in a sentence. Single servers are dropped. */
-export const placesIn = (domains: readonly Domain[]): readonly Domain[] =>
+export const hostsAndZonesIn = (domains: readonly Domain[]): readonly Domain[] =>
   domains.filter(({ of }) => of !== 'server').map(({ of, name }) => ({ of, name }));
 
 export function groupBy<Item, Key>(items: Iterable<Item>, keyOf: (item: Item) => Key): Map<Key, Item[]> {

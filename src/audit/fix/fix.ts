@@ -2,7 +2,7 @@
 // supply.
 // Boundary: types only. The texts are in audit/texts, and the shell script in script/.
 import type { CommandStep } from '../verdict/step';
-import type { Obstacle } from '../verdict/copying';
+import type { SyncObstacle } from '../verdict/copying';
 import type { Loss } from '../verdict/losses';
 import type { Model } from '../verdict/model';
 import type { Names } from '../read/topology';
@@ -38,7 +38,7 @@ export interface Fix {
   /** The losses of one server, host or zone that stop `after`. Empty while it is down or managed. */
   readonly fatal: readonly Loss[];
   /** What is missing to survive the losses in `fatal`. One new server may cover two of these entries. */
-  readonly missing: readonly Missing[];
+  readonly missing: readonly FixShortage[];
 }
 
 /**
@@ -70,7 +70,7 @@ export interface Domain {
 }
 
 /** Something that a deployment lacks, or that blocks a plan, and that the fix's commands cannot supply. */
-export type Missing =
+export type FixShortage =
   /**
    * More replicas are needed. `masters` is empty if any master can have them, and `outside` is empty if any
    * other host will do.
@@ -96,7 +96,7 @@ export type Missing =
       readonly masters: number;
     }
   /** The plan needs a sync of `replica` from `master`, which would fail. */
-  | { readonly type: 'copy'; readonly replica: string; readonly master: string; readonly why: Obstacle }
+  | { readonly type: 'copy'; readonly replica: string; readonly master: string; readonly why: SyncObstacle }
   /** The plan would hand the shard of `master` back to an older version. */
   | {
       readonly type: 'olderHeir';

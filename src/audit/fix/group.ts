@@ -4,29 +4,29 @@
 // Boundary: planFix.ts chooses a plan.
 import type { PlacedServer } from '../../engine/servers';
 import { canTakeOver, directiveOf, minReplicasOf } from '../verdict/layout';
-import type { Layout } from '../verdict/layout';
+import type { DeploymentLayout } from '../verdict/layout';
 import { sentinelAddress, sentinelName } from '../verdict/members';
 import type { Model } from '../verdict/model';
-import { failoverUnderWay } from '../verdict/symptoms';
-import { allowStep } from './commands';
-import { groupBy, placesIn } from './domains';
-import type { Domains, FailureDomain } from './domains';
-import type { FixStep, Missing } from './fix';
-import { unusableIn } from './shards';
+import { failoverInProgressSymptom } from '../verdict/symptoms';
+import { allowPromotionStep } from './commands';
+import { groupBy, hostsAndZonesIn } from './domains';
+import type { FailureDomains, FailureDomain } from './domains';
+import type { FixStep, FixShortage } from './fix';
+import { unusableServersIn } from './shards';
 
-const FEWEST_SENTINELS = 3;
-const USUAL_PRIORITY = 100;
+const MIN_SENTINELS = 3;
+const DEFAULT_PRIORITY = 100;
 /**
  * How many servers are tried as the master. Each is judged several times, and among this many places one will
  * do.
  */
-const MOST_CANDIDATES = 12;
+const MAX_CANDIDATES = 12;
 
 export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
 
 /** Returns the servers that a plan can use, with the master first. */
-function usableIn(layout: Layout): readonly PlacedServer[] {
-  const unusable = unusableIn(layout);
+function usableIn(layout: DeploymentLayout): readonly PlacedServer[] {
+  const unusable = unusableServersIn(layout);
   return [...layout.serving.values()]
     .flatMap((master) => [master, ...(layout.replicas.get(master.name) ?? [])])
     .filter(({ name }) => !unusable.has(name));
@@ -36,10 +36,10 @@ function usableIn(layout: Layout): readonly PlacedServer[] {
  * Returns the candidate plans: each possible master, with and without lowering the quorum, and with and
  * without allowing a barred replica.
  */
-export function groupPlans(
+export function sentinelPlans(
   model: Model,
-  layout: Layout,
-  { around }: Domains,
+  layout: DeploymentLayout,
+  { around }: FailureDomains,
 ): readonly (readonly FixStep[])[] {
   const { config, voters, dead } = layout;
   const need = Math.max(layout.need, ...layout.quorums.values());
@@ -68,14 +68,14 @@ export function groupPlans(
     ),
   ];
   // Do not plan a second failover while one is in progress.
-  const isBusy = model.topology.watched?.isReconfiguring || failoverUnderWay(model.topology);
-  return kinds.slice(0, isBusy ? 1 : MOST_CANDIDATES).flatMap((next) => {
+  const isBusy = model.topology.watched?.isReconfiguring || failoverInProgressSymptom(model.topology);
+  return kinds.slice(0, isBusy ? 1 : MAX_CANDIDATES).flatMap((next) => {
     const argv = ['SENTINEL', 'FAILOVER', watched];
     const failover: readonly FixStep[] =
       next === master
         ? []
         : [
-            ...prefer(layout, next),
+            ...preferSteps(layout, next),
             {
               type: 'sentinelFailover',
               on: sentinel,
@@ -89,7 +89,11 @@ export function groupPlans(
     const heir = barred.find((one) => topOf(one) !== topOf(next)) ?? barred[0];
     // A barred replica is allowed only after the failover, so that the sentinels do not choose it.
     return [[], ...(need > quorum && quorum > 1 ? [[lower]] : [])].flatMap((first) =>
-      [[], ...(heir ? [[allowStep(model, heir.name)]] : [])].map((last) => [...first, ...failover, ...last]),
+      [[], ...(heir ? [[allowPromotionStep(model, heir.name)]] : [])].map((last) => [
+        ...first,
+        ...failover,
+        ...last,
+      ]),
     );
   });
 }
@@ -98,9 +102,9 @@ export function groupPlans(
  * Returns the replica-priority changes that make the sentinels promote `next`. SENTINEL FAILOVER names no
  * replica, so the priorities must leave one choice.
  */
-function prefer({ config, replicas, dead }: Layout, next: PlacedServer): readonly FixStep[] {
+function preferSteps({ config, replicas, dead }: DeploymentLayout, next: PlacedServer): readonly FixStep[] {
   const priorityOf = (server: PlacedServer): number =>
-    Number(directiveOf(server, config, 'replica-priority') ?? USUAL_PRIORITY);
+    Number(directiveOf(server, config, 'replica-priority') ?? DEFAULT_PRIORITY);
   const rivals = (replicas.get(next.master ?? '') ?? []).filter(
     (one) => one !== next && priorityOf(one) > 0 && !dead.includes(one.name),
   );
@@ -117,7 +121,7 @@ function prefer({ config, replicas, dead }: Layout, next: PlacedServer): readonl
   ];
 }
 
-function missingInGroup(layout: Layout, { around }: Domains): readonly Missing[] {
+function missingInGroup(layout: DeploymentLayout, { around }: FailureDomains): readonly FixShortage[] {
   const { config, voters, dead } = layout;
   const servers = usableIn(layout);
   const [master] = servers;
@@ -128,18 +132,20 @@ function missingInGroup(layout: Layout, { around }: Domains): readonly Missing[]
     .map((top) => ({ top, count: needed - servers.filter(({ name }) => isOutside(top, name)).length }))
     .filter(({ count }) => count > 0);
   const count = Math.max(0, ...lacks.map((lack) => lack.count));
-  const outside = placesIn(lacks.map(({ top }) => top));
-  const replicas: readonly Missing[] =
+  const outside = hostsAndZonesIn(lacks.map(({ top }) => top));
+  const replicas: readonly FixShortage[] =
     count > 0 ? [{ type: 'replica', count, masters: [master.name], outside }] : [];
   const home = around.get(master.name)?.slice(-1) ?? [];
   const left = [...voters].filter(
     (name) => !dead.includes(name) && home.every((top) => isOutside(top, name)),
   );
   // Each new sentinel votes, and also counts among all: left + n > (all + n) / 2.
-  const forMajority = voters.size === 0 ? FEWEST_SENTINELS : voters.size - 2 * left.length + 1;
+  const forMajority = voters.size === 0 ? MIN_SENTINELS : voters.size - 2 * left.length + 1;
   // No plan lowers a quorum to 1.
-  const more = Math.max(forMajority, voters.size === 1 && layout.need > 1 ? FEWEST_SENTINELS - 1 : 0);
-  return more > 0 ? [...replicas, { type: 'sentinel', count: more, outside: placesIn(home) }] : replicas;
+  const more = Math.max(forMajority, voters.size === 1 && layout.need > 1 ? MIN_SENTINELS - 1 : 0);
+  return more > 0
+    ? [...replicas, { type: 'sentinel', count: more, outside: hostsAndZonesIn(home) }]
+    : replicas;
 }
 
 /**
@@ -147,12 +153,15 @@ function missingInGroup(layout: Layout, { around }: Domains): readonly Missing[]
  * any that the master does not list now. And one or two sentinels that cannot see most others may be cut off
  * themselves, and would then form their own majority.
  */
-export function mayReset({ topology, dead, unsynced, abstaining }: Model, { voters }: Layout): boolean {
+export function canResetSentinels(
+  { topology, dead, unsynced, abstaining }: Model,
+  { voters }: DeploymentLayout,
+): boolean {
   const running = [...voters].filter((name) => !dead.includes(name)).length;
   return (
     topology.servers.every(({ name, state }) => state === 'ok' && !dead.includes(name)) &&
     unsynced.length + abstaining.length === 0 &&
-    running >= Math.min(majorityOf(voters.size), FEWEST_SENTINELS)
+    running >= Math.min(majorityOf(voters.size), MIN_SENTINELS)
   );
 }
 
@@ -160,13 +169,17 @@ export function mayReset({ topology, dead, unsynced, abstaining }: Model, { vote
  * Returns the replicas and sentinels that the deployment lacks. If enough sentinels run, it first proposes a
  * reset to forget the dead ones, which still count towards the majority.
  */
-export function missingAfterReset(model: Model, layout: Layout, domains: Domains): readonly Missing[] {
+export function missingOutsideCluster(
+  model: Model,
+  layout: DeploymentLayout,
+  domains: FailureDomains,
+): readonly FixShortage[] {
   const missing = missingInGroup(layout, domains);
   const names = layout.dead.filter((name) => layout.voters.has(name));
   const voters = new Set([...layout.voters].filter((name) => !names.includes(name)));
   const isWorthIt =
-    names.length > 0 && voters.size >= FEWEST_SENTINELS && missing.some(({ type }) => type === 'sentinel');
-  if (!isWorthIt || !mayReset(model, layout)) return missing;
+    names.length > 0 && voters.size >= MIN_SENTINELS && missing.some(({ type }) => type === 'sentinel');
+  if (!isWorthIt || !canResetSentinels(model, layout)) return missing;
   const watched = model.topology.watched?.name ?? '<name>';
   return [{ type: 'reset', names, watched }, ...missingInGroup({ ...layout, voters }, domains)];
 }

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { planFix } from '.';
-import { auditOf, stops } from '../verdict';
+import { auditOf, isFatalRuling } from '../verdict';
 import type { Model } from '../verdict';
 import { modelIn } from '../testdata/findingsIn';
 import { master, sixNodes, stepText, thirds } from '../testdata/findingsSample';
@@ -138,7 +138,7 @@ test('a spare server that the plan has used is not counted again', () => {
 test('whatever is damaged, a fix leaves alone what is dead or not in sync, adds no fatal loss, and says what is missing', () => {
   const fatalIn = (model: Model): readonly string[] =>
     auditOf(model)
-      .losses.filter(({ of, ruling }) => of !== 'pair' && stops(ruling))
+      .losses.filter(({ of, ruling }) => of !== 'pair' && isFatalRuling(ruling))
       .flatMap(({ cases }) => cases.map(({ names }) => names.toSorted().join()));
   const holds = (model: Model): void => {
     const { steps, after, fatal, missing } = planFix(model);

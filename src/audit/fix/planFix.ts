@@ -1,23 +1,23 @@
 // Plans a fix: a short list of commands after which no single server, host or zone stops a deployment. If
 // there is none, it says which servers are missing.
 // Boundary: cluster.ts and group.ts propose plans. The rules of judge.ts decide what each achieves.
-import { underWayIn } from '../read/parsers/migration';
+import { activeMigrationsIn } from '../read/parsers/migration';
 import { verdictOf } from '../verdict/audit';
 import { emptySuccessorsIn } from '../verdict/emptySuccessors';
-import { judge, stops } from '../verdict/judge';
-import { masterlessIn } from '../verdict/keyHolders';
-import { directiveOf, layoutOf, minReplicasOf } from '../verdict/layout';
-import type { Layout } from '../verdict/layout';
+import { judgeLoss, isFatalRuling } from '../verdict/judge';
+import { masterlessReplicasIn } from '../verdict/keyHolders';
+import { directiveOf, deploymentLayoutOf, minReplicasOf } from '../verdict/layout';
+import type { DeploymentLayout } from '../verdict/layout';
 import { singleLossesOf } from '../verdict/losses';
 import type { Model } from '../verdict/model';
 import { clusterPlans, missingInCluster } from './cluster';
 import { applySteps } from './commands';
-import { failingCopies, olderHeirs } from './copies';
+import { failingResyncs, olderPromotedReplicas } from './copies';
 import { failureDomains, fatalDomains } from './domains';
-import type { Domains, FailureDomain } from './domains';
-import type { Fix, FixStep, Missing } from './fix';
-import { groupPlans, missingAfterReset } from './group';
-import { unusableIn } from './shards';
+import type { FailureDomains, FailureDomain } from './domains';
+import type { Fix, FixStep, FixShortage } from './fix';
+import { sentinelPlans, missingOutsideCluster } from './group';
+import { unusableServersIn } from './shards';
 
 interface Plan {
   readonly steps: readonly FixStep[];
@@ -29,16 +29,16 @@ interface Plan {
  * The search budget, as servers times tries. A small cluster tries to save each fatal domain separately, and
  * a large one only a few.
  */
-const EFFORT = 2000;
+const SEARCH_BUDGET = 2000;
 
 export function planFix(model: Model): Fix {
-  const layout = layoutOf(model);
+  const layout = deploymentLayoutOf(model);
   const nothing = { steps: [], pausesMigration: false, after: model, fatal: [], missing: [] };
-  const { type } = verdictOf(model, judge(layout), []);
+  const { type } = verdictOf(model, judgeLoss(layout), []);
   if (model.topology.managed) return { ...nothing, outcome: 'managed' };
   if (type !== 'survives' && type !== 'fatal') return { ...nothing, outcome: 'down' };
   // A replica that would refuse writes as a master is already well placed, and only needs repair.
-  if (model.refusing.some(({ name }) => 'heirs' in judge(layout, [layout.masterOf.get(name) ?? name])))
+  if (model.refusing.some(({ name }) => 'heirs' in judgeLoss(layout, [layout.masterOf.get(name) ?? name])))
     return { ...nothing, outcome: 'down' };
   // More sentinels would not find each other either.
   if (model.topology.sentinels.some(({ abstains }) => abstains === 'alone'))
@@ -47,7 +47,7 @@ export function planFix(model: Model): Fix {
   const isOpen = model.topology.servers.some(
     ({ migrating, importing }) => migrating.length + importing.length > 0,
   );
-  if (isOpen || underWayIn(model.topology).length > 0)
+  if (isOpen || activeMigrationsIn(model.topology).length > 0)
     return { ...nothing, outcome: 'openSlot', fatal: fatalLosses(layout) };
   const domains = failureDomains(model);
   const today = { steps: [], after: model, fatal: fatalDomains(model, domains) };
@@ -62,7 +62,7 @@ export function planFix(model: Model): Fix {
     return { ...nothing, outcome: 'blocked', fatal: fatalLosses(layout), missing: failing };
   const done = { ...nothing, steps, after, pausesMigration: mayMigrate(model, steps) };
   if (fatal.size === 0) return { ...done, outcome: 'complete' };
-  const left = layoutOf(after);
+  const left = deploymentLayoutOf(after);
   return {
     ...done,
     outcome: steps.length > 0 ? 'partial' : 'impossible',
@@ -75,20 +75,20 @@ export function planFix(model: Model): Fix {
  * Returns what makes these steps unsafe: syncs that would fail, and failovers that would undo an upgrade or
  * lower min-replicas-to-write.
  */
-function obstaclesTo(model: Model, steps: readonly FixStep[]): readonly Missing[] {
+function obstaclesTo(model: Model, steps: readonly FixStep[]): readonly FixShortage[] {
   const needs = new Map(model.config.servers.map((one) => [one.name, minReplicasOf(one, model.config)]));
-  const weakening = steps.flatMap((step): readonly Missing[] => {
+  const weakening = steps.flatMap((step): readonly FixShortage[] => {
     if (step.type !== 'failover' && step.type !== 'sentinelFailover') return [];
     const heir = step.type === 'failover' ? step.on : step.to;
     const from = needs.get(step.master) ?? 0;
     const to = needs.get(heir) ?? 0;
     return to < from ? [{ type: 'minReplicas', heir, master: step.master, from, to }] : [];
   });
-  return [...failingCopies(model, steps), ...olderHeirs(model, steps), ...weakening];
+  return [...failingResyncs(model, steps), ...olderPromotedReplicas(model, steps), ...weakening];
 }
 
-const fatalLosses = (layout: Layout): Fix['fatal'] =>
-  singleLossesOf(layout).filter(({ ruling }) => stops(ruling));
+const fatalLosses = (layout: DeploymentLayout): Fix['fatal'] =>
+  singleLossesOf(layout).filter(({ ruling }) => isFatalRuling(ruling));
 
 /**
  * Returns the allowed plan that leaves the fewest fatal domains, and then has the fewest steps. A plan counts
@@ -96,8 +96,8 @@ const fatalLosses = (layout: Layout): Fix['fatal'] =>
  */
 function bestPlan(
   today: Plan,
-  layout: Layout,
-  domains: Domains,
+  layout: DeploymentLayout,
+  domains: FailureDomains,
   isAllowed: (steps: readonly FixStep[]) => boolean,
 ): Plan {
   const model = today.after;
@@ -111,7 +111,7 @@ function bestPlan(
     return fatal;
   };
   if (model.config.deployment !== 'cluster') {
-    groupPlans(model, layout, domains).forEach(consider);
+    sentinelPlans(model, layout, domains).forEach(consider);
     return best;
   }
   const tried = new Set<string>();
@@ -128,7 +128,7 @@ function bestPlan(
   giveUp(giveUp([]));
   giveUp([...today.fatal].filter(({ of }) => of === 'zone'));
   giveUp([...today.fatal].filter(({ of }) => of !== 'server'));
-  for (const saved of [...best.fatal].slice(0, EFFORT / model.config.servers.length))
+  for (const saved of [...best.fatal].slice(0, SEARCH_BUDGET / model.config.servers.length))
     giveUp([...best.fatal].filter((domain) => domain !== saved));
   giveUp([...best.fatal]);
   return best;
@@ -142,19 +142,19 @@ const mayMigrate = ({ config }: Model, steps: readonly FixStep[]): boolean =>
   steps.some(({ type }) => type === 'replicate') &&
   config.servers.some((server) => directiveOf(server, config, 'cluster-allow-replica-migration') !== 'no');
 
-function missingIn(model: Model, layout: Layout, domains: Domains): readonly Missing[] {
+function missingIn(model: Model, layout: DeploymentLayout, domains: FailureDomains): readonly FixShortage[] {
   const missing =
     model.config.deployment === 'cluster'
       ? missingInCluster(model, layout, domains)
-      : missingAfterReset(model, layout, domains);
+      : missingOutsideCluster(model, layout, domains);
   const lacksSentinels = missing.some(({ type }) => type === 'sentinel');
   const lacksServers = missing.some(({ type }) => type !== 'sentinel');
-  const masterless = lacksServers ? masterlessIn(model.topology) : [];
-  const unattached = [false, true].flatMap((areDown): readonly Missing[] => {
+  const masterless = lacksServers ? masterlessReplicasIn(model.topology) : [];
+  const unattached = [false, true].flatMap((areDown): readonly FixShortage[] => {
     const some = masterless.filter((name) => model.dead.includes(name) === areDown);
     return some.length > 0 ? [{ type: 'masterless', names: some, areDown }] : [];
   });
-  const names = [...unusableIn(layout)]
+  const names = [...unusableServersIn(layout)]
     .filter((name) => !masterless.includes(name))
     .filter((name) => (layout.voters.has(name) ? lacksSentinels : lacksServers));
   // While some sentinels do not vote, new ones would not vote either, for the same reason.

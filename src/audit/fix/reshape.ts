@@ -4,7 +4,7 @@
 // each domain.
 import { groupBy } from './domains';
 import type { FailureDomain } from './domains';
-import { move } from './shards';
+import { moveReplica } from './shards';
 import type { FixDraft, DraftNode, DraftShard } from './shards';
 
 /** The largest guarded domain that a server is in, or the server itself if it is in none. */
@@ -22,7 +22,7 @@ interface Quota {
  * Moves replicas in `draft` so that every shard survives the loss of any one domain. It changes nothing if
  * there are too few servers.
  */
-export function reshape(draft: FixDraft): void {
+export function reassignAllReplicas(draft: FixDraft): void {
   const membersOf = ({ master, replicas }: DraftShard): readonly DraftNode[] => [master, ...replicas];
   const nodes = [...draft.idle, ...draft.shards.flatMap(membersOf)];
   const survivors = 1 + Math.max(...nodes.map(({ minReplicas }) => minReplicas));
@@ -34,7 +34,7 @@ export function reshape(draft: FixDraft): void {
     );
   const shards = draft.shards.toSorted((a, b) => peakOf(b) - peakOf(a));
   const today = shards.reduce((sum, shard) => sum + peakOf(shard), 0);
-  const total = sumOfMost([...free.values()], shards.length, survivors, today);
+  const total = feasibleQuotaSum([...free.values()], shards.length, survivors, today);
   if (total === undefined) return;
   const quotas = shards.map((shard, index): Quota => {
     const most = Math.floor(total / shards.length) + Number(index < total % shards.length);
@@ -45,14 +45,14 @@ export function reshape(draft: FixDraft): void {
   });
   for (const quota of quotas)
     while (sizeOf(quota) < quota.most + survivors) if (!augment(quota, quotas, free, new Set())) return;
-  carryOut(draft, quotas);
+  applyQuotas(draft, quotas);
 }
 
 /**
  * Returns a sum of `maxPerPlace` over all shards for which there are enough servers, as close as possible to
  * today's. Returns undefined if there is none.
  */
-const sumOfMost = (sizes: readonly number[], shards: number, survivors: number, today: number) =>
+const feasibleQuotaSum = (sizes: readonly number[], shards: number, survivors: number, today: number) =>
   Array.from({ length: shards * (survivors - 1) + 1 }, (_, more) => shards + more)
     .toSorted((a, b) => Math.abs(a - today) - Math.abs(b - today))
     .find(
@@ -90,7 +90,7 @@ function augment(quota: Quota, all: readonly Quota[], free: Map<Place, number>, 
  * Moves the replicas so that each shard meets its quota. Servers beyond a quota stay where they are, unless
  * another shard needs them.
  */
-function carryOut(draft: FixDraft, quotas: readonly Quota[]): void {
+function applyQuotas(draft: FixDraft, quotas: readonly Quota[]): void {
   const spare: { node: DraftNode; from: DraftShard | null }[] = [...draft.idle].map((node) => ({
     node,
     from: null,
@@ -104,5 +104,6 @@ function carryOut(draft: FixDraft, quotas: readonly Quota[]): void {
   const byPlace = groupBy(spare, ({ node }) => placeOf(node));
   for (const { shard, counts } of quotas)
     for (const [place, count] of counts)
-      for (const { node, from } of byPlace.get(place)?.splice(0, count) ?? []) move(draft, node, from, shard);
+      for (const { node, from } of byPlace.get(place)?.splice(0, count) ?? [])
+        moveReplica(draft, node, from, shard);
 }

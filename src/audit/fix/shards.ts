@@ -2,9 +2,9 @@
 // a shard.
 // Boundary: the score is an estimate that guides the search. judge.ts decides what a plan achieves.
 import { canTakeOver, minReplicasOf } from '../verdict/layout';
-import type { Layout } from '../verdict/layout';
+import type { DeploymentLayout } from '../verdict/layout';
 import type { Model } from '../verdict/model';
-import type { Domains, FailureDomain } from './domains';
+import type { FailureDomains, FailureDomain } from './domains';
 
 export interface DraftNode {
   readonly name: string;
@@ -35,7 +35,12 @@ export interface FixDraft {
  * Returns the servers that a plan must not move, promote or rely on: those that are dead, out of sync, or
  * refuse writes.
  */
-export const unusableIn = ({ dead, unsynced, stuck, refusing }: Layout): ReadonlySet<string> =>
+export const unusableServersIn = ({
+  dead,
+  unsynced,
+  stuck,
+  refusing,
+}: DeploymentLayout): ReadonlySet<string> =>
   new Set([...dead, ...unsynced, ...stuck, ...refusing.map(({ name }) => name)]);
 
 /** Returns how many servers a shard would lack to accept writes after the loss of a domain. */
@@ -49,17 +54,17 @@ export function shortfall({ master, replicas }: DraftShard, domain: FailureDomai
  * The weight of each kind of domain in the risk score. The loss of one server is the likeliest, so it is
  * never traded for that of a host or a zone.
  */
-const weights = { server: 1_000_000, host: 1000, zone: 1 };
-export const WRITES_STOP = 1e12;
+const domainWeights = { server: 1_000_000, host: 1000, zone: 1 };
+export const WRITES_STOP_RISK = 1e12;
 
 export function draftOf(
   { topology }: Model,
-  layout: Layout,
-  { all, around }: Domains,
+  layout: DeploymentLayout,
+  { all, around }: FailureDomains,
   guarded: ReadonlySet<FailureDomain>,
 ): FixDraft {
   const { config, serving, voters, need } = layout;
-  const unusable = unusableIn(layout);
+  const unusable = unusableServersIn(layout);
   const nodes = new Map<string, DraftNode>();
   for (const server of config.servers) {
     const domains = (around.get(server.name) ?? []).filter((domain) => guarded.has(domain));
@@ -83,17 +88,17 @@ export function draftOf(
     .filter(({ name, role, slots }) => role === 'master' && slots.length === 0 && nodes.has(name))
     .filter(({ name }) => !serving.has(name) && !layout.masterOf.has(name)) // a plan may have given it a place
     .flatMap(({ name }) => [...replicasOf(name), ...[nodes.get(name) ?? []].flat()]);
-  return { shards, idle: new Set(idle), mostMasters: voters.size - need, risk: riskWith(all.length) };
+  return { shards, idle: new Set(idle), mostMasters: voters.size - need, risk: createRiskScore(all.length) };
 }
 
 /**
  * Returns the risk function: the weighted sum of a shard's shortfalls over all domains. It is called a
  * million times for a large cluster, so it reuses one array.
  */
-function riskWith(domainCount: number): FixDraft['risk'] {
+function createRiskScore(domainCount: number): FixDraft['risk'] {
   const counts = new Int32Array(domainCount);
   return (master, replicas) => {
-    let sum = replicas.length < master.minReplicas ? WRITES_STOP : 0;
+    let sum = replicas.length < master.minReplicas ? WRITES_STOP_RISK : 0;
     let ofSuccessor = 0;
     for (const { index } of master.domains) counts[index] = 1;
     for (const { domains, minReplicas } of replicas) {
@@ -103,7 +108,7 @@ function riskWith(domainCount: number): FixDraft['risk'] {
     const add = ({ domains }: DraftNode, needed: number): void => {
       for (const { index, of } of domains) {
         const lost = counts[index] ?? 0;
-        if (lost > 0) sum += weights[of] * Math.max(0, needed + lost - replicas.length);
+        if (lost > 0) sum += domainWeights[of] * Math.max(0, needed + lost - replicas.length);
         counts[index] = 0;
       }
     };
@@ -113,18 +118,23 @@ function riskWith(domainCount: number): FixDraft['risk'] {
   };
 }
 
-export const without = (nodes: readonly DraftNode[], node: DraftNode): readonly DraftNode[] =>
+export const withoutNode = (nodes: readonly DraftNode[], node: DraftNode): readonly DraftNode[] =>
   nodes.filter((one) => one !== node);
 
 /** Moves a replica between shards of the draft. `from` is null for an idle server. */
-export function move({ idle }: FixDraft, node: DraftNode, from: DraftShard | null, to: DraftShard): void {
-  if (from) from.replicas = without(from.replicas, node);
+export function moveReplica(
+  { idle }: FixDraft,
+  node: DraftNode,
+  from: DraftShard | null,
+  to: DraftShard,
+): void {
+  if (from) from.replicas = withoutNode(from.replicas, node);
   else idle.delete(node);
   to.replicas = [...to.replicas, node];
 }
 
-export function promote(shard: DraftShard, replica: DraftNode): void {
-  shard.replicas = [...without(shard.replicas, replica), shard.master];
+export function promoteReplica(shard: DraftShard, replica: DraftNode): void {
+  shard.replicas = [...withoutNode(shard.replicas, replica), shard.master];
   shard.master = replica;
 }
 
@@ -132,5 +142,5 @@ export function promote(shard: DraftShard, replica: DraftNode): void {
  * Returns how much a shard's risk grows if it gives this replica away. It is 0 for an idle server, whose
  * `shard` is null.
  */
-export const harmOf = ({ risk }: FixDraft, shard: DraftShard | null, replica: DraftNode): number =>
-  shard ? risk(shard.master, without(shard.replicas, replica)) - risk(shard.master, shard.replicas) : 0;
+export const riskOfLosing = ({ risk }: FixDraft, shard: DraftShard | null, replica: DraftNode): number =>
+  shard ? risk(shard.master, withoutNode(shard.replicas, replica)) - risk(shard.master, shard.replicas) : 0;

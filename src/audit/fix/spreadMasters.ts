@@ -2,36 +2,36 @@
 // Source: SPEC F5, E1. Boundary: it may leave a shard at risk, which spreadReplicas.ts repairs.
 import { groupBy } from './domains';
 import type { FailureDomain } from './domains';
-import { harmOf, move, promote, without } from './shards';
+import { riskOfLosing, moveReplica, promoteReplica, withoutNode } from './shards';
 import type { FixDraft, DraftNode, DraftShard } from './shards';
 
-type Top = FailureDomain | undefined;
+type TopDomain = FailureDomain | undefined;
 export type Failover = readonly [shard: DraftShard, replica: DraftNode];
 
 /**
  * The longest chain of failovers to try. A longer one has more steps than moving a replica in from elsewhere.
  */
-const LONGEST_CHAIN = 3;
+const MAX_FAILOVER_CHAIN = 3;
 
-export const mastersByDomain = ({ shards }: FixDraft): ReadonlyMap<Top, readonly DraftShard[]> =>
+export const mastersByDomain = ({ shards }: FixDraft): ReadonlyMap<TopDomain, readonly DraftShard[]> =>
   groupBy(shards, ({ master }) => master.top);
 
 export function spreadMasters(draft: FixDraft): void {
   if (draft.mostMasters === 0) return;
   for (const top of mastersByDomain(draft).keys())
-    while (relieve(draft, top)) {
+    while (moveOneMasterOut(draft, top)) {
       // Each round takes one master out of the domain.
     }
 }
 
-function relieve(draft: FixDraft, top: Top): boolean {
+function moveOneMasterOut(draft: FixDraft, top: TopDomain): boolean {
   const masters = mastersByDomain(draft);
   const here = masters.get(top) ?? [];
   if (!top || here.length <= draft.mostMasters) return false;
   const hasRoom = (node: DraftNode): boolean =>
     !node.top || (masters.get(node.top)?.length ?? 0) < draft.mostMasters;
-  const chain = chainFrom(top, masters, hasRoom);
-  for (const [shard, replica] of chain ?? []) promote(shard, replica);
+  const chain = shortestFailoverChain(top, masters, hasRoom);
+  for (const [shard, replica] of chain ?? []) promoteReplica(shard, replica);
   return chain !== null || fetchMaster(draft, here, hasRoom);
 }
 
@@ -46,14 +46,14 @@ const rankOf = ({ canTakeOver, top }: DraftNode): number =>
  * Returns the shortest chain of failovers that shifts one master from `start` to a domain with room, or null.
  * It is a breadth-first search.
  */
-function chainFrom(
-  start: Top,
-  masters: ReadonlyMap<Top, readonly DraftShard[]>,
+function shortestFailoverChain(
+  start: TopDomain,
+  masters: ReadonlyMap<TopDomain, readonly DraftShard[]>,
   hasRoom: (node: DraftNode) => boolean,
 ): readonly Failover[] | null {
-  const chains = new Map<Top, readonly Failover[]>([[start, []]]);
+  const chains = new Map<TopDomain, readonly Failover[]>([[start, []]]);
   for (const [top, chain] of chains) {
-    if (chain.length === LONGEST_CHAIN) break;
+    if (chain.length === MAX_FAILOVER_CHAIN) break;
     const failovers = (masters.get(top) ?? [])
       .flatMap((shard) => shard.replicas.map((replica): Failover => [shard, replica]))
       .toSorted(([, a], [, b]) => rankOf(a) - rankOf(b));
@@ -81,16 +81,16 @@ function fetchMaster(
     ...draft.shards.flatMap((from) => from.replicas.map((node) => ({ node, from }))),
   ]
     .filter(({ node }) => hasRoom(node))
-    .map((offer) => ({ ...offer, harm: harmOf(draft, offer.from, offer.node) }));
+    .map((offer) => ({ ...offer, harm: riskOfLosing(draft, offer.from, offer.node) }));
   const [offer] = offers.toSorted((a, b) => a.harm - b.harm || rankOf(a.node) - rankOf(b.node));
   if (!offer) return false;
   const { node, from } = offer;
   // Prefer the shard that needs a replica anyway, or whose own replica can fill the gap.
   const riskAfterSwap = ({ replicas: [first] }: DraftShard): number =>
-    from ? draft.risk(from.master, [...without(from.replicas, node), ...(first ? [first] : [])]) : 0;
+    from ? draft.risk(from.master, [...withoutNode(from.replicas, node), ...(first ? [first] : [])]) : 0;
   const [to] = shards.toSorted((a, b) => riskOf(b) - riskOf(a) || riskAfterSwap(a) - riskAfterSwap(b));
   if (!to) return false;
-  move(draft, node, from, to);
-  promote(to, node);
+  moveReplica(draft, node, from, to);
+  promoteReplica(to, node);
   return true;
 }

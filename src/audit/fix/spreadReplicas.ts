@@ -2,12 +2,12 @@
 // helps. A shard takes a spare server, or takes one that another shard needs and replaces it.
 // Boundary: the masters do not change.
 import { groupBy } from './domains';
-import { reshape } from './reshape';
-import { harmOf, move, without } from './shards';
+import { reassignAllReplicas } from './reshape';
+import { riskOfLosing, moveReplica, withoutNode } from './shards';
 import type { FixDraft, DraftNode, DraftShard } from './shards';
 
 /** A replica or idle server that could move to another shard, and how much that would harm its own. */
-interface Offer {
+interface MoveCandidate {
   readonly node: DraftNode;
   /** The shard that the server is in now, or null for an idle server. */
   readonly from: DraftShard | null;
@@ -20,16 +20,16 @@ interface Offer {
  * From how many domains candidates are tried. Servers in one domain do the same for a shard, so a few
  * represent all.
  */
-const KINDS = 4;
+const MAX_CANDIDATE_DOMAINS = 4;
 
-type Moves = readonly (readonly [Offer, to: DraftShard])[];
+type Moves = readonly (readonly [MoveCandidate, to: DraftShard])[];
 
 export function spreadReplicas(draft: FixDraft): void {
-  const offers = new Map<DraftNode, Offer>();
+  const offers = new Map<DraftNode, MoveCandidate>();
   const list = (from: DraftShard | null): void => {
     const shape = from ? shapeOf(from) : '';
     for (const node of from?.replicas ?? draft.idle) {
-      const harm = harmOf(draft, from, node);
+      const harm = riskOfLosing(draft, from, node);
       offers.set(node, { node, from, harm, kind: `${node.top?.index} ${harm} ${shape}` });
     }
   };
@@ -45,27 +45,27 @@ export function spreadReplicas(draft: FixDraft): void {
       const kind = `${draft.risk(shard.master, shard.replicas)} ${shapeOf(shard)}`;
       if (!isAtRisk(shard) || helpless.has(kind)) continue;
       const alike = groupBy(offers.values(), (offer) => (offer.from === shard ? offer : offer.kind));
-      const moves = improve(
+      const moves = findImprovingMoves(
         draft,
         shard,
         [...alike.values()].flatMap((same) => same.slice(0, 2)),
       );
       if (moves.length === 0) helpless.add(kind);
       for (const [{ node, from }, to] of moves) {
-        move(draft, node, from, to);
+        moveReplica(draft, node, from, to);
         [from, to].forEach(list);
         hasMoved = true;
       }
     }
   }
-  if (draft.shards.some(isAtRisk)) reshape(draft);
+  if (draft.shards.some(isAtRisk)) reassignAllReplicas(draft);
 }
 
 const shapeOf = ({ master, replicas }: DraftShard): string =>
   [master, ...replicas].map(({ top }) => top?.index).join();
 
 /** Returns one or two moves that help `shard` and lower the risk of the whole cluster, or none. */
-function improve(draft: FixDraft, shard: DraftShard, offers: readonly Offer[]): Moves {
+function findImprovingMoves(draft: FixDraft, shard: DraftShard, offers: readonly MoveCandidate[]): Moves {
   const { risk } = draft;
   const { master, replicas } = shard;
   const before = risk(master, replicas);
@@ -74,7 +74,7 @@ function improve(draft: FixDraft, shard: DraftShard, offers: readonly Offer[]): 
     .filter(({ from }) => from !== shard)
     .map((offer) => ({ offer, gain: gainOf(offer.node) }))
     .filter(({ gain }) => gain > 0);
-  const spare = best(helpful, ({ offer, gain }) => gain - offer.harm);
+  const spare = bestByScore(helpful, ({ offer, gain }) => gain - offer.harm);
   if (spare?.offer.harm === 0) return [[spare.offer, shard]];
   const refills = [
     ...oneOfEachKind(offers.filter(({ from }) => from === shard)),
@@ -83,18 +83,20 @@ function improve(draft: FixDraft, shard: DraftShard, offers: readonly Offer[]): 
   const pairs = helpful.flatMap(({ offer, gain }) => {
     const { node, from } = offer;
     if (!from) return [];
-    const rest = without(from.replicas, node);
+    const rest = withoutNode(from.replicas, node);
     const was = risk(from.master, from.replicas);
     return refills
       .filter((refill) => refill.from !== from)
       .map((refill) => {
         const here =
-          refill.from === shard ? before - risk(master, [...without(replicas, refill.node), node]) : gain;
+          refill.from === shard ? before - risk(master, [...withoutNode(replicas, refill.node), node]) : gain;
         return { offer, refill, from, gain: here + was - risk(from.master, [...rest, refill.node]) };
       });
   });
   // A swap uses up no spare server, which a later shard may need.
-  const pair = best(pairs, ({ gain, refill }) => (gain > 0 ? gain + Number(refill.from === shard) / 2 : 0));
+  const pair = bestByScore(pairs, ({ gain, refill }) =>
+    gain > 0 ? gain + Number(refill.from === shard) / 2 : 0,
+  );
   if (!pair) return spare ? [[spare.offer, shard]] : [];
   return [
     [pair.offer, shard],
@@ -102,11 +104,13 @@ function improve(draft: FixDraft, shard: DraftShard, offers: readonly Offer[]): 
   ];
 }
 
-const oneOfEachKind = (offers: readonly Offer[]): readonly Offer[] =>
-  [...groupBy(offers, ({ node }) => node.top).values()].slice(0, KINDS).flatMap((kind) => kind.slice(0, 2));
+const oneOfEachKind = (offers: readonly MoveCandidate[]): readonly MoveCandidate[] =>
+  [...groupBy(offers, ({ node }) => node.top).values()]
+    .slice(0, MAX_CANDIDATE_DOMAINS)
+    .flatMap((kind) => kind.slice(0, 2));
 
 /** Returns the first item with the highest score, or undefined if no score is above 0. */
-function best<Item>(items: readonly Item[], scoreOf: (item: Item) => number): Item | undefined {
+function bestByScore<Item>(items: readonly Item[], scoreOf: (item: Item) => number): Item | undefined {
   let found: Item | undefined;
   let highest = 0;
   for (const item of items) {

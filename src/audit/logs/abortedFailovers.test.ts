@@ -1,10 +1,10 @@
 // Failovers that a sentinel gave up: which replica it had chosen, and whether the logs end in that trouble.
 // The samples are logs of real sentinels.
 import { describe, expect, test } from 'vitest';
-import { logTexts, textOf } from '.';
+import { logTexts, formatOutcomeText } from '.';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import { withoutNames } from './picture';
-import { excerptsOf, saidOf, sampleLog, storyIn } from './testdata/told';
+import { anonymiseStory } from './picture';
+import { excerptsOf, summaryTextOf, sampleLog, storyIn } from './testdata/told';
 
 const storyOf = (log: string) => storyIn([['s1.log', log]]);
 const linesAt = (time: string, messages: readonly string[], head: string): string =>
@@ -20,7 +20,7 @@ describe('a replica that was chosen and not promoted', () => {
 
   test('is named in every excerpt that has the timeout and a line about it, and in no other', () => {
     for (const text of excerptsOf(log))
-      expect(saidOf(storyOf(text)).includes(sentence('50089')), text).toBe(
+      expect(summaryTextOf(storyOf(text)).includes(sentence('50089')), text).toBe(
         text.includes('slave-timeout') && text.includes('50089'),
       );
   });
@@ -30,7 +30,7 @@ describe('a replica that was chosen and not promoted', () => {
       `+selected-slave slave 127.0.0.1:${port} 127.0.0.1 ${port} @ ${MASTER}`,
       TIMEOUT,
     ];
-    const said = saidOf(storyOf(later(...attempt(57_487), ...attempt(50_089))));
+    const said = summaryTextOf(storyOf(later(...attempt(57_487), ...attempt(50_089))));
     expect(said.match(/s1 chose .*?time\./g)).toEqual([sentence('50089'), sentence('57487')]);
   });
 
@@ -44,15 +44,15 @@ describe('a replica that was chosen and not promoted', () => {
         TIMEOUT,
       ),
     );
-    expect(saidOf(story).match(/s1 chose .*?time\./g)).toEqual([sentence('50089')]);
+    expect(summaryTextOf(story).match(/s1 chose .*?time\./g)).toEqual([sentence('50089')]);
   });
 
   test('is told in Korean, and without its name in a shared story', () => {
     const story = storyOf(log);
-    const korean = textOf(story.outcomes[0], logTexts.ko);
+    const korean = formatOutcomeText(story.outcomes[0], logTexts.ko);
     expect(korean).toContain('50089');
     expect(wrongIn(korean, 'ko')).toEqual([]);
-    expect(saidOf(withoutNames(story))).toMatch(/s1 chose n\d,/);
+    expect(summaryTextOf(anonymiseStory(story))).toMatch(/s1 chose n\d,/);
   });
 });
 
@@ -63,7 +63,7 @@ describe('an excerpt that begins after the master was marked as failed', () => {
 
   test('ends in trouble once a failover has been given up', () => {
     for (const text of excerptsOf(log)) expect(storyOf(text).isOpen, text).toBe(text.includes('abort'));
-    expect(saidOf(storyOf(log))).toContain('No log names a successor.');
+    expect(summaryTextOf(storyOf(log))).toContain('No log names a successor.');
   });
 
   test.each([

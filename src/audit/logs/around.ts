@@ -1,10 +1,10 @@
 // Handles a text that has command output both above and below the log of a failover. The output below counts
 // as a later paste.
 // Boundary: read/pastes/supersede.ts decides which earlier outputs are then out of date.
-import { withLaterText } from '../read';
-import type { Run } from './run';
+import { appendLaterPaste } from '../read';
+import type { ProcessRun } from './run';
 
-interface Numbered {
+interface NumberedText {
   readonly text: string;
   readonly numbers?: readonly number[];
 }
@@ -13,7 +13,10 @@ interface Numbered {
  * Removes the command output above the last logged failover, where output below it supersedes it. `rest` is
  * the text without its log lines, and `numbers` are the original line numbers.
  */
-export function latestOutput<Text extends Numbered>(rest: Text, runs: readonly Run[]): Text {
+export function dropOutputBeforeFailover<Text extends NumberedText>(
+  rest: Text,
+  runs: readonly ProcessRun[],
+): Text {
   const { numbers = [] } = rest;
   const failover = runs
     .flatMap(({ facts }) => facts)
@@ -21,7 +24,7 @@ export function latestOutput<Text extends Numbered>(rest: Text, runs: readonly R
   const split = numbers.findIndex((number) => number > (failover?.lines[0]?.number ?? Infinity));
   if (split <= 0) return rest;
   const lines = rest.text.split('\n');
-  const { text, hasSuperseded } = withLaterText(
+  const { text, hasSuperseded } = appendLaterPaste(
     lines.slice(0, split).join('\n'),
     lines.slice(split).join('\n'),
   );

@@ -4,9 +4,9 @@
 import type { Server } from '../read';
 import type { FindingTexts } from '../texts/findings';
 import type { OutcomeKind } from './kinds';
-import { sentenceOf } from './texts';
+import { formatEventSentence } from './texts';
 import type { LogTexts } from './texts/shape';
-import type { Outcome, Story } from './types';
+import type { LogOutcome, LogStory } from './types';
 
 const refsOf = ({ id, ip, hostname, port }: Server): string[] =>
   [id, ip && `${ip}:${port}`, hostname && `${hostname}:${port}`].flatMap((ref) => ref || []);
@@ -15,9 +15,9 @@ const refsOf = ({ id, ip, hostname, port }: Server): string[] =>
  * Whether an outcome of the logs is about this server. A log that does not identify its writer is taken to be
  * from the only replica of the master that it names.
  */
-function isAbout(
-  story: Story,
-  { names, other }: Outcome,
+function isOutcomeAboutServer(
+  story: LogStory,
+  { names, other }: LogOutcome,
   server: Server,
   servers: readonly Server[],
 ): boolean {
@@ -39,7 +39,7 @@ function isAbout(
  */
 export function withLoggedReasons(
   findings: FindingTexts,
-  { story, servers }: { readonly story: Story; readonly servers: readonly Server[] },
+  { story, servers }: { readonly story: LogStory; readonly servers: readonly Server[] },
   texts: LogTexts,
 ): FindingTexts {
   /** Returns the sentences with the logged reasons, or null unless each of these servers has one. */
@@ -47,13 +47,15 @@ export function withLoggedReasons(
     const reasons = names.map((name) => {
       const server = servers.find((one) => one.name === name);
       return story.outcomes
-        .filter((one) => server && kinds.includes(one.kind) && isAbout(story, one, server, servers))
+        .filter(
+          (one) => server && kinds.includes(one.kind) && isOutcomeAboutServer(story, one, server, servers),
+        )
         .flatMap(({ evidence }) => evidence)
         .findLast(({ cause, detail }) => cause !== null || detail !== '');
     });
     const known = reasons.filter((told) => told !== undefined);
     if (known.length === 0 || known.length < names.length) return null;
-    return [texts.logsSay, ...new Set(known.map((told) => sentenceOf(told, texts)))].join(' ');
+    return [texts.logsSay, ...new Set(known.map((told) => formatEventSentence(told, texts)))].join(' ');
   }
   const ofLink = (names: readonly string[]) => reasonFor(names, ['refused', 'cannotCopy', 'unlinked']);
   return {

@@ -1,14 +1,14 @@
 // Turns a log story into a sequence diagram, with a lane for each process and a row for each event.
 // Boundary: it has no coordinates. The page, the SVG picture and the terminal each draw it in their own way.
-import type { Tone } from '../../scene/sequence/rows';
-import { kinds, toneOf } from './kinds';
-import type { Process, Story, StoryEvent } from './types';
+import type { RowTone } from '../../scene/sequence/rows';
+import { eventKinds, toneOfEvent } from './kinds';
+import type { StoryProcess, LogStory, StoryEvent } from './types';
 
 export type LaneState = 'master' | 'up' | 'dead';
 
-export interface Row {
+export interface LogDiagramRow {
   readonly event: StoryEvent;
-  readonly tone: Tone;
+  readonly tone: RowTone;
   /** The indexes of the lanes where the event happens, or where its arrow begins. */
   readonly dots: readonly number[];
   /** The arrowheads. `way` is 1 for one that points right, and -1 for left. */
@@ -19,24 +19,24 @@ export interface Row {
   readonly states: readonly LaneState[];
 }
 
-export interface Diagram {
-  readonly lanes: readonly Pick<Process, 'name' | 'hasLog'>[];
-  readonly rows: readonly Row[];
+export interface LogDiagram {
+  readonly lanes: readonly Pick<StoryProcess, 'name' | 'hasLog'>[];
+  readonly rows: readonly LogDiagramRow[];
   /** The number of earlier events that have no row. */
   readonly omitted: number;
 }
 
 /** Splits a lane's name into the pieces between which a line may break. A number stays whole. */
-export const piecesOf = (name: string): string[] =>
+export const splitLaneName = (name: string): string[] =>
   name.match(/(?:\d{1,5}|[^\d .:_-]{1,6})[ .:_-]?|./g) ?? [];
 
-const MOST_LANES = 12;
-const OTHERS = { name: '…', hasLog: true };
+const MAX_LANES = 12;
+const OVERFLOW_LANE = { name: '…', hasLog: true };
 
 /** Builds the sequence diagram for the last `most` events of a story. */
-export function diagramOf(story: Story, most: number): Diagram {
+export function buildLogDiagram(story: LogStory, most: number): LogDiagram {
   const omitted = Math.max(0, story.events.length - most);
-  const lanes = lanesOf(story, story.events.slice(omitted));
+  const lanes = chooseLanes(story, story.events.slice(omitted));
   const laneOf = (name: string): number => {
     const own = lanes.findIndex((lane) => lane.name === name);
     return own < 0 ? lanes.length - 1 : own;
@@ -44,8 +44,8 @@ export function diagramOf(story: Story, most: number): Diagram {
   const roles = new Map<string, LaneState>(story.firstMasters.map((name) => [name, 'master']));
   const unlogged = new Set(story.processes.flatMap(({ name, hasLog }) => (hasLog ? [] : name)));
   const dead = new Set<string>();
-  const rows = story.events.flatMap((event, index): Row[] => {
-    follow(event, roles, dead);
+  const rows = story.events.flatMap((event, index): LogDiagramRow[] => {
+    updateLaneStates(event, roles, dead);
     // Without the new master's log, this may be the only sign that it was promoted.
     if (event.kind === 'follows' && event.about !== null && unlogged.has(event.about))
       roles.set(event.about, 'master');
@@ -53,14 +53,14 @@ export function diagramOf(story: Story, most: number): Diagram {
     const states = lanes.map(({ name }): LaneState => (dead.has(name) ? 'dead' : (roles.get(name) ?? 'up')));
     const by = [...new Set(event.by.map(laneOf))];
     const about = event.about === null ? [] : [laneOf(event.about)];
-    const [dots, ends] = about.length > 0 && kinds[event.kind][1] === 'from' ? [about, by] : [by, about];
+    const [dots, ends] = about.length > 0 && eventKinds[event.kind][1] === 'from' ? [about, by] : [by, about];
     const tips = ends.flatMap((lane) =>
       [-1, 1]
         .filter((way) => dots.some((dot) => Math.sign(lane - dot) === way))
         .map((way) => ({ lane, way })),
     );
     const span = tips.length > 0 ? ([Math.min(...dots, ...ends), Math.max(...dots, ...ends)] as const) : null;
-    return [{ event, tone: toneOf(event.kind), dots, tips, span, states }];
+    return [{ event, tone: toneOfEvent(event.kind), dots, tips, span, states }];
   });
   return { lanes: withoutDomains(lanes), rows, omitted };
 }
@@ -71,7 +71,7 @@ const withoutDomain = (name: string): string => name.replace(/^([a-z][\w-]*)(?:\
  * Shortens host names to their first label, unless two would become equal. A lane is narrow, and the
  * sentences have the full names.
  */
-function withoutDomains(lanes: Diagram['lanes']): Diagram['lanes'] {
+function withoutDomains(lanes: LogDiagram['lanes']): LogDiagram['lanes'] {
   const short = lanes.map(({ name, hasLog }) => ({ name: withoutDomain(name), hasLog }));
   return new Set(short.map(({ name }) => name)).size === lanes.length ? short : lanes;
 }
@@ -80,7 +80,7 @@ function withoutDomains(lanes: Diagram['lanes']): Diagram['lanes'] {
  * Returns a lane for each process that takes part. If there are too many, the least active ones share the
  * last lane.
  */
-function lanesOf({ processes, outcomes }: Story, events: readonly StoryEvent[]): Diagram['lanes'] {
+function chooseLanes({ processes, outcomes }: LogStory, events: readonly StoryEvent[]): LogDiagram['lanes'] {
   const weights = new Map<string | null, number>();
   const add = (name: string | null, weight: number) => weights.set(name, (weights.get(name) ?? 0) + weight);
   for (const { by, about } of events) {
@@ -89,20 +89,20 @@ function lanesOf({ processes, outcomes }: Story, events: readonly StoryEvent[]):
   }
   for (const name of [...outcomes[0].names, outcomes[0].other]) add(name, events.length);
   const shown = processes.filter(({ name }) => weights.has(name));
-  if (shown.length <= MOST_LANES) return shown;
-  const weightOf = ({ name }: Process): number => weights.get(name) ?? 0;
-  const busiest = new Set(shown.toSorted((a, b) => weightOf(b) - weightOf(a)).slice(0, MOST_LANES - 1));
-  return [...shown.filter((one) => busiest.has(one)), OTHERS];
+  if (shown.length <= MAX_LANES) return shown;
+  const weightOf = ({ name }: StoryProcess): number => weights.get(name) ?? 0;
+  const busiest = new Set(shown.toSorted((a, b) => weightOf(b) - weightOf(a)).slice(0, MAX_LANES - 1));
+  return [...shown.filter((one) => busiest.has(one)), OVERFLOW_LANE];
 }
 
-const promotedIn = ({ kind, by, about }: StoryEvent): readonly string[] =>
+const promotedNamesIn = ({ kind, by, about }: StoryEvent): readonly string[] =>
   kind === 'promoted' ? by : kind === 'namesMaster' && about !== null ? [about] : [];
 
-function follow(event: StoryEvent, roles: Map<string, LaneState>, dead: Set<string>): void {
+function updateLaneStates(event: StoryEvent, roles: Map<string, LaneState>, dead: Set<string>): void {
   const { kind, by, about, cause } = event;
   // A start that fails because its port or file is in use does not stop the server that uses it.
   if (cause === 'port' || cause === 'inUse') return;
-  for (const name of promotedIn(event)) roles.set(name, 'master');
+  for (const name of promotedNamesIn(event)) roles.set(name, 'master');
   for (const name of by) {
     if (kind === 'follows' || kind === 'copyDone' || kind === 'caughtUp') roles.set(name, 'up');
     if (kind === 'stopped' || kind === 'crashed' || kind === 'startFailed') dead.add(name);

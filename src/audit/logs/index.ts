@@ -2,12 +2,20 @@
 // outcomes. picture.ts draws it.
 // Boundary: it reports only what the lines say. It gives no advice, and runs no simulation.
 export { withLoggedReasons } from './beside';
-export { diagramOf, piecesOf } from './diagram';
-export type { Diagram, Row } from './diagram';
-export { scan, separate } from './scan';
-export type { Scanned } from './scan';
-export { storyOf } from './story';
-export { dayOf, logTexts, remarksOn, sentenceOf, textOf, timeOf, titleOf } from './texts';
+export { buildLogDiagram, splitLaneName } from './diagram';
+export type { LogDiagram, LogDiagramRow } from './diagram';
+export { scanLogs, separateLogsFromOutput } from './scan';
+export type { ScannedLog } from './scan';
+export { buildLogStory } from './story';
+export {
+  formatLogDay,
+  logTexts,
+  formatStoryCaveats,
+  formatEventSentence,
+  formatOutcomeText,
+  formatLogTime,
+  formatOutcomeTitle,
+} from './texts';
 export type { LogTexts } from './texts/shape';
-export { modelBesideLogs, storyBesideOutput } from './watchedNodes';
-export type { Outcome, Quoted, Story, StoryEvent } from './types';
+export { addWatchedNodesToModel, addWatchedNodesToStory } from './watchedNodes';
+export type { LogOutcome, QuotedLine, LogStory, StoryEvent } from './types';

@@ -1,12 +1,12 @@
 // The tables of the kinds of event, cause and outcome in a log story.
 // Boundary: facts.ts decides which log line is which event.
-import type { Tone } from '../../scene/sequence/rows';
+import type { RowTone } from '../../scene/sequence/rows';
 
 /**
  * The colour tone and arrow direction of each kind of event. An arrow goes `to` the process that the event is
  * about, or comes `from` it. The tone `agreed` (green) marks an event that ends some trouble.
  */
-export const kinds = {
+export const eventKinds = {
   started: ['quiet', 'to'],
   restarted: ['suspected', 'to'],
   seesRestart: ['suspected', 'from'],
@@ -64,21 +64,21 @@ export const kinds = {
   slowDisk: ['suspected', 'to'],
   dropsClient: ['suspected', 'to'],
   warns: ['suspected', 'to'],
-} as const satisfies Readonly<Record<string, readonly [Tone, 'to' | 'from']>>;
+} as const satisfies Readonly<Record<string, readonly [RowTone, 'to' | 'from']>>;
 
-export type Kind = keyof typeof kinds;
+export type StoryEventKind = keyof typeof eventKinds;
 
-export const toneOf = (kind: Kind): Tone => kinds[kind][0];
+export const toneOfEvent = (kind: StoryEventKind): RowTone => eventKinds[kind][0];
 
 /**
  * Whether the count of this kind of event is a number of slots and not of repeats. Redis logs one line for
  * each slot.
  */
-export const countsSlots = (kind: Kind): boolean =>
+export const countsSlots = (kind: StoryEventKind): boolean =>
   ['keysDeleted', 'slotsImporting', 'slotsClaimed', 'lostSlotsEmptied'].includes(kind);
 
 /** The reason for an event. It is set only if a log line states it, and is never guessed. */
-export type Cause =
+export type EventCause =
   | 'timeout'
   | 'outputLimit'
   | 'protectedMode'
@@ -104,7 +104,7 @@ export type Cause =
   | 'command';
 
 /** The kinds of outcome that mean trouble at the end of the logs, the most serious first. */
-const open = [
+const lastingOutcomeKinds = [
   'backEmpty',
   'emptied',
   'clusterDown',
@@ -124,7 +124,7 @@ const open = [
 
 /** All kinds of outcome, in the order in which the summary lists them. */
 export const outcomeKinds = [
-  ...open,
+  ...lastingOutcomeKinds,
   'keysDeleted',
   'failovers',
   'tookOver',
@@ -160,15 +160,15 @@ export const outcomeKinds = [
 export type OutcomeKind = (typeof outcomeKinds)[number];
 
 /** Whether an outcome is trouble that lasts until the end of the logs. */
-export const isOpen = ({
+export const isLastingTrouble = ({
   kind,
   isLasting,
 }: {
   readonly kind: OutcomeKind;
   readonly isLasting?: boolean;
-}): boolean => isLasting ?? open.some((one) => one === kind);
+}): boolean => isLasting ?? lastingOutcomeKinds.some((one) => one === kind);
 
-const ofFailover: readonly Kind[] = [
+const failoverKinds: readonly StoryEventKind[] = [
   'suspects',
   'declares',
   'answers',
@@ -182,15 +182,25 @@ const ofFailover: readonly Kind[] = [
   'namesMaster',
   'follows',
 ];
-const ofReplication: readonly Kind[] = ['linkLost', 'unreachable', 'copyBegins', 'copyDone', 'caughtUp'];
-const usual = { cluster: 'three-masters', sentinel: 'sentinel', replication: 'replicas' };
+const replicationKinds: readonly StoryEventKind[] = [
+  'linkLost',
+  'unreachable',
+  'copyBegins',
+  'copyDone',
+  'caughtUp',
+];
+const defaultScenarios = { cluster: 'three-masters', sentinel: 'sentinel', replication: 'replicas' };
 
 /** Returns the name of the built-in scenario that shows this kind of event, or null if none does. */
-export function scenarioOf(kind: Kind, cause: Cause | null, deployment: keyof typeof usual): string | null {
+export function scenarioForEvent(
+  kind: StoryEventKind,
+  cause: EventCause | null,
+  deployment: keyof typeof defaultScenarios,
+): string | null {
   if (cause === 'format') return 'upgrade';
   if (cause === 'notElected') return deployment === 'sentinel' ? 'too-few-sentinels' : null;
   if (kind === 'inMinority') return 'partition';
   if (kind === 'restarted') return 'alone-rdb';
-  if (ofReplication.includes(kind)) return 'replicas';
-  return ofFailover.includes(kind) ? usual[deployment] : null;
+  if (replicationKinds.includes(kind)) return 'replicas';
+  return failoverKinds.includes(kind) ? defaultScenarios[deployment] : null;
 }

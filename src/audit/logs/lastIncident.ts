@@ -1,24 +1,24 @@
 // Finds where the last incident of a long log story begins.
 // Boundary: this only chooses which events are shown first, and makes no claim about them.
-import { toneOf } from './kinds';
-import type { Story } from './types';
+import { toneOfEvent } from './kinds';
+import type { LogStory } from './types';
 
 /** A story with at most this many events is shown in full. */
-const FEW = 15;
-const MOST = 60;
+const SHORT_STORY_EVENTS = 15;
+const MAX_INCIDENT_EVENTS = 60;
 const QUIET_MS = 30 * 60_000;
 
 /**
  * Returns how many events at the end of the story belong to the last incident, which begins after the quiet
  * period before the last trouble.
  */
-export function lastIncidentLength({ events }: Story): number {
-  if (events.length <= FEW) return events.length;
+export function lastIncidentLength({ events }: LogStory): number {
+  if (events.length <= SHORT_STORY_EVENTS) return events.length;
   const trouble = events.findLastIndex(
-    ({ kind }) => toneOf(kind) === 'failed' || kind === 'promoted' || kind === 'linkLost',
+    ({ kind }) => toneOfEvent(kind) === 'failed' || kind === 'promoted' || kind === 'linkLost',
   );
   const start = events.findLastIndex(
     ({ at }, i) => (trouble < 0 || i <= trouble) && at - (events[i - 1]?.at ?? -Infinity) >= QUIET_MS,
   );
-  return Math.min(MOST, events.length - start);
+  return Math.min(MAX_INCIDENT_EVENTS, events.length - start);
 }

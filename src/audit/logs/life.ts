@@ -2,17 +2,17 @@
 // bug report is a crash, and a start that ends in a warning has failed.
 // Boundary: facts.ts reads the lines that mean one event each.
 import type { LogEvent } from '../../engine/log/table';
-import type { Cause, Kind } from './kinds';
-import type { LogLine } from './line';
+import type { EventCause, StoryEventKind } from './kinds';
+import type { ParsedLogLine } from './line';
 import { addFact } from './run';
-import type { KeyCount, Run } from './run';
-import type { Quoted } from './types';
-import { gistOf, keepLast } from './warnings';
+import type { KeyCount, ProcessRun } from './run';
+import type { QuotedLine } from './types';
+import { safeGistOf, addLatestWarning } from './warnings';
 
 /** How long lines still count as part of the same bug report. Its memory test can take minutes. */
-const REPORT_MS = 10 * 60_000;
+const MAX_BUG_REPORT_MS = 10 * 60_000;
 
-function reasonIn(event: LogEvent | null): { cause?: Cause; detail?: string } | null {
+function crashReasonIn(event: LogEvent | null): { cause?: EventCause; detail?: string } | null {
   if (event?.type === 'crashed') return { detail: `signal ${event.signal}` };
   if (event?.type === 'assertionFailed') return { cause: 'assertion' };
   if (event?.type === 'outOfMemory') return { cause: 'memory' };
@@ -23,14 +23,20 @@ function reasonIn(event: LogEvent | null): { cause?: Cause; detail?: string } | 
  * Handles a line if it is part of a crash report, and returns whether it was. The whole report becomes one
  * fact. Its first line with a timestamp says which process crashed, and why.
  */
-export function isOfCrash(run: Run, line: LogLine, event: LogEvent | null, quote: () => Quoted): boolean {
-  const isGoingOn = run.report !== null && run.last - run.report.at < REPORT_MS;
+export function consumeCrashLine(
+  run: ProcessRun,
+  line: ParsedLogLine,
+  event: LogEvent | null,
+  quote: () => QuotedLine,
+): boolean {
+  const isGoingOn = run.report !== null && run.last - run.report.at < MAX_BUG_REPORT_MS;
   if (event?.type === 'bugReport') {
     if (!isGoingOn) run.reportHead = quote();
     return true;
   }
-  const reason = reasonIn(event);
-  if (event?.type === 'panicked') keepLast(run.warnings, { at: run.last, gist: gistOf(line.message) });
+  const reason = crashReasonIn(event);
+  if (event?.type === 'panicked')
+    addLatestWarning(run.warnings, { at: run.last, gist: safeGistOf(line.message) });
   if (isGoingOn && line.pid === run.report?.pid) {
     if (!event || reason) return true;
     run.report = null;
@@ -43,17 +49,22 @@ export function isOfCrash(run: Run, line: LogLine, event: LogEvent | null, quote
   return true;
 }
 
-interface Meaning {
+interface LineMeaning {
   readonly event: LogEvent | null;
-  readonly kind: Kind | null;
+  readonly kind: StoryEventKind | null;
 }
 
 /**
  * Updates the run's readiness, key counts and warnings for one line. A warning that no known event explains
  * becomes a fact.
  */
-export function noteLife(run: Run, line: LogLine, { event, kind }: Meaning, quote: () => Quoted): void {
-  if (event) noteKeys(run, event);
+export function recordLifecycle(
+  run: ProcessRun,
+  line: ParsedLogLine,
+  { event, kind }: LineMeaning,
+  quote: () => QuotedLine,
+): void {
+  if (event) recordKeyCount(run, event);
   run.hasNotices ||= !line.isWarning;
   // Under `loglevel warning`, no line says that the server is ready.
   const isReady =
@@ -70,7 +81,7 @@ export function noteLife(run: Run, line: LogLine, { event, kind }: Meaning, quot
   if (!run.lastWarning) return;
   // Modules warn about their settings while they are loaded.
   if (run.hasStart && !run.isReady && line.message.startsWith('<')) return;
-  keepLast(run.warnings, { at: run.last, gist: gistOf(line.message) });
+  addLatestWarning(run.warnings, { at: run.last, gist: safeGistOf(line.message) });
   if (kind === null) addFact(run, { kind: 'warns' }, run.last, [run.lastWarning]);
 }
 
@@ -78,7 +89,7 @@ export function noteLife(run: Run, line: LogLine, { event, kind }: Meaning, quot
  * Adds a crash if the run's log ends at the start of a bug report, or a failed start if it ends in a warning
  * before the server was ready.
  */
-export function endLife(run: Run): void {
+export function finishLifecycle(run: ProcessRun): void {
   const { reportHead, lastWarning, hasStart, isReady, facts, last } = run;
   if (reportHead) addFact(run, { kind: 'crashed' }, last, [reportHead]);
   const hasEnded = facts.some(({ kind }) => kind === 'startFailed' || kind === 'crashed');
@@ -86,7 +97,7 @@ export function endLife(run: Run): void {
     addFact(run, { kind: 'startFailed' }, last, [lastWarning]);
 }
 
-function noteKeys(run: Run, event: LogEvent): void {
+function recordKeyCount(run: ProcessRun, event: LogEvent): void {
   const { loading, keyCounts } = run;
   const count = (source: KeyCount['source'], keys: number): void => {
     if (source === 'save' && keyCounts.at(-1)?.source === source) keyCounts.pop();

@@ -1,13 +1,13 @@
 // Splits a log line into writer, pid, role, time and message. It accepts the format of any Redis version,
 // Valkey's JSON and logfmt, and syslog, after any prefix.
 // Source: serverLogRaw in server.c. Boundary: it does not interpret the message.
-import { STAMP } from '../read';
-import type { Entry } from './forms/entries';
-import { labelIn, labelOfFile } from './forms/labels';
+import { LOG_STAMP } from '../read';
+import type { LogEntry } from './forms/entries';
+import { labelOfPrefix, labelOfFile } from './forms/labels';
 import { createSyslogReader } from './forms/syslog';
-import type { Calendar } from './forms/time';
+import type { TimestampParser } from './forms/time';
 
-export interface LogLine {
+export interface ParsedLogLine {
   /**
    * The name that the text gives the writer: a container, a pod with its container, a host with its unit, or
    * a file. It may be empty.
@@ -50,19 +50,19 @@ const MARKED_UP = /^(?:[ >-]|\* ){0,8}(`{1,3}|\*\*)(?![*`])(.*?)\1.*/;
  * Removes ANSI colours, and replaces the non-breaking spaces and curly apostrophes of a web page or a ticket
  * with plain ones.
  */
-export const undecorated = (text: string): string =>
+export const stripDecoration = (text: string): string =>
   /[^ -~]/.test(text) ? text.replace(COLOURS, '').replaceAll('\u00a0', ' ').replaceAll(/[‘’]/g, "'") : text;
 
 /** Parses one entry, and returns null if it is not a log line. */
-export type LineParser = (entry: Entry) => LogLine | null;
+export type LineParser = (entry: LogEntry) => ParsedLogLine | null;
 
 /**
  * Creates the parser for the entries of one text. It needs the `whole` text to recognise Redis among the
  * programs in a syslog.
  */
-export function createLineParser(whole: string, { timeIn }: Calendar): LineParser {
+export function createLineParser(whole: string, { timeIn }: TimestampParser): LineParser {
   const readSyslog = createSyslogReader(whole);
-  function ofSyslog(text: string, { writer }: Entry): LogLine | null {
+  function ofSyslog(text: string, { writer }: LogEntry): ParsedLogLine | null {
     const found = readSyslog(text);
     if (!found) return null;
     const { label, pid, time, isWarning, message } = found;
@@ -77,13 +77,13 @@ export function createLineParser(whole: string, { timeIn }: Calendar): LineParse
     };
   }
   return (entry) => {
-    const text = undecorated(entry.text).replace(MARKED_UP, '$2');
+    const text = stripDecoration(entry.text).replace(MARKED_UP, '$2');
     if (text === '') return null;
     const line =
-      ofStamped(text, entry, timeIn) ??
-      (text.includes('  ') ? ofStamped(text.replaceAll(/ +/g, ' '), entry, timeIn) : null) ??
+      parseStampedLine(text, entry, timeIn) ??
+      (text.includes('  ') ? parseStampedLine(text.replaceAll(/ +/g, ' '), entry, timeIn) : null) ??
       ofSyslog(text, entry) ??
-      ofUnstamped(text, entry);
+      parseUnstampedLine(text, entry);
     return Number.isNaN(line?.at) ? null : line;
   };
 }
@@ -92,16 +92,20 @@ export function createLineParser(whole: string, { timeIn }: Calendar): LineParse
  * Returns the writer's label for a line whose prefix ends at `end`. Without a prefix, it comes from the
  * entry's record or heading.
  */
-function labelOf(text: string, end: number, { writer, heading }: Entry): string {
-  const own = end === 0 ? '' : labelOfFile(labelIn(text.slice(0, end)));
+function labelOf(text: string, end: number, { writer, heading }: LogEntry): string {
+  const own = end === 0 ? '' : labelOfFile(labelOfPrefix(text.slice(0, end)));
   return own && writer ? `${writer} ${own}` : own || writer || heading;
 }
 
-function ofStamped(text: string, entry: Entry, timeIn: Calendar['timeIn']): LogLine | null {
-  const plain = STAMP.exec(text);
+function parseStampedLine(
+  text: string,
+  entry: LogEntry,
+  timeIn: TimestampParser['timeIn'],
+): ParsedLogLine | null {
+  const plain = LOG_STAMP.exec(text);
   const json = plain?.index === 0 ? -1 : text.indexOf('{"pid":');
   if (json >= 0 && json < (plain?.index ?? Infinity))
-    return ofJson(labelOf(text, json, entry), text.slice(json), timeIn);
+    return parseJsonLine(labelOf(text, json, entry), text.slice(json), timeIn);
   const match = plain ?? LOGFMT.exec(text);
   if (!match) return null;
   const label = labelOf(text, match.index, entry);
@@ -117,31 +121,31 @@ function ofStamped(text: string, entry: Entry, timeIn: Calendar['timeIn']): LogL
   return {
     label,
     pid: Number(pid),
-    letter: letterOf(role),
+    letter: letterOfRole(role),
     at,
     isWarning,
     message: message.replace(/"\s?$/, ''),
   };
 }
 
-function ofUnstamped(text: string, entry: Entry): LogLine | null {
+function parseUnstampedLine(text: string, entry: LogEntry): ParsedLogLine | null {
   const start = text.search(UNSTAMPED);
   if (start < 0) return null;
   const label = labelOf(text, start, entry);
   return { label, pid: NO_PID, letter: '', at: null, isWarning: true, message: text.slice(start) };
 }
 
-const letterOf = (role: unknown): string =>
+const letterOfRole = (role: unknown): string =>
   role === 'sentinel' ? 'X' : role === 'replica' ? 'S' : role === 'primary' || role === 'master' ? 'M' : 'C';
 
-function ofJson(label: string, text: string, timeIn: Calendar['timeIn']): LogLine | null {
+function parseJsonLine(label: string, text: string, timeIn: TimestampParser['timeIn']): ParsedLogLine | null {
   try {
     const { pid, role, timestamp, level, message } = JSON.parse(text) as Record<string, unknown>;
     if (typeof pid !== 'number' || typeof message !== 'string') return null;
     return {
       label,
       pid,
-      letter: letterOf(role),
+      letter: letterOfRole(role),
       at: timeIn(String(timestamp)),
       isWarning: level === 'warning',
       message,

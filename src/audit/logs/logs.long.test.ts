@@ -2,13 +2,20 @@
 import { readFileSync, readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isLog } from '../read';
-import { diagramOf, logTexts, sentenceOf, separate, textOf, titleOf } from '.';
-import { entriesIn } from './forms/entries';
-import { createCalendar } from './forms/time';
+import { looksLikeLog } from '../read';
+import {
+  buildLogDiagram,
+  logTexts,
+  formatEventSentence,
+  separateLogsFromOutput,
+  formatOutcomeText,
+  formatOutcomeTitle,
+} from '.';
+import { extractLogEntries } from './forms/entries';
+import { createTimestampParser } from './forms/time';
 import { createLineParser } from './line';
-import { pictureOf, withoutNames } from './picture';
-import { pasted, saidOf, scanned, storyIn, titlesOf } from './testdata/told';
+import { renderLogPicture, anonymiseStory } from './picture';
+import { pasted, summaryTextOf, scanned, storyIn, titlesOf } from './testdata/told';
 
 const CASES = 'src/engine/log/testdata';
 const read = (name: string): string => readFileSync(`${CASES}/${name}`, 'utf8');
@@ -28,13 +35,15 @@ describe('the cases', () => {
       '22106 took over from 22101',
       'The cluster was down, and came up again',
     ]);
-    expect(saidOf(story)).toMatch(/22106 disconnected 22101 \(\d times\): over the output buffer limit/);
-    expect(saidOf(story)).toContain('The log of 22101 gives no reason for its silence.');
+    expect(summaryTextOf(story)).toMatch(
+      /22106 disconnected 22101 \(\d times\): over the output buffer limit/,
+    );
+    expect(summaryTextOf(story)).toContain('The log of 22101 gives no reason for its silence.');
     expect(story.events.filter(({ kind }) => kind === 'copyBroke')).toHaveLength(1);
   });
 
   test('the cause is not named without the log that has it', () => {
-    const said = saidOf(storyIn(loop.filter(([name]) => name.includes('22101'))));
+    const said = summaryTextOf(storyIn(loop.filter(([name]) => name.includes('22101'))));
     expect(said).toContain('22101 cannot finish a copy from 22106');
     expect(said).toContain('No log was found for 22106.');
     expect(said).not.toContain('buffer');
@@ -46,21 +55,25 @@ describe('the cases', () => {
       'The master 22201 is down at the end',
       '22213, 22214 and 22215 fell silent',
     ]);
-    expect(saidOf(story)).toContain('could not fail over (3 times): not elected.');
-    expect(saidOf(story)).toMatch(/majority of all known sentinels.* sentinels 22213, 22214 and 22215\./);
-    expect(saidOf(story)).toContain('22211 and 22212 got no answer from 22213, 22214 and 22215.');
+    expect(summaryTextOf(story)).toContain('could not fail over (3 times): not elected.');
+    expect(summaryTextOf(story)).toMatch(
+      /majority of all known sentinels.* sentinels 22213, 22214 and 22215\./,
+    );
+    expect(summaryTextOf(story)).toContain('22211 and 22212 got no answer from 22213, 22214 and 22215.');
   });
 
   test('protected mode, below the output of INFO', () => {
     const text = read('protected-mode.txt');
-    expect(saidOf(pasted(text))).toContain('192.0.2.11:6379 refused pid 28822 (2 times): protected mode.');
-    const [state] = separate([scanned('', text)]).state;
+    expect(summaryTextOf(pasted(text))).toContain(
+      '192.0.2.11:6379 refused pid 28822 (2 times): protected mode.',
+    );
+    const [state] = separateLogsFromOutput([scanned('', text)]).state;
     expect(state?.text).toContain('master_link_status:down');
     expect(state?.text).not.toContain('DENIED');
   });
 
   test('a name that cannot be resolved', () => {
-    const said = saidOf(pasted(read('dns-tilt.log')));
+    const said = summaryTextOf(pasted(read('dns-tilt.log')));
     expect(said).toContain('entered TILT mode (3 times).');
     expect(said).toContain('could not resolve a host name (3 times): cache-0.cache.example.');
   });
@@ -91,7 +104,7 @@ const forms = [
 
 test.each(forms)('%s is read', (text, label) => {
   const at = Date.UTC(2026, 2, 3, 8, 10, 5, 120);
-  const [parsed] = [...entriesIn('', text)].map(createLineParser(text, createCalendar(at)));
+  const [parsed] = [...extractLogEntries('', text)].map(createLineParser(text, createTimestampParser(at)));
   expect(parsed).toEqual({
     label,
     pid: 7,
@@ -100,11 +113,11 @@ test.each(forms)('%s is read', (text, label) => {
     isWarning: !text.includes('notice'),
     message: 'Connection with master lost.',
   });
-  expect(isLog(text)).toBe(true);
+  expect(looksLikeLog(text)).toBe(true);
 });
 
 test('a transcript that prints a log is none', () => {
-  expect(isLog(`standalone seed=7\nrun for=1s\n----\n${PLAIN}`)).toBe(false);
+  expect(looksLikeLog(`standalone seed=7\nrun for=1s\n----\n${PLAIN}`)).toBe(false);
 });
 
 test('a log that is given twice, or in pieces, tells the same', () => {
@@ -116,7 +129,7 @@ test('a log that is given twice, or in pieces, tells the same', () => {
     ];
   });
   expect(titlesOf(storyIn(pieces))).toEqual(titlesOf(storyIn(loop)));
-  expect(saidOf(storyIn([...loop, ...loop]))).toBe(saidOf(storyIn(loop)));
+  expect(summaryTextOf(storyIn([...loop, ...loop]))).toBe(summaryTextOf(storyIn(loop)));
 });
 
 test.each(['13', '15'])('a clock that shows %s instead of 14 is noticed', (hour) => {
@@ -151,7 +164,7 @@ test('a signal gets the time of the next line', () => {
     '1:signal-handler (1772557805) Received SIGTERM scheduling shutdown...\n' +
     line('10:05.000', 'User requested shutdown...') +
     line('10:05.001', 'Redis is now ready to exit, bye bye...');
-  expect(saidOf(pasted(text))).toBe('pid 1 was shut down. pid 1 got a signal to stop: SIGTERM.');
+  expect(summaryTextOf(pasted(text))).toBe('pid 1 was shut down. pid 1 got a signal to stop: SIGTERM.');
 });
 
 test('unknown lines are counted, and the INFO of a crash report is not the present state', () => {
@@ -173,8 +186,8 @@ test('no password is kept, and a picture can hide all names', () => {
   );
   expect(JSON.stringify(story)).not.toContain('hunter2');
   const names = /192\.0|example|pid/;
-  expect(pictureOf(story, { language: 'en' })).toMatch(names);
-  expect(pictureOf(withoutNames(story), { language: 'en' })).not.toMatch(/192\.0\.2|example|pid/);
+  expect(renderLogPicture(story, { language: 'en' })).toMatch(names);
+  expect(renderLogPicture(anonymiseStory(story), { language: 'en' })).not.toMatch(/192\.0\.2|example|pid/);
 });
 
 test('a long loop is a few events', () => {
@@ -198,8 +211,8 @@ test('damaged and shuffled lines give a story whose sentences are whole', () => 
       const names = story.processes.map(({ name }) => name);
       expect(new Set(names).size).toBe(names.length);
       const said = Object.values(logTexts).flatMap((texts) => [
-        ...story.outcomes.flatMap((one) => [titleOf(one, texts), textOf(one, texts)]),
-        ...diagramOf(story, 20).rows.map(({ event }) => sentenceOf(event, texts)),
+        ...story.outcomes.flatMap((one) => [formatOutcomeTitle(one, texts), formatOutcomeText(one, texts)]),
+        ...buildLogDiagram(story, 20).rows.map(({ event }) => formatEventSentence(event, texts)),
       ]);
       expect(said.join(' ')).not.toMatch(/undefined|null|NaN/);
     },

@@ -1,13 +1,13 @@
 // Chooses a display name for each process: a short one that the user will recognise, and that fits no other
 // process.
 import { NO_PID } from './line';
-import type { Someone } from './processes';
-import { hostOf, isAddress } from './run';
+import type { ProcessIdentity } from './processes';
+import { hostOfRef, isAddress } from './run';
 
 const USUAL_PORTS = new Set([6379, 26_379]);
-const LONGEST = 60;
+const MAX_NAME_LENGTH = 60;
 
-function candidatesOf({ runs, refs, port, role }: Someone, isOneHost: boolean): string[] {
+function candidateNamesOf({ runs, refs, port, role }: ProcessIdentity, isOneHost: boolean): string[] {
   const label = runs[0]?.label ?? '';
   const pid = runs[0]?.pid;
   const [path = ''] = label.split(' ');
@@ -24,12 +24,12 @@ function candidatesOf({ runs, refs, port, role }: Someone, isOneHost: boolean): 
     role === 'sentinel' ? role : '',
     pid === undefined ? '' : pid === NO_PID ? 'redis-server' : `pid ${pid}`,
   ];
-  return [...new Set(all.map((name) => name.slice(0, LONGEST)))].filter((name) => name !== '');
+  return [...new Set(all.map((name) => name.slice(0, MAX_NAME_LENGTH)))].filter((name) => name !== '');
 }
 
-export function namesOf(all: readonly Someone[]): ReadonlyMap<Someone, string> {
-  const isOneHost = new Set(all.flatMap(({ refs }) => refs.filter(isAddress).map(hostOf))).size <= 1;
-  const candidates = new Map(all.map((one) => [one, candidatesOf(one, isOneHost)]));
+export function chooseProcessNames(all: readonly ProcessIdentity[]): ReadonlyMap<ProcessIdentity, string> {
+  const isOneHost = new Set(all.flatMap(({ refs }) => refs.filter(isAddress).map(hostOfRef))).size <= 1;
+  const candidates = new Map(all.map((one) => [one, candidateNamesOf(one, isOneHost)]));
   const uses = new Map<string, number>();
   for (const name of [...candidates.values()].flat()) uses.set(name, (uses.get(name) ?? 0) + 1);
   return new Map(

@@ -1,11 +1,11 @@
 // Incomplete logs, as is usual in an incident: without their start, or from only some processes.
 import { expect, test } from 'vitest';
-import { diagramOf, logTexts, sentenceOf } from '.';
-import type { Story } from '.';
-import { saidOf, storyIn, titlesOf } from './testdata/told';
+import { buildLogDiagram, logTexts, formatEventSentence } from '.';
+import type { LogStory } from '.';
+import { summaryTextOf, storyIn, titlesOf } from './testdata/told';
 
 /** One line a second. Each message begins with the letter of its role. */
-const told = (logs: Record<string, string[]>): Story =>
+const told = (logs: Record<string, string[]>): LogStory =>
   storyIn(
     Object.entries(logs).map(([name, lines], pid) => [
       name,
@@ -14,10 +14,11 @@ const told = (logs: Record<string, string[]>): Story =>
         .join(''),
     ]),
   );
-const rowsOf = ({ events }: Story): string[] => events.map((event) => sentenceOf(event, logTexts.en));
-const lanesOf = (story: Story): string[] => diagramOf(story, 60).lanes.map(({ name }) => name);
-const mastersAt = (story: Story, row: number): string[] =>
-  lanesOf(story).filter((_, lane) => diagramOf(story, 60).rows.at(row)?.states[lane] === 'master');
+const rowsOf = ({ events }: LogStory): string[] =>
+  events.map((event) => formatEventSentence(event, logTexts.en));
+const lanesOf = (story: LogStory): string[] => buildLogDiagram(story, 60).lanes.map(({ name }) => name);
+const mastersAt = (story: LogStory, row: number): string[] =>
+  lanesOf(story).filter((_, lane) => buildLogDiagram(story, 60).rows.at(row)?.states[lane] === 'master');
 
 const [A, B, C] = ['a', 'b', 'c'].map((letter) => letter.repeat(40));
 const SHOP = 'shop 127.0.0.1 7000';
@@ -62,8 +63,10 @@ test('a failback does not hide the failover after a failure', () => {
     `M Configuration change detected. Reconfiguring myself as a replica of ${A}`,
   ];
   const story = told({ db: [CONNECTS, LOST, FAILED, delayed, WON, ...back] });
-  expect(saidOf(story)).toMatch(/\ndb took over from 7000.*08:10:14.*\n7000 took over from db.*08:10:16/);
-  expect(saidOf(story)).not.toMatch(/2 times|came back/);
+  expect(summaryTextOf(story)).toMatch(
+    /\ndb took over from 7000.*08:10:14.*\n7000 took over from db.*08:10:16/,
+  );
+  expect(summaryTextOf(story)).not.toMatch(/2 times|came back/);
 });
 
 test('a replica that stays lost comes before one that is back', () => {
@@ -103,7 +106,9 @@ test('the count of one process is not given as that of all', () => {
 });
 
 test('a shutdown is told once', () => {
-  expect(saidOf(told({ db: ['M Redis is now ready to exit, bye bye...'] })).trim()).toBe('db was shut down.');
+  expect(summaryTextOf(told({ db: ['M Redis is now ready to exit, bye bye...'] })).trim()).toBe(
+    'db was shut down.',
+  );
 });
 
 test('a lane leaves out the domain, unless that tells the hosts apart', () => {

@@ -1,56 +1,59 @@
 // Works out which process wrote each log, and which process each id and address refers to.
 // Boundary: if several processes fit, none is chosen, and the id or address becomes a process without a log.
-import { addressOf, hostOf, isAddress, isFailedStart, portOf } from './run';
-import type { Ref, Run } from './run';
-import { COMMON_PID } from './forms/order';
-import type { Role } from './types';
+import { parseAddressRef, hostOfRef, isAddress, isFailedStart, portOfRef } from './run';
+import type { ProcessRef, ProcessRun } from './run';
+import { MAX_CONTAINER_PID } from './forms/order';
+import type { ProcessRole } from './types';
 
 /** One server or sentinel, with the runs that it logged and the ids and addresses that refer to it. */
-export interface Someone {
+export interface ProcessIdentity {
   /** The runs of the process in order of time. Empty if its log is missing. */
-  readonly runs: Run[];
-  readonly refs: Ref[];
+  readonly runs: ProcessRun[];
+  readonly refs: ProcessRef[];
   port: number | null;
-  role: Role | null;
+  role: ProcessRole | null;
 }
 
-interface Directory {
-  readonly writers: readonly Someone[];
-  readonly runs: readonly Run[];
-  readonly byRef: Map<Ref, Someone>;
+interface ProcessDirectory {
+  readonly writers: readonly ProcessIdentity[];
+  readonly runs: readonly ProcessRun[];
+  readonly byRef: Map<ProcessRef, ProcessIdentity>;
 }
 
 /**
  * How many of the latest processes a run is compared with. The limit keeps the time linear in a text with
  * very many pids.
  */
-const MOST_COMPARED = 500;
+const MAX_COMPARED_PROCESSES = 500;
 const HANDSHAKE_MS = 250;
 
 /**
  * Groups the runs into processes, and adds the processes that the logs only mention. Returns them all, and a
  * map from each id and address to its process.
  */
-export function identify(given: readonly Run[]): { all: readonly Someone[]; byRef: Map<Ref, Someone> } {
+export function identifyProcesses(given: readonly ProcessRun[]): {
+  all: readonly ProcessIdentity[];
+  byRef: Map<ProcessRef, ProcessIdentity>;
+} {
   // An excerpt may begin with the lines of a child process, which is not a server.
   const servers = given.filter(({ role, hasStart, facts }) => role !== null || hasStart || facts.length > 0);
-  const runs = withoutCopies(servers).toSorted((a, b) => a.first - b.first);
-  const directory: Directory = { writers: join(runs), runs, byRef: new Map() };
+  const runs = withoutDuplicateRuns(servers).toSorted((a, b) => a.first - b.first);
+  const directory: ProcessDirectory = { writers: groupRunsByProcess(runs), runs, byRef: new Map() };
   const { writers, byRef } = directory;
   const pairs = runs.flatMap((run) => [...run.pairs]);
   const mentions = runs.flatMap((run) => [...run.mentions]);
   const addresses = new Set([...mentions.map(([ref]) => ref), ...pairs.map(([, address]) => address)]);
   const followPairs = (): void => {
     for (const [id, address] of pairs) {
-      claim(directory, address, byRef.get(id));
-      claim(directory, id, byRef.get(address));
+      assignRef(directory, address, byRef.get(id));
+      assignRef(directory, id, byRef.get(address));
     }
   };
-  claimOwn(directory, new Set([...addresses].map(portOf)));
+  assignOwnRefs(directory, new Set([...addresses].map(portOfRef)));
   followPairs();
   for (const address of addresses)
-    if (!byRef.has(address)) claim(directory, address, ownerOf(directory, address, addresses));
-  claimByHandshake(directory);
+    if (!byRef.has(address)) assignRef(directory, address, findOwnerOfAddress(directory, address, addresses));
+  assignBySyncRequests(directory);
   followPairs();
 
   const all = [...writers];
@@ -68,7 +71,7 @@ export function identify(given: readonly Run[]): { all: readonly Someone[]; byRe
     const known = other === undefined ? undefined : byRef.get(other);
     const someone = known ?? { runs: [], refs: [], port: null, role: null };
     if (!known) all.push(someone);
-    for (const one of [ref, other]) claim(directory, one, someone);
+    for (const one of [ref, other]) assignRef(directory, one, someone);
   }
   for (const [ref, role] of mentions) {
     const someone = byRef.get(ref);
@@ -77,45 +80,49 @@ export function identify(given: readonly Run[]): { all: readonly Someone[]; byRe
   return { all, byRef };
 }
 
-function claim({ byRef }: Directory, ref: Ref | null | undefined, someone: Someone | undefined): void {
+function assignRef(
+  { byRef }: ProcessDirectory,
+  ref: ProcessRef | null | undefined,
+  someone: ProcessIdentity | undefined,
+): void {
   if (!ref || !someone || byRef.has(ref)) return;
   byRef.set(ref, someone);
   someone.refs.push(ref);
-  if (isAddress(ref)) someone.port ??= portOf(ref) || null;
+  if (isAddress(ref)) someone.port ??= portOfRef(ref) || null;
 }
 
-const only = <T>(all: Iterable<T>): T | undefined => {
+const onlyValue = <T>(all: Iterable<T>): T | undefined => {
   const [first, ...others] = new Set(all);
   return others.length === 0 ? first : undefined;
 };
 
 /** Removes the runs of a log that was given twice. The longer copy is kept. */
-function withoutCopies(runs: readonly Run[]): Run[] {
-  const kept = new Map<string, Run>();
+function withoutDuplicateRuns(runs: readonly ProcessRun[]): ProcessRun[] {
+  const kept = new Map<string, ProcessRun>();
   for (const run of runs) {
-    const key = [run.pid, run.first, run.port, run.id, run.pid <= COMMON_PID && run.label].join(' ');
+    const key = [run.pid, run.first, run.port, run.id, run.pid <= MAX_CONTAINER_PID && run.label].join(' ');
     if (run.last > (kept.get(key)?.last ?? -Infinity)) kept.set(key, run);
   }
   return [...kept.values()];
 }
 
 /** Groups runs into processes, so that restarts and several excerpts of one log belong together. */
-function join(runs: readonly Run[]): Someone[] {
-  const writers: Someone[] = [];
+function groupRunsByProcess(runs: readonly ProcessRun[]): ProcessIdentity[] {
+  const writers: ProcessIdentity[] = [];
   for (const run of runs) {
     // A start can fail because the server still runs. A writer without a role is a child process, which runs
     // at the same time as its server.
     const hasFailed = isFailedStart(run);
     const ended = writers
-      .slice(-MOST_COMPARED)
+      .slice(-MAX_COMPARED_PROCESSES)
       .filter(
         (one) =>
           hasFailed || (one.role === null && !run.hasStart) || (one.runs.at(-1)?.last ?? 0) <= run.first,
       );
     const known =
       ended.findLast((one) => run.id !== null && one.runs.at(-1)?.id === run.id) ??
-      only(ended.filter((one) => continues(one, run)));
-    const writer: Someone = known ?? { runs: [], refs: [], port: null, role: null };
+      onlyValue(ended.filter((one) => isContinuedBy(one, run)));
+    const writer: ProcessIdentity = known ?? { runs: [], refs: [], port: null, role: null };
     if (!known) writers.push(writer);
     writer.runs.push(run);
     writer.port = run.port ?? writer.port;
@@ -125,32 +132,36 @@ function join(runs: readonly Run[]): Someone[] {
 }
 
 /** Whether this run is a restart of the process, or a further excerpt of its log. */
-function continues({ runs, port, role }: Someone, run: Run): boolean {
+function isContinuedBy({ runs, port, role }: ProcessIdentity, run: ProcessRun): boolean {
   const last = runs.at(-1);
   if (!last || (port !== null && run.port !== null && port !== run.port)) return false;
   if (role !== null && run.role !== null && (role === 'sentinel') !== (run.role === 'sentinel')) return false;
   const isSameStream = last.label === run.label && (run.label !== '' || last.input === run.input);
   if (run.hasStart) return isSameStream && (run.label !== '' || last.id === null || run.id === null);
   if (last.role === null && !last.hasStart) return isSameStream;
-  return runs.some(({ pid }) => pid === run.pid) && (isSameStream || run.pid > COMMON_PID);
+  return runs.some(({ pid }) => pid === run.pid) && (isSameStream || run.pid > MAX_CONTAINER_PID);
 }
 
 /**
  * Assigns to each process the ids and addresses that its own log or label shows. `ports` are all ports that
  * the logs mention: a file name may contain one.
  */
-function claimOwn(directory: Directory, ports: ReadonlySet<number>): void {
+function assignOwnRefs(directory: ProcessDirectory, ports: ReadonlySet<number>): void {
   const votes = directory.runs.flatMap((run) => [...run.votes]);
   for (const writer of directory.writers)
     for (const { id, host, label, won } of writer.runs) {
       const numbers = (label.match(/\d{4,}/g) ?? []).map(Number);
-      writer.port ??= only(numbers.filter((number) => ports.has(number))) ?? null;
-      claim(directory, id, writer);
-      claim(directory, addressOf(label), writer);
-      if (host !== null && writer.port !== null) claim(directory, `${host}:${writer.port}`, writer);
+      writer.port ??= onlyValue(numbers.filter((number) => ports.has(number))) ?? null;
+      assignRef(directory, id, writer);
+      assignRef(directory, parseAddressRef(label), writer);
+      if (host !== null && writer.port !== null) assignRef(directory, `${host}:${writer.port}`, writer);
       // The winner of an election is the node that got the votes of that epoch.
       for (const epoch of id === null ? won : [])
-        claim(directory, only(votes.flatMap(([one, node]) => (one === epoch ? [node] : []))), writer);
+        assignRef(
+          directory,
+          onlyValue(votes.flatMap(([one, node]) => (one === epoch ? [node] : []))),
+          writer,
+        );
     }
 }
 
@@ -158,7 +169,7 @@ function claimOwn(directory: Directory, ports: ReadonlySet<number>): void {
  * Whether a process's label is the first part of this host name, as for a pod. A trailing `-1` or `_1`, which
  * Compose adds to a service, is ignored.
  */
-function isCalled({ runs }: Someone, host: string): boolean {
+function labelMatchesHost({ runs }: ProcessIdentity, host: string): boolean {
   const [name = ''] = /^[a-z][\w-]*/i.exec(host) ?? [];
   const [label = ''] = (runs[0]?.label ?? '').replace(/^.*\/|\.\w+$/g, '').split(' ');
   return name !== '' && [label, label.replace(/[-_]1$/, '')].includes(name);
@@ -168,8 +179,12 @@ function isCalled({ runs }: Someone, host: string): boolean {
  * Returns the one process with a log that fits an address: by its label, its port, or a replication id that
  * was copied from there.
  */
-function ownerOf({ writers, runs }: Directory, address: Ref, addresses: ReadonlySet<Ref>) {
-  const port = portOf(address);
+function findOwnerOfAddress(
+  { writers, runs }: ProcessDirectory,
+  address: ProcessRef,
+  addresses: ReadonlySet<ProcessRef>,
+) {
+  const port = portOfRef(address);
   const isSentinel = runs.some(({ mentions }) => mentions.get(address) === 'sentinel');
   // No process names itself as its master or replica.
   const possible = writers.filter(
@@ -179,13 +194,13 @@ function ownerOf({ writers, runs }: Directory, address: Ref, addresses: Readonly
       !one.runs.some(({ mentions }) => mentions.has(address)),
   );
   const replids = runs.flatMap(({ copied }) => [...copied].filter(([, from]) => from === address));
-  const isSource = (one: Someone): boolean =>
+  const isSource = (one: ProcessIdentity): boolean =>
     one.runs.some(({ marks }) => replids.some(([replid]) => marks.get(`replid ${replid}`)?.isCause));
-  const isOnlyHost = [...addresses].every((other) => other === address || portOf(other) !== port);
-  const byPort = isOnlyHost ? only(writers.filter((one) => one.port === port)) : undefined;
+  const isOnlyHost = [...addresses].every((other) => other === address || portOfRef(other) !== port);
+  const byPort = isOnlyHost ? onlyValue(writers.filter((one) => one.port === port)) : undefined;
   return (
-    only(possible.filter((one) => isCalled(one, hostOf(address)))) ??
-    (byPort && possible.includes(byPort) ? byPort : only(possible.filter(isSource)))
+    onlyValue(possible.filter((one) => labelMatchesHost(one, hostOfRef(address)))) ??
+    (byPort && possible.includes(byPort) ? byPort : onlyValue(possible.filter(isSource)))
   );
 }
 
@@ -193,7 +208,7 @@ function ownerOf({ writers, runs }: Directory, address: Ref, addresses: Readonly
  * Assigns addresses to replicas by matching sync requests, which both the replica and its master log. A match
  * counts only if there was no other request at that time.
  */
-function claimByHandshake(directory: Directory): void {
+function assignBySyncRequests(directory: ProcessDirectory): void {
   const { writers, byRef } = directory;
   const asks = writers.flatMap((writer) =>
     writer.runs.flatMap(({ asked }) => asked.map((one) => ({ ...one, writer }))),
@@ -204,8 +219,9 @@ function claimByHandshake(directory: Directory): void {
         if (byRef.has(other)) continue;
         const isNear = (one: { readonly at: number }): boolean => Math.abs(one.at - at) < HANDSHAKE_MS;
         const near = asks.filter((one) => isNear(one) && byRef.get(one.other) === master);
-        const replica = only(near.map(({ writer }) => writer));
+        const replica = onlyValue(near.map(({ writer }) => writer));
         const isAlone = wasAsked.every((one) => one.other === other || !isNear(one));
-        if (isAlone && (replica?.port ?? portOf(other)) === portOf(other)) claim(directory, other, replica);
+        if (isAlone && (replica?.port ?? portOfRef(other)) === portOfRef(other))
+          assignRef(directory, other, replica);
       }
 }

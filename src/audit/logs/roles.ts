@@ -1,11 +1,11 @@
 // Finds the processes that were masters when the logs begin.
 // Boundary: the first line that implies a role decides. diagram.ts follows later changes.
-import type { Kind } from './kinds';
-import type { Seen } from './seen';
-import type { Process } from './types';
+import type { StoryEventKind } from './kinds';
+import type { ResolvedFact } from './seen';
+import type { StoryProcess } from './types';
 
 /** The kinds of event that only a replica has, and that are about its master. */
-const OF_REPLICA: readonly Kind[] = [
+const REPLICA_ONLY_KINDS: readonly StoryEventKind[] = [
   'linkLost',
   'unreachable',
   'refused',
@@ -15,7 +15,10 @@ const OF_REPLICA: readonly Kind[] = [
   'caughtUp',
 ];
 
-export function firstMastersOf(processes: readonly Process[], facts: readonly Seen[]): string[] {
+export function findInitialMasters(
+  processes: readonly StoryProcess[],
+  facts: readonly ResolvedFact[],
+): string[] {
   const wasMaster = new Map<string | null, boolean>();
   const note = (name: string | null, isMaster: boolean) =>
     wasMaster.set(name, wasMaster.get(name) ?? isMaster);
@@ -26,8 +29,8 @@ export function firstMastersOf(processes: readonly Process[], facts: readonly Se
   for (const { name, role } of logged) if (role === 'replica' && !changed.has(name)) note(name, false);
   for (const { kind, by, about, old } of facts) {
     note(old, true);
-    if (kind === 'promoted' || OF_REPLICA.includes(kind)) note(by, false);
-    if (OF_REPLICA.includes(kind)) note(about, true);
+    if (kind === 'promoted' || REPLICA_ONLY_KINDS.includes(kind)) note(by, false);
+    if (REPLICA_ONLY_KINDS.includes(kind)) note(about, true);
     if (kind === 'replicaLost' || kind === 'dropsReplica') note(by, true);
     if (kind === 'namesMaster' || (kind === 'follows' && !writers.has(about))) note(about, false);
   }

@@ -1,54 +1,54 @@
 // An index of the facts from all logs, with process names in place of ids and addresses, and helpers that
 // compare and merge facts.
-import type { Cause, Kind } from './kinds';
+import type { EventCause, StoryEventKind } from './kinds';
 import type { ElectionResult, KeyCount } from './run';
-import type { Process, Quoted, Told, Warning } from './types';
+import type { StoryProcess, QuotedLine, EventSummary, LoggedWarning } from './types';
 
 /**
  * A fact from one log, with its ids and addresses resolved to process names. `writer` logged it, `by` acted,
  * and `about` is the other process.
  */
-export interface Seen extends Readonly<ElectionResult> {
-  readonly kind: Kind;
+export interface ResolvedFact extends Readonly<ElectionResult> {
+  readonly kind: StoryEventKind;
   readonly writer: string;
   readonly by: string;
   readonly about: string | null;
   readonly old: string | null;
   /** The replica that a sentinel had chosen for a failover that timed out. */
   readonly chosen: string | null;
-  readonly cause: Cause | null;
+  readonly cause: EventCause | null;
   readonly detail: string;
   readonly at: number;
   readonly until: number;
   readonly order: number;
   readonly count: number;
-  readonly lines: readonly Quoted[];
+  readonly lines: readonly QuotedLine[];
 }
 
 /** A number of keys from a log, with the name of the server that had them. */
-export interface Counted extends KeyCount {
+export interface ResolvedKeyCount extends KeyCount {
   readonly name: string;
   /** Whether the server was a master before this start. Null if the log has no earlier run. */
   readonly wasMaster: boolean | null;
 }
 
 /** The summary of all runs of one process. */
-export interface Life {
+export interface ProcessHistory {
   /** The time of the last line that shows it running. */
   readonly wroteAt: number;
   /** Whether its last start found its port or its file in use, while the run before it has not ended. */
   readonly isStartedTwice: boolean;
   /** The times of its successful restarts. */
   readonly restarts: ReadonlySet<number>;
-  readonly warnings: readonly Warning[];
-  readonly keyCounts: readonly Counted[];
+  readonly warnings: readonly LoggedWarning[];
+  readonly keyCounts: readonly ResolvedKeyCount[];
 }
 
-interface Read {
+interface FactIndexInput {
   /** All facts, in order of time. */
-  readonly facts: readonly Seen[];
-  readonly processes: readonly Process[];
-  readonly life: (name: string) => Life;
+  readonly facts: readonly ResolvedFact[];
+  readonly processes: readonly StoryProcess[];
+  readonly life: (name: string) => ProcessHistory;
   /**
    * Whether this process, which seems to have no log, may be the writer of a log that does not identify its
    * writer.
@@ -58,19 +58,19 @@ interface Read {
 }
 
 /** Whether the last repeat of `a` comes after that of `b`. Any fact is later than a missing one. */
-export function isLater(a: Seen | undefined, b: Seen | undefined): boolean {
+export function isLater(a: ResolvedFact | undefined, b: ResolvedFact | undefined): boolean {
   if (!a || !b) return a !== undefined;
   return a.until === b.until ? a.writer === b.writer && a.order > b.order : a.until > b.until;
 }
 
-export const latest = (facts: readonly Seen[]): Seen | undefined =>
-  facts.reduce<Seen | undefined>((last, fact) => (isLater(last, fact) ? last : fact), undefined);
+export const latestFact = (facts: readonly ResolvedFact[]): ResolvedFact | undefined =>
+  facts.reduce<ResolvedFact | undefined>((last, fact) => (isLater(last, fact) ? last : fact), undefined);
 
 /** Returns the facts that are later than `start`, or all of them if it is undefined. */
-export const since = (facts: readonly Seen[], start: Seen | undefined): Seen[] =>
+export const factsSince = (facts: readonly ResolvedFact[], start: ResolvedFact | undefined): ResolvedFact[] =>
   facts.filter((fact) => isLater(fact, start));
 
-export function grouped<T>(all: readonly T[], keyOf: (one: T) => string | null): Map<string | null, T[]> {
+export function groupByKey<T>(all: readonly T[], keyOf: (one: T) => string | null): Map<string | null, T[]> {
   const groups = new Map<string | null, T[]>();
   for (const one of all) {
     const key = keyOf(one);
@@ -79,56 +79,56 @@ export function grouped<T>(all: readonly T[], keyOf: (one: T) => string | null):
   return groups;
 }
 
-export const keyOf = ({ kind, about, cause, detail }: Seen): string =>
+export const factKeyOf = ({ kind, about, cause, detail }: ResolvedFact): string =>
   [kind, about, cause, detail].join('\n');
 
 /**
  * Merges facts with the same key into the content of one sentence. Several logs that report the same thing
  * count once, but attempts at a failover add up.
  */
-export function toldOf(facts: readonly Seen[]): Told {
-  const { kind, about, cause, detail } = facts[0] as Seen;
-  const sumOf = (some: readonly Seen[]): number => some.reduce((sum, { count }) => sum + count, 0);
-  const countOf = (own: readonly Seen[]): number =>
-    largest([...grouped(own, ({ writer }) => writer).values()].map(sumOf));
+export function mergeFacts(facts: readonly ResolvedFact[]): EventSummary {
+  const { kind, about, cause, detail } = facts[0] as ResolvedFact;
+  const sumOf = (some: readonly ResolvedFact[]): number => some.reduce((sum, { count }) => sum + count, 0);
+  const countOf = (own: readonly ResolvedFact[]): number =>
+    largest([...groupByKey(own, ({ writer }) => writer).values()].map(sumOf));
   const counts =
-    kind === 'givesUp' ? [sumOf(facts)] : [...grouped(facts, ({ by }) => by).values()].map(countOf);
+    kind === 'givesUp' ? [sumOf(facts)] : [...groupByKey(facts, ({ by }) => by).values()].map(countOf);
   const by = [...new Set(facts.map((fact) => fact.by))];
   return { kind, by, about, cause, detail, count: largest(counts), isUneven: new Set(counts).size > 1 };
 }
 
 const largest = (all: readonly number[]): number => all.reduce((a, b) => Math.max(a, b));
 
-const MOST_SENTENCES = 6;
+const MAX_EVIDENCE_SENTENCES = 6;
 
 /**
  * Returns the last few of these facts in order of time, with equal ones merged, as the evidence of an
  * outcome.
  */
-export function evidenceOf(facts: readonly (Seen | undefined)[]): Told[] {
+export function evidenceOf(facts: readonly (ResolvedFact | undefined)[]): EventSummary[] {
   const given = [...new Set(facts)].filter((fact) => fact !== undefined).toSorted((a, b) => a.at - b.at);
-  return [...grouped(given, keyOf).values()].slice(-MOST_SENTENCES).map(toldOf);
+  return [...groupByKey(given, factKeyOf).values()].slice(-MAX_EVIDENCE_SENTENCES).map(mergeFacts);
 }
 
 /**
  * Indexes the facts, so that they can be looked up by kind, by the process that acted, and by the process
  * that they are about.
  */
-export function questionsTo(read: Read) {
+export function createFactIndex(read: FactIndexInput) {
   const { facts, processes } = read;
-  const byKind = grouped(facts, ({ kind }) => kind);
-  const byActor = grouped(facts, ({ kind, by }) => `${kind} ${by}`);
-  const bySubject = grouped(facts, ({ kind, about }) => `${kind} ${about}`);
+  const byKind = groupByKey(facts, ({ kind }) => kind);
+  const byActor = groupByKey(facts, ({ kind, by }) => `${kind} ${by}`);
+  const bySubject = groupByKey(facts, ({ kind, about }) => `${kind} ${about}`);
   const byName = new Map(processes.map((one) => [one.name, one]));
   return {
     ...read,
-    process: (name: string): Process | undefined => byName.get(name),
-    all: (...kinds: Kind[]): Seen[] => kinds.flatMap((kind) => byKind.get(kind) ?? []),
-    did: (name: string, ...kinds: Kind[]): Seen[] =>
+    process: (name: string): StoryProcess | undefined => byName.get(name),
+    all: (...kinds: StoryEventKind[]): ResolvedFact[] => kinds.flatMap((kind) => byKind.get(kind) ?? []),
+    did: (name: string, ...kinds: StoryEventKind[]): ResolvedFact[] =>
       kinds.flatMap((kind) => byActor.get(`${kind} ${name}`) ?? []),
-    got: (name: string, ...kinds: Kind[]): Seen[] =>
+    got: (name: string, ...kinds: StoryEventKind[]): ResolvedFact[] =>
       kinds.flatMap((kind) => bySubject.get(`${kind} ${name}`) ?? []),
   };
 }
 
-export type Questions = ReturnType<typeof questionsTo>;
+export type FactIndex = ReturnType<typeof createFactIndex>;

@@ -2,10 +2,10 @@
 // Source: the calls of sentinelEvent in Redis 7.0, Redis 8.8 and Valkey 9.1, and the list in Sentinel's
 // documentation.
 import { describe, expect, test } from 'vitest';
-import { logTexts, sentenceOf, textOf, titleOf } from '.';
+import { logTexts, formatEventSentence, formatOutcomeText, formatOutcomeTitle } from '.';
 import { sentinelLines } from '../../engine/log/lines/sentinel';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import { excerptsOf, pasted, saidOf, sampleLog, storyIn, titlesOf } from './testdata/told';
+import { excerptsOf, pasted, summaryTextOf, sampleLog, storyIn, titlesOf } from './testdata/told';
 
 const ID = 'a'.repeat(40);
 const GROUP = 'shop 127.0.0.1 7000';
@@ -96,16 +96,21 @@ test('the lists have every event of the table of log lines', () => {
 describe.each(Object.entries(troubles))('%s', (message, sentence) => {
   test('is told when it is the only line', () => {
     const story = storyOf(message);
-    expect(story.events.map((event) => sentenceOf(event, logTexts.en))).toEqual([sentence]);
-    expect(saidOf(story)).toContain(sentence);
+    expect(story.events.map((event) => formatEventSentence(event, logTexts.en))).toEqual([sentence]);
+    expect(summaryTextOf(story)).toContain(sentence);
     expect(['calm', 'unclear', 'warned']).not.toContain(story.outcomes[0].kind);
     for (const outcome of story.outcomes)
-      expect(wrongIn(`${titleOf(outcome, logTexts.ko)}. ${textOf(outcome, logTexts.ko)}`, 'ko')).toEqual([]);
+      expect(
+        wrongIn(
+          `${formatOutcomeTitle(outcome, logTexts.ko)}. ${formatOutcomeText(outcome, logTexts.ko)}`,
+          'ko',
+        ),
+      ).toEqual([]);
   });
 
   test('is not hidden by the failover of another master', () => {
     const story = storyOf(message, '+switch-master carts 127.0.0.1 8000 127.0.0.1 8001');
-    expect(saidOf(story)).toContain(sentence);
+    expect(summaryTextOf(story)).toContain(sentence);
   });
 });
 
@@ -118,7 +123,7 @@ test.each(routine)('%s is understood and left out', (message) => {
 });
 
 test('a warning of another version is quoted', () => {
-  expect(saidOf(storyOf(`-failover-abort-race ${MASTER}`))).toContain('“-failover-abort-race');
+  expect(summaryTextOf(storyOf(`-failover-abort-race ${MASTER}`))).toContain('“-failover-abort-race');
 });
 
 describe('a failover that ends by timeout', () => {
@@ -134,8 +139,8 @@ describe('a failover that ends by timeout', () => {
       'The failover of 192.0.2.11:6379 ended by timeout',
       STRAGGLER,
     ]);
-    expect(saidOf(story)).toMatch(/No line after \S+ shows that 192\.0\.2\.13:6379 synced again\./);
-    expect(saidOf(story)).not.toContain('times');
+    expect(summaryTextOf(story)).toMatch(/No line after \S+ shows that 192\.0\.2\.13:6379 synced again\./);
+    expect(summaryTextOf(story)).not.toContain('times');
   });
 
   test('names that replica in every excerpt that has the timeout and a line about it', () => {
@@ -172,7 +177,7 @@ describe('a failover that ends by timeout', () => {
       ],
       '502:S',
     );
-    const said = saidOf(storyIn(Object.entries({ s1: logOf(timeout), db: replica })));
+    const said = summaryTextOf(storyIn(Object.entries({ s1: logOf(timeout), db: replica })));
     expect(said).toContain(`7002 refused db: ${reason}.`);
     expect(said).toContain('shows that db synced again.');
     // It does follow the new master, and only its sync fails.
@@ -188,7 +193,7 @@ describe('a failover that ends by timeout', () => {
       ],
       '502:S',
     );
-    const said = saidOf(storyIn(Object.entries({ s1: logOf(timeout), db: replica })));
+    const said = summaryTextOf(storyIn(Object.entries({ s1: logOf(timeout), db: replica })));
     expect(said).toContain('db finished a full copy from 7002.');
     expect(said).not.toContain('No line after');
   });
@@ -200,7 +205,9 @@ test('a replica that does not react is told, although the failover ends as usual
 });
 
 test('a replica that follows after its timeout is told as such', () => {
-  const said = saidOf(storyOf(`-slave-reconf-sent-timeout ${REPLICA}`, `+slave-reconf-done ${REPLICA}`));
+  const said = summaryTextOf(
+    storyOf(`-slave-reconf-sent-timeout ${REPLICA}`, `+slave-reconf-done ${REPLICA}`),
+  );
   expect(said).toContain('s1 saw that 7001 follows the new master.');
   expect(said).not.toContain('No line after');
 });

@@ -1,13 +1,14 @@
 // Keys that a cluster node has in slots of other masters. The samples are logs of real nodes, started on a foreign data file.
 import { expect, test } from 'vitest';
-import { logTexts, sentenceOf, textOf, titleOf } from '.';
-import type { Story } from '.';
+import { logTexts, formatEventSentence, formatOutcomeText, formatOutcomeTitle } from '.';
+import type { LogStory } from '.';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import { saidOf, sampleLog, storyIn, titlesOf } from './testdata/told';
+import { summaryTextOf, sampleLog, storyIn, titlesOf } from './testdata/told';
 
-const storyOf = (log: string): Story => storyIn([['db.log', log]]);
+const storyOf = (log: string): LogStory => storyIn([['db.log', log]]);
 const line = (message: string): string => `1:M 03 Mar 2026 08:10:05.120 * ${message}\n`;
-const rowsOf = ({ events }: Story): string[] => events.map((event) => sentenceOf(event, logTexts.en));
+const rowsOf = ({ events }: LogStory): string[] =>
+  events.map((event) => formatEventSentence(event, logTexts.en));
 const linesWith = (words: string, log: string): string[] =>
   log.split('\n').filter((one) => one.includes(words));
 
@@ -51,15 +52,18 @@ test.each([
   expect(rowsOf(story)).toContain(`${headline}.`);
   expect(story).toMatchObject({ deployment: 'cluster', unknownCount: 0 });
   const [outcome] = story.outcomes;
-  expect(wrongIn(`${titleOf(outcome, logTexts.ko)}. ${textOf(outcome, logTexts.ko)}`.trim(), 'ko')).toEqual(
-    [],
-  );
+  expect(
+    wrongIn(
+      `${formatOutcomeTitle(outcome, logTexts.ko)}. ${formatOutcomeText(outcome, logTexts.ko)}`.trim(),
+      'ko',
+    ),
+  ).toEqual([]);
 });
 
 test('the number of loaded keys is told only if the log has it', () => {
-  expect(saidOf(storyOf(DELETED))).toContain('db had loaded 60 keys when it started at 12:40:57.972.');
+  expect(summaryTextOf(storyOf(DELETED))).toContain('db had loaded 60 keys when it started at 12:40:57.972.');
   // The log counts only the base of an append-only file.
-  expect(saidOf(storyOf(sampleLog('stray-keys-valkey-9.1-aof.log')))).not.toContain('loaded');
+  expect(summaryTextOf(storyOf(sampleLog('stray-keys-valkey-9.1-aof.log')))).not.toContain('loaded');
 });
 
 test('two starts from the same file are two events, and their slots are not added up', () => {

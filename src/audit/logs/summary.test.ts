@@ -1,8 +1,8 @@
 // The rules of the summary that no recorded incident reaches. e2e/redis/logs/falseSentences.ts judges the others.
 import { expect, test } from 'vitest';
-import { separate } from '.';
-import { pictureOf, withoutNames } from './picture';
-import { saidOf, scanned, storyIn, titlesOf } from './testdata/told';
+import { separateLogsFromOutput } from '.';
+import { renderLogPicture, anonymiseStory } from './picture';
+import { summaryTextOf, scanned, storyIn, titlesOf } from './testdata/told';
 
 /** One line a second, in the given minute. Each message begins with its mark. */
 const log = (head: string, minute: number, ...messages: string[]): string =>
@@ -66,9 +66,9 @@ test('the last warnings come first, without repeats and without what they quote'
   const story = told(
     up + log('501:M', 1, '# Oldest', '# Old', '# Slow 1', '# Slow 2', "# Can't run 'SET k v'"),
   );
-  expect(saidOf(story).match(/“.*?”/g)).toEqual(["“Can't run …”", '“Slow 2”', '“Old”']);
-  expect(pictureOf(story, { language: 'ko' })).toContain('Slow');
-  expect(pictureOf(withoutNames(story), { language: 'ko' })).not.toContain('Slow');
+  expect(summaryTextOf(story).match(/“.*?”/g)).toEqual(["“Can't run …”", '“Slow 2”', '“Old”']);
+  expect(renderLogPicture(story, { language: 'ko' })).toContain('Slow');
+  expect(renderLogPicture(anonymiseStory(story), { language: 'ko' })).not.toContain('Slow');
 });
 
 const marked = log('700:X', 1, '# +odown master shop 127.0.0.1 7000 #quorum 2/2');
@@ -90,7 +90,7 @@ test('a failover counts from the lost link', () => {
     '# Cluster state changed: fail',
     "# Failover election won: I'm the new master.",
   );
-  expect(saidOf(told(text))).toMatch(
+  expect(summaryTextOf(told(text))).toMatch(
     /2\.0\ss from the lost link at 08:10:10.000 to the promotion at 08:10:12.000/,
   );
 });
@@ -100,13 +100,13 @@ test('output below the log of a failover replaces the same output above it', () 
     `$ redis-cli -p 26000 info sentinel\n# Sentinel\nsentinel_masters:1\nmaster0:name=shop,status=ok,address=127.0.0.1:${port},slaves=2,sentinels=3\n`;
   const text =
     info(7000) + log('700:X', 1, '# +switch-master shop 127.0.0.1 7000 127.0.0.1 7001') + info(7001);
-  expect(separate([scanned('', text)]).state[0]?.text.match(/address=[^,]+/g)).toEqual([
+  expect(separateLogsFromOutput([scanned('', text)]).state[0]?.text.match(/address=[^,]+/g)).toEqual([
     'address=127.0.0.1:7001',
   ]);
 });
 
 test('the name of a lane is not broken inside its port', () => {
   const lines = [1, 2, 3, 4, 5, 6].map((host) => `# +sdown master shop 192.0.2.10${host} 16379`);
-  const picture = pictureOf(told(log('700:X', 0, ...lines)), { language: 'en', headline: 'Down' });
+  const picture = renderLogPicture(told(log('700:X', 0, ...lines)), { language: 'en', headline: 'Down' });
   expect(picture.match(/>[\d.:]*16379</g)).toHaveLength(6);
 });

@@ -1,12 +1,12 @@
 // The types of a log story, which is plain data. Times are milliseconds on the clocks of the logs, and are
 // printed as UTC.
-import type { Flaw } from './forms/flaws';
-import type { Cause, Kind, OutcomeKind } from './kinds';
+import type { InputFlaw } from './forms/flaws';
+import type { EventCause, StoryEventKind, OutcomeKind } from './kinds';
 
-export type Role = 'master' | 'replica' | 'sentinel';
+export type ProcessRole = 'master' | 'replica' | 'sentinel';
 
 /** A log line as the user gave it. It may be shown to that user, but is never exported. */
-export interface Quoted {
+export interface QuotedLine {
   /** The name of its file, or empty for pasted text. */
   readonly source: string;
   readonly number: number;
@@ -16,11 +16,11 @@ export interface Quoted {
 }
 
 /** A server or sentinel that wrote one of the logs, or that they mention. */
-export interface Process {
+export interface StoryProcess {
   /** The display name, which is unique in the story. */
   readonly name: string;
   /** The last role that a line shows. */
-  readonly role: Role | null;
+  readonly role: ProcessRole | null;
   readonly hasLog: boolean;
   readonly port: number | null;
   /** The ids and addresses by which log lines refer to it. */
@@ -31,11 +31,11 @@ export interface Process {
  * The content of one sentence about an event: which processes did what to which other one, why, and how
  * often.
  */
-export interface Told {
-  readonly kind: Kind;
+export interface EventSummary {
+  readonly kind: StoryEventKind;
   readonly by: readonly string[];
   readonly about: string | null;
-  readonly cause: Cause | null;
+  readonly cause: EventCause | null;
   /** A system error, the error code of a reply, a signal or a host name. It may be empty. */
   readonly detail: string;
   readonly count: number;
@@ -43,12 +43,12 @@ export interface Told {
   readonly isUneven: boolean;
 }
 
-export interface StoryEvent extends Told {
+export interface StoryEvent extends EventSummary {
   readonly at: number;
   /** The time of its last repeat. */
   readonly until: number;
   /** The first log lines that report it. */
-  readonly lines: readonly Quoted[];
+  readonly lines: readonly QuotedLine[];
   /** The name of the built-in scenario that shows the same thing. */
   readonly scenario: string | null;
 }
@@ -68,7 +68,7 @@ export interface FindingCounts {
  * A sentence of the summary that is not an event: a time, a number of keys or votes, or something that the
  * logs do not say.
  */
-export interface Finding extends Partial<FindingCounts> {
+export interface LogFinding extends Partial<FindingCounts> {
   readonly kind:
     | 'noReason'
     | 'noLog'
@@ -112,7 +112,7 @@ export interface Finding extends Partial<FindingCounts> {
 }
 
 /** A warning that the process `name` logged, and that no event explains. */
-export interface Warning {
+export interface LoggedWarning {
   readonly name: string;
   readonly at: number;
   /** The first words of the message, cut off before anything that may be private. */
@@ -123,15 +123,15 @@ export interface Warning {
  * One item of the story's summary: how something ended, such as a failover or a broken link, with its
  * evidence.
  */
-export interface Outcome {
+export interface LogOutcome {
   readonly kind: OutcomeKind;
   readonly names: readonly string[];
   /** The master of a replica, or the master that was replaced. */
   readonly other: string | null;
-  readonly evidence: readonly Told[];
-  readonly findings: readonly Finding[];
+  readonly evidence: readonly EventSummary[];
+  readonly findings: readonly LogFinding[];
   /** The warnings to quote, the latest first. */
-  readonly warnings: readonly Warning[];
+  readonly warnings: readonly LoggedWarning[];
   /** How a process that is down has ended. If set, it becomes the title. */
   readonly end?: 'crashed' | 'startFailed';
   /** Whether this trouble lasts until the end of the logs. By default, its kind decides. */
@@ -147,7 +147,7 @@ export interface Outcome {
  * A difference between two clocks: that of the process `ahead` is later than that of `behind`, by about `ms`
  * or more.
  */
-export interface Skew {
+export interface ClockSkew {
   readonly ahead: string;
   readonly behind: string;
   readonly ms: number;
@@ -157,17 +157,17 @@ export interface Skew {
  * All that was read from a set of logs: the processes, the events in order of time, and a summary of
  * outcomes.
  */
-export interface Story {
+export interface LogStory {
   readonly deployment: 'cluster' | 'sentinel' | 'replication';
-  readonly processes: readonly Process[];
+  readonly processes: readonly StoryProcess[];
   /** The names of the processes that were masters before the first event. */
   readonly firstMasters: readonly string[];
   readonly events: readonly StoryEvent[];
   /** The summary, with the most serious outcome first. That one is the headline. */
-  readonly outcomes: readonly [Outcome, ...Outcome[]];
+  readonly outcomes: readonly [LogOutcome, ...LogOutcome[]];
   /** Whether the logs end in trouble. */
   readonly isOpen: boolean;
-  readonly skew: Skew | null;
+  readonly skew: ClockSkew | null;
   /** The names of the logs that no id, address or port ties to a process that other logs mention. */
   readonly unplaced: readonly string[];
   /** The names of the processes whose log is certainly not among those given. */
@@ -176,8 +176,8 @@ export interface Story {
   readonly lineCount: number;
   readonly unknownCount: number;
   /** The first of the lines that were not understood. */
-  readonly unknown: readonly Quoted[];
-  readonly flaws: readonly Flaw[];
+  readonly unknown: readonly QuotedLine[];
+  readonly flaws: readonly InputFlaw[];
   /** The addresses of the masters that sentinels watch at the end. */
   readonly watchedAddresses: readonly string[];
   /** The addresses that the logs show to be cluster nodes. */

@@ -1,13 +1,13 @@
 // Why a sentinel or a replica was not elected, as far as its log shows it. The samples are logs of real sentinels.
 import { expect, test } from 'vitest';
-import { logTexts, textOf } from '.';
+import { logTexts, formatOutcomeText } from '.';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import { withoutNames } from './picture';
-import { excerptsOf, pasted, saidOf, sampleLog, storyIn, titlesOf } from './testdata/told';
+import { anonymiseStory } from './picture';
+import { excerptsOf, pasted, summaryTextOf, sampleLog, storyIn, titlesOf } from './testdata/told';
 
 const RULE = 'A leader needs the quorum and a majority of all known sentinels, dead ones included.';
 const ALL_VOTES = sampleLog('all-votes-not-elected.log');
-const said = (log: string): string => saidOf(storyIn([['s1.log', log]]));
+const said = (log: string): string => summaryTextOf(storyIn([['s1.log', log]]));
 const without = (pattern: RegExp, log = ALL_VOTES): string =>
   log
     .split('\n')
@@ -66,7 +66,8 @@ const cases: readonly (readonly [name: string, log: string, reason: string])[] =
 
 test.each(cases)('not elected with %s', (_, log, reason) => {
   expect(said(log)).toContain(reason);
-  for (const outcome of pasted(log).outcomes) expect(wrongIn(textOf(outcome, logTexts.ko), 'ko')).toEqual([]);
+  for (const outcome of pasted(log).outcomes)
+    expect(wrongIn(formatOutcomeText(outcome, logTexts.ko), 'ko')).toEqual([]);
 });
 
 test('only an undisturbed election without rivals says how many sentinels there are', () => {
@@ -99,7 +100,7 @@ test('a lost election is no headline once a later one has been won', () => {
 });
 
 test('a picture without names does not name the silent sentinels', () => {
-  expect(saidOf(withoutNames(pasted(sampleLog('own-vote-only.log'))))).toMatch(
+  expect(summaryTextOf(anonymiseStory(pasted(sampleLog('own-vote-only.log'))))).toMatch(
     /silent sentinels s\d and s\d/,
   );
 });

@@ -53,7 +53,7 @@ export const createElections = () => ({
 type Elections = ReturnType<typeof createElections>;
 
 /** Updates a sentinel's elections for one log event: a quorum, a vote, or the start or end of an election. */
-export function noteVotes(elections: Elections, event: LogEvent, at: number): void {
+export function recordVotes(elections: Elections, event: LogEvent, at: number): void {
   const { candidacies, quorums } = elections;
   switch (event.type) {
     case '+monitor':
@@ -66,10 +66,10 @@ export function noteVotes(elections: Elections, event: LogEvent, at: number): vo
       break;
     case '+try-failover':
       candidacies.set(event.instance.name, { votes: [], isDisturbed: false });
-      if (candidacies.size > 1) disturb(elections);
+      if (candidacies.size > 1) markElectionsDisturbed(elections);
       break;
     case '+tilt':
-      return disturb(elections);
+      return markElectionsDisturbed(elections);
     case '+vote-for-leader':
       return addVote(elections, { at, voter: null, leader: event.leader, epoch: event.epoch });
     case 'leaderVoteReceived':
@@ -82,7 +82,7 @@ export function noteVotes(elections: Elections, event: LogEvent, at: number): vo
   }
 }
 
-function disturb({ candidacies }: Elections): void {
+function markElectionsDisturbed({ candidacies }: Elections): void {
   for (const candidacy of candidacies.values()) candidacy.isDisturbed = true;
 }
 
@@ -100,7 +100,7 @@ function endElection(elections: Elections, group: string): void {
  * The state of a sentinel's run at the line that ends its election: its id, its epoch, the time and the
  * votes.
  */
-interface Candidate {
+interface CandidateState {
   readonly id: string | null;
   readonly epoch: number;
   readonly last: number;
@@ -109,7 +109,7 @@ interface Candidate {
 
 /** Ends the writer's election for this master, and returns its votes. */
 export function tallyLostElection(
-  { id, epoch: currentEpoch, last, elections }: Candidate,
+  { id, epoch: currentEpoch, last, elections }: CandidateState,
   group: string,
 ): VoteTally {
   const candidacy = elections.candidacies.get(group);

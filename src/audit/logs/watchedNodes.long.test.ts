@@ -1,7 +1,7 @@
 // Sentinels that watch a cluster node, in each pair of texts that shows it. The samples are from real servers.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { modelBesideLogs, separate, storyBesideOutput, storyOf } from '.';
+import { addWatchedNodesToModel, separateLogsFromOutput, addWatchedNodesToStory, buildLogStory } from '.';
 import { findingsOf } from '../findings/findings';
 import { isSameDeployment, readTopology } from '../read';
 import { read } from '../testdata/reading';
@@ -29,7 +29,7 @@ function modelIn(...texts: readonly string[]): Model {
 const watchedIn = (model: Model): readonly string[] =>
   findingsOf(model).flatMap((finding) => (finding.type === 'sentinelsOnCluster' ? finding.nodes : []));
 const watchedBeside = (output: string, log: string): readonly string[] =>
-  watchedIn(modelBesideLogs(modelIn(output), storyIn([['a.log', log]])));
+  watchedIn(addWatchedNodesToModel(modelIn(output), storyIn([['a.log', log]])));
 
 describe('the output of sentinels beside that of a cluster', () => {
   test.each([
@@ -74,10 +74,10 @@ describe('the output of sentinels beside that of a cluster', () => {
 
 describe('logs beside output', () => {
   test('the log of a sentinel below CLUSTER NODES', () => {
-    const { logs, state } = separate([scanned('', sampleLog('sentinel-on-cluster.txt'))]);
+    const { logs, state } = separateLogsFromOutput([scanned('', sampleLog('sentinel-on-cluster.txt'))]);
     const model = modelIn(...state.map(({ text }) => text));
-    expect(watchedIn(modelBesideLogs(model, storyOf(logs)))).toEqual(['192.0.2.16']);
-    expect(titlesOf(storyBesideOutput(storyOf(logs), model.topology))).toEqual([
+    expect(watchedIn(addWatchedNodesToModel(model, buildLogStory(logs)))).toEqual(['192.0.2.16']);
+    expect(titlesOf(addWatchedNodesToStory(buildLogStory(logs), model.topology))).toEqual([
       '192.0.2.16:6379 took over from 192.0.2.11:6379',
       'Sentinels watch the cluster node 192.0.2.16:6379',
     ]);

@@ -4,21 +4,25 @@ import type { LogEvent } from '../../engine/log/table';
 import { listensAt } from '../read';
 import type { Server, Topology } from '../read';
 import type { Model } from '../verdict';
-import { isOpen } from './kinds';
-import type { Someone } from './processes';
-import { hasEnded, hostOf, isAddress, placeOf, portOf } from './run';
-import type { Ref, Run } from './run';
-import type { Outcome, Story } from './types';
+import { isLastingTrouble } from './kinds';
+import type { ProcessIdentity } from './processes';
+import { hasEnded, hostOfRef, isAddress, addressRefOf, portOfRef } from './run';
+import type { ProcessRef, ProcessRun } from './run';
+import type { LogOutcome, LogStory } from './types';
 
 /** Records under which address a sentinel watches each master. */
-export function noteWatch(run: Run, event: LogEvent): void {
-  if (event.type === '+switch-master') return watch(run, event.group, placeOf(event));
+export function recordWatchedMaster(run: ProcessRun, event: LogEvent): void {
+  if (event.type === '+switch-master') return setWatchedAddress(run, event.group, addressRefOf(event));
   if (!('instance' in event) || !event.instance) return;
   const master = event.instance.master ?? event.instance;
-  watch(run, master.name, event.type === '-monitor' ? null : placeOf(master));
+  setWatchedAddress(run, master.name, event.type === '-monitor' ? null : addressRefOf(master));
 }
 
-function watch({ watched, formerlyWatched, last }: Run, group: string, address: Ref | null): void {
+function setWatchedAddress(
+  { watched, formerlyWatched, last }: ProcessRun,
+  group: string,
+  address: ProcessRef | null,
+): void {
   const before = watched.get(group);
   if (before && before !== address) formerlyWatched.set(before, last);
   if (address) watched.set(group, address);
@@ -26,15 +30,15 @@ function watch({ watched, formerlyWatched, last }: Run, group: string, address: 
 }
 
 /** Returns the addresses of the masters that running sentinels watch when their logs end. */
-export const watchedAddressesOf = (all: readonly Someone[]): Ref[] =>
+export const watchedAddressesOf = (all: readonly ProcessIdentity[]): ProcessRef[] =>
   all.flatMap(({ runs }) => {
     const run = runs.at(-1);
     return run && !hasEnded(run) ? [...run.watched.values()] : [];
   });
 
 /** Returns each address that a log shows to be a cluster node, with the time from which it may have been one. */
-export function clusterAddressesOf(all: readonly Someone[]): Map<Ref, number> {
-  const since = new Map<Ref, number>();
+export function clusterAddressesOf(all: readonly ProcessIdentity[]): Map<ProcessRef, number> {
+  const since = new Map<ProcessRef, number>();
   for (const { runs, refs } of all)
     for (const run of runs.filter(({ isCluster }) => isCluster)) {
       // A cluster node replicates only other nodes of its cluster.
@@ -50,7 +54,7 @@ export function clusterAddressesOf(all: readonly Someone[]): Map<Ref, number> {
  * Returns the addresses that were cluster nodes while a sentinel watched them. A server that joined a cluster
  * only after the sentinel's last line about it does not count.
  */
-export function watchedNodesInLogs(all: readonly Someone[]): Ref[] {
+export function watchedNodesInLogs(all: readonly ProcessIdentity[]): ProcessRef[] {
   const since = clusterAddressesOf(all);
   return all
     .flatMap(({ runs }) => runs)
@@ -65,12 +69,12 @@ export function watchedNodesInLogs(all: readonly Someone[]): Ref[] {
  * Adds the outcome that sentinels watch the cluster nodes at these addresses. It becomes the headline, or
  * comes second after lasting trouble, deleted keys or a failover.
  */
-export function withWatchedNodes(story: Story, addresses: readonly Ref[]): Story {
+export function withWatchedNodes(story: LogStory, addresses: readonly ProcessRef[]): LogStory {
   const names = story.processes.flatMap(({ name, refs }) =>
     refs.some((ref) => addresses.includes(ref)) ? name : [],
   );
   if (names.length === 0 || story.outcomes.some(({ kind }) => kind === 'sentinelsOnCluster')) return story;
-  const added: Outcome = {
+  const added: LogOutcome = {
     kind: 'sentinelsOnCluster',
     names,
     other: null,
@@ -80,18 +84,18 @@ export function withWatchedNodes(story: Story, addresses: readonly Ref[]): Story
   };
   const [first, ...others] = story.outcomes;
   if (first.kind === 'calm') return { ...story, outcomes: [added, ...others] };
-  const staysFirst = isOpen(first) || ['keysDeleted', 'failovers', 'tookOver'].includes(first.kind);
+  const staysFirst = isLastingTrouble(first) || ['keysDeleted', 'failovers', 'tookOver'].includes(first.kind);
   return { ...story, outcomes: staysFirst ? [first, added, ...others] : [added, first, ...others] };
 }
 
-const isAt = (server: Server, address: Ref): boolean =>
-  listensAt(server, { host: hostOf(address), port: portOf(address) });
+const isAt = (server: Server, address: ProcessRef): boolean =>
+  listensAt(server, { host: hostOfRef(address), port: portOfRef(address) });
 
 /**
  * Adds an outcome to the story if the pasted output of a cluster shows that masters in the sentinels' logs
  * are its nodes.
  */
-export function storyBesideOutput(story: Story, { deployment, servers }: Topology): Story {
+export function addWatchedNodesToStory(story: LogStory, { deployment, servers }: Topology): LogStory {
   const nodes = deployment === 'cluster' ? servers : [];
   return withWatchedNodes(
     story,
@@ -100,7 +104,7 @@ export function storyBesideOutput(story: Story, { deployment, servers }: Topolog
 }
 
 /** Adds to the model the watched cluster nodes that only the logs reveal, so that they get a finding. */
-export function modelBesideLogs(model: Model, story: Story): Model {
+export function addWatchedNodesToModel(model: Model, story: LogStory): Model {
   const { topology } = model;
   const { deployment, servers, watched, watchedNodes = [] } = topology;
   const isWatchedNode = (server: Server): boolean =>

@@ -1,23 +1,23 @@
 // The entry of the audit's reader, which parses the output of real servers into a topology.
-export { isTopology } from './text/beginning';
+export { looksLikeServerOutput } from './text/beginning';
 export {
-  hasStamp,
+  hasLogStamp,
   isGzip,
-  isLog,
-  MOST_LOG_BYTES,
-  readLogOrText,
+  looksLikeLog,
+  MAX_LOG_BYTES,
+  decodeLogOrText,
   REDIS_PROGRAM,
-  REDIS_WORDS,
-  STAMP,
-  stampIn,
+  REDIS_MESSAGE_STARTS,
+  LOG_STAMP,
+  indexOfLogStamp,
 } from './text/logText';
-export { isSameDeployment, laterNames } from './pastes/sameDeployment';
-export { withLaterText } from './pastes/supersede';
+export { isSameDeployment, mapServerNames } from './pastes/sameDeployment';
+export { appendLaterPaste } from './pastes/supersede';
 export { listensAt } from './sentinel/watchedNodes';
 export { withoutSecrets } from './text/secrets';
-export { bareMasters, failsNow } from './cluster/clusterCounts';
+export { minMastersWithoutReplica, isClusterFailing } from './cluster/clusterCounts';
 export { readTopology } from './readTopology';
-export { emptyServer, sources } from './topology';
+export { emptyServer, sourceNames } from './topology';
 export type * from './noTopology';
 export type * from './symptomTypes';
 export type * from './topology';

@@ -3,7 +3,7 @@
 import { readdirSync } from 'node:fs';
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { isTopology, readTopology } from '.';
+import { looksLikeServerOutput, readTopology } from '.';
 import { file, read, servers, show } from '../testdata/reading';
 
 describe('real outputs', () => {
@@ -84,7 +84,7 @@ describe('real outputs', () => {
     const text = file(`${name}.txt`);
     expect(servers(text)).toEqual(expected);
     expect(read(text).unread).toEqual([]);
-    expect(isTopology(text)).toBe(true);
+    expect(looksLikeServerOutput(text)).toBe(true);
   });
 
   test('open slots are those of the server that was asked', () => {
@@ -279,9 +279,9 @@ describe('what cannot be read', () => {
       '{"name":"x","port":1}',
       '1\n2\n3',
     ]) {
-      expect([text, isTopology(text)]).toEqual([text, false]);
+      expect([text, looksLikeServerOutput(text)]).toEqual([text, false]);
     }
-    expect(isTopology(`cluster masters=3 seed=7\n----\n${lines.join('\n')}`)).toBe(false);
+    expect(looksLikeServerOutput(`cluster masters=3 seed=7\n----\n${lines.join('\n')}`)).toBe(false);
   });
 
   test('too much is refused', () => {

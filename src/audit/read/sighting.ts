@@ -1,26 +1,35 @@
 // The items that the parsers produce, such as what one output says about one server, and small parsers for
 // ids, ports and hosts.
 // Boundary: merge.ts and readTopology.ts combine the items.
-import type { Migration } from './parsers/migration';
+import type { SlotMigration } from './parsers/migration';
 import type { Symptom } from './symptomTypes';
-import type { IgnoredFact, Range, Server, Settings, SourceName, UnreadReason, Watched } from './topology';
+import type {
+  IgnoredFact,
+  SlotRange,
+  Server,
+  Settings,
+  SourceName,
+  UnreadReason,
+  WatchedMaster,
+} from './topology';
 
 /**
  * The way in which an output refers to a server: by its node id, by the run id of its process, or by its
  * address.
  */
-export type Reference = { readonly id: string } | { readonly runId: string } | HostAndPort;
+export type ServerReference = { readonly id: string } | { readonly runId: string } | HostAndPort;
 
 export interface HostAndPort {
   readonly host: string;
   readonly port: number;
 }
 
-export const keyOf = ({ host, port }: HostAndPort): string => `${host} ${port}`;
-export const isSame = (one: HostAndPort, other: HostAndPort): boolean => keyOf(one) === keyOf(other);
+export const addressKeyOf = ({ host, port }: HostAndPort): string => `${host} ${port}`;
+export const isSameAddress = (one: HostAndPort, other: HostAndPort): boolean =>
+  addressKeyOf(one) === addressKeyOf(other);
 
 /** What one output says about one server. A field is null if that output does not say it. */
-export interface Sighting {
+export interface ServerSighting {
   readonly line: number;
   readonly id: string | null;
   /**
@@ -33,8 +42,8 @@ export interface Sighting {
   readonly busPort: number | null;
   readonly hostname: string | null;
   readonly role: Server['role'] | null;
-  readonly master: Reference | null;
-  readonly slots: readonly Range[] | null;
+  readonly master: ServerReference | null;
+  readonly slots: readonly SlotRange[] | null;
   readonly epoch: number | null;
   readonly state: Server['state'];
   /** The later of ping-sent and pong-recv. Only CLUSTER NODES has it. */
@@ -62,8 +71,8 @@ export interface Sighting {
   readonly isMasterForgotten?: true;
   /** Set if only a failed connection names it, and it is assumed to be a replica that the sentinels count. */
   readonly isOnlyRefused?: true;
-  readonly migrating: readonly SeenOpenSlot[];
-  readonly importing: readonly SeenOpenSlot[];
+  readonly migrating: readonly OpenSlotSighting[];
+  readonly importing: readonly OpenSlotSighting[];
   readonly offset: number | null;
   /** Whether the server says this about itself, which outweighs what others say. */
   readonly isOwn: boolean;
@@ -77,27 +86,27 @@ export interface Sighting {
   /** The name under which sentinels watch it or its master. */
   readonly group: string | null;
   /** The address in the prompt or title above the output. */
-  readonly askedAs: Owner | null;
+  readonly askedAs: OutputOwner | null;
 }
 
-export interface SeenOpenSlot {
+export interface OpenSlotSighting {
   readonly slot: number;
   readonly id: string;
   readonly isAtReplica?: true;
 }
 
 /** The fields of one INFO or CLUSTER INFO. Finding its server may take all other outputs. */
-export interface Info {
+export interface InfoReply {
   readonly line: number;
   /** The address in the title or prompt above it. */
-  readonly owner: Owner | null;
+  readonly owner: OutputOwner | null;
   readonly fields: ReadonlyMap<string, string>;
   /** Set if the INFO has the Keyspace heading, below which an empty server prints nothing. */
   readonly hasKeyspace?: true;
 }
 
 /** The server that a prompt, command line or title names as the source of the output below it. */
-export interface Owner {
+export interface OutputOwner {
   readonly host: string;
   readonly port: number | null;
 }
@@ -120,7 +129,7 @@ export interface KubeNode {
 }
 
 /** A line of redis.conf or sentinel.conf. */
-export interface Directive {
+export interface ConfigDirective {
   readonly line: number;
   readonly name: string;
   readonly args: readonly string[];
@@ -129,10 +138,10 @@ export interface Directive {
 }
 
 /** One piece of information that a parser found in the pasted text. */
-export type Scanned =
+export type ScanItem =
   | { readonly type: 'source'; readonly source: SourceName }
-  | { readonly type: 'server'; readonly seen: Sighting }
-  | { readonly type: 'info'; readonly info: Info }
+  | { readonly type: 'server'; readonly seen: ServerSighting }
+  | { readonly type: 'info'; readonly info: InfoReply }
   | (HostAndPort & {
       readonly type: 'sentinel';
       readonly line: number;
@@ -146,12 +155,12 @@ export type Scanned =
     })
   | {
       readonly type: 'watched';
-      readonly watched: Watched;
+      readonly watched: WatchedMaster;
       readonly master: HostAndPort | null;
       readonly epoch: number | null;
       /** The number of sentinels that watch this master, including the one that was asked. */
       readonly sentinels: number | null;
-      readonly owner: Owner | null;
+      readonly owner: OutputOwner | null;
       /** The sentinel's own address, as far as its file has it. Null if this is from a reply. */
       readonly self: HostAndPort | null;
       /** Whether the reply lists all masters of this sentinel. */
@@ -165,15 +174,15 @@ export type Scanned =
   | {
       readonly type: 'settings';
       readonly line: number;
-      readonly owner: Owner | null;
+      readonly owner: OutputOwner | null;
       readonly settings: Settings;
       readonly isFile: boolean;
     }
   /** The directives of a sentinel.conf. Each is named by its option, without the word `sentinel`. */
   | {
       readonly type: 'sentinelFile';
-      readonly directives: readonly Directive[];
-      readonly owner?: Owner | null;
+      readonly directives: readonly ConfigDirective[];
+      readonly owner?: OutputOwner | null;
     }
   /** A problem that was found in a configuration file. */
   | { readonly type: 'symptom'; readonly symptom: Symptom }
@@ -182,13 +191,13 @@ export type Scanned =
       readonly type: 'unknownCommand';
       readonly line: number;
       readonly command: string;
-      readonly owner: Owner | null;
+      readonly owner: OutputOwner | null;
     }
   /** A reply to DBSIZE. */
   | {
       readonly type: 'keyCount';
       readonly line: number;
-      readonly owner: Owner | null;
+      readonly owner: OutputOwner | null;
       readonly database: number;
       readonly keys: number;
     }
@@ -198,7 +207,7 @@ export type Scanned =
    */
   | {
       readonly type: 'migration';
-      readonly task: Pick<Migration, 'slots' | 'starter'> & {
+      readonly task: Pick<SlotMigration, 'slots' | 'starter'> & {
         readonly id: string;
         readonly from: string;
         readonly to: string;
@@ -216,16 +225,16 @@ export type Scanned =
   | { readonly type: 'log' }
   | { readonly type: 'unread'; readonly line: number; readonly why: UnreadReason };
 
-export const allOf = <Type extends Scanned['type']>(found: readonly Scanned[], type: Type) =>
-  found.filter((item): item is Extract<Scanned, { type: Type }> => item.type === type);
+export const itemsOfType = <Type extends ScanItem['type']>(found: readonly ScanItem[], type: Type) =>
+  found.filter((item): item is Extract<ScanItem, { type: Type }> => item.type === type);
 
 /** What a parser returns: the items that it found, and the index of the first line or word after them. */
-export interface Taken {
+export interface ParseResult {
   readonly next: number;
-  readonly found: readonly Scanned[];
+  readonly found: readonly ScanItem[];
 }
 
-const nothingKnown = {
+const emptySighting = {
   id: null,
   runId: null,
   host: '',
@@ -249,15 +258,15 @@ const nothingKnown = {
   askedAs: null,
 } as const;
 
-export const sighting = (line: number, known: Partial<Sighting>): Sighting => ({
-  ...nothingKnown,
+export const createSighting = (line: number, known: Partial<ServerSighting>): ServerSighting => ({
+  ...emptySighting,
   ...known,
   line,
 });
 
 const LAST_SLOT = 16_383;
 
-export const isId = (word: string): boolean => /^[0-9a-f]{40}$/.test(word);
+export const isNodeId = (word: string): boolean => /^[0-9a-f]{40}$/.test(word);
 
 /**
  * Parses a whole number that is not negative. Returns null for any other word, or if the number is too large
@@ -273,7 +282,7 @@ export function toPort(word: string | undefined): number | null {
 }
 
 /** Parses a first and a last slot into a range. Returns null unless both are slots, and in rising order. */
-export function toRange(first: string | undefined, last: string | undefined): Range | null {
+export function toRange(first: string | undefined, last: string | undefined): SlotRange | null {
   const from = toCount(first);
   const to = toCount(last);
   return from !== null && to !== null && from <= to && to <= LAST_SLOT ? [from, to] : null;

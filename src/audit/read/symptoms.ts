@@ -1,55 +1,59 @@
 // Finds symptoms: signs of trouble that the states of the servers do not show, such as error replies, counts
 // that disagree, and pods that do not run.
 // Boundary: verdict/symptoms.ts decides what each kind means for the verdict.
-import { viewsIn } from './cluster/clusterViews';
-import type { Locate } from './servers/directory';
-import { errorReplies, loggedTrouble } from './parsers/errors';
-import { isOfMaster, linkIn, refusalIn } from './parsers/infoFacts';
-import type { Line } from './text/lines';
-import { isOfLoneNode, loneNodesIn } from './cluster/loneNodes';
-import { keyspaceJoiner, mayEvictNothing } from './settings/memory';
-import { setOf } from './hosts/placement';
-import { allOf, isLocal, toCount } from './sighting';
-import type { Scanned, Info, HostAndPort, Pod } from './sighting';
+import { clusterViewsIn } from './cluster/clusterViews';
+import type { LocateServer } from './servers/directory';
+import { errorReplySymptoms, loggedTroubleSymptoms } from './parsers/errors';
+import { isMasterInfo, linkStateIn, writeRefusalIn } from './parsers/infoFacts';
+import type { PastedLine } from './text/lines';
+import { isInfoOfLoneNode, loneNodeSymptoms } from './cluster/loneNodes';
+import { createKeyspaceJoiner, mayEvictNothing } from './settings/memory';
+import { podSetNameOf } from './hosts/placement';
+import { itemsOfType, isLocal, toCount } from './sighting';
+import type { ScanItem, InfoReply, HostAndPort, Pod } from './sighting';
 import type { Symptom } from './symptomTypes';
 import type { Topology } from './topology';
 
-const LOOKED_AT = 500;
-const MOST_SYMPTOMS = 100;
+const MAX_SEARCHED_LENGTH = 500;
+const MAX_SYMPTOMS_PER_CHECK = 100;
 
-type Known = Omit<Topology, 'symptoms'>;
+type TopologyDraft = Omit<Topology, 'symptoms'>;
 
-export interface Evidence {
-  readonly lines: readonly Line[];
-  readonly found: readonly Scanned[];
+export interface SymptomEvidence {
+  readonly lines: readonly PastedLine[];
+  readonly found: readonly ScanItem[];
   /** The INFOs whose server is unknown. */
-  readonly unplaced: readonly Info[];
+  readonly unplaced: readonly InfoReply[];
   /** The pod of each server, followed by that of each sentinel. */
   readonly pods: readonly (Pod | undefined)[];
-  readonly locate: Locate;
+  readonly locate: LocateServer;
 }
 
-export function symptomsOf(known: Known, evidence: Evidence): readonly Symptom[] {
-  const infos = allOf(evidence.found, 'info').map(({ info }) => info);
-  const lone = loneNodesIn(viewsIn(evidence.found), infos, known.servers);
+export function findSymptoms(known: TopologyDraft, evidence: SymptomEvidence): readonly Symptom[] {
+  const infos = itemsOfType(evidence.found, 'info').map(({ info }) => info);
+  const lone = loneNodeSymptoms(clusterViewsIn(evidence.found), infos, known.servers);
   return [
-    infos.flatMap((info) => inClusterInfo(info, known, lone.length)),
+    infos.flatMap((info) => clusterInfoSymptoms(info, known, lone.length)),
     lone,
-    errorReplies(evidence.lines, known.watched),
-    loopbacks(known, evidence.found),
-    inMemoryAndDisk(known, evidence),
-    unanswered(known, evidence),
-    inPods(known, evidence),
-    otherMasters(known, evidence.found),
-    loadingReplicas(known, evidence.found),
-    loggedTrouble(evidence.lines),
-    missingLines(known, evidence.found),
-    leftOver(known, evidence),
-  ].flatMap((symptoms) => symptoms.slice(0, MOST_SYMPTOMS));
+    errorReplySymptoms(evidence.lines, known.watched),
+    loopbackSymptoms(known, evidence.found),
+    memoryAndDiskSymptoms(known, evidence),
+    failedConnectionSymptoms(known, evidence),
+    podSymptoms(known, evidence),
+    otherMasterSymptoms(known, evidence.found),
+    loadingReplicaSymptoms(known, evidence.found),
+    loggedTroubleSymptoms(evidence.lines),
+    missingLineSymptoms(known, evidence.found),
+    unmatchedInfoSymptoms(known, evidence),
+  ].flatMap((symptoms) => symptoms.slice(0, MAX_SYMPTOMS_PER_CHECK));
 }
 
-function inClusterInfo(info: Info, { servers, read }: Known, lone: number): readonly Symptom[] {
-  if (isOfLoneNode(info, servers)) return [];
+function clusterInfoSymptoms(
+  info: InfoReply,
+  { servers, read }: TopologyDraft,
+  lone: number,
+): readonly Symptom[] {
+  if (isInfoOfLoneNode(info, servers)) return [];
   const { line, fields } = info;
   const owners = servers.filter(({ slots }) => slots.length > 0);
   const isUnflagged = owners.every(({ state }) => state === 'ok');
@@ -88,15 +92,15 @@ function inClusterInfo(info: Info, { servers, read }: Known, lone: number): read
  * Returns a symptom if a loopback address is listed beside remote ones, since sentinels and cluster nodes
  * hand it to clients. If all addresses are local, the clients may be, too.
  */
-function loopbacks(
-  { deployment, servers, sentinels, watched }: Known,
-  found: readonly Scanned[],
+function loopbackSymptoms(
+  { deployment, servers, sentinels, watched }: TopologyDraft,
+  found: readonly ScanItem[],
 ): readonly Symptom[] {
   if (deployment === 'replication') return [];
   const running = servers.filter(({ state }) => state === 'ok');
   const hosts = [...running.map(({ ip, hostname }) => ip || hostname), ...sentinels.map(({ ip }) => ip)];
   if (hosts.every((host) => !host || isLocal(host))) return [];
-  const local = allOf(found, 'server').find(
+  const local = itemsOfType(found, 'server').find(
     ({ seen: { host, state, group } }) =>
       isLocal(host) && state === 'ok' && (group === null || group === watched?.name),
   )?.seen;
@@ -124,15 +128,18 @@ const errorCodes = {
  * Returns the symptoms for unidentified servers that refuse writes, and for full servers that soon may.
  * Replicas do not count as full, since they do not evict.
  */
-function inMemoryAndDisk({ settings }: Known, { found, unplaced }: Evidence): readonly Symptom[] {
-  const infos = allOf(found, 'info').map(({ info }) => info);
-  const withKeyspace = keyspaceJoiner(infos);
+function memoryAndDiskSymptoms(
+  { settings }: TopologyDraft,
+  { found, unplaced }: SymptomEvidence,
+): readonly Symptom[] {
+  const infos = itemsOfType(found, 'info').map(({ info }) => info);
+  const withKeyspace = createKeyspaceJoiner(infos);
   const refusing = unplaced.flatMap((info): readonly Symptom[] => {
-    const refusal = refusalIn(withKeyspace(info), settings);
+    const refusal = writeRefusalIn(withKeyspace(info), settings);
     return refusal ? [{ kind: 'unplacedInfo', line: info.line, sign: errorCodes[refusal], name: '' }] : [];
   });
   const full = infos
-    .filter((info) => (isOfMaster(info) || !info.fields.has('role')) && mayEvictNothing(withKeyspace(info)))
+    .filter((info) => (isMasterInfo(info) || !info.fields.has('role')) && mayEvictNothing(withKeyspace(info)))
     .map(({ line }): Symptom => ({ kind: 'fullMemory', line, sign: '', name: '' }));
   return [...refusing, ...full];
 }
@@ -141,7 +148,10 @@ function inMemoryAndDisk({ settings }: Known, { found, unplaced }: Evidence): re
  * Returns the symptoms for INFOs that fit several servers or none. A broken link in one is reported, unless
  * the other outputs show its cause or a broken link as well.
  */
-function leftOver({ deployment, servers }: Known, { unplaced, locate }: Evidence): readonly Symptom[] {
+function unmatchedInfoSymptoms(
+  { deployment, servers }: TopologyDraft,
+  { unplaced, locate }: SymptomEvidence,
+): readonly Symptom[] {
   return unplaced.flatMap((info): readonly Symptom[] => {
     const { line, fields } = info;
     if (!fields.has('role')) return [];
@@ -152,25 +162,28 @@ function leftOver({ deployment, servers }: Known, { unplaced, locate }: Evidence
     const isShown =
       (master && master.state !== 'ok') ||
       servers.some((one) => one.link === 'down' && (!master || one.master === master.name));
-    if (!isOfMaster(info) && linkIn(info) === 'down' && !isShown)
+    if (!isMasterInfo(info) && linkStateIn(info) === 'down' && !isShown)
       return [{ kind: 'unplacedInfo', line, sign: 'master_link_status:down', name: '' }];
     return deployment === 'cluster' ? [{ kind: 'untitledInfo', line, sign: '', name: '' }] : [];
   });
 }
 
-const noConnection =
+const connectionError =
   /(?:Could not connect to (?:Redis|Valkey) at|Error \d+ connecting to|connect E[A-Z]{5,12}|dial tcp) \[?([\w.:-]{1,255})\]?:(\d{1,5})\b/;
 
 /** Returns the addresses that redis-cli or a client library could not connect to. */
 export const failedConnections = (
-  lines: readonly Line[],
+  lines: readonly PastedLine[],
 ): readonly (HostAndPort & { readonly line: number })[] =>
   lines.flatMap(({ number, text }) => {
-    const [, host, port] = noConnection.exec(text.slice(0, LOOKED_AT)) ?? [];
+    const [, host, port] = connectionError.exec(text.slice(0, MAX_SEARCHED_LENGTH)) ?? [];
     return host === undefined ? [] : [{ host, port: Number(port), line: number }];
   });
 
-function unanswered({ servers, sentinels, read }: Known, { lines, locate }: Evidence): readonly Symptom[] {
+function failedConnectionSymptoms(
+  { servers, sentinels, read }: TopologyDraft,
+  { lines, locate }: SymptomEvidence,
+): readonly Symptom[] {
   const isKnownDown = (place: HostAndPort): boolean =>
     (servers[locate(place) ?? -1]?.state ?? 'ok') !== 'ok' ||
     sentinels.some(({ ip, port, isDown }) => isDown && ip === place.host && port === place.port);
@@ -185,17 +198,20 @@ function unanswered({ servers, sentinels, read }: Known, { lines, locate }: Evid
  * Returns the symptoms for pods that are not ready while no server's state explains it. A pending pod has no
  * address, so it is matched by name. A replica that is not ready already counts as out of sync.
  */
-function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evidence): readonly Symptom[] {
+function podSymptoms(
+  { deployment, servers, sentinels }: TopologyDraft,
+  { found, pods }: SymptomEvidence,
+): readonly Symptom[] {
   const isDown = [...servers.map(({ state }) => state !== 'ok'), ...sentinels.map((one) => one.isDown)];
   const unready = pods.filter(
     (pod, i) => pod?.state === 'notReady' && !isDown[i] && servers[i]?.link !== 'down',
   );
   const matched = pods.filter((pod) => pod !== undefined);
   const names = new Set(matched.map(({ name }) => name));
-  const sets = new Set(matched.map(setOf));
+  const sets = new Set(matched.map(podSetNameOf));
   const isOurs = (pod: Pod): boolean =>
-    sets.size > 0 ? sets.has(setOf(pod)) : /redis|valkey|sentinel|-\d{1,3}$/.test(pod.name);
-  const all = allOf(found, 'pod');
+    sets.size > 0 ? sets.has(podSetNameOf(pod)) : /redis|valkey|sentinel|-\d{1,3}$/.test(pod.name);
+  const all = itemsOfType(found, 'pod');
   const strays = all
     .map(({ pod }) => pod)
     .filter((pod) => pod.state !== 'ready' && !names.has(pod.name) && isOurs(pod));
@@ -222,17 +238,19 @@ function inPods({ deployment, servers, sentinels }: Known, { found, pods }: Evid
  * Returns one symptom if any replica may still be loading by CLUSTER SHARDS. The replica's own INFO, or its
  * master's, removes the doubt.
  */
-function loadingReplicas({ servers }: Known, found: readonly Scanned[]): readonly Symptom[] {
+function loadingReplicaSymptoms({ servers }: TopologyDraft, found: readonly ScanItem[]): readonly Symptom[] {
   const unknown = new Map(servers.flatMap(({ id, name, link }) => (link === null ? [[id, name]] : [])));
-  const seen = allOf(found, 'server').find((one) => one.seen.mayBeLoading && unknown.has(one.seen.id))?.seen;
+  const seen = itemsOfType(found, 'server').find(
+    (one) => one.seen.mayBeLoading && unknown.has(one.seen.id),
+  )?.seen;
   return seen
     ? [{ kind: 'loadingReplica', line: seen.line, sign: '', name: unknown.get(seen.id) ?? '' }]
     : [];
 }
 
-function otherMasters({ ignored }: Known, found: readonly Scanned[]): readonly Symptom[] {
+function otherMasterSymptoms({ ignored }: TopologyDraft, found: readonly ScanItem[]): readonly Symptom[] {
   const others = new Set(ignored.flatMap(({ what, name }) => (what === 'master' ? name : [])));
-  return allOf(found, 'server').flatMap(({ seen: { role, state, group, line } }): readonly Symptom[] =>
+  return itemsOfType(found, 'server').flatMap(({ seen: { role, state, group, line } }): readonly Symptom[] =>
     role === 'master' && state !== 'ok' && group !== null && others.has(group)
       ? [{ kind: 'otherMaster', line, sign: '', name: group }]
       : [],
@@ -243,11 +261,14 @@ function otherMasters({ ignored }: Known, found: readonly Scanned[]): readonly S
  * Returns the symptoms for a node list that lacks lines. A whole list has a `myself` line, and a line for
  * each master that it names, since a forgotten master is printed as `-`.
  */
-function missingLines({ servers, read }: Known, found: readonly Scanned[]): readonly Symptom[] {
+function missingLineSymptoms(
+  { servers, read }: TopologyDraft,
+  found: readonly ScanItem[],
+): readonly Symptom[] {
   if (!read.includes('CLUSTER NODES') && !read.includes('nodes.conf')) return [];
   const ids = new Set(servers.map(({ id }) => id));
   const names = new Map(servers.map(({ id, name }) => [id, name]));
-  const listed = allOf(found, 'server').flatMap(({ seen }) => (seen.id === null ? [] : [seen]));
+  const listed = itemsOfType(found, 'server').flatMap(({ seen }) => (seen.id === null ? [] : [seen]));
   const orphans = listed.flatMap(({ id, master, line }): readonly Symptom[] =>
     master && 'id' in master && !ids.has(master.id)
       ? [{ kind: 'missingMaster', line, sign: '', name: names.get(id) ?? '' }]

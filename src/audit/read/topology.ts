@@ -1,11 +1,11 @@
 // The types of a topology: a real deployment, as combined from CLUSTER NODES, INFO, SENTINEL replies and
 // other outputs.
 // Boundary: nothing here has been checked against Redis's rules. audit/findings does that.
-import type { Migration } from './parsers/migration';
+import type { SlotMigration } from './parsers/migration';
 import type { Symptom } from './symptomTypes';
 
 /** The commands and files whose output is understood. */
-export const sources = [
+export const sourceNames = [
   'CLUSTER NODES',
   'nodes.conf',
   'CLUSTER SHARDS',
@@ -28,7 +28,7 @@ export const sources = [
   'kubectl get nodes',
   'redis-cli --cluster info',
 ] as const;
-export type SourceName = (typeof sources)[number];
+export type SourceName = (typeof sourceNames)[number];
 
 /** A real deployment as its own servers report it: servers, sentinels, settings and signs of trouble. */
 export interface Topology {
@@ -37,7 +37,7 @@ export interface Topology {
   readonly servers: readonly Server[];
   readonly sentinels: readonly Sentinel[];
   /** The master that the sentinels watch, with their settings for it. */
-  readonly watched: Watched | null;
+  readonly watched: WatchedMaster | null;
   /** The cluster nodes that sentinels watch as their master. The topology has nothing else about such sentinels. */
   readonly watchedNodes?: Names;
   /** The parameters of redis.conf whose server is unknown. They apply to all. */
@@ -49,13 +49,13 @@ export interface Topology {
   /** The output whose list lacks masters, so that their slots only seem to have no owner. */
   readonly partial?: 'CLUSTER NODES' | 'CLUSTER SHARDS';
   readonly partition?: Partition;
-  readonly migrations?: readonly Migration[];
+  readonly migrations?: readonly SlotMigration[];
   /**
    * True if each sentinel has answered, or CKQUORUM counts all as usable. False if the only lists of
    * sentinels are empty.
    */
   readonly areSentinelsHeard?: boolean;
-  readonly earlier?: Earlier;
+  readonly earlier?: EarlierPastes;
   /** The evidence of a version, for the servers without a `version` of their own. */
   readonly versionSign?: VersionSign;
   /** The release of each sentinel whose INFO was pasted. */
@@ -95,7 +95,7 @@ export interface VersionSign {
 }
 
 /** The outputs from before the latest paste that still count. */
-export interface Earlier {
+export interface EarlierPastes {
   readonly sources: readonly SourceName[];
   /** The outputs about roles or health that are from before a change. */
   readonly doubted: readonly SourceName[];
@@ -159,7 +159,7 @@ export interface Server extends Placement {
   /** The name of the server that it replicates. Null for a master, or if no output names that server. */
   readonly master: string | null;
   /** The ranges of slots that it owns, in order. Empty for a replica. */
-  readonly slots: readonly Range[];
+  readonly slots: readonly SlotRange[];
   /** The config epoch, or null if no output has it. */
   readonly epoch: number | null;
   /**
@@ -197,12 +197,12 @@ export interface Server extends Placement {
    */
   readonly version: string | null;
   /** Why it refuses writes now or, for a replica, would refuse them once it is promoted. */
-  readonly refusal: Refusal | null;
+  readonly refusal: WriteRefusal | null;
   /** Its memory use, connections and keys, from its own replies. */
-  readonly usage?: Usage;
+  readonly usage?: ServerUsage;
 }
 
-export interface Usage {
+export interface ServerUsage {
   /** The bytes that count towards maxmemory. */
   readonly memory?: number;
   readonly clients?: number;
@@ -251,7 +251,7 @@ export const emptyServer: Omit<Server, 'name' | 'role' | 'master'> = {
  * - noPromotion: it is a replica that refuses the commands with which sentinels promote it.
  * - login: it is a replica that would not let in its master's clients.
  */
-export type Refusal =
+export type WriteRefusal =
   | 'outOfMemory'
   | 'saveFailed'
   | 'aofFailed'
@@ -267,7 +267,7 @@ export type Refusal =
 
 export type Names = readonly string[];
 
-export type Range = readonly [first: number, last: number];
+export type SlotRange = readonly [first: number, last: number];
 
 export interface OpenSlot {
   readonly slot: number;
@@ -310,7 +310,7 @@ export interface Sentinel extends Placement {
 export type Abstention = 'unaware' | 'tilt' | 'otherMaster' | 'silent' | 'alone' | 'sharedId' | 'unreached';
 
 /** A master as the sentinels watch it: its name there, and their settings for it. */
-export interface Watched {
+export interface WatchedMaster {
   readonly name: string;
   /** The name of the server that the sentinels take for the master. */
   readonly master: string | null;

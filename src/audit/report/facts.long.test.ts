@@ -8,23 +8,23 @@ import type { Summary } from '../../runs/study/summary';
 import { readTopology } from '../read';
 import { read } from '../testdata/reading';
 import { auditTexts } from '../texts';
-import { withoutNames } from '../trials/hiddenRows';
-import { rowsOf, usualQuestion, wantedRuns } from '../trials/rows';
-import type { Judged } from '../trials/rows';
-import { factsOf } from './facts';
-import { reportOf } from './report';
+import { anonymiseResults } from '../trials/hiddenRows';
+import { buildLossRows, defaultLossQuestion, requiredRunCounts } from '../trials/rows';
+import type { AuditResults } from '../trials/rows';
+import { buildReportData } from './facts';
+import { renderReport } from './report';
 
 /** Every trial has had one run, with an outage of 7 s. */
-function judged(model: Model): Judged {
+function judged(model: Model): AuditResults {
   const audit = auditOf(model);
-  const rows = rowsOf(audit);
+  const rows = buildLossRows(audit);
   const summary = summarise([
     { seed: 1, outage: 7_000_000, writesLost: 0, agreement: 0, elected: [] },
   ]) as Summary;
   return {
     audit,
     rows,
-    summaries: new Map([...wantedRuns(rows).keys()].map((transcript) => [transcript, summary])),
+    summaries: new Map([...requiredRunCounts(rows).keys()].map((transcript) => [transcript, summary])),
   };
 }
 
@@ -42,8 +42,8 @@ test('the verdict comes first, and the command repeats the answers', () => {
   const model =
     'why' in topology ? topology : modelOf(topology, { 'cluster-node-timeout': '5000', zones: 'az-*' });
   if ('why' in model) throw new Error(model.why);
-  const facts = factsOf(judged(model), auditTexts.en);
-  const { markdown } = reportOf({ ...facts, date: 'today', picture: null }, auditTexts.en.report);
+  const facts = buildReportData(judged(model), auditTexts.en);
+  const { markdown } = renderReport({ ...facts, date: 'today', picture: null }, auditTexts.en.report);
   expect(markdown.match(/^##? .*/gm)).toEqual([
     '# If zone a fails, your cluster stays down',
     '## What each loss would do',
@@ -68,8 +68,8 @@ test('the verdict comes first, and the command repeats the answers', () => {
 
 test.each(samples)('without names, the report on $file has none, and the same results', (sample) => {
   const own = judged(sample.model);
-  const named = factsOf(own, auditTexts.en);
-  const hidden = factsOf(withoutNames(own, usualQuestion), auditTexts.en);
+  const named = buildReportData(own, auditTexts.en);
+  const hidden = buildReportData(anonymiseResults(own, defaultLossQuestion), auditTexts.en);
   const results = ({ losses }: typeof named) =>
     losses.map(({ end, happens }) => `${end} ${happens.includes('7 s')}`).toSorted();
   expect(secretsIn(JSON.stringify(hidden), sample)).toEqual([]);
@@ -80,8 +80,8 @@ test.each(samples)('without names, the report on $file has none, and the same re
 
 test('a report that is saved before any run has both rolling restarts, and says that they are not measured', () => {
   const audit = auditOf(modelOf(read(nodes)) as Model);
-  const { losses } = factsOf(
-    { audit, rows: rowsOf(audit, usualQuestion), summaries: new Map() },
+  const { losses } = buildReportData(
+    { audit, rows: buildLossRows(audit, defaultLossQuestion), summaries: new Map() },
     auditTexts.en,
   );
   const open = { end: 'unknown', happens: 'Not measured yet.' };

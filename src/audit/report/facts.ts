@@ -1,33 +1,36 @@
 // Collects the content of a report about a pasted deployment, from its audit and the trial runs so far.
 // Boundary: the sentences come from audit/texts, and report/report.ts lays them out.
-import { auditOf, rulesOf, stops } from '../verdict';
+import { auditOf, ruleVersionsOf, isFatalRuling } from '../verdict';
 import type { Answers, Audit } from '../verdict';
 import { HIDDEN } from '../verdict/hideNames';
 import { planFix } from '../fix';
-import { endOf, endOfRestart, losesData } from '../trials/result';
+import { endOfLoss, endOfRestart, restartLosesData } from '../trials/result';
 import { findingsOf } from '../findings/findings';
 import type { CommandStep } from '../findings/findings';
 import type { AuditTexts } from '../texts';
 import { findingText, noFindingsText } from '../texts/findings';
-import { restartResultOf, resultOf, verdictNow } from '../trials/rows';
-import type { Judged } from '../trials/rows';
+import { restartResultOf, lossResultOf, currentVerdict } from '../trials/rows';
+import type { AuditResults } from '../trials/rows';
 import { RULES } from '../../runs/share/rules';
 import { urgencyOf } from '../advice/findings';
-import { inventoryOf } from './inventory';
+import { reportInventoryOf } from './inventory';
 import type { ReportAssumption, ReportCommand, ReportData, ReportFix, ReportLoss } from './report';
 
-type Words = Pick<AuditTexts, 'yours' | 'findings'>;
+type ReportWording = Pick<AuditTexts, 'yours' | 'findings'>;
 
-const commandLine = ({ findings }: Pick<Words, 'findings'>, step: CommandStep): ReportCommand => [
+const toReportCommand = ({ findings }: Pick<ReportWording, 'findings'>, step: CommandStep): ReportCommand => [
   findings.where(step),
   step.argv.join(' '),
 ];
 
-export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' | 'picture'> {
+export function buildReportData(
+  judged: AuditResults,
+  words: ReportWording,
+): Omit<ReportData, 'date' | 'picture'> {
   const { audit, rows, summaries } = judged;
   const { model } = audit;
   const { yours } = words;
-  const { verdict, summary } = verdictNow(audit, rows, summaries);
+  const { verdict, summary } = currentVerdict(audit, rows, summaries);
   const { title, line } = yours.verdict(audit, verdict, summary);
   const from = yours.from(model.config.servers.length, model);
   return {
@@ -35,40 +38,45 @@ export function factsOf(judged: Judged, words: Words): Omit<ReportData, 'date' |
     lead: [line, yours.remedyNow(audit), yours.unplaced(audit), yours.lossesCaveat(audit), from].filter(
       Boolean,
     ),
-    losses: lossesOf(judged, words),
+    losses: reportLossesOf(judged, words),
     lossNotes: [
       yours.faultHelp[rows.losses[0]?.fault ?? 'crash'],
       summaries.size > 0 ? yours.splitVotes : '',
     ].filter(Boolean),
-    fix: fixOf(audit, words),
+    fix: reportFixOf(audit, words),
     findings: findingsOf(model).map((finding) => ({
       ...findingText(words.findings, finding),
       severity: urgencyOf(finding),
-      commands: finding.commands.map((step) => commandLine(words, step)),
+      commands: finding.commands.map((step) => toReportCommand(words, step)),
     })),
     noFindings: noFindingsText(words.findings, audit.isPlaced),
-    assumptions: assumptionsOf(audit, words),
+    assumptions: reportAssumptionsOf(audit, words),
     // An unread line may be anything, even a password, so only its number is given.
     notUsed: [
       ...yours.ignored(model.ignored),
       ...model.topology.unread
-        .slice(0, MOST_UNREAD)
+        .slice(0, MAX_UNREAD_LINES)
         .map(({ line, why }) => `${yours.line(line)}: ${yours.why[why]}`),
-      ...(model.topology.unread.length > MOST_UNREAD ? [yours.unread(model.topology.unread.length)] : []),
+      ...(model.topology.unread.length > MAX_UNREAD_LINES
+        ? [yours.unread(model.topology.unread.length)]
+        : []),
     ],
-    ...inventoryOf(model),
-    version: `${rulesOf(model)} (Hashslot rules ${RULES})`,
-    command: commandOf(model.answers),
+    ...reportInventoryOf(model),
+    version: `${ruleVersionsOf(model)} (Hashslot rules ${RULES})`,
+    command: auditCommandFor(model.answers),
   };
 }
 
-const MOST_UNREAD = 20;
+const MAX_UNREAD_LINES = 20;
 
-function lossesOf({ audit, rows, summaries }: Judged, { yours }: Words): readonly ReportLoss[] {
+function reportLossesOf(
+  { audit, rows, summaries }: AuditResults,
+  { yours }: ReportWording,
+): readonly ReportLoss[] {
   const { model } = audit;
   const losses = rows.losses.map((row) => {
-    const result = resultOf(row, summaries);
-    const end = endOf(model, result);
+    const result = lossResultOf(row, summaries);
+    const end = endOfLoss(model, result);
     return {
       end,
       what: yours.lossName(row.loss, row.fault, audit.losses),
@@ -80,7 +88,7 @@ function lossesOf({ audit, rows, summaries }: Judged, { yours }: Words): readonl
   return [
     ...losses,
     ...restarts.map((result) => ({
-      end: result.summary || losesData(result) ? endOfRestart(result) : ('unknown' as const),
+      end: result.summary || restartLosesData(result) ? endOfRestart(result) : ('unknown' as const),
       what: yours.restartName(result),
       happens: yours.restartResult(result),
       basis: yours.basis(model, result),
@@ -88,15 +96,16 @@ function lossesOf({ audit, rows, summaries }: Judged, { yours }: Words): readonl
   ];
 }
 
-function fixOf({ model, losses }: Audit, words: Words): ReportFix | null {
-  if (model.topology.managed || !losses.some(({ of, ruling }) => of !== 'pair' && stops(ruling))) return null;
+function reportFixOf({ model, losses }: Audit, words: ReportWording): ReportFix | null {
+  if (model.topology.managed || !losses.some(({ of, ruling }) => of !== 'pair' && isFatalRuling(ruling)))
+    return null;
   const fix = planFix(model);
   const texts = words.findings.fix;
   const after = fix.steps.length > 0 ? words.yours.verdict(auditOf(fix.after)) : null;
   return {
     heading: texts.heading,
     summary: texts.summary(fix),
-    commands: fix.steps.map((step) => commandLine(words, step)),
+    commands: fix.steps.map((step) => toReportCommand(words, step)),
     notes: [
       ...fix.steps.map((step, index) => [String(index + 1), texts.step(step)] as const),
       ...(fix.pausesMigration ? [['', texts.migration] as const] : []),
@@ -106,7 +115,7 @@ function fixOf({ model, losses }: Audit, words: Words): ReportFix | null {
   };
 }
 
-const assumptionsOf = ({ model, deciding }: Audit, words: Words): readonly ReportAssumption[] =>
+const reportAssumptionsOf = ({ model, deciding }: Audit, words: ReportWording): readonly ReportAssumption[] =>
   [...new Set([...deciding, ...model.assumptions])].map((one) => ({
     text: words.yours.assumption(one),
     key: one.input.type === 'none' ? '' : one.key,
@@ -114,13 +123,13 @@ const assumptionsOf = ({ model, deciding }: Audit, words: Words): readonly Repor
     is: one.isAnswered && one.value !== HIDDEN ? 'answered' : deciding.includes(one) ? 'deciding' : null,
   }));
 
-const shellWord = (word: string): string =>
+const quoteForShell = (word: string): string =>
   /^[\w.,:=-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
 
-const commandOf = (answers: Answers): string =>
+const auditCommandFor = (answers: Answers): string =>
   [
     'npx hashslot audit nodes.txt',
     ...Object.entries(answers)
       .filter(([, value]) => value !== HIDDEN)
-      .map(([key, value]) => `--assume ${shellWord(`${key}=${value}`)}`),
+      .map(([key, value]) => `--assume ${quoteForShell(`${key}=${value}`)}`),
   ].join(' ');

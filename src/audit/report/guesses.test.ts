@@ -13,13 +13,13 @@ import { presentDeployment } from '../../export/compose/present';
 import { create } from '../../engine';
 import type { Action, Config, Instant } from '../../engine';
 import { readDeployment } from '../../engine/insight/deployment';
-import { toAll } from '../../story/offers/standing';
-import { guessesOf } from './guesses';
+import { broadcastCommand } from '../../story/offers/standing';
+import { composeGuessesOf } from './guesses';
 
 const topOf = (compose: string): string => compose.slice(0, compose.indexOf('name: hashslot'));
 function commented(model: Model, { config = model.config, words = catalogue, past = [] as Action[] } = {}) {
   const deployment = past.length > 0 ? deploymentAfter(config, past) : deploymentAtStart(config);
-  const guesses = guessesOf(model, { config, deployment, words, hasNames: true });
+  const guesses = composeGuessesOf(model, { config, deployment, words, hasNames: true });
   return topOf(composeOf(deployment, words.language, guesses).compose);
 }
 
@@ -56,17 +56,17 @@ test('an answer is no guess, nor is a value that the run has changed', () => {
   expect(commented(model, { config: { ...model.config, 'cluster-node-timeout': 5000 } })).not.toContain(
     guess,
   );
-  expect(commented(model, { past: [toAll('PING')] })).toContain(guess);
-  expect(commented(model, { past: [toAll('CONFIG', 'SET', 'cluster-node-timeout', '900')] })).not.toContain(
-    guess,
-  );
+  expect(commented(model, { past: [broadcastCommand('PING')] })).toContain(guess);
+  expect(
+    commented(model, { past: [broadcastCommand('CONFIG', 'SET', 'cluster-node-timeout', '900')] }),
+  ).not.toContain(guess);
 });
 
 test.each(samples)('without names, the comment on $file has none', (sample) => {
   const { config } = sample.model;
   const aliases = aliasesOf(config.servers);
   const servers = config.servers.map((server) => ({ ...server, name: aliases.name(server.name) }));
-  const { lines } = guessesOf(sample.model, {
+  const { lines } = composeGuessesOf(sample.model, {
     config: { ...config, servers },
     deployment: deploymentAtStart({ ...config, servers }),
     words: catalogue,

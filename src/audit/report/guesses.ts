@@ -1,6 +1,6 @@
 // Lists what had to be assumed about a pasted deployment, for the comments in its exported compose.yaml.
 // Boundary: audit/texts has the sentences, and export/compose writes the file.
-import { assumedSettingsOf, hideNames, modelOf, namesIn } from '../verdict';
+import { assumedSettingsOf, hideNames, modelOf, splitNames } from '../verdict';
 import type { Assumption, AssumptionKey, Model } from '../verdict';
 import type { Config } from '../../engine/config';
 import type { Catalogue } from '../../i18n';
@@ -20,7 +20,7 @@ export interface ComposeSource {
 }
 
 /** The assumptions that do not affect the file, which starts healthy servers on one host, and no clients. */
-const notInFile: ReadonlySet<AssumptionKey> = new Set([
+const irrelevantToCompose: ReadonlySet<AssumptionKey> = new Set([
   'rate',
   'lag-ms',
   'restart-ms',
@@ -36,7 +36,7 @@ const notInFile: ReadonlySet<AssumptionKey> = new Set([
   'stand-in',
 ] as const);
 
-function hidden({ topology, answers }: Model): Model {
+function withHiddenNames({ topology, answers }: Model): Model {
   const nameless = hideNames(topology, answers);
   const model = modelOf(nameless.topology, nameless.answers);
   if ('why' in model) throw new Error('a deployment has no model once its names are hidden');
@@ -61,10 +61,13 @@ function changedSettings({ config, deployment }: ComposeSource): ReadonlySet<str
  * Returns the assumed settings and the comment lines for a compose.yaml. Assumptions that the user has
  * answered, or whose setting has been changed since, are left out.
  */
-export function guessesOf(named: Model, source: ComposeSource & { readonly words: Catalogue }): Guesses {
+export function composeGuessesOf(
+  named: Model,
+  source: ComposeSource & { readonly words: Catalogue },
+): Guesses {
   const { config, words, hasNames } = source;
   const changed = changedSettings(source);
-  const model = hasNames ? named : hidden(named);
+  const model = hasNames ? named : withHiddenNames(named);
   const inFile = new Map(model.config.servers.map(({ name }, i) => [name, config.servers[i]?.name ?? name]));
   const rename = (names: readonly string[]) => names.map((name) => inFile.get(name) ?? name);
   const isKept = (key: string): boolean =>
@@ -73,10 +76,10 @@ export function guessesOf(named: Model, source: ComposeSource & { readonly words
     auditTexts[words.language].yours.assumption({
       ...one,
       names: rename(one.names),
-      value: one.input.type === 'servers' ? rename(namesIn(one.value)).join() : one.value,
+      value: one.input.type === 'servers' ? rename(splitNames(one.value)).join() : one.value,
     });
   const listed = model.assumptions.filter(
-    ({ key, isAnswered }) => !isAnswered && !notInFile.has(key) && isKept(key),
+    ({ key, isAnswered }) => !isAnswered && !irrelevantToCompose.has(key) && isKept(key),
   );
   return {
     settings: assumedSettingsOf(model).filter(isKept),

@@ -12,9 +12,9 @@ import { commonOf, serversOf } from '../../export/compose/places';
 import type { ServerPlace } from '../../export/compose/places';
 import type { ReportData, ReportServer } from './report';
 
-export const inventoryOf = (model: Model): Pick<ReportData, 'servers' | 'settings'> => ({
+export const reportInventoryOf = (model: Model): Pick<ReportData, 'servers' | 'settings'> => ({
   servers: processesOf(model),
-  settings: [...settingsOf(model), ...watchSettings(model.config)],
+  settings: [...settingsOf(model), ...sentinelSettingsOf(model.config)],
 });
 
 function processesOf({ config, topology, stopped }: Model): readonly ReportServer[] {
@@ -37,9 +37,9 @@ function processesOf({ config, topology, stopped }: Model): readonly ReportServe
   });
 }
 
-const secret = /^(?:requirepass|(?:master|primary)(?:auth|user))$/i;
+const secretSetting = /^(?:requirepass|(?:master|primary)(?:auth|user))$/i;
 /** The defaults of real Redis that differ from the simulation's. A report does not list them. */
-const usual: Directives = { 'cluster-node-timeout': '15000' };
+const redisDefaults: Directives = { 'cluster-node-timeout': '15000' };
 
 /**
  * Returns the settings to list: first those that all servers share, then those of single servers. Passwords
@@ -51,7 +51,7 @@ function settingsOf({ config, topology }: Model): ReportData['settings'] {
   const common = commonOf(servers);
   const linesOf = (directives: Directives) =>
     Object.entries(directives).filter(
-      ([name, value]) => !isDecided(name) && !secret.test(name) && usual[name] !== value,
+      ([name, value]) => !isDecided(name) && !secretSetting.test(name) && redisDefaults[name] !== value,
     );
   const own = ({ name, directives }: ServerPlace) =>
     linesOf(directives)
@@ -66,7 +66,7 @@ function settingsOf({ config, topology }: Model): ReportData['settings'] {
  * Returns the sentinels' settings that differ from their defaults. The quorum has no default, and is always
  * listed.
  */
-const watchSettings = (config: Config): ReportData['settings'] =>
+const sentinelSettingsOf = (config: Config): ReportData['settings'] =>
   config.deployment === 'sentinel'
     ? (['quorum', 'down-after-milliseconds', 'failover-timeout', 'parallel-syncs'] as const)
         .filter((name) => name === 'quorum' || config[name] !== configFields[name].preset)

@@ -5,7 +5,7 @@ import { report as english } from '../texts/en/report';
 import { report as korean } from '../texts/ko/report';
 import { isSafe } from '../../export/html';
 import style from '../../export/report.css?raw';
-import { reportOf } from './report';
+import { renderReport } from './report';
 import type { ReportData } from './report';
 
 const svg = '<svg xmlns="http://www.w3.org/2000/svg"><use href="#n1"/><path fill="url(#a)"/></svg>';
@@ -73,7 +73,7 @@ const dataWith = (say: (text: string) => string): ReportData => ({
 const data = dataWith((text) => text);
 
 test('a report in Markdown', () => {
-  expect(reportOf(data, english).markdown).toBe(`# Shop cache
+  expect(renderReport(data, english).markdown).toBe(`# Shop cache
 
 24 December 2026
 
@@ -151,14 +151,14 @@ npx hashslot run cache.txt --seeds 0..199
 });
 
 test('a Korean date does not begin a list', () => {
-  const { markdown, html } = reportOf({ ...data, date: '2026. 12. 24.' }, korean);
+  const { markdown, html } = renderReport({ ...data, date: '2026. 12. 24.' }, korean);
   expect(markdown).toContain('\n2026\\. 12. 24.\n');
   expect(markdown).toContain('\n## 점검 결과 1건\n');
   expect(html).toContain('<html lang="ko">');
 });
 
 describe('the page', () => {
-  const { html } = reportOf(data, english);
+  const { html } = renderReport(data, english);
 
   test('has its headings in order, and nothing that runs or is loaded', () => {
     expect(html.match(/(?<=<h)\d/g)?.join('')).toBe('1222322222');
@@ -177,7 +177,7 @@ describe('the page', () => {
   ])('leaves out a picture with %s', (_, inner) => {
     const picture = { svg: svg.replace('<path', `${inner}<path`), description: '' };
     expect(isSafe(svg)).toBe(true);
-    expect(reportOf({ ...data, picture }, english).html).not.toContain('<img');
+    expect(renderReport({ ...data, picture }, english).html).not.toContain('<img');
   });
 
   /** WCAG 2: the lighter colour to the darker one. */
@@ -225,7 +225,7 @@ describe('any text', () => {
 
   test('adds no tag and no attribute to the page', () => {
     const tagsOf = (say: (text: string) => string) =>
-      reportOf(dataWith(say), english)
+      renderReport(dataWith(say), english)
         .html.match(/<[^>]*>/g)
         ?.map((tag) => tag.replaceAll(/"[^"]*"/g, ''));
     const usual = tagsOf((text) => text);
@@ -240,7 +240,7 @@ describe('any text', () => {
   test('adds no line, cell, heading or emphasis to the Markdown', () => {
     /** Without fences and what is in them; every line by the signs that mean something there. */
     const shapeOf = (say: (text: string) => string) =>
-      reportOf(dataWith(say), english)
+      renderReport(dataWith(say), english)
         .markdown.replaceAll(/^(`{3,})(?:sh)?\n[^]*?\n\1$/gm, 'code')
         .replaceAll(/\\[^a-z\d\s]/gi, '')
         .split('\n')

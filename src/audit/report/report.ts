@@ -88,32 +88,32 @@ export interface ReportServer {
   readonly slots: string;
 }
 
-export function reportOf(
+export function renderReport(
   report: ReportData,
   texts: ReportTexts,
 ): { readonly markdown: string; readonly html: string } {
   const { title, date, picture } = report;
   const blocks = [
     ...report.lead.map((text) => paragraph(text)),
-    ...lossesOf(report, texts),
-    ...(report.fix ? fixOf(report.fix) : []),
-    ...findingsOf(report, texts),
-    ...assumptionsOf(report, texts),
-    ...serversOf(report, texts),
-    ...settingsOf(report, texts),
-    ...repeatOf(report, texts),
+    ...lossBlocks(report, texts),
+    ...(report.fix ? fixBlocks(report.fix) : []),
+    ...findingBlocks(report, texts),
+    ...assumptionBlocks(report, texts),
+    ...serverBlocks(report, texts),
+    ...settingBlocks(report, texts),
+    ...repeatBlocks(report, texts),
   ];
   const document: Document = { language: texts.language, title, date, picture, blocks };
   return { markdown: markdownOf(document), html: htmlOf(document) };
 }
 
-const severe: Readonly<Record<Urgency, Tone>> = {
+const tonesByUrgency: Readonly<Record<Urgency, Tone>> = {
   down: 'bad',
   unjudged: 'warning',
   risk: 'warning',
   hint: 'plain',
 };
-const ending: Readonly<Record<LossEnd, Tone>> = {
+const tonesByLossEnd: Readonly<Record<LossEnd, Tone>> = {
   down: 'bad',
   lost: 'bad',
   back: 'warning',
@@ -130,17 +130,17 @@ const code = (text: string): Block => ({ kind: 'code', text });
  * Returns a code block for each command. Where to run it is said above the block, so that the block can be
  * copied.
  */
-const commandsOf = (commands: readonly ReportCommand[]): readonly Block[] =>
+const commandBlocks = (commands: readonly ReportCommand[]): readonly Block[] =>
   commands.flatMap(([where, line]) => [paragraph(`${where}:`), code(line)]);
 
-const fixOf = (fix: ReportFix): readonly Block[] => [
+const fixBlocks = (fix: ReportFix): readonly Block[] => [
   heading(fix.heading),
   paragraph(fix.summary),
-  ...commandsOf(fix.commands),
+  ...commandBlocks(fix.commands),
   ...fix.notes.map(([label, text]) => paragraph(text, label)),
 ];
 
-const assumptionsOf = ({ assumptions, notUsed }: ReportData, texts: ReportTexts): readonly Block[] => [
+const assumptionBlocks = ({ assumptions, notUsed }: ReportData, texts: ReportTexts): readonly Block[] => [
   heading(texts.assumptions),
   {
     kind: 'table',
@@ -150,7 +150,7 @@ const assumptionsOf = ({ assumptions, notUsed }: ReportData, texts: ReportTexts)
   ...(notUsed.length > 0 ? [heading(texts.notUsed), ...notUsed.map((text) => paragraph(text))] : []),
 ];
 
-const findingsOf = ({ findings, noFindings }: ReportData, texts: ReportTexts): readonly Block[] => [
+const findingBlocks = ({ findings, noFindings }: ReportData, texts: ReportTexts): readonly Block[] => [
   heading(texts.findings(findings.length)),
   ...(findings.length === 0 ? [paragraph(noFindings)] : []),
   ...findings.flatMap(({ severity, title, cost, rule, todo, commands }): Block[] => [
@@ -158,16 +158,16 @@ const findingsOf = ({ findings, noFindings }: ReportData, texts: ReportTexts): r
       kind: 'heading',
       level: 3,
       text: title,
-      mark: { text: texts.severities[severity], tone: severe[severity] },
+      mark: { text: texts.severities[severity], tone: tonesByUrgency[severity] },
     },
     { kind: 'text', label: texts.cost, text: cost },
     { kind: 'text', label: texts.rule, text: rule },
     { kind: 'text', label: texts.todo, text: todo },
-    ...commandsOf(commands),
+    ...commandBlocks(commands),
   ]),
 ];
 
-const lossesOf = ({ losses, lossNotes }: ReportData, texts: ReportTexts): readonly Block[] =>
+const lossBlocks = ({ losses, lossNotes }: ReportData, texts: ReportTexts): readonly Block[] =>
   losses.length === 0
     ? []
     : [
@@ -177,7 +177,7 @@ const lossesOf = ({ losses, lossNotes }: ReportData, texts: ReportTexts): readon
           head: [texts.loss, texts.result, texts.happens, texts.basis],
           rows: losses.map(({ end, what, happens, basis }) => [
             what,
-            { text: texts.ends[end], tone: ending[end] },
+            { text: texts.ends[end], tone: tonesByLossEnd[end] },
             happens,
             basis,
           ]),
@@ -186,7 +186,7 @@ const lossesOf = ({ losses, lossNotes }: ReportData, texts: ReportTexts): readon
       ];
 
 /** Returns the table of servers, sorted by zone. An empty column is left out. */
-function serversOf({ servers }: ReportData, texts: ReportTexts): readonly Block[] {
+function serverBlocks({ servers }: ReportData, texts: ReportTexts): readonly Block[] {
   const columns: readonly (readonly [string, (server: ReportServer) => string])[] = [
     [texts.zone, ({ zone }) => zone],
     [texts.host, ({ host }) => host],
@@ -203,14 +203,14 @@ function serversOf({ servers }: ReportData, texts: ReportTexts): readonly Block[
     : [heading(texts.servers), { kind: 'table', head: used.map(([name]) => name), rows }];
 }
 
-const settingsOf = ({ settings }: ReportData, texts: ReportTexts): readonly Block[] => [
+const settingBlocks = ({ settings }: ReportData, texts: ReportTexts): readonly Block[] => [
   heading(texts.settings),
   settings.length === 0
     ? { kind: 'text', label: '', text: texts.noSettings }
     : { kind: 'table', head: [texts.setting, texts.value], rows: settings },
 ];
 
-const repeatOf = ({ version, command }: ReportData, texts: ReportTexts): readonly Block[] => [
+const repeatBlocks = ({ version, command }: ReportData, texts: ReportTexts): readonly Block[] => [
   heading(texts.repeat),
   paragraph(texts.saveText),
   code(command),

@@ -2,7 +2,7 @@
 // Boundary: tests import this, nothing else does.
 import type { Finding, CommandStep } from '../findings/types';
 import { emptyServer } from '../read/topology';
-import type { Range, Server, Topology } from '../read/topology';
+import type { SlotRange, Server, Topology } from '../read/topology';
 
 /** Any name gives an id: tests show it as #name. */
 const server = (name: string): Server => ({
@@ -16,7 +16,11 @@ const server = (name: string): Server => ({
   epoch: 1,
 });
 
-export const master = (name: string, slots: readonly Range[] = [], more: Partial<Server> = {}): Server => ({
+export const master = (
+  name: string,
+  slots: readonly SlotRange[] = [],
+  more: Partial<Server> = {},
+): Server => ({
   ...server(name),
   slots,
   ...more,
@@ -46,7 +50,7 @@ export const topology = (more: Partial<Topology>): Topology => ({
 
 export const cluster = (...servers: readonly Server[]): Topology => topology({ servers });
 
-export const thirds: readonly [Range, Range, Range] = [
+export const thirds: readonly [SlotRange, SlotRange, SlotRange] = [
   [0, 5460],
   [5461, 10922],
   [10923, 16383],

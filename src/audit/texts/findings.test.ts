@@ -1,15 +1,15 @@
 // Every finding has words in both languages, whatever its names and numbers.
 import { expect, test } from 'vitest';
-import type { FixStep, Missing } from '../fix';
+import type { FixStep, FixShortage } from '../fix';
 import type { Finding, FindingData, FindingType, Severity } from '../findings/findings';
-import type { Range } from '../read/topology';
+import type { SlotRange } from '../read/topology';
 import { findings as english } from './en/findings';
 import { findingText, noFindingsText } from './findings';
 import { findings as korean } from './ko/findings';
 import { wrongIn } from '../../i18n/testdata/wrong';
 
-const slots: readonly Range[] = [[93, 93]];
-const many: readonly Range[] = [
+const slots: readonly SlotRange[] = [[93, 93]];
+const many: readonly SlotRange[] = [
   [0, 99],
   [200, 300],
   [400, 400],
@@ -198,7 +198,7 @@ test.each([
 });
 
 const outside = [{ of: 'zone', name: 'a' }] as const;
-const missing: readonly Missing[] = [
+const missing: readonly FixShortage[] = [
   { type: 'replica', count: 1, masters: ['n1'], outside: [] },
   { type: 'replica', count: 5, masters: five, outside },
   { type: 'replica', count: 1, masters: [], outside },

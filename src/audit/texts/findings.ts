@@ -1,16 +1,16 @@
 // The types of a language's texts for findings and fixes, and the functions that assemble a finding's text.
 // Boundary: audit/findings says what is wrong, and audit/advice what to do. This folder only has the wording.
 import type { Audit } from '../verdict';
-import type { Fix, FixStep, Missing } from '../fix';
+import type { Fix, FixStep, FixShortage } from '../fix';
 import type { Symptom } from '../read/symptomTypes';
 import type { Cli, Finding, FindingType, CommandStep } from '../findings/findings';
-import { adviceOn, waitingStep } from '../advice/findings';
+import { adviceOnFinding, deferralStepOf } from '../advice/findings';
 import type { AdvisedType, Urgency } from '../advice/findings';
-import type { RowsOf, Steps } from '../advice/steps';
-import type { caseOf } from '../advice/symptoms';
+import type { AdviceTexts, AdviceSteps } from '../advice/steps';
+import type { symptomCaseOf } from '../advice/symptoms';
 import { sentences } from '../../i18n/sentences';
 
-export interface Description {
+export interface FindingDescription {
   /** One short sentence with the names of the servers. */
   readonly title: string;
   /** What the problem costs, now or at the next fault. */
@@ -19,7 +19,7 @@ export interface Description {
   readonly rule: string;
 }
 
-export interface FindingText extends Description {
+export interface FindingText extends FindingDescription {
   /** What to do. It is shown above the commands, if there are any. */
   readonly todo: string;
 }
@@ -36,7 +36,7 @@ export interface FixTexts {
   readonly summary: (fix: Fix) => string;
   /** Says what a command does. `FindingTexts.where` says where it is typed. */
   readonly step: (step: FixStep) => string;
-  readonly missing: (missing: Missing) => string;
+  readonly missing: (missing: FixShortage) => string;
   /** The note below the steps of a fix with `pausesMigration`. */
   readonly migration: string;
   /** The text that replaces the summary of a needless fix, if trials have shown a loss to be fatal. */
@@ -59,22 +59,25 @@ export interface FindingTexts {
   readonly todo: string;
   /** The reminder to paste the output again after each remedy, since the others fit only what was read. */
   readonly readAgain: string;
-  readonly say: (steps: Steps) => string;
+  readonly say: (steps: AdviceSteps) => string;
   readonly of: {
     readonly [Type in FindingType]: (
       finding: Finding<Type>,
-    ) => Type extends AdvisedType ? Description : FindingText;
+    ) => Type extends AdvisedType ? FindingDescription : FindingText;
   };
 }
 
 export type SymptomRows = Readonly<
-  Record<ReturnType<typeof caseOf>, (symptom: Symptom, cli: Cli) => readonly [shown: string, todo: string]>
+  Record<
+    ReturnType<typeof symptomCaseOf>,
+    (symptom: Symptom, cli: Cli) => readonly [shown: string, todo: string]
+  >
 >;
 
 /** Returns a function that turns advice steps into one paragraph, using a language's table of texts. */
-export const sayWith =
-  (rows: RowsOf) =>
-  (steps: Steps): string =>
+export const adviceFormatter =
+  (rows: AdviceTexts) =>
+  (steps: AdviceSteps): string =>
     steps
       .map((step) => {
         if (typeof step === 'string') return rows[step];
@@ -86,7 +89,7 @@ export const sayWith =
 const rowOf = <Type extends FindingType>(
   texts: FindingTexts,
   finding: Finding<Type>,
-): Description & { readonly todo?: string } => texts.of[finding.type](finding);
+): FindingDescription & { readonly todo?: string } => texts.of[finding.type](finding);
 
 /**
  * Returns a finding's texts with its advice in two pieces. `todo` is shown above the commands and
@@ -97,10 +100,10 @@ export function findingParts(
   finding: Finding,
 ): FindingText & { readonly afterwards?: string } {
   const row = rowOf(texts, finding);
-  const { todo, afterwards } = adviceOn(finding);
+  const { todo, afterwards } = adviceOnFinding(finding);
   return {
     ...row,
-    todo: sentences(texts.say(todo), !waitingStep(finding) && row.todo),
+    todo: sentences(texts.say(todo), !deferralStepOf(finding) && row.todo),
     ...(afterwards && { afterwards: texts.say(afterwards) }),
   };
 }

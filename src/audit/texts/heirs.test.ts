@@ -1,6 +1,6 @@
 // A server that would refuse writes, now or once it is promoted, leaves no calm verdict.
 import { describe, expect, test } from 'vitest';
-import { judge } from '../verdict';
+import { judgeLoss } from '../verdict';
 import type { Audit } from '../verdict';
 import { planFix } from '../fix';
 import { findingsOf } from '../findings/findings';
@@ -9,7 +9,7 @@ import { masterInfo, otherSentinel, replicaInfo, watchedMaster, watchedReplica }
 import { yours } from './en/yours';
 import { audited } from '../testdata/audited';
 
-const ifLost = ({ layout }: Audit) => judge(layout, [...layout.serving.keys()]);
+const ifLost = ({ layout }: Audit) => judgeLoss(layout, [...layout.serving.keys()]);
 
 const watching = (more = {}) => [
   watchedMaster('shop', '10.0.0.1', more),

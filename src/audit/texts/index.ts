@@ -9,10 +9,10 @@ import { findings as findingsKo } from './ko/findings';
 import { report as reportKo } from './ko/report';
 import { yours as yoursKo } from './ko/yours';
 import type { ReportTexts } from './report';
-import type { YoursTexts } from './yours';
+import type { AuditPanelTexts } from './yours';
 
 export interface AuditTexts {
-  readonly yours: YoursTexts;
+  readonly yours: AuditPanelTexts;
   readonly findings: FindingTexts;
   readonly report: ReportTexts;
 }

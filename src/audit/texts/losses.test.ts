@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { auditOf, modelOf } from '../verdict';
 import type { Answers } from '../verdict';
-import { rollingRestartOf } from '../verdict/scenarios';
+import { rollingRestartScenario } from '../verdict/scenarios';
 import { endOfRestart } from '../trials/result';
 import { sentinels } from '../testdata/later';
 import { id, read } from '../testdata/reading';
-import { restartResultOf, rowsOf } from '../trials/rows';
+import { restartResultOf, buildLossRows } from '../trials/rows';
 import { auditTexts } from '.';
 
 const slots = ['0-5460', '5461-10922', '10923-16383'];
@@ -29,7 +29,7 @@ test('hosts with a master and hosts with a replica have different titles', async
 
 test('a restart empties a master without persistence, unless a replica replaces it first', () => {
   const empties = (answers: Answers, failoverFirst = false) =>
-    rollingRestartOf(modelWith(answers), failoverFirst)?.emptiesMaster;
+    rollingRestartScenario(modelWith(answers), failoverFirst)?.emptiesMaster;
   expect(empties({ persistence: 'no' })).toBe(true);
   expect(empties({ persistence: 'no' }, true)).toBe(false);
   expect(empties({ persistence: 'no', 'restart-ms': '60000' })).toBe(false);
@@ -38,7 +38,7 @@ test('a restart empties a master without persistence, unless a replica replaces 
 
 test('the row of such a restart is a data loss before any run, and the verdict says so', async () => {
   const audit = auditOf(modelWith({ persistence: 'no' }));
-  const [plain, withFailover] = rowsOf(audit).restarts.map((row) => restartResultOf(row, new Map()));
+  const [plain, withFailover] = buildLossRows(audit).restarts.map((row) => restartResultOf(row, new Map()));
   expect([plain, withFailover].map((result) => result && endOfRestart(result))).toEqual(['lost', 'back']);
   expect(plain && auditTexts.en.yours.restartResult(plain)).toContain('all its data is lost');
   expect(auditTexts.en.yours.verdict(audit).line).toMatch(/A rolling restart can lose all data of cache-0, /);
@@ -60,7 +60,7 @@ test('a slow restart does not save a master whose replica may not fail over', ()
 
 test('where only some shards are restarted, one without persistence is among them', () => {
   const saves = ['3600 1', '3600 1', ''].map((save, i) => configOf(`10.0.0.${i}`, 'save', save));
-  expect(rollingRestartOf(modelWith({}, ...saves), false, 1)?.emptiesMaster).toBe(true);
+  expect(rollingRestartScenario(modelWith({}, ...saves), false, 1)?.emptiesMaster).toBe(true);
 });
 
 test('a server with the name of its host says that only its process is lost', () => {

@@ -1,7 +1,7 @@
 // A pasted master without an address, by the rules of each version.
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { presentOf, unsimulatedIn } from '../verdict';
+import { currentStateScenario, unsimulatedIn } from '../verdict';
 import { isMistake } from '../../runs/transcript';
 import { printScenario } from '../trials/printScenario';
 import { runnerOf } from '../../runs/study/runner';
@@ -18,7 +18,7 @@ test.each([
   ['Valkey server v=9.1.0', true],
 ])('[G3] after "%s", the verdict says what its servers do', (sign, isReplaced) => {
   const audit = audited(`${sign} sha=00000000:0`, NODES);
-  const runner = runnerOf(printScenario(presentOf(audit.model)));
+  const runner = runnerOf(printScenario(currentStateScenario(audit.model)));
   const outcome = typeof runner === 'function' ? runner(1) : runner;
   expect(!isMistake(outcome) && outcome.outage !== null).toBe(isReplaced);
   expect(audit.title).toContain('down now');

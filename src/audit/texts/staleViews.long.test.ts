@@ -1,7 +1,7 @@
 // A master died while another imported a slot from it, on Redis 7.0 and 8.8. The importing one never learned of the new owner.
 import { expect, test } from 'vitest';
 import { findingsOf } from '../findings/findings';
-import { withLaterText } from '../read/pastes/supersede';
+import { appendLaterPaste } from '../read/pastes/supersede';
 import { findings as words } from './en/findings';
 import { yours } from './en/yours';
 import { findingText } from './findings';
@@ -54,11 +54,11 @@ test.each(['import-own', 'import-own-8.8'])('%s: by its view alone, the failover
 });
 
 test('a later view of another node confirms the guess, and only its own ends the outage', () => {
-  const { text } = withLaterText(incident('import-own'), third.replaceAll('17982575', '17982579'));
+  const { text } = appendLaterPaste(incident('import-own'), third.replaceAll('17982575', '17982579'));
   expect(audited(text).verdict).toMatchObject({ symptom: { kind: 'staleImport' } });
   const repaired = closed.replace('disconnected 3300', 'disconnected').replace('0-3299 3301-', '0-');
   const fine = `${repaired.replaceAll('17982575', '17982589')}$ redis-cli -h 127.0.0.11 -p 23003 cluster info\n${incident('import-check').match(/cluster_state[^$]*/)?.[0]}`;
-  expect(audited(withLaterText(text, fine).text).verdict.type).not.toBe('reportedDown');
+  expect(audited(appendLaterPaste(text, fine).text).verdict.type).not.toBe('reportedDown');
 });
 
 test('no failover is guessed if another node has the same failed owner', () => {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import type { Unsimulated } from '../verdict';
+import type { UnsimulatedFact } from '../verdict';
 import { unsimulated } from './en/unsimulated';
 import { unsimulated as inKorean } from './ko/unsimulated';
 import { wrongIn } from '../../i18n/testdata/wrong';
 
-const failedSave: Unsimulated = { what: 'refusal', cause: 'saveFailed', names: ['n1', 'n3'] };
+const failedSave: UnsimulatedFact = { what: 'refusal', cause: 'saveFailed', names: ['n1', 'n3'] };
 
 test('all that is left out is named in one sentence', () => {
   expect(unsimulated([failedSave, { what: 'addresses' }])).toBe(
@@ -12,7 +12,7 @@ test('all that is left out is named in one sentence', () => {
   );
 });
 
-test.each<Unsimulated>([
+test.each<UnsimulatedFact>([
   failedSave,
   { what: 'abstention', names: ['s2'] },
   { what: 'unsynced', names: ['n4'] },

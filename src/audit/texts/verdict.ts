@@ -1,7 +1,16 @@
 // The types of a language's sentences about a pasted deployment (the verdict, the losses and the
 // assumptions), and helpers that all languages share. The page, the report and `hashslot audit` use the same
 // sentences.
-import type { Assumption, Audit, Fault, Loss, Model, NoModel, Unsimulated, AuditVerdict } from '../verdict';
+import type {
+  Assumption,
+  Audit,
+  Fault,
+  Loss,
+  Model,
+  ModelRefusal,
+  UnsimulatedFact,
+  AuditVerdict,
+} from '../verdict';
 import type { LossEnd, LossResult, RestartResult } from '../trials/result';
 import type { Summary } from '../../runs/study/summary';
 import type { IgnoredFact } from '../read';
@@ -30,7 +39,7 @@ export interface VerdictTexts {
   /** Warns that the losses leave out the trouble that the verdict names, or returns '' if they do not. */
   readonly lossesCaveat: (audit: Audit) => string;
   /** Says in one sentence what the simulation leaves out, for a user who plays on from the verdict. */
-  readonly unsimulated: (facts: readonly Unsimulated[]) => string;
+  readonly unsimulated: (facts: readonly UnsimulatedFact[]) => string;
   /** Says whose rules were used, such as "By the rules of Redis 7.0". */
   readonly rules: (versions: string) => string;
   /** Names the first case of a loss as a noun, such as "zone a". */
@@ -65,7 +74,7 @@ export interface AssumptionTexts {
   /** Lists the facts that the model does not use, with one line for each kind. */
   readonly ignored: (facts: readonly IgnoredFact[]) => readonly string[];
   /** Says why there is no model. `place` names the line of a refused file, if its number is not enough. */
-  readonly noModel: (refusal: NoModel, place?: string) => string;
+  readonly noModel: (refusal: ModelRefusal, place?: string) => string;
 }
 
 /** Whether all names are only digits and dashes, such as ports. Those do not read as names in a sentence. */
@@ -99,7 +108,9 @@ export function roundedSeconds(us: number): string {
 }
 
 /** Groups the names of ignored facts by kind, in the order in which the kinds first appear. */
-export function byKind(facts: readonly IgnoredFact[]): readonly (readonly [IgnoredFact['what'], string[]])[] {
+export function groupIgnoredByKind(
+  facts: readonly IgnoredFact[],
+): readonly (readonly [IgnoredFact['what'], string[]])[] {
   const kinds = [...new Set(facts.map(({ what }) => what))];
   return kinds.map((kind) => [
     kind,

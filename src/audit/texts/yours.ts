@@ -1,7 +1,7 @@
 // The type of a language's texts for the audit's panel, in which users paste their own cluster. verdict.ts
 // has the sentences about the deployment.
 import type { Fault, Loss, Model } from '../verdict';
-import type { ServersKey } from '../verdict/assumptions';
+import type { ServerListKey } from '../verdict/assumptions';
 import type { NoTopology, UnreadReason } from '../read';
 import type { AssumptionTexts, LossTexts, VerdictTexts } from './verdict';
 
@@ -11,7 +11,7 @@ import type { AssumptionTexts, LossTexts, VerdictTexts } from './verdict';
  */
 export type PasteEffect = 'added' | 'updated' | 'edited' | 'replaced' | 'alone';
 
-export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
+export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionTexts {
   readonly name: string;
   readonly lead: string;
   readonly field: string;
@@ -111,7 +111,7 @@ export interface YoursTexts extends VerdictTexts, LossTexts, AssumptionTexts {
   readonly assumptions: (count: number) => string;
   readonly notUsed: string;
   /** What a ticked checkbox beside a server means, for each kind of assumption. */
-  readonly ticked: Readonly<Record<ServersKey, string>>;
+  readonly ticked: Readonly<Record<ServerListKey, string>>;
   readonly yes: string;
   readonly no: string;
   readonly between: (min: number, max: number) => string;

@@ -2,11 +2,14 @@
 // Boundary: `hideNames` keeps the order of the servers, which is how the rows of both are matched.
 import { auditOf, hideNames, modelOf } from '../verdict';
 import type { Summary } from '../../runs/study/summary';
-import { rowsOf } from './rows';
-import type { Judged, LossRow, LossQuestion, Trial } from './rows';
+import { buildLossRows } from './rows';
+import type { AuditResults, LossRow, LossQuestion, Trial } from './rows';
 
 /** Returns the audit, rows and summaries with the servers' names hidden. No trial has to run again. */
-export function withoutNames({ audit, rows, summaries }: Judged, question: LossQuestion): Judged {
+export function anonymiseResults(
+  { audit, rows, summaries }: AuditResults,
+  question: LossQuestion,
+): AuditResults {
   const { topology, answers } = hideNames(audit.model.topology, audit.model.answers);
   const model = modelOf(topology, answers);
   if ('why' in model) throw new Error('a deployment has no model once its names are hidden');
@@ -15,7 +18,7 @@ export function withoutNames({ audit, rows, summaries }: Judged, question: LossQ
   );
   const hide = (names: readonly string[]) => names.map((name) => aliases.get(name) ?? '');
   const hidden = auditOf(model);
-  const twins = rowsOf(hidden, {
+  const twins = buildLossRows(hidden, {
     ...question,
     chosen: hide(question.chosen),
     timeoutMs: null,

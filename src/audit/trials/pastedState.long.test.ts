@@ -1,9 +1,9 @@
 // A run of a pasted deployment has its damage, or the page can say what is missing.
 import { expect, test } from 'vitest';
-import { auditOf, crashOf, modelOf, presentOf, unsimulatedIn } from '../verdict';
-import type { Scenario } from '../verdict';
+import { auditOf, crashScenario, modelOf, currentStateScenario, unsimulatedIn } from '../verdict';
+import type { TrialScenario } from '../verdict';
 import { file, masterInfo, read } from '../testdata/reading';
-import { rowsOf, usualQuestion } from './rows';
+import { buildLossRows, defaultLossQuestion } from './rows';
 import { isMistake } from '../../runs/transcript';
 import { printScenario } from './printScenario';
 import { runnerOf } from '../../runs/study/runner';
@@ -16,7 +16,7 @@ function audited(text: string) {
   return auditOf(model);
 }
 
-function outcomeOf(scenario: Scenario) {
+function outcomeOf(scenario: TrialScenario) {
   const runner = runnerOf(printScenario(scenario));
   const outcome = isMistake(runner) ? runner : runner(1);
   if (isMistake(outcome)) throw new Error(outcome.message);
@@ -27,7 +27,7 @@ function outcomeOf(scenario: Scenario) {
 function isReplaced(text: string, ...ips: readonly string[]): boolean {
   const { model, layout } = audited(text);
   const sentinels = model.topology.sentinels.flatMap(({ ip }, i) => (ips.includes(ip) ? `s${i + 1}` : []));
-  return outcomeOf(crashOf(model, [...layout.serving.keys(), ...sentinels])).elected.length > 0;
+  return outcomeOf(crashScenario(model, [...layout.serving.keys(), ...sentinels])).elected.length > 0;
 }
 
 const differing = incident('q-differs');
@@ -42,7 +42,7 @@ test('each sentinel has its own quorum', () => {
 
 test('each sentinel has its own down-after-milliseconds, unless another one is tried', () => {
   const audit = audited(agreeing.replace('down-after-milliseconds\n2000', 'down-after-milliseconds\n9000'));
-  const master = rowsOf(audit, { ...usualQuestion, timeoutMs: 5000 }).losses.find(
+  const master = buildLossRows(audit, { ...defaultLossQuestion, timeoutMs: 5000 }).losses.find(
     ({ loss }) => loss.of === 'master',
   );
   expect(master?.outside?.transcript).toContain('SENTINEL SET mymaster down-after-milliseconds 2000');
@@ -54,7 +54,7 @@ test.each([
   ['is in TILT mode', 'sentinel_masters:1\nsentinel_tilt:1', ['abstention']],
 ])('a sentinel that %s runs, and does not vote', (_, info, missing) => {
   const audit = audited(withSecond(info));
-  expect(presentOf(audit.model).lines.join('\n')).not.toContain('kill');
+  expect(currentStateScenario(audit.model).lines.join('\n')).not.toContain('kill');
   expect(isReplaced(withSecond(info))).toBe(true);
   expect(isReplaced(withSecond(info), '127.7.0.1')).toBe(false);
   expect(unsimulatedIn(audit).map(({ what }) => what)).toEqual(missing);
@@ -65,7 +65,7 @@ test('sentinels that do not know each other replace no master', () => {
 });
 
 test('sentinels that do not reach the master promote no replica, and clients go on', () => {
-  const present = presentOf(audited(incident('sent-noauth')).model);
+  const present = currentStateScenario(audited(incident('sent-noauth')).model);
   expect(present.lines.join('\n')).toMatch(/^# A cut stands in for .*\ncut s1 .*\| /);
   expect(outcomeOf({ ...present, lines: [...present.lines, 'run for=40s'] })).toMatchObject({
     elected: [],

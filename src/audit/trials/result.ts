@@ -1,8 +1,8 @@
 // Classifies what a loss or a rolling restart does to a deployment. Rules decide what they can, and trials in
 // the engine measure the rest.
 // Boundary: the caller runs the trials, and audit/texts has the sentences.
-import { applies, crashOf, partitionOf, partitionsOf, stops } from '../verdict';
-import type { Fault, Layout, Loss, Model, RollingRestart, Ruling, Scenario } from '../verdict';
+import { rulingApplies, crashScenario, partitionMsOf, partitionScenarios, isFatalRuling } from '../verdict';
+import type { Fault, DeploymentLayout, Loss, Model, RollingRestart, Ruling, TrialScenario } from '../verdict';
 import { directiveOf, minReplicasOf } from '../verdict/layout';
 import type { Summary } from '../../runs/study/summary';
 
@@ -41,15 +41,16 @@ export type LossEnd = 'down' | 'lost' | 'back' | 'fine' | 'unknown';
  * Returns the scenarios to run for a loss, or none if the rules already decide it. A partition that cuts off
  * sentinels needs them, since these can promote a replica although the master runs.
  */
-export function trialsOf(
+export function trialScenariosOf(
   model: Model,
   { cases: [{ names }], roles, ruling }: Loss,
   fault: Fault,
-): { readonly outside?: Scenario; readonly inside?: Scenario } {
-  if (!applies(model, ruling)) return {};
-  if (fault !== 'partition') return ruling.rule === 'open' ? { outside: crashOf(model, names, fault) } : {};
+): { readonly outside?: TrialScenario; readonly inside?: TrialScenario } {
+  if (!rulingApplies(model, ruling)) return {};
+  if (fault !== 'partition')
+    return ruling.rule === 'open' ? { outside: crashScenario(model, names, fault) } : {};
   const isQuiet = ruling.rule !== 'open' && roles.every((role) => role === 'replica');
-  return isQuiet ? {} : partitionsOf(model, names);
+  return isQuiet ? {} : partitionScenarios(model, names);
 }
 
 /**
@@ -61,14 +62,14 @@ export function lastsUntilHealed({ config }: Model, { outage: { median } }: Summ
   const lagsMs = config.servers
     .filter((server) => minReplicasOf(server, config) > 0)
     .map((server) => 1000 * (Number(directiveOf(server, config, 'min-replicas-max-lag') ?? 10) + 2));
-  const leastMs = 0.95 * partitionOf(config) - Math.max(0, ...lagsMs);
+  const leastMs = 0.95 * partitionMsOf(config) - Math.max(0, ...lagsMs);
   return median === null || (median > 0 && median >= leastMs * 1000);
 }
 
-export function endOf(model: Model, { loss: { ruling }, fault, summary, inside }: LossResult): LossEnd {
-  if (!applies(model, ruling)) return 'unknown';
+export function endOfLoss(model: Model, { loss: { ruling }, fault, summary, inside }: LossResult): LossEnd {
+  if (!rulingApplies(model, ruling)) return 'unknown';
   if (ruling.rule === 'emptyHeir') return 'lost';
-  if (stops(ruling) || summary?.stuck || inside?.stuck) return 'down';
+  if (isFatalRuling(ruling) || summary?.stuck || inside?.stuck) return 'down';
   if (fault === 'partition' && summary && lastsUntilHealed(model, summary)) return 'down';
   return ruling.rule === 'served' && !summary?.outage.worst && !summary?.lost.worst ? 'fine' : 'back';
 }
@@ -77,12 +78,12 @@ export function endOf(model: Model, { loss: { ruling }, fault, summary, inside }
  * Whether a rolling restart loses data because a master comes back empty. The rule says so until the runs
  * show that a replica took over first.
  */
-export const losesData = ({ summary, emptiesMaster }: RestartResult): boolean =>
+export const restartLosesData = ({ summary, emptiesMaster }: RestartResult): boolean =>
   emptiesMaster && summary?.lost.worst !== 0;
 
 export function endOfRestart(result: RestartResult): LossEnd {
   const { summary, canLoseWrites } = result;
-  if (losesData(result) || result.needCopies) return 'lost';
+  if (restartLosesData(result) || result.needCopies) return 'lost';
   if (summary === null) return 'back';
   if (summary.stuck > 0) return 'down';
   return summary.outage.worst === 0 && !(canLoseWrites && summary.lost.worst) ? 'fine' : 'back';
@@ -92,8 +93,8 @@ export function endOfRestart(result: RestartResult): LossEnd {
  * Returns what stops working under this ruling: every key, the keys of some slots, all or some writes, or
  * only some keys, such as those of a moving slot.
  */
-export function extentOf(
-  layout: Layout,
+export function outageExtentOf(
+  layout: DeploymentLayout,
   ruling: Ruling,
 ): 'all' | 'slots' | 'writes' | 'someWrites' | 'someKeys' {
   switch (ruling.rule) {

@@ -5,7 +5,7 @@ import type { Audit, Model } from '../verdict';
 import { samples } from '../testdata/private';
 import { summarise } from '../../runs/study/summary';
 import type { Summary } from '../../runs/study/summary';
-import { isWaitForLoss, rowsOf, usualQuestion, verdictNow, wantedRuns } from './rows';
+import { isWaitForLoss, buildLossRows, defaultLossQuestion, currentVerdict, requiredRunCounts } from './rows';
 import { isMistake, parseTranscript } from '../../runs/transcript';
 
 const audited = (number: string): Audit =>
@@ -13,13 +13,13 @@ const audited = (number: string): Audit =>
 const healthy = audited('08');
 
 test('a loss that stays down in a run becomes the verdict, whichever fault is shown', () => {
-  const rows = rowsOf(healthy, { ...usualQuestion, fault: 'partition' });
+  const rows = buildLossRows(healthy, { ...defaultLossQuestion, fault: 'partition' });
   const master = rows.crashes.find(({ loss }) => loss.of === 'master');
   const stuck = summarise([
     { seed: 1, outage: null, writesLost: 0, agreement: null, elected: [] },
   ]) as Summary;
-  expect(verdictNow(healthy, rows, new Map()).verdict).toMatchObject({ loss: { of: 'pair' } });
-  expect(verdictNow(healthy, rows, new Map([[master?.outside?.transcript ?? '', stuck]]))).toEqual({
+  expect(currentVerdict(healthy, rows, new Map()).verdict).toMatchObject({ loss: { of: 'pair' } });
+  expect(currentVerdict(healthy, rows, new Map([[master?.outside?.transcript ?? '', stuck]]))).toEqual({
     verdict: { type: 'fatal', loss: master?.loss },
     summary: stuck,
   });
@@ -27,18 +27,19 @@ test('a loss that stays down in a run becomes the verdict, whichever fault is sh
 
 test('with another timeout, a seed has its loss at the same instant', () => {
   const { outside, changed } =
-    rowsOf(healthy, { ...usualQuestion, timeoutMs: 2000 }).losses.find((row) => row.changed) ?? {};
+    buildLossRows(healthy, { ...defaultLossQuestion, timeoutMs: 2000 }).losses.find((row) => row.changed) ??
+    {};
   const other = changed?.outside?.scenario;
   expect(other?.config['cluster-node-timeout']).toBe(2000);
   expect(other?.lines.filter(isWaitForLoss)).toEqual([outside?.scenario.lines.find(isWaitForLoss)]);
 });
 
 test('a rolling restart is also measured with another timeout and version', () => {
-  const rows = rowsOf(healthy, { ...usualQuestion, timeoutMs: 2000, version: 'redis-8.8' });
+  const rows = buildLossRows(healthy, { ...defaultLossQuestion, timeoutMs: 2000, version: 'redis-8.8' });
   expect(rows.restarts).toHaveLength(2);
   for (const { changed } of rows.restarts) {
     expect(changed?.scenario.config).toMatchObject({ 'cluster-node-timeout': 2000, version: 'redis-8.8' });
-    expect(wantedRuns(rows).has(changed?.transcript ?? '')).toBe(true);
+    expect(requiredRunCounts(rows).has(changed?.transcript ?? '')).toBe(true);
   }
 });
 
@@ -46,12 +47,14 @@ test.each([
   ['is down', '07'],
   ['is managed', '21'],
 ])('nothing is run for a deployment that %s', (_, number) => {
-  expect(wantedRuns(rowsOf(audited(number))).size).toBe(0);
+  expect(requiredRunCounts(buildLossRows(audited(number))).size).toBe(0);
 });
 
 test('every transcript of every sample can be read', () => {
   const all = samples.flatMap(({ model }) => [
-    ...wantedRuns(rowsOf(auditOf(model), { fault: 'partition', chosen: [], timeoutMs: 1000 })).keys(),
+    ...requiredRunCounts(
+      buildLossRows(auditOf(model), { fault: 'partition', chosen: [], timeoutMs: 1000 }),
+    ).keys(),
   ]);
   expect(all.map((text) => parseTranscript(text)).filter(isMistake)).toEqual([]);
 });

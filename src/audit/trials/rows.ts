@@ -1,9 +1,9 @@
 // Builds the rows of the audit's table of losses, each with the transcripts that measure it, and looks up
 // their results from the runs so far.
 // Boundary: it runs nothing. Rows that need the same transcript share its runs.
-import { chosenLoss, rollingRestartOf, rulesOf, stops, verdictOf } from '../verdict';
-import type { Audit, Fault, Loss, Model, RollingRestart, Scenario, AuditVerdict } from '../verdict';
-import { trialsOf } from './result';
+import { chosenLoss, rollingRestartScenario, ruleVersionsOf, isFatalRuling, verdictOf } from '../verdict';
+import type { Audit, Fault, Loss, Model, RollingRestart, TrialScenario, AuditVerdict } from '../verdict';
+import { trialScenariosOf } from './result';
 import type { LossResult, RestartResult } from './result';
 import type { Summary } from '../../runs/study/summary';
 import { withVersion } from '../../engine/config';
@@ -14,7 +14,7 @@ import type { Version } from '../../engine/versions';
 import { printScenario } from './printScenario';
 
 /** A scenario to run many times in the engine, with its transcript, which is also the key of its results. */
-export interface Trial<S extends Scenario = Scenario> {
+export interface Trial<S extends TrialScenario = TrialScenario> {
   readonly scenario: S;
   readonly transcript: string;
 }
@@ -23,17 +23,17 @@ export interface Trial<S extends Scenario = Scenario> {
  * The trials of one loss. `outside` measures all clients, or those outside a partition. `inside` measures the
  * clients that the partition cuts off.
  */
-export interface Sides {
+export interface TrialSides {
   readonly outside: Trial | null;
   readonly inside: Trial | null;
 }
 
-export interface LossRow extends Sides {
+export interface LossRow extends TrialSides {
   readonly key: string;
   readonly loss: Loss;
   readonly fault: Fault;
   /** The same trials with another timeout or version, if the user tries one and the row is measured. */
-  readonly changed: Sides | null;
+  readonly changed: TrialSides | null;
 }
 
 export interface RestartRow {
@@ -63,18 +63,18 @@ export interface LossQuestion {
 }
 
 /** The results of the trial runs so far, by transcript. */
-export type Summaries = ReadonlyMap<string, Summary>;
+export type SummariesByTranscript = ReadonlyMap<string, Summary>;
 
 /** An audit with its rows of losses, and the results that have been measured so far. */
-export interface Judged {
+export interface AuditResults {
   readonly audit: Audit;
   readonly rows: LossRows;
-  readonly summaries: Summaries;
+  readonly summaries: SummariesByTranscript;
 }
 
-export const usualQuestion: LossQuestion = { fault: 'crash', chosen: [], timeoutMs: null };
+export const defaultLossQuestion: LossQuestion = { fault: 'crash', chosen: [], timeoutMs: null };
 
-const trialOf = <S extends Scenario>(scenario: S): Trial<S> => ({
+const trialOf = <S extends TrialScenario>(scenario: S): Trial<S> => ({
   scenario,
   transcript: printScenario(scenario),
 });
@@ -82,11 +82,11 @@ const trialOf = <S extends Scenario>(scenario: S): Trial<S> => ({
 /** Whether this line of a scenario is the wait of random length after which the loss happens. */
 export const isWaitForLoss = (line: string): boolean => /^run for=\S+\.\./.test(line);
 
-export const timeoutSetting = ({ config }: Model) =>
+export const timeoutSettingOf = ({ config }: Model) =>
   config.deployment === 'cluster' ? 'cluster-node-timeout' : 'down-after-milliseconds';
 
 function withTimeout(model: Model, ms: number): Model {
-  const setting = timeoutSetting(model);
+  const setting = timeoutSettingOf(model);
   const servers = model.config.servers.map(({ parameters: { [setting]: _, ...parameters }, ...server }) => ({
     ...server,
     parameters,
@@ -111,10 +111,10 @@ function asVersion(model: Model, version: Version): Model {
  * Builds the trials for a loss. They copy the wait from the trial `like`, so that a seed has its loss at the
  * same instant in both, and the two can be watched side by side.
  */
-function sidesOf(model: Model, loss: Loss, fault: Fault, like?: Trial | null): Sides {
+function sidesOf(model: Model, loss: Loss, fault: Fault, like?: Trial | null): TrialSides {
   const wait = like?.scenario.lines.find(isWaitForLoss);
-  const { outside, inside } = trialsOf(model, loss, fault);
-  const timed = (scenario: Scenario | undefined): Trial | null =>
+  const { outside, inside } = trialScenariosOf(model, loss, fault);
+  const timed = (scenario: TrialScenario | undefined): Trial | null =>
     scenario
       ? trialOf({
           ...scenario,
@@ -130,23 +130,24 @@ function sidesOf(model: Model, loss: Loss, fault: Fault, like?: Trial | null): S
  */
 const shardsToRestart = (servers: number): number => (servers <= 12 ? Infinity : servers <= 30 ? 3 : 1);
 
-function restartsOf({ model, now }: Audit, other: Model | null): readonly RestartRow[] {
+function restartRowsOf({ model, now }: Audit, other: Model | null): readonly RestartRow[] {
   if (now.rule !== 'served' || model.topology.managed) return [];
   return [false, true].flatMap((failoverFirst) => {
     const [trial, changed = null] = [model, other].map((one) => {
-      const restart = one && rollingRestartOf(one, failoverFirst, shardsToRestart(one.config.servers.length));
+      const restart =
+        one && rollingRestartScenario(one, failoverFirst, shardsToRestart(one.config.servers.length));
       return restart && trialOf(restart);
     });
     return trial ? { key: `restart ${failoverFirst}`, failoverFirst, trial, changed } : [];
   });
 }
 
-export function rowsOf(audit: Audit, question: LossQuestion = usualQuestion): LossRows {
+export function buildLossRows(audit: Audit, question: LossQuestion = defaultLossQuestion): LossRows {
   const { fault, chosen, timeoutMs, version } = question;
   const { model, layout, now } = audit;
   const timed = timeoutMs === null ? null : withTimeout(model, timeoutMs);
   const other =
-    version && rulesOf(model) !== versionName(version) ? asVersion(timed ?? model, version) : timed;
+    version && ruleVersionsOf(model) !== versionName(version) ? asVersion(timed ?? model, version) : timed;
   const rowOf = (loss: Loss, how: Fault): LossRow => {
     const sides = sidesOf(model, loss, how);
     const { of, cases } = loss;
@@ -155,29 +156,33 @@ export function rowsOf(audit: Audit, question: LossQuestion = usualQuestion): Lo
     return { key, loss, fault: how, ...sides, changed };
   };
   const crashes = audit.losses.map((loss) => rowOf(loss, 'crash'));
-  const own = chosen.length > 0 && !stops(now) ? [rowOf(chosenLoss(layout, chosen), fault)] : [];
+  const own = chosen.length > 0 && !isFatalRuling(now) ? [rowOf(chosenLoss(layout, chosen), fault)] : [];
   const usual = fault === 'crash' ? crashes : audit.losses.map((loss) => rowOf(loss, fault));
-  return { losses: [...own, ...usual], restarts: restartsOf(audit, other), crashes };
+  return { losses: [...own, ...usual], restarts: restartRowsOf(audit, other), crashes };
 }
 
-const RUNS = 200;
+const RUNS_PER_LOSS = 200;
 /** The number of runs for a rolling restart. One takes as long as dozens of failovers. */
-const RESTART_RUNS = 20;
+const RUNS_PER_RESTART = 20;
 
 /** Returns how many runs each transcript needs. The transcripts of the visible rows come first. */
-export function wantedRuns({ losses, restarts, crashes }: LossRows): ReadonlyMap<string, number> {
+export function requiredRunCounts({ losses, restarts, crashes }: LossRows): ReadonlyMap<string, number> {
   const sides = [...losses, ...losses.flatMap(({ changed }) => changed ?? []), ...crashes];
   return new Map([
     ...sides.flatMap(({ outside, inside }) =>
-      [outside, inside].flatMap((one) => (one ? [[one.transcript, RUNS] as const] : [])),
+      [outside, inside].flatMap((one) => (one ? [[one.transcript, RUNS_PER_LOSS] as const] : [])),
     ),
     ...[...restarts.map(({ trial }) => trial), ...restarts.flatMap(({ changed }) => changed ?? [])].map(
-      ({ transcript }) => [transcript, RESTART_RUNS] as const,
+      ({ transcript }) => [transcript, RUNS_PER_RESTART] as const,
     ),
   ]);
 }
 
-export function resultOf(row: LossRow, summaries: Summaries, { outside, inside }: Sides = row): LossResult {
+export function lossResultOf(
+  row: LossRow,
+  summaries: SummariesByTranscript,
+  { outside, inside }: TrialSides = row,
+): LossResult {
   const summaryOf = (trial: Trial | null) => (trial && summaries.get(trial.transcript)) ?? null;
   const canLoseWrites = outside?.scenario.canLoseWrites ?? false;
   return {
@@ -189,7 +194,10 @@ export function resultOf(row: LossRow, summaries: Summaries, { outside, inside }
   };
 }
 
-export function restartResultOf({ failoverFirst, trial }: RestartRow, summaries: Summaries): RestartResult {
+export function restartResultOf(
+  { failoverFirst, trial }: RestartRow,
+  summaries: SummariesByTranscript,
+): RestartResult {
   const { shards, allShards, canLoseWrites, emptiesMaster, stranded, needCopies } = trial.scenario;
   return {
     failoverFirst,
@@ -207,17 +215,17 @@ export function restartResultOf({ failoverFirst, trial }: RestartRow, summaries:
  * Returns the verdict from the rules and the runs so far. If it is fatal, `summary` has the measured results
  * of that loss.
  */
-export function verdictNow(
+export function currentVerdict(
   { model, now, losses }: Audit,
   { crashes }: LossRows,
-  summaries: Summaries,
+  summaries: SummariesByTranscript,
 ): { readonly verdict: AuditVerdict; readonly summary: Summary | null } {
-  const measured = new Map(crashes.map((row) => [row.loss, resultOf(row, summaries).summary]));
+  const measured = new Map(crashes.map((row) => [row.loss, lossResultOf(row, summaries).summary]));
   const verdict = verdictOf(
     model,
     now,
     losses,
-    (loss) => stops(loss.ruling) || (measured.get(loss)?.stuck ?? 0) > 0,
+    (loss) => isFatalRuling(loss.ruling) || (measured.get(loss)?.stuck ?? 0) > 0,
   );
   return { verdict, summary: (verdict.type === 'fatal' && measured.get(verdict.loss)) || null };
 }

@@ -14,7 +14,7 @@ import type { CommandStep } from './step';
 export type Answers = Readonly<Record<string, string>>;
 
 /** The keys of the assumptions whose value is a comma-separated list of servers. */
-export type ServersKey =
+export type ServerListKey =
   /**
    * Servers flagged `fail?`, `s_down` or `disconnected` by the one server that was asked. The listed ones are
    * dead.
@@ -50,7 +50,7 @@ export type SettingKey =
   | 'failover-timeout';
 
 export type AssumptionKey =
-  | ServersKey
+  | ServerListKey
   | SettingKey
   /** Whether a server that restarts has its data: yes or no. */
   | 'persistence'
@@ -169,7 +169,7 @@ export interface WrongAnswer {
 
 type Gap = Pick<Assumption, 'key' | 'value'> & Partial<Omit<Assumption, 'isAnswered'>>;
 
-export interface Assumptions {
+export interface AssumptionCollector {
   /**
    * Records a gap, and returns the value to use: the user's answer if it is valid, or else the assumed value.
    */
@@ -179,15 +179,16 @@ export interface Assumptions {
    * from, it records nothing.
    */
   assumeServers(
-    gap: Gap & { readonly key: ServersKey; readonly names: readonly string[] },
+    gap: Gap & { readonly key: ServerListKey; readonly names: readonly string[] },
   ): readonly string[];
   readonly all: readonly Assumption[];
   readonly wrong: readonly WrongAnswer[];
 }
 
-export const namesIn = (value: string): readonly string[] => value.split(',').filter((name) => name !== '');
+export const splitNames = (value: string): readonly string[] =>
+  value.split(',').filter((name) => name !== '');
 
-export function collectAssumptions(answers: Answers): Assumptions {
+export function collectAssumptions(answers: Answers): AssumptionCollector {
   const all: Assumption[] = [];
   const wrong: WrongAnswer[] = [];
   function assume(gap: Gap): string {
@@ -213,7 +214,7 @@ export function collectAssumptions(answers: Answers): Assumptions {
     assumeServers(gap) {
       if (gap.names.length === 0) return [];
       const alternatives = [gap.value === '' ? gap.names.join() : ''];
-      return namesIn(assume({ input: { type: 'servers' }, alternatives, ...gap }));
+      return splitNames(assume({ input: { type: 'servers' }, alternatives, ...gap }));
     },
   };
 }
@@ -222,7 +223,7 @@ function accepts({ input, names }: Assumption, value: string): boolean {
   switch (input.type) {
     case 'servers': {
       const known = new Set(names);
-      return namesIn(value).every((name) => known.has(name));
+      return splitNames(value).every((name) => known.has(name));
     }
     case 'yesNo':
       return value === 'yes' || value === 'no';
@@ -250,7 +251,7 @@ export const withoutStandIn = (all: readonly Assumption[], standIn?: string): re
   });
 
 /** Returns a command step for a command line, to be run on the server `on`. */
-export const command = (line: string, on: string | null = null): CommandStep => ({
+export const commandStep = (line: string, on: string | null = null): CommandStep => ({
   on,
   argv: line.split(' '),
 });

@@ -5,16 +5,16 @@ import type { ManagedService, Symptom } from '../read';
 import type { CommandStep } from './step';
 import { isStaleView } from '../read/symptomTypes';
 import type { Assumption } from './assumptions';
-import { judge, stops } from './judge';
+import { judgeLoss, isFatalRuling } from './judge';
 import type { Ruling } from './judge';
-import { layoutOf } from './layout';
-import type { Layout } from './layout';
+import { deploymentLayoutOf } from './layout';
+import type { DeploymentLayout } from './layout';
 import { domainsOf, lossesOf } from './losses';
 import type { Loss } from './losses';
 import { modelOf } from './model';
 import type { Model } from './model';
 import { emptiedByRestart } from './scenarios';
-import { failoverUnderWay, lastCopyIn, promotionIn, symptomIn } from './symptoms';
+import { failoverInProgressSymptom, lastCopySymptom, manualPromotionSymptom, findSymptom } from './symptoms';
 
 export type AuditVerdict =
   /** Some keys cannot be written, and that lasts until an operator acts. */
@@ -41,7 +41,7 @@ export type AuditVerdict =
 /** The result of auditing a model by the rules. `now` is the ruling on its current state. */
 export interface Audit {
   readonly model: Model;
-  readonly layout: Layout;
+  readonly layout: DeploymentLayout;
   readonly now: Ruling;
   readonly verdict: AuditVerdict;
   /**
@@ -66,16 +66,16 @@ export interface Audit {
 }
 
 export function auditOf(model: Model): Audit {
-  const layout = layoutOf(model);
-  const now = judge(layout);
-  const losses = stops(now) ? [] : lossesOf(layout);
-  const usual = fatalIn(layout);
+  const layout = deploymentLayoutOf(model);
+  const now = judgeLoss(layout);
+  const losses = isFatalRuling(now) ? [] : lossesOf(layout);
+  const usual = fatalLossesKey(layout);
   const decides = ({ key, alternatives, isAnswered, isGuess }: Assumption): boolean => {
     if (key === 'harmless') return true;
     if (isAnswered || alternatives.length === 0) return isGuess && !isAnswered;
     return alternatives.some((value) => {
       const other = modelOf(model.topology, { ...model.answers, [key]: value });
-      return 'config' in other && fatalIn(layoutOf(other)) !== usual;
+      return 'config' in other && fatalLossesKey(deploymentLayoutOf(other)) !== usual;
     });
   };
   const deciding = model.assumptions
@@ -97,15 +97,16 @@ export function verdictOf(
   { topology, config, dead, ignored }: Model,
   now: Ruling,
   losses: readonly Loss[],
-  isFatal = (loss: Loss): boolean => stops(loss.ruling),
+  isFatal = (loss: Loss): boolean => isFatalRuling(loss.ruling),
 ): AuditVerdict {
-  const urgent = failoverUnderWay(topology) ?? promotionIn(topology) ?? lastCopyIn(topology);
+  const urgent =
+    failoverInProgressSymptom(topology) ?? manualPromotionSymptom(topology) ?? lastCopySymptom(topology);
   if (urgent) return { type: 'reportedDown', symptom: urgent };
   if (now.rule === 'unreached') return { type: 'unreached', ruling: now };
-  if (stops(now)) return { type: 'downNow', ruling: now };
+  if (isFatalRuling(now)) return { type: 'downNow', ruling: now };
   if (now.rule === 'open') return { type: 'failingOver', ruling: now };
-  const down = symptomIn(topology, 'down');
-  const doubt = symptomIn(topology, 'doubt');
+  const down = findSymptom(topology, 'down');
+  const doubt = findSymptom(topology, 'doubt');
   // Without full coverage, a master with a stale view still serves its own slots.
   const mayServe = !config['cluster-require-full-coverage'] && topology.clusterState !== 'fail';
   if (down && isStaleView(down.kind) && mayServe) return { type: 'unexplained', symptom: down };
@@ -124,7 +125,7 @@ export function verdictOf(
   if (rivals.length > 1 && isProven) return { type: 'twoMasters', masters: rivals.map(({ name }) => name) };
   if (doubt) return { type: 'unexplained', symptom: doubt };
   if (topology.managed) return { type: 'managed', service: topology.managed };
-  const [loss] = losses.filter(isFatal).toSorted((a, b) => sizeOf(a) - sizeOf(b));
+  const [loss] = losses.filter(isFatal).toSorted((a, b) => lossSizeOf(a) - lossSizeOf(b));
   return loss ? { type: 'fatal', loss } : { type: 'survives' };
 }
 
@@ -132,23 +133,23 @@ export function verdictOf(
  * Returns the sort key by which the smallest loss is chosen. A pair comes last, since one event is likelier
  * than two, however many servers it takes down.
  */
-const sizeOf = ({ of, roles }: Loss): number =>
+const lossSizeOf = ({ of, roles }: Loss): number =>
   of === 'pair' ? Number.MAX_SAFE_INTEGER : 3 * roles.length + (of === 'zone' ? 2 : Number(of === 'host'));
 
 /**
  * Returns a string that encodes the current ruling and which servers, hosts and zones are fatal. It is used
  * to test whether another assumed value changes the verdict.
  */
-function fatalIn(layout: Layout): string {
-  const now = judge(layout);
-  if (stops(now)) return 'down';
+function fatalLossesKey(layout: DeploymentLayout): string {
+  const now = judgeLoss(layout);
+  if (isFatalRuling(now)) return 'down';
   const servers = [...layout.serving.keys(), ...layout.masterOf.keys()].map((name) => ({
     domain: name,
     names: [name],
   }));
   // A server, a host and a zone may have the same name.
   const fatal = [servers, domainsOf(layout, 'host'), domainsOf(layout, 'zone')].map((cases) =>
-    cases.filter(({ names }) => stops(judge(layout, names))).map(({ domain }) => domain),
+    cases.filter(({ names }) => isFatalRuling(judgeLoss(layout, names))).map(({ domain }) => domain),
   );
   return JSON.stringify([now.rule, fatal]);
 }

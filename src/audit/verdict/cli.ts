@@ -6,7 +6,7 @@ import type { Topology } from '../read';
 import type { Cli, CommandStep } from './step';
 import { releaseIn } from './releases';
 
-export const usualCli: Cli = 'redis-cli';
+export const defaultCli: Cli = 'redis-cli';
 
 /**
  * Returns redis-cli or valkey-cli for a deployment. Valkey 7.2 is simulated with Redis's rules, so the

@@ -22,11 +22,11 @@ import { releaseIn } from './releases';
  * `tls`: tls-replication differs.
  * `memory`: the data does not fit into the replica's maxmemory.
  */
-const obstacles = ['version', 'unknownVersion', 'masterauth', 'tls', 'memory'] as const;
-export type Obstacle = (typeof obstacles)[number];
+const syncObstacles = ['version', 'unknownVersion', 'masterauth', 'tls', 'memory'] as const;
+export type SyncObstacle = (typeof syncObstacles)[number];
 
 /** The fields of a model from which the servers' versions are read. */
-interface Known {
+interface VersionSources {
   readonly topology: Topology;
   readonly assumptions: readonly {
     readonly key: string;
@@ -40,7 +40,7 @@ interface Known {
  * Returns a server's release from its own output, or else from the user's answer about servers without one.
  * Returns null if it is unknown.
  */
-function releaseOf({ assumptions }: Known, { name, version }: Server): Release | null {
+function releaseOf({ assumptions }: VersionSources, { name, version }: Server): Release | null {
   const own = assumptions.find(({ key, names }) => key === 'master-version' && names.includes(name));
   const answer = (own ? [own] : assumptions.filter(({ key }) => key === 'version')).find(
     (one) => one.isAnswered,
@@ -48,16 +48,17 @@ function releaseOf({ assumptions }: Known, { name, version }: Server): Release |
   return releaseIn(version) ?? (answer ? parseRelease(answer.value) : null);
 }
 
-const found = new WeakMap<Topology, readonly Release[]>();
+const releaseCache = new WeakMap<Topology, readonly Release[]>();
 
 /**
  * Returns the distinct releases of all servers. The reported ones are cached, since a plan asks at every
  * step.
  */
-function releasesIn(known: Known): readonly Release[] {
+function releasesIn(known: VersionSources): readonly Release[] {
   const { topology } = known;
-  const told = found.get(topology) ?? distinct(topology.servers.map(({ version }) => releaseIn(version)));
-  found.set(topology, told);
+  const told =
+    releaseCache.get(topology) ?? distinct(topology.servers.map(({ version }) => releaseIn(version)));
+  releaseCache.set(topology, told);
   const answers = known.assumptions.filter(
     ({ key, isAnswered }) => isAnswered && (key === 'version' || key === 'master-version'),
   );
@@ -70,10 +71,10 @@ const distinct = (all: readonly (Release | null)[]): readonly Release[] => [
 ];
 
 /** Whether the servers run different releases, as they do halfway through an upgrade. */
-export const isMixed = (known: Known): boolean => releasesIn(known).length > 1;
+export const hasMixedVersions = (known: VersionSources): boolean => releasesIn(known).length > 1;
 
 /** The release number (9.0) from which Valkey has its own snapshot format. */
-const OWN_FORMAT = 900;
+const VALKEY_OWN_FORMAT_RELEASE = 900;
 
 /**
  * Whether the release `reader` can load a full sync from `writer`. The table of traits covers the simulated
@@ -92,7 +93,7 @@ function canRead(reader: Release, writer: Release): boolean {
  * Whether `target` can read the keys that MIGRATE sends from `source` (R27). MIGRATE has no fallback format
  * for older servers. It is true if a version is unknown.
  */
-export function canRestore(known: Known, target: Server, source: Server): boolean {
+export function canRestore(known: VersionSources, target: Server, source: Server): boolean {
   const reader = releaseOf(known, target);
   const writer = releaseOf(known, source);
   if (!reader || !writer) return true;
@@ -105,7 +106,7 @@ export function canRestore(known: Known, target: Server, source: Server): boolea
  * Whether the server's version has no atomic slot migration (A1). It is false if the release is unknown or
  * not simulated.
  */
-export function lacksAtomicMigration(known: Known, server: Server): boolean {
+export function lacksAtomicMigration(known: VersionSources, server: Server): boolean {
   const release = releaseOf(known, server);
   if (!release || !isSimulated(release)) return false;
   return traitsOf({ version: nearestVersion(release) }).migrationStarter === null;
@@ -115,14 +116,14 @@ function readsOwnFormat(reader: Release, writer: Release): boolean {
   if (reader.product === writer.product) return reader.number >= writer.number;
   return writer.product === 'Redis'
     ? writer.number <= FORK
-    : reader.number >= FORK && writer.number < OWN_FORMAT;
+    : reader.number >= FORK && writer.number < VALKEY_OWN_FORMAT_RELEASE;
 }
 
 /**
  * Returns the version obstacle to a sync of `replica` from `master`, or null. A server whose version is
  * unknown may have any of the others' versions.
  */
-function versionObstacle(known: Known, replica: Server, master: Server): Obstacle | null {
+function versionObstacle(known: VersionSources, replica: Server, master: Server): SyncObstacle | null {
   const reader = releaseOf(known, replica);
   const writer = releaseOf(known, master);
   if (reader && writer) return canRead(reader, writer) ? null : 'version';
@@ -131,18 +132,22 @@ function versionObstacle(known: Known, replica: Server, master: Server): Obstacl
   return (reader ? [reader] : all).every(reads) ? null : 'unknownVersion';
 }
 
-export const isAboutVersion = (obstacle: Obstacle): obstacle is 'version' | 'unknownVersion' =>
+export const isVersionObstacle = (obstacle: SyncObstacle): obstacle is 'version' | 'unknownVersion' =>
   obstacle === 'version' || obstacle === 'unknownVersion';
 
 /** Returns every reason why a full sync of `replica` from `master` would fail. */
-export function obstaclesOf(known: Known, replica: Server, master: Server): readonly Obstacle[] {
+export function syncObstaclesOf(
+  known: VersionSources,
+  replica: Server,
+  master: Server,
+): readonly SyncObstacle[] {
   const { settings } = known.topology;
   const version = versionObstacle(known, replica, master);
   const of = (server: Server, name: string): string | undefined => server.settings[name] ?? settings[name];
   const password = of(master, 'requirepass') ?? of(replica, 'requirepass');
   const tls = new Set([replica, master].flatMap((server) => of(server, 'tls-replication') ?? []));
   const limitOf = (server: Server): number => Number(of(server, 'maxmemory')) || Infinity;
-  const holds: Readonly<Record<Obstacle, boolean>> = {
+  const holds: Readonly<Record<SyncObstacle, boolean>> = {
     version: version === 'version',
     unknownVersion: version === 'unknownVersion',
     masterauth: Boolean(password) && of(replica, 'masterauth') === '',
@@ -150,5 +155,5 @@ export function obstaclesOf(known: Known, replica: Server, master: Server): read
     // A cache is always nearly full, so a replica with the same limit as its master is fine.
     memory: limitOf(replica) < Math.min(limitOf(master), master.usage?.memory ?? 0),
   };
-  return obstacles.filter((obstacle) => holds[obstacle]);
+  return syncObstacles.filter((obstacle) => holds[obstacle]);
 }

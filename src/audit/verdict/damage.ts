@@ -6,66 +6,69 @@ import type { Abstention, Names } from '../read/topology';
 import { sentinelName } from './members';
 import type { Model } from './model';
 
-export const wait = (ms: number): string => `run for=${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
+export const waitLine = (ms: number): string => `run for=${ms % 1000 === 0 ? `${ms / 1000}s` : `${ms}ms`}`;
 
 /** Returns transcript lines with an explaining comment above them, or nothing if there are no lines. */
-export const explained = (comment: string, lines: Names): Names =>
+export const withComment = (comment: string, lines: Names): Names =>
   lines.length > 0 ? [`# ${comment}`, ...lines] : [];
 
 /**
  * Returns the transcript lines that reproduce a model's current faults. The servers in `later` are dead too,
  * but are left running for the caller to kill.
  */
-export function damageOf(model: Model, later: Names = []): Names {
+export function faultLinesOf(model: Model, later: Names = []): Names {
   const { config, noAddress, unsynced, moves } = model;
   const masterOf = (name: string) => config.servers.find((server) => server.name === name)?.master ?? '';
-  const waiting = barredIn(model).filter((name) => later.includes(masterOf(name)));
+  const waiting = overdueReplicasIn(model).filter((name) => later.includes(masterOf(name)));
   const forgotten = model.notCounting.length > 0 ? model.forgotten : [];
   return [
-    ...remarksOn(model),
-    ...explained('A reset stands in for sentinels that do not know these dead ones.', [
+    ...standInComments(model),
+    ...withComment('A reset stands in for sentinels that do not know these dead ones.', [
       ...forgotten.map((name) => `kill ${name}`),
       ...model.notCounting.map((name) => `node ${name} SENTINEL RESET mymaster`),
       // The sentinels find the replicas again in the master's next INFO, at most 10 s later.
-      ...(forgotten.length > 0 ? [wait(12_000)] : []),
+      ...(forgotten.length > 0 ? [waitLine(12_000)] : []),
     ]),
-    ...explained(
+    ...withComment(
       'These slots are open in the text.',
       moves.flatMap(({ slot, from, to, isMigrating }) => [
         `node ${to} CLUSTER SETSLOT ${slot} IMPORTING <${from}>`,
         ...(isMigrating ? [`node ${from} CLUSTER SETSLOT ${slot} MIGRATING <${to}>`] : []),
       ]),
     ),
-    ...explained(
+    ...withComment(
       'A cut stands in for whatever keeps a replica from syncing.',
       [...unsynced, ...waiting].map((name) => `cut ${name} | ${masterOf(name)}`),
     ),
     ...cutsOf(model),
-    ...explained(
+    ...withComment(
       'A kill stands in for whatever keeps these from answering.',
       model.stopped.flatMap((name) =>
         later.includes(name) || forgotten.includes(name) ? [] : `kill ${name}`,
       ),
     ),
     ...sentinelCommands(model),
-    ...explained(
+    ...withComment(
       'A reset stands in for whatever led to the flag noaddr: another id answers at the address.',
       [
         ...noAddress.flatMap((name) => [`restart ${name} disk=no`, `node ${name} CLUSTER RESET HARD`]),
-        ...(noAddress.length > 0 ? [wait(500), ...noAddress.map((name) => `kill ${name}`)] : []),
+        ...(noAddress.length > 0 ? [waitLine(500), ...noAddress.map((name) => `kill ${name}`)] : []),
       ],
     ),
   ];
 }
 
 /** Returns the replicas that should have replaced their dead master by now, but have not. */
-export const barredIn = ({ stuck, overdue }: Model): Names => [...stuck, ...(overdue?.replicas ?? [])];
+export const overdueReplicasIn = ({ stuck, overdue }: Model): Names => [
+  ...stuck,
+  ...(overdue?.replicas ?? []),
+];
 
 /**
  * Returns the servers whose link-down time (`unlinked=`) the model has made up, and not read from the pasted
  * output.
  */
-export function agedIn({ config, topology }: Model): Names {
+export function withInventedLinkAge({ config, topology }: Model): Names {
   const printed = new Map(topology.servers.map(({ name, linkDownSeconds }) => [name, linkDownSeconds]));
   return config.servers
     .filter(
@@ -76,7 +79,7 @@ export function agedIn({ config, topology }: Model): Names {
 }
 
 /** Returns the transcript comments that say where the list of servers differs from the pasted output. */
-function remarksOn(model: Model): Names {
+function standInComments(model: Model): Names {
   const { config, topology, moves } = model;
   const roles = new Map(topology.servers.map(({ name, role }) => [name, role]));
   const changed = config.servers.filter(
@@ -84,7 +87,7 @@ function remarksOn(model: Model): Names {
   );
   const targets = new Set(moves.map(({ to }) => to).filter((name) => !roles.has(name)));
   return [
-    ...agedIn(model).map(
+    ...withInventedLinkAge(model).map(
       (name) =>
         `# The unlinked= of ${name} is not from the text. It stands in for data that is too old, or another obstacle.`,
     ),
@@ -102,7 +105,7 @@ const ISOLATING: ReadonlySet<Abstention> = new Set(['tilt', 'alone', 'sharedId',
  * Returns the sentinels that watch the master but do not vote, and that the simulation cuts off from the
  * others. The real causes would not last there: TILT ends by itself, and sentinels soon meet.
  */
-export const isolatedIn = ({ topology, abstaining }: Model): Names =>
+export const isolatedSentinelsIn = ({ topology, abstaining }: Model): Names =>
   topology.sentinels
     .flatMap(({ abstains }, index) => (abstains && ISOLATING.has(abstains) ? sentinelName(index) : []))
     .filter((name) => abstaining.includes(name));
@@ -111,7 +114,7 @@ export const isolatedIn = ({ topology, abstaining }: Model): Names =>
  * Returns the nodes on the cut-off side of a partition, or none if the sides are unknown. If every node's
  * view is cut off, the output does not say which nodes reach which.
  */
-export const cutOffIn = ({ partition }: Model): Names =>
+export const cutOffNodesIn = ({ partition }: Model): Names =>
   partition && !partition.isTotal && partition.addresses.length === 0 ? partition.cutOff : [];
 
 function cutsOf(model: Model): Names {
@@ -123,25 +126,25 @@ function cutsOf(model: Model): Names {
     return inside.length > 0 && outside.length > 0 ? [`cut ${inside.join(' ')} | ${outside.join(' ')}`] : [];
   };
   return [
-    ...explained('A cut stands in for whatever keeps these nodes apart.', cut(cutOffIn(model), all)),
+    ...withComment('A cut stands in for whatever keeps these nodes apart.', cut(cutOffNodesIn(model), all)),
     // Sentinels that cannot log in to the master have no replica to promote either.
-    ...explained(
+    ...withComment(
       'A cut stands in for whatever keeps the sentinels from the master, such as a wrong password.',
       model.isUnreached ? cut(sentinels, all) : [],
     ),
-    ...explained(
+    ...withComment(
       'A cut stands in for a replica that refuses the commands of the sentinels.',
       model.refusing.flatMap(({ name, cause }) =>
         cause === 'noPromotion' ? cut([name], [name, ...sentinels]) : [],
       ),
     ),
-    ...explained(
+    ...withComment(
       'A cut stands in for TILT mode, or for whatever keeps the sentinels apart.',
-      isolatedIn(model).flatMap((name) => cut([name], sentinels)),
+      isolatedSentinelsIn(model).flatMap((name) => cut([name], sentinels)),
     ),
-    ...explained(
+    ...withComment(
       'A cut stands in for whatever keeps a replica from being elected: its data may be of any age.',
-      agelessIn(model).flatMap((name) => cut([name], all)),
+      stuckWithoutAgeLimit(model).flatMap((name) => cut([name], all)),
     ),
   ];
 }
@@ -150,7 +153,7 @@ function cutsOf(model: Model): Names {
  * Returns the stuck replicas with a validity factor of 0 (E2). A link that broke long ago does not bar them
  * from an election, so they need a cut.
  */
-const agelessIn = ({ config, stuck }: Model): Names =>
+const stuckWithoutAgeLimit = ({ config, stuck }: Model): Names =>
   config.servers
     .filter(({ name }) => config.deployment === 'cluster' && stuck.includes(name))
     .filter(({ parameters }) => Number(parameters[VALIDITY] ?? config[VALIDITY]) === 0)
@@ -160,19 +163,19 @@ const VALIDITY = 'cluster-replica-validity-factor';
 
 function sentinelCommands(model: Model): Names {
   const { config, dead, stopped, abstaining, quorums, downAfters } = model;
-  const isolated = isolatedIn(model);
+  const isolated = isolatedSentinelsIn(model);
   const set = (option: 'quorum' | 'down-after-milliseconds', values: ReadonlyMap<string, number>) =>
     [...values]
       .filter(([name, value]) => !dead.includes(name) && value !== config[option] && value > 0)
       .map(([name, value]) => `node ${name} SENTINEL SET mymaster ${option} ${value}`);
   return [
-    ...explained(
+    ...withComment(
       'SENTINEL REMOVE stands in for a sentinel that does not watch this master, or watches another.',
       abstaining.flatMap((name) =>
         isolated.includes(name) || stopped.includes(name) ? [] : `node ${name} SENTINEL REMOVE mymaster`,
       ),
     ),
-    ...explained('These sentinels have values of their own in the text.', [
+    ...withComment('These sentinels have values of their own in the text.', [
       ...set('quorum', quorums),
       ...set('down-after-milliseconds', downAfters),
     ]),

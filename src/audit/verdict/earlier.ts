@@ -1,14 +1,14 @@
 // Records the assumption that outputs which were pasted before the latest one still hold.
 // Boundary: audit/read finds these outputs.
 import type { SourceName, Topology } from '../read';
-import { command } from './assumptions';
-import type { Assumptions } from './assumptions';
+import { commandStep } from './assumptions';
+import type { AssumptionCollector } from './assumptions';
 
 /**
  * Records that the earlier outputs are assumed to hold, with their names as the value. It is a guess if a
  * later output shows a change.
  */
-export function assumeEarlier({ earlier, watched }: Topology, gaps: Assumptions): void {
+export function assumeEarlierOutputsHold({ earlier, watched }: Topology, gaps: AssumptionCollector): void {
   if (!earlier) return;
   const { sources, doubted, renewed, hasMovedPods, hasRecalledReplicas } = earlier;
   const name = watched?.name ?? 'NAME';
@@ -26,7 +26,12 @@ export function assumeEarlier({ earlier, watched }: Topology, gaps: Assumptions)
   );
   const isGuess = doubted.length > 0;
   const value = (isGuess ? doubted : sources).join(', ');
-  gaps.assume({ key: 'earlier', value, isGuess, ask: line === undefined ? null : command(line) });
+  gaps.assume({ key: 'earlier', value, isGuess, ask: line === undefined ? null : commandStep(line) });
   if (hasMovedPods)
-    gaps.assume({ key: 'moved-pods', value: '', isGuess: true, ask: command('kubectl get pods -o wide') });
+    gaps.assume({
+      key: 'moved-pods',
+      value: '',
+      isGuess: true,
+      ask: commandStep('kubectl get pods -o wide'),
+    });
 }

@@ -2,27 +2,27 @@
 // taken over (R27).
 // Boundary: the pasted output cannot distinguish that from a shard that never had keys.
 import type { Server } from '../read';
-import type { Layout } from './layout';
+import type { DeploymentLayout } from './layout';
 import type { Model } from './model';
 
 /**
  * A master counts as empty if half of the others have this many times more keys per slot. Clients write to it
  * at once, so it may have a few.
  */
-const FEW = 20;
+const NEARLY_EMPTY_FACTOR = 20;
 
 function keysPerSlot({ usage, slots }: Server): number | undefined {
   const width = slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
   return usage?.keys === undefined ? undefined : usage.keys / Math.max(width, 1);
 }
 
-function isEmptied(master: Server, masters: readonly Server[]): boolean {
+function isNearlyEmpty(master: Server, masters: readonly Server[]): boolean {
   const own = keysPerSlot(master);
   if (own === undefined) return false;
   const others = masters.flatMap((other) => (other === master ? [] : (keysPerSlot(other) ?? [])));
   return others.length === 0
     ? own === 0
-    : others.filter((other) => own * FEW < other).length * 2 >= others.length;
+    : others.filter((other) => own * NEARLY_EMPTY_FACTOR < other).length * 2 >= others.length;
 }
 
 /**
@@ -31,7 +31,7 @@ function isEmptied(master: Server, masters: readonly Server[]): boolean {
  */
 export function emptySuccessorsIn(
   { config, topology, dead }: Model,
-  { serving, masterOf }: Layout,
+  { serving, masterOf }: DeploymentLayout,
 ): readonly { readonly master: string; readonly stopped: readonly string[] }[] {
   const reported = new Map(topology.servers.map((server) => [server.name, server]));
   const masters = [...serving.keys()].flatMap((name) => reported.get(name) ?? []);
@@ -44,7 +44,7 @@ export function emptySuccessorsIn(
         masterOf.has(name) ? masterOf.get(name) === master.name : (epoch ?? 0) < (master.epoch ?? Infinity),
       )
       .map(({ name }) => name);
-    const isFound = stopped.length > 0 && !dead.includes(master.name) && isEmptied(master, masters);
+    const isFound = stopped.length > 0 && !dead.includes(master.name) && isNearlyEmpty(master, masters);
     return isFound ? [{ master: master.name, stopped }] : [];
   });
 }

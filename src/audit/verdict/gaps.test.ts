@@ -1,6 +1,6 @@
 // What a format cannot tell is listed, and asked for where it decides. e2e/judges/audit looks for more such gaps in random worlds.
 import { expect, test } from 'vitest';
-import { auditOf, judge, layoutOf, modelOf } from '.';
+import { auditOf, judgeLoss, deploymentLayoutOf, modelOf } from '.';
 import type { Answers, Model } from '.';
 import { readTopology } from '../read';
 import { samples } from '../testdata/private';
@@ -15,7 +15,7 @@ function model(text: string, answers: Answers = {}): Model {
 }
 
 const deciding = (made: Model): readonly string[] => auditOf(made).deciding.map(({ key }) => key);
-const ruleFor = (made: Model, ...names: string[]): string => judge(layoutOf(made), names).rule;
+const ruleFor = (made: Model, ...names: string[]): string => judgeLoss(deploymentLayoutOf(made), names).rule;
 
 const six = sample('02').replace(',nofailover', '');
 const setting = (name: string, value: string): string =>

@@ -2,15 +2,15 @@
 // which slots are being moved.
 // Source: the flags of CLUSTER NODES and of SENTINEL's replies.
 // Boundary: judge.ts decides what follows from them.
-import type { Names, Partition, Refusal, Server, SourceName, Topology } from '../read';
-import { command } from './assumptions';
-import type { Assumptions } from './assumptions';
+import type { Names, Partition, WriteRefusal, Server, SourceName, Topology } from '../read';
+import { commandStep } from './assumptions';
+import type { AssumptionCollector } from './assumptions';
 import { possibleAddressesOf } from './inferredSlots';
 import { sentinelName } from './members';
-import type { Members } from './members';
-import { abstainingIn, notCountingIn, sentinelHealthOf } from './sentinelHealth';
+import type { ModelMembers } from './members';
+import { abstainingSentinelsIn, sentinelsNotCountingDead, sentinelHealthOf } from './sentinelHealth';
 import type { SentinelHealth } from './sentinelHealth';
-import { isEmptied, isLinkKnown, isTooOld, stuckIn } from './staleReplicas';
+import { isEmptied, isLinkKnown, isTooOld, stuckReplicasIn } from './staleReplicas';
 import { hasNoGoodReplica, usableSentinels } from './symptoms';
 
 export interface Health extends SentinelHealth {
@@ -34,7 +34,7 @@ export interface Health extends SentinelHealth {
   /** Running replicas that have none of their master's keys, and that nothing but age or a setting keeps from a failover. */
   readonly emptyReplicas: Names;
   /** Running servers that refuse writes, or would as masters. */
-  readonly refusing: readonly { readonly name: string; readonly cause: Refusal }[];
+  readonly refusing: readonly { readonly name: string; readonly cause: WriteRefusal }[];
   /**
    * One open slot for each pair of masters that move slots. `isMigrating` is false if only the target has
    * begun.
@@ -53,12 +53,12 @@ const namesOf = (servers: readonly Server[]): Names => servers.map(({ name }) =>
 const hasAny = ({ read }: Topology, ...wanted: readonly SourceName[]): boolean =>
   wanted.some((source) => read.includes(source));
 
-export function healthOf(topology: Topology, members: Members, gaps: Assumptions): Health {
+export function healthOf(topology: Topology, members: ModelMembers, gaps: AssumptionCollector): Health {
   const { servers, deployment } = members;
-  const abstaining = abstainingIn(members, gaps);
+  const abstaining = abstainingSentinelsIn(members, gaps);
   const stopped = [...deadIn(topology, members, gaps)];
   const dead = new Set([...stopped, ...abstaining]);
-  const stuck = stuckIn(members, dead, gaps, topology);
+  const stuck = stuckReplicasIn(members, dead, gaps, topology);
   const runs = (name: string | null): boolean => name !== null && !dead.has(name);
   const replicas = servers.filter(({ name, master }) => runs(name) && master !== null);
   // NOGOODSLAVE does not say why. A priority of 0 explains it; the other replicas are guessed to be out of sync.
@@ -88,7 +88,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
     mayBeEmpty: namesOf(neverSynced.filter((one) => !showsData(one))),
     emptyReplicas: namesOf(empty),
     abstaining,
-    notCounting: notCountingIn(members, dead, gaps),
+    notCounting: sentinelsNotCountingDead(members, dead, gaps),
     ...sentinelHealthOf(topology, members, dead, stuck),
     unsynced: gaps.assumeServers({
       key: 'unsynced',
@@ -97,7 +97,7 @@ export function healthOf(topology: Topology, members: Members, gaps: Assumptions
       shown: namesOf(sure),
       isGuess: guessed.length > 0,
       alternatives: [namesOf(guessed.length > 0 ? sure : doubtful).join()],
-      ask: untold ? command('INFO replication', untold.name) : null,
+      ask: untold ? commandStep('INFO replication', untold.name) : null,
     }),
     refusing: refusingIn(
       topology,
@@ -131,7 +131,11 @@ const STOP_WRITES = 'stop-writes-on-bgsave-error';
  * Returns the running servers that refuse writes, with the cause. A failed save stops writes by default, but
  * many people turn that off, so an unknown setting is recorded as a guess.
  */
-function refusingIn(topology: Topology, running: readonly Server[], gaps: Assumptions): Health['refusing'] {
+function refusingIn(
+  topology: Topology,
+  running: readonly Server[],
+  gaps: AssumptionCollector,
+): Health['refusing'] {
   const isKnown = ({ settings }: Server): boolean =>
     [STOP_WRITES, 'save'].every((name) => name in settings || name in topology.settings);
   const unsure = namesOf(running.filter((one) => one.refusal === 'saveFailed' && !isKnown(one)));
@@ -144,14 +148,14 @@ function refusingIn(topology: Topology, running: readonly Server[], gaps: Assump
       names: unsure,
       isGuess: true,
       alternatives: ['no'],
-      ask: command('CONFIG GET *', unsure[0]),
+      ask: commandStep('CONFIG GET *', unsure[0]),
     }) === 'no';
   return running.flatMap(({ name, refusal }) =>
     refusal === null || (goesOn && unsure.includes(name)) ? [] : [{ name, cause: refusal }],
   );
 }
 
-function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<string> {
+function deadIn(topology: Topology, members: ModelMembers, gaps: AssumptionCollector): Set<string> {
   const { servers, sentinels, deployment } = members;
   const suspected = namesOf(servers.filter(({ state }) => state === 'fail?' || state === 'unreachable'));
   const sentinelsThatAre = (isDown: boolean): Names =>
@@ -162,9 +166,11 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
   const unheard = areHeard ? [] : sentinelsThatAre(false);
   const watched = topology.watched?.name ?? 'NAME';
   const question = {
-    cluster: command('CLUSTER NODES'),
-    sentinel: command(unknown[0] === servers[0]?.name ? 'SENTINEL masters' : `SENTINEL replicas ${watched}`),
-    replication: command('INFO replication', unknown[0]),
+    cluster: commandStep('CLUSTER NODES'),
+    sentinel: commandStep(
+      unknown[0] === servers[0]?.name ? 'SENTINEL masters' : `SENTINEL replicas ${watched}`,
+    ),
+    replication: commandStep('INFO replication', unknown[0]),
   };
   const [address] = possibleAddressesOf(topology, suspected[0] ?? '');
   const doubtful = [...unknown, ...unheard];
@@ -179,7 +185,10 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
       value: suspected.join(),
       isGuess: true,
       ask: {
-        ...command(deployment === 'cluster' ? 'CLUSTER NODES' : 'INFO replication', address ?? suspected[0]),
+        ...commandStep(
+          deployment === 'cluster' ? 'CLUSTER NODES' : 'INFO replication',
+          address ?? suspected[0],
+        ),
         mayBeDead: true,
       },
     }),
@@ -191,7 +200,7 @@ function deadIn(topology: Topology, members: Members, gaps: Assumptions): Set<st
       value: unusable.join(),
       isGuess: unusable.length + unheard.length > 0 || (deployment === 'cluster' && !showsOutage(topology)),
       alternatives: unusable.length > 0 ? [''] : doubtful.length > 0 ? [doubtful.join()] : [],
-      ...(unheard.length > 0 && { ask: command(`SENTINEL sentinels ${watched}`) }),
+      ...(unheard.length > 0 && { ask: commandStep(`SENTINEL sentinels ${watched}`) }),
       ...(unknown.length > 0 && unusable.length + unheard.length === 0 && { ask: question[deployment] }),
     }),
   ]);
@@ -218,9 +227,13 @@ function isSeenRunning({ role, port, offset }: Server, topology: Topology): bool
  * Returns one open slot for each pair of masters with a move in progress. A node lists only its own open
  * slots. A migrating slot is assumed to be importing at its target too, since redis-cli sets that first.
  */
-function movesIn(topology: Topology, servers: readonly Server[], gaps: Assumptions): readonly SlotMove[] {
+function movesIn(
+  topology: Topology,
+  servers: readonly Server[],
+  gaps: AssumptionCollector,
+): readonly SlotMove[] {
   if (!hasAny(topology, 'cluster check'))
-    gaps.assume({ key: 'open-slots', value: '', ask: command('redis-cli --cluster check HOST:PORT') });
+    gaps.assume({ key: 'open-slots', value: '', ask: commandStep('redis-cli --cluster check HOST:PORT') });
   const masters = new Map(servers.filter(({ master }) => master === null).map((one) => [one.name, one]));
   const moves = new Map<string, SlotMove>();
   for (const { name, importing } of masters.values())

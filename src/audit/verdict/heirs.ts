@@ -4,19 +4,19 @@
 // Boundary: judge.ts says which replicas may be promoted.
 import type { Config } from '../../engine/config';
 import type { PlacedServer } from '../../engine/servers';
-import type { Refusal } from '../read';
+import type { WriteRefusal } from '../read';
 import type { Health } from './health';
 import { canTakeOver, directiveOf } from './layout';
-import type { Layout } from './layout';
+import type { DeploymentLayout } from './layout';
 
 /**
  * The ruling that `masters` refuse writes, or that they are lost and their `heirs` would. `isChance` is set
  * if a healthy replica may be promoted instead.
  */
-export interface Refusing {
+export interface RefusalRuling {
   readonly rule: 'refusing';
   readonly masters: readonly string[];
-  readonly cause: Refusal;
+  readonly cause: WriteRefusal;
   readonly heirs?: readonly string[];
   readonly isChance?: true;
 }
@@ -25,9 +25,9 @@ export interface Refusing {
  * Returns the replicas among which a failover would choose. Sentinels take those with the lowest priority,
  * and then the one with the most data.
  */
-export function firstChoices(
+export function promotionCandidates(
   replicas: readonly PlacedServer[],
-  { config, unsynced }: Layout,
+  { config, unsynced }: DeploymentLayout,
 ): readonly PlacedServer[] {
   const rankOf = (replica: PlacedServer): number =>
     config.deployment === 'cluster' ? 0 : Number(directiveOf(replica, config, 'replica-priority') ?? 100);
@@ -45,7 +45,7 @@ export function firstChoices(
 export function judgeHeirs(
   refusing: Health['refusing'],
   candidates: readonly (readonly [master: string, replicas: readonly string[]])[],
-): Refusing | null {
+): RefusalRuling | null {
   const shards = candidates.flatMap(([master, replicas]) => {
     const unfit = refusing.filter(({ name }) => replicas.includes(name));
     return unfit.length > 0 ? [{ master, unfit, isSure: unfit.length === replicas.length }] : [];
@@ -82,7 +82,10 @@ export function emptyHeirsAmong(replicas: readonly PlacedServer[], config: Confi
  * Returns a shard's candidates for promotion if they are all empty, or else none. A candidate with data would
  * win, by its better rank or larger offset.
  */
-export function emptyWinnersAmong(replicas: readonly PlacedServer[], layout: Layout): readonly string[] {
-  const standing = firstChoices(replicas, layout).map(({ name }) => name);
+export function emptyWinnersAmong(
+  replicas: readonly PlacedServer[],
+  layout: DeploymentLayout,
+): readonly string[] {
+  const standing = promotionCandidates(replicas, layout).map(({ name }) => name);
   return standing.every((name) => layout.emptyReplicas.includes(name)) ? standing : [];
 }

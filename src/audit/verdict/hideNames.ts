@@ -13,10 +13,10 @@ import type {
   Settings,
   Topology,
 } from '../read';
-import { suggestPattern } from '../read/hosts/zones';
+import { suggestZonePattern } from '../read/hosts/zones';
 import { aliasesOf, numbering, plainSettings } from '../../runs/share/aliases';
 import type { Aliases } from '../../runs/share/aliases';
-import { namesIn } from './assumptions';
+import { splitNames } from './assumptions';
 import type { Answers } from './assumptions';
 import { sentinelName } from './members';
 import { modelOf } from './model';
@@ -203,7 +203,7 @@ function hideAnswers(
   const nameOf = (name: string): string => (listed.has(name) ? hiding.name(name) : name);
   const values = assumptions.flatMap(({ key, value, input, isAnswered }) => {
     if (!isAnswered || input.type === 'pattern') return [];
-    return [[key, input.type === 'servers' ? namesIn(value).map(nameOf).join() : value] as const];
+    return [[key, input.type === 'servers' ? splitNames(value).map(nameOf).join() : value] as const];
   });
   const places = config.servers.flatMap((server) =>
     (['host', 'zone'] as const)
@@ -215,6 +215,6 @@ function hideAnswers(
   );
   // The report should still say that the zones come from a pattern, so use one that matches nothing.
   const pattern = assumptions.some(({ key, value }) => key === 'zones' && value !== '') ? HIDDEN : '';
-  const isNeeded = pattern !== '' || 'zones' in answers || suggestPattern(hidden) !== null;
+  const isNeeded = pattern !== '' || 'zones' in answers || suggestZonePattern(hidden) !== null;
   return { ...Object.fromEntries([...values, ...places]), ...(isNeeded && { zones: pattern }) };
 }

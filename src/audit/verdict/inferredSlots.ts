@@ -3,13 +3,13 @@
 // Boundary: divides the seemingly unowned slots among such masters. That is a guess, which members.ts
 // records.
 import type { Server, SourceName, Topology } from '../read';
-import { rangesOf } from '../read/cluster/ranges';
-import { SLOTS } from '../read/cluster/slotOwners';
+import { slotsToRanges } from '../read/cluster/ranges';
+import { SLOT_COUNT } from '../read/cluster/slotOwners';
 
 const listsDeadMasters = (source: SourceName): boolean =>
   /^(?:CLUSTER (?:NODES|SHARDS|SLOTS)|nodes\.conf)$/.test(source);
 
-const countOf = ({ slots }: Server): number =>
+const slotCountOf = ({ slots }: Server): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 export function withInferredSlots({ servers, read, ignored }: Topology): readonly Server[] {
@@ -19,10 +19,10 @@ export function withInferredSlots({ servers, read, ignored }: Topology): readonl
     ({ name, state, slots }) => state === 'unreachable' && slots.length === 0 && followed.has(name),
   );
   if (isListed || silent.length === 0) return servers;
-  const isOwned = new Uint8Array(SLOTS);
+  const isOwned = new Uint8Array(SLOT_COUNT);
   for (const [first, last] of servers.flatMap(({ slots }) => slots)) isOwned.fill(1, first, last + 1);
   const free = [...isOwned.keys()].filter((slot) => !isOwned[slot]);
-  const usual = (SLOTS - free.length) / servers.filter(({ slots }) => slots.length > 0).length;
+  const usual = (SLOT_COUNT - free.length) / servers.filter(({ slots }) => slots.length > 0).length;
   const even = Math.ceil(free.length / silent.length);
   // If more addresses have refused than there are such masters, and more slots are missing, a master without
   // a replica is dead too.
@@ -34,7 +34,7 @@ export function withInferredSlots({ servers, read, ignored }: Topology): readonl
     const index = silent.indexOf(server);
     return index < 0
       ? server
-      : { ...server, slots: rangesOf(free.slice(index * share, (index + 1) * share)) };
+      : { ...server, slots: slotsToRanges(free.slice(index * share, (index + 1) * share)) };
   });
 }
 
@@ -45,8 +45,8 @@ export function withInferredSlots({ servers, read, ignored }: Topology): readonl
 export function areSlotsGuessed({ topology }: { readonly topology: Topology }, name: string): boolean {
   const all = withInferredSlots(topology);
   const inferred = all.filter((server, index) => server !== topology.servers[index]);
-  const owned = all.reduce((sum, server) => sum + countOf(server), 0);
-  return inferred.some((server) => server.name === name) && (inferred.length > 1 || owned < SLOTS);
+  const owned = all.reduce((sum, server) => sum + slotCountOf(server), 0);
+  return inferred.some((server) => server.name === name) && (inferred.length > 1 || owned < SLOT_COUNT);
 }
 
 /**
@@ -56,9 +56,9 @@ export function areSlotsGuessed({ topology }: { readonly topology: Topology }, n
 export function mayMissMasters(topology: Topology): boolean {
   if (topology.read.some(listsDeadMasters)) return false;
   const all = withInferredSlots(topology);
-  const most = Math.max(...all.filter(({ state }) => state !== 'unreachable').map(countOf));
-  const owned = all.reduce((sum, server) => sum + countOf(server), 0);
-  return owned < SLOTS || all.some((server) => countOf(server) > 1.25 * most);
+  const most = Math.max(...all.filter(({ state }) => state !== 'unreachable').map(slotCountOf));
+  const owned = all.reduce((sum, server) => sum + slotCountOf(server), 0);
+  return owned < SLOT_COUNT || all.some((server) => slotCountOf(server) > 1.25 * most);
 }
 
 /**

@@ -4,10 +4,10 @@
 // Boundary: runs no simulation.
 import type { PlacedServer } from '../../engine/servers';
 import type { Names } from '../read/topology';
-import { emptyHeirsAmong, emptyWinnersAmong, firstChoices, judgeHeirs } from './heirs';
-import type { Refusing } from './heirs';
-import { canTakeOver, directiveOf, minReplicasOf, slotsOf } from './layout';
-import type { Layout } from './layout';
+import { emptyHeirsAmong, emptyWinnersAmong, promotionCandidates, judgeHeirs } from './heirs';
+import type { RefusalRuling } from './heirs';
+import { canTakeOver, directiveOf, minReplicasOf, countSlots } from './layout';
+import type { DeploymentLayout } from './layout';
 import { lostTargetsIn, stuckMoveIn } from './openSlots';
 
 /**
@@ -50,7 +50,7 @@ export type Ruling =
       readonly slots: number;
       readonly all: boolean;
       /** The running replicas of these masters, and what bars each. */
-      readonly barred: readonly { readonly name: string; readonly why: Barrier }[];
+      readonly barred: readonly { readonly name: string; readonly why: PromotionBarrier }[];
     }
   /** Sentinels promote one of `heirs`, which have never synced, or a cluster elects one that is empty. Service returns, without the data. */
   | { readonly rule: 'emptyHeir'; readonly masters: Names; readonly heirs: Names }
@@ -82,22 +82,29 @@ export type Ruling =
   | { readonly rule: 'unowned'; readonly slots: number; readonly all: boolean }
   /** One side of a slot move is lost, and `other` keeps waiting for it, even after a failover. */
   | { readonly rule: 'openSlot'; readonly masters: Names; readonly slot: number; readonly other: string }
-  | Refusing;
+  | RefusalRuling;
 
 /**
  * Why a replica cannot be promoted. `noFailover` is `cluster-replica-no-failover`, and `priority` is
  * `replica-priority 0`. `ownData` means that it has never synced, but has data.
  */
-export type Barrier = 'noFailover' | 'priority' | 'unsynced' | 'stuck' | 'neverSynced' | 'ownData' | 'empty';
+export type PromotionBarrier =
+  | 'noFailover'
+  | 'priority'
+  | 'unsynced'
+  | 'stuck'
+  | 'neverSynced'
+  | 'ownData'
+  | 'empty';
 
 /** Whether a ruling is fatal: some keys cannot be written until an operator acts, or all data is gone. */
-export const stops = ({ rule }: Ruling): boolean => rule !== 'served' && rule !== 'open';
+export const isFatalRuling = ({ rule }: Ruling): boolean => rule !== 'served' && rule !== 'open';
 
 /**
  * Returns the ruling on the loss of the processes `names`, in addition to those that are already dead.
  * Without `names`, it judges the current state.
  */
-export function judge(layout: Layout, names: Names = []): Ruling {
+export function judgeLoss(layout: DeploymentLayout, names: Names = []): Ruling {
   const lost = new Set([...layout.dead, ...names]);
   const all = layout.config['cluster-require-full-coverage'];
   const cutOff = judgePartition(layout);
@@ -105,14 +112,14 @@ export function judge(layout: Layout, names: Names = []): Ruling {
   if (layout.unowned > 0) return { rule: 'unowned', slots: layout.unowned, all };
   if (layout.isUnreached) return { rule: 'unreached', masters: [...layout.serving.keys()] };
   const ruling = judgeMoves(layout, lost, judgeFailover(layout, lost, names));
-  if (stops(ruling)) return ruling;
+  if (isFatalRuling(ruling)) return ruling;
   const direct = judgeWrites(layout, lost, ruling);
-  const writes = stops(direct) ? direct : (judgeMigration(layout, lost, ruling) ?? direct);
+  const writes = isFatalRuling(direct) ? direct : (judgeMigration(layout, lost, ruling) ?? direct);
   const refusing = layout.refusing.filter(({ name }) => layout.written.has(name) && !lost.has(name));
   const cause = refusing[0]?.cause;
-  if (!cause && layout.refusing.length > 0 && (!stops(writes) || 'isChance' in writes))
+  if (!cause && layout.refusing.length > 0 && (!isFatalRuling(writes) || 'isChance' in writes))
     return judgeHeirs(layout.refusing, candidatesIn(layout, lost)) ?? writes;
-  if (!cause || (cause === 'noReplicas' && stops(writes))) return writes;
+  if (!cause || (cause === 'noReplicas' && isFatalRuling(writes))) return writes;
   return {
     rule: 'refusing',
     cause,
@@ -120,8 +127,8 @@ export function judge(layout: Layout, names: Names = []): Ruling {
   };
 }
 
-function judgeMoves(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): Ruling {
-  if (stops(ruling)) return ruling;
+function judgeMoves(layout: DeploymentLayout, lost: ReadonlySet<string>, ruling: Ruling): Ruling {
+  if (isFatalRuling(ruling)) return ruling;
   const stuck = stuckMoveIn(layout, lost, ruling.rule !== 'served' || ruling.isGuarded);
   if (stuck) return { rule: 'openSlot', masters: [stuck.gone], slot: stuck.slot, other: stuck.other };
   const masters = lostTargetsIn(layout, lost);
@@ -134,7 +141,7 @@ function judgeMoves(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): 
  * Returns the `cutOff` ruling for a partition that stops keys (F5), or null. A node that has been replaced on
  * the other side stops none, and neither does a single replica.
  */
-function judgePartition({ partition, serving }: Layout): Ruling | null {
+function judgePartition({ partition, serving }: DeploymentLayout): Ruling | null {
   if (!partition) return null;
   const { cutOff, addresses, isTotal: all } = partition;
   const masters = cutOff.filter((name) => serving.has(name));
@@ -142,33 +149,42 @@ function judgePartition({ partition, serving }: Layout): Ruling | null {
   return all && (cutOff.length > 1 || addresses.length > 0) ? { rule: 'cutOff', masters: cutOff, all } : null;
 }
 
-const leftOf = ({ replicas }: Layout, lost: ReadonlySet<string>, master: string): readonly PlacedServer[] =>
-  (replicas.get(master) ?? []).filter(({ name }) => !lost.has(name));
+const survivingReplicasOf = (
+  { replicas }: DeploymentLayout,
+  lost: ReadonlySet<string>,
+  master: string,
+): readonly PlacedServer[] => (replicas.get(master) ?? []).filter(({ name }) => !lost.has(name));
 
 /** Returns each lost master with the replicas among which a failover would choose. */
-const candidatesIn = (layout: Layout, lost: ReadonlySet<string>): readonly (readonly [string, Names])[] =>
+const candidatesIn = (
+  layout: DeploymentLayout,
+  lost: ReadonlySet<string>,
+): readonly (readonly [string, Names])[] =>
   [...lost]
     .filter((name) => layout.serving.has(name))
-    .map((master) => [master, firstChoices(leftOf(layout, lost, master), layout).map(({ name }) => name)]);
+    .map((master) => [
+      master,
+      promotionCandidates(survivingReplicasOf(layout, lost, master), layout).map(({ name }) => name),
+    ]);
 
 /**
  * Returns how many votes a failover needs after a loss. Each sentinel uses its own quorum and the sentinels
  * that it knows (Q6), so the surviving one that needs the fewest decides.
  */
-export function votesNeeded(layout: Layout, lost: ReadonlySet<string>): number {
+export function votesNeeded(layout: DeploymentLayout, lost: ReadonlySet<string>): number {
   const left = [...layout.needs].flatMap(([name, need]) => (lost.has(name) ? [] : need));
   return left.length > 0 ? Math.min(...left) : layout.need;
 }
 
-function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names): Ruling {
+function judgeFailover(layout: DeploymentLayout, lost: ReadonlySet<string>, names: Names): Ruling {
   const { config, serving, masterOf, voters, overdue } = layout;
   const need = votesNeeded(layout, lost);
   const have = voters.size - [...lost].filter((name) => voters.has(name)).length;
   const gone = [...lost].flatMap((name) => serving.get(name) ?? []);
-  const left = ({ name }: PlacedServer) => leftOf(layout, lost, name);
+  const left = ({ name }: PlacedServer) => survivingReplicasOf(layout, lost, name);
   const affected = (servers: readonly PlacedServer[]) => ({
     masters: servers.map(({ name }) => name),
-    slots: servers.reduce((sum, master) => sum + slotsOf(master), 0),
+    slots: servers.reduce((sum, master) => sum + countSlots(master), 0),
   });
   if (gone.length === 0) {
     const masters = [...new Set(names.flatMap((name) => serving.get(masterOf.get(name) ?? '') ?? []))];
@@ -209,7 +225,7 @@ function judgeFailover(layout: Layout, lost: ReadonlySet<string>, names: Names):
   return { rule: 'open', masters, slots, kind: [voters.size, have, ...counts].join(' ') };
 }
 
-function barrierOf(layout: Layout, name: string): Barrier {
+function barrierOf(layout: DeploymentLayout, name: string): PromotionBarrier {
   const { config, stuck, unsynced, neverSynced, mayBeEmpty, emptyReplicas } = layout;
   if (emptyReplicas.includes(name)) return 'empty';
   if (neverSynced.includes(name)) return mayBeEmpty.includes(name) ? 'neverSynced' : 'ownData';
@@ -222,18 +238,18 @@ function barrierOf(layout: Layout, name: string): Barrier {
  * Applies min-replicas-to-write (R17) to a ruling: a shard that has a master may still have too few replicas.
  * If that depends on a spare replica moving, the result is left to trials.
  */
-function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): Ruling {
+function judgeWrites(layout: DeploymentLayout, lost: ReadonlySet<string>, ruling: Ruling): Ruling {
   const { config, serving, written, masterOf, unsynced } = layout;
   const affected = new Set([...layout.short, ...[...lost].map((name) => masterOf.get(name) ?? name)]);
   const shards = [...affected].flatMap((name) => {
     const master = written.get(name);
     if (!master) return [];
-    const replicas = leftOf(layout, lost, name);
+    const replicas = survivingReplicasOf(layout, lost, name);
     const isReplaced = lost.has(name);
-    const candidates = isReplaced ? firstChoices(replicas, layout) : [master];
+    const candidates = isReplaced ? promotionCandidates(replicas, layout) : [master];
     const count = (next: PlacedServer): number =>
       isReplaced
-        ? replicas.length - 1 + leftOf(layout, lost, next.name).length
+        ? replicas.length - 1 + survivingReplicasOf(layout, lost, next.name).length
         : replicas.filter((replica) => !unsynced.includes(replica.name)).length;
     const short = candidates.filter((next) => count(next) < minReplicasOf(next, config));
     const need = Math.max(0, ...short.map((next) => minReplicasOf(next, config)));
@@ -246,7 +262,7 @@ function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling):
     return short.length > 0 ? [{ name, need, isOrphaned, isSure, heirs }] : [];
   });
   if (shards.length === 0) return ruling;
-  const mayGetSpare = shards.some(({ need }) => need === 1) && donorsIn(layout, lost).length > 0;
+  const mayGetSpare = shards.some(({ need }) => need === 1) && replicaDonorsIn(layout, lost).length > 0;
   const sure = shards.filter(
     ({ need, isSure, isOrphaned }) => isSure && !(mayGetSpare && isOrphaned && need === 1),
   );
@@ -270,17 +286,18 @@ function judgeWrites(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling):
  * Returns a ruling if replica migration would leave a master below its min-replicas-to-write, or else null. A
  * master with the most replicas gives one to each orphaned master, whatever it needs itself (S25).
  */
-function judgeMigration(layout: Layout, lost: ReadonlySet<string>, ruling: Ruling): Ruling | null {
+function judgeMigration(layout: DeploymentLayout, lost: ReadonlySet<string>, ruling: Ruling): Ruling | null {
   if (!layout.needsSeveral) return null;
   const { config, serving } = layout;
-  const countOf = (name: string): number => leftOf(layout, lost, name).length - Number(lost.has(name));
+  const countOf = (name: string): number =>
+    survivingReplicasOf(layout, lost, name).length - Number(lost.has(name));
   const hit = ruling.rule === 'served' ? ruling.bare : ruling.rule === 'open' ? ruling.masters : [];
   const orphans = hit.filter((name) => serving.has(name) && countOf(name) === 0).length;
   if (orphans === 0) return null;
   const most = Math.max(...[...serving.keys()].map(countOf));
-  const donors = donorsIn(layout, lost).map((name) => {
+  const donors = replicaDonorsIn(layout, lost).map((name) => {
     const heads = lost.has(name)
-      ? firstChoices(leftOf(layout, lost, name), layout)
+      ? promotionCandidates(survivingReplicasOf(layout, lost, name), layout)
       : [serving.get(name) ?? []].flat();
     const needs = heads.map((head) => minReplicasOf(head, config));
     return { name, count: countOf(name), need: Math.max(0, ...needs), least: Math.min(...needs) };
@@ -306,11 +323,11 @@ function judgeMigration(layout: Layout, lost: ReadonlySet<string>, ruling: Rulin
  * Returns the masters that could give a replica away after this loss, because they keep more than their
  * migration barrier (S24).
  */
-export function donorsIn(layout: Layout, lost: ReadonlySet<string>): Names {
+export function replicaDonorsIn(layout: DeploymentLayout, lost: ReadonlySet<string>): Names {
   const { config, serving } = layout;
   if (config.deployment !== 'cluster') return [];
   return [...serving.keys()].filter((name) => {
-    const replicas = leftOf(layout, lost, name);
+    const replicas = survivingReplicasOf(layout, lost, name);
     return replicas.some(
       (replica) =>
         directiveOf(replica, config, 'cluster-allow-replica-migration') !== 'no' &&

@@ -6,14 +6,14 @@ import { versionOf } from '../../engine/config';
 import { traitsOf } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import type { Server, Topology } from '../read';
-import type { Layout } from './layout';
+import type { DeploymentLayout } from './layout';
 import type { Model } from './model';
 
 /**
  * Whether no process has this master's node id any more, and no failover will replace it. Valkey also flags
  * an old id `fail`, so there it counts only without a running replica.
  */
-export const isIdGone = ({ topology, noAddress }: Model, layout: Layout, master: string): boolean =>
+export const isIdGone = ({ topology, noAddress }: Model, layout: DeploymentLayout, master: string): boolean =>
   noAddress.includes(master) ||
   (topology.servers.some(({ name, hasNoAddress }) => name === master && hasNoAddress) &&
     (layout.replicas.get(master) ?? []).every(({ name }) => layout.dead.includes(name)));
@@ -22,13 +22,13 @@ export const isIdGone = ({ topology, noAddress }: Model, layout: Layout, master:
  * Returns the version of a running server that marks a node FAIL as soon as it loses its address (G3), or
  * undefined if none does.
  */
-export const failsOldIds = ({ config, dead }: Model): Version | undefined =>
+export const versionThatFailsOldIds = ({ config, dead }: Model): Version | undefined =>
   config.servers
     .flatMap(({ name }) => (dead.includes(name) ? [] : versionOf(config, name)))
     .find((version) => traitsOf({ version }).strangerFails);
 
 /** Returns the replicas whose master no node knows, as after CLUSTER FORGET. */
-export const masterlessIn = ({ deployment, servers }: Topology): readonly string[] =>
+export const masterlessReplicasIn = ({ deployment, servers }: Topology): readonly string[] =>
   servers.flatMap(({ name, role, master, state }) =>
     deployment === 'cluster' && role === 'replica' && !master && state !== 'handshake' && state !== 'noaddr'
       ? name
@@ -39,7 +39,11 @@ export const masterlessIn = ({ deployment, servers }: Topology): readonly string
  * Returns the running replicas of `master` if some nodes have forgotten its id, or else none. Those nodes
  * give them no vote.
  */
-export function unelectableOf({ topology }: Model, layout: Layout, master: string): readonly string[] {
+export function unelectableReplicasOf(
+  { topology }: Model,
+  layout: DeploymentLayout,
+  master: string,
+): readonly string[] {
   const running = (layout.replicas.get(master) ?? []).flatMap(({ name }) =>
     layout.dead.includes(name) ? [] : name,
   );
@@ -51,8 +55,8 @@ export function unelectableOf({ topology }: Model, layout: Layout, master: strin
  * Returns the running replicas without a known master. They may have the only copy of slots that have no
  * owner.
  */
-export const strandedIn = ({ topology, dead }: Model): readonly string[] =>
-  masterlessIn(topology).filter((name) => !dead.includes(name));
+export const strandedReplicasIn = ({ topology, dead }: Model): readonly string[] =>
+  masterlessReplicasIn(topology).filter((name) => !dead.includes(name));
 
 /** Returns the running servers that have keys in the slots of a master that has lost its address. */
 export function keyHoldersOf({ servers }: Topology, master: string): readonly Server[] {

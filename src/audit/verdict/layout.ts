@@ -10,18 +10,18 @@ import type { Traits } from '../../engine/versions';
 import type { DeploymentState } from './model';
 import { directiveOf, minReplicasOf } from '../../runs/study/settings';
 import type { Names } from '../read/topology';
-import { SLOTS } from '../read/cluster/slotOwners';
+import { SLOT_COUNT } from '../read/cluster/slotOwners';
 
 export { directiveOf, minReplicasOf };
 
-export const slotsOf = ({ slots }: PlacedServer): number =>
+export const countSlots = ({ slots }: PlacedServer): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 export const traitsIn = (config: Config, name: string): Traits =>
   traitsOf({ version: versionOf(config, name) });
 
 /** Whether SENTINEL FAILOVER works on all sentinels however long the master has been down (Q7). */
-export const canForceLate = ({ config, voters }: Layout): boolean =>
+export const canForceLate = ({ config, voters }: DeploymentLayout): boolean =>
   [...voters].every((name) => !traitsIn(config, name).failoverMarksDown);
 
 /**
@@ -36,7 +36,7 @@ export function canTakeOver(server: PlacedServer, config: Config): boolean {
 }
 
 /** A deployment with the lookup tables that the rules use. */
-export interface Layout extends DeploymentState {
+export interface DeploymentLayout extends DeploymentState {
   /** The processes that vote in a failover: the masters with slots, or the sentinels. */
   readonly voters: ReadonlySet<string>;
   /** How many votes a failover needs. */
@@ -64,7 +64,7 @@ export interface Layout extends DeploymentState {
  * Builds the index of a deployment. It is built once, so that judging a loss looks only at what is lost:
  * there may be a thousand servers, and a thousand losses.
  */
-export function layoutOf(deployment: DeploymentState): Layout {
+export function deploymentLayoutOf(deployment: DeploymentState): DeploymentLayout {
   const { config, unsynced } = deployment;
   const isCluster = config.deployment === 'cluster';
   const masters = config.servers.filter(({ name, master }) => master === null && !isSentinelName(name));
@@ -94,7 +94,7 @@ export function layoutOf(deployment: DeploymentState): Layout {
     masterOf: new Map(
       config.servers.flatMap(({ name, master }) => (master === null ? [] : [[name, master]])),
     ),
-    unowned: isCluster ? serving.reduce((left, server) => left - slotsOf(server), SLOTS) : 0,
+    unowned: isCluster ? serving.reduce((left, server) => left - countSlots(server), SLOT_COUNT) : 0,
     needsSeveral: config.servers.some((one) => minReplicasOf(one, config) > 1),
     short: written.filter((one) => inSync(one) < minReplicasOf(one, config)).map(({ name }) => name),
   };

@@ -1,9 +1,9 @@
 // Which losses are looked at, and what the rules say about them. e2e/judges compares the rules with runs.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Range, Server, Topology } from '../read';
+import type { SlotRange, Server, Topology } from '../read';
 import { cluster, master, replica, sixNodes, topology } from '../testdata/findingsSample';
-import { auditOf, judge, layoutOf, lossesOf, modelOf, stops } from '.';
+import { auditOf, judgeLoss, deploymentLayoutOf, lossesOf, modelOf, isFatalRuling } from '.';
 import type { Answers, Model } from '.';
 
 /** Each server gets an address of its own. */
@@ -24,7 +24,7 @@ const inZones = Object.fromEntries(Object.entries(zones).map(([name, zone]) => [
 
 function shardsOf(sizes: readonly number[]): Topology {
   const start = (i: number): number => Math.floor((i * 16_384) / sizes.length);
-  const range = (i: number): Range => [start(i), start(i + 1) - 1];
+  const range = (i: number): SlotRange => [start(i), start(i + 1) - 1];
   return cluster(
     ...sizes.flatMap((size, i) => [
       master(`m${i}`, [range(i)]),
@@ -99,7 +99,7 @@ describe('[S25] a replica that migrates', () => {
     const servers = read.servers.map((one) =>
       one.name === 'm0' ? { ...one, settings } : { ...one, settings: { 'min-replicas-to-write': '0' } },
     );
-    return judge(layoutOf(model({ ...read, servers }, answers)), [lost]);
+    return judgeLoss(deploymentLayoutOf(model({ ...read, servers }, answers)), [lost]);
   }
   test.each(['m1', 'm1-0'])('is missed by a master that needs it, once %s is lost', (lost) => {
     expect(ruling([2, 1, 1], lost)).toEqual({
@@ -138,8 +138,8 @@ describe('fatal pairs', () => {
           settings: barred.includes(i) ? barring : {},
         });
         const settings = { 'min-replicas-to-write': String(least) };
-        const layout = layoutOf(model({ ...read, settings, servers: read.servers.map(damaged) }));
-        const isFatal = (...names: string[]): boolean => stops(judge(layout, names));
+        const layout = deploymentLayoutOf(model({ ...read, settings, servers: read.servers.map(damaged) }));
+        const isFatal = (...names: string[]): boolean => isFatalRuling(judgeLoss(layout, names));
         const names = layout.config.servers.map(({ name }) => name).filter((name) => !isFatal(name));
         const expected = names.flatMap((a, i) =>
           names.slice(i + 1).flatMap((b) => (isFatal(a, b) ? `${a},${b}` : [])),
@@ -153,8 +153,8 @@ describe('fatal pairs', () => {
 });
 
 test('a failover stays possible after the loss of one of three sentinels, but not of two', () => {
-  const layout = layoutOf(model(watchedBy(3, 2, 1)));
+  const layout = deploymentLayoutOf(model(watchedBy(3, 2, 1)));
   const sentinels = [...layout.voters];
-  expect(judge(layout, sentinels.slice(0, 1))).toMatchObject({ rule: 'served', isGuarded: true });
-  expect(judge(layout, sentinels.slice(0, 2))).toMatchObject({ rule: 'served', isGuarded: false });
+  expect(judgeLoss(layout, sentinels.slice(0, 1))).toMatchObject({ rule: 'served', isGuarded: true });
+  expect(judgeLoss(layout, sentinels.slice(0, 2))).toMatchObject({ rule: 'served', isGuarded: false });
 });

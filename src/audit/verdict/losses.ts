@@ -5,10 +5,10 @@ import { isSentinelName } from '../../engine/names';
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
 import type { Names } from '../read/topology';
-import { donorsIn, judge, stops } from './judge';
+import { replicaDonorsIn, judgeLoss, isFatalRuling } from './judge';
 import type { Ruling } from './judge';
 import { canTakeOver, minReplicasOf } from './layout';
-import type { Layout } from './layout';
+import type { DeploymentLayout } from './layout';
 
 const roles = ['master', 'replica', 'sentinel'] as const;
 export type Role = (typeof roles)[number];
@@ -35,7 +35,7 @@ export const roleOf = ({ name, master }: PlacedServer): Role =>
 
 const namesOf = (servers: readonly PlacedServer[]): Names => servers.map(({ name }) => name);
 
-function runningIn({ config, dead }: Layout): readonly PlacedServer[] {
+function runningIn({ config, dead }: DeploymentLayout): readonly PlacedServer[] {
   const gone = new Set(dead);
   return config.servers.filter(({ name }) => !gone.has(name));
 }
@@ -44,7 +44,7 @@ function runningIn({ config, dead }: Layout): readonly PlacedServer[] {
  * Returns the running processes of each zone or host. A host that is known only by its address counts only if
  * it has several.
  */
-export function domainsOf(layout: Layout, of: 'zone' | 'host'): readonly LossCase[] {
+export function domainsOf(layout: DeploymentLayout, of: 'zone' | 'host'): readonly LossCase[] {
   const members = new Map<string, PlacedServer[]>();
   for (const server of runningIn(layout)) {
     const domain = of === 'zone' ? server.zone : hostOf(server);
@@ -57,9 +57,9 @@ export function domainsOf(layout: Layout, of: 'zone' | 'host'): readonly LossCas
 }
 
 /** Returns the losses of one zone, one host or one process. Those that stop the service come first. */
-export function singleLossesOf(layout: Layout): readonly Loss[] {
+export function singleLossesOf(layout: DeploymentLayout): readonly Loss[] {
   const running = runningIn(layout);
-  const rows = rowsIn(layout);
+  const rows = lossGrouperFor(layout);
   const single = [
     ...domainsOf(layout, 'zone').flatMap((zone) => rows('zone', [zone])),
     ...rows('host', domainsOf(layout, 'host')),
@@ -72,16 +72,16 @@ export function singleLossesOf(layout: Layout): readonly Loss[] {
       ),
     ),
   ];
-  return single.toSorted((a, b) => Number(stops(b.ruling)) - Number(stops(a.ruling)));
+  return single.toSorted((a, b) => Number(isFatalRuling(b.ruling)) - Number(isFatalRuling(a.ruling)));
 }
 
 /** Returns all losses to examine: the single ones, and then the fatal pairs. */
-export function lossesOf(layout: Layout): readonly Loss[] {
-  const harmless = runningIn(layout).filter(({ name }) => !stops(judge(layout, [name])));
-  const pairs = riskyPairs(layout, harmless).filter((names) => stops(judge(layout, names)));
+export function lossesOf(layout: DeploymentLayout): readonly Loss[] {
+  const harmless = runningIn(layout).filter(({ name }) => !isFatalRuling(judgeLoss(layout, [name])));
+  const pairs = riskyPairs(layout, harmless).filter((names) => isFatalRuling(judgeLoss(layout, names)));
   return [
     ...singleLossesOf(layout),
-    ...rowsIn(layout)(
+    ...lossGrouperFor(layout)(
       'pair',
       pairs.map((names) => ({ domain: '', names })),
     ),
@@ -89,17 +89,19 @@ export function lossesOf(layout: Layout): readonly Loss[] {
 }
 
 /** Returns the judged loss of servers that the user has chosen to lose together. */
-export const chosenLoss = (layout: Layout, names: Names): Loss =>
-  rowsIn(layout)('chosen', [{ domain: '', names }])[0] as Loss;
+export const chosenLoss = (layout: DeploymentLayout, names: Names): Loss =>
+  lossGrouperFor(layout)('chosen', [{ domain: '', names }])[0] as Loss;
 
-function rowsIn(layout: Layout): (of: Loss['of'], cases: readonly LossCase[]) => readonly Loss[] {
+function lossGrouperFor(
+  layout: DeploymentLayout,
+): (of: Loss['of'], cases: readonly LossCase[]) => readonly Loss[] {
   const roleByName = new Map(layout.config.servers.map((server) => [server.name, roleOf(server)]));
   return (of, cases) => {
     const rows = new Map<string, Loss & { readonly cases: [LossCase, ...LossCase[]] }>();
     for (const one of cases) {
-      const ruling = judge(layout, one.names);
+      const ruling = judgeLoss(layout, one.names);
       const lost = one.names.flatMap((name) => roleByName.get(name) ?? []).toSorted();
-      const key = `${lost.join()} ${kindOf(ruling)}`;
+      const key = `${lost.join()} ${rulingKindOf(ruling)}`;
       const row = rows.get(key);
       if (row) row.cases.push(one);
       else rows.set(key, { of, cases: [one], roles: lost, ruling });
@@ -109,7 +111,7 @@ function rowsIn(layout: Layout): (of: Loss['of'], cases: readonly LossCase[]) =>
 }
 
 /** Returns a key that is equal for rulings which one sentence can describe. */
-function kindOf(ruling: Ruling): string {
+function rulingKindOf(ruling: Ruling): string {
   switch (ruling.rule) {
     case 'served':
       return `served ${ruling.isGuarded} ${ruling.bare.length}`;
@@ -133,7 +135,7 @@ function kindOf(ruling: Ruling): string {
  * too many to judge. Two losses add up in only three ways: they leave too few votes, they leave a shard too
  * few servers, or one takes the spare replica that the other needs.
  */
-function riskyPairs(layout: Layout, servers: readonly PlacedServer[]): readonly Names[] {
+function riskyPairs(layout: DeploymentLayout, servers: readonly PlacedServer[]): readonly Names[] {
   const { config, voters, need, dead, serving, masterOf } = layout;
   const have = voters.size - dead.filter((name) => voters.has(name)).length;
   const topOf = (name: string): string => (masterOf.has(name) ? topOf(masterOf.get(name) ?? '') : name);
@@ -150,7 +152,7 @@ function riskyPairs(layout: Layout, servers: readonly PlacedServer[]): readonly 
   const needed = groups.map((shard) =>
     needsReplicas(shard) ? shard : shard.filter((one) => one.master === null || canTakeOver(one, config)),
   );
-  const donors = needsReplicas(config.servers) ? donorsIn(layout, new Set(dead)) : [];
+  const donors = needsReplicas(config.servers) ? replicaDonorsIn(layout, new Set(dead)) : [];
   const order = new Map(servers.map(({ name }, index) => [name, index]));
   const pairs = new Map<string, Names>();
   const add = (these: readonly PlacedServer[], those = these): void => {

@@ -3,13 +3,13 @@
 // Boundary: covers names, roles, addresses, slots and epochs. Health, settings and placement have their own
 // files.
 import { emptyServer } from '../read';
-import type { IgnoredFact, OpenSlot, Range, Sentinel, Server, Topology } from '../read';
-import { command } from './assumptions';
-import type { Assumptions } from './assumptions';
+import type { IgnoredFact, OpenSlot, SlotRange, Sentinel, Server, Topology } from '../read';
+import { commandStep } from './assumptions';
+import type { AssumptionCollector } from './assumptions';
 import { withInferredSlots } from './inferredSlots';
-import { failoverUnderWay, promotionIn } from './symptoms';
+import { failoverInProgressSymptom, manualPromotionSymptom } from './symptoms';
 
-export interface Members {
+export interface ModelMembers {
   readonly deployment: Topology['deployment'];
   /**
    * The servers: masters by their slots, then their replicas in the same order. Outside a cluster, the
@@ -23,14 +23,14 @@ export interface Members {
 }
 
 const LAST_SLOT = 16_383;
-const MOST_UNLISTED = 99;
+const MAX_UNLISTED = 99;
 
-export const membersOf = (topology: Topology, gaps: Assumptions): Members =>
-  topology.deployment === 'cluster' ? ofCluster(topology, gaps) : ofGroup(topology, gaps);
+export const membersOf = (topology: Topology, gaps: AssumptionCollector): ModelMembers =>
+  topology.deployment === 'cluster' ? clusterMembers(topology, gaps) : nonClusterMembers(topology, gaps);
 
-function ofCluster(topology: Topology, gaps: Assumptions): Members {
+function clusterMembers(topology: Topology, gaps: AssumptionCollector): ModelMembers {
   const all = withInferredSlots(topology);
-  assumeWhole(topology, gaps);
+  assumeNodeListComplete(topology, gaps);
   const followed = new Set(all.map(({ master }) => master));
   const running = new Set(all.filter(({ state }) => state === 'ok').map(addressOf));
   const isLeftover = (server: Server): boolean =>
@@ -42,7 +42,7 @@ function ofCluster(topology: Topology, gaps: Assumptions): Members {
   const known = new Map(all.filter((server) => !isLeftover(server)).map((server) => [server.name, server]));
   const { slotsOf, losers } = settleClaims([...known.values()]);
   const placed = [...known.values()].map((server) => {
-    const master = server.role === 'replica' ? topOf(server, known) : null;
+    const master = server.role === 'replica' ? topMasterOf(server, known) : null;
     return { ...server, master, slots: master === null ? (slotsOf.get(server.name) ?? []) : [] };
   });
   const servers = withLostTarget(placed, gaps);
@@ -62,16 +62,16 @@ function ofCluster(topology: Topology, gaps: Assumptions): Members {
  * Records the assumption that the list of nodes is complete, if its format may omit some. CLUSTER SLOTS has
  * no failed replicas, and `--cluster check` has only servers that answer, so the others' slots seem unowned.
  */
-function assumeWhole({ servers, read }: Topology, gaps: Assumptions): void {
+function assumeNodeListComplete({ servers, read }: Topology, gaps: AssumptionCollector): void {
   if (read.includes('CLUSTER NODES') || read.includes('CLUSTER SHARDS')) return;
   if (read.includes('nodes.conf'))
-    return void gaps.assume({ key: 'saved', value: '', ask: command('CLUSTER NODES') });
+    return void gaps.assume({ key: 'saved', value: '', ask: commandStep('CLUSTER NODES') });
   const names = servers.filter(({ state }) => state === 'unreachable').map(({ name }) => name);
   const owned = servers
     .flatMap(({ slots }) => slots)
     .reduce((sum, [first, last]) => sum + last - first + 1, 0);
   const isGuess = !read.includes('CLUSTER SLOTS') && (names.length > 0 || owned <= LAST_SLOT);
-  gaps.assume({ key: 'unlisted', value: '', names, isGuess, ask: command('CLUSTER NODES') });
+  gaps.assume({ key: 'unlisted', value: '', names, isGuess, ask: commandStep('CLUSTER NODES') });
 }
 
 export const addressOf = ({ ip, port }: Pick<Server, 'ip' | 'port'>): string => `${ip}:${port}`;
@@ -80,7 +80,7 @@ export const addressOf = ({ ip, port }: Pick<Server, 'ip' | 'port'>): string => 
  * Returns the master at the top of a server's replication chain. While gossip spreads, a replica may seem to
  * copy a replica. Returns null for a loop, or if the output does not name the master.
  */
-function topOf({ name, master }: Server, known: ReadonlyMap<string, Server>): string | null {
+function topMasterOf({ name, master }: Server, known: ReadonlyMap<string, Server>): string | null {
   const seen = new Set([name]);
   let head = known.get(master ?? '');
   while (head && !seen.has(head.name)) {
@@ -105,7 +105,7 @@ function isInLoop(server: Server, known: ReadonlyMap<string, Server>): boolean {
  */
 function settleClaims(servers: readonly Server[]) {
   const isOwned = new Uint8Array(LAST_SLOT + 1);
-  const slotsOf = new Map<string, readonly Range[]>();
+  const slotsOf = new Map<string, readonly SlotRange[]>();
   const losers = new Set<string>();
   for (const { name, slots } of servers.toSorted((a, b) => (b.epoch ?? 0) - (a.epoch ?? 0))) {
     const free: [number, number][] = [];
@@ -126,7 +126,7 @@ function settleClaims(servers: readonly Server[]) {
  * Returns the servers with a dead master as the target of slots that migrate to no listed master, adding one
  * if needed. Such a slot accepts no new keys (M4).
  */
-function withLostTarget(servers: readonly Server[], gaps: Assumptions): readonly Server[] {
+function withLostTarget(servers: readonly Server[], gaps: AssumptionCollector): readonly Server[] {
   const known = new Map(servers.map((server) => [server.name, server]));
   const isAstray = ({ slots }: Server, { slot, other }: OpenSlot): boolean =>
     known.get(other)?.master !== null && slots.some(([first, last]) => first <= slot && slot <= last);
@@ -162,7 +162,7 @@ function inOrder(servers: readonly Server[]): readonly Server[] {
  * Returns the servers with a distinct config epoch for each master, and records that if any was changed. Real
  * masters resolve a collision within seconds, and votes are refused during one.
  */
-function withEpochs(servers: readonly Server[], gaps: Assumptions): readonly Server[] {
+function withEpochs(servers: readonly Server[], gaps: AssumptionCollector): readonly Server[] {
   let highest = servers.reduce((most, { epoch }) => Math.max(most, epoch ?? 0), 0);
   const taken = new Set<number>();
   const names: string[] = [];
@@ -173,7 +173,7 @@ function withEpochs(servers: readonly Server[], gaps: Assumptions): readonly Ser
     taken.add(epoch);
     return { ...server, epoch };
   });
-  if (names.length > 0) gaps.assume({ key: 'epochs', value: '', names, ask: command('CLUSTER NODES') });
+  if (names.length > 0) gaps.assume({ key: 'epochs', value: '', names, ask: commandStep('CLUSTER NODES') });
   return numbered;
 }
 
@@ -187,7 +187,7 @@ function countMoved({ earlier, read }: Topology, others: readonly Server[], list
   return rivals.size + others.filter((one) => rivals.has(one.master ?? '')).length;
 }
 
-function assumeRefused({ servers, watched }: Topology, gaps: Assumptions): void {
+function assumeRefused({ servers, watched }: Topology, gaps: AssumptionCollector): void {
   const names = servers.filter(({ isOnlyRefused }) => isOnlyRefused).map(({ name }) => name);
   if (watched && names.length > 0)
     gaps.assume({
@@ -195,15 +195,15 @@ function assumeRefused({ servers, watched }: Topology, gaps: Assumptions): void 
       value: '',
       names,
       isGuess: true,
-      ask: command(`SENTINEL replicas ${watched.name}`),
+      ask: commandStep(`SENTINEL replicas ${watched.name}`),
     });
 }
 
-function ofGroup(topology: Topology, gaps: Assumptions): Members {
+function nonClusterMembers(topology: Topology, gaps: AssumptionCollector): ModelMembers {
   assumeRefused(topology, gaps);
   const { servers: all, watched, read } = topology;
   const known = new Map(all.map((server) => [server.name, server]));
-  const roots = all.filter((server) => server.role === 'master' || topOf(server, known) === null);
+  const roots = all.filter((server) => server.role === 'master' || topMasterOf(server, known) === null);
   const size = ({ name }: Server): number => all.filter(({ master }) => master === name).length;
   // Servers that copy each other have no master. The model uses one of them as its master, which accepts no
   // writes.
@@ -223,20 +223,20 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
   const counted = Math.max(listed, (watched?.replicas ?? 0) - countMoved(topology, others, listed));
   const isOpen =
     master.refusal !== 'watchedReplica' &&
-    !promotionIn(topology) &&
-    !(failoverUnderWay(topology) && read.includes('SENTINEL replicas')) &&
+    !manualPromotionSymptom(topology) &&
+    !(failoverInProgressSymptom(topology) && read.includes('SENTINEL replicas')) &&
     (counted > listed || (!isWhole && (watched?.replicas ?? null) === null));
   const replicas = isOpen
     ? Number(
         gaps.assume({
           key: 'replicas',
-          value: String(Math.min(counted, listed + MOST_UNLISTED)),
-          input: { type: 'number', min: listed, max: listed + MOST_UNLISTED },
+          value: String(Math.min(counted, listed + MAX_UNLISTED)),
+          input: { type: 'number', min: listed, max: listed + MAX_UNLISTED },
           isGuess: true,
           alternatives: [String(counted > listed ? listed : listed + 1)],
           ask: watched
-            ? command(`SENTINEL replicas ${watched.name}`)
-            : command('INFO replication', master.name),
+            ? commandStep(`SENTINEL replicas ${watched.name}`)
+            : commandStep('INFO replication', master.name),
         }),
       )
     : listed;
@@ -261,22 +261,25 @@ function ofGroup(topology: Topology, gaps: Assumptions): Members {
 const freeName = (name: string, known: ReadonlyMap<string, Server>): string =>
   known.has(name) ? freeName(`${name}-x`, known) : name;
 
-const USUAL_SENTINELS = 3;
+const DEFAULT_SENTINEL_COUNT = 3;
 
 /**
  * Returns the sentinels in the pasted output, or else an assumed number of them. A server's INFO does not say
  * whether sentinels watch it.
  */
-function sentinelsOf({ sentinels, deployment, watched }: Topology, gaps: Assumptions): readonly Sentinel[] {
+function sentinelsOf(
+  { sentinels, deployment, watched }: Topology,
+  gaps: AssumptionCollector,
+): readonly Sentinel[] {
   if (sentinels.length > 0) return sentinels;
   const isWatched = deployment === 'sentinel';
   const count = gaps.assume({
     key: 'sentinels',
-    value: String(isWatched ? USUAL_SENTINELS : 0),
-    input: { type: 'number', min: Number(isWatched), max: MOST_UNLISTED },
+    value: String(isWatched ? DEFAULT_SENTINEL_COUNT : 0),
+    input: { type: 'number', min: Number(isWatched), max: MAX_UNLISTED },
     isGuess: true,
-    alternatives: [String(isWatched ? 1 : USUAL_SENTINELS)],
-    ask: command(watched ? `SENTINEL master ${watched.name}` : 'SENTINEL masters'),
+    alternatives: [String(isWatched ? 1 : DEFAULT_SENTINEL_COUNT)],
+    ask: commandStep(watched ? `SENTINEL master ${watched.name}` : 'SENTINEL masters'),
   });
   return Array.from({ length: Number(count) }, () => ({
     ip: '',

@@ -6,19 +6,19 @@ import type { Config, ConfigError } from '../../engine';
 import type { ClusterCounts, IgnoredFact, SourceName, Symptom, Topology } from '../read';
 import type { Cli } from './step';
 import { collectAssumptions, withoutStandIn } from './assumptions';
-import type { Answers, Assumption, Assumptions, WrongAnswer } from './assumptions';
+import type { Answers, Assumption, AssumptionCollector, WrongAnswer } from './assumptions';
 import { cliOf, stepWithCli } from './cli';
-import { assumeEarlier } from './earlier';
+import { assumeEarlierOutputsHold } from './earlier';
 import { healthOf } from './health';
 import type { Health } from './health';
 import { membersOf, sentinelName } from './members';
 import { brieflyUnlinkedIn } from './staleReplicas';
 import { successorsIn } from './successors';
-import { pastOf } from './past';
-import { placesOf } from './placement';
+import { initialStateOf } from './past';
+import { serverLocationsOf } from './placement';
 import { settingsOf } from './settings';
-import { assumeComplete, assumeHarmless, orphanIn } from './symptoms';
-import { isLeftOut, sentinelVersionOf, versionsOf } from './versions';
+import { assumeComplete, assumeHarmless, replicaWithMissingMaster } from './symptoms';
+import { isUnsupportedMix, sentinelVersionOf, versionsOf } from './versions';
 
 /** A deployment's configuration and current faults, which is all that the rules need to judge a loss. */
 export interface DeploymentState extends Health {
@@ -46,7 +46,7 @@ export interface Model extends DeploymentState {
  * Why no model could be built. Either the pasted output does not say which servers there are (the command
  * `paste` would), or the simulation cannot have such servers.
  */
-export type NoModel =
+export type ModelRefusal =
   | {
       readonly why: 'incomplete';
       readonly read: readonly SourceName[];
@@ -69,7 +69,7 @@ export type NoModel =
   | { readonly why: 'mixedProducts' }
   | { readonly why: 'impossible'; readonly error: ConfigError };
 
-const placing: readonly SourceName[] = [
+const slotListingSources: readonly SourceName[] = [
   'CLUSTER NODES',
   'nodes.conf',
   'CLUSTER SHARDS',
@@ -78,20 +78,20 @@ const placing: readonly SourceName[] = [
 ];
 
 /** Builds the model of a pasted deployment with the user's answers, or returns why it cannot. */
-export function modelOf(topology: Topology, answers: Answers = {}): Model | NoModel {
+export function modelOf(topology: Topology, answers: Answers = {}): Model | ModelRefusal {
   const missing = refusedFile(topology) ?? missingSource(topology) ?? missingMasters(topology);
   if (missing) return missing;
   const gaps = collectAssumptions(answers);
   assumeComplete(topology, gaps);
   assumeHarmless(topology, gaps);
-  assumeEarlier(topology, gaps);
+  assumeEarlierOutputsHold(topology, gaps);
   const members = membersOf(topology, gaps);
   const { deployment } = members;
   const versions = versionsOf(topology, members, answers, gaps);
-  if (isLeftOut(versions, members)) return { why: 'mixedProducts' };
+  if (isUnsupportedMix(versions, members)) return { why: 'mixedProducts' };
   const health = healthOf(topology, members, gaps);
   const settings = settingsOf(topology, { members, health, versions }, gaps);
-  const places = placesOf(topology, members, answers, gaps);
+  const places = serverLocationsOf(topology, members, answers, gaps);
   const successors = successorsIn(members, health, settings);
   const downAfterMs = Number(settings.fields['down-after-milliseconds']);
   const brieflyUnlinked = brieflyUnlinkedIn(topology, members, { ...health, downAfterMs }, gaps);
@@ -105,7 +105,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
       ...places.get(name),
       ...(versions.own.has(name) && { version: versions.own.get(name) }),
       parameters: { ...settings.own.get(name) },
-      ...pastOf(server, { topology, deployment, health, settings, brieflyUnlinked }),
+      ...initialStateOf(server, { topology, deployment, health, settings, brieflyUnlinked }),
     };
   });
   const told = sentinelVersionOf(topology) ?? versions.usual;
@@ -131,7 +131,7 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
     topology,
     answers,
     assumptions: withCli(withoutStandIn(gaps.all, members.standIn), cliOf({ config, topology })),
-    wrongAnswers: [...gaps.wrong, ...unknownIn(answers, gaps, places)],
+    wrongAnswers: [...gaps.wrong, ...unknownAnswersIn(answers, gaps, places)],
     ignored: [...members.ignored, ...settings.ignored, ...topology.ignored],
   };
 }
@@ -139,9 +139,9 @@ export function modelOf(topology: Topology, answers: Answers = {}): Model | NoMo
 const withCli = (assumptions: readonly Assumption[], cli: Cli): readonly Assumption[] =>
   assumptions.map((one) => (one.ask ? { ...one, ask: stepWithCli(one.ask, cli) } : one));
 
-function unknownIn(
+function unknownAnswersIn(
   answers: Answers,
-  gaps: Assumptions,
+  gaps: AssumptionCollector,
   places: ReadonlyMap<string, unknown>,
 ): readonly WrongAnswer[] {
   const isKnown = (key: string): boolean =>
@@ -150,7 +150,7 @@ function unknownIn(
   return unknown.map(([key, value]) => ({ key, value, input: null }));
 }
 
-function refusedFile({ read, symptoms }: Topology): NoModel | null {
+function refusedFile({ read, symptoms }: Topology): ModelRefusal | null {
   const symptom = symptoms.find(({ kind }) => kind === 'noStart');
   const areFiles = read.every((source) => source === 'redis.conf' || source === 'sentinel.conf');
   return symptom && areFiles ? { why: 'noStart', symptom } : null;
@@ -160,12 +160,12 @@ function refusedFile({ read, symptoms }: Topology): NoModel | null {
  * Returns why the pasted output is too incomplete for a model, or null. INFO and CONFIG GET do not say which
  * cluster node has which slots, and CONFIG GET alone names no server.
  */
-function missingSource(topology: Topology): NoModel | null {
+function missingSource(topology: Topology): ModelRefusal | null {
   const { deployment, servers, read, symptoms, counts, watchedNodes } = topology;
   if (deployment === 'sentinel') return null;
   const isCluster = deployment === 'cluster';
   const [first, second] = servers.filter(({ state }) => state !== 'handshake');
-  const isPlaced = read.some((source) => placing.includes(source));
+  const isPlaced = read.some((source) => slotListingSources.includes(source));
   if (isCluster && isPlaced && !second && first?.role === 'master' && first.slots.length === 0)
     return { why: 'incomplete', read, paste: 'CLUSTER NODES', isAlone: true };
   if (first && (!isCluster || isPlaced)) return null;
@@ -180,7 +180,7 @@ function missingSource(topology: Topology): NoModel | null {
   };
 }
 
-function assumeLoad(gaps: Assumptions): Pick<Model, 'rate' | 'lagMs' | 'restartMs'> {
+function assumeLoad(gaps: AssumptionCollector): Pick<Model, 'rate' | 'lagMs' | 'restartMs'> {
   const assume = (key: Assumption['key'], usual: number, min: number, max: number): number =>
     Number(gaps.assume({ key, value: String(usual), input: { type: 'number', min, max } }));
   return {
@@ -190,7 +190,7 @@ function assumeLoad(gaps: Assumptions): Pick<Model, 'rate' | 'lagMs' | 'restartM
   };
 }
 
-const settingsBehind: Partial<Record<Assumption['key'], readonly string[]>> = {
+const settingsByAssumption: Partial<Record<Assumption['key'], readonly string[]>> = {
   persistence: ['save'],
   'no-failover': ['cluster-replica-no-failover', 'replica-priority'],
 };
@@ -202,10 +202,10 @@ const settingsBehind: Partial<Record<Assumption['key'], readonly string[]>> = {
 export const assumedSettingsOf = ({ assumptions }: Model): readonly string[] =>
   assumptions
     .filter(({ value, isAnswered }) => value !== '' && !isAnswered)
-    .flatMap(({ key }) => settingsBehind[key] ?? key);
+    .flatMap(({ key }) => settingsByAssumption[key] ?? key);
 
-function missingMasters(topology: Topology): NoModel | null {
-  const replica = orphanIn(topology);
+function missingMasters(topology: Topology): ModelRefusal | null {
+  const replica = replicaWithMissingMaster(topology);
   if (replica !== undefined) return { why: 'missingMaster', replica };
   const { partial, read } = topology;
   return partial ? { why: 'incomplete', read, paste: 'CLUSTER NODES', partial } : null;

@@ -3,8 +3,8 @@
 import { canCopy, canShareCluster, nearestBeside, traitsOf, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import type { Server, Topology } from '../read';
-import { command } from './assumptions';
-import type { Assumptions } from './assumptions';
+import { commandStep } from './assumptions';
+import type { AssumptionCollector } from './assumptions';
 import { releaseIn } from './releases';
 
 /**
@@ -14,7 +14,7 @@ import { releaseIn } from './releases';
  */
 export function assumeNewerMasters(
   { servers, unreadFormat, deployment }: Topology,
-  gaps: Assumptions,
+  gaps: AssumptionCollector,
 ): { readonly names: readonly string[]; readonly version: string } | null {
   const releases = servers.flatMap(({ version }) => releaseIn(version) ?? []);
   const told = [...new Set(releases.map((one) => nearestBeside(one, releases)))];
@@ -30,7 +30,7 @@ export function assumeNewerMasters(
     const masters = new Set(emptied.filter((one) => cannotCopy(one, value)).map(({ master }) => master));
     const names = servers.flatMap(({ name, version }) => (version === null && masters.has(name) ? name : []));
     if (names.length === 0) continue;
-    const ask = command('INFO server', names[0]);
+    const ask = commandStep('INFO server', names[0]);
     return {
       names,
       version: gaps.assume({ key: 'master-version', value, input: { type: 'version' }, names, ask }),

@@ -2,7 +2,7 @@
 // Boundary: judge.ts has already decided that each lost master with slots is replaced.
 import type { PlacedServer } from '../../engine/servers';
 import { canTakeOver, traitsIn } from './layout';
-import type { Layout } from './layout';
+import type { DeploymentLayout } from './layout';
 
 type Names = ReadonlySet<string>;
 
@@ -10,7 +10,11 @@ type Names = ReadonlySet<string>;
  * Returns the replicas that would keep a lost master's open slots after a failover (M8). It is empty if a
  * replica without these marks may win.
  */
-function heirsWithMarks({ config, replicas }: Layout, lost: Names, master: string): readonly PlacedServer[] {
+function heirsWithMarks(
+  { config, replicas }: DeploymentLayout,
+  lost: Names,
+  master: string,
+): readonly PlacedServer[] {
   const heirs = (replicas.get(master) ?? []).filter((one) => !lost.has(one.name) && canTakeOver(one, config));
   const keeps = [master, ...heirs.map(({ name }) => name)].every(
     (name) => traitsIn(config, name).replicatesOpenSlots,
@@ -22,7 +26,7 @@ function heirsWithMarks({ config, replicas }: Layout, lost: Names, master: strin
  * Returns the first slot move that stays stuck after this loss, or undefined. In it, `other` keeps waiting
  * for the lost `gone`.
  */
-export function stuckMoveIn(layout: Layout, lost: Names, canElect: boolean) {
+export function stuckMoveIn(layout: DeploymentLayout, lost: Names, canElect: boolean) {
   const { config, moves, serving } = layout;
   const follows = (name: string): boolean => traitsIn(config, name).replicatesOpenSlots;
   const isCarriedOn = (name: string): boolean => canElect && heirsWithMarks(layout, lost, name).length > 0;
@@ -42,7 +46,10 @@ export function stuckMoveIn(layout: Layout, lost: Names, canElect: boolean) {
  * Returns the lost masters without slots to which keys have already moved. Unless the move is stuck, a
  * replica replaces each.
  */
-export const lostTargetsIn = ({ config, moves, serving }: Layout, lost: Names): readonly string[] => [
+export const lostTargetsIn = (
+  { config, moves, serving }: DeploymentLayout,
+  lost: Names,
+): readonly string[] => [
   ...new Set(
     moves.flatMap(({ from, to, isMigrating }) =>
       isMigrating && lost.has(to) && !serving.has(to) && traitsIn(config, from).replicatesOpenSlots ? to : [],

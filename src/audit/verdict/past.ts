@@ -13,9 +13,9 @@ import { isTooOld } from './staleReplicas';
  * under every timeout that can be tried.
  */
 const LONG_AGO_SECONDS = 86_400;
-const MOST_SECONDS = 1_000_000_000;
+const MAX_UNLINKED_SECONDS = 1_000_000_000;
 
-interface Known {
+interface InitialStateContext {
   readonly topology: Topology;
   readonly deployment: Topology['deployment'];
   readonly health: Health;
@@ -24,7 +24,10 @@ interface Known {
   readonly brieflyUnlinked: readonly string[];
 }
 
-export function pastOf(server: Server, known: Known): Pick<PlacedServer, 'unlinked' | 'full'> {
+export function initialStateOf(
+  server: Server,
+  known: InitialStateContext,
+): Pick<PlacedServer, 'unlinked' | 'full'> {
   const { topology, health } = known;
   const unlinked = unlinkedFor(server, known);
   const isFull = health.refusing.some(({ name, cause }) => name === server.name && cause === 'outOfMemory');
@@ -33,10 +36,10 @@ export function pastOf(server: Server, known: Known): Pick<PlacedServer, 'unlink
   return { ...(unlinked !== undefined && { unlinked }), ...(isFull && { full }) };
 }
 
-function unlinkedFor(server: Server, known: Known): PlacedServer['unlinked'] {
+function unlinkedFor(server: Server, known: InitialStateContext): PlacedServer['unlinked'] {
   const { name, master, linkDownSeconds } = server;
   const { deployment, health } = known;
-  const limit = oldestSeconds(name, known);
+  const limit = maxLinkDownSeconds(name, known);
   const isBarred = health.stuck.includes(name) || health.overdue?.replicas.includes(name);
   const mayStand =
     known.brieflyUnlinked.includes(name) ||
@@ -50,14 +53,17 @@ function unlinkedFor(server: Server, known: Known): PlacedServer['unlinked'] {
   if (health.neverSynced.includes(name) && !(isBarred && deployment === 'sentinel')) return 'never';
   const printed = Math.floor(linkDownSeconds ?? -1);
   const invented = Math.max(LONG_AGO_SECONDS, limit < Infinity ? 2 * limit : 0);
-  return Math.min(MOST_SECONDS, printed > limit ? printed : invented);
+  return Math.min(MAX_UNLINKED_SECONDS, printed > limit ? printed : invented);
 }
 
 /**
  * Returns for how many seconds a replica's link may be down before it can no longer be promoted. With a
  * validity factor of 0, that is Infinity.
  */
-function oldestSeconds(name: string, { deployment, settings: { own, fields } }: Known): number {
+function maxLinkDownSeconds(
+  name: string,
+  { deployment, settings: { own, fields } }: InitialStateContext,
+): number {
   const of = (setting: string, usual = 0): number =>
     Number(own.get(name)?.[setting] ?? fields[setting] ?? usual);
   if (deployment === 'replication') return 0;

@@ -3,11 +3,11 @@
 // Boundary: zones.ts applies the pattern.
 import type { PlacedServer } from '../../engine/servers';
 import type { Topology } from '../read';
-import { suggestPattern, zoneOf, zonesByPattern } from '../read/hosts/zones';
-import { command } from './assumptions';
-import type { Answers, Assumptions } from './assumptions';
+import { suggestZonePattern, zoneOf, zonesByPattern } from '../read/hosts/zones';
+import { commandStep } from './assumptions';
+import type { Answers, AssumptionCollector } from './assumptions';
 import { addressOf, sentinelName } from './members';
-import type { Members } from './members';
+import type { ModelMembers } from './members';
 
 export type ServerLocation = Pick<PlacedServer, 'ip' | 'port' | 'bus' | 'host' | 'zone'>;
 
@@ -19,13 +19,13 @@ const BUS_OFFSET = 10_000;
  * Returns each process's address, host and zone, by name. A process without its own address gets one that no
  * real server is likely to have.
  */
-export function placesOf(
+export function serverLocationsOf(
   topology: Topology,
-  { servers, sentinels }: Members,
+  { servers, sentinels }: ModelMembers,
   answers: Answers,
-  gaps: Assumptions,
+  gaps: AssumptionCollector,
 ): ReadonlyMap<string, ServerLocation> {
-  const pattern = answers['zones'] ?? suggestPattern(topology) ?? '';
+  const pattern = answers['zones'] ?? suggestZonePattern(topology) ?? '';
   const found = zonesByPattern(topology, pattern) ?? {};
   const processes = [
     ...servers.map((one) => ({ ...one, port: one.port || PORT, zone: one.zone ?? zoneOf(found, one.name) })),
@@ -67,9 +67,9 @@ export function placesOf(
   const noHost = without('host');
   const noZone = without('zone');
   if (noHost.length > 0)
-    gaps.assume({ key: 'hosts', value: '', names: noHost, ask: command('kubectl get pods -o wide') });
+    gaps.assume({ key: 'hosts', value: '', names: noHost, ask: commandStep('kubectl get pods -o wide') });
   const isOnNodes = noZone.length > 0 && topology.read.includes('kubectl get pods');
-  const ask = isOnNodes ? command('kubectl get nodes -L topology.kubernetes.io/zone') : null;
+  const ask = isOnNodes ? commandStep('kubectl get nodes -L topology.kubernetes.io/zone') : null;
   if (noZone.length > 0 || pattern !== '')
     gaps.assume({ key: 'zones', value: pattern, names: noZone, input: { type: 'pattern' }, ask });
   return placed;

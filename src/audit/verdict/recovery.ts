@@ -5,11 +5,11 @@
 import type { PlacedServer } from '../../engine/servers';
 import { votesNeeded } from './judge';
 import { canForceLate, canTakeOver, directiveOf } from './layout';
-import type { Layout } from './layout';
+import type { DeploymentLayout } from './layout';
 import { persistences } from './recoveryData';
-import type { Persistence, Promotion, Recovery, ReplicaFiles } from './recoveryData';
+import type { Persistence, PromotionMethod, Recovery, ReplicaFiles } from './recoveryData';
 
-function persistenceOf(server: PlacedServer, { config }: Layout): Persistence {
+function persistenceOf(server: PlacedServer, { config }: DeploymentLayout): Persistence {
   if (directiveOf(server, config, 'appendonly') === 'yes') return 'aof';
   const save = directiveOf(server, config, 'save');
   return save === undefined ? 'unknown' : save === '' ? 'none' : 'snapshot';
@@ -17,7 +17,11 @@ function persistenceOf(server: PlacedServer, { config }: Layout): Persistence {
 
 type Shard = { readonly master: PlacedServer; readonly heirs: readonly PlacedServer[] };
 
-function promotionOf(layout: Layout, lost: ReadonlySet<string>, shards: readonly Shard[]): Promotion {
+function promotionOf(
+  layout: DeploymentLayout,
+  lost: ReadonlySet<string>,
+  shards: readonly Shard[],
+): PromotionMethod {
   const { config, voters, noAddress, stuck, overdue } = layout;
   const votes = [...voters].filter((name) => !lost.has(name)).length;
   const canElect = votes >= votesNeeded(layout, lost);
@@ -38,7 +42,11 @@ function promotionOf(layout: Layout, lost: ReadonlySet<string>, shards: readonly
  * Returns how to recover the lost masters after the loss of `names`, in addition to those already dead.
  * `only` limits that to one master. Returns null if a restart cannot wipe any replica's data.
  */
-export function recoveryOf(layout: Layout, names: readonly string[] = [], only?: string): Recovery | null {
+export function recoveryOf(
+  layout: DeploymentLayout,
+  names: readonly string[] = [],
+  only?: string,
+): Recovery | null {
   const { serving, replicas, neverSynced, mayBeEmpty, stuck, unsynced } = layout;
   const lost = new Set([...layout.dead, ...names]);
   const shards = (only === undefined ? [...lost] : [only]).flatMap((name) => {
@@ -61,7 +69,10 @@ export function recoveryOf(layout: Layout, names: readonly string[] = [], only?:
  * Returns the shards that are lost entirely and whose replicas' files may have more data than the master's. A
  * replica that starts after its master drops whatever the master lacks.
  */
-export function replicaFilesOf(layout: Layout, names: readonly string[] = []): readonly ReplicaFiles[] {
+export function replicaFilesOf(
+  layout: DeploymentLayout,
+  names: readonly string[] = [],
+): readonly ReplicaFiles[] {
   const lost = new Set([...layout.dead, ...names]);
   return [...lost].flatMap((name) => {
     const master = layout.serving.get(name);
@@ -82,7 +93,7 @@ export function replicaFilesOf(layout: Layout, names: readonly string[] = []): r
  * cases, and its advice must be safe in each.
  */
 export function recoveryOfCases(
-  layout: Layout,
+  layout: DeploymentLayout,
   cases: readonly { readonly names: readonly string[] }[],
 ): Recovery | null {
   const all = cases.flatMap(({ names }) => recoveryOf(layout, names) ?? []);

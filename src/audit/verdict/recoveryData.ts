@@ -14,10 +14,17 @@ export type Persistence = (typeof persistences)[number];
  * `manual`: by REPLICAOF NO ONE.
  * `monitor`: by REPLICAOF NO ONE, after which the sentinels must be pointed at it.
  */
-export type Promotion = 'automatic' | 'takeover' | 'force' | 'sentinel' | 'priority' | 'manual' | 'monitor';
+export type PromotionMethod =
+  | 'automatic'
+  | 'takeover'
+  | 'force'
+  | 'sentinel'
+  | 'priority'
+  | 'manual'
+  | 'monitor';
 
 /** How many of the running sentinels have their version in the pasted output. */
-export type SentinelsTold = 'none' | 'some' | 'all';
+export type KnownSentinelVersions = 'none' | 'some' | 'all';
 
 /** A lost master whose replicas are all lost too, and may have files with more data than it has. */
 export interface ReplicaFiles {
@@ -31,7 +38,7 @@ export interface ReplicaFiles {
 export interface Recovery {
   /** The persistence of the master that keeps the least data. */
   readonly persistence: Persistence;
-  readonly promotion: Promotion;
+  readonly promotion: PromotionMethod;
   /** Whether one of the masters has no replica in sync, so that its disk may have writes that they lack. */
   readonly isBehind: boolean;
   /** Set if an earlier finding has already said what a restart would cost. */

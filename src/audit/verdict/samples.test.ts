@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { applies, auditOf, judge, layoutOf, modelOf } from '.';
+import { rulingApplies, auditOf, judgeLoss, deploymentLayoutOf, modelOf } from '.';
 import type { Model } from '.';
 import { readTopology } from '../read';
 import { samples } from '../testdata/private';
@@ -74,8 +74,8 @@ function endOfLoss(model: Model, lost: string): string {
     .filter(({ name, ip, port, host, zone }) => [name, ip, endOf(ip), `:${port}`, host, zone].includes(lost))
     .map(({ name }) => name);
   if (names.length === 0) return 'no such server';
-  const ruling = judge(layoutOf(model), names);
-  if (!applies(model, ruling)) return 'does not apply';
+  const ruling = judgeLoss(deploymentLayoutOf(model), names);
+  if (!rulingApplies(model, ruling)) return 'does not apply';
   if (ruling.rule !== 'open') return ruling.rule;
   const heirs = servers.filter(
     ({ name, master }) => ruling.masters.includes(master ?? '') && !names.includes(name),

@@ -4,17 +4,17 @@
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
-import { isMixed, obstaclesOf } from './copying';
-import { damageOf, explained, wait } from './damage';
-import { donorsIn, judge, stops } from './judge';
+import { hasMixedVersions, syncObstaclesOf } from './copying';
+import { faultLinesOf, withComment, waitLine } from './damage';
+import { replicaDonorsIn, judgeLoss, isFatalRuling } from './judge';
 import type { Ruling } from './judge';
-import { canTakeOver, directiveOf, layoutOf, traitsIn } from './layout';
-import type { Layout } from './layout';
+import { canTakeOver, directiveOf, deploymentLayoutOf, traitsIn } from './layout';
+import type { DeploymentLayout } from './layout';
 import type { Model } from './model';
 import { timeoutOf } from '../../runs/study/settings';
 import type { Names } from '../read/topology';
 
-export interface Scenario {
+export interface TrialScenario {
   readonly config: Config;
   readonly lines: Names;
   /**
@@ -34,17 +34,17 @@ export const faults = ['crash', 'power', 'partition'] as const;
 export type Fault = (typeof faults)[number];
 
 /** Returns the ms after which a trial gives up. That leaves time for a few failed elections. */
-export const patienceOf = (config: Config): number =>
+export const trialTimeoutMsOf = (config: Config): number =>
   60_000 + 6 * (timeoutOf(config) + (config.deployment === 'sentinel' ? config['failover-timeout'] : 0));
 
 /**
  * Returns how many ms a trial's partition lasts: long enough for a failover, even with a second election in a
  * cluster.
  */
-export const partitionOf = (config: Config): number =>
+export const partitionMsOf = (config: Config): number =>
   Math.max(20_000, (config.deployment === 'cluster' ? 6 : 2) * timeoutOf(config));
 
-const shown = ({ deployment }: Config): string =>
+const showOption = ({ deployment }: Config): string =>
   deployment === 'cluster' ? 'show=killed,fail,promoted' : 'show=killed,becameMaster,+switch-master';
 
 /**
@@ -58,32 +58,32 @@ const untilLoss = (config: Config): string =>
  * The most servers for which the picture of the current state runs until all nodes have noticed an outage.
  * With more, that takes many seconds to compute.
  */
-const MOST_TO_SETTLE = 200;
+const MAX_SERVERS_TO_SETTLE = 200;
 
 /**
  * Returns the transcript that reproduces the pasted state, for the picture. If a cluster stays down, its
  * nodes get time to notice, since they then refuse other slots too. It has a workload, so that the user can
  * play on from there.
  */
-export function presentOf(model: Model): Scenario {
+export function currentStateScenario(model: Model): TrialScenario {
   const { config, dead, rate } = model;
   const settles =
     config.deployment === 'cluster' &&
     dead.length > 0 &&
-    config.servers.length <= MOST_TO_SETTLE &&
-    stops(judge(layoutOf(model)));
+    config.servers.length <= MAX_SERVERS_TO_SETTLE &&
+    isFatalRuling(judgeLoss(deploymentLayoutOf(model)));
   const lines = settles
-    ? ['workload rate=0', ...damageOf(model), wait(2 * timeoutOf(config)), `workload rate=${rate}`]
-    : damageOf(model);
-  return { config: { ...config, rate }, lines: [...lines, wait(1)], canLoseWrites: true };
+    ? ['workload rate=0', ...faultLinesOf(model), waitLine(2 * timeoutOf(config)), `workload rate=${rate}`]
+    : faultLinesOf(model);
+  return { config: { ...config, rate }, lines: [...lines, waitLine(1)], canLoseWrites: true };
 }
 
 /**
  * Returns the dead masters whose failover is still to come. A trial kills them together with the loss, so
  * that it finds them as they are now.
  */
-function pendingIn(model: Model): Names {
-  const now = judge(layoutOf(model));
+function mastersAwaitingFailover(model: Model): Names {
+  const now = judgeLoss(deploymentLayoutOf(model));
   return now.rule === 'open' ? now.masters : [];
 }
 
@@ -91,7 +91,11 @@ function pendingIn(model: Model): Names {
  * Whether a master's writes survive this loss: a replica that is in sync remains, and none that is out of
  * sync can be promoted.
  */
-function isCopied({ config, replicas, dead, unsynced }: Layout, master: string, lost: Names): boolean {
+function areWritesReplicated(
+  { config, replicas, dead, unsynced }: DeploymentLayout,
+  master: string,
+  lost: Names,
+): boolean {
   const left = (replicas.get(master) ?? []).filter(
     ({ name }) => !lost.includes(name) && !dead.includes(name),
   );
@@ -103,15 +107,15 @@ function isCopied({ config, replicas, dead, unsynced }: Layout, master: string, 
  * Returns the transcript lines that turn replica migration off, if the loss includes a master whose replicas
  * are all dead. Otherwise a spare replica could move to it (S25) while the run waits for the loss.
  */
-function holdSpares(layout: Layout, lost: Names): Names {
+function holdSpares(layout: DeploymentLayout, lost: Names): Names {
   const { replicas, serving } = layout;
   const dead = new Set(layout.dead);
   const isOrphaned = (master: string) =>
     serving.has(master) && replicas.get(master)?.every(({ name }) => dead.has(name));
   if (!lost.some(isOrphaned)) return [];
-  return explained(
+  return withComment(
     'In the text, no spare replica has moved to the master that has none. This keeps it so.',
-    donorsIn(layout, dead)
+    replicaDonorsIn(layout, dead)
       .flatMap((master) => replicas.get(master) ?? [])
       .filter(({ name }) => !dead.has(name))
       .map(({ name }) => `node ${name} CONFIG SET cluster-allow-replica-migration no`),
@@ -119,19 +123,21 @@ function holdSpares(layout: Layout, lost: Names): Names {
 }
 
 /** Returns the trial in which the processes `names` crash or lose power. */
-export function crashOf(model: Model, names: Names, fault: 'crash' | 'power' = 'crash'): Scenario {
+export function crashScenario(model: Model, names: Names, fault: 'crash' | 'power' = 'crash'): TrialScenario {
   const { config, rate, lagMs } = model;
-  const pending = pendingIn(model);
+  const pending = mastersAwaitingFailover(model);
   const lost = names.filter((name) => !model.stopped.includes(name));
-  const layout = layoutOf(model);
-  const ruling = judge(layout, names);
+  const layout = deploymentLayoutOf(model);
+  const ruling = judgeLoss(layout, names);
   const lagging = config.servers.filter(({ master }) => fault === 'power' && lost.includes(master ?? ''));
   const masters = [...pending, ...lost].filter((name) => layout.serving.has(name));
-  const canLoseWrites = masters.some((master) => fault === 'power' || !isCopied(layout, master, lost));
+  const canLoseWrites = masters.some(
+    (master) => fault === 'power' || !areWritesReplicated(layout, master, lost),
+  );
   const isSettled =
     ruling.rule === 'noMajority' || (ruling.rule === 'noReplica' && ruling.barred.length === 0);
   const lines = [
-    ...damageOf(model, pending),
+    ...faultLinesOf(model, pending),
     ...holdSpares(layout, lost),
     ...lagging.map(({ name, master }) => `link ${master} ${name} latency=${lagMs}ms`),
     untilLoss(config),
@@ -139,7 +145,7 @@ export function crashOf(model: Model, names: Names, fault: 'crash' | 'power' = '
     ...lost.map((name) => `${fault === 'power' ? 'unplug' : 'kill'} ${name}`),
     // Only writes that were acknowledged before can be lost. Later ones would only cost time.
     ...(canLoseWrites ? ['workload rate=0'] : []),
-    `${wait(isSettled ? 2 * timeoutOf(config) : patienceOf(config))} ${shown(config)}`,
+    `${waitLine(isSettled ? 2 * timeoutOf(config) : trialTimeoutMsOf(config))} ${showOption(config)}`,
   ];
   return { config: { ...config, rate: canLoseWrites ? rate : 0 }, lines, canLoseWrites };
 }
@@ -148,30 +154,33 @@ export function crashOf(model: Model, names: Names, fault: 'crash' | 'power' = '
  * Returns the two trials of a partition that cuts off `names`: one with the clients inside that side, and one
  * with them outside. Both use the same seed.
  */
-export function partitionsOf(model: Model, names: Names): Readonly<Record<'inside' | 'outside', Scenario>> {
+export function partitionScenarios(
+  model: Model,
+  names: Names,
+): Readonly<Record<'inside' | 'outside', TrialScenario>> {
   const { config, rate } = model;
-  const pending = pendingIn(model);
+  const pending = mastersAwaitingFailover(model);
   // With every server and the client on one side, nothing is cut off.
   const across = (verb: 'cut' | 'heal', side: Names): Names =>
     side.length > config.servers.length ? [] : [`${verb} ${side.join(' ')} | *`];
-  const withClients = (side: Names): Scenario => ({
+  const withClients = (side: Names): TrialScenario => ({
     config: { ...config, rate },
     lines: [
-      ...damageOf(model, pending),
+      ...faultLinesOf(model, pending),
       untilLoss(config),
       ...pending.map((name) => `kill ${name}`),
       ...across('cut', side),
-      `${wait(partitionOf(config))} ${shown(config)}`,
+      `${waitLine(partitionMsOf(config))} ${showOption(config)}`,
       ...across('heal', side),
       'workload rate=0',
-      wait(30_000 + 2 * timeoutOf(config)),
+      waitLine(30_000 + 2 * timeoutOf(config)),
     ],
     canLoseWrites: true,
   });
   return { inside: withClients([...names, 'w1']), outside: withClients(names) };
 }
 
-export interface RollingRestart extends Scenario {
+export interface RollingRestart extends TrialScenario {
   /** How many shards the trial restarts, and how many there are. */
   readonly shards: number;
   readonly allShards: number;
@@ -194,13 +203,16 @@ const REJOIN_MS = 15_000;
  */
 const RECONNECT_MS = 3000;
 
-const forgets = (server: PlacedServer, config: Config): boolean =>
+const lacksPersistence = (server: PlacedServer, config: Config): boolean =>
   directiveOf(server, config, 'save') === '' && directiveOf(server, config, 'appendonly') !== 'yes';
 
 /**
  * Whether a master that is stopped by SIGTERM, as in a rolling restart, orders a replica to take over (E15).
  */
-function handsOverOnExit(master: PlacedServer, { config, replicas, dead, unsynced }: Layout): boolean {
+function handsOverOnExit(
+  master: PlacedServer,
+  { config, replicas, dead, unsynced }: DeploymentLayout,
+): boolean {
   const linked = (replicas.get(master.name) ?? []).filter(
     ({ name }) => !dead.includes(name) && !unsynced.includes(name),
   );
@@ -216,14 +228,14 @@ function handsOverOnExit(master: PlacedServer, { config, replicas, dead, unsynce
  * Returns the masters that would lose their data in a restart: those without persistence that are back before
  * a replica has replaced them.
  */
-export function emptiedByRestart(model: Model, layout: Layout): Names {
+export function emptiedByRestart(model: Model, layout: DeploymentLayout): Names {
   const { config, restartMs, dead } = model;
   const isSlow = restartMs >= timeoutOf(config) + RECONNECT_MS;
   return [...layout.serving.values()]
-    .filter((master) => !dead.includes(master.name) && forgets(master, config))
+    .filter((master) => !dead.includes(master.name) && lacksPersistence(master, config))
     .filter(
       (master) =>
-        !(isSlow || handsOverOnExit(master, layout)) || !isReplaceable(judge(layout, [master.name])),
+        !(isSlow || handsOverOnExit(master, layout)) || !isReplaceable(judgeLoss(layout, [master.name])),
     )
     .map(({ name }) => name);
 }
@@ -235,14 +247,14 @@ const isReplaceable = (ruling: Ruling): boolean =>
 
 const restartOf = (
   server: PlacedServer,
-  layout: Layout,
+  layout: DeploymentLayout,
   times: Record<'restartMs' | 'rejoinMs', number>,
 ): Names => [
   `node ${server.name} SHUTDOWN ${handsOverOnExit(server, layout) ? 'FAILOVER ' : ''}wait=no`,
   'run until=exited within=20s',
-  wait(times.restartMs),
+  waitLine(times.restartMs),
   `restart ${server.name}`,
-  wait(times.rejoinMs),
+  waitLine(times.rejoinMs),
 ];
 
 /**
@@ -263,7 +275,9 @@ function cannotRead(model: Model, replica: PlacedServer, master: PlacedServer): 
   const [copy, source] = [replica, master].map(({ name }) =>
     model.topology.servers.find((one) => one.name === name),
   );
-  return copy !== undefined && source !== undefined && obstaclesOf(model, copy, source).includes('version');
+  return (
+    copy !== undefined && source !== undefined && syncObstaclesOf(model, copy, source).includes('version')
+  );
 }
 
 function strandedIn(model: Model, shards: readonly Shard[]): Pick<RollingRestart, 'stranded' | 'needCopies'> {
@@ -287,14 +301,14 @@ function strandedIn(model: Model, shards: readonly Shard[]): Pick<RollingRestart
  * first. With `failoverFirst`, each master hands over beforehand, and the result is null if no failover is
  * possible. `maxShards` limits the run's length.
  */
-export function rollingRestartOf(
+export function rollingRestartScenario(
   model: Model,
   failoverFirst: boolean,
   mostShards = Infinity,
 ): RollingRestart | null {
   const { config, rate, restartMs, dead } = model;
   const running = config.servers.filter(({ name }) => !dead.includes(name));
-  const layout = layoutOf(model);
+  const layout = deploymentLayoutOf(model);
   const emptied = new Set(emptiedByRestart(model, layout));
   const all = [...layout.serving.values()].filter((master) => running.includes(master));
   const first = all.toSorted((a, b) => Number(emptied.has(b.name)) - Number(emptied.has(a.name)));
@@ -306,9 +320,9 @@ export function rollingRestartOf(
   const handOver = (master: PlacedServer): Names => {
     const heirs = heirsOf(master);
     if (config.deployment === 'cluster')
-      return heirs[0] ? [`node ${heirs[0].name} CLUSTER FAILOVER`, wait(6000)] : [];
+      return heirs[0] ? [`node ${heirs[0].name} CLUSTER FAILOVER`, waitLine(6000)] : [];
     const isPossible = sentinel && heirs.some((heir) => canTakeOver(heir, config));
-    return isPossible ? [`node ${sentinel.name} SENTINEL FAILOVER mymaster`, wait(20_000)] : [];
+    return isPossible ? [`node ${sentinel.name} SENTINEL FAILOVER mymaster`, waitLine(20_000)] : [];
   };
   if (failoverFirst && masters.every((master) => handOver(master).length === 0)) return null;
   const rejoinMs = REJOIN_MS + (2 * restartMs < timeoutOf(config) ? 0 : 2 * timeoutOf(config));
@@ -322,18 +336,18 @@ export function rollingRestartOf(
       return heirsOf(master).slice(0, sentinel ? undefined : 1);
     return maySuspect || handsOverOnExit(master, layout) ? [master, ...heirsOf(master)] : [master];
   };
-  const shards = (isMixed(model) ? all : []).map((master) => ({
+  const shards = (hasMixedVersions(model) ? all : []).map((master) => ({
     master,
     replicas: replicasOf(master),
     heads: headsOf(master),
   }));
-  const canLoseWrites = masters.some((master) => forgets(master, config) || mayLose(master));
+  const canLoseWrites = masters.some((master) => lacksPersistence(master, config) || mayLose(master));
   const emptiesMaster = masters.some(
     (master) => emptied.has(master.name) && !(failoverFirst && handOver(master).length > 0),
   );
   const lines = [
-    ...damageOf(model),
-    `${untilLoss(config)} ${shown(config)}`,
+    ...faultLinesOf(model),
+    `${untilLoss(config)} ${showOption(config)}`,
     ...masters.flatMap(replicasOf).flatMap(restart),
     ...masters.flatMap((master) => [...(failoverFirst ? handOver(master) : []), ...restart(master)]),
   ];

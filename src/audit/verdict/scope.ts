@@ -10,13 +10,14 @@ import type { Topology } from '../read';
  * Returns the names of the versions whose rules make the verdict, such as "Valkey 9.1" or "Redis 7.0 + Valkey
  * 9.1".
  */
-export const rulesOf = ({ config }: { readonly config: Config }): string => versionNames(versionedIn(config));
+export const ruleVersionsOf = ({ config }: { readonly config: Config }): string =>
+  versionNames(versionedIn(config));
 
 /**
  * Whether a ruling applies to this deployment. For a managed service most do not, since the provider's own
  * failover replaces Redis's rules.
  */
-export const applies = (
+export const rulingApplies = (
   { topology }: { readonly topology: Topology },
   { rule }: { readonly rule: string },
 ): boolean => topology.managed === null || rule === 'served' || rule === 'minReplicas';

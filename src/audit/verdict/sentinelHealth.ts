@@ -2,10 +2,10 @@
 // let too much time pass.
 // Source: SPEC Q6, and sentinel.c 7.0.15. Boundary: judge.ts decides what follows from it.
 import type { Names, Topology } from '../read';
-import { command } from './assumptions';
-import type { Assumptions } from './assumptions';
+import { commandStep } from './assumptions';
+import type { AssumptionCollector } from './assumptions';
 import { sentinelName } from './members';
-import type { Members } from './members';
+import type { ModelMembers } from './members';
 
 export interface SentinelHealth {
   /** Sentinels that run and do not vote for this master. The rules count them as dead. */
@@ -32,10 +32,10 @@ export interface SentinelHealth {
  */
 const OVERDUE_MS = 30_000;
 
-export function abstainingIn({ sentinels }: Members, gaps: Assumptions): Names {
+export function abstainingSentinelsIn({ sentinels }: ModelMembers, gaps: AssumptionCollector): Names {
   const named = sentinels.map(({ abstains }, index) => ({ abstains, name: sentinelName(index) }));
   const silent = named.filter(({ abstains }) => abstains === 'silent').map(({ name }) => name);
-  const ask = command('INFO sentinel', silent[0]);
+  const ask = commandStep('INFO sentinel', silent[0]);
   return [
     ...named.filter(({ abstains }) => abstains && abstains !== 'silent').map(({ name }) => name),
     ...gaps.assumeServers({ key: 'not-watching', names: silent, value: silent.join(), isGuess: true, ask }),
@@ -46,7 +46,11 @@ export function abstainingIn({ sentinels }: Members, gaps: Assumptions): Names {
  * Returns the running sentinels that do not count the dead ones, if that changes the majority. A sentinel
  * needs a majority of those that it knows (Q6), and never learns of one that died before it came.
  */
-export function notCountingIn({ sentinels }: Members, dead: ReadonlySet<string>, gaps: Assumptions): Names {
+export function sentinelsNotCountingDead(
+  { sentinels }: ModelMembers,
+  dead: ReadonlySet<string>,
+  gaps: AssumptionCollector,
+): Names {
   const up = sentinels.flatMap((one, index) => (one.isDown ? [] : { ...one, name: sentinelName(index) }));
   if (Math.floor(up.length / 2) === Math.floor(sentinels.length / 2)) return [];
   const voting = up.filter(({ name }) => !dead.has(name));
@@ -61,14 +65,14 @@ export function notCountingIn({ sentinels }: Members, dead: ReadonlySet<string>,
       names: up.length > 1 ? unsure : [],
       value: '',
       isGuess: true,
-      ask: command('SENTINEL masters', unsure[0]),
+      ask: commandStep('SENTINEL masters', unsure[0]),
     }),
   ];
 }
 
 export function sentinelHealthOf(
   { watched }: Topology,
-  { servers, sentinels }: Members,
+  { servers, sentinels }: ModelMembers,
   dead: ReadonlySet<string>,
   stuck: Names,
 ): Omit<SentinelHealth, 'abstaining' | 'notCounting'> {

@@ -1,6 +1,6 @@
 // Which sentinels vote, and which replica they promote, by what real sentinels printed.
 import { describe, expect, test } from 'vitest';
-import { auditOf, judge, modelOf } from '.';
+import { auditOf, judgeLoss, modelOf } from '.';
 import { planFix } from '../fix';
 import { advised, findingOfType, incident } from '../testdata/incidents';
 import { findings as words } from '../texts/en/findings';
@@ -12,7 +12,7 @@ describe('sentinels', () => {
   const hostLost = (text: string, host: string): string => {
     const { layout, model } = advised(text);
     const sentinel = `s${model.topology.sentinels.findIndex(({ ip }) => ip === host) + 1}`;
-    return judge(layout, [...layout.serving.keys(), sentinel]).rule;
+    return judgeLoss(layout, [...layout.serving.keys(), sentinel]).rule;
   };
 
   test('are not reset while the master is down, and a command names the address of its sentinel', () => {

@@ -4,10 +4,10 @@
 import { configFields, isIdleDirective, isParameter, wrongDirective } from '../../engine';
 import type { Version } from '../../engine/versions';
 import type { IgnoredFact, Server, Settings, Topology } from '../read';
-import { command } from './assumptions';
-import type { Assumptions, AnswerInput, SettingKey } from './assumptions';
+import { commandStep } from './assumptions';
+import type { AssumptionCollector, AnswerInput, SettingKey } from './assumptions';
 import type { Health } from './health';
-import type { Members } from './members';
+import type { ModelMembers } from './members';
 import { usableSentinels } from './symptoms';
 import type { ModelVersions } from './versions';
 
@@ -20,7 +20,7 @@ export interface ModelSettings {
   readonly ignored: readonly IgnoredFact[];
 }
 
-interface Default {
+interface AssumedDefault {
   readonly value: string;
   readonly input: AnswerInput;
   readonly alternatives?: readonly string[];
@@ -29,15 +29,19 @@ interface Default {
 const yesNo = { type: 'yesNo' } as const;
 const number = (min: number, max: number): AnswerInput => ({ type: 'number', min, max });
 
-const ofAll = { 'min-replicas-to-write': { value: '0', input: number(0, 999), alternatives: ['1', '2'] } };
+const commonDefaults = {
+  'min-replicas-to-write': { value: '0', input: number(0, 999), alternatives: ['1', '2'] },
+};
 /** The default to assume if INFO shows that min-replicas-to-write is set. It does not show the value. */
-const atLeastOne = { 'min-replicas-to-write': { value: '1', input: number(1, 999), alternatives: ['2'] } };
+const minReplicasSetDefaults = {
+  'min-replicas-to-write': { value: '1', input: number(1, 999), alternatives: ['2'] },
+};
 
 /**
  * Returns the defaults to assume for a cluster's settings. Each alternative costs another model, so one is
  * listed only if it can change a verdict.
  */
-function ofCluster(shared: Settings, members: Members, { moves, unsynced }: Health) {
+function clusterDefaults(shared: Settings, members: ModelMembers, { moves, unsynced }: Health) {
   const [migrates, other] = hasUnusedSpare(members, shared) ? ['no', 'yes'] : ['yes', 'no'];
   const needsReplicas = (shared['min-replicas-to-write'] ?? '0') !== '0';
   return {
@@ -57,28 +61,28 @@ function ofCluster(shared: Settings, members: Members, { moves, unsynced }: Heal
       input: yesNo,
       alternatives: needsReplicas ? [other] : [],
     },
-  } satisfies Partial<Record<SettingKey, Default>>;
+  } satisfies Partial<Record<SettingKey, AssumedDefault>>;
 }
 
 /**
  * The settings that people set on single servers, so that one server's value says nothing about the others.
  */
-const individual = new Set(['cluster-replica-no-failover', 'replica-priority']);
+const perServerSettings = new Set(['cluster-replica-no-failover', 'replica-priority']);
 /** Matches the settings that say where a server is or who may use it, and not how it behaves. */
-const local =
+const localSettingPattern =
   /^(?:port|bind.*|dir|.*file.*|.*dirname|replicaof|cluster-(?:enabled|port|announce-.*|preferred-endpoint-type)|replica-announce-.*|requirepass|(?:master|primary)(?:auth|user)|user|io-threads.*|unixsocket.*|tls-.*|daemonize|protected-mode)$/;
 
 const isSimulated = (name: string, value: string, all: readonly Version[]): boolean =>
   isParameter(name) &&
-  !local.test(name) &&
+  !localSettingPattern.test(name) &&
   /^[\w .-]*$/.test(value) &&
   !isIdleDirective(name, value) &&
   all.every((version) => wrongDirective({ [name]: value }, version) === null);
 
 export function settingsOf(
   topology: Topology,
-  { members, health, versions }: { members: Members; health: Health; versions: ModelVersions },
-  gaps: Assumptions,
+  { members, health, versions }: { members: ModelMembers; health: Health; versions: ModelVersions },
+  gaps: AssumptionCollector,
 ): ModelSettings {
   const { servers, deployment } = members;
   const ignored = new Set<string>();
@@ -95,12 +99,18 @@ export function settingsOf(
     ...Object.fromEntries(Object.entries(mostCommon(printed)).filter(fitsAll)),
     ...mostCommon([usable(topology.settings, present)]),
   };
-  const hasPrinted = (own: Settings): boolean => Object.keys(own).some((name) => !individual.has(name));
+  const hasPrinted = (own: Settings): boolean =>
+    Object.keys(own).some((name) => !perServerSettings.has(name));
   const silent = servers.filter((_, index) => !hasPrinted(printed[index] ?? {})).map(({ name }) => name);
   if (silent.length > 0 && hasPrinted(shared) && servers.length > 1)
-    gaps.assume({ key: 'same-settings', value: '', names: silent, ask: command('CONFIG GET *', silent[0]) });
+    gaps.assume({
+      key: 'same-settings',
+      value: '',
+      names: silent,
+      ask: commandStep('CONFIG GET *', silent[0]),
+    });
   assumeDefaults(shared, members, health, gaps);
-  const barred = noFailover(topology, members, gaps);
+  const barred = assumeBarredReplicas(topology, members, gaps);
   const own = servers.map(({ name }, index): Record<string, string> => {
     return { ...shared, ...printed[index], ...(barred.includes(name) && cannotTakeOver(deployment)) };
   });
@@ -122,7 +132,7 @@ export function settingsOf(
 function mostCommon(printed: readonly Settings[]): Settings {
   const counts = new Map<string, Map<string, number>>();
   for (const [name, value] of printed.flatMap((settings) => Object.entries(settings))) {
-    if (individual.has(name)) continue;
+    if (perServerSettings.has(name)) continue;
     const values = counts.get(name) ?? new Map<string, number>();
     counts.set(name, values.set(value, (values.get(value) ?? 0) + 1));
   }
@@ -136,23 +146,25 @@ function mostCommon(printed: readonly Settings[]): Settings {
 
 function assumeDefaults(
   shared: Record<string, string>,
-  members: Members,
+  members: ModelMembers,
   health: Health,
-  gaps: Assumptions,
+  gaps: AssumptionCollector,
 ): void {
-  const assume = (defaults: Partial<Record<SettingKey, Default>>): void => {
-    for (const [key, usual] of Object.entries(defaults) as [SettingKey, Default][]) {
+  const assume = (defaults: Partial<Record<SettingKey, AssumedDefault>>): void => {
+    for (const [key, usual] of Object.entries(defaults) as [SettingKey, AssumedDefault][]) {
       if (key in shared) continue;
-      const value = gaps.assume({ key, ...usual, ask: command('CONFIG GET *') });
+      const value = gaps.assume({ key, ...usual, ask: commandStep('CONFIG GET *') });
       if (key in configFields || value !== (key === 'min-replicas-to-write' ? '0' : 'yes'))
         shared[key] = value;
     }
   };
   const needsOne = members.servers.some(({ usage }) => (usage?.goodReplicas ?? 0) > 0);
-  assume(needsOne ? atLeastOne : ofAll);
-  if (members.deployment === 'cluster') assume(ofCluster(shared, members, health));
+  assume(needsOne ? minReplicasSetDefaults : commonDefaults);
+  if (members.deployment === 'cluster') assume(clusterDefaults(shared, members, health));
   if (shared['appendonly'] === 'yes' || 'save' in shared) return;
-  if (gaps.assume({ key: 'persistence', value: 'yes', input: yesNo, ask: command('CONFIG GET *') }) === 'no')
+  if (
+    gaps.assume({ key: 'persistence', value: 'yes', input: yesNo, ask: commandStep('CONFIG GET *') }) === 'no'
+  )
     shared['save'] = '';
 }
 
@@ -160,7 +172,7 @@ function assumeDefaults(
  * Whether a master's replicas have all failed, and a spare one has still not moved to it (S24). Replica
  * migration is then probably off.
  */
-function hasUnusedSpare({ servers, deployment }: Members, shared: Settings): boolean {
+function hasUnusedSpare({ servers, deployment }: ModelMembers, shared: Settings): boolean {
   if (deployment !== 'cluster') return false;
   const shards = new Map<string, Server[]>(
     servers.filter(({ slots, state }) => slots.length > 0 && state === 'ok').map(({ name }) => [name, []]),
@@ -184,7 +196,11 @@ const cannotTakeOver = (deployment: string): Settings =>
  * changes, and only some Sentinel formats have the priority. A setting whose server is unknown may be any
  * replica's.
  */
-function noFailover({ read, settings }: Topology, { servers, deployment }: Members, gaps: Assumptions) {
+function assumeBarredReplicas(
+  { read, settings }: Topology,
+  { servers, deployment }: ModelMembers,
+  gaps: AssumptionCollector,
+) {
   const [[setting, barring] = ['', '']] = Object.entries(cannotTakeOver(deployment));
   const isUnexplained =
     settings[setting] === barring && servers.every((one) => one.settings[setting] !== barring);
@@ -197,7 +213,7 @@ function noFailover({ read, settings }: Topology, { servers, deployment }: Membe
     names,
     value: isUnexplained ? names.join() : '',
     isGuess: isUnexplained,
-    ask: deployment === 'cluster' ? command('CLUSTER NODES') : command('INFO replication', names[0]),
+    ask: deployment === 'cluster' ? commandStep('CLUSTER NODES') : commandStep('INFO replication', names[0]),
   });
 }
 
@@ -216,9 +232,9 @@ function splitFields(settings: Settings) {
 
 function sentinelFields(
   topology: Topology,
-  { sentinels }: Members,
+  { sentinels }: ModelMembers,
   { quorums, dead }: Health,
-  gaps: Assumptions,
+  gaps: AssumptionCollector,
 ) {
   const { watched } = topology;
   const { quorums: some = [], downAfterMs = [] } = watched?.differing ?? {};
@@ -227,8 +243,9 @@ function sentinelFields(
   const [lowest] = [...quorums]
     .flatMap(([name, own]) => (dead.includes(name) ? [] : own))
     .toSorted((a, b) => a - b);
-  const ask = command(watched ? `SENTINEL master ${watched.name}` : 'SENTINEL masters');
-  const assume = (key: SettingKey, usual: Default): number => Number(gaps.assume({ key, ...usual, ask }));
+  const ask = commandStep(watched ? `SENTINEL master ${watched.name}` : 'SENTINEL masters');
+  const assume = (key: SettingKey, usual: AssumedDefault): number =>
+    Number(gaps.assume({ key, ...usual, ask }));
   const likely = String(Math.max(Math.floor(sentinels.length / 2), usableSentinels(topology) ?? 0) + 1);
   const alternatives = [String(Math.min(99, sentinels.length + 1))];
   return {

@@ -2,9 +2,9 @@
 // failover that is overdue.
 // Source: rule E2, and the similar rule of sentinels. Boundary: health.ts says which processes are dead.
 import type { Server, Topology } from '../read';
-import { command } from './assumptions';
-import type { Assumptions } from './assumptions';
-import type { Members } from './members';
+import { commandStep } from './assumptions';
+import type { AssumptionCollector } from './assumptions';
+import type { ModelMembers } from './members';
 import { hasNoGoodReplica } from './symptoms';
 
 const PING_PERIOD_MS = 10_000;
@@ -68,9 +68,9 @@ function isPassedOver({ linkDownSeconds }: Server, { watched }: Topology): boole
  */
 export function brieflyUnlinkedIn(
   topology: Topology,
-  { servers, deployment }: Members,
+  { servers, deployment }: ModelMembers,
   { unsynced, downAfterMs }: { readonly unsynced: readonly string[]; readonly downAfterMs: number },
-  gaps: Assumptions,
+  gaps: AssumptionCollector,
 ): readonly string[] {
   if (deployment !== 'sentinel' || hasNoGoodReplica(topology)) return [];
   const limitMs = 9 * Math.min(downAfterMs, ...(topology.watched?.differing?.downAfterMs ?? []));
@@ -94,7 +94,7 @@ const isExplained = (heir: Server, topology: Topology): boolean =>
   (heir.linkDownSeconds === -1 || isTooOld(heir, topology));
 
 /** Whether the replica's link broke so recently that its election may still be under way. */
-function isStanding(heir: Server, topology: Topology): boolean {
+function mayBeInElection(heir: Server, topology: Topology): boolean {
   const seconds = heir.linkDownSeconds ?? -1;
   const isTimed = settingOf(heir, topology, TIMEOUT) !== undefined;
   return seconds >= 0 && seconds * 1000 <= (isTimed ? timeoutMsOf(heir, topology) : 0) + ELECTION_MS;
@@ -105,10 +105,10 @@ function isStanding(heir: Server, topology: Topology): boolean {
  * a FAIL within a second or two. Output is rarely captured just then, so it is likelier that none can
  * succeed. Before the FAIL, the output says nothing about the age of the data.
  */
-export function stuckIn(
-  { servers, deployment }: Members,
+export function stuckReplicasIn(
+  { servers, deployment }: ModelMembers,
   dead: ReadonlySet<string>,
-  gaps: Assumptions,
+  gaps: AssumptionCollector,
   topology: Topology,
 ): readonly string[] {
   const isCluster = deployment === 'cluster';
@@ -125,7 +125,7 @@ export function stuckIn(
     (heir) =>
       hasNoGoodReplica(topology) ||
       isPassedOver(heir, topology) ||
-      (isCluster && gone.get(heir.master ?? '') === 'fail' && !isStanding(heir, topology)),
+      (isCluster && gone.get(heir.master ?? '') === 'fail' && !mayBeInElection(heir, topology)),
   );
   const guessed = overdue.filter((heir) => !isExplained(heir, topology));
   const untold = [...guessed, ...heirs].find((heir) => !isLinkKnown(heir));
@@ -139,9 +139,9 @@ export function stuckIn(
     ...(isSettled && { alternatives: [] }),
     ...(isCluster && guessed.length > 0 && !untold && { isUntold: true }),
     ask: untold
-      ? command('INFO replication', untold.name)
+      ? commandStep('INFO replication', untold.name)
       : unset
-        ? command('CONFIG GET *', unset.name)
+        ? commandStep('CONFIG GET *', unset.name)
         : null,
   });
 }

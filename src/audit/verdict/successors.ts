@@ -3,7 +3,7 @@
 // That matters if the new master needs a replica: a spare one moves to a promoted master (S24), but not to
 // one that never had a replica.
 import type { Health } from './health';
-import type { Members } from './members';
+import type { ModelMembers } from './members';
 import type { ModelSettings } from './settings';
 
 /**
@@ -11,7 +11,7 @@ import type { ModelSettings } from './settings';
  * min-replicas-to-write stops, the highest epoch first.
  */
 export function successorsIn(
-  { deployment, servers }: Members,
+  { deployment, servers }: ModelMembers,
   { dead }: Health,
   { own, shared }: ModelSettings,
 ): ReadonlyMap<string, string> {

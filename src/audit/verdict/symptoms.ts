@@ -2,8 +2,8 @@
 // Depending on its kind, it becomes the verdict or makes the verdict a guess.
 // Boundary: audit/read finds the symptoms.
 import type { Symptom, Topology } from '../read';
-import { command } from './assumptions';
-import type { Assumptions } from './assumptions';
+import { commandStep } from './assumptions';
+import type { AssumptionCollector } from './assumptions';
 
 /**
  * How a kind of symptom affects the verdict.
@@ -13,9 +13,9 @@ import type { Assumptions } from './assumptions';
  * `assumed`: it may do harm, and is assumed not to.
  * `remark`: it changes no verdict.
  */
-type Weight = 'down' | 'doubt' | 'gap' | 'assumed' | 'remark';
+type SymptomEffect = 'down' | 'doubt' | 'gap' | 'assumed' | 'remark';
 
-const weights: Readonly<Record<Symptom['kind'], Weight>> = {
+const symptomEffects: Readonly<Record<Symptom['kind'], SymptomEffect>> = {
   clusterDown: 'down',
   slotsFailing: 'down',
   writeRefused: 'down',
@@ -61,28 +61,28 @@ const weights: Readonly<Record<Symptom['kind'], Weight>> = {
   untitledInfo: 'gap',
 };
 
-export const symptomIn = ({ symptoms }: Topology, weight: Weight): Symptom | undefined =>
-  symptoms.find(({ kind }) => weights[kind] === weight);
+export const findSymptom = ({ symptoms }: Topology, weight: SymptomEffect): Symptom | undefined =>
+  symptoms.find(({ kind }) => symptomEffects[kind] === weight);
 
 /**
  * Returns the symptom, if any, that the sentinels' master is dead and another server has become a master
  * without them.
  */
-export const promotionIn = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
+export const manualPromotionSymptom = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
   symptoms.find(({ kind }) => kind === 'promoted');
 
 /**
  * Returns the symptom, if any, that the sentinels are replacing the master. Any command could then undo their
  * work.
  */
-export const failoverUnderWay = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
+export const failoverInProgressSymptom = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
   symptoms.find(({ kind }) => kind === 'failoverInProgress');
 
 /**
  * Returns the symptom, if any, that a master has lost its data, and the replicas that still have it would
  * delete it when they reconnect.
  */
-export const lastCopyIn = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
+export const lastCopySymptom = ({ symptoms }: Pick<Topology, 'symptoms'>): Symptom | undefined =>
   symptoms.find(({ kind }) => kind === 'lastCopy');
 
 /**
@@ -101,7 +101,7 @@ export const hasNoGoodReplica = ({ symptoms, deployment }: Topology): boolean =>
 export const signsOf = ({ symptoms }: Topology, wanted: Symptom['kind']): string =>
   symptoms.flatMap(({ kind, sign }) => (kind === wanted ? sign : [])).join(', ');
 
-export function assumeHarmless(topology: Topology, gaps: Assumptions): void {
+export function assumeHarmless(topology: Topology, gaps: AssumptionCollector): void {
   const value = signsOf(topology, 'riskySetting');
   if (value !== '') gaps.assume({ key: 'harmless', value });
 }
@@ -110,16 +110,16 @@ export function assumeHarmless(topology: Topology, gaps: Assumptions): void {
  * Records the guess that the pasted output is complete, if lines seem missing or damaged. Such a line may be
  * a whole server. The value says what shows the gap.
  */
-export function assumeComplete(topology: Topology, gaps: Assumptions): void {
-  const gap = symptomIn(topology, 'gap');
+export function assumeComplete(topology: Topology, gaps: AssumptionCollector): void {
+  const gap = findSymptom(topology, 'gap');
   const isDamaged = topology.unread.some(({ why }) => !['unknown', 'twice', 'log', 'error'].includes(why));
   if (!gap && !isDamaged) {
-    if (mayBeCut(topology))
-      gaps.assume({ key: 'complete', value: 'unowned', isGuess: true, ask: command('CLUSTER INFO') });
+    if (mayBeTruncated(topology))
+      gaps.assume({ key: 'complete', value: 'unowned', isGuess: true, ask: commandStep('CLUSTER INFO') });
     return;
   }
   const ask =
-    topology.deployment === 'cluster' && gap?.kind !== 'untitledInfo' ? command('CLUSTER NODES') : null;
+    topology.deployment === 'cluster' && gap?.kind !== 'untitledInfo' ? commandStep('CLUSTER NODES') : null;
   gaps.assume({ key: 'complete', value: gap?.kind ?? 'damaged', isGuess: true, ask });
 }
 
@@ -127,7 +127,7 @@ export function assumeComplete(topology: Topology, gaps: Assumptions): void {
  * Whether the last lines of a node list may not have been copied: about a master's worth of slots has no
  * owner, and no other output confirms that.
  */
-function mayBeCut({ servers, read, clusterState }: Topology): boolean {
+function mayBeTruncated({ servers, read, clusterState }: Topology): boolean {
   const isList = read.includes('CLUSTER NODES') || read.includes('CLUSTER SHARDS');
   if (!isList || clusterState === 'fail' || read.includes('cluster check')) return false;
   const counts = servers
@@ -141,7 +141,7 @@ function mayBeCut({ servers, read, clusterState }: Topology): boolean {
  * Returns a replica whose master's line is missing from the output, if that leaves slots uncovered. They
  * would wrongly seem to have no owner.
  */
-export function orphanIn({ symptoms, servers }: Topology): string | undefined {
+export function replicaWithMissingMaster({ symptoms, servers }: Topology): string | undefined {
   const ranges = servers.flatMap(({ slots }) => slots);
   const isCovered = ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0) >= 16_384;
   return isCovered ? undefined : symptoms.find(({ kind }) => kind === 'missingMaster')?.name;

@@ -1,14 +1,14 @@
 // Lists what the pasted output shows but the engine cannot reproduce.
 // Boundary: data only. damage.ts has what it can reproduce, and audit/texts has the texts.
-import type { ManagedService, Names, Refusal } from '../read';
+import type { ManagedService, Names, WriteRefusal } from '../read';
 import type { Audit } from './audit';
-import { agedIn, barredIn, cutOffIn, isolatedIn } from './damage';
-import { failsOldIds } from './keyHolders';
+import { withInventedLinkAge, overdueReplicasIn, cutOffNodesIn, isolatedSentinelsIn } from './damage';
+import { versionThatFailsOldIds } from './keyHolders';
 import { sentinelName } from './members';
 
 /** A fact in the pasted output that the simulated run does not reproduce. */
-export type Unsimulated =
-  | { readonly what: 'refusal'; readonly cause: Refusal; readonly names: Names }
+export type UnsimulatedFact =
+  | { readonly what: 'refusal'; readonly cause: WriteRefusal; readonly names: Names }
   /** The reason why these sentinels do not vote. In the run, they abstain for another reason. */
   | { readonly what: 'abstention'; readonly names: Names }
   /**
@@ -25,7 +25,7 @@ export type Unsimulated =
   | { readonly what: 'symptom'; readonly sign: string }
   | { readonly what: 'addresses' | 'partition' | 'secondMaster' | 'unreached' };
 
-export function unsimulatedIn({ model, layout, verdict }: Audit): readonly Unsimulated[] {
+export function unsimulatedIn({ model, layout, verdict }: Audit): readonly UnsimulatedFact[] {
   const { topology, partition, refusing, unsynced } = model;
   const leftOut = refusing.filter(
     ({ name, cause }) => cause !== 'outOfMemory' && !(cause === 'noReplicas' && layout.short.includes(name)),
@@ -33,14 +33,16 @@ export function unsimulatedIn({ model, layout, verdict }: Audit): readonly Unsim
   const misled = topology.sentinels.flatMap(({ abstains }, i) =>
     abstains === 'otherMaster' ? sentinelName(i) : [],
   );
-  const abstaining = [...isolatedIn(model), ...misled];
-  const aged = agedIn(model);
-  const barred = barredIn(model).filter((name) => aged.includes(name));
-  const unfailed = failsOldIds(model) ? model.noAddress.filter((name) => layout.serving.has(name)) : [];
-  const isSplit = partition !== undefined && cutOffIn(model).length === 0;
+  const abstaining = [...isolatedSentinelsIn(model), ...misled];
+  const aged = withInventedLinkAge(model);
+  const barred = overdueReplicasIn(model).filter((name) => aged.includes(name));
+  const unfailed = versionThatFailsOldIds(model)
+    ? model.noAddress.filter((name) => layout.serving.has(name))
+    : [];
+  const isSplit = partition !== undefined && cutOffNodesIn(model).length === 0;
   const symptom = 'symptom' in verdict ? verdict.symptom : undefined;
-  const facts: readonly (Unsimulated | false | null | undefined)[] = [
-    ...[...new Set(leftOut.map(({ cause }) => cause))].map((cause): Unsimulated => {
+  const facts: readonly (UnsimulatedFact | false | null | undefined)[] = [
+    ...[...new Set(leftOut.map(({ cause }) => cause))].map((cause): UnsimulatedFact => {
       return {
         what: 'refusal',
         cause,

@@ -6,7 +6,7 @@ import { findingText } from '../texts/findings';
 import { yours } from '../texts/en/yours';
 import { readTopology } from '../read';
 import { findingsOf } from '../findings/findings';
-import { auditOf, hideNames, judge, modelOf, rollingRestartOf, rulesOf } from '.';
+import { auditOf, hideNames, judgeLoss, modelOf, rollingRestartScenario, ruleVersionsOf } from '.';
 import type { Answers } from '.';
 
 const NODES = [
@@ -33,7 +33,7 @@ function rulesFor(text: string, answers: Answers = {}): string {
   const [named, nameless] = [model, modelOf(hidden.topology, hidden.answers)].map((one) => {
     if ('why' in one) return one.why;
     const keys = one.assumptions.flatMap(({ key }) => (key === 'version' || key === 'release' ? key : []));
-    return [rulesOf(one), ...keys].join(', ');
+    return [ruleVersionsOf(one), ...keys].join(', ');
   });
   expect(nameless).toBe(named);
   return named ?? '';
@@ -114,7 +114,7 @@ test.each([
   const text = six(`[7->-${'2'.repeat(40)}]`);
   const { layout } = audited(text, { version });
   const ends = [...layout.serving.keys()].slice(0, 2);
-  expect(ends.map((name) => judge(layout, [name]).rule)).toEqual([rule, rule]);
+  expect(ends.map((name) => judgeLoss(layout, [name]).rule)).toEqual([rule, rule]);
   expect(audited(text, {}).deciding.map(({ key }) => key)).toContain('version');
 });
 
@@ -122,7 +122,9 @@ test('[E15] a master without persistence that hands over on SIGTERM is not empti
   const conf = `${six()}\n\ncluster-enabled yes\nappendonly no\nsave ""\nshutdown-on-sigterm failover\n`;
   const [valkeys, redises] = ['valkey', 'redis-8.8'].map((version) => audited(conf, { version }));
   expect([valkeys?.emptied.length, redises?.emptied.length]).toEqual([0, 3]);
-  expect(valkeys && rollingRestartOf(valkeys.model, false)?.lines.join()).toContain('SHUTDOWN FAILOVER');
+  expect(valkeys && rollingRestartScenario(valkeys.model, false)?.lines.join()).toContain(
+    'SHUTDOWN FAILOVER',
+  );
 });
 
 test('[M8] a mark that only a replica shows is set at the master before any key moves', () => {

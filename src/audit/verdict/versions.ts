@@ -12,11 +12,11 @@ import {
 } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import type { Topology } from '../read';
-import { command } from './assumptions';
-import type { Answers, Assumption, Assumptions } from './assumptions';
-import type { Members } from './members';
+import { commandStep } from './assumptions';
+import type { Answers, Assumption, AssumptionCollector } from './assumptions';
+import type { ModelMembers } from './members';
 import { assumeNewerMasters } from './newerMasters';
-import type { SentinelsTold } from './recoveryData';
+import type { KnownSentinelVersions } from './recoveryData';
 import { plainRelease, releaseIn } from './releases';
 
 export interface ModelVersions {
@@ -49,7 +49,7 @@ function mostCommon<Value>(values: readonly Value[]): Value | undefined {
  * Returns the likely release of the servers that report none, with the evidence. It is what most others run,
  * or else what a hint in the output says, or else '' for the default, 7.0.
  */
-function likelyIn(
+function likelyReleaseIn(
   { versionSign }: Topology,
   told: readonly string[],
 ): { readonly release: string } & Pick<Assumption, 'by'> {
@@ -63,7 +63,10 @@ function likelyIn(
  * Returns the running servers among `names` that replicate or have replicas, so that their version is worth
  * asking for. The master of a replica without a link comes first, since a newer version would explain that.
  */
-function unaskedIn(servers: Members['servers'], names: readonly string[]): readonly string[] {
+function serversToAskForVersion(
+  servers: ModelMembers['servers'],
+  names: readonly string[],
+): readonly string[] {
   const copied = new Set(servers.map(({ master }) => master));
   const unread = new Set(servers.flatMap(({ master, link }) => (link === 'down' ? master : [])));
   return servers
@@ -76,21 +79,21 @@ function unaskedIn(servers: Members['servers'], names: readonly string[]): reado
 
 export function versionsOf(
   topology: Topology,
-  { servers }: Members,
+  { servers }: ModelMembers,
   answers: Answers,
-  gaps: Assumptions,
+  gaps: AssumptionCollector,
 ): ModelVersions {
   const told = servers.flatMap(({ version }) => (releaseIn(version) ? plainRelease(version) : []));
   // An answer about all servers without a release holds for these masters, too.
   const newer =
     'version' in answers && !('master-version' in answers) ? null : assumeNewerMasters(topology, gaps);
   const open = servers.filter(({ name, version }) => !isNumbered(version) && !newer?.names.includes(name));
-  const { release, by } = likelyIn(topology, told);
+  const { release, by } = likelyReleaseIn(topology, told);
   const reported = told.flatMap((text) => releaseIn(text) ?? []);
   const likely = parseRelease(release);
   const value = likely ? nearestBeside(likely, reported) : DEFAULT_VERSION;
   const names = told.some(isNumbered) ? open.map(({ name }) => name) : [];
-  const unasked = unaskedIn(servers, names);
+  const unasked = serversToAskForVersion(servers, names);
   const chosen =
     open.length === 0
       ? value
@@ -101,8 +104,8 @@ export function versionsOf(
           names,
           ...(by && { by }),
           ...(unasked.length > 0 && { unasked }),
-          alternatives: mayDecide(servers) ? versions.filter((version) => version !== value) : [],
-          ask: command('INFO server', unasked[0] ?? names[0]),
+          alternatives: mayVersionDecide(servers) ? versions.filter((version) => version !== value) : [],
+          ask: commandStep('INFO server', unasked[0] ?? names[0]),
         });
   const isAnswered = gaps.all.some((one) => one.key === 'version' && one.isAnswered);
   const texts = servers.map(({ name, version }) => {
@@ -143,7 +146,10 @@ export function sentinelVersionOf({ sentinelReleases = [] }: Topology): Version 
   return told.find((version) => traitsOf({ version }).failoverMarksDown) ?? told[0];
 }
 
-export function sentinelsToldIn({ sentinelReleases = [], sentinels }: Topology): SentinelsTold {
+export function knownSentinelVersionsIn({
+  sentinelReleases = [],
+  sentinels,
+}: Topology): KnownSentinelVersions {
   if (sentinelReleases.length === 0) return 'none';
   return sentinelReleases.length < sentinels.filter(({ isDown }) => !isDown).length ? 'some' : 'all';
 }
@@ -152,9 +158,9 @@ export function sentinelsToldIn({ sentinelReleases = [], sentinels }: Topology):
  * Whether the assumed version could change the verdict. The versions' rules differ only while slots are being
  * moved, and each alternative costs another model.
  */
-const mayDecide = (servers: Members['servers']): boolean =>
+const mayVersionDecide = (servers: ModelMembers['servers']): boolean =>
   servers.some(({ migrating, importing }) => migrating.length + importing.length > 0);
 
 /** Whether a cluster mixes versions that cannot be simulated together, such as Redis 8 and Valkey (U3). */
-export const isLeftOut = ({ usual, own }: ModelVersions, { deployment }: Members): boolean =>
+export const isUnsupportedMix = ({ usual, own }: ModelVersions, { deployment }: ModelMembers): boolean =>
   deployment === 'cluster' && !canShareCluster([usual, ...own.values()]);

@@ -35,14 +35,14 @@ import { workloadIn } from '../client/observe';
 import { changeConfig, indexOf, noteAction, refuse } from './context';
 import type { Context } from './context';
 
-type Does = {
+type ActionHandlers = {
   readonly [T in Action['type']]: (
     context: Context,
     action: Extract<Action, { readonly type: T }>,
   ) => Refusal;
 };
 
-const does: Does = {
+const does: ActionHandlers = {
   ...conditions,
   kill: change,
   unplug: change,

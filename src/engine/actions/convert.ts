@@ -20,7 +20,7 @@ import { reconfigureClients } from './reconfigure';
 import type { ActionRefusal } from './refusals';
 
 const REPLICAS = '--cluster-replicas';
-const MOST_REPLICAS = 5;
+const MAX_REPLICAS = 5;
 
 const addressAt = (run: RunState, index: number): Address => processAtIndex(run, index).addresses.client;
 
@@ -43,8 +43,8 @@ export function beginConversion(context: Context, words: readonly string[]): Con
   const least = parameters['min-replicas-to-write'];
   const usual = Math.max(least, Number(others.some(({ server }) => server.master !== null)));
   const replicas = !words.includes(REPLICAS) ? usual : /^\d+$/.test(count) ? Number(count) : -1;
-  if (replicas < least || replicas > MOST_REPLICAS)
-    return { why: 'outOfRange', about: REPLICAS, allowed: `${least} to ${MOST_REPLICAS}` };
+  if (replicas < least || replicas > MAX_REPLICAS)
+    return { why: 'outOfRange', about: REPLICAS, allowed: `${least} to ${MAX_REPLICAS}` };
   const earlier = conversionOf(run);
   if (earlier && config.deployment === 'cluster') return { version, from: planOf(run, earlier) };
   run.conversion = { master: master.index, replicas, step: 'stopping', shards: [] } satisfies Conversion;

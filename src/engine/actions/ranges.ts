@@ -38,7 +38,7 @@ export interface ConfigError {
  * The most bytes of padded values in all keys of a workload, and in one second of its requests. They share
  * their memory (K70), but MIGRATE and a program that copies a server get real bytes.
  */
-const MOST_BYTES = { keys: 300_000_000, rate: 100_000_000 } as const;
+const MAX_VOLUME_BYTES = { keys: 300_000_000, rate: 100_000_000 } as const;
 
 /**
  * Returns an error if a workload with values of that size has too many keys or too high a rate, or else null.
@@ -49,7 +49,7 @@ export function checkVolume(
 ): ConfigError | null {
   for (const field of ['keys', 'rate'] as const) {
     const value = workload[field] ?? 0;
-    const most = Math.floor(MOST_BYTES[field] / valueSize);
+    const most = Math.floor(MAX_VOLUME_BYTES[field] / valueSize);
     if (value > most)
       return { field, value: String(value), allowed: `at most ${most} with value-size=${valueSize}` };
   }

@@ -43,7 +43,7 @@ function firstSettings(config: Config, sentinels: number): ChangedConfig {
   };
 }
 
-const MOST_SENTINELS = 99;
+const MAX_SENTINELS = 99;
 
 /** N24. Starts `count` more sentinels for the master, and tells the clients to ask them. */
 export function addSentinels(context: Context, count: number, version?: Config['version']): Refusal {
@@ -51,8 +51,8 @@ export function addSentinels(context: Context, count: number, version?: Config['
   const master = context.masterToGrow('sentinel');
   if ('why' in master) return master;
   const before = config.deployment === 'sentinel' ? config.sentinels : 0;
-  if (before + count > MOST_SENTINELS)
-    return { why: 'outOfRange', about: 'sentinels', allowed: `0 to ${MOST_SENTINELS - before}` };
+  if (before + count > MAX_SENTINELS)
+    return { why: 'outOfRange', about: 'sentinels', allowed: `0 to ${MAX_SENTINELS - before}` };
   const change: ChangedConfig = {
     deployment: 'sentinel',
     sentinels: before + count,

@@ -12,11 +12,14 @@ import { clientsIn } from './clients';
 import type { Context } from './context';
 import type { Refusal } from './refusals';
 import { outputLimitOf } from '../server';
-import type { Connected, OutputLimit, ServerProcess, ServerState } from '../server';
+import type { ConnectedClient, OutputLimit, ServerProcess, ServerState } from '../server';
 import { redacted } from '../server/clients/redacted';
 
 /** The server at the other end of a program's connection, and its client there. */
-function endOf({ processes }: RunState, socket: number): { server: ServerState; client?: Connected } | null {
+function endOf(
+  { processes }: RunState,
+  socket: number,
+): { server: ServerState; client?: ConnectedClient } | null {
   const clients = processes.find(({ kind }) => kind === 'sockets')?.state as SocketsState | undefined;
   const found = clients?.sockets.get(socket);
   const target = processes.find(({ name }) => name === found?.to)?.state as ServerProcess | undefined;

@@ -3,7 +3,7 @@
 // already, since a command is carried out at once and its time is added to the reply's. Source: SPEC C82, N7.
 // Boundary: only connections of real programs that were opened with early=no, so that older runs keep their
 // hashes.
-import type { Socket, SocketsState, Unsent } from '../client/sockets';
+import type { Socket, SocketsState, UnsentMessage } from '../client/sockets';
 import { SERVER, expect, lastArrival, setLastArrival } from '../kernel/connections';
 import { DELIVER, FIN } from '../kernel/network';
 import { pathBetween } from '../kernel/paths';
@@ -47,7 +47,12 @@ function takeBack(run: RunState, { connection, unsent }: Socket, from: number): 
   setLastArrival(run.connections, connection, SERVER, last);
 }
 
-function send(run: RunState, { connection }: Socket, message: Unsent['message'], earliest: number): void {
+function send(
+  run: RunState,
+  { connection }: Socket,
+  message: UnsentMessage['message'],
+  earliest: number,
+): void {
   const at = Math.max(earliest, lastArrival(run.connections, connection, SERVER));
   setLastArrival(run.connections, connection, SERVER, at);
   expect(run.connections, connection);

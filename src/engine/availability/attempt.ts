@@ -2,7 +2,7 @@
 // Boundary: reads only. cluster.ts and group.ts say which servers the client would ask.
 import { TROUBLE_PAUSE } from '../client/slotTable';
 import type { ClientState, Link } from '../client/state';
-import { MOST_UNANSWERED } from '../client/workload';
+import { MAX_UNANSWERED_REQUESTS } from '../client/workload';
 import type { NodeState } from '../cluster/cluster';
 import { busConnections } from '../cluster/table';
 import { CLIENT, SERVER, lastArrival, processAt } from '../kernel/connections';
@@ -84,7 +84,7 @@ export function networkCause(caller: Caller, at: number, link: Link | null): Out
  * C30. Whether the server's queue is longer than the client waits, or so long that the client drops requests.
  */
 function isTooSlow({ client, timeout }: Caller, process: ProcessRecord): boolean {
-  const isFull = client?.pool === null && client.exchanges.length >= 0.9 * MOST_UNANSWERED;
+  const isFull = client?.pool === null && client.exchanges.length >= 0.9 * MAX_UNANSWERED_REQUESTS;
   return isFull || queueTime(process, timeout) >= timeout;
 }
 

@@ -13,7 +13,7 @@ import type { NodeState } from '../cluster/cluster';
 /** The shortest wait that counts as an outage, µs. A shorter one is latency. */
 export const LONG_WAIT = 100_000;
 /** The fewest waiting requests that count as a queue, however long each of them takes. */
-const SHORTEST_QUEUE = 8;
+const MIN_QUEUE_LENGTH = 8;
 /** A pool's queue is long from so many requests on. A server that keeps up has a shorter one by chance. */
 const LONG_POOL_QUEUE = 16;
 
@@ -68,7 +68,7 @@ function isOverloaded(
       : queued >= LONG_POOL_QUEUE && length > 0
   )
     return true;
-  const long = Math.max(LONG_WAIT / 2, SHORTEST_QUEUE * serviceTime.command);
+  const long = Math.max(LONG_WAIT / 2, MIN_QUEUE_LENGTH * serviceTime.command);
   const limit = before === 'overloaded' ? long / 4 : long;
   return length * serviceTime.command >= limit && queueTime(process, limit) >= limit;
 }

@@ -22,7 +22,7 @@ export interface History {
   readonly periods: readonly Period[];
 }
 
-const MOST_PERIODS = 20;
+const MAX_PERIODS = 20;
 /** The time within which a returning condition counts as never having ended, µs. */
 const RELAPSE = 1_000_000;
 
@@ -58,7 +58,7 @@ export function nextHistory(history: History | null, change: Change): History {
     (command === 'DEL' && input?.type === 'message' && (input.message as Request).argv[1]) || null;
   const countsAt = condition === 'busy' ? episode.from : now + LONG_WAIT;
   const begun = { condition, command, from: now, countsAt, to: null, recovered: false, deletes };
-  return { immutable: true, periods: [...periods.slice(-MOST_PERIODS), begun] };
+  return { immutable: true, periods: [...periods.slice(-MAX_PERIODS), begun] };
 }
 
 export const pastConditions = (history: History | null | undefined, now: number): PastCondition[] =>

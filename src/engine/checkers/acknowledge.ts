@@ -1,6 +1,6 @@
 // Enters an acknowledged write into the ledger, with one entry for each key that it has changed.
 // Source: SPEC W1, W5. Boundary: ledger.ts settles and forgets the entries.
-import type { Asked } from '../client/sockets';
+import type { SocketCommand } from '../client/sockets';
 import { isWorkloadName } from '../names';
 import { keySlot } from '../server/keyspace/slot';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
@@ -17,21 +17,25 @@ import { senderOf } from './sender';
 import { isDeletion, placeOf, versionOf } from './write';
 import type { Write } from './write';
 import { serverNamed, unixMsIn } from './world';
-import type { Observed, SeenServer } from './world';
+import type { ObservedWorld, SeenServer } from './world';
 
 /** W5. The most pending writes. If there are more, the oldest are settled unseen. */
-const MOST_PENDING = 10_000;
+const MAX_PENDING_WRITES = 10_000;
 
-interface Acknowledged extends Pick<Write, 'by' | 'client' | 'sentAt'> {
+interface AcknowledgedCommand extends Pick<Write, 'by' | 'client' | 'sentAt'> {
   readonly write: WriteAside;
-  readonly asked?: Asked | null;
+  readonly asked?: SocketCommand | null;
 }
 
 /**
  * W1. Records a write whose acknowledgement has reached its client. Returns the write for each of its keys;
  * the first is its row.
  */
-export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Acknowledged): readonly Write[] {
+export function acknowledge(
+  ledger: Ledger,
+  world: ObservedWorld,
+  acknowledged: AcknowledgedCommand,
+): readonly Write[] {
   ledger.acknowledged += 1;
   const writes = changesOf(acknowledged.write).map((change, i): Write => {
     const write = writeOf(ledger, world, acknowledged, change);
@@ -47,7 +51,7 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
   if (changes?.some(movesValue))
     followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });
   for (const write of writes) ledger.pending.push(write);
-  const excess = ledger.pending.length - MOST_PENDING;
+  const excess = ledger.pending.length - MAX_PENDING_WRITES;
   if (excess === 1) settle(ledger, world, ledger.pending.shift() as Write); // cheaper than a splice
   else if (excess > 0) for (const write of ledger.pending.splice(0, excess)) settle(ledger, world, write);
   foldEarlier(ledger.earlier, ledger.histories, world, ledger.rows.foldedRows);
@@ -55,7 +59,7 @@ export function acknowledge(ledger: Ledger, world: Observed, acknowledged: Ackno
 }
 
 /** Whether the server that took `write` had another by then. A replica's own marks do not name its master's history. */
-function hadBefore(ledger: Ledger, world: Observed, write: Write): (other: Write) => boolean {
+function hadBefore(ledger: Ledger, world: ObservedWorld, write: Write): (other: Write) => boolean {
   const server = serverNamed(world, write.by)?.server ?? NOTHING;
   const stream = { replid: server.replid, offset: write.offset, unheard: server.unheard };
   return (other) => {
@@ -96,7 +100,7 @@ function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
   });
 }
 
-function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: Change): Write {
+function writeOf(ledger: Ledger, world: ObservedWorld, given: AcknowledgedCommand, change: Change): Write {
   const { by, client, sentAt } = given;
   const { offset, replid, unheard } = given.write;
   const { db, leaves } = change;
@@ -134,7 +138,7 @@ function writeOf(ledger: Ledger, world: Observed, given: Acknowledged, change: C
  * W5. Whether the master has dropped the key with its slot, and its replicas have not. For them a write that
  * creates it only adds.
  */
-function hasGivenUp(ledger: Ledger, world: Observed, master: SeenServer, write: Write): boolean {
+function hasGivenUp(ledger: Ledger, world: ObservedWorld, master: SeenServer, write: Write): boolean {
   const { server } = master;
   if (!server.erased.some(({ slots, told, deleted }) => !told && !deleted && slots?.includes(write.slot)))
     return false;

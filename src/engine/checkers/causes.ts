@@ -8,17 +8,17 @@ import type { Departure } from './copies';
 import { hasDeleted, holds } from './histories';
 import type { Histories } from './histories';
 import { isServer, mastersIn, serverAt, serversOf } from './world';
-import type { SeenServer, Observed } from './world';
-import type { Why } from './row';
+import type { SeenServer, ObservedWorld } from './world';
+import type { WriteLossReason } from './row';
 import type { Write } from './write';
 
 /** Copies that are gone, and the note that explains how. */
-export interface Gone extends Departure {
+export interface ExplainedDeparture extends Departure {
   readonly note: NoteNumber;
 }
 
 /** What the search for causes needs to remember. */
-export interface Past {
+export interface CauseHistory {
   departures: readonly PastDeparture[];
   /** By server name: the latest note by which it started again or gave up keys, and how many writes were acknowledged by then. */
   readonly upheavals: Map<string, { readonly note: NoteNumber; readonly writes: number }>;
@@ -26,14 +26,14 @@ export interface Past {
   readonly apart: Map<number, { readonly immutable: true; readonly from: number; readonly to: number }>;
 }
 
-interface PastDeparture extends Omit<Gone, 'disk'> {
+interface PastDeparture extends Omit<ExplainedDeparture, 'disk'> {
   readonly immutable: true;
 }
 
-const MOST_DEPARTURES = 50;
+const MAX_DEPARTURES = 50;
 const SECOND = 1_000_000;
 
-export function rememberDeparture(past: Past, { index, way, note, had }: Gone): void {
+export function rememberDeparture(past: CauseHistory, { index, way, note, had }: ExplainedDeparture): void {
   const latest = {
     immutable: true,
     index,
@@ -47,12 +47,12 @@ export function rememberDeparture(past: Past, { index, way, note, had }: Gone): 
       local,
     })),
   } as const;
-  past.departures = [...past.departures, latest].slice(-MOST_DEPARTURES);
+  past.departures = [...past.departures, latest].slice(-MAX_DEPARTURES);
 }
 
 /** W4. The notes by which copies of the write went, and how the server began whose data replaced the last copy. */
 export function causesOf(
-  { departures, upheavals }: Past,
+  { departures, upheavals }: CauseHistory,
   histories: Histories,
   write: Write,
   { gone, source }: Circumstances,
@@ -69,7 +69,7 @@ export function causesOf(
  * Records which masters are cut off from most other processes. It is called once a second while something is
  * cut, and looks at masters with acknowledged writes that some replica may lack.
  */
-export function watchSides({ apart }: Past, world: Observed, pending: readonly Write[]): void {
+export function watchSides({ apart }: CauseHistory, world: ObservedWorld, pending: readonly Write[]): void {
   if (isWhole(world.paths)) return;
   const masters = new Set(pending.map(({ by }) => by));
   const others = world.processes.flatMap(({ kind }, index) =>
@@ -92,7 +92,7 @@ export function watchSides({ apart }: Past, world: Observed, pending: readonly W
 
 /** Facts about a departure that are the same for all of its writes. */
 export interface Circumstances {
-  readonly gone: Gone;
+  readonly gone: ExplainedDeparture;
   readonly at: SeenServer;
   /** The server that it copies, by the configured address. */
   readonly source: SeenServer | null;
@@ -103,7 +103,7 @@ export interface Circumstances {
   readonly servers: readonly SeenServer[];
 }
 
-export function circumstancesOf(world: Observed, gone: Gone): Circumstances | null {
+export function circumstancesOf(world: ObservedWorld, gone: ExplainedDeparture): Circumstances | null {
   const at = serverAt(world, gone.index);
   if (!at) return null;
   const servers = serversOf(world);
@@ -121,11 +121,11 @@ export function circumstancesOf(world: Observed, gone: Gone): Circumstances | nu
 
 /** W4. Returns the reason why a write is lost. */
 export function whyLost(
-  { apart, departures }: Past,
+  { apart, departures }: CauseHistory,
   histories: Histories,
   { gone, at, source, hadCompany, others, servers }: Circumstances,
   write: Write,
-): Why {
+): WriteLossReason {
   const side = apart.get(at.index);
   const wasApart = write.by === at.name && side !== undefined && side.from <= write.at && write.at <= side.to;
   if (wasApart && (gone.way === 'ended' || gone.way === 'copied')) return 'minority';

@@ -6,13 +6,13 @@ import { masterOf } from '../cluster/table';
 import { replicaLink } from '../server';
 import { unwatched } from './watchers';
 import { mastersIn, nodesOf, serversOf } from './world';
-import type { SeenNode, SeenServer, Observed } from './world';
+import type { SeenNode, SeenServer, ObservedWorld } from './world';
 
 /**
  * P5. Returns true if the world has converged, or else the first thing that is missing, in words. Frozen and
  * dead nodes do not count.
  */
-export function converged(world: Observed): true | string {
+export function converged(world: ObservedWorld): true | string {
   const servers = serversOf(world).filter(({ cluster }) => cluster === null);
   if (servers.length > 0) return servedTogether(servers) ?? unwatched(world) ?? true;
   const running = nodesOf(world).filter((seen) => seen.status === 'up' && !isAlone(seen));
@@ -94,7 +94,9 @@ function unlinked({ name, node }: SeenNode, byId: ReadonlyMap<number, SeenNode>)
 }
 
 /** S6. Nodes that copy a replica, and the id of that replica's master. Perhaps only a person's command can end that. */
-export function subReplicas(world: Observed & { readonly texts: readonly string[] }): [string, string][] {
+export function subReplicas(
+  world: ObservedWorld & { readonly texts: readonly string[] },
+): [string, string][] {
   return nodesOf(world).flatMap(({ name, status, node: { cluster } }) => {
     const master = myMaster(cluster);
     const grandmaster = master === NOBODY ? NOBODY : masterOf(cluster.table, master);

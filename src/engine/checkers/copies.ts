@@ -6,12 +6,12 @@ import type { AppendOnlyFile, Disk, Extent, RdbFile } from '../server/persistenc
 import type { ServerState } from '../server/state';
 import { readsFormat } from '../versions';
 import { holds, includes, learnHistory, reaches } from './histories';
-import type { Histories, Written } from './histories';
+import type { Histories, WriteMark } from './histories';
 import { serversOf } from './world';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 
 /** A server as it was last seen: enough to notice that copies are gone, and to say which. */
-interface Seen extends Extent {
+interface CopySighting extends Extent {
   readonly runId: string;
   offset: number;
   unheard: number;
@@ -26,7 +26,7 @@ interface Seen extends Extent {
 }
 
 /** Each server as it was last seen, by process index. */
-export type Sightings = (Seen | null)[];
+export type Sightings = (CopySighting | null)[];
 
 /**
  * How copies went: the process ended, the disk was emptied, a full copy replaced them, slots were given up, a reset,
@@ -75,7 +75,7 @@ export function memoryOf(server: ServerState): Extent | null {
 }
 
 /** Whether a server has that write: in memory or, if its process has ended, on its disk. */
-export function contains(histories: Histories, server: ServerState, write: Written): boolean {
+export function contains(histories: Histories, server: ServerState, write: WriteMark): boolean {
   const extent = memoryOf(server) ?? filesOf(server)[0];
   return extent !== undefined && holds(histories, extent, write);
 }
@@ -158,7 +158,7 @@ export function sight(
   return before === null ? null : departure(histories, { index, before, server });
 }
 
-const isAsBefore = (before: Seen, server: ServerState): boolean => {
+const isAsBefore = (before: CopySighting, server: ServerState): boolean => {
   const { persistence } = server;
   return (
     before.replid === server.replid &&
@@ -174,7 +174,7 @@ const isAsBefore = (before: Seen, server: ServerState): boolean => {
 
 interface Change {
   readonly index: number;
-  readonly before: Seen;
+  readonly before: CopySighting;
   readonly server: ServerState;
 }
 
@@ -205,7 +205,7 @@ function departure(histories: Histories, { index, before, server }: Change): Dep
   };
 }
 
-function wayOf(before: Seen, server: ServerState): Way {
+function wayOf(before: CopySighting, server: ServerState): Way {
   if (server.runId === '') return before.runId === '' ? 'disk' : 'ended';
   if (before.runId === '') return 'disk';
   if (server.persistence.loading?.source === 'master' || server.master?.hasLostOffset) return 'copied';
@@ -218,7 +218,7 @@ function wayOf(before: Seen, server: ServerState): Way {
 }
 
 /** The copies of all servers, and the files that are being written. */
-export const storesToComeIn = (world: Observed): readonly Store[] =>
+export const storesToComeIn = (world: ObservedWorld): readonly Store[] =>
   serversOf(world).flatMap(({ server }) => {
     const saving = server.persistence.child?.file;
     return [...storesOf(server), ...(saving ? [{ extent: saving.aside, dataset: saving.dataset }] : [])];

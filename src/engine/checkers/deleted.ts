@@ -8,9 +8,9 @@ import { wasEvicted } from './evicted';
 import { areRelated, wasGoneFromSlot } from './histories';
 import type { Ledger } from './ledger';
 import { hasKey, undoneIn } from './undone';
-import type { IsUndone } from './undone';
+import type { UndoneRemovalTest } from './undone';
 import { ownersIn, serversOf, unixMsIn } from './world';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 import { isDeletion, placeOf, rankOf } from './write';
 import type { Write } from './write';
 
@@ -20,14 +20,18 @@ import type { Write } from './write';
  */
 export type Memories = (Dataset | undefined)[];
 
-interface Given {
+interface DeletionContext {
   readonly taken: readonly Write[];
   readonly circumstances: Circumstances;
   readonly memories: Memories;
   readonly isKept: (write: Write) => boolean;
 }
 
-export function wasDeleted(ledger: Ledger, world: Observed, given: Given): (write: Write) => boolean {
+export function wasDeleted(
+  ledger: Ledger,
+  world: ObservedWorld,
+  given: DeletionContext,
+): (write: Write) => boolean {
   const { taken, circumstances } = given;
   const replacedBy = new Map(
     taken
@@ -54,7 +58,7 @@ const wasEvictedFromSlot = ({ gone, at }: Circumstances, write: Write): boolean 
   gone.way === 'slots' && wasGoneFromSlot(at.server, write);
 
 /** The data that are gone. Empty if their keys went one by one, with their slots or by command. */
-function dataOf({ circumstances: { gone, at }, memories }: Given): readonly Dataset[] {
+function dataOf({ circumstances: { gone, at }, memories }: DeletionContext): readonly Dataset[] {
   const { disk, index, way, unread } = gone;
   if (way === 'slots' || (way === 'deleted' && memories[index] === at.server.dataset)) return [];
   const found =
@@ -68,7 +72,7 @@ function dataOf({ circumstances: { gone, at }, memories }: Given): readonly Data
  * Returns a test of whether a removal is undone by a remaining copy. The older value may be in any memory or
  * on any disk, unless it is a leftover in another shard.
  */
-function undoing(ledger: Ledger, world: Observed, isKept: Given['isKept']): IsUndone {
+function undoing(ledger: Ledger, world: ObservedWorld, isKept: DeletionContext['isKept']): UndoneRemovalTest {
   const owners = ownersIn(world);
   const servers = new Map(
     serversOf(world).flatMap((seen) => storesOf(seen.server).map((store) => [store, seen] as const)),

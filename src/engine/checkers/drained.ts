@@ -5,11 +5,11 @@ import { storesToComeIn } from './copies';
 import type { Store } from './copies';
 import { holds, reaches } from './histories';
 import type { Histories } from './histories';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 import { placeOf } from './write';
 import type { Write } from './write';
 
-export interface Drained {
+export interface DrainedCollection {
   readonly immutable: true;
   /** The write that took the last element. */
   readonly last: Write;
@@ -17,18 +17,18 @@ export interface Drained {
   readonly before: readonly Write[];
 }
 
-interface Remembering {
+interface DrainedLedger {
   /**
    * The emptied collections by database and key, oldest first. Each copy may have another collection under
    * one key.
    */
-  readonly drained: Map<string, readonly Drained[]>;
+  readonly drained: Map<string, readonly DrainedCollection[]>;
   readonly histories: Histories;
 }
 
-export const allDrained = ({ drained }: Remembering): Drained[] => [...drained.values()].flat();
+export const allDrained = ({ drained }: DrainedLedger): DrainedCollection[] => [...drained.values()].flat();
 
-function store({ drained }: Remembering, place: string, all: readonly Drained[]): void {
+function store({ drained }: DrainedLedger, place: string, all: readonly DrainedCollection[]): void {
   if (all.length > 0) drained.set(place, all);
   else drained.delete(place);
 }
@@ -37,36 +37,40 @@ function store({ drained }: Remembering, place: string, all: readonly Drained[])
  * Returns the emptied collections that some copy still has, or has gone on with. Of several in one history, a
  * copy can have only the oldest.
  */
-function inOlderCopies(histories: Histories, stores: readonly Store[], all: readonly Drained[]): Drained[] {
-  const mayHave = ({ extent, dataset }: Store, { last, before: [first] }: Drained): boolean =>
+function inOlderCopies(
+  histories: Histories,
+  stores: readonly Store[],
+  all: readonly DrainedCollection[],
+): DrainedCollection[] {
+  const mayHave = ({ extent, dataset }: Store, { last, before: [first] }: DrainedCollection): boolean =>
     !holds(histories, extent, last) &&
     (first && !first.adds
       ? holds(histories, extent, first)
       : findEntry(databaseAt(dataset, last.db), last.key) !== null);
-  const has = (copy: Store, each: Drained): boolean =>
+  const has = (copy: Store, each: DrainedCollection): boolean =>
     each === all.find((other) => reaches(histories, each.last, other.last) && mayHave(copy, other));
   return all.filter((each) => stores.some((copy) => has(copy, each)));
 }
 
-export function rememberDrained(ledger: Remembering, world: Observed, next: Drained): void {
+export function rememberDrained(ledger: DrainedLedger, world: ObservedWorld, next: DrainedCollection): void {
   const place = placeOf(next.last);
   const all = [...(ledger.drained.get(place) ?? []), next];
   store(ledger, place, inOlderCopies(ledger.histories, storesToComeIn(world), all));
 }
 
 /** Forgets the emptied collections that no older copy can bring back. */
-export function pruneDrained(ledger: Remembering, stores: readonly Store[]): void {
+export function pruneDrained(ledger: DrainedLedger, stores: readonly Store[]): void {
   for (const [place, all] of ledger.drained)
     store(ledger, place, inOlderCopies(ledger.histories, stores, all));
 }
 
-export function forgetDrained(ledger: Remembering, last: Write): void {
+export function forgetDrained(ledger: DrainedLedger, last: Write): void {
   const place = placeOf(last);
   store(ledger, place, ledger.drained.get(place)?.filter((each) => each.last.number !== last.number) ?? []);
 }
 
 /** The writes that count together with this one, if it is undone. Null unless it has emptied a collection that is remembered. */
-export function writesBefore({ drained }: Remembering, write: Write): readonly Write[] | null {
+export function writesBefore({ drained }: DrainedLedger, write: Write): readonly Write[] | null {
   const all = write.empties && drained.get(placeOf(write));
   return all?.find(({ last }) => last.number === write.number)?.before ?? null;
 }

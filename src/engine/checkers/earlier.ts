@@ -5,22 +5,22 @@ import { allFilesOf, extentsOf } from './copies';
 import { holds } from './histories';
 import type { Histories } from './histories';
 import { serversOf } from './world';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 import { placeOf } from './write';
 import type { Write } from './write';
 
-export interface Earlier {
+export interface EarlierWrites {
   /** The writes by database and key, in the order of acknowledgement. */
   readonly writes: Map<string, Write[]>;
   /** How many have been added since they were last folded. */
   added: number;
 }
 
-export const createEarlier = (): Earlier => ({ writes: new Map(), added: 0 });
+export const createEarlier = (): EarlierWrites => ({ writes: new Map(), added: 0 });
 
-export const allEarlier = ({ writes }: Earlier): Write[] => [...writes.values()].flat();
+export const allEarlier = ({ writes }: EarlierWrites): Write[] => [...writes.values()].flat();
 
-export function addEarlier(earlier: Earlier, write: Write): void {
+export function addEarlier(earlier: EarlierWrites, write: Write): void {
   const place = placeOf(write);
   const writes = earlier.writes.get(place) ?? [];
   writes.splice(positionOf(writes, write.number), 0, write);
@@ -28,14 +28,18 @@ export function addEarlier(earlier: Earlier, write: Write): void {
   earlier.added += 1;
 }
 
-export function dropEarlier({ writes }: Earlier, place: string, isOver: (write: Write) => boolean): void {
+export function dropEarlier(
+  { writes }: EarlierWrites,
+  place: string,
+  isOver: (write: Write) => boolean,
+): void {
   const left = writes.get(place)?.filter((write) => !isOver(write));
   if (left?.length) writes.set(place, left);
   else if (left) writes.delete(place);
 }
 
 /** Returns the earlier write that belongs to that row, if there is one. */
-export function findEarlier(earlier: Earlier, row: Write): Write | undefined {
+export function findEarlier(earlier: EarlierWrites, row: Write): Write | undefined {
   const writes = earlier.writes.get(placeOf(row));
   const found = writes?.[positionOf(writes, row.number)];
   return found?.number === row.number ? found : undefined;
@@ -60,7 +64,12 @@ const FOLD_AFTER = 10_000;
  * W5. Merges neighbouring writes that the same copies hold into one write with a count, up to the number
  * `upTo`.
  */
-export function foldEarlier(earlier: Earlier, histories: Histories, world: Observed, upTo: number): void {
+export function foldEarlier(
+  earlier: EarlierWrites,
+  histories: Histories,
+  world: ObservedWorld,
+  upTo: number,
+): void {
   if (earlier.added < Math.max(FOLD_AFTER, earlier.writes.size)) return;
   earlier.added = 0;
   const extents = everyExtentIn(world);
@@ -84,7 +93,7 @@ const countOf = ({ folded = 0, isFurther }: Write): number => folded + (isFurthe
  * Returns the extent of every copy, including files that are being written, and what a loss of power would
  * leave.
  */
-const everyExtentIn = (world: Observed): readonly Extent[] =>
+const everyExtentIn = (world: ObservedWorld): readonly Extent[] =>
   serversOf(world).flatMap(({ server }) => {
     const { aof, child } = server.persistence;
     const coming = [child?.file, aof.synced].flatMap((file) => file?.aside ?? []);

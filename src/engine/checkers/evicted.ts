@@ -5,10 +5,10 @@ import type { Dataset } from '../server/keyspace/dataset';
 import type { Extent } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
 import { holds, reaches } from './histories';
-import type { Histories, Written } from './histories';
+import type { Histories, WriteMark } from './histories';
 import { placeOf } from './write';
 
-export interface Evicted {
+export interface EvictionRecord {
   readonly immutable: true;
   /** The server's name, the instant in µs, and what it had then. */
   readonly by: string;
@@ -16,24 +16,29 @@ export interface Evicted {
   readonly had: Extent;
 }
 
-interface Remembering {
+interface EvictionLedger {
   /** By database and key: its last eviction. */
-  readonly evicted: Map<string, Evicted>;
+  readonly evicted: Map<string, EvictionRecord>;
   readonly histories: Histories;
 }
 
 /** Records the keys that a server has evicted in the input that it has just handled. */
-export function learnEvictions({ evicted }: Remembering, by: string, server: ServerState, now: number): void {
+export function learnEvictions(
+  { evicted }: EvictionLedger,
+  by: string,
+  server: ServerState,
+  now: number,
+): void {
   for (const { at, mark, keys } of server.evictions ?? []) {
     if (at < now) continue;
     const had = { ...mark, erased: server.erased, local: server.local };
-    const record: Evicted = { immutable: true, by, at, had };
+    const record: EvictionRecord = { immutable: true, by, at, had };
     for (const each of keys) evicted.set(placeOf(each), record);
   }
 }
 
 /** Whether a master that had this write has evicted its key. */
-export function wasEvicted({ evicted, histories }: Remembering, write: Written): boolean {
+export function wasEvicted({ evicted, histories }: EvictionLedger, write: WriteMark): boolean {
   const last = evicted.size > 0 && evicted.get(placeOf({ db: write.db ?? 0, key: write.key ?? '' }));
   return !!last && holds(histories, last.had, write);
 }
@@ -44,7 +49,7 @@ export function wasEvicted({ evicted, histories }: Remembering, write: Written):
  * through it.
  */
 export function forgetEvictionsIn(
-  { evicted, histories }: Remembering,
+  { evicted, histories }: EvictionLedger,
   dataset: Dataset,
   copies: readonly Extent[],
 ): void {

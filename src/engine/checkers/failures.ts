@@ -2,10 +2,10 @@
 // Source: SPEC W10 (ours). Boundary: does not check whether such a write was carried out all the same.
 import type { FailedWrite } from '../client/state';
 import type { LedgerRow } from './row';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 
 /** W10. How many failures are remembered, and how many make a block. */
-export const MOST_FAILURES = 5000;
+export const MAX_REMEMBERED_FAILURES = 5000;
 const BLOCK = 250;
 
 interface Failure extends FailedWrite {
@@ -31,8 +31,8 @@ export const createFailures = (): Failures => ({ blocks: [], open: [], count: 0 
 /** W10. Records a client's failed writes, and drops the oldest block if there are too many. */
 export function addFailures(
   failures: Failures,
-  { now }: Pick<Observed, 'now'>,
-  { alias, name }: Observed['processes'][number],
+  { now }: Pick<ObservedWorld, 'now'>,
+  { alias, name }: ObservedWorld['processes'][number],
   failed: readonly FailedWrite[],
 ): void {
   for (const write of failed) {
@@ -41,7 +41,7 @@ export function addFailures(
     if (failures.open.length < BLOCK) continue;
     failures.blocks.push({ immutable: true, failures: failures.open });
     failures.open = [];
-    if (failures.blocks.length * BLOCK > MOST_FAILURES) failures.blocks.shift();
+    if (failures.blocks.length * BLOCK > MAX_REMEMBERED_FAILURES) failures.blocks.shift();
   }
 }
 

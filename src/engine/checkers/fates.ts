@@ -9,7 +9,7 @@ import { extentsOf } from './copies';
 import { reaches } from './histories';
 import type { Histories } from './histories';
 import { mastersIn, nodesOf, ownersIn, serversOf } from './world';
-import type { SeenServer, Observed } from './world';
+import type { SeenServer, ObservedWorld } from './world';
 
 /** What decides whether a master keeps its place. */
 interface Succession {
@@ -20,7 +20,7 @@ interface Succession {
 }
 
 /** W11. The servers that will keep their data. */
-export function lasting(world: Observed, histories: Histories): readonly SeenServer[] {
+export function lasting(world: ObservedWorld, histories: Histories): readonly SeenServer[] {
   const servers = serversOf(world);
   const masterOf = mastersIn(servers);
   const sourceOf = ({ server, ...seen }: SeenServer): SeenServer | null => {
@@ -42,10 +42,10 @@ export function lasting(world: Observed, histories: Histories): readonly SeenSer
     // A cut only postpones the copy. A source that does not run may still be replaced by one that has the data.
     return (source.status !== 'up' || goesOn(histories, seen, source)) && stays(source, steps - 1);
   };
-  return servers.filter((seen) => stays(seen, LONGEST_CHAIN));
+  return servers.filter((seen) => stays(seen, MAX_CHAIN_LENGTH));
 }
 
-const LONGEST_CHAIN = 10;
+const MAX_CHAIN_LENGTH = 10;
 
 const isMaster = ({ cluster, server }: SeenServer): boolean =>
   cluster === null ? server.master === null : iAmMaster(cluster);
@@ -61,7 +61,11 @@ function goesOn(histories: Histories, { server }: SeenServer, source: SeenServer
   return had === undefined || (has !== undefined && reaches(histories, has, had));
 }
 
-const canTalk = ({ paths }: Observed, { index }: { readonly index: number }, other: SeenServer): boolean =>
+const canTalk = (
+  { paths }: ObservedWorld,
+  { index }: { readonly index: number },
+  other: SeenServer,
+): boolean =>
   index === other.index ||
   (other.status === 'up' && !isCut(paths, index, other.index) && !isCut(paths, other.index, index));
 
@@ -69,7 +73,7 @@ const canTalk = ({ paths }: Observed, { index }: { readonly index: number }, oth
  * F3, E1. Returns a cluster's rules of succession: a majority of masters replaces a master that it cannot
  * reach.
  */
-function amongNodes(world: Observed): Succession {
+function amongNodes(world: ObservedWorld): Succession {
   const nodes = nodesOf(world);
   const voters = nodes.filter(({ cluster: { table, id } }) => isVoter(table, id));
   // Once the whole cluster has stopped, what its nodes knew decides, since they start with that again.

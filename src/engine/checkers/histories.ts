@@ -88,10 +88,10 @@ export function areRelated(histories: Histories, one: Mark, other: Mark): boolea
 }
 
 /** The mark of a write in a history, and its key where that matters. */
-export type Written = Mark & Partial<Pick<Write, 'slot' | 'db' | 'key' | 'leaves'>>;
+export type WriteMark = Mark & Partial<Pick<Write, 'slot' | 'db' | 'key' | 'leaves'>>;
 
 /** W2. Whether a data set contains that write. */
-export function holds(histories: Histories, extent: Extent, write: Written): boolean {
+export function holds(histories: Histories, extent: Extent, write: WriteMark): boolean {
   if (holdsAt(histories, extent, write)) return true;
   return (
     histories.handovers.length > 0 &&
@@ -103,13 +103,13 @@ export function holds(histories: Histories, extent: Extent, write: Written): boo
 export const hasHad = (
   histories: Histories,
   { replid, offset, unheard, local }: Extent,
-  write: Written,
+  write: WriteMark,
 ): boolean => holds(histories, { replid, offset, unheard, local, erased: [] }, write);
 
 /** W14. Where the write is in the history of each target that has taken over its slot with it. */
-function laterPlaces(histories: Histories, write: Written): readonly Written[] {
+function laterPlaces(histories: Histories, write: WriteMark): readonly WriteMark[] {
   const { slot, key = '' } = write;
-  const places: Written[] = [];
+  const places: WriteMark[] = [];
   if (slot === undefined || write.leaves === 'noKeys') return places;
   for (const { slots, arrivals } of histories.handovers) {
     if (!contains(slots, slot)) continue;
@@ -122,7 +122,7 @@ function laterPlaces(histories: Histories, write: Written): readonly Written[] {
   return places;
 }
 
-function holdsAt(histories: Histories, extent: Extent, write: Written): boolean {
+function holdsAt(histories: Histories, extent: Extent, write: WriteMark): boolean {
   if (!includes(histories, extent, write)) return false;
   if (extent.erased.length === 0) return true;
   return !extent.erased.some(
@@ -131,11 +131,11 @@ function holdsAt(histories: Histories, extent: Extent, write: Written): boolean 
 }
 
 /** W2. Whether the write had reached a replica, and a client has deleted it there. */
-export const hasDeleted = (histories: Histories, { erased }: Extent, write: Written): boolean =>
+export const hasDeleted = (histories: Histories, { erased }: Extent, write: WriteMark): boolean =>
   erased.some((each) => each.deleted && concerns(each, write) && reaches(histories, each.upTo, write));
 
 /** Whether an erasure has removed this write. A deletion is still there when further keys have gone. */
-function concerns({ slots, deleted }: Erasure, write: Written): boolean {
+function concerns({ slots, deleted }: Erasure, write: WriteMark): boolean {
   if (slots === null) return true;
   if (write.slot === undefined || isDeletion(write)) return false;
   if (!deleted) return slots.includes(write.slot);
@@ -146,5 +146,5 @@ function concerns({ slots, deleted }: Erasure, write: Written): boolean {
  * K26. Whether the server had evicted or deleted the key when it last gave up the key's slot. Known only of
  * servers that evict.
  */
-export const wasGoneFromSlot = ({ erased }: Pick<Extent, 'erased'>, { slot, key = '' }: Written): boolean =>
+export const wasGoneFromSlot = ({ erased }: Pick<Extent, 'erased'>, { slot, key = '' }: WriteMark): boolean =>
   erased.findLast(({ slots }) => slots?.includes(slot ?? -1))?.held?.has(key) === false;

@@ -1,7 +1,7 @@
 // What sees every node at once: the ledger of acknowledged writes, and the promises that every run keeps.
 // The run calls three hooks: `onNote` for every note when it is made, `afterInput` when a handler has returned, `afterAction`
 // when an action has been carried out. Promises are checked only if the caller hands them in. Their data are in the run's state.
-import type { Asked, SocketsState } from '../client/sockets';
+import type { SocketCommand, SocketsState } from '../client/sockets';
 import type { ClientState } from '../client/state';
 import { traitsOf } from '../versions';
 import { learnEvictions } from './evicted';
@@ -26,10 +26,10 @@ import { reviewRisk } from './risk';
 import { forgetFinal } from './undone';
 import { forgetVanished } from './vanished';
 import type { SentinelNote } from './watchers';
-import type { Say, Observed } from './world';
+import type { NoteEmitter, ObservedWorld } from './world';
 
 export { memoriesIn };
-export type { Memories, PromiseChecks, Say, Violation, Observed };
+export type { Memories, PromiseChecks, NoteEmitter, Violation, ObservedWorld };
 
 /** A note about a decision. It is judged when the handler that made it has returned and all states are complete. */
 interface Turn {
@@ -74,8 +74,8 @@ export interface CheckerState {
 
 /** What the hooks read, and how they make notes. `checks` is null if the promises are not checked. */
 export interface Watch {
-  readonly world: Observed;
-  readonly say: Say;
+  readonly world: ObservedWorld;
+  readonly say: NoteEmitter;
   readonly checks: PromiseChecks | null;
   readonly memories: Memories;
 }
@@ -216,7 +216,7 @@ export function afterInput(state: CheckerState, watch: Watch, index: number, inp
   if (world.now >= state.sweepAt) sweep(state, watch);
 }
 
-function lookForRecovered(state: CheckerState, world: Observed): void {
+function lookForRecovered(state: CheckerState, world: ObservedWorld): void {
   const { ledger } = state;
   state.recoveryAt = Infinity;
   if (ledger.recoveries.missing.size > 0) recoverWrites(ledger, world);
@@ -226,7 +226,7 @@ function lookForRecovered(state: CheckerState, world: Observed): void {
 const isTakeover = ({ type }: Turn): boolean => type === 'slotsTakenOver';
 
 /** W14. Records the atomic slot migration that this node has just completed. */
-function learnHandover({ histories }: Ledger, world: Observed, index: number): void {
+function learnHandover({ histories }: Ledger, world: ObservedWorld, index: number): void {
   const handover = serverAt(world, index)?.cluster?.migrations?.handover;
   if (handover) histories.handovers.push(handover);
 }
@@ -259,11 +259,11 @@ function sweep(state: CheckerState, { world, say, checks }: Watch): void {
 }
 
 /** The input that the notes came from, and when the command that it answers was sent. */
-interface Handled {
+interface HandledInput {
   readonly input: Input | null;
   readonly sentAt: number | null;
   /** That command, if a real program has sent it. */
-  readonly asked: Asked | null;
+  readonly asked: SocketCommand | null;
 }
 
 function judgeTurns(state: CheckerState, watch: Watch, input: Input | null, index: number): void {
@@ -279,7 +279,7 @@ function judge(
   { ledger, promises, strangers }: CheckerState,
   watch: Watch,
   turn: Turn,
-  { input, sentAt, asked }: Handled,
+  { input, sentAt, asked }: HandledInput,
 ): void {
   const { world, say, checks } = watch;
   const { process } = turn;
@@ -329,7 +329,7 @@ function judgeAcknowledgement(
   { ledger, promises }: Pick<CheckerState, 'ledger' | 'promises'>,
   { world, say, checks }: Watch,
   { by, process }: Turn,
-  { input, sentAt, asked }: Handled,
+  { input, sentAt, asked }: HandledInput,
 ): void {
   if (input?.type !== 'message' || input.message.kind !== 'reply') return;
   const { write } = (input.message as ReplyMessage).aside;
@@ -354,10 +354,10 @@ const isClient = (kind: string): boolean => kind === 'workload' || kind === 'cli
  */
 function judgeMigration(
   ledger: Ledger,
-  world: Observed,
+  world: ObservedWorld,
   { by, process }: Turn,
   input: Input | null,
-  say: Say,
+  say: NoteEmitter,
 ): void {
   if (input?.type !== 'message' || input.message.kind !== 'reply') return;
   const { write } = (input.message as ReplyMessage).aside;

@@ -3,16 +3,16 @@ import { describe, expect, test } from 'vitest';
 import { create } from '..';
 import { keySlot } from '../server/keyspace/slot';
 import { watched } from './testdata/watched';
-import type { Watched } from './testdata/watched';
+import type { CheckedRun } from './testdata/watched';
 import { placeOf } from './write';
 
 /** keySlot('a') = 15495, 'b' = 3300, 'foo' = 12182, 'user:7' = 2780: n1 owns 0-5460. */
-const set = (run: Watched, key: string, value = 'x', id = 'c1'): void =>
+const set = (run: CheckedRun, key: string, value = 'x', id = 'c1'): void =>
   run.act({ type: 'command', id, argv: ['SET', key, value] });
 
-const losses = (run: Watched) =>
+const losses = (run: CheckedRun) =>
   run.said('writeLost').map(({ process, by, key, why }) => ({ process, by, key, why }));
-const at = (run: Watched): number => run.run.now / 1_000_000;
+const at = (run: CheckedRun): number => run.run.now / 1_000_000;
 
 describe('a write that every replica has', () => {
   test('[W1] is counted, survives a failover and is then no longer watched', () => {
@@ -61,7 +61,7 @@ describe('[W5] what is remembered', () => {
 
 describe('[W6] a write whose key has moved to another node', () => {
   /** Slot 2780 moves from n1 to n2. With `slow`, n2's stream to its replica n5 is slow from then on. */
-  function handedOver(slow: boolean): Watched {
+  function handedOver(slow: boolean): CheckedRun {
     const run = watched(create, {}, 2);
     const order = (id: string, ...argv: string[]): void => {
       run.act({ type: 'command', id, argv });

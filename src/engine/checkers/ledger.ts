@@ -6,26 +6,26 @@ import { isLocalMark } from '../server/replication/localWrites';
 import { extentsOf, memoryOf } from './copies';
 import type { Sightings } from './copies';
 import { rememberDrained } from './drained';
-import type { Drained } from './drained';
+import type { DrainedCollection } from './drained';
 import { addEarlier, allEarlier, createEarlier, dropEarlier } from './earlier';
-import type { Earlier } from './earlier';
-import type { Evicted } from './evicted';
+import type { EarlierWrites } from './earlier';
+import type { EvictionRecord } from './evicted';
 import { createFailures } from './failures';
 import type { Failures } from './failures';
 import { createHistories, holds } from './histories';
 import type { Histories } from './histories';
-import type { Past } from './causes';
+import type { CauseHistory } from './causes';
 import { noPreloaded } from './preloaded';
-import type { Preloaded } from './preloaded';
+import type { InitialKeysState } from './preloaded';
 import { createRecoveries } from './missingWrites';
 import type { Recoveries } from './missingWrites';
 import { createRows } from './rows';
-import type { Why } from './row';
+import type { WriteLossReason } from './row';
 import type { Rows } from './rows';
 import { byPlace, isDeletion, overwrites, placeOf, rankOf, replaces } from './write';
 import type { LostWrite, Write } from './write';
 import { mastersIn, ownersIn, serversOf } from './world';
-import type { Observed, SeenServer } from './world';
+import type { ObservedWorld, SeenServer } from './world';
 
 export interface Ledger {
   acknowledged: number;
@@ -35,8 +35,8 @@ export interface Ledger {
   readonly recoveries: Recoveries;
   /** Acknowledged writes that swapped databases, or deleted keys other than those written by hand. What they deleted is not lost (W3). */
   deleted: number;
-  readonly lostBy: Record<Why, number>;
-  preloaded: Preloaded;
+  readonly lostBy: Record<WriteLossReason, number>;
+  preloaded: InitialKeysState;
   /** W13. Lost writes by the server that had the last copy, and when the last one was lost, µs. */
   readonly lostOn: Map<string, number>;
   lastLossAt: number;
@@ -46,7 +46,7 @@ export interface Ledger {
   readonly failures: Failures;
   readonly histories: Histories;
   readonly sightings: Sightings;
-  readonly past: Past;
+  readonly past: CauseHistory;
   /** Writes that some replica may not have yet, in the order of acknowledgement. */
   pending: Write[];
   /** By database and key: settled deletions, which an older copy may still undo. */
@@ -59,17 +59,17 @@ export interface Ledger {
   isShaken: boolean;
   /** By database and key: the last write that every server concerned has. */
   readonly last: Map<string, Write>;
-  readonly earlier: Earlier;
+  readonly earlier: EarlierWrites;
   /** By database and key: emptied collections that an older copy still has. */
-  readonly drained: Map<string, readonly Drained[]>;
-  readonly evicted: Map<string, Evicted>;
+  readonly drained: Map<string, readonly DrainedCollection[]>;
+  readonly evicted: Map<string, EvictionRecord>;
   /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
-  readonly handed: Map<string, Handed>;
+  readonly handed: Map<string, HandoverMark>;
   /** By number: writes that no server has, but that are still under way, and the note to make if they do not arrive. */
   readonly adrift: Map<number, LostWrite>;
 }
 
-export type Handed = Mark & Pick<Write, 'db' | 'key' | 'at'>;
+export type HandoverMark = Mark & Pick<Write, 'db' | 'key' | 'at'>;
 
 export const createLedger = (): Ledger => ({
   acknowledged: 0,
@@ -148,7 +148,7 @@ function supersedes(ledger: Ledger, later: Write, write: Write): boolean {
 }
 
 /** W5. Records a write that every server concerned has, and forgets the writes that it supersedes. */
-export function settle(ledger: Ledger, world: Observed, write: Write): void {
+export function settle(ledger: Ledger, world: ObservedWorld, write: Write): void {
   const { last, deletions, earlier } = ledger;
   const place = placeOf(write);
   const settled = settledAt(ledger, place);
@@ -230,7 +230,7 @@ export function watchAgain(ledger: Ledger, place: string, writes: readonly Write
 }
 
 /** W5. Settles pending writes that every server concerned has. */
-export function forgetSafe(ledger: Ledger, world: Observed): void {
+export function forgetSafe(ledger: Ledger, world: ObservedWorld): void {
   if (ledger.pending.length === 0) return;
   const isSafe = safety(ledger, world);
   const isOverwritten = overwriting(ledger, world);
@@ -245,7 +245,7 @@ export function forgetSafe(ledger: Ledger, world: Observed): void {
  * W3. Returns a test of whether a settled write has replaced a write wherever it is stored: a master's write
  * has followed a replica's own.
  */
-function overwriting(ledger: Ledger, world: Observed): (write: Write) => boolean {
+function overwriting(ledger: Ledger, world: ObservedWorld): (write: Write) => boolean {
   let extents: readonly Extent[] | undefined;
   return (write) => {
     const later = isLocalMark(write) ? settledAt(ledger, placeOf(write)) : undefined;
@@ -262,7 +262,7 @@ export const NOTHING: Extent = { replid: '', offset: -1, unheard: 0, erased: [],
  * Returns a test of whether a write is safe. In a cluster, the slot's owner and all its running replicas must
  * have it; elsewhere, every running server.
  */
-function safety({ histories }: Ledger, world: Observed): (write: Write) => boolean {
+function safety({ histories }: Ledger, world: ObservedWorld): (write: Write) => boolean {
   const servers = serversOf(world);
   const running = servers.filter(({ status }) => status !== 'dead');
   const extents = running.map(({ server }) => memoryOf(server) ?? NOTHING);

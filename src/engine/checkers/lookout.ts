@@ -5,7 +5,7 @@ import { NO_NOTE } from '../kernel/process';
 import type { Request } from '../server/messages';
 import { markOf } from '../server/persistence/rdbFile';
 import type { ServerState } from '../server/state';
-import type { Gone } from './causes';
+import type { ExplainedDeparture } from './causes';
 import { sight } from './copies';
 import type { Departure } from './copies';
 import type { Memories } from './deleted';
@@ -14,24 +14,24 @@ import type { Ledger } from './ledger';
 import { isAnyAdrift, judgeAdrift, judgeDepartures } from './losses';
 import { preloadedIn, watchForeignFile } from './preloaded';
 import { serverAt, serversOf } from './world';
-import type { Say, Observed } from './world';
+import type { NoteEmitter, ObservedWorld } from './world';
 
-export const memoriesIn = (world: Observed): Memories =>
+export const memoriesIn = (world: ObservedWorld): Memories =>
   world.processes.map((_, index) => serverAt(world, index)?.server.dataset);
 
 /**
  * W12. Records the initial keys and every server's copies. It is called at time 0, since a server may lose
  * its keys before it has handled any input.
  */
-export function watchPreloaded(ledger: Ledger, world: Observed): void {
+export function watchPreloaded(ledger: Ledger, world: ObservedWorld): void {
   ledger.preloaded = preloadedIn(world);
   for (const { index, server } of serversOf(world)) sight(ledger.sightings, ledger.histories, index, server);
 }
 
-interface Looking {
-  readonly world: Observed;
+interface LookoutContext {
+  readonly world: ObservedWorld;
   readonly memories: Memories;
-  readonly say: Say;
+  readonly say: NoteEmitter;
 }
 
 function look(ledger: Ledger, index: number, server: ServerState): Departure | null {
@@ -43,7 +43,7 @@ function look(ledger: Ledger, index: number, server: ServerState): Departure | n
 /** Checks whether a server has lost copies in the input that it has just handled. */
 export function lookAfter(
   ledger: Ledger,
-  looking: Looking,
+  looking: LookoutContext,
   index: number,
   server: ServerState,
   input: Input,
@@ -60,7 +60,7 @@ export function lookAfter(
 }
 
 /** Checks all servers for lost copies after an action, which may have ended several at once. */
-export function lookAtAll(ledger: Ledger, looking: Looking): void {
+export function lookAtAll(ledger: Ledger, looking: LookoutContext): void {
   const { world, memories } = looking;
   const servers = serversOf(world);
   const gone = servers.flatMap(({ index, server }) => {
@@ -73,7 +73,7 @@ export function lookAtAll(ledger: Ledger, looking: Looking): void {
 }
 
 /** W4. Adds the note that explains how these copies went. */
-function explained({ past }: Ledger, world: Observed, departure: Departure): Gone {
+function explained({ past }: Ledger, world: ObservedWorld, departure: Departure): ExplainedDeparture {
   const process = world.processes[departure.index];
   const master = serverAt(world, departure.index)?.server.master;
   const upheaval = past.upheavals.get(process?.name ?? '')?.note ?? NO_NOTE;

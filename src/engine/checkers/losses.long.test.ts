@@ -2,20 +2,20 @@
 import { describe, expect, test } from 'vitest';
 import { create } from '..';
 import { watched } from './testdata/watched';
-import type { Watched } from './testdata/watched';
+import type { CheckedRun } from './testdata/watched';
 
 /** keySlot('a') = 15495, 'b' = 3300, 'foo' = 12182, 'user:7' = 2780: n1 owns 0-5460. */
-const set = (run: Watched, key: string, value = 'x', id = 'c1'): void =>
+const set = (run: CheckedRun, key: string, value = 'x', id = 'c1'): void =>
   run.act({ type: 'command', id, argv: ['SET', key, value] });
 
 const others = ['n2', 'n3', 'n4', 'n5', 'n6'];
-const losses = (run: Watched) =>
+const losses = (run: CheckedRun) =>
   run.said('writeLost').map(({ process, by, key, why }) => ({ process, by, key, why }));
-const at = (run: Watched): number => run.run.now / 1_000_000;
+const at = (run: CheckedRun): number => run.run.now / 1_000_000;
 
 describe('[W3] a write that no replica has', () => {
   /** From here on, nothing that n1 sends reaches its replica. */
-  function unheard(): Watched {
+  function unheard(): CheckedRun {
     const run = watched(create, {}, 2);
     run.until(1.5);
     run.act({ type: 'cut', from: ['n1'], to: ['n4'], oneWay: true });
@@ -85,7 +85,7 @@ describe('[W3] a write that no replica has', () => {
 
 describe('[W3] [W4] a master that is overruled', () => {
   /** n1 goes on alone with its client for a while, and n4 replaces it. */
-  function partitioned(config: Readonly<Record<string, unknown>> = {}): Watched {
+  function partitioned(config: Readonly<Record<string, unknown>> = {}): CheckedRun {
     const run = watched(create, config, 2);
     run.until(1);
     set(run, 'user:7', 'before');
@@ -218,14 +218,14 @@ describe('[W3] [W4] a master that comes back before a replica has replaced it', 
 });
 
 describe('[W3] [W4] a disk', () => {
-  const alone = (parameters: Readonly<Record<string, string>>): Watched => {
+  const alone = (parameters: Readonly<Record<string, string>>): CheckedRun => {
     const run = watched(create, { deployment: 'standalone', parameters }, 2);
     run.until(1.5);
     set(run, 'a', 'early');
     run.until(3);
     return run;
   };
-  const why = (run: Watched): readonly string[] =>
+  const why = (run: CheckedRun): readonly string[] =>
     losses(run).map(({ key, why: reason }) => `${key} ${reason}`);
 
   test('keeps what was saved, and loses it when it is emptied', () => {
@@ -277,7 +277,7 @@ test('[W3] a replica that is reset has given up its copy; its disk still has one
 
 describe('[W3] [W4] without a cluster, where people choose the master', () => {
   /** From here on, nothing that n1 acknowledges reaches n2 or n3. */
-  function cutOff(save: string): Watched {
+  function cutOff(save: string): CheckedRun {
     const run = watched(create, { deployment: 'replication', replicas: 2, parameters: { save } }, 2);
     run.until(1);
     set(run, 'a', 'everywhere');
@@ -287,7 +287,7 @@ describe('[W3] [W4] without a cluster, where people choose the master', () => {
     run.forAnother(1);
     return run;
   }
-  const order = (run: Watched, id: string, ...argv: string[]): void => {
+  const order = (run: CheckedRun, id: string, ...argv: string[]): void => {
     run.act({ type: 'command', id, argv });
     run.forAnother(0.1);
   };

@@ -2,7 +2,7 @@
 // Source: SPEC W3, W4. Boundary: looks at all servers when one of them has lost something, and changes none.
 import type { Extent } from '../server/persistence/shapes';
 import { causesOf, circumstancesOf, rememberDeparture, whyLost } from './causes';
-import type { Circumstances, Gone } from './causes';
+import type { Circumstances, ExplainedDeparture } from './causes';
 import { extentsOf, memoryOf, storesOf } from './copies';
 import { allDrained, forgetDrained, writesBefore } from './drained';
 import { forgetEvictionsIn } from './evicted';
@@ -19,7 +19,7 @@ import type { Memories } from './deleted';
 import { underWay } from './underWay';
 import { hasKey } from './undone';
 import { serverAt, serverNamed, serversOf, unixMsIn } from './world';
-import type { Say, Observed } from './world';
+import type { NoteEmitter, ObservedWorld } from './world';
 import { placeOf } from './write';
 import type { LostWrite, Write } from './write';
 
@@ -29,8 +29,12 @@ import type { LostWrite, Write } from './write';
  */
 export function judgeDepartures(
   ledger: Ledger,
-  { world, memories, say }: { readonly world: Observed; readonly memories: Memories; readonly say: Say },
-  gone: readonly Gone[],
+  {
+    world,
+    memories,
+    say,
+  }: { readonly world: ObservedWorld; readonly memories: Memories; readonly say: NoteEmitter },
+  gone: readonly ExplainedDeparture[],
 ): void {
   for (const each of gone) {
     rememberDeparture(ledger.past, each);
@@ -42,7 +46,8 @@ export function judgeDepartures(
   }
   if (ledger.preloaded.shares.length > 0)
     countLostKeys(ledger, { world, memories, isWritten: (key) => isWritten(ledger, key) }, gone);
-  const took = ({ had }: Gone, write: Write): boolean => had.some((extent) => isAmong(ledger, extent, write));
+  const took = ({ had }: ExplainedDeparture, write: Write): boolean =>
+    had.some((extent) => isAmong(ledger, extent, write));
   const isKept = keeping(ledger, world);
   const emptying = allDrained(ledger)
     .map(({ last }) => last)
@@ -83,7 +88,7 @@ const isWritten = ({ last, deletions, pending }: Ledger, key: string): boolean =
  * W3. Reports a write as lost if it was gone before it entered the ledger, because its reply outlived its
  * server.
  */
-export function judgeLateReply(ledger: Ledger, world: Observed, write: Write, say: Say): void {
+export function judgeLateReply(ledger: Ledger, world: ObservedWorld, write: Write, say: NoteEmitter): void {
   const { departures } = ledger.past;
   const by = departures.length > 0 ? serverNamed(world, write.by) : null;
   if (by === null || isInMemory(ledger, by, write) || keeping(ledger, world)(write)) return;
@@ -99,7 +104,7 @@ function lossOf({ histories, past }: Ledger, circumstances: Circumstances, write
 }
 
 /** Whether any server has a write, in memory or on its disk. */
-function keeping(ledger: Ledger, world: Observed): (write: Write) => boolean {
+function keeping(ledger: Ledger, world: ObservedWorld): (write: Write) => boolean {
   const copies = serversOf(world).flatMap(({ server }) =>
     extentsOf(server).map((extent) => ({ extent, memory: memoryOf(server) })),
   );
@@ -117,7 +122,7 @@ function keeping(ledger: Ledger, world: Observed): (write: Write) => boolean {
 }
 
 /** W5. Whether a server still has the write under another key, because only a replica has renamed its value. */
-function keepingTwin(ledger: Ledger, world: Observed): (write: Write) => boolean {
+function keepingTwin(ledger: Ledger, world: ObservedWorld): (write: Write) => boolean {
   const twinsOf = twinsIn(ledger);
   const stores = serversOf(world).flatMap(({ server }) => storesOf(server));
   const nowMs = unixMsIn(world);
@@ -131,7 +136,7 @@ export const isAnyAdrift = ({ adrift, preloaded }: Ledger): boolean =>
   adrift.size + preloaded.adrift.length > 0;
 
 /** W3. Looks again at writes that were only under way: each has arrived, is still under way, or will never arrive. */
-export function judgeAdrift(ledger: Ledger, world: Observed, say: Say): void {
+export function judgeAdrift(ledger: Ledger, world: ObservedWorld, say: NoteEmitter): void {
   if (ledger.preloaded.adrift.length > 0) countKeysAdrift(ledger, world);
   const isKept = keeping(ledger, world);
   const losses = [...ledger.adrift.values()].filter(({ write }) => !isKept(write));
@@ -140,7 +145,7 @@ export function judgeAdrift(ledger: Ledger, world: Observed, say: Say): void {
 }
 
 /** Notes each lost write once. Writes that may still arrive have to wait. */
-function settle(ledger: Ledger, world: Observed, losses: readonly LostWrite[], say: Say): void {
+function settle(ledger: Ledger, world: ObservedWorld, losses: readonly LostWrite[], say: NoteEmitter): void {
   if (losses.length === 0) return;
   const { extents: byReplica, brings } = underWay(world);
   const extents = [...byReplica.values()];

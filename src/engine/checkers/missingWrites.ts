@@ -1,11 +1,11 @@
 // What the ledger remembers of lost writes, so that they can come back. Source: SPEC W18. Boundary: recovery.ts looks for them.
-import type { Why } from './row';
+import type { WriteLossReason } from './row';
 import type { Write } from './write';
 
 /** A lost write to one key, with what the ledger has counted for it. */
 export interface MissingWrite {
   readonly write: Write;
-  readonly why: Why;
+  readonly why: WriteLossReason;
   /** The server that had the last copy. */
   readonly process: string;
   /** How many losses had been counted before the event that lost it. */

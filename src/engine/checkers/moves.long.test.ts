@@ -6,14 +6,14 @@ import { atRest } from './rest';
 import { converged } from './converged';
 import { violationsOf } from '.';
 import { watched } from './testdata/watched';
-import type { Watched } from './testdata/watched';
+import type { CheckedRun } from './testdata/watched';
 import { drawBelow, createStream } from '../kernel/random';
 
-const question = ({ run, checkers }: Watched): true | string =>
+const question = ({ run, checkers }: CheckedRun): true | string =>
   atRest(run, checkers.ledger, checkers.strangers);
 
 /** Until every node agrees again. */
-function settle(run: Watched, limitSeconds: number): void {
+function settle(run: CheckedRun, limitSeconds: number): void {
   for (let waited = 0; waited < limitSeconds && converged(run.run) !== true; waited++) run.forAnother(1);
   expect(converged(run.run)).toBe(true);
 }

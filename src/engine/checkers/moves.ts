@@ -4,7 +4,7 @@ import { markOf } from '../server/persistence/rdbFile';
 import type { Mark } from '../server/persistence/shapes';
 import { includes } from './histories';
 import { isInMemory, settledOf } from './ledger';
-import type { Handed, Ledger } from './ledger';
+import type { HandoverMark, Ledger } from './ledger';
 import { moveKey } from './preloaded';
 import { recoverLeftover } from './recovery';
 import type { SeenServer } from './world';
@@ -14,7 +14,7 @@ import type { Write } from './write';
 const MAX_FORMER_PLACES = 4;
 
 /** W6. Records a key's place at the target of a MIGRATE, while the owner's copy still counts. */
-export function handOver({ handed }: Ledger, to: Handed): void {
+export function handOver({ handed }: Ledger, to: HandoverMark): void {
   handed.set(placeOf(to), to);
 }
 

@@ -1,6 +1,6 @@
 // Notes of the observers that see every node at once: lost writes and broken promises.
 import type { NoteBody } from '../kernel/process';
-import type { Why } from './row';
+import type { WriteLossReason } from './row';
 
 export type CheckerNote = NoteBody &
   (
@@ -9,7 +9,7 @@ export type CheckerNote = NoteBody &
         readonly by: string;
         readonly key: string;
         readonly offset: number;
-        readonly why: Why;
+        readonly why: WriteLossReason;
       }
     /** A promise of the model is broken. That is a fault in Hashslot, never in what the learner did. */
     | { readonly type: 'violation'; readonly rule: string; readonly detail: string }

@@ -6,16 +6,16 @@ import type { Dataset, Entry } from '../server/keyspace/dataset';
 import { keySlot } from '../server/keyspace/slot';
 import { countKeys, markOf } from '../server/persistence/rdbFile';
 import type { AppendOnlyFile, Extent, Mark, RdbFile } from '../server/persistence/shapes';
-import type { Gone } from './causes';
+import type { ExplainedDeparture } from './causes';
 import { extentsOf, isAmong, memoryOf, storesOf } from './copies';
 import type { Store } from './copies';
 import { wasEvicted } from './evicted';
-import type { Evicted } from './evicted';
+import type { EvictionRecord } from './evicted';
 import { hasHad, holds, reaches, wasGoneFromSlot } from './histories';
-import type { Histories, Written } from './histories';
+import type { Histories, WriteMark } from './histories';
 import { underWay } from './underWay';
 import { ownersIn, serverAt, serversOf, unixMsIn } from './world';
-import type { Observed, SeenServer } from './world';
+import type { ObservedWorld, SeenServer } from './world';
 
 /** The data of one master at time 0, or of a file from an earlier deployment. */
 interface Share {
@@ -34,26 +34,26 @@ export interface KeyLoss {
 }
 
 /** Keys that were in a copy which that server no longer has. */
-interface Missing {
+interface MissingInitialKeys {
   readonly immutable: true;
   readonly index: number;
   readonly had: Mark;
   readonly keys: readonly string[];
 }
 
-export interface Preloaded {
+export interface InitialKeysState {
   shares: readonly Share[];
   /** Where a key is in the history of the last server that it was migrated to. Null for a key that is lost. */
-  readonly places: Map<string, (Written & { readonly immutable: true }) | null>;
+  readonly places: Map<string, (WriteMark & { readonly immutable: true }) | null>;
   /** The losses so far. One whose keys have all come back stays here, with no keys. */
   readonly losses: KeyLoss[];
   /** For each lost key, the index of its loss. */
   readonly lostKeys: Map<string, number>;
   /** Keys that no server has, but that are still under way. */
-  readonly adrift: Missing[];
+  readonly adrift: MissingInitialKeys[];
 }
 
-export const noPreloaded = (): Preloaded => ({
+export const noPreloaded = (): InitialKeysState => ({
   shares: [],
   places: new Map(),
   losses: [],
@@ -61,7 +61,7 @@ export const noPreloaded = (): Preloaded => ({
   adrift: [],
 });
 
-export const preloadedIn = (world: Observed): Preloaded => ({
+export const preloadedIn = (world: ObservedWorld): InitialKeysState => ({
   ...noPreloaded(),
   shares: serversOf(world)
     .filter(({ server }) => server.master === null && countKeys(server.dataset) > 0)
@@ -73,7 +73,7 @@ export const preloadedIn = (world: Observed): Preloaded => ({
  * while a server loads the file.
  */
 export function watchForeignFile(
-  { preloaded, histories }: Pick<Watching, 'preloaded' | 'histories'>,
+  { preloaded, histories }: Pick<InitialKeysLedger, 'preloaded' | 'histories'>,
   { aside: { replid, offset, unheard }, dataset }: RdbFile | AppendOnlyFile,
 ): void {
   if (histories.replids.has(replid) || countKeys(dataset) === 0) return;
@@ -85,10 +85,10 @@ export function watchForeignFile(
 
 export const keysIn = (losses: readonly KeyLoss[]): number => losses.reduce((sum, { keys }) => sum + keys, 0);
 
-interface Watching {
-  readonly preloaded: Preloaded;
+interface InitialKeysLedger {
+  readonly preloaded: InitialKeysState;
   readonly histories: Histories;
-  readonly evicted: Map<string, Evicted>;
+  readonly evicted: Map<string, EvictionRecord>;
   /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
   readonly handed: ReadonlyMap<string, Mark>;
 }
@@ -99,7 +99,7 @@ const placeAt = ({ replid, offset, unheard }: Mark, key: string) =>
   ({ immutable: true, replid, offset, unheard, db: 0, key, slot: keySlot(key) }) as const;
 
 /** Returns an initial key's place in a history. Null if the key is lost, or is not one of time 0. */
-function placeOf({ shares, places }: Preloaded, key: string): Written | null {
+function placeOf({ shares, places }: InitialKeysState, key: string): WriteMark | null {
   if (places.has(key)) return places.get(key) ?? null;
   const share = shares.find(({ dataset }) => has(dataset, key));
   return share ? placeAt(share.mark, key) : null;
@@ -110,7 +110,7 @@ function placeOf({ shares, places }: Preloaded, key: string): Written | null {
  * now on. Older files of the source are leftovers.
  */
 export function moveKey(
-  { preloaded }: Watching,
+  { preloaded }: InitialKeysLedger,
   to: Mark & { readonly db: number; readonly key: string },
 ): void {
   if (to.db === 0 && placeOf(preloaded, to.key)) preloaded.places.set(to.key, placeAt(to, to.key));
@@ -118,11 +118,11 @@ export function moveKey(
 
 /** Whether one of `own` has keys of time 0 that none of `theirs` has. */
 export function hasLastKeys(
-  { preloaded, histories }: Pick<Watching, 'preloaded' | 'histories'>,
+  { preloaded, histories }: Pick<InitialKeysLedger, 'preloaded' | 'histories'>,
   own: readonly Extent[],
   theirs: readonly Extent[],
 ): boolean {
-  function isOnlyHere(place: Written): boolean {
+  function isOnlyHere(place: WriteMark): boolean {
     const isIn = (extent: Extent): boolean => holds(histories, extent, place);
     return own.some(isIn) && !theirs.some(isIn);
   }
@@ -130,8 +130,8 @@ export function hasLastKeys(
   return preloaded.shares.some(({ mark }) => isOnlyHere(mark));
 }
 
-interface Looking {
-  readonly world: Observed;
+interface InitialKeysContext {
+  readonly world: ObservedWorld;
   /** By process index: the data before the present event. */
   readonly memories: readonly (Dataset | undefined)[];
   /** Whether a client is known to have written or deleted the key. */
@@ -142,7 +142,11 @@ interface Looking {
  * W12. Counts the initial keys that are lost with these copies. A key is lost unless a server has it, or has
  * gone on from that copy and deleted it.
  */
-export function countLostKeys(watching: Watching, looking: Looking, gone: readonly Gone[]): void {
+export function countLostKeys(
+  watching: InitialKeysLedger,
+  looking: InitialKeysContext,
+  gone: readonly ExplainedDeparture[],
+): void {
   const { world } = looking;
   const extents = serversOf(world).flatMap(({ server }) => extentsOf(server));
   for (const each of gone) {
@@ -157,11 +161,11 @@ export function countLostKeys(watching: Watching, looking: Looking, gone: readon
 }
 
 /** W12. Looks again at keys that were only under way. */
-export function countKeysAdrift(watching: Watching, world: Observed): void {
+export function countKeysAdrift(watching: InitialKeysLedger, world: ObservedWorld): void {
   for (const missing of watching.preloaded.adrift.splice(0)) countMissing(watching, world, missing);
 }
 
-function countMissing(watching: Watching, world: Observed, missing: Missing): void {
+function countMissing(watching: InitialKeysLedger, world: ObservedWorld, missing: MissingInitialKeys): void {
   const { preloaded, histories, handed } = watching;
   const owners = ownersIn(world);
   const coming = underWay(world);
@@ -171,7 +175,7 @@ function countMissing(watching: Watching, world: Observed, missing: Missing): vo
   /**
    * Whether some copy has the key. The file of a server that has given up the key's slot since is a leftover.
    */
-  const isHeld = (place: Written): boolean =>
+  const isHeld = (place: WriteMark): boolean =>
     copies.some(
       ({ extent, memory }) =>
         holds(histories, extent, place) &&
@@ -179,7 +183,7 @@ function countMissing(watching: Watching, world: Observed, missing: Missing): vo
     );
   const shows = (owner: SeenServer | null | undefined, key: string): boolean =>
     (owner ? storesOf(owner.server) : []).slice(0, 1).some(({ dataset }) => has(dataset, key));
-  const isComing = (place: Written): boolean =>
+  const isComing = (place: WriteMark): boolean =>
     [...coming.extents.values()].some((extent) => holds(histories, extent, place));
   const lost: string[] = [];
   const adrift: string[] = [];
@@ -200,7 +204,10 @@ function countMissing(watching: Watching, world: Observed, missing: Missing): vo
 }
 
 /** W18. Stops counting a lost key once its master has it with its first value again. */
-export function recoverKeys(preloaded: Preloaded, servedData: (slot: number) => readonly Store[]): void {
+export function recoverKeys(
+  preloaded: InitialKeysState,
+  servedData: (slot: number) => readonly Store[],
+): void {
   const { places, losses, lostKeys } = preloaded;
   for (const [key, index] of lostKeys) {
     const store = servedData(keySlot(key)).find(({ dataset }) => {
@@ -218,14 +225,18 @@ export function recoverKeys(preloaded: Preloaded, servedData: (slot: number) => 
 /** Slots go one by one. What a server loses within so long is one loss, µs. */
 const ONE_LOSS_US = 1_000_000;
 
-function record({ losses }: Preloaded, loss: KeyLoss): void {
+function record({ losses }: InitialKeysState, loss: KeyLoss): void {
   const last = losses.at(-1);
   if (last?.index !== loss.index || loss.at - last.at > ONE_LOSS_US) losses.push(loss);
   else losses[losses.length - 1] = { ...last, keys: last.keys + loss.keys };
 }
 
 /** The keys with their first value in the data that went. Keys that went one by one are looked up in the data of time 0. */
-function keysTaken({ preloaded, histories }: Watching, looking: Looking, gone: Gone): readonly string[] {
+function keysTaken(
+  { preloaded, histories }: InitialKeysLedger,
+  looking: InitialKeysContext,
+  gone: ExplainedDeparture,
+): readonly string[] {
   const { world, memories, isWritten } = looking;
   const { disk, index, had, way } = gone;
   const nowMs = unixMsIn(world);
@@ -252,11 +263,15 @@ function keysTaken({ preloaded, histories }: Watching, looking: Looking, gone: G
   );
 }
 
-const hasFirstValue = ({ shares }: Preloaded, { key, value }: Entry): boolean =>
+const hasFirstValue = ({ shares }: InitialKeysState, { key, value }: Entry): boolean =>
   shares.some(({ dataset }) => findEntry(databaseAt(dataset, 0), key)?.value === value);
 
 /** Returns the initial keys that have their first value in this data set, and have not expired. */
-function untouchedIn(preloaded: Preloaded, dataset: Dataset | undefined, nowMs: number): readonly string[] {
+function untouchedIn(
+  preloaded: InitialKeysState,
+  dataset: Dataset | undefined,
+  nowMs: number,
+): readonly string[] {
   const keys: string[] = [];
   if (dataset)
     eachEntry(dataset, (entry, db) => {

@@ -6,10 +6,10 @@ import { setOwner } from '../cluster/ownership';
 import { NO_NOTE } from '../kernel/process';
 import { onNote, violationsOf } from '.';
 import { watched } from './testdata/watched';
-import type { Watched } from './testdata/watched';
+import type { CheckedRun } from './testdata/watched';
 
-const rules = ({ checkers }: Watched): string[] => violationsOf(checkers).map(({ rule }) => rule);
-const details = ({ checkers }: Watched): string =>
+const rules = ({ checkers }: CheckedRun): string[] => violationsOf(checkers).map(({ rule }) => rule);
+const details = ({ checkers }: CheckedRun): string =>
   violationsOf(checkers)
     .map(({ detail }) => detail)
     .join('\n');

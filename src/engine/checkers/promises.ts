@@ -15,9 +15,9 @@ import type { Ledger } from './ledger';
 import { checkSurvival, createSurvival, noteEvictions, noteRequest, noteWritten } from './survival';
 import type { Survival } from './survival';
 import { checkSentinelNote, checkSentinelEpochs, createWatchers, forgetPatience } from './watchers';
-import type { SentinelNote, Tell, Watchers } from './watchers';
+import type { SentinelNote, BreachReporter, Watchers } from './watchers';
 import type { Write } from './write';
-import type { Say, SeenNode, SeenServer, Observed } from './world';
+import type { NoteEmitter, SeenNode, SeenServer, ObservedWorld } from './world';
 import { nodeAt, nodeNamed, nodesOf, serverAt, serversOf } from './world';
 
 export interface Violation {
@@ -52,7 +52,7 @@ export interface Promises {
   readonly survival: Survival;
 }
 
-const MOST_VIOLATIONS = 100;
+const MAX_VIOLATIONS = 100;
 const NOTHING = -1;
 
 const createPromises = (): Promises => ({
@@ -64,7 +64,7 @@ const createPromises = (): Promises => ({
 });
 
 /** Checks one server after it has handled an input. */
-function checkAfter(promises: Promises, world: Observed, index: number, say: Say): void {
+function checkAfter(promises: Promises, world: ObservedWorld, index: number, say: NoteEmitter): void {
   const seen = nodeAt(world, index);
   const server = seen ?? serverAt(world, index);
   if (server) noteEvictions(promises.survival, server);
@@ -92,7 +92,7 @@ function forgetStrangers(memory: Memory, table: PeerTable): void {
 }
 
 /** Checks every node and every table. */
-function checkAll(promises: Promises, world: Observed, say: Say): void {
+function checkAll(promises: Promises, world: ObservedWorld, say: NoteEmitter): void {
   checkSentinelEpochs(promises.watchers, world, tellOf(promises, world, say));
   const nodes = nodesOf(world);
   const byEpoch = new Map<number, SeenNode[]>();
@@ -109,15 +109,15 @@ function checkAll(promises: Promises, world: Observed, say: Say): void {
 }
 
 const tellOf =
-  (promises: Promises, world: Observed, say: Say): Tell =>
+  (promises: Promises, world: ObservedWorld, say: NoteEmitter): BreachReporter =>
   (process, rule, detail) =>
     report(promises, world, process, { rule, detail }, say);
 
 /** P10, P11. Checks a note by which a sentinel has bound itself. */
-const checkWatcher = (promises: Promises, world: Observed, note: SentinelNote, say: Say): void =>
+const checkWatcher = (promises: Promises, world: ObservedWorld, note: SentinelNote, say: NoteEmitter): void =>
   checkSentinelNote(promises.watchers, world, note, tellOf(promises, world, say));
 
-const noteRestart = (promises: Promises, world: Observed, process: string): void =>
+const noteRestart = (promises: Promises, world: ObservedWorld, process: string): void =>
   forgetPatience(promises.watchers, world, process);
 
 const ownEpoch = ({ table, id }: ClusterState): number => table.configEpoch[id] as number;
@@ -128,10 +128,10 @@ const ownEpoch = ({ table, id }: ClusterState): number => table.configEpoch[id] 
  */
 function checkOwner(
   promises: Promises,
-  world: Observed,
+  world: ObservedWorld,
   seen: SeenNode,
   rivals: readonly SeenNode[],
-  say: Say,
+  say: NoteEmitter,
 ): void {
   const { cluster } = seen.node;
   if (!iAmMaster(cluster) || memoryOf(promises, seen).byHand === ownEpoch(cluster)) return;
@@ -151,7 +151,7 @@ function checkOwner(
  * P1. Records that the node has taken its config epoch without votes, or has been given slots under it by
  * hand.
  */
-function noteByHand(promises: Promises, world: Observed, name: string): void {
+function noteByHand(promises: Promises, world: ObservedWorld, name: string): void {
   const seen = nodeNamed(world, name);
   if (seen) memoryOf(promises, seen).byHand = ownEpoch(seen.cluster);
 }
@@ -160,7 +160,13 @@ function noteByHand(promises: Promises, world: Observed, name: string): void {
  * P2. Checks that a node votes once in an epoch, and never in an earlier one again. Called for every `voted`
  * note.
  */
-function checkVote(promises: Promises, world: Observed, name: string, epoch: number, say: Say): void {
+function checkVote(
+  promises: Promises,
+  world: ObservedWorld,
+  name: string,
+  epoch: number,
+  say: NoteEmitter,
+): void {
   const seen = nodeNamed(world, name);
   if (!seen) return;
   const memory = memoryOf(promises, seen);
@@ -175,7 +181,13 @@ function checkVote(promises: Promises, world: Observed, name: string, epoch: num
  * P2, P3. Checks that neither votes nor epochs go back. A restart may forget a currentEpoch that was only
  * heard of, since that is not saved.
  */
-function checkEpochs(promises: Promises, world: Observed, seen: SeenNode, memory: Memory, say: Say): void {
+function checkEpochs(
+  promises: Promises,
+  world: ObservedWorld,
+  seen: SeenNode,
+  memory: Memory,
+  say: NoteEmitter,
+): void {
   const { cluster } = seen.node;
   const { currentEpoch, lastVoteEpoch } = cluster;
   const shrunk = (what: string, from: number, to: number): string =>
@@ -199,7 +211,13 @@ function checkEpochs(promises: Promises, world: Observed, seen: SeenNode, memory
 }
 
 /** P3. Checks that no master's config epoch shrinks in this node's table. */
-function checkTable(promises: Promises, world: Observed, seen: SeenNode, memory: Memory, say: Say): void {
+function checkTable(
+  promises: Promises,
+  world: ObservedWorld,
+  seen: SeenNode,
+  memory: Memory,
+  say: NoteEmitter,
+): void {
   const { table } = seen.node.cluster;
   if (memory.epochs.length < table.configEpoch.length) {
     const wider = new Float64Array(table.configEpoch.length);
@@ -219,7 +237,7 @@ function checkTable(promises: Promises, world: Observed, seen: SeenNode, memory:
 }
 
 /** P4. Checks that a replica has no more of a history than the master that writes it. */
-function checkHistory(promises: Promises, world: Observed, seen: SeenServer, say: Say): void {
+function checkHistory(promises: Promises, world: ObservedWorld, seen: SeenServer, say: NoteEmitter): void {
   const { server, name } = seen;
   if (server.master === null || server.replid === '') return;
   const master = copied(promises, world, seen);
@@ -230,7 +248,11 @@ function checkHistory(promises: Promises, world: Observed, seen: SeenServer, say
 }
 
 /** The master of a replica: for a node by its own table, for any other server by the configured address. */
-function copied({ indexes }: Promises, world: Observed, { cluster, server }: SeenServer): SeenServer | null {
+function copied(
+  { indexes }: Promises,
+  world: ObservedWorld,
+  { cluster, server }: SeenServer,
+): SeenServer | null {
   if (cluster !== null) return nodeAt(world, indexes.get(myMaster(cluster)) ?? -1);
   const { ip, port } = server.master?.at ?? { ip: '', port: 0 };
   const at = (other: SeenServer): boolean =>
@@ -248,9 +270,9 @@ const UNNOTICED_US = 60_000_000;
 function checkCount(
   promises: Promises,
   histories: Histories,
-  world: Observed,
+  world: ObservedWorld,
   { at, replicas, offset }: { readonly at: SeenServer; readonly replicas: number; readonly offset: number },
-  say: Say,
+  say: NoteEmitter,
 ): void {
   const { replid } = at.server;
   const possible = serversOf(world).filter(
@@ -270,7 +292,7 @@ function checkCount(
 }
 
 /** P13. Checks that the ledger reports every loss, and no other. */
-function checkLedger(promises: Promises, world: Observed, ledger: Ledger, say: Say): void {
+function checkLedger(promises: Promises, world: ObservedWorld, ledger: Ledger, say: NoteEmitter): void {
   for (const detail of checkSurvival(promises.survival, world, ledger))
     report(promises, world, '', { rule: 'P13', detail }, say);
 }
@@ -298,12 +320,12 @@ function memoryOf({ memory, indexes }: Promises, { index, node: { cluster } }: S
 /** Reports the same breach only once. */
 function report(
   { violations }: Promises,
-  { now }: Observed,
+  { now }: ObservedWorld,
   process: string,
   { rule, detail }: Pick<Violation, 'rule' | 'detail'>,
-  say: Say,
+  say: NoteEmitter,
 ): void {
-  if (violations.length >= MOST_VIOLATIONS) return;
+  if (violations.length >= MAX_VIOLATIONS) return;
   if (violations.some((known) => known.rule === rule && known.detail === detail)) return;
   violations.push({ immutable: true, at: now, rule, detail });
   say(process, { type: 'violation', rule, detail });

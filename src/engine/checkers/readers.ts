@@ -3,7 +3,7 @@
 import { iAmMaster, myShard } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
 import { ownersIn, serversOf } from './world';
-import type { Observed, SeenServer } from './world';
+import type { ObservedWorld, SeenServer } from './world';
 
 const claims = ({ cluster }: SeenServer, slot: number): boolean =>
   cluster !== null && ownerOf(cluster.ownership, slot) === cluster.id;
@@ -17,7 +17,7 @@ const epochOf = ({ cluster }: SeenServer): number => cluster?.table.configEpoch[
  * group of them.
  */
 export function stopsIn<T>(
-  world: Observed,
+  world: ObservedWorld,
   lasting: readonly SeenServer[],
   describe: (group: readonly SeenServer[]) => T,
 ): (slot: number) => readonly T[] {

@@ -9,7 +9,7 @@ import type { MissingWrite } from './missingWrites';
 import { unmarkLost } from './rows';
 import { hasKey } from './undone';
 import { ownersIn, serversOf, unixMsIn } from './world';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 import { byPlace } from './write';
 import type { Write } from './write';
 
@@ -25,7 +25,7 @@ export function stillLost({ losses, recoveries }: Ledger, since = 0): number {
 }
 
 /** Remembers writes that were just lost. An old file of a dead master may have them all the same (W6). */
-export function rememberMissing(ledger: Ledger, world: Observed, lost: readonly MissingWrite[]): void {
+export function rememberMissing(ledger: Ledger, world: ObservedWorld, lost: readonly MissingWrite[]): void {
   const { missing } = ledger.recoveries;
   const kept = lost.slice(0, Math.max(0, MAX_REMEMBERED_LOSSES - (lost[0]?.lossesBefore ?? 0)));
   const byWrite = new Map(kept.map((each) => [each.write, each]));
@@ -38,7 +38,7 @@ export function rememberMissing(ledger: Ledger, world: Observed, lost: readonly 
 }
 
 /** Returns the data that clients get for a slot: its master's memory or, if that is dead, the file of its next start. */
-export function servedDataIn(world: Observed): (slot: number) => readonly Store[] {
+export function servedDataIn(world: ObservedWorld): (slot: number) => readonly Store[] {
   const servers = serversOf(world);
   const stores = new Map(
     servers.map(({ index, server }) => [index, server.master === null ? storesOf(server).slice(0, 1) : []]),
@@ -54,7 +54,7 @@ export function servedDataIn(world: Observed): (slot: number) => readonly Store[
 /** W18. Recovers the lost writes to these keys that their masters have. */
 export function recoverWrites(
   ledger: Ledger,
-  world: Observed,
+  world: ObservedWorld,
   places: Iterable<string> = ledger.recoveries.missing.keys(),
 ): void {
   const servedData = servedDataIn(world);

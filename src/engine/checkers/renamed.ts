@@ -4,21 +4,21 @@ import { keySlot } from '../server/keyspace/slot';
 import type { Change } from '../server/persistence/shapes';
 import { isLocalMark } from '../server/replication/localWrites';
 import { addEarlier, allEarlier, dropEarlier } from './earlier';
-import type { Earlier } from './earlier';
+import type { EarlierWrites } from './earlier';
 import { byPlace, isDeletion, placeOf, rankOf } from './write';
 import type { Write } from './write';
 
 /** The parts of the ledger that renamings need. */
-interface Watched {
+interface RenameLedger {
   readonly pending: readonly Write[];
   readonly last: ReadonlyMap<string, Write>;
-  readonly earlier: Earlier;
+  readonly earlier: EarlierWrites;
 }
 
 type Place = Pick<Change, 'db' | 'key'>;
 
 /** The latest write, with its changes. `had` tells whether its server had another write by then. */
-interface Renaming {
+interface RenameWrite {
   readonly row: Write;
   readonly changes: readonly Change[];
   readonly had: (write: Write) => boolean;
@@ -27,7 +27,7 @@ interface Renaming {
 export const movesValue = ({ to, swappedWith }: Change): boolean =>
   to !== undefined || swappedWith !== undefined;
 
-export function followRenamings(ledger: Watched, { row, changes, had }: Renaming): void {
+export function followRenamings(ledger: RenameLedger, { row, changes, had }: RenameWrite): void {
   const { earlier, last } = ledger;
   const pending = byPlace(ledger.pending);
   const writesAt = (place: string): Write[] =>
@@ -77,7 +77,7 @@ function movesIn(changes: readonly Change[]): { readonly from: string; readonly 
 }
 
 /** The writes that have made a value: the last that replaced it, and all since. A replica renames its own writes with it. */
-function makersOf(writes: readonly Write[], had: Renaming['had']): readonly Write[] {
+function makersOf(writes: readonly Write[], had: RenameWrite['had']): readonly Write[] {
   const first = writes.reduce(
     (rank, write) => (write.adds || !had(write) ? rank : Math.max(rank, rankOf(write))),
     0,
@@ -111,7 +111,7 @@ function carried(write: Write, to: Place, row: Write): Write {
  * W5. Returns a function that finds the other forms of a write. A master's write that a replica has renamed
  * is watched twice, under the master's key and under the replica's. It lasts if any form does.
  */
-export function twinsIn({ earlier, last, pending }: Watched): (write: Write) => readonly Write[] {
+export function twinsIn({ earlier, last, pending }: RenameLedger): (write: Write) => readonly Write[] {
   const settled = allEarlier(earlier);
   const numbers = new Set(
     settled.filter((write) => write.origin && isLocalMark(write)).map(({ number }) => number),

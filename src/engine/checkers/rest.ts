@@ -13,12 +13,12 @@ import { versionOf } from './write';
 import type { Ledger } from './ledger';
 import { copiesOf, isComing, versionIn } from './survival';
 import { mastersIn, nodeAt, nodesOf, ownersIn, serversOf } from './world';
-import type { SeenServer, Observed } from './world';
+import type { SeenServer, ObservedWorld } from './world';
 import type { Write } from './write';
 import { isSlotHidden } from '../server/keyspace/imports';
 
 /** Checks P6 to P8. Returns true, or the first thing that is wrong, as a text that begins with the rule. */
-export function atRest(world: Observed, ledger: Ledger, strangers: readonly number[]): true | string {
+export function atRest(world: ObservedWorld, ledger: Ledger, strangers: readonly number[]): true | string {
   return missingWrite(world, ledger) ?? strayKeyIn(world, strangers) ?? unequalCopy(world) ?? true;
 }
 
@@ -26,7 +26,7 @@ export function atRest(world: Observed, ledger: Ledger, strangers: readonly numb
  * P6. Describes a key whose last acknowledged write the owner lacks, or returns null. A write does not count
  * if a note has reported it lost, or it is evicted or stranded elsewhere.
  */
-function missingWrite(world: Observed, ledger: Ledger): string | null {
+function missingWrite(world: ObservedWorld, ledger: Ledger): string | null {
   const owners = ownersIn(world);
   for (const write of latestIn(ledger)) {
     const { db, key, slot, by, offset, version, expiresAt } = write;
@@ -46,7 +46,7 @@ function missingWrite(world: Observed, ledger: Ledger): string | null {
  * P7, D6. Whether the write exists without being served: on a node of another shard, or in a file that only
  * the next start reads.
  */
-function isStranded(world: Observed, owner: SeenServer, write: Write): boolean {
+function isStranded(world: ObservedWorld, owner: SeenServer, write: Write): boolean {
   const isElsewhere = ({ cluster }: SeenServer): boolean =>
     cluster !== null && myShard(cluster) !== owner.cluster?.id;
   return serversOf(world).some((seen) =>
@@ -61,7 +61,7 @@ function isStranded(world: Observed, owner: SeenServer, write: Write): boolean {
  * P7. Describes a key that a master has in a slot that it neither owns nor has declared open, or returns
  * null.
  */
-function strayKeyIn(world: Observed, strangers: readonly number[]): string | null {
+function strayKeyIn(world: ObservedWorld, strangers: readonly number[]): string | null {
   for (const seen of nodesOf(world)) {
     if (seen.status !== 'up' || strangers.includes(seen.index)) continue;
     const key = strayKey(seen);
@@ -90,7 +90,7 @@ export function strayKey({ cluster, server }: SeenServer): string | null {
  * P8. Describes a replica whose data differ from its master's in that master's slots, at the same offset of
  * the same history. Null if there is none.
  */
-function unequalCopy(world: Observed): string | null {
+function unequalCopy(world: ObservedWorld): string | null {
   const servers = serversOf(world);
   const masterOf = mastersIn(servers);
   for (const copy of servers) {
@@ -106,7 +106,7 @@ function unequalCopy(world: Observed): string | null {
 const sameHistory = ({ server: a }: SeenServer, { server: b }: SeenServer): boolean =>
   a.master?.state === 'connected' && a.replid === b.replid && a.offset === b.offset;
 
-function differingKey(world: Observed, { server: copy }: SeenServer, master: SeenServer): string | null {
+function differingKey(world: ObservedWorld, { server: copy }: SeenServer, master: SeenServer): string | null {
   const cluster = nodeAt(world, master.index)?.node.cluster;
   const counts = ({ key }: Entry): boolean =>
     cluster === undefined || ownerOf(cluster.ownership, keySlot(key)) === cluster.id;

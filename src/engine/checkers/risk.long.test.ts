@@ -4,12 +4,12 @@ import { create } from '..';
 import type { Action } from '../record';
 import type { Simulation } from '../simulation';
 
-interface Figures {
+interface RiskCounts {
   readonly atRisk: number;
   readonly lost: number;
 }
 
-const until = (simulation: Simulation, seconds: number): Figures => {
+const until = (simulation: Simulation, seconds: number): RiskCounts => {
   simulation.runUntil((seconds * 1_000_000) as never);
   const { writesAtRisk, writesLost } = simulation.survey().totals;
   return { atRisk: writesAtRisk, lost: writesLost };
@@ -17,7 +17,7 @@ const until = (simulation: Simulation, seconds: number): Figures => {
 const act = (simulation: Simulation, ...actions: readonly Action[]): void => {
   for (const action of actions) expect(simulation.act(action)).toBe(null);
 };
-const nothing: Figures = { atRisk: 0, lost: 0 };
+const nothing: RiskCounts = { atRisk: 0, lost: 0 };
 
 describe('[W11] in a cluster', () => {
   const config = { 'cluster-node-timeout': 2000, rate: 50, reads: 0 };

@@ -18,19 +18,19 @@ import { survivors } from './survivors';
 import type { Choices } from './survivors';
 import { hasKey, hasRemoved, undoneIn } from './undone';
 import { serversOf, unixMsIn } from './world';
-import type { SeenServer, Observed } from './world';
+import type { SeenServer, ObservedWorld } from './world';
 import { isDeletion } from './write';
 import type { Write } from './write';
 import { hasOpenSlots } from '../cluster/cluster';
 
-type Acting = () => SeenServer | undefined;
+type ActingMasterLookup = () => SeenServer | undefined;
 
 /** Returns a test of whether a write is at risk now. Null if none can be. */
 function riskNow(
   ledger: Ledger,
   world: RunState,
   choices: Choices,
-  acting: Acting,
+  acting: ActingMasterLookup,
 ): ((write: Write) => boolean) | null {
   if (ledger.acknowledged === 0) return null;
   const servers = serversOf(world);
@@ -42,7 +42,12 @@ function riskNow(
 }
 
 /** W11. Counts the acknowledged writes that are at risk. */
-export function writesAtRisk(ledger: Ledger, world: RunState, choices: Choices, acting: Acting): number {
+export function writesAtRisk(
+  ledger: Ledger,
+  world: RunState,
+  choices: Choices,
+  acting: ActingMasterLookup,
+): number {
   const isAtRisk = riskNow(ledger, world, choices, acting);
   return isAtRisk ? countAll(ledger, isAtRisk) : 0;
 }
@@ -55,7 +60,7 @@ export function eachAtRiskOn(
   ledger: Ledger,
   world: RunState,
   choices: Choices,
-  acting: Acting,
+  acting: ActingMasterLookup,
   visit: RiskVisitor,
 ): void {
   const isAtRisk = riskNow(ledger, world, choices, acting);
@@ -76,7 +81,7 @@ const OVERDUE_US = 1_000_000;
  * W11. Updates whether the ledger needs a search for writes at risk; called once a second. A calm world is
  * searched after each upheaval, until every write is where clients look for it.
  */
-export function reviewRisk(ledger: Ledger, world: Observed): void {
+export function reviewRisk(ledger: Ledger, world: ObservedWorld): void {
   const isOverdue = world.now - (ledger.pending[0]?.at ?? world.now) > OVERDUE_US;
   if (!ledger.isShaken && !isOverdue) return;
   const servers = serversOf(world);
@@ -89,7 +94,7 @@ export function reviewRisk(ledger: Ledger, world: Observed): void {
 /**
  * Whether all processes run and can talk, and every replica receives its master's stream and nothing else.
  */
-function isCalm({ paths, processes }: Observed, servers: readonly SeenServer[]): boolean {
+function isCalm({ paths, processes }: ObservedWorld, servers: readonly SeenServer[]): boolean {
   if (!isWhole(paths) || processes.some(({ status }) => status !== 'up')) return false;
   const masters = servers.filter(({ server }) => server.master === null).length;
   return servers.every(({ server: { master, local }, cluster }) => {
@@ -128,7 +133,7 @@ function countAll(ledger: Ledger, isAtRisk: (write: Write) => boolean): number {
   return sum;
 }
 
-function riskInCalm(ledger: Ledger, world: Observed): (write: Write) => boolean {
+function riskInCalm(ledger: Ledger, world: ObservedWorld): (write: Write) => boolean {
   const keeping = serversOf(world).filter(
     ({ cluster, server }) => cluster !== null || server.master === null,
   );
@@ -140,7 +145,11 @@ const shownBy = (group: readonly SeenServer[]): readonly Store[] =>
   group.flatMap(({ server }) => storesOf(server).slice(0, server.runId === '' ? undefined : 1));
 
 /** Returns a test of whether a write is at risk, if only the data of the `keeping` servers will last. */
-function riskIn(ledger: Ledger, world: Observed, keeping: readonly SeenServer[]): (write: Write) => boolean {
+function riskIn(
+  ledger: Ledger,
+  world: ObservedWorld,
+  keeping: readonly SeenServer[],
+): (write: Write) => boolean {
   const servers = serversOf(world);
   const shown = shownBy(servers);
   const kept = shownBy(keeping);

@@ -2,7 +2,7 @@
 // Boundary: the types of hashslot/engine are made from this file, so it imports nothing. rows.ts keeps the rows.
 
 /** Why a write is lost. */
-export type Why =
+export type WriteLossReason =
   | 'unreplicated'
   | 'minority'
   | 'slotGone'
@@ -38,7 +38,7 @@ export interface LedgerRow {
   /** Names of the servers that have applied it to the data in their memory, and of those where it would survive a power cut. */
   readonly on: readonly string[];
   readonly durableOn: readonly string[];
-  readonly lost: Why | null;
+  readonly lost: WriteLossReason | null;
   readonly lostAt: number | null;
   /** Why it was never acknowledged. */
   readonly failed: string | null;

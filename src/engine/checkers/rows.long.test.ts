@@ -4,8 +4,8 @@ import { create } from '..';
 import { readLedger } from '../insight/ledger';
 import { readLosses } from '../insight/losses';
 import type { Simulation } from '../simulation';
-import { MOST_FAILURES } from './failures';
-import { MOST_ROWS } from './rows';
+import { MAX_REMEMBERED_FAILURES } from './failures';
+import { MAX_LEDGER_ROWS } from './rows';
 
 type Config = Readonly<Record<string, unknown>>;
 
@@ -138,10 +138,10 @@ describe('[W8] what is remembered of the rows', () => {
     });
     run(simulation, 2.2);
     const { acknowledged, masterOnly, firstRow } = simulation.ledger();
-    expect(acknowledged).toBeGreaterThan(MOST_ROWS + 500);
+    expect(acknowledged).toBeGreaterThan(MAX_LEDGER_ROWS + 500);
     expect(masterOnly).toBe(acknowledged);
     expect(firstRow).toBeGreaterThan(1);
-    expect(acknowledged - firstRow).toBeLessThan(MOST_ROWS + 1000);
+    expect(acknowledged - firstRow).toBeLessThan(MAX_LEDGER_ROWS + 1000);
     expect(simulation.ledgerRows({ from: 1, count: 1 })).toMatchObject([{ number: firstRow }]);
     expect(simulation.ledgerRows({ from: acknowledged, count: 9 })).toMatchObject([{ number: acknowledged }]);
   });
@@ -211,8 +211,8 @@ describe('[W10] a write that was sent and never acknowledged', () => {
     expect(failed).toBeGreaterThan(5500);
     expect(sent - acknowledged - failed).toBeLessThanOrEqual(1000); // no reply yet
     const remembered = simulation.wholeLedger().filter((row) => row.failed !== null);
-    expect(remembered.length).toBeLessThanOrEqual(MOST_FAILURES + 250);
-    expect(remembered.length).toBeGreaterThan(MOST_FAILURES - 250);
+    expect(remembered.length).toBeLessThanOrEqual(MAX_REMEMBERED_FAILURES + 250);
+    expect(remembered.length).toBeGreaterThan(MAX_REMEMBERED_FAILURES - 250);
     simulation.restore(before);
     expect(simulation.ledger().failed).toBe(0);
   });

@@ -6,25 +6,25 @@ import type { ServerState } from '../server/state';
 import { packBlock, unpackWrite } from './block';
 import type { Block } from './block';
 import { allEarlier, findEarlier } from './earlier';
-import type { Earlier } from './earlier';
+import type { EarlierWrites } from './earlier';
 import type { Histories } from './histories';
 import { areRelated, includes } from './histories';
 import { contains, memoryOf } from './copies';
 import { mastersIn, ownersIn, serversOf } from './world';
-import type { SeenServer, Observed } from './world';
-import type { LedgerRow, RowsWanted, Why } from './row';
+import type { SeenServer, ObservedWorld } from './world';
+import type { LedgerRow, RowsWanted, WriteLossReason } from './row';
 import { placeOf } from './write';
 import type { Write } from './write';
 
 /** W8. How many rows are remembered, and how many make a block. */
-export const MOST_ROWS = 20_000;
+export const MAX_LEDGER_ROWS = 20_000;
 const BLOCK = 500;
 /** W8. How many rows of lost writes are kept beyond those. */
-const MOST_OLDER_LOSSES = 100_000;
+const MAX_OLDER_LOSSES = 100_000;
 
 export interface Loss {
   readonly immutable: true;
-  readonly why: Why;
+  readonly why: WriteLossReason;
   readonly at: number;
   /** The server that had the last copy. */
   readonly on: string;
@@ -46,12 +46,12 @@ export interface Places {
 }
 
 /** The parts of the ledger that rows need. */
-export interface Kept {
+export interface RowsLedger {
   readonly rows: Rows;
   readonly histories: Histories;
   readonly last: ReadonlyMap<string, Write>;
   readonly deletions: ReadonlyMap<string, Write>;
-  readonly earlier: Earlier;
+  readonly earlier: EarlierWrites;
   readonly pending: readonly Write[];
 }
 
@@ -89,13 +89,13 @@ export const createRows = (): Rows => ({
 });
 
 /** W8. Adds a row. If there are too many, the oldest block is replaced by its counts. */
-export function addRow(kept: Kept, world: Observed, write: Write): void {
+export function addRow(kept: RowsLedger, world: ObservedWorld, write: Write): void {
   const { rows } = kept;
   rows.open.push(write);
   if (rows.open.length < BLOCK) return;
   rows.blocks.push(packBlock(rows.open));
   rows.open = [];
-  if (rows.blocks.length * BLOCK <= MOST_ROWS) return;
+  if (rows.blocks.length * BLOCK <= MAX_LEDGER_ROWS) return;
   const oldest = rows.blocks.shift();
   if (oldest === undefined) return;
   const dropped = writesOf(oldest);
@@ -110,7 +110,7 @@ export function addRow(kept: Kept, world: Observed, write: Write): void {
 
 function keepIfLost({ losses, olderLosses }: Rows, write: Write): void {
   const loss = losses.get(write.number);
-  if (loss && olderLosses.length < MOST_OLDER_LOSSES) olderLosses.push({ write, ...loss });
+  if (loss && olderLosses.length < MAX_OLDER_LOSSES) olderLosses.push({ write, ...loss });
 }
 
 const writesOf = (block: Block): Write[] => block.keys.map((_, i) => unpackWrite(block, i));
@@ -177,7 +177,7 @@ interface Lookup {
   relativesOf(owner: SeenServer): readonly SeenServer[];
 }
 
-export function lookup(kept: Kept, world: Observed, master?: SeenServer): Lookup {
+export function lookup(kept: RowsLedger, world: ObservedWorld, master?: SeenServer): Lookup {
   const { histories, last, deletions, earlier, pending } = kept;
   const servers = serversOf(world);
   // If all nodes are stopped, their last tables still say who is in charge.
@@ -246,7 +246,7 @@ function countPlaces(rows: Rows, writes: readonly Write[], look: Lookup, places:
 }
 
 /** W7. Counts where the acknowledged writes are that are not lost. Without a cluster, `master` owns every key. */
-export function placesOf(kept: Kept, world: Observed, master?: SeenServer): Places {
+export function placesOf(kept: RowsLedger, world: ObservedWorld, master?: SeenServer): Places {
   const { rows } = kept;
   const look = lookup(kept, world, master);
   const places = { ...rows.folded };
@@ -256,7 +256,11 @@ export function placesOf(kept: Kept, world: Observed, master?: SeenServer): Plac
 }
 
 /** W7. The numbers of the remembered writes that `placesOf` counts as superseded. */
-export function supersededIn(kept: Kept, world: Observed, master?: SeenServer): ReadonlySet<number> {
+export function supersededIn(
+  kept: RowsLedger,
+  world: ObservedWorld,
+  master?: SeenServer,
+): ReadonlySet<number> {
   const look = lookup(kept, world, master);
   const isSuperseded = (write: Write): boolean => {
     const [owner] = look.groupOf(write);
@@ -274,7 +278,7 @@ export function rowAt({ blocks, open }: Rows, place: number): Write | undefined 
 }
 
 /** W7. Up to `count` rows from number `from` on, or from the first remembered one. */
-export function rowsFrom(kept: Kept, world: Observed, { from, count }: RowsWanted): LedgerRow[] {
+export function rowsFrom(kept: RowsLedger, world: ObservedWorld, { from, count }: RowsWanted): LedgerRow[] {
   const { rows } = kept;
   const look = lookup(kept, world);
   const skip = Math.max(0, from - 1 - rows.foldedRows);
@@ -290,7 +294,7 @@ export function rowsFrom(kept: Kept, world: Observed, { from, count }: RowsWante
 const byNumber = (a: OlderLoss, b: OlderLoss): number => a.write.number - b.write.number;
 
 /** W8. The last `count` rows of lost writes before the first remembered one. */
-export function olderLostRows(kept: Kept, world: Observed, count: number): LedgerRow[] {
+export function olderLostRows(kept: RowsLedger, world: ObservedWorld, count: number): LedgerRow[] {
   const { olderLosses } = kept.rows;
   if (count <= 0 || olderLosses.length === 0) return [];
   const look = lookup(kept, world);
@@ -299,7 +303,7 @@ export function olderLostRows(kept: Kept, world: Observed, count: number): Ledge
 }
 
 /** W7. The remembered writes of real programs to a key of database 0, also those that have changed other keys first. */
-export function rowsOfKey(kept: Kept, world: Observed, key: string): LedgerRow[] {
+export function rowsOfKey(kept: RowsLedger, world: ObservedWorld, key: string): LedgerRow[] {
   const { rows } = kept;
   const look = lookup(kept, world);
   const place = placeOf({ db: 0, key });

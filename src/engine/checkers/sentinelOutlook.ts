@@ -15,7 +15,7 @@ import {
   unsuitability,
   watchersIn,
 } from './sentinelReach';
-import type { Unsuitable, Watcher } from './sentinelReach';
+import type { UnsuitableReplicaReason, Watcher } from './sentinelReach';
 import { serverAt, serversOf } from './world';
 
 export type SentinelStep =
@@ -44,7 +44,7 @@ export type SentinelObstacle =
       /** Q8. More of them would not help: the replicas are too far behind for those that run, and for any that starts. */
       readonly isTooLate?: true;
     }
-  | { readonly type: 'noReplica'; readonly why: Unsuitable }
+  | { readonly type: 'noReplica'; readonly why: UnsuitableReplicaReason }
   /** The chosen replica does not answer the leader. This attempt will time out; a later one may succeed. */
   | { readonly type: 'replicaLost' };
 

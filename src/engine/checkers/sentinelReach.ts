@@ -115,9 +115,9 @@ const reasons = [
   'stopped', // dead or frozen
   'none',
 ] as const;
-export type Unsuitable = (typeof reasons)[number];
+export type UnsuitableReplicaReason = (typeof reasons)[number];
 
-function reasonAgainst(run: RunState, watcher: Watcher, replica: Replica): Unsuitable | null {
+function reasonAgainst(run: RunState, watcher: Watcher, replica: Replica): UnsuitableReplicaReason | null {
   const seen = serverAt(run, listenerAt(run, replica.address));
   if (seen?.status !== 'up') return seen ? 'stopped' : 'none';
   if (answerOf(run, watcher, seen.index) === 'none') return 'unreachable';
@@ -132,7 +132,11 @@ function reasonAgainst(run: RunState, watcher: Watcher, replica: Replica): Unsui
 }
 
 /** Returns why the sentinel has no replica to promote in the place of `master`, or null if it has one. */
-export function unsuitability(run: RunState, watcher: Watcher, master: number): Unsuitable | null {
+export function unsuitability(
+  run: RunState,
+  watcher: Watcher,
+  master: number,
+): UnsuitableReplicaReason | null {
   const known = new Map(
     [...watcher.group.replicas.values()].map((each) => [listenerAt(run, each.address), each]),
   );

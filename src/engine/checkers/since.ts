@@ -6,7 +6,7 @@ import type { Ledger } from './ledger';
 import { lookup, rememberedIn } from './rows';
 import { hasKey } from './undone';
 import { unixMsIn } from './world';
-import type { Observed, SeenServer } from './world';
+import type { ObservedWorld, SeenServer } from './world';
 import { isDeletion, placeOf } from './write';
 import type { Write } from './write';
 
@@ -14,10 +14,14 @@ import type { Write } from './write';
  * What has happened to a write's key. `gone`: it no longer exists. `superseded`: it is gone or overwritten,
  * but no running server can show which.
  */
-export type Since = 'overwritten' | 'gone' | 'superseded';
+export type KeyFateSinceWrite = 'overwritten' | 'gone' | 'superseded';
 
 /** W7. By number: the remembered writes that are not lost, but whose value is no longer under their key. */
-export function outdatedIn(ledger: Ledger, world: Observed, master?: SeenServer): ReadonlyMap<number, Since> {
+export function outdatedIn(
+  ledger: Ledger,
+  world: ObservedWorld,
+  master?: SeenServer,
+): ReadonlyMap<number, KeyFateSinceWrite> {
   const look = lookup(ledger, world, master);
   const nowMs = unixMsIn(world);
   const writes = rememberedIn(ledger.rows).filter(({ number }) => !ledger.rows.losses.has(number));
@@ -35,7 +39,7 @@ export function outdatedIn(ledger: Ledger, world: Observed, master?: SeenServer)
     return number;
   }
 
-  function sinceOf(write: Write): Since | null {
+  function sinceOf(write: Write): KeyFateSinceWrite | null {
     const mark = look.markOf(write);
     const owner = look.groupOf(write)[0];
     const has = (seen: SeenServer): boolean => look.has(seen, mark);
@@ -52,7 +56,7 @@ export function outdatedIn(ledger: Ledger, world: Observed, master?: SeenServer)
     return 'gone';
   }
 
-  const outdated = new Map<number, Since>();
+  const outdated = new Map<number, KeyFateSinceWrite>();
   for (const write of writes) {
     const isKeyless = write.leaves === 'gone' && write.key === '';
     const since = isDeletion(write) || isKeyless ? null : sinceOf(write);

@@ -4,9 +4,9 @@ import { isLocalMark } from '../server/replication/localWrites';
 import { contains, memoryOf } from './copies';
 import { includes } from './histories';
 import { rowAt, rowCount } from './rows';
-import type { Kept } from './rows';
+import type { RowsLedger } from './rows';
 import { serversOf } from './world';
-import type { SeenServer, Observed } from './world';
+import type { SeenServer, ObservedWorld } from './world';
 import type { Write } from './write';
 
 /** What a replica is compared with: the head of its chain, and the master that acts for its group or shard. */
@@ -17,8 +17,8 @@ export interface Leaders {
 
 /** W9. Returns the age of the oldest acknowledged write that the replica lacks, µs; 0 if it lacks none. */
 export function stalenessOf(
-  kept: Kept,
-  world: Observed,
+  kept: RowsLedger,
+  world: ObservedWorld,
   replica: SeenServer,
   { head, acting }: Leaders,
 ): number {
@@ -38,7 +38,11 @@ export function stalenessOf(
  * W9. Whether the replica lacks the last write that this master acknowledged. Lost writes count here: no
  * other server needs to have it.
  */
-export function lacksLastWrite({ rows, histories }: Kept, replica: SeenServer, master: SeenServer): boolean {
+export function lacksLastWrite(
+  { rows, histories }: RowsLedger,
+  replica: SeenServer,
+  master: SeenServer,
+): boolean {
   for (let at = rowCount(rows) - 1; at >= 0; at--) {
     const write = rowAt(rows, at);
     if (write?.by !== master.name) continue;
@@ -53,7 +57,11 @@ export function lacksLastWrite({ rows, histories }: Kept, replica: SeenServer, m
  * W9. Whether the replica lacks writes that its master took as a writable replica. They are in no stream, so
  * only a full copy brings them.
  */
-export function lacksLocalWrites({ histories }: Kept, replica: SeenServer, master: SeenServer): boolean {
+export function lacksLocalWrites(
+  { histories }: RowsLedger,
+  replica: SeenServer,
+  master: SeenServer,
+): boolean {
   const memory = memoryOf(replica.server);
   return memory !== null && master.server.local.some((mark) => !includes(histories, memory, mark));
 }
@@ -62,7 +70,12 @@ export function lacksLocalWrites({ histories }: Kept, replica: SeenServer, maste
  * Returns the age of this master's oldest write that the replica lacks, µs. A binary search finds it, since
  * rows of one history are in the order of their offsets.
  */
-function ageAgainst(kept: Kept, world: Observed, replica: SeenServer, master: SeenServer | null): number {
+function ageAgainst(
+  kept: RowsLedger,
+  world: ObservedWorld,
+  replica: SeenServer,
+  master: SeenServer | null,
+): number {
   if (master === null) return 0;
   const { rows, histories } = kept;
   const heads = headsFor(world, master);
@@ -97,7 +110,7 @@ function ageAgainst(kept: Kept, world: Observed, replica: SeenServer, master: Se
 }
 
 /** The servers whose writes it should have: its master or, if that is dead and there is no cluster, every running master. */
-function headsFor(world: Observed, master: SeenServer): readonly SeenServer[] {
+function headsFor(world: ObservedWorld, master: SeenServer): readonly SeenServer[] {
   if (master.status !== 'dead') return [master];
   return master.cluster === null
     ? serversOf(world).filter(({ server, status }) => status !== 'dead' && server.master === null)
@@ -110,7 +123,7 @@ export function headOf(
   masterOf: (seen: SeenServer) => SeenServer | null,
 ): SeenServer | null {
   let head = masterOf(replica);
-  for (let steps = 0; head !== null && steps < LONGEST_CHAIN; steps++) {
+  for (let steps = 0; head !== null && steps < MAX_CHAIN_LENGTH; steps++) {
     const above = head.status === 'dead' ? null : masterOf(head);
     if (above === null) return head;
     head = above;
@@ -119,4 +132,4 @@ export function headOf(
 }
 
 /** Ends the search if servers copy each other in a circle. */
-const LONGEST_CHAIN = 100;
+const MAX_CHAIN_LENGTH = 100;

@@ -6,11 +6,11 @@ import { violationsOf } from '.';
 import { placeOf } from './write';
 import type { Write } from './write';
 import { watched } from './testdata/watched';
-import type { Watched } from './testdata/watched';
+import type { CheckedRun } from './testdata/watched';
 
 /** Writes of a workload that has ended. One of them is at n1 and its replica. */
 function written(): {
-  readonly run: Watched;
+  readonly run: CheckedRun;
   readonly write: Write;
   readonly wrong: () => readonly string[];
 } {

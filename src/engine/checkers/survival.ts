@@ -15,7 +15,7 @@ import { versionOf } from './write';
 import type { Ledger } from './ledger';
 import { arrivals, unreadCopies } from './underWay';
 import { serversOf } from './world';
-import type { SeenServer, Observed } from './world';
+import type { SeenServer, ObservedWorld } from './world';
 import { placeOf } from './write';
 import type { Write } from './write';
 import type { SlotSync } from '../cluster/migration/link';
@@ -92,13 +92,13 @@ export interface Copy {
 }
 
 /** How many keys one check looks at: all of a small world, and a part of a large one. So its time does not grow with the keys. */
-const MOST_AT_ONCE = 2000;
+const MAX_KEYS_PER_CHECK = 2000;
 
 /** The keys that have waited longest. They go to the end of the line. */
 function nextInLine(line: Map<string, Write>): [place: string, write: Write][] {
   const next: [string, Write][] = [];
   for (const each of line) {
-    if (next.length === MOST_AT_ONCE) break;
+    if (next.length === MAX_KEYS_PER_CHECK) break;
     next.push(each);
   }
   if (next.length === line.size) return next;
@@ -112,7 +112,7 @@ function nextInLine(line: Map<string, Write>): [place: string, write: Write][] {
 /** P13. Checks the ledger against the data on all servers, and returns what is wrong, as texts. */
 export function checkSurvival(
   { written, lost, unanswered }: Survival,
-  world: Observed,
+  world: ObservedWorld,
   { rows, recoveries }: Ledger,
 ): string[] {
   const copies = serversOf(world).flatMap(copiesOf);
@@ -145,7 +145,7 @@ export function checkSurvival(
  * Whether a lost write may exist all the same. Its client may have sent it twice, so that the first request
  * counts again. Or it is in a file that does not count (W3, W6).
  */
-const mayReturn = (world: Observed, write: Write): boolean =>
+const mayReturn = (world: ObservedWorld, write: Write): boolean =>
   isComing(world, write) ||
   serversOf(world).some(({ server, cluster }) => {
     const { rdb, aof } = server.persistence.disk;
@@ -190,7 +190,7 @@ export function copiesOf({ name, server }: SeenServer): Copy[] {
   ];
 }
 
-export function isComing(world: Observed, write: Write): boolean {
+export function isComing(world: ObservedWorld, write: Write): boolean {
   for (const { message: sent } of arrivals(world)) {
     const message = sent as ServerMessage;
     if (sent.kind === 'slotSync' && (sent as SlotSync).commands.some((argv) => isWriting(argv, write)))

@@ -4,15 +4,15 @@ import { create } from '..';
 import { keyCount } from '../server/keyspace/slots';
 import { keysIn } from './preloaded';
 import { watched } from './testdata/watched';
-import type { Watched } from './testdata/watched';
+import type { CheckedRun } from './testdata/watched';
 
 const parameters = { save: '', 'repl-diskless-sync-delay': '0' };
 const pair = { deployment: 'replication', replicas: 1, rate: 0, parameters };
 
-const lost = ({ checkers: { ledger } }: Watched) => [ledger.lost, keysIn(ledger.preloaded.losses)];
+const lost = ({ checkers: { ledger } }: CheckedRun) => [ledger.lost, keysIn(ledger.preloaded.losses)];
 
 /** n1 dies when its full copy has arrived at n2, which waits for its cron. */
-function withUnreadCopy(): Watched {
+function withUnreadCopy(): CheckedRun {
   const run = watched(create, { ...pair, version: 'valkey-9.1', preload: 5, keys: 5 }, 2);
   run.act({ type: 'kill', id: 'n2' });
   run.send('n1 SET a 1');

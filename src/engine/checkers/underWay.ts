@@ -10,13 +10,13 @@ import type { Extent, RdbFile } from '../server/persistence/shapes';
 import { extentOf } from '../server/persistence/rdbFile';
 import type { MasterLink, ServerState } from '../server/state';
 import { serverAt, serversOf } from './world';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 import type { SlotSync } from '../cluster/migration/link';
 import { tasksOf } from '../cluster/migration/task';
 import { NO_SLOTS, contains, union } from '../cluster/slots';
 import { keySlot } from '../server/keyspace/slot';
 
-export interface UnderWay {
+export interface WritesInFlight {
   /** By process index: what replicas will have when they have read it. */
   readonly extents: ReadonlyMap<number, Extent>;
   /** Whether the key is on its way to another node: by MIGRATE, or with slots that their target is about to take. */
@@ -29,7 +29,7 @@ export interface Arrival {
   readonly message: Message;
 }
 
-export function underWay(world: Observed): UnderWay {
+export function underWay(world: ObservedWorld): WritesInFlight {
   const extents = new Map(unreadCopies(world).map(({ to, file }) => [to, file.aside]));
   /** By process index: where the stream ends that it will get. It may come before the full copy that it follows (R33). */
   const ends = new Map<number, number>();
@@ -70,13 +70,15 @@ const isFromMaster = ({ master }: ServerState, connection: number): boolean =>
   master?.connection === connection || master?.channel?.connection === connection;
 
 /** R31. The full copies that have arrived, and wait for their replica's cron. */
-export const unreadCopies = (world: Observed): readonly { readonly to: number; readonly file: RdbFile }[] =>
+export const unreadCopies = (
+  world: ObservedWorld,
+): readonly { readonly to: number; readonly file: RdbFile }[] =>
   serversOf(world).flatMap(({ index, server: { master, persistence } }) =>
     master?.transfer?.file && persistence.loading === null ? [{ to: index, file: master.transfer.file }] : [],
   );
 
 /** Every message that will still be read. In each connection's order: waiting at the receiver, on the way, to be sent again. */
-export function* arrivals(world: Observed): Generator<Arrival> {
+export function* arrivals(world: ObservedWorld): Generator<Arrival> {
   const { processes, queue, connections } = world;
   for (const [to, { status, backlog }] of processes.entries()) {
     const server = serverAt(world, to)?.server;
@@ -92,7 +94,7 @@ export function* arrivals(world: Observed): Generator<Arrival> {
 
 /** The stream that a replica keeps during a full copy (R33) or a pause (C87). It goes with the connection. */
 function* keptBy(
-  { queue }: Observed,
+  { queue }: ObservedWorld,
   to: number,
   { connection, early, unread }: MasterLink,
 ): Generator<Arrival> {
@@ -102,7 +104,7 @@ function* keptBy(
   for (const message of unread) yield { to, connection, message };
 }
 
-const isClosing = ({ soon, later, kind, a }: Observed['queue'], connection: number): boolean =>
+const isClosing = ({ soon, later, kind, a }: ObservedWorld['queue'], connection: number): boolean =>
   [soon, later].some(({ slots, size }) =>
     slots.subarray(0, size).some((slot) => kind[slot] === FIN && a[slot] === rowOf(connection)),
   );
@@ -113,7 +115,7 @@ function* waiting(to: number, inputs: readonly Input[]): Generator<Arrival> {
 }
 
 function* onLine(
-  { connections, processes }: Observed,
+  { connections, processes }: ObservedWorld,
   connection: number,
   from: End,
   message: Message,
@@ -124,7 +126,7 @@ function* onLine(
 }
 
 /** Positions of messages in the queue, the earliest first. */
-function inOrder({ kind, payload, at, order }: Observed['queue']): number[] {
+function inOrder({ kind, payload, at, order }: ObservedWorld['queue']): number[] {
   const slots = payload.flatMap((message, slot) =>
     message !== null && kind[slot] === DELIVER ? [slot] : [],
   );

@@ -3,10 +3,10 @@ import { expect, test } from 'vitest';
 import { create } from '..';
 import { atRiskOf } from '../survey/observers';
 import { watched } from './testdata/watched';
-import type { Watched } from './testdata/watched';
+import type { CheckedRun } from './testdata/watched';
 
 const parameters = { save: '', appendonly: 'no', 'replica-read-only': 'no' };
-const begin = (deployment: string): Watched => {
+const begin = (deployment: string): CheckedRun => {
   const run = watched(
     create,
     { deployment, parameters, rate: 0, ...(deployment === 'replication' && { replicas: 1 }) },
@@ -16,14 +16,14 @@ const begin = (deployment: string): Watched => {
   return run;
 };
 
-function say(run: Watched, id: string, ...lines: readonly string[]): void {
+function say(run: CheckedRun, id: string, ...lines: readonly string[]): void {
   for (const line of lines) {
     run.act({ type: 'command', id, argv: line.split(' ') });
     run.forAnother(1.5);
   }
 }
 
-const losses = (run: Watched): string[] => run.said('writeLost').map(({ key, why }) => `${key} ${why}`);
+const losses = (run: CheckedRun): string[] => run.said('writeLost').map(({ key, why }) => `${key} ${why}`);
 
 test.each([
   [['SET a 1', 'SAVE', 'DEL a'], ['a unsynced']],

@@ -6,13 +6,13 @@ import { isLocalMark } from '../server/replication/localWrites';
 import { storesToComeIn } from './copies';
 import type { Store } from './copies';
 import { pruneDrained } from './drained';
-import type { Drained } from './drained';
+import type { DrainedCollection } from './drained';
 import { areRelated, holds, reaches } from './histories';
 import type { Histories } from './histories';
 import { settledOf } from './ledger';
 import type { Ledger } from './ledger';
 import { unixMsIn } from './world';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 import { byPlace, overwrites, placeOf } from './write';
 import type { Write } from './write';
 
@@ -50,7 +50,7 @@ export function hasRemoved(
 }
 
 /** The copies that are left, or will be. */
-interface Remaining {
+interface RemainingCopies {
   readonly stores: readonly Store[];
   holds(write: Write): boolean;
   /** Whether a client may come to read the write's key from that store. */
@@ -62,9 +62,9 @@ interface Remaining {
  * been deleted, emptied, evicted or has expired. With `drained`, only writes that have emptied a collection
  * count.
  */
-export type IsUndone = (write: Write, only?: 'drained') => boolean;
+export type UndoneRemovalTest = (write: Write, only?: 'drained') => boolean;
 
-export function undoneIn(ledger: Ledger, nowMs: number, remaining: Remaining): IsUndone {
+export function undoneIn(ledger: Ledger, nowMs: number, remaining: RemainingCopies): UndoneRemovalTest {
   const { histories } = ledger;
   let pending: ReadonlyMap<string, readonly Write[]> | undefined;
   const known = new Map<string, Turns>();
@@ -116,10 +116,10 @@ const isWhole = ({ adds, folded }: Write): boolean => !adds || folded !== undefi
 const byExecution = (a: Write, b: Write): number =>
   a.offset - b.offset || a.unheard - b.unheard || Number(a.empties ?? false) - Number(b.empties ?? false);
 
-interface OfKey {
+interface WritesOfKey {
   readonly settled: readonly Write[];
   readonly pending: readonly Write[] | undefined;
-  readonly drained: readonly Drained[] | undefined;
+  readonly drained: readonly DrainedCollection[] | undefined;
 }
 
 /** The first of these writes, if they end by emptying a collection that was there before them. */
@@ -132,8 +132,8 @@ function drainingIn(missing: readonly Write[], pending: readonly Write[], nowMs:
 
 function turnsOf(
   histories: Histories,
-  { settled, pending = [], drained = [] }: OfKey,
-  remaining: Remaining,
+  { settled, pending = [], drained = [] }: WritesOfKey,
+  remaining: RemainingCopies,
   nowMs: number,
 ): Turns {
   const all = [...settled, ...pending];
@@ -155,7 +155,7 @@ function turnsOf(
       .filter((other) => other.number < end.number && areRelated(histories, end, other))
       .flatMap((other) => (drainingApart(other, end).length > 0 ? drainingApart(end, other) : [])),
   );
-  const cameBack = ({ before }: Drained): boolean =>
+  const cameBack = ({ before }: DrainedCollection): boolean =>
     before.some((write) => remaining.holds(write)) && (before.at(-1)?.expiresAt ?? Infinity) > nowMs;
   const older = drained.filter(cameBack).flatMap((each) => [...each.before, each.last]);
   return {
@@ -173,7 +173,7 @@ function turnsOf(
 const FEW_DELETIONS = 1000;
 
 /** W5. Forgets the deletions that no older copy can undo. It looks again when their number has doubled. */
-export function forgetFinal(ledger: Ledger, world: Observed): void {
+export function forgetFinal(ledger: Ledger, world: ObservedWorld): void {
   const { deletions, drained, histories } = ledger;
   if (deletions.size + drained.size <= Math.max(FEW_DELETIONS, 2 * ledger.deletionsLeft)) return;
   const nowMs = unixMsIn(world);

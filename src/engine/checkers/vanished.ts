@@ -7,7 +7,7 @@ import { allDrained } from './drained';
 import { dropEarlier } from './earlier';
 import { watchedIn } from './ledger';
 import type { Ledger } from './ledger';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 import { placeOf, rankOf } from './write';
 import type { Write } from './write';
 
@@ -23,7 +23,7 @@ const countKeys = ({ databases }: Dataset): number => databases.reduce((sum, eac
  * W5. Forgets the ledger's entries for keys that no copy has. It searches again when the entries have grown
  * by a third, unless the stored keys account for them.
  */
-export function forgetVanished(ledger: Ledger, world: Observed): void {
+export function forgetVanished(ledger: Ledger, world: ObservedWorld): void {
   const entries = entriesIn(ledger);
   if (entries <= Math.max(FEW_ENTRIES, (4 / 3) * ledger.entriesLeft)) return;
   const datasets = [...storesToComeIn(world), ...ledger.preloaded.shares].map(({ dataset }) => dataset);

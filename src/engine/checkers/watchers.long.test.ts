@@ -5,7 +5,7 @@ import type { SentinelProcess, SentinelState } from '../sentinel';
 import { converged } from './converged';
 import { onNote, violationsOf } from '.';
 import { watched } from './testdata/watched';
-import type { Watched } from './testdata/watched';
+import type { CheckedRun } from './testdata/watched';
 
 const config = {
   deployment: 'sentinel',
@@ -16,15 +16,15 @@ const config = {
 };
 const others = ['n1', 'n2', 'n3', 's1', 's2'];
 
-function sentinelOf({ run }: Watched, name: string): SentinelState {
+function sentinelOf({ run }: CheckedRun, name: string): SentinelState {
   const found = run.processes.find((process) => process.name === name);
   if (!found) throw new Error(`there is no ${name}`);
   return (found.state as SentinelProcess).sentinel;
 }
-const details = ({ checkers }: Watched): string[] => violationsOf(checkers).map(({ detail }) => detail);
+const details = ({ checkers }: CheckedRun): string[] => violationsOf(checkers).map(({ detail }) => detail);
 
 /** A master has died, and a sentinel has promoted a replica. */
-function replaced(): Watched {
+function replaced(): CheckedRun {
   const run = watched(create, config, 3);
   run.until(2);
   run.act({ type: 'kill', id: 'n1' });
@@ -95,7 +95,7 @@ describe('[P10] one leader in an epoch', () => {
 });
 
 describe('[P11] a sentinel that has tried a failover, or voted for another sentinel', () => {
-  function leaderless(): Watched {
+  function leaderless(): CheckedRun {
     const run = watched(create, config, 3);
     run.until(2);
     for (const id of ['n1', 'n2', 'n3']) run.act({ type: 'kill', id });

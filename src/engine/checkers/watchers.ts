@@ -2,7 +2,7 @@
 // sentinelStartFailoverIfNeeded. Boundary: looks at all sentinels, changes none.
 import type { SentinelProcess, SentinelState } from '../sentinel';
 import { serversOf } from './world';
-import type { Observed } from './world';
+import type { ObservedWorld } from './world';
 
 interface SeenSentinel {
   readonly index: number;
@@ -12,7 +12,7 @@ interface SeenSentinel {
   readonly sentinel: SentinelState;
 }
 
-export function sentinelsOf({ processes }: Observed): SeenSentinel[] {
+export function sentinelsOf({ processes }: ObservedWorld): SeenSentinel[] {
   return processes.flatMap(({ kind, name, status, life, state }, index) =>
     kind === 'sentinel' ? [{ index, name, status, life, sentinel: (state as SentinelProcess).sentinel }] : [],
   );
@@ -23,7 +23,7 @@ export function sentinelsOf({ processes }: Observed): SeenSentinel[] {
  * must watch the only master and know all its replicas and all other sentinels. They must have the same
  * configuration, suspect no process and lead no failover.
  */
-export function unwatched(world: Observed): string | null {
+export function unwatched(world: ObservedWorld): string | null {
   const seen = sentinelsOf(world).filter(({ status }) => status === 'up');
   const servers = serversOf(world);
   const master = servers.find(({ server }) => server.master === null);
@@ -48,7 +48,7 @@ export function unwatched(world: Observed): string | null {
 }
 
 /** The names of the sentinels that list themselves among the others. */
-export const selfWatchers = (world: Observed): string[] =>
+export const selfWatchers = (world: ObservedWorld): string[] =>
   sentinelsOf(world)
     .filter(({ sentinel: { masters, myId } }) =>
       [...masters.values()].some(({ sentinels }) =>
@@ -87,7 +87,7 @@ export const createWatchers = (): Watchers => ({
 });
 
 /** Reports a breach. */
-export type Tell = (process: string, rule: 'P10' | 'P11' | 'P12', detail: string) => void;
+export type BreachReporter = (process: string, rule: 'P10' | 'P11' | 'P12', detail: string) => void;
 
 function memoryOf(watchers: Watchers, { index, life, sentinel }: SeenSentinel): Memory {
   const { memory } = watchers;
@@ -119,7 +119,7 @@ const awaitsOwnVote = ({ currentEpoch, masters }: SentinelState): boolean =>
 /**
  * P12. Checks that neither a sentinel's currentEpoch nor the config epoch that it has for a group shrinks.
  */
-export function checkSentinelEpochs(watchers: Watchers, world: Observed, tell: Tell): void {
+export function checkSentinelEpochs(watchers: Watchers, world: ObservedWorld, tell: BreachReporter): void {
   for (const seen of sentinelsOf(world)) {
     const { name, sentinel } = seen;
     const memory = memoryOf(watchers, seen);
@@ -160,7 +160,12 @@ export interface SentinelNote {
  * Checks P10 and P11 for a sentinel's note. They do not cover a person's SENTINEL FAILOVER, which needs no
  * votes and does not wait.
  */
-export function checkSentinelNote(watchers: Watchers, world: Observed, note: SentinelNote, tell: Tell): void {
+export function checkSentinelNote(
+  watchers: Watchers,
+  world: ObservedWorld,
+  note: SentinelNote,
+  tell: BreachReporter,
+): void {
   const seen = sentinelsOf(world).find(({ name }) => name === note.process);
   if (!seen) return;
   if (note.type === '-monitor' || note.type === '+reset-master') watchers.forgot = true;
@@ -198,7 +203,7 @@ function checkLeader(
   { leaders, forgot }: Watchers,
   group: string,
   { process, epoch }: SentinelNote,
-  tell: Tell,
+  tell: BreachReporter,
 ): void {
   const place = `${group} ${epoch}`;
   const before = leaders.get(place);
@@ -211,7 +216,7 @@ function checkLeader(
  * P11. Forgets when a restarted sentinel last tried a failover, as it does itself: sentinel.conf has only its
  * votes and epochs.
  */
-export function forgetPatience({ memory }: Watchers, world: Observed, process: string): void {
+export function forgetPatience({ memory }: Watchers, world: ObservedWorld, process: string): void {
   const seen = sentinelsOf(world).find(({ name }) => name === process);
   if (seen) memory.get(seen.index)?.patience.clear();
 }

@@ -12,7 +12,7 @@ import type { Queue } from '../kernel/queue';
 import type { ServerState } from '../server';
 import type { CheckerNote } from './notes';
 
-export interface Observed {
+export interface ObservedWorld {
   readonly now: number;
   readonly processes: readonly {
     readonly name: string;
@@ -53,9 +53,9 @@ export interface SeenNode extends SeenServer {
 export const isServer = (kind: string): boolean => kind === 'node' || kind === 'server';
 
 /** Makes a note; `process` is where it happened. */
-export type Say = (process: string, note: CheckerNote) => NoteNumber;
+export type NoteEmitter = (process: string, note: CheckerNote) => NoteNumber;
 
-export function serverAt(world: Observed, index: number): SeenServer | null {
+export function serverAt(world: ObservedWorld, index: number): SeenServer | null {
   const process = world.processes[index];
   if (!process || !isServer(process.kind)) return null;
   const { name, status } = process;
@@ -63,7 +63,7 @@ export function serverAt(world: Observed, index: number): SeenServer | null {
   return { index, name, status, server, cluster };
 }
 
-export function nodeAt(world: Observed, index: number): SeenNode | null {
+export function nodeAt(world: ObservedWorld, index: number): SeenNode | null {
   const process = world.processes[index];
   if (process?.kind !== 'node') return null;
   const { name, status } = process;
@@ -72,7 +72,7 @@ export function nodeAt(world: Observed, index: number): SeenNode | null {
   return { index, name, status, node, server, cluster };
 }
 
-export function nodesOf(world: Observed): SeenNode[] {
+export function nodesOf(world: ObservedWorld): SeenNode[] {
   const nodes: SeenNode[] = [];
   for (let index = 0; index < world.processes.length; index++) {
     const seen = nodeAt(world, index);
@@ -81,7 +81,7 @@ export function nodesOf(world: Observed): SeenNode[] {
   return nodes;
 }
 
-export function serversOf(world: Observed): SeenServer[] {
+export function serversOf(world: ObservedWorld): SeenServer[] {
   const servers: SeenServer[] = [];
   for (let index = 0; index < world.processes.length; index++) {
     const seen = serverAt(world, index);
@@ -90,7 +90,7 @@ export function serversOf(world: Observed): SeenServer[] {
   return servers;
 }
 
-export const serverNamed = (world: Observed, name: string): SeenServer | null =>
+export const serverNamed = (world: ObservedWorld, name: string): SeenServer | null =>
   serverAt(
     world,
     world.processes.findIndex((process) => process.name === name),
@@ -100,14 +100,14 @@ export const serverNamed = (world: Observed, name: string): SeenServer | null =>
  * W1. Returns the name of the master that acknowledged a write. A client that a redirect has sent to a new
  * master knows only its address, so the history of the write tells which it is.
  */
-export function writerOf(world: Observed, by: string, replid: string): string {
+export function writerOf(world: ObservedWorld, by: string, replid: string): string {
   if (!by.includes(':')) return by;
   return (
     serversOf(world).find(({ server }) => server.master === null && server.replid === replid)?.name ?? by
   );
 }
 
-export const nodeNamed = (world: Observed, name: string): SeenNode | null =>
+export const nodeNamed = (world: ObservedWorld, name: string): SeenNode | null =>
   nodeAt(
     world,
     world.processes.findIndex((process) => process.name === name),
@@ -126,7 +126,7 @@ export function mastersIn(servers: readonly SeenServer[]): (seen: SeenServer) =>
 }
 
 /** The name of each server, and of the master that it copies by its own belief. */
-export function whoCopiesWhom(world: Observed): [name: string, master: string | null][] {
+export function whoCopiesWhom(world: ObservedWorld): [name: string, master: string | null][] {
   const servers = serversOf(world);
   const masterOf = mastersIn(servers);
   return servers.map((seen) => [seen.name, masterOf(seen)?.name ?? null]);
@@ -141,7 +141,7 @@ interface Owners {
 }
 
 /** Returns a look-up of each slot's owner. `asked` says which nodes' tables count. */
-export function ownersIn(world: Observed, asked: 'running' | 'all' = 'running'): Owners {
+export function ownersIn(world: ObservedWorld, asked: 'running' | 'all' = 'running'): Owners {
   const nodes = nodesOf(world);
   if (nodes.length === 0) {
     const masters = serversOf(world).filter(({ server }) => server.master === null);
@@ -168,5 +168,5 @@ export function ownersIn(world: Observed, asked: 'running' | 'all' = 'running'):
 }
 
 /** The servers' clock, as Unix time in milliseconds. */
-export const unixMsIn = (world: Observed): number =>
+export const unixMsIn = (world: ObservedWorld): number =>
   (serversOf(world)[0]?.server.startTimeMs ?? 0) + Math.floor(world.now / 1000);

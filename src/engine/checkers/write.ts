@@ -3,7 +3,7 @@ import type { NoteNumber } from '../kernel/process';
 import type { Entry } from '../server/keyspace/dataset';
 import type { Mark } from '../server/persistence/shapes';
 import { isLocalMark } from '../server/replication/localWrites';
-import type { Why } from './row';
+import type { WriteLossReason } from './row';
 
 /**
  * An acknowledged write to one key. Its mark is its place in its master's history. A write of several keys is
@@ -93,7 +93,7 @@ export interface LostWrite {
   readonly write: Write;
   /** The server that had that copy. */
   readonly process: string;
-  readonly why: Why;
+  readonly why: WriteLossReason;
   readonly causes: readonly NoteNumber[];
 }
 

@@ -4,7 +4,7 @@ import type { Duration } from '../kernel/time';
 import { OK, bulk, error } from '../server/reply';
 import { keySlot } from '../server/keyspace/slot';
 import { addressOf, scripted, slotsReply } from './testdata/scripted';
-import type { Script, Scripted } from './testdata/scripted';
+import type { Script, ScriptedRun } from './testdata/scripted';
 import { createClient } from './state';
 
 const SECOND = 1_000_000 as Duration;
@@ -14,15 +14,16 @@ const seeds = (nodes: number) =>
   Array.from({ length: nodes }, (_, i) => ({ ...addressOf(i + 1), name: `n${i + 1}` }));
 
 /** A cluster-aware client whose table says that n1 serves everything. */
-function aware(nodes: number, script: Script, slotTable = new Int16Array(16384).fill(0)): Scripted {
+function aware(nodes: number, script: Script, slotTable = new Int16Array(16384).fill(0)): ScriptedRun {
   const client = createClient({ kind: 'cluster', seeds: seeds(nodes), slotTable, timeout: SECOND });
   return scripted(nodes, client, script);
 }
 
-const plain = (script: Script): Scripted =>
+const plain = (script: Script): ScriptedRun =>
   scripted(1, createClient({ kind: 'plain', seeds: seeds(1), timeout: SECOND }), script);
 
-const said = (stage: Scripted, ...types: string[]) => stage.notes.filter(({ type }) => types.includes(type));
+const said = (stage: ScriptedRun, ...types: string[]) =>
+  stage.notes.filter(({ type }) => types.includes(type));
 const everything = slotsReply([0, 16383, 2]);
 const moved = (node: number) => error(`MOVED ${FOO} 127.0.0.1:${6999 + node}`);
 

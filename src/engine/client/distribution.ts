@@ -9,7 +9,7 @@ export type Draw = (below: number) => number;
 
 const FULL = 0x1_0000_0000;
 const families = ['user', 'cart', 'order', 'page'] as const;
-const parts = ['profile', 'cart', 'orders', 'session'] as const;
+const keySuffixes = ['profile', 'cart', 'orders', 'session'] as const;
 
 /** A readable name for each number: user:1, cart:1, order:1, page:1, user:2 … */
 export const keyName = (number: number): string => names[number] ?? spell(number);
@@ -28,7 +28,7 @@ const names: readonly string[] = Array.from({ length: 1000 }, (_, number) => spe
  * {user:1}:profile, {user:1}:cart …
  */
 const taggedName = (number: number): string =>
-  `{user:${Math.floor(number / parts.length) + 1}}:${parts[number % parts.length] ?? ''}`;
+  `{user:${Math.floor(number / keySuffixes.length) + 1}}:${keySuffixes[number % keySuffixes.length] ?? ''}`;
 
 /** C79. Returns a key name from the alphabet: a … z, a2 … z2, a3 … */
 const letterName = (number: number): string =>

@@ -30,7 +30,7 @@ import { findMaster, leaveMaster } from './sentinels';
 import { TRANSACTION, isWait, nodeAt, sessionFor, waitsForTransaction } from './sessions';
 import { MOVED_PAUSE, TROUBLE_PAUSE, correctSlot, nodeFor, refreshTable } from './slotTable';
 import { exchangeOf, forgetExchange, ownLink } from './state';
-import type { ClientState, Exchange, Pool, Queued } from './state';
+import type { ClientState, Exchange, Pool, QueuedRequest } from './state';
 import { trace } from './trace';
 import {
   beginTransaction,
@@ -44,9 +44,9 @@ import type { AnswerVerdict } from './verdict';
 import { judge } from './verdict';
 
 const RETRY_PAUSE = milliseconds(100); // retryDelayOnFailover and the like in ioredis: gives the nodes time to agree
-const MOST_ATTEMPTS = 17; // the first, and as many more as maxRedirections in ioredis allows for any reason
+const MAX_ATTEMPTS = 17; // the first, and as many more as maxRedirections in ioredis allows for any reason
 
-export interface Asking {
+export interface ExchangeOptions {
   readonly argv: readonly string[];
   readonly wait?: boolean;
   readonly quiet?: boolean;
@@ -55,7 +55,7 @@ export interface Asking {
 /** C27. Begins an exchange. All of it must happen within the client's timeout. */
 export function beginExchange(
   client: ClientState,
-  { argv, wait = true, quiet = false }: Asking,
+  { argv, wait = true, quiet = false }: ExchangeOptions,
   cause: NoteNumber,
   out: Outbox,
 ): Exchange {
@@ -127,7 +127,7 @@ export function ask(
  */
 export function dequeued(
   client: ClientState,
-  { exchange: number }: Queued,
+  { exchange: number }: QueuedRequest,
   out: Outbox,
 ): Exchange | undefined {
   const exchange = exchangeOf(client, number);
@@ -143,7 +143,7 @@ export function dequeued(
 export function sendQueued(client: ClientState, pool: Pool, node: number, out: Outbox): void {
   const queue = pool.queues.get(node) ?? [];
   while (queue.length > 0 && freeConnection(client, pool, node) >= 0) {
-    const next = queue.shift() as Queued;
+    const next = queue.shift() as QueuedRequest;
     const exchange = dequeued(client, next, out);
     if (exchange) ask(client, exchange, node, out, next.asking);
   }
@@ -307,7 +307,7 @@ function postpone(
  * next master.
  */
 const isSpent = ({ group }: ClientState, { attempts }: Exchange): boolean =>
-  group === null && attempts >= MOST_ATTEMPTS;
+  group === null && attempts >= MAX_ATTEMPTS;
 
 /**
  * C25. Handles an exchange whose node is gone: after a pause the command goes to any other node. A plain

@@ -5,13 +5,13 @@ import type { ReadFrom } from '../actions/ranges';
 import type { Reply } from '../server/reply';
 import { seconds } from '../kernel/time';
 import { addressOf, scripted } from './testdata/scripted';
-import type { Script, Scripted } from './testdata/scripted';
+import type { Script, ScriptedRun } from './testdata/scripted';
 import { createClient } from './state';
 import type { ClientOptions } from './state';
 
 const known = (n: number) => ({ ...addressOf(n), name: `n${n}` });
 
-function stage(nodes: number, options: Partial<ClientOptions>, script: Script): Scripted {
+function stage(nodes: number, options: Partial<ClientOptions>, script: Script): ScriptedRun {
   const client = createClient({
     kind: 'cluster',
     seeds: Array.from({ length: nodes }, (_, i) => known(i + 1)),
@@ -23,7 +23,7 @@ function stage(nodes: number, options: Partial<ClientOptions>, script: Script): 
 }
 
 const group = (readFrom: ReadFrom, members = 3) => ({ readFrom, group: { members, sentinels: [] } });
-const noted = (run: Scripted, type: string) => run.notes.filter((note) => note.type === type);
+const noted = (run: ScriptedRun, type: string) => run.notes.filter((note) => note.type === type);
 
 describe('[C74] without sentinels', () => {
   test('writes go to the master, reads to replicas; another replica takes the place of a lost one', () => {

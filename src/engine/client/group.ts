@@ -24,7 +24,7 @@ export function memberFor(
   return known[known.length > 1 ? out.random('nodes', known.length) : 0] ?? master;
 }
 
-const MOST_WRITTEN = 10_000;
+const MAX_TRACKED_WRITES = 10_000;
 
 /** C76. A client that reads from replicas can tell by its own writes how old a reply is. */
 export function watchAge(client: ClientState, exchange: Exchange, reply: Reply, out: Outbox): void {
@@ -35,7 +35,7 @@ export function watchAge(client: ClientState, exchange: Exchange, reply: Reply, 
   if (command === 'SET' && reply.type !== 'error') {
     const version = writeOf(value);
     if (version < (group.written.get(key)?.version ?? 0)) return;
-    if (group.written.size >= MOST_WRITTEN && !group.written.has(key)) return;
+    if (group.written.size >= MAX_TRACKED_WRITES && !group.written.has(key)) return;
     group.written.set(key, { version, at: out.now });
   }
   if (command !== 'GET' || reply.type !== 'bulk') return;

@@ -80,7 +80,7 @@ function reuse(client: ClientState, index: number, out: Outbox): void {
   if (node !== undefined) sendQueued(client, client.pool, node, out);
 }
 
-type Asked =
+type ClientAction =
   | Reconfiguration
   | { readonly type: 'repoint'; readonly to: KnownNode }
   | {
@@ -103,7 +103,7 @@ function onAction(
   cause: NoteNumber,
   out: Outbox,
 ): void {
-  const asked = action as Asked;
+  const asked = action as ClientAction;
   if (asked.type === 'command') {
     if (asked.reuse === false && client.kind === 'plain')
       sendAway(client, 0, closeLink(linkAt(client, 0), out), cause, out);

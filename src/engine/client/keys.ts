@@ -19,20 +19,20 @@ export function firstKey(argv: readonly string[]): string | null {
 }
 
 /** The most keys of one command that a picture has room for. */
-const MOST_KEYS = 8;
+const MAX_SHOWN_KEYS = 8;
 
 /** The first distinct keys. One of another slot is always among them, since it is the reason for a CROSSSLOT. */
 export function keysOf(argv: readonly string[]): string[] {
   const command = specOf(argv[0] ?? '');
   const found = command ? findKeys(subcommandOf(command, argv[1]), argv) : [];
   const keys = [...new Set(found.flatMap(({ position }) => argv[position] ?? []))];
-  if (keys.length <= MOST_KEYS) return keys;
+  if (keys.length <= MAX_SHOWN_KEYS) return keys;
   const slot = keySlot(keys[0] ?? '');
   const last = Math.max(
-    MOST_KEYS - 1,
+    MAX_SHOWN_KEYS - 1,
     keys.findIndex((key) => keySlot(key) !== slot),
   );
-  return keys.filter((_, at) => at < MOST_KEYS - 1 || at === last);
+  return keys.filter((_, at) => at < MAX_SHOWN_KEYS - 1 || at === last);
 }
 
 /** Whether the command may change something. */

@@ -4,17 +4,18 @@ import type { Outbox } from '../kernel/process';
 import { after } from '../kernel/time';
 import type { Reply } from '../server/reply';
 import type { Purpose } from './sessions';
-import type { ClientState, Listening } from './state';
+import type { ClientState, ClientSubscriptions } from './state';
 import { MOVED_PAUSE } from './slotTable';
 
-const words: ReadonlyMap<string, { readonly list: keyof Listening; readonly adds: boolean }> = new Map([
-  ['subscribe', { list: 'channels', adds: true }],
-  ['unsubscribe', { list: 'channels', adds: false }],
-  ['psubscribe', { list: 'patterns', adds: true }],
-  ['punsubscribe', { list: 'patterns', adds: false }],
-  ['ssubscribe', { list: 'shardChannels', adds: true }],
-  ['sunsubscribe', { list: 'shardChannels', adds: false }],
-]);
+const words: ReadonlyMap<string, { readonly list: keyof ClientSubscriptions; readonly adds: boolean }> =
+  new Map([
+    ['subscribe', { list: 'channels', adds: true }],
+    ['unsubscribe', { list: 'channels', adds: false }],
+    ['psubscribe', { list: 'patterns', adds: true }],
+    ['punsubscribe', { list: 'patterns', adds: false }],
+    ['ssubscribe', { list: 'shardChannels', adds: true }],
+    ['sunsubscribe', { list: 'shardChannels', adds: false }],
+  ]);
 
 /** C66. The kind of connection for a subscribing command, or null for other commands. */
 export function listeningPurpose(argv: readonly string[]): Purpose | null {

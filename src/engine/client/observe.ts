@@ -2,7 +2,7 @@
 import type { Address } from '../kernel/process';
 import type { RunState } from '../kernel/state';
 import { connectionsOf, queueAt } from './pool';
-import type { ClientState, Queued } from './state';
+import type { ClientState, QueuedRequest } from './state';
 
 export const workloadIn = ({ processes }: RunState): ClientState | undefined =>
   processes.findLast(({ kind }) => kind === 'workload')?.state as ClientState | undefined;
@@ -11,7 +11,7 @@ const nodeWith = ({ nodes }: ClientState, { ip, port }: Address): number =>
   nodes.findIndex((link) => link.port === port && link.ip === ip);
 
 /** The requests that wait for a connection to the server at this address. */
-export const queuedFor = (client: ClientState | undefined, address: Address): readonly Queued[] =>
+export const queuedFor = (client: ClientState | undefined, address: Address): readonly QueuedRequest[] =>
   client?.pool ? queueAt(client, nodeWith(client, address)) : [];
 
 /** Counts the requests for the server at this address that are queued, or sent and not yet answered. */

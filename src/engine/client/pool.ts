@@ -5,7 +5,7 @@ import { after } from '../kernel/time';
 import { linkAt } from './links';
 import { MAX_CONNECTIONS } from '../actions/ranges';
 import { SESSIONS, createLink } from './state';
-import type { ClientState, Exchange, Pool, Queued } from './state';
+import type { ClientState, Exchange, Pool, QueuedRequest } from './state';
 
 /** The timer for requests that wait for a pooled connection. Its key is the node. */
 export const POOL_TIMER = 'pool';
@@ -31,7 +31,7 @@ export function freeConnection(client: ClientState, { size }: Pool, node: number
   return -1;
 }
 
-export const queueAt = ({ pool }: ClientState, node: number): readonly Queued[] =>
+export const queueAt = ({ pool }: ClientState, node: number): readonly QueuedRequest[] =>
   pool?.queues.get(node) ?? [];
 
 export function enqueue(pool: Pool, node: number, { number }: Exchange, asking: boolean, out: Outbox): void {
@@ -42,7 +42,7 @@ export function enqueue(pool: Pool, node: number, { number }: Exchange, asking: 
 }
 
 /** Takes out the requests whose time is up. The timer is set for the oldest, and may find that it has been sent. */
-export function takeExpired({ queues }: Pool, node: number, out: Outbox): Queued[] {
+export function takeExpired({ queues }: Pool, node: number, out: Outbox): QueuedRequest[] {
   const queue = queues.get(node) ?? [];
   const expired = queue.splice(0, queue.findLastIndex(({ until }) => until <= out.now) + 1);
   if (queue[0]) out.setTimer(POOL_TIMER, node, queue[0].until);

@@ -36,7 +36,7 @@ const LONGEST_NAME = 60;
 /**
  * The limit on distinct names that are counted. Programs can invent names, and scripts errors, without end.
  */
-export const MOST_NAMES = 100;
+export const MAX_COUNTED_NAMES = 100;
 
 /** Reads a command for what it says about its connection. */
 export function hearCommand(caller: Caller, argv: readonly string[]): void {

@@ -84,7 +84,7 @@ const itemsOf = (reply: Reply): readonly Reply[] => (reply.type === 'array' ? (r
 const textOf = (reply: Reply | undefined): string => (reply?.type === 'bulk' ? (reply.value ?? '') : '');
 const numberOf = (reply: Reply | undefined): number => (reply?.type === 'integer' ? reply.value : 0);
 
-const MOST_RANGES = 16;
+const MAX_DRAWN_RANGES = 16;
 
 /** V12. Returns a slot table as ranges, or none if there are too many to draw. */
 export function rangesIn(table: Int16Array): TableRange[] {
@@ -92,7 +92,7 @@ export function rangesIn(table: Int16Array): TableRange[] {
   let first = 0;
   for (let slot = 1; slot <= table.length; slot++) {
     if (slot < table.length && table[slot] === table[first]) continue;
-    if (ranges.push([first, slot - 1, table[first] ?? -1]) > MOST_RANGES) return [];
+    if (ranges.push([first, slot - 1, table[first] ?? -1]) > MAX_DRAWN_RANGES) return [];
     first = slot;
   }
   return ranges;

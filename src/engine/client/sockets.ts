@@ -10,7 +10,7 @@ import type { Reply } from '../server/reply';
 import { createRequest } from '../server/resp';
 import { isWrite } from './keys';
 import {
-  MOST_NAMES,
+  MAX_COUNTED_NAMES,
   addCounts,
   failureIn,
   hearCommand,
@@ -32,21 +32,21 @@ export interface Socket {
   readonly connection: ConnectionId;
   readonly caller: Caller;
   /** Its commands without an answer, the oldest first. For observers. */
-  readonly unanswered: Asked[];
+  readonly unanswered: SocketCommand[];
   /** C96. Since when its commands wait. */
   readonly pending: PendingCommands;
   /** C82. What its frozen server has yet to send. Null if replies leave early: see actions/unsent.ts. */
-  readonly unsent: Unsent[] | null;
+  readonly unsent: UnsentMessage[] | null;
 }
 
-export interface Unsent {
+export interface UnsentMessage {
   /** The message, or null for the end of the connection. */
   readonly message: Message | null;
   /** When it would have arrived without the freeze. */
   readonly arrivesAt: number;
 }
 
-export interface Asked {
+export interface SocketCommand {
   readonly immutable: true;
   readonly exchange: number;
   readonly program: string;
@@ -56,7 +56,7 @@ export interface Asked {
 /**
  * The most unanswered commands that are kept for a connection. After CLIENT REPLY OFF, no answer ever comes.
  */
-const MOST_UNANSWERED = 10_000;
+const MAX_UNANSWERED_COMMANDS = 10_000;
 
 export interface SocketsState {
   readonly kind: 'sockets';
@@ -67,7 +67,7 @@ export interface SocketsState {
   /** By the first word of the error. */
   readonly errorsBy: Map<string, number>;
   /** The command that the last reply has answered. */
-  answered: Asked | null;
+  answered: SocketCommand | null;
   /** C96. The longest wait that has ended, in µs. */
   longestWait: number;
   /** C96. The longest wait that has ended with its connection, in µs. */
@@ -155,7 +155,7 @@ function onAction(state: SocketsState, action: SocketAction, cause: NoteNumber, 
     const garbled: Request = { ...createRequest([], aside), malformed: action.error };
     return out.send(socket.connection, garbled);
   }
-  if (socket.unanswered.length < MOST_UNANSWERED)
+  if (socket.unanswered.length < MAX_UNANSWERED_COMMANDS)
     socket.unanswered.push({
       immutable: true,
       exchange: aside.exchange,
@@ -178,7 +178,7 @@ function forget(state: SocketsState, { number, caller, pending }: Socket, now: n
   state.longestUnansweredWait = Math.max(state.longestUnansweredWait, currentWaitOf(pending, now));
   sockets.delete(number);
   const name = nameOf(caller);
-  addCounts(ended, ended.has(name) || ended.size < MOST_NAMES ? name : '', caller);
+  addCounts(ended, ended.has(name) || ended.size < MAX_COUNTED_NAMES ? name : '', caller);
 }
 
 function onMessage(state: SocketsState, number: number, message: ServerMessage, out: Outbox): void {
@@ -198,7 +198,7 @@ function onMessage(state: SocketsState, number: number, message: ServerMessage, 
   }
 }
 
-const MOST = 256 * 1024 * 1024; // bytes of a file: a string holds less than twice as much
+const MAX_SNAPSHOT_BYTES = 256 * 1024 * 1024; // bytes of a file: a string holds less than twice as much
 
 /**
  * C84. Sends a program the whole RDB file when its last piece arrives. Its size or an EOF mark goes first,
@@ -206,7 +206,7 @@ const MOST = 256 * 1024 * 1024; // bytes of a file: a string holds less than twi
  */
 function onSnapshot(state: SocketsState, socket: Socket, { file, size }: SnapshotMessage, out: Outbox): void {
   if (file === null) return;
-  if (file.bytes > MOST) {
+  if (file.bytes > MAX_SNAPSHOT_BYTES) {
     out.close(socket.connection);
     return onLost(state, socket.number, 'closed', out);
   }
@@ -255,7 +255,7 @@ function onAnswer(
  * Removes and returns the command that an exchange has answered. Older commands will get no answer any more,
  * and are dropped.
  */
-function takeAnswered(unanswered: Asked[], exchange: number): Asked | null {
+function takeAnswered(unanswered: SocketCommand[], exchange: number): SocketCommand | null {
   while ((unanswered[0]?.exchange ?? Infinity) < exchange) unanswered.shift();
   return unanswered[0]?.exchange === exchange ? (unanswered.shift() ?? null) : null;
 }
@@ -269,7 +269,7 @@ function countError(state: SocketsState, caller: Caller, reply: Reply): void {
   const { errorsBy } = state;
   const [word = 'ERR'] = /^[!-~]{1,30}(?= )/.exec(reply.text) ?? [];
   caller.isRefused ||= word === 'READONLY';
-  const kind = errorsBy.has(word) || errorsBy.size < MOST_NAMES ? word : 'ERR';
+  const kind = errorsBy.has(word) || errorsBy.size < MAX_COUNTED_NAMES ? word : 'ERR';
   errorsBy.set(kind, (errorsBy.get(kind) ?? 0) + 1);
 }
 

@@ -91,7 +91,7 @@ export interface Workload {
 }
 
 /** A request that waits for a free connection. `asking`: an ASK has redirected it. */
-export interface Queued {
+export interface QueuedRequest {
   readonly exchange: Exchange['number'];
   readonly until: Instant;
   readonly asking: boolean;
@@ -104,7 +104,7 @@ export interface Pool {
   readonly size: number;
   readonly timeout: Duration;
   /** By node, the oldest first. */
-  readonly queues: Map<number, Queued[]>;
+  readonly queues: Map<number, QueuedRequest[]>;
 }
 
 /** A transaction that has begun, as the client sees it. */
@@ -119,7 +119,7 @@ interface ClientTransaction {
 }
 
 /** The client's subscriptions. */
-export interface Listening {
+export interface ClientSubscriptions {
   channels: readonly string[];
   patterns: readonly string[];
   shardChannels: readonly string[];
@@ -145,7 +145,7 @@ export interface ClientState {
   /** Connections beside the pool, by index: sessions.ts. */
   readonly sessions: Map<number, Link>;
   transaction: ClientTransaction | null;
-  readonly listening: Listening;
+  readonly listening: ClientSubscriptions;
   /** Slot -> index in `nodes`, or -1. Empty in a plain client and without a cluster. */
   table: Int16Array;
   /** V12. The table before its last correction. Only for a picture. */

@@ -4,17 +4,18 @@ import type { ClientState, Exchange } from './state';
 /** How long an entry is kept at least, µs. */
 export const TRACED_US = 1_000_000;
 /** The most requests a second that the trace keeps. */
-export const MOST_RATE = 1000;
+export const MAX_TRACED_RATE = 1000;
 /**
  * How many numbers make one entry: when it ended, when it was due, its number, its node, its slot, 1 for a
  * failure, and 1 for a read.
  */
 export const ENTRY = 7;
 
-type Traced = Pick<Exchange, 'number' | 'askedAt' | 'meantFor' | 'slot'> & Partial<Pick<Exchange, 'request'>>;
+type TracedRequest = Pick<Exchange, 'number' | 'askedAt' | 'meantFor' | 'slot'> &
+  Partial<Pick<Exchange, 'request'>>;
 
 /** The workload sends only GET and SET. */
-export const isGet = (request: Traced['request']): boolean => request?.argv[0] === 'GET';
+export const isGet = (request: TracedRequest['request']): boolean => request?.argv[0] === 'GET';
 
 const GOLDEN_RATIO = 0.618_033_988_749_895;
 
@@ -26,12 +27,12 @@ export const sampleRank = (number: number, rate: number): number => ((number * G
 
 export function trace(
   { trace: entries, workload }: ClientState,
-  { number, askedAt, meantFor, slot, request }: Traced,
+  { number, askedAt, meantFor, slot, request }: TracedRequest,
   now: number,
   hasFailed: 0 | 1,
 ): void {
   if (workload === null) return;
-  if (workload.rate > MOST_RATE && sampleRank(number, workload.rate) >= MOST_RATE) return;
+  if (workload.rate > MAX_TRACED_RATE && sampleRank(number, workload.rate) >= MAX_TRACED_RATE) return;
   entries.push(now, askedAt, number, meantFor, slot, hasFailed, isGet(request) ? 1 : 0);
   if (now - (entries[0] as number) < 2 * TRACED_US) return;
   let old = 0;

@@ -4,10 +4,10 @@ import type { Duration } from '../kernel/time';
 import { OK, bulk, error } from '../server/reply';
 import { keySlot as slotOf } from '../server/keyspace/slot';
 import { addressOf, scripted, slotsReply } from './testdata/scripted';
-import type { Script, Scripted } from './testdata/scripted';
+import type { Script, ScriptedRun } from './testdata/scripted';
 import { createClient } from './state';
 import { keyName } from './distribution';
-import { MOST_UNANSWERED } from './workload';
+import { MAX_UNANSWERED_REQUESTS } from './workload';
 
 const SECOND = 1_000_000 as Duration;
 const half = new Int16Array(16384).fill(0).fill(1, 8192);
@@ -17,7 +17,7 @@ function workload(
   settings: { rate: number; keys: number; reads: number },
   script = answers,
   timeout = SECOND,
-): Scripted {
+): ScriptedRun {
   const seeds = [1, 2, 3].map((n) => ({ ...addressOf(n), name: `n${n}` }));
   const client = createClient({ kind: 'workload', seeds, slotTable: half, timeout, workload: settings });
   return scripted(3, client, script);
@@ -73,8 +73,8 @@ describe('a workload', () => {
   test('[C30] does not wait for replies, but limits the requests without one', () => {
     const stage = workload({ rate: 10_000, keys: 10, reads: 1 }, () => null, 600_000_000 as Duration);
     stage.until(200);
-    expect(stage.client('w1').exchanges.length).toBe(MOST_UNANSWERED);
-    expect(stage.client('w1').errors).toBe(stage.client('w1').requests - MOST_UNANSWERED);
+    expect(stage.client('w1').exchanges.length).toBe(MAX_UNANSWERED_REQUESTS);
+    expect(stage.client('w1').errors).toBe(stage.client('w1').requests - MAX_UNANSWERED_REQUESTS);
   });
 
   test('[C25] a dead master: errors are counted, the trouble is noted once, and a redirect leads to the new master', () => {

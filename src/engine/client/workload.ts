@@ -10,7 +10,7 @@ import { latestValue } from './values';
 import { trace } from './trace';
 
 /** C30. The most requests that may wait for a reply. Further ones are not sent, and count as errors. */
-export const MOST_UNANSWERED = 1000;
+export const MAX_UNANSWERED_REQUESTS = 1000;
 
 const SECOND = 1_000_000;
 /** Starts or restarts the workload with its present settings. */
@@ -49,7 +49,7 @@ function scheduleNext(workload: Workload, out: Outbox): void {
 
 export function onRequestDue(client: ClientState, workload: Workload, out: Outbox): void {
   scheduleNext(workload, out);
-  if (client.exchanges.length < MOST_UNANSWERED) {
+  if (client.exchanges.length < MAX_UNANSWERED_REQUESTS) {
     const exchange = beginExchange(
       client,
       { argv: nextCommand(workload, client.requests, out) },
@@ -61,7 +61,7 @@ export function onRequestDue(client: ClientState, workload: Workload, out: Outbo
     client.requests += 1;
     client.errors += 1;
     // V9. The requests that pile up are its cause.
-    const { meantFor = -1, slot = 0 } = client.exchanges[client.requests % MOST_UNANSWERED] ?? {};
+    const { meantFor = -1, slot = 0 } = client.exchanges[client.requests % MAX_UNANSWERED_REQUESTS] ?? {};
     trace(client, { number: client.requests, askedAt: out.now, meantFor, slot }, out.now, 1);
   }
 }

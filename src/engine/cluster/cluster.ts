@@ -69,7 +69,7 @@ export interface ClusterState {
   /** What a restart will read. */
   conf: NodesConf | null;
   /** By peer: what it has not acknowledged on our own connection; G12. */
-  unacknowledged: Map<number, Unacknowledged>;
+  unacknowledged: Map<number, PendingAck>;
   /** Packets by type number. */
   readonly sent: Float64Array;
   readonly received: Float64Array;
@@ -107,7 +107,7 @@ export interface OpenSlot {
 }
 
 /** G12. A packet without an answer is acknowledged late. The next packets wait until then. */
-interface Unacknowledged {
+interface PendingAck {
   readonly until: Instant;
   readonly waiting: BusMessage[];
 }

@@ -18,7 +18,7 @@ import { NOBODY } from './slots';
 import { FAIL, eachNode, hasFlag, isVoter, masterOf } from './table';
 import { replaceMaster } from './takeover';
 
-const LEAST_TIMEOUT_MS = 2000;
+const MIN_TIMEOUT_MS = 2000;
 
 /**
  * One step of a replica's attempt, taken at every cron and after every vote. In this order:
@@ -47,7 +47,7 @@ export function stepElection(node: NodeState, out: Outbox): void {
  * (after twice that), in ms.
  */
 export function deadlines({ server }: NodeState): { readonly timeout: number; readonly retry: number } {
-  const timeout = Math.max(2 * server.parameters['cluster-node-timeout'], LEAST_TIMEOUT_MS);
+  const timeout = Math.max(2 * server.parameters['cluster-node-timeout'], MIN_TIMEOUT_MS);
   return { timeout, retry: 2 * timeout };
 }
 

@@ -31,7 +31,7 @@ export function bumpEpoch(cluster: ClusterState, why: EpochReason, cause: NoteNu
  * S3. Resolves a collision of config epochs between two masters: the one with the smaller id takes a new one,
  * without asking. The sender shows the epoch now, and nothing greater is known of it.
  */
-export function partEpochs(cluster: ClusterState, header: Header, out: Outbox): void {
+export function resolveEpochCollision(cluster: ClusterState, header: Header, out: Outbox): void {
   const { table, id } = cluster;
   if (header.flags & REPLICA || !iAmMaster(cluster) || header.configEpoch !== table.configEpoch[id]) return;
   if (table.configEpoch[header.sender] !== table.configEpoch[id]) return;

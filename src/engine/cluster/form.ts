@@ -36,7 +36,7 @@ import { announcedProfile } from './announce';
 import { setProfile } from './profiles';
 
 /** A node of the initial cluster: its addresses, its role and its slots. */
-export interface Placed {
+export interface NodePlacement {
   readonly client: Address;
   readonly bus: Address;
   /** The index of the master that it copies, or null. */
@@ -50,7 +50,7 @@ export interface Placed {
 }
 
 interface FormOptions {
-  readonly nodes: readonly Placed[];
+  readonly nodes: readonly NodePlacement[];
   /** What all nodes have in common. */
   readonly parameters: Parameters;
   /** Seconds since 1970 at virtual 0. */
@@ -76,7 +76,7 @@ const FIRST_OFFSET = 14;
 const LINKED_AT = CLOCK_BASE_MS - 3_600_000;
 const MEET = messageTypes.indexOf('meet');
 
-interface Dealing {
+interface DealOptions {
   readonly masters: number;
   /** For each master. */
   readonly replicas: number;
@@ -88,9 +88,9 @@ interface Dealing {
 
 /** S14. Masters first, then the replicas of the first master, and so on: as redis-cli deals roles and slots. */
 export function deal(
-  places: readonly Pick<Placed, 'client' | 'bus'>[],
-  { masters, replicas, epochs, version, parameters }: Dealing,
-): Placed[] {
+  places: readonly Pick<NodePlacement, 'client' | 'bus'>[],
+  { masters, replicas, epochs, version, parameters }: DealOptions,
+): NodePlacement[] {
   const { firsts } = dealSlots(places.slice(0, masters).map((_, index) => index));
   return places.map((place, index) => {
     const master = index < masters ? null : Math.floor((index - masters) / replicas);
@@ -165,7 +165,7 @@ function ownershipOf({ nodes }: FormOptions, ids: readonly number[]): Ownership 
   return { immutable: true, firsts, owners };
 }
 
-const slotCount = ({ slots }: Placed): number =>
+const slotCount = ({ slots }: NodePlacement): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 /** The highest epoch that anybody has heard of. In a cluster that redis-cli made, each node has had one. */
@@ -191,7 +191,12 @@ function addressBook({ nodes, intern }: FormOptions, ids: readonly number[]): Ad
   return { immutable: true, of };
 }
 
-function settledNode(options: FormOptions, index: number, table: PeerTable, shared: Shared): NodeState {
+function settledNode(
+  options: FormOptions,
+  index: number,
+  table: PeerTable,
+  shared: SharedClusterView,
+): NodeState {
   const server = serverOf(options, index);
   const id = shared.ids[index] as number;
   const cluster = createCluster({
@@ -213,7 +218,7 @@ const isServed = ({ nodes, parameters }: FormOptions): boolean =>
   !parameters['cluster-require-full-coverage'] ||
   nodes.reduce((sum, node) => sum + slotCount(node), 0) === SLOTS;
 
-interface Shared {
+interface SharedClusterView {
   readonly ids: readonly number[];
   readonly ownership: Ownership;
 }
@@ -224,7 +229,7 @@ function commonBelief(options: FormOptions, ids: readonly number[]): PeerTable {
   const followed = new Set(options.nodes.map(({ master }) => master)); // S24. to any other master, replicas would have moved long ago
   const forbidden = options.parameters['cluster-replica-no-failover'] ? NOFAILOVER : 0; // E12. the others have heard it long ago
   ids.forEach((id, index) => {
-    const node = options.nodes[index] as Placed;
+    const node = options.nodes[index] as NodePlacement;
     const { master } = node;
     const eligible = node.slots.length > 0 && followed.has(index) ? MIGRATE_TO : 0;
     table.facts[id] = KNOWN | LINKED | forbidden | (master !== null ? REPLICA : MASTER | eligible);
@@ -293,7 +298,7 @@ function ownBelief(
 
 function serverOf(options: FormOptions, index: number): ServerState {
   const { nodes, startTime } = options;
-  const { client, master, version, parameters } = nodes[index] as Placed;
+  const { client, master, version, parameters } = nodes[index] as NodePlacement;
   const above = master === null ? null : nodes[master];
   return settledServer({
     runId: drawId(options.random),

@@ -49,7 +49,7 @@ import { makeUpShardId } from './shardIds';
 
 /** How far in the future a gossiped pong may lie: clocks of different machines differ. */
 const CLOCK_TOLERANCE_MS = 500;
-const LEAST_ENTRIES = 3;
+const MIN_GOSSIP_ENTRIES = 3;
 const DRAWS_PER_ENTRY = 3;
 /**
  * The flags that decide on gossip: a row that has LINKED and no other of these is included without a further
@@ -126,7 +126,7 @@ function gossipSection(
 ): readonly number[] {
   const known = table.members.ids.length;
   const others = known - 2; // neither this node nor the receiver
-  const wanted = Math.max(0, Math.min(Math.max(Math.floor(known / 10), LEAST_ENTRIES), others));
+  const wanted = Math.max(0, Math.min(Math.max(Math.floor(known / 10), MIN_GOSSIP_ENTRIES), others));
   const suspects = Math.min(suspectsAtCron, table.suspects.length);
   const facts = tellable(table);
   if (leftOut !== NOBODY && !hasFlag(table, leftOut, PFAIL)) facts[leftOut] = DRAWN;

@@ -7,17 +7,17 @@ export interface Hostnames {
   readonly of: ReadonlyMap<number, string>;
 }
 
-interface Named {
+interface HostnameTable {
   hostnames: Hostnames;
 }
 
 export const NO_HOSTNAMES: Hostnames = { immutable: true, of: new Map() };
 
 /** Returns a node's announced host name, or an empty string. */
-export const hostnameOf = ({ hostnames: { of } }: Readonly<Named>, id: number): string =>
+export const hostnameOf = ({ hostnames: { of } }: Readonly<HostnameTable>, id: number): string =>
   of.size === 0 ? '' : (of.get(id) ?? '');
 
-export function setHostname(table: Named, id: number, name: string): void {
+export function setHostname(table: HostnameTable, id: number, name: string): void {
   if (hostnameOf(table, id) === name) return;
   const of = new Map(table.hostnames.of);
   if (name === '') of.delete(id);

@@ -34,10 +34,10 @@ import {
 import { makeUpShardId } from './shardIds';
 import { traitsOf } from '../versions';
 
-const LEAST_HANDSHAKE_TIMEOUT_MS = 1000;
+const MIN_HANDSHAKE_TIMEOUT_MS = 1000;
 
 export const handshakeTimeout = ({ server }: NodeState): number =>
-  Math.max(server.parameters['cluster-node-timeout'], LEAST_HANDSHAKE_TIMEOUT_MS);
+  Math.max(server.parameters['cluster-node-timeout'], MIN_HANDSHAKE_TIMEOUT_MS);
 
 // ── Beginning ──────────────────────────────────────────────────────────────────────────────────────────────────
 

@@ -16,7 +16,7 @@ import type { OpenSlots } from '../server/persistence/shapes';
 
 type How = 'migrating' | 'importing';
 
-interface Heard {
+interface ReceivedClaim {
   readonly by: number;
   readonly configEpoch: number;
   readonly slots: SlotSet;
@@ -30,7 +30,7 @@ function redirect(
   cluster: ClusterState,
   how: How,
   slot: number,
-  heard: Pick<Heard, 'by' | 'cause'>,
+  heard: Pick<ReceivedClaim, 'by' | 'cause'>,
   out: Outbox,
 ) {
   const causes = [heard.cause, cluster[how].get(slot)?.why ?? NO_NOTE];
@@ -41,13 +41,19 @@ function redirect(
   cluster.todo.save = true;
 }
 
-function close(cluster: ClusterState, how: How, slot: number, { by, cause }: Heard, out: Outbox): void {
+function close(
+  cluster: ClusterState,
+  how: How,
+  slot: number,
+  { by, cause }: ReceivedClaim,
+  out: Outbox,
+): void {
   cluster[how].delete(slot);
   if (iAmMaster(cluster)) note(out, { type: 'slotClosed', slot, owner: out.ownerName(by), causes: [cause] });
 }
 
 /** M9. Redirects, closes or completes open slots after a master has claimed other slots than it had here. */
-export function reviewOpenSlots(cluster: ClusterState, heard: Heard, out: Outbox): void {
+export function reviewOpenSlots(cluster: ClusterState, heard: ReceivedClaim, out: Outbox): void {
   const { table, id, migrating, importing } = cluster;
   const { by, slots, taken } = heard;
   for (const [slot, { peer }] of migrating) {
@@ -65,7 +71,7 @@ export function reviewOpenSlots(cluster: ClusterState, heard: Heard, out: Outbox
 }
 
 /** M9. Takes an imported slot that its source has let go, as SETSLOT NODE would. */
-function finishImport(cluster: ClusterState, slot: number, { cause }: Heard, out: Outbox): void {
+function finishImport(cluster: ClusterState, slot: number, { cause }: ReceivedClaim, out: Outbox): void {
   const { id, importing } = cluster;
   const causes = [cause, importing.get(slot)?.why ?? NO_NOTE];
   const owner = out.ownerName(id);
@@ -82,7 +88,7 @@ function finishImport(cluster: ClusterState, slot: number, { cause }: Heard, out
 export function inheritOpenSlots(
   cluster: ClusterState,
   old: number,
-  heir: Pick<Heard, 'by' | 'cause'>,
+  heir: Pick<ReceivedClaim, 'by' | 'cause'>,
   out: Outbox,
 ): void {
   for (const how of ['migrating', 'importing'] as const)

@@ -82,7 +82,7 @@ function onSought(state: OutsideState, connection: ConnectionId, to: Address, ou
   note(out, { type: 'busSought', socket, ip: to.ip, port: to.port });
 }
 
-interface Said {
+interface OutsidePacket {
   readonly socket: number;
   readonly link: RealLink;
   readonly packet: string;
@@ -90,7 +90,7 @@ interface Said {
 }
 
 /** N16. Handles a packet that a real server has sent to a node. */
-function onSaid(state: OutsideState, { socket, link, packet, cause }: Said, out: Outbox): void {
+function onSaid(state: OutsideState, { socket, link, packet, cause }: OutsidePacket, out: Outbox): void {
   const names = namesOf(state, out);
   if (showsExtensions(packet)) link.hasExtensions = true;
   const message = decode(packet, { ...wireOf(state, names), ip: link.ip, cause });

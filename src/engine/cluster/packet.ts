@@ -11,7 +11,7 @@ import { NO_ADDRESS, bindInbound, dropLink, peerAddress } from './links';
 import { learnOwnAddress, onHandshakeAnswer, onMeet, updateAddress } from './meet';
 import type { BusMessage, Header, Heartbeat } from './messages';
 import { typeNumber } from './messages';
-import { partEpochs } from './epochs';
+import { resolveEpochCollision } from './epochs';
 import { onMasterPaused, onMfStart } from './manual';
 import { onPublish } from './publish';
 import { answer, countBytes, onAcknowledged } from './send';
@@ -160,7 +160,7 @@ function onHeartbeat(node: NodeState, sender: number, message: Heartbeat, tag: n
   const wasReplica = hasFlag(table, sender, REPLICA);
   if (!learnRole(node, sender, header, out)) return;
   if (isHeard(node.server, header)) onSlotsShown(node, sender, header, wasReplica, out);
-  partEpochs(cluster, header, out);
+  resolveEpochCollision(cluster, header, out);
   onGossip(node, sender, message, out);
   onExtensions(node, sender, message, out);
 }

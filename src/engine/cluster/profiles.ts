@@ -16,14 +16,14 @@ export interface Profiles {
   readonly of: ReadonlyMap<number, Profile>;
 }
 
-interface Profiled {
+interface ProfileTable {
   profiles: Profiles;
 }
 
 export const NO_PROFILE: Profile = { immutable: true, nodename: '', clientIp: '', clientPort: 0, zone: '' };
 export const NO_PROFILES: Profiles = { immutable: true, of: new Map() };
 
-export const profileOf = ({ profiles: { of } }: Readonly<Profiled>, id: number): Profile =>
+export const profileOf = ({ profiles: { of } }: Readonly<ProfileTable>, id: number): Profile =>
   of.size === 0 ? NO_PROFILE : (of.get(id) ?? NO_PROFILE);
 
 const isSame = (a: Profile, b: Profile): boolean =>
@@ -34,7 +34,7 @@ const isSame = (a: Profile, b: Profile): boolean =>
     a.zone === b.zone);
 
 /** Stores a node's profile, and returns whether it has changed. */
-export function setProfile(table: Profiled, id: number, profile: Profile): boolean {
+export function setProfile(table: ProfileTable, id: number, profile: Profile): boolean {
   if (isSame(profileOf(table, id), profile)) return false;
   const of = new Map(table.profiles.of);
   if (isSame(profile, NO_PROFILE)) of.delete(id);

@@ -2,7 +2,7 @@
 // clusterPropagatePublish, clusterSendPublish. Boundary: the subscribers of a node are in server/clients/pubsub.ts.
 import type { Outbox } from '../kernel/process';
 import { deliver } from '../server';
-import type { Published } from '../server';
+import type { PublishedMessage } from '../server';
 import type { NodeState } from './cluster';
 import { myShard } from './cluster';
 import { PUBLISH_BYTES } from './messages';
@@ -11,7 +11,7 @@ import { buildHeader, sendTo } from './send';
 import { HANDSHAKE, MYSELF, eachNode, hasFlag, masterOf } from './table';
 
 /** C45. Sends a message to each node that it concerns, even if that node has no subscribers. */
-export function sendPublish(node: NodeState, published: Published, out: Outbox): void {
+export function sendPublish(node: NodeState, published: PublishedMessage, out: Outbox): void {
   const { cluster } = node;
   const { table } = cluster;
   const { channel, message, sharded, cause } = published;

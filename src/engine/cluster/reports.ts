@@ -49,13 +49,13 @@ export const flagWords: readonly (readonly [number, string])[] = [
 ];
 
 /** A node's view, or what its file has kept of it. */
-interface Listed {
+interface NodesReportSource {
   readonly cluster: Pick<NodesConf, 'id' | 'table' | 'ownership' | 'migrating' | 'importing'>;
   readonly server: Pick<ServerState, 'startTimeMs'>;
 }
 
 /** Returns the text of CLUSTER NODES: one line for each known node. */
-export function nodesText(node: Listed, texts: Texts): string {
+export function nodesText(node: NodesReportSource, texts: Texts): string {
   let text = '';
   eachNode(node.cluster.table, (id) => void (text += `${nodeLine(node, id, texts)}\n`));
   return text;
@@ -100,7 +100,7 @@ function shownAddress(table: Rows, id: number, texts: Texts): string {
 }
 
 export function nodeLine(
-  { cluster, server }: Listed,
+  { cluster, server }: NodesReportSource,
   id: number,
   texts: Texts,
   address = shownAddress(cluster.table, id, texts),
@@ -131,7 +131,7 @@ export function nodeLine(
  * Returns the marks of open slots for CLUSTER NODES, in the order of slots. A slot that is open both ways
  * shows only where its keys go.
  */
-function openSlots({ migrating, importing }: Listed['cluster'], texts: Texts): string[] {
+function openSlots({ migrating, importing }: NodesReportSource['cluster'], texts: Texts): string[] {
   const slots = new Set([...migrating.keys(), ...importing.keys()]);
   return [...slots]
     .toSorted((a, b) => a - b)

@@ -2,7 +2,7 @@
 // Source: SPEC S11, M4, M5, M7; getNodeByQuery, clusterRedirectBlockedClientIfNeeded. Boundary: the replies are server/render.ts.
 import type { Outbox } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
-import type { Query, RouteVerdict, Waiting } from '../server/deployment';
+import type { Query, RouteVerdict, BlockedQuery } from '../server/deployment';
 import { holdsKey, keySlot } from '../server';
 import { clientAddress, endpointOf } from './announce';
 import type { ClusterState, NodeState, OpenSlot } from './cluster';
@@ -90,7 +90,7 @@ function whenClosed(node: NodeState, query: Query, slot: number, names: Names): 
  * M7. Decides whether a blocked client may go on waiting here. It waits for a write, so it may also wait at a
  * node that imports the slot and is about to own it.
  */
-export function routeWaiting(node: NodeState, { key, readsOnly }: Waiting, names: Names): RouteVerdict {
+export function routeWaiting(node: NodeState, { key, readsOnly }: BlockedQuery, names: Names): RouteVerdict {
   const { cluster } = node;
   const { ownership, why } = cluster;
   if (cluster.state === 'fail') return { type: 'down', why: 'state', cause: why.down };

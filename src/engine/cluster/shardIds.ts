@@ -11,13 +11,13 @@ import { NO_SHARD_IDS, masterOf } from './table';
 import { put } from '../kernel/rare';
 import { NO_PROFILES } from './profiles';
 
-type Sharded = Pick<PeerTable, 'shardIds'>;
+type ShardIdTable = Pick<PeerTable, 'shardIds'>;
 
 /** Returns a node's shard id: 40 hex digits, or empty in a table of 7.0. */
-export const shardIdOf = ({ shardIds: { of } }: Sharded, id: number): string =>
+export const shardIdOf = ({ shardIds: { of } }: ShardIdTable, id: number): string =>
   of.size === 0 ? '' : (of.get(id) ?? '');
 
-export const inSameShard = (table: Sharded, a: number, b: number): boolean =>
+export const inSameShard = (table: ShardIdTable, a: number, b: number): boolean =>
   shardIdOf(table, a) !== '' && shardIdOf(table, a) === shardIdOf(table, b);
 
 /** The shard that a new node founds. It is as random as the node's id, and needs no draw. */
@@ -25,7 +25,7 @@ export const firstShardId = (nodeId: string): string => nodeId.split('').toRever
 
 export const drawShardId = (out: Outbox): string => drawId((below) => out.random('shard', below));
 
-export function setShardId(table: Sharded, ids: readonly number[], shardId: string): void {
+export function setShardId(table: ShardIdTable, ids: readonly number[], shardId: string): void {
   const of = new Map(table.shardIds.of);
   for (const id of ids) of.set(id, shardId);
   table.shardIds = { immutable: true, of };

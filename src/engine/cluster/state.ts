@@ -9,8 +9,8 @@ import { NOBODY, distinctOwners } from './slots';
 import { FAIL, FAILING, eachNode, hasFlag, isVoter } from './table';
 
 const WRITABLE_DELAY_MS = 2000;
-const LEAST_REJOIN_DELAY_MS = 500;
-const LONGEST_REJOIN_DELAY_MS = 5000;
+const MIN_REJOIN_DELAY_MS = 500;
+const MAX_REJOIN_DELAY_MS = 5000;
 
 interface Outlook {
   readonly why: 'uncovered' | 'minority';
@@ -96,8 +96,8 @@ function lackOfMajority(cluster: ClusterState, reachable: number): Outlook | nul
  */
 function mayReturn({ cluster, server }: NodeState, now: number): boolean {
   const wait = Math.min(
-    Math.max(server.parameters['cluster-node-timeout'], LEAST_REJOIN_DELAY_MS),
-    LONGEST_REJOIN_DELAY_MS,
+    Math.max(server.parameters['cluster-node-timeout'], MIN_REJOIN_DELAY_MS),
+    MAX_REJOIN_DELAY_MS,
   );
   return !iAmMaster(cluster) || now - cluster.amongMinorityAt >= wait;
 }

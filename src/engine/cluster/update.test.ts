@@ -16,13 +16,13 @@ import { isMaster, masterOf } from './table';
 const SOMEWHERE = 77 as ConnectionId;
 const shardOfN1 = slotRange(0, 5460);
 
-interface Shown {
+interface ShownClaim {
   readonly slots: SlotSet;
   readonly configEpoch: number;
   readonly replicaOf?: number;
 }
 
-function shows(world: Rehearsal, to: string, by: string, header: Shown): void {
+function shows(world: Rehearsal, to: string, by: string, header: ShownClaim): void {
   const replicaOf = header.replicaOf ?? NOBODY;
   const message = heartbeatOf(world.node(by), { header: { ...header, replicaOf } });
   onPacket(world.node(to), SOMEWHERE, -world.id(by), message, world.out);

@@ -42,7 +42,7 @@ interface Claim {
 }
 
 /** The slots that a claim has taken from the master of this node's shard, and from this node itself. */
-interface Lost {
+interface LostSlots {
   readonly shard: number;
   readonly ours: SlotSet;
   readonly mine: SlotSet;
@@ -109,7 +109,7 @@ function adopt(cluster: ClusterState, claim: Claim, taken: SlotSet, out: Outbox)
 function followSlots(
   node: NodeState,
   { by: claimer, slots }: Claim,
-  lost: Lost,
+  lost: LostSlots,
   cause: NoteNumber,
   out: Outbox,
 ): void {
@@ -129,7 +129,7 @@ function followSlots(
  * own shard, even one without slots. It follows another shard's master only with
  * cluster-allow-replica-migration.
  */
-function followShard(node: NodeState, claim: Claim, lost: Lost, cause: NoteNumber, out: Outbox): void {
+function followShard(node: NodeState, claim: Claim, lost: LostSlots, cause: NoteNumber, out: Outbox): void {
   const { cluster, server } = node;
   const { table, id } = cluster;
   const isHeir = inSameShard(table, claim.by, id);

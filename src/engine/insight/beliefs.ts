@@ -12,7 +12,7 @@ import { nameOfId, survey } from '../survey/survey';
 import type { Range, Segment, SentinelView, ServerView, Survey } from '../survey/view';
 import { noRelations } from '../survey/noRelations';
 import { withoutSlots } from '../survey/slotless/withoutSlots';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface BeliefsQuestion {
   readonly kind: 'beliefs';
@@ -41,7 +41,7 @@ function withOwnMessages(all: Survey, as: string): Survey {
   return { ...all, nodes: all.nodes.map(own), sentinels: all.sentinels.map(own) };
 }
 
-export function readBeliefs({ as }: BeliefsQuestion, { run, config }: Looked): Beliefs | null {
+export function readBeliefs({ as }: BeliefsQuestion, { run, config }: QueriedRun): Beliefs | null {
   const index = run.processes.findIndex(({ name }) => name === as);
   const kind = run.processes[index]?.kind;
   const view = (): Survey => withOwnMessages(survey(run, config), as);
@@ -63,11 +63,11 @@ export function readBeliefs({ as }: BeliefsQuestion, { run, config }: Looked): B
   }
 }
 
-type Held = Pick<Beliefs, 'nodes' | 'ring'>;
+type HeldBeliefs = Pick<Beliefs, 'nodes' | 'ring'>;
 
 // ── A node ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-function ofNode(run: RunState, seen: SeenNode, { nodes }: Survey): Held {
+function ofNode(run: RunState, seen: SeenNode, { nodes }: Survey): HeldBeliefs {
   const { table, ownership, id: myself } = seen.cluster;
   const byName = new Map(nodes.map((view) => [view.name, view]));
   const ring: Segment[] = [];
@@ -164,7 +164,7 @@ const votes = ({ cluster }: SeenNode): boolean => iAmMaster(cluster) && isVoter(
  * Returns the nodes and the ring as a client's slot table has them. Such a table has no replicas, suspicions
  * or epochs.
  */
-function ofClient({ table, nodes: links, group }: ClientState, { nodes }: Survey): Held {
+function ofClient({ table, nodes: links, group }: ClientState, { nodes }: Survey): HeldBeliefs {
   const byName = new Map(nodes.map((view) => [view.name, view]));
   const ring: Segment[] = [];
   const slots = new Map<string, Range[]>();

@@ -17,7 +17,7 @@ import { unsimulatedValue } from '../server/config/unsimulated';
 import { splitArguments } from '../server/quoting';
 import { survey } from '../survey/survey';
 import type { Survey } from '../survey/view';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface DeploymentQuestion {
   readonly kind: 'deployment';
@@ -39,7 +39,7 @@ export interface DeploymentSnapshot {
   readonly hasChaos: boolean;
 }
 
-export function readDeployment({ run, config }: Looked): DeploymentSnapshot {
+export function readDeployment({ run, config }: QueriedRun): DeploymentSnapshot {
   const nodes = nodesOf(run);
   const sentinels = run.processes.filter(({ kind }) => kind === 'sentinel');
   return {

@@ -6,7 +6,7 @@ import { diskAfterKill, diskAfterOutage, diskAt } from '../server/persistence/di
 import { countKeys } from '../server/persistence/rdbFile';
 import type { AppendOnlyFile, Disk } from '../server/persistence/shapes';
 import { withLabFiles } from '../survey/labDisk';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface DiskQuestion {
   readonly kind: 'disk';
@@ -38,7 +38,7 @@ export interface SeenDisk {
   readonly afterOutage: number;
 }
 
-export function readDisk({ name }: DiskQuestion, { run }: Looked): SeenDisk | null {
+export function readDisk({ name }: DiskQuestion, { run }: QueriedRun): SeenDisk | null {
   const seen = serverNamed(run, name);
   if (!seen) return null;
   const { index, server, status } = seen;

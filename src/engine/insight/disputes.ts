@@ -7,7 +7,7 @@ import { SLOTS, ownerOf } from '../cluster/slots';
 import type { RunState } from '../kernel/state';
 import { sentinelViews } from '../world/sentinels';
 import { nameOfId } from '../survey/survey';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface DisputesQuestion {
   readonly kind: 'disputes';
@@ -17,16 +17,16 @@ export interface DisputesQuestion {
  * One process's verdict on another. `myself`: the process itself. `none`: an unknown process. `sdown` and
  * `odown` are a sentinel's.
  */
-export type Held = 'ok' | 'pfail' | 'fail' | 'none' | 'myself' | 'sdown' | 'odown';
+export type HealthOpinion = 'ok' | 'pfail' | 'fail' | 'none' | 'myself' | 'sdown' | 'odown';
 
 interface Suspicions {
   readonly by: string;
   /** Its verdict on each process, in the order of `about`. */
-  readonly holds: readonly Held[];
+  readonly holds: readonly HealthOpinion[];
 }
 
 /** One opinion, and the processes that hold it. A dispute has at least two. */
-interface Saying {
+interface DisputeOpinion {
   readonly what: string;
   readonly by: readonly string[];
 }
@@ -35,7 +35,7 @@ export interface Dispute {
   readonly topic: 'slots' | 'state' | 'role' | 'clusterState' | 'epoch';
   /** Name of the process in dispute; for slots, their range. */
   readonly about: string;
-  readonly says: readonly Saying[];
+  readonly says: readonly DisputeOpinion[];
 }
 
 export interface Disputes {
@@ -46,7 +46,7 @@ export interface Disputes {
   readonly disputes: readonly Dispute[];
 }
 
-export function readDisputes(_: DisputesQuestion, { run, config }: Looked): Disputes {
+export function readDisputes(_: DisputesQuestion, { run, config }: QueriedRun): Disputes {
   const all = { kind: 'disputes', at: run.now } as const;
   if (config.deployment === 'sentinel') return { ...all, ...amongSentinels({ run, config }) };
   const nodes = nodesOf(run);
@@ -67,7 +67,7 @@ export function readDisputes(_: DisputesQuestion, { run, config }: Looked): Disp
   };
 }
 
-function held(seen: SeenNode, { cluster: { id } }: SeenNode): Held {
+function held(seen: SeenNode, { cluster: { id } }: SeenNode): HealthOpinion {
   const { table, id: myself } = seen.cluster;
   if (id === myself) return 'myself';
   if (!knows(table, id) || hasFlag(table, id, HANDSHAKE)) return 'none';
@@ -125,12 +125,12 @@ function slotDisputes(run: RunState, running: readonly SeenNode[]): Dispute[] {
 function amongSentinels({
   run,
   config,
-}: Pick<Looked, 'run' | 'config'>): Pick<Disputes, 'about' | 'suspicions' | 'disputes'> {
+}: Pick<QueriedRun, 'run' | 'config'>): Pick<Disputes, 'about' | 'suspicions' | 'disputes'> {
   const sentinels = sentinelViews(run, config).filter(({ process }) => process === 'up');
   const about = run.processes.flatMap(({ kind, name }) =>
     kind === 'server' || kind === 'sentinel' ? [name] : [],
   );
-  const verdictOf = (sentinel: (typeof sentinels)[number], name: string): Held => {
+  const verdictOf = (sentinel: (typeof sentinels)[number], name: string): HealthOpinion => {
     if (sentinel.name === name) return 'myself';
     const verdict = sentinel.verdicts.find((each) => each.about === name);
     return verdict ? (verdict.odown ? 'odown' : 'sdown') : 'ok';

@@ -9,7 +9,7 @@ import { survey } from '../survey/survey';
 import { ANY_MASTER, UNSERVED_BY_MASTERS, compare, isGauge, quantities } from '../survey/facts';
 import type { Fact, Gauge, Quantity, QuantityOfServer } from '../survey/facts';
 import type { Range, SentinelView, ServerView, Survey } from '../survey/view';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 import { countCutOff, countSynced, countUnsettled } from '../survey/soundness';
 
 export interface FactsQuestion {
@@ -24,7 +24,7 @@ export interface SeenFacts {
   readonly facts: readonly { readonly holds: boolean; readonly number: number | null }[];
 }
 
-export function readFacts({ facts }: FactsQuestion, looked: Looked): SeenFacts {
+export function readFacts({ facts }: FactsQuestion, looked: QueriedRun): SeenFacts {
   const { run, config } = looked;
   const seen = survey(run, config);
   return {
@@ -53,7 +53,7 @@ const namesIn = ({ name }: Extract<Fact, { kind: 'state' }>, { nodes }: Survey):
 function isSo(
   { name, state, of, value }: Extract<Fact, { kind: 'state' }>,
   { nodes, sentinels }: Survey,
-  { run }: Looked,
+  { run }: QueriedRun,
 ): boolean {
   const view = [...nodes, ...sentinels].find((one) => one.name === name);
   if (view === undefined) return false;
@@ -89,7 +89,7 @@ const sizeOf = (ranges: readonly Range[]): number =>
 function numberOf(
   { count, name }: Extract<Fact, { kind: 'count' }>,
   seen: Survey,
-  looked: Looked,
+  looked: QueriedRun,
 ): number | null {
   const { run, notes, config } = looked;
   if (name !== null) {
@@ -155,7 +155,7 @@ function numberOfServer(
 function numberInRun(
   count: Exclude<Quantity, Gauge>,
   { nodes, ring, clients, totals }: Survey,
-  { run, notes }: Looked,
+  { run, notes }: QueriedRun,
 ): number {
   const withRole = (role: string): number => nodes.filter((one) => runs(one) && one.role === role).length;
   switch (count) {

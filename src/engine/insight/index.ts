@@ -20,13 +20,13 @@ import { readLinks } from './links';
 import type { Links, LinksQuestion } from './links';
 import { readLog } from './log';
 import type { LogQuestion, SeenLog } from './log';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 import { readLosses } from './losses';
 import type { Losses, LossesQuestion } from './losses';
 import { readNotes } from './notes';
 import type { AllNotes, NotesQuestion } from './notes';
 import { readReplaced } from './replaced';
-import type { Replaced, ReplacedQuestion } from './replaced';
+import type { ReplacedAnswer, ReplacedQuestion } from './replaced';
 import { readReport } from './report';
 import type { Report, ReportQuestion } from './report';
 import { readReshard } from './reshard';
@@ -44,7 +44,7 @@ import { readWire } from './wire';
 import type { Wire, WireQuestion } from './wire';
 import type { StreamQuestion, StreamTail } from './stream';
 import { readWatched } from './watched';
-import type { Watched, WatchedQuestion } from './watched';
+import type { WatchedAnswer, WatchedQuestion } from './watched';
 import { readWhy } from './why';
 import type { SeenWhy, WhyQuestion } from './why';
 import { readWhyNot } from './whyNot';
@@ -91,7 +91,7 @@ export type Answer =
   | Losses
   | AllNotes
   | SeenObjection
-  | Replaced
+  | ReplacedAnswer
   | Report
   | ReshardProgress
   | SaidPage
@@ -99,22 +99,22 @@ export type Answer =
   | SettingsPage
   | SlotMap
   | StreamTail
-  | Watched
+  | WatchedAnswer
   | Wire
   | SeenWhy
   | SeenWhyNot;
 /** The type of the answer to a question, which has the same `kind`. */
 export type AnswerTo<Q extends Question> = Extract<Answer, { readonly kind: Q['kind'] }>;
 
-export type { Looked } from './looked';
+export type { QueriedRun } from './looked';
 export type { Beliefs } from './beliefs';
 export type { DeploymentSnapshot } from './deployment';
-export type { Dispute, Disputes, Held } from './disputes';
+export type { Dispute, Disputes, HealthOpinion } from './disputes';
 export type { SeenFacts } from './facts';
 export type { KeysPage, SeenKey } from './keys';
 export type { LedgerPage } from './ledger';
 export type { SeenConnection, SeenEnd, SeenLink, SeenWay } from './links';
-export type { Dropped } from './replaced';
+export type { DroppedHistory } from './replaced';
 export type { Report } from './report';
 export type { SaidLine, SaidPage } from './said';
 export type { ScreenPage } from './screen';
@@ -128,7 +128,7 @@ export type { Condition, Voter } from './conditions';
 export type { SeenWhyNot } from './whyNot';
 
 /** Answers a question about a run. Null if there is no process or thing of that name. */
-export function answer(question: Question, looked: Looked): Answer | null {
+export function answer(question: Question, looked: QueriedRun): Answer | null {
   switch (question.kind) {
     case 'beliefs':
       return readBeliefs(question, looked);

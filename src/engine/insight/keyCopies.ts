@@ -1,11 +1,11 @@
 // One key on every running server, as a read of database 0 would find it. Source: SPEC R13, M1.
 // Boundary: reads without touching: no key expires by it, and none counts as accessed.
 import { wasEvicted } from '../checkers/evicted';
-import type { Evicted } from '../checkers/evicted';
+import type { EvictionRecord } from '../checkers/evicted';
 import type { LedgerRow } from '../checkers/row';
 import { isRowLost, rowsOfKey } from '../checkers/rows';
 import { mastersIn, serverAt, serversOf } from '../checkers/world';
-import type { Observed, SeenServer } from '../checkers/world';
+import type { ObservedWorld, SeenServer } from '../checkers/world';
 import { placeOf } from '../checkers/write';
 import { myMaster, openAt } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
@@ -24,7 +24,7 @@ import { isHidden } from '../server/keyspace/imports';
 import type { Mark } from '../server/persistence/shapes';
 import { ledgerOf } from '../survey/observers';
 
-export interface Stored {
+export interface StoredKeyValue {
   readonly value: Value;
   /** The last instant (µs) at which it exists, or null if it does not expire. */
   readonly until: number | null;
@@ -32,7 +32,7 @@ export interface Stored {
 
 export interface KeyCopy {
   readonly name: string;
-  readonly stored: Stored | null;
+  readonly stored: StoredKeyValue | null;
   readonly isMaster: boolean;
   /** The server that it copies, if there is one. */
   readonly follows: string | null;
@@ -56,7 +56,7 @@ export interface KeyCopy {
   readonly isLoaded: boolean;
 }
 
-function storedIn({ status, server }: SeenServer, key: string, now: number): Stored | null {
+function storedIn({ status, server }: SeenServer, key: string, now: number): StoredKeyValue | null {
   const entry =
     status === 'dead' || isHidden(server.dataset, key) ? null : findEntry(databaseAt(server.dataset, 0), key);
   if (!entry || hasRunOut(entry, unixTimeMs(server, now as Instant))) return null;
@@ -65,13 +65,17 @@ function storedIn({ status, server }: SeenServer, key: string, now: number): Sto
 }
 
 /** The key on the process with that index. */
-export function storedAt(run: Observed, index: number, key: string): Stored | null {
+export function storedAt(run: ObservedWorld, index: number, key: string): StoredKeyValue | null {
   const seen = serverAt(run, index);
   return seen && storedIn(seen, key, run.now);
 }
 
 /** W15. The master that has evicted the key while it had the write with that mark, and when, µs. */
-export function evictionAfter(run: RunState, key: string, mark: Mark): Pick<Evicted, 'by' | 'at'> | null {
+export function evictionAfter(
+  run: RunState,
+  key: string,
+  mark: Mark,
+): Pick<EvictionRecord, 'by' | 'at'> | null {
   const ledger = ledgerOf(run);
   const last = ledger.evicted.get(placeOf({ db: 0, key }));
   return last && wasEvicted(ledger, { ...mark, db: 0, key, slot: keySlot(key) }) ? last : null;
@@ -84,7 +88,7 @@ export const programWritesTo = (run: RunState, key: string): readonly LedgerRow[
 export const isWriteLost = (run: RunState, mark: Mark, at: number): boolean =>
   isRowLost(ledgerOf(run).rows, mark, at);
 
-export function keyCopies(run: Observed, key: string): KeyCopy[] {
+export function keyCopies(run: ObservedWorld, key: string): KeyCopy[] {
   const servers = serversOf(run);
   const masterOf = mastersIn(servers);
   const slot = keySlot(key);

@@ -7,7 +7,7 @@ import { matchesGlob } from '../server/keyspace/glob';
 import { keySlot } from '../server/keyspace/slot';
 import { collectionLength, typeOf } from '../server/keyspace/value';
 import type { TypeName } from '../server/keyspace/value';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface KeysQuestion {
   readonly kind: 'keys';
@@ -47,7 +47,7 @@ export interface KeysPage {
 const PAGE = 20;
 const BEGINNING = 120;
 
-export function readKeys({ name, db, match, page }: KeysQuestion, { run }: Looked): KeysPage | null {
+export function readKeys({ name, db, match, page }: KeysQuestion, { run }: QueriedRun): KeysPage | null {
   const server = serverNamed(run, name)?.server;
   const database = server?.dataset.databases[db];
   if (!server || !database) return null;

@@ -1,7 +1,7 @@
 // What has become of the writes: totals, and the last rows. Source: SPEC W7, W10. Boundary: reads.
 import { inOrder } from '../checkers/failures';
 import { olderLostRows } from '../checkers/rows';
-import type { Since } from '../checkers/since';
+import type { KeyFateSinceWrite } from '../checkers/since';
 import {
   ledgerFailures,
   ledgerOf,
@@ -12,7 +12,7 @@ import {
   totals as runTotals,
 } from '../survey/observers';
 import type { LedgerRow, LedgerTotals } from '../survey/view';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 /** Asks for the last `count` rows, or for the last lost or replaced ones. */
 export interface LedgerQuestion {
@@ -23,7 +23,7 @@ export interface LedgerQuestion {
 }
 
 interface WriteRow extends LedgerRow {
-  readonly since: Since | null;
+  readonly since: KeyFateSinceWrite | null;
   /** Set if the write is among the `superseded` of the totals. */
   readonly isReplaced?: true;
 }
@@ -40,7 +40,10 @@ export interface LedgerPage {
   readonly rows: readonly WriteRow[];
 }
 
-export function readLedger({ count, lostOnly, replacedOnly }: LedgerQuestion, { run }: Looked): LedgerPage {
+export function readLedger(
+  { count, lostOnly, replacedOnly }: LedgerQuestion,
+  { run }: QueriedRun,
+): LedgerPage {
   const totals = ledgerTotals(run);
   const { acknowledged, firstRow, superseded } = totals;
   const replaced = superseded > 0 ? supersededWrites(run) : new Set<number>();

@@ -21,7 +21,7 @@ import { messagesUnderWay } from '../kernel/tamper';
 import type { Instant } from '../kernel/time';
 import type { SentinelProcess } from '../sentinel/state';
 import { addressOf, replicasOf } from '../server/replication/attached';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface LinksQuestion {
   readonly kind: 'links';
@@ -92,7 +92,7 @@ export interface Links {
   readonly links: readonly SeenLink[];
 }
 
-export function readLinks({ of }: LinksQuestion, { run }: Looked): Links | null {
+export function readLinks({ of }: LinksQuestion, { run }: QueriedRun): Links | null {
   const [a = -1, b = null] = of.map((name) => run.processes.findIndex((process) => process.name === name));
   if (a === -1 || b === -1 || a === b) return null;
   const found = new Map<number, SeenConnection[]>(b === null ? [] : [[b, []]]);
@@ -154,10 +154,10 @@ interface Traffic {
   readonly underWay: number;
   readonly held: number;
 }
-type Counted = (from: number, to: number) => Traffic;
+type TrafficLookup = (from: number, to: number) => Traffic;
 
 /** Counts messages by direction. */
-function traffic(run: RunState): Counted {
+function traffic(run: RunState): TrafficLookup {
   const counts = new Map<string, { underWay: number; held: number }>();
   const at = (from: number, to: number) => {
     const key = `${from} ${to}`;
@@ -183,7 +183,7 @@ function linkOf(
   run: RunState,
   [a, b]: readonly [number, number],
   connections: readonly SeenConnection[],
-  counted: Counted,
+  counted: TrafficLookup,
 ): SeenLink {
   const way = (from: number, to: number): SeenWay => {
     const { latency, jitter, loss, duplicate } = pathBetween(run.paths, from, to);

@@ -1,7 +1,7 @@
 // The newest lines in the log of a server or a sentinel. Source: SPEC L9. Boundary: reads only.
 import { indexNamed } from '../logging/lines';
 import { entriesAfter, lineOf, totalLogged } from '../logging/logs';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface LogQuestion {
   readonly kind: 'log';
@@ -16,7 +16,7 @@ export interface SeenLog {
   readonly total: number;
 }
 
-export function readLog({ name }: LogQuestion, { run }: Looked): SeenLog | null {
+export function readLog({ name }: LogQuestion, { run }: QueriedRun): SeenLog | null {
   const index = indexNamed(run, name);
   if (index === -1) return null;
   return {

@@ -4,7 +4,7 @@ import { rowAt } from '../checkers/rows';
 import { keyAt, placeOf } from '../checkers/write';
 import type { Write } from '../checkers/write';
 import { ledgerOf } from '../survey/observers';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface LossesQuestion {
   readonly kind: 'losses';
@@ -36,7 +36,7 @@ export interface Losses {
 }
 
 /** The most lines of a tally, including the line for all others. */
-const MOST_LINES = 4;
+const MAX_TALLY_LINES = 4;
 
 /**
  * Counts writes by key, and returns the largest counts. `places` has the keys of each write, named as by
@@ -46,7 +46,7 @@ function tally(places: readonly (readonly string[])[]): Tally {
   const counts = new Map<string, number>();
   for (const own of places) for (const place of own) counts.set(place, (counts.get(place) ?? 0) + 1);
   const all = [...counts].sort(([, a], [, b]) => b - a);
-  const top = new Map(all.length > MOST_LINES ? all.slice(0, MOST_LINES - 1) : all);
+  const top = new Map(all.length > MAX_TALLY_LINES ? all.slice(0, MAX_TALLY_LINES - 1) : all);
   return {
     top: [...top].map(([place, writes]) => {
       const { key, db } = keyAt(place);
@@ -60,7 +60,7 @@ function tally(places: readonly (readonly string[])[]): Tally {
 const keysOf = (write: Write): readonly string[] => [placeOf(write), ...(write.further ?? [])];
 const clientOf = ({ sender, client }: Write): string => placeOf({ db: 0, key: sender?.program || client });
 
-export function readLosses({ run }: Looked): Losses {
+export function readLosses({ run }: QueriedRun): Losses {
   const { rows } = ledgerOf(run);
   const recent = [...rows.losses.keys()]
     .filter((number) => number > rows.foldedRows)

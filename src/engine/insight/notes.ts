@@ -1,6 +1,6 @@
 // Every remembered note, including those that do not appear in the story. Source: the run's log of notes. Boundary: reads only.
 import type { Note } from '../record';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface NotesQuestion {
   readonly kind: 'notes';
@@ -12,4 +12,4 @@ export interface AllNotes {
   readonly notes: readonly Note[];
 }
 
-export const readNotes = ({ run, notes }: Looked): AllNotes => ({ kind: 'notes', at: run.now, notes });
+export const readNotes = ({ run, notes }: QueriedRun): AllNotes => ({ kind: 'notes', at: run.now, notes });

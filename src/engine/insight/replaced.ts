@@ -6,13 +6,13 @@ import { lookup, rememberedIn } from '../checkers/rows';
 import type { Write } from '../checkers/write';
 import type { Extent } from '../server/persistence/shapes';
 import { ledgerOf } from '../survey/observers';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface ReplacedQuestion {
   readonly kind: 'replaced';
 }
 
-export interface Dropped {
+export interface DroppedHistory {
   /** The server that had the last copies, and the number of the note that led to their end. */
   readonly node: string;
   readonly note: number;
@@ -22,9 +22,9 @@ export interface Dropped {
   readonly hasLock: boolean;
 }
 
-export interface Replaced {
+export interface ReplacedAnswer {
   readonly kind: 'replaced';
-  readonly dropped: readonly Dropped[];
+  readonly dropped: readonly DroppedHistory[];
 }
 
 /** Whether a write looks like the taking of a lock: SET with NX, or a script whose key expires. */
@@ -32,7 +32,7 @@ const isLikeLock = ({ sender, expiresAt }: Write): boolean =>
   /^(?:setnx |set .* nx\b)/i.test(sender?.command ?? '') ||
   (expiresAt !== null && /^eval/i.test(sender?.command ?? ''));
 
-export function readReplaced({ run }: Looked): Replaced {
+export function readReplaced({ run }: QueriedRun): ReplacedAnswer {
   const ledger = ledgerOf(run);
   const { rows, past } = ledger;
   const failures = past.departures.filter(({ way }) => way === 'ended' || way === 'copied');
@@ -45,7 +45,7 @@ export function readReplaced({ run }: Looked): Replaced {
     .filter((write) => write.sender && !rows.losses.has(write.number))
     .filter((write) => !isIn(kept, write) && !look.isWatched(write))
     .map((write) => ({ write, end: past.departures.findLast(({ had }) => isIn(had, write)) }));
-  const dropped = new Map<string, Dropped>();
+  const dropped = new Map<string, DroppedHistory>();
   for (const failure of failures) {
     const gone = ends.filter(({ end }) => end === failure);
     if (gone.length === 0) continue;

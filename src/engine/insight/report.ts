@@ -8,7 +8,7 @@ import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
 import { infoText } from '../server/reports/info';
 import type { SentinelProcess } from '../sentinel/state';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface ReportQuestion {
   readonly kind: 'report';
@@ -23,7 +23,7 @@ export interface Report {
   readonly text: string | null;
 }
 
-export function readReport({ name, which }: ReportQuestion, { run }: Looked): Report | null {
+export function readReport({ name, which }: ReportQuestion, { run }: QueriedRun): Report | null {
   const text = textOf(run, name, which);
   return text === undefined ? null : { kind: 'report', at: run.now, text };
 }

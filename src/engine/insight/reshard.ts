@@ -11,7 +11,7 @@ import type { Job, OperatorState } from '../operator/state';
 import type { Note } from '../record';
 import { SLOTS, keySlot } from '../server/keyspace/slot';
 import { countKeysInSlot, keysInSlot } from '../server/keyspace/slots';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface ReshardQuestion {
   readonly kind: 'reshard';
@@ -36,9 +36,9 @@ export interface ReshardProgress {
   /** After a failure, an end of its last move that went down while it ran. */
   readonly down: DownEnd | null;
   /** In a move by hand: the first slot with keys, and the keys of its first MIGRATE. Null if none is sent. */
-  readonly migrated: Migrated | null;
+  readonly migrated: MigratedBatch | null;
   /** What the operator has asked for so far, only in a scale-out. */
-  readonly sent?: Sent;
+  readonly sent?: OperatorRequests;
   /** The commands that make-cluster and scale-in have printed. */
   readonly echoed?: readonly string[];
   /** The time that the rest of a move key by key takes at its speed so far, µs. */
@@ -46,7 +46,7 @@ export interface ReshardProgress {
 }
 
 /** What the operator has asked for so far. */
-interface Sent {
+interface OperatorRequests {
   /** The addresses of CLUSTER MEET. */
   readonly met: readonly string[];
   /** Each atomic migration, and the first slot that has moved with keys by MIGRATE. */
@@ -63,7 +63,7 @@ interface DownEnd {
   readonly end: 'source' | 'target';
 }
 
-interface Migrated {
+interface MigratedBatch {
   readonly slot: number;
   readonly keys: readonly string[];
 }
@@ -169,7 +169,7 @@ const pipelineIn = (argv: readonly string[]): number =>
   Number(optionIn(argv, '--cluster-pipeline') ?? PIPELINE);
 
 /** The first MIGRATE that will be sent, if the source's keys stay as they are. */
-function comingMigrate(argv: readonly string[], { run }: Looked): Migrated | null {
+function comingMigrate(argv: readonly string[], { run }: QueriedRun): MigratedBatch | null {
   const source = serverNamed(run, optionIn(argv, '--cluster-from') ?? '')?.server;
   if (!source) return null;
   for (const range of (argv[2] ?? '').split(',')) {
@@ -188,8 +188,8 @@ function comingMigrate(argv: readonly string[], { run }: Looked): Migrated | nul
 function firstMigrate(
   moved: readonly string[],
   argv: readonly string[],
-  coming: Migrated | null,
-): Migrated | null {
+  coming: MigratedBatch | null,
+): MigratedBatch | null {
   if (moved[0] === undefined) return coming;
   const slot = keySlot(moved[0]);
   const sent = moved.slice(0, pipelineIn(argv)).filter((key) => keySlot(key) === slot);
@@ -197,11 +197,11 @@ function firstMigrate(
   return { slot, keys: [...keys].slice(0, pipelineIn(argv)) };
 }
 
-function sentBy(since: readonly Note[], n: Note['n'], migrated: Migrated | null): Sent {
+function sentBy(since: readonly Note[], n: Note['n'], migrated: MigratedBatch | null): OperatorRequests {
   const own = since.filter(({ causes }) => causes[0] === n);
   return {
     met: own.flatMap((note) => (note.type === 'meetStarted' ? note.address : [])),
-    moves: own.flatMap((note): Sent['moves'] => {
+    moves: own.flatMap((note): OperatorRequests['moves'] => {
       if (note.type === 'slotMigrationStarted')
         return [{ from: note.from, to: note.to, slots: note.slots, isAtomic: true }];
       return note.type === 'slotOpened' && note.how === 'migrating' && note.slot === migrated?.slot
@@ -221,7 +221,7 @@ const echoedIn = (since: readonly Note[], n: Note['n']): string[] =>
       : [],
   );
 
-export function readReshard(looked: Looked, withFixes = false): ReshardProgress | null {
+export function readReshard(looked: QueriedRun, withFixes = false): ReshardProgress | null {
   const { run, notes } = looked;
   const operator = run.processes.find(({ name }) => name === OPERATOR);
   if (!operator) return null;

@@ -2,7 +2,7 @@
 // Source: the run's notes. Boundary: terminals are in screen.ts. Replies are values; the page prints them.
 import type { Note, NoteContent } from '../record';
 import { OPERATOR, canInterrupt } from '../actions/operator';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 /** Asks for the last `count` lines. */
 export interface SaidQuestion {
@@ -35,7 +35,7 @@ export interface SaidPage {
   readonly busy: boolean;
 }
 
-export function readSaid({ count }: SaidQuestion, { notes, run }: Looked): SaidPage {
+export function readSaid({ count }: SaidQuestion, { notes, run }: QueriedRun): SaidPage {
   const lines = linesOf(notes);
   return {
     kind: 'said',
@@ -74,9 +74,9 @@ function linesOf(notes: readonly Note[]): SaidLine[] {
   return groups.flat();
 }
 
-type Answering = Extract<Note, { readonly type: 'reply' | 'operatorSaid' | 'operatorDone' }>;
+type AnswerNote = Extract<Note, { readonly type: 'reply' | 'operatorSaid' | 'operatorDone' }>;
 
-function lineOf(note: Answering, argv: readonly string[] | null): SaidLine {
+function lineOf(note: AnswerNote, argv: readonly string[] | null): SaidLine {
   const { n, at } = note;
   switch (note.type) {
     case 'reply':

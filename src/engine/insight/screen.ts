@@ -1,7 +1,7 @@
 // The notes that make the screens of terminals and of c1 …, in order.
 // Source: SPEC T1. Boundary: reads only; src/runs/rediscli makes the lines.
 import type { Note, NoteType } from '../record';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 /** Asks for the notes after that number. If time has been turned back to before it, asks for all. */
 export interface ScreenQuestion {
@@ -19,7 +19,7 @@ export interface ScreenPage {
   readonly notes: readonly Note[];
 }
 
-const MOST = 5000;
+const MAX_SCREEN_NOTES = 5000;
 const ofClients: ReadonlySet<NoteType> = new Set<NoteType>([
   'command',
   'reply',
@@ -31,11 +31,11 @@ const ofClients: ReadonlySet<NoteType> = new Set<NoteType>([
 const isShown = ({ process, type }: Note): boolean =>
   process.startsWith('t') || (process.startsWith('c') && ofClients.has(type));
 
-export function readScreen({ after }: ScreenQuestion, { run, notes }: Looked): ScreenPage {
+export function readScreen({ after }: ScreenQuestion, { run, notes }: QueriedRun): ScreenPage {
   const last = notes.at(-1)?.n ?? 0;
   const whole = after === 0 || after > last;
   const found: Note[] = [];
-  for (let i = notes.length - 1; i >= 0 && found.length < MOST; i--) {
+  for (let i = notes.length - 1; i >= 0 && found.length < MAX_SCREEN_NOTES; i--) {
     const note = notes[i] as Note;
     if (!whole && note.n <= after) break;
     if (isShown(note)) found.push(note);

@@ -3,7 +3,7 @@
 import { serverNamed } from '../checkers/world';
 import { objectionTo } from '../server/config/commands';
 import { defaultsOf, definitionsOf, printValue } from '../server/config/parameters';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface SettingsQuestion {
   readonly kind: 'settings';
@@ -31,7 +31,7 @@ export interface SettingsPage {
   readonly rows: readonly SeenSetting[];
 }
 
-export function readSettings({ name }: SettingsQuestion, { run }: Looked): SettingsPage | null {
+export function readSettings({ name }: SettingsQuestion, { run }: QueriedRun): SettingsPage | null {
   const seen = serverNamed(run, name);
   if (!seen) return null;
   const { parameters, configFile, version } = seen.server;
@@ -71,7 +71,7 @@ export interface SeenObjection {
 
 export function readObjection(
   { name, parameter, value }: ObjectionQuestion,
-  { run }: Looked,
+  { run }: QueriedRun,
 ): SeenObjection | null {
   const seen = serverNamed(run, name);
   if (!seen) return null;

@@ -6,7 +6,7 @@ import { NOBODY } from '../cluster/slots';
 import { highestClaims } from '../survey/slots/ring';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import { nameOfId } from '../survey/survey';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface SlotsQuestion {
   readonly kind: 'slots';
@@ -31,7 +31,7 @@ export interface OpenSlot {
   readonly peer: string;
 }
 
-export function readSlots(_: SlotsQuestion, { run }: Looked): SlotMap {
+export function readSlots(_: SlotsQuestion, { run }: QueriedRun): SlotMap {
   const nodes = nodesOf(run);
   const byId = new Map(nodes.map((seen) => [seen.cluster.id, seen]));
   const { runs } = highestClaims(nodes);

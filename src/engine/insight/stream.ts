@@ -6,7 +6,7 @@ import { newestFirst } from '../server/replication/backlog';
 import type { Backlog } from '../server/replication/backlog';
 import { addressOf, replicasOf } from '../server/replication/attached';
 import { respBytes } from '../server/resp';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface StreamQuestion {
   readonly kind: 'stream';
@@ -30,7 +30,7 @@ export interface StreamTail {
   }[];
 }
 
-export function readStream({ name, count }: StreamQuestion, { run }: Looked): StreamTail | null {
+export function readStream({ name, count }: StreamQuestion, { run }: QueriedRun): StreamTail | null {
   const server = serverNamed(run, name)?.server;
   if (!server) return null;
   const { backlog, offset, replid } = server;

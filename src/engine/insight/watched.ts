@@ -3,7 +3,7 @@
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { AnyInstance, Master, SentinelProcess } from '../sentinel/state';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface WatchedQuestion {
   readonly kind: 'watched';
@@ -23,14 +23,14 @@ interface WatchedRow {
   readonly vote: { readonly for: string; readonly epoch: number } | null;
 }
 
-export interface Watched {
+export interface WatchedAnswer {
   readonly kind: 'watched';
   readonly at: number;
   /** A row for each instance, or null if the sentinel does not run. */
   readonly rows: readonly WatchedRow[] | null;
 }
 
-export function readWatched({ name }: WatchedQuestion, { run }: Looked): Watched | null {
+export function readWatched({ name }: WatchedQuestion, { run }: QueriedRun): WatchedAnswer | null {
   const process = run.processes.find((each) => each.name === name && each.kind === 'sentinel');
   if (!process) return null;
   const state = process.state as SentinelProcess;

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Action, Note, NoteType } from '..';
 import type { NoteNumber } from '../record';
-import { isShown } from '../../worker/frames/story';
+import { shouldShowNote } from '../../worker/frames/story';
 import { isFromOutside } from '../actions/notes';
 import { causeOf, mainLine } from './why';
 import type { Cause } from './why';
@@ -60,7 +60,7 @@ describe('why', () => {
     const before = new Map<string, number>();
     for (const action of actions) act(action);
     until(10);
-    const told = notes.filter((note) => isShown(note, before));
+    const told = notes.filter((note) => shouldShowNote(note, before));
     expect(told.length).toBeGreaterThan(10);
     for (const note of told) {
       const line = lineOf(note, notes);

@@ -2,7 +2,7 @@
 // Boundary: reads the log; a cause that is no longer in it ends its line.
 import { isFromOutside } from '../actions/notes';
 import type { Note } from '../record';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 
 export interface WhyQuestion {
   readonly kind: 'why';
@@ -23,7 +23,7 @@ export interface SeenWhy {
   readonly end: 'action' | 'forgotten' | 'nobody';
 }
 
-export function readWhy({ note }: WhyQuestion, { run, notes }: Looked): SeenWhy | null {
+export function readWhy({ note }: WhyQuestion, { run, notes }: QueriedRun): SeenWhy | null {
   const asked = notesByNumber(notes)(note);
   if (!asked) return null;
   const cause = causeOf(asked, notes);
@@ -32,13 +32,13 @@ export function readWhy({ note }: WhyQuestion, { run, notes }: Looked): SeenWhy 
   return { kind: 'why', at: run.now, cause, end };
 }
 
-type ByNumber = (n: number) => Note | null;
+type NoteLookup = (n: number) => Note | null;
 
 /**
  * Returns a function that finds a note by its number, by binary search. The numbers grow, but there may be
  * gaps after a jump back in time.
  */
-function notesByNumber(notes: readonly Note[]): ByNumber {
+function notesByNumber(notes: readonly Note[]): NoteLookup {
   return (n) => {
     let low = 0;
     let high = notes.length;
@@ -55,7 +55,7 @@ function notesByNumber(notes: readonly Note[]): ByNumber {
 /** The number of steps from a note back to an action; 0 if there is none. */
 type Length = (note: Note) => number;
 
-function lengthsOf(byNumber: ByNumber): Length {
+function lengthsOf(byNumber: NoteLookup): Length {
   const known = new Map<number, number>();
   const measure = (note: Note): number => {
     const before = known.get(note.n);
@@ -88,7 +88,7 @@ export function causeOf(asked: Note, notes: readonly Note[]): Cause {
 }
 
 /** Returns the notes that caused a note. Causes that are not older than the note are ignored. */
-const causesOf = ({ n, causes }: Note, byNumber: ByNumber): readonly Note[] =>
+const causesOf = ({ n, causes }: Note, byNumber: NoteLookup): readonly Note[] =>
   causes.filter((cause) => cause < n).flatMap((cause) => byNumber(cause) ?? []);
 
 /** Returns the main line of a tree of causes: the note first, its first cause last. */

@@ -12,7 +12,7 @@ import type { Instant } from '../kernel/time';
 import type { Note } from '../record';
 import { traitsOf } from '../versions';
 import type { Condition, Voter } from './conditions';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 import { ofError } from './refusals';
 
 /**
@@ -34,13 +34,13 @@ export interface SeenWhyNot {
  * Returns the conditions that explain a refusal or a missing takeover. Null if nothing was refused or failed,
  * or if the reason is not known.
  */
-export function readWhyNot({ about }: WhyNotQuestion, looked: Looked): SeenWhyNot | null {
+export function readWhyNot({ about }: WhyNotQuestion, looked: QueriedRun): SeenWhyNot | null {
   const note = looked.notes.find(({ n }) => n === about);
   const found = typeof about === 'string' ? ofReplica(about, looked) : note ? conditionsOf(note, looked) : [];
   return found.length > 0 ? { kind: 'whyNot', at: looked.run.now, conditions: found } : null;
 }
 
-function conditionsOf(note: Note, looked: Looked): readonly Condition[] {
+function conditionsOf(note: Note, looked: QueriedRun): readonly Condition[] {
   switch (note.type) {
     case 'electionRefused':
       return [refused(note, looked)];
@@ -59,7 +59,7 @@ function conditionsOf(note: Note, looked: Looked): readonly Condition[] {
   }
 }
 
-function refused(note: Extract<Note, { type: 'electionRefused' }>, { run }: Looked): Condition {
+function refused(note: Extract<Note, { type: 'electionRefused' }>, { run }: QueriedRun): Condition {
   switch (note.why) {
     case 'dataTooOld':
       return { what: 'dataAge', met: false, age: note.age / 1000, limit: note.limit / 1000 };
@@ -74,7 +74,7 @@ function refused(note: Extract<Note, { type: 'electionRefused' }>, { run }: Look
 
 // ── A replica that does not take over ──────────────────────────────────────────────────────────────────────────
 
-type Run = Looked['run'];
+type Run = QueriedRun['run'];
 
 const masterOf = (seen: SeenNode, run: Run): string => mastersIn(serversOf(run))(seen)?.name ?? '';
 
@@ -82,7 +82,7 @@ const masterOf = (seen: SeenNode, run: Run): string => mastersIn(serversOf(run))
  * Returns the conditions for a replica's takeover, in the order in which stepElection checks them. Those
  * after the first one that is not met are left out.
  */
-function ofReplica(name: string, looked: Looked): readonly Condition[] {
+function ofReplica(name: string, looked: QueriedRun): readonly Condition[] {
   const { run } = looked;
   const seen = nodeNamed(run, name);
   if (!seen || iAmMaster(seen.cluster) || myMaster(seen.cluster) === NOBODY) return [];
@@ -114,7 +114,7 @@ function mayStand(seen: SeenNode, run: Run): readonly Condition[] {
   ];
 }
 
-function attempt({ name, cluster, node }: SeenNode, looked: Looked): readonly Condition[] {
+function attempt({ name, cluster, node }: SeenNode, looked: QueriedRun): readonly Condition[] {
   const { election } = cluster;
   const now = clock(looked.run.now as Instant);
   const { timeout, retry } = deadlines(node);
@@ -145,7 +145,7 @@ const isWordOf = (note: Note, voter: string): note is NonNullable<Voter['word']>
   note.process === voter && (note.type === 'voted' || note.type === 'voteRefused');
 
 /** Every master that the candidate counts, and its vote or refusal in that epoch. */
-function votersOf(candidate: string, epoch: number, { run, notes }: Looked): readonly Voter[] {
+function votersOf(candidate: string, epoch: number, { run, notes }: QueriedRun): readonly Voter[] {
   const seen = nodeNamed(run, candidate);
   if (!seen) return [];
   const { table } = seen.cluster;

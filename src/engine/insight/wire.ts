@@ -6,11 +6,11 @@ import { flagWords } from '../cluster/reports';
 import { slotsText } from '../cluster/slots';
 import { otherEnd, portOf, processAt } from '../kernel/connections';
 import { messagesUnderWay } from '../kernel/tamper';
-import type { UnderWay } from '../kernel/tamper';
+import type { MessageInFlight } from '../kernel/tamper';
 import type { RunState } from '../kernel/state';
 import type { ServerMessage } from '../server/messages';
 import { nameOfId } from '../survey/survey';
-import type { Looked } from './looked';
+import type { QueriedRun } from './looked';
 import type { SlotSync } from '../cluster/migration/link';
 
 export interface WireQuestion {
@@ -44,7 +44,7 @@ export interface Wire {
   readonly messages: readonly SeenMessage[];
 }
 
-export function readWire({ of, count }: WireQuestion, { run }: Looked): Wire {
+export function readWire({ of, count }: WireQuestion, { run }: QueriedRun): Wire {
   const found = messagesUnderWay(run).flatMap((each) => {
     const from = run.processes[processAt(run.connections, each.connection, each.end)]?.name ?? '';
     const to = run.processes[processAt(run.connections, each.connection, otherEnd(each.end))]?.name ?? '';
@@ -60,7 +60,7 @@ export function readWire({ of, count }: WireQuestion, { run }: Looked): Wire {
 
 function shown(
   run: RunState,
-  { number, connection, arrivesAt, message }: UnderWay,
+  { number, connection, arrivesAt, message }: MessageInFlight,
   from: string,
   to: string,
 ): SeenMessage {

@@ -12,7 +12,7 @@ export const CONNECTING = 1;
 const OPEN = 2;
 
 /** What one direction of a connection holds back while a cut swallows it. */
-export interface Held {
+export interface HeldSegments {
   /** First transmission of the oldest segment: the retransmission schedule counts from here. */
   readonly since: number;
   readonly messages: Message[];
@@ -29,7 +29,7 @@ export interface Connections {
   /** CELLS for each connection, see below. */
   cells: Int32Array;
   /** The key is connection * 2 + sending end. */
-  held: Map<number, Held>;
+  held: Map<number, HeldSegments>;
   /** Messages sent while connecting. */
   waiting: Map<number, Message[]>;
   /** The address that the client end asked for, if it is outside the run. */

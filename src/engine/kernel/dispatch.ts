@@ -20,7 +20,7 @@ import {
 import type { End } from './connections';
 import { crash } from './crash';
 import * as network from './network';
-import type { Writable } from './outbox';
+import type { WritableOutbox } from './outbox';
 import type { Behaviour, ConnectionId, Input, Message, ProcessIndex } from './process';
 import { push } from './queue';
 import type { QueuedEvent } from './queue';
@@ -30,15 +30,15 @@ import type { Instant } from './time';
 import { expire } from './timers';
 import type { Timer } from './timers';
 import { ATTENTION, holdInput, holdTimer, isOccupied, nextInTurn, wakeWhenFree } from './turns';
-import type { Behaviours, Held, Watch } from './watch';
+import type { Behaviours, RunHolder, Watch } from './watch';
 
 const NONE = -1;
 
 export interface Dispatcher {
-  readonly held: Held;
+  readonly held: RunHolder;
   readonly behaviours: Behaviours;
   readonly watch: Watch;
-  readonly out: Writable;
+  readonly out: WritableOutbox;
   /** By process: its kind and behaviour, as they were looked up last. */
   readonly latest: { readonly kind: string; readonly behaviour: Behaviour<unknown> }[];
 }

@@ -2,13 +2,13 @@
 // Source: SPEC N14; getaddrinfo, inet_pton. Boundary: where a process is, its own record says.
 import type { Address, Port } from './process';
 
-interface Named {
+interface NamedProcess {
   readonly name: string;
   readonly addresses: Readonly<Record<Port, Address>>;
 }
 
 /** N14. The address behind a name, or null if no process has that name. An address stands for itself. */
-export function resolve(processes: readonly Named[], host: string): string | null {
+export function resolve(processes: readonly NamedProcess[], host: string): string | null {
   if (isIp(host)) return host;
   const name = host.toLowerCase();
   if (name === 'localhost') return '127.0.0.1';

@@ -11,7 +11,7 @@ import { processAtIndex } from './state';
 import type { RunState } from './state';
 import type { Instant } from './time';
 import { wakeWhenFree } from './turns';
-import type { Behaviours, Held, Watch } from './watch';
+import type { Behaviours, RunHolder, Watch } from './watch';
 
 export interface Loop {
   /** Handles one event; false when none is due up to and including `until`. */
@@ -30,7 +30,7 @@ export interface Loop {
   thaw(process: number): void;
 }
 
-export function createLoop(held: Held, behaviours: Behaviours, watch: Watch): Loop {
+export function createLoop(held: RunHolder, behaviours: Behaviours, watch: Watch): Loop {
   const event: QueuedEvent = { at: 0, kind: 0, a: 0, b: 0, payload: null };
   const out = createOutbox(held, watch);
   const dispatcher: Dispatcher = { held, behaviours, watch, out, latest: [] };

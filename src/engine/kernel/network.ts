@@ -21,7 +21,7 @@ import {
   setTag,
   statusOf,
 } from './connections';
-import type { End, Held } from './connections';
+import type { End, HeldSegments } from './connections';
 import {
   RETRANSMISSION_US,
   SYN_RETRANSMISSION_US,
@@ -90,7 +90,7 @@ const swallowed = (run: RunState, connection: number, end: End): boolean =>
     processAt(run.connections, connection, otherEnd(end)),
   );
 
-function hold(run: RunState, connection: number, end: End): Held {
+function hold(run: RunState, connection: number, end: End): HeldSegments {
   const { held } = run.connections;
   const key = connection * 2 + end;
   let rest = held.get(key);

@@ -24,10 +24,10 @@ export function makeNote(run: RunState, watch: Watch, process: string, body: Not
 }
 
 /** The outbox as the loop sees it: it sets `now` and `self`. */
-export type Writable = { -readonly [K in keyof Outbox]: Outbox[K] };
+export type WritableOutbox = { -readonly [K in keyof Outbox]: Outbox[K] };
 
-export function createOutbox(held: { run: RunState }, watch: Watch): Writable {
-  const out: Writable = {
+export function createOutbox(held: { run: RunState }, watch: Watch): WritableOutbox {
+  const out: WritableOutbox = {
     now: 0 as Instant,
     self: 0 as ProcessIndex,
     address: (port) => processAtIndex(held.run, out.self).addresses[port],

@@ -8,7 +8,7 @@ import { push } from './queue';
 import type { Heap, Queue } from './queue';
 import type { RunState } from './state';
 
-export interface UnderWay {
+export interface MessageInFlight {
   readonly number: number;
   readonly connection: number;
   readonly end: End;
@@ -20,13 +20,13 @@ export interface UnderWay {
 }
 
 /** Everything that is on its way, in the order of arrival. */
-export function messagesUnderWay({ queue }: RunState): UnderWay[] {
-  const found: UnderWay[] = [];
+export function messagesUnderWay({ queue }: RunState): MessageInFlight[] {
+  const found: MessageInFlight[] = [];
   for (const heap of [queue.soon, queue.later]) collect(queue, heap, found);
   return found.sort((a, b) => a.arrivesAt - b.arrivesAt || a.number - b.number);
 }
 
-function collect(queue: Queue, { slots, size }: Heap, found: UnderWay[]): void {
+function collect(queue: Queue, { slots, size }: Heap, found: MessageInFlight[]): void {
   for (let i = 0; i < size; i++) {
     const slot = slots[i] as number;
     const kind = queue.kind[slot];
@@ -43,12 +43,12 @@ function collect(queue: Queue, { slots, size }: Heap, found: UnderWay[]): void {
 }
 
 /** N6. The message never arrives; those behind it do. */
-export function drop({ queue }: RunState, { slot }: UnderWay): void {
+export function drop({ queue }: RunState, { slot }: MessageInFlight): void {
   queue.kind[slot] = LOST;
 }
 
 /** N6. The message arrives `by` later. Those behind it in its direction wait, as behind a lost segment. */
-export function delay(run: RunState, chosen: UnderWay, by: number): void {
+export function delay(run: RunState, chosen: MessageInFlight, by: number): void {
   const { connections, queue } = run;
   const { connection, end, arrivesAt, number } = chosen;
   const until = arrivesAt + by;
@@ -70,7 +70,7 @@ export function delay(run: RunState, chosen: UnderWay, by: number): void {
 /** N6. The message arrives twice, and the receiver reads both copies. */
 export function duplicate(
   { connections, queue }: RunState,
-  { connection, end, arrivesAt, message }: UnderWay,
+  { connection, end, arrivesAt, message }: MessageInFlight,
 ): void {
   expect(connections, connection);
   push(queue, arrivesAt, DELIVER, connection, end, message);

@@ -24,6 +24,6 @@ export interface Watch {
 export type Behaviours = Readonly<Record<string, Behaviour<unknown>>>;
 
 /** A holder of the run's state. `run` may be replaced by a restored state between two steps. */
-export interface Held {
+export interface RunHolder {
   run: RunState;
 }

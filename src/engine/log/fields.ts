@@ -2,13 +2,13 @@
 // Boundary: a name means the same in every line. The wordings are in lines/.
 
 /** A server or a sentinel in a sentinel's event. A master's `name` is that of its group, and a sentinel's is its id. */
-export interface Instance extends Named {
+export interface Instance extends NamedAddress {
   readonly role: 'master' | 'slave' | 'sentinel';
   /** Of a replica or a sentinel: the master that it belongs to. */
-  readonly master?: Named;
+  readonly master?: NamedAddress;
 }
 
-interface Named {
+interface NamedAddress {
   readonly name: string;
   readonly host: string;
   readonly port: number;
@@ -119,7 +119,7 @@ function readInstance(text: string): Instance | null {
   return master && (role === 'slave' || role === 'sentinel') ? { role, ...own, master } : null;
 }
 
-function readNamed(words: readonly string[], at: number): Named | null {
+function readNamed(words: readonly string[], at: number): NamedAddress | null {
   const name = words[at];
   const host = words[at + 1];
   const port = readNumber(words[at + 2] ?? '');
@@ -132,4 +132,4 @@ export function writeField(value: FieldValue): string {
   return value.master ? `${own} @ ${writeNamed(value.master)}` : own;
 }
 
-const writeNamed = ({ name, host, port }: Named): string => `${name} ${host} ${port}`;
+const writeNamed = ({ name, host, port }: NamedAddress): string => `${name} ${host} ${port}`;

@@ -55,4 +55,4 @@ const withPrimary = <Template extends string>(template: Template): Template =>
     .replaceAll('MASTER', 'PRIMARY') as Template;
 
 /** Splits a template: its words are at the even places, and the names of its fields between them. */
-export const partsOf = (template: string): string[] => template.split(/\{(\w+)\}/);
+export const splitTemplate = (template: string): string[] => template.split(/\{(\w+)\}/);

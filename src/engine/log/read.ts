@@ -2,7 +2,7 @@
 // the message once, without backtracking. Boundary: the caller takes off pid, role, time and mark.
 import { fieldKinds, readField } from './fields';
 import type { FieldKind, FieldName, FieldValue } from './fields';
-import { partsOf } from './line';
+import { splitTemplate } from './line';
 import type { Line } from './line';
 import { logLines } from './table';
 import type { LogEvent } from './table';
@@ -77,7 +77,7 @@ function indexOf(table: Readonly<Record<string, Line>>): Map<string, Pattern[]> 
 }
 
 function patternOf(type: string, template: string): Pattern {
-  const [start = '', ...rest] = partsOf(template.trimEnd());
+  const [start = '', ...rest] = splitTemplate(template.trimEnd());
   const fields = rest.flatMap((name, at) =>
     at % 2 === 0 ? [{ name, kind: fieldKinds[name as FieldName], after: rest[at + 1] ?? '' }] : [],
   );

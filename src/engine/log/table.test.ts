@@ -3,7 +3,7 @@ import { expect, expectTypeOf, test } from 'vitest';
 import { versions } from '../versions';
 import { fieldKinds } from './fields';
 import type { FieldName, FieldValue } from './fields';
-import { partsOf } from './line';
+import { splitTemplate } from './line';
 import type { Line } from './line';
 import { readMessage } from './read';
 import { isRoutine, logLines } from './table';
@@ -25,7 +25,7 @@ function sampleOf(name: string, at: number): FieldValue {
 }
 
 function eventOf(type: string, template: string): FullLogEvent {
-  const names = partsOf(template).filter((_, at) => at % 2 === 1);
+  const names = splitTemplate(template).filter((_, at) => at % 2 === 1);
   return { type, ...Object.fromEntries(names.map((name, at) => [name, sampleOf(name, at)])) } as FullLogEvent;
 }
 

@@ -38,16 +38,16 @@ type InAll<Template, Name = InAny<Template>> = Name extends FieldName
   : never;
 
 type Fields<Names extends FieldName> = { readonly [Name in Names]: FieldValue<Name> };
-type Written<Row> = Row extends Line<infer Template> ? Template : never;
-type Known<Row> = Row extends Line<infer Template, infer Other> ? Template | Other : never;
+type WrittenTemplates<Row> = Row extends Line<infer Template> ? Template : never;
+type ReadableTemplates<Row> = Row extends Line<infer Template, infer Other> ? Template | Other : never;
 
 /** An event as it is read. A field is optional if some wording lacks it. */
 export type LogEvent<Type extends LogEventType = LogEventType> = {
-  [T in Type]: { readonly type: T } & Fields<InAll<Known<Table[T]>>> &
-    Partial<Fields<InAny<Known<Table[T]>>>>;
+  [T in Type]: { readonly type: T } & Fields<InAll<ReadableTemplates<Table[T]>>> &
+    Partial<Fields<InAny<ReadableTemplates<Table[T]>>>>;
 }[Type];
 
 /** An event as it is written: it has the fields of all three versions. */
 export type FullLogEvent<Type extends LogEventType = LogEventType> = {
-  [T in Type]: { readonly type: T } & Fields<InAny<Written<Table[T]>>>;
+  [T in Type]: { readonly type: T } & Fields<InAny<WrittenTemplates<Table[T]>>>;
 }[Type];

@@ -2,7 +2,7 @@
 import type { Version } from '../versions';
 import { writeField } from './fields';
 import type { FieldValue } from './fields';
-import { partsOf } from './line';
+import { splitTemplate } from './line';
 import type { Mark } from './line';
 import { logLines } from './table';
 import type { FullLogEvent } from './table';
@@ -19,6 +19,6 @@ export function writeMessage(event: FullLogEvent, version: Version): LogMessage 
 }
 
 export const fill = (template: string, values: Readonly<Record<string, FieldValue>>): string =>
-  partsOf(template)
+  splitTemplate(template)
     .map((part, at) => (at % 2 === 0 ? part : writeField(values[part] ?? '')))
     .join('');

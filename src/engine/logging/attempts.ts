@@ -3,7 +3,7 @@
 import type { Input } from '../kernel/process';
 import { addressText } from '../kernel/state';
 import type { MasterLink } from '../server/state';
-import type { Said } from './lines';
+import type { LogItem } from './lines';
 
 /**
  * How many attempts to connect are logged. A real replica logs one a second for ever. Here that would push
@@ -26,7 +26,7 @@ export function attemptAt(link: MasterLink | null | undefined, input: Input): At
   return { link, state: link.state, attempts: link.attempts, isRefused };
 }
 
-export function attemptLines({ link, state, attempts, isRefused }: Attempt): Said[] {
+export function attemptLines({ link, state, attempts, isRefused }: Attempt): LogItem[] {
   if (link.attempts > LOGGED_ATTEMPTS) return [];
   if (isRefused) return [{ type: 'connectFailed', reason: 'Connection refused' }];
   if (link.attempts === attempts) return [];

@@ -12,7 +12,7 @@ import type { Instant } from '../kernel/time';
 import type { FullLogEvent } from '../log/table';
 import { traitsOf } from '../versions';
 import { indexNamed, leavesMaster, requester, turnsTo } from './lines';
-import type { Moment, Said } from './lines';
+import type { Moment, LogItem } from './lines';
 
 type NodeMoment = Moment & NodeState;
 type NodeInRun = Pick<Moment, 'run'> & NodeState;
@@ -42,7 +42,7 @@ const named = (moment: NodeInRun, id: number) => ({
 const senderOf = ({ input }: NodeMoment): number =>
   (input?.type === 'message' ? (input.message as { header?: Header }).header?.sender : 0) ?? 0;
 
-export function clusterLines(note: ClusterNote, moment: NodeMoment): Said[] {
+export function clusterLines(note: ClusterNote, moment: NodeMoment): LogItem[] {
   const { table } = moment.cluster;
   const failing = (name: string) =>
     named(
@@ -134,12 +134,12 @@ const slotsInText = (text: string): number[] =>
     return Array.from({ length: last - first + 1 }, (_, i) => first + i);
   });
 
-function electionLines(note: ClusterNote, moment: NodeMoment): Said[] {
+function electionLines(note: ClusterNote, moment: NodeMoment): LogItem[] {
   const { cluster, server } = moment;
   switch (note.type) {
     case 'electionScheduled': {
       const { delay, rank, offset, shardRank: masterRank = 0 } = note;
-      const delayed: Said = {
+      const delayed: LogItem = {
         type: 'electionDelayed',
         delayMs: Math.round(delay / 1000),
         rank,
@@ -165,7 +165,7 @@ function electionLines(note: ClusterNote, moment: NodeMoment): Said[] {
       return [{ type: 'electionExpired' }];
     case 'promoted': {
       const isElected = cluster.election.votes.some((vote) => note.causes?.includes(vote.note));
-      const won: Said[] = [{ type: 'electionWon' }, { type: 'epochWon', configEpoch: note.epoch }];
+      const won: LogItem[] = [{ type: 'electionWon' }, { type: 'epochWon', configEpoch: note.epoch }];
       return [...(isElected ? won : []), 'M', ...leavesMaster(server)];
     }
     case 'manualFailoverStarted': {
@@ -183,7 +183,7 @@ function electionLines(note: ClusterNote, moment: NodeMoment): Said[] {
   }
 }
 
-function refusalLines(note: Extract<ClusterNote, { type: 'voteRefused' }>, moment: NodeMoment): Said[] {
+function refusalLines(note: Extract<ClusterNote, { type: 'voteRefused' }>, moment: NodeMoment): LogItem[] {
   const { cluster, run } = moment;
   const id = idOf(moment, note.for);
   const vote = { ...named(moment, id), epoch: note.epoch };

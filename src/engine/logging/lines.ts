@@ -6,7 +6,7 @@ import type { FullLogEvent } from '../log/table';
 import { writeMessage } from '../log/write';
 import type { LogMessage } from '../log/write';
 import type { LogRole } from '../machine/log';
-import type { Connected, ServerState } from '../server/state';
+import type { ConnectedClient, ServerState } from '../server/state';
 import type { Version } from '../versions';
 
 /** The instant of a note. Most notes come just before the change that they report. */
@@ -18,7 +18,7 @@ export interface Moment {
 }
 
 /** A line, or the role that the following lines show. */
-export type Said = FullLogEvent | LogMessage | LogRole;
+export type LogItem = FullLogEvent | LogMessage | LogRole;
 
 /** The mark and the message. Null if that version has no such line. */
 export function textOf(line: FullLogEvent | LogMessage, version: Version): string | null {
@@ -36,7 +36,7 @@ export function indexNamed({ processes }: RunState, name: string): number {
 }
 
 /** Returns the first fields of a client's line in CLIENT LIST. */
-export const clientText = ({ id, from, name, replica }: Connected): string =>
+export const clientText = ({ id, from, name, replica }: ConnectedClient): string =>
   `id=${id} addr=${addressText(from)} name=${name} flags=${replica ? 'S' : 'N'}`;
 
 /** The client whose request the server is handling. Empty if there is none. */
@@ -46,10 +46,10 @@ export function requester({ server, input }: Moment): string {
 }
 
 /** Returns the line of a replica that leaves its master, if the link was up. */
-export const leavesMaster = ({ master }: ServerState): Said[] =>
+export const leavesMaster = ({ master }: ServerState): LogItem[] =>
   master?.state === 'connected' ? [{ type: 'masterLost' }] : [];
 
-export const turnsTo = (server: ServerState, address: string): Said[] => [
+export const turnsTo = (server: ServerState, address: string): LogItem[] => [
   'S',
   ...(server.master === null ? [{ type: 'masterTurnsReplica' } as const] : leavesMaster(server)),
   { type: 'connecting', address },

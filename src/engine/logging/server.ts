@@ -10,7 +10,7 @@ import type { ServerState } from '../server/state';
 import { traitsOf } from '../versions';
 import type { Version } from '../versions';
 import { clientText, indexNamed, leavesMaster, requester, turnsTo } from './lines';
-import type { Moment, Said } from './lines';
+import type { Moment, LogItem } from './lines';
 
 export const commitOf = (program: { readonly version: Version }): string =>
   traitsOf(program).buildCommit ?? '00000000';
@@ -20,7 +20,7 @@ export const greeting = (pid: number, program: { readonly version: Version }): F
   { type: 'started', release: traitsOf(program).release, commit: commitOf(program), pid },
 ];
 
-export function serverLines(note: ServerNote, moment: Moment): Said[] {
+export function serverLines(note: ServerNote, moment: Moment): LogItem[] {
   const { run, server, input } = moment;
   switch (note.type) {
     case 'loaded': {
@@ -55,12 +55,12 @@ export function serverLines(note: ServerNote, moment: Moment): Said[] {
   }
 }
 
-function linkLines(note: ServerNote, { server, input }: Moment): Said[] {
+function linkLines(note: ServerNote, { server, input }: Moment): LogItem[] {
   const { master: link, version } = server;
   if (link === null) return [];
   switch (note.type) {
     case 'replicaLinkDown': {
-      const lost: Said[] = [
+      const lost: LogItem[] = [
         { type: 'masterLost' },
         { type: 'reconnecting', address: addressText(link.address) },
       ];
@@ -92,7 +92,7 @@ function linkLines(note: ServerNote, { server, input }: Moment): Said[] {
 }
 
 /** Returns the lines that a master logs for its replica's note. A master makes no notes of a sync itself. */
-export function linesAtMaster(note: ServerNote, server: ServerState, master: ServerState): Said[] {
+export function linesAtMaster(note: ServerNote, server: ServerState, master: ServerState): LogItem[] {
   const { 'replica-announce-ip': ip, 'replica-announce-port': port } = server.parameters;
   const replica = `${ip || server.address.ip}:${port || server.address.port}`;
   if (note.type === 'replicaLinkUp') return [{ type: 'replicaSynced', replica }];
@@ -104,7 +104,7 @@ export function linesAtMaster(note: ServerNote, server: ServerState, master: Ser
   ];
 }
 
-function endLines(how: Extract<ServerNote, { type: 'exited' }>['how'], { run, server }: Moment): Said[] {
+function endLines(how: Extract<ServerNote, { type: 'exited' }>['how'], { run, server }: Moment): LogItem[] {
   if (how === 'crash')
     return [{ type: 'crashed', release: traitsOf(server).release, signal: 11, detail: '0' }];
   if (how === 'unreadable')

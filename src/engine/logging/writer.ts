@@ -6,7 +6,7 @@ import type { KernelNote } from '../kernel/notes';
 import type { Input, NoteBody } from '../kernel/process';
 import { listenerAt, processAtIndex } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import type { Held } from '../kernel/watch';
+import type { RunHolder } from '../kernel/watch';
 import { logLines } from '../log/table';
 import type { LogEventType } from '../log/table';
 import type { LogRole } from '../machine/log';
@@ -20,7 +20,7 @@ import type { Attempt } from './attempts';
 import { clusterLines, strayKeyLines } from './cluster';
 import type { SlotLine, StrayKeysNote } from './cluster';
 import { indexNamed, textOf } from './lines';
-import type { Said } from './lines';
+import type { LogItem } from './lines';
 import { append, openLog } from './logs';
 import { greeting, linesAtMaster, serverLines } from './server';
 
@@ -40,7 +40,7 @@ interface KeyCheck {
   readonly lines: SlotLine[];
 }
 
-export function createLogWriter(held: Held): LogWriter {
+export function createLogWriter(held: RunHolder): LogWriter {
   let handled: Input | null = null;
   let attempt: Attempt | null = null;
   let check: KeyCheck | null = null;
@@ -115,7 +115,7 @@ function onNote(run: RunState, index: number, body: NoteBody, input: Input | nul
 }
 
 /** Q12. Returns the log line of a sentinel's event, which has the text that is published. */
-function sentinelLines({ type }: NoteBody, { server, sentinel }: SentinelProcess): Said[] {
+function sentinelLines({ type }: NoteBody, { server, sentinel }: SentinelProcess): LogItem[] {
   const isLogged = /^[+-]/.test(type) && Object.hasOwn(logLines, type);
   const wording = isLogged ? logLines[type as LogEventType].wordings[server.version] : null;
   return wording ? [{ mark: wording.mark, message: `${type} ${sentinel.eventText}` }] : [];
@@ -130,7 +130,7 @@ function logStart(run: RunState, index: number): void {
   const { server, cluster, sentinel } = stateAt(run, index);
   const { firstLogRole, logsRoutineAsNotice } = traitsOf(server);
   const mode = sentinel ? 'sentinel' : cluster ? 'cluster' : 'standalone';
-  const lines: Said[] = [{ type: 'running', mode, port: server.address.port }];
+  const lines: LogItem[] = [{ type: 'running', mode, port: server.address.port }];
   if (sentinel) lines.push({ type: 'sentinelId', id: sentinel.myId });
   if (cluster) {
     const type = log.start === 'known' ? 'nodeLoaded' : 'nodeCreated';
@@ -150,7 +150,7 @@ function onBooted(run: RunState, index: number): void {
   write(run, index, [{ type: 'ready' }]);
 }
 
-function write(run: RunState, index: number, lines: readonly Said[], isAttempt = false): void {
+function write(run: RunState, index: number, lines: readonly LogItem[], isAttempt = false): void {
   const { server, sentinel } = stateAt(run, index);
   const unixMs = server.startTimeMs + Math.floor(run.now / 1000);
   let role: LogRole = server.master === null ? 'M' : 'S';

@@ -1,6 +1,6 @@
 // How a function written in TypeScript reads its arguments, with Lua's errors for wrong ones.
-import { mostValues } from './limits';
-import { Native } from './machine';
+import { MAX_VALUES } from './limits';
+import { NativeFunction } from './machine';
 import type { Machine } from './machine';
 import { toLong } from './numbers';
 import { Callable, Table, typeOf } from './values';
@@ -68,16 +68,16 @@ export class Arguments {
   }
 
   hasRoomFor(results: number): boolean {
-    return results + this.values.length <= mostValues;
+    return results + this.values.length <= MAX_VALUES;
   }
 }
 
 export type HostFunction = (args: Arguments) => Value[];
 export type Library = Readonly<Record<string, HostFunction>>;
 
-export function native(machine: Machine, run: HostFunction): Native {
+export function native(machine: Machine, run: HostFunction): NativeFunction {
   machine.meter.allocate(160);
-  return new Native((values) => run(new Arguments(machine, values)));
+  return new NativeFunction((values) => run(new Arguments(machine, values)));
 }
 
 export function tableOf(machine: Machine, library: Library, table = machine.table()): Table {

@@ -29,12 +29,15 @@ export { Table, typeOf } from './values';
 export type { Position, Value } from './values';
 
 /** What outlives a run. It is plain data, which the host keeps and scripts change. */
-export interface Lasting {
+export interface PersistentLuaState {
   readonly random: RandomState;
   readonly json: JsonSettings;
 }
 
-export const createLasting = (): Lasting => ({ random: createRandomState(), json: createJsonSettings() });
+export const createLasting = (): PersistentLuaState => ({
+  random: createRandomState(),
+  json: createJsonSettings(),
+});
 
 export type Outcome<T> = Ending<T> & { readonly steps: number };
 
@@ -61,7 +64,7 @@ export class Lua {
   /** The host counts its own work for a script here. */
   readonly meter: Meter;
 
-  constructor(lasting: Lasting = createLasting(), limits: Partial<Limits> = {}) {
+  constructor(lasting: PersistentLuaState = createLasting(), limits: Partial<Limits> = {}) {
     const machine = new Machine({ ...defaultLimits, ...limits });
     const { globals } = machine;
     this.machine = machine;

@@ -12,9 +12,9 @@ export interface Limits {
 export const defaultLimits: Limits = { steps: 20_000_000, bytes: 64 * 1024 * 1024, depth: 20_000 };
 
 /** Lua 5.1's limit of nested syntax, and of calls through library functions and metamethods. */
-export const mostLevels = 200;
+export const MAX_LEVELS = 200;
 /** Lua 5.1's limit of the arguments and results of a library function. */
-export const mostValues = 8000;
+export const MAX_VALUES = 8000;
 /** The nesting of JSON and MessagePack. */
 export const deepestData = 1000;
 

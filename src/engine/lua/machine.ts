@@ -1,11 +1,11 @@
 // Runs compiled code. Calls between Lua functions are frames in a list, so they take none of JavaScript's stack.
-import { Meter, mostLevels } from './limits';
+import { Meter, MAX_LEVELS } from './limits';
 import type { Limits } from './limits';
 import { isShort, parseNumber, printNumber } from './numbers';
 import { Callable, LuaError, Table, Userdata, typeOf } from './values';
 import type { Position, Value } from './values';
 
-export type Instruction = (frame: Frame, machine: Machine) => void;
+export type Instruction = (frame: LuaStackFrame, machine: Machine) => void;
 
 /** A variable. Closures share it. */
 export interface Cell {
@@ -40,10 +40,10 @@ export class Closure extends Callable {
   }
 }
 
-export class Native extends Callable {
+export class NativeFunction extends Callable {
   readonly run: (values: Value[]) => Value[];
   readonly kind = 'native';
-  constructor(run: Native['run']) {
+  constructor(run: NativeFunction['run']) {
     super();
     this.run = run;
   }
@@ -52,7 +52,7 @@ export class Native extends Callable {
 /** The number of wanted results that means "as many as there are". */
 export const all = -1;
 
-export class Frame {
+export class LuaStackFrame {
   next = 0;
   readonly stack: Value[] = [];
   readonly cells: Cell[] = [];
@@ -64,10 +64,10 @@ export class Frame {
   origin: Origin | undefined;
   isTailCall = false;
   readonly depth: number;
-  readonly caller: Frame | undefined;
+  readonly caller: LuaStackFrame | undefined;
   /** Missing while a library function or the host runs. */
   readonly closure: Closure | undefined;
-  constructor(caller?: Frame, closure?: Closure) {
+  constructor(caller?: LuaStackFrame, closure?: Closure) {
     this.caller = caller;
     this.closure = closure;
     this.depth = caller ? caller.depth + 1 : 0;
@@ -100,7 +100,7 @@ export class Machine {
   readonly globals: Table;
   /** The metatable of all strings. */
   readonly strings: Table;
-  frame = new Frame();
+  frame = new LuaStackFrame();
   /** Where the last error arose. */
   failedAt: Position | undefined;
   private failure: unknown;
@@ -119,7 +119,7 @@ export class Machine {
 
   /** Calls a value from a library function, an operator or the host. */
   call(callee: Value, values: Value[]): Value[] {
-    if (this.levels >= mostLevels) this.fail('C stack overflow');
+    if (this.levels >= MAX_LEVELS) this.fail('C stack overflow');
     const { frame: base, meter } = this;
     this.levels++;
     try {
@@ -148,21 +148,21 @@ export class Machine {
     const caller = this.frame;
     if (caller.depth >= this.meter.limits.depth) this.fail('stack overflow');
     this.meter.step(4 + values.length);
-    const frame = new Frame(caller, target instanceof Closure ? target : undefined);
+    const frame = new LuaStackFrame(caller, target instanceof Closure ? target : undefined);
     frame.wanted = wanted;
     frame.origin = origin;
     this.frame = frame;
-    if (target instanceof Native) this.leave(frame, target.run(values));
+    if (target instanceof NativeFunction) this.leave(frame, target.run(values));
     else if (frame.closure) {
       const { parameters, size } = frame.closure.program;
-      if (frame.depth > mostLevels) this.meter.allocate(16 * size);
+      if (frame.depth > MAX_LEVELS) this.meter.allocate(16 * size);
       for (let at = 0; at < parameters; at++) frame.cells.push({ value: values[at] });
       if (values.length > parameters) frame.varargs = values.slice(parameters);
       this.countValues(values.length + caller.stack.length);
     }
   }
 
-  leave(frame: Frame, results: readonly Value[]): void {
+  leave(frame: LuaStackFrame, results: readonly Value[]): void {
     this.countValues(results.length);
     this.frame = frame.caller ?? frame;
     this.frame.push(results, frame.wanted);
@@ -184,7 +184,7 @@ export class Machine {
 
   /** The line of the innermost Lua function. */
   position(): Position | undefined {
-    let frame: Frame | undefined = this.frame;
+    let frame: LuaStackFrame | undefined = this.frame;
     while (frame && !frame.closure) frame = frame.caller;
     return frame?.position();
   }
@@ -193,8 +193,8 @@ export class Machine {
    * Returns the call at a level: 0 is the running function, 1 its caller. A tail call leaves a level without
    * a function.
    */
-  frameAt(level: number): Frame | undefined {
-    let frame: Frame | undefined = this.frame;
+  frameAt(level: number): LuaStackFrame | undefined {
+    let frame: LuaStackFrame | undefined = this.frame;
     for (let left = level; frame && left > 0; left--) {
       this.meter.step(1);
       if (frame.isTailCall && --left === 0) return undefined;

@@ -1,7 +1,7 @@
 // Text to a syntax tree, with luaparse. Nesting is counted first, so that the parser cannot run out of stack.
 import luaparse from 'luaparse';
 import type { Node, Statement } from 'luaparse';
-import { mostLevels } from './limits';
+import { MAX_LEVELS } from './limits';
 
 export class BadSyntax extends Error {
   readonly line: number;
@@ -76,7 +76,7 @@ function scan(source: string): Omit<Tree, 'body'> & { readonly blanked: string }
     else if (closing.test(word)) depth = outer.pop() ?? 0;
     else if (weaker.test(word)) depth = (outer.at(-1) ?? -1) + 1;
     else if (descending.test(word) && !(word === '-' && afterValue)) depth++;
-    if (depth >= mostLevels) throw new BadSyntax(token.line, tooDeep);
+    if (depth >= MAX_LEVELS) throw new BadSyntax(token.line, tooDeep);
     afterValue = /[\w)}\]]$/.test(word) && word !== 'not';
     lastEnd = token.range[1];
   }

@@ -1,5 +1,5 @@
 // A function while it is compiled: its instructions so far, and the names that it can see.
-import type { Cell, Frame, Instruction, Program } from './machine';
+import type { Cell, LuaStackFrame, Instruction, Program } from './machine';
 import { BadSyntax } from './parse';
 import type { Tree } from './parse';
 
@@ -10,11 +10,11 @@ export interface Label {
 
 export interface Variable {
   readonly kind: 'local' | 'upvalue';
-  readonly cellIn: (frame: Frame) => Cell;
+  readonly cellIn: (frame: LuaStackFrame) => Cell;
 }
 
-const mostLocals = 200;
-const mostUpvalues = 60;
+const MAX_LOCALS = 200;
+const MAX_UPVALUES = 60;
 
 export class Unit {
   readonly program: Program;
@@ -52,8 +52,8 @@ export class Unit {
   }
 
   declare(name: string): number {
-    if (this.locals.length >= mostLocals)
-      throw new BadSyntax(this.line, `function has more than ${mostLocals} local variables`);
+    if (this.locals.length >= MAX_LOCALS)
+      throw new BadSyntax(this.line, `function has more than ${MAX_LOCALS} local variables`);
     this.program.size = Math.max(this.program.size, this.locals.push(name));
     return this.locals.length - 1;
   }
@@ -65,7 +65,7 @@ export class Unit {
     const from = this.captured.get(name)?.from ?? this.outer?.find(name);
     if (!from) return undefined;
     const at = this.captured.get(name)?.at ?? this.captured.size;
-    if (at >= mostUpvalues) throw new BadSyntax(this.line, `function has more than ${mostUpvalues} upvalues`);
+    if (at >= MAX_UPVALUES) throw new BadSyntax(this.line, `function has more than ${MAX_UPVALUES} upvalues`);
     this.captured.set(name, { from, at });
     return { kind: 'upvalue', cellIn: (frame) => frame.closure?.upvalues[at] as Cell };
   }

@@ -41,7 +41,7 @@ export interface Settings {
   readonly sentinelLines: readonly ConfLine[];
 }
 
-interface Reading {
+interface ConfParserState {
   readonly version: Version;
   readonly files: Files;
   readonly isSentinel: boolean;
@@ -112,7 +112,7 @@ export function readSettings(files: Files, launch: Launch): Settings | Failure {
 const whyNoLog = (files: Files, path: string): string | null =>
   kindOf(files, path) === 'directory' ? 'Is a directory' : whyNoDirectory(files, parentOf(path));
 
-function settingsOf(reading: Reading, confPath: string | null): Settings {
+function settingsOf(reading: ConfParserState, confPath: string | null): Settings {
   const { isSentinel, parameters, kept, sentinelLines } = reading;
   const port = Number(kept['port'] ?? (isSentinel ? 26_379 : 6379));
   const withoutData = { save: '', appendonly: false, replicaof: '', 'cluster-enabled': false };
@@ -129,7 +129,7 @@ function settingsOf(reading: Reading, confPath: string | null): Settings {
   };
 }
 
-function readText(reading: Reading, text: string): Failure | null {
+function readText(reading: ConfParserState, text: string): Failure | null {
   for (const line of confLinesOf(text)) {
     const words = splitArguments(line.text);
     const wrong = words === null ? 'Unbalanced quotes in configuration line' : readLine(reading, words, line);
@@ -138,7 +138,11 @@ function readText(reading: Reading, text: string): Failure | null {
   return null;
 }
 
-function readLine(reading: Reading, words: readonly string[], line: ConfLine): Failure | string | null {
+function readLine(
+  reading: ConfParserState,
+  words: readonly string[],
+  line: ConfLine,
+): Failure | string | null {
   const [given = '', ...values] = words;
   const name = parameterNamed(given, reading.version) ?? given.toLowerCase();
   if (name === 'include' && values.length === 1) return include(reading, values[0] ?? '');
@@ -162,7 +166,7 @@ function readLine(reading: Reading, words: readonly string[], line: ConfLine): F
     : readParameter(reading, name, values.join(' '));
 }
 
-function include(reading: Reading, path: string): Failure | string | null {
+function include(reading: ConfParserState, path: string): Failure | string | null {
   if ((reading.includes += 1) > MAX_INCLUDES) return `The lab includes at most ${MAX_INCLUDES} files`;
   const text = readConfFile(reading.files, resolvePath(reading.kept.dir, path), path);
   return typeof text === 'string' ? readText(reading, text) : text;
@@ -172,7 +176,7 @@ function include(reading: Reading, path: string): Failure | string | null {
  * Applies one line of redis.conf, and returns its error or null. Lines of `save` add up; `save ""` starts
  * over.
  */
-function readParameter(reading: Reading, given: string, text: string): string | null {
+function readParameter(reading: ConfParserState, given: string, text: string): string | null {
   const { parameters } = reading;
   const name = parameterNamed(given, reading.version);
   if (name === null) return BAD_DIRECTIVE;
@@ -186,7 +190,7 @@ function readParameter(reading: Reading, given: string, text: string): string | 
   return null;
 }
 
-function readMaster(reading: Reading, text: string): string | null {
+function readMaster(reading: ConfParserState, text: string): string | null {
   const [host, port, ...more] = text.split(' ');
   const isNone = text.toLowerCase() === 'no one';
   if (port === undefined || more.length > 0) return 'wrong number of arguments';
@@ -196,7 +200,7 @@ function readMaster(reading: Reading, text: string): string | null {
   return null;
 }
 
-function readKept({ files, kept, version }: Reading, name: string, text: string): string | null {
+function readKept({ files, kept, version }: ConfParserState, name: string, text: string): string | null {
   if (name === 'dir') {
     kept.dir = resolvePath(kept.dir, text);
     return whyNoDirectory(files, kept.dir);

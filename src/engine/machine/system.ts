@@ -35,7 +35,7 @@ export interface IgnoredSnapshot {
  * The result of starting a program. `lines` is what it has printed so far. `peers` are the lines of its
  * configuration that may name other servers.
  */
-export type Launched = {
+export type LaunchResult = {
   readonly lines: readonly string[];
   readonly peers?: readonly string[];
   /** Set if the server starts empty beside a snapshot with keys, because appendonly is on. */
@@ -55,7 +55,7 @@ export type ChildNotice = { readonly type: 'child'; readonly pid: number } & (
   | { readonly event: 'ended'; readonly status: number; readonly signal: Signal | null }
 );
 
-export interface Listed {
+export interface ProcessInfo {
   readonly pid: number;
   /** The name that pgrep, pkill and killall match. */
   readonly program: Program;
@@ -91,9 +91,9 @@ export interface System {
   files(): Files;
   /** L7. True if the start has to wait for servers that are shutting down. */
   mustWait(launch: Launch): boolean;
-  start(launch: Launch): Launched;
+  start(launch: Launch): LaunchResult;
   /** The servers and sentinels that have not ended, by pid. */
-  processes(): readonly Listed[];
+  processes(): readonly ProcessInfo[];
   /** The latest server without a cluster on that port. It may have ended since. */
   plainServer(port: number): PlainServer | null;
   /** The machine's clock. */

@@ -3,7 +3,7 @@
 // several are owners.ts.
 import { SLOTS } from '../server/keyspace/slot';
 import { fixCoverage } from './coverage';
-import type { Found } from './load';
+import type { LoadedCluster } from './load';
 import { isConsistent } from './load';
 import { afterChanges, coveredSlots, nameOf, nodeText } from './nodes';
 import type { FoundNode, SlotChange } from './nodes';
@@ -13,13 +13,13 @@ import { exit, run, say } from './program';
 import type { Program } from './program';
 import { cliName, rolesOf } from './words';
 
-export interface Checked {
+export interface CheckResult {
   readonly ok: boolean;
   /** Something was reported that must be mended before slots may be moved. */
   readonly errors: boolean;
 }
 
-export function* check(found: Found, options: Options, quiet = false): Program<Checked> {
+export function* check(found: LoadedCluster, options: Options, quiet = false): Program<CheckResult> {
   const { nodes } = found;
   const fix = options.subcommand === 'fix';
   const [first] = nodes;
@@ -74,7 +74,11 @@ function* reportOpenSlots(nodes: readonly FoundNode[], { version }: Options): Pr
 /**
  * Ends redis-cli instead of fixing if a master is unreachable: its slots would look as if they had no owner.
  */
-function* refuseIfDangerous(what: string, { unreachableMasters }: Found, options: Options): Program<void> {
+function* refuseIfDangerous(
+  what: string,
+  { unreachableMasters }: LoadedCluster,
+  options: Options,
+): Program<void> {
   if (unreachableMasters === 0 || options.fixWithUnreachableMasters) return;
   const { masters } = rolesOf(options);
   yield* say(
@@ -85,7 +89,7 @@ function* refuseIfDangerous(what: string, { unreachableMasters }: Found, options
 
 function* fixOpenSlots(
   slots: readonly number[],
-  found: Found,
+  found: LoadedCluster,
   options: Options,
   changes: SlotChange[],
 ): Program<boolean> {

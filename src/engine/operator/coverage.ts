@@ -4,7 +4,7 @@ import type { FoundNode, SlotChange } from './nodes';
 import type { Options } from './options';
 import { closeSlot, nodeWithMostKeys, setSlot, takeSlot } from './owner';
 import { confirm, draw, expectReply, run, say } from './program';
-import type { Fixed, Held, Program, Programs } from './program';
+import type { FixResult, SlotKeyHolders, Program, Programs } from './program';
 
 /** Gives uncovered slots an owner. Returns whether any has one now. */
 export function* fixCoverage(
@@ -15,7 +15,7 @@ export function* fixCoverage(
 ): Program<boolean> {
   yield* say('>>> Fixing slots coverage...\n');
   const masters = nodes.filter(isMaster);
-  const bySlot = new Map<number, Held>();
+  const bySlot = new Map<number, SlotKeyHolders>();
   for (const slots of batches(uncovered)) {
     const found = yield* run('holdersOf', { masters, slots });
     if (found === null) return false;
@@ -68,8 +68,11 @@ const coverages = [
   },
 ] as const;
 
-export function* holdersOf({ masters, slots }: Programs['holdersOf']['input']): Program<Held[] | null> {
-  const held: Held[] = [];
+export function* holdersOf({
+  masters,
+  slots,
+}: Programs['holdersOf']['input']): Program<SlotKeyHolders[] | null> {
+  const held: SlotKeyHolders[] = [];
   for (const slot of slots) {
     const holders: number[] = [];
     for (const [place, node] of masters.entries()) {
@@ -82,7 +85,7 @@ export function* holdersOf({ masters, slots }: Programs['holdersOf']['input']): 
   return held;
 }
 
-export function* coverBatch({ held, masters, options }: Programs['coverBatch']['input']): Program<Fixed> {
+export function* coverBatch({ held, masters, options }: Programs['coverBatch']['input']): Program<FixResult> {
   const changes: SlotChange[] = [];
   for (const { slot, holders } of held) {
     const places = holders.length === 0 ? [yield* draw(masters.length)] : holders;
@@ -92,7 +95,7 @@ export function* coverBatch({ held, masters, options }: Programs['coverBatch']['
   return { ok: true, changes };
 }
 
-interface Uncovered {
+interface UncoveredSlot {
   readonly slot: number;
   /** Those that have keys of it, or the one that is to have it. */
   readonly nodes: readonly FoundNode[];
@@ -100,7 +103,10 @@ interface Uncovered {
   readonly options: Options;
 }
 
-function* coverSlot({ slot, nodes, masters, options }: Uncovered, changes: SlotChange[]): Program<boolean> {
+function* coverSlot(
+  { slot, nodes, masters, options }: UncoveredSlot,
+  changes: SlotChange[],
+): Program<boolean> {
   const owner = nodes.length === 1 ? nodes[0] : yield* nodeWithMostKeys(nodes, slot);
   if (!owner) return false;
   const how = nodes.length === 1 ? 'with' : 'moving keys to';

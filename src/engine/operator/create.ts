@@ -14,7 +14,7 @@ import { rolesOf } from './words';
 import { traitsOf } from '../versions';
 
 /** The fewest masters that redis-cli accepts: fewer could never agree on a failure. */
-const FEWEST_MASTERS = 3;
+const MIN_MASTERS = 3;
 
 export function* create(options: Options): Program<boolean> {
   const found = yield* emptyNodes(options);
@@ -22,7 +22,7 @@ export function* create(options: Options): Program<boolean> {
   const { replicas } = options;
   if (replicas === -1) yield* exit(); // it divides by zero, and the system ends it without a word
   const masters = Math.trunc(found.length / (replicas + 1));
-  if (masters < FEWEST_MASTERS && !(yield* mayBeSmall(found.length, masters, options))) return false;
+  if (masters < MIN_MASTERS && !(yield* mayBeSmall(found.length, masters, options))) return false;
   if (masters < 0) yield* exit(); // it would ask for a negative amount of memory
   const nodes = traitsOf(options).createsSmallClusters ? 'node(s)' : 'nodes';
   yield* say(`>>> Performing hash slots allocation on ${found.length} ${nodes}...\n`);
@@ -36,7 +36,7 @@ function* mayBeSmall(nodes: number, masters: number, options: Options): Program<
   const { replicas } = options;
   if (!traitsOf(options).createsSmallClusters) {
     yield* say(
-      `*** ERROR: Invalid configuration for cluster creation.\n*** Redis Cluster requires at least 3 master nodes.\n*** This is not possible with ${nodes} nodes and ${replicas} replicas per node.\n*** At least ${FEWEST_MASTERS * (replicas + 1)} nodes are required.\n`,
+      `*** ERROR: Invalid configuration for cluster creation.\n*** Redis Cluster requires at least 3 master nodes.\n*** This is not possible with ${nodes} nodes and ${replicas} replicas per node.\n*** At least ${MIN_MASTERS * (replicas + 1)} nodes are required.\n`,
     );
     return false;
   }

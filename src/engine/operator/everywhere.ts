@@ -2,14 +2,14 @@
 import type { Address } from '../kernel/process';
 import type { Reply } from '../server/reply';
 import { loadCluster } from './load';
-import type { Found } from './load';
+import type { LoadedCluster } from './load';
 import { isReplica, nameOf } from './nodes';
 import { toInt } from './numbers';
 import type { Options } from './options';
 import { ask, say } from './program';
 import type { Program } from './program';
 
-export function* call({ nodes }: Found, options: Options, argv: readonly string[]): Program<boolean> {
+export function* call({ nodes }: LoadedCluster, options: Options, argv: readonly string[]): Program<boolean> {
   yield* say(`>>> Calling ${argv.join(' ')}\n`);
   for (const node of nodes) {
     if (isReplica(node) ? options.onlyMasters : options.onlyReplicas) continue;

@@ -5,7 +5,7 @@ import { hasSlot, isMaster, nameOf } from './nodes';
 import type { FoundNode, SlotChange } from './nodes';
 import { closeSlot, countKeys, deleteSlot, nodeWithMostKeys, setSlot, takeSlot } from './owner';
 import { expectReply, run, say } from './program';
-import type { Fixed, FixSlot, Program } from './program';
+import type { FixResult, FixSlot, Program } from './program';
 import { cliName } from './words';
 
 interface OpenSlot extends FixSlot {
@@ -24,7 +24,7 @@ const names = (nodes: readonly FoundNode[]): string => nodes.map(nameOf).join(',
 const isOpen = (slots: FoundNode['migrating'], slot: number): boolean =>
   slots.some((open) => open.slot === slot);
 
-export function* fixOpenSlot(fix: FixSlot): Program<Fixed> {
+export function* fixOpenSlot(fix: FixSlot): Program<FixResult> {
   const changes: SlotChange[] = [];
   yield* say(`>>> Fixing open slot ${fix.slot}\n`);
   const open = yield* prepare(fix, changes);

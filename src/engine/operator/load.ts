@@ -21,7 +21,7 @@ import type { LoadNode, LoadedNode, Program } from './program';
 import { couldNotConnect, rolesOf } from './words';
 import { traitsOf } from '../versions';
 
-export interface Found {
+export interface LoadedCluster {
   /** The node that was asked first, then those that it knows, in its order; only those that answered, except in O15. */
   readonly nodes: readonly FoundNode[];
   readonly unreachableMasters: number;
@@ -97,7 +97,11 @@ function* isEmpty(at: Address): Program<boolean> {
  * Reads the cluster's nodes, beginning at one address. With `connected` the first node is asked over the
  * existing connection.
  */
-export function* loadCluster(at: Address, options: Options, connected = false): Program<Found | null> {
+export function* loadCluster(
+  at: Address,
+  options: Options,
+  connected = false,
+): Program<LoadedCluster | null> {
   if (!connected && !(yield* connect(at, options))) return null;
   const loaded = yield* run('loadNode', { at: { ip: at.ip, port: at.port }, as: 'first' });
   if (loaded === null) return null;

@@ -4,7 +4,7 @@ import { create } from './create';
 import { call, setNodeTimeouts } from './everywhere';
 import { backup, importKeys } from './import';
 import { loadCluster, showInfo } from './load';
-import type { Found } from './load';
+import type { LoadedCluster } from './load';
 import { addNode, deleteNode } from './members';
 import { INVALID_HOST, parseOptions, readHost } from './options';
 import type { CommandLine, Options } from './options';
@@ -39,7 +39,7 @@ export function* main(line: CommandLine): Program<Ending> {
   return found === null ? false : yield* onCluster(found, options);
 }
 
-function* onCluster(found: Found, options: Options): Program<Ending> {
+function* onCluster(found: LoadedCluster, options: Options): Program<Ending> {
   const { subcommand, args } = options;
   switch (subcommand) {
     case 'reshard':

@@ -5,7 +5,7 @@ import { check } from './check';
 import { meeting } from './create';
 import { waitForJoin } from './join';
 import { connect, loadCluster } from './load';
-import type { Found } from './load';
+import type { LoadedCluster } from './load';
 import { leastReplicated, nameOf, nodeById, slotCount } from './nodes';
 import type { FoundNode } from './nodes';
 import type { Options } from './options';
@@ -81,7 +81,7 @@ function* copyFunctions(known: Address, at: Address, options: Options): Program<
 
 const why = (reply: Reply | null): string => (reply?.type === 'error' ? reply.text : 'NULL reply');
 
-function* masterFor({ nodes }: Found, options: Options): Program<FoundNode | null> {
+function* masterFor({ nodes }: LoadedCluster, options: Options): Program<FoundNode | null> {
   const id = options.masterId;
   const { master } = rolesOf(options);
   if (id !== null) {
@@ -127,7 +127,7 @@ export function* deleteNode(at: Address, options: Options): Program<boolean> {
  * looks for the one with the fewest replicas among all that it has read, the deleted node included; and it
  * spells the id as the person did, where a server wants small letters.
  */
-function* forget(other: FoundNode, gone: string, { nodes, silent }: Found): Program<boolean> {
+function* forget(other: FoundNode, gone: string, { nodes, silent }: LoadedCluster): Program<boolean> {
   if (silent.includes(other.id)) {
     yield* say(
       `>>> Skipping unreachable node ${nameOf(other)}. It may need manual reconfiguration when it comes back online.\n`,

@@ -49,7 +49,7 @@ export interface Options {
 }
 
 /** What redis-cli prints instead of beginning, and whether its exit code is 0. */
-export interface Said {
+export interface EarlyExit {
   readonly said: string;
   readonly ok: boolean;
 }
@@ -156,9 +156,9 @@ const arities: Readonly<Record<string, number>> = {
   backup: 2,
 };
 
-const fails = (said: string): Said => ({ said, ok: false });
+const fails = (said: string): EarlyExit => ({ said, ok: false });
 
-interface Reading {
+interface OptionParserState {
   readonly version: Version;
   readonly options: Record<string, unknown>;
   args: readonly string[];
@@ -168,9 +168,9 @@ interface Reading {
 }
 
 /** The options, or what redis-cli says instead of beginning. `argv` begins with the subcommand. */
-export function parseOptions({ argv, ahead = [], version }: CommandLine): Options | Said {
+export function parseOptions({ argv, ahead = [], version }: CommandLine): Options | EarlyExit {
   const [subcommand = '', ...words] = argv;
-  const read: Reading = {
+  const read: OptionParserState = {
     version,
     options: { ...presets, subcommand, version },
     args: [],
@@ -198,7 +198,7 @@ const UNSAFE_PASSWORD =
 /**
  * Reads the words of a command line from the left. Returns null, or what redis-cli prints if it ends there.
  */
-function readWords(read: Reading, words: readonly string[]): Said | null {
+function readWords(read: OptionParserState, words: readonly string[]): EarlyExit | null {
   for (let i = 0; i < words.length; i++) {
     const word = words[i] ?? '';
     const following = words.slice(i + 1);
@@ -220,7 +220,7 @@ function readWords(read: Reading, words: readonly string[]): Said | null {
 }
 
 /** Reads one option, and returns how many of the following words belong to it. */
-function readOption(read: Reading, word: string, following: readonly string[]): number | Said {
+function readOption(read: OptionParserState, word: string, following: readonly string[]): number | EarlyExit {
   const [value] = following;
   const [name, kind] = flagOf(word, read.version) ?? [];
   if (name !== undefined && kind === 'flag') read.options[name] = true;
@@ -240,7 +240,7 @@ function readOption(read: Reading, word: string, following: readonly string[]): 
   return 1;
 }
 
-function readWeights({ options }: Reading, following: readonly string[]): number | Said {
+function readWeights({ options }: OptionParserState, following: readonly string[]): number | EarlyExit {
   if ((options['weights'] as readonly string[]).length > 0)
     return fails(
       'WARNING: you cannot use --cluster-weight more than once.\nYou can set more weights by adding them as a space-separated list, ie:\n--cluster-weight n1=w n2=w\n',
@@ -252,7 +252,7 @@ function readWeights({ options }: Reading, following: readonly string[]): number
 }
 
 /** Reads the login from a URI, redis://[[user:]password@]…, and ignores the rest. */
-function readUri(read: Reading, uri: string): 1 | Said {
+function readUri(read: OptionParserState, uri: string): 1 | EarlyExit {
   if (schemeOf(read, uri.toLowerCase()) === null) return fails('Invalid URI scheme\n');
   const login = /^\w+:\/\/([^@]*)@/.exec(uri)?.[1];
   if (login === undefined) return 1;

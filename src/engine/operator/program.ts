@@ -79,19 +79,19 @@ export interface Programs {
     result: FoundNode[];
   };
   moveSlot: { input: MoveSlot; result: string | true };
-  fixOpenSlot: { input: FixSlot; result: Fixed };
+  fixOpenSlot: { input: FixSlot; result: FixResult };
   tableOrder: { input: { readonly keys: readonly string[]; readonly version: Version }; result: string[] };
   holdersOf: {
     input: { readonly masters: readonly FoundNode[]; readonly slots: readonly number[] };
-    result: Held[] | null;
+    result: SlotKeyHolders[] | null;
   };
   coverBatch: {
     input: {
-      readonly held: readonly Held[];
+      readonly held: readonly SlotKeyHolders[];
       readonly masters: readonly FoundNode[];
       readonly options: Options;
     };
-    result: Fixed;
+    result: FixResult;
   };
   searchOwners: {
     input: {
@@ -151,13 +151,13 @@ export interface LoadedNode {
  * The result of a fix: whether it went well, and what redis-cli knows to have changed since it read the
  * nodes.
  */
-export interface Fixed {
+export interface FixResult {
   readonly ok: boolean;
   readonly changes: readonly SlotChange[];
 }
 
 /** A slot, and which of the masters have keys of it: their places among them. */
-export interface Held {
+export interface SlotKeyHolders {
   readonly slot: number;
   readonly holders: readonly number[];
 }

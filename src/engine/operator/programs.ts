@@ -19,11 +19,11 @@ import { improveAffinity } from './affinity';
 import type { Program, ProgramName, Programs } from './program';
 import { traitsOf } from '../versions';
 
-type All = {
+type ProgramTable = {
   readonly [N in ProgramName]: (input: Programs[N]['input']) => Program<Programs[N]['result']>;
 };
 
-const programs: All = {
+const programs: ProgramTable = {
   main,
   moveRange,
   scaleOut,

@@ -1,7 +1,7 @@
 // `rebalance`: every master gets its share of the slots, by weight. Source: clusterManagerCommandRebalance.
 // Redis counts in single precision; so does this, or a slot here and there would go elsewhere.
 import { check } from './check';
-import type { Found } from './load';
+import type { LoadedCluster } from './load';
 import { isMaster, nameOf, reshardTable, slotCount } from './nodes';
 import type { FoundNode } from './nodes';
 import { toFloat, twoDigits } from './numbers';
@@ -20,7 +20,7 @@ interface Share {
   balance: number;
 }
 
-export function* rebalance(found: Found, options: Options): Program<Ending> {
+export function* rebalance(found: LoadedCluster, options: Options): Program<Ending> {
   const { nodes } = found;
   const weights = yield* readWeights(nodes, options);
   if (weights === null) return false;

@@ -1,7 +1,7 @@
 // `reshard`: so many slots from these nodes to that one. Source: clusterManagerCommandReshard.
 import { SLOTS } from '../server/keyspace/slot';
 import { check } from './check';
-import type { Found } from './load';
+import type { LoadedCluster } from './load';
 import { isMaster, isReplica, nodeById, nodeText, reshardTable } from './nodes';
 import type { FoundNode } from './nodes';
 import type { Options } from './options';
@@ -13,7 +13,7 @@ import { rangesBySource } from './ranges';
 import { rolesOf } from './words';
 import { traitsOf } from '../versions';
 
-export function* reshard(found: Found, options: Options): Program<Ending> {
+export function* reshard(found: LoadedCluster, options: Options): Program<Ending> {
   const { nodes } = found;
   if ((yield* check(found, options)).errors) {
     yield* say('*** Please fix your cluster problems before resharding\n');

@@ -4,13 +4,13 @@ import { create } from '..';
 import type { Instant, Note } from '..';
 import { violationsOf } from '../checkers';
 import { watched } from '../checkers/testdata/watched';
-import type { Watched } from '../checkers/testdata/watched';
+import type { CheckedRun } from '../checkers/testdata/watched';
 import type { NodeState } from '../cluster/cluster';
 import { keyCount } from '../server';
 
 const KEYS = 3000;
 
-function cluster(more: object = {}, seed = 7): Watched {
+function cluster(more: object = {}, seed = 7): CheckedRun {
   const run = watched(
     create,
     { masters: 3, replicas: 0, version: 'redis-8.8', rate: 0, keys: KEYS, preload: KEYS, ...more },
@@ -20,10 +20,10 @@ function cluster(more: object = {}, seed = 7): Watched {
   return run;
 }
 
-const order = (run: Watched, line: string): void => run.act({ type: 'operate', argv: line.split(' ') });
+const order = (run: CheckedRun, line: string): void => run.act({ type: 'operate', argv: line.split(' ') });
 
 /** Returns the last line that it has printed. */
-function operate(run: Watched, line: string, isOk: boolean): string {
+function operate(run: CheckedRun, line: string, isOk: boolean): string {
   const before = run.said('operatorDone').length;
   order(run, line);
   if (run.said('operatorDone').length === before) run.untilNote('operatorDone', 200);
@@ -33,7 +33,7 @@ function operate(run: Watched, line: string, isOk: boolean): string {
 }
 
 /** Every node sees these masters with about the same number of slots, and together they have all keys. */
-function expectEven(run: Watched, masters: readonly string[]): void {
+function expectEven(run: CheckedRun, masters: readonly string[]): void {
   run.forAnother(2);
   for (const { name, kind } of run.run.processes)
     for (const master of kind === 'node' ? masters : []) {

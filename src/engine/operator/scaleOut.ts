@@ -41,7 +41,7 @@ export function* fail(line: string): Program<false> {
   return false;
 }
 
-const MOST_RANGES = 100;
+const MAX_PRINTED_RANGES = 100;
 
 export const starterIn = (version: Version): SlotMove['starter'] => starterBetween(version, version);
 
@@ -56,7 +56,7 @@ export function* moveShare(
   const { source, ranges, starter } = move;
   const count = countOf(move);
   const text = ranges.map((range) => range.join('-')).join(' ');
-  const slots = ranges.length > MOST_RANGES ? `${count} slots` : `slots ${text}`;
+  const slots = ranges.length > MAX_PRINTED_RANGES ? `${count} slots` : `slots ${text}`;
   yield* say(`Moving ${slots} from ${nameOf(source)}, ${starter ? 'atomically' : 'key by key'}.\n`);
   if (starter === null) {
     const items = [...slotsOf({ ...source, slots: ranges })].map((slot) => ({ source, slot }));

@@ -9,10 +9,10 @@ import type { Program, Programs } from './program';
 import { ECHO } from './state';
 import { cliName } from './words';
 
-const MOST_WORDS = 12;
+const MAX_ECHOED_WORDS = 12;
 
 export function echo(version: Version, { ip, port }: Address, ...argv: readonly string[]): Program<void> {
-  const words = argv.length > MOST_WORDS ? [...argv.slice(0, MOST_WORDS), '...'] : argv;
+  const words = argv.length > MAX_ECHOED_WORDS ? [...argv.slice(0, MAX_ECHOED_WORDS), '...'] : argv;
   const host = ip === '127.0.0.1' ? '' : ` -h ${ip}`;
   return say(`${ECHO}${cliName({ version })}${host} -p ${port} ${words.join(' ')}\n`);
 }

@@ -2,24 +2,24 @@
 import { traitsOf } from '../versions';
 import type { Version } from '../versions';
 
-interface Versioned {
+interface VersionedProgram {
   readonly version: Version;
 }
 
-export const rolesOf = (program: Versioned) => traitsOf(program).roleWords;
+export const rolesOf = (program: VersionedProgram) => traitsOf(program).roleWords;
 
 /** redis-cli or valkey-cli. */
-export const cliName = (program: Versioned): string => `${traitsOf(program).programPrefix}-cli`;
+export const cliName = (program: VersionedProgram): string => `${traitsOf(program).programPrefix}-cli`;
 
 /** What --version prints. */
-export function cliVersion(program: Versioned): string {
+export function cliVersion(program: VersionedProgram): string {
   const { release, buildCommit } = traitsOf(program);
   return `${cliName(program)} ${release}${buildCommit === null ? '' : ` (git:${buildCommit})`}`;
 }
 
-export const couldNotConnect = (program: Versioned, address: string, why: string): string =>
+export const couldNotConnect = (program: VersionedProgram, address: string, why: string): string =>
   `Could not connect to ${traitsOf(program).product} at ${address}: ${why}`;
 
 /** The beginning of a URI that the client takes, or null. */
-export const schemeOf = (program: Versioned, uri: string): string | null =>
+export const schemeOf = (program: VersionedProgram, uri: string): string | null =>
   ['redis://', `${traitsOf(program).programPrefix}://`].find((scheme) => uri.startsWith(scheme)) ?? null;

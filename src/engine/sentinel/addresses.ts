@@ -17,13 +17,13 @@ export const resolveHost = ({ sentinel, out }: Resolver, host: string): string |
   numericHost(host) ?? (sentinel.resolveHostnames ? out.resolve(host) : null);
 
 /** Q16. The error for an address that cannot be used. */
-export type Nowhere = 'Invalid port number.' | "Can't resolve instance hostname.";
+export type AddressError = 'Invalid port number.' | "Can't resolve instance hostname.";
 
 /**
  * Q16. Resolves an address, or returns the error. With resolve-hostnames, a name that does not resolve yet is
  * accepted with an empty ip.
  */
-export function readPlace(resolver: Resolver, { ip: host, port }: Address): HostAddress | Nowhere {
+export function readPlace(resolver: Resolver, { ip: host, port }: Address): HostAddress | AddressError {
   if (port < 0 || port > 65_535) return 'Invalid port number.';
   const ip = resolveHost(resolver, host);
   if (ip === null && !resolver.sentinel.resolveHostnames) return "Can't resolve instance hostname.";

@@ -9,7 +9,7 @@ import { onInfo } from './info';
 import { instanceAt, masterOf } from './instances';
 import { closeWire, forgetWire } from './links';
 import { unsigned } from './numbers';
-import type { AnyInstance, Asked, Link, Peer } from './state';
+import type { AnyInstance, PendingCommand, Link, Peer } from './state';
 import type { Turn } from './turn';
 import { votesFor, votesNeeded } from './vote';
 
@@ -49,7 +49,7 @@ function onAnswer(turn: Turn, link: Link, { reply, aside: { cause } }: ReplyMess
 
 function onAnswerAbout(
   turn: Turn,
-  what: Asked['what'],
+  what: PendingCommand['what'],
   about: AnyInstance,
   reply: Reply,
   cause: NoteNumber,

@@ -117,13 +117,13 @@ function sendNoOne(turn: Turn, master: Master): void {
   awaitPromotion(turn, master, replica);
 }
 
-const LEAST_FOR_HANDOVER = 1000; // ms
+const MIN_HANDOVER_MS = 1000; // ms
 
 /** Q19. Tells the master to hand over to the chosen replica, within what is left of failover-timeout. */
 function sendHandover(turn: Turn, master: Master): void {
   const replica = promotedOf(master);
   const left = Number(master.failoverTimeout) - (turn.now - master.failoverChangedAt);
-  if (left < LEAST_FOR_HANDOVER) return abort(turn, master, '-failover-abort-master-timeout');
+  if (left < MIN_HANDOVER_MS) return abort(turn, master, '-failover-abort-master-timeout');
   if (replica === null || linkOf(turn.sentinel, master).disconnected) return;
   if (orderHandover(turn, master, replica, left)) awaitPromotion(turn, master, replica);
 }

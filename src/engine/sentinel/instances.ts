@@ -4,7 +4,7 @@ import { endpoint } from '../kernel/hosts';
 import type { Address } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { announced, asGiven, placeOf, readPlace, samePlace } from './addresses';
-import type { Nowhere, Resolver } from './addresses';
+import type { AddressError, Resolver } from './addresses';
 import { flushConf } from './conf';
 import { nameOf, tellOf } from './events';
 import { closeWires, createLink, linkOf, releaseLink } from './links';
@@ -54,7 +54,7 @@ export function addMaster(
   name: string,
   given: Address,
   quorum: number,
-): Master | Nowhere | 'Duplicate master name.' {
+): Master | AddressError | 'Duplicate master name.' {
   const { sentinel, now } = clock;
   const address = readPlace(clock, given);
   if (typeof address === 'string') return address;
@@ -97,7 +97,7 @@ export function addReplica(
   clock: Clock,
   master: Master,
   given: Address,
-): Replica | Nowhere | 'Duplicate hostname and port for replica.' {
+): Replica | AddressError | 'Duplicate hostname and port for replica.' {
   const address = readPlace(clock, given);
   if (typeof address === 'string') return address;
   const name = endpoint(announced(clock.sentinel, address));
@@ -131,7 +131,7 @@ export function addPeer(
   master: Master,
   given: Address,
   runId: string,
-): Peer | Nowhere | 'Duplicate runid for sentinel.' {
+): Peer | AddressError | 'Duplicate runid for sentinel.' {
   const address = readPlace(clock, given);
   if (typeof address === 'string') return address;
   if (master.sentinels.has(runId)) return 'Duplicate runid for sentinel.';

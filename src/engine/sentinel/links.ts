@@ -4,7 +4,7 @@ import type { ConnectionId, NoteNumber } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
 import { createRequest } from '../server';
 import { asGiven, placeOf } from './addresses';
-import type { AnyInstance, Asked, Link, LinkId, Master, Peer, SentinelState } from './state';
+import type { AnyInstance, PendingCommand, Link, LinkId, Master, Peer, SentinelState } from './state';
 import type { Turn } from './turn';
 
 export const HELLO_CHANNEL = '__sentinel__:hello';
@@ -94,7 +94,10 @@ export function sendTo(
   { out, sentinel }: Turn,
   instance: AnyInstance,
   argv: readonly string[],
-  { what = 'nothing', cause = NO_NOTE }: { readonly what?: Asked['what']; readonly cause?: NoteNumber } = {},
+  {
+    what = 'nothing',
+    cause = NO_NOTE,
+  }: { readonly what?: PendingCommand['what']; readonly cause?: NoteNumber } = {},
 ): boolean {
   const link = linkOf(sentinel, instance);
   if (link.command === null) return false;

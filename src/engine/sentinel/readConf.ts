@@ -86,10 +86,10 @@ export function readOwnConf(sentinel: SentinelState): void {
   }
 }
 
-type Own = (sentinel: SentinelState, value: string) => string | null;
+type OwnOptionReader = (sentinel: SentinelState, value: string) => string | null;
 
 const flag =
-  (name: string, set: (sentinel: SentinelState, on: boolean) => void): Own =>
+  (name: string, set: (sentinel: SentinelState, on: boolean) => void): OwnOptionReader =>
   (sentinel, value) => {
     if (!/^(?:yes|no)$/i.test(value)) return `Please specify yes or no for the ${name}`;
     set(sentinel, value.toLowerCase() === 'yes');
@@ -97,13 +97,13 @@ const flag =
   };
 
 const plain =
-  (set: (sentinel: SentinelState, value: string) => void): Own =>
+  (set: (sentinel: SentinelState, value: string) => void): OwnOptionReader =>
   (sentinel, value) => {
     set(sentinel, value);
     return null;
   };
 
-const ofItself: Readonly<Record<string, Own>> = {
+const ofItself: Readonly<Record<string, OwnOptionReader>> = {
   myid(sentinel, value) {
     if (value.length !== 40) return 'Malformed Sentinel id in myid option.';
     sentinel.myId = value;
@@ -129,13 +129,13 @@ function raiseEpoch(sentinel: SentinelState, epoch: Long): void {
   if (epoch > sentinel.currentEpoch) sentinel.currentEpoch = epoch;
 }
 
-interface About {
+interface GroupOption {
   /** How many words it may have, the name of the group among them. */
   readonly takes: readonly number[];
   read(turn: Turn, master: Master, values: readonly string[]): string | null;
 }
 
-const about = (set: (master: Master, value: string) => void): About => ({
+const about = (set: (master: Master, value: string) => void): GroupOption => ({
   takes: [2],
   read(_turn, master, [value = '']) {
     set(master, value);
@@ -143,7 +143,7 @@ const about = (set: (master: Master, value: string) => void): About => ({
   },
 });
 
-const period = (least: 0 | 1, set: (master: Master, value: number) => void): About => ({
+const period = (least: 0 | 1, set: (master: Master, value: number) => void): GroupOption => ({
   takes: [2],
   read(_turn, master, [text = '']) {
     const value = atoi(text);
@@ -153,12 +153,12 @@ const period = (least: 0 | 1, set: (master: Master, value: number) => void): Abo
   },
 });
 
-const knownReplica: About = {
+const knownReplica: GroupOption = {
   takes: [3],
   read: (turn, master, [ip = '', port = '']) => objection(addReplica(turn, master, { ip, port: atoi(port) })),
 };
 
-const ofMaster: Readonly<Record<string, About>> = {
+const ofMaster: Readonly<Record<string, GroupOption>> = {
   'down-after-milliseconds': period(1, setDownAfter),
   'failover-timeout': period(1, (master, value) => void (master.failoverTimeout = value)),
   'master-reboot-down-after-period': period(0, (master, value) => void (master.rebootDownAfter = value)),

@@ -32,11 +32,11 @@ export interface Link {
   pingAt: number;
   connectAt: number;
   /** Commands without a reply on the command connection, in order. */
-  readonly answers: Asked[];
+  readonly answers: PendingCommand[];
 }
 
 /** What a command was for, and the instance that it was about. */
-export interface Asked {
+export interface PendingCommand {
   readonly immutable: true;
   readonly what: 'ping' | 'info' | 'hello' | 'down' | 'nothing';
   readonly about: InstanceKey;

@@ -45,7 +45,7 @@ export interface Query {
 }
 
 /** M7. A client that waits for a key. `readsOnly`: it has sent READONLY, and its command does not write. */
-export interface Waiting {
+export interface BlockedQuery {
   readonly key: string;
   readonly readsOnly: boolean;
 }
@@ -71,7 +71,7 @@ export interface Deployment<P extends ServerProcess> extends Reports<P> {
   /** M7. Whether a waiting client is still at the right node for its key. Source: clusterRedirectBlockedClientIfNeeded. */
   routeWaiting(
     process: P,
-    waiting: Waiting,
+    waiting: BlockedQuery,
     names: Pick<Outbox, 'now' | 'textOf' | 'ownerName'>,
   ): RouteVerdict;
   /** Whether a server that starts is a replica, by what it knows from its disk. Source: iAmMaster. */

@@ -33,7 +33,7 @@ export { holdsKey } from './keyspace/lookup';
 export { SLOTS, keySlot } from './keyspace/slot';
 export { pauseClients, unpauseClients } from './clients/pause';
 export { deliver, leaveSlots } from './clients/pubsub';
-export type { Published } from './clients/pubsub';
+export type { PublishedMessage } from './clients/pubsub';
 export { memoryUse } from './reports/memory';
 export { renderVerdict } from './render';
 export { createPush, createReply, createRequest, replyBytes, respBytes } from './resp';
@@ -46,6 +46,6 @@ export {
   readParameter,
 } from './config/parameters';
 export type { OutputLimit, Parameters } from './config/parameters';
-export type { Connected, ServerProcess, ServerState } from './state';
+export type { ConnectedClient, ServerProcess, ServerState } from './state';
 export type { PushMessage, ReplyMessage } from './messages';
 export type { Reply } from './reply';

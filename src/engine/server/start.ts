@@ -11,7 +11,7 @@ import { unixTime } from './persistence/clock';
 import { diskAt, fileToLoad } from './persistence/disk';
 import { startLoading } from './persistence/loading';
 import { countKeys } from './persistence/rdbFile';
-import type { AppendOnlyFile, Loading, RdbFile } from './persistence/shapes';
+import type { AppendOnlyFile, LoadingState, RdbFile } from './persistence/shapes';
 import { createBacklog } from './replication/backlog';
 import { countAsClient } from './replication/replica';
 import { commitEach } from './replication/stream';
@@ -65,7 +65,7 @@ function countCopyAsRewrite(server: ServerState): void {
 /** D9. Completes a start once everything is in memory, and makes the server ready. */
 export function finishStart(
   server: ServerState,
-  loading: Loading | null,
+  loading: LoadingState | null,
   asReplica: boolean,
   out: Outbox,
 ): void {

@@ -12,8 +12,8 @@ import type { OpenSlots, Erasure, Mark, Persistence, RdbFile } from './persisten
 import type { LatencyEvent, Slowlog, Times, Traffic } from './diagnosis/shapes';
 import type { ServiceTime } from './clients/serviceTime';
 import type {
-  Blocked,
-  Blocking,
+  BlockReason,
+  BlockingState,
   Caches,
   Pause,
   PausePurpose,
@@ -21,7 +21,7 @@ import type {
   Shutdown,
   Statistics,
   Subscriptions,
-  Tracking,
+  TrackingState,
   KeyEvent,
   Transaction,
   WatchedKey,
@@ -30,7 +30,7 @@ import type { Scripts } from './scripts/shapes';
 import type { Version } from '../versions';
 
 /** A connection on the client port, as the server keeps it. Source: struct client. */
-export interface Connected {
+export interface ConnectedClient {
   readonly connection: ConnectionId;
   readonly from: Address;
   /** Counts connections, from 1. */
@@ -73,7 +73,7 @@ export interface Connected {
   bytesOut: number;
   monitor: boolean;
   /** null when CLIENT TRACKING is off. */
-  tracking: Tracking | null;
+  tracking: TrackingState | null;
   /** The connection ends after the answer. */
   closing: boolean;
   /** The stream's offset after its latest command. WAIT waits for that. */
@@ -86,7 +86,7 @@ export interface Connected {
   /** A watched key has changed, so EXEC will answer nil. Source: CLIENT_DIRTY_CAS. */
   overtaken: boolean;
   /** Null if the client waits for nothing. */
-  blocked: Blocked | null;
+  blocked: BlockReason | null;
   /** Requests that it has sent while it was blocked. */
   unread: Request[];
   /** C86. Its SHUTDOWN has waited and was given up: 7.0.15 does not survive what it says next. */
@@ -233,7 +233,7 @@ export interface Failover {
 }
 
 /** R3. A change on its way to the replicas and the append-only file, or only to one of them. */
-export interface Propagated {
+export interface PropagatedChange {
   readonly db: number;
   readonly argv: readonly string[];
   readonly only?: 'file' | 'replicas';
@@ -245,14 +245,14 @@ export interface ServerProcess {
 }
 
 /** L2. What a server of the lab knows of its start. */
-interface Launched {
+interface LaunchInfo {
   readonly pid: number;
   readonly program: string;
   readonly confPath: string | null;
 }
 
 export interface ServerState {
-  launched?: Launched;
+  launched?: LaunchInfo;
   /** M8. What the cluster wants in each RDB file. */
   openSlots?: OpenSlots;
   /** It changes only between two lives. */
@@ -297,7 +297,7 @@ export interface ServerState {
   /** The database that our master's stream has selected. */
   selectedByMaster: number;
   /** Commands that are not sent yet: first those of the current call, then those of the current turn. */
-  propagating: Propagated[];
+  propagating: PropagatedChange[];
   unsent: (readonly string[])[];
   /** A2. The changes since the source of an atomic slot migration last looked. Null if this server is no source. */
   exported: (readonly string[])[] | null;
@@ -309,11 +309,11 @@ export interface ServerState {
   /** K22. Events of keys that subscribers have not been told yet. */
   keyEvents: KeyEvent[];
   readonly persistence: Persistence;
-  clients: Map<ConnectionId, Connected>;
+  clients: Map<ConnectionId, ConnectedClient>;
   nextClientId: number;
   /** The clients that watch a key, by key. */
   watched: Map<string, ConnectionId[]>;
-  readonly blocking: Blocking;
+  readonly blocking: BlockingState;
   readonly pubsub: PubSub;
   readonly migrations: Migrations;
   /** The connections that have sent MONITOR. */

@@ -5,13 +5,13 @@ import type { RunState } from '../kernel/state';
 import type { Cut } from './view';
 
 /** For each process index, the processes that it cannot send to. */
-type Blocked = Map<number, Set<number>>;
+type BlockedTargets = Map<number, Set<number>>;
 
 /**
  * Groups blocked pairs into cuts, and empties `blocked`. Each round takes the process with the most cuts, and
  * all that share them.
  */
-function groups(blocked: Blocked, oneWay: boolean): [from: number[], to: number[]][] {
+function groups(blocked: BlockedTargets, oneWay: boolean): [from: number[], to: number[]][] {
   const found: [number[], number[]][] = [];
   const ascending = (a: number, b: number): number => a - b;
   for (;;) {
@@ -26,8 +26,8 @@ function groups(blocked: Blocked, oneWay: boolean): [from: number[], to: number[
 }
 
 export function cutsIn(run: RunState): Cut[] {
-  const mutual: Blocked = new Map();
-  const single: Blocked = new Map();
+  const mutual: BlockedTargets = new Map();
+  const single: BlockedTargets = new Map();
   eachCut(run.paths, (from, to, isMutual) => {
     const blocked = isMutual ? mutual : single;
     blocked.set(from, (blocked.get(from) ?? new Set<number>()).add(to));

@@ -91,12 +91,12 @@ export type Fact =
       readonly than: { readonly comparison: Comparison; readonly number: number } | null;
     };
 
-export interface Than {
+export interface NumberComparison {
   readonly comparison: Comparison;
   readonly number: number;
 }
 
-export function compare(number: number, { comparison, number: other }: Than): boolean {
+export function compare(number: number, { comparison, number: other }: NumberComparison): boolean {
   switch (comparison) {
     case '=':
       return number === other;

@@ -50,7 +50,7 @@ import type { Scalings } from './scaling';
 import { actingMaster, createRoles, followRoles } from './slotless/roles';
 import type { Roles } from './slotless/roles';
 import { createPast, followPast, isWrite } from './past';
-import type { Past } from './past';
+import type { PastEvents } from './past';
 import { followPause, pastPauses } from './pauses';
 import type { Pauses } from './pauses';
 import { createTrails, followTrails } from './placement/trails';
@@ -72,18 +72,18 @@ import { eachAtRiskOn, writesAtRisk } from '../checkers/risk';
 import type { RiskVisitor } from '../checkers/risk';
 import { placesOf, rowsFrom, supersededIn } from '../checkers/rows';
 import { outdatedIn } from '../checkers/since';
-import type { Since } from '../checkers/since';
+import type { KeyFateSinceWrite } from '../checkers/since';
 import type { LedgerRow, RowsWanted } from '../checkers/row';
 import { followElection } from './failover/elections';
 import type { Elections } from './failover/elections';
 import { clientsOf, terminalsOf } from './senders';
 
-interface Observed {
+interface ObserverState {
   readonly monitor: Monitor;
   readonly incident: Incident;
   network: { readonly immutable: true; readonly cuts: readonly Cut[] };
   readonly checkers: CheckerState;
-  readonly past: Past;
+  readonly past: PastEvents;
   readonly roles: Roles;
   readonly copyLoops: CopyLoops;
   readonly resyncs: Resyncs;
@@ -107,7 +107,7 @@ export interface Observers {
   onRestored(): void;
 }
 
-function createObserved(run: RunState, config: Config, checks: PromiseChecks | null): Observed {
+function createObserved(run: RunState, config: Config, checks: PromiseChecks | null): ObserverState {
   const checkers = createCheckers(checks);
   const shards = createShards(run, config);
   if (config.preload > 0) watchPreloaded(checkers.ledger, run);
@@ -243,8 +243,8 @@ export const violations = (run: RunState): readonly Violation[] => violationsOf(
 export const whatIsWrongAtRest = (run: RunState): true | string =>
   atRest(run, stateOf(run).checkers.ledger, stateOf(run).checkers.strangers);
 
-const stateOf = (run: RunState): Observed => run.observed as Observed;
-export const pastOf = (run: RunState): Past => stateOf(run).past;
+const stateOf = (run: RunState): ObserverState => run.observed as ObserverState;
+export const pastOf = (run: RunState): PastEvents => stateOf(run).past;
 export const ledgerOf = (run: RunState): Ledger => stateOf(run).checkers.ledger;
 export const rolesOf = (run: RunState): Roles => stateOf(run).roles;
 export const scalingsOf = (run: RunState): Scalings => stateOf(run).scalings;
@@ -333,7 +333,7 @@ export const ledgerRows = (run: RunState, wanted: RowsWanted): readonly LedgerRo
   rowsFrom(stateOf(run).checkers.ledger, run, wanted);
 
 /** W7. Returns the writes whose key has been overwritten or has gone since, by their number. */
-export const outdatedWrites = (run: RunState): ReadonlyMap<number, Since> =>
+export const outdatedWrites = (run: RunState): ReadonlyMap<number, KeyFateSinceWrite> =>
   outdatedIn(ledgerOf(run), run, masterWithoutSlots(run));
 
 /** W7. The writes that are not on the master, but replaced or expired anyway. */

@@ -11,7 +11,7 @@ import type { RunState } from '../kernel/state';
 import { isWorkloadName } from '../names';
 import type { SentinelNote } from '../sentinel/notes';
 
-export interface Past {
+export interface PastEvents {
   /** Masters in whose place another was promoted or chosen, until they take another role. */
   readonly replaced: Set<string>;
   /** Servers that were promoted and have not ended since. */
@@ -32,7 +32,7 @@ export interface Past {
   readonly writtenAt: Map<string, number>;
 }
 
-export const createPast = (): Past => ({
+export const createPast = (): PastEvents => ({
   replaced: new Set(),
   promoted: new Set(),
   caughtUp: new Set(),
@@ -54,7 +54,7 @@ const newRoles: ReadonlySet<string> = new Set([
 ]);
 
 export function followPast(
-  { replaced, promoted, caughtUp, crashed, ended, shutDown, outlived, firstAddresses, writtenAt }: Past,
+  { replaced, promoted, caughtUp, crashed, ended, shutDown, outlived, firstAddresses, writtenAt }: PastEvents,
   run: RunState,
   name: string,
   note: NoteBody,

@@ -15,7 +15,7 @@ interface Period extends PastCondition {
 /** The pauses of each server, by its index. */
 export type Pauses = Map<number, Period[]>;
 
-const MOST_PERIODS = 20;
+const MAX_PERIODS = 20;
 
 const isShutdown = ({ condition }: Period): boolean => condition === 'awaitsReplicas';
 
@@ -43,7 +43,7 @@ export function followPause(pauses: Pauses, { processes, now }: RunState, index:
   if (!pause) return;
   const countsAt = pause.until - now < LONG_WAIT ? now + LONG_WAIT : now;
   const begun: Period = { condition, command: null, from: now, countsAt, isOpen: true, overAt: null };
-  pauses.set(index, [...periods.slice(-MOST_PERIODS), begun]);
+  pauses.set(index, [...periods.slice(-MAX_PERIODS), begun]);
 }
 
 /**
@@ -74,7 +74,7 @@ function followShutdown(
     isOpen: true,
     overAt: null,
   };
-  pauses.set(index, [...periods.slice(-MOST_PERIODS), begun]);
+  pauses.set(index, [...periods.slice(-MAX_PERIODS), begun]);
 }
 
 export const pastPauses = (pauses: Pauses, index: number, now: number): PastCondition[] =>

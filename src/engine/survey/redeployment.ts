@@ -4,14 +4,14 @@ import { conversionOf } from '../actions/conversion';
 import type { Monitor } from '../availability/monitor';
 import { endpointAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
-import type { Past } from './past';
+import type { PastEvents } from './past';
 import type { Rows } from './rows';
 import type { Scalings } from './scaling';
 import type { Shards } from './shards';
 
 interface Memory {
   readonly monitor: Monitor;
-  readonly past: Past;
+  readonly past: PastEvents;
   readonly scalings: Scalings;
   readonly shards: Shards;
   readonly rows: Rows;

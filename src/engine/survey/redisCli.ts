@@ -13,7 +13,7 @@ import type { CommandLine } from '../operator/options';
 import type { Job } from '../operator/state';
 import type { Note, NoteContext } from '../record';
 import { keySlot } from '../server/keyspace/slot';
-import type { Running, Session, TerminalState } from '../terminal/state';
+import type { RunningProgram, Session, TerminalState } from '../terminal/state';
 import { hasOpenSlots } from '../cluster/cluster';
 
 function creates({ program, input }: Job): boolean {
@@ -26,7 +26,7 @@ export const isCreating = (run: RunState): boolean => operatorsIn(run).some(({ j
 
 /** T4. Whether the redis-cli session that waits for this redirect will ask the other node. */
 export function isFollowed(run: RunState, { process, causes }: Note): boolean {
-  const follows = (one: Running): boolean =>
+  const follows = (one: RunningProgram): boolean =>
     one.kind === 'session' &&
     one.options.follows &&
     one.job !== null &&

@@ -41,7 +41,7 @@ function slowLinks(run: RunState): Map<number, string[]> {
   return slow;
 }
 
-const MOST_NAMED = 16;
+const MAX_NAMED_PROCESSES = 16;
 
 function resending({ connections, paths, processes }: RunState): Map<number, string[]> {
   const held = new Map<number, string[]>();
@@ -51,7 +51,7 @@ function resending({ connections, paths, processes }: RunState): Map<number, str
     const to = processAt(connections, key >> 1, SERVER);
     const names = held.get(from) ?? [];
     const name = processes[to]?.name;
-    if (name && names.length < MOST_NAMED && !isCut(paths, from, to) && !isCut(paths, to, from))
+    if (name && names.length < MAX_NAMED_PROCESSES && !isCut(paths, from, to) && !isCut(paths, to, from))
       held.set(from, [...names, name]);
   }
   return held;

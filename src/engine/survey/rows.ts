@@ -9,7 +9,7 @@ import type { ServerView } from './view';
 /** For each shard, the index of the server in each row, or null where one has left. */
 export type Rows = Map<number, (number | null)[]>;
 
-interface Seating {
+interface RowAssignment {
   readonly shards: Shards;
   readonly rows: Rows;
 }
@@ -35,7 +35,7 @@ function takeRow(rows: Rows, index: number, shard: number): void {
 }
 
 /** Gives a server a row in its shard if it is new or has changed shards, and frees its old row. */
-export function followRow({ shards, rows }: Seating, run: RunState, index: number): void {
+export function followRow({ shards, rows }: RowAssignment, run: RunState, index: number): void {
   const { kind } = processAtIndex(run, index);
   const shard = kind === 'node' ? (shards.get(index) ?? 0) : 0;
   if (!isServer(kind) || rows.get(shard)?.includes(index)) return;

@@ -3,17 +3,17 @@
 import type { NoteBody } from '../kernel/process';
 import type { RunState } from '../kernel/state';
 import type { NoteContent } from '../record';
-import type { Scaling } from './view';
+import type { ScalingProgress } from './view';
 
 /**
  * The scaling state of each server, by name. A server that a person has never added, drained or removed has
  * no entry.
  */
-export type Scalings = Map<string, Scaling>;
+export type Scalings = Map<string, ScalingProgress>;
 
-const none: Scaling = { isAdded: false, gaveSlots: false, hasLeft: false, isShutDown: false };
+const none: ScalingProgress = { isAdded: false, gaveSlots: false, hasLeft: false, isShutDown: false };
 
-function set(scalings: Scalings, name: string, flag: keyof Scaling, value: boolean): void {
+function set(scalings: Scalings, name: string, flag: keyof ScalingProgress, value: boolean): void {
   const before = scalings.get(name) ?? none;
   if (before[flag] !== value) scalings.set(name, { ...before, [flag]: value });
 }

@@ -1,13 +1,13 @@
 // Whether a shell has yet to run a command that stops, starts or promotes a server. Boundary: reads only, and expands no word.
 import type { RunState } from '../kernel/state';
-import type { Frame, ShellJob } from '../terminal/sh/job';
+import type { ShellStackFrame, ShellJob } from '../terminal/sh/job';
 import type { TerminalState } from '../terminal/state';
 
 const intervenes =
   /\b(?:shutdown|p?kill|killall|(?:redis|valkey)-(?:server|sentinel)|failover|replicaof|slaveof|debug)\b/i;
 
 /** Returns the syntax that an entry of the shell's stack may still run. */
-const restOf = ({ node, at }: Frame): unknown =>
+const restOf = ({ node, at }: ShellStackFrame): unknown =>
   node.type === 'list' ? node.items.slice(at) : node.type === 'for' ? node : null;
 
 /** Whether a job will go on by itself. What follows a server, an editor or `tail -f` waits for a person. */

@@ -4,14 +4,14 @@ import type { RunState } from '../kernel/state';
 import type { TerminalState } from '../terminal/state';
 
 /** The counters that every kind of client has. */
-type Counting = Pick<ClientState, 'requests' | 'redirects' | 'errors' | 'writesSent'> & {
+type ClientCounters = Pick<ClientState, 'requests' | 'redirects' | 'errors' | 'writesSent'> & {
   readonly kind: string;
 };
 
-export const clientsOf = (run: RunState): Counting[] =>
+export const clientsOf = (run: RunState): ClientCounters[] =>
   run.processes.flatMap(({ kind, state }) =>
     kind === 'client' || kind === 'plain' || kind === 'workload' || kind === 'sockets'
-      ? [state as Counting]
+      ? [state as ClientCounters]
       : [],
   );
 

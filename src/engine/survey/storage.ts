@@ -11,9 +11,9 @@ import type { ServerState } from '../server/state';
 import { withLabFiles } from './labDisk';
 import type { AofView, KeySample, StorageView } from './view';
 
-const MOST_KEYS = 8;
-const MOST_WORDS = 30;
-const MOST_BYTES = 120;
+const MAX_SHOWN_KEYS = 8;
+const MAX_SHOWN_WORDS = 30;
+const MAX_SHOWN_BYTES = 120;
 const LOADED_US = 2_500_000;
 
 /**
@@ -22,13 +22,13 @@ const LOADED_US = 2_500_000;
  */
 function sampleOf(dataset: Dataset, followed: readonly string[]): KeySample {
   const database = databaseAt(dataset, 0);
-  const length = keysIn(database) > MOST_KEYS ? 0 : keysIn(database);
+  const length = keysIn(database) > MAX_SHOWN_KEYS ? 0 : keysIn(database);
   const others = Array.from({ length }, (_, place) => keyAt(database, place)).toSorted();
   const keys = [...new Set([...followed, ...others])].flatMap((key) => {
     const value = findEntry(database, key)?.value;
     return value === undefined
       ? []
-      : { key, value: typeof value === 'string' ? value.slice(0, MOST_BYTES) : null };
+      : { key, value: typeof value === 'string' ? value.slice(0, MAX_SHOWN_BYTES) : null };
   });
   return { count: countKeys(dataset), keys };
 }
@@ -36,7 +36,7 @@ function sampleOf(dataset: Dataset, followed: readonly string[]): KeySample {
 const lastOf = ({ latest }: AofTail, count: number): string[][] =>
   latest
     .slice(Math.max(0, latest.length - count))
-    .map((argv) => argv.slice(0, MOST_WORDS).map((word) => word.slice(0, MOST_BYTES)));
+    .map((argv) => argv.slice(0, MAX_SHOWN_WORDS).map((word) => word.slice(0, MAX_SHOWN_BYTES)));
 
 function aofView({ tail, baseKeys }: AppendOnlyFile, { tail: safe }: AppendOnlyFile): AofView {
   const unsynced = tail.total - safe.total;

@@ -282,7 +282,7 @@ function doubtsOf(nodes: readonly SeenNode[]): Map<number, Doubt> {
   return doubts;
 }
 
-interface Whole {
+interface SurveyContext {
   readonly nodes: readonly SeenNode[];
   readonly byId: ReadonlyMap<number, SeenNode>;
   readonly claims: Claims;
@@ -295,14 +295,14 @@ interface Whole {
 }
 
 /** The master itself, unless another node of its shard has taken its slots. */
-function actingFor(run: RunState, master: SeenNode | null, { byId, claims }: Whole): SeenNode | null {
+function actingFor(run: RunState, master: SeenNode | null, { byId, claims }: SurveyContext): SeenNode | null {
   if (master === null || claims.slots.has(master.cluster.id)) return master;
   const shard = shardOf(run, master.index);
   const owners = [...claims.slots.keys()].flatMap((id) => byId.get(id) ?? []);
   return owners.find(({ index }) => shardOf(run, index) === shard) ?? master;
 }
 
-function viewOf(run: RunState, each: SeenNode, whole: Whole): ServerView {
+function viewOf(run: RunState, each: SeenNode, whole: SurveyContext): ServerView {
   const { index, status, cluster } = each;
   const doubt = whole.doubts.get(cluster.id);
   const held = whole.byId.get(cluster.id) === each ? whole.claims.slots.get(cluster.id) : undefined;
@@ -370,7 +370,7 @@ export function nameOfId(run: RunState, id: number): string {
  * Returns a function that gives the slots a node claims by its own table. Nodes share one slot map until one
  * of them learns something else, so each map is read once.
  */
-function ownClaims(): Whole['claimsOf'] {
+function ownClaims(): SurveyContext['claimsOf'] {
   const read = new Map<Ownership, ReadonlyMap<number, readonly Range[]>>();
   return ({ node: { cluster } }) => {
     let owners = read.get(cluster.ownership);

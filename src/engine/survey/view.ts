@@ -1,18 +1,18 @@
 // What an observer can read off a run: what each node believes, the truth about its process, and what the others hold against it.
 // Boundary: types only, for the page; no process ever sees these values.
 import type { ClientView, ProgramView } from './views/clientView';
-import type { Why as LossReason } from '../checkers/row';
+import type { WriteLossReason as LossReason } from '../checkers/row';
 import type { Readiness, SentinelOutlook } from '../checkers/sentinelOutlook';
 import type { Version } from '../versions';
 import type { GrowthView } from './views/growthView';
 import type { MigrationView, Range, Relations } from './views/relationsView';
 import type { LoadView, Strain } from './views/loadView';
 import type { MessagesView } from './views/messageView';
-import type { Blocker, Ending, PastCondition, ServerCondition } from './views/serviceView';
+import type { Blocker, ExitActivity, PastCondition, ServerCondition } from './views/serviceView';
 import type { Countdown, ElectionView } from './views/timerView';
 
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
-export type { Unsuitable } from '../checkers/sentinelReach';
+export type { UnsuitableReplicaReason } from '../checkers/sentinelReach';
 export type { LedgerRow, RowsWanted } from '../checkers/row';
 export type { ClientTotals, WaitTotals } from './views/clientView';
 export type * from './views/dataView';
@@ -100,7 +100,7 @@ export interface ServerView extends ProcessView {
   readonly hotKey: string | null;
   readonly pausedBy: 'command' | 'failover' | 'shutdown' | 'slotMigration' | null;
   /** Its last work, from its `exited` note until the process is gone. */
-  readonly ending?: Ending;
+  readonly ending?: ExitActivity;
   /** Its latest conditions, the present one included. */
   readonly history?: readonly PastCondition[];
   /** W12. When (µs) it lost the last copy of initial keys, and of how many. */
@@ -154,7 +154,7 @@ export interface ServerView extends ProcessView {
   readonly sentinelOutlook: SentinelOutlook | null;
   /** Without a cluster: it was added, and has had nothing to do with the other servers or the clients. */
   readonly spare: boolean;
-  readonly scaling?: Scaling | null;
+  readonly scaling?: ScalingProgress | null;
   /** Whether the world can grow. Only one server has it: see growth.ts. */
   readonly growth?: GrowthView;
   /** What a crash or a failover would mean for it. Absent in a cluster. */
@@ -166,7 +166,7 @@ export interface ServerView extends ProcessView {
 }
 
 /** What has happened to a server on its way into the deployment, or out of it. */
-export interface Scaling {
+export interface ScalingProgress {
   readonly isAdded: boolean;
   /** Whether it has migrated slots since the last failover. */
   readonly gaveSlots: boolean;

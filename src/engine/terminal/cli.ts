@@ -41,7 +41,7 @@ import { isBefore } from './sh/job';
 import type { Wait } from './sh/job';
 import { refuse } from './sh/limits';
 import { createSession } from './state';
-import type { Running, Session } from './state';
+import type { RunningProgram, Session } from './state';
 
 const WAITS: Wait = { for: 'redis-cli' };
 
@@ -51,7 +51,7 @@ const WAITS: Wait = { for: 'redis-cli' };
  */
 const ASKS_NOTHING = /^(?:check|info|call|add-node|del-node)$/;
 
-export const programOf = ({ terminal, job }: Context): Running | undefined =>
+export const programOf = ({ terminal, job }: Context): RunningProgram | undefined =>
   terminal.programs.find(({ owner }) => owner === job.id);
 
 /**

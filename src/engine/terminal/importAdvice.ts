@@ -3,7 +3,7 @@
 import { kindOf, resolvePath } from '../machine/files';
 import { programIn } from '../machine/programs';
 import { systemOf } from '../machine/system';
-import type { Listed, PlainServer, System } from '../machine/system';
+import type { ProcessInfo, PlainServer, System } from '../machine/system';
 import { cliName } from '../operator/words';
 import type { Version } from '../versions';
 import { quoted } from './hints';
@@ -37,7 +37,7 @@ const loginOptions = (password: string): string =>
  * Returns the lines that stop the running servers. The source saves last, because a replica may share its
  * file.
  */
-function stopLines({ port, version }: ImportPlan, running: readonly Listed[]): string[] {
+function stopLines({ port, version }: ImportPlan, running: readonly ProcessInfo[]): string[] {
   const source = running.find((server) => server.port === port);
   const others = running.filter((server) => server !== source).map(({ pid }) => pid);
   return [

@@ -24,10 +24,10 @@ import { enter } from './sh/frames';
 import { TERMINAL, isBefore } from './sh/job';
 import { limits } from './sh/limits';
 import { parse } from './sh/parse';
-import type { Parsed } from './sh/parse';
+import type { ParseResult } from './sh/parse';
 import type { Session, TerminalState } from './state';
 
-const TOO_LONG: Parsed = {
+const TOO_LONG: ParseResult = {
   type: 'refused',
   message: `sh: stopped. A command may have ${limits.lines} lines.`,
 };

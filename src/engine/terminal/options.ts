@@ -6,13 +6,13 @@ import type { Output } from './outputs';
 import { SEARCHES } from './search/findings';
 import type { SearchMode } from './search/findings';
 import { isBefore } from './sh/job';
-import type { Typed } from './sh/job';
+import type { LineRules } from './sh/job';
 import { refuse } from './sh/limits';
 import { cliName, cliVersion, schemeOf } from '../operator/words';
 import { traitsOf } from '../versions';
 import type { Version } from '../versions';
 
-export interface SessionOptions extends Typed {
+export interface SessionOptions extends LineRules {
   readonly immutable: true;
   /** The version of the client. */
   readonly version: Version;
@@ -35,7 +35,7 @@ export interface SessionOptions extends Typed {
   readonly searches?: SearchMode;
 }
 
-type Started =
+type CliStart =
   | { readonly type: 'session'; readonly options: SessionOptions; readonly warning: string | null }
   /** The words after --cluster, and those before it. */
   | { readonly type: 'cluster'; readonly argv: readonly string[]; readonly ahead: readonly string[] }
@@ -59,7 +59,7 @@ const laterNotSimulated: ReadonlySet<string> = new Set(
 const SIMULATED =
   '-h -p -u -a --user --pass --no-auth-warning -n -r -i -x -c -2 -3 --raw --no-raw --csv --json --quoted-json --scan --pattern --cluster --version';
 
-interface Reading extends Typed {
+interface OptionParserState extends LineRules {
   readonly version: Version;
   ip: string;
   port: number;
@@ -83,14 +83,14 @@ interface Reading extends Typed {
   warns: boolean;
 }
 
-const said = (text: string, status = 1): Started => ({ type: 'said', text, status });
-const unrecognized = (word: string): Started =>
+const said = (text: string, status = 1): CliStart => ({ type: 'said', text, status });
+const unrecognized = (word: string): CliStart =>
   said(`Unrecognized option or bad number of args for: '${word}'`);
 
 /** Like atoi: reads the digits at the start. */
 const integer = (text: string): number => Number(/^[+-]?\d{1,9}/.exec(text)?.[0] ?? 0);
 
-interface CommandLine extends Typed {
+interface CommandLine extends LineRules {
   readonly version: Version;
   /** The words after redis-cli. */
   readonly words: readonly string[];
@@ -108,9 +108,9 @@ function checkSimulated(line: CommandLine, word: string): void {
  * Parses the arguments of redis-cli, and says what it is to start. `input` takes what is piped into it.
  * Without a terminal it prints raw.
  */
-export function readOptions(line: CommandLine, input: () => string | null, isTerminal: boolean): Started {
+export function readOptions(line: CommandLine, input: () => string | null, isTerminal: boolean): CliStart {
   const { version, words } = line;
-  const read: Reading = {
+  const read: OptionParserState = {
     version,
     shellRules: line.shellRules,
     ip: '127.0.0.1',
@@ -148,16 +148,16 @@ export function readOptions(line: CommandLine, input: () => string | null, isTer
   return begun(read, [], input);
 }
 
-const isLater = (read: Pick<Reading, 'version'>): boolean => traitsOf(read).cliChecksConnection;
+const isLater = (read: Pick<OptionParserState, 'version'>): boolean => traitsOf(read).cliChecksConnection;
 
-function objectionTo(read: Reading, word: string, value: string): string | null {
+function objectionTo(read: OptionParserState, word: string, value: string): string | null {
   if (word === '-u' && schemeOf(read, value) === null) return 'Invalid URI scheme';
   if (!isLater(read)) return null;
   if (word === '-p' && (integer(value) < 0 || integer(value) > 65_535)) return 'Invalid server port.';
   return word === '-t' && !(Number(value) >= 0) ? 'Invalid connection timeout for -t.' : null;
 }
 
-function readFlag(read: Reading, word: string): boolean {
+function readFlag(read: OptionParserState, word: string): boolean {
   switch (word) {
     case '-c':
       return (read.follows = true);
@@ -197,7 +197,7 @@ function readFlag(read: Reading, word: string): boolean {
   }
 }
 
-function readValue(read: Reading, word: string, value: string): boolean {
+function readValue(read: OptionParserState, word: string, value: string): boolean {
   switch (word) {
     case '-h':
       read.ip = value === 'localhost' ? '127.0.0.1' : value;
@@ -238,7 +238,7 @@ function readValue(read: Reading, word: string, value: string): boolean {
 }
 
 /** Reads the options in a URI: redis://[[user:]password@]host[:port][/database]. */
-function readUri(read: Reading, uri: string): void {
+function readUri(read: OptionParserState, uri: string): void {
   const [, login, host, port, db] = /^\w+:\/\/(?:([^@/]*)@)?([^:/]*)(?::(\d+))?(?:\/(\d+))?/.exec(uri) ?? [];
   if (login !== undefined) {
     const colon = login.indexOf(':');
@@ -250,7 +250,7 @@ function readUri(read: Reading, uri: string): void {
   if (db !== undefined) read.db = integer(db);
 }
 
-function begun(read: Reading, words: readonly string[], takeInput: () => string | null): Started {
+function begun(read: OptionParserState, words: readonly string[], takeInput: () => string | null): CliStart {
   const input = read.takesInput ? takeInput() : null;
   const { ip, port, follows, resp2, db, repeat, password, user, warns, output, interval, scans } = read;
   if (resp2 && read.resp3) return said('Options -2 and -3 are mutually exclusive.');
@@ -283,7 +283,7 @@ function begun(read: Reading, words: readonly string[], takeInput: () => string 
 
 /** T10. Returns the command that redis-cli sends. -x adds the piped input as the last argument. */
 function commandOf(
-  { scans, pattern, count }: Reading,
+  { scans, pattern, count }: OptionParserState,
   words: readonly string[],
   input: string | null,
 ): readonly string[] {

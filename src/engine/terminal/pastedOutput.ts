@@ -12,7 +12,7 @@ import { ADMINISTERS, INSTALLS, isProgram } from './programs/names';
 import { limits } from './sh/limits';
 import { parse } from './sh/parse';
 
-export interface Pasted {
+export interface PastedCommands {
   /** The last one has no line end, and stays in the field. */
   readonly lines: readonly string[];
   /** Lines of output, without empty ones. */
@@ -75,7 +75,7 @@ function withoutPadding(block: readonly string[]): string[] {
  * Removes the output from a pasted session. From the first prompt on, a line without one is output, unless it
  * continues a command or plainly is one.
  */
-export function withoutOutput(pasted: readonly string[]): Pasted {
+export function withoutOutput(pasted: readonly string[]): PastedCommands {
   const block = withoutPadding(pasted);
   const plain = block.map((line) => line.replaceAll('\u00A0', ' '));
   const lines: string[] = [];

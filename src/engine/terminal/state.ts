@@ -80,7 +80,7 @@ export interface Session {
 }
 
 /** A redis-cli or redis-benchmark, with the id of the shell's job that waits for it. */
-export type Running = (Session | OperatorState | Benchmark) & { readonly owner: number };
+export type RunningProgram = (Session | OperatorState | Benchmark) & { readonly owner: number };
 
 /** The lines of a command that is not complete yet. */
 export interface Draft {
@@ -107,7 +107,7 @@ export interface TerminalState {
   /** The last one that is not in the background has the keyboard. */
   jobs: ShellJob[];
   jobsBegun: number;
-  programs: Running[];
+  programs: RunningProgram[];
   readonly scope: Scope;
   draft: Draft | null;
   /** The latest command was a line of configuration, and the advice on that has been given. */

@@ -16,7 +16,7 @@ import { abandon, filesFor, guarded, resume, say, textOf, write } from './sh/con
 import type { Context } from './sh/context';
 import { advance, release } from './sh/run';
 import { createTerminal, promptOf } from './state';
-import type { Running, TerminalState, TypedLine } from './state';
+import type { RunningProgram, TerminalState, TypedLine } from './state';
 
 type Order =
   | (TypedLine & { readonly type: 'type'; readonly nodes: TerminalState['nodes'] })
@@ -173,7 +173,7 @@ function interruptJob(context: Context): void {
 }
 
 /** The text on the line where Ctrl-C is typed. The next prompt comes below it. */
-function unfinishedOf(program: Running): string {
+function unfinishedOf(program: RunningProgram): string {
   if (program.kind === 'session') return program.job === null ? promptOf(program) : '';
   if (program.kind === 'benchmark') return '';
   return program.asks ? program.question : program.line;

@@ -3,7 +3,7 @@ import { create } from '..';
 import type { Instant } from '..';
 import type { Reply } from '../server/reply';
 import { plain } from '../server/testdata/dialogue';
-import type { Plain } from '../server/testdata/dialogue';
+import type { PlainReply } from '../server/testdata/dialogue';
 
 export function createAsking(config: Readonly<Record<string, unknown>>) {
   const replies: Reply[] = [];
@@ -12,7 +12,7 @@ export function createAsking(config: Readonly<Record<string, unknown>>) {
   });
   const after = (ms: number) => (simulation.now + ms * 1000) as Instant;
   const wait = (ms: number): void => simulation.runUntil(after(ms));
-  function ask(id: string, line: string): Plain {
+  function ask(id: string, line: string): PlainReply {
     const until = after(1000);
     replies.length = 0;
     simulation.act({ type: 'command', id, argv: line.split(' ') });

@@ -77,7 +77,7 @@ export function world(masters = 1): Fixture {
   };
 }
 
-interface Said {
+interface PacketFields {
   readonly sender?: string;
   readonly replicaOf?: string;
   readonly slots?: SlotSet;
@@ -87,7 +87,7 @@ interface Said {
   readonly port?: number;
 }
 
-export function header({ names }: Wire, said: Said = {}): Header {
+export function header({ names }: Wire, said: PacketFields = {}): Header {
   const { sender = ID, replicaOf, slots = NO_SLOTS, epoch = 1, flags = MASTER, port = 7001 } = said;
   return {
     immutable: true,
@@ -109,7 +109,7 @@ export function header({ names }: Wire, said: Said = {}): Header {
   };
 }
 
-export const heartbeat = (wire: Wire, kind: 'ping' | 'pong' | 'meet', said: Said = {}): string =>
+export const heartbeat = (wire: Wire, kind: 'ping' | 'pong' | 'meet', said: PacketFields = {}): string =>
   encode(
     {
       immutable: true,
@@ -125,7 +125,7 @@ export const heartbeat = (wire: Wire, kind: 'ping' | 'pong' | 'meet', said: Said
   );
 
 /** A real server meets n1 over its own connection, and accepts the one that n1 opens. Returns the number of n1's connection. */
-export function meet(at: Fixture, socket: number, said: Said): number {
+export function meet(at: Fixture, socket: number, said: PacketFields): number {
   at.act({ type: 'bus', does: 'open', socket, to: 'n1', from: IP });
   at.say(socket, heartbeat(at.wire, 'meet', said));
   at.run(300);

@@ -4,11 +4,11 @@ import { versions } from './names';
 import type { Version } from './names';
 import { traitsOf } from './traits';
 
-interface Versioned {
+interface VersionedServer {
   readonly version: Version;
 }
 
-export function readsFormat(reader: Versioned, format: number): boolean {
+export function readsFormat(reader: VersionedServer, format: number): boolean {
   const { rdbFormat, readsRdbUpTo } = traitsOf(reader);
   return format === rdbFormat || format <= readsRdbUpTo;
 }
@@ -29,7 +29,7 @@ const FIRST_WITH_OWN_FORMAT = 9; // Valkey 9.0 brought RDB 80
  * R28. Returns the RDB format of a master's full copy. `announced` is the release that the replica has named
  * in REPLCONF version.
  */
-export function copyFormat(master: Versioned, announced: string | undefined): number {
+export function copyFormat(master: VersionedServer, announced: string | undefined): number {
   const { rdbFormat, fallbackRdbFormat } = traitsOf(master);
   return parseInt(announced ?? '0') >= FIRST_WITH_OWN_FORMAT ? rdbFormat : (fallbackRdbFormat ?? rdbFormat);
 }

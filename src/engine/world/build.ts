@@ -119,7 +119,7 @@ export const serviceTimeOf = (config: Config) =>
     elementsPerMs: config['elements-per-ms'],
   }) as const;
 
-interface Common {
+interface CommonServerOptions {
   /** The parameters of every server that has no lines of its own. */
   readonly parameters: Parameters;
   readonly version: Version;
@@ -174,7 +174,11 @@ function formServers(
 }
 
 /** The world as its list says. */
-function formListed(config: Config, run: RunState, common: Common): readonly (NodeState | StandaloneState)[] {
+function formListed(
+  config: Config,
+  run: RunState,
+  common: CommonServerOptions,
+): readonly (NodeState | StandaloneState)[] {
   const servers = config.servers.filter(({ name }) => !isSentinelName(name));
   const placed = servers.map((server, index) => ({
     ...nodeAddress(config, index),

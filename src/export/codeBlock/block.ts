@@ -26,7 +26,7 @@ export interface Block {
   readonly locale?: string | undefined;
 }
 
-export interface Embedded {
+export interface EmbeddedFigure {
   readonly script: string;
   readonly player: Attributes;
   readonly image: Attributes;
@@ -41,7 +41,7 @@ export interface Embedded {
    * Returns the figure with its moving pictures, if `animate` asks for them. Drawing is slow, and has to wait
    * until the links are known.
    */
-  animated(hasSteps: boolean): Embedded;
+  animated(hasSteps: boolean): EmbeddedFigure;
 }
 
 /**
@@ -53,7 +53,7 @@ export function createEmbedder({
   lang,
   animate = false,
   cache = (_, draw) => draw(),
-}: PluginOptions): (block: Block) => Embedded | Mistake {
+}: PluginOptions): (block: Block) => EmbeddedFigure | Mistake {
   if (typeof src !== 'string' || !/^(?:\/|https?:\/\/)/.test(src))
     throw new TypeError(`hashslot: src: expected an address such as /hashslot/, not ${src}`);
   if (lang !== undefined && !isLanguage(lang))
@@ -61,7 +61,7 @@ export function createEmbedder({
   if (typeof animate !== 'boolean')
     throw new TypeError(`hashslot: animate: expected true or false, not ${String(animate)}`);
   const site = { src: src.replace(/\/?$/, '/'), ...(lang && { lang }) };
-  const known = new Map<string, Embedded | Mistake>();
+  const known = new Map<string, EmbeddedFigure | Mistake>();
   return (block) => {
     const key = JSON.stringify(block);
     const local = block.locale && isLanguage(block.locale) ? { ...site, lang: block.locale } : site;
@@ -71,7 +71,7 @@ export function createEmbedder({
   };
 }
 
-interface Animating {
+interface AnimationOptions {
   /** Whether blocks are animated by default. */
   readonly animate: boolean;
   readonly cache: PictureCache;
@@ -80,8 +80,8 @@ interface Animating {
 function embed(
   { info, transcript: written }: Block,
   site: Attributes,
-  animating: Animating,
-): Embedded | Mistake {
+  animating: AnimationOptions,
+): EmbeddedFigure | Mistake {
   // An article is built again with each release, so its blocks follow the present rules unless they name others.
   const transcript = asWrittenUnder(rulesNamedIn(written) ?? RULES, written);
   const options = parseInfo(withStraightQuotes(info, transcript));
@@ -114,7 +114,7 @@ function embed(
     (drawn ??= animating.cache(JSON.stringify([site['lang'], given, transcript]), () =>
       movingSourcesOf(run, query),
     ));
-  const figure: Embedded = {
+  const figure: EmbeddedFigure = {
     script: `${site['src']}hashslot.js`,
     player,
     ...stills,
@@ -134,7 +134,10 @@ function embed(
 }
 
 /** Why a figure has to be live from the start, or must not move. */
-function obstacleIn({ player: { loading = 'click' }, query }: Embedded, hasSteps: boolean): string | null {
+function obstacleIn(
+  { player: { loading = 'click' }, query }: EmbeddedFigure,
+  hasSteps: boolean,
+): string | null {
   if (hasSteps) return 'scrolling directs this figure';
   if (loading !== 'click') return `the figure has loading=${loading}`;
   return query.autoplay === false ? 'the figure has autoplay=no' : null;

@@ -1,7 +1,7 @@
 // The options in the info string of a code block: view=sequence loop actions="kill n1;restart n1". Pure.
 import { MAX_WIDTH, MIN_WIDTH, parseQuery, parseWidth } from '../../runs/share/query';
 import type { Mistake } from '../../runs/transcript';
-import { checkedFields } from '../../scene/figureMistakes';
+import { checkedFigureFields } from '../../scene/figureMistakes';
 
 /** The options that may be given without a value. */
 const flags: readonly string[] = [
@@ -67,7 +67,7 @@ export function allowedInstead(name: string, value: string): string | undefined 
   if (name === 'animate') return asFlag(value).problems[0]?.allowed;
   if (name === 'id') return /^[a-z][\w-]*$/i.test(value) ? undefined : 'a name such as failover';
   if (name === 'width') return parseWidth(value) ? undefined : `${MIN_WIDTH} to ${MAX_WIDTH}`;
-  if (name === 't' || checkedFields.some((field) => field === name)) return undefined;
+  if (name === 't' || checkedFigureFields.some((field) => field === name)) return undefined;
   return parseQuery(new URLSearchParams({ [name]: value }).toString()).problems[0]?.allowed;
 }
 

@@ -8,7 +8,7 @@ import { isMistake, linesOf } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { markNamed } from '../../runs/transcript/marks';
 import { figureMistakes } from '../../scene/figureMistakes';
-import type { Embedded } from './block';
+import type { EmbeddedFigure } from './block';
 import type { Attributes } from './pictures';
 
 export const LINK = 'hashslot-link';
@@ -21,14 +21,14 @@ export interface Link {
   readonly text: string;
 }
 
-export interface Directing {
+export interface DirectingLink {
   readonly attributes: Attributes;
   /** The text that replaces the link's own. */
   readonly text?: string;
 }
 
-type Checked = { readonly wrong: string } | { readonly wrong?: undefined; readonly text?: string };
-type Check = (value: string, figure: Embedded, text: string) => Checked;
+type LinkCheckResult = { readonly wrong: string } | { readonly wrong?: undefined; readonly text?: string };
+type Check = (value: string, figure: EmbeddedFigure, text: string) => LinkCheckResult;
 
 const asOption =
   (field: 'actions' | 'selected'): Check =>
@@ -43,11 +43,11 @@ const checkMoment: Check = (value, { run }) => {
   return problem ? { wrong: `expected ${problem.allowed}, not ${value}` } : {};
 };
 
-type Printed = ReadonlyMap<string, string>;
+type PrintedTotals = ReadonlyMap<string, string>;
 /** A cache of printed totals, by figure and instant. */
-const known = new WeakMap<Embedded, Map<number, Printed>>();
+const known = new WeakMap<EmbeddedFigure, Map<number, PrintedTotals>>();
 
-function totalsAt({ config, seed, timeline }: Embedded['run'], end: number): Printed {
+function totalsAt({ config, seed, timeline }: EmbeddedFigure['run'], end: number): PrintedTotals {
   const simulation = create(config, seed);
   for (const { at, action } of timeline.filter((timed) => timed.at <= end)) {
     simulation.runUntil(at);
@@ -62,7 +62,7 @@ const checkTotal: Check = (value, figure) => {
   const { marks, at: end } = figure.run;
   const at = mark === undefined ? end : markNamed(marks, mark)?.at;
   if (at === undefined) return { wrong: `there is no mark ${mark}` };
-  const byInstant = known.get(figure) ?? new Map<number, Printed>();
+  const byInstant = known.get(figure) ?? new Map<number, PrintedTotals>();
   const totals = byInstant.get(at) ?? totalsAt(figure.run, at);
   known.set(figure, byInstant.set(at, totals));
   const text = totals.get(name);
@@ -87,7 +87,7 @@ const checkSetting: Check = (value, { player, query, run }, text) => {
   return {};
 };
 
-const printed = ({ config, seed }: Pick<Embedded['run'], 'config' | 'seed'>): string =>
+const printed = ({ config, seed }: Pick<EmbeddedFigure['run'], 'config' | 'seed'>): string =>
   JSON.stringify([seed, { ...config, parameters: Object.entries(config.parameters).map(String).toSorted() }]);
 
 const checks = new Map<string, Check>([
@@ -105,8 +105,8 @@ const checks = new Map<string, Check>([
  */
 export function direct(
   { href, title, text }: Link,
-  figures: ReadonlyMap<string, Embedded>,
-): Directing | string | null {
+  figures: ReadonlyMap<string, EmbeddedFigure>,
+): DirectingLink | string | null {
   const [, verb = '', value = ''] = /^(\w+):\s*(.*?)\s*$/s.exec(title) ?? [];
   if (verb === '' || !href.startsWith('#')) return null;
   const id = href.slice(1);
@@ -123,7 +123,7 @@ export function direct(
 /** A warning for an ordinary link that was probably meant to direct a figure, or null. A title such as "Go to the figure" is none. */
 export function nearMissOf(
   { href, title, text }: Link,
-  figures: ReadonlyMap<string, Embedded>,
+  figures: ReadonlyMap<string, EmbeddedFigure>,
 ): string | null {
   const [, word = '', value = ''] = /^\s*(\w+)[\s:=：]*(.*?)\s*$/s.exec(title) ?? [];
   const id = href.replace(/^#/, '');
@@ -144,7 +144,10 @@ export function locateLink(message: string, { title }: Link, source: string, fro
 }
 
 /** Adds a figure to those of its page. A second one with its id is a mistake in its opening line. */
-export function register(figures: Map<string, Embedded>, made: Embedded | Mistake): Embedded | Mistake {
+export function register(
+  figures: Map<string, EmbeddedFigure>,
+  made: EmbeddedFigure | Mistake,
+): EmbeddedFigure | Mistake {
   const id = isMistake(made) ? undefined : made.player['id'];
   if (id === undefined || isMistake(made)) return made;
   if (figures.has(id)) return { line: 0, column: 1, message: `another figure has id=${id}` };

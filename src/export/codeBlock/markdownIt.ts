@@ -3,7 +3,7 @@ import { escapeHtml } from '../../runs/share/escapeHtml';
 import { isMistake } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { LANGUAGE, createEmbedder, describeIn, locate } from './block';
-import type { Embedded } from './block';
+import type { EmbeddedFigure } from './block';
 import { LINK, STEPS, direct, locateLink, nearMissOf, register } from './links';
 import type { Link } from './links';
 import type { PluginOptions } from './options';
@@ -48,7 +48,7 @@ const written = (attributes: Readonly<Record<string, string>>): string =>
     .map(([name, value]) => `${name}="${escapeHtml(value).replaceAll('\n', '&#10;')}"`)
     .join(' ');
 
-function htmlOf({ script, player, image, sources }: Embedded, isVue: boolean): string {
+function htmlOf({ script, player, image, sources }: EmbeddedFigure, isVue: boolean): string {
   const src = written({ src: script });
   const loader = isVue ? `<component :is="'script'" async ${src} />` : `<script async ${src}></script>`;
   const img = `<img ${written(image)} />`;
@@ -63,7 +63,7 @@ const linesIn = (text: string): number => text.split(/\r\n?|\n/).length;
 const textIn = (tokens: readonly Token[]): string => tokens.map(({ content }) => content).join('');
 
 interface Page {
-  readonly figures: Map<string, Embedded>;
+  readonly figures: Map<string, EmbeddedFigure>;
   readonly isVue: boolean;
   /** Throws the error for a wrong link. `line` counts from 0, as in a token. */
   fail(message: string, link: Link, line: number): never;
@@ -151,7 +151,7 @@ export function markdownItHashslot(md: MarkdownIt, options?: PluginOptions): voi
     const source = whole ?? src;
     const isVue = sfcBlocks !== undefined;
     const lineOf = (index: number): number => index + 1 + linesIn(source) - linesIn(src);
-    const figures = new Map<string, Embedded>();
+    const figures = new Map<string, EmbeddedFigure>();
     const blocks = new Map<string | undefined, Token>();
     const found = tokens.flatMap((token) => {
       const [, language, info = ''] = /^\s*(\S+)\s*(.*)$/.exec(token.info) ?? [];

@@ -2,7 +2,7 @@
 import { isMistake } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { LANGUAGE, createEmbedder, describeIn, locate } from './block';
-import type { Embedded } from './block';
+import type { EmbeddedFigure } from './block';
 import { LINK, STEPS, direct, locateLink, nearMissOf, register } from './links';
 import type { PluginOptions } from './options';
 import { warnIn } from './warn';
@@ -50,7 +50,7 @@ const textIn = ({ value, children = [] }: Tree): string =>
   typeof value === 'string' ? value : children.map(textIn).join('');
 
 /** The `data` of a figure's node. */
-function dataOf({ script, player, image, sources }: Embedded) {
+function dataOf({ script, player, image, sources }: EmbeddedFigure) {
   const img = element('img', image);
   const others = sources.map(({ srcset: srcSet, ...source }) => element('source', { ...source, srcSet }));
   // When a reader follows a link within a React site, React runs only the async scripts of the new page.
@@ -64,7 +64,7 @@ function dataOf({ script, player, image, sources }: Embedded) {
 /** Turns links into elements. Returns the last step of each figure that has some, by id. */
 function directAll(
   tree: Tree,
-  figures: ReadonlyMap<string, Embedded>,
+  figures: ReadonlyMap<string, EmbeddedFigure>,
   file: File,
 ): ReadonlyMap<string, Tree> {
   const places = placesIn(tree);
@@ -106,7 +106,7 @@ function boxSteps(figure: Tree, siblings: Tree[], lastStep: Tree): void {
 export function remarkHashslot(options?: PluginOptions | null): (tree: Tree, file: File) => void {
   const embed = createEmbedder(options ?? {});
   return (tree, file) => {
-    const figures = new Map<string, Embedded>();
+    const figures = new Map<string, EmbeddedFigure>();
     const blocks = placesIn(tree).flatMap(([node, siblings]) => {
       if (node.type !== 'code' || node.lang !== LANGUAGE) return [];
       const block = { info: node.meta ?? '', transcript: String(node.value) };

@@ -7,7 +7,7 @@ import type { Action } from '../../engine/record';
 import type { NodeView, SentinelView, ServerView } from '../../engine/survey/view';
 import { toText } from '../../runs/transcript/bytes';
 import { hasSlots, isRetired } from '../../story/state/servers';
-import { hasMissed, standingSettings } from '../../story/offers/standing';
+import { mayHaveMissedSettings, broadcastSettings } from '../../story/offers/standing';
 import { GROUP, isDecided, withoutDecided } from './deployment';
 import type {
   Directives,
@@ -59,8 +59,8 @@ function isRemoved(node: ServerView, { config, survey, peers }: DeploymentSnapsh
 
 /** The settings that were sent to all while the process did not run. The page repeats them when it returns. */
 function missedSettings({ name, role, process }: NodeView, past: readonly Action[]): [string, string][] {
-  const hasMissedSome = process !== 'up' && hasMissed({ type: 'restart', id: name }, past);
-  return hasMissedSome ? [...standingSettings(past, role === 'sentinel')] : [];
+  const hasMissedSome = process !== 'up' && mayHaveMissedSettings({ type: 'restart', id: name }, past);
+  return hasMissedSome ? [...broadcastSettings(past, role === 'sentinel')] : [];
 }
 
 function serverSettings(node: ServerView, snapshot: DeploymentSnapshot, past: readonly Action[]): Directives {

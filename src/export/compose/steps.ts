@@ -13,13 +13,14 @@ const PATIENCE_MS = 60_000;
 export const clientOf = (deployment: ExportedDeployment): string =>
   `${traitsOf(deployment).programPrefix}-cli`;
 
-type Called<Process> = Process & { readonly client: string };
-type Server = Called<RealServer>;
+type WithClientCommand<Process> = Process & { readonly client: string };
+type Server = WithClientCommand<RealServer>;
 
 const calledIn = <Process extends ServerPlace>(
   deployment: ExportedDeployment,
   all: readonly Process[],
-): readonly Called<Process>[] => all.map((process) => ({ ...process, client: clientOf(deployment) }));
+): readonly WithClientCommand<Process>[] =>
+  all.map((process) => ({ ...process, client: clientOf(deployment) }));
 
 export function stepsOf(deployment: ExportedDeployment): readonly string[] {
   const servers = calledIn(deployment, serversOf(deployment));
@@ -34,7 +35,7 @@ const word = (text: string): string =>
   /^[\w.,:/@%+=-]+$/.test(text) ? text : `'${text.replaceAll("'", String.raw`'\''`)}'`;
 
 const cli = (
-  { client, ip, port, password }: Called<ServerPlace>,
+  { client, ip, port, password }: WithClientCommand<ServerPlace>,
   ...words: readonly (string | number)[]
 ): string =>
   [
@@ -121,7 +122,10 @@ const copySteps = (servers: readonly Server[]): readonly string[] =>
     cli(server, 'CONFIG REWRITE'),
   ]);
 
-function watchSteps(all: readonly Called<RealSentinel>[], servers: readonly Server[]): readonly string[] {
+function watchSteps(
+  all: readonly WithClientCommand<RealSentinel>[],
+  servers: readonly Server[],
+): readonly string[] {
   const sentinels = withMaster(all, servers);
   // Sentinels find each other through the master, so they need its password.
   const connected = sentinels

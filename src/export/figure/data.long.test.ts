@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds';
 import { catalogue as en } from '../../i18n/en';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
-import { createStaging, updateStaging } from '../../scene/stage/staging';
-import { roughly } from '../../scene/diagram/type';
+import { createStageState, updateStageState } from '../../scene/stage/staging';
+import { estimateTextWidth } from '../../scene/diagram/type';
 import { ring } from '../../scene/ring';
 import { shards } from '../../scene/shards';
 import { inputFrom, saidAt } from './moment';
@@ -24,7 +24,7 @@ function after(lines: readonly string[], { follow, modulo }: { follow?: string; 
     const servers = moment.known.nodes.map(({ name }) => name);
     const data = yield* watcher.dataWith({ placement: { servers, modulo } });
     const input = { ...inputFrom(moment, en), data, showsModulo: modulo !== undefined };
-    const { scene } = updateStaging(createStaging(size, roughly, shards), input, 0);
+    const { scene } = updateStageState(createStageState(size, estimateTextWidth, shards), input, 0);
     const caption = scene.texts.find(({ key }) => key === 'caption')?.text;
     return { ...saidAt(moment, en, false), moment, input, scene, caption };
   }
@@ -122,7 +122,7 @@ describe("a person's keys", () => {
     });
     expect(`${headline}. ${line}`).toBe('3 of your 5 keys are lost. Lost: pet, lang, score.');
     expect(scene.cards.map((card) => card.keys.filter(({ isLost }) => isLost).length)).toEqual([3, 0, 0]);
-    const { nodes } = updateStaging(createStaging(size, roughly, ring), input, 0).scene;
+    const { nodes } = updateStageState(createStageState(size, estimateTextWidth, ring), input, 0).scene;
     const lines = nodes.map(({ label }) => label?.lines.find((each) => each.keys)?.text);
     expect(lines).toEqual(['×pet, ×lang, ×score', undefined, 'city']);
   });

@@ -53,10 +53,10 @@ export interface Figure {
 }
 
 export interface MovingFigure extends Figure {
-  readonly frames: readonly FigureFrame[];
+  readonly frames: readonly AnimationStill[];
 }
 
-export interface FigureFrame {
+export interface AnimationStill {
   /** The instant that is shown, µs of virtual time. */
   readonly at: number;
   /** How long it is shown. */
@@ -68,8 +68,8 @@ export interface FigureFrame {
 export const movingLimits = { nodes: 100, seconds: 90, kilobytes: 2000 } as const;
 
 /** The limit that a run exceeds, so that there is no moving figure. */
-export interface TooMuch {
+export interface ExceededLimit {
   readonly exceeds: keyof typeof movingLimits;
 }
 
-export const isTooMuch = (result: Figure | TooMuch): result is TooMuch => 'exceeds' in result;
+export const isTooMuch = (result: Figure | ExceededLimit): result is ExceededLimit => 'exceeds' in result;

@@ -1,14 +1,14 @@
 // The texts around the picture in a figure: the headline and its second line above, the time and the version
 // below. Pure.
 import { clock } from '../../i18n';
-import type { Said } from '../../i18n';
+import type { HeadlineText } from '../../i18n';
 import { NO_HEADLINE } from '../../runs/share/query';
 import { headlineAt } from '../../runs/transcript';
-import { roughly } from '../../scene/diagram/type';
-import type { Printer } from '../../scene/draw/print';
-import { SheetElement } from '../../scene/draw/sheet';
+import { estimateTextWidth } from '../../scene/diagram/type';
+import type { SvgPrinter } from '../../scene/draw/print';
+import { VirtualSvgElement } from '../../scene/draw/sheet';
 import type { FigureOptions } from './figure';
-import { wrap } from '../../scene/diagram/wrap';
+import { wrapText } from '../../scene/diagram/wrap';
 
 /** The default widths, px: that of a README's text, and that of a phone. */
 const WIDTH = 760;
@@ -36,50 +36,54 @@ export const widthOf = ({ width, bare }: FigureOptions): number => width ?? (bar
 export const footHeight = ({ bare }: FigureOptions): number => (bare ? 0 : FOOT);
 
 /** Returns the author's headline for an instant, if there is one, or else the run's own texts. */
-export function authored(said: Said, at: number, { headline: given, marks = [] }: FigureOptions): Said {
+export function authored(
+  said: HeadlineText,
+  at: number,
+  { headline: given, marks = [] }: FigureOptions,
+): HeadlineText {
   const own = headlineAt(marks, at) ?? (given === NO_HEADLINE ? null : given);
   return own ? { headline: own, line: '' } : said;
 }
 
-function linesOf(said: Said, options: FigureOptions) {
+function linesOf(said: HeadlineText, options: FigureOptions) {
   const broken = (text: string, letters: typeof headline | typeof quiet | typeof caption) =>
-    wrap(text, widthOf(options) - MARGIN, (line) => roughly(line, letters.face, letters.size)).map(
-      (line) => ({
-        line,
-        letters,
-      }),
-    );
+    wrapText(text, widthOf(options) - MARGIN, (line) =>
+      estimateTextWidth(line, letters.face, letters.size),
+    ).map((line) => ({
+      line,
+      letters,
+    }));
   if (options.headline === NO_HEADLINE) return [];
   if (options.bare) return broken(said.headline, caption);
   return [...broken(said.headline, headline), ...broken(said.line, quiet)];
 }
 
 /** The room above the view, px. */
-export function headHeight(said: Said, options: FigureOptions): number {
+export function headHeight(said: HeadlineText, options: FigureOptions): number {
   const lines = linesOf(said, options).reduce((sum, { letters }) => sum + letters.line, 0);
   return options.bare ? lines && Math.max(BARE_HEAD, lines + 6) : lines + TOP + 4;
 }
 
 function write(
-  on: SheetElement,
+  on: VirtualSvgElement,
   text: string,
   { size, fill, weight }: Letters,
   place: { x: number; y: number; 'text-anchor': string },
 ): void {
-  const element = on.appendChild(new SheetElement('text'));
+  const element = on.appendChild(new VirtualSvgElement('text'));
   const attributes = { ...place, 'font-size': size, 'font-weight': weight, fill: `var(--hs-${fill})` };
   for (const [name, value] of Object.entries(attributes)) element.setAttribute(name, value);
   element.textContent = text;
 }
 
 /** Prints the SVG texts above and below the picture, for a figure that is `height` px high. */
-export function frameOf(
-  said: Said,
+export function surroundOf(
+  said: HeadlineText,
   { at, height, versions }: { at: number; height: number; versions: string },
-  printer: Printer,
+  printer: SvgPrinter,
   options: FigureOptions,
 ): string[] {
-  const sheet = new SheetElement('g');
+  const sheet = new VirtualSvgElement('g');
   const width = widthOf(options);
   const lines = linesOf(said, options);
   let top = options.bare ? (headHeight(said, options) - lines.length * caption.line) / 2 : TOP;

@@ -1,6 +1,6 @@
 // A run as a picture that stands alone, made without a browser: for the command line, Share and Markdown plugins.
 // Boundary: the same run and options give the same bytes; nothing is read or saved here.
-import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
+import type { Figure, FigureOptions, FigureRun, MovingFigure, ExceededLimit } from './figure';
 import { stillSequence } from './sequence';
 import { figuresOf } from './stage';
 import { carryOut } from './work';
@@ -13,12 +13,12 @@ import { stageViews } from '../../scene/views';
 export { figureThemes, isTooMuch, movingLimits } from './figure';
 export type {
   Figure,
-  FigureFrame,
+  AnimationStill,
   FigureOptions,
   FigureRun,
   FigureTheme,
   MovingFigure,
-  TooMuch,
+  ExceededLimit,
 } from './figure';
 export { NARROW } from './frame';
 export { startOf } from './pace';
@@ -27,7 +27,7 @@ export { carryOutOn } from './work';
 interface View {
   readonly still: (run: FigureRun, options: FigureOptions) => Work<Figure>;
   /** Draws the moving figure. Absent if the view does not move. */
-  readonly moving?: (run: FigureRun, options: FigureOptions) => Work<MovingFigure | TooMuch>;
+  readonly moving?: (run: FigureRun, options: FigureOptions) => Work<MovingFigure | ExceededLimit>;
 }
 
 /**
@@ -77,5 +77,5 @@ export const figureOf = (run: FigureRun, options: FigureOptions & { readonly vie
 export const movingFigureOf = (
   run: FigureRun,
   options: FigureOptions & { readonly view?: ViewName },
-): MovingFigure | TooMuch =>
+): MovingFigure | ExceededLimit =>
   carryOut(movingView(options.view ?? releasedView(run, options.follow)).moving(run, options));

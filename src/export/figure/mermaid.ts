@@ -1,7 +1,7 @@
 // A sequence diagram as Mermaid text. Source: https://mermaid.js.org/syntax/sequenceDiagram.html
 // Boundary: Mermaid has no thick lines and no slanted arrows, so roles are only told by events, and a delay by its label.
-import type { Catalogue, Said } from '../../i18n';
-import { labelOf, timeOf } from '../../scene/sequence/sequence';
+import type { Catalogue, HeadlineText } from '../../i18n';
+import { arrowLabelOf, formatRowTime } from '../../scene/sequence/sequence';
 import type { Sequence } from '../../scene/sequence/sequence';
 import { paragraphOf } from './frame';
 
@@ -14,13 +14,13 @@ function escaped(text: string): string {
   return text.replaceAll(special, (letter) => `#${letter.codePointAt(0)};`) || '#32;';
 }
 
-export function mermaidOf({ lanes, rows }: Sequence, said: Said, words: Catalogue): string {
+export function mermaidOf({ lanes, rows }: Sequence, said: HeadlineText, words: Catalogue): string {
   const idOf = (lane: string): string => `p${lanes.findIndex(({ id }) => id === lane) + 1}`;
   const everyone = lanes.length > 1 ? `p1,p${lanes.length}` : 'p1';
   const lines = rows.map((row) => {
     if (row.type === 'arrow')
-      return `${idOf(row.from)}${arrows[row.fate]}${idOf(row.to)}: ${escaped(labelOf(row, words))}`;
-    const text = row.type === 'wait' ? row.text : `${timeOf(row.at, words)}: ${row.text}`;
+      return `${idOf(row.from)}${arrows[row.fate]}${idOf(row.to)}: ${escaped(arrowLabelOf(row, words))}`;
+    const text = row.type === 'wait' ? row.text : `${formatRowTime(row.at, words)}: ${row.text}`;
     return `Note over ${row.type === 'event' ? idOf(row.lane) : everyone}: ${escaped(text)}`;
   });
   const participants = lanes.map(({ id, label }) => `participant ${idOf(id)} as ${escaped(label)}`);

@@ -1,20 +1,24 @@
 // A moment in a language: the input of the stage, and the picture in words for those who cannot see it. Pure.
 import { versionNames } from '../../engine/versions';
 import type { Catalogue } from '../../i18n';
-import { dataBeside } from '../../scene/diagram/data';
+import { dataTextsAt } from '../../scene/diagram/data';
 import type { Scene } from '../../scene/diagram/shapes';
 import type { StageInput } from '../../scene/diagram/stage';
 import { stageKeyOf } from '../../scene/diagram/stageKey';
-import type { Known } from '../../story/state/facts';
-import { sentenceOf } from '../../story/headline/sentence';
-import type { Told } from '../../story/headline/subjects/shared';
-import { unsaidLoss, withLoss } from '../../story/headline/unsaidLoss';
+import type { RunFacts } from '../../story/state/facts';
+import { chooseSentence } from '../../story/headline/sentence';
+import type { SentenceWithSubject } from '../../story/headline/subjects/shared';
+import { findUnmentionedLoss, appendLoss } from '../../story/headline/unsaidLoss';
 import type { Moment } from './watch';
 
 /** At its end, a figure names the losses that the page's sentence leaves to the counters. */
-export function saidAt({ known, keyView, writesLost }: Moment, words: Catalogue, isEnd = true): Told {
-  const say = (of: Known): Told => sentenceOf(of, words, { keyView, ofStep: null });
-  return withLoss(say(known), isEnd ? unsaidLoss(known, writesLost, say) : null, words);
+export function saidAt(
+  { known, keyView, writesLost }: Moment,
+  words: Catalogue,
+  isEnd = true,
+): SentenceWithSubject {
+  const say = (of: RunFacts): SentenceWithSubject => chooseSentence(of, words, { keyView, ofStep: null });
+  return appendLoss(say(known), isEnd ? findUnmentionedLoss(known, writesLost, say) : null, words);
 }
 
 export const versionsAt = ({ nodes, known }: Moment): string =>
@@ -67,7 +71,7 @@ export const seenIn = ({ nodes }: Scene, input: StageInput): string =>
       const said = [
         ...(label?.lines.map(({ text }) => text) ?? []),
         ...contents,
-        ...dataBeside(name, input),
+        ...dataTextsAt(name, input),
         ...chips,
       ];
       return said.length > 0 ? `${name}: ${said.join(', ')}.` : [];

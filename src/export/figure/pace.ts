@@ -4,7 +4,7 @@ import { isWorkloadName } from '../../engine/names';
 import { leadIn } from '../../runs/share/figureScript';
 import { headlineAt } from '../../runs/transcript';
 import type { Mark } from '../../runs/transcript';
-import { flightStride, groupOf, kindsByNumber } from '../../scene/diagram/flights';
+import { flightStride, messageGroupOf, flightKindsByNumber } from '../../scene/diagram/flights';
 import type { Frame } from '../../worker/protocol';
 import { movingLimits } from './figure';
 import type { FigureRun } from './figure';
@@ -46,7 +46,7 @@ export const startOf = ({ timeline, view }: FigureRun, end: number): number =>
 function isTravelling({ flights, at, speed }: Frame): boolean {
   for (let i = 0; i < flights.length; i += flightStride) {
     const [, , number = 0, sentAt = 0, arrivesAt = 0, suspicion] = flights.subarray(i, i + flightStride);
-    const group = groupOf(kindsByNumber[number] ?? 'ping');
+    const group = messageGroupOf(flightKindsByNumber[number] ?? 'ping');
     if (arrivesAt <= at || (group === 'heartbeat' && !suspicion)) continue;
     if (group === 'weight' || 2 * speed * TICK_MS * 1000 < arrivesAt - sentAt) return true;
   }

@@ -2,16 +2,16 @@
 import { select } from 'd3';
 import type { Instant } from '../../engine';
 import { clock } from '../../i18n';
-import { roughly } from '../../scene/diagram/type';
-import { createPrinter } from '../../scene/draw/print';
-import { SheetElement } from '../../scene/draw/sheet';
-import { drawHeads, drawRows, shardsOf } from '../../scene/sequence/drawSequence';
-import { layOut } from '../../scene/sequence/layout';
+import { estimateTextWidth } from '../../scene/diagram/type';
+import { createSvgPrinter } from '../../scene/draw/print';
+import { VirtualSvgElement } from '../../scene/draw/sheet';
+import { drawSequenceHeads, drawSequenceRows, shardEntriesOf } from '../../scene/sequence/drawSequence';
+import { layOutSequence } from '../../scene/sequence/layout';
 import css from '../../scene/sequence/sequence.css?raw';
-import { sequenceOf, wantedFor } from '../../scene/sequence/sequence';
+import { buildSequence, traceRequestFor } from '../../scene/sequence/sequence';
 import { storyOf } from '../../story/chapters';
 import type { Figure, FigureOptions, FigureRun } from './figure';
-import { authored, footHeight, frameOf, headHeight, paragraphOf, widthOf } from './frame';
+import { authored, footHeight, surroundOf, headHeight, paragraphOf, widthOf } from './frame';
 import { mermaidOf } from './mermaid';
 import { saidAt, versionsAt } from './moment';
 import { watch } from './watch';
@@ -21,7 +21,7 @@ const FONT_SIZE = 13;
 /** The height into which rows are fitted before the figure grows, px. */
 const USUAL_HEIGHT = 620;
 
-const layerIn = (sheet: SheetElement) => select(sheet as unknown as SVGGElement).append('g');
+const layerIn = (sheet: VirtualSvgElement) => select(sheet as unknown as SVGGElement).append('g');
 
 export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Figure> {
   const { words, theme = 'light', follow: key = null } = options;
@@ -32,27 +32,27 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
   const chapters = storyOf({ ...known, nodes }, writesLost);
   const triple = { config: run.config, seed: run.seed, timeline: run.timeline, end: at as Instant };
   const { trace } = yield {
-    messages: [{ type: 'trace', wanted: { triple, key, ...wantedFor(chapters) } }],
+    messages: [{ type: 'trace', wanted: { triple, key, ...traceRequestFor(chapters) } }],
     elapsed: 0,
   };
   if (!trace) throw new Error('the run has sent no trace');
-  const sequence = sequenceOf(trace, chapters, words, options);
-  const layout = layOut(
+  const sequence = buildSequence(trace, chapters, words, options);
+  const layout = layOutSequence(
     sequence,
-    { width, height: USUAL_HEIGHT, fontSize: FONT_SIZE, measure: roughly },
+    { width, height: USUAL_HEIGHT, fontSize: FONT_SIZE, measure: estimateTextWidth },
     words,
   );
-  const sheet = new SheetElement('g');
+  const sheet = new VirtualSvgElement('g');
   const head = headHeight(said, options) + 8;
-  const shards = new Map(shardsOf(nodes));
+  const shards = new Map(shardEntriesOf(nodes));
   const whole = layerIn(sheet).attr('transform', `translate(0,${head}) scale(${width / layout.width})`);
-  drawHeads(whole.append('g'), layout, shards);
-  drawRows(whole.append('g').attr('transform', `translate(0,${layout.headHeight})`), layout, shards);
+  drawSequenceHeads(whole.append('g'), layout, shards);
+  drawSequenceRows(whole.append('g').attr('transform', `translate(0,${layout.headHeight})`), layout, shards);
   const size = {
     width,
     height: head + Math.ceil((layout.height * width) / layout.width) + footHeight(options),
   };
-  const printer = createPrinter(css, theme);
+  const printer = createSvgPrinter(css, theme);
   const result = paragraphOf(said.headline, said.line);
   const svg = printer.file({
     ...size,
@@ -66,7 +66,7 @@ export function* stillSequence(run: FigureRun, options: FigureOptions): Work<Fig
     ),
     body: [
       ...printer.children(sheet),
-      ...frameOf(said, { at, height: size.height, versions: versionsAt(moment) }, printer, options),
+      ...surroundOf(said, { at, height: size.height, versions: versionsAt(moment) }, printer, options),
     ].join(''),
   });
   const mermaid = mermaidOf(sequence, said, words);

@@ -3,13 +3,13 @@ import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
-import { boxesOf, pillBox, textBox } from '../../scene/diagram/gaps';
-import { between, grown, overlaps } from '../../scene/diagram/geometry';
+import { labelLineBoxes, pillBox, textBox } from '../../scene/diagram/gaps';
+import { pointBetween, padBox, overlaps } from '../../scene/diagram/geometry';
 import type { StageInput } from '../../scene/diagram/stage';
-import { createStaging } from '../../scene/stage/staging';
-import { roughly, typeScale } from '../../scene/diagram/type';
-import type { SheetElement } from '../../scene/draw/sheet';
-import { drawSheet } from '../../scene/stage/still';
+import { createStageState } from '../../scene/stage/staging';
+import { estimateTextWidth, fontSizesFor } from '../../scene/diagram/type';
+import type { VirtualSvgElement } from '../../scene/draw/sheet';
+import { drawVirtualSvg } from '../../scene/stage/still';
 import { shards } from '../../scene/shards';
 import type { ShardsScene } from '../../scene/shards/shapes';
 import { inputFrom } from './moment';
@@ -41,8 +41,8 @@ const stages = {
 
 function drawn(input: StageInput, stage: keyof typeof stages = 'laptop') {
   const { theme, hasField, ...size } = stages[stage];
-  const staging = createStaging(size, roughly, shards);
-  const sheet = drawSheet(staging, {
+  const staging = createStageState(size, estimateTextWidth, shards);
+  const sheet = drawVirtualSvg(staging, {
     ...input,
     hasField,
     settings: { ...input.settings, theme },
@@ -50,14 +50,14 @@ function drawn(input: StageInput, stage: keyof typeof stages = 'laptop') {
   return { ...sheet, streams: staging.streams };
 }
 
-const keysIn = (element: SheetElement): string[] => [
+const keysIn = (element: VirtualSvgElement): string[] => [
   ...(element.getAttribute('data-key') === null
     ? []
     : [`${element.getAttribute('data-key')} on ${element.getAttribute('data-on')}`]),
   ...element.children.flatMap(keysIn),
 ];
 /** The heights at which the pieces of all rays begin and end. */
-const shaftsIn = (element: SheetElement): number[][] =>
+const shaftsIn = (element: VirtualSvgElement): number[][] =>
   element.getAttribute('class')?.startsWith('hs-ray ')
     ? element.children
         .filter(({ name }) => name === 'line')
@@ -118,7 +118,7 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
   test('a command and its numbered steps leave the slot numbers readable', () => {
     const { root, scene } = drawn(askedUnderLoad, stage);
     const { top = 0, bottom = Infinity } = scene.layout.bar ?? {};
-    const badges = scene.rays.map(({ from, to, stepAt = 0.5 }) => [between(from, to, stepAt).y]);
+    const badges = scene.rays.map(({ from, to, stepAt = 0.5 }) => [pointBetween(from, to, stepAt).y]);
     expect(scene.rays.map(({ step }) => step)).toEqual([1, 2]);
     expect(shaftsIn(root)).not.toEqual([]);
     expect(
@@ -188,18 +188,18 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
 
   test.each([en, ko])('no words overlap or leave the stage: $language', ({ stage: texts }) => {
     const { width, height, theme } = stages[stage];
-    const letters = { type: typeScale(width, theme), measure: roughly };
+    const letters = { type: fontSizesFor(width, theme), measure: estimateTextWidth };
     const typing = { ...crossSlot, draftKeys: ['a', 'a-rather-long-key', '{b}c', 'b', 'session:1234', 'z'] };
     for (const input of [halfMoved, crossSlot, lostZone, large, typing, hotKey, full]) {
       const { scene } = drawn({ ...input, texts }, stage);
       const boxes = [
-        ...scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : [])),
+        ...scene.nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : [])),
         ...[...scene.pins, ...scene.clients, ...scene.cards.flatMap(({ keys }) => keys)].flatMap(
           ({ box }) => box ?? [],
         ),
         ...scene.texts.map((text) => textBox(text, letters)),
         ...scene.pills.map(pillBox),
-      ].map((box) => grown(box, -1));
+      ].map((box) => padBox(box, -1));
       expect(boxes.filter((box, at) => boxes.slice(0, at).some((other) => overlaps(box, other)))).toEqual([]);
       expect(
         boxes.filter(

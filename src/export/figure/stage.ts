@@ -1,15 +1,15 @@
 // A view of the stage as a figure, still or moving. Each frame of a moving one is the still of its instant, but for its streams.
 import { clock } from '../../i18n';
-import type { Said } from '../../i18n';
+import type { HeadlineText } from '../../i18n';
 import { restAfter } from '../../runs/timeline/results';
 import type { StageView } from '../../scene/stage/view';
-import { createDrawer, stagePrinter } from '../../scene/stage/still';
-import type { Drawing } from '../../scene/stage/still';
+import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
+import type { StillDrawing } from '../../scene/stage/still';
 import { authoredSubject } from '../../story/headline/subjects/authored';
 import { movingLimits } from './figure';
-import type { Figure, FigureOptions, FigureRun, MovingFigure, TooMuch } from './figure';
+import type { Figure, FigureOptions, FigureRun, MovingFigure, ExceededLimit } from './figure';
 import { createFlipbook } from './flipbook';
-import { authored, footHeight, frameOf, headHeight, paragraphOf, widthOf } from './frame';
+import { authored, footHeight, surroundOf, headHeight, paragraphOf, widthOf } from './frame';
 import { inputFrom, saidAt, seenIn, versionsAt } from './moment';
 import { beatsOf, restingOnResults, startOf } from './pace';
 import { watch } from './watch';
@@ -18,10 +18,10 @@ import type { Work } from './work';
 import { PATTERN_CSS } from '../../scene/draw/streamPatterns';
 
 /** The description of a moving figure names the first headlines and the last one. */
-const MOST_HEADLINES = 10;
+const MAX_DESCRIBED_HEADLINES = 10;
 
-interface Shot extends Pick<Drawing, 'layers' | 'patterned'>, Pick<Moment, 'at' | 'hash'> {
-  readonly said: Said;
+interface Shot extends Pick<StillDrawing, 'layers' | 'patterned'>, Pick<Moment, 'at' | 'hash'> {
+  readonly said: HeadlineText;
   readonly seen: string;
   readonly versions: string;
 }
@@ -46,7 +46,7 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
   const width = widthOf(options);
   const isBare = options.bare === true;
   const printer = stagePrinter(theme);
-  const draw = createDrawer({ width, height }, printer, view);
+  const draw = createStillRenderer({ width, height }, printer, view);
   /**
    * Draws the watcher's last moment. A view may be drawn twice, since the first drawing tells which data it
    * has room for.
@@ -74,7 +74,7 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
   function sheet(head: number) {
     const size = { width, height: head + height + footHeight(options) };
     const texts = ({ said, at, versions }: Shot): string[] =>
-      frameOf(said, { at, versions, height: size.height }, printer, options);
+      surroundOf(said, { at, versions, height: size.height }, printer, options);
     const file = (shot: Shot, parts: { stage: string; texts: string; told: string; css?: string }): string =>
       printer.file({
         ...size,
@@ -108,10 +108,14 @@ function* stillOf(run: FigureRun, options: FigureOptions, view: StageView): Work
 /** The shots at which the headline changes. */
 function turnsIn(shots: readonly Shot[]): readonly Shot[] {
   const turns = shots.filter(({ said }, i) => said.headline !== shots[i - 1]?.said.headline);
-  return turns.filter((_, i) => i < MOST_HEADLINES - 1 || i === turns.length - 1);
+  return turns.filter((_, i) => i < MAX_DESCRIBED_HEADLINES - 1 || i === turns.length - 1);
 }
 
-function* movingOf(run: FigureRun, options: FigureOptions, view: StageView): Work<MovingFigure | TooMuch> {
+function* movingOf(
+  run: FigureRun,
+  options: FigureOptions,
+  view: StageView,
+): Work<MovingFigure | ExceededLimit> {
   const until = options.at ?? run.at;
   const from = Math.min(until, options.from ?? startOf(run, until));
   const watcher = watch(run, options.follow ?? null);

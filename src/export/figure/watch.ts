@@ -2,12 +2,17 @@
 import type { Config, TimedAction } from '../../engine';
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { StageInput } from '../../scene/diagram/stage';
-import { figuresOf, justFrom, recentFrom, writesStillLost } from '../../story/state/facts';
-import type { Known } from '../../story/state/facts';
+import {
+  runMetricsOf,
+  firstBriefNoteNumber,
+  firstRecentNoteNumber,
+  writesStillLost,
+} from '../../story/state/facts';
+import type { RunFacts } from '../../story/state/facts';
 import type { DataWanted } from '../../story/state/run';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Frame } from '../../worker/protocol';
-import { shownClients, shownExchanges } from '../../worker/messages/wording';
+import { formatClients, formatExchanges } from '../../worker/messages/wording';
 import type { Message, Work } from './work';
 
 /** The run to draw. A shared run fits this type, and so does the triple of a transcript. */
@@ -23,7 +28,7 @@ export interface Moment extends Pick<
   StageInput,
   'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'requests' | 'exchanges' | 'clientDetails'
 > {
-  readonly known: Known;
+  readonly known: RunFacts;
   /** The number of lost writes in the whole run. */
   readonly writesLost: number;
   readonly keyView: KeyView | null;
@@ -82,7 +87,7 @@ export function watch(run: WatchedRun, follow: string | null): Watcher {
 function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
   const { at, notes, metrics, data, flights, requests, hash } = frame;
   const nodes = frame.nodes.toSorted((a, b) => a.index - b.index);
-  const known: Known = {
+  const known: RunFacts = {
     run: { number: 1, preset: null, config, seed, processes: frame.processes ?? [], setUp: view?.setUp },
     nodes: nodes.filter(isServer),
     sentinels: nodes.filter(isSentinel),
@@ -90,11 +95,11 @@ function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
     outlook: frame.outlook ?? [],
     cuts: frame.cuts ?? [],
     notes,
-    ...figuresOf(frame.totals, frame.clients),
-    justFrom: justFrom(notes, at),
-    recentFrom: recentFrom(notes, at),
+    ...runMetricsOf(frame.totals, frame.clients),
+    justFrom: firstBriefNoteNumber(notes, at),
+    recentFrom: firstRecentNoteNumber(notes, at),
   };
-  const exchanges = shownExchanges(frame.exchanges, view?.setUp);
+  const exchanges = formatExchanges(frame.exchanges, view?.setUp);
   const writesLost = writesStillLost(frame.totals);
   return {
     at,
@@ -106,7 +111,7 @@ function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
     flights,
     requests,
     exchanges,
-    clientDetails: shownClients(frame.clientDetails),
+    clientDetails: formatClients(frame.clientDetails),
     hash,
     keyView: frame.keyView ?? null,
   };

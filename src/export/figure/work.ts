@@ -3,11 +3,11 @@
 import { create } from '../../engine';
 import { createHost } from '../../worker/host';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/page/remote';
+import type { EngineConnection } from '../../worker/page/remote';
 import type { Trace } from '../../worker/trace/types';
 
-type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
-export type Message = Unnumbered<ToWorker>;
+type WithoutRunNumber<M> = M extends unknown ? Omit<M, 'run'> : never;
+export type Message = WithoutRunNumber<ToWorker>;
 
 /** Messages for the host, and the wall ms of the tick that follows them. */
 interface Step {
@@ -48,7 +48,11 @@ export function carryOut<T>(work: Work<T>): T {
  * Runs the work on a remote engine, whose listener it replaces. Rejects with the signal's reason when that is
  * aborted.
  */
-export async function carryOutOn<T>(engine: Remote, work: Work<T>, signal: AbortSignal): Promise<T> {
+export async function carryOutOn<T>(
+  engine: EngineConnection,
+  work: Work<T>,
+  signal: AbortSignal,
+): Promise<T> {
   let hear = (_: FromWorker): void => undefined;
   engine.listen((answer) => hear(answer));
   const frameAfter = (asked: Step): Promise<Answer> =>

@@ -81,7 +81,7 @@ function elementOf(html: string): Form {
 const HASH = /(?:^|#)(?=[dfj]1(?::|%(?:25)*3a))/i;
 /** How many characters of a hash identify it: they contain its length and its checksum. */
 const IDENTITY = 12;
-const LONGEST_ADDRESS = 8000;
+const MAX_URL_LENGTH = 8000;
 
 /**
  * Finds the distinct links in a text. Mail may have broken one into lines, so its hash goes on to the next
@@ -90,7 +90,7 @@ const LONGEST_ADDRESS = 8000;
 function linksIn(text: string): Form[] {
   const parts = text.replace(/^(?=[dfj]1[:%])/i, '#').split(HASH);
   const links = parts.slice(1).map((hash, i): [string, Form] => {
-    const before = (parts[i] ?? '').slice(-LONGEST_ADDRESS);
+    const before = (parts[i] ?? '').slice(-MAX_URL_LENGTH);
     const start = Math.max(0, before.lastIndexOf('://'));
     const address = unescapeHtml(
       before

@@ -5,7 +5,7 @@ import { catalogue } from '../../i18n/en';
 import { defaultView } from '../../runs/share/defaultView';
 import { presetFor } from '../../runs/share/presets';
 import type { Topic } from '../../runs/share/topics';
-import { createDrawer, stagePrinter } from '../../scene/stage/still';
+import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
 import { stageViews } from '../../scene/views';
 import { inputFrom } from '../figure/moment';
 import { watch } from '../figure/watch';
@@ -24,7 +24,7 @@ export function drawThumbnail({ scenario, thumbnail: { after, actions = [] } }: 
   const watcher = watch({ config: parseConfig(preset.config) as Config, seed: preset.seed, timeline }, null);
   const printer = stagePrinter('target');
   const view = stageViews[defaultView({ config: preset.config, scenario })];
-  const draw = createDrawer(SIZE, printer, view);
+  const draw = createStillRenderer(SIZE, printer, view);
   function* shoot() {
     const input = { ...inputFrom(yield* watcher.momentAt(instant(after)), catalogue), exchanges: [] };
     const wanted = view.wants?.(draw(input).scene.layout);

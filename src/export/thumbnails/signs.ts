@@ -7,7 +7,7 @@ import type { FlowScene, TileShape } from '../../scene/flow/shapes';
 import type { RingScene } from '../../scene/ring/shapes';
 import type { ShardsScene } from '../../scene/shards/shapes';
 
-type Find = (scene: Scene) => Box | undefined;
+type SceneBoxFinder = (scene: Scene) => Box | undefined;
 
 const around = (at: Point | undefined, width: number, height = width): Box | undefined =>
   at && {
@@ -25,14 +25,14 @@ const ringOf = (scene: Scene) => (scene as RingScene).layout.geometry;
 const shardsOf = (scene: Scene) => scene as ShardsScene;
 
 const node =
-  (name: string, crown = 0): Find =>
+  (name: string, crown = 0): SceneBoxFinder =>
   (scene) => {
     const { x = 0, y = 0, r = 0 } = seat(scene, name) ?? {};
     return around({ x, y: y - (crown * r) / 2 }, 2.3 * r, (2.3 + crown) * r);
   };
 
 const leftOf =
-  (name: string): Find =>
+  (name: string): SceneBoxFinder =>
   (scene) => {
     const { x = 0, y = 0, r = 0 } = seat(scene, name) ?? {};
     return { left: x - r - 24, right: x - r - 1, top: y - 16, bottom: y + 20 };
@@ -40,7 +40,7 @@ const leftOf =
 
 /** Finds a box on the line from the ring's middle to a node. `radius` is in radii of the ring. */
 const towards =
-  (name: string, radius: number, size: number): Find =>
+  (name: string, radius: number, size: number): SceneBoxFinder =>
   (scene) => {
     const ring = ringOf(scene);
     const to = seat(scene, name);
@@ -50,7 +50,7 @@ const towards =
   };
 
 const arc =
-  (turn: number): Find =>
+  (turn: number): SceneBoxFinder =>
   (scene) => {
     const { x, y, ring, ringInner } = ringOf(scene);
     const radius = (ring + ringInner) / 2;
@@ -59,7 +59,7 @@ const arc =
   };
 
 const tile =
-  (state: TileShape['state']): Find =>
+  (state: TileShape['state']): SceneBoxFinder =>
   (scene) => {
     const found = (scene as FlowScene).strips
       .flatMap(({ tiles }) => tiles)
@@ -74,7 +74,7 @@ const tile =
     );
   };
 
-export const signPlaces: Readonly<Record<Sign, readonly [TopicName, Find]>> = {
+export const signPlaces: Readonly<Record<Sign, readonly [TopicName, SceneBoxFinder]>> = {
   master: ['resync', node('n1', 0.7)],
   replica: ['failover', node('n4')],
   dead: ['loss', node('n1')],

@@ -2,9 +2,9 @@
 import { isBrokenOff } from '../format';
 import { growth } from './growth';
 import { added } from './lab';
-import { MOST_NAMES } from '../chapters';
+import { MAX_LISTED_NAMES } from '../chapters';
 import { sentences } from '../sentences';
-import type { By, ChapterTexts, Did, SummaryOf } from '../chapters';
+import type { ChapterActor, ChapterTexts, ProcessEvent, SummaryOf } from '../chapters';
 import type { Side } from '../cut';
 import { isScriptError } from '../../runs/rediscli/scriptError';
 import { printable } from '../wire';
@@ -35,7 +35,7 @@ import { resyncChapters } from './resync';
 const are = (names: readonly string[]): string => (names.length === 1 ? 'is' : 'are');
 const s = (names: readonly string[]): string => (names.length === 1 ? 's' : '');
 
-const done: Readonly<Record<Did, string>> = {
+const done: Readonly<Record<ProcessEvent, string>> = {
   killed: 'killed',
   unplugged: 'cut the power to',
   frozen: 'froze',
@@ -43,7 +43,7 @@ const done: Readonly<Record<Did, string>> = {
   restarted: 'brought back',
   emptied: 'brought back',
 };
-const undergone: Readonly<Record<Did, string>> = {
+const undergone: Readonly<Record<ProcessEvent, string>> = {
   killed: 'killed',
   unplugged: 'without power',
   frozen: 'frozen',
@@ -52,7 +52,7 @@ const undergone: Readonly<Record<Did, string>> = {
   emptied: 'back',
 };
 /** The line that explains an event, for one process and for several. */
-const meaning: Partial<Record<Did, readonly [string, string]>> = {
+const meaning: Partial<Record<ProcessEvent, readonly [string, string]>> = {
   frozen: [
     'Its connections stay open, but it does not answer.',
     'Their connections stay open, but they do not answer.',
@@ -66,7 +66,7 @@ const meaning: Partial<Record<Did, readonly [string, string]>> = {
 };
 
 /** Returns the title of an action: "You killed n1", "Chaos killed n1", "n1 is killed". */
-function actionTitle(did: Did, who: readonly string[], by: By): string {
+function actionTitle(did: ProcessEvent, who: readonly string[], by: ChapterActor): string {
   if (by === 'world') return `${list(who)} ${are(who)} ${undergone[did]}`;
   return `${by === 'you' ? 'You' : 'Chaos'} ${done[did]} ${list(who)}`;
 }
@@ -79,7 +79,7 @@ const requests = (withReads: boolean): string => (withReads ? 'all reads and wri
 
 function sideText({ nodes, isRest, clients }: Side, isFirst: boolean): string {
   const counted = isRest && !isFirst ? `the other ${number(nodes.length)}` : `${number(nodes.length)} nodes`;
-  const parts = nodes.length > (isRest && !isFirst ? 3 : MOST_NAMES) ? [counted] : nodes;
+  const parts = nodes.length > (isRest && !isFirst ? 3 : MAX_LISTED_NAMES) ? [counted] : nodes;
   if (clients === 0) return list(parts);
   const text = clients === 'all' ? 'the clients' : clients === 1 ? 'a client' : `${number(clients)} clients`;
   return list([

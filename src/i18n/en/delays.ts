@@ -11,7 +11,7 @@ const ms = (us: number): string => `${Math.round(us / 1000)} ms`;
 const ranks = ({ rank, shardRank }: { readonly rank: number; readonly shardRank?: number }): Text =>
   shardRank ? say`${rankWord} ${rank}, shard rank ${shardRank}` : say`${rankWord} ${rank}`;
 
-function parts(note: NoteOf<'electionScheduled'>): string {
+function delayBreakdown(note: NoteOf<'electionScheduled'>): string {
   const { delay, rank, shardRank = 0 } = note;
   const step = note.step ?? 0;
   const random = note.random ?? 0;
@@ -30,7 +30,7 @@ export const delays = {
     const { delay, step, first } = note;
     if (first) return say`will start an ${election} at once: it is first in line (${ranks(note)})`;
     if (step !== undefined)
-      return say`will start an ${election} in ${ms(delay)} (${ranks(note)}): ${parts(note)}`;
+      return say`will start an ${election} in ${ms(delay)} (${ranks(note)}): ${delayBreakdown(note)}`;
     return say`will start an ${election} ${delay === 0 ? 'at once' : `in ${length(delay)}`} (${ranks(note)})`;
   },
   electionPostponed: (note) =>

@@ -71,21 +71,23 @@ const bounds: Readonly<Record<Comparison, string>> = {
 
 const amounts: Readonly<Record<Comparison, string>> = { ...bounds, '!=': 'not', '<': 'less than' };
 
-type Than = { readonly comparison: Comparison; readonly number: number };
+type NumberComparison = { readonly comparison: Comparison; readonly number: number };
 
-const isNone = ({ comparison, number: n }: Than): boolean =>
+const isNone = ({ comparison, number: n }: NumberComparison): boolean =>
   (n === 0 && (comparison === '=' || comparison === '<=')) || (n === 1 && comparison === '<');
-const isSome = ({ comparison, number: n }: Than): boolean =>
+const isSome = ({ comparison, number: n }: NumberComparison): boolean =>
   (n === 0 && (comparison === '>' || comparison === '!=')) || (n === 1 && comparison === '>=');
 
-function counted([one, many]: readonly [string, string], than: Than): string {
+function counted([one, many]: readonly [string, string], than: NumberComparison): string {
   if (isNone(than)) return `no ${one}`;
   if (isSome(than)) return `at least one ${one}`;
   return `${bounds[than.comparison]} ${number(than.number)} ${than.number === 1 ? one : many}`;
 }
 
 /** The sentences about what one server has. */
-const ofServers: Readonly<Record<Exclude<QuantityOfServer, Gauge>, (name: string, than: Than) => string>> = {
+const ofServers: Readonly<
+  Record<Exclude<QuantityOfServer, Gauge>, (name: string, than: NumberComparison) => string>
+> = {
   keys: (name, than) => `${name} has ${counted(['key', 'keys'], than)}`,
   slots: (name, than) => `${name} has ${counted(['slot', 'slots'], than)}`,
   replicas: (name, than) => `${name} has ${counted(['replica', 'replicas'], than)}`,
@@ -105,12 +107,12 @@ const ofServers: Readonly<Record<Exclude<QuantityOfServer, Gauge>, (name: string
   memory: (name, than) => `${name} uses ${amounts[than.comparison]} ${number(than.number)} bytes`,
 };
 
-const percent = (than: Than): string => `${amounts[than.comparison]} ${than.number} %`;
+const percent = (than: NumberComparison): string => `${amounts[than.comparison]} ${than.number} %`;
 
 /**
  * The sentences about a server's gauges. Without a name, they are about the server with the highest value.
  */
-const gauges: Readonly<Record<Gauge, (name: string | null, than: Than) => string>> = {
+const gauges: Readonly<Record<Gauge, (name: string | null, than: NumberComparison) => string>> = {
   load: (name, than) => `${name ?? 'the busiest server'} is ${percent(than)} busy`,
   'memory-share': (name, than) => `${name ?? 'the fullest server'} uses ${percent(than)} of its memory`,
   'response-time': (name, than) =>

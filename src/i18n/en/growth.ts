@@ -1,12 +1,12 @@
 // Growing, in English.
 import type { ConversionStep, GrowthSummary, GrowthTexts } from '../growth';
-import type { Said } from '../situation';
+import type { HeadlineText } from '../situation';
 import { length, number } from './format';
 import { capital, few, names } from './said';
 
-const said = (headline: string, line: string): Said => ({ headline, line });
+const said = (headline: string, line: string): HeadlineText => ({ headline, line });
 
-function stopped({ away, isServed }: Extract<GrowthSummary, { step: 'stopped' }>): Said {
+function stopped({ away, isServed }: Extract<GrowthSummary, { step: 'stopped' }>): HeadlineText {
   if (!away) return said('The change has stopped halfway', '');
   const next = away.length > 0 ? `Bring ${names(away)} back to continue, or undo.` : 'Continue, or undo.';
   return said(
@@ -15,7 +15,7 @@ function stopped({ away, isServed }: Extract<GrowthSummary, { step: 'stopped' }>
   );
 }
 
-function steps(of: GrowthSummary): Said {
+function steps(of: GrowthSummary): HeadlineText {
   const { node } = of;
   switch (of.step) {
     case 'replicated':

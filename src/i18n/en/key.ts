@@ -1,11 +1,11 @@
 // The followed key, in English.
-import type { Copy, KeyNewsFields, KeyTexts, Lacked, Spread } from '../key';
+import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, Spread } from '../key';
 import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, count, list, number } from './format';
 
-const MOST_NAMED = 3;
+const MAX_NAMED_SERVERS = 3;
 
 /**
  * Returns "Your key" with the name in quotes. Without them, "Your key name" would read as the name of the
@@ -15,7 +15,7 @@ const yours = (name: string): string => `Your key ${name.startsWith('"') ? name 
 const has = ({ node, value }: Copy): string => `${node} has ${value ?? 'no such key'}.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `It belongs to slot ${slot}.`);
 
-function lossOf(lacked: Lacked | undefined, name = 'it'): string | undefined {
+function lossOf(lacked: LackedWrites | undefined, name = 'it'): string | undefined {
   if (!lacked) return undefined;
   const { by, client, firstAt, lastAt, count: all, lost, isPartial } = lacked;
   const fate = lost === all ? 'lost' : `not on the master${lost > 0 ? `, ${number(lost)} of them lost` : ''}`;
@@ -26,10 +26,10 @@ function lossOf(lacked: Lacked | undefined, name = 'it'): string | undefined {
 }
 
 const replicas = (names: readonly string[]): string =>
-  names.length > MOST_NAMED ? `${names.length} replicas` : list(names);
+  names.length > MAX_NAMED_SERVERS ? `${names.length} replicas` : list(names);
 
 function spread({ master, others, odd }: Spread): string {
-  const who = others.length > MOST_NAMED ? `${others.length} other servers` : list(others);
+  const who = others.length > MAX_NAMED_SERVERS ? `${others.length} other servers` : list(others);
   const copies = `${who} ${others.length === 1 ? 'has' : 'have'} a copy.`;
   return sentences(others.length === 0 ? `Only ${master} has this value.` : copies, odd && has(odd));
 }

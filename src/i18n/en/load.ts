@@ -2,11 +2,11 @@
 import type { ChapterTexts } from '../chapters';
 import type { Futility, LoadSituation, Remedy } from '../load';
 import type { OfferTexts } from '../offers';
-import type { Said } from '../situation';
+import type { HeadlineText } from '../situation';
 import { count, number } from './format';
 import { capital, does, few, names } from './said';
 
-type Of<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
+type LoadSituationOf<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
 
 const size = (bytes: number): string =>
   bytes < 1 << 20 ? `${bytes >> 10} kB` : `${number(bytes / (1 << 20))} MB`;
@@ -27,7 +27,11 @@ const efforts: Readonly<Record<Remedy, string>> = {
   master: 'A new master takes a share of the slots.',
 };
 
-function trouble({ kind, nodes, hotKey }: Pick<Of<'strained'>, 'kind' | 'nodes' | 'hotKey'>): Said {
+function trouble({
+  kind,
+  nodes,
+  hotKey,
+}: Pick<LoadSituationOf<'strained'>, 'kind' | 'nodes' | 'hotKey'>): HeadlineText {
   if (kind === 'eviction')
     return {
       headline: `${does(nodes, 'is full and evicts', 'are full and evict', 'masters')} old keys`,
@@ -49,7 +53,7 @@ const cures = {
   eviction: 'There is room for new keys again.',
 } as const;
 
-function sharing({ masters, readers, isAboutMemory }: Of<'balanced'>): Said {
+function sharing({ masters, readers, isAboutMemory }: LoadSituationOf<'balanced'>): HeadlineText {
   const owners = masters.length === 1 ? names(masters) : `${capital(few(masters.length))} masters`;
   if (readers > 0)
     return {
@@ -66,7 +70,7 @@ function sharing({ masters, readers, isAboutMemory }: Of<'balanced'>): Said {
 }
 
 export const loadSituations = {
-  strained(of: Of<'strained'>): Said {
+  strained(of: LoadSituationOf<'strained'>): HeadlineText {
     if (of.evicted)
       return {
         headline: `${names(of.nodes)} has evicted most of its keys`,
@@ -75,7 +79,7 @@ export const loadSituations = {
     const { headline, line } = trouble(of);
     return { headline, line: of.futile ? futilities[of.futile] : of.remedy ? efforts[of.remedy] : line };
   },
-  balanced(of: Of<'balanced'>): Said {
+  balanced(of: LoadSituationOf<'balanced'>): HeadlineText {
     const { headline, line } = sharing(of);
     return { headline, line: of.cured ? cures[of.cured] : line };
   },

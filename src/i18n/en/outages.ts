@@ -1,7 +1,7 @@
 // Why requests fail, in any deployment, in English: the cause, a sentence about it, and what clients get.
 import { isWait } from '../outage';
 import type { Outage, OutageTexts } from '../outage';
-import type { Said } from '../situation';
+import type { HeadlineText } from '../situation';
 import { endings } from './conditions';
 import { few, isAway } from './said';
 
@@ -89,7 +89,7 @@ function secondCause(also: Outage): string {
   return `${what}, so ${also.allKeys ? '' : 'some '}${also.fails} ${fateOf(also.cause)}.`;
 }
 
-export function outage(found: Outage): Said {
+export function outage(found: Outage): HeadlineText {
   if (found.ending)
     return { headline: `${found.node} ${endings[found.ending][0]}`, line: endings[found.ending][1] };
   const [headline, why] = causes[found.cause](found);

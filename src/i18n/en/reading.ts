@@ -1,7 +1,7 @@
 // What is explained at length in English: why a write is lost, and the keyboard.
-import type { Reading } from '../reading';
+import type { ReadingTexts } from '../reading';
 
-export const reading: Reading = {
+export const reading: ReadingTexts = {
   ledger: {
     why: {
       unreplicated: 'no replica had received it',

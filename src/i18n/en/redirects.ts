@@ -1,7 +1,7 @@
 // The headline of a redirect, in English.
-import type { Said, SituationOf } from '../situation';
+import type { HeadlineText, SituationOf } from '../situation';
 
-export function redirected({ by, to, how, client, key }: SituationOf<'redirected'>): Said {
+export function redirected({ by, to, how, client, key }: SituationOf<'redirected'>): HeadlineText {
   const sends = `${by} sends the client to ${to}`;
   if (key)
     return {

@@ -1,13 +1,13 @@
 // What situations of all worlds say in the same English words: how many, who is away, and what it has cost.
 import { hasLoss } from '../loss';
 import type {
-  AwaitsCopy,
-  Away,
+  AwaitsCopySituation,
+  AbsenceReason,
   Cost,
   CutLine,
   Loss,
   RepeatedCopy,
-  Said,
+  HeadlineText,
   UnreadableCopy,
   WrongPassword,
 } from '../situation';
@@ -34,7 +34,7 @@ export const names = (nodes: readonly string[], noun = 'nodes'): string =>
 export const does = (nodes: readonly string[], one: string, many: string, noun?: string): string =>
   `${names(nodes, noun)} ${nodes.length === 1 ? one : many}`;
 
-const ends: Readonly<Record<Away, readonly [one: string, many: string]>> = {
+const ends: Readonly<Record<AbsenceReason, readonly [one: string, many: string]>> = {
   killed: ['is dead', 'are dead'],
   unplugged: ['has lost power', 'have lost power'],
   exited: ['has stopped', 'have stopped'],
@@ -43,11 +43,11 @@ const ends: Readonly<Record<Away, readonly [one: string, many: string]>> = {
 };
 
 /** Says why nodes do not answer: "n1 is dead". */
-export const isAway = (nodes: readonly string[], away: Away, noun?: string): string =>
+export const isAway = (nodes: readonly string[], away: AbsenceReason, noun?: string): string =>
   does(nodes, ...ends[away], noun);
 
 /** Says why replicas do not answer: "Replica n4 is dead". */
-export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
+export const replicaIsAway = (nodes: readonly string[], away: AbsenceReason): string =>
   `${nodes.length === 1 ? 'Replica ' : ''}${isAway(nodes, away, 'replicas')}`;
 
 export const atRisk = (writes: number): string =>
@@ -85,29 +85,35 @@ function cutOf({ from, to, oneWay }: CutLine): string {
   return `${names(from) || 'A client'} ${from.length > 1 ? 'are' : 'is'} cut off from ${there}`;
 }
 
-export function lineIsCut(cut: CutLine): Said {
+export function lineIsCut(cut: CutLine): HeadlineText {
   const service = cut.served ? 'Clients can still read and write all keys.' : 'Some requests fail.';
   const others = cut.more ? 'Other links are cut, too.' : '';
   const more = cut.unreplicated ? `New writes on ${cut.unreplicated} reach no replica.` : others;
   return { headline: cutOf(cut), line: `${service} ${cut.atRisk > 0 ? atRisk(cut.atRisk) : more}`.trim() };
 }
 
-export const awaitsCopy = ({ nodes, master }: AwaitsCopy): Said => ({
+export const awaitsCopy = ({ nodes, master }: AwaitsCopySituation): HeadlineText => ({
   headline: `${does(nodes, 'waits for its', 'wait for their', 'replicas')} first copy from ${master}`,
   line: 'A master may wait a few seconds for more replicas before it sends its data.',
 });
 
-export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): Said => ({
+export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): HeadlineText => ({
   headline: `The full copy to ${node} keeps starting over`,
   line: `${cause === 'outputLimit' ? `New writes overflow client-output-buffer-limit on ${master}` : `The link to ${master} broke`} before it ${cause === 'outputLimit' ? 'is' : 'was'} done. This is attempt ${number(attempts)}.`,
 });
 
-export const unreadableCopy = ({ node, master, version, masterVersion, isEmpty }: UnreadableCopy): Said => ({
+export const unreadableCopy = ({
+  node,
+  master,
+  version,
+  masterVersion,
+  isEmpty,
+}: UnreadableCopy): HeadlineText => ({
   headline: `${node} cannot read the full copy of ${master}`,
   line: `${version} does not know the format of ${masterVersion}. ${node} ${isEmpty ? 'is empty' : 'has only its old data'}, and asks again and again.`,
 });
 
-export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
+export const wrongPassword = ({ node, master }: WrongPassword): HeadlineText => ({
   headline: `${node} cannot log in to ${master}`,
   line: `The masterauth of ${node} is not set, or does not match the requirepass of ${master}. It gets no new writes.`,
 });

@@ -1,10 +1,10 @@
 // Handing a run on, in English.
 import { PICTURE } from '../../runs/transcript/saved';
 import type { ShareTexts } from '../share';
-import type { LineHint, NotText } from '../../runs/share/refusal';
+import type { LineHint, NotTextReason } from '../../runs/share/refusal';
 import { count, number } from './format';
 
-function notText(reason: NotText): string {
+function notText(reason: NotTextReason): string {
   switch (reason.why) {
     case 'encoding':
       return `It is not UTF-8 but probably ${reason.likely}. Save it as UTF-8.`;

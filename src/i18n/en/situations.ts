@@ -3,7 +3,7 @@ import { hasLoss } from '../loss';
 import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../format';
 import { sentences } from '../sentences';
-import type { Refused, SituationOf } from '../situation';
+import type { RefusedRequests, SituationOf } from '../situation';
 import { count as counted, number } from './format';
 import { loadSituations } from './load';
 import { outage } from './outages';
@@ -39,7 +39,7 @@ const USABLE = 'Every key can still be used.';
 const busyWith = (command: string | null): string => (command ? `busy with ${command}` : 'busy');
 
 /** Says which requests fail: "The cluster refuses all reads and writes." */
-function refusal(refused: Refused, gone: readonly string[] = [], when = ''): string {
+function refusal(refused: RefusedRequests, gone: readonly string[] = [], when = ''): string {
   if (refused === 'none') return '';
   const what = {
     all: 'the cluster refuses all reads and writes.',
@@ -54,7 +54,7 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
 }
 
 /** The short forms of `refusal`, for use after a long sentence: a phone shows two lines. */
-const briefly: Readonly<Record<Refused, string>> = {
+const briefly: Readonly<Record<RefusedRequests, string>> = {
   all: 'All requests fail.',
   writes: 'All writes fail.',
   everyRequest: 'All requests fail.',

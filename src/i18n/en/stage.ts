@@ -5,7 +5,7 @@ import type {
   BlockerLabels,
   SharedKind,
   StageTexts,
-  Standing,
+  ServerRoleLabel,
   StateKind,
   StateText,
   StatedLag,
@@ -111,7 +111,7 @@ const slotsCounted = (node: ServerView): string =>
 export const inZone = ({ zone }: NodeView, role: string): string =>
   zone === null ? role : `zone ${zoneName(zone)} · ${role}`;
 
-export const roles: Readonly<Record<Exclude<Standing, 'replica'>, string>> = {
+export const roles: Readonly<Record<Exclude<ServerRoleLabel, 'replica'>, string>> = {
   master: 'master',
   candidate: 'candidate',
   left: 'has left',

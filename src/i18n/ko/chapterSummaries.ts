@@ -2,9 +2,9 @@
 import { isBrokenOff } from '../format';
 import { growth } from './growth';
 import { added } from './lab';
-import { MOST_NAMES } from '../chapters';
+import { MAX_LISTED_NAMES } from '../chapters';
 import { sentences } from '../sentences';
-import type { ChapterTexts, Did, SummaryOf } from '../chapters';
+import type { ChapterTexts, ProcessEvent, SummaryOf } from '../chapters';
 import type { Side } from '../cut';
 import { josa } from '../josa';
 import { isScriptError } from '../../runs/rediscli/scriptError';
@@ -23,7 +23,7 @@ import { isClientName, isTerminalName } from '../../engine/names';
 import { migration } from './migration/story';
 import { resyncChapters } from './resync';
 
-const done: Readonly<Record<Did, string>> = {
+const done: Readonly<Record<ProcessEvent, string>> = {
   killed: '강제 종료했습니다',
   unplugged: '전원을 차단했습니다',
   frozen: '정지했습니다',
@@ -31,7 +31,7 @@ const done: Readonly<Record<Did, string>> = {
   restarted: '재시작했습니다',
   emptied: '빈 디스크로 재시작했습니다',
 };
-const undergone: Readonly<Record<Did, string>> = {
+const undergone: Readonly<Record<ProcessEvent, string>> = {
   killed: '강제 종료됐습니다',
   unplugged: '전원이 차단됐습니다',
   frozen: '정지됐습니다',
@@ -39,7 +39,7 @@ const undergone: Readonly<Record<Did, string>> = {
   restarted: '재시작됐습니다',
   emptied: '빈 디스크로 재시작됐습니다',
 };
-const meaning: Partial<Record<Did, string>> = {
+const meaning: Partial<Record<ProcessEvent, string>> = {
   frozen: '연결은 유지되지만 응답하지 않습니다.',
   thawed: '그동안 쌓인 메시지를 모두 읽습니다.',
   emptied: '기존 데이터가 남아 있지 않습니다.',
@@ -65,7 +65,7 @@ const ending = (overAt?: number | null): string =>
 
 function sideText({ nodes, isRest, clients }: Side, isFirst: boolean): string {
   const counted = `${isRest && !isFirst ? '나머지' : '노드'} ${number(nodes.length)}대`;
-  const parts = nodes.length > (isRest && !isFirst ? 3 : MOST_NAMES) ? [counted] : nodes;
+  const parts = nodes.length > (isRest && !isFirst ? 3 : MAX_LISTED_NAMES) ? [counted] : nodes;
   return list(
     clients === 0 ? parts : [...parts, clients === 'all' ? '클라이언트' : `클라이언트 ${number(clients)}개`],
   );

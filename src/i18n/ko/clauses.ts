@@ -1,9 +1,9 @@
 // What the texts of chapters are put together with, in Korean.
-import { MOST_NAMES } from '../chapters';
+import { MAX_LISTED_NAMES } from '../chapters';
 import { josa } from '../josa';
 import { list } from './format';
 
 export const some = (names: readonly string[]): string =>
-  names.length > MOST_NAMES ? `${list(names.slice(0, 3))} 등` : list(names);
+  names.length > MAX_LISTED_NAMES ? `${list(names.slice(0, 3))} 등` : list(names);
 
 export const subject = (names: readonly string[]): string => josa(some(names), '이/가');

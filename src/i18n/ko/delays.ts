@@ -11,7 +11,7 @@ const ms = (us: number): string => `${Math.round(us / 1000)}ms`;
 const ranks = ({ rank, shardRank }: { readonly rank: number; readonly shardRank?: number }): Text =>
   shardRank ? say`${rankWord} ${rank}, 샤드 순위 ${shardRank}` : say`${rankWord} ${rank}`;
 
-function parts(note: NoteOf<'electionScheduled'>): string {
+function delayBreakdown(note: NoteOf<'electionScheduled'>): string {
   const { delay, rank, shardRank = 0 } = note;
   const step = note.step ?? 0;
   const random = note.random ?? 0;
@@ -30,7 +30,7 @@ export const delays = {
     const { delay, step, first } = note;
     if (first) return say`최우선 순위여서 바로 ${asks}하기로 했습니다(${ranks(note)})`;
     if (step !== undefined)
-      return say`${ms(delay)} 뒤에 ${asks}하기로 했습니다(${ranks(note)}, ${parts(note)})`;
+      return say`${ms(delay)} 뒤에 ${asks}하기로 했습니다(${ranks(note)}, ${delayBreakdown(note)})`;
     return say`${delay === 0 ? '바로' : `${length(delay)} 뒤에`} ${asks}하기로 했습니다(${ranks(note)})`;
   },
   electionPostponed: (note) =>

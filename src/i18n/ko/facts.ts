@@ -73,20 +73,22 @@ const bounds: Readonly<Record<Comparison, (amount: string) => string>> = {
   '>=': (amount) => `${amount} 이상`,
 };
 
-type Than = { readonly comparison: Comparison; readonly number: number };
+type NumberComparison = { readonly comparison: Comparison; readonly number: number };
 
-const isNone = ({ comparison, number: n }: Than): boolean =>
+const isNone = ({ comparison, number: n }: NumberComparison): boolean =>
   (n === 0 && (comparison === '=' || comparison === '<=')) || (n === 1 && comparison === '<');
-const isSome = ({ comparison, number: n }: Than): boolean =>
+const isSome = ({ comparison, number: n }: NumberComparison): boolean =>
   (n === 0 && (comparison === '>' || comparison === '!=')) || (n === 1 && comparison === '>=');
 
-function counted([what, unit]: readonly [string, string], than: Than): string {
+function counted([what, unit]: readonly [string, string], than: NumberComparison): string {
   if (isNone(than)) return `${what} 없음`;
   if (isSome(than)) return `${what} 1${unit} 이상`;
   return `${what} ${bounds[than.comparison](`${number(than.number)}${unit}`)}`;
 }
 
-const ofServers: Readonly<Record<Exclude<QuantityOfServer, Gauge>, (name: string, than: Than) => string>> = {
+const ofServers: Readonly<
+  Record<Exclude<QuantityOfServer, Gauge>, (name: string, than: NumberComparison) => string>
+> = {
   keys: (name, than) => `${name}의 ${counted(['키', '개'], than)}`,
   slots: (name, than) => `${name}의 ${counted(['슬롯', '개'], than)}`,
   replicas: (name, than) => `${name}의 ${counted(['레플리카', '대'], than)}`,
@@ -105,12 +107,12 @@ const ofServers: Readonly<Record<Exclude<QuantityOfServer, Gauge>, (name: string
   memory: (name, than) => `${name}의 메모리 ${bounds[than.comparison](`${number(than.number)}바이트`)}`,
 };
 
-const percent = (than: Than): string => bounds[than.comparison](`${than.number}%`);
+const percent = (than: NumberComparison): string => bounds[than.comparison](`${than.number}%`);
 
 /**
  * The sentences about a server's gauges. Without a name, they are about the server with the highest value.
  */
-const gauges: Readonly<Record<Gauge, (name: string | null, than: Than) => string>> = {
+const gauges: Readonly<Record<Gauge, (name: string | null, than: NumberComparison) => string>> = {
   load: (name, than) => `${name ?? '가장 바쁜 서버'}의 부하 ${percent(than)}`,
   'memory-share': (name, than) => `${name ?? '가장 많이 찬 서버'}의 메모리 사용률 ${percent(than)}`,
   'response-time': (name, than) =>

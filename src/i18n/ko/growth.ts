@@ -1,20 +1,20 @@
 // Growing, in Korean.
 import type { ConversionStep, GrowthSummary, GrowthTexts } from '../growth';
 import { josa } from '../josa';
-import type { Said } from '../situation';
+import type { HeadlineText } from '../situation';
 import { length, number } from './format';
 import { names } from './said';
 
-const said = (headline: string, line: string): Said => ({ headline, line });
+const said = (headline: string, line: string): HeadlineText => ({ headline, line });
 
-function stopped({ away, isServed }: Extract<GrowthSummary, { step: 'stopped' }>): Said {
+function stopped({ away, isServed }: Extract<GrowthSummary, { step: 'stopped' }>): HeadlineText {
   if (!away) return said('클러스터 전환 중단', '');
   const repair = away.length > 0 ? `${names(away)} 복구 후 ` : '';
   const service = isServed ? '요청은 처리되고 있습니다.' : '요청이 실패하고 있습니다.';
   return said('클러스터 전환이 끝나지 않았습니다', `${service} ${repair}계속하거나 실행을 취소하세요.`);
 }
 
-function steps(of: GrowthSummary): Said {
+function steps(of: GrowthSummary): HeadlineText {
   const { node } = of;
   switch (of.step) {
     case 'replicated':

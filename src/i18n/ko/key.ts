@@ -1,18 +1,18 @@
 // The followed key, in Korean. A key or value may end in any sound, so a noun or 입니다 follows it, never a particle.
 import { josa } from '../josa';
-import type { Copy, KeyNewsFields, KeyTexts, Lacked, Spread } from '../key';
+import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, Spread } from '../key';
 import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
 import { at, list, number } from './format';
 
-const MOST_NAMED = 3;
+const MAX_NAMED_SERVERS = 3;
 
 const has = ({ node, value }: Copy): string =>
   value === null ? `${node}에는 이 키가 없습니다.` : `${node}의 값은 ${value}입니다.`;
 const slotOf = (slot: number | null): string | null => (slot === null ? null : `슬롯 ${slot}에 속합니다.`);
 
-function lossOf(lacked: Lacked | undefined, name = '이'): string | undefined {
+function lossOf(lacked: LackedWrites | undefined, name = '이'): string | undefined {
   if (!lacked) return undefined;
   const { by, client, firstAt, lastAt, count: all, lost, isPartial } = lacked;
   const when = at(firstAt) === at(lastAt) ? `${at(lastAt)}에` : `${at(firstAt)}부터 ${at(lastAt)}까지`;
@@ -27,10 +27,10 @@ function lossOf(lacked: Lacked | undefined, name = '이'): string | undefined {
 }
 
 const replicas = (names: readonly string[]): string =>
-  names.length > MOST_NAMED ? `레플리카 ${names.length}대` : list(names);
+  names.length > MAX_NAMED_SERVERS ? `레플리카 ${names.length}대` : list(names);
 
 function spread({ master, others, odd }: Spread): string {
-  const who = others.length > MOST_NAMED ? `다른 서버 ${others.length}대` : list(others);
+  const who = others.length > MAX_NAMED_SERVERS ? `다른 서버 ${others.length}대` : list(others);
   return sentences(
     others.length === 0 ? `이 값은 ${master}에만 있습니다.` : `${who}에도 같은 값이 있습니다.`,
     odd && has(odd),

@@ -3,11 +3,11 @@ import type { ChapterTexts } from '../chapters';
 import { josa } from '../josa';
 import type { Futility, LoadSituation, Remedy } from '../load';
 import type { OfferTexts } from '../offers';
-import type { Said } from '../situation';
+import type { HeadlineText } from '../situation';
 import { number } from './format';
 import { names } from './said';
 
-type Of<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
+type LoadSituationOf<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
 
 const size = (bytes: number): string =>
   bytes < 1 << 20 ? `${bytes >> 10}kB` : `${number(bytes / (1 << 20))}MB`;
@@ -28,7 +28,11 @@ const efforts: Readonly<Record<Remedy, string>> = {
   master: '새 마스터가 슬롯 일부를 넘겨받습니다.',
 };
 
-function trouble({ kind, nodes, hotKey }: Pick<Of<'strained'>, 'kind' | 'nodes' | 'hotKey'>): Said {
+function trouble({
+  kind,
+  nodes,
+  hotKey,
+}: Pick<LoadSituationOf<'strained'>, 'kind' | 'nodes' | 'hotKey'>): HeadlineText {
   const who = josa(kind === 'overload' && nodes.length > 3 ? '여러 서버' : names(nodes, '서버'), '이/가');
   if (kind === 'eviction')
     return {
@@ -51,7 +55,7 @@ const cures = {
   eviction: '새 키를 저장할 공간이 생겼습니다.',
 } as const;
 
-function sharing({ masters, readers, isAboutMemory }: Of<'balanced'>): Said {
+function sharing({ masters, readers, isAboutMemory }: LoadSituationOf<'balanced'>): HeadlineText {
   const owners = masters.length === 1 ? names(masters) : `마스터 ${number(masters.length)}대`;
   if (readers > 0)
     return {
@@ -68,7 +72,7 @@ function sharing({ masters, readers, isAboutMemory }: Of<'balanced'>): Said {
 }
 
 export const loadSituations = {
-  strained(of: Of<'strained'>): Said {
+  strained(of: LoadSituationOf<'strained'>): HeadlineText {
     if (of.evicted)
       return {
         headline: `${josa(names(of.nodes), '이/가')} 키 대부분을 축출했습니다`,
@@ -77,7 +81,7 @@ export const loadSituations = {
     const { headline, line } = trouble(of);
     return { headline, line: of.futile ? futilities[of.futile] : of.remedy ? efforts[of.remedy] : line };
   },
-  balanced(of: Of<'balanced'>): Said {
+  balanced(of: LoadSituationOf<'balanced'>): HeadlineText {
     const { headline, line } = sharing(of);
     return { headline, line: of.cured ? cures[of.cured] : line };
   },

@@ -2,7 +2,7 @@
 import { josa } from '../josa';
 import { isWait } from '../outage';
 import type { Outage, OutageTexts } from '../outage';
-import type { Said } from '../situation';
+import type { HeadlineText } from '../situation';
 import { endings } from './conditions';
 import { isAway } from './said';
 
@@ -114,7 +114,7 @@ function secondCause(also: Outage): string {
   return `${what}. 그래서 ${requests} ${fateOf(also.cause)}.`;
 }
 
-export function outage(found: Outage): Said {
+export function outage(found: Outage): HeadlineText {
   if (found.ending)
     return { headline: `${subject(found.node)} ${endings[found.ending][0]}`, line: endings[found.ending][1] };
   const [headline, why] = causes[found.cause](found);

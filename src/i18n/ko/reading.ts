@@ -1,7 +1,7 @@
 // What is explained at length in Korean: why a write is lost, and the keyboard.
-import type { Reading } from '../reading';
+import type { ReadingTexts } from '../reading';
 
-export const reading: Reading = {
+export const reading: ReadingTexts = {
   ledger: {
     why: {
       unreplicated: '레플리카에 복제되지 않았음',

@@ -1,8 +1,8 @@
 // The headline of a redirect, in Korean.
 import { josa } from '../josa';
-import type { Said, SituationOf } from '../situation';
+import type { HeadlineText, SituationOf } from '../situation';
 
-export function redirected({ by, to, how, client, key }: SituationOf<'redirected'>): Said {
+export function redirected({ by, to, how, client, key }: SituationOf<'redirected'>): HeadlineText {
   const tells = `${josa(by, '이/가')} ${how === 'ASK' ? 'ASK로' : 'MOVED로'} ${josa(to, '을/를')} 알려 줍니다.`;
   if (how === 'ASK')
     return {

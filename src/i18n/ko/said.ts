@@ -2,13 +2,13 @@
 import { hasLoss } from '../loss';
 import { josa } from '../josa';
 import type {
-  AwaitsCopy,
-  Away,
+  AwaitsCopySituation,
+  AbsenceReason,
   Cost,
   CutLine,
   Loss,
   RepeatedCopy,
-  Said,
+  HeadlineText,
   UnreadableCopy,
   WrongPassword,
 } from '../situation';
@@ -22,7 +22,7 @@ export const waiting = (us: number): string => length(us).replace('.0초', '초'
 export const names = (nodes: readonly string[], noun = '노드'): string =>
   nodes.length > 3 ? `${noun} ${number(nodes.length)}대` : list(nodes);
 
-export const ends: Readonly<Record<Away, string>> = {
+export const ends: Readonly<Record<AbsenceReason, string>> = {
   killed: '강제 종료됐습니다',
   unplugged: '전원 차단으로 멈췄습니다',
   exited: '종료됐습니다',
@@ -31,10 +31,10 @@ export const ends: Readonly<Record<Away, string>> = {
 };
 
 /** Says why nodes do not answer: n1이 강제 종료됐습니다. */
-export const isAway = (nodes: readonly string[], away: Away, noun = '노드'): string =>
+export const isAway = (nodes: readonly string[], away: AbsenceReason, noun = '노드'): string =>
   `${josa(names(nodes, noun), '이/가')} ${ends[away]}`;
 
-export const replicaIsAway = (nodes: readonly string[], away: Away): string =>
+export const replicaIsAway = (nodes: readonly string[], away: AbsenceReason): string =>
   `${nodes.length > 3 ? '' : '레플리카 '}${josa(names(nodes, '레플리카'), '이/가')} ${ends[away]}`;
 
 export const atRisk = (writes: number): string =>
@@ -65,7 +65,7 @@ export function costOf(cost: Cost, steady: string): string {
   return `${gap} ${lossOf(cost)}`.trim();
 }
 
-export function lineIsCut(cut: CutLine): Said {
+export function lineIsCut(cut: CutLine): HeadlineText {
   const here = names(cut.from) || '클라이언트';
   const there = names(cut.to) || '클라이언트';
   const service = cut.served ? '클라이언트는 모든 키를 읽고 쓸 수 있습니다.' : '일부 요청이 실패합니다.';
@@ -79,22 +79,28 @@ export function lineIsCut(cut: CutLine): Said {
   };
 }
 
-export const awaitsCopy = ({ nodes, master }: AwaitsCopy): Said => ({
+export const awaitsCopy = ({ nodes, master }: AwaitsCopySituation): HeadlineText => ({
   headline: `${josa(names(nodes, '레플리카'), '이/가')} ${master}의 첫 전체 복사를 기다립니다`,
   line: '마스터는 다른 레플리카를 몇 초 기다렸다가 데이터를 보내기도 합니다.',
 });
 
-export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): Said => ({
+export const repeatedCopy = ({ node, master, attempts, cause }: RepeatedCopy): HeadlineText => ({
   headline: `${node}의 전체 복사가 반복되고 있습니다`,
   line: `복사가 끝나기 전에 ${cause === 'outputLimit' ? `새 쓰기가 ${master}의 client-output-buffer-limit 한도를 넘습니다` : `${master} 연결이 끊겼습니다`}. 지금까지 ${number(attempts)}번 시도했습니다.`,
 });
 
-export const unreadableCopy = ({ node, master, version, masterVersion, isEmpty }: UnreadableCopy): Said => ({
+export const unreadableCopy = ({
+  node,
+  master,
+  version,
+  masterVersion,
+  isEmpty,
+}: UnreadableCopy): HeadlineText => ({
   headline: `${josa(node, '이/가')} ${master}의 전체 복사 데이터를 읽지 못합니다`,
   line: `${version}에서는 ${masterVersion}의 RDB를 읽을 수 없어, ${isEmpty ? '데이터가 빈' : '이전 데이터만 가진'} 채로 계속 재시도합니다.`,
 });
 
-export const wrongPassword = ({ node, master }: WrongPassword): Said => ({
+export const wrongPassword = ({ node, master }: WrongPassword): HeadlineText => ({
   headline: `${node}의 복제 비밀번호가 맞지 않습니다`,
   line: `masterauth 설정이 없거나 ${master}의 requirepass 설정과 다릅니다. 새 쓰기를 받지 못합니다.`,
 });

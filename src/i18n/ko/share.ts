@@ -1,12 +1,12 @@
 // Handing a run on, in Korean.
 import { PICTURE } from '../../runs/transcript/saved';
 import type { ShareTexts } from '../share';
-import type { LineHint, NotText } from '../../runs/share/refusal';
+import type { LineHint, NotTextReason } from '../../runs/share/refusal';
 import { josa } from '../josa';
 import { number } from './format';
 import { allowedInKorean } from './trouble';
 
-const notText = (reason: NotText): string =>
+const notText = (reason: NotTextReason): string =>
   reason.why === 'notText'
     ? reason.likely === PICTURE
       ? '이미지에는 실행 기록이 없습니다. 원본 링크나 코드, 텍스트를 사용하세요.'

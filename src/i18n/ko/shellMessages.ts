@@ -281,7 +281,7 @@ const messages: readonly (readonly [english: string, korean: string])[] = [
 /**
  * The length of the longest line that is translated. A longer one is a person's data, and is not searched.
  */
-const LONGEST = 1000;
+const MAX_MESSAGE_LENGTH = 1000;
 
 const patternOf = (english: string): RegExp =>
   new RegExp(`^${english.replaceAll(/[$()*+.?[\\\]^{|}]/g, '\\$&').replaceAll(/%\d/g, '(.*?)')}$`);
@@ -290,7 +290,7 @@ const patterns = messages.map(([english, korean]) => [patternOf(english), korean
 
 /** Translates a line with one of the lab's own messages. Any other line stays as it is. */
 export function shellMessage(line: string): string {
-  const [, program, message] = (line.length <= LONGEST && /^(\S+): (.*)$/.exec(line)) || [];
+  const [, program, message] = (line.length <= MAX_MESSAGE_LENGTH && /^(\S+): (.*)$/.exec(line)) || [];
   if (message === undefined) return line;
   for (const [pattern, korean] of patterns) {
     const parts = pattern.exec(message);

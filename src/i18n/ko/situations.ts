@@ -4,7 +4,7 @@ import type { SituationTexts } from '../catalogue';
 import { rangeText } from '../format';
 import { josa } from '../josa';
 import { sentences } from '../sentences';
-import type { Refused, SituationOf } from '../situation';
+import type { RefusedRequests, SituationOf } from '../situation';
 import { number } from './format';
 import { loadSituations } from './load';
 import { outage } from './outages';
@@ -34,7 +34,7 @@ const USABLE = '모든 키를 읽고 쓸 수 있습니다.';
 const work = (command: string | null): string => (command ? `${command} 명령` : '긴 작업');
 
 /** Says which requests fail: 클러스터는 모든 키의 읽기와 쓰기를 거부합니다. */
-function refusal(refused: Refused, gone: readonly string[] = [], when = ''): string {
+function refusal(refused: RefusedRequests, gone: readonly string[] = [], when = ''): string {
   if (refused === 'none') return '';
   const what = {
     all: '클러스터는 모든 키의 읽기와 쓰기를 거부합니다.',
@@ -49,7 +49,7 @@ function refusal(refused: Refused, gone: readonly string[] = [], when = ''): str
 }
 
 /** The short forms of `refusal`, for use after a long sentence: a phone shows two lines. */
-const briefly: Readonly<Record<Refused, string>> = {
+const briefly: Readonly<Record<RefusedRequests, string>> = {
   all: '모든 요청이 실패합니다.',
   writes: '모든 쓰기가 실패합니다.',
   everyRequest: '모든 요청이 실패합니다.',

@@ -6,7 +6,7 @@ import type {
   BlockerLabels,
   SharedKind,
   StageTexts,
-  Standing,
+  ServerRoleLabel,
   StateKind,
   StateText,
   StatedLag,
@@ -118,7 +118,7 @@ const slotsLine = (node: ServerView): string => `슬롯 ${slotsOf(node)}`;
 export const inZone = ({ zone }: NodeView, standing: string): string =>
   zone === null ? standing : `존 ${zoneName(zone)} · ${standing}`;
 
-export const roles: Readonly<Record<Standing, string>> = {
+export const roles: Readonly<Record<ServerRoleLabel, string>> = {
   master: role.master,
   replica: role.replica,
   candidate: '후보',

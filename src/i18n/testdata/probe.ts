@@ -4,19 +4,22 @@ import type { Language } from '..';
 import { wrongIn } from './wrong';
 
 /** With one name and one figure throughout. */
-interface Filling {
+interface ProbeValues {
   readonly name: string;
   readonly figure: number;
 }
 
-type Said = (...values: readonly unknown[]) => unknown;
+type TextFunction = (...values: readonly unknown[]) => unknown;
 
 const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null;
 
 /** Every function in what a file exports, by where it stands. */
-export function* functionsIn(value: unknown, path: string): Generator<readonly [path: string, say: Said]> {
-  if (typeof value === 'function') yield [path, value as Said];
+export function* functionsIn(
+  value: unknown,
+  path: string,
+): Generator<readonly [path: string, say: TextFunction]> {
+  if (typeof value === 'function') yield [path, value as TextFunction];
   else if (isObject(value))
     for (const [key, part] of Object.entries(value)) yield* functionsIn(part, `${path}.${key}`);
 }
@@ -61,7 +64,7 @@ const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|unaware|slots)$
 
 /** An object that has whatever is asked of it: lists or figures where its key allows both. */
 const anything = (
-  { name, figure }: Filling,
+  { name, figure }: ProbeValues,
   lists: boolean,
   given: Readonly<Record<string, unknown>> = {},
 ): object =>
@@ -94,7 +97,7 @@ const anything = (
   );
 
 /** Chapters use the same keys for other words and shapes. */
-function chapters(filling: Filling): readonly object[] {
+function chapters(filling: ProbeValues): readonly object[] {
   const side = { nodes: [filling.name], isRest: false, clients: 0 };
   return [
     { step: 'done', how: 'failed', unfit: [{ node: filling.name, why: 'silent' }] },
@@ -102,7 +105,7 @@ function chapters(filling: Filling): readonly object[] {
   ].map((given) => anything(filling, true, given));
 }
 
-const candidates = (filling: Filling): readonly unknown[] => [
+const candidates = (filling: ProbeValues): readonly unknown[] => [
   filling.name,
   filling.figure,
   [filling.name],
@@ -122,7 +125,7 @@ function* combinations(values: readonly unknown[], length: number): Generator<re
 
 const holes = /undefined|NaN|\[object|\0|null/;
 
-function say(does: Said, values: readonly unknown[]): string | null {
+function say(does: TextFunction, values: readonly unknown[]): string | null {
   try {
     const text = textOf(does(...values));
     return text === null || text === '' || holes.test(text) ? null : text;
@@ -132,7 +135,7 @@ function say(does: Said, values: readonly unknown[]): string | null {
 }
 
 /** What the function says with each filling; null where nothing fits it. */
-export function saidBy(does: Said, fillings: readonly Filling[]): readonly string[] | null {
+export function saidBy(does: TextFunction, fillings: readonly ProbeValues[]): readonly string[] | null {
   const sets = fillings.map((filling) => [...combinations(candidates(filling), does.length)]);
   const fit = sets[0]?.findIndex((values) => say(does, values) !== null) ?? -1;
   return fit === -1 ? null : sets.flatMap((set) => say(does, set[fit] ?? []) ?? []);

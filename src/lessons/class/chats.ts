@@ -16,7 +16,7 @@ export interface Message {
 const DATE = '\\d{1,4}[년./-] ?\\d{1,2}[월./-] ?\\d{1,4}[일.]?';
 const DAY = '(?:(?:today|yesterday) at |오늘 |어제 )?';
 const MAIL = /^(?:From|보낸 ?사람): /i;
-const LONGEST_HEAD = 200;
+const MAX_HEAD_LENGTH = 200;
 const anyOf = (...forms: readonly string[]) => new RegExp(`^(?:${forms.join('|')})`, 'i');
 
 /** Matches a message header that the text follows on the same line. */
@@ -33,7 +33,7 @@ const ABOVE = anyOf(
 );
 const ONLY_TIME = anyOf(`\\s*\\[?${DAY}${TIME}\\]?\\s*$`);
 
-const headOf = (line: SplitLine | undefined): string => line?.pieces[0]?.slice(0, LONGEST_HEAD) ?? '';
+const headOf = (line: SplitLine | undefined): string => line?.pieces[0]?.slice(0, MAX_HEAD_LENGTH) ?? '';
 const isTime = (line: SplitLine | undefined): boolean =>
   line?.pieces.length === 1 && ONLY_TIME.test(headOf(line));
 

@@ -2,7 +2,7 @@
 // Source: docs/class.md. Boundary: columns.ts knows the headings, and roster.ts matches students with links.
 import { fromCsv } from '../../runs/share/csv';
 import { isNotText, linesOf, readText } from '../../runs/transcript';
-import type { NotText } from '../../runs/transcript';
+import type { NotTextReason } from '../../runs/transcript';
 import { firstEntry, nameWordsIn, wordsOf } from './beside';
 import { columnOf } from './columns';
 import type { Column } from './columns';
@@ -12,7 +12,7 @@ import type { Student } from './roster';
  * Decodes a class list. Spreadsheets save in their computer's code page, so a file that is not Unicode is
  * read in the likely one.
  */
-export function readClassFile(bytes: Uint8Array, encoding: string | null = null): string | NotText {
+export function readClassFile(bytes: Uint8Array, encoding: string | null = null): string | NotTextReason {
   const text = readText(bytes);
   if (!isNotText(text) || text.why !== 'encoding') return text;
   if (encoding !== null) return readText(bytes, encoding);
@@ -61,7 +61,7 @@ function studentIn(whole: string): Student | null {
 
 /** The possible separators of columns. Runs of spaces are those of a table that was copied from a page. */
 const separators = ['\t', ';', ',', '|', '  '];
-const MOST_TITLE_ROWS = 50;
+const MAX_TITLE_ROWS = 50;
 
 const hasNames = (columns: readonly (Column | null)[]): boolean =>
   columns.some((column) => column === 'name' || column === 'first' || column === 'last');
@@ -77,7 +77,7 @@ interface Headings {
 /** The row with the most known headings, under the separator that gives it most cells. */
 function headingsIn(lines: readonly string[]): Headings | undefined {
   const candidates = separators.flatMap((separator) =>
-    rowsOf(lines.slice(0, MOST_TITLE_ROWS), separator).flatMap((cells, row) => {
+    rowsOf(lines.slice(0, MAX_TITLE_ROWS), separator).flatMap((cells, row) => {
       const columns = cells.map(columnOf);
       const known = columns.filter(Boolean).length;
       const filled = cells.filter(Boolean).length;

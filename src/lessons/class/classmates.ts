@@ -10,7 +10,7 @@ export interface Author {
   readonly by?: string | undefined;
 }
 
-export interface Submitted extends Author {
+export interface SubmittedRun extends Author {
   readonly row: number;
   readonly lesson: string;
   readonly seed: number;
@@ -65,7 +65,7 @@ export function isSameStudent(a: Author, b: Author): boolean {
  * Whether one run is a copy of the other. Time is paused until a student acts, so first actions always come
  * at the same instant; later ones do so only in a copy.
  */
-function isCopy(a: Submitted, b: Submitted): boolean {
+function isCopy(a: SubmittedRun, b: SubmittedRun): boolean {
   if (a.own.length === 0 || JSON.stringify(a.own) !== JSON.stringify(b.own)) return false;
   return new Set(a.own.map(({ at }) => at)).size > 1 || (a.seed === b.seed && a.at === b.at && a.by === b.by);
 }
@@ -79,7 +79,7 @@ const tests = [
 ] as const;
 
 /** Returns the strongest likeness to an earlier submission, as a list of one or none. */
-export function likenessOf(work: Submitted, earlier: readonly Submitted[]): readonly Likeness[] {
+export function likenessOf(work: SubmittedRun, earlier: readonly SubmittedRun[]): readonly Likeness[] {
   for (const [kind, isAlike] of tests) {
     const alike = earlier.filter((each) => isAlike(work, each));
     const other = alike.find(({ lesson }) => lesson === work.lesson) ?? alike[0];

@@ -1,7 +1,7 @@
 // Work for a teacher's own lesson without version and names, handed in under rules 3: n1 was killed, and n4 took over.
 import { expect, test } from 'vitest';
 import { isMistake } from '../../runs/transcript';
-import { createOnPage } from '../../worker/page/onPage';
+import { createMainThreadEngine } from '../../worker/page/onPage';
 import { parseLesson } from '../format/parse';
 import { linksIn } from './pasted';
 import { engineOver } from '../play/replay';
@@ -18,7 +18,11 @@ test.each([
 ])('the goal %s is %s', async (facts, goal, remarks) => {
   const lesson = parseLesson(text.replace('n1 dead, n4 master', facts));
   if (isMistake(lesson)) throw new Error(lesson.message);
-  const course = { engine: engineOver(createOnPage()), versionsOf: () => [rubricOf(lesson)], numbers: null };
+  const course = {
+    engine: engineOver(createMainThreadEngine()),
+    versionsOf: () => [rubricOf(lesson)],
+    numbers: null,
+  };
   const row = await judge(linksIn(link), course).next();
   expect(row.value).toMatchObject({ verdict: { goal, remarks, predictions: ['right'], actions: 1 } });
 });

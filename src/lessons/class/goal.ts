@@ -28,7 +28,7 @@ export interface GoalRemark {
     | 'otherMeaning';
 }
 
-export interface Played {
+export interface GoalResult {
   readonly goal: 'reached' | 'missed' | 'unknown' | 'none';
   /** The student's actions. */
   readonly own: readonly TimedAction[];
@@ -44,7 +44,7 @@ export async function play(
   step: string | null,
   run: SharedRun,
   engine: Engine,
-): Promise<Played> {
+): Promise<GoalResult> {
   const done = run.timeline.filter(({ at }) => at <= run.at);
   const tasks = await tasksIn(part, step, run, engine);
   const allFacts = tasks.flatMap(({ facts }) => facts);
@@ -66,7 +66,7 @@ export async function play(
     run.rules < SERVICE_BY_CLIENTS_SINCE && fact.kind === 'count' && redefined.has(fact.count);
   const hangsOnMeaning = facts.some(isRedefined) && missing.every(isRedefined);
 
-  function goal(): Played['goal'] {
+  function goal(): GoalResult['goal'] {
     if (facts.length === 0) return 'none';
     if (!isWorld) return 'missed';
     if (other >= 0) return isSame || run.rules === RULES ? 'missed' : 'unknown';
@@ -93,7 +93,7 @@ const asMeantBy = ({ rules }: SharedRun, fact: Fact): Fact =>
     ? { ...fact, count: UNSERVED_BY_MASTERS }
     : fact;
 
-interface Begun {
+interface GoalStart {
   /** The run in which the task begins, under today's rules. */
   readonly start: Triple;
   readonly facts: readonly Fact[];
@@ -105,11 +105,11 @@ async function tasksIn(
   step: string | null,
   run: SharedRun,
   engine: Engine,
-): Promise<readonly Begun[]> {
+): Promise<readonly GoalStart[]> {
   const ends = steps.flatMap(({ name, goal }, i) =>
     goal && (step === null || step === name) ? [i + 1] : [],
   );
-  const tasks: Begun[] = [];
+  const tasks: GoalStart[] = [];
   for (const end of ends.length > 0 ? ends : [0]) {
     const script = parseTranscript(
       [...world, ...steps.slice(0, end).flatMap(({ does }) => does ?? [])].join('\n'),

@@ -34,7 +34,7 @@ export const OWN = 'own';
 /** With this parameter in its address, a lesson begins only when the student has entered a number. */
 export const NUMBERED = 'numbered';
 const NAME = /^[a-z][a-z0-9_-]{0,40}$/i;
-const MOST_QUESTIONS = 99;
+const MAX_QUESTIONS = 99;
 
 /** The address of the page at which a class begins a lesson. `id` is its name, or its link. A language in `page` stays. */
 export function lessonAddress(page: string, id: string, isNumbered: boolean): string {
@@ -83,7 +83,7 @@ export function readTask(query: string): Task | null {
   const part = nameOrNumber(word);
   const version = nameOrNumber(input.get('v') ?? '1');
   if (!NAME.test(lesson) || !part || typeof version !== 'number') return null;
-  const said = (input.get('said') ?? '').split('.').slice(0, MOST_QUESTIONS);
+  const said = (input.get('said') ?? '').split('.').slice(0, MAX_QUESTIONS);
   return { lesson, version, part, said: input.get('said') ? said.map(nameOrNumber) : [], ...notesIn(input) };
 }
 

@@ -6,13 +6,13 @@ import { messagesIn } from './chats';
 import type { Message } from './chats';
 
 /** A line that looks like a student's, but has no link to a run. */
-export interface Unlinked {
+export interface LineWithoutLink {
   readonly line: number;
   readonly text: string;
 }
 
 /** Returns the owner of each link in the order of the text, and the students' lines that have no link. */
-export function ownersOf(lines: readonly SplitLine[]): { owners: Owner[]; unlinked: Unlinked[] } {
+export function ownersOf(lines: readonly SplitLine[]): { owners: Owner[]; unlinked: LineWithoutLink[] } {
   const { before, messages } = messagesIn(lines);
   if (messages.length === 0) return { owners: inList(lines), unlinked: unlinkedIn(lines) };
   const last = messages.at(-1);
@@ -134,20 +134,20 @@ function inMessage({ sender, lines }: Message): Owner[] {
   });
 }
 
-const MOST_NAME_WORDS = 5;
+const MAX_NAME_WORDS = 5;
 
 /**
  * Returns the lines that look like a student's but have no link. This works only if names are beside their
  * links; in other lists, a loose line may be anything.
  */
-function unlinkedIn(lines: readonly SplitLine[]): Unlinked[] {
+function unlinkedIn(lines: readonly SplitLine[]): LineWithoutLink[] {
   const first = lines.findIndex(hasLink);
   if (lines.some(isBare)) return [];
   const begin = firstEntry(lines.slice(0, Math.max(first, 0)).map(textOf));
   return lines.flatMap((line, i) => {
     const text = wordsOf(textOf(line));
     const isEntry =
-      i >= begin && isText(line) && (isRow(line) || i > first) && nameWordsIn(text).length <= MOST_NAME_WORDS;
+      i >= begin && isText(line) && (isRow(line) || i > first) && nameWordsIn(text).length <= MAX_NAME_WORDS;
     return isEntry ? [{ line: line.line, text }] : [];
   });
 }

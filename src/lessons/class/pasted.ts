@@ -7,9 +7,9 @@ import { tableOfExport } from './chats';
 import { readTask } from './handedIn';
 import type { Task } from './handedIn';
 import { ownersOf } from './owners';
-import type { Unlinked } from './owners';
+import type { LineWithoutLink } from './owners';
 
-export interface Pasted extends Owner {
+export interface PastedLink extends Owner {
   /** The line of the text, from 1. In an export as JSON, the message. */
   readonly line: number;
   readonly task: Task | null;
@@ -39,8 +39,8 @@ const ADDRESS = new RegExp(
 const HEAD = /[?&]handed=[^\s#]{1,999}#[dj]\d{1,3}(?::|%3a)[0-9a-z]{1,6}\.[\w-]/i;
 
 export interface PastedList {
-  readonly links: readonly Pasted[];
-  readonly unlinked: readonly Unlinked[];
+  readonly links: readonly PastedLink[];
+  readonly unlinked: readonly LineWithoutLink[];
 }
 
 export function readList(text: string): PastedList {
@@ -53,7 +53,7 @@ export function readList(text: string): PastedList {
   return { links: links.map((link, i) => ({ ...link, beside: '', ...owners[i] })), unlinked };
 }
 
-export const linksIn = (text: string): readonly Pasted[] => readList(text).links;
+export const linksIn = (text: string): readonly PastedLink[] => readList(text).links;
 
 const BLOCK_END = /<\/(?:li|tr|p|div)>|<br ?\/?>/i;
 /** Matches a name that directly precedes a URL, without a space. */
@@ -61,7 +61,7 @@ const IN_FRONT = /^(?:(?!(?:https?|file)(?::|%)).)*(?=https?|file)/i;
 
 /** The links of a line, and the texts around them. HTML and Markdown may have a link twice: as the target and as its text. */
 function split(text: string) {
-  const found: Pick<Pasted, 'task' | 'link'>[] = [];
+  const found: Pick<PastedLink, 'task' | 'link'>[] = [];
   const pieces = [''];
   let from = 0;
   const cells = text
@@ -81,7 +81,7 @@ function split(text: string) {
   return { found, pieces };
 }
 
-const MOST_CELL_LINES = 30;
+const MAX_CELL_LINES = 30;
 const hasOddQuotes = (text: string): boolean => text.split('"').length % 2 === 0;
 
 /** Joins the lines of a quoted CSV cell that has line breaks. */
@@ -90,7 +90,7 @@ function rejoinCells(rows: readonly Row[]): readonly Row[] {
   for (let i = 0; i < rows.length; i++) {
     const { line, text } = rows[i] as Row;
     const isOpen = hasOddQuotes(text) && /(?:^|[,;\t])"(?:[^"]|"")*$/.test(text.slice(-10_000));
-    const next = isOpen ? rows.slice(i + 1, i + 1 + MOST_CELL_LINES) : [];
+    const next = isOpen ? rows.slice(i + 1, i + 1 + MAX_CELL_LINES) : [];
     const end = next.findIndex((row) => hasOddQuotes(row.text));
     const more = /^(?:[^"]|"")*"(?:[,;\t]|$)/.test(next[end]?.text.slice(0, 10_000) ?? '')
       ? next.slice(0, end + 1)
@@ -137,7 +137,7 @@ function rejoinLines(rows: readonly Row[]): readonly Row[] {
     const row = { ...(rows[i] as Row) };
     const heads = linesOfHead(row.text, rows.slice(i + 1, i + 4));
     for (let more = 0; more < heads; more++) row.text = row.text.trimEnd() + unindented(rows[++i]);
-    const count = linesOfPayload(row.text, rows.slice(i + 1, i + 1 + MOST_LINES));
+    const count = linesOfPayload(row.text, rows.slice(i + 1, i + 1 + MAX_WRAPPED_LINES));
     for (let more = 0; more < count; more++) row.text = row.text.trimEnd() + unindented(rows[++i]);
     all.push(row);
   }
@@ -160,7 +160,7 @@ function linesOfHead(text: string, next: readonly Row[]): number {
 /**
  * The most lines of one wrapped link. No program wraps before 50 characters, and 10 KB are 200 such lines.
  */
-const MOST_LINES = 400;
+const MAX_WRAPPED_LINES = 400;
 const unindented = (row: Row | undefined): string => (row?.text ?? '').replace(/^[>\s]+/, '');
 
 /** How many of the next lines belong to a payload that is broken at the end of its own line. */

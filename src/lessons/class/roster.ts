@@ -21,7 +21,7 @@ export interface Roster {
 }
 
 /** What a row says about its student. */
-interface Signed {
+interface RowSignature {
   readonly beside: string;
   readonly number: number | null;
 }
@@ -56,7 +56,7 @@ function namedIn(beside: string, students: readonly Student[]): readonly Student
   return found.filter(({ own }) => !isPart(own)).map(({ student }) => student);
 }
 
-export function matchOf({ beside, number }: Signed, students: readonly Student[]): Match {
+export function matchOf({ beside, number }: RowSignature, students: readonly Student[]): Match {
   const named = namedIn(beside, students);
   const numbered = students.filter((student) => number !== null && (student.number ?? student.id) === number);
   const both = named.filter((student) => numbered.includes(student));
@@ -76,13 +76,16 @@ export function isGivenOut(number: number | null, { numbers, students = [] }: Ro
   return listed.includes(number) || (numbers !== null && number >= numbers.first && number <= numbers.last);
 }
 
-export interface Missing {
+export interface MissingStudents {
   readonly students: readonly Student[];
   /** Numbers that no link has, and no listed student. */
   readonly numbers: readonly NumberRange[];
 }
 
-export function missingIn(rows: readonly Signed[], { numbers, students = [] }: Roster): Missing {
+export function missingIn(
+  rows: readonly RowSignature[],
+  { numbers, students = [] }: Roster,
+): MissingStudents {
   const present = new Set(
     rows.map((row) => matchOf(row, students)).flatMap((match) => ('student' in match ? [match.student] : [])),
   );

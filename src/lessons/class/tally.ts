@@ -7,7 +7,7 @@ import type { Lesson } from '../lesson';
 import { plainText } from '../format/markdown';
 import { rubricOf, stepsIn } from '../rubric';
 import type { RubricStep } from '../rubric';
-import type { Course, Judged, Row } from './verdict';
+import type { Course, JudgedWork, Row } from './verdict';
 
 export interface QuestionTally {
   readonly question: string;
@@ -27,15 +27,15 @@ export interface LessonTally {
 }
 
 interface Sheet extends Author {
-  answers: Judged['answers'];
+  answers: JudgedWork['answers'];
 }
 
-const ownLessonOf = ({ lesson, fingerprint }: Judged, own: Course['own']): Lesson | undefined =>
+const ownLessonOf = ({ lesson, fingerprint }: JudgedWork, own: Course['own']): Lesson | undefined =>
   own?.find((each) => lesson === OWN && fingerprintOf(each) === fingerprint);
 
 /** The title of the lesson by which a link was judged. */
 export function lessonTitle(
-  verdict: Judged,
+  verdict: JudgedWork,
   own: Course['own'],
   builtIn: ReadonlyMap<string, Lesson>,
 ): string {
@@ -52,7 +52,7 @@ export function tally(
   course: Pick<Course, 'versionsOf' | 'own'>,
   builtIn: ReadonlyMap<string, Lesson>,
 ): readonly LessonTally[] {
-  const groups = new Map<string, { readonly verdict: Judged; readonly sheets: Sheet[] }>();
+  const groups = new Map<string, { readonly verdict: JudgedWork; readonly sheets: Sheet[] }>();
   for (const { verdict, beside, number, by } of rows) {
     if (verdict.kind !== 'judged' || verdict.answers.length === 0) continue;
     const key = `${verdict.lesson} ${verdict.version} ${verdict.fingerprint}`;
@@ -92,7 +92,7 @@ function add(sheet: Sheet, sheets: Sheet[]): void {
   else sheets.push(sheet);
 }
 
-interface Worded {
+interface QuestionWording {
   readonly question: string;
   readonly answers: readonly { readonly text: string; readonly isRight: boolean }[];
 }
@@ -106,7 +106,7 @@ function wordsOf(
   index: number,
   version: number,
   lesson?: Lesson,
-): Worded {
+): QuestionWording {
   const steps = lesson?.parts.flatMap((part) => part.steps) ?? [];
   const isToday = lesson?.version === version;
   const [right] = answers.find(([, isRight]) => isRight) ?? [];
@@ -122,7 +122,7 @@ function wordsOf(
   };
 }
 
-function count({ question, answers }: Worded, chosen: readonly (number | null)[]): QuestionTally {
+function count({ question, answers }: QuestionWording, chosen: readonly (number | null)[]): QuestionTally {
   const counted = answers.map((answer, i) => ({
     ...answer,
     times: chosen.filter((one) => one === i).length,

@@ -1,6 +1,6 @@
 // Marks for puzzles, whose seed is fixed. src/node/cli/check.long.test.ts marks the work of a whole class.
 import { expect, test } from 'vitest';
-import { createOnPage } from '../../worker/page/onPage';
+import { createMainThreadEngine } from '../../worker/page/onPage';
 import { versionsOf } from '../versions';
 import { linksIn } from './pasted';
 import { engineOver } from '../play/replay';
@@ -10,7 +10,7 @@ import { judge } from './verdict';
 async function remarksOn(text: string) {
   const remarks = [];
   for await (const { verdict } of judge(linksIn(text), {
-    engine: engineOver(createOnPage()),
+    engine: engineOver(createMainThreadEngine()),
     versionsOf,
     numbers: null,
   }))

@@ -5,14 +5,14 @@ import type { ShareRefusal } from '../../runs/share/refusal';
 import { isRefusal } from '../../runs/share/refusal';
 import type { SharedRun } from '../../runs/share/run';
 import { likenessOf } from './classmates';
-import type { Author, Likeness, Submitted } from './classmates';
+import type { Author, Likeness, SubmittedRun } from './classmates';
 import { fingerprintOf } from './fingerprint';
 import { play } from './goal';
-import type { GoalRemark, Played } from './goal';
+import type { GoalRemark, GoalResult } from './goal';
 import { OWN } from './handedIn';
 import type { Task } from './handedIn';
 import type { Lesson } from '../lesson';
-import type { Pasted } from './pasted';
+import type { PastedLink } from './pasted';
 import type { Engine } from '../play/replay';
 import { isGivenOut } from './roster';
 import type { Roster } from './roster';
@@ -34,9 +34,9 @@ export type WorkVerdict =
   | { readonly kind: 'tooLong'; readonly at: number }
   /** The engine cannot replay it. */
   | { readonly kind: 'broken' }
-  | Judged;
+  | JudgedWork;
 
-export interface Judged {
+export interface JudgedWork {
   readonly kind: 'judged';
   readonly lesson: string;
   readonly version: number;
@@ -47,7 +47,7 @@ export interface Judged {
   readonly seed: number;
   /** Whether the goal is reached at the end of the run. Null: the part has no task, or it cannot be judged. */
   readonly reached: boolean | null;
-  readonly goal: Played['goal'];
+  readonly goal: GoalResult['goal'];
   readonly predictions: readonly ('right' | 'wrong' | 'none')[];
   /** The position of each chosen answer in the lesson's text, from 0. */
   readonly answers: readonly (number | null)[];
@@ -71,7 +71,7 @@ export type Remark =
   | { readonly kind: 'unfinished'; readonly step: number; readonly steps: number }
   | Likeness;
 
-export interface Row extends Pick<Pasted, 'line' | 'beside' | 'near' | 'link'>, Author {
+export interface Row extends Pick<PastedLink, 'line' | 'beside' | 'near' | 'link'>, Author {
   /** The row number, from 1. */
   readonly row: number;
   readonly verdict: WorkVerdict;
@@ -84,13 +84,13 @@ export interface Course extends Roster {
   readonly own?: readonly Lesson[];
 }
 
-export const LONGEST_US = 3_600_000_000;
+export const MAX_WORK_US = 3_600_000_000;
 
 /** Replays and judges each pasted link, and yields its row as soon as it is done. */
-export async function* judge(pasted: readonly Pasted[], course: Course): AsyncGenerator<Row> {
+export async function* judge(pasted: readonly PastedLink[], course: Course): AsyncGenerator<Row> {
   const isUsual = usualIn(pasted, course);
   const engine = memoized(course.engine);
-  const earlier: Submitted[] = [];
+  const earlier: SubmittedRun[] = [];
   for (const [i, { line, beside, near, task, link }] of pasted.entries()) {
     const run = await readLink(link);
     const number = task && numberOf(task, isRefusal(run) ? null : run, course);
@@ -149,7 +149,7 @@ function memoized(engine: Engine): Engine {
 function locate(
   task: Task,
   course: Course,
-): Located | { readonly part?: never; readonly verdict: WorkVerdict } {
+): LocatedRubric | { readonly part?: never; readonly verdict: WorkVerdict } {
   const { lesson, version, part: named } = task;
   const own = lesson === OWN ? (course.own ?? []) : [];
   const versions =
@@ -169,7 +169,7 @@ function locate(
   return found && part ? { ...found, part } : { verdict: { kind: 'unknownLesson', lesson, part: named } };
 }
 
-interface Located {
+interface LocatedRubric {
   readonly rubric: Rubric;
   readonly fingerprint: string | undefined;
   readonly part: RubricPart;
@@ -186,7 +186,7 @@ function mostFrequent(names: readonly string[]): string | undefined {
  * Returns a test of whether a link names the lesson that most links name, and their task if it has one. A
  * task is the same in all versions.
  */
-function usualIn(pasted: readonly Pasted[], course: Course): (task: Task) => boolean {
+function usualIn(pasted: readonly PastedLink[], course: Course): (task: Task) => boolean {
   const lessonOf = (task: Task): string => {
     const located = locate(task, course);
     return `${task.lesson} ${located.part ? located.fingerprint : task.fingerprint}`;
@@ -203,7 +203,7 @@ interface Submission {
   readonly author: Author & { readonly row: number };
   readonly run: SharedRun;
   readonly task: Task | null;
-  readonly earlier: Submitted[];
+  readonly earlier: SubmittedRun[];
   readonly isUsual: (task: Task) => boolean;
 }
 
@@ -215,7 +215,7 @@ async function judgeRun(
   const located = locate(task, course);
   if (!located.part) return located.verdict;
   const { rubric, fingerprint, part } = located;
-  if (task.leftAt === undefined && run.at > LONGEST_US) return { kind: 'tooLong', at: run.at };
+  if (task.leftAt === undefined && run.at > MAX_WORK_US) return { kind: 'tooLong', at: run.at };
   const played = await playTask(task, located, run, course.engine).catch(() => null);
   if (!played) return { kind: 'broken' };
   const { goal, own, remarks } = played;
@@ -269,10 +269,10 @@ const numberOfRun = ({ number }: Task, part: RubricPart, { seed }: SharedRun): n
  */
 async function playTask(
   task: Task,
-  { rubric, part }: Located,
+  { rubric, part }: LocatedRubric,
   run: SharedRun,
   engine: Engine,
-): Promise<Played> {
+): Promise<GoalResult> {
   if (task.leftAt === undefined)
     return play(
       partFor(rubric, part, numberOfRun(task, part, run)),

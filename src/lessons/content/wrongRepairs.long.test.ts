@@ -7,7 +7,7 @@ import { isMistake, runTranscript } from '../../runs/transcript';
 import { builtInLessons } from '../known';
 import { lengthOf, scriptOf } from '../play/script';
 
-const LOOK = 'run for=250ms';
+const SHORT_RUN = 'run for=250ms';
 
 /** Short enough for a look between a write and its reply. */
 const MOMENT = Array.from({ length: 100 }, () => 'run for=20us');
@@ -16,14 +16,16 @@ const MOMENT = Array.from({ length: 100 }, () => 'run for=20us');
 const linesOf = (repair: string): readonly string[] =>
   repair
     .split('; ')
-    .flatMap((line) => (/^\d+$/.test(line) ? Array.from({ length: 4 * Number(line) }, () => LOOK) : line))
+    .flatMap((line) =>
+      /^\d+$/.test(line) ? Array.from({ length: 4 * Number(line) }, () => SHORT_RUN) : line,
+    )
     .flatMap((line) => (line.endsWith('wait=no') ? [line, ...MOMENT] : line));
 
 function isEverReached(name: string, repair: string): boolean {
   const whole = builtInLessons('en').get(name)?.parts.at(-1);
   const step = whole?.steps.at(-1);
   if (!whole || !step?.challenge) throw new Error(`${name} does not end with a task`);
-  const challenge = { ...step.challenge, solution: { line: 1, lines: [...linesOf(repair), LOOK] } };
+  const challenge = { ...step.challenge, solution: { line: 1, lines: [...linesOf(repair), SHORT_RUN] } };
   const part = { ...whole, steps: whole.steps.with(whole.steps.length - 1, { ...step, challenge }) };
   const steps = part.steps.length;
   const script = scriptOf(part, { steps, solved: true });

@@ -1,6 +1,6 @@
 // Reads the answers of a question, and the facts that answers and goals state. Source: docs/lessons.md.
 import type { Mistake } from '../../runs/transcript';
-import { Wrong } from '../../runs/transcript/script';
+import { TranscriptSyntaxError } from '../../runs/transcript/script';
 import { parseFact, plainFact } from './facts';
 import type { Answer, DeadEnd, Step, WrittenFact } from '../lesson';
 import { takeName } from './names';
@@ -12,23 +12,24 @@ export interface OpenQuestion {
   readonly answers: Answer[];
 }
 
-type Asking = Pick<Step, 'does'> & { readonly question: OpenQuestion | null };
+type StepWithQuestion = Pick<Step, 'does'> & { readonly question: OpenQuestion | null };
 
 /**
  * Matches the star that marks the right answer. Editors may turn it into another bullet, or into a checkbox.
  */
 const RIGHT = /^(?:\\?[-*+]|\\?\[[xX]\\?\])\s+/;
 
-export function answer({ question, does }: Asking, segment: Segment, names: Set<string>): void {
-  if (!question) throw new Wrong(1, 'expected a question before its answers: a line that begins with ?');
-  if (does) throw new Wrong(1, 'answers come before the do block');
+export function answer({ question, does }: StepWithQuestion, segment: Segment, names: Set<string>): void {
+  if (!question)
+    throw new TranscriptSyntaxError(1, 'expected a question before its answers: a line that begins with ?');
+  if (does) throw new TranscriptSyntaxError(1, 'answers come before the do block');
   const { begin } = segment;
   const { text, name } = takeName(segment.text, names);
   const mark = RIGHT.exec(text.slice(begin))?.[0] ?? '';
   const isRight = mark !== '';
   const fact = /\{([^{}]*)\}$/.exec(text);
   if (isRight && question.answers.some((other) => other.isRight))
-    throw new Wrong(begin + 1, 'a question has one right answer');
+    throw new TranscriptSyntaxError(begin + 1, 'a question has one right answer');
   const words = text.slice(begin + mark.length, fact?.index).replace(/^\[ \]\s+/, '');
   question.answers.push({
     name,
@@ -53,7 +54,7 @@ const factsOfAnswer: typeof factsIn = (text, before, place) => {
  */
 export function explain(question: OpenQuestion | null, line: string, why: string): void {
   const last = question?.answers.at(-1);
-  if (last?.why !== undefined) throw new Wrong(1, 'an answer has one why:');
+  if (last?.why !== undefined) throw new TranscriptSyntaxError(1, 'an answer has one why:');
   if (last) question?.answers.splice(-1, 1, { ...last, why });
   else if (question) question.text += ` ${line}`;
 }
@@ -73,7 +74,7 @@ export function deadEnd(segment: Segment): DeadEnd {
   const found = /\{([^{}]*)\}$/.exec(text);
   const facts = found ? factsIn(found[1] ?? '', found.index + 1, (at) => positionOf(segment, at)) : [];
   if (facts.length === 0)
-    throw new Wrong(text.length + 1, 'expected when it is shown, such as {masters < 2}');
+    throw new TranscriptSyntaxError(text.length + 1, 'expected when it is shown, such as {masters < 2}');
   return { text: text.slice(begin, found?.index).trimEnd(), facts };
 }
 
@@ -87,6 +88,8 @@ export function writtenFact(
     const begin = Math.max(text.search(/\S/), 0);
     return { text: plainFact(text), fact: parseFact(text), ...place(before + begin + 1) };
   } catch (wrong) {
-    throw wrong instanceof Wrong ? new Wrong(before + wrong.column, wrong.message) : wrong;
+    throw wrong instanceof TranscriptSyntaxError
+      ? new TranscriptSyntaxError(before + wrong.column, wrong.message)
+      : wrong;
   }
 }

@@ -1,6 +1,6 @@
 // Reads the buttons of a task and the moves of a puzzle: Add a master `add` + `operator scale-out`, `kill n1`.
 // Source: docs/reference/lessons.md. Boundary: the caller checks the lines.
-import { Wrong } from '../../runs/transcript/script';
+import { TranscriptSyntaxError } from '../../runs/transcript/script';
 import type { Button } from '../lesson';
 import { positionOf } from './outline';
 import type { Segment } from './outline';
@@ -18,7 +18,10 @@ export function readButtons(
   const { text, begin } = segment;
   const words = text.slice(begin);
   if (!LIST.test(words))
-    throw new Wrong(begin + 1, 'expected lines of a transcript as code, such as `kill n1`, `heal`');
+    throw new TranscriptSyntaxError(
+      begin + 1,
+      'expected lines of a transcript as code, such as `kill n1`, `heal`',
+    );
   const buttons: (Button & { lines: string[] })[] = [];
   for (const { 1: before = '', 2: code = '', index } of words.matchAll(/([^`]*)`([^`]+)`/g)) {
     const column = begin + index + before.length + 2;

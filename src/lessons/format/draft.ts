@@ -8,8 +8,8 @@ import type { OpenPuzzle } from './puzzle';
 import type { Rotation } from '../play/rotate';
 import { scriptOfBlocks } from '../play/script';
 
-type Open<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer U)[] ? U[] : T[K] };
-export type OpenStep = Omit<Open<Step>, 'challenge' | 'question'> & {
+type MutableDraft<T> = { -readonly [K in keyof T]: T[K] extends readonly (infer U)[] ? U[] : T[K] };
+export type OpenStep = Omit<MutableDraft<Step>, 'challenge' | 'question'> & {
   question: OpenQuestion | null;
   goal: WrittenFact[];
   hints: string[];

@@ -4,7 +4,7 @@ import { create } from '../../engine';
 import type { Simulation } from '../../engine';
 import type { Note } from '../../engine/record';
 import { isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
-import { Wrong } from '../../runs/transcript/script';
+import { TranscriptSyntaxError } from '../../runs/transcript/script';
 import { isTrue } from '../play/check';
 import { parseFact } from './facts';
 
@@ -123,8 +123,8 @@ describe('a fact', () => {
         return wrong;
       }
     };
-    const wrong = refused() as Wrong;
-    expect(wrong).toBeInstanceOf(Wrong);
+    const wrong = refused() as TranscriptSyntaxError;
+    expect(wrong).toBeInstanceOf(TranscriptSyntaxError);
     expect(`${wrong.column} ${wrong.message}`).toContain(`${column} ${message}`);
   });
 });

@@ -3,7 +3,7 @@ import { ANY_MASTER, quantities, quantitiesOfServers, states } from '../../engin
 import type { Comparison, Fact, State } from '../../engine';
 import { isNoteType, parseInteger, parseTime } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
-import { Wrong } from '../../runs/transcript/script';
+import { TranscriptSyntaxError } from '../../runs/transcript/script';
 import type { Token } from '../../runs/transcript/script';
 import { versions } from '../../engine/versions';
 
@@ -51,10 +51,11 @@ export const plainFact = (text: string): string =>
 export function parseFact(text: string): Fact {
   const tokens = tokensOf(text);
   const [first, second] = tokens;
-  if (!first) throw new Wrong(1, 'expected a fact such as n1 dead or lost > 0');
+  if (!first) throw new TranscriptSyntaxError(1, 'expected a fact such as n1 dead or lost > 0');
   if (first.text === ANY_MASTER && second?.text === 'has') return stateOf(ANY_MASTER, 'has', tokens.slice(2));
   if (!PROCESS.test(first.text)) return countOf(null, tokens);
-  if (!second) throw new Wrong(text.length + 1, `expected what ${first.text} is: ${states.join(', ')}`);
+  if (!second)
+    throw new TranscriptSyntaxError(text.length + 1, `expected what ${first.text} is: ${states.join(', ')}`);
   return isState(second.text)
     ? stateOf(first.text, second.text, tokens.slice(2))
     : countOf(first.text, tokens.slice(1));
@@ -65,17 +66,21 @@ const isState = (word: string): word is State => (states as readonly string[]).i
 function stateOf(name: string, state: State, rest: readonly Token[]): Fact {
   const [object, next, text, last] = rest[0]?.text === 'of' ? rest.slice(1) : rest;
   const hasValue = state === 'has' && (next?.text === '=' || next?.text === '!=');
-  if (hasValue && !text) throw new Wrong(next.column, `expected a value after ${next.text}`);
+  if (hasValue && !text) throw new TranscriptSyntaxError(next.column, `expected a value after ${next.text}`);
   const form = objects[state];
   const surplus = hasValue ? last : next;
   const extra = form ? surplus : object;
-  if (extra) throw new Wrong(extra.column, `expected nothing after ${name} ${state}, not ${extra.text}`);
+  if (extra)
+    throw new TranscriptSyntaxError(
+      extra.column,
+      `expected nothing after ${name} ${state}, not ${extra.text}`,
+    );
   if (state === 'runs' && !form?.test(object?.text ?? ''))
-    throw new Wrong(object?.column ?? 1, `expected a version: ${versions.join(', ')}`);
+    throw new TranscriptSyntaxError(object?.column ?? 1, `expected a version: ${versions.join(', ')}`);
   if (form && !object && state !== 'replica')
-    throw new Wrong(1, `expected what ${name} ${state}: a key, or a slot`);
+    throw new TranscriptSyntaxError(1, `expected what ${name} ${state}: a key, or a slot`);
   if (object && !form?.test(object.text))
-    throw new Wrong(object.column, `expected a server such as n1, not ${object.text}`);
+    throw new TranscriptSyntaxError(object.column, `expected a server such as n1, not ${object.text}`);
   const fact = { kind: 'state', name, state, of: object ? toBytes(object.text) : null } as const;
   return hasValue && text
     ? { ...fact, value: { text: toBytes(text.text), isEqual: next.text === '=' } }
@@ -86,17 +91,22 @@ function countOf(name: string | null, [what, comparison, number, surplus]: reado
   const known: readonly string[] = name === null ? quantities : quantitiesOfServers;
   const count = what?.text ?? '';
   if (!known.includes(count) && (name !== null || !isNoteType(count)))
-    throw new Wrong(
+    throw new TranscriptSyntaxError(
       what?.column ?? 1,
       `expected ${name === null ? 'a process, a type of note, or ' : `${states.join(', ')}, `}${known.join(', ')}; not ${count}`,
     );
   if (!comparison) return { kind: 'count', count, name, than: null };
   if (!COMPARISON.test(comparison.text))
-    throw new Wrong(comparison.column, `expected =, !=, <, >, <= or >=, not ${comparison.text}`);
+    throw new TranscriptSyntaxError(
+      comparison.column,
+      `expected =, !=, <, >, <= or >=, not ${comparison.text}`,
+    );
   const unit = units[count] ?? anyUnit;
   const value = unit.read(number?.text ?? '');
-  if (value === null) throw new Wrong(number?.column ?? comparison.column + 1, `expected ${unit.example}`);
-  if (surplus) throw new Wrong(surplus.column, `expected the end of the fact, not ${surplus.text}`);
+  if (value === null)
+    throw new TranscriptSyntaxError(number?.column ?? comparison.column + 1, `expected ${unit.example}`);
+  if (surplus)
+    throw new TranscriptSyntaxError(surplus.column, `expected the end of the fact, not ${surplus.text}`);
   return { kind: 'count', count, name, than: { comparison: comparison.text as Comparison, number: value } };
 }
 

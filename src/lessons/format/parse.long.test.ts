@@ -9,7 +9,7 @@ import { quantities, quantitiesOfServers, states } from '../../engine/survey/fac
 import { checkLesson } from '../play/check';
 import type { Lesson } from '../lesson';
 import { parseBlocks } from './markdown';
-import { LONGEST, parseLesson } from './parse';
+import { MAX_LESSON_LENGTH, parseLesson } from './parse';
 
 const LOST = readFileSync(join(import.meta.dirname, '../en/lost.md'), 'utf8');
 
@@ -127,7 +127,12 @@ ${TASK}`,
     ['a wrong goal', `${START}\`\`\`goal\nn1 dead, n4 king\n\`\`\``, '8:13', 'expected dead, frozen, up'],
     ['a hint without a goal', `${START}hint: Heal it.`, '7:1', 'hints and a solution need a goal'],
     ['an open comment', `${START}<!-- to do`, '7:1', 'this comment has no end: expected -->'],
-    ['far too much', 'x'.repeat(LONGEST + 1), '1:1', `expected a lesson of at most ${LONGEST} characters`],
+    [
+      'far too much',
+      'x'.repeat(MAX_LESSON_LENGTH + 1),
+      '1:1',
+      `expected a lesson of at most ${MAX_LESSON_LENGTH} characters`,
+    ],
   ])('%s', (_, text, place, message) => {
     const mistake = parseLesson(text);
     if (!isMistake(mistake)) throw new Error('it was read');
@@ -264,7 +269,7 @@ describe('whatever the text', () => {
   test.each(['x\n', '(1 ', '```do\n```\n', '## x\n', '- x\n', '> ', '[a]: b', 'hint: ', '~~~\n'])(
     'a megabyte of %j is read in seconds',
     (scrap) => {
-      const text = (START + scrap.repeat(LONGEST / scrap.length)).slice(0, LONGEST);
+      const text = (START + scrap.repeat(MAX_LESSON_LENGTH / scrap.length)).slice(0, MAX_LESSON_LENGTH);
       const before = process.cpuUsage();
       parseLesson(text);
       expect(process.cpuUsage(before).user).toBeLessThan(20_000_000); // in quadratic time: minutes

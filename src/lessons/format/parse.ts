@@ -1,7 +1,7 @@
 // Reads a lesson: Markdown with a few markers of its own. A wrong line is a Mistake with its number. Source: docs/reference/lessons.md.
 import { linesOf } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
-import { Wrong } from '../../runs/transcript/script';
+import { TranscriptSyntaxError } from '../../runs/transcript/script';
 import { answer, deadEnd, explain, factsIn } from './answers';
 import { readButtons } from './buttons';
 import { COMMENT, finish } from './draft';
@@ -15,15 +15,15 @@ import { readMoves } from './puzzle';
 import { parseRotation } from '../play/rotate';
 
 /** The most characters of a lesson: four hundred times as many as a long one has. */
-export const LONGEST = 1_000_000;
+export const MAX_LESSON_LENGTH = 1_000_000;
 
 /** Matches zero-width spaces and joiners, which web pages put between words. */
 const NO_WIDTH = /[\u200b\u2060]/g;
 
 /** Parses a lesson, or returns its first mistake. Lines and columns count from 1. */
 export function parseLesson(text: string): Lesson | Mistake {
-  if (text.length > LONGEST)
-    return { line: 1, column: 1, message: `expected a lesson of at most ${LONGEST} characters` };
+  if (text.length > MAX_LESSON_LENGTH)
+    return { line: 1, column: 1, message: `expected a lesson of at most ${MAX_LESSON_LENGTH} characters` };
   const summary: string[] = [];
   const names = { steps: new Set<string>(), answers: new Set<string>() };
   const draft: Draft = {
@@ -69,7 +69,7 @@ function readWithPosition(draft: Draft, segment: Segment): void {
   try {
     readSegment(draft, segment);
   } catch (wrong) {
-    if (!(wrong instanceof Wrong)) throw wrong;
+    if (!(wrong instanceof TranscriptSyntaxError)) throw wrong;
     const { line, column } = positionOf(segment, wrong.column);
     throw new WrongLine(line, column, wrong.message);
   }
@@ -113,14 +113,16 @@ function beginPart(draft: Draft, { text, begin, line }: Segment): void {
 
 function nameStep(draft: Draft, text: string): void {
   const step = stepOf(draft, 'the name of a step');
-  if (step.name !== null) throw new Wrong(1, 'a step has one name; --- begins another step');
+  if (step.name !== null) throw new TranscriptSyntaxError(1, 'a step has one name; --- begins another step');
   step.name = takeName(text, draft.names.steps).name;
-  if (step.name === null) throw new Wrong(1, 'expected a name of a-z, 0-9 and -, such as {#kill-n1}');
+  if (step.name === null)
+    throw new TranscriptSyntaxError(1, 'expected a name of a-z, 0-9 and -, such as {#kill-n1}');
 }
 
 function headStep(step: OpenStep, text: string): void {
   const field = step.does ? 'outcome' : 'headline';
-  if (step[field]) throw new Wrong(1, 'a step has one headline before its do block, and one after it');
+  if (step[field])
+    throw new TranscriptSyntaxError(1, 'a step has one headline before its do block, and one after it');
   if (text !== '') step[field] = text;
 }
 
@@ -150,12 +152,12 @@ function readView(draft: Draft, name: string): void {
 function chipsIn({ text, begin }: Segment): readonly string[] {
   const words = text.slice(begin);
   if (!/^(?:`[^`]+`[\s,]*)+$/.test(words))
-    throw new Wrong(begin + 1, 'expected commands as code, such as `DBSIZE`, `GET …`');
+    throw new TranscriptSyntaxError(begin + 1, 'expected commands as code, such as `DBSIZE`, `GET …`');
   return [...words.matchAll(/`([^`]+)`/g)].map(([, code = '']) => code);
 }
 
 function readRotation(draft: Draft, words: string, begin: number): void {
-  if (draft.rotation) throw new Wrong(1, 'a lesson has one rotate:');
+  if (draft.rotation) throw new TranscriptSyntaxError(1, 'a lesson has one rotate:');
   draft.rotation = parseRotation(words, begin);
 }
 
@@ -167,13 +169,17 @@ function readHints(draft: Draft, { text, begin, line, lines }: Segment): void {
 
 function partOf({ parts }: Draft, marker: string): OpenPart {
   const part = parts.at(-1);
-  if (!part) throw new Wrong(1, `expected a world before ${marker}: a block that begins with \`\`\`world`);
+  if (!part)
+    throw new TranscriptSyntaxError(
+      1,
+      `expected a world before ${marker}: a block that begins with \`\`\`world`,
+    );
   return part;
 }
 
 function stepOf(draft: Draft, marker: string): OpenStep {
   const step = partOf(draft, marker).steps.at(-1);
-  if (!step) throw new Wrong(1, `expected a step before ${marker}`);
+  if (!step) throw new TranscriptSyntaxError(1, `expected a step before ${marker}`);
   return step;
 }
 
@@ -232,7 +238,10 @@ function readSegment(draft: Draft, segment: Segment): void {
     }
     default:
       if (/^#+[^\s#]|^###/.test(text))
-        throw new Wrong(1, 'expected # and a space before the title, or ## and a space before a part');
+        throw new TranscriptSyntaxError(
+          1,
+          'expected # and a space before the title, or ## and a space before a part',
+        );
   }
   addProse(draft, segment, open);
 }
@@ -294,32 +303,35 @@ function isAsking({ parts, into }: Draft): boolean {
 const withoutEnd = (text: string): string => text.replace(/(?<!\s)\s+#+$/, '');
 
 function readTitle(draft: Draft, text: string, begin: number): void {
-  if (draft.title !== '') throw new Wrong(1, 'a lesson has one title; ## begins a part');
+  if (draft.title !== '') throw new TranscriptSyntaxError(1, 'a lesson has one title; ## begins a part');
   const words = withoutEnd(text);
   const length =
     /[(（]\s*(\d{1,3})\s*(?:minutes?|min|분)(?:,\s*(?:version|버전)\s*([1-9]\d{0,2}))?\s*[)）]$/i.exec(words);
   const title = words.slice(0, length?.index ?? 0).trimEnd();
   if (title === '')
-    throw new Wrong(begin + words.length + 1, 'expected a title, and its length at the end: (8 minutes)');
+    throw new TranscriptSyntaxError(
+      begin + words.length + 1,
+      'expected a title, and its length at the end: (8 minutes)',
+    );
   draft.title = title;
   draft.minutes = Number(length?.[1]);
   draft.version = Number(length?.[2] ?? 1);
 }
 
 function ask(step: OpenStep, text: string): void {
-  if (step.question) throw new Wrong(1, 'a step has one question; --- begins another step');
-  if (step.does) throw new Wrong(1, 'a question comes before its do block');
+  if (step.question) throw new TranscriptSyntaxError(1, 'a step has one question; --- begins another step');
+  if (step.does) throw new TranscriptSyntaxError(1, 'a question comes before its do block');
   step.question = { text, answers: [] };
 }
 
 function readBlock(draft: Draft, { line, lines }: Segment, name: string, label: string): void {
   if (!blockNames.includes(name))
-    throw new Wrong(1, `expected world, do, goal or solution after \`\`\`, not ${name}`);
+    throw new TranscriptSyntaxError(1, `expected world, do, goal or solution after \`\`\`, not ${name}`);
   const block = { line: line + 1, lines: withEnd(lines.slice(1, -1).map((each) => each.trimEnd())) };
   if (name === 'world') return readWorld(draft, block);
   const step = stepOf(draft, `\`\`\`${name}`);
   if (name === 'do') {
-    if (step.does) throw new Wrong(1, 'a step has one do block; --- begins another step');
+    if (step.does) throw new TranscriptSyntaxError(1, 'a step has one do block; --- begins another step');
     step.does = { ...block, label: label || null };
     draft.into = step.because;
   } else if (name === 'goal') for (const fact of readGoal(block)) step.goal.push(fact);
@@ -336,7 +348,7 @@ const withEnd = (lines: readonly string[]): readonly string[] =>
 function readWorld(draft: Draft, block: Block): void {
   const part = draft.parts.at(-1);
   if (part && (part.world || part.steps.length > 1 || part.steps[0]?.does))
-    throw new Wrong(1, 'a part begins with its world; ## begins another part');
+    throw new TranscriptSyntaxError(1, 'a part begins with its world; ## begins another part');
   if (part) {
     part.world = block;
     return;
@@ -350,7 +362,9 @@ function readGoal({ line, lines }: Block): readonly WrittenFact[] {
     try {
       return factsIn(text, 0, (column) => ({ line: line + i, column }));
     } catch (wrong) {
-      throw wrong instanceof Wrong ? new WrongLine(line + i, wrong.column, wrong.message) : wrong;
+      throw wrong instanceof TranscriptSyntaxError
+        ? new WrongLine(line + i, wrong.column, wrong.message)
+        : wrong;
     }
   });
 }

@@ -1,13 +1,13 @@
 // Reads the moves of a puzzle, from a lesson and from a link. Source: docs/reference/lessons.md.
 // Boundary: script.ts makes a transcript of moves, and fewest.ts searches for a solution.
 import { isMistake, parseTime, parseTimed } from '../../runs/transcript';
-import { Wrong } from '../../runs/transcript/script';
+import { TranscriptSyntaxError } from '../../runs/transcript/script';
 import { firstButtonIn, readButtons } from './buttons';
 import type { Block, Button, Lesson, Puzzle } from '../lesson';
 import { WrongLine } from './outline';
 import type { Segment } from './outline';
 
-export const MOST_MOVES = 5;
+export const MAX_PUZZLE_MOVES = 5;
 
 export type OpenPuzzle = Omit<Puzzle, 'best'>;
 
@@ -15,9 +15,11 @@ export type OpenPuzzle = Omit<Puzzle, 'best'>;
 export function readMoves(segment: Segment): OpenPuzzle {
   const { text } = segment;
   const waitUs = parseTime(text.slice(text.indexOf('(') + 1, text.indexOf(')')));
-  if (!waitUs) throw new Wrong(text.indexOf('(') + 2, 'expected the time after each move, such as 8s');
+  if (!waitUs)
+    throw new TranscriptSyntaxError(text.indexOf('(') + 2, 'expected the time after each move, such as 8s');
   const moves = readButtons(segment, (code, column) => {
-    if (isMistake(parseTimed(`0s ${code}`))) throw new Wrong(column, 'expected an action, such as kill n1');
+    if (isMistake(parseTimed(`0s ${code}`)))
+      throw new TranscriptSyntaxError(column, 'expected an action, such as kill n1');
   });
   return { waitUs, moves };
 }
@@ -25,15 +27,15 @@ export function readMoves(segment: Segment): OpenPuzzle {
 /** The positions of the solution's moves among all. */
 export function bestOf(moves: readonly Button[], { line, lines }: Block): readonly number[] {
   const best: number[] = [];
-  for (let i = 0; i < lines.length && best.length <= MOST_MOVES; i++) {
+  for (let i = 0; i < lines.length && best.length <= MAX_PUZZLE_MOVES; i++) {
     if (lines[i]?.trim() === '') continue;
     const move = firstButtonIn(lines.slice(i), moves);
     if (move < 0) throw new WrongLine(line + i, 1, 'expected one of the moves of this puzzle');
     best.push(move);
     i += (moves[move]?.lines.length ?? 1) - 1;
   }
-  if (best.length === 0 || best.length > MOST_MOVES)
-    throw new WrongLine(line, 1, `expected a solution of 1 to ${MOST_MOVES} moves`);
+  if (best.length === 0 || best.length > MAX_PUZZLE_MOVES)
+    throw new WrongLine(line, 1, `expected a solution of 1 to ${MAX_PUZZLE_MOVES} moves`);
   return best;
 }
 
@@ -42,4 +44,4 @@ export const puzzleOf = ({ parts }: Lesson): Puzzle | null => parts[0]?.steps[0]
 
 /** Whether moves from a link could be a solution. */
 export const couldSolve = ({ moves, best }: Puzzle, given: readonly number[]): boolean =>
-  given.length >= best.length && given.length <= MOST_MOVES && given.every((move) => move in moves);
+  given.length >= best.length && given.length <= MAX_PUZZLE_MOVES && given.every((move) => move in moves);

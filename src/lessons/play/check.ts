@@ -8,7 +8,7 @@ import type { Mistake } from '../../runs/transcript';
 import type { Lesson, Part, Step, WrittenFact } from '../lesson';
 import { lessonFor } from './rotate';
 import { beginnings, lengthOf, lineOf, scriptOf } from './script';
-import type { Upto } from './script';
+import type { ScriptExtent } from './script';
 
 export interface Complaint extends Mistake {
   readonly seed: number;
@@ -52,7 +52,7 @@ function checkSteps(part: Part, count: number, seed: number): readonly Mistake[]
   return refusal ? [refusal] : found;
 }
 
-const wrongAnswers = (step: Step, holds: Holds): readonly Mistake[] =>
+const wrongAnswers = (step: Step, holds: FactTest): readonly Mistake[] =>
   (step.question?.answers ?? []).flatMap(({ text, isRight, facts }) => {
     const missed = facts.filter((fact) => !holds(fact));
     if (isRight)
@@ -61,19 +61,19 @@ const wrongAnswers = (step: Step, holds: Holds): readonly Mistake[] =>
     return facts[0] && missed.length === 0 ? complaint(facts[0], `"${text}" is wrong, but ${all} holds`) : [];
   });
 
-type Holds = (fact: WrittenFact) => boolean;
+type FactTest = (fact: WrittenFact) => boolean;
 
 /** Carries out a part, and calls `look` before each line with the number of lines done, and at the end. */
 function runPart(
   part: Part,
-  upto: Upto,
-  look: (lines: number, holds: Holds, isOver: boolean) => void,
+  upto: ScriptExtent,
+  look: (lines: number, holds: FactTest, isOver: boolean) => void,
 ): Mistake | null {
   const script = scriptOf(part, upto);
   if (isMistake(script)) return script;
   const notes: Note[] = [];
   const held: { simulation: Simulation | null } = { simulation: null };
-  const holds: Holds = ({ fact }) => held.simulation !== null && isTrue(held.simulation, notes, fact);
+  const holds: FactTest = ({ fact }) => held.simulation !== null && isTrue(held.simulation, notes, fact);
   const finished = runTranscript(script, {
     create: ({ config, seed }, listener) => (held.simulation = create(config, seed, { listener })),
     onNote: (note) => notes.push(note),

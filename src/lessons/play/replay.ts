@@ -3,26 +3,26 @@
 import type { Fact } from '../../engine';
 import type { SharedRun } from '../../runs/share/run';
 import type { Script } from '../../runs/transcript';
-import type { CarriedOut, FromWorker, ToWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/page/remote';
+import type { TranscriptResult, FromWorker, ToWorker } from '../../worker/protocol';
+import type { EngineConnection } from '../../worker/page/remote';
 
-export interface Replayed {
+export interface ReplayResult {
   readonly hash: string;
   /** Whether each fact holds, in the order in which they were asked. */
   readonly holds: readonly boolean[];
 }
 
 export interface Engine {
-  carryOut(script: Script): Promise<CarriedOut>;
+  carryOut(script: Script): Promise<TranscriptResult>;
   /** Replays a run up to its instant, and returns its hash and which facts hold there. */
-  replay(run: SharedRun, facts: readonly Fact[]): Promise<Replayed>;
+  replay(run: SharedRun, facts: readonly Fact[]): Promise<ReplayResult>;
   close(): void;
 }
 
 type Answer<T extends FromWorker['type']> = Extract<FromWorker, { type: T }>;
 
 /** Wraps a worker as an Engine. It takes one request at a time, and throws if the engine panics. */
-export function engineOver(remote: Remote): Engine {
+export function engineOver(remote: EngineConnection): Engine {
   let onMessage: (message: FromWorker) => void = () => undefined;
   let runs = 0;
   remote.listen((message) => onMessage(message));

@@ -1,6 +1,6 @@
 // Gives each student another server: the seed rotates the names that a lesson lists. Source: docs/lessons.md, `rotate:`.
 // Boundary: values; with its own seed, a lesson is as it was written.
-import { Wrong } from '../../runs/transcript/script';
+import { TranscriptSyntaxError } from '../../runs/transcript/script';
 
 /** Lists of names. Each name takes the place of the one before it. */
 export type Rotation = readonly (readonly string[])[];
@@ -26,9 +26,12 @@ export function parseRotation(text: string, begin: number): Rotation {
   const names = lists.flat();
   const wrong = names.find((name, i) => name.match(NAME)?.[0] !== name || names.indexOf(name) < i);
   if (wrong !== undefined)
-    throw new Wrong(begin + text.lastIndexOf(wrong) + 1, 'expected each name once, as in n1 n2 n3, n4 n5 n6');
+    throw new TranscriptSyntaxError(
+      begin + text.lastIndexOf(wrong) + 1,
+      'expected each name once, as in n1 n2 n3, n4 n5 n6',
+    );
   if (lists.some(({ length }) => length < 2 || length !== lists[0]?.length))
-    throw new Wrong(begin + 1, 'expected lists of the same length, as in n1 n2 n3, n4 n5 n6');
+    throw new TranscriptSyntaxError(begin + 1, 'expected lists of the same length, as in n1 n2 n3, n4 n5 n6');
   return lists;
 }
 
@@ -53,13 +56,13 @@ export function rotate<T>(data: T, rotation: Rotation, places: number): T {
   return JSON.parse(JSON.stringify(data), revive) as T;
 }
 
-interface Rotating {
+interface RotatableLesson {
   readonly rotation?: Rotation;
   readonly parts: readonly { readonly world: { readonly lines: readonly string[] } }[];
 }
 
 /** The lesson as the student with this seed has it. */
-export function lessonFor<T extends Rotating>(lesson: T, seed: number | null): T {
+export function lessonFor<T extends RotatableLesson>(lesson: T, seed: number | null): T {
   const { rotation, parts } = lesson;
   return rotation ? rotate(lesson, rotation, placesFor(seed, parts[0]?.world.lines ?? [])) : lesson;
 }

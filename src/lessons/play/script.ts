@@ -3,7 +3,7 @@ import { isMistake, parseTranscript, printTime } from '../../runs/transcript';
 import type { Mistake, Script } from '../../runs/transcript';
 import type { Block, Part, Puzzle } from '../lesson';
 
-export interface Upto {
+export interface ScriptExtent {
   /** How many steps have been done. */
   readonly steps: number;
   /** Whether to add the solution of the last step, if that is a challenge. */
@@ -21,7 +21,10 @@ const blocksOfMoves = ({ moves, waitUs }: Puzzle, made: readonly number[]): read
       [...lines, `run for=${printTime(waitUs)}`].map((text) => ({ line, lines: [text] })),
     );
 
-function blocksOf({ world, steps }: Part, { steps: count, solved, moves = [] }: Upto): readonly Block[] {
+function blocksOf(
+  { world, steps }: Part,
+  { steps: count, solved, moves = [] }: ScriptExtent,
+): readonly Block[] {
   const done = steps.slice(0, count);
   const blocks = [world, ...done.flatMap(({ does }) => does ?? [])];
   const { solution, puzzle } = done.at(-1)?.challenge ?? {};
@@ -30,7 +33,7 @@ function blocksOf({ world, steps }: Part, { steps: count, solved, moves = [] }: 
 }
 
 /** Parses the transcript of a part, up to a step. A mistake has its line in the lesson's file. */
-export function scriptOf(part: Part, upto: Upto): Script | Mistake {
+export function scriptOf(part: Part, upto: ScriptExtent): Script | Mistake {
   const script = scriptOfBlocks(blocksOf(part, upto));
   const hasPuzzle = part.steps.some(({ challenge }) => challenge?.puzzle);
   if (isMistake(script) || upto.seed === undefined || hasPuzzle) return script;
@@ -49,11 +52,11 @@ export function scriptOfBlocks(blocks: readonly Block[]): Script | Mistake {
 }
 
 /** How many lines the transcript has, with results and blank lines. */
-export const lengthOf = (part: Part, upto: Upto): number =>
+export const lengthOf = (part: Part, upto: ScriptExtent): number =>
   sum(blocksOf(part, upto).map(({ lines }) => lines.length));
 
 /** The line of the file for a line of the transcript: a mistake may come only when it is carried out. */
-export const lineOf = (part: Part, upto: Upto, line: number): number =>
+export const lineOf = (part: Part, upto: ScriptExtent, line: number): number =>
   lineInFile(blocksOf(part, upto), line);
 
 function lineInFile(blocks: readonly Block[], line: number): number {

@@ -18,7 +18,7 @@ import type { Buses } from './bus';
 import { actNow, catchUp, overdue, startClock, stopClock } from './clock';
 import type { WallClock } from './clock';
 import { createControl } from './control';
-import type { Site, Steered } from './control';
+import type { Site, ControlledBridge } from './control';
 import { createFeed } from './feed';
 import type { Feed } from './feed';
 import { createPorts } from './lines';
@@ -28,7 +28,7 @@ import { closePort, onNote, openPort, closePorts } from './ports';
 import { createNotes } from './notes';
 import { unixMs } from './realTime';
 import { skip, skipToNote } from './skip';
-import type { Awaited } from './skip';
+import type { AwaitedNote } from './skip';
 import { followIntake } from './unread';
 import { readInTurns, readTimeline } from './timeline';
 import type { Notes } from './notes';
@@ -55,7 +55,7 @@ export interface StateOfProcess {
   readonly view: NodeView;
 }
 
-export interface Bridge extends Steered {
+export interface Bridge extends ControlledBridge {
   readonly config: Config;
   /** The address on which servers listen. The config says which one they announce. */
   readonly host: string;
@@ -89,7 +89,7 @@ export interface Bridge extends Steered {
   /** Lets so many microseconds pass without waiting for them, or fewer if `isDone` says so. */
   skip(us: number, isDone?: () => boolean): Promise<void>;
   /** Skips time up to a matching note, and returns it. Null when none comes in time. */
-  skipToNote(awaited: Awaited): Promise<Note | null>;
+  skipToNote(awaited: AwaitedNote): Promise<Note | null>;
   /** How many milliseconds the run's next event is late; 0 while it is in time. */
   overdue(): number;
   /** Resolves when the engine has thrown and the run has ended. */
@@ -100,7 +100,7 @@ export interface Bridge extends Steered {
 }
 
 /** The components of a bridge, which need each other. */
-interface Parts {
+interface BridgeComponents {
   readonly simulation: Simulation;
   readonly seed: number;
   readonly host: string;
@@ -116,7 +116,7 @@ const SLIPPED =
 
 export async function startBridge(options: BridgeOptions): Promise<Bridge> {
   const { config, control } = options;
-  const parts = makeParts(options);
+  const parts = createBridgeComponents(options);
   const { simulation, ports, buses } = parts;
   const held: { control?: Server; feed?: Feed } = {};
   const end = async (): Promise<void> => {
@@ -172,7 +172,7 @@ function sinceStart(config: Config): Instant | null {
 }
 const MAX_HASTE_US = 10_000_000;
 
-function makeParts({ config, seed, host, bus }: BridgeOptions): Parts {
+function createBridgeComponents({ config, seed, host, bus }: BridgeOptions): BridgeComponents {
   const notes = createNotes();
   const ports = createPorts(host, config.deployment === 'cluster' ? 'RESTORE-ASKING' : 'RESTORE');
   const buses = bus ? createBuses(host) : null;
@@ -188,12 +188,12 @@ function makeParts({ config, seed, host, bus }: BridgeOptions): Parts {
       },
     },
   });
-  const parts: Parts = { simulation, seed, host, notes, ports, buses, broken: null };
+  const parts: BridgeComponents = { simulation, seed, host, notes, ports, buses, broken: null };
   return parts;
 }
 
 /** Opens the port of a server, and of a node also its bus port. */
-async function openPorts({ simulation, ports, buses }: Parts, name: string): Promise<void> {
+async function openPorts({ simulation, ports, buses }: BridgeComponents, name: string): Promise<void> {
   const process = listeners(simulation).find((one) => one.name === name);
   if (process === undefined) return;
   await openPort(ports, name, process.addresses.client.port);
@@ -201,7 +201,7 @@ async function openPorts({ simulation, ports, buses }: Parts, name: string): Pro
 }
 
 /** Closes a process's ports when it ends, and opens them when it starts. */
-function followProcess(parts: Parts, note: Note): void {
+function followProcess(parts: BridgeComponents, note: Note): void {
   switch (note.type) {
     case 'killed':
     case 'unplugged':
@@ -219,7 +219,7 @@ function followProcess(parts: Parts, note: Note): void {
 }
 
 function bridgeOf(
-  parts: Parts,
+  parts: BridgeComponents,
   clock: WallClock,
   { end, ended }: { readonly end: () => Promise<void>; readonly ended: Promise<void> },
 ): Bridge {
@@ -248,12 +248,12 @@ function bridgeOf(
     timeline() {
       const timeline = readTimeline(clock.timeline);
       if (timeline === null) return null;
-      const { head, end } = frameOf(simulation);
+      const { head, end } = transcriptEnvelopeOf(simulation);
       return [head, linesOf(timeline), end].join('');
     },
     timelineInPieces() {
       const actions = readInTurns(clock.timeline);
-      return actions && textOf(frameOf(simulation), actions);
+      return actions && textOf(transcriptEnvelopeOf(simulation), actions);
     },
     survey: () => simulation.survey(),
     service: () => simulation.service(),
@@ -266,13 +266,13 @@ function bridgeOf(
   };
 }
 
-interface Frame {
+interface TranscriptEnvelope {
   readonly head: string;
   readonly end: string;
 }
 
 /** Returns the text before and after the actions in the transcript of a run that ends now. */
-function frameOf(simulation: Simulation): Frame {
+function transcriptEnvelopeOf(simulation: Simulation): TranscriptEnvelope {
   const { config, seed, now: end } = simulation;
   const text = copyRun({ config, seed, timeline: [], end }, `hash ${simulation.hash()}`);
   const lastLine = text.lastIndexOf('run until=');
@@ -283,7 +283,7 @@ const linesOf = (actions: readonly TimedAction[]): string =>
   actions.map((timed) => `at ${printTimed(timed)}\n`).join('');
 
 async function* textOf(
-  { head, end }: Frame,
+  { head, end }: TranscriptEnvelope,
   actions: AsyncIterable<readonly TimedAction[]>,
 ): AsyncGenerator<string> {
   yield head;

@@ -14,7 +14,7 @@ const TURN_MS = 5; // the longest time that one turn computes
  * The most turns that an action waits for the run to reach real time. A busy machine may stop the process in
  * a turn, and so end it.
  */
-const MOST_TURNS = 10;
+const MAX_CATCH_UP_TURNS = 10;
 /**
  * Events that are due within this time are done at once, since another turn of Node's event loop would take
  * longer.
@@ -54,7 +54,7 @@ export interface WallClock {
   /** Virtual 0 in ms since 1970, if the servers are to have the machine's time. Null = the run is one of another day. Skips and slips move both. */
   epoch: number | null;
   stopped: boolean;
-  /** Whether `MOST_TURNS` were not enough to catch up, and the run has not been in time since. */
+  /** Whether `MAX_CATCH_UP_TURNS` were not enough to catch up, and the run has not been in time since. */
   isOverloaded: boolean;
   /** Since when no turn has done all that was due, or null; and when the clock last slipped, or -Infinity. */
   lateSince: number | null;
@@ -165,7 +165,11 @@ export function rest(clock: WallClock): void {
 export function catchUp(clock: WallClock): void {
   const until = wall(clock) + AT_ONCE_US;
   const { slippedAt } = clock;
-  for (let left = clock.isOverloaded ? 1 : MOST_TURNS; left > 0 && clock.slippedAt === slippedAt; left--)
+  for (
+    let left = clock.isOverloaded ? 1 : MAX_CATCH_UP_TURNS;
+    left > 0 && clock.slippedAt === slippedAt;
+    left--
+  )
     if (compute(clock, until)) return;
   clock.isOverloaded = true;
 }

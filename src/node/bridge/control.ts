@@ -17,7 +17,7 @@ import { setImmediate } from './realTime';
 const MAX_BODY = 8 * 1024 * 1024;
 
 /** What the control needs of a bridge. */
-export interface Steered {
+export interface ControlledBridge {
   readonly seed: number;
   readonly notes: Notes;
   act(action: Action): { readonly at: number } | { readonly error: string };
@@ -32,8 +32,8 @@ export interface Steered {
 /** Answers with a file of the built page, or calls `missing`. */
 export type Site = (request: IncomingMessage, response: ServerResponse, missing: () => void) => void;
 
-interface Controlled {
-  readonly steered: Steered;
+interface ControlOptions {
+  readonly steered: ControlledBridge;
   readonly feed: Feed;
   readonly site: Site | undefined;
 }
@@ -53,7 +53,7 @@ const wrong = (status: number, error: string, allow?: string): Answer => ({
 
 const NOT_FOUND = wrong(404, 'there is only POST /act, GET /state, GET /notes and GET /timeline');
 
-export function createControl(controlled: Controlled): Server {
+export function createControl(controlled: ControlOptions): Server {
   return createServer({ requestTimeout: 30_000 }, (request, response) => {
     request.on('error', () => {});
     response.on('error', () => {});
@@ -79,7 +79,7 @@ export function createControl(controlled: Controlled): Server {
  * does.
  */
 function route(
-  { steered, feed, site }: Controlled,
+  { steered, feed, site }: ControlOptions,
   request: IncomingMessage,
   response: ServerResponse,
   url: URL,
@@ -143,7 +143,7 @@ function takeAction(
 /**
  * Carries out the action in a request's body. The page gets a refusal as data, since it has its own texts.
  */
-function act(steered: Steered, body: Uint8Array, isForPage: boolean): Answer {
+function act(steered: ControlledBridge, body: Uint8Array, isForPage: boolean): Answer {
   const text = readText(body);
   if (isNotText(text)) return wrong(400, 'expected JSON in UTF-8 or UTF-16');
   let value: unknown;
@@ -160,7 +160,11 @@ function act(steered: Steered, body: Uint8Array, isForPage: boolean): Answer {
 }
 
 /** Streams the notes as JSON lines, for as long as the client listens and as fast as it reads. */
-function stream({ notes, seed }: Steered, response: ServerResponse, from: number | null): Answer | null {
+function stream(
+  { notes, seed }: ControlledBridge,
+  response: ServerResponse,
+  from: number | null,
+): Answer | null {
   let next = from ?? notes.last() + 1;
   if (notes.isForgotten(next)) return wrong(410, FORGOTTEN);
   response.writeHead(200, { 'content-type': 'application/x-ndjson', 'cache-control': 'no-store' });

@@ -3,10 +3,10 @@ import { Buffer } from 'node:buffer';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { createDecoder, decode } from './decode';
-import type { Decoded } from './decode';
+import type { DecodedCommand } from './decode';
 
 const bytes = (text: string): Buffer => Buffer.from(text, 'latin1');
-const read = (...pieces: readonly string[]): Decoded[] => {
+const read = (...pieces: readonly string[]): DecodedCommand[] => {
   const decoder = createDecoder();
   return pieces.flatMap((piece) => decode(decoder, bytes(piece)));
 };
@@ -113,7 +113,7 @@ test('no bytes end the reader', () => {
       for (const piece of pieces)
         for (const found of decode(decoder, Buffer.from(piece)))
           expect(found).toSatisfy(
-            (one: Decoded) => one !== 'too much' && (!('argv' in one) || one.argv.length > 0),
+            (one: DecodedCommand) => one !== 'too much' && (!('argv' in one) || one.argv.length > 0),
           );
     }),
   );

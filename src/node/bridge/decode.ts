@@ -10,7 +10,7 @@ const MAX_ARGUMENTS = 2 ** 31 - 1;
  * and has to hold more than one argument.
  */
 const MAX_BULK = 256 * 1024 * 1024;
-const LEAST_LIMIT = 1024 * 1024; // proto-max-bulk-len cannot be less
+const MIN_BULK_LIMIT_BYTES = 1024 * 1024; // proto-max-bulk-len cannot be less
 /** The limit of all arguments together; the server's client-query-buffer-limit is twice as high. */
 const MAX_HELD = 512 * 1024 * 1024;
 /** C85. The limits of a command before the client has given the password. */
@@ -41,7 +41,7 @@ export interface Decoder {
  * A command, or why the connection ends: the text of the error reply, or `too much`, which is more than any client may send.
  * C85. `stranger` is an error only for a client that has not given the password yet.
  */
-export type Decoded =
+export type DecodedCommand =
   | { readonly argv: readonly string[] }
   | { readonly error: string }
   | { readonly stranger: string }
@@ -60,13 +60,13 @@ export const createDecoder = (longest: Decoder['longest'] = () => MAX_BULK): Dec
 });
 
 /** Returns every whole command that has arrived. If there is a mistake, it comes last. */
-export function decode(decoder: Decoder, bytes: Buffer): Decoded[] {
+export function decode(decoder: Decoder, bytes: Buffer): DecodedCommand[] {
   decoder.pieces.push(bytes);
   decoder.length += bytes.length;
   if (decoder.length < decoder.needed) return [];
   const [only] = decoder.pieces;
   const all = decoder.pieces.length === 1 && only ? only : Buffer.concat(decoder.pieces, decoder.length);
-  const found: Decoded[] = [];
+  const found: DecodedCommand[] = [];
   const place = { at: 0 };
   for (;;) {
     const step = decoder.left > 0 ? readArguments(decoder, all, place) : readStart(decoder, all, place);
@@ -85,7 +85,7 @@ export function decode(decoder: Decoder, bytes: Buffer): Decoded[] {
  * The result of one parsing step. Null means that something was read, and more may follow; 'more' that bytes
  * are missing.
  */
-type Step = Decoded | null | 'more';
+type Step = DecodedCommand | null | 'more';
 
 interface Place {
   at: number;
@@ -93,8 +93,8 @@ interface Place {
 
 /** The error's text: one line on the wire. */
 const saying = (what: string): string => `ERR Protocol error: ${what.replaceAll(/[\r\n]/g, ' ')}`;
-const wrong = (what: string): Decoded => ({ error: saying(what) });
-const stranger = (what: string): Decoded => ({ stranger: saying(`unauthenticated ${what}`) });
+const wrong = (what: string): DecodedCommand => ({ error: saying(what) });
+const stranger = (what: string): DecodedCommand => ({ stranger: saying(`unauthenticated ${what}`) });
 
 /** Reads the first line of a command: a number of arguments, or a whole inline command. */
 function readStart(decoder: Decoder, bytes: Buffer, place: Place): Step {
@@ -180,7 +180,7 @@ function shortLength(bytes: Buffer, place: Place): number | null {
 /** Returns the value of an ASCII digit, or -1. */
 const digit = (byte = 0): number => (byte >= 0x30 && byte <= 0x39 ? byte - 0x30 : -1);
 
-function readLength(decoder: Decoder, bytes: Buffer, place: Place): number | Decoded | 'more' {
+function readLength(decoder: Decoder, bytes: Buffer, place: Place): number | DecodedCommand | 'more' {
   const end = endOfLine(bytes, place.at, RETURN);
   if (end === -1 || end + 1 >= bytes.length) {
     if (end === -1 && bytes.length - place.at > MAX_LINE) return wrong('too big bulk count string');
@@ -190,7 +190,8 @@ function readLength(decoder: Decoder, bytes: Buffer, place: Place): number | Dec
     return wrong(`expected '$', got '${bytes.toString('latin1', place.at, place.at + 1)}'`);
   const length = integer(bytes.toString('latin1', place.at + 1, end));
   const isWrong = length === null || length < 0 || length > MAX_BULK;
-  if (isWrong || (length > LEAST_LIMIT && length > decoder.longest())) return wrong('invalid bulk length');
+  if (isWrong || (length > MIN_BULK_LIMIT_BYTES && length > decoder.longest()))
+    return wrong('invalid bulk length');
   place.at = end + 2;
   return length;
 }

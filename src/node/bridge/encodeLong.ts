@@ -7,17 +7,17 @@ import type { Reply } from './encode';
 const ITEMS = 1000;
 const BYTES = 512 * 1024;
 
-type Long = NonNullable<Extract<Reply, { readonly type: 'set' }>['long']>;
+type LongReply = NonNullable<Extract<Reply, { readonly type: 'set' }>['long']>;
 type Mark = '*' | '~' | '>' | '%';
 
-interface Inside {
+interface AggregateContent {
   readonly mark: Mark;
   readonly length: number;
   readonly items: Iterable<Reply>;
 }
 
 /** The replies in a reply, with its mark; null if there are none. A map has a pair for each of its items. */
-function insideOf(reply: Reply): Inside | null {
+function insideOf(reply: Reply): AggregateContent | null {
   const long = 'long' in reply ? reply.long : undefined;
   if (long) return { mark: reply.type === 'set' ? '~' : '*', length: long.length, items: allOf(long) };
   switch (reply.type) {
@@ -34,10 +34,14 @@ function insideOf(reply: Reply): Inside | null {
   }
 }
 
-const listed = (mark: Mark, items: readonly Reply[]): Inside => ({ mark, length: items.length, items });
+const listed = (mark: Mark, items: readonly Reply[]): AggregateContent => ({
+  mark,
+  length: items.length,
+  items,
+});
 
 /** Yields all items of a lazy list, and makes only as many at a time as one turn encodes. */
-function* allOf({ length, part }: Long): Generator<Reply> {
+function* allOf({ length, part }: LongReply): Generator<Reply> {
   for (let at = 0; at < length; at += ITEMS) yield* part(at, at + ITEMS);
 }
 

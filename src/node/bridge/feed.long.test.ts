@@ -16,7 +16,7 @@ import { createFeed } from './feed';
 import { openBridge } from './open';
 import { programAt } from './testdata/testing';
 
-type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
+type WithoutRunNumber<M> = M extends unknown ? Omit<M, 'run'> : never;
 
 async function served(options: object): Promise<Bridge> {
   const bridge = await openBridge({ port: 0, seed: 7, ...options }, () => 0);
@@ -34,7 +34,7 @@ function follow(bridge: Bridge) {
   const heard: FromWorker[] = [];
   const wall = { now: () => 0, sliceMs: 1, share: 0 };
   const host = createHost({ post: (message) => heard.push(message), create, wall });
-  const send = (message: Unnumbered<ToWorker>): void => host.receive({ ...message, run: 1 });
+  const send = (message: WithoutRunNumber<ToWorker>): void => host.receive({ ...message, run: 1 });
   const frames: Frame[] = [];
   const tick = (elapsed = 40): Frame => {
     send({ type: 'tick', elapsed });

@@ -14,7 +14,7 @@ const HEARTBEAT_MS = 40;
 /** How long the end of the servers waits for readers to take the last actions. */
 const LAST_WORDS_MS = 200;
 /** The longest command that is streamed. Printing a longer one would stall the servers. */
-const MOST_BYTES = 16 * 1024 * 1024;
+const MAX_COMMAND_BYTES = 16 * 1024 * 1024;
 
 export interface Feed {
   /** Writes to a reader until it hangs up or the run ends. */
@@ -46,7 +46,7 @@ export function createFeed(clock: WallClock, world: Extract<FeedLine, { type: 'w
 const print = (line: FeedLine): string => `${JSON.stringify(line)}\n`;
 
 const isHuge = ({ action }: TimedAction): boolean =>
-  'argv' in action && action.argv.reduce((sum, { length }) => sum + length, 0) > MOST_BYTES;
+  'argv' in action && action.argv.reduce((sum, { length }) => sum + length, 0) > MAX_COMMAND_BYTES;
 
 async function* linesOf(clock: WallClock, world: FeedLine): AsyncGenerator<string> {
   const { timeline, simulation } = clock;

@@ -2,7 +2,7 @@
 import type { Server, Socket } from 'node:net';
 import { isSlipping } from './clock';
 import type { WallClock } from './clock';
-import type { Decoded, Decoder } from './decode';
+import type { DecodedCommand, Decoder } from './decode';
 import type { Reply } from './encode';
 import type { Restore } from './migrate';
 import type { Intake } from './unread';
@@ -37,7 +37,7 @@ export interface Line {
   /** C88. Since when more waits than the soft limit allows, in ms of the wall clock. */
   fullSince: number | null;
   /** The commands that arrive while the bridge carries out a MIGRATE for it; null otherwise. */
-  kept: Decoded[] | null;
+  kept: DecodedCommand[] | null;
   /** Whether the client has hung up during that MIGRATE. */
   hungUp: boolean;
   /** How many commands have no reply yet. */

@@ -20,7 +20,7 @@ export interface Order {
 }
 
 /** Sends a command on the connection that sent MIGRATE. Null when that connection has ended. */
-export type Ask = (argv: readonly string[]) => Promise<Reply | null>;
+export type SendCommand = (argv: readonly string[]) => Promise<Reply | null>;
 
 const USUAL_TIMEOUT_MS = 1000;
 
@@ -71,7 +71,7 @@ export const isNobodyThere = (reply: Reply): boolean =>
   reply.type === 'error' && (reply.text === CONNECTING || reply.text === WRITING);
 
 /** Carries the keys over, and returns what a real server would have answered. */
-export async function carry(order: Order, restore: Restore, ask: Ask): Promise<Reply> {
+export async function carry(order: Order, restore: Restore, ask: SendCommand): Promise<Reply> {
   const target = await reach(order);
   if ('type' in target) return target;
   const reply = await give(order, restore, { ask, target });
@@ -82,7 +82,7 @@ export async function carry(order: Order, restore: Restore, ask: Ask): Promise<R
 async function give(
   order: Order,
   restore: Restore,
-  { ask, target }: { readonly ask: Ask; readonly target: Target },
+  { ask, target }: { readonly ask: SendCommand; readonly target: Target },
 ): Promise<Reply> {
   const found = await readKeys(order, ask);
   if ('type' in found) return found;
@@ -109,7 +109,7 @@ async function give(
 
 const failed = (text: string): Reply => ({ type: 'error', text });
 
-interface Found {
+interface DumpedKey {
   readonly key: string;
   /** Milliseconds left, or 0. */
   readonly ttl: string;
@@ -117,8 +117,8 @@ interface Found {
 }
 
 /** The keys that exist, or the error that reading them led to. */
-async function readKeys({ keys }: Order, ask: Ask): Promise<readonly Found[] | Reply> {
-  const found: Found[] = [];
+async function readKeys({ keys }: Order, ask: SendCommand): Promise<readonly DumpedKey[] | Reply> {
+  const found: DumpedKey[] = [];
   for (const key of keys) {
     const payload = await ask(['DUMP', key]);
     const left = await ask(['PTTL', key]);

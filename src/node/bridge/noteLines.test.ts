@@ -5,18 +5,18 @@ import { noteToJson } from '../../runs/transcript';
 import { lineOf } from './noteLines';
 
 const words = (count: number): string[] => Array.from({ length: count }, (_, i) => `"items":[] ${i} \xff`);
-const frame = { n: 9, at: 1000, process: 'clients', socket: 1, causes: [4] };
+const commonFields = { n: 9, at: 1000, process: 'clients', socket: 1, causes: [4] };
 
 const replied = (count: number): Note =>
   ({
-    ...frame,
+    ...commonFields,
     type: 'socketReply',
     from: 'n1',
     reply: { type: 'array', items: words(count).map((value) => ({ type: 'bulk', value })) },
   }) as unknown as Note;
 
 const said = (count: number): Note =>
-  ({ ...frame, type: 'socketSaid', argv: words(count) }) as unknown as Note;
+  ({ ...commonFields, type: 'socketSaid', argv: words(count) }) as unknown as Note;
 
 test.each([
   ['a reply of no items', replied(0), 1],

@@ -12,9 +12,9 @@ import { WrongWorld, worldOf } from './world';
 /** The address options. A program in JavaScript may pass other values than strings. */
 type Addresses = Partial<Record<'host' | 'ip' | 'join', string | number | boolean>>;
 
-export interface Opened extends Bridge {
+export interface OpenedBridge extends Bridge {
   /** Starts the same world again from its beginning, on the same ports. This bridge must be closed first. */
-  openAgain(): Promise<Opened>;
+  openAgain(): Promise<OpenedBridge>;
 }
 
 /** How often free ports are searched for with `port: 0`. Another program may take one before it is used. */
@@ -28,7 +28,7 @@ export async function openBridge(
   { host, ip, join, ...options }: Addresses & Readonly<Record<string, unknown>>,
   controlOf: (port: number) => number | null,
   site?: Site,
-): Promise<Opened> {
+): Promise<OpenedBridge> {
   const places = await placesOf({
     ...(host !== undefined && { host: String(host) }),
     ...(ip !== undefined && { ip: String(ip) }),
@@ -38,7 +38,7 @@ export async function openBridge(
   const world = worldNow();
   const peer = join === undefined ? null : readPeer(String(join), world.config.deployment);
   const control = controlOf(isAnyPort ? 0 : world.config.port);
-  const open = async (config: Config): Promise<Opened> => {
+  const open = async (config: Config): Promise<OpenedBridge> => {
     const bridge = await startBridge({
       config,
       seed: world.seed,

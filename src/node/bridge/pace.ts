@@ -3,7 +3,7 @@
 import { setImmediate } from './realTime';
 
 const OLDER = 200; // in a turn: a few milliseconds' work
-const MOST = 5000; // that a reader who has stalled gets at once
+const MAX_NOTES_AT_ONCE = 5000; // that a reader who has stalled gets at once
 
 interface Pace {
   /** Whether another note may go out in this turn. If not, `send` is called in the next one. */
@@ -15,7 +15,7 @@ export function createPace(send: () => void): Pace {
   let allowed = OLDER;
   let isWaiting = false;
   const allow = (more: number): void => {
-    allowed = Math.min(MOST, allowed + more);
+    allowed = Math.min(MAX_NOTES_AT_ONCE, allowed + more);
     send();
   };
   const onTurn = (): void => {

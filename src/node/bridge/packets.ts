@@ -5,11 +5,11 @@ import { Buffer } from 'node:buffer';
 const SIGNATURE = Buffer.from('RCmb');
 const LENGTH_AT = 4;
 const HEAD = 8; // signature and length
-const SHORTEST = 2256;
+const MIN_PACKET_BYTES = 2256;
 /**
  * The longest packet that is accepted. A real server takes up to 4 GB, but nothing on the bus is that long.
  */
-const LONGEST = 64 * 1024 * 1024;
+const MAX_PACKET_BYTES = 64 * 1024 * 1024;
 
 export interface Cut {
   readonly packets: readonly Buffer[];
@@ -21,7 +21,10 @@ export function cutPackets(before: Buffer, bytes: Buffer): Cut {
   const packets: Buffer[] = [];
   while (rest.length >= HEAD) {
     const length = rest.readUInt32BE(LENGTH_AT);
-    const isOne = rest.subarray(0, LENGTH_AT).equals(SIGNATURE) && length >= SHORTEST && length <= LONGEST;
+    const isOne =
+      rest.subarray(0, LENGTH_AT).equals(SIGNATURE) &&
+      length >= MIN_PACKET_BYTES &&
+      length <= MAX_PACKET_BYTES;
     if (!isOne) return { packets: [...packets, rest.subarray(0, HEAD)], rest: Buffer.alloc(0) };
     if (rest.length < length) break;
     packets.push(rest.subarray(0, length));

@@ -9,7 +9,7 @@ import { isStranger, limitsAt } from '../../engine';
 import type { Note } from '../../engine/record';
 import { TOO_FAR_BEHIND, actNow, behind, catchUp, follow, rest } from './clock';
 import { createDecoder, decode } from './decode';
-import type { Decoded } from './decode';
+import type { DecodedCommand } from './decode';
 import type { Reply } from './encode';
 import { clockOf, drop, isAhead } from './lines';
 import type { Line, Ports } from './lines';
@@ -129,7 +129,7 @@ function pauseForTurn({ socket, decoder }: Line): void {
   });
 }
 
-function take(ports: Ports, line: Line, found: Decoded): void {
+function take(ports: Ports, line: Line, found: DecodedCommand): void {
   const { number, socket, kept } = line;
   if (!ports.lines.has(number)) return;
   if (kept !== null) return void kept.push(found);

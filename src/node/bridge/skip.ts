@@ -57,7 +57,7 @@ async function poll(): Promise<void> {
   await nextTurn();
 }
 
-export interface Awaited {
+export interface AwaitedNote {
   /** The number of the first note that counts. It may lie in the past. */
   readonly from: number;
   readonly withinUs: number;
@@ -65,7 +65,7 @@ export interface Awaited {
 }
 
 /** Skips to the first note that matches. Null when none comes in time. */
-export async function skipToNote(ports: Ports, notes: Notes, awaited: Awaited): Promise<Note | null> {
+export async function skipToNote(ports: Ports, notes: Notes, awaited: AwaitedNote): Promise<Note | null> {
   const { from, withinUs, matches } = awaited;
   const seen: { found: Note | null; failure: { readonly error: unknown } | null } = {
     found: null,

@@ -4,11 +4,11 @@ import type { Config } from '../../engine/config';
 import { textOf } from '../../runs/transcript/idle';
 import { readOptions } from '../../runs/transcript/options';
 import type { WorldOptions } from '../../runs/transcript/options';
-import { Wrong } from '../../runs/transcript/script';
+import { TranscriptSyntaxError } from '../../runs/transcript/script';
 import { checkWorld, isField, parseField } from '../../runs/transcript/world';
 import { unixMs } from './realTime';
 
-type Exact =
+type StrictOptionName =
   | 'deployment'
   | 'version'
   | 'masters'
@@ -24,14 +24,14 @@ type Exact =
  * The world's options, most of them with any scalar value. A released program may pass a value of
  * `ServeOptions`, whose type says no more than that.
  */
-type Lenient = {
+type LenientWorldOptions = {
   readonly [Name in keyof WorldOptions]:
     | WorldOptions[Name]
-    | (Name extends Exact ? never : string | number | boolean);
+    | (Name extends StrictOptionName ? never : string | number | boolean);
 };
 
 /** What serve() takes. A misspelled name does not compile. */
-export type FixtureOptions = Lenient & {
+export type FixtureOptions = LenientWorldOptions & {
   /** The port of the first server; the others follow, and sentinels from 26379 on. 0: the system chooses all of them. Default: 7000. */
   readonly port?: number;
   /** The address on which servers listen. Default: 127.0.0.1. 0.0.0.0 and :: mean all addresses. */
@@ -67,7 +67,9 @@ export function worldOf(options: object): {
     for (const { parameters } of [config, ...config.servers]) checkPrintable(parameters);
     return { config, seed };
   } catch (error) {
-    throw error instanceof Wrong || error instanceof RangeError ? new WrongWorld(error.message) : error;
+    throw error instanceof TranscriptSyntaxError || error instanceof RangeError
+      ? new WrongWorld(error.message)
+      : error;
   }
 }
 

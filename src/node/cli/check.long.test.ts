@@ -22,7 +22,7 @@ import { printLessonLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
 import type { SharedRun } from '../../runs/share/run';
 import { isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
-import { createOnPage } from '../../worker/page/onPage';
+import { createMainThreadEngine } from '../../worker/page/onPage';
 import { check } from './check';
 import { argumentsOf } from './command';
 import { commands } from './commands';
@@ -222,7 +222,7 @@ describe('thirty links of a class', async () => {
     if (isMistake(lesson)) throw new Error(lesson.message);
     const found: Row[] = [];
     const course = {
-      engine: engineOver(createOnPage()),
+      engine: engineOver(createMainThreadEngine()),
       versionsOf: (name: string) => (name === 'down' ? [rubricOf(lesson)] : []),
       numbers: { first: 1, last: 30 },
     };

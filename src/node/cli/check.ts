@@ -30,7 +30,7 @@ import { judge } from '../../lessons/class/verdict';
 import type { Course, Row } from '../../lessons/class/verdict';
 import { isRefusal } from '../../runs/share/refusal';
 import { describeMistake, isMistake, isNotText, readText } from '../../runs/transcript';
-import { createOnPage } from '../../worker/page/onPage';
+import { createMainThreadEngine } from '../../worker/page/onPage';
 import { textIn } from './input';
 import type { Input } from './input';
 import { parseRange, UsageError } from './options';
@@ -51,7 +51,7 @@ export async function check(args: Arguments): Promise<number> {
   const { name, text, students, builtIn, ...lessons } = await readFiles(args);
   const { links, unlinked } = readList(text);
   if (links.length === 0) throw new UsageError(`${name}: expected links to runs, as https://…#d1:…`);
-  const course = { engine: engineOver(createOnPage(SLICE_MS)), ...lessons, numbers, students };
+  const course = { engine: engineOver(createMainThreadEngine(SLICE_MS)), ...lessons, numbers, students };
   const rows: Row[] = [];
   for await (const row of judge(links, course)) {
     rows.push(row);

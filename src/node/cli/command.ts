@@ -1,6 +1,6 @@
 // The table of a command, and what is made from it: its parser and its help.
 import { parseArguments } from './options';
-import type { Allowed, Arguments } from './options';
+import type { AllowedArguments, Arguments } from './options';
 
 interface Option {
   /** What the help calls the value. A flag has none. */
@@ -14,7 +14,7 @@ export interface Command {
   /** Each way to call it, after its name. */
   readonly usage: readonly string[];
   readonly help: string;
-  readonly files?: Allowed['files'];
+  readonly files?: AllowedArguments['files'];
   /** The options by name. The key `NAME` allows any other option with a value. */
   readonly options: Readonly<Record<string, Option>>;
   /** Advice for options that it does not have. */

@@ -2,8 +2,8 @@
 // Boundary: arguments, files and streams; src/export/figure draws.
 import { basename } from 'node:path';
 import { logTexts } from '../../audit/logs';
-import type { Story } from '../../audit/logs';
-import { pictureOf } from '../../audit/logs/picture';
+import type { LogStory } from '../../audit/logs';
+import { renderLogPicture } from '../../audit/logs/picture';
 import {
   releasedView,
   figureOf,
@@ -14,7 +14,7 @@ import {
   startOf,
   viewNames,
 } from '../../export/figure';
-import type { Figure, FigureOptions, TooMuch, ViewName } from '../../export/figure';
+import type { Figure, FigureOptions, ExceededLimit, ViewName } from '../../export/figure';
 import { loadCatalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
 import { printLink } from '../../runs/share/codec';
@@ -44,9 +44,9 @@ import type { Arguments } from './options';
 import { mustBeWritable, save, warn, warnIgnored } from './output';
 import { isAddress, isLink } from './runInput';
 
-type Chosen = FigureOptions & { readonly at: number; readonly view: ViewName };
+type ChosenFigureOptions = FigureOptions & { readonly at: number; readonly view: ViewName };
 
-const tooMuch: Readonly<Record<TooMuch['exceeds'], string>> = {
+const tooMuch: Readonly<Record<ExceededLimit['exceeds'], string>> = {
   nodes: `a moving figure has at most ${movingLimits.nodes} servers and sentinels; leave out --animate`,
   seconds: `a moving figure lasts at most ${movingLimits.seconds} seconds; choose a part of the run with --from and --at`,
   kilobytes: `a moving figure has at most ${movingLimits.kilobytes} kB; choose a part of the run with --from and --at`,
@@ -62,7 +62,7 @@ export async function figure(args: Arguments): Promise<number> {
     throw new UsageError(
       `--out takes a name that ends in .svg or .mmd, not ${out}; the editor of hashslot open saves PNG and GIF`,
     );
-  looksIn(values); // a wrong argument is refused before the run
+  appearanceOptionsIn(values); // a wrong argument is refused before the run
   const site = siteIn(values.get('site'));
   if (isMermaid && site !== null)
     throw new UsageError('--site prints code for a picture, so it needs an .svg');
@@ -89,7 +89,7 @@ export async function figure(args: Arguments): Promise<number> {
   return 0;
 }
 
-const looksIn = (values: Arguments['values']) => ({
+const appearanceOptionsIn = (values: Arguments['values']) => ({
   named: choice(values, 'view', viewNames),
   theme: choice(values, 'theme', figureThemes),
   language: choice(values, 'lang', languageCodes) ?? 'en',
@@ -99,9 +99,9 @@ async function chosenIn(
   { flags, values }: Arguments,
   input: FigureInput,
   isMermaid: boolean,
-): Promise<Chosen> {
+): Promise<ChosenFigureOptions> {
   const moves = flags.has('animate');
-  const { named, theme, language } = looksIn(values);
+  const { named, theme, language } = appearanceOptionsIn(values);
   const words = await loadCatalogue(language);
   const follow = parseKey(values.get('follow') ?? null) ?? input.follow;
   const usual = input.view ? stageViewIn(input.view) : releasedView(input.run, follow);
@@ -130,7 +130,7 @@ async function chosenIn(
   };
 }
 
-function warnOfUnused(args: Arguments, options: Chosen, isMermaid: boolean): void {
+function warnOfUnused(args: Arguments, options: ChosenFigureOptions, isMermaid: boolean): void {
   const { headline, at, from = at, marks = [] } = options;
   if (options.view !== 'ring') warnIgnored(args, ['mesh'], 'only the ring draws these lines');
   if (isMermaid) warnIgnored(args, ['bare', 'width', 'theme'], 'Mermaid chooses the look of its diagram');
@@ -141,7 +141,7 @@ function warnOfUnused(args: Arguments, options: Chosen, isMermaid: boolean): voi
     warnIgnored(args, ['headline'], 'in a moving figure, the headlines of marks come first');
 }
 
-async function inputOf({ files, values }: Arguments): Promise<FigureInput | Story> {
+async function inputOf({ files, values }: Arguments): Promise<FigureInput | LogStory> {
   const encoding = values.get('encoding');
   const inputs = files.some((file) => isLink(file) || isAddress(file))
     ? []
@@ -161,7 +161,7 @@ async function inputOf({ files, values }: Arguments): Promise<FigureInput | Stor
   return figureInputOf(files[0] ?? '-', encoding, inputs[0]);
 }
 
-function figureOfLogs(story: Story, out: string, { flags, values }: Arguments): number {
+function figureOfLogs(story: LogStory, out: string, { flags, values }: Arguments): number {
   const known = ['out', 'lang', 'theme', 'width', 'headline', 'encoding'];
   const other = [...flags, ...values.keys()].find((name) => !known.includes(name));
   if (other !== undefined)
@@ -172,7 +172,12 @@ function figureOfLogs(story: Story, out: string, { flags, values }: Arguments): 
   const width = widthIn(values.get('width'));
   save(
     out,
-    pictureOf(story, { language, theme, width, headline: values.get('headline')?.trim() || undefined }),
+    renderLogPicture(story, {
+      language,
+      theme,
+      width,
+      headline: values.get('headline')?.trim() || undefined,
+    }),
   );
   return 0;
 }
@@ -233,7 +238,7 @@ function siteIn(value: string | undefined): string | null {
 /** The link, the Markdown and the element, with an empty line between them. */
 async function codeFor(
   { run, transcript }: FigureInput,
-  { words, theme, at, from, follow, view, only, headline, mesh, bare, width }: Chosen,
+  { words, theme, at, from, follow, view, only, headline, mesh, bare, width }: ChosenFigureOptions,
   { site: page, made, file }: { site: string; made: Figure; file: string },
 ): Promise<string> {
   const link = await printLink({

@@ -3,7 +3,7 @@ import { readFileSync, readdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { expect, test } from 'vitest';
-import { MOST_LOG_BYTES } from '../../audit/read';
+import { MAX_LOG_BYTES } from '../../audit/read';
 import { headsOf } from './audit/logs';
 import { logsIn, readerOf } from './logs';
 import { hashslot, tempFolder } from './testdata/program';
@@ -72,12 +72,12 @@ function read(bytes: Uint8Array) {
 test('gzip is unpacked up to the limit, and a damaged file is named', () => {
   expect(read(gzipSync('a line')).text).toBe('a line');
   expect(() => read(gzipSync('a line').subarray(0, 14))).toThrow(/redis.log.2.gz: it is damaged/);
-  const part = gzipSync(Buffer.alloc(MOST_LOG_BYTES / 200, 'x'));
+  const part = gzipSync(Buffer.alloc(MAX_LOG_BYTES / 200, 'x'));
   expect(() => read(Buffer.concat(Array.from({ length: 201 }, () => part)))).toThrow('200 MiB');
 });
 
 test('standard input has the limit of a file', async () => {
-  const { code, err } = await hashslot(['audit', '-'], { input: 'x'.repeat(MOST_LOG_BYTES + 1) });
+  const { code, err } = await hashslot(['audit', '-'], { input: 'x'.repeat(MAX_LOG_BYTES + 1) });
   expect([code, err]).toEqual([2, expect.stringContaining('200 MiB')]);
 });
 

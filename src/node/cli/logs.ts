@@ -1,16 +1,23 @@
 // The logs among the files of `audit` and `figure`. Boundary: audit/logs tells their story.
 import { statSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { scan, separate, storyOf } from '../../audit/logs';
-import type { Scanned, Story } from '../../audit/logs';
-import { isGzip, isLog, isTopology, MOST_LOG_BYTES, readLogOrText, readTopology } from '../../audit/read';
+import { scanLogs, separateLogsFromOutput, buildLogStory } from '../../audit/logs';
+import type { ScannedLog, LogStory } from '../../audit/logs';
+import {
+  isGzip,
+  looksLikeLog,
+  looksLikeServerOutput,
+  MAX_LOG_BYTES,
+  decodeLogOrText,
+  readTopology,
+} from '../../audit/read';
 import { textIn } from './input';
 import type { Input } from './input';
 import { codeOf, UsageError } from './options';
 
 function refuseIfLarge(bytes: number): void {
-  if (bytes > MOST_LOG_BYTES)
-    throw new UsageError(`the files have more than ${MOST_LOG_BYTES / 2 ** 20} MiB; give a part of each log`);
+  if (bytes > MAX_LOG_BYTES)
+    throw new UsageError(`the files have more than ${MAX_LOG_BYTES / 2 ** 20} MiB; give a part of each log`);
 }
 
 function sizeOf(file: string): number {
@@ -39,26 +46,26 @@ export function readerOf(files: readonly string[], encoding?: string): (file: st
   let used = 0;
   function decode(file: string, given: Uint8Array) {
     refuseIfLarge(used + given.length);
-    const bytes = isGzip(given) ? unpacked(file, given, MOST_LOG_BYTES - used) : given;
+    const bytes = isGzip(given) ? unpacked(file, given, MAX_LOG_BYTES - used) : given;
     refuseIfLarge((used += bytes.length));
-    return readLogOrText(bytes, encoding);
+    return decodeLogOrText(bytes, encoding);
   }
-  return (file) => textIn(file, encoding, (bytes) => decode(file, bytes), MOST_LOG_BYTES - used);
+  return (file) => textIn(file, encoding, (bytes) => decode(file, bytes), MAX_LOG_BYTES - used);
 }
 
-function scanned(inputs: readonly Input[]): Scanned[] {
-  const steps = scan(inputs, Date.now());
+function scanned(inputs: readonly Input[]): ScannedLog[] {
+  const steps = scanLogs(inputs, Date.now());
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
 }
 
 function isUnreadableLog({ text }: Input): boolean {
-  const read = (isLog(text) || isTopology(text)) && readTopology(text);
+  const read = (looksLikeLog(text) || looksLikeServerOutput(text)) && readTopology(text);
   return read && 'why' in read && (read.why === 'log' || read.why === 'nothing');
 }
 
 /** The story of the logs, if there are any, and the other texts. */
-export function logsIn(inputs: readonly Input[]): { story: Story | null; state: readonly Input[] } {
-  const all = inputs.some(({ text }) => isLog(text)) ? scanned(inputs) : [];
+export function logsIn(inputs: readonly Input[]): { story: LogStory | null; state: readonly Input[] } {
+  const all = inputs.some(({ text }) => looksLikeLog(text)) ? scanned(inputs) : [];
   if (all.every(({ runs }) => runs.length === 0)) {
     if (inputs.length === 0 || !inputs.every(isUnreadableLog)) return { story: null, state: inputs };
     const names = inputs.map(({ name }) => name).join(', ');
@@ -66,6 +73,6 @@ export function logsIn(inputs: readonly Input[]): { story: Story | null; state: 
       `${names}: this log is in a form that cannot be read; give whole lines, with their pid and time`,
     );
   }
-  const { logs, state } = separate(all);
-  return { story: storyOf(logs), state };
+  const { logs, state } = separateLogsFromOutput(all);
+  return { story: buildLogStory(logs), state };
 }

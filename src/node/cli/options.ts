@@ -9,7 +9,7 @@ export class UsageError extends Error {}
 export const codeOf = (error: unknown): string =>
   error instanceof Error && 'code' in error ? String(error.code) : String(error);
 
-export interface Allowed {
+export interface AllowedArguments {
   readonly files: number | 'any';
   readonly flags: readonly string[];
   readonly values: readonly string[];
@@ -40,7 +40,7 @@ export const withoutSecret = (word: string): string =>
  * Parses a command's arguments, or throws a UsageError. Messages name an option without its value, which may
  * be a password.
  */
-export function parseArguments(argv: readonly string[], allowed: Allowed): Arguments {
+export function parseArguments(argv: readonly string[], allowed: AllowedArguments): Arguments {
   const options = Object.fromEntries(allowed.values.map((name) => [name, { type: 'string' } as const]));
   // The strict mode would refuse values that begin with a dash, such as --list-max-listpack-size -2.
   const { tokens, positionals: files } = parseArgs({ args: [...argv], options, strict: false, tokens: true });

@@ -14,7 +14,7 @@ import {
   parseTranscript,
   runTranscript,
 } from '../../runs/transcript';
-import type { Finished, Mistake, Script } from '../../runs/transcript';
+import type { FinishedTranscript, Mistake, Script } from '../../runs/transcript';
 import { withSuggestion } from '../../runs/transcript/suggestion';
 import { ledgerCsv } from '../../runs/share/ledgerCsv';
 import { hashNamedIn } from '../../runs/share/storedHash';
@@ -81,7 +81,7 @@ function complain(name: string, words: string): number {
 function runOnce(
   script: Script,
   { seed, rename, json, ledger }: { seed: number; rename: boolean; json: boolean; ledger: string | null },
-): Finished | Mistake {
+): FinishedTranscript | Mistake {
   const held: { simulation: Simulation | null } = { simulation: null };
   const finished = runTranscript(script, {
     create: (world, listener) =>
@@ -98,7 +98,7 @@ function runOnce(
 function lastLine(
   script: Script,
   seed: number,
-  { triple, hash }: Finished,
+  { triple, hash }: FinishedTranscript,
   simulation: Simulation | null,
 ): string {
   // In the lab, the name of a program may choose a version, too.

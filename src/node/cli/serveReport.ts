@@ -8,14 +8,14 @@ import type { Bridge } from '../bridge';
 type Reply = Extract<Note, { type: 'socketReply' }>['reply'];
 
 /** The most different things that are reported as not simulated. Scripts can invent errors without end. */
-const MOST_NAMES = 1000;
-const MOST_KINDS = 5;
+const MAX_COUNTED_NAMES = 1000;
+const MAX_LISTED_KINDS = 5;
 
 /** Calls `say` once for each thing that is not simulated. Returns how to get the summary. */
 export function watchClients(bridge: Bridge, say: (line: string) => void): () => string {
   const named = new Set<string>();
   const sayOnce = (name: string, line: string): void => {
-    if (named.has(name) || named.size >= MOST_NAMES) return;
+    if (named.has(name) || named.size >= MAX_COUNTED_NAMES) return;
     named.add(name);
     say(line);
   };
@@ -85,6 +85,8 @@ function errorsIn({ errors }: ClientTotals): string {
     kinds.reduce((sum, [, number]) => sum + number, 0),
     'error',
   );
-  const most = kinds.slice(0, MOST_KINDS).map(([kind, number]) => `${number} ${kind}`);
-  return kinds.length === 0 ? all : `${all} (${most.join(', ')}${kinds.length > MOST_KINDS ? ' …' : ''})`;
+  const most = kinds.slice(0, MAX_LISTED_KINDS).map(([kind, number]) => `${number} ${kind}`);
+  return kinds.length === 0
+    ? all
+    : `${all} (${most.join(', ')}${kinds.length > MAX_LISTED_KINDS ? ' …' : ''})`;
 }

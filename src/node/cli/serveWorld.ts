@@ -1,8 +1,8 @@
 // `serve --servers FILE`: the world of a transcript or of a reported deployment, as options of the bridge, and its damage.
 // Boundary: the servers get addresses on this machine. All their other settings stay.
 import { setTimeout as sleep } from 'node:timers/promises';
-import { auditOf, damageOf } from '../../audit/verdict';
-import { isTopology } from '../../audit/read';
+import { auditOf, faultLinesOf } from '../../audit/verdict';
+import { looksLikeServerOutput } from '../../audit/read';
 import type { Config } from '../../engine';
 import { describeMistake, isMistake, parseTranscript, unfenced, runTranscript } from '../../runs/transcript';
 import { printScenario } from '../../audit/trials/printScenario';
@@ -27,7 +27,7 @@ export interface ServedWorld {
 export function servedWorldIn({ values, lists }: Arguments): ServedWorld {
   const file = values.get('servers');
   const input = file === undefined ? null : textIn(file);
-  const isReported = input !== null && isTopology(input.text);
+  const isReported = input !== null && looksLikeServerOutput(input.text);
   if (lists.has('assume') && !isReported)
     throw new UsageError('--assume needs --servers with the output of real servers');
   if (input === null) return { options: {}, damage: [], remarks: [] };
@@ -47,7 +47,7 @@ function ofReported(
   const { model } = reported;
   return {
     options: optionsOf(model.config),
-    damage: damageOf(model),
+    damage: faultLinesOf(model),
     remarks: remarksOn(reported, auditOf(model), isVersionSet),
   };
 }

@@ -53,8 +53,8 @@ export interface Texts {
 }
 
 /** The scrollback limit of a screen. Older lines are dropped. */
-const MOST_LINES = 2000;
-const MOST_TYPED = 200;
+const MAX_SCREEN_LINES = 2000;
+const MAX_TYPED_LINES = 200;
 const IDLE = { held: undefined, editor: undefined };
 const SESSION = /.> $/;
 
@@ -68,8 +68,8 @@ export function showNotes(screens: Screens, notes: readonly Note[], texts: Texts
     show(screen, note, texts);
   }
   for (const screen of touched) {
-    if (screen.lines.length > MOST_LINES) screen.lines = screen.lines.slice(-MOST_LINES);
-    if (screen.typed.length > MOST_TYPED) screen.typed = screen.typed.slice(-MOST_TYPED);
+    if (screen.lines.length > MAX_SCREEN_LINES) screen.lines = screen.lines.slice(-MAX_SCREEN_LINES);
+    if (screen.typed.length > MAX_TYPED_LINES) screen.typed = screen.typed.slice(-MAX_TYPED_LINES);
   }
 }
 
@@ -91,7 +91,7 @@ function show(screen: Screen, note: Note, texts: Texts): void {
       return onTyped(screen, note.line, texts);
     case 'printed':
     case 'operatorSaid':
-      put(screen, note.text.replace(/\r$/, '').split(/\r?\n/).slice(-MOST_LINES));
+      put(screen, note.text.replace(/\r$/, '').split(/\r?\n/).slice(-MAX_SCREEN_LINES));
       return explainPlaceholder(screen, note.text);
     case 'answered':
       put(screen, answerLines(texts.documented(note.reply), note.argv, note.output));

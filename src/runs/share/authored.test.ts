@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import type { Instant } from '../../engine/record';
 import { copyRun, headlineAt, parseTranscript, runTranscript } from '../transcript';
-import type { Finished, Script } from '../transcript';
+import type { FinishedTranscript, Script } from '../transcript';
 import { readableTranscript } from '../transcript/readable';
 import { authoredIn, authoredOf, authoredUpTo } from './authored';
 import { printLink, readLink } from './codec';
@@ -17,7 +17,7 @@ import { readView } from './sharedView';
 
 function runOf(text: string): SharedRun & { readonly end: Instant } {
   const script = parseTranscript(text) as Script;
-  const { triple, hash, instants } = runTranscript(script) as Finished;
+  const { triple, hash, instants } = runTranscript(script) as FinishedTranscript;
   return {
     ...authoredOf(script, instants),
     ...triple,

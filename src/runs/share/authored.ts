@@ -5,7 +5,7 @@ import type { Mark } from '../transcript/marks';
 import type { Script } from '../transcript/script';
 import { limits } from './refusal';
 
-export interface Authored {
+export interface AuthoredFields {
   /** The author's marks, in the order of time. */
   readonly marks?: readonly Mark[];
   /** The instant (µs) at which the author's transcript ends. */
@@ -18,7 +18,7 @@ export interface Authored {
 }
 
 /** Picks the author's fields from a run, and leaves out the empty ones. */
-export const authoredIn = ({ marks, end, isAuthored }: Authored = {}): Authored => ({
+export const authoredIn = ({ marks, end, isAuthored }: AuthoredFields = {}): AuthoredFields => ({
   ...(marks && marks.length > 0 && { marks }),
   ...(end ? { end } : {}),
   ...(isAuthored && { isAuthored }),
@@ -34,7 +34,7 @@ const PRINTED_SERVER = /^\s*server\s+\S+\s+[^\s=]+\s(?:.*\s)?epoch=/;
  * Returns the marks, the end and the authorship of a transcript. `instants` say when each line was carried
  * out.
  */
-export function authoredOf(script: Script, instants: readonly number[]): Authored {
+export function authoredOf(script: Script, instants: readonly number[]): AuthoredFields {
   const isPrinted = script.lines.some(({ text }) => PRINTED_SERVER.test(text));
   const isAuthored = script.world.config.servers.length > 0 && !isPrinted;
   return authoredIn({
@@ -48,7 +48,7 @@ export function authoredOf(script: Script, instants: readonly number[]): Authore
  * Returns the author's fields that still hold for a run that departs from the author's at `parting`. A mark
  * there ends the last headline.
  */
-export function authoredUpTo(authored: Authored | undefined, parting: number): Authored {
+export function authoredUpTo(authored: AuthoredFields | undefined, parting: number): AuthoredFields {
   if (parting === Infinity) return authoredIn(authored);
   const marks = authored?.marks?.filter(({ at }) => at < parting) ?? [];
   let name = 'changed';
@@ -72,7 +72,7 @@ const fitted = (headline: string): string | null => {
  * Returns the author's fields for saving. A transcript has no limits, so this leaves out what readAuthored
  * would refuse.
  */
-export function printAuthored(authored: Authored): Authored {
+export function printAuthored(authored: AuthoredFields): AuthoredFields {
   const { marks, end, isAuthored } = authored;
   return authoredIn({
     marks: marks
@@ -93,7 +93,7 @@ export interface WrongField {
   readonly allowed: string;
 }
 
-export function readAuthored(input: Readonly<Record<string, unknown>>): Authored | WrongField {
+export function readAuthored(input: Readonly<Record<string, unknown>>): AuthoredFields | WrongField {
   const { marks: given = [], end, isAuthored } = input;
   if (end !== undefined && !isInstant(end))
     return { field: 'end', value: end, allowed: `0 to ${limits.instantUs} us` };

@@ -9,8 +9,8 @@ import { mayFit, printRun, readRun } from './run';
 import type { SharedRun } from './run';
 
 const CHECK_BYTES = 4;
-const LONGEST_PAYLOAD = 2 * limits.bytes; // no packing makes more of so many bytes
-const LONGEST_LENGTH = 6; // characters
+const MAX_PAYLOAD_LENGTH = 2 * limits.bytes; // no packing makes more of so many bytes
+const MAX_LENGTH_DIGITS = 6; // characters
 
 type Codec = 'd1' | 'j1' | 'l1' | 'f1';
 
@@ -72,10 +72,10 @@ export async function unpack(
   if (name === '') return { why: 'damaged' };
   const codec = codecs.find((known) => known === name);
   if (!codec) return { why: 'unknownCodec', codec: name };
-  if (rest === '' && length.length <= LONGEST_LENGTH) return { why: 'cutShort', have: 0, need: 0 };
-  if (!/^[1-9a-z][0-9a-z]*$/.test(length) || length.length > LONGEST_LENGTH) return { why: 'damaged' };
+  if (rest === '' && length.length <= MAX_LENGTH_DIGITS) return { why: 'cutShort', have: 0, need: 0 };
+  if (!/^[1-9a-z][0-9a-z]*$/.test(length) || length.length > MAX_LENGTH_DIGITS) return { why: 'damaged' };
   const need = Number.parseInt(length, 36);
-  if (need > LONGEST_PAYLOAD) return { why: 'tooLarge', limit: limits.bytes };
+  if (need > MAX_PAYLOAD_LENGTH) return { why: 'tooLarge', limit: limits.bytes };
   const data = dataOf(rest.replace(/[:.]+/g, '').slice(0, need), need);
   return data ? plainText(codec, data) : damage(text.slice(text.indexOf('.') + 1), need);
 }

@@ -6,7 +6,7 @@ import type { TimedAction } from '../../engine/record';
 import { DEFAULT_VERSION, isVersion, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import { GUARDED, deploymentOf, kept, picked, presetNamed, versioned, workOf } from './presets';
-import type { Comparable, PresetName } from './presets';
+import type { ComparisonName, PresetName } from './presets';
 
 export const guard = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '2' };
 
@@ -18,7 +18,7 @@ export const pairs = {
   aloneCluster: ['too-busy', 'three-masters'],
   reshardAtomic: ['reshard', 'atomic-migration'],
   rdbAof: ['alone-rdb', 'alone-aof'],
-} as const satisfies Readonly<Record<string, readonly [PresetName, Comparable]>>;
+} as const satisfies Readonly<Record<string, readonly [PresetName, ComparisonName]>>;
 export type PairName = keyof typeof pairs;
 
 export interface RunStart {
@@ -51,13 +51,13 @@ const patience = { cluster: 'cluster-node-timeout', sentinel: 'down-after-millis
 const isPatient = (deployment: Config['deployment']): deployment is keyof typeof patience =>
   Object.hasOwn(patience, deployment);
 
-type Scripted = Pick<RunStart, 'preset' | 'timeline'> & { readonly config: unknown };
+type ScriptedStart = Pick<RunStart, 'preset' | 'timeline'> & { readonly config: unknown };
 
 /**
  * Returns the versions with which the world's preset gives this world. A preset's script may depend on the
  * version, and so may its servers.
  */
-export function versionsOfPreset({ preset: name, config, timeline }: Scripted): readonly Version[] {
+export function versionsOfPreset({ preset: name, config, timeline }: ScriptedStart): readonly Version[] {
   const preset = presetNamed(name ?? '');
   const own = (config as Partial<Config>).version ?? DEFAULT_VERSION;
   return versions.filter((version) => {
@@ -68,11 +68,11 @@ export function versionsOfPreset({ preset: name, config, timeline }: Scripted): 
 }
 
 /** The version that a world has, or is upgraded to by its preset. */
-export const versionOfWorld = (world: Scripted): Version =>
+export const versionOfWorld = (world: ScriptedStart): Version =>
   versionsOfPreset(world).at(-1) ?? (world.config as Partial<Config>).version ?? DEFAULT_VERSION;
 
 /** The version to which its preset upgrades a world. Null if it does not. */
-export function upgradeOf(world: Scripted): Version | null {
+export function upgradeOf(world: ScriptedStart): Version | null {
   const version = versionOfWorld(world);
   return version === ((world.config as Partial<Config>).version ?? DEFAULT_VERSION) ? null : version;
 }
@@ -89,7 +89,7 @@ function startingAs(timed: TimedAction, version: Version): TimedAction {
  * The same world on another version, also for the servers that its actions start: Redis 8.8 and Valkey cannot share a cluster.
  * A preset gets its script for that version.
  */
-export function onVersion<World extends Scripted>(world: World, version: Version): World {
+export function onVersion<World extends ScriptedStart>(world: World, version: Version): World {
   const config = world.config as Partial<Config>;
   const preset = presetNamed(world.preset ?? '');
   const [present] = versionsOfPreset(world);
@@ -109,7 +109,7 @@ export function onVersion<World extends Scripted>(world: World, version: Version
 /**
  * Returns the world with which `world` is compared for a choice, or null if there is no world of that name.
  */
-export function otherWorld(choice: Comparable, world: RunStart): RunStart | null {
+export function otherWorld(choice: ComparisonName, world: RunStart): RunStart | null {
   const { config, seed } = world;
   if (choice === GUARDED)
     return { ...world, config: { ...config, parameters: { ...config.parameters, ...guard } } };

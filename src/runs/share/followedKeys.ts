@@ -2,7 +2,7 @@
 import type { Action, TimedAction } from '../../engine/record';
 import { splitArguments } from '../rediscli';
 
-export const MOST_FOLLOWED = 8;
+export const MAX_FOLLOWED_KEYS = 8;
 
 /**
  * Whether an action uses a key: as an argument of a command, or in quotes within a script or a typed line.
@@ -20,7 +20,7 @@ export function followedKeys(follow: string | null, timeline: readonly TimedActi
   if (follow === null) return [];
   const words = follow.includes(' ') ? (splitArguments(follow) ?? []) : [];
   const isOne = words.length < 2 || timeline.some(({ action }) => hasKey(action, follow));
-  return isOne ? [follow] : [...new Set(words)].slice(0, MOST_FOLLOWED);
+  return isOne ? [follow] : [...new Set(words)].slice(0, MAX_FOLLOWED_KEYS);
 }
 
 /**

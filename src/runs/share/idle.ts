@@ -4,7 +4,7 @@ import { countsAfter, countsAtStart } from '../timeline/growth';
 import { printTimed, processesIn } from '../transcript';
 import type { SharedRun } from './run';
 
-export interface Idle {
+export interface IdleLine {
   /** The action's position in the timeline, from 1. */
   readonly number: number;
   readonly text: string;
@@ -13,7 +13,7 @@ export interface Idle {
 }
 
 /** Returns the first action that names a server or sentinel which does not exist, or null. */
-export function idleAction({ config, timeline }: SharedRun): Idle | null {
+export function idleAction({ config, timeline }: SharedRun): IdleLine | null {
   let counts = countsAtStart(config);
   for (const [index, timed] of timeline.entries()) {
     counts = countsAfter(counts, timed.action);

@@ -3,14 +3,15 @@
 import type { PrintedBranch } from '../timeline';
 import { printTimed } from '../transcript/timed';
 import { authoredIn } from './authored';
-import type { Authored } from './authored';
+import type { AuthoredFields } from './authored';
 import { presetNamed } from './presets';
 import { isRefusal, limits } from './refusal';
 import { printRun, readRun } from './run';
 import type { SharedRun } from './run';
 import { readView } from './sharedView';
 
-export interface KeptRun extends Authored, Pick<SharedRun, 'rules' | 'config' | 'seed' | 'at' | 'hash'> {
+export interface KeptRun
+  extends AuthoredFields, Pick<SharedRun, 'rules' | 'config' | 'seed' | 'at' | 'hash'> {
   readonly preset: string | null;
   readonly current: number;
   /** How many of the first branch's actions came with the world. */

@@ -55,7 +55,7 @@ export function nameless(run: SharedRun, ownIds: OwnIds = new Set()): SharedRun 
   return { ...hide(run), ...(run.beside && { beside: hide(run.beside) }) };
 }
 
-interface Hiding extends TypedHiding {
+interface NameHider extends TypedHiding {
   /** Returns the alias of a process, of another connection to it (cache-0#2), or of a zone. */
   process(name: string): string;
   ip(ip: string): string;
@@ -64,7 +64,7 @@ interface Hiding extends TypedHiding {
 function hideRun(run: SharedRun, aliases: Aliases, ownIds: OwnIds): SharedRun {
   const { rules, config, seed, timeline, at, end, view } = run;
   const names = new Set(config.servers.map(({ name }) => name));
-  const hiding: Hiding = {
+  const hiding: NameHider = {
     ...typedHiding(config, aliases, ownIds),
     ip: (ip) => aliases.ip(ip),
     process(id) {
@@ -126,7 +126,7 @@ function hideConfig(config: Config, aliases: Aliases): Config {
 }
 
 /** Returns an action with aliases in its values. The table of actions says what each value is. */
-function hideAction(action: Action, hiding: Hiding): Action {
+function hideAction(action: Action, hiding: NameHider): Action {
   const takes = rowOf(action)?.takes ?? {};
   const values = Object.entries(action).map(([name, value]) => {
     const kind = takes[name]?.kind;
@@ -138,7 +138,7 @@ function hideAction(action: Action, hiding: Hiding): Action {
   return Object.fromEntries(values) as Action;
 }
 
-function hideValue(kind: Field['kind'], value: unknown, isOperator: boolean, hiding: Hiding): unknown {
+function hideValue(kind: Field['kind'], value: unknown, isOperator: boolean, hiding: NameHider): unknown {
   switch (kind) {
     case 'process':
       return hiding.process(value as string);

@@ -19,7 +19,7 @@ export interface TypedHiding {
   line(line: string): string;
 }
 
-interface Known {
+interface KnownNames {
   readonly aliases: Aliases;
   readonly names: ReadonlySet<string>;
   readonly ips: ReadonlySet<string>;
@@ -38,7 +38,7 @@ const BUS_OFFSET = 10_000;
 const isTelling = (word: string): boolean =>
   word.length > 2 && !/^(?:\d+|master|replica|default)$/i.test(word);
 
-function knownOf({ servers, parameters }: Config, aliases: Aliases, ownIds: OwnIds): Known {
+function knownOf({ servers, parameters }: Config, aliases: Aliases, ownIds: OwnIds): KnownNames {
   const secret = numbering((number) => `hidden${number}`);
   const otherId = numbering((number) => `${number}`.padStart(40, '0'));
   const texts = [parameters, ...servers.map((server) => server.parameters)]
@@ -65,13 +65,13 @@ function knownOf({ servers, parameters }: Config, aliases: Aliases, ownIds: OwnI
   };
 }
 
-const isAddress = (word: string, { ips }: Known): boolean =>
+const isAddress = (word: string, { ips }: KnownNames): boolean =>
   ips.has(word) || IPV4.test(word) || word === 'localhost';
 
 /** Matches an address with its port, or a run of the characters that names have. */
 const piece = /(\[[\da-f:]+\]|[\da-f]*:[\da-f]*:[\da-f:]*[\da-f]|[\w.-]+)(?::(\d+)(?:@(\d+))?(?![\w.]))?/gi;
 
-function hideText(text: string, isData: boolean, known: Known): string {
+function hideText(text: string, isData: boolean, known: KnownNames): string {
   const { aliases, ports, telling } = known;
   const portOf = (port: string): string => ports.get(port) ?? port;
   const hideAddress = (ip: string): string => (ip === 'localhost' ? ip : aliases.ip(ip));
@@ -143,7 +143,7 @@ function hideWords(
   words: readonly string[],
   isOperator: boolean,
   isData: (at: number) => boolean,
-  known: Known,
+  known: KnownNames,
 ): readonly string[] {
   const { aliases, names, ports } = known;
   const lower = words.map((word) => word.toLowerCase());

@@ -75,8 +75,8 @@ export function versioned(preset: Preset, version: Version | null | undefined): 
 /** The same world, but its masters soon refuse writes that would reach no replica. */
 export const GUARDED = 'guarded';
 /** The name of what a world can be compared with. A version means the same world on that version. */
-export type Comparable = PresetName | typeof GUARDED | Version;
-export const comparables: readonly Comparable[] = [...presetNames, GUARDED, ...versions];
+export type ComparisonName = PresetName | typeof GUARDED | Version;
+export const comparables: readonly ComparisonName[] = [...presetNames, GUARDED, ...versions];
 
 /** The settings of clients. */
 const work = [

@@ -5,7 +5,7 @@ import { isSimulated, isVersion, nearestVersion, parseRelease, versions } from '
 import type { Version } from '../../engine/versions';
 import { parseInteger, parseTime, printTime } from '../transcript/quantities';
 import { comparables, firstPresets, ownVersion, presetNamed, runsOn } from './presets';
-import type { Comparable, PresetName } from './presets';
+import type { ComparisonName, PresetName } from './presets';
 import { scenarioNames } from './scenarios';
 import { stageViewNames } from './stageViewNames';
 import type { StageViewName } from './stageViewNames';
@@ -50,7 +50,7 @@ export interface Query {
   /** The version of every server and sentinel. */
   readonly version: Version | null;
   /** The second world, for a comparison. The embed has no room for one. */
-  readonly compare: Comparable | null;
+  readonly compare: ComparisonName | null;
   readonly seed: number | null;
   /** How many keys the scenario begins with. */
   readonly preload: number | null;
@@ -184,12 +184,12 @@ export function parseNames(value: string): readonly string[] | null {
   return names && [...new Set(names)];
 }
 
-const MOST_STEPS = 999;
+const MAX_STEPS = 999;
 
 function parseStep(value: string): Query['step'] {
   if (/^[a-z][a-z0-9-]{0,39}$/.test(value)) return value;
   const step = parseInteger(value) ?? 0;
-  return step >= 1 && step <= MOST_STEPS ? step : null;
+  return step >= 1 && step <= MAX_STEPS ? step : null;
 }
 
 const parseMoves = (value: string): Query['moves'] =>
@@ -241,7 +241,7 @@ function readVersion(
 }
 
 /** Parses `compare`. A version is spelled as for `version`. */
-function parseCompared(value: string, others: readonly Comparable[]): Comparable | null {
+function parseCompared(value: string, others: readonly ComparisonName[]): ComparisonName | null {
   const release = parseRelease(value);
   return oneOf(others)(release && isSimulated(release) ? nearestVersion(release) : value);
 }
@@ -301,7 +301,7 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     mesh: read('mesh', (value) => value === 'mesh' || parseFlag(value), 'yes, no'),
     bare: read('bare', (value) => value === 'bare' || parseFlag(value), 'yes, no'),
     width: parseWidth(input.get('width') ?? ''),
-    step: read('step', parseStep, `1 to ${MOST_STEPS}, or the name of a step`),
+    step: read('step', parseStep, `1 to ${MAX_STEPS}, or the name of a step`),
     moves: read('moves', parseMoves, 'numbers such as 2-1-4'),
     problems,
   };

@@ -2,9 +2,9 @@
 // Boundary: types and limits only; of what was refused it contains only what the message names.
 
 import type { Mistake } from '../transcript';
-import type { Hint, LineHint, NotText } from '../transcript';
+import type { Hint, LineHint, NotTextReason } from '../transcript';
 
-export type { Hint, LineHint, NotText };
+export type { Hint, LineHint, NotTextReason };
 
 export const limits = {
   /** The largest size of a link, unpacked. */
@@ -38,7 +38,7 @@ export type ShareRefusal =
   /** An element or an iframe that only names a scenario or a file. */
   | { readonly why: 'noTranscript' }
   | { readonly why: 'severalFigures'; readonly count: number }
-  | { readonly why: 'notText'; readonly reason: NotText }
+  | { readonly why: 'notText'; readonly reason: NotTextReason }
   /** The browser could not read the file: it is a folder, or gone. */
   | { readonly why: 'unreadable' }
   /** A file that stops being JSON there. */
@@ -70,13 +70,13 @@ export type ShareRefusal =
 
 export const isRefusal = (result: object): result is ShareRefusal => 'why' in result;
 
-const LONGEST_SHOWN = 80;
+const MAX_SHOWN_LENGTH = 80;
 
 /** Returns the refusal for a mistake in a transcript. `text` is the line as it was written. */
 export const wrongLine = (text: string, { line, column, message }: Mistake): ShareRefusal => ({
   why: 'wrongLine',
   line,
   column,
-  text: text.trim().slice(0, LONGEST_SHOWN),
+  text: text.trim().slice(0, MAX_SHOWN_LENGTH),
   expected: message,
 });

@@ -9,7 +9,7 @@ import type { Mistake } from '../transcript/script';
 import { printServer, readServer } from '../transcript/servers';
 import { parseTimed, printTimed } from '../transcript/timed';
 import { printAuthored, readAuthored } from './authored';
-import type { Authored } from './authored';
+import type { AuthoredFields } from './authored';
 import { base } from './base';
 import { asConfiguredUnder, asTypedUnder } from './oldLines';
 import { isRefusal, limits } from './refusal';
@@ -17,7 +17,7 @@ import type { ShareRefusal } from './refusal';
 import { readView } from './sharedView';
 import type { SharedView } from './sharedView';
 
-export interface SharedRun extends Authored {
+export interface SharedRun extends AuthoredFields {
   /** The engine's rules when it was shared: see rules.ts. */
   readonly rules: number;
   readonly config: Config;
@@ -176,10 +176,10 @@ const wrong = ({ field, value, allowed }: ConfigError): ShareRefusal => ({
   allowed,
 });
 
-const LONGEST_SHOWN = 80;
+const MAX_SHOWN_LENGTH = 80;
 
 /** Shortens a text to enough to recognise it in a message. */
 const brief = (text: string): string =>
-  text.length > LONGEST_SHOWN ? `${text.slice(0, LONGEST_SHOWN)}…` : text;
+  text.length > MAX_SHOWN_LENGTH ? `${text.slice(0, MAX_SHOWN_LENGTH)}…` : text;
 
 const shown = (value: unknown): string => (value === undefined ? '' : JSON.stringify(value));

@@ -6,7 +6,7 @@ import { isConfigError, MAX_SEED, parseConfig } from '../../engine/config';
 import { otherWorld, pairs } from './compared';
 import { comparables, firstPresets, presetNamed, presetNames, presets, runsOn } from './presets';
 import { controlSets, parseQuery, printQuery, themes } from './query';
-import { frameCode, playerCode } from './snippet';
+import { iframeCode, playerCode } from './snippet';
 import { languageCodes } from './languages';
 
 describe('presets', () => {
@@ -255,7 +255,7 @@ describe('the code for another page', () => {
   } as const;
 
   test('is a frame that stands beside the page, with attributes that HTML, Markdown and MDX take', () => {
-    expect(frameCode(options)).toBe(
+    expect(iframeCode(options)).toBe(
       '<iframe src="https://example.org/hashslot/embed.html?scenario=partition&amp;seed=7&amp;speed=1/50&amp;autoplay=no&amp;t=8s" ' +
         'title="A &quot;partition&quot; &lt;b&gt;" width="100%" height="640" ' +
         'frameborder="0" loading="lazy" allow="fullscreen"></iframe>',

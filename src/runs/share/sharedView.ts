@@ -18,7 +18,7 @@ export interface SharedView {
   readonly follow?: string;
 }
 
-const MOST_PANELS = 20;
+const MAX_PANELS = 20;
 
 export function readView(input: unknown): SharedView {
   const fields = (typeof input === 'object' && input !== null ? input : {}) as Record<string, unknown>;
@@ -33,7 +33,7 @@ export function readView(input: unknown): SharedView {
       /^[a-z]\d{1,4}(?:-[a-z]\d{1,4}|>[a-z]\d{1,4}@\d{1,16})?$/.test(selection)
         ? selection
         : null,
-    panels: Array.isArray(panels) ? panels.filter(isPanel).slice(0, MOST_PANELS) : [],
+    panels: Array.isArray(panels) ? panels.filter(isPanel).slice(0, MAX_PANELS) : [],
     ...(typeof as === 'string' && { as }),
     ...(Array.isArray(setUp) && { setUp: setUp.filter(isInstant) }),
     ...(typeof follow === 'string' && { follow }),

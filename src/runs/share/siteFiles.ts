@@ -23,7 +23,7 @@ export const MANUAL_META = 'hashslot-manual';
 export const EDITOR_META = 'hashslot-editor';
 
 /** The `<meta>` element of index.html that lists the modules which the page may load later. */
-export const PARTS_META = 'hashslot-parts';
+export const LAZY_MODULES_META = 'hashslot-parts';
 
 /** An attribute of the tags in index.html that are true only where the whole site is published. Each has a line of its own. */
 export const WHOLE_SITE = 'data-whole-site';

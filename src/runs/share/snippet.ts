@@ -30,15 +30,15 @@ const HEIGHT = 640;
 const searchOf = (query: SnippetOptions['query']): string =>
   query instanceof URLSearchParams ? query.toString() : printQuery(query);
 
-export function frameAddress({ page, query, link = null }: SnippetOptions): string {
+export function iframeAddress({ page, query, link = null }: SnippetOptions): string {
   const address = new URL('embed.html', page);
   address.search = searchOf(query);
   return link === null ? address.href : `${address.href}#${link}`;
 }
 
-export const frameCode = (options: SnippetOptions): string =>
+export const iframeCode = (options: SnippetOptions): string =>
   `<iframe ${written({
-    src: frameAddress(options),
+    src: iframeAddress(options),
     title: options.title,
     width: '100%',
     height: String(HEIGHT),

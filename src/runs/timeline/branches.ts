@@ -21,7 +21,7 @@ export interface Branch {
 }
 
 /** The branch and the instant before an undo: redo leads back there. */
-interface Before {
+interface RedoPoint {
   readonly branch: number;
   readonly actions: readonly TimedAction[];
   readonly at: number;
@@ -33,7 +33,7 @@ export interface Branches {
   readonly current: number;
   /** How many of the first branch's actions came with the world, from a preset or a link. */
   readonly given: number;
-  readonly redo: readonly Before[];
+  readonly redo: readonly RedoPoint[];
 }
 
 export function rootOf(actions: readonly TimedAction[]): Branches {
@@ -193,14 +193,18 @@ export function switchTo(branches: Branches, id: number): Branches {
   return { ...branches, all, current: id, redo: [] };
 }
 
-const LONGEST_NAME = 60;
+const MAX_BRANCH_NAME_LENGTH = 60;
 
 /** Names a branch. A name keeps it, even when undoing made it. */
 export const rename = (branches: Branches, id: number, name: string): Branches => ({
   ...branches,
   all: branches.all.map((branch) =>
     branch.id === id
-      ? { ...branch, name: name.trim().slice(0, LONGEST_NAME), undone: branch.undone && name.trim() === '' }
+      ? {
+          ...branch,
+          name: name.trim().slice(0, MAX_BRANCH_NAME_LENGTH),
+          undone: branch.undone && name.trim() === '',
+        }
       : branch,
   ),
 });

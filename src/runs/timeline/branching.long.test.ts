@@ -20,7 +20,7 @@ import {
   switchOn,
   undoOn,
 } from '.';
-import type { Branching, CreateSimulation, Player } from '.';
+import type { BranchingState, CreateSimulation, Player } from '.';
 import { createFake } from './testdata/fake';
 
 const config = parseConfig({ rate: 20, 'cluster-node-timeout': 1000 }) as Config;
@@ -28,7 +28,7 @@ const kill = (id: string): Action => ({ type: 'kill', id });
 
 interface Course {
   readonly player: Player;
-  readonly branching: Branching;
+  readonly branching: BranchingState;
 }
 
 function begin(engine: CreateSimulation = createFake): Course {

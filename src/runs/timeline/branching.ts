@@ -10,7 +10,7 @@ import type { NoteLog } from './notes';
 import { act, goTo, isInPast, placeFor } from './player';
 import type { Player } from './player';
 
-export interface Branching {
+export interface BranchingState {
   branches: Branches;
   /** The notes of branches that are not played at present, and how far each was known. */
   readonly left: Map<number, { readonly log: NoteLog; readonly end: number }>;
@@ -19,20 +19,25 @@ export interface Branching {
 /** The limit for the logs of branches that are not played. If one is dropped, running again makes its notes again. */
 const LEFT_BYTES = 16 * 1024 * 1024;
 
-export const createBranching = (branches: Branches): Branching => ({ branches, left: new Map() });
+export const createBranching = (branches: Branches): BranchingState => ({ branches, left: new Map() });
 
 /** Whether an action that is still to come stays when `action` is done or undone before it. */
-export type Outlasts = (later: TimedAction, action: Action) => boolean;
+export type OutlastTest = (later: TimedAction, action: Action) => boolean;
 
 /**
  * Returns the future actions that stay after `action`. They are copies, because a checkpoint is identified by
  * the object of its last action.
  */
-const keptAfter = ({ actions, applied }: Player, action: Action, outlasts?: Outlasts): TimedAction[] =>
+const keptAfter = ({ actions, applied }: Player, action: Action, outlasts?: OutlastTest): TimedAction[] =>
   actions.slice(applied).flatMap((later) => (outlasts?.(later, action) ? { ...later } : []));
 
 /** Carries out an action at once. In the past, that starts a branch. */
-export function actOn(player: Player, branching: Branching, action: Action, outlasts?: Outlasts): Refusal {
+export function actOn(
+  player: Player,
+  branching: BranchingState,
+  action: Action,
+  outlasts?: OutlastTest,
+): Refusal {
   const { log, end, simulation, actions, applied } = player;
   const { branches } = branching;
   const kept = keptAfter(player, action, outlasts);
@@ -55,7 +60,7 @@ export function actOn(player: Player, branching: Branching, action: Action, outl
  * Undoes the last action, or a whole drag or press. Returns the instant to run on to, or null if there is
  * nothing to undo.
  */
-export function undoOn(player: Player, branching: Branching, outlasts?: Outlasts): number | null {
+export function undoOn(player: Player, branching: BranchingState, outlasts?: OutlastTest): number | null {
   const { actions, simulation } = player;
   const { all, given } = branching.branches;
   const isGiven = (index: number): boolean => index < given && all[0]?.actions[index] === actions[index];
@@ -73,7 +78,7 @@ export function undoOn(player: Player, branching: Branching, outlasts?: Outlasts
   return at;
 }
 
-export function redoOn(player: Player, branching: Branching): number | null {
+export function redoOn(player: Player, branching: BranchingState): number | null {
   const before = branching.branches.redo.at(-1);
   const branches = redo(branching.branches);
   if (!before || !branches) return null;
@@ -82,7 +87,7 @@ export function redoOn(player: Player, branching: Branching): number | null {
 }
 
 /** Goes to the world as it was opened, to be run to an instant. The branch that was left is kept. */
-export function restartOn(player: Player, branching: Branching, at: number): number {
+export function restartOn(player: Player, branching: BranchingState, at: number): number {
   const branches = restart(branching.branches, player.simulation.now);
   if (branches !== branching.branches) settle(player, branching, branches, at);
   return at;
@@ -91,7 +96,7 @@ export function restartOn(player: Player, branching: Branching, at: number): num
 /** Goes to another timeline of the same world, to be run to an instant. No branch of before stays. */
 export function replaceTimelineOn(
   player: Player,
-  branching: Branching,
+  branching: BranchingState,
   timeline: readonly TimedAction[],
   at: number,
 ): number {
@@ -106,7 +111,7 @@ export function replaceTimelineOn(
 }
 
 /** Goes to another branch at the same instant; null when there is no such branch. */
-export function switchOn(player: Player, branching: Branching, id: number): number | null {
+export function switchOn(player: Player, branching: BranchingState, id: number): number | null {
   const branches = switchTo(branching.branches, id);
   if (branches === branching.branches) return null;
   const { now } = player.simulation;
@@ -114,12 +119,12 @@ export function switchOn(player: Player, branching: Branching, id: number): numb
   return now;
 }
 
-export function renameOn(branching: Branching, id: number, name: string): void {
+export function renameOn(branching: BranchingState, id: number, name: string): void {
   branching.branches = rename(branching.branches, id, name);
 }
 
 /** Plays the tree's current branch from a checkpoint before an instant. */
-function settle(player: Player, branching: Branching, branches: Branches, at: number): void {
+function settle(player: Player, branching: BranchingState, branches: Branches, at: number): void {
   const { actions, log } = player;
   const from = branching.branches.current;
   const target = currentOf(branches);
@@ -140,7 +145,7 @@ function settle(player: Player, branching: Branching, branches: Branches, at: nu
 }
 
 function leave(
-  { left }: Branching,
+  { left }: BranchingState,
   id: number,
   known: { readonly log: NoteLog; readonly end: number },
 ): void {

@@ -1,11 +1,11 @@
 // The triple as a value, and playing it: record, checkpoint, seek, branch.
 export type { Timeline } from './timeline';
-export type { Audience, CreateSimulation, Played, Player } from './player';
+export type { Audience, CreateSimulation, PlayedSimulation, Player } from './player';
 export { createPlayer, isInPast, jumpBefore, nextAt, runUntil, seek, stepUntil, timelineOf } from './player';
 export { notesSoFar } from './notes';
 export type { Branch, Branches, PrintedBranch, PrintedBranches } from './branches';
 export { currentOf, print, redoneOf, revive, rootOf } from './branches';
-export type { Branching, Outlasts } from './branching';
+export type { BranchingState, OutlastTest } from './branching';
 export {
   actOn,
   createBranching,

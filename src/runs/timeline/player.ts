@@ -12,11 +12,15 @@ import type { NoteLog } from './notes';
 import type { Timeline } from './timeline';
 
 /** The part of a simulation that a player uses. It does not touch the state itself. */
-export type Played = Omit<Simulation, 'state' | 'violations' | 'wholeLedger' | 'isServed'>;
-export type CreateSimulation = (config: Config, seed: number, options: { listener: Listener }) => Played;
+export type PlayedSimulation = Omit<Simulation, 'state' | 'violations' | 'wholeLedger' | 'isServed'>;
+export type CreateSimulation = (
+  config: Config,
+  seed: number,
+  options: { listener: Listener },
+) => PlayedSimulation;
 
 export interface Player {
-  readonly simulation: Played;
+  readonly simulation: PlayedSimulation;
   /** Every action, with those that are still ahead after a jump back. */
   actions: readonly TimedAction[];
   /** How many of them have been carried out. */

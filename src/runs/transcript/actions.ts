@@ -6,7 +6,7 @@ import type { ActionRow, Field } from '../../engine/actions/fields';
 import type { Action } from '../../engine/record';
 import { toBytes } from './bytes';
 import { EVERYBODY, WITH_ZONES, isMasterOf, nothingAfter, processName } from './processes';
-import { Wrong } from './script';
+import { TranscriptSyntaxError } from './script';
 import type { Token } from './script';
 import { takesTheRest, writingOf } from './values';
 
@@ -40,11 +40,12 @@ export function parseAction(
   listed: readonly string[] = [],
 ): Action {
   const [verb, ...rest] = tokens;
-  if (!verb) throw new Wrong(end, expectedVerb);
+  if (!verb) throw new TranscriptSyntaxError(end, expectedVerb);
   // `$ mkdir a` is a line for t1, and so is `> text`, the next line of a command or here-document.
   if (verb.text === '$' || verb.text === '>')
     return { type: 'type', id: 't1', line: toBytes(text.slice(verb.column + 1, end - 1)) };
-  if (!known.includes(verb.text)) throw new Wrong(verb.column, `${expectedVerb}, not ${verb.text}`);
+  if (!known.includes(verb.text))
+    throw new TranscriptSyntaxError(verb.column, `${expectedVerb}, not ${verb.text}`);
   if (verb.text === 'cut' || verb.text === 'heal') return parseSides(verb.text, rest, end, listed);
   const { type, of } = verbs[verb.text] ?? { type: verb.text };
   const row = rowOf({ type });
@@ -59,13 +60,13 @@ function parseConnection(type: string, line: Line): Action {
   if (first && alone && !('socket' in alone.takes))
     return read({ type, does: first.text }, alone, { ...line, tokens: line.tokens.slice(1) });
   if (!first || !/^[1-9]\d*$/.test(first.text))
-    throw new Wrong(first?.column ?? line.end, 'expected the number of a connection, from 1');
+    throw new TranscriptSyntaxError(first?.column ?? line.end, 'expected the number of a connection, from 1');
   const row = rowOf({ type, does: second?.text });
   if (!second || !row) {
     const does = Object.keys(actionTable).flatMap((key) =>
       key.startsWith(`${type} `) ? [key.split(' ')[1]] : [],
     );
-    throw new Wrong(second?.column ?? line.end, `expected ${does.join(', ')}`);
+    throw new TranscriptSyntaxError(second?.column ?? line.end, `expected ${does.join(', ')}`);
   }
   return read({ type, does: second.text }, row, { ...line, tokens: [first, ...rest] });
 }
@@ -98,9 +99,10 @@ function read(start: Readonly<Record<string, string>>, row: ActionRow, line: Lin
   if (named.size === 0) nothingAfter(tokens[0]);
   for (const token of tokens) readNamed(token, { row, named, action });
   const missing = [...named].filter(([, name]) => !row.takes[name]?.optional && !(name in action));
-  if (missing.length > 0) throw new Wrong(end, `expected ${missing.map(([name]) => `${name}=…`).join(' ')}`);
+  if (missing.length > 0)
+    throw new TranscriptSyntaxError(end, `expected ${missing.map(([name]) => `${name}=…`).join(' ')}`);
   if (row.some && ![...named.values()].some((name) => name in action))
-    throw new Wrong(end, `expected at least one of ${[...named.keys()].join(', ')}`);
+    throw new TranscriptSyntaxError(end, `expected at least one of ${[...named.keys()].join(', ')}`);
   return action as unknown as Action;
 }
 
@@ -108,19 +110,19 @@ function readBare(field: Field, token: Token | undefined, { end, of, listed }: L
   if (field.kind === 'process') return processName(token, end, of ?? field.of, listed);
   const writing = writingOf(field);
   const value = writing?.read(token?.text ?? '') ?? null;
-  if (value === null) throw new Wrong(token?.column ?? end, `expected ${writing?.expected}`);
+  if (value === null) throw new TranscriptSyntaxError(token?.column ?? end, `expected ${writing?.expected}`);
   return value;
 }
 
 function readRest(field: Field, [first]: readonly Token[], { text, end }: Line): unknown {
-  if (!first) throw new Wrong(end, `expected ${examples[field.kind]}`);
+  if (!first) throw new TranscriptSyntaxError(end, `expected ${examples[field.kind]}`);
   const writing = writingOf(field);
   const value = writing?.read(text.slice(first.column - 1, end - 1).trimEnd()) ?? null;
-  if (value === null) throw new Wrong(first.column, `expected ${writing?.expected}`);
+  if (value === null) throw new TranscriptSyntaxError(first.column, `expected ${writing?.expected}`);
   return value;
 }
 
-interface Reading {
+interface ActionParserState {
   readonly row: ActionRow;
   /** Fields by the name in a line, which may differ from the name in the action. */
   readonly named: ReadonlyMap<string, string>;
@@ -131,7 +133,7 @@ interface Reading {
  * Reads and removes the wait=no, reuse=no or answers=… that may follow a command without quotes. Returns the
  * column where the command ends, or null if there are none.
  */
-function readLast(tokens: Token[], reading: Reading): number | null {
+function readLast(tokens: Token[], reading: ActionParserState): number | null {
   const last = tokens.length > 1 ? tokens.at(-1) : undefined;
   const [, name = '', value = ''] = /^([\w-]{1,40})=(.{0,65536})$/.exec(last?.text ?? '') ?? [];
   const field = reading.row.takes[reading.named.get(name) ?? ''];
@@ -142,18 +144,24 @@ function readLast(tokens: Token[], reading: Reading): number | null {
   return readLast(tokens, reading) ?? last.column;
 }
 
-function readNamed(token: Token, { row, named, action }: Reading): void {
+function readNamed(token: Token, { row, named, action }: ActionParserState): void {
   const [, name = '', text = ''] = /^([\w-]+)=(.*)$/.exec(token.text) ?? [];
   const field = named.get(name);
   const writing = field === undefined ? null : writingOf(row.takes[field] as Field);
   if (field === undefined || !writing) {
     const names = [...named.keys()].join(', ');
-    throw new Wrong(token.column, `expected name=value with one of ${names}, not ${token.text}`);
+    throw new TranscriptSyntaxError(
+      token.column,
+      `expected name=value with one of ${names}, not ${token.text}`,
+    );
   }
-  if (field in action) throw new Wrong(token.column, `${name} is given twice`);
+  if (field in action) throw new TranscriptSyntaxError(token.column, `${name} is given twice`);
   const value = writing.read(text);
   if (value === null)
-    throw new Wrong(token.column, `${name}: expected ${writing.expected}, not ${text || 'nothing'}`);
+    throw new TranscriptSyntaxError(
+      token.column,
+      `${name}: expected ${writing.expected}, not ${text || 'nothing'}`,
+    );
   action[field] = value;
 }
 
@@ -169,12 +177,17 @@ function parseSides(
   const at = tokens.findIndex((token) => !/^(?:\w[\w.-]*|\*)$/.test(token.text) && !isMasterOf(token.text));
   const separator = tokens[at];
   const expected = separators.join(' or ');
-  if (!separator) throw new Wrong(end, `expected ${expected} between two groups of processes`);
+  if (!separator)
+    throw new TranscriptSyntaxError(end, `expected ${expected} between two groups of processes`);
   if (!separators.includes(separator.text)) {
-    throw new Wrong(separator.column, `expected ${expected} between two groups, not ${separator.text}`);
+    throw new TranscriptSyntaxError(
+      separator.column,
+      `expected ${expected} between two groups, not ${separator.text}`,
+    );
   }
   const side = (members: readonly Token[], column: number) => {
-    if (members.length === 0) throw new Wrong(column, 'expected at least one process on each side');
+    if (members.length === 0)
+      throw new TranscriptSyntaxError(column, 'expected at least one process on each side');
     return members.map((member) =>
       member.text === EVERYBODY ? EVERYBODY : processName(member, end, WITH_ZONES, listed),
     );

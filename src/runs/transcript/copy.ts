@@ -8,14 +8,14 @@ import { shortWorld } from './shortWorld';
 import { printTimed } from './timed';
 import { printWorld } from './world';
 
-interface Copied extends Triple {
+interface CopiedRun extends Triple {
   readonly marks?: readonly Mark[];
   /** Whether the servers are printed in the short form that an author writes. */
   readonly isAuthored?: boolean;
 }
 
 /** Yields a run's transcript line by line, since printing a served run may take seconds. */
-export function* linesOfRun(run: Copied, comment?: string): Generator<string> {
+export function* linesOfRun(run: CopiedRun, comment?: string): Generator<string> {
   const { timeline, marks = [], isAuthored } = run;
   const end = timeline.reduce<number>((latest, { at }) => Math.max(latest, at), run.end);
   for (const line of comment?.split('\n') ?? []) yield `# ${line}\n`;
@@ -26,4 +26,4 @@ export function* linesOfRun(run: Copied, comment?: string): Generator<string> {
   if (reached.at(-1)?.at !== end) yield `run until=${printTime(end)}\n`;
 }
 
-export const copyRun = (run: Copied, comment?: string): string => [...linesOfRun(run, comment)].join('');
+export const copyRun = (run: CopiedRun, comment?: string): string => [...linesOfRun(run, comment)].join('');

@@ -2,7 +2,7 @@
 // Boundary: the engine says which values are valid.
 import { wrongDirective } from '../../engine/directives';
 import { lists, textOf } from './idle';
-import { Wrong } from './script';
+import { TranscriptSyntaxError } from './script';
 import { printValue } from './settings';
 
 const NOT_SIMULATED = 'not simulated'; // the engine's own refusals begin with this
@@ -11,8 +11,8 @@ export function parseDirective(name: string, value: string, column: number): str
   const text = textOf(name, value);
   const wrong = wrongDirective({ [name]: text });
   if (wrong?.allowed.startsWith(NOT_SIMULATED))
-    throw new Wrong(column, `${name}: ${value} is ${wrong.allowed}`);
-  if (wrong) throw new Wrong(column, `${name}: ${wrong.allowed}, not ${value}`);
+    throw new TranscriptSyntaxError(column, `${name}: ${value} is ${wrong.allowed}`);
+  if (wrong) throw new TranscriptSyntaxError(column, `${name}: ${wrong.allowed}, not ${value}`);
   return text;
 }
 

@@ -7,10 +7,10 @@ import { isIdlePair } from './idle';
 import { lacksMasterauth } from './login';
 
 /** Why a line never ran. `what` is the line that it waited behind, its terminal, or the time of the transcript's end. */
-type Unrun = 'behind' | 'unclosed' | 'late';
+type UnrunReason = 'behind' | 'unclosed' | 'late';
 
 /** What went wrong in the run. `what` is the error, the operator's reason, the line that a mark shows, or the awaited note. */
-type WentWrong = 'command' | 'operator' | 'mark' | 'missed';
+type RunProblem = 'command' | 'operator' | 'mark' | 'missed';
 
 export interface Hint {
   /** The column in the given text, from 1. */
@@ -25,8 +25,8 @@ export interface Hint {
     | 'masterauth'
     | 'outputLimit'
     | 'outputBuffer'
-    | Unrun
-    | WentWrong;
+    | UnrunReason
+    | RunProblem;
   /** The words or the character that the hint is about. An invisible character is given as its code point. */
   readonly what: string;
   /** How many other lines never ran for the same reason. */
@@ -56,11 +56,11 @@ const anywhere: readonly Check[] = [
 /**
  * Longer lines are not checked: they are not typed by hand, and patterns could overflow the stack on them.
  */
-const LONGEST = 256 * 1024;
+const MAX_LINE_LENGTH = 256 * 1024;
 
 /** Returns hints on probable mistakes in a command as it was written, at most one of each kind. */
 export function hintsOn(text: string): readonly Hint[] {
-  if (text.length > LONGEST) return [];
+  if (text.length > MAX_LINE_LENGTH) return [];
   const unquoted = text.replaceAll(/"(?:\\.|[^"\\])*"|'(?:\\'|[^'])*'/g, ({ length }) => '_'.repeat(length));
   const look = (within: string, checks: readonly Check[]): Hint[] =>
     checks.flatMap(([why, pattern]) => {

@@ -2,7 +2,7 @@
 // Boundary: a mark is no action, so it is not in the timeline and changes no hash.
 import { isNoteType } from './notes';
 import { parseTime } from './quantities';
-import { Wrong } from './script';
+import { TranscriptSyntaxError } from './script';
 import type { Line, Script, Token } from './script';
 
 /** The value of `until` that means the instant when nothing more happens by itself. */
@@ -25,13 +25,17 @@ export function parseMark(
   before: readonly Line[],
 ): Line['mark'] {
   if (!name || /^["“]/.test(name.text))
-    throw new Wrong(name?.column ?? text.length + 1, 'expected a name, as in: mark dead "n1 is dead"');
+    throw new TranscriptSyntaxError(
+      name?.column ?? text.length + 1,
+      'expected a name, as in: mark dead "n1 is dead"',
+    );
   const problem = problemWith(name.text, before);
-  if (problem) throw new Wrong(name.column, problem);
+  if (problem) throw new TranscriptSyntaxError(name.column, problem);
   if (!first) return { name: name.text, headline: null };
   // Phones and word processors write curly quotes.
   const [, headline] = /^["“”](.*\S.*)["“”]$/.exec(text.slice(first.column - 1)) ?? [];
-  if (headline === undefined) throw new Wrong(first.column, 'expected a headline in double quotes');
+  if (headline === undefined)
+    throw new TranscriptSyntaxError(first.column, 'expected a headline in double quotes');
   return { name: name.text, headline: headline.replaceAll(/\\(["\\])/g, '$1') };
 }
 

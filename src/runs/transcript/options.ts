@@ -7,7 +7,7 @@ import type { Directive } from './directiveNames';
 import { parseDirective } from './directives';
 import { textOf } from './idle';
 import { isStatement, linesOf } from './parse';
-import { Wrong } from './script';
+import { TranscriptSyntaxError } from './script';
 import { readServer } from './servers';
 import { DEFAULT_SEED, isField, parseField, parseSeed } from './world';
 
@@ -20,14 +20,14 @@ export type World = {
 };
 
 type Scalar = string | number | boolean;
-type Plain = 'deployment' | 'version' | 'masters' | 'replicas' | 'spares' | 'formed' | 'port';
-type Spelled = {
-  readonly [Name in keyof Omit<World, Plain | 'parameters' | 'servers'>]: World[Name] | string;
+type TypedOptionName = 'deployment' | 'version' | 'masters' | 'replicas' | 'spares' | 'formed' | 'port';
+type SpelledOptions = {
+  readonly [Name in keyof Omit<World, TypedOptionName | 'parameters' | 'servers'>]: World[Name] | string;
 };
 
 /** Settings as values or as a transcript spells them (`latency: 5000` or `'5ms'`), and directives of redis.conf by name. */
-export type WorldOptions = Pick<World, Plain> &
-  Spelled &
+export type WorldOptions = Pick<World, TypedOptionName> &
+  SpelledOptions &
   Partial<Record<Exclude<Directive, keyof World>, Scalar>> & {
     /** The same seed and the same actions at the same instants make the same run. Default: 1. */
     readonly seed?: number;
@@ -52,7 +52,7 @@ export function readOptions(options: object, seed?: number): ParsedOptions {
   try {
     return parseOptions(options, seed);
   } catch (error) {
-    throw error instanceof Wrong ? new RangeError(error.message) : error;
+    throw error instanceof TranscriptSyntaxError ? new RangeError(error.message) : error;
   }
 }
 

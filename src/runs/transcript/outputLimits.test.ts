@@ -1,7 +1,7 @@
 // The warning that simulated clients have no output limit.
 import { expect, test } from 'vitest';
 import { parseTranscript, runTranscript } from '.';
-import type { Finished, Script } from '.';
+import type { FinishedTranscript, Script } from '.';
 
 const NAME = 'client-output-buffer-limit';
 const warned = (text: string): string[] =>
@@ -32,6 +32,6 @@ test.each([
 ])('after %s, three messages of %i bytes for a subscriber give %j', (line, bytes, expected) => {
   const publish = `node n1 EVAL "redis.call('publish','news',string.rep('x',${bytes}))" 0\n`;
   const script = parseTranscript(`standalone\nclient c1 SUBSCRIBE news\n${line}\n${publish.repeat(3)}`);
-  const { hints } = runTranscript(script as Script) as Finished;
+  const { hints } = runTranscript(script as Script) as FinishedTranscript;
   expect(hints.map((hint) => `${hint.line} ${hint.why}`)).toEqual(expected);
 });

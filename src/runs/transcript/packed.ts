@@ -3,8 +3,8 @@
 
 /** Marks a run: its length (4 … 255) and the byte follow. A mark among the bytes is written as a run, too. */
 const MARK = '\xa5';
-const SHORTEST = 4;
-const LONGEST = 255;
+const MIN_RUN_LENGTH = 4;
+const MAX_RUN_LENGTH = 255;
 const MAX_BYTES = 64 * 1024 * 1024;
 
 export function pack(packet: string): string {
@@ -12,8 +12,8 @@ export function pack(packet: string): string {
   for (let at = 0; at < packet.length;) {
     const byte = packet.charAt(at);
     let end = at + 1;
-    while (end - at < LONGEST && packet.charAt(end) === byte && end < packet.length) end += 1;
-    const isRun = end - at >= SHORTEST || byte === MARK;
+    while (end - at < MAX_RUN_LENGTH && packet.charAt(end) === byte && end < packet.length) end += 1;
+    const isRun = end - at >= MIN_RUN_LENGTH || byte === MARK;
     packed += isRun ? MARK + String.fromCharCode(end - at) + byte : byte.repeat(end - at);
     at = end;
   }

@@ -8,8 +8,17 @@ import { isNoteType } from './notes';
 import { outputLimitsIn, outputLimitsOfAction } from './outputLimits';
 import type { GivenServer } from '../../engine/servers';
 import { parseTime, TIME_EXAMPLE } from './quantities';
-import { tokensOf, Wrong } from './script';
-import type { Line, LineHint, Mistake, Script, Show, Statement, Token, SeededWorld } from './script';
+import { tokensOf, TranscriptSyntaxError } from './script';
+import type {
+  Line,
+  LineHint,
+  Mistake,
+  Script,
+  ShownNoteTypes,
+  Statement,
+  Token,
+  SeededWorld,
+} from './script';
 import { parseServer } from './servers';
 import { settingsOf } from './settings';
 import { missingPrompt } from './shellLines';
@@ -30,7 +39,7 @@ export function parseTranscript(text: string): Script | Mistake {
   const lines: Line[] = [];
   const hints: LineHint[] = [];
   let world: SeededWorld | null = null;
-  let behind: readonly Listed[] = [];
+  let behind: readonly ListedServer[] = [];
   for (let i = 0; i < texts.length; i++) {
     const line = { number: i + 1, text: texts[i]?.trimEnd() ?? '' };
     try {
@@ -40,7 +49,7 @@ export function parseTranscript(text: string): Script | Mistake {
         continue;
       }
       if (line.text === RULE) {
-        if (!isCommand(lines.at(-1))) throw new Wrong(1, `expected a command before ${RULE}`);
+        if (!isCommand(lines.at(-1))) throw new TranscriptSyntaxError(1, `expected a command before ${RULE}`);
         i = endOfResults(texts, i);
         continue;
       }
@@ -50,7 +59,7 @@ export function parseTranscript(text: string): Script | Mistake {
       lines.push(read);
       hints.push(...hintsAbout(read));
     } catch (wrong) {
-      if (!(wrong instanceof Wrong)) throw wrong;
+      if (!(wrong instanceof TranscriptSyntaxError)) throw wrong;
       const place = wrong instanceof WrongSetting && placeInList(wrong, behind, texts);
       if (place) return { ...place, message: wrong.message };
       const { column, message } = missingPrompt(lines, line.text) ?? wrong;
@@ -69,14 +78,14 @@ export function parseTranscript(text: string): Script | Mistake {
 
 export const isStatement = (text: string): boolean => text.trim() !== '' && !text.trimStart().startsWith('#');
 
-interface Listed {
+interface ListedServer {
   readonly number: number;
   readonly server: GivenServer;
 }
 
 /** Parses the `server …` lines right after the world's line. Comments may come between them. */
-function serversBehind(texts: readonly string[], start: number): readonly Listed[] {
-  const found: Listed[] = [];
+function serversBehind(texts: readonly string[], start: number): readonly ListedServer[] {
+  const found: ListedServer[] = [];
   for (let i = start; i < texts.length; i++) {
     const text = texts[i]?.trimEnd() ?? '';
     if (!isStatement(text)) continue;
@@ -85,7 +94,9 @@ function serversBehind(texts: readonly string[], start: number): readonly Listed
     try {
       found.push({ number: i + 1, server: parseServer(rest, text.length + 1) });
     } catch (wrong) {
-      throw wrong instanceof Wrong ? new Wrong(wrong.column, wrong.message, i + 1) : wrong;
+      throw wrong instanceof TranscriptSyntaxError
+        ? new TranscriptSyntaxError(wrong.column, wrong.message, i + 1)
+        : wrong;
     }
   }
   return found;
@@ -95,7 +106,7 @@ function serversBehind(texts: readonly string[], start: number): readonly Listed
  * Returns the line and column of the `server` line that an error is about, or null. The error's value reads
  * like `r1 master=m9`.
  */
-function placeInList({ error }: WrongSetting, listed: readonly Listed[], texts: readonly string[]) {
+function placeInList({ error }: WrongSetting, listed: readonly ListedServer[], texts: readonly string[]) {
   const [, owner, setting, value] = /^(a server|\S+) (\w+)=(.*)$/s.exec(error.value) ?? [];
   const name = setting === 'name' ? value : owner;
   const line = error.field === 'servers' && listed.findLast(({ server }) => server.name === name)?.number;
@@ -164,7 +175,7 @@ function endOfResults(texts: readonly string[], start: number): number {
   return texts.length - 1;
 }
 
-interface Before {
+interface PrecedingLines {
   /** The world, or null until its line has been read. */
   readonly world: SeededWorld | null;
   readonly lines: readonly Line[];
@@ -172,7 +183,7 @@ interface Before {
   readonly servers: readonly GivenServer[];
 }
 
-function parseLine(line: { number: number; text: string }, before: Before): Line {
+function parseLine(line: { number: number; text: string }, before: PrecedingLines): Line {
   const first = before.world === null;
   if (!isStatement(line.text)) {
     return { ...line, statement: null, show: null };
@@ -201,18 +212,18 @@ function findShow(tokens: readonly Token[], first: boolean): Token | null {
     return last && isShow(last) && !/["']/.test(last.text) ? last : null;
   }
   const found = tokens.filter(isShow);
-  if (found[1]) throw new Wrong(found[1].column, 'show= is given twice');
+  if (found[1]) throw new TranscriptSyntaxError(found[1].column, 'show= is given twice');
   return found[0] ?? null;
 }
 
-function parseShow({ text, column }: Token): Show {
+function parseShow({ text, column }: Token): ShownNoteTypes {
   const value = text.slice('show='.length);
   if (value === 'all') return 'all';
   if (value === 'none') return new Set();
   const types = value.split(',');
   const wrong = types.find((type) => !isNoteType(type));
   if (wrong !== undefined) {
-    throw new Wrong(
+    throw new TranscriptSyntaxError(
       column,
       `show: expected all, none or types of notes such as fail,promoted, not ${wrong || 'nothing'}`,
     );
@@ -220,20 +231,25 @@ function parseShow({ text, column }: Token): Show {
   return new Set(types);
 }
 
-type Place = Before & { readonly end: number };
+type Place = PrecedingLines & { readonly end: number };
 
 function parseStatement(text: string, tokens: readonly Token[], { end, world, servers }: Place): Statement {
   const [head, ...rest] = tokens;
   if (world === null || !head) return { type: 'world', world: parseWorld(tokens, servers) };
   const listed = world.config.servers.map(({ name }) => name);
-  if (head.text === 'server') throw new Wrong(head.column, 'servers are listed right behind the world');
-  if (isWorldWord(head.text)) throw new Wrong(head.column, 'the world must be on the first line');
+  if (head.text === 'server')
+    throw new TranscriptSyntaxError(head.column, 'servers are listed right behind the world');
+  if (isWorldWord(head.text))
+    throw new TranscriptSyntaxError(head.column, 'the world must be on the first line');
   if (head.text === 'run') return parseRun(rest, end);
   if (head.text !== 'at') return { type: 'act', action: parseAction(text, tokens, end, listed) };
   const [when, ...action] = rest;
   const at = when ? parseTime(when.text) : null;
   if (at === null)
-    throw new Wrong(when?.column ?? end, `expected ${TIME_EXAMPLE}${when ? `, not ${when.text}` : ''}`);
+    throw new TranscriptSyntaxError(
+      when?.column ?? end,
+      `expected ${TIME_EXAMPLE}${when ? `, not ${when.text}` : ''}`,
+    );
   return { type: 'actAt', at: at as Instant, action: parseAction(text, action, end, listed) };
 }
 
@@ -243,22 +259,23 @@ const PATIENCE_US = 60_000_000;
 function parseRun(tokens: readonly Token[], end: number): Statement {
   const [token, limit, surplus] = tokens;
   const expected = 'expected for=2s, until=6s or until=promoted within=60s';
-  if (!token) throw new Wrong(end, expected);
+  if (!token) throw new TranscriptSyntaxError(end, expected);
   const [, name, value = ''] = /^(for|until)=(.*)$/.exec(token.text) ?? [];
-  if (name === undefined) throw new Wrong(token.column, `${expected}, not ${token.text}`);
+  if (name === undefined) throw new TranscriptSyntaxError(token.column, `${expected}, not ${token.text}`);
   if (name === 'for' && value.includes('..')) {
-    if (limit) throw new Wrong(limit.column, `expected the end of the line, not ${limit.text}`);
+    if (limit)
+      throw new TranscriptSyntaxError(limit.column, `expected the end of the line, not ${limit.text}`);
     return parseRange(value, token.column);
   }
   const isNote = name === 'until' && isNoteType(value);
   const extra = isNote ? surplus : limit;
   const us = parseTime(value);
   if (extra && (isNote || us !== null))
-    throw new Wrong(extra.column, `expected the end of the line, not ${extra.text}`);
+    throw new TranscriptSyntaxError(extra.column, `expected the end of the line, not ${extra.text}`);
   if (isNote) return { type: 'runUntilNote', note: value, within: parseWithin(limit) };
   if (us === null) {
     const example = name === 'for' ? TIME_EXAMPLE : `${TIME_EXAMPLE}, or a type of note such as promoted`;
-    throw new Wrong(token.column, `${name}: expected ${example}, not ${value || 'nothing'}`);
+    throw new TranscriptSyntaxError(token.column, `${name}: expected ${example}, not ${value || 'nothing'}`);
   }
   return name === 'for'
     ? { type: 'runFor', wait: us as Duration }
@@ -268,13 +285,17 @@ function parseRun(tokens: readonly Token[], end: number): Statement {
 function parseRange(value: string, column: number): Statement {
   const [wait = null, longest = null, ...more] = value.split('..').map(parseTime);
   if (wait === null || longest === null || more.length > 0 || longest < wait)
-    throw new Wrong(column, `for: expected a shorter and a longer time such as 3s..8s, not ${value}`);
+    throw new TranscriptSyntaxError(
+      column,
+      `for: expected a shorter and a longer time such as 3s..8s, not ${value}`,
+    );
   return { type: 'runFor', wait: wait as Duration, longest: longest as Duration };
 }
 
 function parseWithin(token: Token | undefined): Duration {
   if (!token) return PATIENCE_US as Duration;
   const us = token.text.startsWith('within=') ? parseTime(token.text.slice('within='.length)) : null;
-  if (us === null) throw new Wrong(token.column, `expected within= and ${TIME_EXAMPLE}, not ${token.text}`);
+  if (us === null)
+    throw new TranscriptSyntaxError(token.column, `expected within= and ${TIME_EXAMPLE}, not ${token.text}`);
   return us as Duration;
 }

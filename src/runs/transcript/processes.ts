@@ -1,7 +1,7 @@
 // Names of processes and zones in a line. Source: the transcript format.
 // Boundary: the form of a name; the engine says which processes exist.
 import { BESIDE_WORKLOAD, isPortName } from '../../engine/names';
-import { Wrong } from './script';
+import { TranscriptSyntaxError } from './script';
 import type { Token } from './script';
 
 /**
@@ -30,10 +30,11 @@ export function processName(
   const letters = kinds.replace(/\W|o/g, '');
   const isServer = kinds.includes('n');
   const example = isServer && listed[0] ? listed[0] : letters.replace(/\w/g, ' or $&1').slice(' or '.length);
-  if (!token) throw new Wrong(end, `expected a process such as ${example}`);
+  if (!token) throw new TranscriptSyntaxError(end, `expected a process such as ${example}`);
   const { text } = token;
   if (text === EVERYBODY && kinds.includes(EVERYBODY)) return text;
-  if (isServer && text === MASTER_OF) throw new Wrong(token.column, `expected a key after ${MASTER_OF}`);
+  if (isServer && text === MASTER_OF)
+    throw new TranscriptSyntaxError(token.column, `expected a key after ${MASTER_OF}`);
   if (isServer && isMasterOf(text)) return text;
   const isParty = (PARTIES.includes(text) && kinds.includes('w')) || (text === 'op' && kinds.includes('o'));
   const another = kinds.includes('#') ? '(?:#(?:[2-9]|[1-9]\\d{1,3}))?' : '';
@@ -42,10 +43,10 @@ export function processName(
   if (kinds.includes('c') && text === BESIDE_WORKLOAD) return text;
   if (kinds.includes('z') && text.startsWith('zone-')) return text;
   if (!isParty && !new RegExp(`^[${letters}][1-9]\\d*${another}$`).test(text))
-    throw new Wrong(token.column, `expected a process such as ${example}, not ${text}`);
+    throw new TranscriptSyntaxError(token.column, `expected a process such as ${example}, not ${text}`);
   return text;
 }
 
 export function nothingAfter(token: Token | undefined): void {
-  if (token) throw new Wrong(token.column, `expected the end of the line, not ${token.text}`);
+  if (token) throw new TranscriptSyntaxError(token.column, `expected the end of the line, not ${token.text}`);
 }

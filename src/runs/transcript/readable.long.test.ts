@@ -3,13 +3,13 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { seededShare } from '../../engine';
 import { marksOf, parseTranscript, printTime, runTranscript } from '.';
-import type { Finished, Script } from '.';
+import type { FinishedTranscript, Script } from '.';
 import { readableTranscript } from './readable';
 
 function run(text: string) {
   const script = parseTranscript(text) as Script;
   expect(script).toHaveProperty('lines');
-  const done = runTranscript(script) as Finished;
+  const done = runTranscript(script) as FinishedTranscript;
   expect(done).toHaveProperty('hash');
   const { triple, hash } = done;
   return { triple, hash, marks: marksOf(script, done.instants) };

@@ -54,7 +54,7 @@ export function readableTranscript(
  * How many events are simulated to find when commands are answered: about half a second of work. Later
  * commands get `at`, which is always right.
  */
-const MOST_EVENTS = 100_000;
+const MAX_EVENTS = 100_000;
 
 /** Returns a function that says when the line of an action stops waiting; null if that is after `next`. Ask it in order. */
 function createWaiting({ config, seed, timeline }: Triple): (index: number, next: number) => number | null {
@@ -75,7 +75,7 @@ function createWaiting({ config, seed, timeline }: Triple): (index: number, next
   /** Runs up to an instant, or until `isOver`. Returns false if the budget of events ran out first. */
   function runTo(until: number, isOver = () => false): boolean {
     for (; !isOver() && (simulation.nextAt() ?? Infinity) <= until; simulation.step())
-      if (++events > MOST_EVENTS) return false;
+      if (++events > MAX_EVENTS) return false;
     simulation.runUntil((isOver() ? simulation.now : until) as Instant);
     return true;
   }

@@ -6,7 +6,7 @@ import { noteToJson, printNote } from './notes';
 import { parseTranscript } from './parse';
 import { runTranscript } from './run';
 import { describeMistake, isMistake } from './script';
-import type { Finished } from './run';
+import type { FinishedTranscript } from './run';
 import type { SeededWorld } from './script';
 
 /** A world with one rule: it notes every action, answers a command 700 us later (but never for n9), and promotes every second. */
@@ -68,7 +68,7 @@ function createFake(world: SeededWorld, listener: Listener): Simulation {
   return fake as unknown as Simulation;
 }
 
-function finish(text: string, seed?: number): Finished {
+function finish(text: string, seed?: number): FinishedTranscript {
   const script = parseTranscript(text);
   if (isMistake(script)) throw new Error(describeMistake(script));
   const finished = runTranscript(script, { create: createFake, ...(seed !== undefined && { seed }) });

@@ -7,10 +7,19 @@ import type { Action, Duration, Instant, Listener, Note, NoteNumber, TimedAction
 import { withMastersIn } from './masterOf';
 import { noteInstead } from './hints';
 import { printNote } from './notes';
-import type { Line, LineHint, Mistake, Script, Show, Statement, Triple, SeededWorld } from './script';
+import type {
+  Line,
+  LineHint,
+  Mistake,
+  Script,
+  ShownNoteTypes,
+  Statement,
+  Triple,
+  SeededWorld,
+} from './script';
 import { printTime } from './quantities';
 import { followAction, followNote, neverRan, unrunLines } from './unrun';
-import type { Typing } from './unrun';
+import type { TypingState } from './unrun';
 import { watchSubscribers } from './outputLimits';
 import { checkAction, checkMark, checkNote, createWarnings } from './warnings';
 import type { Warnings } from './warnings';
@@ -35,7 +44,7 @@ export interface RunOptions {
   readonly settle?: (line: Line) => Duration;
 }
 
-export interface Finished {
+export interface FinishedTranscript {
   /** The transcript with its results. */
   readonly text: string;
   readonly triple: Triple;
@@ -45,7 +54,7 @@ export interface Finished {
   /** How many actions of the timeline had been carried out by then. */
   readonly acted: readonly number[];
   /** Notes for which a line waited in vain. */
-  readonly missed: readonly Missed[];
+  readonly missed: readonly MissedNote[];
   /**
    * Hints that only running reveals, sorted by line: lines that never ran or went wrong, `missed`, and output
    * that piled up.
@@ -53,13 +62,13 @@ export interface Finished {
   readonly hints: readonly LineHint[];
 }
 
-export interface Missed {
+export interface MissedNote {
   readonly line: number;
   readonly note: string;
   readonly within: Duration;
 }
 
-interface Waiting {
+interface PendingCommandLine {
   readonly command: NoteNumber;
   answered: boolean;
   /** How many replies are still to come. */
@@ -68,9 +77,9 @@ interface Waiting {
   gaveUp: string | null;
 }
 
-interface Running {
+interface TranscriptRunState {
   readonly simulation: Simulation;
-  show: Show;
+  show: ShownNoteTypes;
   /** Actions of `at` lines that are still to come, by instant and then in order. */
   readonly pending: { readonly at: Instant; readonly action: Action; readonly line: Line }[];
   readonly timeline: TimedAction[];
@@ -81,17 +90,17 @@ interface Running {
   lastCommand: NoteNumber | null;
   /** The latest command of an operator that has finished. */
   lastDone: NoteNumber | null;
-  waiting: Waiting | null;
+  waiting: PendingCommandLine | null;
   /** The note until which time passes. */
   awaited: { readonly type: string; came: boolean } | null;
-  readonly missed: Missed[];
-  readonly typing: Typing;
+  readonly missed: MissedNote[];
+  readonly typing: TypingState;
   readonly warnings: Warnings;
   /** How many waits the seed has chosen so far. */
   ranges: number;
 }
 
-const createRunning = (simulation: Simulation): Running => ({
+const createRunning = (simulation: Simulation): TranscriptRunState => ({
   simulation,
   show: new Set(),
   pending: [],
@@ -108,10 +117,10 @@ const createRunning = (simulation: Simulation): Running => ({
   ranges: 0,
 });
 
-export function runTranscript(script: Script, options: RunOptions = {}): Finished | Mistake {
+export function runTranscript(script: Script, options: RunOptions = {}): FinishedTranscript | Mistake {
   const seed = options.seed ?? script.world.seed;
   const world = { config: script.world.config, seed };
-  const held: { running: Running | null } = { running: null };
+  const held: { running: TranscriptRunState | null } = { running: null };
   const early: Note[] = [];
   const instants: Instant[] = [];
   const piles = watchSubscribers(script, () => script.lines[instants.length]?.number ?? 1);
@@ -153,7 +162,7 @@ export function runTranscript(script: Script, options: RunOptions = {}): Finishe
 }
 
 function hintsOf(
-  { typing, pending, simulation, warnings, missed }: Running,
+  { typing, pending, simulation, warnings, missed }: TranscriptRunState,
   { world }: Script,
 ): readonly LineHint[] {
   const late = pending.map(({ line }) => line.number);
@@ -182,9 +191,9 @@ export function resultBlock(results: readonly string[]): readonly string[] {
   return blank ? ['----', '----', ...results, '----', '----'] : ['----', ...results];
 }
 
-const isShown = (show: Show, type: string): boolean => show === 'all' || show.has(type);
+const isShown = (show: ShownNoteTypes, type: string): boolean => show === 'all' || show.has(type);
 
-function hear(running: Running, note: Note): void {
+function hear(running: TranscriptRunState, note: Note): void {
   followNote(running.typing, note);
   checkNote(running.warnings, note);
   if (running.awaited?.type === note.type) running.awaited.came = true;
@@ -205,7 +214,7 @@ function hear(running: Running, note: Note): void {
   else if (note.type === 'gaveUp') waiting.gaveUp = note.why;
 }
 
-function carryOut(running: Running, line: Line, statement: Statement): Mistake | null {
+function carryOut(running: TranscriptRunState, line: Line, statement: Statement): Mistake | null {
   const { simulation } = running;
   switch (statement.type) {
     case 'world':
@@ -257,7 +266,7 @@ function withIds(simulation: Simulation, action: Action): Action {
 
 const ID_OF = /^<[\w.-]+>$/;
 
-function perform(running: Running, line: Line, written: Action): Mistake | null {
+function perform(running: TranscriptRunState, line: Line, written: Action): Mistake | null {
   const { simulation, timeline } = running;
   simulation.runUntil(simulation.now); // an action comes after every event of its instant, here as in a copy of the run
   const action = withMastersIn(simulation, withIds(simulation, written));
@@ -270,7 +279,7 @@ function perform(running: Running, line: Line, written: Action): Mistake | null 
   return null;
 }
 
-function putOff(running: Running, line: Line, at: Instant, action: Action): Mistake | null {
+function putOff(running: TranscriptRunState, line: Line, at: Instant, action: Action): Mistake | null {
   const { now } = running.simulation;
   if (at < now) return wrong(line, `expected ${printTime(now)} (now) or later`);
   if (at === now) return perform(running, line, action);
@@ -280,7 +289,7 @@ function putOff(running: Running, line: Line, at: Instant, action: Action): Mist
 }
 
 /** Runs up to and including that instant, with the actions of `at` lines until then. */
-function advance(running: Running, until: Instant): Mistake | null {
+function advance(running: TranscriptRunState, until: Instant): Mistake | null {
   for (;;) {
     const [next] = running.pending;
     if (!next || next.at > until) break;
@@ -291,7 +300,7 @@ function advance(running: Running, until: Instant): Mistake | null {
   return null;
 }
 
-function performPending(running: Running): Mistake | null {
+function performPending(running: TranscriptRunState): Mistake | null {
   const next = running.pending.shift();
   if (!next) return null;
   running.simulation.runUntil(next.at);
@@ -299,12 +308,12 @@ function performPending(running: Running): Mistake | null {
 }
 
 /** Sends a command and lets time pass until its reply has come, or until the client's timeout. */
-function ask(running: Running, line: Line, action: Action): Mistake | null {
+function ask(running: TranscriptRunState, line: Line, action: Action): Mistake | null {
   const { simulation } = running;
   const deadline = (simulation.now + patienceFor(action, simulation.config)) as Instant;
   const mistake = perform(running, line, action);
   if (mistake) return mistake;
-  const waiting: Waiting = {
+  const waiting: PendingCommandLine = {
     command: running.lastCommand ?? (0 as NoteNumber),
     answered: running.lastDone !== null && running.lastDone === running.lastCommand,
     replies:
@@ -329,7 +338,7 @@ function ask(running: Running, line: Line, action: Action): Mistake | null {
  * goes on.
  */
 function awaitNote(
-  running: Running,
+  running: TranscriptRunState,
   line: Line,
   { note, within }: Extract<Statement, { type: 'runUntilNote' }>,
 ): Mistake | null {
@@ -346,7 +355,7 @@ function awaitNote(
   return null;
 }
 
-function passTime(running: Running, isOver: () => boolean, deadline: Instant): Mistake | null {
+function passTime(running: TranscriptRunState, isOver: () => boolean, deadline: Instant): Mistake | null {
   const { simulation } = running;
   while (!isOver()) {
     const event = simulation.nextAt() ?? Infinity;

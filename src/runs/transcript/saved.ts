@@ -3,7 +3,7 @@
 import { decodeCp949 } from './cp949';
 
 /** Why bytes cannot be read as text. The descriptions complete the words "it is". */
-export type NotText =
+export type NotTextReason =
   /** Text in another encoding. `name` is the value for --encoding. */
   | { readonly why: 'encoding'; readonly name: string; readonly likely: string }
   /** Text that does not fit the encoding that was asked for. */
@@ -12,7 +12,7 @@ export type NotText =
   /** A file of a program, such as Word. */
   | { readonly why: 'notText'; readonly likely: string };
 
-export const isNotText = (read: string | NotText): read is NotText => typeof read !== 'string';
+export const isNotText = (read: string | NotTextReason): read is NotTextReason => typeof read !== 'string';
 
 export const PICTURE = 'a picture';
 
@@ -38,7 +38,7 @@ const marks: readonly (readonly [mark: string, name: string])[] = [
  * Decodes a file's bytes, or says why it cannot. `encoding` is a name such as cp949 or latin1; without it,
  * UTF-8 and UTF-16 are detected.
  */
-export function readText(bytes: Uint8Array, encoding: string | null = null): string | NotText {
+export function readText(bytes: Uint8Array, encoding: string | null = null): string | NotTextReason {
   const start = String.fromCharCode(...bytes.subarray(0, 8));
   const kind = kinds.find(([magic]) => start.startsWith(magic));
   if (kind) return { why: 'notText', likely: kind[1] };
@@ -68,7 +68,7 @@ const labelOf = (name: string): string =>
     .replace('windows-936', 'gbk')
     .replace('windows-950', 'big5');
 
-function decodeAs(bytes: Uint8Array, name: string): string | NotText {
+function decodeAs(bytes: Uint8Array, name: string): string | NotTextReason {
   const label = labelOf(name);
   if (decode(new Uint8Array(), label) === null) return { why: 'unknownEncoding', name };
   return decode(bytes, label) ?? { why: 'otherEncoding', name };
@@ -97,7 +97,7 @@ const scripts = [
   { name: 'gbk', likely: 'Chinese (GBK)', letters: /[一-龥]/g },
 ] as const;
 
-function guess(bytes: Uint8Array): NotText {
+function guess(bytes: Uint8Array): NotTextReason {
   const isHigh = (at: number): boolean => (bytes[at] ?? 0) > 0x7f;
   const high = [...bytes.keys()].filter(isHigh);
   // In Latin letters with accents stand alone, elsewhere a letter is two such bytes, or a word is made of them.
@@ -113,7 +113,7 @@ function guess(bytes: Uint8Array): NotText {
 }
 
 /** Describes in English why a file cannot be read, for programs. The page has its own texts. */
-export function describeNotText(reason: NotText): string {
+export function describeNotText(reason: NotTextReason): string {
   switch (reason.why) {
     case 'encoding':
       return `it is not UTF-8 but probably ${reason.likely}: save it as UTF-8, or name its encoding with --encoding ${reason.name}`;

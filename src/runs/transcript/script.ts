@@ -16,7 +16,7 @@ export interface Triple extends SeededWorld {
 }
 
 /** Which notes are printed: all, or those of the named types. */
-export type Show = 'all' | ReadonlySet<string>;
+export type ShownNoteTypes = 'all' | ReadonlySet<string>;
 
 export type Statement =
   | { readonly type: 'world'; readonly world: SeededWorld }
@@ -35,7 +35,7 @@ export interface Line {
   /** What the line does. Null for blank lines, comments, marks, and lines with nothing but show=…. */
   readonly statement: Statement | null;
   /** The notes to show from this line on; null: as before. */
-  readonly show: Show | null;
+  readonly show: ShownNoteTypes | null;
   readonly mark?: { readonly name: string; readonly headline: string | null };
 }
 
@@ -68,7 +68,7 @@ export const describeMistake = (mistake: Mistake): string =>
  * The error for a line that cannot be parsed. It is thrown only inside the parser; parse.ts turns it into a
  * Mistake.
  */
-export class Wrong extends Error {
+export class TranscriptSyntaxError extends Error {
   readonly column: number;
   /** The line's number, if it is not the one that is read. */
   readonly line: number | null;

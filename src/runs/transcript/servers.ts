@@ -3,7 +3,7 @@
 import type { GivenServer, PlacedServer } from '../../engine/servers';
 import { parseDirective, printDirective } from './directives';
 import { parseInteger } from './quantities';
-import { Wrong } from './script';
+import { TranscriptSyntaxError } from './script';
 import type { Mistake, Token } from './script';
 import { settingsOf } from './settings';
 
@@ -13,7 +13,8 @@ const own = ['master', 'slots', 'epoch', 'zone', 'host', 'bus', 'unlinked', 'ful
 /** Parses a `server` line, or throws. `tokens` are the words after `server`. */
 export function parseServer([first, ...tokens]: readonly Token[], end: number): GivenServer {
   const place = tokens[0]?.text.includes('=') === false ? tokens.shift() : undefined;
-  if (!first) throw new Wrong(end, 'expected a name: server cache-0 10.0.0.1:6379 zone=a slots=0-5460');
+  if (!first)
+    throw new TranscriptSyntaxError(end, 'expected a name: server cache-0 10.0.0.1:6379 zone=a slots=0-5460');
   const parameters: Record<string, string> = {};
   const input: Record<string, unknown> = {
     name: first.text,
@@ -22,8 +23,9 @@ export function parseServer([first, ...tokens]: readonly Token[], end: number): 
   };
   for (const { text, column } of tokens) {
     const [, name = '', value = ''] = /^([\w-]+)=(.*)$/s.exec(text) ?? [];
-    if (name === '') throw new Wrong(column, `expected name=value, not ${text}`);
-    if (name in input || name in parameters) throw new Wrong(column, `${name} is given twice`);
+    if (name === '') throw new TranscriptSyntaxError(column, `expected name=value, not ${text}`);
+    if (name in input || name in parameters)
+      throw new TranscriptSyntaxError(column, `${name} is given twice`);
     if (own.includes(name)) input[name] = readValue(name, value, column);
     else parameters[name] = parseDirective(name, value, column);
   }
@@ -33,7 +35,8 @@ export function parseServer([first, ...tokens]: readonly Token[], end: number): 
 /** Parses `ip:port`. The last colon ends the address, so that it may be IPv6. */
 function readPlace({ text, column }: Token): Pick<PlacedServer, 'ip' | 'port'> {
   const [, ip = '', port = ''] = /^\[?([^\]]+)\]?:(\d+)$/.exec(text) ?? [];
-  if (ip === '') throw new Wrong(column, `expected an address such as 10.0.0.1:6379, not ${text}`);
+  if (ip === '')
+    throw new TranscriptSyntaxError(column, `expected an address such as 10.0.0.1:6379, not ${text}`);
   return { ip, port: Number(port) };
 }
 
@@ -42,14 +45,16 @@ function readValue(name: string, value: string, column: number): unknown {
   if (name === 'master' || name === 'zone' || name === 'host' || name === 'version') return value;
   if (name === 'unlinked' && value === 'never') return value;
   const number = parseInteger(value);
-  if (number === null) throw new Wrong(column, `${name}: expected a whole number, not ${value}`);
+  if (number === null)
+    throw new TranscriptSyntaxError(column, `${name}: expected a whole number, not ${value}`);
   return number;
 }
 
 function readSlots(value: string, column: number): PlacedServer['slots'] {
   return value.split(',').map((range) => {
     const [, first = '', last = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
-    if (first === '') throw new Wrong(column, `slots: expected ranges such as 0-5460,5462, not ${value}`);
+    if (first === '')
+      throw new TranscriptSyntaxError(column, `slots: expected ranges such as 0-5460,5462, not ${value}`);
     return [Number(first), Number(last)] as const;
   });
 }
@@ -58,10 +63,11 @@ function readSlots(value: string, column: number): PlacedServer['slots'] {
 export function readServer(text: string): GivenServer | Mistake {
   try {
     const [head, ...rest] = settingsOf(text);
-    if (head?.text !== 'server') throw new Wrong(1, 'expected a line such as server cache-0 10.0.0.1:6379');
+    if (head?.text !== 'server')
+      throw new TranscriptSyntaxError(1, 'expected a line such as server cache-0 10.0.0.1:6379');
     return parseServer(rest, text.length + 1);
   } catch (wrong) {
-    if (!(wrong instanceof Wrong)) throw wrong;
+    if (!(wrong instanceof TranscriptSyntaxError)) throw wrong;
     return { line: 1, column: wrong.column, message: wrong.message };
   }
 }

@@ -1,6 +1,6 @@
 // Explains a line that was meant for the shell, but was pasted into a transcript without `$ ` or `> `.
 import { isVerb } from './actions';
-import { tokensOf, Wrong } from './script';
+import { tokensOf, TranscriptSyntaxError } from './script';
 import type { Line } from './script';
 
 /** The word that ends a here-document which these lines have left open. */
@@ -16,12 +16,12 @@ function openDocumentIn(typed: readonly string[]): string | null {
  * Returns an error that says to put `$ ` or `> ` before a line that could not be parsed. Null if nothing
  * suggests that it is for the shell.
  */
-export function missingPrompt(before: readonly Line[], text: string): Wrong | null {
+export function missingPrompt(before: readonly Line[], text: string): TranscriptSyntaxError | null {
   const [first] = tokensOf(text);
   if (!first || ['$', '>'].includes(first.text)) return null;
   const typed = before.map((line) => line.text.trim()).filter((line) => /^[$>](?:\s|$)/.test(line));
   const end = openDocumentIn(typed);
-  const wrong = (message: string): Wrong => new Wrong(first.column, message);
+  const wrong = (message: string): TranscriptSyntaxError => new TranscriptSyntaxError(first.column, message);
   if (end !== null)
     return wrong(`this line needs "> " before it, like each line of the here-document up to ${end}`);
   const isLab = before.some(({ statement }) => statement?.type === 'world' && statement.world.config.lab);

@@ -5,11 +5,11 @@ import { isMistake } from './script';
 import type { Mistake } from './script';
 import { isFirstWord, tidyLine } from './tidyText';
 
-const LONGEST_LINE = 300;
+const MAX_LINE_LENGTH = 300;
 /** Longer transcripts get no suggestion, since the text is parsed again for each candidate. */
-const LONGEST_TEXT = 256 * 1024;
+const MAX_TEXT_LENGTH = 256 * 1024;
 /** A longer error message only lists all valid words, so the suggestion replaces it. */
-const LONGEST_REASON = 140;
+const MAX_REASON_LENGTH = 140;
 /** Matches a line that begins like a Redis command: a common one, or any word in capitals. */
 const COMMAND = /^(?:[A-Z]{3,}|[mh]?[sg]et|del|incr|expire|[lr]push|[sz]add|ping|info)(?!\S)/;
 
@@ -39,11 +39,11 @@ function candidatesFor(written: string, text: string): readonly string[] {
 }
 
 function suggestedLine(text: string, { line, message }: Mistake): string | null {
-  if (text.length > LONGEST_TEXT) return null;
+  if (text.length > MAX_TEXT_LENGTH) return null;
   const lines = linesOf(text);
   const written = lines[line - 1]?.trim() ?? '';
   const isForShell = message.includes('"> "'); // that message says what to write
-  if (!isStatement(written) || written.length > LONGEST_LINE || isForShell) return null;
+  if (!isStatement(written) || written.length > MAX_LINE_LENGTH || isForShell) return null;
   const isAccepted = (candidate: string): boolean => {
     const script = parseTranscript(lines.with(line - 1, candidate).join('\n'));
     return !isMistake(script) || script.line > line;
@@ -59,6 +59,6 @@ export function withSuggestion(text: string, mistake: Mistake): Mistake {
   if (line === null) return mistake;
   const { message } = mistake;
   const isHelpful =
-    message.length <= LONGEST_REASON && !/^expected (?:the world|a name,|kill,)/.test(message);
+    message.length <= MAX_REASON_LENGTH && !/^expected (?:the world|a name,|kill,)/.test(message);
   return { ...mistake, message: `${isHelpful ? `${message}; ` : ''}try this line: ${line}` };
 }

@@ -9,7 +9,7 @@ export const isFirstWord = (word: string): boolean =>
   isVerb(word) || isWorldWord(word) || ['run', 'mark', 'at', 'server'].includes(word);
 
 /** A longer line is data, and is not tidied: patterns could be slow on it. */
-const LONGEST_LINE = 2000;
+const MAX_LINE_LENGTH = 2000;
 const SPACES = /[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g;
 /**
  * Matches quoted text, with straight or curly quotes. A straight quote that is not closed lasts to the end of
@@ -34,7 +34,7 @@ function straightened(quoted: string, isWrong: boolean): string {
 }
 
 export function tidyLine(line: string, isWrong = false): string {
-  const [head = '', word = ''] = (line.length <= LONGEST_LINE && HEAD.exec(line)) || [];
+  const [head = '', word = ''] = (line.length <= MAX_LINE_LENGTH && HEAD.exec(line)) || [];
   const verb = word.toLowerCase();
   if (!isFirstWord(verb)) return line;
   const start = head.toLowerCase().replaceAll(SPACES, ' ');

@@ -5,7 +5,7 @@ import { parseAction, printAction } from './actions';
 import { processesIn } from './masterOf';
 import { isMasterOf } from './processes';
 import { parseTime, printTime, TIME_EXAMPLE } from './quantities';
-import { tokensOf, Wrong } from './script';
+import { tokensOf, TranscriptSyntaxError } from './script';
 import type { Mistake } from './script';
 
 export const printTimed = ({ at, action }: TimedAction): string => `${printTime(at)} ${printAction(action)}`;
@@ -14,7 +14,7 @@ function orMistake<T>(read: () => T): T | Mistake {
   try {
     return read();
   } catch (wrong) {
-    if (!(wrong instanceof Wrong)) throw wrong;
+    if (!(wrong instanceof TranscriptSyntaxError)) throw wrong;
     return { line: 1, column: wrong.column, message: wrong.message };
   }
 }
@@ -26,10 +26,11 @@ export const parseTimed = (text: string, listed: readonly string[] = []): TimedA
   orMistake(() => {
     const [when, ...words] = tokensOf(text);
     const at = when ? parseTime(when.text) : null;
-    if (at === null) throw new Wrong(when?.column ?? 1, `expected ${TIME_EXAMPLE}`);
+    if (at === null) throw new TranscriptSyntaxError(when?.column ?? 1, `expected ${TIME_EXAMPLE}`);
     const action = parseAction(text, words, text.trimEnd().length + 1, listed);
     const open = processesIn(action).find(isMasterOf);
-    if (open) throw new Wrong(text.indexOf(open) + 1, `expected the name of a server, not ${open}`);
+    if (open)
+      throw new TranscriptSyntaxError(text.indexOf(open) + 1, `expected the name of a server, not ${open}`);
     return { at: at as Instant, action };
   });
 

@@ -1,10 +1,10 @@
 // Lines of a transcript that never ran.
 import { expect, test } from 'vitest';
 import { parseTranscript, runTranscript } from '.';
-import type { Finished, Script } from '.';
+import type { FinishedTranscript, Script } from '.';
 
 const unrunIn = (lines: string): string[] =>
-  (runTranscript(parseTranscript(`lab\n${lines}\nrun for=1s`) as Script) as Finished).hints.map(
+  (runTranscript(parseTranscript(`lab\n${lines}\nrun for=1s`) as Script) as FinishedTranscript).hints.map(
     ({ line, why, what, more }) => `${line}+${more} ${why} ${what}`,
   );
 

@@ -12,7 +12,7 @@ interface Typist {
   isOpen: boolean;
 }
 
-export interface Typing {
+export interface TypingState {
   readonly terminals: Map<string, Typist>;
   readonly dropped: LineHint[];
 }
@@ -31,7 +31,7 @@ function leftIn(id: string, { waiting, command, isOpen }: Typist): LineHint[] {
 }
 
 /** Tracks a line that is typed into a terminal, or an interrupt. Call it before the action is carried out. */
-export function followAction({ terminals, dropped }: Typing, action: Action, number: number): void {
+export function followAction({ terminals, dropped }: TypingState, action: Action, number: number): void {
   if (action.type !== 'type' && action.type !== 'interrupt' && action.type !== 'hangup') return;
   const typist = terminals.get(action.id) ?? { waiting: [], command: [], isOpen: false };
   terminals.set(action.id, typist);
@@ -40,7 +40,7 @@ export function followAction({ terminals, dropped }: Typing, action: Action, num
   Object.assign(typist, { waiting: [], isOpen: false });
 }
 
-export function followNote({ terminals }: Typing, note: Note): void {
+export function followNote({ terminals }: TypingState, note: Note): void {
   if (note.type !== 'prompted' && note.type !== 'typed') return;
   const typist = terminals.get(note.process);
   if (!typist) return;
@@ -52,7 +52,7 @@ export function followNote({ terminals }: Typing, note: Note): void {
   typist.isOpen = note.type === 'prompted' && note.prompt === '> ';
 }
 
-export const unrunLines = ({ terminals, dropped }: Typing): LineHint[] => [
+export const unrunLines = ({ terminals, dropped }: TypingState): LineHint[] => [
   ...dropped,
   ...[...terminals].flatMap(([id, typist]) => leftIn(id, typist)),
 ];

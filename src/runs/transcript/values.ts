@@ -6,46 +6,50 @@ import { pack, unpack } from './packed';
 import { parseInteger, parsePercent, parseTime, printPercent, printTime, TIME_EXAMPLE } from './quantities';
 import { quoteText, splitText } from './words';
 
-export interface Writing {
+export interface ValueSyntax {
   /** Parses a value. Returns null if the text is invalid. */
   readonly read: (text: string) => unknown;
   readonly print: (value: never) => string;
   readonly expected: string;
 }
 
-const time: Writing = { read: parseTime, print: printTime, expected: TIME_EXAMPLE };
-const integer: Writing = { read: parseInteger, print: String, expected: 'a whole number' };
-const decimal: Writing = {
+const time: ValueSyntax = { read: parseTime, print: printTime, expected: TIME_EXAMPLE };
+const integer: ValueSyntax = { read: parseInteger, print: String, expected: 'a whole number' };
+const decimal: ValueSyntax = {
   read: (text) => (/^\d+(?:\.\d+)?$/.test(text) ? Number(text) : null),
   print: String,
   expected: 'a number',
 };
-const share: Writing = { read: parsePercent, print: printPercent, expected: 'a percentage from 0% to 100%' };
-const no: Writing = { read: (text) => (text === 'no' ? false : null), print: () => 'no', expected: 'no' };
-const address: Writing = { read: (text) => text || null, print: String, expected: 'an IP address' };
-const answers: Writing = {
+const share: ValueSyntax = {
+  read: parsePercent,
+  print: printPercent,
+  expected: 'a percentage from 0% to 100%',
+};
+const no: ValueSyntax = { read: (text) => (text === 'no' ? false : null), print: () => 'no', expected: 'no' };
+const address: ValueSyntax = { read: (text) => text || null, print: String, expected: 'an IP address' };
+const answers: ValueSyntax = {
   read: (text) => text.split(','),
   print: String,
   expected: 'answers such as yes,3',
 };
 
-const argv: Writing = {
+const argv: ValueSyntax = {
   read: splitText,
   print: (words: readonly string[]) => words.map(quoteText).join(' '),
   expected: 'balanced quotes, with a space after each closing quote',
 };
-const quoted: Writing = {
+const quoted: ValueSyntax = {
   read: (text) => splitText(text)?.[0] ?? null,
   print: quoteText,
   expected: 'a text in double quotes',
 };
-const packet: Writing = { read: unpack, print: pack, expected: 'a packet in base64' };
+const packet: ValueSyntax = { read: unpack, print: pack, expected: 'a packet in base64' };
 
 /**
  * The syntax of a typed line: the text as it is, or quoted as one word if spaces or its beginning or end
  * would be lost otherwise.
  */
-const line: Writing = {
+const line: ValueSyntax = {
   read(text) {
     const words = text.startsWith('"') ? splitText(text) : null;
     return words?.length === 1 ? words[0] : toBytes(text);
@@ -61,7 +65,7 @@ const line: Writing = {
   expected: 'a line',
 };
 
-function oneOf(words: readonly string[], isList: boolean): Writing {
+function oneOf(words: readonly string[], isList: boolean): ValueSyntax {
   const read = (text: string): unknown => {
     const input = isList ? text.split(',') : [text];
     if (!input.every((word) => words.includes(word))) return null;
@@ -76,7 +80,7 @@ const plain = { number: decimal, fraction: share, no, address, answers, argv, qu
  * Returns the syntax of a field's value. Null for processes, sides and flags, which are read by their place
  * in the line.
  */
-export function writingOf(field: Field): Writing | null {
+export function writingOf(field: Field): ValueSyntax | null {
   if (field.kind === 'integer') return field.unit ? time : integer;
   if (field.kind === 'word' || field.kind === 'words') return oneOf(field.words, field.kind === 'words');
   return field.kind in plain ? plain[field.kind as keyof typeof plain] : null;

@@ -1,10 +1,10 @@
 // Warnings about a run that went wrong.
 import { expect, test } from 'vitest';
 import { describeHint, parseTranscript, runTranscript } from '.';
-import type { Finished, Script } from '.';
+import type { FinishedTranscript, Script } from '.';
 
 const warningsOf = (lines: string): string[] =>
-  (runTranscript(parseTranscript(`cluster seed=7\n${lines}`) as Script) as Finished).hints.map(
+  (runTranscript(parseTranscript(`cluster seed=7\n${lines}`) as Script) as FinishedTranscript).hints.map(
     (hint) => `${hint.line}: ${describeHint(hint)}`,
   );
 

@@ -29,7 +29,7 @@ const visible: ReadonlySet<Action['type']> = new Set([
   'command',
 ] as const);
 
-interface Sent {
+interface SentLine {
   readonly line: number;
   /** Whether the command is the operator's `check`, whose verdict is a result and not a failure. */
   readonly isCheck: boolean;
@@ -41,9 +41,9 @@ interface Sent {
 export interface Warnings {
   readonly hints: LineHint[];
   /** The commands that were sent, by the number of their note. */
-  readonly sent: Map<NoteNumber, Sent>;
+  readonly sent: Map<NoteNumber, SentLine>;
   /** The command that has no note yet. */
-  sending: Sent | null;
+  sending: SentLine | null;
   /** The marks that no action has followed yet. */
   marks: { readonly line: number; readonly at: Instant }[];
 }
@@ -86,10 +86,10 @@ export function checkNote(warnings: Warnings, note: Note): void {
   } else if (!note.ok && !sent.isCheck) warn('operator', sent.reason ?? sent.last);
 }
 
-const LONGEST = 200;
+const MAX_REASON_LENGTH = 200;
 
 const quotable = (bytes: string): string =>
   (toText(bytes) ?? bytes)
-    .slice(0, LONGEST)
+    .slice(0, MAX_REASON_LENGTH)
     .replaceAll(/\p{Cc}/gu, ' ')
     .trim();

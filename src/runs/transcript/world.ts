@@ -15,7 +15,7 @@ import { parseInteger, parsePercent, parseTime, printPercent, printTime, TIME_EX
 import type { GivenServer } from '../../engine/servers';
 import { parseDirective, printDirective } from './directives';
 import { printServer } from './servers';
-import { Wrong } from './script';
+import { TranscriptSyntaxError } from './script';
 import { settingsOf } from './settings';
 import type { Token, SeededWorld } from './script';
 
@@ -40,21 +40,25 @@ export const isWorldWord = (word: string): boolean =>
 export function parseWorld(tokens: readonly Token[], servers: readonly GivenServer[] = []): SeededWorld {
   const [first, ...pairs] = tokens;
   if (!first || !isWorldWord(first.text)) {
-    throw new Wrong(first?.column ?? 1, `expected the world first: cluster masters=3 replicas=1 seed=7`);
+    throw new TranscriptSyntaxError(
+      first?.column ?? 1,
+      `expected the world first: cluster masters=3 replicas=1 seed=7`,
+    );
   }
   const parameters: Record<string, string> = {};
   const lab = first.text === 'lab';
-  if (lab && servers.length > 0) throw new Wrong(first.column, `the lab lists no servers: ${IN_TERMINAL}`);
+  if (lab && servers.length > 0)
+    throw new TranscriptSyntaxError(first.column, `the lab lists no servers: ${IN_TERMINAL}`);
   const input: Record<string, unknown> = lab ? { lab } : { deployment: first.text, parameters, servers };
   const columns = new Map<string, number>();
   let seed = DEFAULT_SEED;
   for (const token of pairs) {
     const [, name = '', value = ''] = /^([\w-]+)=(.*)$/s.exec(token.text) ?? [];
-    if (name === '') throw new Wrong(token.column, `expected name=value, not ${token.text}`);
-    if (columns.has(name)) throw new Wrong(token.column, `${name} is given twice`);
+    if (name === '') throw new TranscriptSyntaxError(token.column, `expected name=value, not ${token.text}`);
+    if (columns.has(name)) throw new TranscriptSyntaxError(token.column, `${name} is given twice`);
     columns.set(name, token.column);
     if (lab && (notInLab.includes(name) || isParameter(name)))
-      throw new Wrong(token.column, `the lab has no ${name}: ${IN_TERMINAL}`);
+      throw new TranscriptSyntaxError(token.column, `the lab has no ${name}: ${IN_TERMINAL}`);
     if (name === 'seed') seed = parseSeed(value, token.column);
     else if (!isField(name) && isParameter(name))
       parameters[name] = parseDirective(name, value, token.column);
@@ -63,7 +67,7 @@ export function parseWorld(tokens: readonly Token[], servers: readonly GivenServ
   return { config: checkWorld(input, (field) => columns.get(field) ?? first.column), seed };
 }
 
-export class WrongSetting extends Wrong {
+export class WrongSetting extends TranscriptSyntaxError {
   readonly error: ConfigError;
   constructor(column: number, error: ConfigError) {
     super(column, `${error.field}: expected ${error.allowed}, not ${error.value}`);
@@ -79,14 +83,15 @@ export function checkWorld(
   const config = parseConfig(input);
   if (isConfigError(config)) throw new WrongSetting(columnOf(config.field), config);
   const wrong = wrongInWorld(config);
-  if (wrong) throw new Wrong(columnOf(wrong.field), `${wrong.field}=${wrong.value}: ${wrong.allowed}`);
+  if (wrong)
+    throw new TranscriptSyntaxError(columnOf(wrong.field), `${wrong.field}=${wrong.value}: ${wrong.allowed}`);
   return config;
 }
 
 export function parseSeed(value: string, column: number): number {
   const seed = parseInteger(value);
   if (seed === null || seed > MAX_SEED) {
-    throw new Wrong(column, `seed: expected 0 to ${MAX_SEED}, not ${value}`);
+    throw new TranscriptSyntaxError(column, `seed: expected 0 to ${MAX_SEED}, not ${value}`);
   }
   return seed;
 }
@@ -98,7 +103,7 @@ export const isField = (name: string): name is Field =>
 export function parseField(name: string, value: string, column: number): unknown {
   if (!isField(name)) {
     const names = Object.keys(configFields).filter((field) => !notNamed.includes(field));
-    throw new Wrong(
+    throw new TranscriptSyntaxError(
       column,
       `expected one of seed, ${names.join(', ')}, or a parameter of redis.conf, not ${name}`,
     );
@@ -114,7 +119,8 @@ export function parseField(name: string, value: string, column: number): unknown
     servers: () => null,
   };
   const parsed = rule.kind === 'integer' && rule.unit ? parseTime(value) : read[rule.kind](value, name);
-  if (parsed === null) throw new Wrong(column, `${name}: expected ${exampleOf(name)}, not ${value}`);
+  if (parsed === null)
+    throw new TranscriptSyntaxError(column, `${name}: expected ${exampleOf(name)}, not ${value}`);
   return parsed;
 }
 

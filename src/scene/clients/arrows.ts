@@ -1,17 +1,23 @@
 // Computes a client's rays (its arrows to servers), and the callout: the one reply that is written at a ray
 // instead of on the card. Pure.
-import { answeredHop, isOutward, raysAlong, seeksMaster, wordingsOf } from '../diagram/exchange';
+import {
+  answeredHop,
+  isOutgoingRay,
+  requestRays,
+  masterLookupPattern,
+  replyWordings,
+} from '../diagram/exchange';
 import type { Point } from '../diagram/geometry';
 import type { ClientShape, RayKind, RayShape } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/stage';
 import type { ClientContent } from './choose';
-import { masterIn } from './wordings';
+import { masterNamedInReply } from './wordings';
 
 /**
  * Returns all rays of a client: its question to a sentinel, its request, and a Pub/Sub message that it gets.
  * `lineTo` gives the line from the card to a server or sentinel, or undefined if that is not drawn.
  */
-export function raysOf(
+export function clientRays(
   { name, isSender, lookup, delivery }: ClientContent,
   exchange: Exchange | null,
   lineTo: (server: string) => readonly [Point, Point] | undefined,
@@ -19,17 +25,17 @@ export function raysOf(
   const singleRay = (kind: RayKind, server: string): RayShape[] => {
     const line = lineTo(server);
     if (!line) return [];
-    const [from, to] = isOutward(kind) ? line : [line[1], line[0]];
+    const [from, to] = isOutgoingRay(kind) ? line : [line[1], line[0]];
     return [{ key: `${name} ${kind} ${server} ${exchange?.number}`, kind, server, from, to, past: false }];
   };
   return [
     ...(lookup ? singleRay('lookup', lookup.to) : []),
-    ...(isSender && exchange ? raysAlong(exchange, lineTo) : []),
+    ...(isSender && exchange ? requestRays(exchange, lineTo) : []),
     ...(delivery ? singleRay('delivery', delivery.from) : []),
   ];
 }
 
-export interface Callout {
+export interface RayCallout {
   readonly ray: RayShape;
   /** The alternative texts, each as lines, the longest first. */
   readonly wordings: readonly (readonly string[])[];
@@ -39,19 +45,19 @@ export interface Callout {
  * Returns the text to write at one of a client's rays: a redirect, an error, a reply for which the card has
  * no room, or else the question to a sentinel. Null if there is none of these.
  */
-export function calloutOf(
+export function rayCalloutOf(
   { isSender, command, lookup }: ClientContent,
   { lines }: ClientShape,
   rays: readonly RayShape[],
   input: StageInput,
-): Callout | null {
-  if (!isSender || !command || seeksMaster.test(command.text)) return null;
+): RayCallout | null {
+  if (!isSender || !command || masterLookupPattern.test(command.text)) return null;
   const hop = answeredHop(command);
   const ray = rays.findLast(({ server }) => server === hop?.to);
   if (hop && ray && (hop.how !== 'ok' || lines.every(({ kind }) => kind !== 'reply')))
-    return { ray, wordings: wordingsOf(hop, input) };
+    return { ray, wordings: replyWordings(hop, input) };
   const lookupRay = rays.find(({ kind }) => kind === 'lookup');
   if (!lookup || !lookupRay) return null;
-  const parts = [input.texts.seeks, `→ ${masterIn(lookup, input)}`];
+  const parts = [input.texts.seeks, `→ ${masterNamedInReply(lookup, input)}`];
   return { ray: lookupRay, wordings: [[parts.join(' ')], parts] };
 }

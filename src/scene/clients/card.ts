@@ -1,21 +1,21 @@
 // Lays out a client's card for every view: its name, its command, the reply and its slot table. With little
 // room, shorter texts are used and parts are dropped. Pure.
-import { detailOf, seeksMaster } from '../diagram/exchange';
+import { requestDetailOf, masterLookupPattern } from '../diagram/exchange';
 import type { Point } from '../diagram/geometry';
-import { shownName } from '../diagram/marks';
-import type { ClientLine, ClientShape, TableCell, Tone } from '../diagram/shapes';
+import { displayName } from '../diagram/marks';
+import type { ClientLine, ClientShape, SlotTableCell, Tone } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
-import type { Letters } from '../diagram/type';
+import type { Typography } from '../diagram/type';
 import { valueText } from '../../story/key/text';
 import type { ClientContent } from './choose';
-import { commandWordings, masterIn } from './wordings';
+import { commandWordings, masterNamedInReply } from './wordings';
 
-export interface CardRequest extends Letters {
+export interface CardRequest extends Typography {
   readonly input: StageInput;
 }
 
 /** The maximum size of a card in px, and options for its layout. */
-export interface CardRoom {
+export interface CardLimits {
   readonly width: number;
   readonly height: number;
   /**
@@ -27,58 +27,60 @@ export interface CardRoom {
   readonly omitsSlot?: boolean;
 }
 
-type Words = Pick<ClientLine, 'kind' | 'text' | 'tone'>;
-type Item = (Words | { readonly kind: 'table' }) & { readonly width: number };
+type CardText = Pick<ClientLine, 'kind' | 'text' | 'tone'>;
+type CardItem = (CardText | { readonly kind: 'table' }) & { readonly width: number };
 
 export interface ClientCard {
   readonly content: ClientContent;
-  readonly rows: readonly (readonly Item[])[];
+  readonly rows: readonly (readonly CardItem[])[];
   readonly width: number;
   readonly height: number;
 }
 
 /** The card's spacings, in em of the monospaced font. */
 const spacing = { line: 1.3, table: 1.7, gap: 0.75, side: 0.8, above: 0.35, cell: 0.6 } as const;
-const faces = { name: 'strong', command: 'mono', reply: 'mono', detail: 'plain' } as const;
+const facesByKind = { name: 'strong', command: 'mono', reply: 'mono', detail: 'plain' } as const;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
-const words = (kind: Words['kind'], tone: Tone, ...texts: readonly string[]): Words[] =>
+const cardTexts = (kind: CardText['kind'], tone: Tone, ...texts: readonly string[]): CardText[] =>
   texts.flatMap((text) => (text ? { kind, text, tone } : []));
 
-const cellWidth = ({ text }: TableCell, { type, measure }: Letters): number =>
+const cellWidth = ({ text }: SlotTableCell, { type, measure }: Typography): number =>
   measure(text, 'strong', type.mono) + type.mono * spacing.cell;
-const rowWidth = (row: readonly Item[], em: number): number =>
+const rowWidth = (row: readonly CardItem[], em: number): number =>
   sum(row.map(({ width }) => width)) + (row.length - 1) * spacing.gap * em;
-const rowHeight = (row: readonly Item[], em: number): number =>
+const rowHeight = (row: readonly CardItem[], em: number): number =>
   em * (row.some(({ kind }) => kind === 'table') ? spacing.table : spacing.line);
 
 /**
  * Returns the alternative texts for a command's outcome (a reply, a failure or a delivered message), the
  * longest first.
  */
-function outcomesOf({ command, delivery, namesServer }: ClientContent, input: StageInput): Words[][] {
+function outcomeWordings({ command, delivery, namesServer }: ClientContent, input: StageInput): CardText[][] {
   const { texts } = input;
   if (delivery) {
     const quoted = [20, 8].map((maxLength) =>
       valueText({ type: 'string', elements: [[delivery.message]], count: 1 }, maxLength),
     );
     return [...quoted.map((text) => texts.clients.gets(text)), ...quoted].map((text) =>
-      words('reply', 'agreed', text),
+      cardTexts('reply', 'agreed', text),
     );
   }
   if (!command) return [];
-  const { kind, text, tone } = detailOf(command, texts);
+  const { kind, text, tone } = requestDetailOf(command, texts);
   const hasDetail = kind !== 'slot' && kind !== 'program' && text !== '';
   const details = hasDetail
-    ? [[text], text.split(/ (?=\S+$)/)].map((lines) => words('detail', tone, ...lines))
+    ? [[text], text.split(/ (?=\S+$)/)].map((lines) => cardTexts('detail', tone, ...lines))
     : [];
   const hop = command.hops.at(-1);
   if (hop?.how !== 'ok' || hop.answer.endsWith('…')) return details;
-  const answer = seeksMaster.test(command.text) ? masterIn(hop, input) : hop.answer;
+  const answer = masterLookupPattern.test(command.text) ? masterNamedInReply(hop, input) : hop.answer;
   const short = answer.replace('(integer) ', '');
-  const replies = [...(namesServer ? [texts.clients.from(short, shownName(hop.to))] : []), answer, short].map(
-    (each) => words('reply', each.startsWith('(nil)') ? 'ink' : 'agreed', `→ ${each}`),
-  );
+  const replies = [
+    ...(namesServer ? [texts.clients.from(short, displayName(hop.to))] : []),
+    answer,
+    short,
+  ].map((each) => cardTexts('reply', each.startsWith('(nil)') ? 'ink' : 'agreed', `→ ${each}`));
   return hasDetail
     ? [...details.flatMap((detail) => replies.map((reply) => [...detail, ...reply])), ...details]
     : replies;
@@ -88,14 +90,14 @@ function outcomesOf({ command, delivery, namesServer }: ClientContent, input: St
  * Yields the alternative contents between the card's name and its table, the best first. The outcome matters
  * more than the key, and the key more than its slot.
  */
-function* bodiesOf(content: ClientContent, omitsSlot: boolean, input: StageInput): Generator<Words[]> {
+function* bodyWordings(content: ClientContent, omitsSlot: boolean, input: StageInput): Generator<CardText[]> {
   const { command } = content;
   const commands = (command ? commandWordings(command) : []).map((parts) =>
-    words('command', 'ink', ...parts),
+    cardTexts('command', 'ink', ...parts),
   );
-  const outcomes = outcomesOf(content, input);
-  const detail = command && detailOf(command, input.texts);
-  const slot = detail?.kind === 'slot' && !omitsSlot ? words('detail', 'quiet', detail.text) : [];
+  const outcomes = outcomeWordings(content, input);
+  const detail = command && requestDetailOf(command, input.texts);
+  const slot = detail?.kind === 'slot' && !omitsSlot ? cardTexts('detail', 'quiet', detail.text) : [];
   // For a real program, the key matters more than an ordinary reply.
   const isRealProgram = detail?.kind === 'program';
   for (const endings of isRealProgram ? [[...outcomes, []]] : [outcomes, [[]]]) {
@@ -108,8 +110,8 @@ function* bodiesOf(content: ClientContent, omitsSlot: boolean, input: StageInput
   }
 }
 
-function wrapped(items: readonly Item[], width: number, em: number): Item[][] {
-  const rows: Item[][] = [];
+function wrapIntoRows(items: readonly CardItem[], width: number, em: number): CardItem[][] {
+  const rows: CardItem[][] = [];
   for (const item of items) {
     const row = rows.at(-1);
     if (row && rowWidth([...row, item], em) <= width) row.push(item);
@@ -119,12 +121,12 @@ function wrapped(items: readonly Item[], width: number, em: number): Item[][] {
 }
 
 /** Chooses the fullest texts for a client's card that fit the limits, and arranges them in rows. */
-export function fitCard(content: ClientContent, room: CardRoom, request: CardRequest): ClientCard {
+export function fitCard(content: ClientContent, room: CardLimits, request: CardRequest): ClientCard {
   const { input, type, measure } = request;
   const em = type.mono;
   const innerWidth = room.width - 4;
-  const itemsOf = (all: readonly Words[]): Item[] =>
-    all.map((each) => ({ ...each, width: measure(each.text, faces[each.kind], em) }));
+  const itemsOf = (all: readonly CardText[]): CardItem[] =>
+    all.map((each) => ({ ...each, width: measure(each.text, facesByKind[each.kind], em) }));
   const heightOf = (rows: ClientCard['rows']): number => sum(rows.map((row) => rowHeight(row, em)));
   const fits = (rows: ClientCard['rows']): boolean =>
     heightOf(rows) <= room.height - 2 && rows.every((row) => rowWidth(row, em) <= innerWidth);
@@ -137,16 +139,19 @@ export function fitCard(content: ClientContent, room: CardRoom, request: CardReq
     ),
     height: Math.min(room.height, Math.max(em * 2.3, heightOf(rows) + 2 * spacing.above * em)),
   });
-  const names = content.labels.map((lines) => itemsOf(words('name', 'ink', ...lines)));
+  const names = content.labels.map((lines) => itemsOf(cardTexts('name', 'ink', ...lines)));
   const name = names.find((items) => fits(items.map((item) => [item]))) ?? [];
-  const table: Item = { kind: 'table', width: sum(content.table.map((cell) => cellWidth(cell, request))) };
-  const titledTable = [...itemsOf(words('detail', 'quiet', input.texts.clients.table)), table];
+  const table: CardItem = {
+    kind: 'table',
+    width: sum(content.table.map((cell) => cellWidth(cell, request))),
+  };
+  const titledTable = [...itemsOf(cardTexts('detail', 'quiet', input.texts.clients.table)), table];
   for (const tails of content.table.length > 0 ? [[titledTable, [table]], [[]]] : [[[]]]) {
     const omitsSlot = room.omitsSlot === true || content.namesServer || tails.length > 1;
-    for (const body of [...bodiesOf(content, omitsSlot, input), ...(content.command ? [] : [[]])])
+    for (const body of [...bodyWordings(content, omitsSlot, input), ...(content.command ? [] : [[]])])
       for (const tail of tails) {
         const head = [...name, ...itemsOf(body)];
-        const wrap = (items: readonly Item[]) => wrapped(items, innerWidth - em / 2, em);
+        const wrap = (items: readonly CardItem[]) => wrapIntoRows(items, innerWidth - em / 2, em);
         const stacked = room.isInline ? [] : [[...head, ...tail].map((item) => [item])];
         const rows = [...stacked, [...wrap(head), ...wrap(tail)], wrap([...head, ...tail])].find(fits);
         if (rows) return cardOf(rows);
@@ -159,8 +164,8 @@ export function fitCard(content: ClientContent, room: CardRoom, request: CardReq
  * Positions the cells of a slot table around a centre. Each cell gets the width of its text, and the rest is
  * shared in proportion to the slots.
  */
-function cellsAt(
-  table: readonly TableCell[],
+function placeTableCells(
+  table: readonly SlotTableCell[],
   { x, y }: Point,
   width: number,
   request: CardRequest,
@@ -196,7 +201,12 @@ export function placeCard(
     for (const { width: itemWidth, ...item } of row) {
       if (item.kind === 'table')
         table.push(
-          ...cellsAt(content.table, { x: left + (itemWidth + spare) / 2, y }, itemWidth + spare, request),
+          ...placeTableCells(
+            content.table,
+            { x: left + (itemWidth + spare) / 2, y },
+            itemWidth + spare,
+            request,
+          ),
         );
       else lines.push({ ...item, x: left + itemWidth / 2, y });
       left += itemWidth + spacing.gap * em;

@@ -1,12 +1,12 @@
 // Chooses which clients are drawn, and what each one's card should say. Pure.
 // Boundary: no pixels; card.ts fits the text, and a view places the cards.
 import { inOrder, isClientName, isTrafficName } from '../../engine/names';
-import type { ShownClient } from '../../worker/messages/wording';
-import { clientIn, isMuted, isPublish } from '../diagram/exchange';
-import type { TableCell } from '../diagram/shapes';
+import type { FormattedClient } from '../../worker/messages/wording';
+import { senderNameOf, isRequestMuted, isSuccessfulPublish } from '../diagram/exchange';
+import type { SlotTableCell } from '../diagram/shapes';
 import type { Exchange, Hop, StageInput } from '../diagram/stage';
-import { cutTo } from '../../story/key/text';
-import { tableCells } from './slotTable';
+import { truncateWithEllipsis } from '../../story/key/text';
+import { slotTableCells } from './slotTable';
 
 export interface ClientContent {
   /** The name of the process that a click on the card selects. */
@@ -19,17 +19,17 @@ export interface ClientContent {
   /** Whether the reply names its server, because other clients may have asked a different one. */
   readonly namesServer: boolean;
   readonly lookup: Hop | null;
-  readonly delivery: ShownClient['delivery'];
-  readonly table: readonly TableCell[];
+  readonly delivery: FormattedClient['delivery'];
+  readonly table: readonly SlotTableCell[];
 }
 
-export const MOST_CLIENTS = 3;
+export const MAX_CLIENT_CARDS = 3;
 
 /**
  * Returns the content of a card with only a title, which represents all clients that have no card of their
  * own.
  */
-export const crowd = (name: string | null, ...labels: (readonly string[])[]): ClientContent => ({
+export const sharedClientCard = (name: string | null, ...labels: (readonly string[])[]): ClientContent => ({
   name,
   labels,
   isSender: false,
@@ -44,27 +44,27 @@ export const crowd = (name: string | null, ...labels: (readonly string[])[]): Cl
  * Returns the clients that deserve a card besides the sender, by priority: subscribers that get its message,
  * the selected client, named clients, and those that have used its key.
  */
-function othersThatMatter(
+function otherRelevantClients(
   { clientDetails = [], selection }: StageInput,
   featured: Exchange | null,
 ): string[] {
   const recent = clientDetails.filter(({ name }) => !isTrafficName(name)).toReversed();
   const key = featured && featured.hops.length > 0 && isClientName(featured.client) ? featured.key : null;
   return [
-    ...recent.filter(({ delivery }) => delivery && isPublish(featured)),
+    ...recent.filter(({ delivery }) => delivery && isSuccessfulPublish(featured)),
     ...recent.filter(({ name }) => name === selection),
     ...recent.filter(({ label }) => label),
     ...recent.filter(({ name, last }) => key !== null && isClientName(name) && last?.key === key),
   ].map(({ name }) => name);
 }
 
-function labelsOf(
+function clientTitles(
   name: string,
   givenName: string | undefined,
   isOnlyClient: boolean,
   { texts }: StageInput,
 ): string[] {
-  if (givenName) return [20, 12, 7, 4].map((maxLength) => cutTo(givenName, maxLength));
+  if (givenName) return [20, 12, 7, 4].map((maxLength) => truncateWithEllipsis(givenName, maxLength));
   if (isTrafficName(name)) return [texts.idle, name];
   if (!isClientName(name)) return ['redis-cli', 'cli'];
   return [isOnlyClient ? texts.clients.unnamed : texts.client(name), name];
@@ -75,18 +75,18 @@ function labelsOf(
  * is selected. The only client on stage also shows it during a redirect or, if it is named, while the table
  * is stale or just corrected.
  */
-function tableOf(
-  client: ShownClient,
+function visibleSlotTable(
+  client: FormattedClient,
   exchange: Exchange | null,
   isOnlyClient: boolean,
   input: StageInput,
-): TableCell[] {
+): SlotTableCell[] {
   if (!client.table || input.hidesConditions) return [];
   const isWanted =
     input.selection === client.name ||
     (isOnlyClient && exchange?.hops.some(({ how }) => how === 'moved' || how === 'ask'));
   if (!isWanted && !(isOnlyClient && client.label)) return [];
-  const cells = tableCells(client.table, exchange, input);
+  const cells = slotTableCells(client.table, exchange, input);
   return isWanted || cells.some(({ state }) => state !== 'right') ? cells : [];
 }
 
@@ -99,14 +99,15 @@ export function chooseClients(
   const { clientDetails = [], processes, texts, subject } = input;
   // A command that finished long ago gives way to the named clients.
   const isOver = exchange?.hops.length === 0 && exchange.done && clientDetails.some(({ label }) => label);
-  const featured = exchange && !isOver && !isMuted(exchange, input) ? exchange : null;
-  const others = othersThatMatter(input, featured);
+  const featured = exchange && !isOver && !isRequestMuted(exchange, input) ? exchange : null;
+  const others = otherRelevantClients(input, featured);
   const workloadClients = others.length > 0 || !featured ? processes.filter(isTrafficName).slice(-1) : [];
   const wanted = featured
     ? [featured.client, ...others, ...workloadClients]
     : [...workloadClients, ...others];
   const names = [...new Set(wanted)].slice(0, maxCount).toSorted(inOrder);
-  if (names.length === 0) return [{ ...crowd(clientIn(processes, exchange), [texts.idle]), isSender: true }];
+  if (names.length === 0)
+    return [{ ...sharedClientCard(senderNameOf(processes, exchange), [texts.idle]), isSender: true }];
   const isRunning = (server?: string) =>
     input.nodes.some(({ name, process }) => name === server && process === 'up');
   const isOnlyClient = names.length === 1;
@@ -121,15 +122,16 @@ export function chooseClients(
     const command = activeRequest ?? (showsLastCommand ? client?.last : null) ?? ownRequest;
     return {
       name: name || null,
-      labels: labelsOf(name, ownRequest?.program || client?.label, isOnlyClient, input).map((label) => [
+      labels: clientTitles(name, ownRequest?.program || client?.label, isOnlyClient, input).map((label) => [
         label,
       ]),
       isSender: exchange?.client === name,
       command,
       namesServer: !isOnlyClient,
       lookup: (activeRequest?.number === client?.last?.number && client?.lookup?.hops.at(-1)) || null,
-      delivery: (isPublish(featured) && isRunning(client?.delivery?.from) && client?.delivery) || null,
-      table: client ? tableOf(client, activeRequest, isOnlyClient, input) : [],
+      delivery:
+        (isSuccessfulPublish(featured) && isRunning(client?.delivery?.from) && client?.delivery) || null,
+      table: client ? visibleSlotTable(client, activeRequest, isOnlyClient, input) : [],
     };
   });
 }

@@ -1,15 +1,15 @@
 // Compares a client's cached slot table with the real owners, to show which ranges are stale and which have
 // just been corrected. Pure.
-import type { ShownClient } from '../../worker/messages/wording';
-import { shownName } from '../diagram/marks';
+import type { FormattedClient } from '../../worker/messages/wording';
+import { displayName } from '../diagram/marks';
 import { shardOf } from '../../story/state/servers';
-import type { TableCell } from '../diagram/shapes';
+import type { SlotTableCell } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/stage';
 
-type Table = NonNullable<ShownClient['table']>;
+type ClientSlotTable = NonNullable<FormattedClient['table']>;
 
 /** A table with more cells is not shown, since their names would not fit. */
-const MOST_CELLS = 7;
+const MAX_TABLE_CELLS = 7;
 
 /**
  * A request that is sent up to this long after a correction of the table counts as the retry that belongs to
@@ -17,14 +17,14 @@ const MOST_CELLS = 7;
  */
 const RETRY_US = 200_000;
 
-const at = <R extends { readonly last: number }>(ranges: readonly R[], slot: number): R | undefined =>
+const rangeAt = <R extends { readonly last: number }>(ranges: readonly R[], slot: number): R | undefined =>
   ranges.find(({ last }) => slot <= last);
 
 /**
  * Returns the table to show for a request, and the previous table if the request led to a correction. While a
  * redirect is shown step by step, it is the table that the client had at that step.
  */
-function tablesAt({ ranges, old }: Table, exchange: Exchange | null) {
+function tablesAt({ ranges, old }: ClientSlotTable, exchange: Exchange | null) {
   const hops = exchange?.hops ?? [];
   const isCorrected = old && hops.some(({ askedAt }) => askedAt < old.until + RETRY_US);
   if (!isCorrected) return { ranges, before: [] };
@@ -36,21 +36,21 @@ function tablesAt({ ranges, old }: Table, exchange: Exchange | null) {
  * Returns the cells of a client's slot table, each compared with the real owner. Empty if there would be too
  * many to show.
  */
-export function tableCells(
-  table: Table,
+export function slotTableCells(
+  table: ClientSlotTable,
   exchange: Exchange | null,
   { ring, nodes, texts }: StageInput,
-): TableCell[] {
+): SlotTableCell[] {
   const { ranges, before } = tablesAt(table, exchange);
-  if (ranges.length === 0 || ring.length > 4 * MOST_CELLS) return [];
+  if (ranges.length === 0 || ring.length > 4 * MAX_TABLE_CELLS) return [];
   const ends = [...new Set([...ranges, ...before, ...ring].map(({ last }) => last))].toSorted(
     (a, b) => a - b,
   );
-  const cells: TableCell[] = [];
+  const cells: SlotTableCell[] = [];
   for (const last of ends) {
-    const server = at(ranges, last)?.server ?? null;
-    const owner = at(ring, last)?.owner ?? server;
-    const formerServer = before.length > 0 ? (at(before, last)?.server ?? null) : server;
+    const server = rangeAt(ranges, last)?.server ?? null;
+    const owner = rangeAt(ring, last)?.owner ?? server;
+    const formerServer = before.length > 0 ? (rangeAt(before, last)?.server ?? null) : server;
     const state =
       server === null
         ? 'unknown'
@@ -59,17 +59,17 @@ export function tableCells(
           : formerServer === server
             ? 'right'
             : 'corrected';
-    const name = shownName(server ?? '?');
+    const name = displayName(server ?? '?');
     const text =
       state === 'stale'
         ? texts.clients.stale(name)
         : state === 'corrected'
-          ? `${shownName(formerServer ?? '?')}→${name}`
+          ? `${displayName(formerServer ?? '?')}→${name}`
           : name;
     const node = nodes.find((each) => each.name === server);
     const previous = cells.at(-1);
     const first = previous?.text === text ? (cells.pop()?.first ?? 0) : (previous?.last ?? -1) + 1;
     cells.push({ first, last, server, state, text, shard: node ? shardOf(node) : -1 });
   }
-  return cells.length > MOST_CELLS ? [] : cells;
+  return cells.length > MAX_TABLE_CELLS ? [] : cells;
 }

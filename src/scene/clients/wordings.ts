@@ -1,13 +1,13 @@
 // Lists the ways to abbreviate a command on a client's card, the longest first. Pure.
-import { seeksMaster } from '../diagram/exchange';
+import { masterLookupPattern } from '../diagram/exchange';
 import type { Exchange, Hop, StageInput } from '../diagram/stage';
-import { shownName } from '../diagram/marks';
+import { displayName } from '../diagram/marks';
 
 /** Matches one argument of a command: a word, or a quoted string that may have been truncated. */
-const argument = /"(?:\\.|[^"\\])*"?|[^ ]+/g;
+const argumentPattern = /"(?:\\.|[^"\\])*"?|[^ ]+/g;
 
 /** Returns a key and its abbreviations with more and more of the middle cut out. */
-function withoutMiddle(key: string): string[] {
+function middleAbbreviations(key: string): string[] {
   const letters = Array.from(key);
   const abbreviations = [key];
   for (let kept = letters.length - 2; kept > 5; kept--)
@@ -18,7 +18,7 @@ function withoutMiddle(key: string): string[] {
 }
 
 /** Returns the abbreviations of a key that keep its hash tag and less and less of its end. */
-function fromTag(key: string, tag: string): string[] {
+function tagAbbreviations(key: string, tag: string): string[] {
   const at = key.indexOf(tag);
   const head = at > 0 ? `…${tag}` : tag;
   const rest = Array.from(key.slice(at + tag.length));
@@ -29,12 +29,12 @@ function fromTag(key: string, tag: string): string[] {
  * Returns the abbreviations of a key, the best first. The long keys of real programs mostly differ in their
  * hash tags and at their ends, so those are kept.
  */
-function shortKeys(key: string): string[] {
-  const abbreviations = withoutMiddle(key);
+function keyAbbreviations(key: string): string[] {
+  const abbreviations = middleAbbreviations(key);
   const tag = /\{[^}]+\}/.exec(key)?.[0] ?? '';
   return [
     ...abbreviations.filter((abbreviation) => abbreviation.includes(tag)),
-    ...(tag ? [...fromTag(key, tag), ...abbreviations] : []),
+    ...(tag ? [...tagAbbreviations(key, tag), ...abbreviations] : []),
   ];
 }
 
@@ -43,12 +43,12 @@ function shortKeys(key: string): string[] {
  * line may break. The last is the command's name alone.
  */
 export function commandWordings({ text: fullText, keys = [], program }: Exchange): string[][] {
-  if (seeksMaster.test(fullText)) return [[]]; // the detail says what it asks
+  if (masterLookupPattern.test(fullText)) return [[]]; // the detail says what it asks
   const text = fullText.replace(/^(REPLICAOF NO) /i, '$1\u00a0'); // "REPLICAOF NO" alone would say nothing
-  const [verb = '', key] = text.match(argument) ?? [];
+  const [verb = '', key] = text.match(argumentPattern) ?? [];
   const complete = text.endsWith('…') ? [] : [[text]];
   if (key === undefined || keys.length > 1) return [...complete, [verb]];
-  const inTwoParts = (program === undefined ? [key] : shortKeys(key)).map((each) => [verb, each]);
+  const inTwoParts = (program === undefined ? [key] : keyAbbreviations(key)).map((each) => [verb, each]);
   return [...complete, [`${verb} ${key}`], ...inTwoParts, [verb]];
 }
 
@@ -56,5 +56,5 @@ export function commandWordings({ text: fullText, keys = [], program }: Exchange
  * Returns the display name of the master whose address a sentinel gave in this reply, or the address if no
  * server has it.
  */
-export const masterIn = ({ answer }: Hop, { nodes }: Pick<StageInput, 'nodes'>): string =>
-  shownName(nodes.find(({ address }) => address === answer)?.name ?? answer);
+export const masterNamedInReply = ({ answer }: Hop, { nodes }: Pick<StageInput, 'nodes'>): string =>
+  displayName(nodes.find(({ address }) => address === answer)?.name ?? answer);

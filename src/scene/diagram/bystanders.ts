@@ -3,7 +3,7 @@
 import type { StageInput } from './stage';
 
 /** How many of the subject's first nodes get a label at every stage size, even on a phone. */
-export const LABELLED = 3;
+export const ALWAYS_LABELLED_COUNT = 3;
 
 /** Whether the headline is about other nodes, and this one is neither selected nor highlighted. */
 export const isBystander = (name: string, { subject, selection, highlight }: StageInput): boolean =>
@@ -15,5 +15,5 @@ export const isBystander = (name: string, { subject, selection, highlight }: Sta
   !highlight.includes(name);
 
 /** Whether the node is among the first of the headline's subject, and so gets a label at every stage size. */
-export const isLabelled = (name: string, { subject }: Pick<StageInput, 'subject'>): boolean =>
-  subject?.nodes.slice(0, LABELLED).includes(name) ?? false;
+export const isAlwaysLabelled = (name: string, { subject }: Pick<StageInput, 'subject'>): boolean =>
+  subject?.nodes.slice(0, ALWAYS_LABELLED_COUNT).includes(name) ?? false;

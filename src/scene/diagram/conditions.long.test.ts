@@ -1,6 +1,6 @@
 // Causes other than death, from a real run: the mark on the server, and what the ring says that clients get.
 import { expect, test } from 'vitest';
-import { attributesOf } from '../draw/attributes';
+import { nodeAttributes } from '../draw/attributes';
 import { sceneAfter } from '../testdata/played';
 
 const SIX = 'cluster masters=3 replicas=1 rate=60 reads=50% appendonly=yes enable-debug-command=yes';
@@ -18,7 +18,7 @@ test.for<[string, string | null, string]>([
   ['cut w1 | n1', null, 'unserved'],
 ])('%s', ([lines, mark, service]) => {
   const { nodes, segments } = after(SIX, lines);
-  expect(nodes.slice(0, 2).map((node) => attributesOf(node)['data-condition'])).toEqual([mark, null]);
+  expect(nodes.slice(0, 2).map((node) => nodeAttributes(node)['data-condition'])).toEqual([mark, null]);
   expect(segments.map((segment) => segment.service)).toEqual([service, 'served', 'served']);
 });
 

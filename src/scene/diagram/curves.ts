@@ -1,10 +1,10 @@
 // Finds the Bézier curves that an arrow may take between two nodes, and ranks them by what they cross.
 // Boundary: knows only the layout, so an arrow stays where it is while the text of labels changes.
-import { between, distance, touchesCircle } from './geometry';
+import { pointBetween, distance, touchesCircle } from './geometry';
 import type { Point } from './geometry';
-import { footprint } from './layout';
-import type { Layout, Seat } from './layout';
-import { lengthOf, pathBetween } from './paths';
+import { nodeFootprint } from './layout';
+import type { Layout, NodePosition } from './layout';
+import { pathLength, pathBetween } from './paths';
 import type { Path } from './paths';
 
 export interface Curve {
@@ -18,7 +18,7 @@ const STEPS = 32;
  * The sideways offsets that are tried for each control point. Positive is to the right; the unit grows with
  * the curve's length.
  */
-const swings = [0.4, 1, 1.8, 2.8, 4, 5.5].flatMap((offset) => [offset, -offset]);
+const controlOffsets = [0.4, 1, 1.8, 2.8, 4, 5.5].flatMap((offset) => [offset, -offset]);
 /**
  * The penalty for each px of a curve that is outside the stage, or on a node, the client, a label or another
  * shape.
@@ -29,13 +29,13 @@ const costs = { outside: 60, node: 40, client: 6, label: 1.5, taken: 0.5 };
  * Returns the circle at which an arrow starts or ends: a little larger than the node, to clear its suspicion
  * arcs.
  */
-const rimOf = (seat: Seat) => ({ ...seat, r: seat.r * 1.25 + 2 });
+const arrowRimOf = (seat: NodePosition) => ({ ...seat, r: seat.r * 1.25 + 2 });
 
-function cubic(from: Seat, to: Seat, startOffset: number, endOffset: number): Path {
+function cubicCurve(from: NodePosition, to: NodePosition, startOffset: number, endOffset: number): Path {
   const length = distance(from, to) || 1;
   const unit = Math.max(1.5 * Math.max(from.r, to.r), 34, length / 7) / length;
   const control = (share: number, offset: number): Point => {
-    const { x, y } = between(from, to, share);
+    const { x, y } = pointBetween(from, to, share);
     return { x: x - (to.y - from.y) * offset * unit, y: y + (to.x - from.x) * offset * unit };
   };
   // A large offset moves the control point towards its node, so that the curve leaves the node sideways.
@@ -43,24 +43,24 @@ function cubic(from: Seat, to: Seat, startOffset: number, endOffset: number): Pa
   const endControl = control(Math.min(1, 2 / 3 + Math.abs(endOffset) / 9), endOffset);
   const points = Array.from({ length: STEPS + 1 }, (_, step) => {
     const share = step / STEPS;
-    const middle = between(startControl, endControl, share);
-    return between(
-      between(between(from, startControl, share), middle, share),
-      between(middle, between(endControl, to, share), share),
+    const middle = pointBetween(startControl, endControl, share);
+    return pointBetween(
+      pointBetween(pointBetween(from, startControl, share), middle, share),
+      pointBetween(middle, pointBetween(endControl, to, share), share),
       share,
     );
   });
-  return pathBetween(rimOf(from), points, rimOf(to));
+  return pathBetween(arrowRimOf(from), points, arrowRimOf(to));
 }
 
-function costOf(path: Path, ends: readonly Seat[], layout: Layout): number {
+function costOf(path: Path, ends: readonly NodePosition[], layout: Layout): number {
   const { width, height, seats, labels, taken = [], geometry } = layout;
   const otherNodes = [...seats.values()].flatMap((seat) =>
-    ends.includes(seat) ? [] : footprint(seat, seat.front),
+    ends.includes(seat) ? [] : nodeFootprint(seat, seat.front),
   );
   const labelBoxes = [...labels.values()].map(({ box }) => box);
-  const step = lengthOf(path) / path.points.length;
-  let cost = lengthOf(path);
+  const step = pathLength(path) / path.points.length;
+  let cost = pathLength(path);
   for (const { x, y } of path.points) {
     const dot = { x, y, r: 3 };
     if (x < 4 || y < 4 || x > width - 4 || y > height - 4) cost += costs.outside * step;
@@ -72,12 +72,12 @@ function costOf(path: Path, ends: readonly Seat[], layout: Layout): number {
   return cost;
 }
 
-function allCurves(from: Seat, to: Seat, layout: Layout): Curve[] {
-  const curves = swings.flatMap((startOffset) =>
-    swings
+function rankCurves(from: NodePosition, to: NodePosition, layout: Layout): Curve[] {
+  const curves = controlOffsets.flatMap((startOffset) =>
+    controlOffsets
       .filter((endOffset) => startOffset * endOffset > 0 && Math.abs(startOffset - endOffset) < 2.5)
       .map((endOffset) => {
-        const path = cubic(from, to, startOffset, endOffset);
+        const path = cubicCurve(from, to, startOffset, endOffset);
         // Symmetric curves look calmer. Bending to the right is preferred, so that opposite arrows do not
         // overlap.
         return {
@@ -93,16 +93,16 @@ function allCurves(from: Seat, to: Seat, layout: Layout): Curve[] {
   return lane ? [{ path: lane, cost: 0 }] : curves.toSorted((a, b) => a.cost - b.cost);
 }
 
-const known = new WeakMap<Layout, Map<string, readonly Curve[]>>();
+const curveCache = new WeakMap<Layout, Map<string, readonly Curve[]>>();
 
 /**
  * Returns the curves that an arrow may take between two nodes, the best first. They are cached for each
  * layout.
  */
-export function curvesBetween(from: Seat, to: Seat, layout: Layout): readonly Curve[] {
-  const byNodePair = known.get(layout) ?? new Map<string, readonly Curve[]>();
+export function curvesBetween(from: NodePosition, to: NodePosition, layout: Layout): readonly Curve[] {
+  const byNodePair = curveCache.get(layout) ?? new Map<string, readonly Curve[]>();
   const key = `${from.name} ${to.name}`;
-  const curves = byNodePair.get(key) ?? allCurves(from, to, layout);
-  known.set(layout, byNodePair.set(key, curves));
+  const curves = byNodePair.get(key) ?? rankCurves(from, to, layout);
+  curveCache.set(layout, byNodePair.set(key, curves));
   return curves;
 }

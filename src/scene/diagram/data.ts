@@ -4,12 +4,12 @@
 import type { Wordings } from '../../i18n/data';
 import type { DataView } from '../../story/state/run';
 import { keyCountOf } from './keyCounts';
-import { keysOf } from './metrics';
+import { keyCountFromMetrics } from './metrics';
 import { isServer } from '../../story/state/servers';
 import type { NodeView, StageInput, StageTexts } from './stage';
 
 /** A count of one server's writes that are not replicated yet, at risk, or lost. */
-export interface Pile {
+export interface WritePile {
   readonly kind: 'unreplicated' | 'atRisk' | 'lost';
   readonly name: string;
   readonly writes: number;
@@ -23,13 +23,16 @@ export interface Pile {
  * Lists the piles of all servers. A server with writes at risk gets no `unreplicated` pile, which would count
  * mostly the same writes.
  */
-const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: StageTexts): Pile[] => [
-  ...lost.map((each): Pile => ({
+const listWritePiles = (
+  { lost, atRisk, unreplicated }: DataView,
+  { data: texts }: StageTexts,
+): WritePile[] => [
+  ...lost.map((each): WritePile => ({
     ...each,
     kind: 'lost',
     wordings: texts.lost(each.writes, each.keys),
   })),
-  ...atRisk.map(({ name, writes, isOnDisk }): Pile => ({
+  ...atRisk.map(({ name, writes, isOnDisk }): WritePile => ({
     kind: 'atRisk',
     name,
     writes,
@@ -38,7 +41,7 @@ const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: Sta
   })),
   ...unreplicated
     .filter(({ name }) => atRisk.every((other) => other.name !== name))
-    .map(({ name, writes, isPartial }): Pile => ({
+    .map(({ name, writes, isPartial }): WritePile => ({
       kind: 'unreplicated',
       name,
       writes,
@@ -52,19 +55,19 @@ const eachPile = ({ lost, atRisk, unreplicated }: DataView, { data: texts }: Sta
  * headline counts only the last loss, so a single pile of lost writes says "in all" when it sums up several
  * losses.
  */
-export function pilesIn(data: DataView, texts: StageTexts): Pile[] {
+export function writePilesIn(data: DataView, texts: StageTexts): WritePile[] {
   const sumsSeveralLosses = data.hasLostAgain && data.lost.length === 1;
-  return eachPile(data, texts).map((pile) =>
+  return listWritePiles(data, texts).map((pile) =>
     sumsSeveralLosses && pile.kind === 'lost'
       ? { ...pile, wordings: pile.wordings.map((lines) => texts.data.inAll(lines)) }
       : pile,
   );
 }
 
-export const pileText = (pile: Pile): string => pile.wordings[0]?.join(' ') ?? '';
+export const pileText = (pile: WritePile): string => pile.wordings[0]?.join(' ') ?? '';
 
 /** The summary of what a single server has in memory, or on disk. */
-export interface Store {
+export interface StorageSummary {
   readonly kind: 'memory' | 'disk';
   readonly title: string;
   readonly keys: string;
@@ -74,16 +77,16 @@ export interface Store {
   readonly filled: number;
 }
 
-export function storesIn({
+export function storageSummariesIn({
   data,
   nodes,
   metrics,
   texts: { data: texts },
-}: Pick<StageInput, 'data' | 'nodes' | 'metrics' | 'texts'>): Store[] {
+}: Pick<StageInput, 'data' | 'nodes' | 'metrics' | 'texts'>): StorageSummary[] {
   const node = nodes.find(({ name }) => name === data?.disk?.name);
   if (!data?.disk || !node || !isServer(node)) return [];
   const { file, keys, pending } = data.disk;
-  const inMemory = keysOf(node, metrics);
+  const inMemory = keyCountFromMetrics(node, metrics);
   const contentsFor = (keyCount: number) => ({
     keys: keyCount === 0 ? texts.empty : texts.keys(keyCount),
     filled: keyCount / Math.max(1, keys, inMemory),
@@ -104,21 +107,21 @@ export function storesIn({
   ];
 }
 
-export const storeText = ({ title, keys, pending }: Store): string =>
+export const storageSummaryText = ({ title, keys, pending }: StorageSummary): string =>
   `${title}: ${keys}${pending && `, ${pending}`}`;
 
 /**
  * Returns the texts that the picture shows at a server besides its label: memory, disk and piles of writes.
  */
-export function dataBeside(name: string, input: StageInput): string[] {
+export function dataTextsAt(name: string, input: StageInput): string[] {
   const { data, texts } = input;
   if (!data) return [];
   return [
-    ...(data.disk?.name === name ? storesIn(input).map(storeText) : []),
-    ...pilesIn(data, texts).flatMap((pile) => (pile.name === name ? pileText(pile) : [])),
+    ...(data.disk?.name === name ? storageSummariesIn(input).map(storageSummaryText) : []),
+    ...writePilesIn(data, texts).flatMap((pile) => (pile.name === name ? pileText(pile) : [])),
   ];
 }
 
 /** Returns a server's key count, memory, disk and piles as one text, for its accessible description. */
-export const spokenData = (node: NodeView, input: StageInput): string =>
-  [keyCountOf(node, input)?.text ?? [], dataBeside(node.name, input)].flat().join(', ');
+export const describeNodeData = (node: NodeView, input: StageInput): string =>
+  [keyCountOf(node, input)?.text ?? [], dataTextsAt(node.name, input)].flat().join(', ');

@@ -7,19 +7,19 @@ import { votesOf } from './status';
 
 export const flightStride = 7;
 
-export const kindsByNumber = [
+export const flightKindsByNumber = [
   ...(['ping', 'pong', 'fail', 'voteRequest', 'vote', 'update', 'handover'] as const),
   ...(['stream', 'key', 'snapshot'] as const),
 ] as const satisfies readonly FlightKind[];
 
 /** The kind of a message's dot. `suspicion` is a heartbeat whose gossip names a suspected node. */
-export type MoverKind = FlightKind | 'suspicion';
+export type MessageDotKind = FlightKind | 'suspicion';
 
 export interface FlightRecord {
   readonly key: string;
   readonly from: string;
   readonly to: string;
-  readonly kind: MoverKind;
+  readonly kind: MessageDotKind;
   /** The node that has failed, or the master that a server is told to follow. */
   readonly about: string | null;
   /** When it was sent, in µs of virtual time. */
@@ -32,15 +32,15 @@ export interface FlightRecord {
  * The class of a message, which decides how it is drawn. `weight` is a message that decides something, such
  * as a vote; it is large and has text. `data` runs along a replication link, not on the track.
  */
-type Group = 'heartbeat' | 'gossip' | 'weight' | 'data';
+type MessageGroup = 'heartbeat' | 'gossip' | 'weight' | 'data';
 
-interface Manner {
-  readonly group: Group;
+interface MessageStyle {
+  readonly group: MessageGroup;
   /** The shortest travel time on screen that an eye can follow, wall ms. */
   readonly minTravelMs: number;
 }
 
-const manners: Readonly<Record<MoverKind, Manner>> = {
+const messageStyles: Readonly<Record<MessageDotKind, MessageStyle>> = {
   ping: { group: 'heartbeat', minTravelMs: 1500 },
   pong: { group: 'heartbeat', minTravelMs: 1500 },
   suspicion: { group: 'gossip', minTravelMs: 1300 },
@@ -54,26 +54,32 @@ const manners: Readonly<Record<MoverKind, Manner>> = {
   snapshot: { group: 'data', minTravelMs: 900 },
 };
 
-export const groupOf = (kind: MoverKind): Group => manners[kind].group;
-export const isRoutine = (kind: MoverKind): boolean =>
-  manners[kind].group === 'heartbeat' || manners[kind].group === 'data';
-export const leastTime = (kind: MoverKind): number => manners[kind].minTravelMs;
+export const messageGroupOf = (kind: MessageDotKind): MessageGroup => messageStyles[kind].group;
+export const isRoutineMessage = (kind: MessageDotKind): boolean =>
+  messageStyles[kind].group === 'heartbeat' || messageStyles[kind].group === 'data';
+export const minTravelMsOf = (kind: MessageDotKind): number => messageStyles[kind].minTravelMs;
 
 /** The maximum number of messages of each group that are drawn at once. More would say nothing new. */
-export const crowds: Readonly<Record<Group, number>> = { heartbeat: 12, gossip: 3, weight: 60, data: 16 };
+export const maxMessagesByGroup: Readonly<Record<MessageGroup, number>> = {
+  heartbeat: 12,
+  gossip: 3,
+  weight: 60,
+  data: 16,
+};
 
 /** From this many nodes on, messages are drawn small, and counters replace single votes. */
-const crowdFrom = 20;
+const MIN_NODES_FOR_SMALL_DOTS = 20;
 /** From this many nodes on, only messages that decide something are drawn, and only a dozen at once. */
-const multitudeFrom = 100;
-const fewest = 12;
+const MIN_NODES_FOR_FEW_DOTS = 100;
+const MAX_DOTS_IN_HUGE_CLUSTER = 12;
 
-export const isCrowd = ({ nodes }: Pick<StageInput, 'nodes'>): boolean => nodes.length >= crowdFrom;
+export const hasManyNodes = ({ nodes }: Pick<StageInput, 'nodes'>): boolean =>
+  nodes.length >= MIN_NODES_FOR_SMALL_DOTS;
 
 /** Returns how many messages of a group may be drawn at once, in a world of this many nodes. */
-export function mostOf(group: Group, nodeCount: number): number {
-  if (nodeCount < multitudeFrom) return crowds[group];
-  return group === 'weight' ? fewest : 0;
+export function maxMessagesDrawn(group: MessageGroup, nodeCount: number): number {
+  if (nodeCount < MIN_NODES_FOR_FEW_DOTS) return maxMessagesByGroup[group];
+  return group === 'weight' ? MAX_DOTS_IN_HUGE_CLUSTER : 0;
 }
 
 /**
@@ -82,13 +88,13 @@ export function mostOf(group: Group, nodeCount: number): number {
 export const isVoting = ({ nodes }: Pick<StageInput, 'nodes'>): boolean =>
   nodes.some((node) => node.process === 'up' && votesOf(node) !== null);
 
-type Wire = Pick<StageInput, 'nodes' | 'deployment' | 'flights' | 'processes'>;
+type FlightInput = Pick<StageInput, 'nodes' | 'deployment' | 'flights' | 'processes'>;
 
 /**
  * Returns the nodes that suspect a node which is not yet declared failed. Only their heartbeats are marked as
  * suspicions.
  */
-function suspecting({ nodes }: Wire): ReadonlySet<string> {
+function suspectingNodes({ nodes }: FlightInput): ReadonlySet<string> {
   return new Set(nodes.flatMap(({ state, suspectedBy }) => (state === 'suspected' ? suspectedBy : [])));
 }
 
@@ -97,7 +103,10 @@ function suspecting({ nodes }: Wire): ReadonlySet<string> {
  * asking for votes every second, and while slots move, all nodes get updates. An update keeps its kind only
  * if it goes to a master that was replaced and does not know it.
  */
-function routineIn({ nodes, deployment }: Wire): (kind: FlightKind, to: string) => FlightKind {
+function createRoutineDowngrade({
+  nodes,
+  deployment,
+}: FlightInput): (kind: FlightKind, to: string) => FlightKind {
   const hasElectedLeader = nodes.some((node) => isSentinel(node) && node.failover && !votesOf(node));
   const deposed = new Set(nodes.flatMap((node) => (isServer(node) && node.claims ? node.name : [])));
   return (kind, to) => {
@@ -108,18 +117,18 @@ function routineIn({ nodes, deployment }: Wire): (kind: FlightKind, to: string) 
 }
 
 /** Decodes the packed `flights` of an input into one record for each message on the wire. */
-export function readFlights(input: Wire): FlightRecord[] {
+export function readFlights(input: FlightInput): FlightRecord[] {
   const { flights, processes } = input;
   if (flights.length === 0) return [];
-  const suspecters = suspecting(input);
-  const downgrade = routineIn(input);
+  const suspecters = suspectingNodes(input);
+  const downgrade = createRoutineDowngrade(input);
   const records: FlightRecord[] = [];
   for (let at = 0; at + flightStride <= flights.length; at += flightStride) {
     const [from = 0, to = 0, kindNumber = 0, sentAt = 0, arrivesAt = Number.NaN, suspicion = 0, about = -1] =
       flights.subarray(at, at + flightStride);
     const sender = processes[from];
     const receiver = processes[to];
-    const wireKind = kindsByNumber[kindNumber];
+    const wireKind = flightKindsByNumber[kindNumber];
     if (sender === undefined || receiver === undefined || wireKind === undefined) continue;
     const kind = downgrade(wireKind, receiver);
     const carriesSuspicion =

@@ -2,10 +2,13 @@
 import { pathThrough, touchesCircle } from './geometry';
 import type { Box, Point } from './geometry';
 import type { NodeLabel, PillShape, TextShape } from './shapes';
-import type { Letters } from './type';
+import type { Typography } from './type';
 
 /** Returns the bounding box of each line of a label, measured from its current text. */
-export const boxesOf = ({ anchor, x, y, lines, isWrapped }: NodeLabel, { type, measure }: Letters): Box[] =>
+export const labelLineBoxes = (
+  { anchor, x, y, lines, isWrapped }: NodeLabel,
+  { type, measure }: Typography,
+): Box[] =>
   lines.map(({ text, aside = '' }, index) => {
     const [strong, plain] = index === 0 || isWrapped ? [text.replace(aside, ''), aside] : ['', text];
     const width = measure(strong, 'strong', type.title) + measure(plain, 'plain', type.facts);
@@ -15,7 +18,7 @@ export const boxesOf = ({ anchor, x, y, lines, isWrapped }: NodeLabel, { type, m
   });
 
 /** The distance that a path keeps from a label, px. */
-const clearance = 3;
+const LABEL_CLEARANCE_PX = 3;
 
 /**
  * Returns an SVG path through the points that is interrupted where it would touch a box. The points must be
@@ -24,7 +27,7 @@ const clearance = 3;
 export function pathWithGaps(points: readonly Point[], boxes: readonly Box[]): string {
   const pieces: Point[][] = [[]];
   for (const point of points) {
-    const dot = { ...point, r: clearance };
+    const dot = { ...point, r: LABEL_CLEARANCE_PX };
     if (boxes.some((box) => touchesCircle(box, dot))) pieces.push([]);
     else pieces.at(-1)?.push(point);
   }
@@ -40,7 +43,7 @@ export const pillBox = ({ x, y, width, height }: PillShape): Box => ({
 
 export function textBox(
   { text, isStrong, isMono, size, anchor, x, y }: TextShape,
-  { measure }: Letters,
+  { measure }: Typography,
 ): Box {
   const width = measure(text, isMono ? 'mono' : isStrong ? 'strong' : 'plain', size);
   const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);

@@ -22,7 +22,7 @@ export interface Box {
 }
 
 /** The centre and the radii of the ring view, px. */
-export interface Geometry extends Point {
+export interface RingGeometry extends Point {
   /** The radius of the slot ring's outer edge. */
   readonly ring: number;
   /** The radius of the slot ring's inner edge. */
@@ -40,41 +40,42 @@ export interface Geometry extends Point {
 }
 
 /** Returns the radius at which a cut between the client and a server is drawn. */
-export const fenceRadius = ({ client, ringInner }: Geometry): number => client + (ringInner - client) * 0.45;
+export const fenceRadius = ({ client, ringInner }: RingGeometry): number =>
+  client + (ringInner - client) * 0.45;
 
 export const slotAngle = (slot: number) => (slot / SLOTS) * TURN;
 
-export const polar = (centre: Point, angle: number, radius: number): Point => ({
+export const polarPoint = (centre: Point, angle: number, radius: number): Point => ({
   x: centre.x + Math.sin(angle) * radius,
   y: centre.y - Math.cos(angle) * radius,
 });
 
 /** Normalizes an angle to the range from 0 to 2π. */
-export const normal = (angle: number) => ((angle % TURN) + TURN) % TURN;
+export const normalizeAngle = (angle: number) => ((angle % TURN) + TURN) % TURN;
 
 /** Returns the shortest signed rotation from angle a to angle b, -π … π. */
 export function turnTo(a: number, b: number): number {
-  const turn = normal(b - a);
+  const turn = normalizeAngle(b - a);
   return turn > Math.PI ? turn - TURN : turn;
 }
 
 export const distance = (a: Point, b: Point) => Math.hypot(a.x - b.x, a.y - b.y);
 
-export const between = (a: Point, b: Point, share: number): Point => ({
+export const pointBetween = (a: Point, b: Point, share: number): Point => ({
   x: a.x + (b.x - a.x) * share,
   y: a.y + (b.y - a.y) * share,
 });
 
 /** Returns the point at the distance `length` from a, in the direction of b. */
-export function towards(a: Point, b: Point, length: number): Point {
+export function pointTowards(a: Point, b: Point, length: number): Point {
   const total = distance(a, b) || 1;
-  return between(a, b, length / total);
+  return pointBetween(a, b, length / total);
 }
 
 export const overlaps = (a: Box, b: Box) =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-export const grown = (box: Box, padding: number): Box => ({
+export const padBox = (box: Box, padding: number): Box => ({
   left: box.left - padding,
   top: box.top - padding,
   right: box.right + padding,
@@ -94,11 +95,11 @@ export function touchesCircle(box: Box, { x, y, r }: Circle): boolean {
   return dx * dx + dy * dy < r * r;
 }
 
-export const rounded = (value: number) => Math.round(value * 10) / 10;
+export const roundToTenth = (value: number) => Math.round(value * 10) / 10;
 
 /** Returns the SVG path data of a polyline through the points. */
 export const pathThrough = (points: readonly Point[]) =>
-  points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${rounded(x)},${rounded(y)}`).join('');
+  points.map(({ x, y }, index) => `${index === 0 ? 'M' : 'L'}${roundToTenth(x)},${roundToTenth(y)}`).join('');
 
 /**
  * Returns the SVG path data of a ring sector around the origin. Angles are clockwise from the top, and radii
@@ -109,13 +110,13 @@ export function ringSlice(
   inner: number,
   outer: number,
 ): string {
-  if (to - from > 2 * Math.PI - 1e-6) return `${circle(outer, 1)}${circle(inner, 0)}`;
+  if (to - from > 2 * Math.PI - 1e-6) return `${circlePathData(outer, 1)}${circlePathData(inner, 0)}`;
   const large = to - from > Math.PI ? 1 : 0;
   const at = (angle: number, r: number): string =>
-    `${fixed(r * Math.sin(angle))},${fixed(-r * Math.cos(angle))}`;
+    `${roundToThousandth(r * Math.sin(angle))},${roundToThousandth(-r * Math.cos(angle))}`;
   return (
-    `M${at(from, outer)}A${fixed(outer)},${fixed(outer)},0,${large},1,${at(to, outer)}` +
-    `L${at(to, inner)}A${fixed(inner)},${fixed(inner)},0,${large},0,${at(from, inner)}Z`
+    `M${at(from, outer)}A${roundToThousandth(outer)},${roundToThousandth(outer)},0,${large},1,${at(to, outer)}` +
+    `L${at(to, inner)}A${roundToThousandth(inner)},${roundToThousandth(inner)},0,${large},0,${at(from, inner)}Z`
   );
 }
 
@@ -123,40 +124,43 @@ export function ringSlice(
  * Returns a circle's path as two half circles, since one arc cannot end where it began. With the opposite
  * `sweep`, an inner circle becomes a hole.
  */
-const circle = (r: number, sweep: 0 | 1): string =>
-  `M0,${fixed(-r)}A${fixed(r)},${fixed(r)},0,1,${sweep},0,${fixed(r)}A${fixed(r)},${fixed(r)},0,1,${sweep},0,${fixed(-r)}Z`;
+const circlePathData = (r: number, sweep: 0 | 1): string =>
+  `M0,${roundToThousandth(-r)}A${roundToThousandth(r)},${roundToThousandth(r)},0,1,${sweep},0,${roundToThousandth(r)}A${roundToThousandth(r)},${roundToThousandth(r)},0,1,${sweep},0,${roundToThousandth(-r)}Z`;
 
-const fixed = (value: number): number => Math.round(value * 1000) / 1000;
+const roundToThousandth = (value: number): number => Math.round(value * 1000) / 1000;
 
 /**
  * Returns the positions of the slot numbers 0, 4096, 8192 and 12288 inside the ring, for this font size. A
  * small ring gets none, because the client needs the room.
  */
-export function ringNumbers(geometry: Geometry, fontSize: number): (Circle & { readonly slot: number })[] {
+export function slotNumberPositions(
+  geometry: RingGeometry,
+  fontSize: number,
+): (Circle & { readonly slot: number })[] {
   const { ringInner } = geometry;
   if (ringInner < 12 * fontSize) return [];
   return [0, 4096, 8192, 12288].map((slot) => {
     const angle = slotAngle(slot);
     const inward = 8 + fontSize * (0.9 + Math.abs(Math.sin(angle)) * 1.2);
-    return { slot, r: fontSize * 1.4, ...polar(geometry, angle, ringInner - inward) };
+    return { slot, r: fontSize * 1.4, ...polarPoint(geometry, angle, ringInner - inward) };
   });
 }
 
 /** Returns the distance between a box and a circle, px. It is negative if they overlap. */
-export const gapTo = ({ left, right, top, bottom }: Box, { x, y, r }: Circle): number =>
+export const gapToCircle = ({ left, right, top, bottom }: Box, { x, y, r }: Circle): number =>
   distance({ x, y }, { x: Math.min(Math.max(x, left), right), y: Math.min(Math.max(y, top), bottom) }) - r;
 
 /**
  * Returns the SVG path of the pin that marks a key's slot: a line across the ring, with a round head outside.
  */
-export function pinPath(geometry: Geometry, angle: number): string {
+export function pinPath(geometry: RingGeometry, angle: number): string {
   const [from, to] = [geometry.ringInner - 4, geometry.ring + 7].map((r) => {
-    const { x, y } = polar(geometry, angle, r);
+    const { x, y } = polarPoint(geometry, angle, r);
     return `${x.toFixed(1)},${y.toFixed(1)}`;
   });
   return `M${from}L${to}m-2,0a2,2 0 1 0 4,0a2,2 0 1 0 -4,0`;
 }
 
 /** Returns the SVG path of a file icon: a sheet with a folded corner. */
-export const filePath = ({ left, right, top, bottom }: Box, fold: number): string =>
-  `M${rounded(left)},${rounded(top)}H${rounded(right - fold)}L${rounded(right)},${rounded(top + fold)}V${rounded(bottom)}H${rounded(left)}Z`;
+export const fileIconPath = ({ left, right, top, bottom }: Box, fold: number): string =>
+  `M${roundToTenth(left)},${roundToTenth(top)}H${roundToTenth(right - fold)}L${roundToTenth(right)},${roundToTenth(top + fold)}V${roundToTenth(bottom)}H${roundToTenth(left)}Z`;

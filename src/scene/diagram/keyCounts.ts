@@ -1,7 +1,7 @@
 // The number of keys in a master's label. Boundary: pure; each view decides whether it has room.
-import { keysOf } from './metrics';
+import { keyCountFromMetrics } from './metrics';
 import { isServer } from '../../story/state/servers';
-import type { Line } from './shapes';
+import type { LabelLine } from './shapes';
 import type { NodeView, StageInput } from './stage';
 
 export interface KeyCount {
@@ -14,7 +14,7 @@ export interface KeyCount {
  * Returns the largest number with as many digits as `count`, but at least `minimum`. Room is reserved for
  * that number.
  */
-export const widestOf = (count: number, minimum: number): number =>
+export const widestCountLike = (count: number, minimum: number): number =>
   Math.max(minimum, 10 ** `${count}`.length - 1);
 
 /**
@@ -27,13 +27,13 @@ export function keyCountOf(
 ): KeyCount | null {
   if (!data || !isServer(node) || node.role !== 'master') return null;
   if (node.process === 'dead' || node.condition === 'loading') return null;
-  const keys = keysOf(node, metrics);
-  return { text: texts.data.keys(keys), widest: texts.data.keys(widestOf(keys, 9999)) };
+  const keys = keyCountFromMetrics(node, metrics);
+  return { text: texts.data.keys(keys), widest: texts.data.keys(widestCountLike(keys, 9999)) };
 }
 
 /**
  * Returns the first title with the key count appended, as a list of one label line. The list is empty without
  * a count.
  */
-export const withKeyCount = ([title]: readonly string[], count?: KeyCount | null): Line[] =>
+export const withKeyCount = ([title]: readonly string[], count?: KeyCount | null): LabelLine[] =>
   count ? [{ text: `${title} · ${count.text}`, tone: 'ink', aside: ` · ${count.text}` }] : [];

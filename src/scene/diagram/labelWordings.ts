@@ -1,11 +1,11 @@
 // Lists the alternative texts of a node's label, for views that must fit it into a box. An unusual state is
 // the last thing to be dropped. Pure.
 import { withKeyCount } from './keyCounts';
-import { isLong, shownName } from './marks';
-import type { Worded } from './nodes';
-import type { Line, NodeLabel } from './shapes';
+import { isLongName, displayName } from './marks';
+import type { NodeWithTexts } from './nodes';
+import type { LabelLine, NodeLabel } from './shapes';
 import type { NodeView, StageTexts } from './stage';
-import { isUsual, toneOf } from './status';
+import { isUsualStatus, statusToneOf } from './status';
 
 /**
  * Returns the stage texts adapted for such labels. With `isBoxed`, roles omit the zone, which a box around
@@ -24,7 +24,7 @@ export function labelTexts(texts: StageTexts, isBoxed: boolean): StageTexts {
         const verdicts = node.verdicts.filter(({ about }) => about === node.follows);
         const isCalm = status.kind === 'watches' || (status.kind === 'says' && verdicts.length === 0);
         return isCalm
-          ? [texts.flow.watches(shownName(node.follows ?? ''))]
+          ? [texts.flow.watches(displayName(node.follows ?? ''))]
           : sentinel.state({ ...node, verdicts }, status);
       },
     },
@@ -34,32 +34,40 @@ export function labelTexts(texts: StageTexts, isBoxed: boolean): StageTexts {
 export type LabelWording = Pick<NodeLabel, 'lines'>;
 
 /** Returns every way to break a line in two at a space. */
-function halvesOf({ text, tone }: Line): LabelWording[] {
+function twoLineSplits({ text, tone }: LabelLine): LabelWording[] {
   const words = text.split(' ');
   return words.slice(1).map((_, at) => ({
     lines: [words.slice(0, at + 1), words.slice(at + 1)].map((half) => ({ text: half.join(' '), tone })),
   }));
 }
 
-function usualWordings({ shape, status, titles, states, keys, roles: shortRoles }: Worded): LabelWording[] {
+function usualWordings({
+  shape,
+  status,
+  titles,
+  states,
+  keys,
+  roles: shortRoles,
+}: NodeWithTexts): LabelWording[] {
   const doubtsMaster =
     status.kind === 'says' && ` ${shape.watch?.verdicts}`.includes(` ${shape.watch?.follows}:`);
-  const tone = doubtsMaster ? 'suspected' : toneOf(status);
+  const tone = doubtsMaster ? 'suspected' : statusToneOf(status);
   const titlesWithoutName = shape.caption ? titles.flatMap((title) => title.split(' · ').slice(1)) : [];
-  const roles = [...titles, ...titlesWithoutName].map((text): Line => ({ text, tone: 'ink' }));
+  const roles = [...titles, ...titlesWithoutName].map((text): LabelLine => ({ text, tone: 'ink' }));
   const titlesWithKeys = withKeyCount(titles, keys);
   const firstLines = [...titlesWithKeys, ...roles];
-  const stack = (heads: readonly Line[], texts: readonly string[]): LabelWording[] =>
+  const stack = (heads: readonly LabelLine[], texts: readonly string[]): LabelWording[] =>
     heads.flatMap((head) => texts.map((text) => ({ lines: [head, { text, tone }] })));
-  const calmWordings = isLong(shape.name)
+  const calmWordings = isLongName(shape.name)
     ? stack(firstLines, shortRoles)
     : [...stack(titlesWithKeys, states), ...stack(roles, keys ? [keys.text] : [])];
-  const stateLines = states.map((text): Line => ({ text, tone }));
+  const stateLines = states.map((text): LabelLine => ({ text, tone }));
   const titleAndState = firstLines.flatMap((role) => stateLines.map((state) => ({ lines: [role, state] })));
-  const asSingleLines = (lines: readonly Line[]): LabelWording[] => lines.map((line) => ({ lines: [line] }));
+  const asSingleLines = (lines: readonly LabelLine[]): LabelWording[] =>
+    lines.map((line) => ({ lines: [line] }));
   const titlesOnly = [
     ...asSingleLines(firstLines),
-    ...roles.flatMap(halvesOf),
+    ...roles.flatMap(twoLineSplits),
     ...asSingleLines([{ text: shape.name, tone }]),
   ];
   const withInlineState =
@@ -68,7 +76,7 @@ function usualWordings({ shape, status, titles, states, keys, roles: shortRoles 
       : states.flatMap((text) =>
           roles.map((role) => ({ ...role, text: `${role.text} · ${text}`, aside: ` · ${text}` })),
         );
-  if (isUsual(status) || stateLines.length === 0)
+  if (isUsualStatus(status) || stateLines.length === 0)
     return [
       ...(withInlineState.length === 0 ? calmWordings : []),
       ...titleAndState,
@@ -80,12 +88,12 @@ function usualWordings({ shape, status, titles, states, keys, roles: shortRoles 
   );
   // A name that is too long for the node's circle must stay in the label, so it takes the colour of the
   // state.
-  const colouredNames = isLong(shape.name) ? roles.map((role) => ({ ...role, tone })) : [];
+  const colouredNames = isLongName(shape.name) ? roles.map((role) => ({ ...role, tone })) : [];
   const oneLiners = colouredNames.length > 0 ? joined : [...joined, ...stateLines];
   return [
     ...titleAndState,
     ...asSingleLines([...oneLiners, ...colouredNames]),
-    ...stateLines.flatMap(halvesOf),
+    ...stateLines.flatMap(twoLineSplits),
     ...titlesOnly,
   ];
 }
@@ -94,13 +102,13 @@ function usualWordings({ shape, status, titles, states, keys, roles: shortRoles 
  * Returns the wordings that include the rank or epoch which decides between rivals. That matters more than
  * the node's state.
  */
-function withRivalry({ rivalry, titles, states, status }: Worded): LabelWording[] {
+function rivalryWordings({ rivalry, titles, states, status }: NodeWithTexts): LabelWording[] {
   if (!rivalry) return [];
   return titles.flatMap((text) => {
-    const role: Line = { text, tone: 'ink' };
-    const head: Line = { ...role, text: `${text} · ${rivalry}` };
+    const role: LabelLine = { text, tone: 'ink' };
+    const head: LabelLine = { ...role, text: `${text} · ${rivalry}` };
     return [
-      ...states.map((state) => ({ lines: [head, { text: state, tone: toneOf(status) }] })),
+      ...states.map((state) => ({ lines: [head, { text: state, tone: statusToneOf(status) }] })),
       { lines: [role, { ...role, text: rivalry }] },
       { lines: [head] },
     ];
@@ -108,4 +116,7 @@ function withRivalry({ rivalry, titles, states, status }: Worded): LabelWording[
 }
 
 /** Returns all alternative wordings of a node's label, the best first. */
-export const labelWordings = (node: Worded): LabelWording[] => [...withRivalry(node), ...usualWordings(node)];
+export const labelWordings = (node: NodeWithTexts): LabelWording[] => [
+  ...rivalryWordings(node),
+  ...usualWordings(node),
+];

@@ -7,30 +7,30 @@ import type { LagNote, StatedLag } from '../../i18n/stage';
 import { isServer } from '../../story/state/servers';
 import type { NodeMetrics, NodeView, ServerView } from './stage';
 
-type Named = (name: string) => NodeView | undefined;
+type NodeLookup = (name: string) => NodeView | undefined;
 
-const without = (lagNote: LagNote | null): StatedLag => ({ lag: null, behind: null, lagNote });
+const unknownLag = (lagNote: LagNote | null): StatedLag => ({ lag: null, behind: null, lagNote });
 
 /**
  * Returns the lag that may be shown for a replica. Where its numbers would mislead they are null, and
  * `lagNote` may give the reason.
  */
-export function statedLag(
+export function lagToReport(
   node: ServerView,
   { lag, behind }: Pick<NodeMetrics, 'lag' | 'behind'>,
-  nodeByName: Named,
+  nodeByName: NodeLookup,
 ): StatedLag {
   const { unmeasured } = node;
   // A server that is still loading may yet turn out to have keys.
   const missingDataNote =
     hasCopiedNothing(node) && node.condition !== 'loading' ? 'hasNoKeys' : 'lacksWrites';
   if (unmeasured && unmeasured !== 'unled')
-    return without(unmeasured === 'lacksWrites' ? missingDataNote : unmeasured);
+    return unknownLag(unmeasured === 'lacksWrites' ? missingDataNote : unmeasured);
   if (!isStale(behind)) {
-    const keepsUp = !unmeasured && lag !== null && behind !== null && isFedByAll(node, nodeByName);
-    return keepsUp ? { lag, behind, lagNote: null } : without(null);
+    const keepsUp = !unmeasured && lag !== null && behind !== null && receivesAllWrites(node, nodeByName);
+    return keepsUp ? { lag, behind, lagNote: null } : unknownLag(null);
   }
-  if (unmeasured || hasCopiedNothing(node)) return without(missingDataNote);
+  if (unmeasured || hasCopiedNothing(node)) return unknownLag(missingDataNote);
   // The lag in bytes is counted against the replica's own master, so it would be too low in a chain of
   // replicas.
   return { lag: nodeByName(node.master ?? '')?.role === 'master' ? lag : null, behind, lagNote: null };
@@ -40,7 +40,7 @@ export function statedLag(
  * Whether the replica gets all acknowledged writes: every link up to a running master is up, and no living
  * server has acknowledged writes that this master lacks.
  */
-function isFedByAll(node: ServerView, nodeByName: Named): boolean {
+function receivesAllWrites(node: ServerView, nodeByName: NodeLookup): boolean {
   // A set ends the loop even if replicas follow each other in a circle.
   const chain = new Set([node]);
   for (const { process, role, master, linkUp, relations } of chain) {

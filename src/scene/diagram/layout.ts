@@ -1,11 +1,11 @@
 // The types and helpers that the layouts of all views share: the positions of nodes and labels, and the paths
 // between them.
-import type { Box, Circle, Geometry } from './geometry';
-import type { Label } from './labels';
+import type { Box, Circle, RingGeometry } from './geometry';
+import type { LabelPosition } from './labels';
 import type { Path } from './paths';
 
 /** The circle of a node on the stage. */
-export interface Seat extends Circle {
+export interface NodePosition extends Circle {
   readonly name: string;
   readonly shard: number;
   /**
@@ -21,7 +21,7 @@ export interface Seat extends Circle {
  * The level of detail that there is room for: a label at every node (`labels`), labels only at important
  * nodes (`nodes`), or bands of nodes on a canvas (`bands`).
  */
-type Detail = 'labels' | 'nodes' | 'bands';
+type DetailLevel = 'labels' | 'nodes' | 'bands';
 
 /** The area that belongs to a node: a drop anywhere in it counts, and the node's button stands in it. */
 interface NodeTarget {
@@ -32,16 +32,16 @@ interface NodeTarget {
 export interface Layout {
   readonly width: number;
   readonly height: number;
-  readonly seats: ReadonlyMap<string, Seat>;
-  readonly labels: ReadonlyMap<string, Label>;
-  readonly detail: Detail;
+  readonly seats: ReadonlyMap<string, NodePosition>;
+  readonly labels: ReadonlyMap<string, LabelPosition>;
+  readonly detail: DetailLevel;
   /** `head` is the length of arrowheads, px. `dotScale` scales the dots of messages. */
   readonly head: number;
   readonly dotScale: number;
   /** Returns the path of a replication link. In views other than the ring, heartbeats take it too. */
-  route(from: Seat, to: Seat, layout: this): Path;
+  route(from: NodePosition, to: NodePosition, layout: this): Path;
   /** Returns the path that a message's arrow must take between two nodes, or null if any curve will do. */
-  lane?(from: Seat, to: Seat, layout: this): Path | null;
+  lane?(from: NodePosition, to: NodePosition, layout: this): Path | null;
   readonly track?: Track;
   /**
    * What buttons and arrows must not cover besides nodes and labels: boxes, arrows (as rows of small
@@ -49,7 +49,7 @@ export interface Layout {
    */
   readonly taken?: readonly Box[];
   readonly arrows?: readonly Circle[];
-  readonly geometry?: Geometry;
+  readonly geometry?: RingGeometry;
   /** The bounds of the slot bar, in a view that has one. Slot 0 is at its left edge. */
   readonly bar?: Box;
   /** The hit targets of nodes that are drawn as boxes. A node without one is hit at its circle. */
@@ -61,58 +61,64 @@ export interface Layout {
 }
 
 /** The cuts, each with the names of its nodes and the angles at which it crosses the track. */
-export type Crossings = readonly {
+export type TrackCrossings = readonly {
   readonly names: readonly string[];
   readonly crossings: readonly number[];
 }[];
 
 /** The track: one line that all bus messages share. A position on a path is a fraction of its length. */
 export interface Track {
-  path(from: Seat, to: Seat, layout: Layout): Path;
-  isForward(from: Seat, to: Seat): boolean;
+  path(from: NodePosition, to: NodePosition, layout: Layout): Path;
+  isForward(from: NodePosition, to: NodePosition): boolean;
   /** Returns the position on the path at which a message to this node leaves the track. */
-  exit(to: Seat, path: Path, layout: Layout): number;
+  exit(to: NodePosition, path: Path, layout: Layout): number;
   /** Returns the position of the first cut on the path, or null if none is known. */
-  cut(ends: readonly [Seat, Seat], path: Path, layout: Layout, walls: Crossings): number | null;
+  cut(
+    ends: readonly [NodePosition, NodePosition],
+    path: Path,
+    layout: Layout,
+    walls: TrackCrossings,
+  ): number | null;
 }
 
 /** Returns the sizes of arrowheads and message dots that suit a master of this radius. */
-export const scalesFor = (r: number): Pick<Layout, 'head' | 'dotScale'> => ({
+export const arrowAndDotSizes = (r: number): Pick<Layout, 'head' | 'dotScale'> => ({
   head: Math.min(13, Math.max(6.5, r * 0.405)),
   dotScale: r / 32.6,
 });
 
 /** From this many nodes on, only some have labels. From the second limit on, nodes are mere dots. */
-export const crowdFrom = 20;
+export const MIN_NODES_FOR_FEW_LABELS = 20;
 
-export const dotsFrom = 100;
+export const MIN_NODES_FOR_DOTS = 100;
 
 /**
  * A stage of at least this size in px, such as half a laptop screen, can shrink its ring to make room for
  * other things. A phone cannot.
  */
-export const roomyFrom = 460;
+export const MIN_ROOMY_STAGE_PX = 460;
 
 /**
  * Returns the circle of the page's "+" button in the bottom right corner. Labels avoid it even where it is
  * hidden, so that none moves when it appears.
  */
 export function addButtonOn({ width, height }: Pick<Layout, 'width' | 'height'>): Circle {
-  const inset = Math.min(width, height) >= roomyFrom ? 32 : 22;
+  const inset = Math.min(width, height) >= MIN_ROOMY_STAGE_PX ? 32 : 22;
   return { x: width - inset, y: height - inset, r: 16 };
 }
 
 /** Returns the circles that a node covers: its body, and its crown if `isCrowned`. */
-export const footprint = ({ x, y, r }: Circle, isCrowned: boolean): Circle[] => [
+export const nodeFootprint = ({ x, y, r }: Circle, isCrowned: boolean): Circle[] => [
   { x, y, r: r * 1.15 },
   ...(isCrowned ? [{ x, y: y - r * 1.3, r: r * 0.4 }] : []),
 ];
 
-const printed = (layout: Layout): string => JSON.stringify([layout, [...layout.seats], [...layout.labels]]);
+const serializeLayout = (layout: Layout): string =>
+  JSON.stringify([layout, [...layout.seats], [...layout.labels]]);
 
 /**
  * Returns the previous layout if the new one equals it, so that callers can compare layouts by identity.
  * Otherwise returns the new one.
  */
-export const keptIfSame = <L extends Layout>(before: L | null, layout: L): L =>
-  before && printed(before) === printed(layout) ? before : layout;
+export const reuseEqualLayout = <L extends Layout>(before: L | null, layout: L): L =>
+  before && serializeLayout(before) === serializeLayout(layout) ? before : layout;

@@ -3,25 +3,25 @@
 // line is a broken link. Pure.
 import { isStale } from '../../i18n/stage';
 import { isBystander } from './bystanders';
-import { cutTest } from '../../story/state/cuts';
+import { createCutTest } from '../../story/state/cuts';
 import { pathThrough } from './geometry';
 import type { Point } from './geometry';
-import { statedLag } from './lag';
+import { lagToReport } from './lag';
 import type { Layout } from './layout';
 import { metricsOf } from './metrics';
-import { pathOf } from './motion';
-import { arrowHead, lengthOf, pointAt, stretch } from './paths';
+import { messagePath } from './motion';
+import { arrowHead, pathLength, pointAt, subpathPoints } from './paths';
 import type { Path } from './paths';
-import { linkName, readPicked } from '../../story/state/picked';
+import { linkName, parseLinkOrMessage } from '../../story/state/picked';
 import type { LinkShape } from './shapes';
 import type { ServerView, StageInput } from './stage';
-import { typeScale } from './type';
+import { fontSizesFor } from './type';
 
 /** Returns the SVG path data for the part of a path between two fractions of its length. */
-const partOf = (path: Path, from: number, to: number): string =>
-  to <= from ? '' : pathThrough(stretch(path, from, to));
+const subpathData = (path: Path, from: number, to: number): string =>
+  to <= from ? '' : pathThrough(subpathPoints(path, from, to));
 
-function stateOf(node: ServerView, behind: number | null, isCut: boolean): LinkShape['state'] {
+function linkStateOf(node: ServerView, behind: number | null, isCut: boolean): LinkShape['state'] {
   if (node.awaitsCopy || (node.copying !== null && !isCut)) return 'copying';
   if (!node.linkUp || isCut) return 'parted';
   return isStale(behind) ? 'behind' : 'follows';
@@ -31,7 +31,7 @@ function stateOf(node: ServerView, behind: number | null, isCut: boolean): LinkS
  * Returns the position of the RDB icon on a link during a full resync. A small file takes no time, so Flow
  * keeps the icon for as long as it shows the tiles that have arrived.
  */
-function fileOn(
+function rdbIconOn(
   path: Path,
   node: ServerView,
   { data, settings }: StageInput,
@@ -42,16 +42,18 @@ function fileOn(
   );
   const share = hasArrived ? 1 : node.awaitsCopy ? null : node.copying;
   if (share === null) return {};
-  const size = typeScale(layout.width, settings.theme).mono;
-  const margin = Math.min(0.5, (2 * size) / lengthOf(path));
-  return lengthOf(path) < size ? {} : { file: { ...pointAt(path, margin + share * (1 - 2 * margin)), size } };
+  const size = fontSizesFor(layout.width, settings.theme).mono;
+  const margin = Math.min(0.5, (2 * size) / pathLength(path));
+  return pathLength(path) < size
+    ? {}
+    : { file: { ...pointAt(path, margin + share * (1 - 2 * margin)), size } };
 }
 
 /** Returns an arrow for each replica, from its master. There is none if either of the two is dead. */
 export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
   const { nodes, cuts, metrics, selection, texts } = input;
   const { seats, head } = layout;
-  const isCut = cutTest(cuts);
+  const isCut = createCutTest(cuts);
   const running = new Set(nodes.filter(({ process }) => process !== 'dead').map(({ name }) => name));
   const byName = new Map(nodes.map((node) => [node.name, node]));
   return nodes.flatMap((node) => {
@@ -62,11 +64,11 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
     if (!from || !to) return [];
     if (!running.has(name) || !running.has(master)) return [];
     const path = layout.route(from, to, layout);
-    const length = lengthOf(path);
+    const length = pathLength(path);
     const headSize = Math.min(head, length * 0.5);
     const shaftEnd = Math.max(0, 1 - (headSize * 0.8) / length);
-    const { behind } = statedLag(node, metricsOf(node, metrics), (other) => byName.get(other));
-    const state = stateOf(node, behind, isCut(master, name));
+    const { behind } = lagToReport(node, metricsOf(node, metrics), (other) => byName.get(other));
+    const state = linkStateOf(node, behind, isCut(master, name));
     const gap = state === 'behind' || state === 'parted' ? Math.min(0.3, 11 / length) : 0;
     const copied = state === 'copying' ? (node.copying ?? 0) * shaftEnd : 0;
     const middle = pointAt(path, 0.5);
@@ -86,11 +88,11 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
         way: pathThrough(path.points),
         shaft:
           gap > 0
-            ? partOf(path, 0, 0.5 - gap) + partOf(path, 0.5 + gap, shaftEnd)
-            : partOf(path, copied, shaftEnd),
-        copied: copied > 0 ? partOf(path, 0, copied) : '',
+            ? subpathData(path, 0, 0.5 - gap) + subpathData(path, 0.5 + gap, shaftEnd)
+            : subpathData(path, copied, shaftEnd),
+        copied: copied > 0 ? subpathData(path, 0, copied) : '',
         head: arrowHead(path.points.at(-1) ?? middle, pointAt(path, shaftEnd * 0.97), headSize),
-        ...(!isCut(master, name) && fileOn(path, node, input, layout)),
+        ...(!isCut(master, name) && rdbIconOn(path, node, input, layout)),
         middle: { ...middle, turn: (Math.atan2(middle.y - before.y, middle.x - before.x) * 180) / Math.PI },
       },
     ];
@@ -101,13 +103,16 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
  * Returns the points of the line that highlights the selected link: along its replication arrow, or else the
  * way of its heartbeats. Null if no link is selected, or an end is not drawn.
  */
-export function threadOf({ nodes, selection }: StageInput, layout: Layout): readonly Point[] | null {
-  const link = readPicked(selection);
+export function selectedLinkPoints(
+  { nodes, selection }: StageInput,
+  layout: Layout,
+): readonly Point[] | null {
+  const link = parseLinkOrMessage(selection);
   if (!link || link.arrivesAt !== null) return null;
   const { from, to } = link;
   const isReplicaOf = (name: string, other: string): boolean =>
     nodes.some((node) => node.name === name && node.role === 'replica' && node.master === other);
   const kind = isReplicaOf(from, to) || isReplicaOf(to, from) ? 'stream' : 'ping';
   const [first, last] = isReplicaOf(from, to) ? [to, from] : [from, to];
-  return pathOf(first, last, kind, layout)?.points ?? null;
+  return messagePath(first, last, kind, layout)?.points ?? null;
 }

@@ -2,10 +2,10 @@
 // one is written beside the node, and its mark is the part that tells it from the others. Also used for hosts
 // and zones. Pure.
 
-const LONGEST = 4;
-export const isLong = (name: string): boolean => name.length > LONGEST;
+const MAX_MARK_LENGTH = 4;
+export const isLongName = (name: string): boolean => name.length > MAX_MARK_LENGTH;
 
-const partsOf = (name: string): readonly string[] => name.match(/\d+|[a-z]+/gi) ?? [];
+const splitName = (name: string): readonly string[] => name.match(/\d+|[a-z]+/gi) ?? [];
 const numbersOf = (name: string): readonly string[] => (name.match(/\d+/g) ?? []).map((all) => all.slice(-3));
 const isUnique = (marks: readonly string[]): boolean => new Set(marks).size === marks.length;
 
@@ -13,8 +13,8 @@ const isUnique = (marks: readonly string[]): boolean => new Set(marks).size === 
  * Abbreviates each name to the parts in which the names differ, with a word cut to its first letter: a0 for
  * redis-a-0, f2 for redis-follower-2.
  */
-function differences(names: readonly string[]): readonly string[] {
-  const parts = names.map(partsOf);
+function abbreviateByDifference(names: readonly string[]): readonly string[] {
+  const parts = names.map(splitName);
   const isShared = (at: number): boolean => parts.every((nameParts) => nameParts[at] === parts[0]?.[at]);
   return parts.map((nameParts) =>
     nameParts
@@ -28,17 +28,20 @@ function differences(names: readonly string[]): readonly string[] {
  * Returns a unique short mark for each name: 0 for cache-0, 11 for 10.57.88.11. One strategy for all names is
  * preferred. Otherwise each name gets the first mark that no other has, and the rest are numbered: #7.
  */
-export function marksOf(names: readonly string[], maxLength = LONGEST): ReadonlyMap<string, string> {
+export function abbreviateNames(
+  names: readonly string[],
+  maxLength = MAX_MARK_LENGTH,
+): ReadonlyMap<string, string> {
   const marks = new Map(names.flatMap((name) => (name.length > maxLength ? [] : [[name, name] as const])));
   const longNames = names.filter((name) => !marks.has(name));
   const strategies = [
     longNames.map((name) => numbersOf(name).at(-1) ?? ''),
-    differences(longNames),
+    abbreviateByDifference(longNames),
     longNames.map((name) => numbersOf(name).at(-2) ?? ''),
     longNames.map((name) => name.slice(0, 3)),
   ];
   const taken = new Set(marks.values());
-  const isFree = (mark: string): boolean => mark !== '' && !isLong(mark) && !taken.has(mark);
+  const isFree = (mark: string): boolean => mark !== '' && !isLongName(mark) && !taken.has(mark);
   const strategyForAll = strategies.find((candidates) => candidates.every(isFree) && isUnique(candidates));
   for (const candidates of strategyForAll ? [strategyForAll] : strategies) {
     const unmarked = longNames.flatMap((name, at) =>
@@ -55,21 +58,23 @@ export function marksOf(names: readonly string[], maxLength = LONGEST): Readonly
   return new Map(names.map((name, at) => [name, marks.get(name) ?? `#${at + 1}`]));
 }
 
-const MOST_SHOWN = 24;
+const MAX_SHOWN_NAME_LENGTH = 24;
 
 /**
  * Shortens a very long name by cutting out its middle, since either end may be what tells it from the others.
  */
-export const shownName = (name: string): string =>
-  name.length <= MOST_SHOWN ? name : `${name.slice(0, MOST_SHOWN / 2)}…${name.slice(1 - MOST_SHOWN / 2)}`;
+export const displayName = (name: string): string =>
+  name.length <= MAX_SHOWN_NAME_LENGTH
+    ? name
+    : `${name.slice(0, MAX_SHOWN_NAME_LENGTH / 2)}…${name.slice(1 - MAX_SHOWN_NAME_LENGTH / 2)}`;
 
 /** The minimum font size, px. A slide has a minimum of its own. */
-export const LEAST_LETTERS = 12;
+export const MIN_CAPTION_FONT_PX = 12;
 
 /** Returns the radius of the smallest node that has room for this mark, px. */
-export const radiusFor = (mark: string, minFontSize = LEAST_LETTERS): number =>
+export const radiusForMark = (mark: string, minFontSize = MIN_CAPTION_FONT_PX): number =>
   minFontSize * (0.29 * Math.max(2, mark.length) + 0.12);
 
 /** Returns the font size of the mark inside a node of radius `r`, px. */
-export const captionSize = (mark: string, r: number, minFontSize = LEAST_LETTERS): number =>
+export const captionSize = (mark: string, r: number, minFontSize = MIN_CAPTION_FONT_PX): number =>
   Math.max(minFontSize, r * (mark.length > 3 || r >= 26 ? 0.56 : 0.7));

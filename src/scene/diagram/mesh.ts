@@ -1,8 +1,8 @@
 // The gossip mesh: a line between each two nodes that know each other. Pure.
-import { cutTest } from '../../story/state/cuts';
-import { between, distance, pathThrough, towards } from './geometry';
-import type { Layout, Seat } from './layout';
-import { bowThrough, pathBetween } from './paths';
+import { createCutTest } from '../../story/state/cuts';
+import { pointBetween, distance, pathThrough, pointTowards } from './geometry';
+import type { Layout, NodePosition } from './layout';
+import { quadraticCurvePoints, pathBetween } from './paths';
 import type { Path } from './paths';
 import type { MeshLine } from './shapes';
 import type { NodeView, StageInput } from './stage';
@@ -21,24 +21,24 @@ const knows = (node: NodeView, other: NodeView): boolean =>
  * Returns the mesh line between two nodes. It is straight, or curves around the client, since a line that
  * passes behind the client would seem to end there.
  */
-export function meshPath(from: Seat, to: Seat, { geometry }: Layout): Path {
-  const middle = between(from, to, 0.5);
+export function meshPath(from: NodePosition, to: NodePosition, { geometry }: Layout): Path {
+  const middle = pointBetween(from, to, 0.5);
   const missingClearance = geometry ? geometry.client * 1.2 - distance(middle, geometry) : 0;
   if (!geometry || missingClearance <= 0) return pathBetween(from, [], to);
   const side = from.name < to.name ? 1 : -1;
   const across = { x: middle.x + side * (to.y - from.y), y: middle.y - side * (to.x - from.x) };
   const control =
     distance(middle, geometry) < 1
-      ? towards(middle, across, 2 * missingClearance)
-      : towards(middle, geometry, -2 * missingClearance);
-  return pathBetween(from, bowThrough(from, control, to), to);
+      ? pointTowards(middle, across, 2 * missingClearance)
+      : pointTowards(middle, geometry, -2 * missingClearance);
+  return pathBetween(from, quadraticCurvePoints(from, control, to), to);
 }
 
 export function meshLines(input: StageInput, layout: Layout): MeshLine[] {
   const { seats } = layout;
   const { nodes, cuts } = input;
   if (!showsMesh(input) || !nodes.some(({ peers }) => peers)) return [];
-  const isCut = cutTest(cuts);
+  const isCut = createCutTest(cuts);
   return nodes.flatMap((a, index) =>
     nodes.slice(index + 1).flatMap((b): MeshLine | [] => {
       const from = seats.get(a.name);

@@ -1,14 +1,14 @@
 // Chooses the messages that are drawn as labelled arrows, such as votes and failure reports. Pure.
 // Boundary: names only; signs/arrows.ts finds their positions.
-import { MOST_WITH_MESSAGES } from '../../engine/config';
-import { cutTest, divisionOf } from '../../story/state/cuts';
-import { isPublish } from './exchange';
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
+import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
+import { isSuccessfulPublish } from './exchange';
 import type { FlightRecord } from './flights';
 import type { ArrowKind, Exchange, StageInput, StageTexts } from './stage';
-import { shownName } from './marks';
+import { displayName } from './marks';
 import { votesOf } from './status';
 
-export interface Message {
+export interface ArrowMessage {
   readonly kind: ArrowKind;
   readonly from: string;
   readonly to: string;
@@ -17,18 +17,20 @@ export interface Message {
   readonly isBlocked?: boolean;
 }
 
-export const wordingsOf = ({ kind, about, isBlocked }: Message, texts: StageTexts): readonly string[] =>
-  isBlocked ? texts.missingVote : texts.says(kind, about && shownName(about));
+export const arrowWordings = (
+  { kind, about, isBlocked }: ArrowMessage,
+  texts: StageTexts,
+): readonly string[] => (isBlocked ? texts.missingVote : texts.says(kind, about && displayName(about)));
 
 /**
  * With more arrows than this, the failure reports are dropped, and then the "no answer" arrows. The suspect's
  * label counts both.
  */
-const MOST_ARROWS = 6;
+const MAX_MESSAGE_ARROWS = 6;
 
-function fewOf(all: readonly Message[]): readonly Message[] {
-  const fewer = all.length > MOST_ARROWS ? all.filter(({ kind }) => kind !== 'report') : all;
-  return fewer.length > MOST_ARROWS + 2 ? fewer.filter(({ kind }) => kind !== 'noAnswer') : fewer;
+function limitArrows(all: readonly ArrowMessage[]): readonly ArrowMessage[] {
+  const fewer = all.length > MAX_MESSAGE_ARROWS ? all.filter(({ kind }) => kind !== 'report') : all;
+  return fewer.length > MAX_MESSAGE_ARROWS + 2 ? fewer.filter(({ kind }) => kind !== 'noAnswer') : fewer;
 }
 
 /**
@@ -36,13 +38,13 @@ function fewOf(all: readonly Message[]): readonly Message[] {
  * pending until the connections are open again, which is no sign of a failure.
  */
 function isLeftOver(
-  { kind, from, to, about }: Message,
+  { kind, from, to, about }: ArrowMessage,
   { nodes, cuts }: Pick<StageInput, 'nodes' | 'cuts'>,
 ): boolean {
   if (kind !== 'noAnswer' && kind !== 'report') return false;
   const sender = nodes.find(({ name }) => name === from);
   const suspect = nodes.find(({ name }) => name === (about ?? to));
-  const isCut = cutTest(cuts);
+  const isCut = createCutTest(cuts);
   if (!sender || suspect?.process !== 'up' || isCut(from, suspect.name) || isCut(suspect.name, from))
     return false;
   return !suspect.suspectedBy.includes(from) || sender.suspectedBy.length > 0;
@@ -52,9 +54,12 @@ function isLeftOver(
  * Returns a test for whether a vote request cannot reach its receiver, or a vote was cut off before it was
  * counted.
  */
-function isBlockedIn(sent: readonly Message[], { nodes, cuts }: Pick<StageInput, 'nodes' | 'cuts'>) {
-  const isCut = cutTest(cuts);
-  return ({ kind, from, to }: Message): boolean => {
+function createBlockedVoteTest(
+  sent: readonly ArrowMessage[],
+  { nodes, cuts }: Pick<StageInput, 'nodes' | 'cuts'>,
+) {
+  const isCut = createCutTest(cuts);
+  return ({ kind, from, to }: ArrowMessage): boolean => {
     const receiver = nodes.find(({ name }) => name === to);
     if (kind === 'voteRequest') return receiver?.process !== 'up' || isCut(from, to);
     if (kind !== 'vote' || !receiver || !isCut(from, to)) return false;
@@ -70,12 +75,12 @@ function isBlockedIn(sent: readonly Message[], { nodes, cuts }: Pick<StageInput,
  * Returns the arrows of a person's PUBLISH: from the server that got it to the other servers that delivered
  * it to a subscriber.
  */
-export function publishedIn(
+export function publishArrowsIn(
   { clientDetails = [], nodes, deployment }: StageInput,
   exchange: Exchange | null,
-): Message[] {
+): ArrowMessage[] {
   const from = exchange?.hops.at(-1)?.to;
-  if (!from || !isPublish(exchange)) return [];
+  if (!from || !isSuccessfulPublish(exchange)) return [];
   return nodes
     .filter((node) =>
       deployment === 'cluster' ? node.name !== from : node.role === 'replica' && node.master === from,
@@ -85,7 +90,7 @@ export function publishedIn(
 }
 
 /** The kinds of arrows by priority. Earlier ones choose their positions first. */
-const order: readonly ArrowKind[] = [
+const arrowPriority: readonly ArrowKind[] = [
   'vote',
   'voteRequest',
   'promote',
@@ -100,15 +105,15 @@ const order: readonly ArrowKind[] = [
  * planned handover and an order to step down are arrows only while they are in flight. What an isolated side
  * believes of the others is left out, as in the labels.
  */
-export function messagesIn(
+export function arrowMessagesIn(
   { nodes, cuts, whatIf, hidesConditions }: Pick<StageInput, 'nodes' | 'cuts' | 'whatIf' | 'hidesConditions'>,
   inFlight: readonly Pick<FlightRecord, 'kind' | 'from' | 'to' | 'about'>[],
-): Message[] {
-  if (whatIf || hidesConditions || nodes.length > MOST_WITH_MESSAGES) return [];
+): ArrowMessage[] {
+  if (whatIf || hidesConditions || nodes.length > MAX_NODES_WITH_MESSAGES) return [];
   const sent = nodes.flatMap(({ name: from, sent: sentByNode = [] }) =>
-    sentByNode.map(({ kind, to, about = null }): Message => ({ kind, from, to, about })),
+    sentByNode.map(({ kind, to, about = null }): ArrowMessage => ({ kind, from, to, about })),
   );
-  const isolated = sent.length > 0 && cuts.length > 0 ? divisionOf(cuts, nodes).walled : null;
+  const isolated = sent.length > 0 && cuts.length > 0 ? networkPartitionOf(cuts, nodes).walled : null;
   const messages = sent
     .filter((message) => !isLeftOver(message, { nodes, cuts }))
     .filter(
@@ -119,8 +124,8 @@ export function messagesIn(
     if ((kind === 'update' || kind === 'handover') && messages.every((other) => other.to !== to))
       messages.push({ kind, from, to, about });
   if (messages.length === 0) return [];
-  const isBlocked = isBlockedIn(sent, { nodes, cuts });
-  return fewOf(messages)
+  const isBlocked = createBlockedVoteTest(sent, { nodes, cuts });
+  return limitArrows(messages)
     .map((message) => (isBlocked(message) ? { ...message, isBlocked: true } : message))
-    .toSorted((a, b) => order.indexOf(a.kind) - order.indexOf(b.kind));
+    .toSorted((a, b) => arrowPriority.indexOf(a.kind) - arrowPriority.indexOf(b.kind));
 }

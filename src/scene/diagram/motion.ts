@@ -3,19 +3,26 @@
 // Boundary: no DOM; the caller passes in the elapsed wall time.
 import { curvesBetween } from './curves';
 import { meshPath, showsMesh } from './mesh';
-import { groupOf, isRoutine, isVoting, leastTime, mostOf, readFlights } from './flights';
-import type { FlightRecord, MoverKind } from './flights';
-import type { Crossings, Layout } from './layout';
-import { lengthOf } from './paths';
+import {
+  messageGroupOf,
+  isRoutineMessage,
+  isVoting,
+  minTravelMsOf,
+  maxMessagesDrawn,
+  readFlights,
+} from './flights';
+import type { FlightRecord, MessageDotKind } from './flights';
+import type { TrackCrossings, Layout } from './layout';
+import { pathLength } from './paths';
 import type { Path } from './paths';
 import type { StageInput } from './stage';
 
 /** One message on its way across the stage. */
-export interface Mover {
+export interface MessageDot {
   readonly key: string;
   readonly from: string;
   readonly to: string;
-  readonly kind: MoverKind;
+  readonly kind: MessageDotKind;
   readonly about: string | null;
   readonly shard: number;
   path: Path;
@@ -38,9 +45,9 @@ export interface Mover {
    * The copy of the same broadcast that travels furthest. Both are drawn as one dot until this one leaves the
    * track.
    */
-  lead: Mover | null;
+  lead: MessageDot | null;
   /** The message that this one answers. This dot waits until that one has arrived on screen. */
-  readonly after: Mover | null;
+  readonly after: MessageDot | null;
   hasMetArrows?: boolean;
   isHidden?: boolean;
   /** Whether the message is drawn as an arrow instead of a dot. */
@@ -49,8 +56,8 @@ export interface Mover {
 }
 
 /** The mutable state of the animation: all moving messages, and what they need of the last input. */
-export interface Motion {
-  movers: Mover[];
+export interface MessageAnimation {
+  movers: MessageDot[];
   /** The keys of the messages in the current and the previous input, so that none is started twice. */
   currentKeys: Set<string>;
   previousKeys: Set<string>;
@@ -59,27 +66,27 @@ export interface Motion {
   playing: boolean;
   generation: number;
   layout: Layout | null;
-  walls: Crossings;
+  walls: TrackCrossings;
   /** The opacity of routine messages, 0…1. They fade out during a vote. */
   routine: number;
   voting: boolean;
 }
 
 /** A message in flight is drawn at least this far along the track from its sender, radians. */
-const clearOf = 0.5;
+const MIN_START_ANGLE = 0.5;
 /** How long a lost message takes to fade out at the cut, wall ms. */
-const fadeMs = 700;
-const routineFadesMs = 350;
+const LOST_FADE_MS = 700;
+const ROUTINE_FADE_MS = 350;
 /** With reduced motion, a message stays on the track at least this long, wall ms. */
-const readableMs = 1200;
+const MIN_STILL_MS = 1200;
 /**
  * In a live run, a message that decides something travels this long, wall ms. It is dropped when its arrival
  * is longer ago than the second limit, µs.
  */
-const liveMs = 450;
-const latestUs = 1_000_000;
+const LIVE_TRAVEL_MS = 450;
+const MAX_LIVE_DELAY_US = 1_000_000;
 
-export const createMotion = (): Motion => ({
+export const createMessageAnimation = (): MessageAnimation => ({
   movers: [],
   currentKeys: new Set(),
   previousKeys: new Set(),
@@ -97,14 +104,14 @@ export const createMotion = (): Motion => ({
  * Returns the path of a message between two nodes, or null if one is not drawn. Data runs along its
  * replication link, and bus messages run on the track if there is one.
  */
-export function pathOf(from: string, to: string, kind: MoverKind, layout: Layout): Path | null {
+export function messagePath(from: string, to: string, kind: MessageDotKind, layout: Layout): Path | null {
   const { seats, track } = layout;
   const a = seats.get(from);
   const b = seats.get(to);
   if (!a || !b) return null;
-  if (groupOf(kind) === 'data') return layout.route(a, b, layout);
+  if (messageGroupOf(kind) === 'data') return layout.route(a, b, layout);
   if (track) return track.path(a, b, layout);
-  if (groupOf(kind) === 'weight') return curvesBetween(a, b, layout)[0]?.path ?? null;
+  if (messageGroupOf(kind) === 'weight') return curvesBetween(a, b, layout)[0]?.path ?? null;
   return layout.geometry ? meshPath(a, b, layout) : layout.route(a, b, layout);
 }
 
@@ -113,12 +120,12 @@ export function pathOf(from: string, to: string, kind: MoverKind, layout: Layout
  * would be mistaken for the arrows.
  */
 export function followArrows(
-  { movers }: Motion,
-  arrows: readonly Pick<Mover, 'from' | 'to' | 'path'>[],
+  { movers }: MessageAnimation,
+  arrows: readonly Pick<MessageDot, 'from' | 'to' | 'path'>[],
 ): void {
   for (const mover of movers) {
     const arrow = arrows.find(({ from, to }) => from === mover.from && to === mover.to);
-    const isBus = groupOf(mover.kind) !== 'data';
+    const isBus = messageGroupOf(mover.kind) !== 'data';
     if (arrow && isBus) mover.path = arrow.path;
     mover.isArrow = isBus && arrow !== undefined;
     mover.hasMetArrows ||= arrows.length > 0;
@@ -126,17 +133,21 @@ export function followArrows(
   }
 }
 
-export const isLost = ({ arrivesAt }: Pick<Mover, 'arrivesAt'>): boolean => Number.isNaN(arrivesAt);
+export const isLostMessage = ({ arrivesAt }: Pick<MessageDot, 'arrivesAt'>): boolean =>
+  Number.isNaN(arrivesAt);
 
 /**
  * Returns the furthest progress that a dot may have now. It arrives on screen only when it has arrived in the
  * simulation.
  */
-function limitOf(mover: Mover, { at, layout }: Motion): number {
+function maxProgressOf(mover: MessageDot, { at, layout }: MessageAnimation): number {
   const { sentAt, arrivesAt, path } = mover;
-  if (isLost(mover)) return mover.stopsAt;
+  if (isLostMessage(mover)) return mover.stopsAt;
   if (arrivesAt <= at) return 1;
-  const minProgress = Math.min(0.5, (clearOf * (layout?.geometry?.road ?? 0)) / Math.max(1, lengthOf(path)));
+  const minProgress = Math.min(
+    0.5,
+    (MIN_START_ANGLE * (layout?.geometry?.road ?? 0)) / Math.max(1, pathLength(path)),
+  );
   return Math.max(minProgress, Math.min(0.95, (at - sentAt) / (arrivesAt - sentAt)));
 }
 
@@ -144,58 +155,65 @@ function limitOf(mover: Mover, { at, layout }: Motion): number {
  * Returns the progress limit of a dot that has a `lead`: it moves with the lead until its own path leaves the
  * track, and then alone.
  */
-function behind(mover: Mover, limit: number): number {
+function progressBehindLead(mover: MessageDot, limit: number): number {
   const { lead, trackExit, path } = mover;
   if (!lead || lead.gone) return limit;
-  const leadProgress = (lead.progress * lengthOf(lead.path)) / Math.max(1, lengthOf(path));
+  const leadProgress = (lead.progress * pathLength(lead.path)) / Math.max(1, pathLength(path));
   return leadProgress < trackExit ? leadProgress : limit < 1 ? trackExit : 1;
 }
 
 /** Whether the message is still drawn as one dot with its `lead`. */
-export const isCarried = ({ lead, progress, trackExit }: Mover): boolean =>
+export const isMergedWithLead = ({ lead, progress, trackExit }: MessageDot): boolean =>
   lead !== null && !lead.gone && progress < trackExit;
 
 // ── Setting out ────────────────────────────────────────────────────────────────────────────────────────────────
 
-function isWanted({ kind, arrivesAt }: FlightRecord, input: StageInput, { voting, layout }: Motion): boolean {
+function shouldAnimate(
+  { kind, arrivesAt }: FlightRecord,
+  input: StageInput,
+  { voting, layout }: MessageAnimation,
+): boolean {
   const { settings, playing, at } = input;
   if (!playing && arrivesAt <= at) return false;
-  if (!isRoutine(kind)) return true;
+  if (!isRoutineMessage(kind)) return true;
   if (voting || (settings.reducedMotion && playing)) return false;
   // A heartbeat is drawn only where there is a line for it to follow.
   const hasLine = layout?.geometry
     ? layout.track !== undefined || showsMesh(input)
     : !layout?.hidesHeartbeats;
-  return groupOf(kind) !== 'heartbeat' || (settings.heartbeats && hasLine);
+  return messageGroupOf(kind) !== 'heartbeat' || (settings.heartbeats && hasLine);
 }
 
-function setOut(
+function createDot(
   record: FlightRecord,
   { speed, isLive }: StageInput,
   layout: Layout,
-  { movers: others, walls }: Motion,
-): Mover | null {
-  const path = pathOf(record.from, record.to, record.kind, layout);
+  { movers: others, walls }: MessageAnimation,
+): MessageDot | null {
+  const path = messagePath(record.from, record.to, record.kind, layout);
   if (!path) return null;
   const { from, to, kind, sentAt, arrivesAt } = record;
-  const simulatedMs = isLost(record) ? 0 : (arrivesAt - sentAt) / 1000 / Math.max(speed, 1e-6);
+  const simulatedMs = isLostMessage(record) ? 0 : (arrivesAt - sentAt) / 1000 / Math.max(speed, 1e-6);
   const after = others.find(
     (other) =>
       other.from === to &&
       other.to === from &&
       other.arrivesAt <= sentAt &&
-      groupOf(other.kind) === groupOf(kind),
+      messageGroupOf(other.kind) === messageGroupOf(kind),
   );
   return {
     ...record,
     shard: layout.seats.get(from)?.shard ?? 0,
     path,
     progress: 0,
-    trackExit: footOf(to, path, layout),
-    stopsAt: endOf(from, to, path, layout, walls),
+    trackExit: trackExitOf(to, path, layout),
+    stopsAt: lossPointOf(from, to, path, layout, walls),
     travelMs: Math.min(
       3000,
-      Math.max(isLive && groupOf(kind) === 'weight' ? liveMs : leastTime(kind), simulatedMs),
+      Math.max(
+        isLive && messageGroupOf(kind) === 'weight' ? LIVE_TRAVEL_MS : minTravelMsOf(kind),
+        simulatedMs,
+      ),
     ),
     shownMs: 0,
     fading: 0,
@@ -205,7 +223,7 @@ function setOut(
   };
 }
 
-function footOf(to: string, path: Path, layout: Layout): number {
+function trackExitOf(to: string, path: Path, layout: Layout): number {
   const seat = layout.seats.get(to);
   return (seat && layout.track?.exit(seat, path, layout)) ?? 1;
 }
@@ -214,7 +232,7 @@ function footOf(to: string, path: Path, layout: Layout): number {
  * Returns the fraction of its path at which a lost message stops: at the first cut, or half way if no cut is
  * known.
  */
-function endOf(from: string, to: string, path: Path, layout: Layout, walls: Crossings): number {
+function lossPointOf(from: string, to: string, path: Path, layout: Layout, walls: TrackCrossings): number {
   const a = layout.seats.get(from);
   const b = layout.seats.get(to);
   return (a && b && layout.track?.cut([a, b], path, layout, walls)) ?? 0.5;
@@ -224,24 +242,26 @@ function endOf(from: string, to: string, path: Path, layout: Layout, walls: Cros
  * Merges the messages that one node sends to many at once into one dot for each direction of the track. They
  * split off one by one.
  */
-function gather(newDots: readonly Mover[], { seats, track }: Layout): void {
+function mergeBroadcasts(newDots: readonly MessageDot[], { seats, track }: Layout): void {
   if (!track) return;
-  const leads = new Map<string, Mover>();
-  const broadcastKey = ({ kind, from, to }: Mover): string => {
+  const leads = new Map<string, MessageDot>();
+  const broadcastKey = ({ kind, from, to }: MessageDot): string => {
     const a = seats.get(from);
     const b = seats.get(to);
     return `${kind} ${from} ${a && b && track.isForward(a, b)}`;
   };
-  const decisive = newDots.filter((mover) => groupOf(mover.kind) === 'weight' && !isLost(mover));
+  const decisive = newDots.filter(
+    (mover) => messageGroupOf(mover.kind) === 'weight' && !isLostMessage(mover),
+  );
   for (const mover of decisive) {
     const lead = leads.get(broadcastKey(mover));
-    if (!lead || lengthOf(mover.path) > lengthOf(lead.path)) leads.set(broadcastKey(mover), mover);
+    if (!lead || pathLength(mover.path) > pathLength(lead.path)) leads.set(broadcastKey(mover), mover);
   }
   for (const mover of decisive) {
     const lead = leads.get(broadcastKey(mover));
     if (!lead || lead === mover) continue;
     mover.lead = lead;
-    mover.travelMs = (lead.travelMs * lengthOf(mover.path)) / lengthOf(lead.path);
+    mover.travelMs = (lead.travelMs * pathLength(mover.path)) / pathLength(lead.path);
   }
 }
 
@@ -249,59 +269,71 @@ function gather(newDots: readonly Mover[], { seats, track }: Layout): void {
  * Updates the animation from a new input, and starts a dot for each new message. A paused picture keeps none
  * of the earlier dots.
  */
-export function takeIn(motion: Motion, input: StageInput, layout: Layout, walls: Crossings = []): void {
+export function updateMessageAnimation(
+  motion: MessageAnimation,
+  input: StageInput,
+  layout: Layout,
+  walls: TrackCrossings = [],
+): void {
   const voting = isVoting(input);
   if (!input.playing || motion.generation !== input.generation)
-    Object.assign(motion, createMotion(), { generation: input.generation, routine: voting ? 0 : 1 });
-  if (motion.layout !== layout) moveOver(motion, layout);
+    Object.assign(motion, createMessageAnimation(), {
+      generation: input.generation,
+      routine: voting ? 0 : 1,
+    });
+  if (motion.layout !== layout) rerouteDots(motion, layout);
   Object.assign(motion, { at: input.at, playing: input.playing, voting, walls });
-  if (motion.lastFlights !== input.flights) setOutAll(motion, input, layout);
-  if (input.isLive) dropLate(motion);
+  if (motion.lastFlights !== input.flights) startNewDots(motion, input, layout);
+  if (input.isLive) dropLateDots(motion);
 }
 
-function dropLate(motion: Motion): void {
+function dropLateDots(motion: MessageAnimation): void {
   for (const mover of motion.movers) {
-    const endedAt = isLost(mover) ? mover.sentAt : mover.arrivesAt;
-    if (groupOf(mover.kind) === 'weight' && motion.at - endedAt > latestUs) mover.gone = true;
+    const endedAt = isLostMessage(mover) ? mover.sentAt : mover.arrivesAt;
+    if (messageGroupOf(mover.kind) === 'weight' && motion.at - endedAt > MAX_LIVE_DELAY_US) mover.gone = true;
   }
   motion.movers = motion.movers.filter(({ gone }) => !gone);
 }
 
-function setOutAll(motion: Motion, input: StageInput, layout: Layout): void {
+function startNewDots(motion: MessageAnimation, input: StageInput, layout: Layout): void {
   motion.lastFlights = input.flights;
   motion.previousKeys = motion.currentKeys;
   motion.currentKeys = new Set();
   const countByGroup = { heartbeat: 0, gossip: 0, weight: 0, data: 0 };
-  for (const { kind } of motion.movers) countByGroup[groupOf(kind)]++;
-  const newDots: Mover[] = [];
+  for (const { kind } of motion.movers) countByGroup[messageGroupOf(kind)]++;
+  const newDots: MessageDot[] = [];
   for (const record of readFlights(input)) {
     motion.currentKeys.add(record.key);
-    const group = groupOf(record.kind);
-    if (motion.previousKeys.has(record.key) || countByGroup[group] >= mostOf(group, input.nodes.length))
+    const group = messageGroupOf(record.kind);
+    if (
+      motion.previousKeys.has(record.key) ||
+      countByGroup[group] >= maxMessagesDrawn(group, input.nodes.length)
+    )
       continue;
-    const mover = isWanted(record, input, motion) ? setOut(record, input, layout, motion) : null;
+    const mover = shouldAnimate(record, input, motion) ? createDot(record, input, layout, motion) : null;
     if (!mover) continue;
     countByGroup[group]++;
     newDots.push(mover);
     motion.movers.push(mover);
   }
-  gather(newDots, layout);
-  if (!input.playing || input.settings.reducedMotion) for (const mover of newDots) stand(mover, motion);
+  mergeBroadcasts(newDots, layout);
+  if (!input.playing || input.settings.reducedMotion)
+    for (const mover of newDots) placeStillDot(mover, motion);
 }
 
 /** Places a dot for a picture without motion: as far as the message has come, and always on the track. */
-function stand(mover: Mover, motion: Motion): void {
-  const limit = Math.min(isLost(mover) ? 1 : 0.8, limitOf(mover, motion));
+function placeStillDot(mover: MessageDot, motion: MessageAnimation): void {
+  const limit = Math.min(isLostMessage(mover) ? 1 : 0.8, maxProgressOf(mover, motion));
   mover.progress = mover.lead ? Math.min(limit, mover.trackExit) : limit;
 }
 
 /** Moves the dots onto the paths of a new layout. */
-function moveOver(motion: Motion, layout: Layout): void {
+function rerouteDots(motion: MessageAnimation, layout: Layout): void {
   motion.layout = layout;
   for (const mover of motion.movers) {
-    mover.path = pathOf(mover.from, mover.to, mover.kind, layout) ?? mover.path;
-    mover.trackExit = footOf(mover.to, mover.path, layout);
-    mover.stopsAt = endOf(mover.from, mover.to, mover.path, layout, motion.walls);
+    mover.path = messagePath(mover.from, mover.to, mover.kind, layout) ?? mover.path;
+    mover.trackExit = trackExitOf(mover.to, mover.path, layout);
+    mover.stopsAt = lossPointOf(mover.from, mover.to, mover.path, layout, motion.walls);
   }
 }
 
@@ -311,23 +343,29 @@ function moveOver(motion: Motion, layout: Layout): void {
  * Advances all dots by `elapsed` wall ms. Returns whether any dot is left to animate, which is never the case
  * while paused.
  */
-export function advance(motion: Motion, elapsed: number, reducedMotion: boolean): boolean {
+export function advanceMessageAnimation(
+  motion: MessageAnimation,
+  elapsed: number,
+  reducedMotion: boolean,
+): boolean {
   if (!motion.playing) return false;
   const target = motion.voting ? 0 : 1;
-  const step = reducedMotion ? 1 : elapsed / routineFadesMs;
+  const step = reducedMotion ? 1 : elapsed / ROUTINE_FADE_MS;
   motion.routine += Math.max(-step, Math.min(step, target - motion.routine));
   for (const mover of motion.movers) {
     if (mover.after && !mover.after.gone) continue;
     mover.shownMs += elapsed;
     if (reducedMotion) {
-      mover.gone = mover.shownMs > readableMs && (isLost(mover) || mover.arrivesAt <= motion.at);
+      mover.gone = mover.shownMs > MIN_STILL_MS && (isLostMessage(mover) || mover.arrivesAt <= motion.at);
       continue;
     }
-    const limit = behind(mover, limitOf(mover, motion));
+    const limit = progressBehindLead(mover, maxProgressOf(mover, motion));
     mover.progress = Math.max(mover.progress, Math.min(limit, mover.progress + elapsed / mover.travelMs));
-    if (isLost(mover) && mover.progress >= mover.stopsAt) mover.fading += elapsed;
+    if (isLostMessage(mover) && mover.progress >= mover.stopsAt) mover.fading += elapsed;
     mover.gone =
-      mover.progress >= 1 || mover.fading > fadeMs || (isRoutine(mover.kind) && motion.routine === 0);
+      mover.progress >= 1 ||
+      mover.fading > LOST_FADE_MS ||
+      (isRoutineMessage(mover.kind) && motion.routine === 0);
   }
   if (motion.movers.some(({ gone }) => gone)) motion.movers = motion.movers.filter(({ gone }) => !gone);
   return motion.movers.length > 0;

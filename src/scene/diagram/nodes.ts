@@ -2,17 +2,17 @@
 // label.
 // Boundary: pure; reads the survey's view of each node, and takes all text from StageTexts.
 import { versionName } from '../../engine/versions';
-import { isBystander, isLabelled } from './bystanders';
-import { spokenData } from './data';
+import { isBystander, isAlwaysLabelled } from './bystanders';
+import { describeNodeData } from './data';
 import type { Box } from './geometry';
 import { bandHue } from './hues';
 import { keyCountOf } from './keyCounts';
 import type { KeyCount } from './keyCounts';
-import { dotsFrom } from './layout';
-import type { Layout, Seat } from './layout';
-import { isLong, marksOf, radiusFor, shownName } from './marks';
+import { MIN_NODES_FOR_DOTS } from './layout';
+import type { Layout, NodePosition } from './layout';
+import { isLongName, abbreviateNames, radiusForMark, displayName } from './marks';
 import { metricsOf, usageOf } from './metrics';
-import { failingAt } from './requests';
+import { failingRequestsAt } from './requests';
 import { conditionOf, isPromoted, isServer, shardOf } from '../../story/state/servers';
 import type { NodeShape } from './shapes';
 import type {
@@ -22,25 +22,25 @@ import type {
   ServerView,
   StageInput,
   StageKey,
-  Standing,
+  ServerRoleLabel,
   Status,
   WatchStatus,
 } from './stage';
 import {
-  doubtOf,
-  isStanding,
-  isUsual,
-  lookOf,
+  suspicionCountOf,
+  isFailoverCandidate,
+  isUsualStatus,
+  nodeLookOf,
   standingOf,
-  statusOf,
-  timerOf,
+  serverStatusOf,
+  countdownOf,
   votesOf,
-  watchOf,
+  sentinelStatusOf,
 } from './status';
 import type { StatusContext } from './status';
-import type { Measure, TypeScale } from './type';
+import type { MeasureText, FontSizes } from './type';
 import { rolesWithVersion } from './versionLabels';
-import { spokenSigns } from './spokenSigns';
+import { describeNodeSigns } from './spokenSigns';
 
 export const rangesText = (ranges: readonly Range[]) =>
   ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(' ');
@@ -48,17 +48,17 @@ export const rangesText = (ranges: readonly Range[]) =>
 interface NodesRequest {
   readonly input: StageInput;
   readonly layout: Layout;
-  readonly type: TypeScale;
-  readonly measure: Measure;
+  readonly type: FontSizes;
+  readonly measure: MeasureText;
 }
 
-interface Marked extends NodesRequest {
+interface MarkedNodesRequest extends NodesRequest {
   /** The abbreviation that is written inside each node, by the node's name. */
   readonly marks: ReadonlyMap<string, string>;
 }
 
 /** The texts from which a node's label is built. */
-interface Said {
+interface LabelText {
   readonly status: Status | WatchStatus;
   /** The alternative texts for the role, the longest first. The same goes for `state`. */
   readonly role: readonly string[];
@@ -76,28 +76,35 @@ interface Said {
  * Returns the alternatives for a label's first line, the longest first. They include the name if it does not
  * fit inside the node.
  */
-function titlesOf(seat: Seat, roles: readonly string[], request: Marked): readonly string[] {
+function titlesOf(
+  seat: NodePosition,
+  roles: readonly string[],
+  request: MarkedNodesRequest,
+): readonly string[] {
   const { name } = seat;
-  if (isLong(name)) return [shownName(name)];
+  if (isLongName(name)) return [displayName(name)];
   return captionOf(seat, request) ? roles : [...roles.map((role) => `${name} · ${role}`), name];
 }
 
 /** The minimum radius of an important node, so that it stays visible in a large cluster, px. */
-const leastNotable = 8;
+const MIN_NOTABLE_RADIUS_PX = 8;
 
 /** A node may grow by up to this factor to hold its name. */
-const mostGrowth = 1.15;
+const MAX_GROWTH_FOR_CAPTION = 1.15;
 
 /**
  * Returns the caption inside a node, or '' if the node is too small. Such a node has its name in its label.
  */
-function captionOf({ name, r }: Seat, { marks, type }: Marked): string {
+function captionOf({ name, r }: NodePosition, { marks, type }: MarkedNodesRequest): string {
   const mark = marks.get(name) ?? '';
-  return r * mostGrowth >= radiusFor(mark, type.least) ? mark : '';
+  return r * MAX_GROWTH_FOR_CAPTION >= radiusForMark(mark, type.least) ? mark : '';
 }
 
 /** The fields of a node's shape that are computed differently for servers and sentinels. */
-type Own = Pick<NodeShape, 'look' | 'slots' | 'claims' | 'watch' | 'doubt' | 'spoken' | 'crowned'>;
+type RoleSpecificFields = Pick<
+  NodeShape,
+  'look' | 'slots' | 'claims' | 'watch' | 'doubt' | 'spoken' | 'crowned'
+>;
 
 /**
  * Returns what to call a server whose role is master: it may be a spare, have left the cluster, or have just
@@ -107,30 +114,32 @@ function masterStanding(
   node: ServerView,
   { outsiders }: StatusContext,
   { subject, nodes }: StageInput,
-): Standing {
+): ServerRoleLabel {
   if (outsiders.has(node.name)) return node.scaling?.hasLeft ? 'left' : 'spare';
   return subject?.nodes.includes(node.name) && isPromoted(node, nodes) ? 'promoted' : 'master';
 }
 
-const migrationEnd = ({ name }: ServerView, { subject, texts }: StageInput): string | undefined =>
+const migrationRoleText = ({ name }: ServerView, { subject, texts }: StageInput): string | undefined =>
   subject?.message === 'migration' && subject.link
     ? texts.migrationEnds[subject.link.indexOf(name)]
     : undefined;
 
 /** Returns a server's own fields of the shape, and a function that builds the texts of its label. */
-function ofServer(
+function describeServer(
   node: ServerView,
   context: StatusContext,
   { input, layout }: NodesRequest,
-): [Own, () => Said] {
+): [RoleSpecificFields, () => LabelText] {
   const { texts, deployment } = input;
   const isCluster = deployment === 'cluster';
-  const doubt = doubtOf(node, context);
+  const doubt = suspicionCountOf(node, context);
   const metrics = metricsOf(node, input.metrics);
   const standing = standingOf(node, context);
   const look =
-    standing === 'left' ? standing : lookOf(node, context.outsiders.has(node.name) ? 'outside' : node.role);
-  const fields: Own = {
+    standing === 'left'
+      ? standing
+      : nodeLookOf(node, context.outsiders.has(node.name) ? 'outside' : node.role);
+  const fields: RoleSpecificFields = {
     look,
     slots: isCluster ? rangesText(node.slots) : '',
     claims: isCluster && node.claims ? rangesText(node.claims) : null,
@@ -138,21 +147,21 @@ function ofServer(
     doubt: node.state === 'failed' ? null : doubt,
     spoken: texts.serverName(
       { ...node, cutOff: context.walled.has(node.name) },
-      statusOf(node, metrics, null, context),
+      serverStatusOf(node, metrics, null, context),
     ),
     crowned:
       look === 'master' &&
       (node.slots.length > 0 || (node.relations.replaced && Boolean(node.claims?.length))) &&
       layout.detail === 'labels',
   };
-  const labelText = (): Said => {
-    const actualStatus = statusOf(node, metrics, doubt, context);
+  const labelText = (): LabelText => {
+    const actualStatus = serverStatusOf(node, metrics, doubt, context);
     // While a student looks for the fault, the only master whose label names no slots would give it away.
     const isMasked = input.hidesConditions && isCluster && fields.crowned;
     const status: Status = isMasked ? { ...actualStatus, kind: 'serves' } : actualStatus;
     const shownStanding = standing === 'master' ? masterStanding(node, context, input) : standing;
     const isToldByRole = standing === 'dead' || standing === 'candidate';
-    const migrationRole = fields.look === 'master' ? migrationEnd(node, input) : undefined;
+    const migrationRole = fields.look === 'master' ? migrationRoleText(node, input) : undefined;
     const role = [node, { ...node, master: null }].map(
       (each) => migrationRole ?? texts.role(each, shownStanding),
     );
@@ -172,15 +181,15 @@ function ofServer(
   return [fields, labelText];
 }
 
-function ofSentinel(
+function describeSentinel(
   node: SentinelView,
   context: StatusContext,
   { input: { texts } }: NodesRequest,
-): [Own, () => Said] {
+): [RoleSpecificFields, () => LabelText] {
   const { verdicts, failover, tilt, follows } = node;
-  const status = watchOf(node, context);
-  const fields: Own = {
-    look: lookOf(node, failover ? 'leader' : 'watcher'),
+  const status = sentinelStatusOf(node, context);
+  const fields: RoleSpecificFields = {
+    look: nodeLookOf(node, failover ? 'leader' : 'watcher'),
     slots: '',
     claims: null,
     watch: {
@@ -193,7 +202,7 @@ function ofSentinel(
     spoken: texts.sentinel?.name({ ...node, cutOff: context.walled.has(node.name) }, status) ?? '',
     crowned: false,
   };
-  const labelText = (): Said => ({
+  const labelText = (): LabelText => ({
     status,
     role: [texts.sentinel?.role(node) ?? ''],
     state: texts.sentinel?.state(node, status) ?? [],
@@ -205,7 +214,7 @@ function ofSentinel(
  * Adds the node's version to its label, for a world of mixed versions. A label of one line then drops the
  * number of keys, for lack of room.
  */
-function withVersion(text: Said, node: NodeView, { labels, height }: Layout): Said {
+function withVersion(text: LabelText, node: NodeView, { labels, height }: Layout): LabelText {
   const short = text.role.at(-1) ?? '';
   const roles = rolesWithVersion(short, node, height);
   const isOneLine = labels.get(node.name)?.lines === 1;
@@ -217,26 +226,32 @@ function withVersion(text: Said, node: NodeView, { labels, height }: Layout): Sa
   };
 }
 
-function shapeOf(node: NodeView, seat: Seat, context: StatusContext, request: Marked): Worded {
+function nodeWithTexts(
+  node: NodeView,
+  seat: NodePosition,
+  context: StatusContext,
+  request: MarkedNodesRequest,
+): NodeWithTexts {
   const { input, layout } = request;
   const { name, role, process, state, needed, suspectedBy } = node;
   const labelPosition = layout.labels.get(name);
   const cutOff = context.walled.has(name);
   const [fields, labelText] = isServer(node)
-    ? ofServer(node, context, request)
-    : ofSentinel(node, context, request);
+    ? describeServer(node, context, request)
+    : describeSentinel(node, context, request);
   const shard = shardOf(node);
   const lost = input.whatIf?.names.includes(name) ?? false;
   const text = context.isMixed ? withVersion(labelText(), node, layout) : labelText();
   const spoken = context.isMixed ? `${fields.spoken}, ${versionName(node.version)}` : fields.spoken;
   const caption = captionOf(seat, request);
-  const minRadius = labelPosition || layout.detail === 'bands' || isLabelled(name, input) ? leastNotable : 0;
+  const minRadius =
+    labelPosition || layout.detail === 'bands' || isAlwaysLabelled(name, input) ? MIN_NOTABLE_RADIUS_PX : 0;
   const shape: NodeShape = {
     ...fields,
     spoken: lost ? `${spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` : spoken,
     described: input.playing
       ? ''
-      : [spokenData(node, input) || [], spokenSigns(node, input)].flat().join(', '),
+      : [describeNodeData(node, input) || [], describeNodeSigns(node, input)].flat().join(', '),
     lost,
     name,
     role,
@@ -245,12 +260,12 @@ function shapeOf(node: NodeView, seat: Seat, context: StatusContext, request: Ma
     needed,
     x: seat.x,
     y: seat.y,
-    r: Math.max(seat.r, caption ? radiusFor(caption, request.type.least) : minRadius),
+    r: Math.max(seat.r, caption ? radiusForMark(caption, request.type.least) : minRadius),
     shard: layout.detail === 'bands' ? bandHue(shard) : shard,
     suspectedBy: suspectedBy.length,
     votes: votesOf(node),
-    failing: failingAt(node, input),
-    timer: timerOf(node, context),
+    failing: failingRequestsAt(node, input),
+    timer: countdownOf(node, context),
     ...(isServer(node) && { usage: usageOf(node, input.metrics) }),
     condition: input.hidesConditions ? null : conditionOf(node),
     ballots: (
@@ -264,7 +279,7 @@ function shapeOf(node: NodeView, seat: Seat, context: StatusContext, request: Ma
     highlighted: input.highlight.includes(name),
     ...(input.only?.includes(name) === false && { isDimmed: true }),
     disputed: input.disputed.includes(name),
-    recedes: isUsual(text.status) && isBystander(name, input) && !node.sent,
+    recedes: isUsualStatus(text.status) && isBystander(name, input) && !node.sent,
     caption,
     label: null,
   };
@@ -278,12 +293,12 @@ function shapeOf(node: NodeView, seat: Seat, context: StatusContext, request: Ma
  * does the first one, so that the keyboard has a place to begin.
  */
 const isNotable = (node: NodeView, { selection, highlight, whatIf, key, subject }: StageInput): boolean =>
-  isLabelled(node.name, { subject }) ||
+  isAlwaysLabelled(node.name, { subject }) ||
   key?.chips.some((chip) => chip.node === node.name) ||
   node.index === 0 ||
   node.state !== 'up' ||
   node.process !== 'up' ||
-  isStanding(node) ||
+  isFailoverCandidate(node) ||
   conditionOf(node) !== null ||
   selection === node.name ||
   highlight.includes(node.name) ||
@@ -293,14 +308,14 @@ const isNotable = (node: NodeView, { selection, highlight, whatIf, key, subject 
  * Returns the shape of each node that gets an SVG element, with the alternative texts from which a view fits
  * its label.
  */
-export function wordedNodes(request: NodesRequest, context: StatusContext): Worded[] {
+export function nodesWithTexts(request: NodesRequest, context: StatusContext): NodeWithTexts[] {
   const { input, layout } = request;
-  const names = input.nodes.length < dotsFrom ? input.nodes.map(({ name }) => name) : [];
-  const marked = { ...request, marks: marksOf(names) };
+  const names = input.nodes.length < MIN_NODES_FOR_DOTS ? input.nodes.map(({ name }) => name) : [];
+  const marked = { ...request, marks: abbreviateNames(names) };
   return input.nodes.flatMap((node) => {
     const seat = layout.seats.get(node.name);
     const isShown = layout.detail !== 'bands' || isNotable(node, input);
-    return seat && isShown ? [shapeOf(node, seat, context, marked)] : [];
+    return seat && isShown ? [nodeWithTexts(node, seat, context, marked)] : [];
   });
 }
 
@@ -312,7 +327,7 @@ export const withSpokenChips = (nodes: readonly NodeShape[], key: StageKey | nul
   });
 
 /** A node's shape with the alternative texts for its label. Each list has the longest text first. */
-export interface Worded extends Pick<Said, 'status' | 'keys' | 'rivalry' | 'isToldByRole'> {
+export interface NodeWithTexts extends Pick<LabelText, 'status' | 'keys' | 'rivalry' | 'isToldByRole'> {
   readonly shape: NodeShape;
   /** The short texts for its role, without its name. */
   readonly roles: readonly string[];

@@ -1,6 +1,6 @@
 // Polylines with measured lengths, along which messages run and arrows point.
 // Boundary: points only; motion.ts and the scene know who sends what.
-import { between, distance, rounded, towards } from './geometry';
+import { pointBetween, distance, roundToTenth, pointTowards } from './geometry';
 import type { Circle, Point } from './geometry';
 
 export interface Path {
@@ -9,7 +9,7 @@ export interface Path {
   readonly lengths: readonly number[];
 }
 
-export function measured(points: readonly Point[]): Path {
+export function measurePath(points: readonly Point[]): Path {
   const lengths = [0];
   points.forEach((point, index) => {
     const before = points[index - 1];
@@ -26,28 +26,28 @@ export function pathBetween(from: Circle, points: readonly Point[], to: Circle):
   const outside = points.filter((point) => distance(point, from) > from.r && distance(point, to) > to.r);
   const first = outside[0];
   const last = outside.at(-1);
-  if (!first || !last) return measured([towards(from, to, from.r), towards(to, from, to.r)]);
-  return measured([towards(from, first, from.r), ...outside, towards(to, last, to.r)]);
+  if (!first || !last) return measurePath([pointTowards(from, to, from.r), pointTowards(to, from, to.r)]);
+  return measurePath([pointTowards(from, first, from.r), ...outside, pointTowards(to, last, to.r)]);
 }
 
 /** Returns a straight path between two points, shifted `aside` px to the right of the direction of travel. */
-export function straight(from: Point, to: Point, aside = 0): Path {
+export function straightPath(from: Point, to: Point, aside = 0): Path {
   const length = distance(from, to) || 1;
   const dx = (-(to.y - from.y) / length) * aside;
   const dy = ((to.x - from.x) / length) * aside;
-  return measured([
+  return measurePath([
     { x: from.x + dx, y: from.y + dy },
     { x: to.x + dx, y: to.y + dy },
   ]);
 }
 
-export function lengthOf({ lengths }: Path): number {
+export function pathLength({ lengths }: Path): number {
   return lengths.at(-1) ?? 0;
 }
 
 /** Returns the point at a fraction (0…1) of a path's length. */
 export function pointAt(path: Path, share: number): Point {
-  const wanted = lengthOf(path) * Math.min(1, Math.max(0, share));
+  const wanted = pathLength(path) * Math.min(1, Math.max(0, share));
   const { points, lengths } = path;
   let index = 1;
   while (index < lengths.length - 1 && (lengths[index] ?? 0) < wanted) index++;
@@ -56,12 +56,12 @@ export function pointAt(path: Path, share: number): Point {
   if (!a || !b) return points[0] ?? { x: 0, y: 0 };
   const start = lengths[index - 1] ?? 0;
   const span = (lengths[index] ?? 0) - start;
-  return span > 0 ? between(a, b, (wanted - start) / span) : b;
+  return span > 0 ? pointBetween(a, b, (wanted - start) / span) : b;
 }
 
 /** Returns the points of the part of a path between two fractions of its length. */
-export function stretch(path: Path, from: number, to: number): Point[] {
-  const whole = lengthOf(path);
+export function subpathPoints(path: Path, from: number, to: number): Point[] {
+  const whole = pathLength(path);
   const inner = path.points.filter((_, index) => {
     const at = path.lengths[index] ?? 0;
     return at > from * whole && at < to * whole;
@@ -81,7 +81,7 @@ export function arrowHead(tip: Point, before: Point, size: number): string {
     { x: back.x - uy * half, y: back.y + ux * half },
     { x: back.x + uy * half, y: back.y - ux * half },
   ];
-  return `M${corners.map(({ x, y }) => `${rounded(x)},${rounded(y)}`).join('L')}Z`;
+  return `M${corners.map(({ x, y }) => `${roundToTenth(x)},${roundToTenth(y)}`).join('L')}Z`;
 }
 
 /**
@@ -99,7 +99,11 @@ export const bandAlong =
   };
 
 /** Returns `steps + 1` points along a quadratic Bézier curve. */
-export const bowThrough = (from: Point, control: Point, to: Point, steps = 20): Point[] =>
+export const quadraticCurvePoints = (from: Point, control: Point, to: Point, steps = 20): Point[] =>
   Array.from({ length: steps + 1 }, (_, step) =>
-    between(between(from, control, step / steps), between(control, to, step / steps), step / steps),
+    pointBetween(
+      pointBetween(from, control, step / steps),
+      pointBetween(control, to, step / steps),
+      step / steps,
+    ),
   );

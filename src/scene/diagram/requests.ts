@@ -3,23 +3,23 @@ import { isWorkloadName } from '../../engine/names';
 import type { TracedRequest } from '../../engine/survey/view';
 import { unpackRequests } from '../../worker/frames/requests';
 import type { NodeView, StageInput } from './stage';
-import { MOST_WITH_MESSAGES } from '../../engine/config';
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 
-type Input = Pick<StageInput, 'requests' | 'hidesConditions'>;
+type RequestsInput = Pick<StageInput, 'requests' | 'hidesConditions'>;
 
 /** The requests of each server, by its process index. */
-type Grouped = ReadonlyMap<number, readonly TracedRequest[]>;
+type RequestsByServer = ReadonlyMap<number, readonly TracedRequest[]>;
 
-const none: Grouped = new Map();
-const grouped = new WeakMap<Float64Array, Grouped>();
+const noRequests: RequestsByServer = new Map();
+const groupingCache = new WeakMap<Float64Array, RequestsByServer>();
 
 /**
  * Returns the workload's latest requests, grouped by server and cached. Empty while a student looks for a
  * fault, since the failures would give it away.
  */
-export function requestsByServer({ requests, hidesConditions }: Input): Grouped {
-  if (!requests || hidesConditions) return none;
-  const cached = grouped.get(requests);
+export function requestsByServer({ requests, hidesConditions }: RequestsInput): RequestsByServer {
+  if (!requests || hidesConditions) return noRequests;
+  const cached = groupingCache.get(requests);
   if (cached) return cached;
   const groups = new Map<number, TracedRequest[]>();
   for (const request of unpackRequests(requests)) {
@@ -27,12 +27,12 @@ export function requestsByServer({ requests, hidesConditions }: Input): Grouped 
     if (group) group.push(request);
     else groups.set(request.server, [request]);
   }
-  grouped.set(requests, groups);
+  groupingCache.set(requests, groups);
   return groups;
 }
 
 /** Returns how many requests have failed because of this server in the last second. */
-export function failingAt({ index }: NodeView, input: Input): number {
+export function failingRequestsAt({ index }: NodeView, input: RequestsInput): number {
   const requests = requestsByServer(input).get(index) ?? [];
   return Math.round(requests.reduce((sum, { failedAt, weight }) => sum + (failedAt >= 0 ? weight : 0), 0));
 }
@@ -44,8 +44,8 @@ export const hasWorkload = ({ processes, whatIf }: StageInput): boolean =>
  * Returns the names of the masters that refuse requests only because the cluster is down. Empty in a large
  * cluster, and without requests.
  */
-export function refusingIn(input: StageInput): ReadonlySet<string | null> {
-  if (input.nodes.length > MOST_WITH_MESSAGES || requestsByServer(input).size === 0) return new Set();
+export function mastersRefusingRequests(input: StageInput): ReadonlySet<string | null> {
+  if (input.nodes.length > MAX_NODES_WITH_MESSAGES || requestsByServer(input).size === 0) return new Set();
   return new Set(
     input.ring.flatMap(({ owner, readBlocker }) => (readBlocker?.cause === 'clusterDown' ? owner : [])),
   );

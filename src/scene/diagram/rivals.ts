@@ -5,7 +5,7 @@ import type { NodeView, Range, ServerView } from './stage';
 
 export type Rivalry = { readonly by: 'rank' | 'epoch'; readonly value: number };
 
-const overlap = (a: readonly Range[], b: readonly Range[]): boolean =>
+const rangesOverlap = (a: readonly Range[], b: readonly Range[]): boolean =>
   a.some(([first, last]) => b.some(([from, to]) => first <= to && from <= last));
 
 /** Returns the deciding rank or epoch of each server that has a rival, by the server's name. */
@@ -20,7 +20,9 @@ export function rivalriesIn(nodes: readonly NodeView[]): ReadonlyMap<string, Riv
     // moves.
     const owner =
       claims &&
-      servers.find((other) => other !== node && other.shard === node.shard && overlap(claims, other.slots));
+      servers.find(
+        (other) => other !== node && other.shard === node.shard && rangesOverlap(claims, other.slots),
+      );
     for (const each of owner ? [node, owner] : [])
       rivals.set(each.name, { by: 'epoch', value: each.configEpoch });
   }

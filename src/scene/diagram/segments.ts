@@ -8,7 +8,7 @@ import type { NodeView, Segment, StageInput } from './stage';
 
 type Service = SegmentShape['service'];
 
-const isWell = (node: NodeView | undefined): boolean => node?.process === 'up' && node.state !== 'failed';
+const isHealthy = (node: NodeView | undefined): boolean => node?.process === 'up' && node.state !== 'failed';
 
 /**
  * Returns the service that a client gets on a segment. A segment may be unserved without a blocker, in a ring
@@ -18,10 +18,10 @@ function serviceOf({ served, blocker, readBlocker }: Segment, owner: NodeView | 
   if (served) return readBlocker ? 'writeOnly' : 'served';
   if (blocker?.cause === 'overloaded') return 'slow';
   if (blocker && !readBlocker) return 'readOnly';
-  return isWell(owner) && (!blocker || blocker.cause === 'clusterDown') ? 'down' : 'unserved';
+  return isHealthy(owner) && (!blocker || blocker.cause === 'clusterDown') ? 'down' : 'unserved';
 }
 
-interface Shaped extends Pick<StageInput, 'texts'> {
+interface CachedSegments extends Pick<StageInput, 'texts'> {
   /** The other inputs that the shapes depend on, as JSON. */
   readonly cacheKey: string;
   readonly shapes: readonly SegmentShape[];
@@ -31,10 +31,10 @@ interface Shaped extends Pick<StageInput, 'texts'> {
  * Caches the shapes of each ring. Scattered slots make ten thousand segments, and the ring changes far less
  * often than the rest of the scene.
  */
-const latest = new WeakMap<StageInput['ring'], Shaped>();
+const segmentCache = new WeakMap<StageInput['ring'], CachedSegments>();
 
 /** Returns the running nodes that have not yet heard of a promoted master which is already serving. */
-function unawareIn(nodes: readonly NodeView[]): ReadonlySet<string> {
+function nodesUnawareOfPromotion(nodes: readonly NodeView[]): ReadonlySet<string> {
   const unaware = nodes.filter(
     ({ process, cutOff, relations }) => process === 'up' && !cutOff && !relations.agrees,
   );
@@ -53,23 +53,23 @@ export function segmentShapes(input: StageInput, isBand: boolean): readonly Segm
   const hotKeyNotes = hot
     ? [{ slot: hot.slot, text: texts.data.hotKey(hot.key, hot.slot, Math.round(hot.share * 100)) }]
     : [];
-  const unaware = unawareIn(nodes);
+  const unaware = nodesUnawareOfPromotion(nodes);
   const cacheKey = JSON.stringify([
     isBand,
     selection,
     hotKeyNotes,
     [...unaware],
-    nodes.filter(isWell).map(({ name }) => name),
+    nodes.filter(isHealthy).map(({ name }) => name),
   ]);
-  const cached = latest.get(ring);
+  const cached = segmentCache.get(ring);
   if (cached?.cacheKey === cacheKey && cached.texts === texts) return cached.shapes;
-  const shapes = shapesOf(input, hotKeyNotes, unaware, isBand);
-  latest.set(ring, { cacheKey, texts, shapes });
+  const shapes = buildSegmentShapes(input, hotKeyNotes, unaware, isBand);
+  segmentCache.set(ring, { cacheKey, texts, shapes });
   return shapes;
 }
 
 /** Builds the shapes, and merges neighbouring segments that have the same owner and service. */
-function shapesOf(
+function buildSegmentShapes(
   { ring, nodes, selection, texts }: StageInput,
   hotKeyNotes: readonly { readonly slot: number; readonly text: string }[],
   unaware: ReadonlySet<string>,

@@ -2,7 +2,7 @@
 // Boundary: types only. Tones and classes become colours in colors.css.
 import type { ServerCondition } from '../../story/state/run';
 import type { Box, Point } from './geometry';
-import type { Anchor } from './labels';
+import type { TextAnchor } from './labels';
 import type { Layout } from './layout';
 import type { Doubt, NodeView, Timer } from './stage';
 
@@ -19,7 +19,7 @@ export type Tone =
   | 'shard';
 
 /** The style in which a node is drawn. Each one shows one state. */
-export type Look =
+export type NodeLook =
   | 'master'
   | 'replica'
   | 'dead'
@@ -30,7 +30,7 @@ export type Look =
   | 'watcher'
   | 'leader';
 
-export interface Line {
+export interface LabelLine {
   readonly text: string;
   readonly tone: Tone;
   /** The prefix or suffix of `text` that is written in a lighter style. */
@@ -50,19 +50,19 @@ export interface KeyName {
 export interface NodeLabel {
   /** The box that is reserved for the label. It stays the same while the label's numbers change. */
   readonly kept?: Box;
-  readonly anchor: Anchor;
+  readonly anchor: TextAnchor;
   /**
    * The anchor point: `x` is where the lines start, are centred or end, and `y` is the middle of all lines.
    */
   readonly x: number;
   readonly y: number;
   /** The first line says what the node is. A second says its most important state, if there is one. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly LabelLine[];
   /** Whether both lines are one wrapped phrase, and so both have the font of the first. */
   readonly isWrapped?: boolean;
 }
 
-export interface Watch {
+export interface SentinelWatch {
   /** The servers that the sentinel considers down, in the format of data-verdicts: `n1:odown n3:sdown`. */
   readonly verdicts: string;
   /** Redis's name for the current state of the sentinel's failover, if it runs one. */
@@ -77,7 +77,7 @@ export interface NodeShape {
   readonly y: number;
   readonly r: number;
   readonly shard: number;
-  readonly look: Look;
+  readonly look: NodeLook;
   readonly condition: ServerCondition | null;
   /** A server's load, and the share of maxmemory that it uses, 0…1. Absent for a sentinel. */
   readonly usage?: { readonly load: number; readonly memory: number };
@@ -92,7 +92,7 @@ export interface NodeShape {
   readonly slots: string;
   readonly claims: string | null;
   /** The state of a sentinel. Null for a server. */
-  readonly watch: Watch | null;
+  readonly watch: SentinelWatch | null;
   readonly suspectedBy: number;
   readonly needed: number;
   /** How many suspect the node, and how many must for it to fail. Null once they have agreed. */
@@ -163,13 +163,13 @@ export interface LinkShape {
  * The icon on a cut's line: scissors (`cut`), a tick (`open`), or an arrow in the direction that still works
  * (`passes`). `turn` is its rotation in degrees.
  */
-export interface WallSign extends Point {
+export interface CutIcon extends Point {
   readonly kind: 'cut' | 'open' | 'passes';
   readonly turn: number;
 }
 
 /** The line that shows a network cut. */
-export interface WallShape {
+export interface CutShape {
   /**
    * The kind of cut. A `border` surrounds nodes that are cut from all others, apart from `open` links. A
    * `partial` one surrounds nodes that are cut only from those named in `words`. A `link` is a single cut
@@ -184,7 +184,7 @@ export interface WallShape {
   readonly fine: boolean;
   /** The angles at which the line crosses the track. */
   readonly crossings: readonly number[];
-  readonly signs: readonly WallSign[];
+  readonly signs: readonly CutIcon[];
   readonly words: (Point & { readonly text: string }) | null;
 }
 
@@ -264,7 +264,7 @@ export interface Scene<L extends Layout = Layout> {
   readonly thread: readonly Point[] | null;
   readonly clients: readonly ClientShape[];
   readonly mesh?: readonly MeshLine[];
-  readonly walls: readonly WallShape[];
+  readonly walls: readonly CutShape[];
   readonly rays: readonly RayShape[];
   readonly pills: readonly PillShape[];
   readonly chips: readonly ChipShape[];
@@ -295,7 +295,7 @@ export interface ClientLine extends Point {
 }
 
 /** A range of consecutive slots in a client's cached slot table. */
-export interface TableCell {
+export interface SlotTableCell {
   readonly first: number;
   readonly last: number;
   readonly server: string | null;
@@ -316,5 +316,5 @@ export interface ClientShape {
   /** The card's text, for a screen reader. */
   readonly described: string;
   readonly lines: readonly ClientLine[];
-  readonly table: readonly (TableCell & { readonly box: Box })[];
+  readonly table: readonly (SlotTableCell & { readonly box: Box })[];
 }

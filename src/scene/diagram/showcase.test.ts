@@ -1,12 +1,12 @@
 // The client's request is shown step by step, each long enough to be read; in a still, all at once.
 import { describe, expect, test } from 'vitest';
 import { ring } from '../ring';
-import { choose, emptyShowcase, isAtRest } from './showcase';
-import type { Showcase } from './showcase';
+import { advanceFeaturedRequest, noFeaturedRequest, haveRaysTimedOut } from './showcase';
+import type { FeaturedRequest } from './showcase';
 import type { Exchange, Hop, StageInput } from './stage';
-import { createStaging, updateStaging } from '../stage/staging';
+import { createStageState, updateStageState } from '../stage/staging';
 import { redirect } from '../testdata/moments';
-import { roughly } from './type';
+import { estimateTextWidth } from './type';
 
 const hop = (to: string, how: Hop['how']): Hop => ({
   to,
@@ -32,14 +32,15 @@ const latest = (exchange: Exchange | null): StageInput => ({
   exchanges: exchange ? [exchange] : [],
 });
 
-const wordsOf = ({ shown }: Showcase) => (shown?.hops ?? []).map(({ to, how }) => `${to} ${how}`).join(', ');
+const wordsOf = ({ shown }: FeaturedRequest) =>
+  (shown?.hops ?? []).map(({ to, how }) => `${to} ${how}`).join(', ');
 
 /** What is shown while wall time passes, and each for how many ms. */
-function watch(input: StageInput, ms: number, from: Showcase = emptyShowcase) {
-  let showcase = choose(from, input, 0);
+function watch(input: StageInput, ms: number, from: FeaturedRequest = noFeaturedRequest) {
+  let showcase = advanceFeaturedRequest(from, input, 0);
   const seen: [string, number][] = [[wordsOf(showcase), 0]];
   for (let passed = 0; passed < ms; passed += 20) {
-    showcase = choose(showcase, input, 20);
+    showcase = advanceFeaturedRequest(showcase, input, 20);
     const last = seen.at(-1);
     if (last?.[0] === wordsOf(showcase)) last[1] += 20;
     else seen.push([wordsOf(showcase), 20]);
@@ -53,8 +54,8 @@ describe('a redirect', () => {
   test('gives way before it is read when a fast run has left it behind', () => {
     const later = (askedAt: number) => latest(asks('w1', 2, { ...hop('n3', 'ok'), askedAt }));
     const { showcase } = watch(latest(sentOn), 600);
-    expect(wordsOf(choose(showcase, later(1_000_000), 20))).toBe('n1 moved');
-    expect(wordsOf(choose(showcase, later(4_000_000), 20))).toBe('n3 waiting');
+    expect(wordsOf(advanceFeaturedRequest(showcase, later(1_000_000), 20))).toBe('n1 moved');
+    expect(wordsOf(advanceFeaturedRequest(showcase, later(4_000_000), 20))).toBe('n3 waiting');
   });
 
   test('is seen in its steps: the wrong server, its answer, the right one', () => {
@@ -71,13 +72,15 @@ describe('a redirect', () => {
 
   test('comes before a request that just worked', () => {
     const { showcase } = watch(latest(asks('w1', 7, hop('n3', 'ok'))), 500);
-    expect(wordsOf(choose(showcase, latest(sentOn), 16))).toBe('n1 waiting');
+    expect(wordsOf(advanceFeaturedRequest(showcase, latest(sentOn), 16))).toBe('n1 waiting');
   });
 
   test('is shown whole at once while time stands, and with reduced motion', () => {
-    expect(wordsOf(choose(emptyShowcase, { ...latest(sentOn), playing: false }, 0))).toBe('n1 moved, n2 ok');
+    expect(wordsOf(advanceFeaturedRequest(noFeaturedRequest, { ...latest(sentOn), playing: false }, 0))).toBe(
+      'n1 moved, n2 ok',
+    );
     const reduced = { ...latest(sentOn), settings: { ...redirect.settings, reducedMotion: true } };
-    expect(wordsOf(choose(emptyShowcase, reduced, 0))).toBe('n1 moved, n2 ok');
+    expect(wordsOf(advanceFeaturedRequest(noFeaturedRequest, reduced, 0))).toBe('n1 moved, n2 ok');
   });
 });
 
@@ -91,42 +94,48 @@ test('another request of the workload waits until this one has been read', () =>
 test('a live run shows the latest sample, read or not', () => {
   const { showcase } = watch(latest(asks('w1', 1, hop('n1', 'ok'))), 600);
   const next = { ...latest(asks('w1', 2, hop('n2', 'ok'))), isLive: true };
-  expect(choose(showcase, next, 20).shown?.number).toBe(2);
+  expect(advanceFeaturedRequest(showcase, next, 20).shown?.number).toBe(2);
 });
 
 test('the command of a program leaves the middle when the worker drops it', () => {
   const { showcase } = watch(latest(asks('clients', 1, hop('n1', 'ok'))), 600);
-  expect(choose(showcase, latest(null), 20).shown).toBe(null);
+  expect(advanceFeaturedRequest(showcase, latest(null), 20).shown).toBe(null);
 });
 
 test('a live run takes its steps by its own clock, however few frames it has', () => {
-  const staging = createStaging({ width: 1092, height: 768 }, roughly, ring);
+  const staging = createStageState({ width: 1092, height: 768 }, estimateTextWidth, ring);
   const input = { ...latest(asks('w1', 1, hop('n1', 'ok'))), isLive: true };
-  updateStaging(staging, input, 1);
-  updateStaging(staging, { ...input, at: input.at + 500_000 }, 501);
+  updateStageState(staging, input, 1);
+  updateStageState(staging, { ...input, at: input.at + 500_000 }, 501);
   expect(wordsOf(staging.showcase)).toBe('n1 ok');
 });
 
 test('a person’s own command comes at once', () => {
   const { showcase } = watch(latest(asks('w1', 1, hop('n1', 'ok'))), 100);
-  expect(choose(showcase, latest(asks('c1', 1, hop('n2', 'waiting'))), 16).shown?.client).toBe('c1');
+  expect(
+    advanceFeaturedRequest(showcase, latest(asks('c1', 1, hop('n2', 'waiting'))), 16).shown?.client,
+  ).toBe('c1');
 });
 
 test('what has been read rests when nothing follows', () => {
-  expect(isAtRest(watch(latest(asks('w1', 1, hop('n1', 'ok'))), 2000).showcase)).toBe(false);
+  expect(haveRaysTimedOut(watch(latest(asks('w1', 1, hop('n1', 'ok'))), 2000).showcase)).toBe(false);
   expect(
-    isAtRest(watch(latest(null), 6000, watch(latest(asks('w1', 1, hop('n1', 'ok'))), 500).showcase).showcase),
+    haveRaysTimedOut(
+      watch(latest(null), 6000, watch(latest(asks('w1', 1, hop('n1', 'ok'))), 500).showcase).showcase,
+    ),
   ).toBe(true);
 });
 
 test('what is drawn stays the same object while nothing new is told', () => {
-  const first = choose(emptyShowcase, latest(asks('w1', 1, hop('n1', 'waiting'))), 0);
-  expect(choose(first, latest(asks('w1', 1, hop('n1', 'waiting'))), 16).shown).toBe(first.shown);
+  const first = advanceFeaturedRequest(noFeaturedRequest, latest(asks('w1', 1, hop('n1', 'waiting'))), 0);
+  expect(advanceFeaturedRequest(first, latest(asks('w1', 1, hop('n1', 'waiting'))), 16).shown).toBe(
+    first.shown,
+  );
 });
 
 test('a person’s command does not lag behind its result, which the headline and the chips tell', () => {
   const { showcase } = watch(latest(asks('c1', 1, hop('n1', 'waiting'))), 40);
   const answered = latest(asks('c1', 1, hop('n1', 'moved'), hop('n2', 'ok')));
-  expect(wordsOf(choose(showcase, answered, 20))).toBe('n1 moved, n2 ok');
-  expect(wordsOf(choose(emptyShowcase, answered, 20))).toBe('n1 moved, n2 ok');
+  expect(wordsOf(advanceFeaturedRequest(showcase, answered, 20))).toBe('n1 moved, n2 ok');
+  expect(wordsOf(advanceFeaturedRequest(noFeaturedRequest, answered, 20))).toBe('n1 moved, n2 ok');
 });

@@ -1,8 +1,8 @@
 // Hit testing for the slot band, the ring or straight bar on which a view draws the slots. Converts points to
 // slots and back, for pointer gestures. Pure.
-import type { Boundary } from '../../story/offers/boundaries';
-import { SLOTS, TURN, distance, pinPath, polar, ringSlice, slotAngle, turnTo } from './geometry';
-import type { Box, Geometry, Point } from './geometry';
+import type { SlotBoundary } from '../../story/offers/boundaries';
+import { SLOTS, TURN, distance, pinPath, polarPoint, ringSlice, slotAngle, turnTo } from './geometry';
+import type { Box, RingGeometry, Point } from './geometry';
 import type { Layout } from './layout';
 
 export interface SlotBand {
@@ -23,14 +23,14 @@ export interface SlotBand {
   pin(slot: number): string;
 }
 
-function ringBand(geometry: Geometry): SlotBand {
+function ringBand(geometry: RingGeometry): SlotBand {
   const { x, y, ring, ringInner } = geometry;
   const middle = (ring + ringInner) / 2;
   return {
     isClosed: true,
     thickness: ring - ringInner,
     slotWidth: (middle * TURN) / SLOTS,
-    placeOf: (slot) => ({ ...polar(geometry, slotAngle(slot), middle), angle: slotAngle(slot) }),
+    placeOf: (slot) => ({ ...polarPoint(geometry, slotAngle(slot), middle), angle: slotAngle(slot) }),
     slotsTo: (point, from) => (turnTo(slotAngle(from), Math.atan2(point.x - x, y - point.y)) / TURN) * SLOTS,
     slice: (first, end) => ({
       d: ringSlice({ from: slotAngle(first), to: slotAngle(end) }, ringInner, ring),
@@ -73,12 +73,12 @@ export function slotNear(point: Point, band: SlotBand, reach: number): number | 
  */
 export function boundaryNear(
   point: Point,
-  boundaries: readonly Boundary[],
+  boundaries: readonly SlotBoundary[],
   band: SlotBand,
   reach: number,
-): Boundary | null {
+): SlotBoundary | null {
   if (slotNear(point, band, reach) === null) return null;
-  const distanceTo = ({ at }: Boundary): number => Math.abs(band.slotsTo(point, at)) * band.slotWidth;
+  const distanceTo = ({ at }: SlotBoundary): number => Math.abs(band.slotsTo(point, at)) * band.slotWidth;
   return (
     boundaries
       .filter((each) => distanceTo(each) <= reach)

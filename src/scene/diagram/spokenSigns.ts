@@ -1,14 +1,14 @@
 // Describes a node's failing requests and outgoing arrows for a screen reader. Pure.
-import { failingAt } from './requests';
+import { failingRequestsAt } from './requests';
 import type { NodeView, StageInput } from './stage';
-import { messagesIn, wordingsOf } from './messages';
+import { arrowMessagesIn, arrowWordings } from './messages';
 
-export function spokenSigns(node: NodeView, input: StageInput): string[] {
+export function describeNodeSigns(node: NodeView, input: StageInput): string[] {
   const { texts } = input;
-  const failing = failingAt(node, input);
-  const sent = node.sent ? messagesIn(input, []).filter(({ from }) => from === node.name) : [];
+  const failing = failingRequestsAt(node, input);
+  const sent = node.sent ? arrowMessagesIn(input, []).filter(({ from }) => from === node.name) : [];
   return [
     ...(failing > 0 ? texts.failing(failing).slice(0, 1) : []),
-    ...sent.map((message) => texts.arrowTo(message.to, wordingsOf(message, texts)[0] ?? '')),
+    ...sent.map((message) => texts.arrowTo(message.to, arrowWordings(message, texts)[0] ?? '')),
   ];
 }

@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { boxAround, overlaps } from './geometry';
 import type { Box } from './geometry';
-import { spot } from './spot';
-import type { Places } from './spot';
+import { placeBesideNode } from './spot';
+import type { PlacementLayout } from './spot';
 
 /** Two nodes on the right of a ring, the upper one with its label on its outer side; and one at the bottom. */
-const stage: Places = {
+const stage: PlacementLayout = {
   width: 1000,
   height: 760,
   geometry: { x: 500, y: 390, road: 260, client: 60 },
@@ -21,7 +21,7 @@ const stage: Places = {
     ['n2', { anchor: 'start', box: { left: 644, right: 730, top: 674, bottom: 710 } }],
   ]),
 };
-const phone: Places = {
+const phone: PlacementLayout = {
   width: 390,
   height: 430,
   geometry: { x: 195, y: 215, road: 130, client: 40 },
@@ -35,13 +35,13 @@ const phone: Places = {
 const menu = { width: 200, height: 190 };
 const button = { width: 74, height: 34 };
 
-function boxOf(places: Places, name: string, size: typeof menu): Box {
-  const { left, top } = spot(places, name, size);
+function boxOf(places: PlacementLayout, name: string, size: typeof menu): Box {
+  const { left, top } = placeBesideNode(places, name, size);
   return { left, top, right: left + size.width, bottom: top + size.height };
 }
 
 test('a button stands under the label of its node, flush with it', () => {
-  expect(spot(stage, 'n1', button)).toEqual({ left: 764, top: 178 });
+  expect(placeBesideNode(stage, 'n1', button)).toEqual({ left: 764, top: 178 });
 });
 
 test('a label that ends at its node has the button under its end', () => {
@@ -49,7 +49,10 @@ test('a label that ends at its node has the button under its end', () => {
   const labels = new Map([
     ['n3', { anchor: 'end' as const, box: { left: 40, right: 156, top: 284, bottom: 320 } }],
   ]);
-  expect(spot({ ...stage, seats: left, labels }, 'n3', button)).toEqual({ left: 156 - 74, top: 328 });
+  expect(placeBesideNode({ ...stage, seats: left, labels }, 'n3', button)).toEqual({
+    left: 156 - 74,
+    top: 328,
+  });
 });
 
 test.each([
@@ -79,12 +82,12 @@ test('a menu leaves the other nodes in sight', () => {
 
 test('what is as broad as the stage stands at its foot, and at its head for a node at the foot', () => {
   const broad = { width: 378, height: 84 };
-  expect(spot(phone, 'n1', broad)).toEqual({ left: 6, top: 340 });
-  expect(spot(phone, 'n2', broad)).toEqual({ left: 6, top: 6 });
+  expect(placeBesideNode(phone, 'n1', broad)).toEqual({ left: 6, top: 340 });
+  expect(placeBesideNode(phone, 'n2', broad)).toEqual({ left: 6, top: 6 });
 });
 
 test('on half a phone, a button leaves the way of the replies free', () => {
-  const half: Places = {
+  const half: PlacementLayout = {
     width: 195,
     height: 234,
     geometry: { x: 97, y: 145, road: 84, client: 32 },

@@ -5,7 +5,7 @@ import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../../story/state/run';
 import type { LostKey, OwnKey } from '../../worker/key/ownKeys';
-import type { ShownClient } from '../../worker/messages/wording';
+import type { FormattedClient } from '../../worker/messages/wording';
 import type { Subject } from '../../story/headline/subject';
 import type { Box } from './geometry';
 
@@ -14,7 +14,7 @@ export type {
   NodeMetrics,
   ArrowKind,
   StageTexts,
-  Standing,
+  ServerRoleLabel,
   StateKind,
   Status,
   Timer,
@@ -66,7 +66,7 @@ export interface StageInput {
   /** The workload's latest requests: see worker/frames/requests.ts. */
   readonly requests?: Float64Array;
   readonly exchanges: readonly Exchange[];
-  readonly clientDetails?: readonly ShownClient[];
+  readonly clientDetails?: readonly FormattedClient[];
   readonly cuts: readonly Cut[];
   /** What the headline is about. It stays the same object while it does not change. */
   readonly subject?: Subject;
@@ -114,7 +114,7 @@ export interface PickedTile {
   readonly box: Box;
 }
 
-export interface Chip {
+export interface FollowedKeyChip {
   readonly node: string;
   /** The alternative texts of the chip, the longest first. */
   readonly wordings: readonly string[];
@@ -135,7 +135,7 @@ export interface StageKey {
   /** The slot to mark on the ring. */
   readonly slot: number | null;
   readonly master: string | null;
-  readonly chips: readonly Chip[];
+  readonly chips: readonly FollowedKeyChip[];
   /** The keys that the person wrote last: those that still exist, and those that were lost. */
   readonly kept?: readonly OwnKey[];
   readonly lost?: readonly LostKey[];

@@ -2,10 +2,10 @@
 // mark. Pure.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
-import type { Chip, StageKey } from './stage';
-import { cutTo, keyText, showIn, valueText } from '../../story/key/text';
+import type { FollowedKeyChip, StageKey } from './stage';
+import { truncateWithEllipsis, keyText, valueFormatterFor, valueText } from '../../story/key/text';
 
-function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
+function chipsOf({ key, copies, master }: KeyView, words: Catalogue): FollowedKeyChip[] {
   const name = keyText(key);
   return copies.map(({ name: node, value, ttl, differs }) => {
     const differsSign = differs ? ' ≠' : ''; // after the value: before it, it reads as "not this value"
@@ -18,13 +18,18 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): Chip[] {
           : valueText(value, maxLength);
     return {
       node,
-      wordings: [`${cutTo(name, 14)} ${text(16)}${suffix}`, text(16) + suffix, text(9) + suffix, text(5)],
+      wordings: [
+        `${truncateWithEllipsis(name, 14)} ${text(16)}${suffix}`,
+        text(16) + suffix,
+        text(9) + suffix,
+        text(5),
+      ],
       ...(ttl === null && { value: text(9) }),
       differs: differs !== null,
       isEmpty: value === null,
       spoken: words.key.spoken({
         key: name,
-        value: value && showIn(words)(value),
+        value: value && valueFormatterFor(words)(value),
         ttl,
         differs: differs !== null,
       }),

@@ -3,12 +3,12 @@
 import { isStale } from '../../i18n/stage';
 import type { StatedLag } from '../../i18n/stage';
 import type { Blocker, RunView, Segment } from '../../story/state/run';
-import { cutTest, divisionOf } from '../../story/state/cuts';
-import { statedLag } from './lag';
+import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
+import { lagToReport } from './lag';
 import { rivalriesIn } from './rivals';
 import type { Rivalry } from './rivals';
-import { isRetired, isServer, outsidersIn } from '../../story/state/servers';
-import type { Look, Tone } from './shapes';
+import { isRetired, isServer, nonMemberNames } from '../../story/state/servers';
+import type { NodeLook, Tone } from './shapes';
 import type {
   Deployment,
   Doubt,
@@ -16,7 +16,7 @@ import type {
   NodeView,
   SentinelView,
   ServerView,
-  Standing,
+  ServerRoleLabel,
   StageInput,
   StateKind,
   Status,
@@ -65,8 +65,8 @@ export function statusContextOf(
     Partial<Pick<StageInput, 'at' | 'whatIf' | 'hidesConditions'>>,
   deployment: Deployment,
 ): StatusContext {
-  const { walled } = divisionOf(cuts, nodes);
-  const isCut = cutTest(cuts);
+  const { walled } = networkPartitionOf(cuts, nodes);
+  const isCut = createCutTest(cuts);
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const segments = new Map<string | null, Segment[]>();
   for (const segment of ring) {
@@ -80,7 +80,7 @@ export function statusContextOf(
   const servers = nodes.filter(isServer);
   return {
     retired: new Set(servers.flatMap((node) => (isRetired(node, { deployment, servers }) ? node.name : []))),
-    outsiders: outsidersIn(nodes, deployment),
+    outsiders: nonMemberNames(nodes, deployment),
     rivalries: rivalriesIn(deployment === 'cluster' && !hidesConditions ? nodes : []),
     slotted: deployment === 'cluster',
     at: whatIf || hidesConditions ? null : (at ?? null),
@@ -111,7 +111,7 @@ export function statusContextOf(
  * Returns how many suspect a master, and how many must for a failover. Only masters with slots and its own
  * sentinels count, and only on this side of a cut. Null if none does, or if the node has no slots.
  */
-export function doubtOf(node: ServerView, { nodes, walled }: StatusContext): Doubt | null {
+export function suspicionCountOf(node: ServerView, { nodes, walled }: StatusContext): Doubt | null {
   if (node.slots.length === 0) return null;
   const quorums = node.suspectedBy.flatMap((name) => {
     const observer = nodes.get(name);
@@ -132,22 +132,24 @@ export function doubtOf(node: ServerView, { nodes, walled }: StatusContext): Dou
  * Whether the server is a master that was replaced, whether it knows it or not. A server that is just taking
  * over does not count.
  */
-const isFormer = ({ role, slots, chosen, relations }: ServerView): boolean =>
+const isReplacedMaster = ({ role, slots, chosen, relations }: ServerView): boolean =>
   role === 'master' && slots.length === 0 && relations.replaced && !chosen;
 
-const isUnserved = ({ name, process }: ServerView, { slotted, segments }: StatusContext): boolean =>
-  slotted && process === 'dead' && (segments.get(name)?.every(({ served }) => !served) ?? false);
+const isDeadWithUnservedSlots = (
+  { name, process }: ServerView,
+  { slotted, segments }: StatusContext,
+): boolean => slotted && process === 'dead' && (segments.get(name)?.every(({ served }) => !served) ?? false);
 
 /**
  * Returns the role by which a server's label calls it. `second` is a running master beside the one that
  * serves.
  */
-export function standingOf(node: ServerView, context: StatusContext): Standing {
+export function standingOf(node: ServerView, context: StatusContext): ServerRoleLabel {
   const { role, slots, election, chosen, spare } = node;
   if (context.retired.has(node.name)) return 'left';
   if (role === 'replica') return election?.phase === 'waitingVotes' ? 'candidate' : 'replica';
-  if (isFormer(node)) return 'former';
-  if (isUnserved(node, context)) return 'dead';
+  if (isReplacedMaster(node)) return 'former';
+  if (isDeadWithUnservedSlots(node, context)) return 'dead';
   if (context.slotted || slots.length > 0 || (chosen && node.process !== 'dead')) return 'master';
   if (spare) return 'spare';
   if (context.owners.size === 0) return 'master';
@@ -158,7 +160,13 @@ export function standingOf(node: ServerView, context: StatusContext): Standing {
  * Returns what is wrong with a running server itself, or null. That takes priority over what the others
  * conclude from it.
  */
-function conditionOf({ condition, pausedBy, diskStalled, relations, ending }: ServerView): StateKind | null {
+function ownConditionOf({
+  condition,
+  pausedBy,
+  diskStalled,
+  relations,
+  ending,
+}: ServerView): StateKind | null {
   if (ending) return 'ending';
   if (condition === 'paused' && pausedBy === 'slotMigration') return 'givesSlots';
   if (condition === 'paused' && pausedBy !== 'command')
@@ -168,7 +176,7 @@ function conditionOf({ condition, pausedBy, diskStalled, relations, ending }: Se
   return condition;
 }
 
-function ofMaster(node: ServerView, blocker: Blocker | null, context: StatusContext): StateKind {
+function masterStateKind(node: ServerView, blocker: Blocker | null, context: StatusContext): StateKind {
   const {
     slots,
     claims,
@@ -176,8 +184,8 @@ function ofMaster(node: ServerView, blocker: Blocker | null, context: StatusCont
     relations: { writers },
   } = node;
   if (node.refusedVote) return 'refusesVote';
-  if (isFormer(node) && context.slotted && claims !== null) return 'deposed';
-  if (isFormer(node) && (writers === 'all' || writers === 'some')) return 'stillWrites';
+  if (isReplacedMaster(node) && context.slotted && claims !== null) return 'deposed';
+  if (isReplacedMaster(node) && (writers === 'all' || writers === 'some')) return 'stillWrites';
   if (context.walled.has(node.name)) return 'cutOff';
   // The client is blocked at another server, but is cut from this one too.
   if (blocker?.client && blocker.node !== node.name && context.isApart(blocker.client, node.name))
@@ -189,7 +197,11 @@ function ofMaster(node: ServerView, blocker: Blocker | null, context: StatusCont
   return writers === null ? 'up' : `${writers === 'none' ? 'no' : writers}Writes`;
 }
 
-function ofReplica(node: ServerView, { behind, lagNote }: StatedLag, context: StatusContext): StateKind {
+function replicaStateKind(
+  node: ServerView,
+  { behind, lagNote }: StatedLag,
+  context: StatusContext,
+): StateKind {
   const master = context.nodes.get(node.master ?? '');
   if (context.walled.has(node.name)) return 'cutOff';
   if (node.relations.manualFailover) return 'takesOver';
@@ -209,26 +221,32 @@ function ofReplica(node: ServerView, { behind, lagNote }: StatedLag, context: St
   return behind === null ? 'up' : 'keepsUp';
 }
 
-function kindOf(node: ServerView, facts: Omit<Status, 'kind' | 'others'>, context: StatusContext): StateKind {
+function serverStateKind(
+  node: ServerView,
+  facts: Omit<Status, 'kind' | 'others'>,
+  context: StatusContext,
+): StateKind {
   const { process, election, state } = node;
   if (context.retired.has(node.name)) return 'shutDown';
-  const condition = process === 'up' ? conditionOf(node) : null;
+  const condition = process === 'up' ? ownConditionOf(node) : null;
   if (condition) return condition;
   if (facts.doubt && state === 'suspected') return 'suspected';
-  if (process !== 'up') return isUnserved(node, context) ? 'unserved' : process;
+  if (process !== 'up') return isDeadWithUnservedSlots(node, context) ? 'unserved' : process;
   if (election) return election.phase;
   if (node.chosen && node.slots.length === 0) return 'chosen';
   if (facts.doubt && state === 'failed') return 'failed';
-  return node.role === 'master' ? ofMaster(node, facts.blocker, context) : ofReplica(node, facts, context);
+  return node.role === 'master'
+    ? masterStateKind(node, facts.blocker, context)
+    : replicaStateKind(node, facts, context);
 }
 
 /**
  * Returns the progress of the countdown that runs for a server, or null. A process checks its timers only ten
  * times a second, so a countdown may stay at its end for a moment.
  */
-export function timerOf(node: NodeView, { at, retired }: StatusContext): Timer | null {
+export function countdownOf(node: NodeView, { at, retired }: StatusContext): Timer | null {
   if (at === null || !isServer(node) || !node.countdown || retired.has(node.name)) return null;
-  if (node.process === 'dead' && isFormer(node)) return null; // it has been replaced, so nothing waits for this timeout
+  if (node.process === 'dead' && isReplacedMaster(node)) return null; // it has been replaced, so nothing waits for this timeout
   const { kind, from, until } = node.countdown;
   return { kind, elapsed: Math.min(until, Math.max(from, at)) - from, length: until - from };
 }
@@ -243,7 +261,7 @@ export const noMetrics: NodeMetrics = { offset: 0, lag: null, behind: null };
  * Returns a server's status: its most important state, with the numbers for its text. With a null `doubt`, it
  * says how the server really is, whatever the others believe.
  */
-export function statusOf(
+export function serverStatusOf(
   node: ServerView,
   metrics: NodeMetrics,
   doubt: Doubt | null,
@@ -251,38 +269,38 @@ export function statusOf(
 ): Status {
   const { blocker = null, readBlocker } =
     context.segments.get(node.name)?.find(({ served }) => !served) ?? {};
-  const lag = statedLag(node, metrics, (name) => context.nodes.get(name));
+  const lag = lagToReport(node, metrics, (name) => context.nodes.get(name));
   const facts = { offset: metrics.offset, ...lag, doubt, blocker };
-  const kind = kindOf(node, facts, context);
-  const successor = kind === 'dead' && isFormer(node) ? context.owners.get(node.shard) : undefined;
+  const kind = serverStateKind(node, facts, context);
+  const successor = kind === 'dead' && isReplacedMaster(node) ? context.owners.get(node.shard) : undefined;
   const others = kind === 'linkCut' ? context.cutFrom(node) : successor === undefined ? [] : [successor];
-  return { ...facts, readsFail: readBlocker !== undefined, kind, others, timer: timerOf(node, context) };
+  return { ...facts, readsFail: readBlocker !== undefined, kind, others, timer: countdownOf(node, context) };
 }
 
 /**
  * Whether a sentinel is asking the others for votes to lead a failover. A failover that a person has ordered
  * needs none.
  */
-const isAsking = ({ process, failover, relations }: SentinelView): boolean =>
+const isAskingForVotes = ({ process, failover, relations }: SentinelView): boolean =>
   process === 'up' && failover?.state === 'wait_start' && !relations.manualFailover;
 
 /**
  * Returns the other sentinel that this one has voted for. Null once that one's failover has ended, or this
  * one has heard the result.
  */
-function leaderOf({ name, vote, configEpoch }: SentinelView, { nodes }: StatusContext): string | null {
+function votedLeaderOf({ name, vote, configEpoch }: SentinelView, { nodes }: StatusContext): string | null {
   const leader = nodes.get(vote?.for ?? '');
   if (!vote || leader?.role !== 'sentinel' || leader.name === name || leader.process !== 'up') return null;
   return leader.failover?.epoch === vote.epoch && configEpoch < vote.epoch ? leader.name : null;
 }
 
-function watchKindOf(sentinel: SentinelView, context: StatusContext): WatchKind {
+function sentinelStateKind(sentinel: SentinelView, context: StatusContext): WatchKind {
   const { name, process, failover, tilt, verdicts, follows } = sentinel;
   if (process !== 'up') return process;
   if (follows === null) return 'idle';
   if (tilt) return 'tilt';
-  if (failover) return isAsking(sentinel) ? 'asksVotes' : 'leads';
-  if (leaderOf(sentinel, context) !== null) return 'voted';
+  if (failover) return isAskingForVotes(sentinel) ? 'asksVotes' : 'leads';
+  if (votedLeaderOf(sentinel, context) !== null) return 'voted';
   if (verdicts.some(({ about }) => about === follows)) return 'says';
   if (context.walled.has(name)) return 'cutOff';
   if (sentinel.isUnanswered && context.cutFrom(sentinel).length === 0) return 'unanswered';
@@ -290,8 +308,8 @@ function watchKindOf(sentinel: SentinelView, context: StatusContext): WatchKind 
   return context.cutFrom(sentinel).length > 0 ? 'linkCut' : 'watches';
 }
 
-export function watchOf(sentinel: SentinelView, context: StatusContext): WatchStatus {
-  const kind = watchKindOf(sentinel, context);
+export function sentinelStatusOf(sentinel: SentinelView, context: StatusContext): WatchStatus {
+  const kind = sentinelStateKind(sentinel, context);
   return { kind, others: kind === 'linkCut' ? context.cutFrom(sentinel) : [] };
 }
 
@@ -299,13 +317,13 @@ export function watchOf(sentinel: SentinelView, context: StatusContext): WatchSt
 export function votesOf(node: NodeView): Doubt | null {
   const election =
     node.role === 'sentinel'
-      ? isAsking(node) && node.failover
+      ? isAskingForVotes(node) && node.failover
       : node.election?.phase === 'waitingVotes' && node.election;
   return election ? { have: election.votes, need: election.needed } : null;
 }
 
-type Kind = StateKind | WatchKind;
-const usual: readonly Kind[] = [
+type AnyStateKind = StateKind | WatchKind;
+const usualStateKinds: readonly AnyStateKind[] = [
   'up',
   'serves',
   'empty',
@@ -315,7 +333,7 @@ const usual: readonly Kind[] = [
   'keepsUp',
   'watches',
 ];
-const tones: readonly (readonly [Tone, readonly Kind[]])[] = [
+const stateTones: readonly (readonly [Tone, readonly AnyStateKind[]])[] = [
   ['failed', ['unserved', 'dead', 'failed']],
   ['frozen', ['frozen']],
   ['agreed', ['voted']],
@@ -330,26 +348,27 @@ const tones: readonly (readonly [Tone, readonly Kind[]])[] = [
  * Whether a status is unremarkable, so that the label shows the node's role rather than its state. That
  * includes a cluster that is down as a whole, which the ring shows instead.
  */
-export const isUsual = (status: Status | WatchStatus): boolean =>
+export const isUsualStatus = (status: Status | WatchStatus): boolean =>
   !('timer' in status && status.timer) &&
-  (usual.includes(status.kind) || (status.kind === 'blocked' && status.blocker?.cause === 'clusterDown'));
+  (usualStateKinds.includes(status.kind) ||
+    (status.kind === 'blocked' && status.blocker?.cause === 'clusterDown'));
 
 export const timerTone = ({ kind }: Timer): Tone =>
   kind === 'election' || kind === 'retry' ? 'asking' : 'suspected';
 
-export function toneOf(status: Status | WatchStatus): Tone {
+export function statusToneOf(status: Status | WatchStatus): Tone {
   if ('timer' in status && status.timer) return timerTone(status.timer);
-  return isUsual(status)
+  return isUsualStatus(status)
     ? 'quiet'
-    : (tones.find(([, kinds]) => kinds.includes(status.kind))?.[0] ?? 'suspected');
+    : (stateTones.find(([, kinds]) => kinds.includes(status.kind))?.[0] ?? 'suspected');
 }
 
 /**
  * Whether the node is a candidate: it wants to take over or to lead a failover, or was chosen to take over.
  */
-export const isStanding = (node: NodeView): boolean =>
-  node.role === 'sentinel' ? isAsking(node) : node.election !== null || node.chosen;
+export const isFailoverCandidate = (node: NodeView): boolean =>
+  node.role === 'sentinel' ? isAskingForVotes(node) : node.election !== null || node.chosen;
 
 /** Returns the style in which to draw a node: dead, frozen or candidate, and otherwise `defaultLook`. */
-export const lookOf = (node: NodeView, defaultLook: Look): Look =>
+export const nodeLookOf = (node: NodeView, defaultLook: NodeLook): NodeLook =>
   node.process !== 'up' ? node.process : votesOf(node) ? 'candidate' : defaultLook;

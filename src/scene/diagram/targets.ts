@@ -2,7 +2,7 @@
 import { textBox } from './gaps';
 import type { Box } from './geometry';
 import type { TextShape } from './shapes';
-import type { Letters } from './type';
+import type { Typography } from './type';
 
 export interface HitTarget {
   readonly kind: 'key' | 'disk' | 'zone' | 'world';
@@ -10,5 +10,5 @@ export interface HitTarget {
   readonly box: Box;
 }
 
-export const zoneTargets = (texts: readonly TextShape[], letters: Letters): HitTarget[] =>
+export const zoneTargets = (texts: readonly TextShape[], letters: Typography): HitTarget[] =>
   texts.flatMap((text) => (text.zone ? { kind: 'zone', name: text.zone, box: textBox(text, letters) } : []));

@@ -3,7 +3,7 @@
 import { withEllipsis } from '../../runs/rediscli/printable';
 import type { StageTheme } from './stage';
 
-export interface TypeScale {
+export interface FontSizes {
   /** The font size of a label's first line, px. */
   readonly title: number;
   /** The font size of a label's other lines, px. */
@@ -18,55 +18,62 @@ export interface TypeScale {
   readonly least?: number;
 }
 
-export const faces = ['strong', 'plain', 'mono'] as const;
-export type Face = (typeof faces)[number];
-export type Measure = (text: string, face: Face, size: number) => number;
+export const textFaces = ['strong', 'plain', 'mono'] as const;
+export type TextFace = (typeof textFaces)[number];
+export type MeasureText = (text: string, face: TextFace, size: number) => number;
 
-const narrow: TypeScale = { title: 12.5, facts: 12, mono: 12, line: 15 };
-const middle: TypeScale = { title: 14, facts: 13, mono: 12, line: 17 };
-const wide: TypeScale = { title: 15, facts: 14, mono: 12.5, line: 18.5 };
+const narrowFontSizes: FontSizes = { title: 12.5, facts: 12, mono: 12, line: 15 };
+const mediumFontSizes: FontSizes = { title: 14, facts: 13, mono: 12, line: 17 };
+const wideFontSizes: FontSizes = { title: 15, facts: 14, mono: 12.5, line: 18.5 };
 
 /**
  * Returns the font sizes for a slide: at least 22 px on a projector of 1280 px, even where two worlds share
  * it.
  */
-function onSlide(width: number): TypeScale {
+function slideFontSizes(width: number): FontSizes {
   const minSize = Math.min(33, 22 * Math.max(1, width / 1280));
   return { title: minSize * 1.07, facts: minSize, mono: minSize, line: minSize * 1.25, least: minSize };
 }
 
-export function typeScale(width: number, theme: StageTheme): TypeScale {
+export function fontSizesFor(width: number, theme: StageTheme): FontSizes {
   // A narrow stage on a slide is scaled up as a whole.
-  if (theme === 'slide') return width >= 560 ? onSlide(width) : { ...narrow, least: 12 };
-  const size = width < 560 ? narrow : width < 900 ? middle : wide;
+  if (theme === 'slide') return width >= 560 ? slideFontSizes(width) : { ...narrowFontSizes, least: 12 };
+  const size = width < 560 ? narrowFontSizes : width < 900 ? mediumFontSizes : wideFontSizes;
   const largeScreenScale = Math.min(1.35, Math.max(1, width / 1280)); // people sit further away from a large screen
   const scale = Math.max(largeScreenScale, theme !== 'projector' ? 1 : width < 560 ? 1.1 : 1.3);
   const { title, facts, mono, line } = size;
   return { title: title * scale, facts: facts * scale, mono: mono * scale, line: line * scale };
 }
 
-const share: Readonly<Record<Face, number>> = { strong: 0.67, plain: 0.6, mono: 0.605 };
+const letterWidthsEm: Readonly<Record<TextFace, number>> = { strong: 0.67, plain: 0.6, mono: 0.605 };
 
 /**
  * Estimates a text's width without a browser. Latin letters are about 0.6 em wide, and Hangul and similar
  * ones 1 em.
  */
-export const roughly: Measure = (text, face, size) => {
+export const estimateTextWidth: MeasureText = (text, face, size) => {
   let em = 0;
   for (const letter of text)
-    em += letter > '\u1100' && letter < '\uffe0' && !/[\u2000-\u2bff]/.test(letter) ? 1 : share[face];
+    em +=
+      letter > '\u1100' && letter < '\uffe0' && !/[\u2000-\u2bff]/.test(letter) ? 1 : letterWidthsEm[face];
   return em * size;
 };
 
 /** Truncates a text to fit `width` px, with an ellipsis if something was cut off. */
-export function shortened(text: string, width: number, face: Face, size: number, measure: Measure): string {
+export function truncateToWidth(
+  text: string,
+  width: number,
+  face: TextFace,
+  size: number,
+  measure: MeasureText,
+): string {
   if (measure(text, face, size) <= width) return text;
   let end = text.length - 1;
   while (end > 1 && measure(`${text.slice(0, end).trimEnd()}…`, face, size) > width) end--;
   return withEllipsis(text.slice(0, end).trimEnd());
 }
 
-export interface Letters {
-  readonly type: TypeScale;
-  readonly measure: Measure;
+export interface Typography {
+  readonly type: FontSizes;
+  readonly measure: MeasureText;
 }

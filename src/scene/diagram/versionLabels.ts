@@ -2,19 +2,19 @@
 import { versionName } from '../../engine/versions';
 import type { NodeView } from './stage';
 
-const numberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
+const versionNumberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
 
 /**
  * On a stage lower than this, px, a label with both role and version would reach the buttons in the corners.
  */
-const LOW = 300;
+const MIN_HEIGHT_FOR_ROLE_PX = 300;
 
 /**
  * Returns the alternative texts that name a node's version, the longest first: with its role, alone, and as a
  * bare number.
  */
 export const rolesWithVersion = (role: string, node: NodeView, stageHeight: number): readonly string[] => [
-  ...(stageHeight < LOW ? [] : [`${role} · ${versionName(node.version)}`]),
+  ...(stageHeight < MIN_HEIGHT_FOR_ROLE_PX ? [] : [`${role} · ${versionName(node.version)}`]),
   versionName(node.version),
-  numberOf(node),
+  versionNumberOf(node),
 ];

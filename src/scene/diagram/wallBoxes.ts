@@ -1,10 +1,10 @@
 // The bounding boxes of the icons and texts of network cuts, so that nothing is placed over them. Pure.
 import { boxAround } from './geometry';
 import type { Box } from './geometry';
-import type { WallShape } from './shapes';
-import type { Letters } from './type';
+import type { CutShape } from './shapes';
+import type { Typography } from './type';
 
-export function wallBoxes(walls: readonly WallShape[], { type, measure }: Letters): Box[] {
+export function cutBounds(walls: readonly CutShape[], { type, measure }: Typography): Box[] {
   return walls.flatMap(({ signs, words }) => {
     const boxes = signs.map(({ x, y }) => boxAround({ x, y, r: (10 * type.facts) / 14 }));
     if (!words) return boxes;

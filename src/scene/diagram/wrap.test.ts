@@ -1,20 +1,20 @@
 // Lines fit, and lose nothing.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { roughly } from './type';
-import { wrap } from './wrap';
+import { estimateTextWidth } from './type';
+import { wrapText } from './wrap';
 
-const widthOf = (text: string): number => roughly(text, 'plain', 10);
+const widthOf = (text: string): number => estimateTextWidth(text, 'plain', 10);
 
 test('lines are balanced, and Korean words stay whole', () => {
-  expect(wrap('one two three four five', 120, widthOf)).toEqual(['one two three', 'four five']);
-  expect(wrap('n4가 새 마스터가 됐습니다', 100, widthOf)).toEqual(['n4가 새 마스터가', '됐습니다']);
+  expect(wrapText('one two three four five', 120, widthOf)).toEqual(['one two three', 'four five']);
+  expect(wrapText('n4가 새 마스터가 됐습니다', 100, widthOf)).toEqual(['n4가 새 마스터가', '됐습니다']);
 });
 
 test('any text fits, with all its letters', () => {
   const text = fc.string({ unit: fc.constantFrom('a', 'W', ' ', '한', '😀'), maxLength: 80, size: 'max' });
   const property = fc.property(text, fc.integer({ min: 10, max: 200 }), (whole, width) => {
-    const lines = wrap(whole, width, widthOf);
+    const lines = wrapText(whole, width, widthOf);
     expect(lines.filter((line) => widthOf(line) > width)).toEqual([]);
     expect(lines.join('').replaceAll(' ', '')).toBe(whole.replaceAll(' ', ''));
   });

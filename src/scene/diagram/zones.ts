@@ -1,20 +1,20 @@
 // Groups nodes into the titled boxes of a picture: zones, or hosts if there are no zones, and the servers
 // outside the cluster. Pure.
 import { zoneName } from '../../i18n/stage';
-import { shownName } from './marks';
-import { outsidersIn } from '../../story/state/servers';
+import { displayName } from './marks';
+import { nonMemberNames } from '../../story/state/servers';
 import type { StageInput, StageTexts } from './stage';
 
-export interface Zone {
+export interface NodeGroup {
   readonly kind: 'zone' | 'host' | 'outside';
   readonly name: string;
   readonly members: readonly string[];
 }
 
-export function zonesOf(input: StageInput): Zone[] {
-  const outside = input.deployment === 'cluster' ? [...outsidersIn(input.nodes, input.deployment)] : [];
+export function nodeGroupsOf(input: StageInput): NodeGroup[] {
+  const outside = input.deployment === 'cluster' ? [...nonMemberNames(input.nodes, input.deployment)] : [];
   const inside = input.nodes.filter(({ name }) => !outside.includes(name));
-  const groupedBy = (kind: 'zone' | 'host'): Zone[] => {
+  const groupedBy = (kind: 'zone' | 'host'): NodeGroup[] => {
     const groups = new Map<string | null, string[]>();
     for (const node of inside) {
       if (!groups.has(node[kind])) groups.set(node[kind], []);
@@ -34,5 +34,5 @@ export function zonesOf(input: StageInput): Zone[] {
   ];
 }
 
-export const placeTitle = ({ kind, name }: Zone, texts: StageTexts): string =>
-  kind === 'zone' ? texts.place(zoneName(name), null) : texts.place(null, shownName(name));
+export const nodeGroupTitle = ({ kind, name }: NodeGroup, texts: StageTexts): string =>
+  kind === 'zone' ? texts.place(zoneName(name), null) : texts.place(null, displayName(name));

@@ -3,7 +3,7 @@ import { hueClass } from '../diagram/hues';
 import type { NodeShape } from '../diagram/shapes';
 
 /** Returns the attributes of a node's SVG element. Null means that the attribute is removed. */
-export function attributesOf(shape: NodeShape): Readonly<Record<string, string | null>> {
+export function nodeAttributes(shape: NodeShape): Readonly<Record<string, string | null>> {
   const { watch } = shape;
   return {
     class: `hs-node ${hueClass(shape.shard)}`,

@@ -3,15 +3,15 @@
 // Boundary: d3 selections; no shapes of its own.
 import { select } from 'd3';
 import type { BaseType, Selection } from 'd3';
-import { rounded } from '../diagram/geometry';
+import { roundToTenth } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
-import type { TypeScale } from '../diagram/type';
-import { between, stopTween, tween, arriving, isTweening } from './tween';
+import type { FontSizes } from '../diagram/type';
+import { interpolateString, stopTween, tween, easeOut, isTweening } from './tween';
 
 export type Layer = Selection<SVGGElement, unknown, null, undefined>;
 
-export interface Brush {
-  readonly type: TypeScale;
+export interface DrawOptions {
+  readonly type: FontSizes;
   /** The length of arrowheads, px. On a small ring, long ones would hide what they point at. */
   readonly head: number;
   /**
@@ -21,21 +21,21 @@ export interface Brush {
   readonly still: boolean;
 }
 
-export const moveMs = 650;
+export const MOVE_DURATION_MS = 650;
 
-type Stamped = BaseType & { hsStamp?: string };
+type StampedElement = BaseType & { hsStamp?: string };
 
 /**
  * Calls `draw` for each element whose stamp has changed since it was last drawn. The stamp is a string that
  * sums up the element's datum.
  */
-export function mend<E extends Element, D>(
+export function redrawChanged<E extends Element, D>(
   selection: Selection<E, D, SVGGElement, unknown>,
   stampOf: (datum: D) => string,
   draw: (element: Selection<E, D, null, undefined>, datum: D) => void,
 ): void {
   selection.each(function check(datum) {
-    const element = this as E & Stamped;
+    const element = this as E & StampedElement;
     const stamp = stampOf(datum);
     if (element.hsStamp === stamp) return;
     element.hsStamp = stamp;
@@ -47,9 +47,9 @@ export function mend<E extends Element, D>(
  * Animates the numbers in each element's attributes to new values. They are set at once for a new element, or
  * if `still` is set.
  */
-export function settle<E extends Element, D>(
+export function animateAttributes<E extends Element, D>(
   selection: Selection<E, D, SVGGElement, unknown>,
-  { still }: Brush,
+  { still }: DrawOptions,
   attributes: (datum: D) => Readonly<Record<string, number | string>>,
 ): void {
   selection.each(function move(datum) {
@@ -61,13 +61,13 @@ export function settle<E extends Element, D>(
     element.hsAim = target;
     const steps = Object.entries(values).map(([name, value]) => {
       const before = element.getAttribute(name);
-      return { name, step: between(before ?? String(value), String(value)) };
+      return { name, step: interpolateString(before ?? String(value), String(value)) };
     });
     const applyAt = (share: number): void => {
       for (const { name, step } of steps) element.setAttribute(name, step(share));
     };
     // A target that changes in every animation frame would never get past a slow start, so it only eases out.
-    const timing = { duration: moveMs, ...(isTweening(element, 'settle') && { ease: arriving }) };
+    const timing = { duration: MOVE_DURATION_MS, ...(isTweening(element, 'settle') && { ease: easeOut }) };
     stopTween(element, 'settle');
     if (still || (isNew && element.getAttribute(steps[0]?.name ?? '') === null)) applyAt(1);
     else tween(element, 'settle', timing, applyAt);
@@ -75,7 +75,7 @@ export function settle<E extends Element, D>(
 }
 
 /** Sets an element's text, but only if it differs, since browsers lay out text slowly. */
-export function write(element: Element | null, text: string): void {
+export function setTextContent(element: Element | null, text: string): void {
   if (element && element.textContent !== text) element.textContent = text;
 }
 
@@ -92,12 +92,15 @@ export function setLine(line: Element | null, from: Point, to: Point): void {
   setAttribute(line, 'y2', to.y.toFixed(1));
 }
 
-export function setAll(element: Element | null, attributes: Readonly<Record<string, string | number>>): void {
+export function setAttributes(
+  element: Element | null,
+  attributes: Readonly<Record<string, string | number>>,
+): void {
   for (const [name, value] of Object.entries(attributes))
-    setAttribute(element, name, `${typeof value === 'number' ? rounded(value) : value}`);
+    setAttribute(element, name, `${typeof value === 'number' ? roundToTenth(value) : value}`);
 }
 
-export const rectOf = ({ left, top, right, bottom }: Box, cornerRadius: number) => ({
+export const rectAttributes = ({ left, top, right, bottom }: Box, cornerRadius: number) => ({
   x: left,
   y: top,
   width: right - left,

@@ -3,53 +3,53 @@
 // calc(), so an exported picture carries computed values.
 // Boundary: only the CSS that the scene's own style sheets use; no at-rules, and nothing is hovered or
 // focused.
-import type { SheetElement } from './sheet';
+import type { VirtualSvgElement } from './sheet';
 
-export type Style = Readonly<Record<string, string>>;
+export type CssDeclarations = Readonly<Record<string, string>>;
 
 /** An element with its chain of ancestors, which selectors need. */
-export interface Placed {
-  readonly element: SheetElement;
-  readonly parent: Placed | null;
+export interface ElementInTree {
+  readonly element: VirtualSvgElement;
+  readonly parent: ElementInTree | null;
 }
 
 interface Selector {
-  readonly matches: (target: Placed) => boolean;
+  readonly matches: (target: ElementInTree) => boolean;
   readonly specificity: number;
 }
 
-export interface Rule extends Selector {
-  readonly style: Style;
+export interface CssRule extends Selector {
+  readonly style: CssDeclarations;
 }
 
-const CLASS = 100;
+const CLASS_SPECIFICITY = 100;
 
 /** Splits at a separator outside parentheses. */
-const split = (text: string, separator: string): string[] =>
+const splitOutsideParens = (text: string, separator: string): string[] =>
   text.split(new RegExp(`${separator}(?![^(]*\\))`)).filter((part) => part !== '');
 
-function simple(text: string): Selector {
+function parseSimpleSelector(text: string): Selector {
   const [, pseudo, list = ''] = /^:(is|not)\((.*)\)$/.exec(text) ?? [];
   if (pseudo) {
-    const alternatives = split(list, ',').map(compound);
+    const alternatives = splitOutsideParens(list, ',').map(parseCompoundSelector);
     return {
       matches: (target) => alternatives.some(({ matches }) => matches(target)) === (pseudo === 'is'),
       specificity: Math.max(...alternatives.map(({ specificity }) => specificity)),
     };
   }
   const [, name, value] = /^\[([\w-]+)(?:='(.*)')?\]$/.exec(text) ?? [];
-  const matches = ({ element, parent }: Placed): boolean => {
+  const matches = ({ element, parent }: ElementInTree): boolean => {
     if (name)
       return value === undefined ? element.attributes.has(name) : element.getAttribute(name) === value;
     if (text.startsWith('.'))
       return element.getAttribute('class')?.split(' ').includes(text.slice(1)) ?? false;
     return text === ':root' ? parent === null : element.name === text;
   };
-  return { matches, specificity: /^\w/.test(text) ? 1 : CLASS };
+  return { matches, specificity: /^\w/.test(text) ? 1 : CLASS_SPECIFICITY };
 }
 
-function compound(text: string): Selector {
-  const parts = (text.match(/:[\w-]+\(.*?\)|\[.*?\]|[.:]?[\w*-]+/g) ?? []).map(simple);
+function parseCompoundSelector(text: string): Selector {
+  const parts = (text.match(/:[\w-]+\(.*?\)|\[.*?\]|[.:]?[\w*-]+/g) ?? []).map(parseSimpleSelector);
   return {
     matches: (target) => parts.every(({ matches }) => matches(target)),
     specificity: parts.reduce((sum, { specificity }) => sum + specificity, 0),
@@ -60,27 +60,27 @@ function compound(text: string): Selector {
  * Returns the elements that the left side of a combinator may match: the parent (`>`), earlier siblings
  * (`~`), or all ancestors.
  */
-function related({ element, parent }: Placed, combinator: string): Placed[] {
+function combinatorCandidates({ element, parent }: ElementInTree, combinator: string): ElementInTree[] {
   if (!parent) return [];
   if (combinator === '>') return [parent];
-  if (combinator !== '~') return [parent, ...related(parent, combinator)];
+  if (combinator !== '~') return [parent, ...combinatorCandidates(parent, combinator)];
   const siblings = parent.element.children;
   return siblings.slice(0, siblings.indexOf(element)).map((sibling) => ({ element: sibling, parent }));
 }
 
-function complex(words: readonly string[]): Selector {
-  const last = compound(words.at(-1) ?? '');
+function parseComplexSelector(words: readonly string[]): Selector {
+  const last = parseCompoundSelector(words.at(-1) ?? '');
   if (words.length === 1) return last;
   const combinator = /^[>~]$/.exec(words.at(-2) ?? '')?.[0] ?? '';
-  const left = complex(words.slice(0, combinator ? -2 : -1));
+  const left = parseComplexSelector(words.slice(0, combinator ? -2 : -1));
   return {
-    matches: (target) => last.matches(target) && related(target, combinator).some(left.matches),
+    matches: (target) => last.matches(target) && combinatorCandidates(target, combinator).some(left.matches),
     specificity: left.specificity + last.specificity,
   };
 }
 
 /** Parses CSS into one rule for each selector, sorted by ascending specificity. */
-export const parseRules = (css: string): readonly Rule[] =>
+export const parseCssRules = (css: string): readonly CssRule[] =>
   css
     .replaceAll(/\/\*.*?\*\/|@import[^;]*;|@media[^{]*\{(?:[^{}]*\{[^}]*\})*\s*\}/gs, '')
     .replaceAll(/\s+/g, ' ')
@@ -89,19 +89,27 @@ export const parseRules = (css: string): readonly Rule[] =>
     .flatMap((rule) => {
       const [selectors = '', body = ''] = rule.trim().split('{');
       const style = Object.fromEntries(
-        split(body, ';').map((line) => line.split(/: ?/, 2) as [string, string]),
+        splitOutsideParens(body, ';').map((line) => line.split(/: ?/, 2) as [string, string]),
       );
-      return split(selectors, ',').map((selector) => ({ ...complex(split(selector, ' ')), style }));
+      return splitOutsideParens(selectors, ',').map((selector) => ({
+        ...parseComplexSelector(splitOutsideParens(selector, ' ')),
+        style,
+      }));
     })
     .toSorted((a, b) => a.specificity - b.specificity);
 
 /** Returns the declarations that the rules give an element directly, without inherited ones. */
-export const declaredFor = (target: Placed, rules: readonly Rule[]): Style =>
-  rules.reduce<Style>((style, rule) => (rule.matches(target) ? { ...style, ...rule.style } : style), {});
+export const declarationsFor = (target: ElementInTree, rules: readonly CssRule[]): CssDeclarations =>
+  rules.reduce<CssDeclarations>(
+    (style, rule) => (rule.matches(target) ? { ...style, ...rule.style } : style),
+    {},
+  );
 
 /** Substitutes var() and computes calc() in a CSS value. light-dark() is left as it is. */
-export function resolve(value: string, variables: Style): string {
+export function resolveCssValue(value: string, variables: CssDeclarations): string {
   return value
-    .replaceAll(/var\((--[\w-]+)\)/g, (_, name: string) => resolve(variables[name] ?? 'none', variables))
+    .replaceAll(/var\((--[\w-]+)\)/g, (_, name: string) =>
+      resolveCssValue(variables[name] ?? 'none', variables),
+    )
     .replace(/calc\(([\d.]+)px \* ([\d.]+)\)/, (_, a: string, b: string) => String(Number(a) * Number(b)));
 }

@@ -2,7 +2,7 @@
 // so colour is not needed.
 import type { ServerCondition } from '../../story/state/run';
 
-export const conditionMarks: Readonly<Record<ServerCondition, string>> = {
+export const conditionIcons: Readonly<Record<ServerCondition, string>> = {
   loading: 'M0,2V-6.5M-4,-2.5L0,-6.5L4,-2.5M-5,5.5H5', // up from the disk
   diskStalled: 'M-5.5,-4A5.5,2.4 0 0 1 5.5,-4A5.5,2.4 0 0 1 -5.5,-4V4A5.5,2.4 0 0 0 5.5,4V-4', // a disk
   busy: 'M-4.5,-6H4.5L-4.5,6H4.5Z', // an hourglass

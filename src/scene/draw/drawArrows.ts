@@ -1,15 +1,15 @@
 // Draws messages as labelled arrows in SVG. A new arrow grows from its sender.
 import { pathThrough } from '../diagram/geometry';
-import { arrowHead, lengthOf, pointAt, stretch } from '../diagram/paths';
+import { arrowHead, pathLength, pointAt, subpathPoints } from '../diagram/paths';
 import type { Tone } from '../diagram/shapes';
 import type { ArrowKind } from '../diagram/stage';
 import { arrowKey } from '../signs/arrows';
 import type { ArrowShape } from '../signs/arrows';
-import { mend, rectOf, setAll, setAttribute } from './brush';
-import type { Brush, Layer } from './brush';
-import { arriving, stopTween, tween } from './tween';
+import { redrawChanged, rectAttributes, setAttributes, setAttribute } from './brush';
+import type { DrawOptions, Layer } from './brush';
+import { easeOut, stopTween, tween } from './tween';
 
-const looks: Readonly<Record<ArrowKind, readonly [name: string, tone: Tone]>> = {
+const arrowStyles: Readonly<Record<ArrowKind, readonly [name: string, tone: Tone]>> = {
   noAnswer: ['no-answer', 'suspected'],
   report: ['report', 'failed'],
   voteRequest: ['vote-request', 'asking'],
@@ -20,13 +20,13 @@ const looks: Readonly<Record<ArrowKind, readonly [name: string, tone: Tone]>> = 
   update: ['update', 'ink'],
 };
 
-const growing = { duration: 450, ease: arriving };
+const growTiming = { duration: 450, ease: easeOut };
 /** The label appears when the arrow has grown to this fraction of its length. */
-const WORDS_FROM = 0.6;
+const LABEL_FROM_SHARE = 0.6;
 
-function reach(group: Element, { path }: ArrowShape, share: number, headSize: number): void {
-  const shaftEnd = Math.max(0, share - (headSize * 0.8) / lengthOf(path));
-  const line = pathThrough(stretch(path, 0, shaftEnd));
+function drawArrowUpTo(group: Element, { path }: ArrowShape, share: number, headSize: number): void {
+  const shaftEnd = Math.max(0, share - (headSize * 0.8) / pathLength(path));
+  const line = pathThrough(subpathPoints(path, 0, shaftEnd));
   setAttribute(group.querySelector('.hs-casing'), 'd', line);
   setAttribute(group.querySelector('.hs-shaft'), 'd', line);
   setAttribute(
@@ -35,47 +35,51 @@ function reach(group: Element, { path }: ArrowShape, share: number, headSize: nu
     arrowHead(pointAt(path, share), pointAt(path, shaftEnd), headSize),
   );
   for (const part of ['rect', 'text'])
-    setAttribute(group.querySelector(part), 'opacity', share < WORDS_FROM ? '0' : null);
+    setAttribute(group.querySelector(part), 'opacity', share < LABEL_FROM_SHARE ? '0' : null);
 }
 
-export function drawArrows(layer: Layer, arrows: readonly ArrowShape[], { type, head, still }: Brush): void {
+export function drawArrows(
+  layer: Layer,
+  arrows: readonly ArrowShape[],
+  { type, head, still }: DrawOptions,
+): void {
   const em = type.facts;
   const groups = layer
     .selectAll<SVGGElement, ArrowShape>('g.hs-arrow')
     .data(arrows.toReversed(), arrowKey) // shared words lie above the lines of the later arrows
     .join('g');
-  mend(
+  redrawChanged(
     groups,
     ({ path, words }) => JSON.stringify([em, path.points, words]),
     (group, arrow) => {
       const element = group.node();
       if (!element) return;
       const { kind, from, to, words, isBlocked } = arrow;
-      const [name, tone] = looks[kind];
+      const [name, tone] = arrowStyles[kind];
       const isNew = element.firstChild === null;
       group.text('');
-      setAll(element, {
+      setAttributes(element, {
         class: `hs-arrow hs-tone-${isBlocked ? 'failed hs-blocked' : tone}`,
         'data-arrow': name,
         'data-from': from,
         'data-to': to,
       });
-      setAll(group.append('path').node(), { class: 'hs-casing', 'stroke-width': em * 0.45 });
-      setAll(group.append('path').node(), { class: 'hs-shaft', 'stroke-width': em * 0.18 });
+      setAttributes(group.append('path').node(), { class: 'hs-casing', 'stroke-width': em * 0.45 });
+      setAttributes(group.append('path').node(), { class: 'hs-shaft', 'stroke-width': em * 0.18 });
       group.append('path').attr('class', 'hs-head');
       if (words) {
         const { left, right, top, bottom } = words.box;
-        setAll(group.append('rect').node(), rectOf(words.box, em));
-        setAll(group.append('text').text(words.text).node(), {
+        setAttributes(group.append('rect').node(), rectAttributes(words.box, em));
+        setAttributes(group.append('text').text(words.text).node(), {
           x: (left + right) / 2,
           y: (top + bottom) / 2,
           'font-size': em,
         });
       }
-      const draw = (share: number): void => reach(element, arrow, share, Math.max(head, em * 0.75));
+      const draw = (share: number): void => drawArrowUpTo(element, arrow, share, Math.max(head, em * 0.75));
       stopTween(element, 'reach');
       if (still || !isNew) draw(1);
-      else tween(element, 'reach', growing, draw);
+      else tween(element, 'reach', growTiming, draw);
     },
   );
 }

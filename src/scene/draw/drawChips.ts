@@ -3,27 +3,27 @@
 // chip of a busy key would never be seen.
 import type { ChipShape, Scene } from '../diagram/shapes';
 import { wholeKeyText } from '../../story/key/text';
-import { mend, write } from './brush';
-import type { Brush, Layer } from './brush';
+import { redrawChanged, setTextContent } from './brush';
+import type { DrawOptions, Layer } from './brush';
 import { stopTween, tween } from './tween';
 
-const copyTempo = { delay: 250, duration: 400 };
+const fadeInTiming = { delay: 250, duration: 400 };
 
-const drawn = new WeakSet<Element>();
+const drawnChips = new WeakSet<Element>();
 
-function fadeIn(element: SVGGElement, { isSource, differs, isEmpty }: ChipShape, brush: Brush): void {
-  const isNew = !drawn.has(element);
-  drawn.add(element);
+function fadeIn(element: SVGGElement, { isSource, differs, isEmpty }: ChipShape, brush: DrawOptions): void {
+  const isNew = !drawnChips.has(element);
+  drawnChips.add(element);
   if (!isNew && !brush.still) return;
   stopTween(element, 'copy');
   element.removeAttribute('opacity');
   if (brush.still || isSource || differs || isEmpty) return;
   const draw = (share: number): void => element.setAttribute('opacity', `${share}`);
   draw(0);
-  tween(element, 'copy', copyTempo, draw, () => element.removeAttribute('opacity'));
+  tween(element, 'copy', fadeInTiming, draw, () => element.removeAttribute('opacity'));
 }
 
-export function drawChips(layer: Layer, { chips }: Scene, brush: Brush): void {
+export function drawChips(layer: Layer, { chips }: Scene, brush: DrawOptions): void {
   const size = brush.type.mono;
   const groups = layer
     .selectAll<SVGGElement, ChipShape>('g.hs-chip')
@@ -34,7 +34,7 @@ export function drawChips(layer: Layer, { chips }: Scene, brush: Brush): void {
       group.append('text').attr('text-anchor', 'middle');
       return group;
     });
-  mend(
+  redrawChanged(
     groups,
     (chip) => `${size} ${JSON.stringify(chip)}`,
     (group, { node, key, text, differs, isEmpty, box: { left, right, top, bottom } }) => {
@@ -50,7 +50,7 @@ export function drawChips(layer: Layer, { chips }: Scene, brush: Brush): void {
         .attr('font-size', size)
         .attr('x', ((left + right) / 2).toFixed(1))
         .attr('y', ((top + bottom) / 2).toFixed(1));
-      write(label.node(), text);
+      setTextContent(label.node(), text);
     },
   );
   groups.each(function fade(chip) {

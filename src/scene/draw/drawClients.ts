@@ -1,10 +1,10 @@
 // Draws the cards of clients as SVG, in every view.
 // Boundary: clients/card.ts has decided their text and layout.
-import { grown } from '../diagram/geometry';
+import { padBox } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { ClientLine, ClientShape } from '../diagram/shapes';
-import { mend, rectOf, setAll, setAttribute, write } from './brush';
-import type { Brush } from './brush';
+import { redrawChanged, rectAttributes, setAttributes, setAttribute, setTextContent } from './brush';
+import type { DrawOptions } from './brush';
 import type { Layers } from './layers';
 
 type Cell = ClientShape['table'][number];
@@ -15,20 +15,20 @@ function placeCell(
   size: number,
 ): void {
   const [rect = null, label = null] = element.children;
-  setAll(element, {
+  setAttributes(element, {
     class: `hs-table-cell ${hueClass(shard)}`,
     'data-table': `${first}-${last} ${server ?? '?'}`,
     'data-belief': state,
   });
-  setAll(rect, rectOf(box, size * 0.3));
-  setAll(label, { 'font-size': size, x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 });
-  write(label, text);
+  setAttributes(rect, rectAttributes(box, size * 0.3));
+  setAttributes(label, { 'font-size': size, x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 });
+  setTextContent(label, text);
 }
 
 export function drawClients(
   layers: Layers,
   clients: readonly ClientShape[],
-  { type: { mono } }: Brush,
+  { type: { mono } }: DrawOptions,
 ): void {
   const corner = mono * 0.8;
   const groups = layers.client
@@ -40,25 +40,25 @@ export function drawClients(
         .attr('class', 'hs-client')
         .call((group) => group.append('rect')),
     );
-  mend(
+  redrawChanged(
     groups,
     (client) => `${mono} ${JSON.stringify(client)}`,
     (group, { name, names, box, lines, table }) => {
       group.attr('data-client', name ?? '').attr('data-clients', names.join(' '));
-      setAll(group.select<SVGRectElement>('rect').node(), rectOf(box, corner));
+      setAttributes(group.select<SVGRectElement>('rect').node(), rectAttributes(box, corner));
       group
         .selectAll<SVGTextElement, ClientLine>('text.hs-client-line')
         .data(lines)
         .join('text')
         .each(function place({ text, kind, tone, x, y }) {
           const face = kind === 'command' || kind === 'reply' ? ' hs-mono' : '';
-          setAll(this, {
+          setAttributes(this, {
             class: `hs-client-line hs-client-${kind} hs-tone-${tone}${face}`,
             'font-size': mono,
             x,
             y,
           });
-          write(this, text);
+          setTextContent(this, text);
         });
       group
         .selectAll<SVGGElement, Cell>('g')
@@ -85,10 +85,10 @@ function drawButtons(layers: Layers, clients: readonly ClientShape[], corner: nu
       enter.append('rect').attr('class', 'hs-client-button').attr('role', 'button').attr('tabindex', -1),
     )
     .each(function place({ spoken, described, selected, box }) {
-      setAll(this, {
+      setAttributes(this, {
         'aria-label': spoken,
         'aria-pressed': `${selected}`,
-        ...rectOf(grown(box, 3), corner + 3),
+        ...rectAttributes(padBox(box, 3), corner + 3),
       });
       setAttribute(this, 'aria-description', described);
     });

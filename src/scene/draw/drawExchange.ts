@@ -1,23 +1,23 @@
 // Draws a client's request as SVG: its rays (arrows), their step numbers, and the pills that hold replies. A
 // new ray grows from its sender.
-import { isOutward, stepBadge, toneOf } from '../diagram/exchange';
-import { between, distance, pathThrough } from '../diagram/geometry';
+import { isOutgoingRay, stepBadge, rayTones } from '../diagram/exchange';
+import { pointBetween, distance, pathThrough } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
 import type { PillShape, RayShape, Scene } from '../diagram/shapes';
-import { rayMs } from '../diagram/showcase';
-import { mend, setAttribute, setLine, write } from './brush';
-import type { Brush, Layer } from './brush';
-import { arriving, fade, stopTween, tween } from './tween';
+import { RAY_GROW_MS } from '../diagram/showcase';
+import { redrawChanged, setAttribute, setLine, setTextContent } from './brush';
+import type { DrawOptions, Layer } from './brush';
+import { easeOut, fadeTo, stopTween, tween } from './tween';
 
 /** Draws a ray up to the fraction `share` of its length, with the arrowhead at that end. */
-function reach(group: SVGGElement, ray: RayShape, share: number, headSize: number): void {
+function drawRayUpTo(group: SVGGElement, ray: RayShape, share: number, headSize: number): void {
   const { from, to, step, kind, gap, rest = [] } = ray;
-  const tip = between(from, to, share);
-  const endsAfterDetour = rest.length > 1 && isOutward(kind) && share === 1;
+  const tip = pointBetween(from, to, share);
+  const endsAfterDetour = rest.length > 1 && isOutgoingRay(kind) && share === 1;
   const detour = endsAfterDetour
     ? [to, ...rest]
-    : rest.length > 0 && !isOutward(kind)
+    : rest.length > 0 && !isOutgoingRay(kind)
       ? [from, ...rest]
       : null;
   setAttribute(group.querySelector('.hs-rest'), 'd', detour && pathThrough(detour));
@@ -25,10 +25,10 @@ function reach(group: SVGGElement, ray: RayShape, share: number, headSize: numbe
   const shaftEnd = endsAfterDetour
     ? tip
     : length > headSize
-      ? between(from, tip, (length - headSize * 0.8) / length)
+      ? pointBetween(from, tip, (length - headSize * 0.8) / length)
       : from;
   const clampedPointAt = (part: number): Point =>
-    part * distance(from, to) < distance(from, shaftEnd) ? between(from, to, part) : shaftEnd;
+    part * distance(from, to) < distance(from, shaftEnd) ? pointBetween(from, to, part) : shaftEnd;
   setLine(group.querySelector('line'), from, gap ? clampedPointAt(gap[0]) : shaftEnd);
   if (gap) setLine(group.querySelector('.hs-beyond'), clampedPointAt(gap[1]), shaftEnd);
   // A redirect gets an outline, so that it stays visible where it crosses the slots.
@@ -38,11 +38,11 @@ function reach(group: SVGGElement, ray: RayShape, share: number, headSize: numbe
 }
 
 /** From this font size on, px, rays are drawn with thicker lines. */
-export const LARGE_FROM = 18;
+export const THICK_LINES_FROM_PX = 18;
 
 const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';
 
-export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Brush): void {
+export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: DrawOptions): void {
   const groups = layer
     .selectAll<SVGGElement, RayShape>('g.hs-ray')
     .data(rays, ({ key, rest, gap }) => `${key} ${rest !== undefined} ${gap !== undefined}`)
@@ -63,7 +63,7 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
     });
   // Only the newest ray can still be growing.
   const hasArrived = (ray: RayShape): boolean => ray !== rays.at(-1);
-  mend(
+  redrawChanged(
     groups,
     (ray) => `${hasArrived(ray)} ${JSON.stringify(ray)}`,
     (group, ray) => {
@@ -72,21 +72,21 @@ export function drawRays(layer: Layer, { rays }: Pick<Scene, 'rays'>, brush: Bru
       const wasDrawn = isDrawn(element);
       element.dataset['drawn'] = 'yes';
       group
-        .attr('class', `hs-ray hs-ray-${ray.kind} hs-tone-${toneOf[ray.kind]}`)
+        .attr('class', `hs-ray hs-ray-${ray.kind} hs-tone-${rayTones[ray.kind]}`)
         .attr('data-past', `${ray.past}`)
-        .attr('data-large', brush.type.mono >= LARGE_FROM || null)
+        .attr('data-large', brush.type.mono >= THICK_LINES_FROM_PX || null)
         .attr('data-server', ray.server);
       stopTween(element, 'reach');
-      if (brush.still || wasDrawn || hasArrived(ray)) return reach(element, ray, 1, brush.head);
-      reach(element, ray, 0, brush.head);
-      const timing = { duration: rayMs, ease: arriving };
-      tween(element, 'reach', timing, (share) => reach(element, ray, share, brush.head));
+      if (brush.still || wasDrawn || hasArrived(ray)) return drawRayUpTo(element, ray, 1, brush.head);
+      drawRayUpTo(element, ray, 0, brush.head);
+      const timing = { duration: RAY_GROW_MS, ease: easeOut };
+      tween(element, 'reach', timing, (share) => drawRayUpTo(element, ray, share, brush.head));
     },
   );
   drawSteps(layer, rays, brush);
 }
 
-function drawSteps(layer: Layer, rays: readonly RayShape[], { type }: Brush): void {
+function drawSteps(layer: Layer, rays: readonly RayShape[], { type }: DrawOptions): void {
   layer
     .selectAll<SVGGElement, RayShape>('g.hs-step')
     .data(rays.filter(({ step }) => step))
@@ -101,11 +101,11 @@ function drawSteps(layer: Layer, rays: readonly RayShape[], { type }: Brush): vo
       setAttribute(this, 'transform', `translate(${x.toFixed(1)},${y.toFixed(1)})`);
       setAttribute(this.querySelector('circle'), 'r', r.toFixed(1));
       setAttribute(this.querySelector('text'), 'font-size', `${type.mono}`);
-      write(this.querySelector('text'), `${ray.step}`);
+      setTextContent(this.querySelector('text'), `${ray.step}`);
     });
 }
 
-export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: Brush): void {
+export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: DrawOptions): void {
   const groups = layer
     .selectAll<SVGGElement, PillShape>('g')
     .data(pills, ({ key }) => key)
@@ -116,7 +116,7 @@ export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: 
       group.append('text').attr('class', 'hs-mono');
       return group;
     });
-  mend(
+  redrawChanged(
     groups,
     (pill) => `${brush.type.mono} ${JSON.stringify(pill)}`,
     (group, pill) => {
@@ -127,7 +127,8 @@ export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: 
       writePill(element, pill, brush);
       stopTween(element, 'appear');
       group.attr('opacity', brush.still || wasDrawn ? 1 : 0);
-      if (!brush.still && !wasDrawn) fade(element, 'appear', { delay: rayMs * 0.5, duration: 200 }, 1);
+      if (!brush.still && !wasDrawn)
+        fadeTo(element, 'appear', { delay: RAY_GROW_MS * 0.5, duration: 200 }, 1);
     },
   );
 }
@@ -135,7 +136,7 @@ export function drawPills(layer: Layer, { pills }: Pick<Scene, 'pills'>, brush: 
 function writePill(
   element: SVGGElement,
   { tone, lines, x, y, width, height }: PillShape,
-  { type }: Brush,
+  { type }: DrawOptions,
 ): void {
   setAttribute(element, 'class', `hs-pill hs-tone-${tone}`);
   setAttribute(element, 'transform', `translate(${x.toFixed(1)},${y.toFixed(1)})`);
@@ -143,7 +144,7 @@ function writePill(
   const box = { x: -width / 2, y: -height / 2, width, height, rx: Math.min(height / 2, type.mono * 1.05) };
   for (const [name, value] of Object.entries(box)) setAttribute(rect ?? null, name, value.toFixed(1));
   texts.forEach((text, index) => {
-    write(text, lines[index] ?? '');
+    setTextContent(text, lines[index] ?? '');
     setAttribute(text, 'font-size', `${type.mono}`);
     setAttribute(text, 'y', ((index - (lines.length - 1) / 2) * type.mono * 1.3).toFixed(1));
   });

@@ -1,14 +1,14 @@
 // Draws the labels beside nodes, and the replication arrows, as SVG.
 import { select } from 'd3';
-import { mend, setAll, setAttribute, write } from './brush';
-import type { Brush, Layer } from './brush';
-import { CUT_SIGN } from './drawWalls';
-import { filePath, pathThrough } from '../diagram/geometry';
+import { redrawChanged, setAttributes, setAttribute, setTextContent } from './brush';
+import type { DrawOptions, Layer } from './brush';
+import { SCISSORS_PATH } from './drawWalls';
+import { fileIconPath, pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import type { KeyName, Line, LinkShape, NodeShape, Scene } from '../diagram/shapes';
+import type { KeyName, LabelLine, LinkShape, NodeShape, Scene } from '../diagram/shapes';
 import { wholeKeyText } from '../../story/key/text';
 
-export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): void {
+export function drawLabels(layer: Layer, { nodes }: Scene, { type }: DrawOptions): void {
   const groups = layer
     .selectAll<SVGGElement, NodeShape>('g.hs-label')
     .data(
@@ -19,14 +19,14 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: Brush): voi
     .attr('data-label', ({ name }) => name)
     .attr('data-recedes', ({ recedes }) => recedes || null)
     .attr('data-dimmed', ({ isDimmed }) => isDimmed ?? null);
-  mend(
+  redrawChanged(
     groups,
     ({ label }) => `${type.title} ${JSON.stringify(label)}`,
     (group, { name, label }) => {
       if (!label) return;
       const { x, y, anchor, lines, isWrapped = false } = label;
       group
-        .selectAll<SVGTextElement, Line>('text')
+        .selectAll<SVGTextElement, LabelLine>('text')
         .data(lines)
         .join('text')
         .each(function place(line, index) {
@@ -58,8 +58,8 @@ function writeKeys(element: Element, keys: readonly KeyName[], server: string): 
   });
 }
 
-function writeLine(element: Element, line: Line, asideSize: number): void {
-  if (!line.aside) return write(element, line.text);
+function writeLine(element: Element, line: LabelLine, asideSize: number): void {
+  if (!line.aside) return setTextContent(element, line.text);
   const { text, aside } = line;
   const parts = text.startsWith(aside)
     ? [aside, text.slice(aside.length)]
@@ -89,7 +89,7 @@ export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
     })
     .attr('data-recedes', ({ recedes }) => recedes || null)
     .attr('data-dimmed', ({ key }) => dimmed.has(key) || null);
-  mend(
+  redrawChanged(
     groups,
     (link) => JSON.stringify(link),
     (group, { name, shard, state, isCut, spoken, selected, way, shaft, copied, head, middle }) => {
@@ -105,17 +105,17 @@ export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
       group.select('.hs-head').attr('d', head);
       group
         .select('.hs-sign')
-        .attr('d', isCut ? CUT_SIGN : (signs[state] ?? null))
+        .attr('d', isCut ? SCISSORS_PATH : (linkIcons[state] ?? null))
         .attr(
           'transform',
           `translate(${middle.x.toFixed(1)},${middle.y.toFixed(1)}) rotate(${isCut ? 0 : middle.turn.toFixed(0)})`,
         );
     },
   );
-  drawFiles(layer, links);
+  drawRdbIcons(layer, links);
 }
 
-function drawFiles(layer: Layer, links: readonly LinkShape[]): void {
+function drawRdbIcons(layer: Layer, links: readonly LinkShape[]): void {
   layer
     .selectAll<SVGGElement, unknown>('g.hs-rdb')
     .data(links.flatMap(({ file, shard }) => (file ? { ...file, shard } : [])))
@@ -132,16 +132,16 @@ function drawFiles(layer: Layer, links: readonly LinkShape[]): void {
         top: y - size * 0.75,
         bottom: y + size * 0.7,
       };
-      setAll(this, { class: `hs-rdb ${hueClass(shard)}` });
-      setAll(this.querySelector('path'), { d: filePath(box, size * 0.45) });
-      setAll(this.querySelector('text'), { x, y, 'font-size': size });
+      setAttributes(this, { class: `hs-rdb ${hueClass(shard)}` });
+      setAttributes(this.querySelector('path'), { d: fileIconPath(box, size * 0.45) });
+      setAttributes(this.querySelector('text'), { x, y, 'font-size': size });
     });
 }
 
 /**
  * The icon in the gap of a replication arrow: a clock for a replica that is behind, a bar for a broken link.
  */
-const signs: Partial<Record<LinkShape['state'], string>> = {
+const linkIcons: Partial<Record<LinkShape['state'], string>> = {
   behind: 'M-6.5,0A6.5,6.5 0 1 1 6.5,0A6.5,6.5 0 1 1 -6.5,0M0,-3.6V0H2.8',
   parted: 'M2.5,-7L-2.5,7',
 };

@@ -2,42 +2,42 @@
 // ballots.
 // A body is drawn at a radius of 30 and then scaled, so that a promotion is a single animation.
 import type { Selection } from 'd3';
-import { attributesOf } from './attributes';
-import { mend, setAttribute, settle, write } from './brush';
-import type { Brush, Layer } from './brush';
-import { conditionMarks } from './conditions';
-import { polar, TURN } from '../diagram/geometry';
+import { nodeAttributes } from './attributes';
+import { redrawChanged, setAttribute, animateAttributes, setTextContent } from './brush';
+import type { DrawOptions, Layer } from './brush';
+import { conditionIcons } from './conditions';
+import { polarPoint, TURN } from '../diagram/geometry';
 import { captionSize } from '../diagram/marks';
 import type { NodeShape, Scene } from '../diagram/shapes';
 import { timerTone } from '../diagram/status';
 
-const nominal = 30;
+const BASE_RADIUS = 30;
 const centre = { x: 0, y: 0 };
 
-const circlePath = `M0,${-nominal}A${nominal},${nominal} 0 1 1 0,${nominal}A${nominal},${nominal} 0 1 1 0,${-nominal}Z`;
+const circlePath = `M0,${-BASE_RADIUS}A${BASE_RADIUS},${BASE_RADIUS} 0 1 1 0,${BASE_RADIUS}A${BASE_RADIUS},${BASE_RADIUS} 0 1 1 0,${-BASE_RADIUS}Z`;
 /**
  * Returns the path of a regular polygon. `rotation` is in corners: 0 puts a corner at the top, and 0.5 an
  * edge.
  */
 const polygon = (corners: number, radius: number, rotation: number): string =>
   `M${Array.from({ length: corners }, (_, corner) => {
-    const { x, y } = polar(centre, ((corner + rotation) / corners) * TURN, radius);
+    const { x, y } = polarPoint(centre, ((corner + rotation) / corners) * TURN, radius);
     return `${x.toFixed(2)},${y.toFixed(2)}`;
   }).join('L')}Z`;
-const octagonPath = polygon(8, nominal * 1.06, 0.5);
-const hexagonPath = polygon(6, nominal * 1.1, 0);
+const octagonPath = polygon(8, BASE_RADIUS * 1.06, 0.5);
+const hexagonPath = polygon(6, BASE_RADIUS * 1.1, 0);
 const crownPath = 'M-11,-36.5L-12,-46.5L-6,-42.5L0,-49L6,-42.5L12,-46.5L11,-36.5Z';
 const checkPath = 'M-4.4,0.2L-1.3,3.5L4.6,-3.2';
 
 // ── Arcs and ballots ───────────────────────────────────────────────────────────────────────────────────────
 
 /** If more votes than this are needed, the separate arcs and ballots become one progress arc. */
-const mostMarks = 4;
+const MAX_VOTE_MARKS = 4;
 const arcRadius = 35.6;
 
 function arcPath(from: number, to: number): string {
-  const a = polar(centre, from, arcRadius);
-  const b = polar(centre, Math.min(to, from + TURN - 0.001), arcRadius);
+  const a = polarPoint(centre, from, arcRadius);
+  const b = polarPoint(centre, Math.min(to, from + TURN - 0.001), arcRadius);
   const large = to - from > Math.PI ? 1 : 0;
   return `M${a.x.toFixed(2)},${a.y.toFixed(2)}A${arcRadius},${arcRadius} 0 ${large} 1 ${b.x.toFixed(2)},${b.y.toFixed(2)}`;
 }
@@ -47,7 +47,7 @@ interface Arc {
   readonly d: string;
 }
 
-const filling = (share: number): Arc[] => [
+const progressArcs = (share: number): Arc[] => [
   { filled: false, d: arcPath(share * TURN, TURN) },
   { filled: true, d: arcPath(0, Math.max(share * TURN, 0.02)) },
 ];
@@ -57,10 +57,10 @@ const filling = (share: number): Arc[] => [
  * filled if it has been given. An election that needs too many votes for ballots gets a progress arc.
  */
 function arcsOf({ timer, doubt, votes }: NodeShape): Arc[] {
-  if (timer) return filling(timer.elapsed / timer.length);
-  const { have, need } = doubt ?? (votes && votes.need > mostMarks ? votes : { have: 0, need: 0 });
+  if (timer) return progressArcs(timer.elapsed / timer.length);
+  const { have, need } = doubt ?? (votes && votes.need > MAX_VOTE_MARKS ? votes : { have: 0, need: 0 });
   if (need === 0) return [];
-  if (need > mostMarks) return filling(Math.min(1, have / need));
+  if (need > MAX_VOTE_MARKS) return progressArcs(Math.min(1, have / need));
   const gap = need === 1 ? 0 : 0.2;
   return Array.from({ length: need }, (_, index) => ({
     filled: index < have,
@@ -74,7 +74,7 @@ interface Ballot {
 }
 
 function ballotsOf({ votes }: NodeShape): Ballot[] {
-  if (!votes || votes.need > mostMarks) return [];
+  if (!votes || votes.need > MAX_VOTE_MARKS) return [];
   return Array.from({ length: votes.need }, (_, index) => ({
     filled: index < votes.have,
     x: (index - (votes.need - 1) / 2) * 27,
@@ -85,7 +85,7 @@ function ballotsOf({ votes }: NodeShape): Ballot[] {
 
 type Group = Selection<SVGGElement, NodeShape, null, undefined>;
 
-function build(group: Selection<SVGGElement, NodeShape, SVGGElement, unknown>): void {
+function buildNodeElement(group: Selection<SVGGElement, NodeShape, SVGGElement, unknown>): void {
   const body = group.append('g').attr('class', 'hs-scaled');
   body.append('circle').attr('class', 'hs-hit');
   body.append('circle').attr('class', 'hs-halo').attr('r', 40);
@@ -105,19 +105,19 @@ const outlines: Partial<Record<NodeShape['look'], string>> = {
 };
 
 /** The width of a bold digit in a wide font, em. A name that could touch the rim is condensed. */
-const WIDEST_LETTER = 0.7;
+const WIDEST_LETTER_EM = 0.7;
 
-function fillBody(group: Group, shape: NodeShape, minFontSize?: number): void {
+function updateBody(group: Group, shape: NodeShape, minFontSize?: number): void {
   const { caption, watch, look, crowned, ballots, r } = shape;
-  group.select('.hs-hit').attr('r', Math.max(nominal + 6, (22 / r) * nominal));
+  group.select('.hs-hit').attr('r', Math.max(BASE_RADIUS + 6, (22 / r) * BASE_RADIUS));
   group.select('.hs-body').attr('d', watch ? hexagonPath : (outlines[look] ?? circlePath));
   group
     .select('.hs-crown')
     .attr('data-worn', `${crowned}`)
     .attr('transform', shape.crownTurn ? `rotate(${shape.crownTurn})` : null);
-  write(group.select<SVGTextElement>('.hs-caption').node(), caption);
+  setTextContent(group.select<SVGTextElement>('.hs-caption').node(), caption);
   const size = captionSize(caption, r, minFontSize);
-  const isTight = caption.length * size * WIDEST_LETTER > 1.9 * r;
+  const isTight = caption.length * size * WIDEST_LETTER_EM > 1.9 * r;
   group
     .select('.hs-caption')
     .attr('font-size', size.toFixed(1))
@@ -149,16 +149,16 @@ function fillBody(group: Group, shape: NodeShape, minFontSize?: number): void {
 }
 
 /** A condition's icon is never smaller than on a node of this radius, px. */
-const leastMarked = 19;
+const MIN_ICON_NODE_RADIUS_PX = 19;
 
 /** Draws the icon of a node's condition on its lower rim, on the side away from the label. */
-function markCondition(group: Group, { condition, r, label }: NodeShape): void {
-  const scale = Math.min(2.4, Math.max(1, leastMarked / r));
+function drawConditionIcon(group: Group, { condition, r, label }: NodeShape): void {
+  const scale = Math.min(2.4, Math.max(1, MIN_ICON_NODE_RADIUS_PX / r));
   const offset = 16 + 8 * scale;
   group
     .select('.hs-scaled')
     .selectAll<SVGGElement, string>('g.hs-condition')
-    .data(condition ? [conditionMarks[condition]] : [])
+    .data(condition ? [conditionIcons[condition]] : [])
     .join((enter) => {
       const mark = enter.append('g').attr('class', 'hs-condition');
       mark.append('circle').attr('r', 12);
@@ -171,36 +171,38 @@ function markCondition(group: Group, { condition, r, label }: NodeShape): void {
 }
 
 /** Returns a cache key for what the node's body shows, which ignores its position and its label's text. */
-const bodyOf = (shape: NodeShape) =>
+const bodyCacheKey = (shape: NodeShape) =>
   JSON.stringify({ ...shape, x: 0, y: 0, failing: 0, spoken: '', described: '', label: shape.label?.anchor });
 
-type Drawn = SVGGElement & { hsBody?: string };
+type NodeElement = SVGGElement & { hsBody?: string };
 
-function fill(group: Group, shape: NodeShape, minFontSize?: number): void {
-  const element: Drawn | null = group.node();
-  for (const [name, value] of Object.entries(attributesOf(shape))) setAttribute(element, name, value);
-  const body = bodyOf(shape);
+function updateNodeElement(group: Group, shape: NodeShape, minFontSize?: number): void {
+  const element: NodeElement | null = group.node();
+  for (const [name, value] of Object.entries(nodeAttributes(shape))) setAttribute(element, name, value);
+  const body = bodyCacheKey(shape);
   if (!element || element.hsBody === body) return;
   element.hsBody = body;
-  fillBody(group, shape, minFontSize);
-  markCondition(group, shape);
+  updateBody(group, shape, minFontSize);
+  drawConditionIcon(group, shape);
 }
 
-export function drawNodes(layer: Layer, { nodes }: Scene, brush: Brush): void {
+export function drawNodes(layer: Layer, { nodes }: Scene, brush: DrawOptions): void {
   const groups = layer
     .selectAll<SVGGElement, NodeShape>('g.hs-node')
     .data(nodes, ({ name }) => name)
-    .join((enter) => enter.append('g').attr('tabindex', -1).call(build));
-  mend(
+    .join((enter) => enter.append('g').attr('tabindex', -1).call(buildNodeElement));
+  redrawChanged(
     groups,
     (shape) => JSON.stringify(shape),
-    (group, shape) => fill(group, shape, brush.type.least),
+    (group, shape) => updateNodeElement(group, shape, brush.type.least),
   );
-  groups.call(settle, brush, ({ x, y }: NodeShape) => ({
+  groups.call(animateAttributes, brush, ({ x, y }: NodeShape) => ({
     transform: `translate(${x.toFixed(2)},${y.toFixed(2)})`,
   }));
   layer
     .selectAll<SVGGElement, NodeShape>('g.hs-node > g.hs-scaled')
     .data(nodes)
-    .call(settle, brush, ({ r }: NodeShape) => ({ transform: `scale(${(r / nominal).toFixed(4)})` }));
+    .call(animateAttributes, brush, ({ r }: NodeShape) => ({
+      transform: `scale(${(r / BASE_RADIUS).toFixed(4)})`,
+    }));
 }

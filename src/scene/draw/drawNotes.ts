@@ -1,6 +1,6 @@
 // Draws free-standing texts, such as captions and titles, as SVG.
 import type { TextShape } from '../diagram/shapes';
-import { setAll, write } from './brush';
+import { setAttributes, setTextContent } from './brush';
 import type { Layer } from './brush';
 
 export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
@@ -17,13 +17,13 @@ export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
         pile && `hs-pile hs-pile-${pile}`,
         key === 'caption' && 'hs-legend',
       ];
-      setAll(this, {
+      setAttributes(this, {
         class: classes.filter(Boolean).join(' '),
         'text-anchor': anchor,
         'font-size': size,
         x,
         y,
       });
-      write(this, text);
+      setTextContent(this, text);
     });
 }

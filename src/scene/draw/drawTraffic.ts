@@ -1,28 +1,28 @@
 // Draws streams of requests as SVG. For speed, all dots of a stream are one path. So are its crosses for
 // failures, and the holes that mark reads.
-import { pathThrough, rounded, towards } from '../diagram/geometry';
+import { pathThrough, roundToTenth, pointTowards } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { StreamShape } from '../signs/traffic';
-import { setAll, setAttribute, write } from './brush';
-import type { Brush, Layer } from './brush';
+import { setAttributes, setAttribute, setTextContent } from './brush';
+import type { DrawOptions, Layer } from './brush';
 
 /** With more streams than this, all streams of one colour share an element. */
-const MOST_STREAMS = 12;
+const MAX_SEPARATE_STREAMS = 12;
 /** The diameters of a request's dot, and of the hole in a read's dot, em. */
-const DOT = 0.44;
-const HOLE = 0.25;
+const DOT_EM = 0.44;
+const HOLE_EM = 0.25;
 
 /** Returns SVG path data that draws a dot at each point, as a line of zero length with a round cap. */
 export const dotsPath = (dots: readonly Point[]): string =>
-  dots.map(({ x, y }) => `M${rounded(x)} ${rounded(y)}h0`).join('');
+  dots.map(({ x, y }) => `M${roundToTenth(x)} ${roundToTenth(y)}h0`).join('');
 
 function crossesPath(crosses: readonly Point[], em: number): string {
-  const size = rounded(em * 0.55);
+  const size = roundToTenth(em * 0.55);
   return crosses
     .map(
       ({ x, y }) =>
-        `M${rounded(x - size / 2)} ${rounded(y - size / 2)}l${size} ${size}m0 -${size}l-${size} ${size}`,
+        `M${roundToTenth(x - size / 2)} ${roundToTenth(y - size / 2)}l${size} ${size}m0 -${size}l-${size} ${size}`,
     )
     .join('');
 }
@@ -30,7 +30,7 @@ function crossesPath(crosses: readonly Point[], em: number): string {
 /** Returns the path of the bar at which a blocked stream ends: across the stream, and a little wider. */
 function barPath({ course: { at, stop } }: StreamShape, em: number): string {
   const middle = at(stop, 0);
-  return pathThrough([-0.5, 0.5].map((lane) => towards(at(stop, lane), middle, -em * 0.3)));
+  return pathThrough([-0.5, 0.5].map((lane) => pointTowards(at(stop, lane), middle, -em * 0.3)));
 }
 
 /** Draws the labels of streams, and a fixed line along each stream that has a label. */
@@ -42,24 +42,24 @@ function drawStreamLabels(layer: Layer, streams: readonly StreamShape[], em: num
     .join((enter) => enter.insert('path', 'g'))
     .each(function place({ course, shard }) {
       const d = pathThrough(Array.from({ length: 41 }, (_, step) => course.at(step / 40, 0)));
-      setAll(this, { class: `hs-stream-line ${hueClass(shard)}`, fill: 'none', d });
+      setAttributes(this, { class: `hs-stream-line ${hueClass(shard)}`, fill: 'none', d });
     });
   layer
     .selectAll<SVGTextElement, unknown>('text')
     .data(labelled)
     .join('text')
     .each(function place({ text, x, y }) {
-      setAll(this, { class: 'hs-stream-label', 'font-size': em, x, y });
-      write(this, text);
+      setAttributes(this, { class: 'hs-stream-label', 'font-size': em, x, y });
+      setTextContent(this, text);
     });
 }
 
 export function drawTraffic(
   layer: Layer,
   streams: readonly StreamShape[],
-  { type: { facts: em } }: Brush,
+  { type: { facts: em } }: DrawOptions,
 ): void {
-  const mergesByColour = streams.length > MOST_STREAMS;
+  const mergesByColour = streams.length > MAX_SEPARATE_STREAMS;
   const groups = new Map<string, StreamShape[]>();
   for (const stream of streams) {
     const key = mergesByColour ? hueClass(stream.shard) : stream.server;
@@ -82,14 +82,20 @@ export function drawTraffic(
         : groupStreams.filter(({ isStopped, dots }) => isStopped && dots.length > 0);
       setAttribute(this, 'class', `hs-stream ${hueClass(groupStreams[0]?.shard ?? 0)}`);
       setAttribute(this, 'data-stream', mergesByColour ? null : key);
-      setAll(casing, { d: groupStreams[0]?.course.crossesSlots ? d : '', 'stroke-width': em * DOT + 2.5 });
-      setAll(requests, { d, 'stroke-width': em * DOT });
-      setAll(reads, {
-        d: dotsPath(groupStreams.flatMap(({ dots }) => dots.filter(({ isRead }) => isRead))),
-        'stroke-width': em * HOLE,
+      setAttributes(casing, {
+        d: groupStreams[0]?.course.crossesSlots ? d : '',
+        'stroke-width': em * DOT_EM + 2.5,
       });
-      setAll(stop, { d: stopped.map((stream) => barPath(stream, em)).join(''), 'stroke-width': em * 0.26 });
-      setAll(failures, {
+      setAttributes(requests, { d, 'stroke-width': em * DOT_EM });
+      setAttributes(reads, {
+        d: dotsPath(groupStreams.flatMap(({ dots }) => dots.filter(({ isRead }) => isRead))),
+        'stroke-width': em * HOLE_EM,
+      });
+      setAttributes(stop, {
+        d: stopped.map((stream) => barPath(stream, em)).join(''),
+        'stroke-width': em * 0.26,
+      });
+      setAttributes(failures, {
         d: crossesPath(
           groupStreams.flatMap(({ crosses }) => crosses),
           em,

@@ -1,27 +1,27 @@
 // Draws network cuts as SVG: borders, cut links and the client's fence, with their icons and texts.
-import { mend } from './brush';
-import type { Brush, Layer } from './brush';
-import { rounded } from '../diagram/geometry';
-import type { Scene, WallShape, WallSign } from '../diagram/shapes';
+import { redrawChanged } from './brush';
+import type { DrawOptions, Layer } from './brush';
+import { roundToTenth } from '../diagram/geometry';
+import type { Scene, CutShape, CutIcon } from '../diagram/shapes';
 
 /** The path of the scissors icon that marks a cut. A cross would mean a failed request. */
-export const CUT_SIGN =
+export const SCISSORS_PATH =
   'M-3.4,-2.2L8,4.6M-3.4,2.2L8,-4.6M-3,-3.6a2.6,2.6 0 1 0 -5.2,0a2.6,2.6 0 1 0 5.2,0M-3,3.6a2.6,2.6 0 1 0 -5.2,0a2.6,2.6 0 1 0 5.2,0';
 
 /** The path of each icon, within a circle of radius 10. */
-const glyphs: Readonly<Record<WallSign['kind'], string>> = {
-  cut: CUT_SIGN,
+const glyphs: Readonly<Record<CutIcon['kind'], string>> = {
+  cut: SCISSORS_PATH,
   passes: 'M-5,0H5M1,-4L5,0L1,4',
   open: 'M-4.4,0.2L-1.3,3.5L4.6,-3.2',
 };
 
-export function drawWalls(layer: Layer, { walls }: Scene, { type }: Brush): void {
+export function drawCuts(layer: Layer, { walls }: Scene, { type }: DrawOptions): void {
   const groups = layer
-    .selectAll<SVGGElement, WallShape>('g.hs-wall')
+    .selectAll<SVGGElement, CutShape>('g.hs-wall')
     .data(walls)
     .join('g')
     .attr('class', 'hs-wall');
-  mend(
+  redrawChanged(
     groups,
     (wall) => `${type.facts} ${JSON.stringify(wall)}`,
     (group, { kind, names, path, area, fine, signs, words }) => {
@@ -34,7 +34,7 @@ export function drawWalls(layer: Layer, { walls }: Scene, { type }: Brush): void
           .attr('class', 'hs-wall-sign')
           .attr(
             'transform',
-            `translate(${rounded(x)},${rounded(y)}) rotate(${glyph === 'passes' ? rounded(turn) : 0}) scale(${rounded(type.facts / 14)})`,
+            `translate(${roundToTenth(x)},${roundToTenth(y)}) rotate(${glyph === 'passes' ? roundToTenth(turn) : 0}) scale(${roundToTenth(type.facts / 14)})`,
           );
         sign.append('circle').attr('r', 10);
         sign.append('path').attr('d', glyphs[glyph]);
@@ -42,8 +42,8 @@ export function drawWalls(layer: Layer, { walls }: Scene, { type }: Brush): void
       if (words)
         group
           .append('text')
-          .attr('x', rounded(words.x))
-          .attr('y', rounded(words.y))
+          .attr('x', roundToTenth(words.x))
+          .attr('y', roundToTenth(words.y))
           .attr('font-size', type.facts)
           .text(words.text);
     },

@@ -2,7 +2,7 @@
 import type { Selection } from 'd3';
 import type { Layer } from './brush';
 
-const below = [
+const layersBelowDots = [
   ...([
     'zones',
     'ground',
@@ -25,19 +25,27 @@ const below = [
   ] as const),
 ] as const;
 /** The layers above the canvas of message dots, so that text stays readable while messages pass. */
-const above = ['tags', 'data', 'client', 'arrows', 'labels', 'chips', 'pills'] as const;
+const layersAboveDots = ['tags', 'data', 'client', 'arrows', 'labels', 'chips', 'pills'] as const;
 
-export type Layers = Readonly<Record<(typeof below)[number] | (typeof above)[number], Layer>>;
+export type Layers = Readonly<
+  Record<(typeof layersBelowDots)[number] | (typeof layersAboveDots)[number], Layer>
+>;
 
 /** The layers with elements that can be selected. All others are hidden from screen readers. */
-const spoken: ReadonlySet<string> = new Set(['nodes', 'segments', 'strips', 'links', 'client-button']);
+const accessibleLayers: ReadonlySet<string> = new Set([
+  'nodes',
+  'segments',
+  'strips',
+  'links',
+  'client-button',
+]);
 
 type Svg = Selection<SVGSVGElement, unknown, null, undefined>;
 
-function addTo(svg: Svg, names: readonly string[]): (readonly [string, Layer])[] {
+function appendLayers(svg: Svg, names: readonly string[]): (readonly [string, Layer])[] {
   return names.map((name) => {
     const layer = svg.append('g').attr('class', `hs-layer-${name}`);
-    if (!spoken.has(name)) layer.attr('aria-hidden', 'true');
+    if (!accessibleLayers.has(name)) layer.attr('aria-hidden', 'true');
     return [name, layer];
   });
 }
@@ -47,4 +55,7 @@ function addTo(svg: Svg, names: readonly string[]): (readonly [string, Layer])[]
  * `picture`, and those above into `words`; both may be the same SVG.
  */
 export const addLayers = (picture: Svg, words: Svg): Layers =>
-  Object.fromEntries([...addTo(picture, below), ...addTo(words, above)]) as Layers;
+  Object.fromEntries([
+    ...appendLayers(picture, layersBelowDots),
+    ...appendLayers(words, layersAboveDots),
+  ]) as Layers;

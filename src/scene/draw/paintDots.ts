@@ -1,27 +1,27 @@
 // Paints messages as dots on the canvas above the picture, and hit-tests them. Each kind has a colour and a
 // shape, so that colour is not the only sign.
 // Boundary: motion.ts moves the messages; all of them are repainted in each animation frame.
-import { groupOf, isRoutine } from '../diagram/flights';
-import type { MoverKind } from '../diagram/flights';
+import { messageGroupOf, isRoutineMessage } from '../diagram/flights';
+import type { MessageDotKind } from '../diagram/flights';
 import type { Point } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
-import { isCarried, isLost } from '../diagram/motion';
-import type { Motion, Mover } from '../diagram/motion';
-import { lengthOf, pointAt, stretch } from '../diagram/paths';
+import { isMergedWithLead, isLostMessage } from '../diagram/motion';
+import type { MessageAnimation, MessageDot } from '../diagram/motion';
+import { pathLength, pointAt, subpathPoints } from '../diagram/paths';
 import { messageName } from '../../story/state/picked';
 import type { Palette } from './palette';
 
 type Pen = CanvasRenderingContext2D;
 type Outline = 'disc' | 'ring' | 'diamond' | 'square' | 'check';
 
-interface Look {
+interface DotStyle {
   readonly color: 'heartbeat' | 'suspected' | 'failed' | 'asking' | 'agreed' | 'ink' | 'shard';
   readonly outline: Outline;
   /** The dot's radius in px, on a ring with a radius of 220. */
   readonly r: number;
 }
 
-const looks: Readonly<Record<MoverKind, Look>> = {
+const dotStyles: Readonly<Record<MessageDotKind, DotStyle>> = {
   ping: { color: 'heartbeat', outline: 'disc', r: 2.6 },
   pong: { color: 'heartbeat', outline: 'disc', r: 2.6 },
   suspicion: { color: 'suspected', outline: 'diamond', r: 4 },
@@ -35,22 +35,22 @@ const looks: Readonly<Record<MoverKind, Look>> = {
   snapshot: { color: 'shard', outline: 'square', r: 5.5 },
 };
 
-const colorOf = ({ kind, shard }: Mover, palette: Palette): string => {
-  const { color } = looks[kind];
+const colorOf = ({ kind, shard }: MessageDot, palette: Palette): string => {
+  const { color } = dotStyles[kind];
   return color === 'shard' ? (palette.shards[shard % palette.shards.length] ?? palette.ink) : palette[color];
 };
 
 /** The length of a message's tail on the track, radians. */
-const tail = 0.35;
+const TAIL_ANGLE = 0.35;
 
-interface Brush {
+interface PaintContext {
   readonly pen: Pen;
   readonly palette: Palette;
   readonly layout: Layout;
   readonly scale: number;
 }
 
-function trace(pen: Pen, outline: Outline, { x, y }: Point, r: number): void {
+function traceOutline(pen: Pen, outline: Outline, { x, y }: Point, r: number): void {
   pen.beginPath();
   if (outline === 'diamond') {
     pen.moveTo(x, y - r * 1.25);
@@ -63,7 +63,7 @@ function trace(pen: Pen, outline: Outline, { x, y }: Point, r: number): void {
 }
 
 /** Paints the check mark inside a vote's dot. */
-function sign(pen: Pen, { x, y }: Point, r: number, paper: string): void {
+function paintCheckMark(pen: Pen, { x, y }: Point, r: number, paper: string): void {
   pen.beginPath();
   pen.moveTo(x - r * 0.45, y + r * 0.05);
   pen.lineTo(x - r * 0.1, y + r * 0.38);
@@ -74,10 +74,17 @@ function sign(pen: Pen, { x, y }: Point, r: number, paper: string): void {
   pen.stroke();
 }
 
-function paintTail({ path, progress }: Mover, color: string, { pen, layout, scale }: Brush): void {
-  const from = Math.max(0, progress - (tail * (layout.geometry?.road ?? 0)) / Math.max(1, lengthOf(path)));
+function paintTail(
+  { path, progress }: MessageDot,
+  color: string,
+  { pen, layout, scale }: PaintContext,
+): void {
+  const from = Math.max(
+    0,
+    progress - (TAIL_ANGLE * (layout.geometry?.road ?? 0)) / Math.max(1, pathLength(path)),
+  );
   pen.beginPath();
-  stretch(path, from, progress).forEach(({ x, y }, index) =>
+  subpathPoints(path, from, progress).forEach(({ x, y }, index) =>
     index === 0 ? pen.moveTo(x, y) : pen.lineTo(x, y),
   );
   pen.strokeStyle = color;
@@ -86,20 +93,20 @@ function paintTail({ path, progress }: Mover, color: string, { pen, layout, scal
   pen.stroke();
 }
 
-function paintOne(mover: Mover, alpha: number, brush: Brush): void {
+function paintDot(mover: MessageDot, alpha: number, brush: PaintContext): void {
   const { pen, palette } = brush;
-  const { outline, r: fullRadius } = looks[mover.kind];
+  const { outline, r: fullRadius } = dotStyles[mover.kind];
   const at = pointAt(mover.path, mover.progress);
   const hasSplitOff = mover.lead !== null;
   const r = fullRadius * brush.scale * (hasSplitOff ? 0.6 : 1);
   const color = colorOf(mover, palette);
-  if (groupOf(mover.kind) === 'weight' && !hasSplitOff && brush.layout.track) {
+  if (messageGroupOf(mover.kind) === 'weight' && !hasSplitOff && brush.layout.track) {
     pen.globalAlpha = 0.5 * alpha;
     paintTail(mover, color, brush);
   }
   pen.globalAlpha = alpha;
-  trace(pen, outline, at, r);
-  if (outline === 'ring' || isLost(mover)) {
+  traceOutline(pen, outline, at, r);
+  if (outline === 'ring' || isLostMessage(mover)) {
     pen.fillStyle = palette.paper;
     pen.fill();
     pen.strokeStyle = color;
@@ -108,12 +115,12 @@ function paintOne(mover: Mover, alpha: number, brush: Brush): void {
   } else {
     pen.fillStyle = color;
     pen.fill();
-    if (outline === 'check') sign(pen, at, r, palette.paper);
+    if (outline === 'check') paintCheckMark(pen, at, r, palette.paper);
   }
 }
 
 /** Paints the ring around the selected message. */
-function ring({ path, progress }: Mover, { pen, palette, scale }: Brush): void {
+function paintSelectionRing({ path, progress }: MessageDot, { pen, palette, scale }: PaintContext): void {
   const { x, y } = pointAt(path, progress);
   pen.beginPath();
   pen.arc(x, y, 14 * scale, 0, 2 * Math.PI);
@@ -122,15 +129,19 @@ function ring({ path, progress }: Mover, { pen, palette, scale }: Brush): void {
   pen.stroke();
 }
 
-const isSeen = (mover: Mover): boolean =>
-  !mover.gone && !mover.isHidden && !isCarried(mover) && !(mover.after && !mover.after.gone);
+const isDotVisible = (mover: MessageDot): boolean =>
+  !mover.gone && !mover.isHidden && !isMergedWithLead(mover) && !(mover.after && !mover.after.gone);
 
 /** Returns the visible message that is nearest to a point, or null if none is within `reach` px. */
-export function moverAt({ movers }: Motion, { x, y }: Point, reach: number): Mover | null {
-  let nearest: Mover | null = null;
+export function messageDotAt(
+  { movers }: MessageAnimation,
+  { x, y }: Point,
+  reach: number,
+): MessageDot | null {
+  let nearest: MessageDot | null = null;
   let bestDistance = reach;
   for (const mover of movers) {
-    if (!isSeen(mover)) continue;
+    if (!isDotVisible(mover)) continue;
     const places = mover.isArrow ? mover.path.points : [pointAt(mover.path, mover.progress)];
     const distance = Math.min(...places.map((at) => Math.hypot(at.x - x, at.y - y)));
     if (distance <= bestDistance) {
@@ -141,14 +152,14 @@ export function moverAt({ movers }: Motion, { x, y }: Point, reach: number): Mov
   return nearest;
 }
 
-const faded = ({ fading, kind }: Mover, routineOpacity: number): number =>
-  (fading > 0 ? Math.max(0, 1 - fading / 700) : 1) * (isRoutine(kind) ? routineOpacity : 1);
+const opacityOf = ({ fading, kind }: MessageDot, routineOpacity: number): number =>
+  (fading > 0 ? Math.max(0, 1 - fading / 700) : 1) * (isRoutineMessage(kind) ? routineOpacity : 1);
 
 /** Returns the factor for the size of dots. They are smaller on a small stage, and among many nodes. */
 const scaleOf = (layout: Layout, { weight }: Palette, crowded: boolean): number =>
   Math.min(1.3, Math.max(0.6, layout.dotScale)) * weight * (crowded ? 0.6 : 1);
 
-export interface Stage {
+export interface DotPaintOptions {
   readonly layout: Layout;
   readonly crowded: boolean;
   /** The current selection, which may name a message. */
@@ -157,16 +168,16 @@ export interface Stage {
 
 export function paintDots(
   pen: Pen,
-  { movers, routine: routineOpacity }: Motion,
+  { movers, routine: routineOpacity }: MessageAnimation,
   palette: Palette,
-  { layout, crowded, picked }: Stage,
+  { layout, crowded, picked }: DotPaintOptions,
 ): void {
   const brush = { pen, palette, layout, scale: scaleOf(layout, palette, crowded) };
   for (const mover of movers) {
-    const alpha = faded(mover, routineOpacity);
-    if (alpha <= 0 || !isSeen(mover)) continue;
-    if (!mover.isArrow) paintOne(mover, alpha, brush);
+    const alpha = opacityOf(mover, routineOpacity);
+    if (alpha <= 0 || !isDotVisible(mover)) continue;
+    if (!mover.isArrow) paintDot(mover, alpha, brush);
     pen.globalAlpha = 1;
-    if (messageName(mover) === picked) ring(mover, brush);
+    if (messageName(mover) === picked) paintSelectionRing(mover, brush);
   }
 }

@@ -15,7 +15,7 @@ export interface Palette {
   readonly weight: number;
 }
 
-const named = [
+const toneNames = [
   'paper',
   'ink',
   'quiet',
@@ -26,19 +26,19 @@ const named = [
   'agreed',
   'redirected',
 ] as const;
-const shards = Array.from({ length: 8 }, (_, shard) => `shard-${shard}`);
+const shardColorNames = Array.from({ length: 8 }, (_, shard) => `shard-${shard}`);
 
-export const colorNames: readonly string[] = [...named, ...shards];
+export const colorNames: readonly string[] = [...toneNames, ...shardColorNames];
 
 /**
  * Builds a palette by asking `colorOf` for each colour. It gets the name of a custom property without its
  * `--hs-`.
  */
-export const paletteOf = (colorOf: (name: string) => string, weight: number): Palette => ({
-  ...(Object.fromEntries(named.map((name) => [name, colorOf(name)])) as Record<
-    (typeof named)[number],
+export const createPalette = (colorOf: (name: string) => string, weight: number): Palette => ({
+  ...(Object.fromEntries(toneNames.map((name) => [name, colorOf(name)])) as Record<
+    (typeof toneNames)[number],
     string
   >),
-  shards: shards.map(colorOf),
+  shards: shardColorNames.map(colorOf),
   weight,
 });

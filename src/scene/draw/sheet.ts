@@ -3,13 +3,13 @@
 // Source: the part of the DOM that d3 and those functions use.
 // Boundary: a picture is drawn once, from nothing, so elements are never removed or reordered.
 
-const FOLLOWING = 4;
+const DOCUMENT_POSITION_FOLLOWING = 4;
 
-export class SheetElement {
+export class VirtualSvgElement {
   readonly namespaceURI = 'http://www.w3.org/2000/svg';
-  readonly ownerDocument = { createElementNS: (_: string, name: string) => new SheetElement(name) };
+  readonly ownerDocument = { createElementNS: (_: string, name: string) => new VirtualSvgElement(name) };
   readonly dataset: Record<string, string> = {};
-  readonly children: SheetElement[] = [];
+  readonly children: VirtualSvgElement[] = [];
   readonly name: string;
   readonly attributes = new Map<string, string>();
   textContent = '';
@@ -18,7 +18,7 @@ export class SheetElement {
     this.name = name;
   }
 
-  get firstChild(): SheetElement | null {
+  get firstChild(): VirtualSvgElement | null {
     return this.children[0] ?? null;
   }
 
@@ -32,25 +32,25 @@ export class SheetElement {
     this.attributes.delete(name);
   }
 
-  appendChild(child: SheetElement): SheetElement {
+  appendChild(child: VirtualSvgElement): VirtualSvgElement {
     return this.insertBefore(child, null);
   }
-  insertBefore(child: SheetElement, next: SheetElement | null): SheetElement {
+  insertBefore(child: VirtualSvgElement, next: VirtualSvgElement | null): VirtualSvgElement {
     this.children.splice(next ? this.children.indexOf(next) : this.children.length, 0, child);
     return child;
   }
   compareDocumentPosition(): number {
-    return FOLLOWING;
+    return DOCUMENT_POSITION_FOLLOWING;
   }
 
-  querySelector(selector: string): SheetElement | null {
+  querySelector(selector: string): VirtualSvgElement | null {
     return this.querySelectorAll(selector)[0] ?? null;
   }
   /**
    * Returns the matching descendants. A selector may be a tag name, a class, both, or a chain of children:
    * `g.hs-node > g.hs-scaled`.
    */
-  querySelectorAll(selector: string): SheetElement[] {
+  querySelectorAll(selector: string): VirtualSvgElement[] {
     const [first = '', ...children] = selector.split(' > ');
     const found = this.#within().filter((element) => element.#is(first));
     return children.reduce(
@@ -59,7 +59,7 @@ export class SheetElement {
     );
   }
 
-  #within(): SheetElement[] {
+  #within(): VirtualSvgElement[] {
     return this.children.flatMap((child) => [child, ...child.#within()]);
   }
   #is(selector: string): boolean {

@@ -1,47 +1,51 @@
 // Draws streams of requests for an animated SVG: dashed lines of dots that CSS moves, as dense as the real
 // requests. Single dots would need a keyframe for each move.
 import { pathThrough } from '../diagram/geometry';
-import { lengthOf, measured } from '../diagram/paths';
+import { pathLength, measurePath } from '../diagram/paths';
 import type { StreamShape } from '../signs/traffic';
-import { setAll } from './brush';
-import type { Brush, Layer } from './brush';
+import { setAttributes } from './brush';
+import type { DrawOptions, Layer } from './brush';
 import { drawTraffic } from './drawTraffic';
 
 /** A pattern repeats after this many px. Each of the gaps below divides it. */
-const PERIOD = 240;
-const gaps = [8, 10, 12, 15, 20, 24, 30, 40, 60, 80, 120, 240];
+const PATTERN_PERIOD_PX = 240;
+const dotGapsPx = [8, 10, 12, 15, 20, 24, 30, 40, 60, 80, 120, 240];
 const STEPS = 12;
 
 export const PATTERN_CSS =
   '@media screen and (prefers-reduced-motion:no-preference){path[stroke-dashoffset]{animation:flow 4s linear infinite}}' +
-  `@keyframes flow{from{stroke-dashoffset:${PERIOD}px}}\n`;
+  `@keyframes flow{from{stroke-dashoffset:${PATTERN_PERIOD_PX}px}}\n`;
 
 function patternOf({ course, dots, isStopped }: StreamShape): { d: string; gap: number } {
   const end = isStopped ? course.stop : 1;
   const rows = (dots.length > 6 ? [0, -0.36, 0.36] : [0]).map((lane, row) =>
     Array.from({ length: STEPS + 1 }, (_, step) => course.at((end * (step || row * 0.4)) / STEPS, lane)),
   );
-  const idealGap = rows.reduce((sum, row) => sum + lengthOf(measured(row)), 0) / dots.length;
-  return { d: rows.map(pathThrough).join(''), gap: gaps.find((gap) => gap * 1.12 >= idealGap) ?? PERIOD };
+  const idealGap = rows.reduce((sum, row) => sum + pathLength(measurePath(row)), 0) / dots.length;
+  return {
+    d: rows.map(pathThrough).join(''),
+    gap: dotGapsPx.find((gap) => gap * 1.12 >= idealGap) ?? PATTERN_PERIOD_PX,
+  };
 }
 
 /** Draws each stream as rows of dots that move by the CSS in `PATTERN_CSS`. The layer must be empty. */
-export function drawStreamPatterns(layer: Layer, streams: readonly StreamShape[], brush: Brush): void {
+export function drawStreamPatterns(layer: Layer, streams: readonly StreamShape[], brush: DrawOptions): void {
   for (const stream of streams) {
     const group = layer.append('g');
     drawTraffic(group, [stream], brush);
     if (stream.dots.length === 0) continue;
     const { d, gap } = patternOf(stream);
     for (const part of stream.course.crossesSlots ? ['.hs-casing', '.hs-requests'] : ['.hs-requests'])
-      setAll(group.select<SVGPathElement>(part).node(), {
+      setAttributes(group.select<SVGPathElement>(part).node(), {
         d,
         'stroke-dasharray': `0 ${gap}`,
         'stroke-dashoffset': 0,
       });
     const reads = stream.dots.filter(({ isRead }) => isRead).length;
     // In a stream of both reads and writes, only some of the dots are hollow.
-    const readGap = reads === stream.dots.length ? gap : gaps.find((each) => each > gap && each % gap === 0);
-    setAll(
+    const readGap =
+      reads === stream.dots.length ? gap : dotGapsPx.find((each) => each > gap && each % gap === 0);
+    setAttributes(
       group.select<SVGPathElement>('.hs-reads').node(),
       reads > 0 && readGap ? { d, 'stroke-dasharray': `0 ${readGap}`, 'stroke-dashoffset': 0 } : { d: '' },
     );

@@ -2,21 +2,21 @@
 // d3-transition would add colour and style parsing that is not needed here, and d3-timer more than
 // requestAnimationFrame.
 
-export interface Tempo {
+export interface TweenTiming {
   readonly delay?: number;
   readonly duration: number;
   readonly ease?: (share: number) => number;
 }
 
 /** The cubic ease-out curve: fast at first, and slow at the end. The default below is slow at both ends. */
-export const arriving = (share: number): number => 1 - (1 - share) ** 3;
-const gently = (share: number): number => (share < 0.5 ? 4 * share ** 3 : 1 - 4 * (1 - share) ** 3);
+export const easeOut = (share: number): number => 1 - (1 - share) ** 3;
+const easeInOut = (share: number): number => (share < 0.5 ? 4 * share ** 3 : 1 - 4 * (1 - share) ** 3);
 
 /** The functions that stop each element's running tweens, by the tween's name. */
-const running = new WeakMap<Element, Map<string, () => void>>();
+const runningTweens = new WeakMap<Element, Map<string, () => void>>();
 
 /** Calls `step` in each animation frame after `delay` ms. Returns a function that stops it. */
-function eachFrame(delay: number, step: (elapsed: number) => void): () => void {
+function onEachAnimationFrame(delay: number, step: (elapsed: number) => void): () => void {
   const begins = performance.now() + delay;
   let request = requestAnimationFrame(tick);
   function tick(now: number): void {
@@ -27,11 +27,11 @@ function eachFrame(delay: number, step: (elapsed: number) => void): () => void {
 }
 
 export const isTweening = (element: Element, name: string): boolean =>
-  running.get(element)?.has(name) === true;
+  runningTweens.get(element)?.has(name) === true;
 
 export function stopTween(element: Element, name: string): void {
-  running.get(element)?.get(name)?.();
-  running.get(element)?.delete(name);
+  runningTweens.get(element)?.get(name)?.();
+  runningTweens.get(element)?.delete(name);
 }
 
 /**
@@ -41,48 +41,48 @@ export function stopTween(element: Element, name: string): void {
 export function tween(
   element: Element,
   name: string,
-  { delay = 0, duration, ease = gently }: Tempo,
+  { delay = 0, duration, ease = easeInOut }: TweenTiming,
   draw: (share: number) => void,
   done?: () => void,
 ): void {
   stopTween(element, name);
-  const stop = eachFrame(delay, (elapsed) => {
+  const stop = onEachAnimationFrame(delay, (elapsed) => {
     const share = Math.min(1, elapsed / duration);
     draw(ease(share));
     if (share < 1) return;
     stopTween(element, name);
     done?.();
   });
-  const stopByName = running.get(element) ?? new Map<string, () => void>();
-  running.set(element, stopByName.set(name, stop));
+  const stopByName = runningTweens.get(element) ?? new Map<string, () => void>();
+  runningTweens.set(element, stopByName.set(name, stop));
 }
 
 /** Fades an element from its present opacity to `opacity`. */
-export function fade(
+export function fadeTo(
   element: Element,
   name: string,
-  timing: Tempo,
+  timing: TweenTiming,
   opacity: number,
   done?: () => void,
 ): void {
-  const step = between(element.getAttribute('opacity') ?? '1', String(opacity));
+  const step = interpolateString(element.getAttribute('opacity') ?? '1', String(opacity));
   tween(element, name, timing, (share) => element.setAttribute('opacity', step(share)), done);
 }
 
-const numbers = /-?\d+(?:\.\d+)?(?:e[-+]?\d+)?/g;
+const numberPattern = /-?\d+(?:\.\d+)?(?:e[-+]?\d+)?/g;
 
 /**
  * Returns a function that interpolates each number between two strings, and takes the rest from `to`. If they
  * have different counts of numbers, it switches to `to` at the end.
  */
-export function between(from: string, to: string): (share: number) => string {
-  const starts = from.match(numbers)?.map(Number) ?? [];
-  const ends = to.match(numbers)?.map(Number) ?? [];
+export function interpolateString(from: string, to: string): (share: number) => string {
+  const starts = from.match(numberPattern)?.map(Number) ?? [];
+  const ends = to.match(numberPattern)?.map(Number) ?? [];
   if (starts.length !== ends.length) return (share) => (share < 1 ? from : to);
   return (share) => {
     if (share >= 1) return to;
     let index = 0;
-    return to.replace(numbers, () => {
+    return to.replace(numberPattern, () => {
       const start = starts[index] ?? 0;
       const end = ends[index] ?? 0;
       index += 1;

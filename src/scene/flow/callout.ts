@@ -1,9 +1,9 @@
 // Places Flow's callout: the pill that shows a redirect, an error, or a client's query to a sentinel. A
 // callout without room is left out. Pure.
-import type { Callout } from '../clients/arrows';
-import { stepBadge, toneOf } from '../diagram/exchange';
+import type { RayCallout } from '../clients/arrows';
+import { stepBadge, rayTones } from '../diagram/exchange';
 import { pillBox } from '../diagram/gaps';
-import { between, touchesCircle } from '../diagram/geometry';
+import { pointBetween, touchesCircle } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { PillShape, RayShape } from '../diagram/shapes';
 import type { SceneRequest } from '../stage/view';
@@ -14,7 +14,7 @@ import type { FlowLayout } from './places';
  * `box`, clear of the nodes and of a redirect's arrows, or else in the line above all rows.
  */
 export function calloutPill(
-  { ray, wordings }: Callout,
+  { ray, wordings }: RayCallout,
   rays: readonly RayShape[],
   box: Box,
   { type, measure, layout }: SceneRequest<FlowLayout>,
@@ -22,7 +22,7 @@ export function calloutPill(
   const { node, master, right, isWide } = layout.sizes;
   const badges = rays.flatMap((each) => (each.step ? stepBadge(each, type) : []));
   const rayDots = rays.flatMap(({ from, to, step }) =>
-    step ? [0.1, 0.25, 0.4, 0.6, 0.75, 0.9].map((share) => ({ ...between(from, to, share), r: 1 })) : [],
+    step ? [0.1, 0.25, 0.4, 0.6, 0.75, 0.9].map((share) => ({ ...pointBetween(from, to, share), r: 1 })) : [],
   );
   const island =
     layout.islands.length > 1 ? layout.islands.find((each) => each.box.bottom > box.top)?.box : undefined;
@@ -34,7 +34,7 @@ export function calloutPill(
   const sides = (layout.seats.get(ray.server)?.y ?? Infinity) < box.top ? [-1, 1] : [1, -1]; // the answering server's side first
   const pills = wordings.map((lines) => ({
     key: ray.key,
-    tone: toneOf[ray.kind],
+    tone: rayTones[ray.kind],
     lines,
     width: Math.max(...lines.map((line) => measure(line, 'mono', type.mono))) + type.mono,
     height: type.mono * (0.5 + 1.3 * lines.length),
@@ -43,7 +43,7 @@ export function calloutPill(
   if (turn)
     return pills
       .slice(0, 1)
-      .map((pill) => ({ ...pill, height: type.line + 1, ...between(ray.to, turn, 0.5) }));
+      .map((pill) => ({ ...pill, height: type.line + 1, ...pointBetween(ray.to, turn, 0.5) }));
   const beside = pills.flatMap((pill) =>
     sides.map((side) => ({
       ...pill,

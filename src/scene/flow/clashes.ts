@@ -1,12 +1,12 @@
 // Removes the notes of Flow that would overlap other text, and lists the boxes that its shapes occupy. Pure.
-import { boxesOf, pillBox, textBox } from '../diagram/gaps';
+import { labelLineBoxes, pillBox, textBox } from '../diagram/gaps';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import type { Letters } from '../diagram/type';
+import type { Typography } from '../diagram/type';
 import type { FlowScene } from './shapes';
 
-const fixedIn = ({ nodes, chips }: FlowScene, letters: Letters): Box[] => [
-  ...nodes.flatMap((node) => [boxAround(node), ...(node.label ? boxesOf(node.label, letters) : [])]),
+const nodeAndChipBoxes = ({ nodes, chips }: FlowScene, letters: Typography): Box[] => [
+  ...nodes.flatMap((node) => [boxAround(node), ...(node.label ? labelLineBoxes(node.label, letters) : [])]),
   ...chips.map(({ box }) => box),
 ];
 
@@ -14,7 +14,7 @@ const fixedIn = ({ nodes, chips }: FlowScene, letters: Letters): Box[] => [
  * Returns the boxes of Flow's client cards, notes and tiles with text. Node labels and value chips are not
  * included.
  */
-export const boxesIn = (scene: FlowScene, letters: Letters): Box[] => [
+export const flowOccupiedBoxes = (scene: FlowScene, letters: Typography): Box[] => [
   ...scene.clients.map(({ box }) => box),
   ...scene.texts.map((text) => textBox(text, letters)),
   ...scene.strips.flatMap(({ tiles }) =>
@@ -28,8 +28,8 @@ export const boxesIn = (scene: FlowScene, letters: Letters): Box[] => [
  * Returns the scene without the notes that overlap something or leave the stage. Nodes, labels, values and
  * replies have priority, and then the notes in their order.
  */
-export function withoutClashes(letters: Letters, scene: FlowScene): FlowScene {
-  const taken = [...fixedIn(scene, letters), ...scene.pills.map(pillBox)];
+export function withoutOverlappingNotes(letters: Typography, scene: FlowScene): FlowScene {
+  const taken = [...nodeAndChipBoxes(scene, letters), ...scene.pills.map(pillBox)];
   const texts = scene.texts.filter((text) => {
     const box = textBox(text, letters);
     const isFree =

@@ -2,44 +2,44 @@
 // each master that they write to. A single request is drawn only if it says more than that arrow: a person's
 // command, a redirect, an error, or a read from a replica. Pure.
 import { CLIENTS, isClientName, isTrafficName } from '../../engine/names';
-import { calloutOf, raysOf } from '../clients/arrows';
+import { rayCalloutOf, clientRays } from '../clients/arrows';
 import { fitCard, placeCard } from '../clients/card';
-import { MOST_CLIENTS, chooseClients, crowd } from '../clients/choose';
+import { MAX_CLIENT_CARDS, chooseClients, sharedClientCard } from '../clients/choose';
 import type { ClientContent } from '../clients/choose';
-import { cutTest } from '../../story/state/cuts';
-import { isMuted } from '../diagram/exchange';
-import { distance, towards } from '../diagram/geometry';
+import { createCutTest } from '../../story/state/cuts';
+import { isRequestMuted } from '../diagram/exchange';
+import { distance, pointTowards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
-import type { Seat } from '../diagram/layout';
+import type { NodePosition } from '../diagram/layout';
 import { isServer } from '../../story/state/servers';
 import type { RayKind, RayShape } from '../diagram/shapes';
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
 import type { StreamCourse } from '../signs/traffic';
-import type { Arranging, SceneRequest } from '../stage/view';
+import type { ViewLayoutRequest, SceneRequest } from '../stage/view';
 import type { FlowLayout, PlacedClients, PlacedIsland } from './places';
 import { calloutPill } from './callout';
-import type { Sizes } from './sizes';
-import { bandAlong, straight } from '../diagram/paths';
-import type { Letters } from '../diagram/type';
-import { messagesIn } from '../diagram/messages';
+import type { FlowSizes } from './sizes';
+import { bandAlong, straightPath } from '../diagram/paths';
+import type { Typography } from '../diagram/type';
+import { arrowMessagesIn } from '../diagram/messages';
 import { requestsByServer } from '../diagram/requests';
 
-export type FlowRequest = SceneRequest<FlowLayout>;
+export type FlowSceneRequest = SceneRequest<FlowLayout>;
 
-const isWritten = ({ relations: { writers } }: ServerView): boolean =>
+const receivesWrites = ({ relations: { writers } }: ServerView): boolean =>
   writers === 'all' || writers === 'some';
 
 /**
  * Returns the servers at which the clients' arrows point: those that get writes. If none does, it returns the
  * replica that refuses the clients, or the servers that should get writes.
  */
-function mastersAmong(servers: readonly ServerView[], { deployment, ring }: StageInput): ServerView[] {
+function writeTargets(servers: readonly ServerView[], { deployment, ring }: StageInput): ServerView[] {
   if (deployment === 'cluster')
     return servers.filter(
       ({ slots, claims, process }) => slots.length > 0 || (claims?.length && process === 'up'),
     );
   const choices = [
-    servers.filter(isWritten),
+    servers.filter(receivesWrites),
     servers.filter(({ name }) => ring.some(({ blocker }) => blocker?.node === name)),
     servers.filter(({ slots }) => slots.length > 0),
     servers.filter(({ role, process }) => role === 'master' && process === 'up'),
@@ -48,12 +48,12 @@ function mastersAmong(servers: readonly ServerView[], { deployment, ring }: Stag
 }
 
 /** Returns a box for the clients of each island that has some, level with the masters that they write to. */
-export function clientsOn(
+export function placeClientBoxes(
   islands: readonly PlacedIsland[],
-  sizes: Sizes,
-  { input, type }: Arranging,
+  sizes: FlowSizes,
+  { input, type }: ViewLayoutRequest,
 ): PlacedClients[] {
-  const isCut = cutTest(input.cuts);
+  const isCut = createCutTest(input.cuts);
   const all = input.processes.filter((name) => isTrafficName(name) || isClientName(name));
   const height = Math.min(type.line * 2.4, Math.max(type.line * 2, sizes.master * 1.5));
   return islands.flatMap(({ rows, sentinels, box }) => {
@@ -65,7 +65,7 @@ export function clientsOn(
     const servers = input.nodes
       .filter(isServer)
       .filter(({ name }) => serverRows.some((row) => row.names[0] === name));
-    const masters = mastersAmong(servers, input).map(({ name }) => name);
+    const masters = writeTargets(servers, input).map(({ name }) => name);
     const assumesClients = all.length === 0 && masters.length > 0;
     if (names.length === 0 && !assumesClients) return [];
     if (
@@ -88,22 +88,22 @@ export function clientsOn(
 }
 
 /** Returns the two ends of the arrow from the clients' box to the left edge of a node. */
-export function lineTo({ right, top, bottom }: Box, seat: Seat): readonly [Point, Point] {
+export function clientArrowEnds({ right, top, bottom }: Box, seat: NodePosition): readonly [Point, Point] {
   const from = { x: right + 5, y: Math.max(top + 6, Math.min(bottom - 6, seat.y)) };
   const isLevel = seat.y > top && seat.y < bottom;
   const edge = { x: seat.x - seat.r * 1.25 - 2, y: seat.y };
-  return isLevel ? [{ ...from, y: seat.y }, edge] : [from, towards(edge, from, 2)];
+  return isLevel ? [{ ...from, y: seat.y }, edge] : [from, pointTowards(edge, from, 2)];
 }
 
-function steadyKind(
+function steadyRayKind(
   node: ServerView,
   { names }: PlacedClients,
   { ring, cuts, deployment }: StageInput,
 ): RayKind {
-  const isCut = cutTest(cuts);
+  const isCut = createCutTest(cuts);
   const isCutOff = (name: string): boolean => isCut(name, node.name) || isCut(node.name, name);
   if (node.process !== 'up' || (names.length > 0 && names.every(isCutOff))) return 'lost';
-  if (isWritten(node)) return 'again';
+  if (receivesWrites(node)) return 'again';
   const blocker = ring.find(
     ({ owner, blocker: by }) => by && (owner === node.name || by.node === node.name),
   )?.blocker;
@@ -121,7 +121,7 @@ function steadyKind(
  * Whether a request is too ordinary to draw: a workload request that a master serves or that concerns no row,
  * or a plain OK to a command without a key.
  */
-function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowRequest): boolean {
+function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowSceneRequest): boolean {
   if (client === CLIENTS) return false;
   if (!isTrafficName(client)) return key === null && hops.at(-1)?.answer === 'OK';
   const roleOf = (name: string) => input.nodes.find((node) => node.name === name)?.role;
@@ -131,29 +131,29 @@ function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowReque
   );
 }
 
-function lineOf(server: string, { box }: Pick<PlacedClients, 'box'>, { seats, sizes }: FlowLayout) {
+function arrowToServer(server: string, { box }: Pick<PlacedClients, 'box'>, { seats, sizes }: FlowLayout) {
   const seat = seats.get(server);
   if (!seat || seat.shard < 0) return undefined;
-  if (seat.x === sizes.node) return lineTo(box, seat);
-  return [lineTo(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
+  if (seat.x === sizes.node) return clientArrowEnds(box, seat);
+  return [clientArrowEnds(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
 }
 
 /**
  * Returns the course of the animated requests to a server, along the arrow from the clients of its island.
  * Null if the island has no workload clients.
  */
-export function streamTo(
+export function flowStreamTo(
   server: string,
   { layout }: { readonly layout: FlowLayout },
-  { type }: Letters,
+  { type }: Typography,
 ): StreamCourse | null {
   const placed = layout.clients.find(
     ({ nodes, names }) => nodes.includes(server) && names.some(isTrafficName),
   );
-  const line = placed && lineOf(server, placed, layout);
+  const line = placed && arrowToServer(server, placed, layout);
   if (!line) return null;
   const length = distance(...line);
-  const at = bandAlong(straight(...line), type.facts * 1.3);
+  const at = bandAlong(straightPath(...line), type.facts * 1.3);
   const stop = Math.max(0.4, 1 - (2 * type.facts) / length);
   return {
     at,
@@ -168,24 +168,24 @@ export function streamTo(
 function steadyRays(
   placed: PlacedClients,
   rays: readonly RayShape[],
-  { input, layout }: FlowRequest,
+  { input, layout }: FlowSceneRequest,
 ): RayShape[] {
   if (rays.some(({ step }) => step)) return []; // they would pass for steps of the redirect
-  if (input.deployment === 'cluster' && messagesIn(input, []).length > 0) return []; // the servers' arrows need the room
+  if (input.deployment === 'cluster' && arrowMessagesIn(input, []).length > 0) return []; // the servers' arrows need the room
   const requests = requestsByServer(input);
   return input.nodes.filter(isServer).flatMap((node) => {
     const server = node.name;
     const line =
       placed.masters.includes(server) &&
       rays.every((ray) => ray.server !== server) &&
-      lineOf(server, placed, layout);
+      arrowToServer(server, placed, layout);
     // The workload has left a master that was replaced.
     const isAbandoned =
-      node.relations.replaced && requests.size > 0 && !requests.has(node.index) && !isWritten(node);
+      node.relations.replaced && requests.size > 0 && !requests.has(node.index) && !receivesWrites(node);
     if (!line || isAbandoned) return [];
     return {
       key: `to ${server}`,
-      kind: steadyKind(node, placed, input),
+      kind: steadyRayKind(node, placed, input),
       server,
       from: line[0],
       to: line[1],
@@ -198,7 +198,7 @@ function steadyRays(
  * Returns the points of a client's arrow to a sentinel, or none for any other node. Sentinels are to the
  * right of the rows, so the arrow passes above them.
  */
-function wayToSentinel(name: string, box: Box, { layout, type }: FlowRequest): Point[] {
+function pathToSentinel(name: string, box: Box, { layout, type }: FlowSceneRequest): Point[] {
   const seat = layout.seats.get(name);
   const island = layout.islands.find(({ sentinels }) => sentinels.includes(name));
   if (!seat || !island) return [];
@@ -208,20 +208,20 @@ function wayToSentinel(name: string, box: Box, { layout, type }: FlowRequest): P
     x: Math.min(layout.sizes.watch.left, seat.x - seat.r - type.line),
     y: Math.max(y, seat.y - seat.r * 1.4),
   };
-  return [{ x, y: box.top - 2 }, { x, y }, { x: turn.x, y }, turn, towards(seat, turn, seat.r + 3)];
+  return [{ x, y: box.top - 2 }, { x, y }, { x: turn.x, y }, turn, pointTowards(seat, turn, seat.r + 3)];
 }
 
 function raysFrom(
   box: Box,
   content: ClientContent,
   exchange: Exchange | null,
-  request: FlowRequest,
+  request: FlowSceneRequest,
 ): RayShape[] {
-  return raysOf(content, exchange, (server) => {
-    const [from, to] = content.command ? wayToSentinel(server, box, request) : [];
-    return from && to ? [from, to] : lineOf(server, { box }, request.layout);
+  return clientRays(content, exchange, (server) => {
+    const [from, to] = content.command ? pathToSentinel(server, box, request) : [];
+    return from && to ? [from, to] : arrowToServer(server, { box }, request.layout);
   }).map((ray) => {
-    const rest = wayToSentinel(ray.server, box, request).slice(2);
+    const rest = pathToSentinel(ray.server, box, request).slice(2);
     return rest.length > 0 ? { ...ray, rest } : ray;
   });
 }
@@ -234,10 +234,10 @@ function contentsOn(
   placed: PlacedClients,
   exchange: Exchange | null,
   maxCards: number,
-  { input, layout }: FlowRequest,
+  { input, layout }: FlowSceneRequest,
 ) {
   if (layout.islands.length === 1) return chooseClients(input, exchange, maxCards);
-  if (exchange && !isMuted(exchange, input)) return chooseClients(input, exchange, 1);
+  if (exchange && !isRequestMuted(exchange, input)) return chooseClients(input, exchange, 1);
   const name = exchange?.client ?? placed.names[0] ?? null;
   const first = layout.clients.find(({ names }) => name !== null && names.includes(name));
   const { clients, sameClients } = input.texts.flow;
@@ -248,21 +248,24 @@ function contentsOn(
     [clients],
     [name ?? ''],
   ];
-  return [{ ...crowd(name, ...labels), isSender: true }];
+  return [{ ...sharedClientCard(name, ...labels), isSender: true }];
 }
 
 /**
  * Places the client cards of one island. The first card is where the request streams begin, and the others go
  * below it.
  */
-function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: FlowRequest) {
+function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: FlowSceneRequest) {
   const { layout, type } = request;
   const { left, right, top, bottom } = placed.box;
   const island = layout.islands.find(({ box }) => box.bottom > top)?.box ?? placed.box;
   const floor = layout.disk?.top ?? island.bottom;
   const level = (top + bottom) / 2;
   const gap = type.mono / 2;
-  const maxCards = Math.max(1, Math.min(MOST_CLIENTS, Math.floor((floor - level) / (type.mono * 3.5) + 0.5)));
+  const maxCards = Math.max(
+    1,
+    Math.min(MAX_CLIENT_CARDS, Math.floor((floor - level) / (type.mono * 3.5) + 0.5)),
+  );
   const isTraffic = ({ name }: ClientContent): number => Number(isTrafficName(name ?? ''));
   const contents = contentsOn(placed, exchange, maxCards, request).toSorted(
     (a, b) => isTraffic(b) - isTraffic(a),
@@ -290,19 +293,19 @@ function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: Flow
 }
 
 /** Returns the cards, arrows and reply pills of all clients, and the node that the shown request `asked`. */
-export function clientShapes(request: FlowRequest) {
+export function flowClientShapes(request: FlowSceneRequest) {
   const { input, layout, exchange, quiet } = request;
   const asked = exchange?.hops.findLast(({ to }) => layout.seats.has(to))?.to ?? '';
   const sender = layout.clients.find(({ nodes }) => nodes.includes(asked));
   const perIsland = layout.clients.map((placed) => {
     const shown = exchange && placed === sender && !quiet && !isRoutine(exchange, request) ? exchange : null;
-    const showsRequest = shown !== null && !isMuted(shown, input);
+    const showsRequest = shown !== null && !isRequestMuted(shown, input);
     const cards = cardsOn(placed, shown, request).map(({ content, shape }) => {
       const cardRays = raysFrom(shape.box, content, shown, request);
       return {
         shape,
         cardRays,
-        callout: showsRequest ? calloutOf(content, shape, cardRays, input) : null,
+        callout: showsRequest ? rayCalloutOf(content, shape, cardRays, input) : null,
       };
     });
     const rays = cards.flatMap(({ cardRays }) =>

@@ -1,14 +1,14 @@
 // Chooses where on each cut link its sign goes, by the lowest cost: clear of other signs, the clients' arrows
 // and the nodes, and if possible where no other link runs. Pure.
-import { between, distance, gapTo } from '../diagram/geometry';
+import { pointBetween, distance, gapToCircle } from '../diagram/geometry';
 import type { Circle, Point } from '../diagram/geometry';
-import { lengthOf, pointAt } from '../diagram/paths';
+import { pathLength, pointAt } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
 import type { LinkShape } from '../diagram/shapes';
-import { lineTo } from './clients';
-import type { FlowRequest } from './clients';
+import { clientArrowEnds } from './clients';
+import type { FlowSceneRequest } from './clients';
 
-const SHARES = Array.from({ length: 49 }, (_, step) => step / 48);
+const CANDIDATE_SHARES = Array.from({ length: 49 }, (_, step) => step / 48);
 
 /** The cost of each px by which a sign overlaps each kind of shape. */
 const costs = { sign: 40, arrow: 40, node: 6, row: 2, link: 1 };
@@ -17,21 +17,23 @@ const costs = { sign: 40, arrow: 40, node: 6, row: 2, link: 1 };
  * Returns rows of dots along the clients' steady arrows. Single requests do not count, so that a sign does
  * not move with each one.
  */
-const clientArrows = ({ layout }: FlowRequest): Circle[] =>
+const clientArrows = ({ layout }: FlowSceneRequest): Circle[] =>
   layout.clients.flatMap(({ box, masters }) =>
     masters
       .flatMap((name) => layout.seats.get(name) ?? [])
-      .flatMap((seat) => SHARES.map((share) => ({ ...between(...lineTo(box, seat), share), r: 5 }))),
+      .flatMap((seat) =>
+        CANDIDATE_SHARES.map((share) => ({ ...pointBetween(...clientArrowEnds(box, seat), share), r: 5 })),
+      ),
   );
 
 /**
  * Returns the position of each path's sign, as a share of its length from 0 to 1. A short path has the least
  * choice, so it chooses first.
  */
-export function placeSigns(
+export function placeCutSigns(
   paths: readonly Path[],
   links: readonly LinkShape[],
-  request: FlowRequest,
+  request: FlowSceneRequest,
 ): Map<Path, number> {
   const { layout, type } = request;
   const r = type.facts * 0.8;
@@ -48,22 +50,22 @@ export function placeSigns(
     .flatMap(({ label, strip }) => [label, strip ?? label]);
   const lines = paths.map((path) => ({
     path,
-    points: SHARES.map((share) => ({ ...pointAt(path, share), r: 3 * r })),
+    points: CANDIDATE_SHARES.map((share) => ({ ...pointAt(path, share), r: 3 * r })),
   }));
   const signs = [] as Circle[];
   const shares = new Map<Path, number>();
-  for (const { path, points } of lines.toSorted((a, b) => lengthOf(a.path) - lengthOf(b.path))) {
+  for (const { path, points } of lines.toSorted((a, b) => pathLength(a.path) - pathLength(b.path))) {
     const others = lines.flatMap((line) => (line.path === path ? [] : line.points));
     const all = points.map(
       (at, i) =>
         costs.sign * overlap(at, signs) +
         costs.arrow * overlap(at, arrows) +
         costs.node * overlap(at, nodes) +
-        costs.row * Math.max(0, ...rows.map((box) => -gapTo(box, { ...at, r }))) +
+        costs.row * Math.max(0, ...rows.map((box) => -gapToCircle(box, { ...at, r }))) +
         costs.link * overlap(at, others) +
-        Math.abs((SHARES[i] ?? 0) - 0.5),
+        Math.abs((CANDIDATE_SHARES[i] ?? 0) - 0.5),
     );
-    const share = SHARES[all.indexOf(Math.min(...all))] ?? 0.5;
+    const share = CANDIDATE_SHARES[all.indexOf(Math.min(...all))] ?? 0.5;
     shares.set(path, share);
     signs.push({ ...pointAt(path, share), r });
   }

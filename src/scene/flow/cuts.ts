@@ -1,16 +1,16 @@
 // Computes the shapes (walls) that show network cuts in Flow: a line between two sides of a partition, and a
 // crossed line for a cut link that is not a replication arrow. Pure.
-import { cutTest, divisionOf } from '../../story/state/cuts';
-import { rounded } from '../diagram/geometry';
-import { lengthOf } from '../diagram/paths';
-import type { LinkShape, WallShape } from '../diagram/shapes';
-import type { FlowRequest } from './clients';
-import { placeSigns } from './cutSigns';
-import { cutRoute } from './routes';
+import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
+import { roundToTenth } from '../diagram/geometry';
+import { pathLength } from '../diagram/paths';
+import type { LinkShape, CutShape } from '../diagram/shapes';
+import type { FlowSceneRequest } from './clients';
+import { placeCutSigns } from './cutSigns';
+import { routeCutLink } from './routes';
 import { isPartition } from './rows';
-import { MOST_CUT_LINKS, cutLinkShape, cutLinksOf, plainWall } from '../signs/cuts';
+import { MAX_CUT_LINKS, cutLinkShape, cutLinksOf, cutShapeDefaults } from '../signs/cuts';
 
-function partitions({ input, layout, type, measure }: FlowRequest): WallShape[] {
+function partitionLines({ input, layout, type, measure }: FlowSceneRequest): CutShape[] {
   const { left } = layout.sizes;
   const right = layout.width - left;
   return layout.islands.flatMap(({ box, border }, at) => {
@@ -19,17 +19,17 @@ function partitions({ input, layout, type, measure }: FlowRequest): WallShape[] 
     const text = input.texts.flow.cut(border.letsIn || border.letsOut);
     const half = measure(text, 'strong', type.facts) / 2 + type.facts;
     const x = Math.max((layout.sizes.label + layout.sizes.right) / 2, left + half);
-    const y = rounded((above.box.bottom + box.top) / 2);
-    const path = `M${rounded(left)},${y}H${rounded(x - half)}M${rounded(x + half)},${y}H${rounded(right)}`;
+    const y = roundToTenth((above.box.bottom + box.top) / 2);
+    const path = `M${roundToTenth(left)},${y}H${roundToTenth(x - half)}M${roundToTenth(x + half)},${y}H${roundToTenth(right)}`;
     const signs = [{ x: x - half, y, kind: 'cut', turn: 0 } as const];
-    return { ...plainWall, kind: 'border', names: border.inside, path, signs, words: { x, y, text } };
+    return { ...cutShapeDefaults, kind: 'border', names: border.inside, path, signs, words: { x, y, text } };
   });
 }
 
-function cutLinks(request: FlowRequest, arrows: readonly LinkShape[]): WallShape[] {
+function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]): CutShape[] {
   const { input, layout } = request;
-  const { links, borders } = divisionOf(input.cuts, input.nodes);
-  const isCut = cutTest(input.cuts);
+  const { links, borders } = networkPartitionOf(input.cuts, input.nodes);
+  const isCut = createCutTest(input.cuts);
   const drawnNames = [...layout.seats.keys()];
   const partial = borders
     .filter((border) => !isPartition(border))
@@ -41,18 +41,18 @@ function cutLinks(request: FlowRequest, arrows: readonly LinkShape[]): WallShape
       if (!from || !to) return [];
       const sentinels = [from, to].filter(({ shard }) => shard < 0);
       const sentinel = sentinels.length === 1 ? sentinels[0] : undefined;
-      return { a, b, path: cutRoute(from, to, layout), sentinel, end: sentinel === to ? 1 : -1 };
+      return { a, b, path: routeCutLink(from, to, layout), sentinel, end: sentinel === to ? 1 : -1 };
     })
-    .slice(0, MOST_CUT_LINKS);
+    .slice(0, MAX_CUT_LINKS);
   const paths = lines.flatMap(({ path, sentinel }) => (sentinel ? [] : path));
-  const shares = placeSigns(paths, arrows, request);
+  const shares = placeCutSigns(paths, arrows, request);
   return lines.map(({ a, b, path, sentinel, end }, at) => {
     // The lines of sentinels merge, so each sentinel gets one sign, at its own end.
     const hasSignAlready = sentinel && lines.slice(0, at).some((line) => line.sentinel === sentinel);
-    const share = shares.get(path) ?? 0.5 + end * (0.5 - request.type.facts / lengthOf(path));
+    const share = shares.get(path) ?? 0.5 + end * (0.5 - request.type.facts / pathLength(path));
     return { ...cutLinkShape([a, b], path, share, input.cuts), ...(hasSignAlready && { signs: [] }) };
   });
 }
 
-export const wallsOf = (request: FlowRequest, arrows: readonly LinkShape[]): WallShape[] =>
-  request.input.cuts.length === 0 ? [] : [...partitions(request), ...cutLinks(request, arrows)];
+export const flowWallShapes = (request: FlowSceneRequest, arrows: readonly LinkShape[]): CutShape[] =>
+  request.input.cuts.length === 0 ? [] : [...partitionLines(request), ...cutLinkShapes(request, arrows)];

@@ -1,39 +1,39 @@
 // Draws Flow into the SVG layers of the stage. Nodes, arrows, labels, cuts, chips and requests are drawn as
 // in every view.
-import { rounded } from '../diagram/geometry';
+import { roundToTenth } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import { rectOf, setAll, setAttribute } from '../draw/brush';
-import type { Brush, Layer } from '../draw/brush';
+import { rectAttributes, setAttributes, setAttribute } from '../draw/brush';
+import type { DrawOptions, Layer } from '../draw/brush';
 import { drawChips } from '../draw/drawChips';
 import { drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
 import { drawClients } from '../draw/drawClients';
 import { drawTexts } from '../draw/drawNotes';
-import { drawWalls } from '../draw/drawWalls';
+import { drawCuts } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
 import { drawStrips } from './drawStrips';
 import type { FlowScene, StrokeShape, WatchLine } from './shapes';
 import { drawStorage } from './storage/draw';
 
-function drawGround(layer: Layer, { islands, strokes }: FlowScene, { type }: Brush): void {
+function drawFlowBackground(layer: Layer, { islands, strokes }: FlowScene, { type }: DrawOptions): void {
   layer
     .selectAll<SVGRectElement, Box>('rect')
     .data(islands)
     .join((enter) => enter.insert('rect', 'path'))
     .each(function place(box) {
-      setAll(this, { class: 'hs-island', ...rectOf(box, type.facts * 1.4) });
+      setAttributes(this, { class: 'hs-island', ...rectAttributes(box, type.facts * 1.4) });
     });
   layer
     .selectAll<SVGPathElement, StrokeShape>('path')
     .data(strokes)
     .join('path')
     .each(function place({ kind, path, tone }) {
-      setAll(this, { class: `hs-${kind} hs-tone-${tone}`, d: path });
+      setAttributes(this, { class: `hs-${kind} hs-tone-${tone}`, d: path });
     });
 }
 
-function drawWatching(layer: Layer, lines: readonly WatchLine[], { type }: Brush): void {
+function drawWatchLines(layer: Layer, lines: readonly WatchLine[], { type }: DrawOptions): void {
   layer
     .selectAll<SVGGElement, WatchLine>('g')
     .data(lines)
@@ -43,20 +43,24 @@ function drawWatching(layer: Layer, lines: readonly WatchLine[], { type }: Brush
       return group;
     })
     .each(function place({ kind, tone, path, head }) {
-      setAll(this, { class: `hs-watch hs-tone-${tone}`, 'data-watch': kind });
+      setAttributes(this, { class: `hs-watch hs-tone-${tone}`, 'data-watch': kind });
       const width = type.facts * (kind === 'answered' ? 0.09 : 0.16);
-      const dashes = kind === 'unanswered' ? `${rounded(width)} ${rounded(width * 2)}` : 'none';
-      setAll(this.querySelector('.hs-shaft'), { d: path, 'stroke-width': width, 'stroke-dasharray': dashes });
+      const dashes = kind === 'unanswered' ? `${roundToTenth(width)} ${roundToTenth(width * 2)}` : 'none';
+      setAttributes(this.querySelector('.hs-shaft'), {
+        d: path,
+        'stroke-width': width,
+        'stroke-dasharray': dashes,
+      });
       setAttribute(this.querySelector('.hs-head'), 'd', head || null);
     });
 }
 
-export function drawFlow(layers: Layers, scene: FlowScene, brush: Brush): void {
+export function drawFlow(layers: Layers, scene: FlowScene, brush: DrawOptions): void {
   drawStorage(layers.zones, scene, brush);
-  drawGround(layers.ground, scene, brush);
+  drawFlowBackground(layers.ground, scene, brush);
   drawStrips(layers.strips, scene.strips, { ...brush, still: brush.still || !scene.tilesTravel });
-  drawWatching(layers.watching, scene.watching, brush);
-  drawWalls(layers.walls, scene, brush);
+  drawWatchLines(layers.watching, scene.watching, brush);
+  drawCuts(layers.walls, scene, brush);
   drawLinks(layers.links, scene);
   drawRays(layers.rays, scene, brush);
   drawNodes(layers.nodes, scene, brush);

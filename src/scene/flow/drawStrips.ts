@@ -2,45 +2,45 @@
 // clients to its master, or from the master's strip to a replica's.
 // Boundary: only draws the given shapes.
 import type { Selection } from 'd3';
-import { between, rounded } from '../diagram/geometry';
+import { pointBetween, roundToTenth } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { mend, setAttribute, write } from '../draw/brush';
-import type { Brush, Layer } from '../draw/brush';
-import { arriving, stopTween, tween } from '../draw/tween';
+import { redrawChanged, setAttribute, setTextContent } from '../draw/brush';
+import type { DrawOptions, Layer } from '../draw/brush';
+import { easeOut, stopTween, tween } from '../draw/tween';
 import type { StripShape, TileShape } from './shapes';
-import { isLost, writesOf } from './stretches';
+import { isLostTile, countWrites } from './stretches';
 
 /** The duration of a tile's animation, in real milliseconds. */
-const TRAVEL = 320;
-const RESYNC = 1200;
+const TILE_TRAVEL_MS = 320;
+const RESYNC_TRAVEL_MS = 1200;
 /** A tile's scale on its way from the clients. */
-const SMALL = 0.34;
+const TRAVEL_SCALE = 0.34;
 /** The share of the animation after which a tile from the clients reaches its node. */
-const AT_NODE = 0.7;
+const AT_NODE_SHARE = 0.7;
 
-type Placed = SVGGElement & { hsAt?: TileShape; hsIsDescending?: boolean };
-type Counted = SVGGElement & { hsHeld?: number; hsIsSent?: boolean };
+type TileElement = SVGGElement & { hsAt?: TileShape; hsIsDescending?: boolean };
+type StripElement = SVGGElement & { hsHeld?: number; hsIsSent?: boolean };
 
-function put(element: Element, { x, y }: Point, scale = 1): void {
+function setTransform(element: Element, { x, y }: Point, scale = 1): void {
   element.setAttribute(
     'transform',
-    `translate(${rounded(x)},${rounded(y)})${scale === 1 ? '' : ` scale(${scale})`}`,
+    `translate(${roundToTenth(x)},${roundToTenth(y)})${scale === 1 ? '' : ` scale(${scale})`}`,
   );
 }
 
-function fill(
+function renderTile(
   group: Selection<SVGGElement, TileShape, null, undefined>,
   tile: TileShape,
   size: number,
 ): void {
   const { width, height, state, writes, text, hasDot, isPicked } = tile;
-  const w = rounded(width);
-  const h = rounded(height);
+  const w = roundToTenth(width);
+  const h = roundToTenth(height);
   const isNamed = !['', '!', '…'].includes(text);
   group
     .attr('data-write-state', state)
-    .attr('data-lost', isLost(tile) ? 'true' : null)
+    .attr('data-lost', isLostTile(tile) ? 'true' : null)
     .attr('data-writes', writes)
     .attr('data-chip', tile.valueOn ?? null)
     .attr('data-named', isNamed ? 'true' : null)
@@ -49,25 +49,25 @@ function fill(
     .select('rect')
     .attr('width', w)
     .attr('height', h)
-    .attr('rx', rounded(Math.min(w, h) * 0.16));
-  const inset = rounded(Math.min(w, h) * 0.16);
+    .attr('rx', roundToTenth(Math.min(w, h) * 0.16));
+  const inset = roundToTenth(Math.min(w, h) * 0.16);
   const strike = isNamed ? `M${inset},${h / 2}H${w - inset}` : `M${inset},${h - inset}L${w - inset},${inset}`;
-  const r = rounded(Math.min(w, h) * (isNamed ? 0.07 : 0.11));
+  const r = roundToTenth(Math.min(w, h) * (isNamed ? 0.07 : 0.11));
   const [x, y] = isNamed ? [w - 3 * r, 2.6 * r] : [w / 2, h / 2];
-  const dot = `M${rounded(x - r)},${rounded(y)}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
-  group.select('path').attr('d', isLost(tile) ? strike : hasDot ? dot : null);
+  const dot = `M${roundToTenth(x - r)},${roundToTenth(y)}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;
+  group.select('path').attr('d', isLostTile(tile) ? strike : hasDot ? dot : null);
   const textElement = group
     .select<SVGTextElement>('text')
     .attr('x', w / 2)
     .attr('y', h / 2)
     .attr('font-size', size);
-  write(textElement.attr('class', isNamed ? 'hs-mono' : null).node(), text);
+  setTextContent(textElement.attr('class', isNamed ? 'hs-mono' : null).node(), text);
 }
 
-function slide(element: Element, from: Point, to: Point): void {
-  put(element, from);
-  tween(element, 'move', { duration: TRAVEL, ease: arriving }, (share) =>
-    put(element, between(from, to, share)),
+function slideTile(element: Element, from: Point, to: Point): void {
+  setTransform(element, from);
+  tween(element, 'move', { duration: TILE_TRAVEL_MS, ease: easeOut }, (share) =>
+    setTransform(element, pointBetween(from, to, share)),
   );
 }
 
@@ -75,13 +75,13 @@ function slide(element: Element, from: Point, to: Point): void {
  * Animates a tile being replicated from the strip at `top`. The copy grows on its way, so that it does not
  * merge with the original.
  */
-function copy(element: Element, top: number, tile: TileShape, delay: number): void {
-  put(element, tile, 0);
-  tween(element, 'move', { delay, duration: TRAVEL, ease: arriving }, (share) => {
-    const scale = SMALL + (1 - SMALL) * share;
-    const { x, y } = between({ x: tile.x, y: top }, tile, share);
+function animateReplication(element: Element, top: number, tile: TileShape, delay: number): void {
+  setTransform(element, tile, 0);
+  tween(element, 'move', { delay, duration: TILE_TRAVEL_MS, ease: easeOut }, (share) => {
+    const scale = TRAVEL_SCALE + (1 - TRAVEL_SCALE) * share;
+    const { x, y } = pointBetween({ x: tile.x, y: top }, tile, share);
     const margin = (1 - scale) / 2;
-    put(element, { x: x + tile.width * margin, y: y + tile.height * margin }, share < 1 ? scale : 1);
+    setTransform(element, { x: x + tile.width * margin, y: y + tile.height * margin }, share < 1 ? scale : 1);
   });
 }
 
@@ -89,17 +89,21 @@ function copy(element: Element, top: number, tile: TileShape, delay: number): vo
  * Animates a new write: the tile travels small along the clients' arrow, and then grows in its place. Moving
  * through the label would hide the text.
  */
-function arrive(element: Element, [from, to]: readonly [Point, Point], tile: TileShape): void {
+function animateWrite(element: Element, [from, to]: readonly [Point, Point], tile: TileShape): void {
   const around = ({ x, y }: Point, scale: number): void =>
-    put(element, { x: x - (tile.width * scale) / 2, y: y - (tile.height * scale) / 2 }, scale);
+    setTransform(element, { x: x - (tile.width * scale) / 2, y: y - (tile.height * scale) / 2 }, scale);
   const middle = { x: tile.x + tile.width / 2, y: tile.y + tile.height / 2 };
   const draw = (share: number): void =>
-    share < AT_NODE ? around(between(from, to, share / AT_NODE), SMALL) : around(middle, 1 - (1 - share) * 2);
+    share < AT_NODE_SHARE
+      ? around(pointBetween(from, to, share / AT_NODE_SHARE), TRAVEL_SCALE)
+      : around(middle, 1 - (1 - share) * 2);
   draw(0);
-  tween(element, 'move', { duration: TRAVEL, ease: (share) => share }, draw, () => put(element, tile));
+  tween(element, 'move', { duration: TILE_TRAVEL_MS, ease: (share) => share }, draw, () =>
+    setTransform(element, tile),
+  );
 }
 
-interface Moving {
+interface TileMotionContext {
   readonly strip: StripShape;
   readonly strips: readonly StripShape[];
   /** The tiles that are new in this drawing. */
@@ -108,35 +112,41 @@ interface Moving {
   readonly resynced: ReadonlySet<StripShape>;
 }
 
-const isHeld = ({ state }: TileShape): boolean => ['copied', 'only-here', 'at-risk'].includes(state);
+const isOnServer = ({ state }: TileShape): boolean => ['copied', 'only-here', 'at-risk'].includes(state);
 
 /**
  * Shows a new tile, with an animation if it has just been written or replicated. After a jump in time many
  * tiles are new, and none is animated.
  */
-function enter(element: Element, tile: TileShape, { strip, strips, fresh }: Moving): void {
+function enterTile(element: Element, tile: TileShape, { strip, strips, fresh }: TileMotionContext): void {
   const isAdded = (of: StripShape): boolean => of.tiles.filter((each) => fresh.has(each)).length <= 2;
   const source = strips.find(({ key }) => key === strip.source);
-  const original = source?.tiles.find((each) => each.place === tile.place && isHeld(each));
-  if (!tile.isSingle || !isHeld(tile) || strip.isDead) put(element, tile);
+  const original = source?.tiles.find((each) => each.place === tile.place && isOnServer(each));
+  if (!tile.isSingle || !isOnServer(tile) || strip.isDead) setTransform(element, tile);
   else if (source && original && isAdded(source))
-    copy(element, original.y, tile, fresh.has(original) ? TRAVEL : 0);
-  else if (strip.inlet && isAdded(strip) && tile === strip.tiles.at(-1)) arrive(element, strip.inlet, tile);
-  else put(element, tile);
+    animateReplication(element, original.y, tile, fresh.has(original) ? TILE_TRAVEL_MS : 0);
+  else if (strip.inlet && isAdded(strip) && tile === strip.tiles.at(-1))
+    animateWrite(element, strip.inlet, tile);
+  else setTransform(element, tile);
 }
 
 /**
  * Animates a small square travelling to a strip that has grown, one at a time. It replaces the tile animation
  * when there are many writes, since no tile is new for long.
  */
-function sendParcel(group: Counted, strip: StripShape, strips: readonly StripShape[], still: boolean): void {
-  const storedTiles = strip.tiles.filter(isHeld);
+function sendParcel(
+  group: StripElement,
+  strip: StripShape,
+  strips: readonly StripShape[],
+  still: boolean,
+): void {
+  const storedTiles = strip.tiles.filter(isOnServer);
   const before = group.hsHeld ?? Infinity;
   const last = storedTiles.at(-1);
   const source = strips.find(({ key }) => key === strip.source);
-  group.hsHeld = writesOf(storedTiles);
+  group.hsHeld = countWrites(storedTiles);
   if (still || !last || last.isSingle || group.hsHeld <= before || group.querySelector('.hs-parcel')) return;
-  const side = (strip.box.bottom - strip.box.top) * SMALL;
+  const side = (strip.box.bottom - strip.box.top) * TRAVEL_SCALE;
   const x = last.x + last.width - side / 2;
   const path = source
     ? ([
@@ -148,30 +158,30 @@ function sendParcel(group: Counted, strip: StripShape, strips: readonly StripSha
   const parcel = group.appendChild(group.ownerDocument.createElementNS(group.namespaceURI, 'rect'));
   const attributes = { class: 'hs-parcel', x: -side / 2, y: -side / 2, width: side, height: side, rx: 2 };
   for (const [name, value] of Object.entries(attributes)) parcel.setAttribute(name, `${value}`);
-  const draw = (share: number): void => put(parcel, between(path[0], path[1], share));
+  const draw = (share: number): void => setTransform(parcel, pointBetween(path[0], path[1], share));
   draw(0);
-  tween(parcel, 'move', { duration: TRAVEL }, draw, () => parcel.remove());
+  tween(parcel, 'move', { duration: TILE_TRAVEL_MS }, draw, () => parcel.remove());
 }
 
 /**
  * Animates a tile that a resync has sent, coming down from the master's strip at full size. It follows the
  * strip if that moves meanwhile.
  */
-function descend(element: Placed, top: number, tile: TileShape): void {
+function animateResync(element: TileElement, top: number, tile: TileShape): void {
   function draw(share: number): void {
     const to = element.hsAt ?? tile;
-    put(element, between({ x: to.x, y: top }, to, share));
+    setTransform(element, pointBetween({ x: to.x, y: top }, to, share));
     element.hsIsDescending = share < 1;
   }
   draw(0);
-  tween(element, 'move', { duration: RESYNC }, draw);
+  tween(element, 'move', { duration: RESYNC_TRAVEL_MS }, draw);
 }
 
 /**
  * Moves a tile to its new position, with the animation that fits. A tile that changes its width does not
  * slide, since it would cover its neighbours.
  */
-function move(element: Placed, tile: TileShape, motion: Moving, still: boolean): void {
+function moveTile(element: TileElement, tile: TileShape, motion: TileMotionContext, still: boolean): void {
   const before = element.hsAt;
   const source = motion.strips.find(({ key }) => key === motion.strip.source);
   const isArriving = source && tile.isSent && motion.resynced.has(motion.strip);
@@ -180,14 +190,14 @@ function move(element: Placed, tile: TileShape, motion: Moving, still: boolean):
   if (element.hsIsDescending && tile.isSent && !still) return;
   stopTween(element, 'move');
   element.hsIsDescending = false;
-  if (still) put(element, tile);
-  else if (isArriving) descend(element, source.box.top, tile);
-  else if (!before) enter(element, tile, motion);
-  else if (tile.isSingle && Math.abs(tile.width - before.width) < 1) slide(element, before, tile);
-  else put(element, tile);
+  if (still) setTransform(element, tile);
+  else if (isArriving) animateResync(element, source.box.top, tile);
+  else if (!before) enterTile(element, tile, motion);
+  else if (tile.isSingle && Math.abs(tile.width - before.width) < 1) slideTile(element, before, tile);
+  else setTransform(element, tile);
 }
 
-export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, still }: Brush): void {
+export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, still }: DrawOptions): void {
   const groups = layer
     .selectAll<SVGGElement, StripShape>('g.hs-strip')
     .data(strips, ({ key }) => key)
@@ -212,7 +222,7 @@ export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, 
         rx: 8,
       };
       for (const [name, value] of Object.entries(focusBox))
-        setAttribute(this.querySelector('rect'), name, `${rounded(value)}`);
+        setAttribute(this.querySelector('rect'), name, `${roundToTenth(value)}`);
     });
   const fresh = new Set<TileShape>();
   const tiles = groups
@@ -229,13 +239,13 @@ export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, 
       for (const part of ['rect', 'path', 'text']) group.append(part);
       return group;
     });
-  mend(
+  redrawChanged(
     tiles,
     (tile) => `${type.mono} ${JSON.stringify({ ...tile, x: 0, y: 0, told: 0 })}`,
-    (group, tile) => fill(group, tile, type.mono),
+    (group, tile) => renderTile(group, tile, type.mono),
   );
   const resynced = new Set<StripShape>();
-  groups.each(function compare(this: Counted, strip) {
+  groups.each(function compare(this: StripElement, strip) {
     const isSent = strip.tiles.some((tile) => tile.isSent);
     if (isSent && this.hsIsSent === false) resynced.add(strip);
     this.hsIsSent = isSent;
@@ -243,6 +253,6 @@ export function drawStrips(layer: Layer, strips: readonly StripShape[], { type, 
   });
   tiles.each(function place(tile) {
     const strip = strips.find((each) => each.tiles.includes(tile));
-    if (strip) move(this, tile, { strip, strips, fresh, resynced }, still);
+    if (strip) moveTile(this, tile, { strip, strips, fresh, resynced }, still);
   });
 }

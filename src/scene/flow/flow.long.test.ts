@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
-import { boxesOf } from '../diagram/gaps';
-import { between, boxAround, distance, overlaps } from '../diagram/geometry';
-import { roughly, typeScale } from '../diagram/type';
+import { labelLineBoxes } from '../diagram/gaps';
+import { pointBetween, boxAround, distance, overlaps } from '../diagram/geometry';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
 import type { FlowScene } from './shapes';
 import { after, flowOf } from './testdata/drawn';
 
@@ -78,11 +78,14 @@ test.for([
   [390, 340],
   [760, 440],
 ] as const)('on a stage of %i by %i nothing lies on anything else, or outside', ([width, height]) => {
-  const letters = { type: typeScale(width, 'light'), measure: roughly };
+  const letters = { type: fontSizesFor(width, 'light'), measure: estimateTextWidth };
   for (const [at, simulation] of [split, large, cluster].entries()) {
     const { nodes, strips, clients } = flowOf(simulation, { width, height }, at % 2 === 0 ? ko : en);
     const boxes = [
-      ...nodes.flatMap((node) => [boxAround(node), ...(node.label ? boxesOf(node.label, letters) : [])]),
+      ...nodes.flatMap((node) => [
+        boxAround(node),
+        ...(node.label ? labelLineBoxes(node.label, letters) : []),
+      ]),
       ...strips.flatMap(({ tiles }) =>
         tiles.map(({ x, y, ...size }) => ({
           left: x,
@@ -113,7 +116,9 @@ test.for(['n1 | n2, n1 | s1, n1 | s2', 'n1 | s2, n1 | s3, n2 | s1, n2 | s3'])(
     for (const size of [{ width: 380, height: 300 }, { width: 390, height: 200 }, undefined]) {
       const { walls, rays } = flowOf(run, size);
       const signs = walls.flatMap((wall) => wall.signs);
-      const arrows = rays.flatMap(({ from, to }) => [0, 0.3, 0.5, 0.7, 1].map((at) => between(from, to, at)));
+      const arrows = rays.flatMap(({ from, to }) =>
+        [0, 0.3, 0.5, 0.7, 1].map((at) => pointBetween(from, to, at)),
+      );
       expect(signs.length).toBeGreaterThan(1);
       for (const [at, sign] of signs.entries()) {
         for (const other of signs.slice(at + 1)) expect(distance(sign, other)).toBeGreaterThan(17);

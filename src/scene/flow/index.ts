@@ -2,12 +2,12 @@
 import { zoneTargets } from '../diagram/targets';
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { StageView } from '../stage/view';
-import { boxesIn } from './clashes';
-import { streamTo } from './clients';
+import { flowOccupiedBoxes } from './clashes';
+import { flowStreamTo } from './clients';
 import { drawFlow } from './draw';
-import { createLayout } from './layout';
+import { createFlowLayout } from './layout';
 import type { FlowLayout } from './places';
-import { MOST_SERVERS } from './rows';
+import { MAX_SERVER_ROWS } from './rows';
 import { flowScene } from './scene';
 import type { FlowScene } from './shapes';
 
@@ -17,18 +17,18 @@ const heights = { margin: 30, row: 90, sentinels: 60, partition: 50 } as const;
 export const flow: StageView<FlowLayout, FlowScene> = {
   name: 'flow',
   wants: ({ tiles, disk }) => ({ tiles, ...(disk && { storage: true }) }),
-  createLayout,
+  createLayout: createFlowLayout,
   scene: flowScene,
   draw: drawFlow,
-  streamTo,
+  streamTo: flowStreamTo,
   targets: ({ texts, storage, nodes }, letters) => [
     ...zoneTargets(texts, letters),
     ...storage.flatMap(({ kind, box }) => (kind === 'disk' ? { kind, name: nodes[0]?.name ?? '', box } : [])),
     ...storage.flatMap(({ held, box }) => (held ? ({ kind: 'key', name: held.key, box } as const) : [])),
   ],
-  occupied: boxesIn,
+  occupied: flowOccupiedBoxes,
   bareHeight({ nodes, data, isParted }) {
-    const rows = Math.min(MOST_SERVERS, nodes.filter(isServer).length) + (data?.disk ? 1 : 0);
+    const rows = Math.min(MAX_SERVER_ROWS, nodes.filter(isServer).length) + (data?.disk ? 1 : 0);
     return (
       heights.margin +
       heights.row * Math.max(1, rows) +

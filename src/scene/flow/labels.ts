@@ -1,20 +1,20 @@
 // Builds Flow's node shapes with their labels, choosing the fullest wording that fits the lines of a row or a
 // sentinel. Pure.
-import { boxesOf } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/gaps';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
 import type { LabelWording } from '../diagram/labelWordings';
-import type { Label } from '../diagram/labels';
-import { wordedNodes } from '../diagram/nodes';
-import type { Worded } from '../diagram/nodes';
+import type { LabelPosition } from '../diagram/labels';
+import { nodesWithTexts } from '../diagram/nodes';
+import type { NodeWithTexts } from '../diagram/nodes';
 import type { ChipShape, NodeLabel, NodeShape } from '../diagram/shapes';
 import type { StatusContext } from '../diagram/status';
-import type { FlowRequest } from './clients';
+import type { FlowSceneRequest } from './clients';
 
 function labelOf(
-  worded: Worded,
-  place: Label,
+  worded: NodeWithTexts,
+  place: LabelPosition,
   chip: ChipShape | undefined,
-  request: FlowRequest,
+  request: FlowSceneRequest,
 ): NodeLabel | null {
   const { layout, type } = request;
   const { anchor, x, box, extent } = place;
@@ -30,7 +30,7 @@ function labelOf(
     };
   };
   const fits = (label: NodeLabel): boolean =>
-    boxesOf(label, request).every(
+    labelLineBoxes(label, request).every(
       ({ left, right, top, bottom }) =>
         right - left <= extent &&
         !(chip && chip.box.left < right + 4 && chip.box.top < bottom && top + 1 < chip.box.bottom),
@@ -44,7 +44,7 @@ function labelOf(
 }
 
 export function labelledNodes(
-  request: FlowRequest,
+  request: FlowSceneRequest,
   statusContext: StatusContext,
   chips: readonly ChipShape[],
 ): NodeShape[] {
@@ -53,7 +53,7 @@ export function labelledNodes(
     input.texts,
     layout.zones.some(({ kind }) => kind === 'zone'),
   );
-  return wordedNodes({ ...request, input: { ...input, texts } }, statusContext).map((worded) => {
+  return nodesWithTexts({ ...request, input: { ...input, texts } }, statusContext).map((worded) => {
     const { shape } = worded;
     const place = layout.labels.get(shape.name);
     const chip = chips.find(({ node }) => node === shape.name);

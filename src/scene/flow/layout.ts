@@ -1,27 +1,27 @@
 // Computes and caches Flow's layout: the positions of islands (sides of a partition), rows, nodes, labels and
 // strips. Pure.
 import type { Box } from '../diagram/geometry';
-import type { Label } from '../diagram/labels';
-import { addButtonOn, keptIfSame, scalesFor } from '../diagram/layout';
-import type { Seat } from '../diagram/layout';
-import { isLong, radiusFor } from '../diagram/marks';
+import type { LabelPosition } from '../diagram/labels';
+import { addButtonOn, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
+import type { NodePosition } from '../diagram/layout';
+import { isLongName, radiusForMark } from '../diagram/marks';
 import { hasSlots, isSentinel, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
-import type { TypeScale } from '../diagram/type';
-import type { Arranging } from '../stage/view';
-import { clientsOn } from './clients';
+import type { FontSizes } from '../diagram/type';
+import type { ViewLayoutRequest } from '../stage/view';
+import { placeClientBoxes } from './clients';
 import type { FlowLayout, PlacedIsland, PlacedRow } from './places';
-import { lane, route } from './routes';
-import { foremost } from './rows';
-import type { Row } from './rows';
+import { routeAlongWatchLine, routeInFlow } from './routes';
+import { mostImportantNodes } from './rows';
+import type { FlowRow } from './rows';
 import { placeSentinels } from './sentinels';
-import { sizesOf } from './sizes';
-import type { Sizes } from './sizes';
-import { stack, weightOf } from './stack';
+import { computeFlowSizes } from './sizes';
+import type { FlowSizes } from './sizes';
+import { stackRows, relativeRowHeight } from './stack';
 import type { StackedIsland } from './stack';
 
 /** The distance from one node of a shared row to the next, in node radii. */
-const SPACING = 2.4;
+const SHARED_ROW_SPACING = 2.4;
 /** The number of keys that a click on a tile lists. */
 const NAMED_KEYS = 3;
 
@@ -29,46 +29,54 @@ const NAMED_KEYS = 3;
  * Returns the node radius (px) at which each of these nodes has room for its name. Long names do not count;
  * they go in the label.
  */
-const radiusOf = (nodes: readonly NodeView[], { facts, least }: TypeScale): number =>
+const radiusForNames = (nodes: readonly NodeView[], { facts, least }: FontSizes): number =>
   Math.max(
     0,
     ...nodes.map((node) =>
-      Math.max(facts * (isSentinel(node) ? 0.95 : 1.1), isLong(node.name) ? 0 : radiusFor(node.name, least)),
+      Math.max(
+        facts * (isSentinel(node) ? 0.95 : 1.1),
+        isLongName(node.name) ? 0 : radiusForMark(node.name, least),
+      ),
     ),
   );
 
-export const isFront = (node: NodeView): boolean =>
+export const isDrawnAsMaster = (node: NodeView): boolean =>
   hasSlots(node) || (node.role === 'master' && node.process !== 'dead');
 
 /** Positions the nodes of one row. Nodes that share a row leave room for its label on their right. */
-function seatsIn(row: Row, y: number, sizes: Sizes, { input, type }: Arranging): Omit<Seat, 'beside'>[] {
+function positionsInRow(
+  row: FlowRow,
+  y: number,
+  sizes: FlowSizes,
+  { input, type }: ViewLayoutRequest,
+): Omit<NodePosition, 'beside'>[] {
   const isShared = row.kind === 'others';
   const room = sizes.right - sizes.node - type.facts * (sizes.isWide ? 13 : 9);
   const sharedRadius = Math.min(
     sizes.replica,
-    Math.max(radiusOf(row.nodes, type), room / row.nodes.length / SPACING),
+    Math.max(radiusForNames(row.nodes, type), room / row.nodes.length / SHARED_ROW_SPACING),
   );
   const r = (node: NodeView): number =>
-    isShared ? sharedRadius : isFront(node) ? sizes.master : sizes.replica;
-  const minCount = Math.min(3, (sizes.right - sizes.node) / (sharedRadius * SPACING));
-  const maxCount = Math.floor(Math.max(1, minCount, room / (sharedRadius * SPACING)));
-  return foremost(row.nodes, maxCount, input).map((node, at) => ({
+    isShared ? sharedRadius : isDrawnAsMaster(node) ? sizes.master : sizes.replica;
+  const minCount = Math.min(3, (sizes.right - sizes.node) / (sharedRadius * SHARED_ROW_SPACING));
+  const maxCount = Math.floor(Math.max(1, minCount, room / (sharedRadius * SHARED_ROW_SPACING)));
+  return mostImportantNodes(row.nodes, maxCount, input).map((node, at) => ({
     name: node.name,
     shard: shardOf(node),
-    front: isFront(node),
-    x: sizes.node + at * sharedRadius * SPACING,
+    front: isDrawnAsMaster(node),
+    x: sizes.node + at * sharedRadius * SHARED_ROW_SPACING,
     y,
     r: r(node),
   }));
 }
 
-function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
+function placeRow(row: FlowRow, middle: number, sizes: FlowSizes, request: ViewLayoutRequest) {
   const { input, type, size } = request;
   const { isWide, tile, lines, hasNotes } = sizes;
   const labelHeight = lines * type.line;
   const isShared = row.kind === 'others';
   const y = isWide || isShared ? middle : middle + (labelHeight - (hasNotes ? type.line : 0)) / 2;
-  const seats = seatsIn(row, isWide || hasNotes ? y : middle, sizes, request);
+  const seats = positionsInRow(row, isWide || hasNotes ? y : middle, sizes, request);
   const button = addButtonOn(size);
   const endAt = (level: number): number =>
     Math.min(sizes.right, !input.isBare && level > button.y - button.r ? button.x - button.r - 4 : Infinity);
@@ -87,7 +95,7 @@ function placeRow(row: Row, middle: number, sizes: Sizes, request: Arranging) {
  * Places the rows of one island. If it has no sentinels and none of their lines, labels may extend into the
  * sentinels' column.
  */
-function placeRows(bands: StackedIsland['bands'], sizes: Sizes, request: Arranging) {
+function placeRows(bands: StackedIsland['bands'], sizes: FlowSizes, request: ViewLayoutRequest) {
   const rows = bands.flatMap((band) =>
     band.rows.flatMap(({ row, y }) => (row.kind === 'disk' ? [] : placeRow(row, y, sizes, request))),
   );
@@ -106,7 +114,7 @@ function placeRows(bands: StackedIsland['bands'], sizes: Sizes, request: Arrangi
  * Returns the label area of each server row, by server name. A label has two lines; in a low row, they are
  * joined into one.
  */
-export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, Label])[] =>
+export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, LabelPosition])[] =>
   rows
     .filter(({ kind }) => kind === 'server')
     .map(({ names: [name = ''], label: box }) => {
@@ -119,14 +127,14 @@ export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, Label]
  * Returns the width (px) to reserve after the strips for the followed key's value. It is 0 unless rows are
  * too low to show the value below the label.
  */
-const chipRoom = ({ input, type }: Arranging, sizes: Sizes, rowHeight: number): number =>
+const chipRoom = ({ input, type }: ViewLayoutRequest, sizes: FlowSizes, rowHeight: number): number =>
   input.key?.chips.length && sizes.isWide && rowHeight < type.line * 4.6 ? type.mono * 9 : 0;
 
 /**
  * Returns the boxes that buttons and message texts should not cover: strips with their notes, the labels of
  * shared rows, and the replication arrows.
  */
-function takenBy(rows: readonly PlacedRow[], sizes: Sizes, { type }: Arranging): Box[] {
+function occupiedBoxes(rows: readonly PlacedRow[], sizes: FlowSizes, { type }: ViewLayoutRequest): Box[] {
   const { hasNotes, isWide, node, master } = sizes;
   const levels = rows.flatMap(({ kind, y }) => (kind === 'server' ? y : []));
   const below = hasNotes && isWide ? type.line + 8 : 0;
@@ -141,7 +149,7 @@ function takenBy(rows: readonly PlacedRow[], sizes: Sizes, { type }: Arranging):
  * Returns the left and right edges of a zone's box. It begins left of the replication arrows, and leaves out
  * the clients, which are in no zone.
  */
-const frameOf = ({ node, master, outer, left, client, isWide }: Sizes) => ({
+const zoneEdges = ({ node, master, outer, left, client, isWide }: FlowSizes) => ({
   left: Math.max(left + client + (client > 0 ? 4 : -2), node - master * 1.35 - 20),
   right: outer[1] - (isWide ? 6 : 2),
 });
@@ -149,28 +157,32 @@ const frameOf = ({ node, master, outer, left, client, isWide }: Sizes) => ({
 function diskBox(
   stacked: readonly StackedIsland[],
   rowHeight: number,
-  sizes: Sizes,
-  { input, size, type }: Arranging,
+  sizes: FlowSizes,
+  { input, size, type }: ViewLayoutRequest,
 ): Box | undefined {
   const found = stacked
     .flatMap(({ bands }) => bands.flatMap(({ rows }) => rows))
     .find(({ row }) => row.kind === 'disk');
   if (!found) return undefined;
-  const half = (rowHeight * weightOf(found.row)) / 2;
+  const half = (rowHeight * relativeRowHeight(found.row)) / 2;
   const button = addButtonOn(size);
   const bottom = Math.min(found.y + half, input.hasField ? button.y - button.r - 2 : Infinity);
   const left = sizes.right - sizes.node > type.facts * 30 ? sizes.node - sizes.master * 1.4 : sizes.left;
   return { left, right: sizes.right, top: found.y - half, bottom };
 }
 
-function measured(request: Arranging, before: FlowLayout | null) {
+function measureLayout(request: ViewLayoutRequest, before: FlowLayout | null) {
   const { input, size, type, measure } = request;
   const sentinels = input.nodes.filter(isSentinel).filter(({ name }) => input.only?.includes(name) ?? true);
-  const sentinelRadius = radiusOf(sentinels, type);
-  const { pitch: rowHeight, stacked, servers } = stack(request, before?.tiles.servers ?? [], sentinelRadius);
-  const baseSizes = sizesOf(size.width, rowHeight, type, {
+  const sentinelRadius = radiusForNames(sentinels, type);
+  const {
+    pitch: rowHeight,
+    stacked,
+    servers,
+  } = stackRows(request, before?.tiles.servers ?? [], sentinelRadius);
+  const baseSizes = computeFlowSizes(size.width, rowHeight, type, {
     word: measure(input.texts.flow.clients, 'strong', type.facts),
-    radius: radiusOf(input.nodes, type),
+    radius: radiusForNames(input.nodes, type),
     hasSentinels: sentinels.length > 0,
     hasRedirects: input.deployment === 'cluster',
   });
@@ -185,12 +197,12 @@ function measured(request: Arranging, before: FlowLayout | null) {
     placeSentinels(band.sentinels, { ...sizes.watch, ...band.column, radii }, request),
   );
   const zones = bands.flatMap(({ zone, top, bottom }) =>
-    zone ? { ...zone, box: { ...frameOf(sizes), top, bottom } } : [],
+    zone ? { ...zone, box: { ...zoneEdges(sizes), top, bottom } } : [],
   );
   return { pitch: rowHeight, stacked, servers, sizes, watchers: sentinelColumns, zones };
 }
 
-export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLayout {
+export function computeFlowLayout(request: ViewLayoutRequest, before: FlowLayout | null): FlowLayout {
   const { size } = request;
   const {
     pitch: rowHeight,
@@ -199,7 +211,7 @@ export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLay
     sizes,
     watchers: sentinelColumns,
     zones,
-  } = measured(request, before);
+  } = measureLayout(request, before);
   const rowsByIsland = stacked.map(({ bands }) => placeRows(bands, sizes, request));
   const disk = diskBox(stacked, rowHeight, sizes, request);
   const all = rowsByIsland.flat();
@@ -219,21 +231,25 @@ export function layoutOf(request: Arranging, before: FlowLayout | null): FlowLay
       sentinels: bands.flatMap((band) => band.sentinels.map(({ name }) => name)),
     };
   });
-  const clients = sizes.client > 0 ? clientsOn(islands, sizes, request) : [];
+  const clients = sizes.client > 0 ? placeClientBoxes(islands, sizes, request) : [];
   const strips = rows.flatMap(({ strip }) => strip ?? []);
   const chips = chipRoom(request, sizes, rowHeight);
   const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip - chips + sizes.gap;
   return {
     ...size,
-    ...scalesFor(sizes.master),
+    ...arrowAndDotSizes(sizes.master),
     seats: new Map(seats.map((seat) => [seat.name, seat])),
     labels: new Map([...rowLabels(rows), ...sentinelColumns.flatMap(({ labels }) => labels)]),
     zones,
     more: sentinelColumns.flatMap(({ more }) => more),
     detail: 'labels',
-    route,
-    lane,
-    taken: [...takenBy(rows, sizes, request), ...clients.map(({ box }) => box), ...(disk ? [disk] : [])],
+    route: routeInFlow,
+    lane: routeAlongWatchLine,
+    taken: [
+      ...occupiedBoxes(rows, sizes, request),
+      ...clients.map(({ box }) => box),
+      ...(disk ? [disk] : []),
+    ],
     disk,
     tiles: { servers, keys: NAMED_KEYS },
     sizes,
@@ -252,14 +268,14 @@ const sameInput = (a: StageInput, b: StageInput): boolean =>
   a.key?.master === b.key?.master &&
   a.key?.chips.length === b.key?.chips.length;
 
-export function createLayout(): (request: Arranging) => FlowLayout {
+export function createFlowLayout(): (request: ViewLayoutRequest) => FlowLayout {
   let last: { stage: string; input: StageInput; layout: FlowLayout } | null = null;
   return (request) => {
     const { input, size, type } = request;
     const stageKey = `${size.width}x${size.height} ${type.facts} ${type.least}`;
     if (last?.stage === stageKey && sameInput(last.input, input)) return last.layout;
     const before = last?.layout ?? null;
-    last = { stage: stageKey, input, layout: keptIfSame(before, layoutOf(request, before)) };
+    last = { stage: stageKey, input, layout: reuseEqualLayout(before, computeFlowLayout(request, before)) };
     return last.layout;
   };
 }

@@ -1,16 +1,16 @@
 // The types of Flow's layout.
 // Boundary: types only.
-import type { Border } from '../../story/state/cuts';
+import type { PartitionBorder } from '../../story/state/cuts';
 import type { Box } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
-import type { Zone } from '../diagram/zones';
+import type { NodeGroup } from '../diagram/zones';
 import type { TilesWanted } from '../../story/state/run';
-import type { Row } from './rows';
+import type { FlowRow } from './rows';
 import type { PlacedSentinels } from './sentinels';
-import type { Sizes } from './sizes';
+import type { FlowSizes } from './sizes';
 
 export interface PlacedRow {
-  readonly kind: Row['kind'];
+  readonly kind: FlowRow['kind'];
   readonly names: readonly string[];
   readonly y: number;
   readonly label: Box;
@@ -19,7 +19,7 @@ export interface PlacedRow {
 
 export interface PlacedIsland {
   readonly box: Box;
-  readonly border: Border | null;
+  readonly border: PartitionBorder | null;
   readonly rows: readonly PlacedRow[];
   readonly sentinels: readonly string[];
 }
@@ -36,9 +36,9 @@ export interface PlacedClients {
 export interface FlowLayout extends Layout {
   /** The servers that have a strip, and how many keys a tile lists. The worker sends tiles for these. */
   readonly tiles: TilesWanted;
-  readonly sizes: Sizes;
+  readonly sizes: FlowSizes;
   readonly islands: readonly PlacedIsland[];
-  readonly zones: readonly (Zone & { readonly box: Box })[];
+  readonly zones: readonly (NodeGroup & { readonly box: Box })[];
   readonly more: PlacedSentinels['more'];
   readonly clients: readonly PlacedClients[];
   /** The area for a single server's files and the arrows above them. Absent for other deployments. */

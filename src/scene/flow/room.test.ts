@@ -8,9 +8,9 @@ import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { Exchange, StageInput } from '../diagram/stage';
 import { inputAfter } from '../testdata/played';
-import { roughly, typeScale } from '../diagram/type';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
 import { flow } from '.';
-import { boxesIn } from './clashes';
+import { flowOccupiedBoxes } from './clashes';
 import type { FlowScene } from './shapes';
 
 const stages = [
@@ -26,11 +26,11 @@ function scenesOf(given: StageInput, exchange: Exchange | null = null): FlowScen
   return stages.flatMap(({ theme, ...size }) =>
     [en, ko].map((words) => {
       const input = { ...given, texts: given.deployment === 'cluster' ? words.stage : words.slotless.stage };
-      const letters = { type: typeScale(size.width, theme), measure: roughly };
+      const letters = { type: fontSizesFor(size.width, theme), measure: estimateTextWidth };
       const layout = flow.createLayout()({ input, size, ...letters });
       const scene = flow.scene({ input, layout, exchange, quiet: false, ...letters });
       const boxes = [
-        ...boxesIn(scene, letters),
+        ...flowOccupiedBoxes(scene, letters),
         ...scene.pills.map(pillBox),
         ...scene.rays.flatMap((ray) =>
           ray.step ? boxAround({ ...stepBadge(ray, letters.type), r: 5 }) : [],

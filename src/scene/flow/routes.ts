@@ -1,30 +1,30 @@
 // Computes the paths between two nodes of Flow, for arrows and messages.
 // Boundary: points only.
 import type { Point } from '../diagram/geometry';
-import type { Seat } from '../diagram/layout';
-import { bowThrough, measured, pathBetween } from '../diagram/paths';
+import type { NodePosition } from '../diagram/layout';
+import { quadraticCurvePoints, measurePath, pathBetween } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
 import type { FlowLayout } from './places';
 
-const STEPS = 10;
+const CURVE_STEPS = 10;
 /** The length of the shortest arrow that is still readable, in px. */
-const SHORTEST = 14;
+const MIN_ARROW_PX = 14;
 
-const curve = (from: Point, by: Point, to: Point): Point[] => bowThrough(from, by, to, STEPS);
+const curve = (from: Point, by: Point, to: Point): Point[] => quadraticCurvePoints(from, by, to, CURVE_STEPS);
 
-const isSentinel = ({ shard }: Seat): boolean => shard < 0;
+const isSentinel = ({ shard }: NodePosition): boolean => shard < 0;
 
 /**
  * Returns the point where the lines of sentinels enter a server's row. From there they run above its tiles
  * and its label.
  */
-function portOf({ name, y, r }: Seat, { sizes, labels }: FlowLayout): Point {
+function rowEntryPoint({ name, y, r }: NodePosition, { sizes, labels }: FlowLayout): Point {
   const top = Math.min(labels.get(name)?.box.top ?? y, y - r, y - sizes.tile / 2);
   return { x: sizes.right + 2, y: top - (sizes.isWide ? sizes.tile * 0.45 : 3) };
 }
 
 /** Returns a curve from a server's rim up to the height at which the sentinels' lines enter its row. */
-function toPort(seat: Seat, entry: Point): Point[] {
+function curveToRowEntry(seat: NodePosition, entry: Point): Point[] {
   const rim = { x: seat.x + seat.r * 0.85, y: seat.y - seat.r * 0.95 };
   const corner = { x: rim.x + Math.min(seat.r * 0.5, rim.y - entry.y), y: entry.y };
   return curve(rim, corner, { x: corner.x + seat.r * 0.8, y: entry.y });
@@ -49,7 +49,7 @@ function elbow(from: Point, x: number, to: Point): Point[] {
  * Returns the point where lines attach to a sentinel. Sentinels without a label are packed in rows, and share
  * their row's point.
  */
-const edgeOf = ({ name, x, y, r }: Seat, { labels, sizes }: FlowLayout): Point => ({
+const sentinelAttachPoint = ({ name, x, y, r }: NodePosition, { labels, sizes }: FlowLayout): Point => ({
   x: labels.has(name) ? x - r - 4 : sizes.watch.left,
   y,
 });
@@ -58,50 +58,55 @@ const edgeOf = ({ name, x, y, r }: Seat, { labels, sizes }: FlowLayout): Point =
  * Routes a line between a sentinel and a server. All such lines share one vertical trunk; a cut link runs
  * beside it, so that its cross is on no other line.
  */
-function acrossGutter(from: Seat, to: Seat, layout: FlowLayout, isCut: boolean): Path {
+function routeSentinelToServer(
+  from: NodePosition,
+  to: NodePosition,
+  layout: FlowLayout,
+  isCut: boolean,
+): Path {
   const [server, sentinel] = isSentinel(to) ? [from, to] : [to, from];
-  const entry = portOf(server, layout);
-  const edge = edgeOf(sentinel, layout);
+  const entry = rowEntryPoint(server, layout);
+  const edge = sentinelAttachPoint(sentinel, layout);
   const x = entry.x + (layout.sizes.watch.left - entry.x) * (isCut ? 0 : 0.35);
   const points = [
-    ...toPort(server, entry),
+    ...curveToRowEntry(server, entry),
     ...elbow(entry, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) }),
   ];
-  return measured(server === from ? points : points.toReversed());
+  return measurePath(server === from ? points : points.toReversed());
 }
 
 /** Routes a message between two sentinels, clear of their lines to the master. */
-function amongSentinels(from: Seat, to: Seat, layout: FlowLayout): Point[] {
+function routeBetweenSentinels(from: NodePosition, to: NodePosition, layout: FlowLayout): Point[] {
   const { isBeside, left } = layout.sizes.watch;
   const offset = Math.sign(to.y - from.y) * from.r * 0.45;
-  const start = edgeOf(from, layout);
-  const end = edgeOf(to, layout);
+  const start = sentinelAttachPoint(from, layout);
+  const end = sentinelAttachPoint(to, layout);
   return elbow({ ...start, y: from.y + offset }, left - (isBeside ? from.r * 0.9 : 1), {
     ...end,
     y: to.y - offset,
   });
 }
 
-export function route(from: Seat, to: Seat, layout: FlowLayout): Path {
+export function routeInFlow(from: NodePosition, to: NodePosition, layout: FlowLayout): Path {
   if (isSentinel(from) && isSentinel(to) && from.y !== to.y)
-    return measured(amongSentinels(from, to, layout));
-  if (isSentinel(from) === isSentinel(to)) return amongServers(from, to);
-  return acrossGutter(from, to, layout, false);
+    return measurePath(routeBetweenSentinels(from, to, layout));
+  if (isSentinel(from) === isSentinel(to)) return routeBetweenServers(from, to);
+  return routeSentinelToServer(from, to, layout, false);
 }
 
 /**
  * Returns the path for an arrow from a labelled sentinel to a server, which follows the sentinel's watch
  * line. Null for any other pair.
  */
-export const lane = (from: Seat, to: Seat, layout: FlowLayout): Path | null =>
-  isSentinel(from) && !isSentinel(to) && layout.labels.has(from.name) ? route(from, to, layout) : null;
+export const routeAlongWatchLine = (from: NodePosition, to: NodePosition, layout: FlowLayout): Path | null =>
+  isSentinel(from) && !isSentinel(to) && layout.labels.has(from.name) ? routeInFlow(from, to, layout) : null;
 
 /**
  * Routes an arrow between two servers: straight to the next row, around the left of the nodes to any other
  * row, and in an arc within one row.
  */
-function amongServers(from: Seat, to: Seat): Path {
-  const withClearance = (seat: Seat, other: Seat) => ({
+function routeBetweenServers(from: NodePosition, to: NodePosition): Path {
+  const withClearance = (seat: NodePosition, other: NodePosition) => ({
     ...seat,
     r: seat.r * (seat.front && other.y < seat.y ? 1.7 : 1) + Math.min(5, seat.r / 4), // a crown is in the way
   });
@@ -111,7 +116,7 @@ function amongServers(from: Seat, to: Seat): Path {
     const top = { x: (from.x + to.x) / 2, y: from.y - from.r * 2.2 - Math.abs(to.x - from.x) / 8 };
     return pathBetween(start, curve(from, top, to), end);
   }
-  const isNext = from.beside.includes(to.name) && Math.abs(to.y - from.y) - start.r - end.r >= SHORTEST;
+  const isNext = from.beside.includes(to.name) && Math.abs(to.y - from.y) - start.r - end.r >= MIN_ARROW_PX;
   if (isNext) return pathBetween(start, [], end);
   const r = Math.max(from.r, to.r);
   const down = Math.sign(to.y - from.y);
@@ -128,9 +133,9 @@ function amongServers(from: Seat, to: Seat): Path {
  * Routes the line of a cut link. It enters a shared row from above or below, so that it passes through no
  * other node there, and has a stretch of its own.
  */
-export function cutRoute(from: Seat, to: Seat, layout: FlowLayout): Path {
-  if (isSentinel(from) !== isSentinel(to)) return acrossGutter(from, to, layout, true);
-  if (from.y === to.y || from.x === to.x || isSentinel(from)) return route(from, to, layout);
+export function routeCutLink(from: NodePosition, to: NodePosition, layout: FlowLayout): Path {
+  if (isSentinel(from) !== isSentinel(to)) return routeSentinelToServer(from, to, layout, true);
+  if (from.y === to.y || from.x === to.x || isSentinel(from)) return routeInFlow(from, to, layout);
   const column = layout.sizes.node;
   const isOutward = to.x > from.x;
   const [near, far] = isOutward ? [from, to] : [to, from];

@@ -1,53 +1,57 @@
 // Decides which servers get a row in Flow, and groups the rows into bands (zones) and islands (sides of a
 // partition). Servers keep their order, so a promotion moves nothing.
 // Boundary: no pixels.
-import { divisionOf } from '../../story/state/cuts';
-import type { Border } from '../../story/state/cuts';
+import { networkPartitionOf } from '../../story/state/cuts';
+import type { PartitionBorder } from '../../story/state/cuts';
 import { conditionOf, isSentinel, isServer } from '../../story/state/servers';
-import { LABELLED } from '../diagram/bystanders';
+import { ALWAYS_LABELLED_COUNT } from '../diagram/bystanders';
 import type { NodeView, ServerView, StageInput } from '../diagram/stage';
-import { isStanding } from '../diagram/status';
-import type { Zone } from '../diagram/zones';
+import { isFailoverCandidate } from '../diagram/status';
+import type { NodeGroup } from '../diagram/zones';
 
 /**
  * One row of Flow. A `server` row has a strip of tiles, or a single server's keys; that server also gets a
  * `disk` row. Servers without room for a row of their own share an `others` row.
  */
-export type Row =
+export type FlowRow =
   | { readonly kind: 'server' | 'disk'; readonly nodes: readonly [ServerView] }
   | { readonly kind: 'others'; readonly nodes: readonly NodeView[] };
 
 /** A group of rows, with the sentinels to their right. */
-export interface Band {
+export interface FlowBand {
   /** The zone whose box surrounds the band, or null. */
-  readonly zone: Zone | null;
-  readonly rows: readonly Row[];
+  readonly zone: NodeGroup | null;
+  readonly rows: readonly FlowRow[];
   readonly sentinels: readonly NodeView[];
 }
 
 /** One side of a network partition, or the whole world if there is none. */
 export interface Island {
-  readonly bands: readonly Band[];
+  readonly bands: readonly FlowBand[];
   /** The partition between this island and the one above, or null for the first. */
-  readonly border: Border | null;
+  readonly border: PartitionBorder | null;
 }
 
-export const MOST_SERVERS = 8;
+export const MAX_SERVER_ROWS = 8;
 
 export const isSubject = ({ name }: NodeView, { subject }: StageInput): boolean =>
-  subject?.nodes.slice(0, LABELLED).includes(name) ?? false;
+  subject?.nodes.slice(0, ALWAYS_LABELLED_COUNT).includes(name) ?? false;
 
 /** Returns how important it is to show a node. Higher is more important. */
-const weightOf = (node: NodeView, input: StageInput): number =>
+const importanceOf = (node: NodeView, input: StageInput): number =>
   (isSubject(node, input) ? 32 : 0) +
   (input.selection === node.name ? 16 : 0) +
-  (isStanding(node) ? 8 : 0) +
+  (isFailoverCandidate(node) ? 8 : 0) +
   (node.process !== 'up' || node.state !== 'up' || conditionOf(node) ? 4 : 0) +
   (input.key?.master === node.name ? 2 : 0);
 
 /** Returns the `maxCount` most important nodes, in their original order. */
-export function foremost<N extends NodeView>(nodes: readonly N[], maxCount: number, input: StageInput): N[] {
-  const rank = (node: N): number => weightOf(node, input) + (node.role === 'master' ? 1 : 0);
+export function mostImportantNodes<N extends NodeView>(
+  nodes: readonly N[],
+  maxCount: number,
+  input: StageInput,
+): N[] {
+  const rank = (node: N): number => importanceOf(node, input) + (node.role === 'master' ? 1 : 0);
   const chosen = new Set(nodes.toSorted((a, b) => rank(b) - rank(a)).slice(0, maxCount));
   return nodes.filter((node) => chosen.has(node));
 }
@@ -67,14 +71,14 @@ export function shownServers(
   if (input.only) return input.only.flatMap((name) => servers.find((node) => node.name === name) ?? []);
   if (servers.length <= maxRows) return servers;
   const wasShown = ({ name }: ServerView): number => (previouslyShown.includes(name) ? 1 : 0);
-  const rank = (node: ServerView): number => weightOf(node, input) + wasShown(node);
+  const rank = (node: ServerView): number => importanceOf(node, input) + wasShown(node);
   const { shard } =
     servers.find(({ name }) => name === input.selection) ??
     servers.reduce((best, node) => (rank(node) > rank(best) ? node : best));
   const subjects = servers.filter((node) => isSubject(node, input));
   const candidates = servers.filter((node) => !isCluster || node.shard === shard || subjects.includes(node));
   const maxCount = Math.max(1, maxRows - 1, subjects.length);
-  const chosen = foremost(
+  const chosen = mostImportantNodes(
     candidates.toSorted((a, b) => wasShown(b) - wasShown(a)),
     maxCount,
     input,
@@ -83,12 +87,17 @@ export function shownServers(
 }
 
 /** Whether a border cuts its nodes off from all others, with no link left open. */
-export const isPartition = ({ against, open }: Border): boolean => against === null && open.length === 0;
+export const isPartition = ({ against, open }: PartitionBorder): boolean =>
+  against === null && open.length === 0;
 
 /** Groups the rows and sentinels by side of a partition, and within each side by zone. */
-export function islandsOf(input: StageInput, shown: readonly ServerView[], zones: readonly Zone[]): Island[] {
+export function groupIntoIslands(
+  input: StageInput,
+  shown: readonly ServerView[],
+  zones: readonly NodeGroup[],
+): Island[] {
   const { nodes, cuts, deployment, data } = input;
-  const borders = divisionOf(cuts, nodes).borders.filter(isPartition);
+  const borders = networkPartitionOf(cuts, nodes).borders.filter(isPartition);
   const borderOf = new Map(borders.flatMap((border) => border.inside.map((name) => [name, border] as const)));
   const wanted = nodes.filter(({ name }) => input.only?.includes(name) ?? true);
   const others = wanted
@@ -98,7 +107,7 @@ export function islandsOf(input: StageInput, shown: readonly ServerView[], zones
   const sentinels = wanted.filter(isSentinel);
   const sides = [...new Set([...shown, ...others, ...sentinels].map(({ name }) => borderOf.get(name)))];
   const zoneOf = new Map(zones.flatMap((zone) => zone.members.map((name) => [name, zone] as const)));
-  const rowsOf = (node: ServerView): Row[] => {
+  const rowsOf = (node: ServerView): FlowRow[] => {
     const kinds = data?.disk?.name === node.name ? (['server', 'disk'] as const) : (['server'] as const);
     return kinds.map((kind) => ({ kind, nodes: [node] }));
   };
@@ -109,10 +118,10 @@ export function islandsOf(input: StageInput, shown: readonly ServerView[], zones
   ];
   return sides.map((side, at) => {
     const rest = others.filter(({ name }) => borderOf.get(name) === side);
-    const bands = order.map((zone): Band => {
+    const bands = order.map((zone): FlowBand => {
       const isHere = ({ name }: NodeView): boolean =>
         borderOf.get(name) === side && (zoneOf.get(name) ?? null) === zone;
-      const shared: Row[] = zone === null && rest.length > 0 ? [{ kind: 'others', nodes: rest }] : [];
+      const shared: FlowRow[] = zone === null && rest.length > 0 ? [{ kind: 'others', nodes: rest }] : [];
       const servers = shown.filter(isHere).toSorted((a, b) => (zone ? a.index - b.index : 0));
       return { zone, rows: [...servers.flatMap(rowsOf), ...shared], sentinels: sentinels.filter(isHere) };
     });

@@ -3,7 +3,7 @@
 // Boundary: numbers only. Lengths are px, and include the gap after the last tile.
 import type { TilesView } from '../../story/state/run';
 
-export interface Ruler extends Pick<TilesView, 'pace' | 'isPartial'> {
+export interface StripRuler extends Pick<TilesView, 'pace' | 'isPartial'> {
   /** The length of a full strip. */
   readonly room: number;
   /**
@@ -15,7 +15,7 @@ export interface Ruler extends Pick<TilesView, 'pace' | 'isPartial'> {
   readonly fold: number;
 }
 
-export interface Scale {
+export interface StripScale {
   /** Returns where the strip's first `writes` writes end. */
   at(writes: number): number;
   /** The number of oldest writes that have no tile of their own. */
@@ -23,18 +23,21 @@ export interface Scale {
 }
 
 /** The linear part of the scale: this many writes fill this share of a strip. Later ones approach its end. */
-const EVEN = { writes: 500, share: 0.62 };
+const LINEAR_PART = { writes: 500, share: 0.62 };
 /** An extra share for roughly the first few writes, so that a small number is visible. */
-const FIRST = { writes: 15, share: 0.08 };
+const FIRST_WRITES_BONUS = { writes: 15, share: 0.08 };
 /** However long a run lasts, its latest writes are drawn as wide as if only this many had come before. */
-const YOUNG = 240;
+const LATEST_WRITES_OFFSET = 240;
 
 /** Returns the share of a strip that a number of writes fills. It is the same in every run. */
 function shareOf(writes: number): number {
-  const linear = (writes / EVEN.writes) * EVEN.share;
-  const rest = 1 - EVEN.share;
-  const main = linear <= EVEN.share ? linear : 1 - rest ** 2 / (linear - EVEN.share + rest);
-  return (1 - FIRST.share) * main + (FIRST.share * writes) / (writes + FIRST.writes);
+  const linear = (writes / LINEAR_PART.writes) * LINEAR_PART.share;
+  const rest = 1 - LINEAR_PART.share;
+  const main = linear <= LINEAR_PART.share ? linear : 1 - rest ** 2 / (linear - LINEAR_PART.share + rest);
+  return (
+    (1 - FIRST_WRITES_BONUS.share) * main +
+    (FIRST_WRITES_BONUS.share * writes) / (writes + FIRST_WRITES_BONUS.writes)
+  );
 }
 
 /**
@@ -42,9 +45,12 @@ function shareOf(writes: number): number {
  * make room for the latest.
  */
 const shareWithin = (total: number, writes: number): number =>
-  Math.min(shareOf(writes), shareOf(total) - shareOf(YOUNG + total - writes) + shareOf(YOUNG));
+  Math.min(
+    shareOf(writes),
+    shareOf(total) - shareOf(LATEST_WRITES_OFFSET + total - writes) + shareOf(LATEST_WRITES_OFFSET),
+  );
 
-function scaleOfMany({ pace, isPartial, room, cell, named }: Ruler, total: number): Scale {
+function scaleOfMany({ pace, isPartial, room, cell, named }: StripRuler, total: number): StripScale {
   const minLength = Math.min(cell / 2, room / 4);
   const lengthForTotal =
     pace === 'surge' ? Math.min(room, total * named) : minLength + (room - minLength) * shareOf(total);
@@ -58,7 +64,7 @@ function scaleOfMany({ pace, isPartial, room, cell, named }: Ruler, total: numbe
  * Returns the scale for a strip of `total` writes, of which the latest `minVisible` must be visible. When a
  * strip of few writes is full, the older ones are folded into one tile.
  */
-export function scaleOf(ruler: Ruler, total: number, minVisible: number): Scale {
+export function stripScaleOf(ruler: StripRuler, total: number, minVisible: number): StripScale {
   const { pace, room, named, fold } = ruler;
   if (pace !== 'few') return scaleOfMany(ruler, total);
   const shown = Math.max(1, minVisible, Math.floor((room - fold) / named));

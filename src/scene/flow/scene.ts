@@ -1,32 +1,35 @@
 // Builds Flow's scene: all shapes of one instant as plain data, with nodes, arrows and chips in rows, and
 // strips of tiles. Pure.
 import { textBox } from '../diagram/gaps';
-import { distance, rounded } from '../diagram/geometry';
-import { linkShapes, threadOf } from '../diagram/links';
+import { distance, roundToTenth } from '../diagram/geometry';
+import { linkShapes, selectedLinkPoints } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
 import type { ChipShape, NodeShape } from '../diagram/shapes';
 import { statusContextOf } from '../diagram/status';
-import { shortened } from '../diagram/type';
-import { withoutClashes } from './clashes';
-import { clientShapes } from './clients';
-import type { FlowRequest } from './clients';
-import { wallsOf } from './cuts';
+import { truncateToWidth } from '../diagram/type';
+import { withoutOverlappingNotes } from './clashes';
+import { flowClientShapes } from './clients';
+import type { FlowSceneRequest } from './clients';
+import { flowWallShapes } from './cuts';
 import { labelledNodes } from './labels';
 import type { PlacedRow } from './places';
 import type { FlowScene, StrokeShape } from './shapes';
 import { storageShapes } from './storage';
-import { captionOf, noteAt } from './stripNotes';
-import { pickedPill, stripShape } from './strips';
+import { scaleCaption, stripAnnotations } from './stripNotes';
+import { tileTooltip, stripShape } from './strips';
 import { valueTiles } from './values';
 import { watchLines } from './watching';
-import { absences, labelAt } from './words';
-import { zoneShapes } from './zones';
+import { absenceNotes, sharedRowLabel } from './words';
+import { flowZoneShapes } from './zones';
 
 /**
  * Returns the chip with the followed key's value for a row, if it has one. It goes below the label, after the
  * strip, or on a narrow stage after the label.
  */
-function chipAt({ kind, names: [node = ''], label, strip, y }: PlacedRow, request: FlowRequest): ChipShape[] {
+function valueChipOf(
+  { kind, names: [node = ''], label, strip, y }: PlacedRow,
+  request: FlowSceneRequest,
+): ChipShape[] {
   const { input, layout, type, measure } = request;
   const chip = kind === 'server' && input.key?.chips.find((each) => each.node === node);
   if (!chip || !strip || valueTiles(request)?.places.has(node)) return [];
@@ -41,7 +44,7 @@ function chipAt({ kind, names: [node = ''], label, strip, y }: PlacedRow, reques
   const room = to - from - pad;
   const wording =
     chip.wordings.find((each) => measure(each, 'mono', type.mono) <= room) ?? chip.wordings.at(-1);
-  const text = shortened(wording ?? '', room, 'mono', type.mono, measure);
+  const text = truncateToWidth(wording ?? '', room, 'mono', type.mono, measure);
   const width = measure(text, 'mono', type.mono) + pad;
   const left = isWide ? from : to - width;
   const box = { left, right: left + width, top: middle - height / 2, bottom: middle + height / 2 };
@@ -51,7 +54,7 @@ function chipAt({ kind, names: [node = ''], label, strip, y }: PlacedRow, reques
 }
 
 /** Returns the hairlines that separate the shards of a cluster, and the shared row of the other masters. */
-function rulesOf({ input, layout }: FlowRequest): StrokeShape[] {
+function shardSeparators({ input, layout }: FlowSceneRequest): StrokeShape[] {
   if (input.deployment !== 'cluster' || layout.zones.length > 0) return [];
   const { label, right, isWide } = layout.sizes;
   const shardOf = ({ names: [name = ''] }: PlacedRow) => layout.seats.get(name)?.shard;
@@ -60,7 +63,13 @@ function rulesOf({ input, layout }: FlowRequest): StrokeShape[] {
       const above = rows[at - 1];
       if (!above || shardOf(above) === shardOf(row)) return [];
       const y = isWide || row.kind === 'others' ? above.y + (row.y - above.y) * 0.58 : row.label.top - 1;
-      return [{ kind: 'rule', path: `M${rounded(label)},${rounded(y)}H${rounded(right)}`, tone: 'quiet' }];
+      return [
+        {
+          kind: 'rule',
+          path: `M${roundToTenth(label)},${roundToTenth(y)}H${roundToTenth(right)}`,
+          tone: 'quiet',
+        },
+      ];
     }),
   );
 }
@@ -69,7 +78,7 @@ function rulesOf({ input, layout }: FlowRequest): StrokeShape[] {
  * Decides whether a node wears a crown. Outside a cluster, a replaced master acts as one until it is
  * reconfigured, so a split brain has two crowns. A crown that would touch the node above is left out.
  */
-function withCrown(node: NodeShape, { input, layout }: FlowRequest): NodeShape {
+function withCrown(node: NodeShape, { input, layout }: FlowSceneRequest): NodeShape {
   const isActing = node.crowned || (input.deployment !== 'cluster' && node.look === 'master');
   const top = { x: node.x, y: node.y - node.r * 1.55 };
   return {
@@ -78,54 +87,54 @@ function withCrown(node: NodeShape, { input, layout }: FlowRequest): NodeShape {
   };
 }
 
-const withContents = (node: NodeShape, contents: readonly string[]): NodeShape =>
+const withSpokenContents = (node: NodeShape, contents: readonly string[]): NodeShape =>
   node.watch || contents.length === 0
     ? node
     : { ...node, described: [node.described, ...contents].join('; ') };
 
-export function flowScene(request: FlowRequest): FlowScene {
+export function flowScene(request: FlowSceneRequest): FlowScene {
   const { input, layout } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
   const statusContext = statusContextOf(input, input.deployment);
   const storage = storageShapes(request);
-  const chips = rows.flatMap((row) => chipAt(row, request));
+  const chips = rows.flatMap((row) => valueChipOf(row, request));
   const nodes = withSpokenChips(labelledNodes(request, statusContext, chips), input.key).map((node) =>
-    withContents(withCrown(node, request), input.playing ? [] : storage.spoken),
+    withSpokenContents(withCrown(node, request), input.playing ? [] : storage.spoken),
   );
   const links = linkShapes(input, layout);
   const rowsWithStrips = rows.flatMap((row) =>
     [stripShape(row, request) ?? []].flat().map((strip) => ({ row, strip })),
   );
   const strips = rowsWithStrips.map(({ strip }) => strip);
-  const titles = zoneShapes(request);
+  const titles = flowZoneShapes(request);
   const annotations = [
     ...titles,
     storage,
-    ...rowsWithStrips.map(({ row, strip }) => noteAt(strip, row, nodes, request)),
-    ...rows.flatMap((row) => (row.kind === 'server' ? [] : labelAt(row, request))),
+    ...rowsWithStrips.map(({ row, strip }) => stripAnnotations(strip, row, nodes, request)),
+    ...rows.flatMap((row) => (row.kind === 'server' ? [] : sharedRowLabel(row, request))),
   ];
-  const { clients, rays, pills, asked } = clientShapes(request);
-  const scene = withoutClashes(request, {
+  const { clients, rays, pills, asked } = flowClientShapes(request);
+  const scene = withoutOverlappingNotes(request, {
     layout,
     nodes: nodes.map((node) => (node.watch && node.name === asked ? { ...node, highlighted: true } : node)),
     links,
-    thread: threadOf(input, layout),
-    walls: wallsOf(request, links),
+    thread: selectedLinkPoints(input, layout),
+    walls: flowWallShapes(request, links),
     chips,
     watching: [],
     rays,
-    pills: [...pills, ...pickedPill(request)],
+    pills: [...pills, ...tileTooltip(request)],
     clients,
     islands: layout.islands.length > 1 ? layout.islands.map(({ box }) => box) : [],
     strips,
     storage: storage.boxes,
     tilesTravel: input.playing || input.data?.tiles?.pace === 'few',
     texts: [
-      ...absences(request),
+      ...absenceNotes(request),
       ...annotations.flatMap(({ texts }) => texts),
-      ...(rays.some(({ rest }) => rest) ? [] : captionOf(strips, request)),
+      ...(rays.some(({ rest }) => rest) ? [] : scaleCaption(strips, request)),
     ],
-    strokes: [...rulesOf(request), ...annotations.flatMap(({ strokes }) => strokes)],
+    strokes: [...shardSeparators(request), ...annotations.flatMap(({ strokes }) => strokes)],
   });
   return {
     ...scene,

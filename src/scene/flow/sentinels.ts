@@ -1,47 +1,47 @@
 // Places the sentinels of one band of Flow, in a column to the right of its rows, each with a label. If the
 // column is too low, the most important ones keep their labels, and the others are packed below them. Pure.
 import type { Box, Point } from '../diagram/geometry';
-import type { Label } from '../diagram/labels';
-import type { Seat } from '../diagram/layout';
+import type { LabelPosition } from '../diagram/labels';
+import type { NodePosition } from '../diagram/layout';
 import { shardOf } from '../../story/state/servers';
 import type { NodeView } from '../diagram/stage';
-import type { TypeScale } from '../diagram/type';
-import type { Arranging } from '../stage/view';
-import { foremost, isSubject } from './rows';
-import type { WatchColumn } from './sizes';
+import type { FontSizes } from '../diagram/type';
+import type { ViewLayoutRequest } from '../stage/view';
+import { mostImportantNodes, isSubject } from './rows';
+import type { SentinelColumn } from './sizes';
 
 export interface PlacedSentinels {
-  readonly seats: readonly Seat[];
-  readonly labels: readonly (readonly [string, Label])[];
+  readonly seats: readonly NodePosition[];
+  readonly labels: readonly (readonly [string, LabelPosition])[];
   /** The position and count of the "+n" note for sentinels that have no room. */
   readonly more: readonly (Point & { readonly count: number })[];
 }
 
-interface Column extends WatchColumn, Box {
+interface SentinelArea extends SentinelColumn, Box {
   /** The smallest and the largest radius of a sentinel, in px. */
   readonly radii: readonly [number, number];
 }
 
 /** The height of a sentinel's hexagon with padding, in radii. */
-const PACKED = 2.35;
+const PACKED_HEIGHT = 2.35;
 /** The height of a sentinel's hexagon with the ballots below it, in radii. */
-const WITH_BALLOTS = 3.3;
+const HEIGHT_WITH_BALLOTS = 3.3;
 
 /**
  * Returns the minimum height (px) of a column of `count` sentinels, of which `labelled` have labels. The
  * others share one line.
  */
-export const columnHeight = (
+export const sentinelColumnHeight = (
   count: number,
   labelled: number,
   r: number,
   isBeside: boolean,
-  { line }: TypeScale,
+  { line }: FontSizes,
 ): number =>
-  Math.min(count, labelled) * (isBeside ? r * WITH_BALLOTS : r * PACKED + line) +
-  (count > labelled ? r * PACKED : 0);
+  Math.min(count, labelled) * (isBeside ? r * HEIGHT_WITH_BALLOTS : r * PACKED_HEIGHT + line) +
+  (count > labelled ? r * PACKED_HEIGHT : 0);
 
-const seatOf = (node: NodeView, x: number, y: number, r: number): Seat => ({
+const sentinelPosition = (node: NodeView, x: number, y: number, r: number): NodePosition => ({
   name: node.name,
   shard: shardOf(node),
   front: false,
@@ -51,20 +51,26 @@ const seatOf = (node: NodeView, x: number, y: number, r: number): Seat => ({
   r,
 });
 
-function placeOne(node: NodeView, middle: number, height: number, column: Column, { line }: TypeScale) {
+function placeLabelledSentinel(
+  node: NodeView,
+  middle: number,
+  height: number,
+  column: SentinelArea,
+  { line }: FontSizes,
+) {
   const { isBeside, left, right, radii } = column;
   const lines = isBeside || height >= radii[0] * 3.2 + 2 * line ? 2 : 1;
   const labelHeight = lines * line;
   const r = Math.max(radii[0], Math.min(radii[1], isBeside ? height / 4 : (height - labelHeight) / 3.2));
   const seat = isBeside
-    ? seatOf(node, left + r, middle, r)
-    : seatOf(node, (left + right) / 2, middle - labelHeight / 2, r);
+    ? sentinelPosition(node, left + r, middle, r)
+    : sentinelPosition(node, (left + right) / 2, middle - labelHeight / 2, r);
   const top = isBeside ? middle - labelHeight / 2 : seat.y + r * 1.2;
   const box = { left: isBeside ? seat.x + r * 1.5 : left, right, top, bottom: top + labelHeight };
   const at = isBeside
     ? ({ anchor: 'start', x: box.left } as const)
     : ({ anchor: 'middle', x: seat.x } as const);
-  const label: Label = {
+  const label: LabelPosition = {
     ...at,
     y: top + labelHeight / 2,
     beside: false,
@@ -77,14 +83,14 @@ function placeOne(node: NodeView, middle: number, height: number, column: Column
 
 export function placeSentinels(
   nodes: readonly NodeView[],
-  column: Column,
-  { input, type }: Arranging,
+  column: SentinelArea,
+  { input, type }: ViewLayoutRequest,
 ): PlacedSentinels {
   const { left, right, top, bottom, isBeside } = column;
   const [r] = column.radii;
   const height = bottom - top + 0.5;
-  const step = r * PACKED;
-  const labelledHeight = columnHeight(1, 1, r, isBeside, type);
+  const step = r * PACKED_HEIGHT;
+  const labelledHeight = sentinelColumnHeight(1, 1, r, isBeside, type);
   const perLine = Math.max(1, Math.floor((right - left) / (r * 2.2)));
   const linesFor = (labelled: number): number => Math.ceil((nodes.length - labelled) / perLine);
   const minLabelled = Math.max(1, nodes.filter((node) => isSubject(node, input)).length);
@@ -94,12 +100,12 @@ export function placeSentinels(
   let count = nodes.length;
   while (count > 0 && !fits(count)) count--;
   const lines = Math.min(linesFor(count), Math.max(1, Math.floor((height - count * labelledHeight) / step)));
-  const labelled = foremost(nodes, count, input);
+  const labelled = mostImportantNodes(nodes, count, input);
   const rest = nodes.filter((node) => !labelled.includes(node));
-  const packed = rest.length > lines * perLine ? foremost(rest, lines * perLine - 1, input) : rest;
+  const packed = rest.length > lines * perLine ? mostImportantNodes(rest, lines * perLine - 1, input) : rest;
   const heightPerLabel = (height - lines * step) / Math.max(1, count);
   const placed = labelled.map((node, at) =>
-    placeOne(node, top + (at + 0.5) * heightPerLabel, heightPerLabel, column, type),
+    placeLabelledSentinel(node, top + (at + 0.5) * heightPerLabel, heightPerLabel, column, type),
   );
   const packedAt = (at: number): Point => ({
     x: left + (((at % perLine) + 0.5) * (right - left)) / perLine,
@@ -108,7 +114,7 @@ export function placeSentinels(
   return {
     seats: [
       ...placed.map(({ seat }) => seat),
-      ...packed.map((node, at) => seatOf(node, packedAt(at).x, packedAt(at).y, r)),
+      ...packed.map((node, at) => sentinelPosition(node, packedAt(at).x, packedAt(at).y, r)),
     ],
     labels: placed.map(({ seat, label }) => [seat.name, label]),
     more:

@@ -2,7 +2,7 @@
 // Boundary: types only.
 import type { Box, Point } from '../diagram/geometry';
 import type { Scene, TextShape, Tone } from '../diagram/shapes';
-import type { Tie } from '../diagram/ties';
+import type { SentinelTie } from '../diagram/ties';
 import type { TileRow, WriteState } from '../../story/state/run';
 import type { FlowLayout } from './places';
 
@@ -73,7 +73,7 @@ export interface StrokeShape {
 }
 
 /** The line from a sentinel to a server that it watches. */
-export interface WatchLine extends Tie {
+export interface WatchLine extends SentinelTie {
   readonly tone: Tone;
   readonly path: string;
   readonly head: string;

@@ -2,8 +2,8 @@
 // Pure.
 // Boundary: lengths are px from the strip's first write. strips.ts cuts the stretches into tiles.
 import type { Places, Tile, TileRow } from '../../story/state/run';
-import { scaleOf } from './scale';
-import type { Ruler } from './scale';
+import { stripScaleOf } from './scale';
+import type { StripRuler } from './scale';
 
 /** A section of a strip whose writes look alike. */
 export interface Stretch {
@@ -16,17 +16,18 @@ export interface Stretch {
 }
 
 /** The minimum width (px) at which a write gets its own tile. No stretch is narrower while there is room. */
-const LEAST = 11;
+const MIN_STRETCH_PX = 11;
 /** The largest share of a strip that lost writes may take from the others. */
-const MOST_LOST = 0.65;
+const MAX_LOST_SHARE = 0.65;
 /** The number of keys that a merged tile keeps. */
-const KEYS = 3;
+const MAX_MERGED_KEYS = 3;
 
-export const isLost = ({ state }: Pick<Tile, 'state'>): boolean => state === 'lost' || state === 'dropped';
-export const writesOf = (tiles: readonly Pick<Tile, 'writes'>[]): number =>
+export const isLostTile = ({ state }: Pick<Tile, 'state'>): boolean =>
+  state === 'lost' || state === 'dropped';
+export const countWrites = (tiles: readonly Pick<Tile, 'writes'>[]): number =>
   tiles.reduce((sum, { writes }) => sum + writes, 0);
 
-export const isSent = ({ catchUp }: TileRow, place: number): boolean =>
+export const wasSentByResync = ({ catchUp }: TileRow, place: number): boolean =>
   catchUp !== undefined && 'from' in catchUp && place >= catchUp.from && place < catchUp.to;
 
 /**
@@ -38,15 +39,15 @@ function columnsIn({ tiles: all }: TileRow) {
   const shown = all.filter(({ state, place }) => state !== 'missing' || place < divergesAt);
   return [...new Set(shown.flatMap(({ place }) => (place < 0 ? [] : place)))].map((place) => {
     const tiles = shown.filter((tile) => tile.place === place);
-    const lost = writesOf(tiles.filter(isLost));
-    return { place, tiles, size: Math.max(lost, writesOf(tiles) - lost) };
+    const lost = countWrites(tiles.filter(isLostTile));
+    return { place, tiles, size: Math.max(lost, countWrites(tiles) - lost) };
   });
 }
 
-const joined = (older: Tile, newer: Tile): Tile => ({
+const mergeTiles = (older: Tile, newer: Tile): Tile => ({
   ...older,
   writes: older.writes + newer.writes,
-  keys: [...older.keys, ...newer.keys].slice(-KEYS),
+  keys: [...older.keys, ...newer.keys].slice(-MAX_MERGED_KEYS),
 });
 
 /**
@@ -54,18 +55,21 @@ const joined = (older: Tile, newer: Tile): Tile => ({
  * replace them. Returns them as `tiles`, the `length` (px) that they had at the end of the strip, and the row
  * without them as `rest`.
  */
-export function lossApart(row: TileRow, ruler: Ruler) {
-  const lost = row.tiles.filter((tile) => isLost(tile) && tile.place >= 0);
+export function separateLostWrites(row: TileRow, ruler: StripRuler) {
+  const lost = row.tiles.filter((tile) => isLostTile(tile) && tile.place >= 0);
   const others = row.tiles.filter((tile) => !lost.includes(tile));
   const isReplaced = lost.some(({ place }) => others.some((tile) => tile.place === place));
   if (ruler.pace === 'few' || !isReplaced) return { rest: row, tiles: [], length: 0 };
   const tiles = [...new Set(lost.map(({ state }) => state))].map((state) =>
-    lost.filter((tile) => tile.state === state).reduce(joined),
+    lost.filter((tile) => tile.state === state).reduce(mergeTiles),
   );
-  const writesBefore = ruler.isPartial ? writesOf(others) : (lost[0]?.place ?? 0);
-  const total = writesBefore + writesOf(lost);
-  const scale = scaleOf(ruler, total, 0);
-  const length = Math.min(ruler.room * MOST_LOST, Math.max(LEAST, scale.at(total) - scale.at(writesBefore)));
+  const writesBefore = ruler.isPartial ? countWrites(others) : (lost[0]?.place ?? 0);
+  const total = writesBefore + countWrites(lost);
+  const scale = stripScaleOf(ruler, total, 0);
+  const length = Math.min(
+    ruler.room * MAX_LOST_SHARE,
+    Math.max(MIN_STRETCH_PX, scale.at(total) - scale.at(writesBefore)),
+  );
   return { rest: { ...row, tiles: others }, tiles, length };
 }
 
@@ -73,9 +77,9 @@ export function lossApart(row: TileRow, ruler: Ruler) {
  * Widens narrow stretches in place, so that one lost write among thousands is still visible. The strip keeps
  * its length.
  */
-function widen(stretches: readonly Stretch[]): void {
+function widenNarrowStretches(stretches: readonly Stretch[]): void {
   let right = stretches.at(-1)?.right ?? 0;
-  const minWidth = Math.min(LEAST, right / stretches.length);
+  const minWidth = Math.min(MIN_STRETCH_PX, right / stretches.length);
   for (const [at, stretch] of [...stretches.entries()].toReversed()) {
     stretch.right = right;
     right = stretch.left = Math.max(at * minWidth, Math.min(stretch.left, right - minWidth));
@@ -86,12 +90,12 @@ function widen(stretches: readonly Stretch[]): void {
  * Returns the stretches of a row, and a function `spanOf` that gives the start and end (px) of a range of
  * places in the history.
  */
-export function stretchesOf(row: TileRow, ruler: Ruler) {
+export function stretchesOf(row: TileRow, ruler: StripRuler) {
   const columns = columnsIn(row).sort((a, b) => a.place - b.place);
   const writesBefore = (limit: number): number =>
     columns.reduce((sum, { place, size }) => sum + (place < limit ? size : 0), 0);
   const total = writesBefore(Infinity);
-  const scale = scaleOf(ruler, total, total - writesBefore(row.news));
+  const scale = stripScaleOf(ruler, total, total - writesBefore(row.news));
   const stretches: Stretch[] = [];
   let count = 0;
   let lastAppearance = '';
@@ -102,18 +106,18 @@ export function stretchesOf(row: TileRow, ruler: Ruler) {
     const kind =
       isOld && ruler.pace === 'few'
         ? 'fold'
-        : !isOld && size === 1 && right - left >= LEAST
+        : !isOld && size === 1 && right - left >= MIN_STRETCH_PX
           ? 'single'
           : 'bar';
-    const appearance = `${kind} ${isSent(row, place)} ${tiles.map(({ state, isPromoted }) => `${state} ${isPromoted && kind !== 'fold'}`).join()}`;
+    const appearance = `${kind} ${wasSentByResync(row, place)} ${tiles.map(({ state, isPromoted }) => `${state} ${isPromoted && kind !== 'fold'}`).join()}`;
     const last = stretches.at(-1);
     if (last && kind !== 'single' && appearance === lastAppearance) {
-      last.tiles = last.tiles.map((tile, at) => joined(tile, tiles[at] as Tile));
+      last.tiles = last.tiles.map((tile, at) => mergeTiles(tile, tiles[at] as Tile));
       last.right = right;
     } else stretches.push({ tiles, kind, left, right });
     lastAppearance = appearance;
   }
-  widen(stretches);
+  widenNarrowStretches(stretches);
   /**
    * Returns the position of a place. Within a stretch it keeps clear of the start, so that a range visibly
    * leaves something out.
@@ -121,7 +125,7 @@ export function stretchesOf(row: TileRow, ruler: Ruler) {
   function edgeAt(place: number): number {
     const stretch = stretches.findLast(({ tiles }) => (tiles[0]?.place ?? 0) < place);
     if (!stretch) return 0;
-    return Math.min(stretch.right, Math.max(stretch.left + LEAST, scale.at(writesBefore(place))));
+    return Math.min(stretch.right, Math.max(stretch.left + MIN_STRETCH_PX, scale.at(writesBefore(place))));
   }
   return { stretches, spanOf: ({ from, to }: Places) => [edgeAt(from), edgeAt(to)] as const };
 }

@@ -1,23 +1,23 @@
 // Computes the text at Flow's strips: one note for each strip on what matters most about it (such as lost
 // writes), and the caption of their scale. Pure.
-import { boxesOf } from '../diagram/gaps';
-import { rounded } from '../diagram/geometry';
+import { labelLineBoxes } from '../diagram/gaps';
+import { roundToTenth } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
 import type { NodeShape, TextShape, Tone } from '../diagram/shapes';
 import type { WriteState } from '../../story/state/run';
-import type { FlowRequest } from './clients';
+import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './places';
 import type { StripShape, TileShape } from './shapes';
-import { isLost, writesOf } from './stretches';
-import type { Words } from './words';
+import { isLostTile, countWrites } from './stretches';
+import type { FlowAnnotations } from './words';
 
-interface Note extends Pick<TextShape, 'tone' | 'pile'> {
+interface StripNote extends Pick<TextShape, 'tone' | 'pile'> {
   readonly tiles: readonly Pick<TileShape, 'x' | 'width'>[];
   /** The possible texts, longest first. */
   readonly wordings: readonly string[];
 }
 
-const joined = (wordings: readonly (readonly string[])[]): string[] =>
+const joinLines = (wordings: readonly (readonly string[])[]): string[] =>
   wordings.map((lines) => lines.join(' '));
 
 const catchUpTones = {
@@ -32,18 +32,22 @@ const catchUpTones = {
 /**
  * Returns a note on the writes that a replica lacks, or that a resync has just sent. Null if there are none.
  */
-function catchUpNote({ catchUp, tiles: all }: StripShape, { input }: FlowRequest): Note | null {
+function catchUpNote({ catchUp, tiles: all }: StripShape, { input }: FlowSceneRequest): StripNote | null {
   const isDone = catchUp === 'gotPartial' || catchUp === 'gotFull';
   const tiles = all.filter(({ state, isSent }) => (isDone ? isSent : state === 'missing'));
   if (!catchUp || tiles.length === 0) return null;
-  return { tone: catchUpTones[catchUp], tiles, wordings: input.texts.flow.catchUp[catchUp](writesOf(tiles)) };
+  return {
+    tone: catchUpTones[catchUp],
+    tiles,
+    wordings: input.texts.flow.catchUp[catchUp](countWrites(tiles)),
+  };
 }
 
 /**
  * Returns the most important note for a strip, or null. Lost writes are mentioned for as long as the data has
  * them.
  */
-function noteOf(strip: StripShape, request: FlowRequest): Note | null {
+function mostImportantNote(strip: StripShape, request: FlowSceneRequest): StripNote | null {
   const { key, tiles } = strip;
   const { input } = request;
   const { data, texts } = input;
@@ -54,12 +58,12 @@ function noteOf(strip: StripShape, request: FlowRequest): Note | null {
   const lost = forThisServer(data?.lost);
   const unreplicated = forThisServer(data?.unreplicated);
   if (atRisk) {
-    const wordings = joined(texts.data.atRisk(atRisk.writes, atRisk.isOnDisk));
+    const wordings = joinLines(texts.data.atRisk(atRisk.writes, atRisk.isOnDisk));
     return { pile: 'atRisk', tone: 'suspected', tiles: inState('at-risk'), wordings };
   }
   if (lost) {
     const isSum = data?.hasLostAgain === true;
-    const wordings = joined(
+    const wordings = joinLines(
       texts.data.lost(lost.writes, lost.keys).map((lines) => (isSum ? texts.data.inAll(lines) : lines)),
     );
     return { pile: 'lost', tone: 'failed', tiles: inState('lost'), wordings };
@@ -67,9 +71,11 @@ function noteOf(strip: StripShape, request: FlowRequest): Note | null {
   const catchUp = catchUpNote(strip, request);
   if (catchUp) return catchUp;
   if (data?.lost.length && inState('dropped').length > 0)
-    return { tone: 'failed', tiles: tiles.filter(isLost), wordings: [texts.flow.states.dropped] };
+    return { tone: 'failed', tiles: tiles.filter(isLostTile), wordings: [texts.flow.states.dropped] };
   if (unreplicated) {
-    const wordings = joined(texts.data.unreplicated(unreplicated.writes, unreplicated.isPartial ? '+' : ''));
+    const wordings = joinLines(
+      texts.data.unreplicated(unreplicated.writes, unreplicated.isPartial ? '+' : ''),
+    );
     return { pile: 'unreplicated', tone: 'quiet', tiles: inState('only-here'), wordings };
   }
   const moved = inState('moved');
@@ -85,13 +91,13 @@ function noteOf(strip: StripShape, request: FlowRequest): Note | null {
  * Places a note below its tiles, with a bracket. In a low row it goes after the label or after the tiles. It
  * is left out if no wording fits.
  */
-function placed(
-  note: Note | null,
+function placeNote(
+  note: StripNote | null,
   strip: StripShape,
   row: PlacedRow,
   nodes: readonly NodeShape[],
-  request: FlowRequest,
-): Words {
+  request: FlowSceneRequest,
+): FlowAnnotations {
   const { layout, type, measure } = request;
   const { hasNotes, isWide } = layout.sizes;
   if (!note) return { texts: [], strokes: [] };
@@ -100,7 +106,7 @@ function placed(
   const label = nodes.find(({ name }) => name === strip.key)?.label;
   const taken = isWide
     ? strip.tiles.map(({ x, width }) => x + width)
-    : (label ? boxesOf(label, request) : []).map(({ right }) => right);
+    : (label ? labelLineBoxes(label, request) : []).map(({ right }) => right);
   const [from, to] = hasNotes
     ? [box.left, box.right]
     : [Math.max(box.left, ...taken) + 8, isWide ? box.right : row.label.right];
@@ -120,7 +126,7 @@ function placed(
   const half = widthOf(text) / 2;
   const drop = Math.min(11, layout.sizes.tile * 0.3);
   const x = Math.max(from + half, Math.min(to - half, (left + right) / 2));
-  const path = `M${rounded(left)},${rounded(box.bottom + drop - 4)}v4H${rounded(right)}v-4`;
+  const path = `M${roundToTenth(left)},${roundToTenth(box.bottom + drop - 4)}v4H${roundToTenth(right)}v-4`;
   return {
     texts: [{ ...shape, anchor: 'middle', x, y: box.bottom + drop + type.line * 0.62 }],
     strokes: right > left ? [{ kind: 'bracket', path, tone }] : [],
@@ -131,7 +137,7 @@ function placed(
  * Whether the backlog decides what happens next: a replica has lost its connection, or old writes have left
  * the backlog.
  */
-function isDeciding({ server }: StripShape, { input: { data, nodes } }: FlowRequest): boolean {
+function isBacklogDecisive({ server }: StripShape, { input: { data, nodes } }: FlowSceneRequest): boolean {
   const follows = (name: string) =>
     nodes.filter(isServer).some((node) => node.name === name && node.master === server);
   return (data?.tiles?.rows ?? []).some(({ name, backlog, catchUp }) =>
@@ -143,27 +149,31 @@ function isDeciding({ server }: StripShape, { input: { data, nodes } }: FlowRequ
  * Returns the texts and lines at a strip: its note, and the outline of its backlog. A backlog is drawn only
  * together with its name. If there is no room for both, the note gives way, unless it matters more.
  */
-export function noteAt(
+export function stripAnnotations(
   strip: StripShape,
   row: PlacedRow,
   nodes: readonly NodeShape[],
-  request: FlowRequest,
-): Words {
+  request: FlowSceneRequest,
+): FlowAnnotations {
   const { input, layout, type, measure } = request;
-  const note = noteOf(strip, request);
-  const noteOnly = placed(note, strip, row, nodes, request);
+  const note = mostImportantNote(strip, request);
+  const noteOnly = placeNote(note, strip, row, nodes, request);
   const { backlog } = strip;
   const word = input.texts.flow.backlog;
   const [noteText] = noteOnly.texts;
   if (!backlog || !word || (note && note.tone !== 'quiet')) return noteOnly;
-  if (input.isBare && !isDeciding(strip, request)) return noteOnly;
+  if (input.isBare && !isBacklogDecisive(strip, request)) return noteOnly;
   const { left, right, top, bottom } = backlog;
-  const path = `M${rounded(left)},${rounded(top)}H${rounded(right)}V${rounded(bottom)}H${rounded(left)}Z`;
+  const path = `M${roundToTenth(left)},${roundToTenth(top)}H${roundToTenth(right)}V${roundToTenth(bottom)}H${roundToTenth(left)}Z`;
   const outline = { kind: 'backlog', path, tone: 'agreed' } as const;
-  const backlogNote: Note = { tone: 'agreed', tiles: [{ x: left, width: right - left }], wordings: [word] };
-  const [name] = placed(backlogNote, strip, row, nodes, request).texts;
+  const backlogNote: StripNote = {
+    tone: 'agreed',
+    tiles: [{ x: left, width: right - left }],
+    wordings: [word],
+  };
+  const [name] = placeNote(backlogNote, strip, row, nodes, request).texts;
   if (!name) return noteOnly;
-  if (!noteText || isDeciding(strip, request)) return { texts: [name], strokes: [outline] };
+  if (!noteText || isBacklogDecisive(strip, request)) return { texts: [name], strokes: [outline] };
   const half = measure(noteText.text, 'plain', type.facts) / 2;
   const x = Math.max(noteText.x, left + measure(word, 'strong', type.facts) + type.facts + half);
   if (!layout.sizes.hasNotes || x + half > strip.box.right) return noteOnly;
@@ -180,7 +190,10 @@ export function noteAt(
  * Returns the caption above the first strip, which says that tiles are writes and not keys. It is shown only
  * when tiles bundle many writes.
  */
-export function captionOf(strips: readonly StripShape[], { input, layout, type }: FlowRequest): TextShape[] {
+export function scaleCaption(
+  strips: readonly StripShape[],
+  { input, layout, type }: FlowSceneRequest,
+): TextShape[] {
   const { data, texts } = input;
   const [island] = layout.islands;
   const [first] = island?.rows ?? [];

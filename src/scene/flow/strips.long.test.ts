@@ -1,7 +1,7 @@
 // What strips say about amounts, names, losses and migrated keys. The judges `tiles` and `backlog` try random runs.
 import { expect, test } from 'vitest';
 import type { Instant } from '../../engine';
-import { scaleOf } from './scale';
+import { stripScaleOf } from './scale';
 import type { FlowScene } from './shapes';
 import { after, flowOf } from './testdata/drawn';
 
@@ -13,7 +13,7 @@ test.for(['few', 'surge', 'many'] as const)('at the pace %s, more writes are nev
   const ruler = { pace, isPartial: false, room: 300, cell: 30, named: 50, fold: 35 };
   for (const before of [0, 3, 80, 10_000]) {
     const lengths = [1, 2, 5, 6, 20, 123, 231, 375, 5000].map((latest) => {
-      const scale = scaleOf(ruler, before + latest, latest);
+      const scale = stripScaleOf(ruler, before + latest, latest);
       const whole = scale.at(before + latest);
       return { whole: Math.round(whole), latest: Math.round(whole - scale.at(before)) };
     });

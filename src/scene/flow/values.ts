@@ -2,7 +2,7 @@
 // chip. Pure.
 import { keyText } from '../../story/key/text';
 import type { Tile } from '../../story/state/run';
-import type { FlowRequest } from './clients';
+import type { FlowSceneRequest } from './clients';
 
 export interface ValueTiles {
   /**
@@ -19,7 +19,12 @@ export interface ValueTiles {
  * Returns which tiles show the followed key's value. Returns null if that does not apply, or if the strips
  * have no room for tiles that wide.
  */
-export function valueTiles({ input: { data, key }, layout, type, measure }: FlowRequest): ValueTiles | null {
+export function valueTiles({
+  input: { data, key },
+  layout,
+  type,
+  measure,
+}: FlowSceneRequest): ValueTiles | null {
   const { rows = [], pace, hasInitialKeys, longestKey = '' } = data?.tiles ?? {};
   if (!key || layout.disk || layout.sizes.isWide || pace !== 'few' || hasInitialKeys) return null;
   const currentValues = key.chips.flatMap(({ node, isEmpty, value }) => {

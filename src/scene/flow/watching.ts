@@ -1,21 +1,24 @@
 // The line from each sentinel to the master that it watches. Pure.
 import { pathThrough } from '../diagram/geometry';
-import { arrowHead, lengthOf, pointAt } from '../diagram/paths';
+import { arrowHead, pathLength, pointAt } from '../diagram/paths';
 import { isSentinel } from '../../story/state/servers';
-import type { WallShape } from '../diagram/shapes';
-import { tieTones, tiesOf } from '../diagram/ties';
-import type { FlowRequest } from './clients';
-import { route } from './routes';
+import type { CutShape } from '../diagram/shapes';
+import { sentinelTieTones, sentinelTiesOf } from '../diagram/ties';
+import type { FlowSceneRequest } from './clients';
+import { routeInFlow } from './routes';
 import type { WatchLine } from './shapes';
 
 /**
  * Returns the arrows from the sentinels to the servers that they watch. A cut link is left out, because it is
  * drawn as one of the `walls`.
  */
-export function watchLines({ input, layout, type }: FlowRequest, walls: readonly WallShape[]): WatchLine[] {
+export function watchLines(
+  { input, layout, type }: FlowSceneRequest,
+  walls: readonly CutShape[],
+): WatchLine[] {
   return input.nodes
     .filter(isSentinel)
-    .flatMap((sentinel) => tiesOf(sentinel, input))
+    .flatMap((sentinel) => sentinelTiesOf(sentinel, input))
     .filter(
       ({ from, to }) =>
         !walls.some(({ kind, names }) => kind === 'link' && names.includes(from) && names.includes(to)),
@@ -26,9 +29,9 @@ export function watchLines({ input, layout, type }: FlowRequest, walls: readonly
       const to = layout.seats.get(tie.to);
       if (!from || !to) return [];
       // Each path starts at its arrowhead, so that the dots of overlapping lines coincide.
-      const path = route(to, from, layout);
+      const path = routeInFlow(to, from, layout);
       const size = type.facts * 0.65;
-      const head = arrowHead(pointAt(path, 0), pointAt(path, size / lengthOf(path)), size);
-      return { ...tie, tone: tieTones[tie.kind], path: pathThrough(path.points), head };
+      const head = arrowHead(pointAt(path, 0), pointAt(path, size / pathLength(path)), size);
+      return { ...tie, tone: sentinelTieTones[tie.kind], path: pathThrough(path.points), head };
     });
 }

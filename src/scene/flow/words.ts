@@ -1,16 +1,16 @@
 // Computes Flow's texts other than server labels: the label of a shared row, and notes on what is not drawn.
 // Pure.
-import type { Line, TextShape } from '../diagram/shapes';
-import type { FlowRequest } from './clients';
+import type { LabelLine, TextShape } from '../diagram/shapes';
+import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './places';
 import type { StrokeShape } from './shapes';
 
-export interface Words {
+export interface FlowAnnotations {
   readonly texts: readonly TextShape[];
   readonly strokes: readonly StrokeShape[];
 }
 
-function linesOf({ names, label }: PlacedRow, request: FlowRequest): Line[] {
+function sharedRowLines({ names, label }: PlacedRow, request: FlowSceneRequest): LabelLine[] {
   const { input, layout, type, measure } = request;
   const members = input.nodes.filter(({ name }) => names.includes(name));
   const { flow } = input.texts;
@@ -27,10 +27,10 @@ function linesOf({ names, label }: PlacedRow, request: FlowRequest): Line[] {
   ];
 }
 
-export function labelAt(row: PlacedRow, request: FlowRequest): Words {
+export function sharedRowLabel(row: PlacedRow, request: FlowSceneRequest): FlowAnnotations {
   const { layout, type, measure } = request;
   const { left, right, top, bottom } = row.label;
-  const lines = linesOf(row, request)
+  const lines = sharedRowLines(row, request)
     .slice(0, layout.sizes.lines)
     .filter(
       ({ text }, at) =>
@@ -56,7 +56,7 @@ export function labelAt(row: PlacedRow, request: FlowRequest): Words {
  * Returns the notes on what is not drawn: "+n" for sentinels without room, and "no clients" for a master that
  * a partition has cut off from them.
  */
-export function absences({ input, layout, type }: FlowRequest): TextShape[] {
+export function absenceNotes({ input, layout, type }: FlowSceneRequest): TextShape[] {
   const { left, client } = layout.sizes;
   const style = { tone: 'quiet', isStrong: false, size: type.facts, anchor: 'middle' } as const;
   const hasNoClients = ({ kind, names: [name = ''] }: PlacedRow): boolean =>

@@ -1,18 +1,18 @@
 // Computes the shapes for the animation that bends the slot bar into the ring. The bar's ends curl down until
 // they meet, while slot 0 turns to the top. Pure.
-import { TURN, polar } from '../diagram/geometry';
-import type { Box, Geometry, Point } from '../diagram/geometry';
+import { TURN, polarPoint } from '../diagram/geometry';
+import type { Box, RingGeometry, Point } from '../diagram/geometry';
 
-const POINTS = 48;
+const POINTS_PER_EDGE = 48;
 
 /**
  * Returns the outline of a slot segment, given by its angles on the ring, part way through the bend. `share`
  * is 0 for the straight bar, and 1 for the ring.
  */
-export function bentPiece(
+export function bentSegmentOutline(
   { from, to }: { readonly from: number; readonly to: number },
   bar: Box,
-  ring: Pick<Geometry, 'x' | 'y' | 'ring' | 'ringInner'>,
+  ring: Pick<RingGeometry, 'x' | 'y' | 'ring' | 'ringInner'>,
   share: number,
 ): Point[] {
   const lerp = (a: number, b: number, amount = share): number => a + (b - a) * amount;
@@ -26,9 +26,9 @@ export function bentPiece(
   const x = lerp((bar.left + bar.right) / 2, ring.x) - Math.sin(turn) * centroidOffset;
   const y = lerp((bar.top + bar.bottom) / 2, ring.y) + Math.cos(turn) * centroidOffset;
   const edge = (offset: number): Point[] =>
-    Array.from({ length: POINTS + 1 }, (_, i) => {
-      const along = (from + ((to - from) * i) / POINTS) / TURN;
-      return polar({ x, y }, turn + (along - 0.5) * sweep, radius + offset);
+    Array.from({ length: POINTS_PER_EDGE + 1 }, (_, i) => {
+      const along = (from + ((to - from) * i) / POINTS_PER_EDGE) / TURN;
+      return polarPoint({ x, y }, turn + (along - 0.5) * sweep, radius + offset);
     });
   return [...edge(halfThickness), ...edge(-halfThickness).toReversed()];
 }

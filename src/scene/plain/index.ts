@@ -1,11 +1,11 @@
 // The simplified Flow view for the tour. A world that does not fit into it gets the usual Flow.
-import { keptIfSame } from '../diagram/layout';
+import { reuseEqualLayout } from '../diagram/layout';
 import type { Layout } from '../diagram/layout';
 import type { StageView } from '../stage/view';
 import { flow } from '../flow';
 import { drawFlow } from '../flow/draw';
 import type { FlowLayout } from '../flow/places';
-import { PLAIN_SIZE, fitsPlain, plainLayout } from './layout';
+import { PLAIN_SIZE, fitsPlainLayout, plainLayout } from './layout';
 import type { PlainLayout } from './layout';
 import { plainScene } from './scene';
 import type { PlainScene } from './scene';
@@ -21,7 +21,9 @@ export const plainFlow: StageView<FlowLayout, PlainScene> = {
     const usualLayout = flow.createLayout();
     let last: PlainLayout | null = null;
     return (request) =>
-      fitsPlain(request.input) ? (last = keptIfSame(last, plainLayout(request))) : usualLayout(request);
+      fitsPlainLayout(request.input)
+        ? (last = reuseEqualLayout(last, plainLayout(request)))
+        : usualLayout(request);
   },
   scene: ({ layout, ...request }) =>
     isPlain(layout)

@@ -1,16 +1,16 @@
 // The layout of the tour's simplified Flow: the app on top, a row for each server below it, and sentinels to
 // their right. A new row moves none of the others. Pure.
 import type { Box } from '../diagram/geometry';
-import { scalesFor } from '../diagram/layout';
-import type { Seat } from '../diagram/layout';
+import { arrowAndDotSizes } from '../diagram/layout';
+import type { NodePosition } from '../diagram/layout';
 import { isSentinel, isServer, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
-import type { Arranging } from '../stage/view';
-import { isFront, rowLabels } from '../flow/layout';
+import type { ViewLayoutRequest } from '../stage/view';
+import { isDrawnAsMaster, rowLabels } from '../flow/layout';
 import type { FlowLayout, PlacedRow } from '../flow/places';
-import { lane, route } from '../flow/routes';
+import { routeAlongWatchLine, routeInFlow } from '../flow/routes';
 import { placeSentinels } from '../flow/sentinels';
-import type { Sizes } from '../flow/sizes';
+import type { FlowSizes } from '../flow/sizes';
 
 export interface PlainLayout extends FlowLayout {
   readonly app: Box;
@@ -20,7 +20,7 @@ export interface PlainLayout extends FlowLayout {
 export const PLAIN_SIZE = { width: 344, height: 290 };
 const APP = { top: 6, width: 82, height: 34 };
 const ROWS = { first: 120, pitch: 100 };
-const WATCH = { top: 48, width: 84, gutter: 12 };
+const SENTINEL_COLUMN = { top: 48, width: 84, gutter: 12 };
 const RADIUS = { master: 25, replica: 21, sentinel: 15 };
 /** The distances from the left edge to the centres of the nodes, and to the strips of tiles. */
 const INSET = { node: 48, strip: 86 };
@@ -34,14 +34,14 @@ const TILE = { height: 30, gap: 4 };
  * Whether a world fits the simplified layout. That has room for two servers and three sentinels, and cannot
  * show a cut in a world with sentinels.
  */
-export function fitsPlain({ nodes, cuts }: StageInput): boolean {
+export function fitsPlainLayout({ nodes, cuts }: StageInput): boolean {
   const servers = nodes.filter(isServer).length;
   const sentinels = nodes.filter(isSentinel).length;
   return servers <= 2 && sentinels <= (cuts.length > 0 ? 0 : 3);
 }
 
-function seatOf(node: NodeView, x: number, y: number, beside: readonly string[]): Seat {
-  const front = isFront(node);
+function seatOf(node: NodeView, x: number, y: number, beside: readonly string[]): NodePosition {
+  const front = isDrawnAsMaster(node);
   return {
     name: node.name,
     shard: shardOf(node),
@@ -53,11 +53,11 @@ function seatOf(node: NodeView, x: number, y: number, beside: readonly string[])
   };
 }
 
-const sizesIn = ({ left, right }: Box, hasSentinels: boolean): Sizes => ({
+const sizesIn = ({ left, right }: Box, hasSentinels: boolean): FlowSizes => ({
   isWide: false,
   outer: [left, right],
   left,
-  right: right - (hasSentinels ? WATCH.width + WATCH.gutter : 0),
+  right: right - (hasSentinels ? SENTINEL_COLUMN.width + SENTINEL_COLUMN.gutter : 0),
   client: 0,
   node: left + INSET.node,
   master: RADIUS.master,
@@ -69,10 +69,10 @@ const sizesIn = ({ left, right }: Box, hasSentinels: boolean): Sizes => ({
   gap: TILE.gap,
   lift: 0,
   hasNotes: true,
-  watch: { isBeside: false, left: right - WATCH.width, right },
+  watch: { isBeside: false, left: right - SENTINEL_COLUMN.width, right },
 });
 
-export function plainLayout(request: Arranging): PlainLayout {
+export function plainLayout(request: ViewLayoutRequest): PlainLayout {
   const { input, size, type } = request;
   const left = (size.width - PLAIN_SIZE.width) / 2;
   const top = (size.height - PLAIN_SIZE.height) / 2;
@@ -85,7 +85,7 @@ export function plainLayout(request: Arranging): PlainLayout {
   const rowY = (index: number): number => top + ROWS.first + index * ROWS.pitch;
   const placedSentinels = placeSentinels(
     sentinels,
-    { ...box, ...watch, top: top + WATCH.top, radii: [RADIUS.sentinel, RADIUS.sentinel] },
+    { ...box, ...watch, top: top + SENTINEL_COLUMN.top, radii: [RADIUS.sentinel, RADIUS.sentinel] },
     request,
   );
   const seats = [
@@ -103,14 +103,14 @@ export function plainLayout(request: Arranging): PlainLayout {
   return {
     ...size,
     app: { left: appLeft, right: appLeft + APP.width, top: appTop, bottom: appTop + APP.height },
-    ...scalesFor(RADIUS.master),
+    ...arrowAndDotSizes(RADIUS.master),
     seats: new Map(seats.map((seat) => [seat.name, seat])),
     labels: new Map([...rowLabels(rows), ...placedSentinels.labels]),
     zones: [],
     more: [],
     detail: 'labels',
-    route,
-    lane,
+    route: routeInFlow,
+    lane: routeAlongWatchLine,
     taken: rows.flatMap(({ strip }) => strip ?? []),
     tiles: {
       servers: [...new Set([...FIRST_SERVERS, ...names])],

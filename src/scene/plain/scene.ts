@@ -1,42 +1,42 @@
 // Builds the scene of the tour's simplified Flow: the usual rows, with one app above them and its arrow to
 // the master. Pure.
 import { fitCard, placeCard } from '../clients/card';
-import { crowd } from '../clients/choose';
-import { isMuted, wordingsOf } from '../diagram/exchange';
-import { rounded } from '../diagram/geometry';
-import type { Seat } from '../diagram/layout';
+import { sharedClientCard } from '../clients/choose';
+import { isRequestMuted, replyWordings } from '../diagram/exchange';
+import { roundToTenth } from '../diagram/geometry';
+import type { NodePosition } from '../diagram/layout';
 import { isServer } from '../../story/state/servers';
 import type { PillShape, Tone } from '../diagram/shapes';
-import type { FlowRequest } from '../flow/clients';
+import type { FlowSceneRequest } from '../flow/clients';
 import { flowScene } from '../flow/scene';
 import type { FlowScene } from '../flow/shapes';
 import type { PlainLayout } from './layout';
 
-export interface Arrow {
+export interface AppArrow {
   readonly path: string;
   readonly tone: Tone;
 }
 
 export interface PlainScene extends FlowScene {
-  readonly arrows: readonly Arrow[];
+  readonly arrows: readonly AppArrow[];
 }
 
-type Request = FlowRequest & { readonly layout: PlainLayout };
+type PlainSceneRequest = FlowSceneRequest & { readonly layout: PlainLayout };
 
 /**
  * Returns the path of the app's arrow to a server: straight down to the first row, or past that row's left to
  * the second. It has a head only if the server answers.
  */
-function pathTo({ x, y, r }: Seat, { app, islands }: PlainLayout, isServed: boolean): string {
-  const from = rounded(app.bottom + 5);
+function appArrowPath({ x, y, r }: NodePosition, { app, islands }: PlainLayout, isServed: boolean): string {
+  const from = roundToTenth(app.bottom + 5);
   if (y === islands[0]?.rows[0]?.y)
-    return `M${rounded(x)},${from}V${rounded(y - r * 1.7 - 4)}${isServed ? 'm-5,-6l5,6l5,-6' : ''}`;
-  const around = `M${rounded(app.left + 2)},${from - 2}V${rounded(y - 6)}q0,6 6,6H${rounded(x - r - 4)}`;
+    return `M${roundToTenth(x)},${from}V${roundToTenth(y - r * 1.7 - 4)}${isServed ? 'm-5,-6l5,6l5,-6' : ''}`;
+  const around = `M${roundToTenth(app.left + 2)},${from - 2}V${roundToTenth(y - 6)}q0,6 6,6H${roundToTenth(x - r - 4)}`;
   return around + (isServed ? 'm-6,-5l6,5l-6,5' : '');
 }
 
 /** Returns the app's arrows: one to each server that gets writes or, if none does, to the one that should. */
-function arrowsOf({ input, layout }: Request): Arrow[] {
+function appArrows({ input, layout }: PlainSceneRequest): AppArrow[] {
   const servers = input.nodes.filter(isServer);
   const writtenTo = servers.filter(({ relations: { writers } }) => writers === 'all' || writers === 'some');
   const [segment] = input.ring;
@@ -44,18 +44,24 @@ function arrowsOf({ input, layout }: Request): Arrow[] {
   return (writtenTo.length > 0 ? writtenTo : intended).flatMap(({ name, process }) => {
     const seat = layout.seats.get(name);
     const isServed = process === 'up' && !segment?.blocker;
-    return seat ? { path: pathTo(seat, layout, isServed), tone: isServed ? 'agreed' : 'failed' } : [];
+    return seat ? { path: appArrowPath(seat, layout, isServed), tone: isServed ? 'agreed' : 'failed' } : [];
   });
 }
 
 /** Returns the pill beside the app that shows its last command and the reply, or none if they do not fit. */
-function pillsOf({ input, exchange, layout: { app, sizes }, type, measure }: Request): PillShape[] {
+function commandPills({
+  input,
+  exchange,
+  layout: { app, sizes },
+  type,
+  measure,
+}: PlainSceneRequest): PillShape[] {
   const hop = exchange?.hops.at(-1);
-  if (!exchange || !hop || exchange.key === null || isMuted(exchange, input)) return [];
+  if (!exchange || !hop || exchange.key === null || isRequestMuted(exchange, input)) return [];
   const left = app.right + 10;
   const pad = type.mono * 1.6;
   const commands = [exchange.text, exchange.text.split(' ').slice(0, 2).join(' ')];
-  const answers = hop.answer === '' ? [] : wordingsOf(hop, input).map((lines) => lines.join(' '));
+  const answers = hop.answer === '' ? [] : replyWordings(hop, input).map((lines) => lines.join(' '));
   const text = [
     ...answers.flatMap((answer) => commands.map((command) => `${command} → ${answer}`)),
     ...commands,
@@ -68,19 +74,19 @@ function pillsOf({ input, exchange, layout: { app, sizes }, type, measure }: Req
   return [{ key: 'answer', tone, lines: [text], x, y, width, height: type.mono * 2.2 }];
 }
 
-export function plainScene(original: Request): PlainScene {
+export function plainScene(original: PlainSceneRequest): PlainScene {
   const { input, layout } = original;
   const request = { ...original, input: { ...input, data: input.data && { ...input.data, disk: null } } };
   const scene = flowScene(request);
   const { app } = layout;
   const room = { width: app.right - app.left, height: app.bottom - app.top };
-  const card = { ...fitCard(crowd(null, [input.texts.flow.clients]), room, request), ...room };
+  const card = { ...fitCard(sharedClientCard(null, [input.texts.flow.clients]), room, request), ...room };
   return {
     ...scene,
     nodes: scene.nodes.map((node) => (layout.seats.size > 1 ? node : { ...node, crowned: false })),
     clients: [placeCard(card, { x: app.left + room.width / 2, y: app.top + room.height / 2 }, request)],
     walls: [], // the labels and the arrow between the rows show a cut
-    pills: pillsOf(request),
-    arrows: arrowsOf(request),
+    pills: commandPills(request),
+    arrows: appArrows(request),
   };
 }

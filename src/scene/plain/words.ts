@@ -3,7 +3,7 @@
 import type { TourTexts } from '../../i18n/tour';
 import type { StageTexts, StateKind } from '../diagram/stage';
 
-const unsaid: ReadonlySet<StateKind> = new Set([
+const omittedStates: ReadonlySet<StateKind> = new Set([
   'serves',
   'empty',
   'stranger',
@@ -13,7 +13,7 @@ const unsaid: ReadonlySet<StateKind> = new Set([
   'parted',
 ] as const);
 
-export const plainWords = (
+export const tourStageTexts = (
   texts: StageTexts,
   { app, server }: TourTexts,
   isOnlyServer: boolean,
@@ -27,5 +27,5 @@ export const plainWords = (
   role: (node, standing) =>
     isOnlyServer && standing === 'master' ? server : texts.role({ ...node, master: null }, standing),
   // The shortest wording has no details.
-  state: (node, status) => (unsaid.has(status.kind) ? [] : texts.state(node, status).slice(-1)),
+  state: (node, status) => (omittedStates.has(status.kind) ? [] : texts.state(node, status).slice(-1)),
 });

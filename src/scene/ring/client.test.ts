@@ -5,21 +5,21 @@ import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometr
 import type { Exchange, Hop } from '../diagram/stage';
 import { answered, redirect, suspicion } from '../testdata/moments';
 import { plainTexts } from '../testdata/texts';
-import { roughly, typeScale } from '../diagram/type';
-import { wholeWorld } from '../../story/headline/subject';
-import { clientShapes } from './client';
-import { createPlacing, place } from './placing';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subject';
+import { ringClientShapes } from './client';
+import { createLayoutCache, cachedRingLayout } from './placing';
 
 const drawnAt = (width: number, height: number) => ({
-  layout: place(createPlacing(), redirect, { width, height }, roughly),
+  layout: cachedRingLayout(createLayoutCache(), redirect, { width, height }, estimateTextWidth),
   texts: plainTexts,
-  type: typeScale(width, 'light'),
-  measure: roughly,
+  type: fontSizesFor(width, 'light'),
+  measure: estimateTextWidth,
 });
 const drawn = drawnAt(1060, 730);
 
-function told(exchange: Exchange | null | undefined, quiet = false, subject = wholeWorld): string[] {
-  const { rays, pills, mark, clients } = clientShapes(exchange ?? null, quiet, drawn, {
+function told(exchange: Exchange | null | undefined, quiet = false, subject = WHOLE_WORLD_SUBJECT): string[] {
+  const { rays, pills, mark, clients } = ringClientShapes(exchange ?? null, quiet, drawn, {
     ...redirect,
     subject,
   });
@@ -74,7 +74,7 @@ test('says in one quiet line what became of a request', () => {
 
 test("a program's long key keeps both its ends", () => {
   const long = asked && { ...asked, program: 'mail', text: 'evalsha bull:mail:stalled-check:4711' };
-  const key = clientShapes(long ?? null, false, drawnAt(390, 350), redirect).clients[0]?.lines[2];
+  const key = ringClientShapes(long ?? null, false, drawnAt(390, 350), redirect).clients[0]?.lines[2];
   expect(key?.text).toMatch(/^bull.*….*4711$/);
 });
 
@@ -84,12 +84,12 @@ test.each([
   ['bull:{a-very-long-name-of-a-queue}:wait', /^bull.*….*wait$/],
 ])("a program's long key keeps its hash tag if that fits: %s", (name, shown) => {
   const long = asked && { ...asked, program: 'mail', text: `evalsha ${name}` };
-  const key = clientShapes(long ?? null, false, drawnAt(820, 600), redirect).clients[0]?.lines[2];
+  const key = ringClientShapes(long ?? null, false, drawnAt(820, 600), redirect).clients[0]?.lines[2];
   expect(key?.text).toMatch(shown);
 });
 
 test('says less on a phone held sideways, and cuts no word', () => {
-  const { clients } = clientShapes(redirect.exchanges[0] ?? null, false, drawnAt(532, 274), redirect);
+  const { clients } = ringClientShapes(redirect.exchanges[0] ?? null, false, drawnAt(532, 274), redirect);
   expect(clients[0]?.lines.map(({ text }) => text)).toEqual(['client', 'SET foo']);
 });
 
@@ -117,7 +117,7 @@ describe.each([
   test.each([...seats.keys()])('covers no client, node or number when %s answers', (to) => {
     const exchange = answer('moved', 'MOVED 12182 127.0.0.1:7002');
     const hops = exchange?.hops.map((hop) => ({ ...hop, to })) ?? [];
-    const { pills, rays, clients } = clientShapes(
+    const { pills, rays, clients } = ringClientShapes(
       exchange ? { ...exchange, hops } : null,
       false,
       here,
@@ -149,7 +149,7 @@ test.each([
 ])('the answer to %s, with n3 cut from %s, has %i rays to the middle', (client, other, count) => {
   const exchange = answer('ok', '"Ada"');
   const cuts = [{ from: ['n3'], to: [other], oneWay: false }];
-  const { rays, clients } = clientShapes(exchange ? { ...exchange, client } : null, false, drawn, {
+  const { rays, clients } = ringClientShapes(exchange ? { ...exchange, client } : null, false, drawn, {
     ...redirect,
     cuts,
   });

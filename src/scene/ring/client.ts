@@ -1,37 +1,46 @@
 // Computes the shapes of the clients in the middle of the ring: their cards, their request arrows (rays), the
 // reply pills, and the mark at the key's slot. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
-import { calloutOf, raysOf } from '../clients/arrows';
+import { rayCalloutOf, clientRays } from '../clients/arrows';
 import { fitCard, placeCard } from '../clients/card';
-import { MOST_CLIENTS, chooseClients } from '../clients/choose';
+import { MAX_CLIENT_CARDS, chooseClients } from '../clients/choose';
 import type { ClientContent } from '../clients/choose';
-import { cutTest, isCutFromClients } from '../../story/state/cuts';
-import { isMuted, isOutward, stepBadge } from '../diagram/exchange';
-import { between, fenceRadius, grown, slotAngle, touchesCircle, towards } from '../diagram/geometry';
+import { createCutTest, isCutFromClients } from '../../story/state/cuts';
+import { isRequestMuted, isOutgoingRay, stepBadge } from '../diagram/exchange';
+import {
+  pointBetween,
+  fenceRadius,
+  padBox,
+  slotAngle,
+  touchesCircle,
+  pointTowards,
+} from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { RayShape } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/stage';
-import { clearance, pillOf } from './pill';
-import type { Drawn } from './pill';
+import { PILL_CLEARANCE_PX, placeReplyPill } from './pill';
+import type { RingContext } from './pill';
 import type { RingScene } from './shapes';
 
 /** The gap between two cards, in px. */
-const GAP = 5;
+const CARD_GAP_PX = 5;
 
 /**
  * Stacks the client cards in the middle of the ring. They are ordered by the height of their servers, so that
  * no arrow crosses a card.
  */
-function stackedCards(exchange: Exchange | null, context: Drawn, input: StageInput) {
+function stackedCards(exchange: Exchange | null, context: RingContext, input: StageInput) {
   const { geometry, seats } = context.layout;
   const { client, ringInner } = geometry;
   const em = context.type.mono;
-  const maxCards = Math.max(1, Math.min(MOST_CLIENTS, Math.floor((ringInner * 1.3) / (em * 3))));
+  const maxCards = Math.max(1, Math.min(MAX_CLIENT_CARDS, Math.floor((ringInner * 1.3) / (em * 3))));
   const serverYOf = ({ delivery, command }: ClientContent): number =>
     seats.get(delivery?.from ?? command?.hops.at(-1)?.to ?? '')?.y ?? geometry.y;
   const contents = chooseClients(input, exchange, maxCards).toSorted((a, b) => serverYOf(a) - serverYOf(b));
   const height =
-    contents.length > 1 ? (ringInner * 1.3) / contents.length - GAP : Math.max(client * 1.5, em * 2.8);
+    contents.length > 1
+      ? (ringInner * 1.3) / contents.length - CARD_GAP_PX
+      : Math.max(client * 1.5, em * 2.8);
   const request = { ...context, input };
   const cards = contents.map((content) => {
     const neededWidth =
@@ -40,10 +49,10 @@ function stackedCards(exchange: Exchange | null, context: Drawn, input: StageInp
         : Math.min(em * 5.6, ringInner * 1.8);
     return fitCard(content, { width: Math.max(client * 2, neededWidth), height }, request);
   });
-  let top = geometry.y - cards.reduce((sum, card) => sum + card.height + GAP, -GAP) / 2;
+  let top = geometry.y - cards.reduce((sum, card) => sum + card.height + CARD_GAP_PX, -CARD_GAP_PX) / 2;
   return cards.map((card) => {
     const shape = placeCard(card, { x: geometry.x, y: top + card.height / 2 }, request);
-    top += card.height + GAP;
+    top += card.height + CARD_GAP_PX;
     return { content: card.content, shape };
   });
 }
@@ -52,10 +61,10 @@ function stackedCards(exchange: Exchange | null, context: Drawn, input: StageInp
  * Returns the client cards, and the rays, reply pills and slot mark of the current request. If `quiet` is set
  * there are no rays or pills, because they have been seen or would distract from a vote.
  */
-export function clientShapes(
+export function ringClientShapes(
   exchange: Exchange | null,
   quiet: boolean,
-  baseContext: Drawn,
+  baseContext: RingContext,
   input: StageInput,
 ): Pick<RingScene, 'clients' | 'rays' | 'pills' | 'mark'> {
   const cards = input.whatIf ? [] : stackedCards(exchange, baseContext, input);
@@ -64,21 +73,25 @@ export function clientShapes(
   if (!exchange) return { clients, rays: [], pills: [], mark: null };
   const context = {
     ...baseContext,
-    taken: [...(baseContext.taken ?? []), ...boxes.map((box) => grown(box, clearance))],
+    taken: [...(baseContext.taken ?? []), ...boxes.map((box) => padBox(box, PILL_CLEARANCE_PX))],
   };
   const perCard = (quiet ? [] : cards).map(({ content, shape }) => {
-    const cardRays = raysFrom((to) => startOf(shape.box, boxes, to), content, exchange, context, input).map(
-      (ray) => withFreeStep(ray, context),
-    );
-    const taken = [...context.taken, ...beyondOthers(shape.box, boxes)];
-    return { cardRays, taken, callout: calloutOf(content, shape, cardRays, input) };
+    const cardRays = raysFrom(
+      (to) => arrowStart(shape.box, boxes, to),
+      content,
+      exchange,
+      context,
+      input,
+    ).map((ray) => withFreeStep(ray, context));
+    const taken = [...context.taken, ...areasBeyondOtherCards(shape.box, boxes)];
+    return { cardRays, taken, callout: rayCalloutOf(content, shape, cardRays, input) };
   });
   const allRays = perCard.flatMap(({ cardRays }) => cardRays);
   // A terminal or a node's own redis-cli is not in the middle, so its command must not be drawn across a cut
   // from there.
   const isInMiddle = isClientName(exchange.client) || isTrafficName(exchange.client);
   const rays = allRays.filter(({ server }) => isInMiddle || !isCutFromClients(server, input.cuts));
-  if (isMuted(exchange, input)) {
+  if (isRequestMuted(exchange, input)) {
     const last = rays.slice(-1).map((ray) => ({ ...ray, past: true, step: undefined }));
     return { clients, rays: last, pills: [], mark: null };
   }
@@ -87,7 +100,7 @@ export function clientShapes(
     rays,
     pills: perCard.flatMap(
       ({ callout, taken }) =>
-        (callout && pillOf(callout.wordings, callout.ray, allRays, { ...context, taken })) ?? [],
+        (callout && placeReplyPill(callout.wordings, callout.ray, allRays, { ...context, taken })) ?? [],
     ),
     mark: exchange.slot === null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },
   };
@@ -97,7 +110,7 @@ export function clientShapes(
  * Returns the other cards, each extended away from `card` to the edge of the stage. A reply placed there
  * would seem to belong to the other client.
  */
-const beyondOthers = (card: Box, cards: readonly Box[]): Box[] =>
+const areasBeyondOtherCards = (card: Box, cards: readonly Box[]): Box[] =>
   cards
     .filter((box) => box !== card)
     .map((box) => (box.top < card.top ? { ...box, top: 0 } : { ...box, bottom: Infinity }));
@@ -106,7 +119,7 @@ const beyondOthers = (card: Box, cards: readonly Box[]): Box[] =>
  * Moves a ray's step number along the ray to where it hides no text, or removes the number if there is no
  * such place.
  */
-function withFreeStep(ray: RayShape, { type, taken = [] }: Drawn): RayShape {
+function withFreeStep(ray: RayShape, { type, taken = [] }: RingContext): RayShape {
   const moved = ray.step ? [0.5, 0.3, 0.7, 0.15, 0.85, 0, 1].map((stepAt) => ({ ...ray, stepAt })) : [];
   return (
     moved.find((each) => !taken.some((box) => touchesCircle(box, stepBadge(each, type)))) ?? {
@@ -117,19 +130,19 @@ function withFreeStep(ray: RayShape, { type, taken = [] }: Drawn): RayShape {
 }
 
 /** Returns the point where the line from the middle of a box towards `to` leaves the box. */
-function exitOf({ left, right, top, bottom }: Box, to: Point): Point {
+function boxExitPoint({ left, right, top, bottom }: Box, to: Point): Point {
   const middle = { x: (left + right) / 2, y: (top + bottom) / 2 };
   const across = (right - middle.x) / Math.abs(to.x - middle.x);
-  return between(middle, to, Math.min(across, (bottom - middle.y) / Math.abs(to.y - middle.y)));
+  return pointBetween(middle, to, Math.min(across, (bottom - middle.y) / Math.abs(to.y - middle.y)));
 }
 
 /**
  * Returns where an arrow to `to` starts on a card. An arrow that would pass behind another card starts at the
  * side instead.
  */
-function startOf(card: Box, cards: readonly Box[], to: Point): Point {
-  const exit = exitOf(grown(card, 5), to);
-  const isHidden = cards.some((other) => other !== card && touchesCircle(other, { ...exit, r: GAP }));
+function arrowStart(card: Box, cards: readonly Box[], to: Point): Point {
+  const exit = boxExitPoint(padBox(card, 5), to);
+  const isHidden = cards.some((other) => other !== card && touchesCircle(other, { ...exit, r: CARD_GAP_PX }));
   if (!isHidden) return exit;
   const isRight = to.x > (card.left + card.right) / 2;
   return { x: isRight ? card.right + 5 : card.left - 5, y: (card.top + card.bottom) / 2 };
@@ -139,21 +152,21 @@ function raysFrom(
   startTowards: (to: Point) => Point,
   content: ClientContent,
   exchange: Exchange,
-  { layout }: Drawn,
+  { layout }: RingContext,
   { cuts }: StageInput,
 ): RayShape[] {
   const { geometry, seats } = layout;
   const last = exchange.hops.at(-1);
   const unreachableNode =
-    last?.answer === '' && cutTest(cuts)(exchange.client, last.to) && seats.get(last.to);
-  return raysOf(content, exchange, (server) => {
+    last?.answer === '' && createCutTest(cuts)(exchange.client, last.to) && seats.get(last.to);
+  return clientRays(content, exchange, (server) => {
     const seat = seats.get(server);
     if (!seat) return undefined;
     const start = startTowards(seat);
-    return [start, towards(seat, start, seat.r + 5)];
+    return [start, pointTowards(seat, start, seat.r + 5)];
   }).map((ray, at, all) =>
-    unreachableNode && at === all.length - 1 && isOutward(ray.kind)
-      ? { ...ray, to: towards(geometry, unreachableNode, fenceRadius(geometry) - 3) }
+    unreachableNode && at === all.length - 1 && isOutgoingRay(ray.kind)
+      ? { ...ray, to: pointTowards(geometry, unreachableNode, fenceRadius(geometry) - 3) }
       : ray,
   );
 }

@@ -1,11 +1,11 @@
 // Turns a master's crown to the outside of the ring if a neighbouring node would hide it. Pure.
-import { distance, polar } from '../diagram/geometry';
+import { distance, polarPoint } from '../diagram/geometry';
 import type { Circle } from '../diagram/geometry';
 import type { NodeShape } from '../diagram/shapes';
 import type { RingLayout } from './shapes';
 
 const crownOf = (node: NodeShape): Circle => ({
-  ...polar(node, ((node.crownTurn ?? 0) * Math.PI) / 180, node.r * 1.4),
+  ...polarPoint(node, ((node.crownTurn ?? 0) * Math.PI) / 180, node.r * 1.4),
   r: node.r * 0.3,
 });
 

@@ -2,16 +2,16 @@
 import { expect, test } from 'vitest';
 import { stage as texts } from '../../i18n/en/stage';
 import { stage as korean } from '../../i18n/ko/stage';
-import { boxAround, distance, gapTo, overlaps, touchesCircle } from '../diagram/geometry';
+import { boxAround, distance, gapToCircle, overlaps, touchesCircle } from '../diagram/geometry';
 import { metricStride } from '../diagram/metrics';
 import { ballotBoxes } from '../diagram/nodes';
-import { promptSpot } from '../diagram/promptSpot';
-import { boxAt, shownIn } from '../diagram/spot';
+import { placePrompt } from '../diagram/promptSpot';
+import { boxAt, sceneObstacles } from '../diagram/spot';
 import type { StageInput } from '../diagram/stage';
 import { inputAfter, sceneOn } from '../testdata/played';
-import { roughly, shortened, typeScale } from '../diagram/type';
-import { linkPath } from './routes';
-import { createStill } from './still';
+import { estimateTextWidth, truncateToWidth, fontSizesFor } from '../diagram/type';
+import { ringLinkPath } from './routes';
+import { createRingStillRenderer } from './still';
 
 const laptop = { width: 1060, height: 680 };
 const cut = {
@@ -55,7 +55,7 @@ test.each([
 });
 
 test('a master tells its keys and the writes that it alone has, also to a screen reader and in a still', () => {
-  const { scene, svg } = createStill(laptop)(counting(334), '');
+  const { scene, svg } = createRingStillRenderer(laptop)(counting(334), '');
   expect(scene.nodes[0]?.described).toMatch(/^334 keys, 334 writes only here$/);
   for (const part of ['334 keys', 'only here']) expect(svg).toContain(part);
 });
@@ -66,10 +66,10 @@ test.each([1366, 986, 390])('the red button leaves a one-way cut readable, at %i
   const scene = sceneOn(input, { width, height: 560 });
   const places = {
     ...scene.layout,
-    shown: shownIn(scene, { type: typeScale(width, 'light'), measure: roughly }),
+    shown: sceneObstacles(scene, { type: fontSizesFor(width, 'light'), measure: estimateTextWidth }),
   };
   const size = { width: 80, height: 32 };
-  const at = promptSpot(places, 'n2', size);
+  const at = placePrompt(places, 'n2', size);
   const boxes = [at && boxAt(at, size)];
   const marks = scene.walls.flatMap(({ signs, words }) => [signs, words ?? []].flat());
   expect(marks.length).toBeGreaterThan(0);
@@ -79,13 +79,13 @@ test.each([1366, 986, 390])('the red button leaves a one-way cut readable, at %i
 
 test.each([190, 215, 250])('%i px high, the red button stands at its own server or nowhere', (height) => {
   const scene = sceneOn(counting(334), { width: 390, height });
-  const shown = shownIn(scene, { type: typeScale(390, 'light'), measure: roughly });
+  const shown = sceneObstacles(scene, { type: fontSizesFor(390, 'light'), measure: estimateTextWidth });
   const size = { width: 110, height: 32 };
   for (const { name } of scene.nodes) {
-    const at = promptSpot({ ...scene.layout, shown }, name, size);
+    const at = placePrompt({ ...scene.layout, shown }, name, size);
     if (!at) continue;
     const box = boxAt(at, size);
-    expect(scene.nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b))[0]?.name).toBe(name);
+    expect(scene.nodes.toSorted((a, b) => gapToCircle(box, a) - gapToCircle(box, b))[0]?.name).toBe(name);
   }
 });
 
@@ -102,14 +102,16 @@ test.each(['n1', 'n2', 'n3'])('the ballots of the successor of %s are on the sta
 
 test('a text that is cut after an ellipsis gets no second one', () => {
   for (let width = 20; width < 140; width++)
-    expect(shortened('15-0 …, 16-0 …, 17-0 …', width, 'mono', 12, roughly)).not.toMatch(/…,?…/);
+    expect(truncateToWidth('15-0 …, 16-0 …, 17-0 …', width, 'mono', 12, estimateTextWidth)).not.toMatch(
+      /…,?…/,
+    );
 });
 
 test.each([215, 330])('on a phone, %i px high, the bars of memory and disk end before the ring', (height) => {
   const input = { ...inputAfter('standalone appendonly=yes rate=20 seed=7', 'run for=1.5s'), texts };
   const { layout, data } = sceneOn(input, { width: 390, height });
   const ring = { ...layout.geometry, r: layout.geometry.ring + 4 };
-  const { line } = typeScale(390, 'light');
+  const { line } = fontSizesFor(390, 'light');
   expect(
     data?.stores.map(({ box }) => touchesCircle({ ...box, bottom: box.top + 2 * line + 8 }, ring)),
   ).toEqual([false, false]);
@@ -123,7 +125,9 @@ test.each([150, 180, 215, 330])('on a phone, %i px high, an arrow keeps clear of
   );
   const [from, to, passed] = ['n1', 'n2', 's1'].map((name) => layout.seats.get(name));
   if (!from || !to || !passed) throw new Error('a seat is missing');
-  const gaps = linkPath(from, to, layout.geometry).points.map((point) => distance(point, passed) - passed.r);
+  const gaps = ringLinkPath(from, to, layout.geometry).points.map(
+    (point) => distance(point, passed) - passed.r,
+  );
   expect(Math.min(...gaps)).toBeGreaterThanOrEqual(3.5);
 });
 

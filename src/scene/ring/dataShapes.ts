@@ -1,22 +1,22 @@
 // The types of the ring's shapes for data: the hot key marker, and the bars for memory and disk.
 // Boundary: types only.
-import type { Store } from '../diagram/data';
+import type { StorageSummary } from '../diagram/data';
 import type { Box, Point } from '../diagram/geometry';
 
 /**
  * The triangle that marks a hot key's slot. `x` and `y` are the middle of its text, which is empty in a small
  * ring.
  */
-export interface HotShape extends Point {
+export interface HotKeyShape extends Point {
   readonly path: string;
   readonly text: string;
 }
 
-export interface StoreShape extends Store {
+export interface StoreShape extends StorageSummary {
   readonly box: Box;
 }
 
 export interface DataShapes {
-  readonly hot: HotShape | null;
+  readonly hot: HotKeyShape | null;
   readonly stores: readonly StoreShape[];
 }

@@ -1,28 +1,28 @@
 // Draws the parts of the ring as SVG: slot segments and numbers, the track of the cluster bus, migrations,
 // zones, spokes, and the mark at a key's slot.
 // Boundary: only draws the given shapes.
-import { pathThrough, pinPath, polar, ringNumbers, ringSlice } from '../diagram/geometry';
-import type { Geometry, Point } from '../diagram/geometry';
+import { pathThrough, pinPath, polarPoint, slotNumberPositions, ringSlice } from '../diagram/geometry';
+import type { RingGeometry, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { MigrationShape, SegmentShape } from '../diagram/segments';
-import type { TypeScale } from '../diagram/type';
-import { mend, setLine, settle } from '../draw/brush';
-import type { Brush, Layer } from '../draw/brush';
-import { fade } from '../draw/tween';
+import type { FontSizes } from '../diagram/type';
+import { redrawChanged, setLine, animateAttributes } from '../draw/brush';
+import type { DrawOptions, Layer } from '../draw/brush';
+import { fadeTo } from '../draw/tween';
 import type { RingLayout, RingScene, SpokeShape, ZoneShape } from './shapes';
 
 /**
  * The largest number of ring segments that are drawn as SVG elements. A ring with more is painted on the
  * canvas.
  */
-export const mostSegments = 500;
+export const MAX_SVG_SEGMENTS = 500;
 
 const centre: Point = { x: 0, y: 0 };
 
 /**
  * Draws the ring's background: the track and the slot numbers. It redraws only when the geometry has changed.
  */
-export function drawGround(layer: Layer, { geometry, track }: RingLayout, type: TypeScale): void {
+export function drawRingBackground(layer: Layer, { geometry, track }: RingLayout, type: FontSizes): void {
   if (layer.datum() === geometry) return;
   layer.datum(geometry);
   layer
@@ -36,7 +36,7 @@ export function drawGround(layer: Layer, { geometry, track }: RingLayout, type: 
     .attr('stroke-width', ({ lane }) => lane * 2);
   layer
     .selectAll('text.hs-number')
-    .data(ringNumbers(geometry, type.mono))
+    .data(slotNumberPositions(geometry, type.mono))
     .join('text')
     .attr('class', 'hs-number')
     .attr('font-size', type.mono)
@@ -59,9 +59,9 @@ export function drawMesh(layer: Layer, { mesh = [] }: RingScene): void {
 // ── Segments ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The gap between two segments at the ring's outer edge, in px. */
-const gap = 5;
+const SEGMENT_GAP_PX = 5;
 /** The distance between two hatching strokes, in px. */
-const strokeEvery = 9;
+const HATCH_SPACING_PX = 9;
 
 type Radii = readonly [inner: number, outer: number];
 
@@ -69,9 +69,9 @@ type Radii = readonly [inner: number, outer: number];
  * Returns the radii of a segment's filled band and of its hatched band, which shows what fails. The inner
  * half of the ring represents reads, and the outer half writes.
  */
-export function bandsOf(
+export function serviceBands(
   service: SegmentShape['service'],
-  { ring, ringInner }: Geometry,
+  { ring, ringInner }: RingGeometry,
 ): { filled: Radii; failing: Radii | null } {
   const middle = (ring + ringInner) / 2;
   if (service === 'readOnly') return { filled: [ringInner, middle], failing: [middle, ring] };
@@ -80,12 +80,15 @@ export function bandsOf(
 }
 
 /** Returns the SVG path of the radial hatching that marks unserved slots between two angles. */
-function strokes(from: number, to: number, [ringInner, ring]: Radii): string {
-  const count = Math.max(1, Math.floor(((to - from) * ring) / strokeEvery));
+function hatchingPath(from: number, to: number, [ringInner, ring]: Radii): string {
+  const count = Math.max(1, Math.floor(((to - from) * ring) / HATCH_SPACING_PX));
   const inset = (ring - ringInner) * 0.12;
   return Array.from({ length: count }, (_, index) => {
     const angle = from + ((to - from) * (index + 0.5)) / count;
-    return pathThrough([polar(centre, angle, ringInner + inset), polar(centre, angle, ring - inset)]);
+    return pathThrough([
+      polarPoint(centre, angle, ringInner + inset),
+      polarPoint(centre, angle, ring - inset),
+    ]);
   }).join('');
 }
 
@@ -95,18 +98,18 @@ export function drawSegments(layer: Layer, { segments, layout }: RingScene): voi
   layer.attr('transform', `translate(${x},${y})`);
   const groups = layer
     .selectAll<SVGGElement, SegmentShape>('g.hs-segment')
-    .data(segments.length > mostSegments ? [] : segments, ({ key }) => key)
+    .data(segments.length > MAX_SVG_SEGMENTS ? [] : segments, ({ key }) => key)
     .join((enter) => {
       const group = enter.append('g').attr('role', 'button').attr('tabindex', -1);
       group.append('path').attr('class', 'hs-fill');
       group.append('path').attr('class', 'hs-strokes');
       return group;
     });
-  mend(
+  redrawChanged(
     groups,
     (segment) => `${ring} ${segments.length} ${JSON.stringify(segment)}`,
     (group, { from, to, shard, service, resumes, spoken, selected }) => {
-      const inset = segments.length === 1 ? 0 : Math.min(gap / 2 / ring, (to - from) * 0.12);
+      const inset = segments.length === 1 ? 0 : Math.min(SEGMENT_GAP_PX / 2 / ring, (to - from) * 0.12);
       const span = { from: from + inset, to: to - inset };
       group
         .attr('class', `hs-segment ${hueClass(shard)}`)
@@ -114,15 +117,15 @@ export function drawSegments(layer: Layer, { segments, layout }: RingScene): voi
         .attr('data-resumes', resumes ? 'true' : null)
         .attr('aria-label', spoken)
         .attr('aria-pressed', `${selected}`);
-      const { filled, failing } = bandsOf(service, geometry);
+      const { filled, failing } = serviceBands(service, geometry);
       group.select('.hs-fill').attr('d', ringSlice(span, ...filled));
-      group.select('.hs-strokes').attr('d', failing && strokes(span.from, span.to, failing));
+      group.select('.hs-strokes').attr('d', failing && hatchingPath(span.from, span.to, failing));
     },
   );
 }
 
 /** The minimum width of a migrating range in px, so that a single slot is visible. */
-const leastWidth = 6;
+const MIN_MIGRATION_WIDTH_PX = 6;
 
 /**
  * Draws each migrating slot range as a dashed outline on the ring, which fills with the target's colour as it
@@ -132,7 +135,7 @@ export function drawMigrations(layer: Layer, { migrations, layout }: RingScene):
   const { ring, ringInner } = layout.geometry;
   const inset = (ring - ringInner) * 0.2;
   const slice = ({ from, to }: MigrationShape, share: number): string => {
-    const width = Math.max(to - from, leastWidth / ring);
+    const width = Math.max(to - from, MIN_MIGRATION_WIDTH_PX / ring);
     const start = (from + to - width) / 2;
     return ringSlice({ from: start, to: start + width * share }, ringInner + inset, ring - inset);
   };
@@ -153,12 +156,12 @@ export function drawMigrations(layer: Layer, { migrations, layout }: RingScene):
 
 // ── Zones ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-export function drawZones(layer: Layer, { zones }: RingScene, { type }: Brush): void {
+export function drawZones(layer: Layer, { zones }: RingScene, { type }: DrawOptions): void {
   const groups = layer
     .selectAll<SVGGElement, ZoneShape>('g.hs-zone')
     .data(zones, ({ zone }) => zone)
     .join((enter) => enter.append('g').attr('class', 'hs-zone'));
-  mend(
+  redrawChanged(
     groups,
     (zone) => JSON.stringify(zone),
     (group, { lines, width, isLost }) => {
@@ -173,7 +176,7 @@ export function drawZones(layer: Layer, { zones }: RingScene, { type }: Brush): 
   );
 }
 
-export function drawZoneTitles(layer: Layer, { zones }: RingScene, { type }: Brush): void {
+export function drawZoneTitles(layer: Layer, { zones }: RingScene, { type }: DrawOptions): void {
   layer
     .selectAll('text.hs-zone-title')
     .data(zones.flatMap(({ title, isLost }) => (title ? { ...title, isLost } : [])))
@@ -187,7 +190,7 @@ export function drawZoneTitles(layer: Layer, { zones }: RingScene, { type }: Bru
 
 // ── Spokes ─────────────────────────────────────────────────────────────────────────────────────────────────────
 
-export function drawSpokes(layer: Layer, { spokes, layout }: RingScene, brush: Brush): void {
+export function drawSpokes(layer: Layer, { spokes, layout }: RingScene, brush: DrawOptions): void {
   const { masterRadius } = layout.geometry;
   layer
     .selectAll<SVGLineElement, SpokeShape>('line')
@@ -202,12 +205,12 @@ export function drawSpokes(layer: Layer, { spokes, layout }: RingScene, brush: B
     )
     .attr('class', ({ kind, shard }) => `hs-${kind} ${hueClass(shard)}`)
     .attr('stroke-width', ({ kind }) => (kind === 'spoke' ? masterRadius * 0.42 : null))
-    .call(settle, brush, ({ from, to }) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y }));
+    .call(animateAttributes, brush, ({ from, to }) => ({ x1: from.x, y1: from.y, x2: to.x, y2: to.y }));
 }
 
 // ── The key's slot ─────────────────────────────────────────────────────────────────────────────────────────────
 
-export function drawMark(layer: Layer, { mark, layout }: RingScene, brush: Brush): void {
+export function drawSlotMark(layer: Layer, { mark, layout }: RingScene, brush: DrawOptions): void {
   const { geometry } = layout;
   const { ring, ringInner } = geometry;
   const marks = layer
@@ -218,11 +221,11 @@ export function drawMark(layer: Layer, { mark, layout }: RingScene, brush: Brush
       if (brush.still) return line;
       line.attr('opacity', 0);
       return line.each(function appear() {
-        fade(this, 'appear', { duration: 260 }, 1);
+        fadeTo(this, 'appear', { duration: 260 }, 1);
       });
     });
   marks.each(function put({ angle }) {
-    setLine(this, polar(geometry, angle, ringInner - 4), polar(geometry, angle, ring + 4));
+    setLine(this, polarPoint(geometry, angle, ringInner - 4), polarPoint(geometry, angle, ring + 4));
   });
 }
 

@@ -1,17 +1,17 @@
 // Draws the ring into the layers of the stage.
-import { setAll, write } from '../draw/brush';
-import type { Brush, Layer } from '../draw/brush';
+import { setAttributes, setTextContent } from '../draw/brush';
+import type { DrawOptions, Layer } from '../draw/brush';
 import { drawChips } from '../draw/drawChips';
 import { drawClients } from '../draw/drawClients';
 import { drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
-import { drawWalls } from '../draw/drawWalls';
+import { drawCuts } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
 import { drawData } from './drawData';
 import {
-  drawGround,
-  drawMark,
+  drawRingBackground,
+  drawSlotMark,
   drawMesh,
   drawMigrations,
   drawPin,
@@ -21,17 +21,17 @@ import {
   drawZones,
 } from './drawRing';
 import { drawTags } from './drawTags';
-import type { CentreLine, RingScene } from './shapes';
+import type { WhatIfLine, RingScene } from './shapes';
 
-export function drawScene(layers: Layers, picture: RingScene, brush: Brush): void {
-  drawGround(layers.ground, picture.layout, brush.type);
+export function drawRingScene(layers: Layers, picture: RingScene, brush: DrawOptions): void {
+  drawRingBackground(layers.ground, picture.layout, brush.type);
   drawZones(layers.zones, picture, brush);
   drawZoneTitles(layers.tags, picture, brush);
   drawSpokes(layers.spokes, picture, brush);
   drawSegments(layers.segments, picture);
   drawMigrations(layers.segments, picture);
   drawMesh(layers.mesh, picture);
-  drawWalls(layers.walls, picture, brush);
+  drawCuts(layers.walls, picture, brush);
   drawLinks(layers.links, picture);
   drawPin(layers.mark, picture);
   drawWhatIf(layers.client, picture);
@@ -40,12 +40,12 @@ export function drawScene(layers: Layers, picture: RingScene, brush: Brush): voi
   drawData(layers.data, picture, brush);
   drawLabels(layers.labels, picture, brush);
   drawChips(layers.chips, picture, brush);
-  drawExchange(layers, picture, brush);
+  drawRingRequest(layers, picture, brush);
 }
 
 /** Draws the clients and their current request, which change far more often than the rest of the ring. */
-export function drawExchange(layers: Layers, picture: RingScene, brush: Brush): void {
-  drawMark(layers.mark, picture, brush);
+export function drawRingRequest(layers: Layers, picture: RingScene, brush: DrawOptions): void {
+  drawSlotMark(layers.mark, picture, brush);
   drawRays(layers.rays, picture, brush);
   drawClients(layers, picture.clients, brush);
   drawPills(layers.pills, picture, brush);
@@ -64,15 +64,15 @@ function drawWhatIf(layer: Layer, { centre, layout: { geometry } }: RingScene): 
     .attr('transform', `translate(${geometry.x.toFixed(1)},${geometry.y.toFixed(1)})`);
   group.select('circle').attr('r', ({ radius }) => radius.toFixed(1));
   group
-    .selectAll<SVGTextElement, CentreLine>('text')
+    .selectAll<SVGTextElement, WhatIfLine>('text')
     .data(({ lines }) => lines)
     .join('text')
     .each(function place({ kind, text, size, y }) {
-      setAll(this, {
+      setAttributes(this, {
         class: kind === 'command' ? 'hs-tone-ink hs-mono hs-strong' : 'hs-tone-quiet',
         'font-size': size,
         y,
       });
-      write(this, text);
+      setTextContent(this, text);
     });
 }

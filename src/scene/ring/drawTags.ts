@@ -1,6 +1,6 @@
 // Draws the zone and host tags of the nodes, and their legend, as SVG.
 // Boundary: only draws the given shapes.
-import { mend, write } from '../draw/brush';
+import { redrawChanged, setTextContent } from '../draw/brush';
 import type { Layer } from '../draw/brush';
 import type { RingScene, TagShape } from './shapes';
 
@@ -15,7 +15,7 @@ export function drawTags(layer: Layer, { tags }: RingScene): void {
       group.append('text').attr('class', 'hs-tag-legend');
       return group;
     });
-  mend(
+  redrawChanged(
     groups,
     (tag) => JSON.stringify(tag),
     (group, { text, legend, size, x, y, width, height, framed, lost }) => {
@@ -26,9 +26,9 @@ export function drawTags(layer: Layer, { tags }: RingScene): void {
         .attr('data-lost', lost ? 'true' : null);
       const box = { x: -width / 2, y: -height / 2, width, height, rx: size * 0.3 };
       for (const [name, value] of Object.entries(box)) group.select('rect').attr(name, value.toFixed(1));
-      write(group.select<SVGTextElement>('.hs-tag-text').node(), text);
+      setTextContent(group.select<SVGTextElement>('.hs-tag-text').node(), text);
       const words = group.select<SVGTextElement>('.hs-tag-legend').attr('x', ((width + size) / 2).toFixed(1));
-      write(words.node(), legend);
+      setTextContent(words.node(), legend);
     },
   );
 }

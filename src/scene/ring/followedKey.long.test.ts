@@ -7,20 +7,20 @@ import type { KeyView } from '../../worker/key/keyView';
 import { overlaps, touchesCircle } from '../diagram/geometry';
 import { isServer, shardOf } from '../../story/state/servers';
 import type { StageInput } from '../diagram/stage';
-import { createStaging, updateStaging } from '../stage/staging';
+import { createStageState, updateStageState } from '../stage/staging';
 import { moments } from '../testdata/moments';
-import { roughly, typeScale } from '../diagram/type';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
 import { ring } from '.';
-import { boxesOf } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/gaps';
 import { stageKeyOf } from '../diagram/stageKey';
 import { keyText, valueText } from '../../story/key/text';
-import { draftKeysOf, draftQuestionOf, questionOf, readTyped } from '../../story/key/typed';
+import { draftKeysOf, draftCommandInfoQuery, commandInfoQuery, parseFieldInput } from '../../story/key/typed';
 
 const simulation = create({ deployment: 'standalone' }, 1);
 
 function read(line: string) {
-  const known = simulation.read((seen) => answer(questionOf(line), { ...seen, notes: [] }));
-  return known?.kind === 'command' && readTyped(line, known);
+  const known = simulation.read((seen) => answer(commandInfoQuery(line), { ...seen, notes: [] }));
+  return known?.kind === 'command' && parseFieldInput(line, known);
 }
 
 test.each([
@@ -54,7 +54,7 @@ test.each([
   ['DEL a "b c', ['a', 'b c']],
   ['SET a "b', ['a']],
 ])('the half-typed line %s names its keys', (line, keys) => {
-  const known = simulation.read((seen) => answer(draftQuestionOf(line), { ...seen, notes: [] }));
+  const known = simulation.read((seen) => answer(draftCommandInfoQuery(line), { ...seen, notes: [] }));
   expect(known?.kind === 'command' && draftKeysOf(line, known)).toEqual(keys);
 });
 
@@ -124,12 +124,16 @@ test.each([
   [620, 470],
   [390, 348],
 ])('on a stage of %i × %i each holder has a chip, which covers nothing', (width, height) => {
-  const drawn = { type: typeScale(width, 'light'), measure: roughly };
+  const drawn = { type: fontSizesFor(width, 'light'), measure: estimateTextWidth };
   for (const [name, input] of Object.entries(moments)) {
     const view = viewIn(input);
     const key = stageKeyOf(view, en);
-    const { scene } = updateStaging(createStaging({ width, height }, roughly, ring), { ...input, key }, 1);
-    const labels = scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, drawn) : []));
+    const { scene } = updateStageState(
+      createStageState({ width, height }, estimateTextWidth, ring),
+      { ...input, key },
+      1,
+    );
+    const labels = scene.nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, drawn) : []));
     // In a crowd, a value goes with the label that has no room.
     if (input.nodes.length <= 9) expect(scene.chips.length, name).toBe(view.copies.length);
     else
@@ -156,12 +160,12 @@ test('the chips and the answer of a command are drawn at once, as headline and f
   const [input] = Object.values(moments);
   if (!input) throw new Error('no moment');
   const key = stageKeyOf(viewIn(input), en);
-  const staging = createStaging({ width: 1060, height: 670 }, roughly, ring);
+  const staging = createStageState({ width: 1060, height: 670 }, estimateTextWidth, ring);
   const playing = { ...input, playing: true, settings: { ...input.settings, reducedMotion: false } };
-  updateStaging(staging, { ...playing, exchanges: [], key: key && { ...key, chips: [] } }, 1);
+  updateStageState(staging, { ...playing, exchanges: [], key: key && { ...key, chips: [] } }, 1);
   const hops = [{ to: 'n1', how: 'ok', answer: 'OK', askedAt: 0, answeredAt: 1 }] as const;
   const set = { client: 'c1', number: 1, text: 'SET name Bob', key: 'name', slot: 1, done: true, hops };
-  const { scene } = updateStaging(staging, { ...playing, exchanges: [set], key }, 2);
+  const { scene } = updateStageState(staging, { ...playing, exchanges: [set], key }, 2);
   expect(staging.showcase.shown?.hops.at(-1)?.how).toBe('ok');
   expect(scene.chips).not.toEqual([]);
 });

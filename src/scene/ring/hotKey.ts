@@ -1,14 +1,14 @@
 // Computes the triangle and text that mark the slot of a hot key, inside the ring. Pure.
-import { polar, slotAngle } from '../diagram/geometry';
+import { polarPoint, slotAngle } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
 import type { StageInput } from '../diagram/stage';
-import type { HotShape } from './dataShapes';
-import type { Drawn } from './pill';
+import type { HotKeyShape } from './dataShapes';
+import type { RingContext } from './pill';
 
-export function hotShape(
+export function hotKeyShape(
   { data }: StageInput,
-  { layout: { geometry }, texts, type, measure }: Drawn,
-): HotShape | null {
+  { layout: { geometry }, texts, type, measure }: RingContext,
+): HotKeyShape | null {
   if (!data?.hot) return null;
   const { ring, ringInner, client } = geometry;
   const angle = slotAngle(data.hot.slot + 0.5);
@@ -18,8 +18,8 @@ export function hotShape(
     Math.abs(Math.sin(angle)) * halfTextWidth + Math.abs(Math.cos(angle)) * type.mono * 0.6;
   const textRadius = ringInner - size - 6 - radialExtent;
   return {
-    path: arrowHead(polar(geometry, angle, ringInner - 2), geometry, size),
+    path: arrowHead(polarPoint(geometry, angle, ringInner - 2), geometry, size),
     text: textRadius - radialExtent > client ? texts.data.hot : '',
-    ...polar(geometry, angle, textRadius),
+    ...polarPoint(geometry, angle, textRadius),
   };
 }

@@ -2,28 +2,28 @@
 import { isZoneName } from '../../engine/names';
 import type { Layout } from '../diagram/layout';
 import type { StageView } from '../stage/view';
-import { drawExchange, drawScene } from './drawScene';
-import { hasBands, hasSameBands, nodeAt, paintBands } from './paintBands';
-import { createPlacing, place } from './placing';
-import { scene, withRequest } from './scene';
+import { drawRingRequest, drawRingScene } from './drawScene';
+import { hasBands, hasSameBands, bandNodeAt, paintBands } from './paintBands';
+import { createLayoutCache, cachedRingLayout } from './placing';
+import { buildRingScene, withRingRequest } from './scene';
 import type { RingLayout, RingScene } from './shapes';
-import { boxAround, ringNumbers } from '../diagram/geometry';
-import { streamTo } from './streams';
+import { boxAround, slotNumberPositions } from '../diagram/geometry';
+import { ringStreamTo } from './streams';
 
 export const ring: StageView<RingLayout, RingScene> = {
   name: 'ring',
   createLayout() {
-    const placing = createPlacing();
-    return ({ input, size, measure }) => place(placing, input, size, measure);
+    const placing = createLayoutCache();
+    return ({ input, size, measure }) => cachedRingLayout(placing, input, size, measure);
   },
-  scene,
-  draw: drawScene,
-  streamTo,
+  scene: buildRingScene,
+  draw: drawRingScene,
+  streamTo: ringStreamTo,
   occupied: ({ taken = [], clients, data, layout: { geometry } }, { type }) => [
     ...taken,
     ...clients.map(({ box }) => box),
     ...(data?.hot ? [boxAround({ ...data.hot, r: type.mono * 2.4 })] : []),
-    ...ringNumbers(geometry, type.mono).map((number) => boxAround({ ...number, r: number.r * 1.2 })),
+    ...slotNumberPositions(geometry, type.mono).map((number) => boxAround({ ...number, r: number.r * 1.2 })),
   ],
   targets: ({ zones, data, nodes }) => [
     ...zones.flatMap(({ zone: name, title }) =>
@@ -33,12 +33,12 @@ export const ring: StageView<RingLayout, RingScene> = {
       kind === 'disk' ? { kind, name: nodes[0]?.name ?? '', box } : [],
     ),
   ],
-  request: { scene: withRequest, draw: drawExchange },
+  request: { scene: withRingRequest, draw: drawRingRequest },
   backdrop: {
     isUsed: hasBands,
     isSame: hasSameBands,
     paint: paintBands,
-    nodeAt: (point, { layout }) => (layout.detail === 'bands' ? nodeAt(point, layout) : null),
+    nodeAt: (point, { layout }) => (layout.detail === 'bands' ? bandNodeAt(point, layout) : null),
   },
   bareHeight: () => 380,
 };

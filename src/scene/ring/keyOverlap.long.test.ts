@@ -8,14 +8,14 @@ import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { presets } from '../../runs/share/presets';
 import { keyViewOf } from '../../worker/key/keyView';
-import { pilesIn } from '../diagram/data';
-import { boxesOf } from '../diagram/gaps';
-import { gapTo, overlaps, touchesCircle } from '../diagram/geometry';
-import { promptSpot } from '../diagram/promptSpot';
-import { boxAt, shownIn, spot } from '../diagram/spot';
+import { writePilesIn } from '../diagram/data';
+import { labelLineBoxes } from '../diagram/gaps';
+import { gapToCircle, overlaps, touchesCircle } from '../diagram/geometry';
+import { placePrompt } from '../diagram/promptSpot';
+import { boxAt, sceneObstacles, placeBesideNode } from '../diagram/spot';
 import { inputOf, pileAt, sceneOn } from '../testdata/played';
-import { roughly, typeScale } from '../diagram/type';
-import { scene as sceneOf } from './scene';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import { buildRingScene as sceneOf } from './scene';
 import type { RingScene } from './shapes';
 import { stageKeyOf } from '../diagram/stageKey';
 
@@ -29,20 +29,20 @@ const button = { width: 84, height: 34 };
 
 function faultsIn(scene: RingScene, master: string | null): string[] {
   const { layout, nodes, chips, data } = scene;
-  const drawn = { type: typeScale(layout.width, 'light'), measure: roughly };
+  const drawn = { type: fontSizesFor(layout.width, 'light'), measure: estimateTextWidth };
   const things = [
     ...chips.map(({ node, box }) => ({ what: `the chip of ${node}`, box })),
     ...(data?.stores ?? []).map(({ kind, box }) => ({ what: kind, box })),
   ];
   if (master !== null) {
-    const { left, top } = spot({ ...layout, shown: shownIn(scene, drawn) }, master, button);
+    const { left, top } = placeBesideNode({ ...layout, shown: sceneObstacles(scene, drawn) }, master, button);
     things.push({
       what: 'the button',
       box: { left, top, right: left + button.width, bottom: top + button.height },
     });
   }
   const labels = nodes.flatMap(({ name, label }) =>
-    label ? boxesOf(label, drawn).map((box) => ({ what: `the label of ${name}`, box })) : [],
+    label ? labelLineBoxes(label, drawn).map((box) => ({ what: `the label of ${name}`, box })) : [],
   );
   return things.flatMap(({ what, box }, at) => [
     ...[...things.slice(at + 1), ...labels].flatMap((other) =>
@@ -57,7 +57,7 @@ function faultsAt(simulation: Simulation, words: Catalogue): string[] {
   const texts = simulation.config.deployment === 'cluster' ? words.stage : words.slotless.stage;
   const input = { ...inputOf(simulation), texts, key: stageKeyOf(view, words) };
   const master = view.copies.find(({ name, value }) => name === view.master && value)?.name ?? null;
-  const piles = input.data ? pilesIn(input.data, texts).slice(0, 6) : [];
+  const piles = input.data ? writePilesIn(input.data, texts).slice(0, 6) : [];
   return sizes.flatMap((size) => {
     const scene = sceneOn(input, size);
     const missing = piles.flatMap(({ kind, name }) =>
@@ -128,7 +128,7 @@ test.for(onPhone)(
     const texts = name === 'sentinel' ? words.slotless.stage : words.stage;
     const input = { ...inputOf(simulation), texts, key: stageKeyOf(view, words) };
     const { layout } = sceneOn(input, { width: 390, height: 330 });
-    const type = typeScale(layout.width, 'light');
+    const type = fontSizesFor(layout.width, 'light');
     const hop = { to: 'n1', askedAt: 0, answeredAt: 1, how: 'ok', answer: '"1767225600005-0"' } as const;
     const exchange = {
       client: 'c1',
@@ -145,11 +145,11 @@ test.for(onPhone)(
     );
     expect(scene.chips.filter(({ box }) => !pill || overlaps(box, pill))).toEqual([]);
     const size = { width: words === en ? 76 : 110, height: 32 };
-    const shown = shownIn(scene, { type, measure: roughly });
-    const at = promptSpot({ ...layout, shown }, 'n1', size);
+    const shown = sceneObstacles(scene, { type, measure: estimateTextWidth });
+    const at = placePrompt({ ...layout, shown }, 'n1', size);
     assert(at);
     const box = boxAt(at, size);
-    expect(scene.nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b))[0]?.name).toBe('n1');
+    expect(scene.nodes.toSorted((a, b) => gapToCircle(box, a) - gapToCircle(box, b))[0]?.name).toBe('n1');
     expect(scene.chips.filter((chip) => overlaps(box, chip.box))).toEqual([]);
   },
 );
@@ -188,7 +188,7 @@ test.for(cutReplicas)(
       const { ring, ...middle } = layout.geometry;
       return chips.flatMap(({ node: name, box, text }) => {
         const isMasterChip = name === master && text.startsWith('"'); // it stays near and keeps its TTL
-        const [nearest] = nodes.toSorted((a, b) => gapTo(box, a) - gapTo(box, b));
+        const [nearest] = nodes.toSorted((a, b) => gapToCircle(box, a) - gapToCircle(box, b));
         return [
           border.some((point) => touchesCircle(box, point)) && 'on the border',
           touchesCircle(box, { ...middle, r: ring }) && !isMasterChip && 'on the ring',

@@ -1,11 +1,11 @@
 // The picture of a lab's cluster after a seventh node has been started.
 import { expect, test } from 'vitest';
 import { stage as texts } from '../../i18n/en/stage';
-import { cornerBox, freeCorner } from '../diagram/corner';
-import { boxesOf } from '../diagram/gaps';
+import { keyFieldBox, maxKeyFieldWidth } from '../diagram/corner';
+import { labelLineBoxes } from '../diagram/gaps';
 import { overlaps } from '../diagram/geometry';
 import { inputAfter, pileAt, sceneOn } from '../testdata/played';
-import { roughly, typeScale } from '../diagram/type';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
 
 const start = (port: string): string =>
   `$ redis-server --port ${port} --cluster-enabled yes --cluster-config-file ${port}.conf &`;
@@ -63,9 +63,9 @@ test('a master that is cut off keeps its label clear of the key field, and says 
   for (let width = 760; width <= 1100; width += 15) {
     const scene = sceneOn(input, { width, height: 538 });
     const { layout, nodes } = scene;
-    const letters = { type: typeScale(width, 'light'), measure: roughly };
-    const boxes = nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : []));
-    const field = cornerBox(layout, freeCorner(layout));
+    const letters = { type: fontSizesFor(width, 'light'), measure: estimateTextWidth };
+    const boxes = nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : []));
+    const field = keyFieldBox(layout, maxKeyFieldWidth(layout));
     expect
       .soft(
         boxes.filter((box) => overlaps(box, field)),

@@ -1,13 +1,13 @@
 // Reserves a box for each node's label in the ring's layout, by trying candidate positions: on the node's
 // outer side, then above or below it. A label that fits nowhere gets none.
 // Boundary: boxes only; placer.ts decides where a label finally goes.
-import { grown, overlaps, touchesCircle } from '../diagram/geometry';
+import { padBox, overlaps, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle, Point } from '../diagram/geometry';
-import { gapOf } from '../diagram/labels';
-import type { Anchor, Label } from '../diagram/labels';
-import type { RingSeat } from './shapes';
+import { labelGapFor } from '../diagram/labels';
+import type { TextAnchor, LabelPosition } from '../diagram/labels';
+import type { RingNodePosition } from './shapes';
 
-export interface Space {
+export interface LabelSpace {
   readonly width: number;
   readonly height: number;
   readonly lines: number;
@@ -16,7 +16,7 @@ export interface Space {
   readonly isCrowd?: boolean;
 }
 
-export interface Surroundings {
+export interface RingObstacles {
   readonly width: number;
   readonly height: number;
   /** The nodes with their crowns, at their largest size, and the arrows between them. */
@@ -31,10 +31,10 @@ export interface Surroundings {
 
 const edge = 4;
 
-export const isFree = (
+export const isBoxFree = (
   box: Box,
   taken: readonly Box[],
-  { width, height, circles, disc, reserved }: Surroundings,
+  { width, height, circles, disc, reserved }: RingObstacles,
 ): boolean =>
   box.left >= edge &&
   box.top >= edge &&
@@ -45,17 +45,17 @@ export const isFree = (
   !reserved.some((other) => overlaps(box, other)) &&
   !circles.some((circle) => touchesCircle(box, circle));
 
-export const boxFrom = (
-  anchor: Anchor,
+export const anchoredBox = (
+  anchor: TextAnchor,
   { x, y }: Point,
-  { width, height }: Pick<Space, 'width' | 'height'>,
+  { width, height }: Pick<LabelSpace, 'width' | 'height'>,
 ): Box => {
   const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
   return { left, right: left + width, top: y - height / 2, bottom: y + height / 2 };
 };
 
 interface Place {
-  readonly anchor: Anchor;
+  readonly anchor: TextAnchor;
   readonly beside: boolean;
   readonly at: Point;
 }
@@ -65,16 +65,16 @@ interface Place {
  * above or below it.
  */
 function placesOf(
-  { x, y, r, angle }: RingSeat,
-  { width, height, hasName, isCrowd }: Space,
-  stage: Surroundings,
+  { x, y, r, angle }: RingNodePosition,
+  { width, height, hasName, isCrowd }: LabelSpace,
+  stage: RingObstacles,
 ): Place[] {
   const right = Math.sin(angle) > -0.01;
   const up = Math.cos(angle) > 0 ? -1 : 1;
   const beside = (outward: boolean, shift: number): Place => ({
     anchor: outward === right ? 'start' : 'end',
     beside: true,
-    at: { x: x + (outward === right ? 1 : -1) * (r + gapOf(r)), y: y + shift * up },
+    at: { x: x + (outward === right ? 1 : -1) * (r + labelGapFor(r)), y: y + shift * up },
   });
   const above = y - r * stage.top - height / 2 - 3;
   const below = y + r * 1.15 + height / 2 + 3;
@@ -103,17 +103,17 @@ function placesOf(
 }
 
 /** Reserves a label box for as many nodes as there is room for, by node name. Earlier nodes choose first. */
-export function placeLabels(
-  seats: readonly RingSeat[],
-  space: Space,
-  around: Surroundings,
-): ReadonlyMap<string, Label> {
+export function reserveLabelBoxes(
+  seats: readonly RingNodePosition[],
+  space: LabelSpace,
+  around: RingObstacles,
+): ReadonlyMap<string, LabelPosition> {
   const chosen: (Place & { readonly name: string; readonly box: Box })[] = [];
   for (const seat of seats) {
     const taken = chosen.map(({ box }) => box);
     const place = placesOf(seat, space, around)
-      .map((some) => ({ ...some, name: seat.name, box: boxFrom(some.anchor, some.at, space) }))
-      .find(({ box }) => isFree(grown(box, 2), taken, around));
+      .map((some) => ({ ...some, name: seat.name, box: anchoredBox(some.anchor, some.at, space) }))
+      .find(({ box }) => isBoxFree(padBox(box, 2), taken, around));
     if (place) chosen.push(place);
   }
   return new Map(

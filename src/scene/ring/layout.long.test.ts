@@ -1,18 +1,18 @@
 // Nothing overlaps, in any world and on any stage, and nothing moves without need.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { cornerBox, freeCorner, takenCorner } from '../diagram/corner';
+import { keyFieldBox, maxKeyFieldWidth, coveredKeyFieldBoxes } from '../diagram/corner';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
 import type { Deployment, NodeView, Segment, StageInput } from '../diagram/stage';
-import { clusterOf, moment, ringOf, servers, watchers } from '../testdata/cluster';
-import { roughly } from '../diagram/type';
-import { createPlacing, place } from './placing';
-import { linkPath } from './routes';
+import { clusterOf, stageInputWith, ringOf, servers, sentinelFixtures } from '../testdata/cluster';
+import { estimateTextWidth } from '../diagram/type';
+import { createLayoutCache, cachedRingLayout } from './placing';
+import { ringLinkPath } from './routes';
 import type { RingLayout } from './shapes';
 
 const laid = (input: StageInput, width = 1060, height = 690): RingLayout =>
-  place(createPlacing(), input, { width, height }, roughly);
+  cachedRingLayout(createLayoutCache(), input, { width, height }, estimateTextWidth);
 
 function collisions({ seats, labels, geometry, width, height }: RingLayout): string[] {
   const all = [...seats.values()];
@@ -59,9 +59,9 @@ describe('places', () => {
     });
     fc.assert(
       fc.property(clusters, ({ masters, replicas, stage: [width, height] }) => {
-        expect(collisions(laid(moment({ nodes: clusterOf({ masters, replicas }) }), width, height))).toEqual(
-          [],
-        );
+        expect(
+          collisions(laid(stageInputWith({ nodes: clusterOf({ masters, replicas }) }), width, height)),
+        ).toEqual([]);
       }),
       { numRuns: 60 },
     );
@@ -90,14 +90,14 @@ describe('places', () => {
             .map(({ first, last }) => [first, last] as const);
           return { ...node, slots, role: slots.length > 0 ? 'master' : 'replica' };
         });
-        expect(collisions(laid(moment({ nodes, ring }), width, height))).toEqual([]);
+        expect(collisions(laid(stageInputWith({ nodes, ring }), width, height))).toEqual([]);
       }),
       { numRuns: 60 },
     );
   });
 
   test.each([50, 150, 500])('of %i masters with a replica each do not touch', (masters) => {
-    const { seats } = laid(moment({ nodes: clusterOf({ masters, replicas: 1 }) }));
+    const { seats } = laid(stageInputWith({ nodes: clusterOf({ masters, replicas: 1 }) }));
     const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
     round.forEach((seat, index) => {
       const next = round[(index + 1) % round.length] ?? seat;
@@ -113,37 +113,42 @@ describe('the ring', () => {
     return node.name === 'n1' ? { ...node, slots: [], process: 'dead', state: 'failed' } : node;
   });
   test('and all nodes stay where they are through a failover, with any selection', () => {
-    const placing = createPlacing();
+    const placing = createLayoutCache();
     const size = { width: 1060, height: 690 };
-    const before = place(placing, moment({ nodes }), size, roughly);
-    const input = { ...moment({ nodes: promoted, ring: ringOf(promoted) }), selection: 'n2' };
-    const after = place(placing, input, size, roughly);
+    const before = cachedRingLayout(placing, stageInputWith({ nodes }), size, estimateTextWidth);
+    const input = { ...stageInputWith({ nodes: promoted, ring: ringOf(promoted) }), selection: 'n2' };
+    const after = cachedRingLayout(placing, input, size, estimateTextWidth);
     expect(after.geometry).toEqual(before.geometry);
     for (const [name, { x, y }] of before.seats) expect(after.seats.get(name)).toMatchObject({ x, y });
     expect(laid(input).geometry, 'also for those who come later').toEqual(before.geometry);
   });
   test('is in sight on the smallest stage, with names in all nodes', () => {
-    const { geometry } = laid(moment({ nodes }), 320, 200);
+    const { geometry } = laid(stageInputWith({ nodes }), 320, 200);
     expect(geometry.ring).toBeGreaterThan(50);
     expect(geometry.replicaRadius).toBeGreaterThan(8);
   });
   test.each([461, 2730, 5461])('and all nodes stay while n2 takes over %i slots of n1', (count) => {
-    const placing = createPlacing();
+    const placing = createLayoutCache();
     const size = { width: 1060, height: 690 };
-    const before = place(placing, moment({ nodes }), size, roughly);
+    const before = cachedRingLayout(placing, stageInputWith({ nodes }), size, estimateTextWidth);
     const moved = ringOf(nodes).flatMap((segment, index, [, second]): Segment[] => {
       if (index > 0 || !second) return [segment];
       const taken = { ...second, first: 0, last: count - 1 };
       return count > segment.last ? [taken] : [taken, { ...segment, first: count }];
     });
-    const after = place(placing, { ...moment({ nodes, ring: moved }), playing: true }, size, roughly);
+    const after = cachedRingLayout(
+      placing,
+      { ...stageInputWith({ nodes, ring: moved }), playing: true },
+      size,
+      estimateTextWidth,
+    );
     for (const [name, { x, y }] of before.seats) expect(after.seats.get(name)).toMatchObject({ x, y });
   });
 });
 
 describe('labels', () => {
   const linesOn = (masters: number, replicas: number, width: number, height: number) =>
-    [...laid(moment({ nodes: clusterOf({ masters, replicas }) }), width, height).labels.values()].map(
+    [...laid(stageInputWith({ nodes: clusterOf({ masters, replicas }) }), width, height).labels.values()].map(
       ({ lines }) => lines,
     );
   test('have two lines on a desktop, lose the second where it is narrower, then go', () => {
@@ -152,7 +157,7 @@ describe('labels', () => {
     expect(linesOn(3, 1, 390, 420)).toEqual([]);
   });
   test('are left out from twenty nodes on, except at important ones', () => {
-    const crowd = moment({ nodes: clusterOf({ masters: 10, replicas: 1 }) });
+    const crowd = stageInputWith({ nodes: clusterOf({ masters: 10, replicas: 1 }) });
     expect([...laid(crowd).labels.keys()]).toEqual([]);
     const killed = crowd.nodes.map((node) =>
       node.name === 'n2' ? { ...node, process: 'dead' as const } : node,
@@ -166,14 +171,14 @@ describe('labels', () => {
 
 describe('without slots', () => {
   const laidOut = (nodes: NodeView[], deployment: Deployment, width?: number, height?: number) =>
-    laid({ ...moment({ nodes }), deployment }, width, height);
+    laid({ ...stageInputWith({ nodes }), deployment }, width, height);
 
   test.each([
     ['one server', servers(1), 'standalone'],
     ['a master and two replicas', servers(3), 'replication'],
     ['nine replicas', servers(10), 'replication'],
-    ['three sentinels', [...servers(3), ...watchers(3, 3)], 'sentinel'],
-    ['seven sentinels and six servers', [...servers(6), ...watchers(7, 6)], 'sentinel'],
+    ['three sentinels', [...servers(3), ...sentinelFixtures(3, 3)], 'sentinel'],
+    ['seven sentinels and six servers', [...servers(6), ...sentinelFixtures(7, 6)], 'sentinel'],
   ] as const)('%s stand apart and on the stage', (_, nodes, deployment) => {
     for (const [width, height] of [
       [1060, 690],
@@ -184,7 +189,7 @@ describe('without slots', () => {
   });
 
   test('the first server stands on top, sentinels between the servers', () => {
-    const { seats } = laidOut([...servers(3), ...watchers(3, 3)], 'sentinel');
+    const { seats } = laidOut([...servers(3), ...sentinelFixtures(3, 3)], 'sentinel');
     const round = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
     expect(round.map(({ name }) => name)).toEqual(['n1', 's1', 'n2', 's2', 'n3', 's3']);
     expect(seats.get('n1')?.angle).toBe(0);
@@ -196,7 +201,7 @@ describe('without slots', () => {
     const to = seats.get('n3');
     if (!from || !to) throw new Error('somebody has no seat');
     for (const seat of seats.values())
-      for (const point of linkPath(from, to, geometry).points)
+      for (const point of ringLinkPath(from, to, geometry).points)
         expect(distance(point, seat)).toBeGreaterThan(seat.r);
   });
 
@@ -205,8 +210,8 @@ describe('without slots', () => {
     const from = seats.get('n1');
     const to = seats.get('n2');
     if (!from || !to) throw new Error('somebody has no seat');
-    const back = linkPath(to, from, geometry).points.toReversed();
-    linkPath(from, to, geometry).points.forEach((point, index) =>
+    const back = ringLinkPath(to, from, geometry).points.toReversed();
+    ringLinkPath(from, to, geometry).points.forEach((point, index) =>
       expect(distance(point, back[index] ?? from)).toBeLessThan(1),
     );
   });
@@ -222,8 +227,8 @@ test.each([
 ])('the field in the corner of a stage of %i × %i covers no node and no label', (width, height) => {
   for (const masters of [1, 2, 3, 4, 5, 6, 9])
     for (const replicas of [0, 1, 2]) {
-      const layout = laid(moment({ nodes: clusterOf({ masters, replicas }) }), width, height);
-      const field = cornerBox(layout, freeCorner(layout));
+      const layout = laid(stageInputWith({ nodes: clusterOf({ masters, replicas }) }), width, height);
+      const field = keyFieldBox(layout, maxKeyFieldWidth(layout));
       expect([...layout.labels.values()].filter(({ box }) => overlaps(box, field))).toEqual([]);
       expect([...layout.seats.values()].filter((seat) => touchesCircle(field, seat))).toEqual([]);
     }
@@ -237,17 +242,17 @@ test.each([
 ])('on a stage of %i × %i, no arrow between servers leaves it or runs under the field', (width, height) => {
   for (const count of [2, 3, 4, 5])
     for (const sentinels of [1, 2, 3, 5]) {
-      const nodes = [...servers(count), ...watchers(sentinels, count)];
-      const layout = laid({ ...moment({ nodes }), deployment: 'sentinel' }, width, height);
+      const nodes = [...servers(count), ...sentinelFixtures(sentinels, count)];
+      const layout = laid({ ...stageInputWith({ nodes }), deployment: 'sentinel' }, width, height);
       const seats = [...layout.seats.values()].filter(({ name }) => name.startsWith('n'));
       const hidden = seats
         .flatMap((from, at) =>
-          seats.slice(at + 1).flatMap((to) => linkPath(from, to, layout.geometry).points),
+          seats.slice(at + 1).flatMap((to) => ringLinkPath(from, to, layout.geometry).points),
         )
         .filter(
           ({ x, y }) =>
             Math.min(x, y, width - x, height - y) < 2 ||
-            takenCorner(layout).some((field) => touchesCircle(field, { x, y, r: 0.1 })),
+            coveredKeyFieldBoxes(layout).some((field) => touchesCircle(field, { x, y, r: 0.1 })),
         );
       expect.soft(hidden.length, `${count} servers, ${sentinels} sentinels`).toBe(0);
     }

@@ -1,10 +1,10 @@
 // Builds the line of a master's label that lists the keys that the person wrote, such as "a, b, +3". Pure.
-import type { KeyName, Line } from '../diagram/shapes';
+import type { KeyName, LabelLine } from '../diagram/shapes';
 import type { StageKey, StageTexts } from '../diagram/stage';
 import { keyTextWithin } from '../../story/key/text';
 
-const MOST_NAMES = 3;
-const KEY_LETTERS = 10;
+const MAX_KEY_NAMES = 3;
+const MAX_KEY_CHARS = 10;
 
 /**
  * Returns the variants of a server's line of keys, longest first. Lost keys are listed first. The followed
@@ -14,18 +14,18 @@ export function ownKeyLines(
   server: string,
   { name, master, kept = [], lost = [] }: StageKey,
   texts: StageTexts,
-): Line[] {
+): LabelLine[] {
   const keyNames = [...lost, ...kept.filter(({ key }) => key !== name).toReversed()]
     .filter((entry) => entry.master === server)
     .map(({ key }): KeyName => {
       const loss = lost.find((entry) => entry.key === key);
-      const text = keyTextWithin(key, KEY_LETTERS);
+      const text = keyTextWithin(key, MAX_KEY_CHARS);
       if (!loss) return { key, text, isLost: false };
       return { key, isLost: !loss.isOlder, text: loss.isOlder ? texts.shards.older(text) : `×${text}` };
     });
   if (keyNames.every(({ key }) => key === name)) return [];
   const hasChip = master === server && keyNames.every(({ key }) => key !== name);
-  const maxNames = Math.min(keyNames.length, MOST_NAMES - (hasChip ? 1 : 0));
+  const maxNames = Math.min(keyNames.length, MAX_KEY_NAMES - (hasChip ? 1 : 0));
   return Array.from({ length: maxNames }, (_, fewer) => {
     const hiddenCount = keyNames.length - maxNames + fewer;
     const others =

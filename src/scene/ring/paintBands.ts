@@ -2,13 +2,13 @@
 // of cells, with each shard's master inside and its replicas outside. Hundreds of slot segments become arcs.
 // Source: the node positions of the ordinary layout.
 // Boundary: a node that needs attention is still an SVG element.
-import { distance, normal, turnTo } from '../diagram/geometry';
-import type { Geometry, Point } from '../diagram/geometry';
+import { distance, normalizeAngle, turnTo } from '../diagram/geometry';
+import type { RingGeometry, Point } from '../diagram/geometry';
 import { bandHue } from '../diagram/hues';
 import type { SegmentShape } from '../diagram/segments';
 import type { Palette } from '../draw/palette';
-import { bandsOf, mostSegments } from './drawRing';
-import type { RingLayout, RingScene, RingSeat } from './shapes';
+import { serviceBands, MAX_SVG_SEGMENTS } from './drawRing';
+import type { RingLayout, RingScene, RingNodePosition } from './shapes';
 
 function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: RingScene, palette: Palette): void {
   const { x, y } = layout.geometry;
@@ -24,7 +24,7 @@ function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: RingScen
     if (segment.to <= from) continue;
     const to = Math.max(segment.to, from + pixel);
     paintedTo.set(segment.service, to);
-    const [inner, outer] = bandsOf(segment.service, layout.geometry).filled;
+    const [inner, outer] = serviceBands(segment.service, layout.geometry).filled;
     pen.beginPath();
     pen.arc(x, y, (inner + outer) / 2, from - Math.PI / 2, to - Math.PI / 2);
     pen.lineWidth = (outer - inner) * (segment.service === 'unserved' ? 0.25 : 1);
@@ -37,7 +37,7 @@ function paintRing(pen: CanvasRenderingContext2D, { segments, layout }: RingScen
 
 // ── Cells ──────────────────────────────────────────────────────────────────────────────────────────────────────
 
-interface Cell {
+interface BandCell {
   readonly name: string;
   readonly shard: number;
   readonly front: boolean;
@@ -49,20 +49,24 @@ interface Cell {
 }
 
 /** The depth of the bands of masters and of replicas, and the gap between them, in ring radii. */
-const deep = { master: 0.1, replica: 0.045, gap: 0.018 };
+const bandDepths = { master: 0.1, replica: 0.045, gap: 0.018 };
 
 /**
  * Returns the cells of one shard. The master's cell is as wide as the shard, and its replicas share that
  * width in the outer band.
  */
-function cellsOf(members: readonly RingSeat[], width: number, { nodes, ring }: Geometry): Cell[] {
+function shardCells(
+  members: readonly RingNodePosition[],
+  width: number,
+  { nodes, ring }: RingGeometry,
+): BandCell[] {
   const [first] = members;
   if (!first) return [];
   const turns = members.map(({ angle }) => turnTo(first.angle, angle));
   const middle = first.angle + (Math.min(...turns) + Math.max(...turns)) / 2;
   const half = (members.length * width * 0.9) / 2;
   const replicas = members.filter(({ front }) => !front);
-  const edge = nodes + deep.gap * ring;
+  const edge = nodes + bandDepths.gap * ring;
   return members.map(({ name, shard, front }) => {
     if (front)
       return {
@@ -71,7 +75,7 @@ function cellsOf(members: readonly RingSeat[], width: number, { nodes, ring }: G
         front,
         from: middle - half,
         to: middle + half,
-        inner: nodes - deep.master * ring,
+        inner: nodes - bandDepths.master * ring,
         outer: nodes,
       };
     const replicaWidth = (2 * half) / replicas.length;
@@ -83,20 +87,20 @@ function cellsOf(members: readonly RingSeat[], width: number, { nodes, ring }: G
       from,
       to: from + replicaWidth * 0.85,
       inner: edge,
-      outer: edge + deep.replica * ring,
+      outer: edge + bandDepths.replica * ring,
     };
   });
 }
 
-function allCells({ seats, geometry }: RingLayout): Cell[] {
-  const byShard = new Map<number, RingSeat[]>();
+function allCells({ seats, geometry }: RingLayout): BandCell[] {
+  const byShard = new Map<number, RingNodePosition[]>();
   for (const seat of seats.values()) {
     const positions = byShard.get(seat.shard);
     if (positions) positions.push(seat);
     else byShard.set(seat.shard, [seat]);
   }
   const width = (2 * Math.PI) / Math.max(1, seats.size);
-  return [...byShard.values()].flatMap((members) => cellsOf(members, width, geometry));
+  return [...byShard.values()].flatMap((members) => shardCells(members, width, geometry));
 }
 
 function paintNodes(pen: CanvasRenderingContext2D, { layout, nodes }: RingScene, palette: Palette): void {
@@ -115,10 +119,10 @@ function paintNodes(pen: CanvasRenderingContext2D, { layout, nodes }: RingScene,
 }
 
 /** Hit test: returns the name of the node whose cell is within 8 px of a point, or null. */
-export function nodeAt(point: Point, layout: RingLayout): string | null {
+export function bandNodeAt(point: Point, layout: RingLayout): string | null {
   const { geometry } = layout;
   const radius = distance(point, geometry);
-  const angle = normal(Math.atan2(point.x - geometry.x, geometry.y - point.y));
+  const angle = normalizeAngle(Math.atan2(point.x - geometry.x, geometry.y - point.y));
   let best: { readonly name: string; readonly off: number } | null = null;
   for (const { name, from, to, inner, outer } of allCells(layout)) {
     const sidewaysGap = Math.max(0, Math.abs(turnTo((from + to) / 2, angle)) - (to - from) / 2) * radius;
@@ -130,7 +134,7 @@ export function nodeAt(point: Point, layout: RingLayout): string | null {
 
 // ── Both ───────────────────────────────────────────────────────────────────────────────────────────────────────
 
-const isPaintedRing = ({ segments }: RingScene): boolean => segments.length > mostSegments;
+const isPaintedRing = ({ segments }: RingScene): boolean => segments.length > MAX_SVG_SEGMENTS;
 
 export const hasBands = (scene: RingScene): boolean =>
   isPaintedRing(scene) || scene.layout.detail === 'bands';

@@ -5,11 +5,11 @@ import { ring as view } from '.';
 import { create } from '../../engine';
 import type { GivenServer } from '../../engine/servers';
 import { distance } from '../diagram/geometry';
-import { marksOf } from '../diagram/marks';
+import { abbreviateNames } from '../diagram/marks';
 import type { StageInput } from '../diagram/stage';
-import { createStaging, updateStaging } from '../stage/staging';
-import { moment } from '../testdata/cluster';
-import { roughly } from '../diagram/type';
+import { createStageState, updateStageState } from '../stage/staging';
+import { stageInputWith } from '../testdata/cluster';
+import { estimateTextWidth } from '../diagram/type';
 import type { RingScene } from './shapes';
 
 const laptop = { width: 1060, height: 690 };
@@ -21,7 +21,11 @@ function pictureOf(
   more: Partial<StageInput> = {},
 ): RingScene {
   const { nodes, ring } = create({ servers, rate: 0 }, 1).survey();
-  return updateStaging(createStaging(size, roughly, view), { ...moment({ nodes, ring }), ...more }, 0).scene;
+  return updateStageState(
+    createStageState(size, estimateTextWidth, view),
+    { ...stageInputWith({ nodes, ring }), ...more },
+    0,
+  ).scene;
 }
 
 /** A master for each number of replicas. Three zones, and two servers on each host. */
@@ -73,14 +77,14 @@ describe('marks', () => {
     ['prod-0001-001 prod-0001-002 prod-0002-001', '1-1 1-2 2-1'],
     ['11-6379 12-6379 12-6380 s1', '11 12 380 s1'],
   ])('of %s are %s', (names, marks) => {
-    expect([...marksOf(names.split(' ')).values()].join(' ')).toBe(marks);
+    expect([...abbreviateNames(names.split(' ')).values()].join(' ')).toBe(marks);
   });
 
   test('are short, and no two are alike', () => {
     const name = fc.string({ unit: fc.constantFrom('a', 'b', '1', '2', '379', '-', '.'), minLength: 1 });
     fc.assert(
       fc.property(fc.uniqueArray(name, { maxLength: 30 }), (names) => {
-        const marks = [...marksOf(names).values()];
+        const marks = [...abbreviateNames(names).values()];
         expect(new Set(marks).size).toBe(names.length);
         for (const mark of marks) expect(mark).toMatch(/^.{1,4}$/);
       }),
@@ -100,7 +104,7 @@ test.each([250, 270, 290, 420])('a dead master keeps its name on a phone, in %i 
   const servers = cluster([1, 1, 1]).map(({ zone: _, ...server }) => server);
   const { nodes, ring } = create({ servers, rate: 0 }, 1).survey();
   const damaged = nodes.map((node, at) => (at < 2 ? ({ ...node, process: 'dead' } as const) : node));
-  const picture = pictureOf(servers, { width: 390, height }, moment({ nodes: damaged, ring }));
+  const picture = pictureOf(servers, { width: 390, height }, stageInputWith({ nodes: damaged, ring }));
   expect(picture.nodes.slice(0, 2).map(({ label }) => label?.lines[0]?.text)).toEqual(['cache-0', 'cache-1']);
 });
 

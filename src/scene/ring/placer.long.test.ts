@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
-import { boxesOf } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/gaps';
 import { overlaps, touchesCircle } from '../diagram/geometry';
 import { inputAfter, sceneOn } from '../testdata/played';
-import { roughly, typeScale } from '../diagram/type';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
 import type { RingScene } from './shapes';
 
 const phone = { width: 390, height: 348 };
@@ -15,9 +15,9 @@ const cluster = (masters: number) =>
   `cluster masters=${masters} replicas=1 cluster-node-timeout=2000 ${start}`;
 
 function collisions({ nodes, layout }: RingScene): string[] {
-  const drawn = { type: typeScale(layout.width, 'light'), measure: roughly };
+  const drawn = { type: fontSizesFor(layout.width, 'light'), measure: estimateTextWidth };
   const lines = nodes.flatMap(({ name, label }) =>
-    (label ? boxesOf(label, drawn) : []).map((box) => ({ name, box })),
+    (label ? labelLineBoxes(label, drawn) : []).map((box) => ({ name, box })),
   );
   const circles = [...nodes, { ...layout.geometry, r: layout.geometry.ring }];
   return lines.flatMap(({ name, box }) =>
@@ -95,13 +95,13 @@ test.each(['', '; kill n1; run for=2500ms'])(
 );
 
 test('on half a phone, no label runs across the stage', () => {
-  const drawn = { type: typeScale(195, 'light'), measure: roughly };
+  const drawn = { type: fontSizesFor(195, 'light'), measure: estimateTextWidth };
   const input = inputAfter(...`${cluster(3)}; ${apart('n1', 6)}; run for=8s`.split('; '));
   const widths = [en, ko]
     .flatMap(({ stage: texts }) =>
       [210, 230].map((height) => sceneOn({ ...input, texts }, { width: 195, height })),
     )
-    .flatMap(({ nodes }) => nodes.flatMap(({ label }) => (label ? boxesOf(label, drawn) : [])))
+    .flatMap(({ nodes }) => nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, drawn) : [])))
     .map(({ left, right }) => right - left);
   expect(widths).not.toEqual([]);
   expect(Math.max(...widths)).toBeLessThan(0.6 * 195);
@@ -109,10 +109,10 @@ test('on half a phone, no label runs across the stage', () => {
 
 test('a label leaves the box that the page reserves for its view switch', () => {
   const laptop = { width: 1060, height: 670 };
-  const letters = { type: typeScale(laptop.width, 'light'), measure: roughly };
+  const letters = { type: fontSizesFor(laptop.width, 'light'), measure: estimateTextWidth };
   const input = inputAfter('cluster masters=3 replicas=1 seed=7', 'run until=1s');
   const labelBoxes = ({ nodes }: RingScene) =>
-    nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : []));
+    nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : []));
   const viewSwitch = labelBoxes(sceneOn(input, laptop))[0] ?? expect.unreachable();
   const moved = labelBoxes(sceneOn({ ...input, viewSwitch }, laptop));
   expect(moved.filter((box) => overlaps(box, viewSwitch))).toEqual([]);

@@ -1,13 +1,13 @@
 // Places the ring's labels by priority, with a search for free room around each node. Each label first gets
 // room for its shortest wording, and then grows into what is left.
 // Boundary: pure; boxes only, and it moves nothing but labels.
-import { TURN, distance, gapTo, grown, polar } from '../diagram/geometry';
+import { TURN, distance, gapToCircle, padBox, polarPoint } from '../diagram/geometry';
 import type { Box, Circle } from '../diagram/geometry';
-import { gapOf, nearest } from '../diagram/labels';
-import type { Anchor } from '../diagram/labels';
-import { boxFrom, isFree } from './labels';
-import type { Surroundings } from './labels';
-import { ARROW_DOT, surroundingsOn } from './layout';
+import { labelGapFor, alignLabelToNode } from '../diagram/labels';
+import type { TextAnchor } from '../diagram/labels';
+import { anchoredBox, isBoxFree } from './labels';
+import type { RingObstacles } from './labels';
+import { ARROW_DOT_RADIUS_PX, obstaclesAfterLabels } from './layout';
 import type { Size as BoxSize } from './room';
 import type { RingLayout } from './shapes';
 
@@ -16,7 +16,7 @@ interface Size extends BoxSize {
   readonly chipHeight?: number;
 }
 
-export interface Claim extends Circle {
+export interface LabelClaim extends Circle {
   readonly name: string;
   /**
    * The label's priority. A `subject` label may even cover the ring. A `needed` label gets room before any
@@ -28,20 +28,20 @@ export interface Claim extends Circle {
 }
 
 interface Place {
-  readonly anchor: Anchor;
+  readonly anchor: TextAnchor;
   readonly box: Box;
 }
 
-export interface Placed extends Place {
+export interface PlacedRingLabel extends Place {
   /** The index of the chosen wording in the claim's `sizes`. */
   readonly wording: number;
 }
 
-type Places = ReadonlyMap<string, Placed>;
+type Places = ReadonlyMap<string, PlacedRingLabel>;
 
 interface Round {
   /** The labels to place, highest priority first. */
-  readonly claims: readonly Claim[];
+  readonly claims: readonly LabelClaim[];
   /** The boxes that labels must avoid. */
   readonly fixed: readonly Box[];
 }
@@ -72,13 +72,13 @@ function* placesAround(node: Circle, size: Size, layout: RingLayout): Generator<
   for (const gap of NEAR)
     for (const side of [outward, -outward])
       for (const step of STEPS) {
-        const away = node.r + gapOf(node.r) + gap;
-        const at = polar(node, (side * step * TURN) / 24, away);
+        const away = node.r + labelGapFor(node.r) + gap;
+        const at = polarPoint(node, (side * step * TURN) / 24, away);
         const down = Math.max(-1, Math.min(1, (1.5 * (at.y - node.y)) / away));
         const x = within(at.x + (step % 12 === 0 ? 0 : (side * size.width) / 2), size.width, layout.width);
         const y = within(at.y + down * (size.height / 2 - 3), size.height, layout.height);
         const anchor = Math.abs(x - node.x) < size.width / 2 ? 'middle' : x > node.x ? 'start' : 'end';
-        yield { anchor, box: boxFrom('middle', { x, y }, size) };
+        yield { anchor, box: anchoredBox('middle', { x, y }, size) };
       }
 }
 
@@ -89,7 +89,7 @@ type Search = (size: Size, taken: readonly Box[]) => Place | null;
  * Returns the searches for one label: in its reserved box, around its node, and as last resorts over links
  * and over the ring. None puts it nearer to another node.
  */
-function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
+function searchesFor(claim: LabelClaim, all: RingObstacles, layout: RingLayout) {
   const { geometry, labels, seats } = layout;
   const isInSight = (circle: Circle): boolean => distance(circle, claim) < SIGHT;
   const outside = { ...all, circles: [claim, ...all.circles.filter(isInSight)] };
@@ -98,15 +98,15 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
     layout.detail === 'labels' ? [...seats.values()].filter(({ name }) => name !== claim.name) : [];
   const body = seats.get(claim.name) ?? claim;
   const isNearest = (box: Box): boolean =>
-    rivals.every((seat) => gapTo(box, seat) > gapTo(box, body) + APART);
+    rivals.every((seat) => gapToCircle(box, seat) > gapToCircle(box, body) + APART);
   const isOwn = (box: Box, { chipHeight = 0 }: Size): boolean =>
     isNearest(box) && isNearest({ ...box, bottom: box.bottom - chipHeight });
   const around =
-    (area: Surroundings): Search =>
+    (area: RingObstacles): Search =>
     (size, taken) => {
       for (const place of placesAround(claim, size, layout)) {
         const { box } = place;
-        if (isFree(box, taken, area) && isOwn(box, size)) return place;
+        if (isBoxFree(box, taken, area) && isOwn(box, size)) return place;
       }
       return null;
     };
@@ -114,13 +114,13 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
     const home = labels.get(claim.name);
     if (!home) return null;
     const isTall = size.height > home.box.bottom - home.box.top + 1;
-    const { anchor, x, y } = nearest(home, claim, size);
-    const box = boxFrom(anchor, { x, y: isTall ? home.y : y }, size);
-    const isNear = home.lines > 1 || gapTo(box, claim) < 2 * gapOf(claim.r);
-    return isNear && isOwn(box, size) && isFree(box, taken, outside) ? { anchor, box } : null;
+    const { anchor, x, y } = alignLabelToNode(home, claim, size);
+    const box = anchoredBox(anchor, { x, y: isTall ? home.y : y }, size);
+    const isNear = home.lines > 1 || gapToCircle(box, claim) < 2 * labelGapFor(claim.r);
+    return isNear && isOwn(box, size) && isBoxFree(box, taken, outside) ? { anchor, box } : null;
   };
   const onTrack = { ...outside, disc: { ...all.disc, r: geometry.ring + APART } };
-  const onArrows = { ...onTrack, circles: outside.circles.filter(({ r }) => r !== ARROW_DOT) };
+  const onArrows = { ...onTrack, circles: outside.circles.filter(({ r }) => r !== ARROW_DOT_RADIUS_PX) };
   const onRing = { ...onArrows, disc: { ...all.disc, r: geometry.client + APART } };
   return {
     atHome,
@@ -131,12 +131,12 @@ function searchesFor(claim: Claim, all: Surroundings, layout: RingLayout) {
 }
 
 /** Returns the indexes and sizes of the wordings that have all details, shortest first. */
-const completeSizes = ({ sizes }: Claim) =>
+const completeSizes = ({ sizes }: LabelClaim) =>
   [...sizes.entries()].toReversed().filter(([, { isLastResort }]) => !isLastResort);
 
 function placeAll({ claims, fixed }: Round, layout: RingLayout): Places {
-  const placed = new Map<string, Placed>();
-  const surroundings = surroundingsOn(layout);
+  const placed = new Map<string, PlacedRingLabel>();
+  const surroundings = obstaclesAfterLabels(layout);
   const all = claims.map((claim) => ({ ...claim, ...searchesFor(claim, surroundings, layout) }));
   type One = (typeof all)[number];
   const put = (
@@ -144,7 +144,7 @@ function placeAll({ claims, fixed }: Round, layout: RingLayout): Places {
     sizes: readonly (readonly [number, Size])[],
     searches: readonly Search[],
   ): boolean => {
-    const taken = [...placed].flatMap(([other, { box }]) => (other === name ? [] : grown(box, APART)));
+    const taken = [...placed].flatMap(([other, { box }]) => (other === name ? [] : padBox(box, APART)));
     taken.push(...fixed);
     return sizes.some(([wording, size]) =>
       searches.some((search) => {
@@ -178,7 +178,7 @@ function placeAll({ claims, fixed }: Round, layout: RingLayout): Places {
       one.usual,
     );
   };
-  const those = (...needs: Claim['need'][]): One[] => all.filter(({ need }) => needs.includes(need));
+  const those = (...needs: LabelClaim['need'][]): One[] => all.filter(({ need }) => needs.includes(need));
   // One label may take the only good place of its neighbour's.
   const fitsInTurn = (order: readonly One[]): boolean => {
     placed.clear();
@@ -196,14 +196,14 @@ function placeAll({ claims, fixed }: Round, layout: RingLayout): Places {
 }
 
 /** A cache of placements for each layout. From one frame to the next, mostly just digits change. */
-const remembered = new WeakMap<RingLayout, Map<string, Places>>();
-const MOST_REMEMBERED = 16;
+const placementCache = new WeakMap<RingLayout, Map<string, Places>>();
+const MAX_CACHED_PLACEMENTS = 16;
 
-export function placeClaims(round: Round, layout: RingLayout): Places {
+export function placeRingLabels(round: Round, layout: RingLayout): Places {
   const key = JSON.stringify(round);
-  const known = remembered.get(layout) ?? new Map<string, Places>();
+  const known = placementCache.get(layout) ?? new Map<string, Places>();
   const places = known.get(key) ?? placeAll(round, layout);
-  if (known.size > MOST_REMEMBERED) known.clear();
-  remembered.set(layout, known.set(key, places));
+  if (known.size > MAX_CACHED_PLACEMENTS) known.clear();
+  placementCache.set(layout, known.set(key, places));
   return places;
 }

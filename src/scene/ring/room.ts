@@ -1,9 +1,9 @@
 // Searches outwards from a point of the stage for a free place for a box.
 // Boundary: boxes only.
-import { TURN, grown, polar } from '../diagram/geometry';
+import { TURN, padBox, polarPoint } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
-import { isFree } from './labels';
-import type { Surroundings } from './labels';
+import { isBoxFree } from './labels';
+import type { RingObstacles } from './labels';
 
 export interface Size {
   readonly width: number;
@@ -15,7 +15,7 @@ const STEP_PX = 4;
 /** The minimum distance of a box from the sides of the stage, in px. */
 const MARGIN_PX = 7.5;
 
-export const boxAt = ({ x, y }: Point, { width, height }: Size): Box => ({
+export const centredBoxAt = ({ x, y }: Point, { width, height }: Size): Box => ({
   left: x - width / 2,
   right: x + width / 2,
   top: y - height / 2,
@@ -24,7 +24,7 @@ export const boxAt = ({ x, y }: Point, { width, height }: Size): Box => ({
 
 interface Search {
   readonly taken: readonly Box[];
-  readonly around: Surroundings;
+  readonly around: RingObstacles;
   readonly reach: number;
   /** Whether the box is also pushed back from the top and the bottom of the stage. */
   readonly slides?: boolean;
@@ -32,7 +32,7 @@ interface Search {
 }
 
 /** Returns the nearest free box of this size whose edge is at most `reach` px from the point, or null. */
-export function roomNear(
+export function findFreeBoxNear(
   point: Point,
   size: Size,
   { taken, around, reach, slides, suits = () => true }: Search,
@@ -41,12 +41,12 @@ export function roomNear(
   const highest = slides ? size.height / 2 + MARGIN_PX : -Infinity;
   for (let away = STEP_PX; away <= reach; away += STEP_PX)
     for (let step = 0; step < DIRECTIONS; step++) {
-      const { x, y } = polar({ x: 0, y: 0 }, TURN * (0.25 + step / DIRECTIONS), 1);
+      const { x, y } = polarPoint({ x: 0, y: 0 }, TURN * (0.25 + step / DIRECTIONS), 1);
       const edge = Math.min(size.width / 2 / Math.abs(x), size.height / 2 / Math.abs(y));
       const middle = Math.min(Math.max(point.x + x * (edge + away), least), around.width - least);
       const level = Math.min(Math.max(point.y + y * (edge + away), highest), around.height - highest);
-      const box = boxAt({ x: middle, y: level }, size);
-      if (isFree(grown(box, 3), taken, around) && suits(box)) return box;
+      const box = centredBoxAt({ x: middle, y: level }, size);
+      if (isBoxFree(padBox(box, 3), taken, around) && suits(box)) return box;
     }
   return null;
 }

@@ -2,18 +2,23 @@
 import { describe, expect, test } from 'vitest';
 import { isServer } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/stage';
-import { clusterOf, moment } from '../testdata/cluster';
+import { clusterOf, stageInputWith } from '../testdata/cluster';
 import { sceneText } from '../testdata/sceneText';
-import { roughly, typeScale } from '../diagram/type';
-import { attributesOf } from '../draw/attributes';
-import { createPlacing, place } from './placing';
-import { scene } from './scene';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import { nodeAttributes } from '../draw/attributes';
+import { createLayoutCache, cachedRingLayout } from './placing';
+import { buildRingScene } from './scene';
 import type { RingScene } from './shapes';
 import * as moments from '../testdata/moments';
 
 function drawn(input: StageInput, size = { width: 1092, height: 768 }): RingScene {
-  const layout = place(createPlacing(), input, size, roughly);
-  return scene({ input, layout, type: typeScale(size.width, 'light'), exchange: input.exchanges[0] ?? null });
+  const layout = cachedRingLayout(createLayoutCache(), input, size, estimateTextWidth);
+  return buildRingScene({
+    input,
+    layout,
+    type: fontSizesFor(size.width, 'light'),
+    exchange: input.exchanges[0] ?? null,
+  });
 }
 
 const lineOf = (input: StageInput, name: string) =>
@@ -26,7 +31,7 @@ const changed = (input: StageInput, changes: Readonly<Record<string, Partial<Ser
 
 const attributes = (input: StageInput, name: string) => {
   const shape = drawn(input).nodes.find((node) => node.name === name);
-  return shape ? attributesOf(shape) : {};
+  return shape ? nodeAttributes(shape) : {};
 };
 
 describe('a failover', () => {
@@ -173,7 +178,7 @@ describe('the ring', () => {
     { first: 300, last: 16383, owner: 'n2', shard: 1, served: true },
   ];
   test('has one piece for each owner, with a gap where slots have none', () => {
-    const { segments } = drawn(moment({ nodes, ring }));
+    const { segments } = drawn(stageInputWith({ nodes, ring }));
     expect(segments.map(({ name, service }) => `${name} ${service}`)).toEqual([
       'slots 0-199 served',
       'slots 200-299 unserved',
@@ -181,7 +186,7 @@ describe('the ring', () => {
     ]);
   });
   test('has pieces that can be selected', () => {
-    const { segments } = drawn({ ...moment({ nodes, ring }), selection: 'slots 0-199' });
+    const { segments } = drawn({ ...stageInputWith({ nodes, ring }), selection: 'slots 0-199' });
     expect(segments.map(({ selected }) => selected)).toEqual([true, false, false]);
   });
 });

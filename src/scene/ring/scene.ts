@@ -1,36 +1,36 @@
 // Builds the ring's scene: all shapes of one instant, as plain data. Pure, so that it can be tested as text.
 // Boundary: no DOM and no time; motion.ts animates between two scenes.
-import { clientIn } from '../diagram/exchange';
-import { boxesOf } from '../diagram/gaps';
-import { normal, polar, slotAngle, turnTo } from '../diagram/geometry';
+import { senderNameOf } from '../diagram/exchange';
+import { labelLineBoxes } from '../diagram/gaps';
+import { normalizeAngle, polarPoint, slotAngle, turnTo } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import { dotsFrom } from '../diagram/layout';
-import { linkShapes, threadOf } from '../diagram/links';
+import { MIN_NODES_FOR_DOTS } from '../diagram/layout';
+import { linkShapes, selectedLinkPoints } from '../diagram/links';
 import { meshLines } from '../diagram/mesh';
-import { isServer, outsidersIn, shardOf } from '../../story/state/servers';
+import { isServer, nonMemberNames, shardOf } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/stage';
 import { withSymptomTexts } from '../diagram/symptomTexts';
-import { roughly } from '../diagram/type';
-import type { Letters } from '../diagram/type';
+import { estimateTextWidth } from '../diagram/type';
+import type { Typography } from '../diagram/type';
 import type { SceneRequest } from '../stage/view';
-import { clientShapes } from './client';
+import { ringClientShapes } from './client';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
-import type { RingLayout, RingScene, RingSeat, SpokeShape } from './shapes';
-import { whatIfCentre } from './whatIf';
-import { wordShapes } from './words';
+import type { RingLayout, RingScene, RingNodePosition, SpokeShape } from './shapes';
+import { whatIfShape } from './whatIf';
+import { annotationShapes } from './words';
 
-type Request = SceneRequest<RingLayout>;
+type RingSceneRequest = SceneRequest<RingLayout>;
 
 /**
  * Returns the angle at which a master's spoke leaves the ring: the node's own angle, or the nearest one
  * within its largest range of slots.
  */
-function footAngle(seat: RingSeat, { slots }: ServerView): number {
+function footAngle(seat: RingNodePosition, { slots }: ServerView): number {
   const [first, last] = slots.reduce((a, b) => (b[1] - b[0] > a[1] - a[0] ? b : a), slots[0] ?? [0, 0]);
   if (last - first > 16_000) return seat.angle; // almost the whole ring
   const middle = slotAngle((first + last + 1) / 2);
   const half = Math.max(0, slotAngle((last + 1 - first) / 2) - 0.05);
-  return normal(middle + Math.max(-half, Math.min(half, turnTo(middle, seat.angle))));
+  return normalizeAngle(middle + Math.max(-half, Math.min(half, turnTo(middle, seat.angle))));
 }
 
 function spokeShapes(
@@ -38,60 +38,70 @@ function spokeShapes(
   { geometry, seats, detail, track }: RingLayout,
 ): SpokeShape[] {
   if (detail === 'bands') return [];
-  const outsiders = outsidersIn(nodes, deployment);
+  const outsiders = nonMemberNames(nodes, deployment);
   return nodes.flatMap((node): SpokeShape[] => {
     const seat = seats.get(node.name);
     if (!seat || outsiders.has(node.name)) return [];
     const key = node.name;
     const shard = shardOf(node);
-    const end = (away: number) => polar(geometry, seat.angle, geometry.nodes - away);
+    const end = (away: number) => polarPoint(geometry, seat.angle, geometry.nodes - away);
     if (isServer(node) && node.slots.length > 0 && node.process !== 'dead') {
-      const foot = polar(geometry, footAngle(seat, node), geometry.ring - 1);
+      const foot = polarPoint(geometry, footAngle(seat, node), geometry.ring - 1);
       return [{ key, kind: 'spoke', shard, from: foot, to: end(seat.r * 0.97) }];
     }
-    const foot = polar(geometry, seat.angle, geometry.road + geometry.lane);
-    return track && nodes.length < dotsFrom
+    const foot = polarPoint(geometry, seat.angle, geometry.road + geometry.lane);
+    return track && nodes.length < MIN_NODES_FOR_DOTS
       ? [{ key, kind: 'stub', shard, from: foot, to: end(seat.r) }]
       : [];
   });
 }
 
-const wordBoxes = ({ nodes, chips }: Pick<RingScene, 'nodes' | 'chips'>, letters: Letters): Box[] => [
+const textBoxes = ({ nodes, chips }: Pick<RingScene, 'nodes' | 'chips'>, letters: Typography): Box[] => [
   ...chips.map(({ box }) => box),
-  ...nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : [])),
+  ...nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : [])),
 ];
 
-export function scene(request: Omit<Request, 'quiet' | 'measure'> & Partial<Request>): RingScene {
-  const { layout, type, exchange, quiet = false, measure = roughly } = request;
+export function buildRingScene(
+  request: Omit<RingSceneRequest, 'quiet' | 'measure'> & Partial<RingSceneRequest>,
+): RingScene {
+  const { layout, type, exchange, quiet = false, measure = estimateTextWidth } = request;
   const input = withSymptomTexts(request.input);
   const drawn = { layout, texts: input.texts, type, measure };
-  const links = input.nodes.length >= dotsFrom ? [] : linkShapes(input, layout);
-  const client = input.whatIf ? null : clientIn(input.processes, exchange);
-  const words = wordShapes(input, { links, client }, drawn);
+  const links = input.nodes.length >= MIN_NODES_FOR_DOTS ? [] : linkShapes(input, layout);
+  const client = input.whatIf ? null : senderNameOf(input.processes, exchange);
+  const words = annotationShapes(input, { links, client }, drawn);
   return {
     layout,
     segments: segmentShapes(input, layout.detail === 'bands'),
     migrations: migrationShapes(input, layout.detail === 'bands'),
     spokes: spokeShapes(input, layout),
     links,
-    thread: threadOf(input, layout),
+    thread: selectedLinkPoints(input, layout),
     mesh: meshLines(input, layout),
     ...words,
-    ...clientShapes(
+    ...ringClientShapes(
       exchange,
       quiet,
-      { ...drawn, covered: input.covered, taken: wordBoxes(words, drawn) },
+      { ...drawn, covered: input.covered, taken: textBoxes(words, drawn) },
       input,
     ),
-    centre: input.whatIf ? whatIfCentre(input.whatIf, drawn) : null,
+    centre: input.whatIf ? whatIfShape(input.whatIf, drawn) : null,
   };
 }
 
 /** Returns the previous scene with only its clients and their current request recomputed. */
-export function withRequest({ input, exchange, quiet, ...drawn }: Request, before: RingScene): RingScene {
+export function withRingRequest(
+  { input, exchange, quiet, ...drawn }: RingSceneRequest,
+  before: RingScene,
+): RingScene {
   const { texts, covered } = input;
   return {
     ...before,
-    ...clientShapes(exchange, quiet, { ...drawn, texts, covered, taken: wordBoxes(before, drawn) }, input),
+    ...ringClientShapes(
+      exchange,
+      quiet,
+      { ...drawn, texts, covered, taken: textBoxes(before, drawn) },
+      input,
+    ),
   };
 }

@@ -1,18 +1,18 @@
 // The types of the ring's layout and scene, beyond the shapes that all views share.
 // Boundary: types only.
-import type { Box, Geometry, Point } from '../diagram/geometry';
-import type { Layout, Seat } from '../diagram/layout';
+import type { Box, RingGeometry, Point } from '../diagram/geometry';
+import type { Layout, NodePosition } from '../diagram/layout';
 import type { MigrationShape, SegmentShape } from '../diagram/segments';
 import type { Scene } from '../diagram/shapes';
 import type { DataShapes } from './dataShapes';
 
-export interface RingSeat extends Seat {
+export interface RingNodePosition extends NodePosition {
   readonly angle: number;
 }
 
 export interface RingLayout extends Layout {
-  readonly geometry: Geometry;
-  readonly seats: ReadonlyMap<string, RingSeat>;
+  readonly geometry: RingGeometry;
+  readonly seats: ReadonlyMap<string, RingNodePosition>;
   /** The radius that the ring would have without `largestRing`, px. */
   readonly fullRadius: number;
 }
@@ -42,7 +42,7 @@ export interface TagShape extends Point {
   readonly lost: boolean;
 }
 
-export interface CentreLine {
+export interface WhatIfLine {
   readonly kind: 'command' | 'detail';
   readonly text: string;
   readonly size: number;
@@ -50,9 +50,9 @@ export interface CentreLine {
   readonly y: number;
 }
 
-export interface CentreShape {
+export interface WhatIfShape {
   readonly radius: number;
-  readonly lines: readonly CentreLine[];
+  readonly lines: readonly WhatIfLine[];
 }
 
 /**
@@ -78,5 +78,5 @@ export interface RingScene extends Scene<RingLayout> {
   /** The angle of the slot of the followed key, or of the key that is being typed. */
   readonly pin: number | null;
   /** The text about a hypothetical ("what if") failure, which replaces the clients in the middle. */
-  readonly centre: CentreShape | null;
+  readonly centre: WhatIfShape | null;
 }

@@ -4,9 +4,9 @@ import { stage as en } from '../../i18n/en/stage';
 import { stage as ko } from '../../i18n/ko/stage';
 import { election, moments, partition } from '../testdata/moments';
 import { inputAfter } from '../testdata/played';
-import { createStill } from './still';
+import { createRingStillRenderer } from './still';
 
-const draw = createStill({ width: 640, height: 430 });
+const draw = createRingStillRenderer({ width: 640, height: 430 });
 
 test('shows what the scene shows', () => {
   const { svg, scene } = draw(election, 'n4 asks for votes');
@@ -38,9 +38,10 @@ test.for([
     'run for=9s',
   );
   for (const width of [280, 300, 320, 350, 390, 430, 570, 640])
-    expect(createStill({ width, height: 340 })({ ...input, texts }, '').svg, `${width} px`).toContain(
-      `${risk}</text>`,
-    );
+    expect(
+      createRingStillRenderer({ width, height: 340 })({ ...input, texts }, '').svg,
+      `${width} px`,
+    ).toContain(`${risk}</text>`);
 });
 
 test('has a colour for everything that it names, light and dark', () => {
@@ -48,7 +49,7 @@ test('has a colour for everything that it names, light and dark', () => {
   expect(svg).not.toMatch(/var\(|calc\(|light-dark|dominant-baseline/);
   expect(svg).toMatch(/<rect [^>]*fill="#fbfaf7" class="f-0f1318"/);
   expect(svg).toContain(':root:target .f-0f1318{fill:#0f1318}');
-  expect(createStill({ width: 640, height: 430 }, 'dark')(election, '').svg).not.toMatch(
+  expect(createRingStillRenderer({ width: 640, height: 430 }, 'dark')(election, '').svg).not.toMatch(
     /#fbfaf7|class=|<style/,
   );
 });
@@ -67,7 +68,7 @@ test('writes no character that XML forbids', () => {
 
 test('says the words of a cut once, clear of the edge', () => {
   const texts = { ...partition.texts, cut: () => 'nothing passes' };
-  const { svg, scene } = createStill({ width: 350, height: 430 })({ ...partition, texts }, '');
+  const { svg, scene } = createRingStillRenderer({ width: 350, height: 430 })({ ...partition, texts }, '');
   expect(Math.abs((scene.walls[0]?.words?.x ?? 0) - 175)).toBeLessThan(135);
   expect(svg.match(/>nothing passes</g)).toHaveLength(1);
 });

@@ -1,12 +1,12 @@
 // Computes the course of the animated stream of requests in the ring: from the clients in the middle, across
 // the slots, to a server. Pure.
-import { distance, fenceRadius, towards } from '../diagram/geometry';
-import { bandAlong, straight } from '../diagram/paths';
+import { distance, fenceRadius, pointTowards } from '../diagram/geometry';
+import { bandAlong, straightPath } from '../diagram/paths';
 import type { StreamCourse } from '../signs/traffic';
 import type { RingScene } from './shapes';
 
 /** Returns the course of the requests to a server, or null if that server is not in the layout. */
-export function streamTo(server: string, { layout, walls }: RingScene): StreamCourse | null {
+export function ringStreamTo(server: string, { layout, walls }: RingScene): StreamCourse | null {
   const { geometry, seats } = layout;
   const seat = seats.get(server);
   if (!seat) return null;
@@ -14,7 +14,7 @@ export function streamTo(server: string, { layout, walls }: RingScene): StreamCo
   const start = client * 0.35;
   const end = distance(geometry, seat) - masterRadius * 1.25;
   const at = bandAlong(
-    straight(towards(geometry, seat, start), towards(geometry, seat, end)),
+    straightPath(pointTowards(geometry, seat, start), pointTowards(geometry, seat, end)),
     masterRadius * 0.9,
   );
   const shareAt = (radius: number): number => (radius - start) / (end - start);

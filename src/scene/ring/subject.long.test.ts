@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { stage as en } from '../../i18n/en/stage';
 import { stage as ko } from '../../i18n/ko/stage';
-import { boxesOf } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/gaps';
 import { distance, overlaps } from '../diagram/geometry';
 import type { StageInput } from '../diagram/stage';
 import { election, moments, promoted, redirect } from '../testdata/moments';
 import { inputAfter, sceneOn } from '../testdata/played';
-import { roughly, typeScale } from '../diagram/type';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
 import type { RingScene } from './shapes';
 
 const phone = { width: 390, height: 340 };
@@ -32,11 +32,11 @@ test.for(stages)('a failover tells who is dead, asks and wins, at $width px', (s
 test.for([phone, halfPhone])(
   'the first node of any subject has a label, and no labels touch, at $width px',
   (size) => {
-    const letters = { type: typeScale(size.width, 'light'), measure: roughly };
+    const letters = { type: fontSizesFor(size.width, 'light'), measure: estimateTextWidth };
     for (const [title, input] of Object.entries(moments)) {
       const names = input.nodes.slice(0, 3).map(({ name }) => name);
       const scene = sceneOn({ ...input, subject: { nodes: names } }, size);
-      const boxes = scene.nodes.flatMap(({ label }) => (label ? boxesOf(label, letters) : []));
+      const boxes = scene.nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : []));
       expect
         .soft(
           names.slice(0, 1).filter((name) => said(scene, name) === ''),

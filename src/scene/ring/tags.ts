@@ -2,22 +2,22 @@
 // legend in a corner of the stage.
 // Boundary: pure. Tags say only what the labels do not, and they move nothing else.
 import { zoneName } from '../../i18n/stage';
-import { takenCorner, viewSwitchBoxes } from '../diagram/corner';
-import { boxAround, overlaps, polar, touchesCircle } from '../diagram/geometry';
+import { coveredKeyFieldBoxes, viewSwitchBoxes } from '../diagram/corner';
+import { boxAround, overlaps, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
-import { marksOf, shownName } from '../diagram/marks';
+import { abbreviateNames, displayName } from '../diagram/marks';
 import type { NodeView, StageInput } from '../diagram/stage';
-import type { Drawn } from './pill';
+import type { RingContext } from './pill';
 import type { RingLayout, TagShape } from './shapes';
 
 /** The content of one node's tag. `zone` or `host` is null if the tag leaves it out. */
-interface Placed extends Pick<NodeView, 'name' | 'zone' | 'host'> {
+interface TagContent extends Pick<NodeView, 'name' | 'zone' | 'host'> {
   readonly text: string;
 }
 
 /** The longest zone name that a tag shows in full, in characters. A host name may have one more. */
-const LONGEST = 2;
+const MAX_TAG_CHARS = 2;
 
 /**
  * Returns the hosts that run several processes. The set is empty if there is only one host, since there is
@@ -33,20 +33,20 @@ function sharedHosts(nodes: readonly NodeView[]): ReadonlySet<string> {
  * Returns the alternative sets of tags, most informative first. In a crowded ring a tag says one thing: the
  * zone, unless there is none or a host is lost.
  */
-function choicesOf(
+function tagAlternatives(
   { nodes, whatIf }: StageInput,
   { detail }: RingLayout,
   areZonesShown: boolean,
-): readonly (readonly Placed[])[] {
+): readonly (readonly TagContent[])[] {
   const shared = sharedHosts(nodes);
   const all = nodes.map(({ name, zone, host }) => ({
     name,
     zone: areZonesShown || (host === null && detail !== 'labels') || zone === null ? null : zoneName(zone),
     host: host !== null && shared.has(host) ? host : null,
   }));
-  const zones = marksOf([...new Set(all.flatMap(({ zone }) => zone ?? []))], LONGEST);
-  const hosts = marksOf([...shared], LONGEST + 1);
-  const tagged = ({ name, zone, host }: Omit<Placed, 'text'>): Placed[] => {
+  const zones = abbreviateNames([...new Set(all.flatMap(({ zone }) => zone ?? []))], MAX_TAG_CHARS);
+  const hosts = abbreviateNames([...shared], MAX_TAG_CHARS + 1);
+  const tagged = ({ name, zone, host }: Omit<TagContent, 'text'>): TagContent[] => {
     const text = [zones.get(zone ?? ''), hosts.get(host ?? '')].filter(Boolean).join('·');
     return text === '' ? [] : [{ name, zone, host, text }];
   };
@@ -59,9 +59,9 @@ function choicesOf(
   return detail === 'labels' ? [all.flatMap(tagged), ...single] : single;
 }
 
-type Sized = Pick<TagShape, 'width' | 'height'>;
+type TagSize = Pick<TagShape, 'width' | 'height'>;
 
-const boxOf = ({ x, y, width, height }: Point & Sized): Box => ({
+const boxOf = ({ x, y, width, height }: Point & TagSize): Box => ({
   left: x - width / 2,
   right: x + width / 2,
   top: y - height / 2,
@@ -69,7 +69,11 @@ const boxOf = ({ x, y, width, height }: Point & Sized): Box => ({
 });
 
 /** Measures a tag. In a crowded ring, tags are plain text without a border. */
-function sizeOf(text: string, size: number, { measure, layout }: Drawn): Sized & Pick<TagShape, 'framed'> {
+function sizeOf(
+  text: string,
+  size: number,
+  { measure, layout }: RingContext,
+): TagSize & Pick<TagShape, 'framed'> {
   const framed = layout.detail === 'labels';
   const width = measure(text, 'plain', size);
   const height = size * (framed ? 1.25 : 1.05);
@@ -80,30 +84,35 @@ function sizeOf(text: string, size: number, { measure, layout }: Drawn): Sized &
  * A function that returns the distances from the track at which a tag may be placed, in multiples of its font
  * size.
  */
-type Lanes = (content: Placed) => readonly number[];
+type Lanes = (content: TagContent) => readonly number[];
 
 /**
  * The largest number of tags of many kinds that may be scattered off the track. More would be a cloud of
  * numbers.
  */
-const MOST_SCATTERED = 60;
+const MAX_SCATTERED_TAGS = 60;
 const anyLane = [0, 1.2, -1.2, 2.4, -2.4, 0.6, -0.6, 1.8, -1.8, 3];
 
 /**
  * Returns the placement strategies to try, tidiest first: all on the track; one lane for each of a few zones;
  * wherever there is room.
  */
-function lanesFor(contents: readonly Placed[]): readonly Lanes[] {
+function lanesFor(contents: readonly TagContent[]): readonly Lanes[] {
   const texts = [...new Set(contents.map(({ text }) => text))].toSorted();
   const laneByText: Lanes = ({ text }) => [(texts.indexOf(text) - (texts.length - 1) / 2) * 1.2 + 0.4];
   if (texts.length <= 4) return [() => [0], laneByText, () => anyLane];
-  return contents.length > MOST_SCATTERED ? [() => [0]] : [() => [0], () => anyLane];
+  return contents.length > MAX_SCATTERED_TAGS ? [() => [0]] : [() => [0], () => anyLane];
 }
 
 /** Places every tag in the first of its lanes that is free. Returns null if any tag has no room. */
-function arrange(contents: readonly Placed[], size: number, lanes: Lanes, context: Drawn): TagShape[] | null {
+function arrangeTags(
+  contents: readonly TagContent[],
+  size: number,
+  lanes: Lanes,
+  context: RingContext,
+): TagShape[] | null {
   const { seats, geometry } = context.layout;
-  const angleOf = ({ name }: Placed): number => seats.get(name)?.angle ?? 0;
+  const angleOf = ({ name }: TagContent): number => seats.get(name)?.angle ?? 0;
   const tags: TagShape[] = [];
   for (const content of contents.toSorted((a, b) => angleOf(a) - angleOf(b))) {
     const { name, text } = content;
@@ -111,7 +120,7 @@ function arrange(contents: readonly Placed[], size: number, lanes: Lanes, contex
     const near = [...tags.slice(0, 6), ...tags.slice(-6)].map(boxOf);
     const circles = [{ ...geometry, r: geometry.ringInner - 2 }, seats.get(name) ?? { ...geometry, r: 0 }];
     const at = lanes(content)
-      .map((lane) => polar(geometry, angleOf(content), geometry.road + lane * size))
+      .map((lane) => polarPoint(geometry, angleOf(content), geometry.road + lane * size))
       .find((point) => {
         const box = boxOf({ ...point, ...sized });
         return (
@@ -128,7 +137,7 @@ function arrange(contents: readonly Placed[], size: number, lanes: Lanes, contex
  * Returns the legend, which is a sample tag with its meaning, in the first free corner. The list is empty if
  * no corner is free.
  */
-function legendOf({ text, zone, host }: Placed, input: StageInput, context: Drawn): TagShape[] {
+function legendOf({ text, zone, host }: TagContent, input: StageInput, context: RingContext): TagShape[] {
   const { layout, texts, type, measure } = context;
   const size = type.mono;
   const sized = sizeOf(text, size, context);
@@ -136,11 +145,11 @@ function legendOf({ text, zone, host }: Placed, input: StageInput, context: Draw
     ...[...layout.labels.values()].map(({ box }) => box),
     ...[...layout.seats.values()].map(boxAround),
     boxAround(addButtonOn(layout)),
-    ...takenCorner(layout),
+    ...coveredKeyFieldBoxes(layout),
     ...viewSwitchBoxes(input, layout),
   ];
   const wordings = [
-    texts.place(zone && shownName(zone), host && shownName(host)),
+    texts.place(zone && displayName(zone), host && displayName(host)),
     texts.place(zone && '', host && ''),
   ];
   const margin = size * 0.7;
@@ -158,9 +167,9 @@ function legendOf({ text, zone, host }: Placed, input: StageInput, context: Draw
 }
 
 /** Places the tags with the tidiest strategy that fits them all, or returns null. */
-function tagsFor(contents: readonly Placed[], context: Drawn): TagShape[] | null {
+function tagsFor(contents: readonly TagContent[], context: RingContext): TagShape[] | null {
   for (const lanes of lanesFor(contents)) {
-    const tags = arrange(contents, context.type.mono, lanes, context);
+    const tags = arrangeTags(contents, context.type.mono, lanes, context);
     if (tags) return tags;
   }
   return null;
@@ -170,18 +179,25 @@ function tagsFor(contents: readonly Placed[], context: Drawn): TagShape[] | null
  * Returns only the tags with the same text as that of a lost or selected node. It is the fallback when not
  * all tags have room.
  */
-function inFocus(contents: readonly Placed[], { whatIf, selection }: StageInput): readonly Placed[] {
+function tagsInFocus(
+  contents: readonly TagContent[],
+  { whatIf, selection }: StageInput,
+): readonly TagContent[] {
   const wanted = contents.filter(({ name }) => name === selection || whatIf?.names.includes(name));
   return contents.filter(({ text }) => wanted.some((one) => one.text === text));
 }
 
-export function tagShapes(input: StageInput, areZonesShown: boolean, context: Drawn): readonly TagShape[] {
+export function tagShapes(
+  input: StageInput,
+  areZonesShown: boolean,
+  context: RingContext,
+): readonly TagShape[] {
   if (context.layout.detail === 'bands' || input.nodes.every(({ host, zone }) => (host ?? zone) === null))
     return [];
   const lost = new Set(input.whatIf?.names);
-  const choices = choicesOf(input, context.layout, areZonesShown);
+  const choices = tagAlternatives(input, context.layout, areZonesShown);
   for (const choice of choices.flatMap((all) =>
-    context.layout.detail === 'labels' ? [all] : [all, inFocus(all, input)],
+    context.layout.detail === 'labels' ? [all] : [all, tagsInFocus(all, input)],
   )) {
     const example = choice.find(({ zone, host }) => zone !== null && host !== null) ?? choice[0];
     const tags = example && tagsFor(choice, context);
@@ -195,7 +211,7 @@ export function tagShapes(input: StageInput, areZonesShown: boolean, context: Dr
 }
 
 /** Returns a tag's bounding box, including the text of the legend if it has one. */
-export function tagBox(tag: TagShape, { measure }: Drawn): Box {
+export function tagBox(tag: TagShape, { measure }: RingContext): Box {
   const box = boxOf(tag);
   return tag.legend
     ? { ...box, right: box.right + tag.size / 2 + measure(tag.legend, 'plain', tag.size) }

@@ -2,27 +2,27 @@
 // crossed line for one link, and a fence between the client and the servers that it cannot reach. An arrow
 // shows a direction that still passes.
 // Source: cuts.ts. Boundary: pure.
-import { cutTest, divisionOf } from '../../story/state/cuts';
-import type { Border } from '../../story/state/cuts';
-import { boxesOf, pathWithGaps } from '../diagram/gaps';
-import { TURN, fenceRadius, overlaps, pathThrough, polar, touchesCircle } from '../diagram/geometry';
+import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
+import type { PartitionBorder } from '../../story/state/cuts';
+import { labelLineBoxes, pathWithGaps } from '../diagram/gaps';
+import { TURN, fenceRadius, overlaps, pathThrough, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
-import { shownName } from '../diagram/marks';
+import { displayName } from '../diagram/marks';
 import { pointAt } from '../diagram/paths';
-import type { LinkShape, NodeLabel, WallShape, WallSign } from '../diagram/shapes';
+import type { LinkShape, NodeLabel, CutShape, CutIcon } from '../diagram/shapes';
 import type { NodeView, StageInput } from '../diagram/stage';
-import { marginOf, outlineOf, rowsOf } from './outline';
-import type { Drawn } from './pill';
-import { linkPath } from './routes';
+import { outlineMargin, outlineAround, adjacentRows } from './outline';
+import type { RingContext } from './pill';
+import { ringLinkPath } from './routes';
 import { cutLinkShape, cutLinksOf } from '../signs/cuts';
-import type { Ends } from '../signs/cuts';
+import type { CutLinkEnds } from '../signs/cuts';
 
-type Shape = Omit<WallShape, 'words'> & { readonly text: string };
+type UnlabelledWall = Omit<CutShape, 'words'> & { readonly text: string };
 
 const degrees = (angle: number): number => (angle * 180) / Math.PI;
-const mostNames = 3;
+const MAX_LISTED_NAMES = 3;
 /** The number of lobes above which a border is drawn with a thin line. */
-const mostLobes = 8;
+const MAX_BOLD_LOBES = 8;
 
 /** Returns the zone that consists of exactly these nodes, or null. */
 function zoneOf(names: readonly string[], nodes: readonly NodeView[]): string | null {
@@ -31,10 +31,13 @@ function zoneOf(names: readonly string[], nodes: readonly NodeView[]): string | 
   return members.size === names.length && names.every((name) => members.has(name)) ? zone : null;
 }
 
-function wordsOf({ inside, against, letsIn, letsOut }: Border, { nodes, texts }: StageInput): string {
+function borderText(
+  { inside, against, letsIn, letsOut }: PartitionBorder,
+  { nodes, texts }: StageInput,
+): string {
   const listed = (names: readonly string[]): string =>
-    names.slice(0, mostNames).map(shownName).join(' ') +
-    (names.length > mostNames ? ` +${names.length - mostNames}` : '');
+    names.slice(0, MAX_LISTED_NAMES).map(displayName).join(' ') +
+    (names.length > MAX_LISTED_NAMES ? ` +${names.length - MAX_LISTED_NAMES}` : '');
   const others = against && `× ${zoneOf(against, nodes) ?? listed(against)}`;
   return [zoneOf(inside, nodes), others, texts.cut(letsIn || letsOut)].filter(Boolean).join(' ');
 }
@@ -43,43 +46,47 @@ const closedPath = (outline: readonly Point[], gaps: readonly Box[]): string =>
   pathWithGaps([...outline, ...outline.slice(0, 1)], gaps);
 
 function borderShapes(
-  borders: readonly Border[],
+  borders: readonly PartitionBorder[],
   input: StageInput,
-  { layout }: Drawn,
+  { layout }: RingContext,
   gaps: readonly Box[],
-): Shape[] {
+): UnlabelledWall[] {
   const { geometry } = layout;
   return borders.map((border, lane) => {
-    const rows = rowsOf(border.inside, layout, marginOf(geometry) / geometry.nodes);
+    const rows = adjacentRows(border.inside, layout, outlineMargin(geometry) / geometry.nodes);
     const first = rows[0]?.from ?? 0;
     const last = rows.at(-1)?.to ?? 0;
-    const arrow = (angle: number, isClockwise: boolean): WallSign => ({
-      ...polar(geometry, angle, geometry.road),
+    const arrow = (angle: number, isClockwise: boolean): CutIcon => ({
+      ...polarPoint(geometry, angle, geometry.road),
       kind: 'passes',
       turn: degrees(angle) + (isClockwise ? 0 : 180),
     });
     const { letsIn, letsOut } = border;
-    const outline = outlineOf(rows, layout, { lane, lanes: borders.length });
+    const outline = outlineAround(rows, layout, { lane, lanes: borders.length });
     return {
       kind: border.against ? 'partial' : 'border',
       names: border.inside,
       path: closedPath(outline, gaps),
       area: `${pathThrough(outline)}Z`,
-      fine: rows.length > mostLobes,
+      fine: rows.length > MAX_BOLD_LOBES,
       crossings: rows.flatMap(({ from, to }) => [from, to]),
       signs:
         letsIn || letsOut
           ? [arrow(first, letsIn), arrow(last, letsOut)]
           : [{ ...arrow(first, true), kind: 'cut' }],
-      text: wordsOf(border, input),
+      text: borderText(border, input),
     };
   });
 }
 
-function linkShape(names: Ends, { cuts, texts }: StageInput, { layout }: Drawn): Shape[] {
+function linkShape(
+  names: CutLinkEnds,
+  { cuts, texts }: StageInput,
+  { layout }: RingContext,
+): UnlabelledWall[] {
   const [from, to] = names.map((name) => layout.seats.get(name));
   if (!from || !to) return [];
-  const path = linkPath({ ...from, beside: [] }, to, layout.geometry); // always beside the track, clear of arrows and labels
+  const path = ringLinkPath({ ...from, beside: [] }, to, layout.geometry); // always beside the track, clear of arrows and labels
   // There may be another node half way, and the sign would seem to belong to it.
   const isClear = (share: number): boolean => {
     const { x, y } = pointAt(path, share);
@@ -94,43 +101,43 @@ function linkShape(names: Ends, { cuts, texts }: StageInput, { layout }: Drawn):
  * Returns the fence between the client and the servers that are cut off from it, or nothing if there are
  * none. Adjacent servers share one arc of the fence.
  */
-function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: Drawn): Shape[] {
+function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: RingContext): UnlabelledWall[] {
   const { geometry } = layout;
-  const isCut = cutTest(cuts);
+  const isCut = createCutTest(cuts);
   const names = nodes.flatMap(({ name }) => (isCut(client, name) || isCut(name, client) ? name : []));
   if (names.length === 0) return [];
   const radius = fenceRadius(geometry);
-  const rows = rowsOf(names, layout, 0.3);
+  const rows = adjacentRows(names, layout, 0.3);
   const arcs = rows.map(({ from, to }) => {
     const steps = Math.ceil((to - from) * 12);
     return Array.from({ length: steps + 1 }, (_, i) =>
-      polar(geometry, from + ((to - from) * i) / steps, radius),
+      polarPoint(geometry, from + ((to - from) * i) / steps, radius),
     );
   });
-  const signs = rows.slice(0, mostLobes).flatMap((row): WallSign[] => {
+  const signs = rows.slice(0, MAX_BOLD_LOBES).flatMap((row): CutIcon[] => {
     const name = row.names.find((each) => isCut(client, each) !== isCut(each, client));
-    if (name === undefined) return [{ ...polar(geometry, row.from, radius), kind: 'cut', turn: 0 }];
+    if (name === undefined) return [{ ...polarPoint(geometry, row.from, radius), kind: 'cut', turn: 0 }];
     const angle = layout.seats.get(name)?.angle ?? 0;
     return [
       {
-        ...polar(geometry, angle, radius),
+        ...polarPoint(geometry, angle, radius),
         kind: 'passes',
         turn: degrees(angle) + (isCut(client, name) ? 90 : -90),
       },
     ];
   });
   const path = arcs.map(pathThrough).join('');
-  return [{ kind: 'fence', names, path, fine: rows.length > mostLobes, crossings: [], signs, text: '' }];
+  return [{ kind: 'fence', names, path, fine: rows.length > MAX_BOLD_LOBES, crossings: [], signs, text: '' }];
 }
 
 /**
  * Returns a position for a wall's text, beside a link's sign or a border's end and clear of nodes, labels and
  * other text, and adds its box to `taken`. Returns null if there is no room.
  */
-function placeWords(
-  { text, crossings, signs }: Shape,
+function placeWallText(
+  { text, crossings, signs }: UnlabelledWall,
   taken: Box[],
-  { layout, type, measure }: Drawn,
+  { layout, type, measure }: RingContext,
 ): Point | null {
   const { geometry, width, height, seats } = layout;
   const halfWidth = measure(text, 'plain', type.facts) / 2 + 4;
@@ -140,18 +147,24 @@ function placeWords(
   const around = (sign: Point): Point[] =>
     [0, 0.4, -0.4, 0.8, -0.8, 1.1, -1.1].map((turn) => {
       const angle = Math.atan2(sign.x - geometry.x, geometry.y - sign.y) + turn;
-      return polar(sign, angle, type.facts + 1 + reach(angle));
+      return polarPoint(sign, angle, type.facts + 1 + reach(angle));
     });
   const places = [
     ...(crossings.length > 0 ? [] : signs.flatMap(around)),
     ...crossings.map((angle, index) => {
       const aside = (reach(angle + TURN / 4) + 4) / geometry.nodes;
-      return polar(geometry, angle + (index % 2 === 0 ? -aside : aside), geometry.ring * 1.34 + reach(angle));
+      return polarPoint(
+        geometry,
+        angle + (index % 2 === 0 ? -aside : aside),
+        geometry.ring * 1.34 + reach(angle),
+      );
     }),
-    ...crossings.map((angle) => polar(geometry, angle, geometry.nodes + marginOf(geometry) + reach(angle))),
-    ...crossings.map((angle) => polar(geometry, angle, geometry.ringInner - reach(angle))),
+    ...crossings.map((angle) =>
+      polarPoint(geometry, angle, geometry.nodes + outlineMargin(geometry) + reach(angle)),
+    ),
+    ...crossings.map((angle) => polarPoint(geometry, angle, geometry.ringInner - reach(angle))),
     ...signs.flatMap(around),
-    ...crossings.map((angle) => polar(geometry, angle, geometry.ringInner)),
+    ...crossings.map((angle) => polarPoint(geometry, angle, geometry.ringInner)),
   ];
   for (const { x, y } of places) {
     const box = { left: x - halfWidth, right: x + halfWidth, top: y - halfHeight, bottom: y + halfHeight };
@@ -171,7 +184,7 @@ function placeWords(
   return null;
 }
 
-interface Beside {
+interface WallSurroundings {
   /** The name of the client in the middle of the ring, or null. */
   readonly client: string | null;
   /** The replication arrows. A broken one already shows its cut, and needs no wall. */
@@ -181,21 +194,21 @@ interface Beside {
   readonly taken: readonly Box[];
 }
 
-export function wallsOf(
+export function ringWallShapes(
   input: StageInput,
-  { client, arrows, labels, taken: tags }: Beside,
-  context: Drawn,
-): WallShape[] {
+  { client, arrows, labels, taken: tags }: WallSurroundings,
+  context: RingContext,
+): CutShape[] {
   if (input.cuts.length === 0) return [];
-  const { borders, links } = divisionOf(input.cuts, input.nodes);
-  const isCut = cutTest(input.cuts);
+  const { borders, links } = networkPartitionOf(input.cuts, input.nodes);
+  const isCut = createCutTest(input.cuts);
   const cutBothWays = arrows.filter(({ key, master }) => isCut(key, master));
   const lines = cutLinksOf(
     [...links, ...borders.flatMap(({ open }) => open)],
     cutBothWays,
     input.cuts,
   ).flatMap((pair) => linkShape(pair, input, context));
-  const gaps = labels.flatMap((label) => boxesOf(label, context));
+  const gaps = labels.flatMap((label) => labelLineBoxes(label, context));
   const taken = [...gaps, ...tags, ...[...context.layout.labels.values()].map(({ box }) => box)];
   return [
     ...borderShapes(borders, input, context, gaps),
@@ -203,7 +216,7 @@ export function wallsOf(
     ...(client === null ? [] : fenceShapes(client, input, context)),
   ].map((shape) => {
     const { text, ...wall } = shape;
-    const at = text === '' ? null : placeWords(shape, taken, context);
+    const at = text === '' ? null : placeWallText(shape, taken, context);
     return { ...wall, words: at && { ...at, text } };
   });
 }

@@ -3,12 +3,12 @@
 // Boundary: pure; placer.ts takes the first wording that has room.
 import { isLabName } from '../../engine/names';
 import { withKeyCount } from '../diagram/keyCounts';
-import { isLong, shownName } from '../diagram/marks';
-import type { Worded } from '../diagram/nodes';
-import type { Line, NodeLabel, Tone } from '../diagram/shapes';
-import { isUsual, toneOf } from '../diagram/status';
+import { isLongName, displayName } from '../diagram/marks';
+import type { NodeWithTexts } from '../diagram/nodes';
+import type { LabelLine, NodeLabel, Tone } from '../diagram/shapes';
+import { isUsualStatus, statusToneOf } from '../diagram/status';
 
-export interface Wording extends Pick<NodeLabel, 'lines' | 'isWrapped'> {
+export interface RingLabelWording extends Pick<NodeLabel, 'lines' | 'isWrapped'> {
   /** Whether something is left out or wrapped. Other places are tried before such a wording is used. */
   readonly isTight?: boolean;
   readonly isLastResort?: boolean;
@@ -16,7 +16,7 @@ export interface Wording extends Pick<NodeLabel, 'lines' | 'isWrapped'> {
   readonly chip?: string | undefined;
 }
 
-interface Emphasis {
+interface LabelEmphasis {
   /** Whether the headline is about this node. If so, even the shortest wording says more than its name. */
   readonly isSubject: boolean;
   /** Whether to keep the label short, because others need the room. */
@@ -28,70 +28,80 @@ interface Emphasis {
 /**
  * Splits a text into two lines of about the same length. Returns an empty list if it has no place to break.
  */
-function halves(text: string): string[] {
+function splitInHalves(text: string): string[] {
   const breaks = [...text.matchAll(text.includes(' · ') ? / · /g : text.includes(' ') ? / /g : /(?<=–)/g)];
   const offMiddle = ({ index }: { index: number }): number => Math.abs(2 * index - text.length);
   const [at] = breaks.toSorted((a, b) => offMiddle(a) - offMiddle(b));
   return at ? [text.slice(0, at.index), text.slice(at.index + at[0].length)] : [];
 }
 
-const toned = (tone: Tone, ...texts: readonly string[]): Line[] => texts.map((text) => ({ text, tone }));
+const linesInTone = (tone: Tone, ...texts: readonly string[]): LabelLine[] =>
+  texts.map((text) => ({ text, tone }));
 
 /** Returns grey lines. They are marked as asides, because a first line would otherwise be bold. */
-const quiet = (...texts: readonly string[]): Line[] =>
+const quietLines = (...texts: readonly string[]): LabelLine[] =>
   texts.map((text) => ({ text, tone: 'quiet', aside: text }));
 
-type Choices = readonly (readonly Line[])[];
+type LineChoices = readonly (readonly LabelLine[])[];
 
-const each = (tone: Tone, texts: readonly string[]): Choices => texts.map((text) => toned(tone, text));
+const oneLineChoices = (tone: Tone, texts: readonly string[]): LineChoices =>
+  texts.map((text) => linesInTone(tone, text));
 
-const wrapped = (tone: Tone, texts: readonly string[]): Choices =>
-  texts.map((text) => toned(tone, ...halves(text))).filter(({ length }) => length > 0);
+const twoLineChoices = (tone: Tone, texts: readonly string[]): LineChoices =>
+  texts.map((text) => linesInTone(tone, ...splitInHalves(text))).filter(({ length }) => length > 0);
 
 /** Returns every combination of an upper and a lower choice of lines. The upper one gets shorter first. */
-const stacked = (upper: Choices, lower: Choices): Choices =>
+const stackChoices = (upper: LineChoices, lower: LineChoices): LineChoices =>
   lower.flatMap((below) => upper.map((above) => [...above, ...below]));
 
-const whole = (...all: Choices[]): Wording[] => all.flat().map((lines) => ({ lines }));
-const tight = (...all: Choices[]): Wording[] => all.flat().map((lines) => ({ lines, isTight: true }));
+const completeWordings = (...all: LineChoices[]): RingLabelWording[] =>
+  all.flat().map((lines) => ({ lines }));
+const tightWordings = (...all: LineChoices[]): RingLabelWording[] =>
+  all.flat().map((lines) => ({ lines, isTight: true }));
 
 /**
  * Whether the label must contain the node's name. Headlines name servers, so a name that is not inside its
  * node is part of every wording.
  */
-const needsName = ({ shape }: Worded): boolean => shape.caption !== shape.name;
+const needsName = ({ shape }: NodeWithTexts): boolean => shape.caption !== shape.name;
 
 /** Whether a node is named by a port, as in the lab, and that name is not shown inside it. */
-export const isBarePort = (node: Worded): boolean => needsName(node) && isLabName(node.shape.name);
+export const isBarePort = (node: NodeWithTexts): boolean => needsName(node) && isLabName(node.shape.name);
 
 /** Returns the choices for a label's first line, with the key count (`counted`) and without it (`plain`). */
-function headsOf({ titles, keys }: Worded): { counted: Choices; plain: Choices } {
+function firstLineChoices({ titles, keys }: NodeWithTexts): { counted: LineChoices; plain: LineChoices } {
   return {
     counted: withKeyCount(titles, keys).map((line) => [line]),
-    plain: each('ink', titles),
+    plain: oneLineChoices('ink', titles),
   };
 }
 
-function inTrouble(node: Worded, { isSubject }: Emphasis): Wording[] {
+function troubleWordings(node: NodeWithTexts, { isSubject }: LabelEmphasis): RingLabelWording[] {
   const { shape, status, roles, states, isToldByRole } = node;
-  const { counted, plain } = headsOf(node);
-  const tone = toneOf(status);
-  const name = shownName(shape.name);
-  const heads = isToldByRole && !isLong(name) ? plain.filter(([line]) => line?.text !== name) : plain;
+  const { counted, plain } = firstLineChoices(node);
+  const tone = statusToneOf(status);
+  const name = displayName(shape.name);
+  const heads = isToldByRole && !isLongName(name) ? plain.filter(([line]) => line?.text !== name) : plain;
   const core = isToldByRole || (shape.look === 'master' && !needsName(node)) ? roles.slice(-1) : states;
   const full = [
-    ...whole(stacked([...counted, ...heads], each(tone, states))),
-    ...tight(stacked(heads.slice(-1), wrapped(tone, states))),
+    ...completeWordings(stackChoices([...counted, ...heads], oneLineChoices(tone, states))),
+    ...tightWordings(stackChoices(heads.slice(-1), twoLineChoices(tone, states))),
   ];
   if (needsName(node))
     return [
       ...full,
-      ...tight(stacked(plain.slice(-1), each(tone, core)), each(tone, isSubject ? [] : [name])),
+      ...tightWordings(
+        stackChoices(plain.slice(-1), oneLineChoices(tone, core)),
+        oneLineChoices(tone, isSubject ? [] : [name]),
+      ),
     ];
   return [
     ...full,
-    ...tight(each(tone, core)),
-    ...tight(wrapped(tone, core.slice(-1))).map((wording) => ({ ...wording, isWrapped: true })),
+    ...tightWordings(oneLineChoices(tone, core)),
+    ...tightWordings(twoLineChoices(tone, core.slice(-1))).map((wording) => ({
+      ...wording,
+      isWrapped: true,
+    })),
   ];
 }
 
@@ -99,44 +109,61 @@ function inTrouble(node: Worded, { isSubject }: Emphasis): Wording[] {
  * Returns the wordings for a healthy master with slots. `range` is the slot numbers of its first state text,
  * without the word before them.
  */
-function withSlots(node: Worded, range: string, { isSubject, isBrief }: Emphasis): Wording[] {
+function slotOwnerWordings(
+  node: NodeWithTexts,
+  range: string,
+  { isSubject, isBrief }: LabelEmphasis,
+): RingLabelWording[] {
   const { shape, states, keys } = node;
-  const { counted, plain } = headsOf(node);
+  const { counted, plain } = firstLineChoices(node);
   const texts = [...states.slice(0, 1), range];
   const isScattered = shape.slots.includes(' ');
-  const slots = each('quiet', isScattered ? [...texts, ...states.slice(1)] : texts);
-  const count = each('quiet', keys && !isBrief ? [keys.text] : []);
+  const slots = oneLineChoices('quiet', isScattered ? [...texts, ...states.slice(1)] : texts);
+  const count = oneLineChoices('quiet', keys && !isBrief ? [keys.text] : []);
   return [
-    ...whole(stacked(isBrief ? [] : counted, slots.slice(0, 1)), stacked(stacked(plain, slots), count)),
-    ...(count.length > 0 ? tight : whole)(stacked(plain, slots)),
-    ...tight(
-      isBrief ? [] : stacked(plain, wrapped('quiet', [range])),
+    ...completeWordings(
+      stackChoices(isBrief ? [] : counted, slots.slice(0, 1)),
+      stackChoices(stackChoices(plain, slots), count),
+    ),
+    ...(count.length > 0 ? tightWordings : completeWordings)(stackChoices(plain, slots)),
+    ...tightWordings(
+      isBrief ? [] : stackChoices(plain, twoLineChoices('quiet', [range])),
       plain,
-      isSubject ? wrapped('ink', node.titles) : [],
+      isSubject ? twoLineChoices('ink', node.titles) : [],
     ),
   ];
 }
 
-function whileWell(node: Worded, { isSubject, isBrief }: Emphasis): Wording[] {
+function healthyWordings(node: NodeWithTexts, { isSubject, isBrief }: LabelEmphasis): RingLabelWording[] {
   const { shape, titles, roles, states, keys } = node;
-  const { counted, plain } = headsOf(node);
-  if (isBrief && !needsName(node)) return tight([quiet(...titles.slice(-1))]);
-  const below = each('quiet', isLong(shape.name) ? roles : states);
-  const count = each('quiet', keys ? [keys.text] : []);
+  const { counted, plain } = firstLineChoices(node);
+  if (isBrief && !needsName(node)) return tightWordings([quietLines(...titles.slice(-1))]);
+  const below = oneLineChoices('quiet', isLongName(shape.name) ? roles : states);
+  const count = oneLineChoices('quiet', keys ? [keys.text] : []);
   return [
-    ...whole(stacked(counted, below), stacked(stacked(plain, below), count), stacked(plain, below)),
-    ...(below.length > 0 ? tight : whole)(counted, stacked(plain, count), plain),
-    ...tight(isSubject ? wrapped('ink', titles) : []).map((wording) => ({ ...wording, isWrapped: true })),
+    ...completeWordings(
+      stackChoices(counted, below),
+      stackChoices(stackChoices(plain, below), count),
+      stackChoices(plain, below),
+    ),
+    ...(below.length > 0 ? tightWordings : completeWordings)(counted, stackChoices(plain, count), plain),
+    ...tightWordings(isSubject ? twoLineChoices('ink', titles) : []).map((wording) => ({
+      ...wording,
+      isWrapped: true,
+    })),
   ];
 }
 
-export function wordingsOf(node: Worded, emphasis: Emphasis): Wording[] {
+export function ringLabelWordings(node: NodeWithTexts, emphasis: LabelEmphasis): RingLabelWording[] {
   const { shape, status, states } = node;
   if (emphasis.vote !== null) {
-    const yes = each('agreed', [emphasis.vote]);
-    return [...whole(stacked(yes, each('quiet', states.slice(0, 1)))), ...tight(yes)];
+    const yes = oneLineChoices('agreed', [emphasis.vote]);
+    return [
+      ...completeWordings(stackChoices(yes, oneLineChoices('quiet', states.slice(0, 1)))),
+      ...tightWordings(yes),
+    ];
   }
-  if (!isUsual(status) && states.length > 0) return inTrouble(node, emphasis);
-  const range = shape.slots === '' || isLong(shape.name) ? undefined : /\d.*/.exec(states[0] ?? '')?.[0];
-  return range ? withSlots(node, range, emphasis) : whileWell(node, emphasis);
+  if (!isUsualStatus(status) && states.length > 0) return troubleWordings(node, emphasis);
+  const range = shape.slots === '' || isLongName(shape.name) ? undefined : /\d.*/.exec(states[0] ?? '')?.[0];
+  return range ? slotOwnerWordings(node, range, emphasis) : healthyWordings(node, emphasis);
 }

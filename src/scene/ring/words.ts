@@ -3,24 +3,24 @@
 import { slotAngle } from '../diagram/geometry';
 import { withSpokenChips } from '../diagram/nodes';
 import type { StageInput } from '../diagram/stage';
-import { wallBoxes } from '../diagram/wallBoxes';
-import { hotShape } from './hotKey';
+import { cutBounds } from '../diagram/wallBoxes';
+import { hotKeyShape } from './hotKey';
 import { ringNodes } from './nodes';
-import type { Drawn } from './pill';
+import type { RingContext } from './pill';
 import { pinnedSlot } from './pin';
 import type { RingScene } from './shapes';
-import { storeShapes } from './stores';
+import { storageBarShapes } from './stores';
 import { tagBox, tagShapes } from './tags';
-import { wallsOf } from './walls';
-import { withoutZoneTexts, zoneShapes, zoneTeller } from './zones';
+import { ringWallShapes } from './walls';
+import { withoutZoneTexts, ringZoneShapes, chooseZoneDisplay } from './zones';
 
-export function wordShapes(
+export function annotationShapes(
   input: StageInput,
   { links, client }: Pick<RingScene, 'links'> & { readonly client: string | null },
-  context: Drawn,
+  context: RingContext,
 ): Pick<RingScene, 'zones' | 'tags' | 'nodes' | 'walls' | 'data' | 'pin' | 'chips' | 'taken'> {
-  const zones = zoneShapes(input, context);
-  const zonesShownBy = zoneTeller(input, zones, context);
+  const zones = ringZoneShapes(input, context);
+  const zonesShownBy = chooseZoneDisplay(input, zones, context);
   const tags = tagShapes(input, zonesShownBy !== 'tags', context);
   const taken = [
     ...tags.map((tag) => tagBox(tag, context)),
@@ -28,8 +28,8 @@ export function wordShapes(
   ];
   const isZoneShownElsewhere = zonesShownBy === 'borders' || (zonesShownBy === 'tags' && tags.length > 0);
   const surroundings = { client, arrows: links, labels: [], taken };
-  const signs = wallBoxes(
-    wallsOf(input, surroundings, context).map((wall) => ({ ...wall, words: null })),
+  const signs = cutBounds(
+    ringWallShapes(input, surroundings, context).map((wall) => ({ ...wall, words: null })),
     context,
   );
   const { nodes, chips } = ringNodes(
@@ -39,7 +39,7 @@ export function wordShapes(
   const labels = nodes.flatMap(({ label }) => label ?? []);
   const takenWithLabels = [...taken, ...labels.flatMap(({ kept }) => kept ?? [])];
   const stores = input.data?.disk
-    ? storeShapes(
+    ? storageBarShapes(
         input,
         [...takenWithLabels, ...[...context.layout.labels.values()].map(({ box }) => box)],
         context,
@@ -51,9 +51,9 @@ export function wordShapes(
     tags,
     chips,
     pin: slot === null ? null : slotAngle(slot + 0.5),
-    data: input.data ? { hot: hotShape(input, context), stores } : null,
+    data: input.data ? { hot: hotKeyShape(input, context), stores } : null,
     nodes: withSpokenChips(nodes, input.key),
-    walls: wallsOf(input, { ...surroundings, labels, taken: takenWithLabels }, context),
+    walls: ringWallShapes(input, { ...surroundings, labels, taken: takenWithLabels }, context),
     taken: [...stores.map(({ box }) => box), ...taken],
   };
 }

@@ -3,10 +3,10 @@ import { ring as view } from '.';
 import { create } from '../../engine';
 import { stage as texts } from '../../i18n/en/stage';
 import { distance } from '../diagram/geometry';
-import { createStaging, updateStaging } from '../stage/staging';
-import { moment } from '../testdata/cluster';
+import { createStageState, updateStageState } from '../stage/staging';
+import { stageInputWith } from '../testdata/cluster';
 import { inputAfter, sceneOn } from '../testdata/played';
-import { roughly } from '../diagram/type';
+import { estimateTextWidth } from '../diagram/type';
 
 const laptop = { width: 1060, height: 690 };
 const phone = { width: 390, height: 360 };
@@ -15,7 +15,11 @@ function pictureOf(world: object, size = laptop) {
   const { nodes, ring } = create({ masters: 3, replicas: 1, ...world }, 1).survey();
   return {
     nodes,
-    scene: updateStaging(createStaging(size, roughly, view), moment({ nodes, ring }), 0).scene,
+    scene: updateStageState(
+      createStageState(size, estimateTextWidth, view),
+      stageInputWith({ nodes, ring }),
+      0,
+    ).scene,
   };
 }
 

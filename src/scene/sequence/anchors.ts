@@ -5,10 +5,10 @@ import type { NoteType } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 
 /** The diagram shows only this many of the story's last chapters. */
-export const MOST_CHAPTERS = 60;
+export const MAX_SEQUENCE_CHAPTERS = 60;
 
 /** The types of notes that are always anchors. */
-const every: ReadonlySet<NoteType> = new Set([
+const alwaysShownNotes: ReadonlySet<NoteType> = new Set([
   'killed',
   'unplugged',
   'frozen',
@@ -43,7 +43,7 @@ const every: ReadonlySet<NoteType> = new Set([
 ]);
 
 /** For each type of chapter, the types of notes of which only the first is an anchor. */
-const first: Partial<Readonly<Record<SummaryType, readonly NoteType[]>>> = {
+const firstOnlyNotes: Partial<Readonly<Record<SummaryType, readonly NoteType[]>>> = {
   failed: ['fail'],
   down: ['+odown'],
   missed: ['+sdown'],
@@ -67,24 +67,30 @@ const first: Partial<Readonly<Record<SummaryType, readonly NoteType[]>>> = {
 };
 
 /** The notes that can represent a whole move of slots, the best first. A slot with a key shows the most. */
-const ofOneSlot: readonly NoteType[] = ['keyMigrated', 'slotsAssigned', 'slotOpened'];
+const slotMoveNotes: readonly NoteType[] = ['keyMigrated', 'slotsAssigned', 'slotOpened'];
 
 /** The types of chapters that are drawn as one row with the chapter's title, at their first note. */
-export const titled: ReadonlySet<SummaryType> = new Set(['cut', 'healed', 'did', 'repointed', 'lost']);
+export const titledChapterTypes: ReadonlySet<SummaryType> = new Set([
+  'cut',
+  'healed',
+  'did',
+  'repointed',
+  'lost',
+]);
 
 /** Returns the numbers of a chapter's notes that the sequence diagram shows, and whose causes it traces. */
-export function anchorsOf({ summary: { type }, notes }: Chapter): readonly number[] {
-  if (titled.has(type)) return notes.slice(0, 1).map(({ n }) => n);
+export function anchorNotesOf({ summary: { type }, notes }: Chapter): readonly number[] {
+  if (titledChapterTypes.has(type)) return notes.slice(0, 1).map(({ n }) => n);
   const suspicions = type === 'suspected' ? notes.filter((note) => note.type === 'pfail') : [];
   const byMasters = suspicions.filter(({ context }) => context?.isMaster);
   return [
     ...notes.filter(
-      (note) => every.has(note.type) || (note.type === 'voteRefused' && note.why !== 'notMaster'),
+      (note) => alwaysShownNotes.has(note.type) || (note.type === 'voteRefused' && note.why !== 'notMaster'),
     ),
-    ...(first[type] ?? []).flatMap((wanted) => notes.find((note) => note.type === wanted) ?? []),
+    ...(firstOnlyNotes[type] ?? []).flatMap((wanted) => notes.find((note) => note.type === wanted) ?? []),
     ...(byMasters.length > 0 ? byMasters : suspicions).slice(0, 1),
     ...(type === 'moved'
-      ? ofOneSlot.flatMap((step) => notes.find((note) => note.type === step) ?? []).slice(0, 1)
+      ? slotMoveNotes.flatMap((step) => notes.find((note) => note.type === step) ?? []).slice(0, 1)
       : []),
   ].map(({ n }) => n);
 }

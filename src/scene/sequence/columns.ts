@@ -1,13 +1,13 @@
 // Computes the x positions of a sequence diagram's lanes. With little width their heads get narrow, and then
 // alternate between two rows.
 // Boundary: numbers only.
-import type { Measure } from '../diagram/type';
+import type { MeasureText } from '../diagram/type';
 import type { Lane } from './lanes';
 
-interface Room {
+interface ColumnSpace {
   readonly width: number;
   readonly fontSize: number;
-  readonly measure: Measure;
+  readonly measure: MeasureText;
 }
 
 interface Columns {
@@ -18,10 +18,15 @@ interface Columns {
   readonly width: number;
 }
 
-const LEAST_PITCH = 36;
-export const MOST_PITCH = 190;
+const MIN_LANE_PITCH_PX = 36;
+export const MAX_LANE_PITCH_PX = 190;
 
-function columnsWith(fit: Columns['fit'], lanes: readonly Lane[], room: Room, gutter: number): Columns {
+function columnsWith(
+  fit: Columns['fit'],
+  lanes: readonly Lane[],
+  room: ColumnSpace,
+  gutter: number,
+): Columns {
   const { width, fontSize, measure } = room;
   const isRoomy = fit === 'roomy';
   const nameWidths = lanes.map(({ label }) => measure(label, 'strong', fontSize));
@@ -36,11 +41,11 @@ function columnsWith(fit: Columns['fit'], lanes: readonly Lane[], room: Room, gu
   const minPitches = heads.slice(1).map((head, i) => {
     const before = heads[i] ?? 0;
     if (fit === 'staggered') return Math.max(head, before) / 2 + 2;
-    return Math.max(isRoomy ? LEAST_PITCH : 0, (head + before) / 2 + 4);
+    return Math.max(isRoomy ? MIN_LANE_PITCH_PX : 0, (head + before) / 2 + 4);
   });
   const needed = minPitches.reduce((sum, pitch) => sum + pitch, 0);
   const spare = Math.max(0, width - left - right - needed) / Math.max(1, minPitches.length);
-  const pitches = minPitches.map((pitch) => Math.max(pitch, Math.min(MOST_PITCH, pitch + spare)));
+  const pitches = minPitches.map((pitch) => Math.max(pitch, Math.min(MAX_LANE_PITCH_PX, pitch + spare)));
   const span = pitches.reduce((sum, pitch) => sum + pitch, 0);
   let x = left + Math.max(0, width - left - right - span) / 2;
   const xs = heads.map((_, i) => (x += pitches[i - 1] ?? 0));
@@ -51,7 +56,7 @@ function columnsWith(fit: Columns['fit'], lanes: readonly Lane[], room: Room, gu
  * Returns the x position and head width of each lane, in the roomiest style that fits. `gutter` is the width
  * of the time column on the left. If no style fits, the result is wider than `room`.
  */
-export const columnsOf = (lanes: readonly Lane[], room: Room, gutter: number): Columns =>
+export const layOutColumns = (lanes: readonly Lane[], room: ColumnSpace, gutter: number): Columns =>
   (['roomy', 'tight'] as const)
     .map((fit) => columnsWith(fit, lanes, room, gutter))
     .find(({ width }) => width <= room.width) ?? columnsWith('staggered', lanes, room, gutter);

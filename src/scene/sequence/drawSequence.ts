@@ -4,21 +4,21 @@ import type { Selection } from 'd3';
 import { hueClass } from '../diagram/hues';
 import type { Layer } from '../draw/brush';
 import type { NodeView } from '../../story/state/run';
-import { LINE } from './layout';
+import { ROW_LABEL_LINE_EM } from './layout';
 import type { LaneShape, RowShape, SequenceLayout } from './layout';
 
 type Group<D> = Selection<SVGGElement, D, SVGGElement, unknown>;
 
 /** Maps each server's name to its shard, which gives its lane the colour that it has on the ring. */
-export type Shards = ReadonlyMap<string, number>;
+export type ShardByServer = ReadonlyMap<string, number>;
 
-export const shardsOf = (nodes: readonly NodeView[]): [string, number][] =>
+export const shardEntriesOf = (nodes: readonly NodeView[]): [string, number][] =>
   nodes.flatMap((node) => (node.role === 'sentinel' ? [] : [[node.name, node.shard]]));
 
-const lanesIn = (
+const appendLaneGroups = (
   layer: Layer,
   { lanes }: SequenceLayout,
-  shards: Shards,
+  shards: ShardByServer,
   className: string,
 ): Group<LaneShape> =>
   layer
@@ -29,9 +29,16 @@ const lanesIn = (
     .attr('class', ({ lane }) => `${className} ${hueClass(shards.get(lane.id) ?? -1)}`)
     .attr('transform', ({ x }) => `translate(${x},0)`);
 
-export function drawHeads(layer: Layer, layout: SequenceLayout, shards: Shards): Group<LaneShape> {
+export function drawSequenceHeads(
+  layer: Layer,
+  layout: SequenceLayout,
+  shards: ShardByServer,
+): Group<LaneShape> {
   const { fontSize } = layout;
-  const heads = lanesIn(layer, layout, shards, 'hs-lane-head').attr('data-state', ({ state }) => state);
+  const heads = appendLaneGroups(layer, layout, shards, 'hs-lane-head').attr(
+    'data-state',
+    ({ state }) => state,
+  );
   heads
     .append('rect')
     .attr('x', ({ head }) => -head.width / 2)
@@ -47,7 +54,7 @@ export function drawHeads(layer: Layer, layout: SequenceLayout, shards: Shards):
   return heads;
 }
 
-function tipOf({ row, x, y, endX, endY }: RowShape): string {
+function arrowTipPath({ row, x, y, endX, endY }: RowShape): string {
   if (row.type !== 'arrow' || row.fate === 'underWay') return '';
   if (row.fate === 'lost') return `M${endX - 4},${endY - 4}l8,8m0,-8l-8,8`;
   const angle = Math.atan2(endY - y, endX - x);
@@ -60,17 +67,17 @@ const ofType = (rows: Group<RowShape>, ...types: readonly string[]): Group<RowSh
   rows.filter(({ row }) => types.includes(row.type));
 
 /** Returns the height that a row's label needs beyond its first line, px. */
-export const extraOf = ({ lines }: RowShape, fontSize: number): number =>
-  Math.max(0, lines.length - 1) * LINE * fontSize;
+export const extraLabelHeight = ({ lines }: RowShape, fontSize: number): number =>
+  Math.max(0, lines.length - 1) * ROW_LABEL_LINE_EM * fontSize;
 
 /** Returns the y of the middle of a label's first line. */
-function middleOf(shape: RowShape, fontSize: number): number {
-  const extra = extraOf(shape, fontSize);
+function firstLineY(shape: RowShape, fontSize: number): number {
+  const extra = extraLabelHeight(shape, fontSize);
   return shape.y - (shape.row.type === 'arrow' ? 0.62 * fontSize + extra : extra / 2);
 }
 
 /** Draws a background behind each label. It hides the lanes' lines, but no arrow. */
-function drawGrounds(layer: Layer, { rows, fontSize }: SequenceLayout): void {
+function drawLabelBackgrounds(layer: Layer, { rows, fontSize }: SequenceLayout): void {
   layer
     .append('g')
     .selectAll('rect')
@@ -78,9 +85,9 @@ function drawGrounds(layer: Layer, { rows, fontSize }: SequenceLayout): void {
     .join('rect')
     .attr('class', 'hs-row-ground')
     .attr('x', ({ labelX, labelWidth }) => labelX - labelWidth / 2 - 2)
-    .attr('y', (shape) => middleOf(shape, fontSize) - 0.55 * fontSize)
+    .attr('y', (shape) => firstLineY(shape, fontSize) - 0.55 * fontSize)
     .attr('width', ({ labelWidth }) => labelWidth + 4)
-    .attr('height', (shape) => 1.05 * fontSize + extraOf(shape, fontSize));
+    .attr('height', (shape) => 1.05 * fontSize + extraLabelHeight(shape, fontSize));
 }
 
 function drawLabels(rows: Group<RowShape>, { fontSize }: SequenceLayout): void {
@@ -92,21 +99,25 @@ function drawLabels(rows: Group<RowShape>, { fontSize }: SequenceLayout): void {
     .attr('class', 'hs-row-label')
     .attr('text-anchor', (shape) => ['end', 'middle', 'start'][sideOf(shape) + 1] ?? 'middle')
     .attr('x', (shape) => shape.labelX - (sideOf(shape) * shape.labelWidth) / 2)
-    .attr('y', (shape, i) => middleOf(shape, fontSize) + (0.35 + i * LINE) * fontSize)
+    .attr('y', (shape, i) => firstLineY(shape, fontSize) + (0.35 + i * ROW_LABEL_LINE_EM) * fontSize)
     .attr('font-size', fontSize)
     .text(({ label }) => label);
 }
 
-export function drawRows(layer: Layer, layout: SequenceLayout, shards: Shards): Group<RowShape> {
+export function drawSequenceRows(
+  layer: Layer,
+  layout: SequenceLayout,
+  shards: ShardByServer,
+): Group<RowShape> {
   const { fontSize, rowHeight, width } = layout;
-  lanesIn(layer, layout, shards, 'hs-lane')
+  appendLaneGroups(layer, layout, shards, 'hs-lane')
     .selectAll('line')
     .data(({ parts }) => parts)
     .join('line')
     .attr('data-state', ({ state }) => state)
     .attr('y1', ({ from }) => from)
     .attr('y2', ({ to }) => to);
-  drawGrounds(layer, layout);
+  drawLabelBackgrounds(layer, layout);
   const rows = layer
     .append('g')
     .selectAll<SVGGElement, RowShape>('g')
@@ -119,9 +130,9 @@ export function drawRows(layer: Layer, layout: SequenceLayout, shards: Shards): 
     .append('rect')
     .attr('class', 'hs-row-band')
     .attr('x', ({ x }) => x)
-    .attr('y', (shape) => middleOf(shape, fontSize) - bandHeight / 2)
+    .attr('y', (shape) => firstLineY(shape, fontSize) - bandHeight / 2)
     .attr('width', ({ x, endX }) => endX - x)
-    .attr('height', (shape) => bandHeight + extraOf(shape, fontSize))
+    .attr('height', (shape) => bandHeight + extraLabelHeight(shape, fontSize))
     .attr('rx', bandHeight / 2);
   drawLabels(rows, layout);
   const arrows = ofType(rows, 'arrow');
@@ -129,7 +140,7 @@ export function drawRows(layer: Layer, layout: SequenceLayout, shards: Shards): 
     .append('path')
     .attr('class', 'hs-row-line')
     .attr('d', ({ x, y, endX, endY }) => `M${x},${y}L${endX},${endY}`);
-  arrows.append('path').attr('class', 'hs-row-tip').attr('d', tipOf);
+  arrows.append('path').attr('class', 'hs-row-tip').attr('d', arrowTipPath);
   ofType(rows, 'event')
     .append('circle')
     .attr('class', 'hs-row-dot')

@@ -2,10 +2,10 @@
 // matter. Many nodes that only vote share one group lane.
 // Boundary: pure; positions are in layout.ts.
 import type { Catalogue } from '../../i18n';
-import type { Change, Trace, TracedProcess } from '../../worker/trace/types';
-import { cutTo } from '../../story/key/text';
+import type { ProcessStateChange, Trace, TracedProcess } from '../../worker/trace/types';
+import { truncateWithEllipsis } from '../../story/key/text';
 import type { Note } from '../../story/state/run';
-import type { Row } from './rows';
+import type { SequenceRow } from './rows';
 
 export interface Lane {
   readonly id: string;
@@ -13,31 +13,35 @@ export interface Lane {
   readonly kind: 'client' | 'server' | 'sentinel' | 'group';
   readonly members: readonly string[];
   /** The changes of role or state over time. Empty for a client or a group. */
-  readonly changes: readonly Change[];
+  readonly changes: readonly ProcessStateChange[];
 }
 
-const GROUP = '*';
+const GROUP_LANE_ID = '*';
 /** The id of the lane that is shared by all connections that go straight to one server. */
-const CONSOLES = 'redis-cli';
-const MOST_VOTERS = 4;
-const MOST_SERVERS = 8;
+const CONSOLE_LANE_ID = 'redis-cli';
+const MAX_VOTER_LANES = 4;
+const MAX_SERVER_LANES = 8;
 
 const isClient = ({ kind }: TracedProcess): boolean => !['node', 'server', 'sentinel'].includes(kind);
-const lanesIn = (row: Row): readonly string[] =>
+const processesInRow = (row: SequenceRow): readonly string[] =>
   row.type === 'arrow' ? [row.from, row.to] : row.type === 'event' ? [row.lane] : [];
 
 /** Returns the rows that involve only clients and the servers named in `only`. */
-export function rowsAmong(rows: readonly Row[], only: readonly string[], { processes }: Trace): Row[] {
+export function rowsAmong(
+  rows: readonly SequenceRow[],
+  only: readonly string[],
+  { processes }: Trace,
+): SequenceRow[] {
   const shown = new Set([...only, ...processes.filter(isClient).map(({ name }) => name)]);
   return rows
-    .filter((row) => lanesIn(row).every((name) => shown.has(name)))
+    .filter((row) => processesInRow(row).every((name) => shown.has(name)))
     .map((row) => ({ ...row, about: row.about?.filter((name) => shown.has(name)) }));
 }
 
 /**
  * The types of notes that any of many masters or sentinels makes. They do not earn a process its own lane.
  */
-const routine: ReadonlySet<Note['type']> = new Set([
+const routineNotes: ReadonlySet<Note['type']> = new Set([
   'pfail',
   '+sdown',
   'voteRefused',
@@ -50,28 +54,28 @@ const routine: ReadonlySet<Note['type']> = new Set([
  * Counts for each server the rows in which it does or gets something of its own. A server that only votes has
  * 0.
  */
-function weigh(rows: readonly Row[], clients: ReadonlySet<string>): Map<string, number> {
+function weighServers(rows: readonly SequenceRow[], clients: ReadonlySet<string>): Map<string, number> {
   const weights = new Map<string, number>();
   for (const row of rows) {
     const isIndividual =
       row.type === 'event'
-        ? !row.notes.some(({ type }) => routine.has(type))
-        : lanesIn(row).some((name) => clients.has(name)) ||
+        ? !row.notes.some(({ type }) => routineNotes.has(type))
+        : processesInRow(row).some((name) => clients.has(name)) ||
           (row.type === 'arrow' && row.messages[0].says.type === 'copy');
     const candidate = row.type === 'arrow' && row.messages[0].says.type === 'voteRequest' ? row.from : null;
     for (const name of row.about ?? []) weights.set(name, (weights.get(name) ?? 0) + 1);
-    for (const name of lanesIn(row))
+    for (const name of processesInRow(row))
       if (!clients.has(name))
         weights.set(name, (weights.get(name) ?? 0) + Number(isIndividual || name === candidate));
   }
   return weights;
 }
 
-function grouped(weights: ReadonlyMap<string, number>): readonly string[] {
+function namesToGroup(weights: ReadonlyMap<string, number>): readonly string[] {
   const ranked = [...weights].toSorted((a, b) => b[1] - a[1]);
   const activeCount = ranked.filter(([, weight]) => weight > 0).length;
-  if (ranked.length - activeCount <= MOST_VOTERS && ranked.length <= MOST_SERVERS) return [];
-  return ranked.slice(Math.min(activeCount, MOST_SERVERS - 1)).map(([name]) => name);
+  if (ranked.length - activeCount <= MAX_VOTER_LANES && ranked.length <= MAX_SERVER_LANES) return [];
+  return ranked.slice(Math.min(activeCount, MAX_SERVER_LANES - 1)).map(([name]) => name);
 }
 
 function groupLane(members: readonly TracedProcess[], { sequence }: Catalogue): Lane {
@@ -82,7 +86,7 @@ function groupLane(members: readonly TracedProcess[], { sequence }: Catalogue): 
       ? 'masters'
       : 'nodes';
   const label = sequence.lanes.group[memberKind](members.length);
-  return { id: GROUP, label, kind: 'group', members: members.map(({ name }) => name), changes: [] };
+  return { id: GROUP_LANE_ID, label, kind: 'group', members: members.map(({ name }) => name), changes: [] };
 }
 
 function clientLabel(
@@ -90,7 +94,7 @@ function clientLabel(
   all: readonly TracedProcess[],
   { sequence }: Catalogue,
 ): string {
-  if (label) return cutTo(label, 14);
+  if (label) return truncateWithEllipsis(label, 14);
   if (kind === 'operator') return 'operator';
   if (kind === 'sockets') return sequence.lanes.programs;
   if (kind === 'workload')
@@ -100,13 +104,17 @@ function clientLabel(
     : name;
 }
 
-export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catalogue): readonly Lane[] {
+export function chooseSequenceLanes(
+  rows: readonly SequenceRow[],
+  { processes }: Trace,
+  words: Catalogue,
+): readonly Lane[] {
   const byName = new Map(processes.map((process) => [process.name, process]));
-  const involved = [...new Set(rows.flatMap((row) => [...(row.about ?? []), ...lanesIn(row)]))].flatMap(
-    (name) => byName.get(name) ?? [],
-  );
+  const involved = [
+    ...new Set(rows.flatMap((row) => [...(row.about ?? []), ...processesInRow(row)])),
+  ].flatMap((name) => byName.get(name) ?? []);
   const clients = involved.filter(isClient);
-  const groupedNames = new Set(grouped(weigh(rows, new Set(clients.map(({ name }) => name)))));
+  const groupedNames = new Set(namesToGroup(weighServers(rows, new Set(clients.map(({ name }) => name)))));
   const consoles = clients.filter(({ kind }) => kind === 'plain').map(({ name }) => name);
   const servers = involved.filter((process) => !isClient(process));
   const inGroup = servers.filter(({ name }) => groupedNames.has(name));
@@ -123,7 +131,7 @@ export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catal
     ...(consoles.length > 0
       ? [
           {
-            id: CONSOLES,
+            id: CONSOLE_LANE_ID,
             label: words.sequence.lanes.consoles,
             kind: 'client',
             members: consoles,
@@ -148,12 +156,12 @@ export function lanesOf(rows: readonly Row[], { processes }: Trace, words: Catal
  * Maps the rows' process names to lane ids, and drops the arrows within one lane. Equal rows of several
  * members of the group merge into one with a count, until something else happens in another lane.
  */
-export function onLanes(rows: readonly Row[], lanes: readonly Lane[]): Row[] {
+export function mergeRowsOntoLanes(rows: readonly SequenceRow[], lanes: readonly Lane[]): SequenceRow[] {
   const laneOf = new Map(lanes.flatMap(({ id, members }) => members.map((name) => [name, id])));
-  const merged = [] as Row[];
+  const merged = [] as SequenceRow[];
   const indexByKey = new Map<string, number>();
   for (const original of rows) {
-    const [first = '', second = ''] = lanesIn(original).map((name) => laneOf.get(name) ?? '');
+    const [first = '', second = ''] = processesInRow(original).map((name) => laneOf.get(name) ?? '');
     if (original.type === 'arrow' ? first === second : original.type === 'event' && first === '') continue;
     const row =
       original.type === 'arrow'
@@ -164,10 +172,10 @@ export function onLanes(rows: readonly Row[], lanes: readonly Lane[]): Row[] {
     const key = `${first} ${second} ${row.text} ${row.type === 'arrow' ? row.fate : ''}`;
     const index = indexByKey.get(key) ?? merged.length;
     const earlier = merged[index];
-    if (first === GROUP || second === GROUP) indexByKey.set(key, index);
+    if (first === GROUP_LANE_ID || second === GROUP_LANE_ID) indexByKey.set(key, index);
     else if (
       row.type !== 'arrow' &&
-      !(row.type === 'event' && row.notes.some(({ type }) => routine.has(type)))
+      !(row.type === 'event' && row.notes.some(({ type }) => routineNotes.has(type)))
     )
       indexByKey.clear();
     if (earlier?.type === 'arrow' && row.type === 'arrow')
@@ -176,10 +184,10 @@ export function onLanes(rows: readonly Row[], lanes: readonly Lane[]): Row[] {
       merged[index] = { ...earlier, notes: [...earlier.notes, ...row.notes] };
     else merged.push(row);
   }
-  return merged.map(counted);
+  return merged.map(withRepeatCount);
 }
 
-function counted(row: Row): Row {
+function withRepeatCount(row: SequenceRow): SequenceRow {
   const count = row.type === 'arrow' ? row.messages.length : row.type === 'event' ? row.notes.length : 1;
   return count > 1 ? { ...row, text: `${row.text} ×${count}` } : row;
 }

@@ -3,22 +3,22 @@
 // Boundary: pure. Down each lane, things appear in the order in which they happened there.
 import type { ProcessState } from '../../engine';
 import type { Catalogue } from '../../i18n';
-import type { Change } from '../../worker/trace/types';
-import { shortened } from '../diagram/type';
-import type { Face, Measure } from '../diagram/type';
-import { wrap } from '../diagram/wrap';
-import { MOST_PITCH, columnsOf } from './columns';
+import type { ProcessStateChange } from '../../worker/trace/types';
+import { truncateToWidth } from '../diagram/type';
+import type { TextFace, MeasureText } from '../diagram/type';
+import { wrapText } from '../diagram/wrap';
+import { MAX_LANE_PITCH_PX, layOutColumns } from './columns';
 import type { Lane } from './lanes';
-import type { Arrow, Row } from './rows';
-import { delayOf, labelOf, sentenceOf, timeOf } from './sequence';
+import type { ArrowRow, SequenceRow } from './rows';
+import { lateDelayOf, arrowLabelOf, rowSentenceOf, formatRowTime } from './sequence';
 import type { Sequence } from './sequence';
 
-export interface SequenceRoom {
+export interface SequenceSpace {
   readonly width: number;
   /** The available height, px. Infinity means no limit. */
   readonly height: number;
   readonly fontSize: number;
-  readonly measure: Measure;
+  readonly measure: MeasureText;
 }
 
 export interface LaneShape {
@@ -32,7 +32,7 @@ export interface LaneShape {
 }
 
 export interface RowShape {
-  readonly row: Row;
+  readonly row: SequenceRow;
   readonly x: number;
   readonly y: number;
   /** The x of an arrow's tip, or of a band's right end. */
@@ -59,64 +59,78 @@ export interface SequenceLayout {
 }
 
 /** The line height of a label, em. */
-export const LINE = 1.2;
+export const ROW_LABEL_LINE_EM = 1.2;
 /** A label is cut after this many lines. Only a long key or value needs more. */
-const MOST_LINES = 4;
-const SLOPE = 3;
-const GAP = 5;
-const LEAST_GAP = 1;
+const MAX_LABEL_LINES = 4;
+const ARROW_SLOPE_PX = 3;
+const TIP_GAP_PX = 5;
+const MIN_TIP_GAP_PX = 1;
 /** The arrow of a message that has not arrived ends at this fraction of its way. */
-const SHORT = 0.62;
+const UNDELIVERED_SHARE = 0.62;
 
-const goesRight = ({ from, to }: Arrow, lanes: readonly Lane[]): boolean =>
+const goesRight = ({ from, to }: ArrowRow, lanes: readonly Lane[]): boolean =>
   lanes.find(({ id }) => id === from || id === to)?.id === from;
 
 /** Whether a row is another message of the same broadcast as the row above, going to the same side. */
-const repeats = (row: Row, above: Row | undefined, lanes: readonly Lane[]): boolean =>
+const repeatsBroadcast = (
+  row: SequenceRow,
+  above: SequenceRow | undefined,
+  lanes: readonly Lane[],
+): boolean =>
   row.type === 'arrow' &&
   above?.type === 'arrow' &&
   above.from === row.from &&
   above.at === row.at &&
   goesRight(above, lanes) === goesRight(row, lanes) &&
   above.text === row.text &&
-  delayOf(row) + delayOf(above) === 0;
+  lateDelayOf(row) + lateDelayOf(above) === 0;
 
-function unitsOf(row: Row, above: Row | undefined, lanes: readonly Lane[]): number {
+function heightUnitsOf(row: SequenceRow, above: SequenceRow | undefined, lanes: readonly Lane[]): number {
   if (row.type !== 'arrow') return row.type === 'event' ? 0.9 : 1.3;
-  return repeats(row, above, lanes) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
+  return repeatsBroadcast(row, above, lanes) ? 0.4 : above?.type === 'arrow' ? 1 : 1.15;
 }
 
 /**
  * Returns the lanes to draw. On a narrow stage all clients share the first one's lane, so that servers are
  * not pushed out of sight.
  */
-function lanesIn(room: SequenceRoom, { lanes }: Sequence, gutter: number, words: Catalogue): readonly Lane[] {
+function lanesToDraw(
+  room: SequenceSpace,
+  { lanes }: Sequence,
+  gutter: number,
+  words: Catalogue,
+): readonly Lane[] {
   const clients = lanes.filter(({ kind }) => kind === 'client');
   const [first, second] = clients;
-  if (!first || !second || room.width >= 560 || columnsOf(lanes, room, gutter).fit === 'roomy') return lanes;
+  if (!first || !second || room.width >= 560 || layOutColumns(lanes, room, gutter).fit === 'roomy')
+    return lanes;
   const members = clients.flatMap((lane) => lane.members);
   return [{ ...first, label: words.sequence.lanes.allClients, members }, ...lanes.slice(clients.length)];
 }
 
-const laneOf = (row: Row): string | null =>
+const laneOf = (row: SequenceRow): string | null =>
   row.type === 'arrow' ? row.from : row.type === 'event' ? row.lane : null;
 
 /**
  * Returns the y at which each delivered arrow ends: below everything that its receiver did, and every wait
  * that passed, before it arrived, and above what the receiver did next.
  */
-function endsOf(rows: readonly Row[], ys: readonly number[], rowHeight: number): Map<Row, number> {
-  const ends = new Map<Row, number>();
+function arrowEndYs(
+  rows: readonly SequenceRow[],
+  ys: readonly number[],
+  rowHeight: number,
+): Map<SequenceRow, number> {
+  const ends = new Map<SequenceRow, number>();
   const lowest = new Map<string, number>();
-  const arrival = (arrow: Arrow): number => arrow.messages[0].arrived?.order ?? 0;
-  const arrived = rows.filter((row): row is Arrow => row.type === 'arrow' && row.fate === 'arrived');
+  const arrival = (arrow: ArrowRow): number => arrow.messages[0].arrived?.order ?? 0;
+  const arrived = rows.filter((row): row is ArrowRow => row.type === 'arrow' && row.fate === 'arrived');
   const inOrder = arrived.toSorted((a, b) => arrival(a) - arrival(b));
   for (const arrow of inOrder) {
     const arrowIndex = rows.indexOf(arrow);
-    let end = Math.max((ys[arrowIndex] ?? 0) + SLOPE, (lowest.get(arrow.to) ?? 0) + GAP);
+    let end = Math.max((ys[arrowIndex] ?? 0) + ARROW_SLOPE_PX, (lowest.get(arrow.to) ?? 0) + TIP_GAP_PX);
     for (let i = arrowIndex + 1; (rows[i]?.order ?? Infinity) < arrival(arrow); i++) {
-      const lane = laneOf(rows[i] as Row);
-      if (lane === arrow.to || delayOf(arrow) > 0)
+      const lane = laneOf(rows[i] as SequenceRow);
+      if (lane === arrow.to || lateDelayOf(arrow) > 0)
         end = Math.max(end, (ys[i] ?? 0) + (lane === null ? 0.6 : 0.3) * rowHeight);
     }
     ends.set(arrow, end);
@@ -127,21 +141,21 @@ function endsOf(rows: readonly Row[], ys: readonly number[], rowHeight: number):
   for (const arrow of inOrder.toReversed()) {
     const next = rows.findIndex((row) => row.order > arrival(arrow) && laneOf(row) === arrow.to);
     const limit = Math.min(ys[next] ?? Infinity, highest.get(arrow.to) ?? Infinity);
-    const end = Math.min(ends.get(arrow) ?? 0, limit - LEAST_GAP);
+    const end = Math.min(ends.get(arrow) ?? 0, limit - MIN_TIP_GAP_PX);
     ends.set(arrow, end);
     highest.set(arrow.to, end);
   }
   return ends;
 }
 
-function partsOf(
+function laneStateSpans(
   { id, changes }: Lane,
-  rows: readonly Row[],
+  rows: readonly SequenceRow[],
   ys: readonly number[],
   bottom: number,
 ): LaneShape['parts'] {
   // A role changes at the row of its event, even if the process sends more messages in the same step.
-  const rowOf = ({ at, order }: Change): number => {
+  const rowOf = ({ at, order }: ProcessStateChange): number => {
     const eventIndex = rows.findLastIndex(
       (row) => row.type === 'event' && row.lane === id && row.at === at && row.order < order,
     );
@@ -157,23 +171,27 @@ function partsOf(
     : parts.filter(({ from, to }) => from < to);
 }
 
-interface Placing {
-  readonly room: SequenceRoom;
+interface RowContext {
+  readonly room: SequenceSpace;
   readonly gutter: number;
   readonly xOf: (lane: string) => number;
   readonly words: Catalogue;
 }
 
-function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placing) {
+function placeRowHorizontally(row: SequenceRow, isRepeat: boolean, { room, gutter, xOf, words }: RowContext) {
   const { width, fontSize, measure } = room;
-  const face: Face = row.type === 'event' || row.type === 'action' ? 'strong' : 'plain';
-  const fullText = row.type === 'arrow' ? labelOf(row, words) : row.text;
+  const face: TextFace = row.type === 'event' || row.type === 'action' ? 'strong' : 'plain';
+  const fullText = row.type === 'arrow' ? arrowLabelOf(row, words) : row.text;
   const x = row.type === 'arrow' ? xOf(row.from) : row.type === 'event' ? xOf(row.lane) : gutter;
   const maxWidth = row.type === 'event' ? Math.max(width - x, x - gutter) - 14 : width - gutter - 12;
   const widthOf = (text: string): number => measure(text, face, fontSize);
   const lines = isRepeat
     ? []
-    : wrap(shortened(fullText, MOST_LINES * maxWidth, face, fontSize, measure), maxWidth, widthOf);
+    : wrapText(
+        truncateToWidth(fullText, MAX_LABEL_LINES * maxWidth, face, fontSize, measure),
+        maxWidth,
+        widthOf,
+      );
   const labelWidth = Math.max(0, ...lines.map(widthOf));
   const half = labelWidth / 2;
   if (row.type === 'event') {
@@ -183,10 +201,10 @@ function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placi
   if (row.type !== 'arrow')
     return { x, endX: width - 6, lines, labelWidth, labelX: (gutter + width - 6) / 2 };
   const deltaX = xOf(row.to) - x;
-  const endX = row.fate === 'arrived' ? x + deltaX - Math.sign(deltaX) * 4 : x + deltaX * SHORT;
+  const endX = row.fate === 'arrived' ? x + deltaX - Math.sign(deltaX) * 4 : x + deltaX * UNDELIVERED_SHARE;
   // The label stays near the sender, so that it does not seem to belong to a lane that the arrow passes.
   const middle =
-    x + Math.sign(deltaX) * Math.min(Math.abs(endX - x) / 2, Math.max(half + 12, MOST_PITCH / 2));
+    x + Math.sign(deltaX) * Math.min(Math.abs(endX - x) / 2, Math.max(half + 12, MAX_LANE_PITCH_PX / 2));
   return { x, endX, lines, labelWidth, labelX: Math.max(gutter + half, Math.min(width - half - 2, middle)) };
 }
 
@@ -194,13 +212,13 @@ function across(row: Row, isRepeat: boolean, { room, gutter, xOf, words }: Placi
  * Returns the y of each row, the row height and the total height. A label's extra lines go above an arrow,
  * and on both sides of any other row.
  */
-function levelsOf(
+function placeRowsVertically(
   { rows, lanes }: Sequence,
   lineCounts: readonly number[],
-  { height, fontSize }: SequenceRoom,
+  { height, fontSize }: SequenceSpace,
 ) {
-  const units = rows.map((row, i) => unitsOf(row, rows[i - 1], lanes));
-  const extras = lineCounts.map((count) => Math.max(0, count - 1) * LINE * fontSize);
+  const units = rows.map((row, i) => heightUnitsOf(row, rows[i - 1], lanes));
+  const extras = lineCounts.map((count) => Math.max(0, count - 1) * ROW_LABEL_LINE_EM * fontSize);
   const total = units.reduce((sum, each) => sum + each, 0.6);
   const extra = extras.reduce((sum, each) => sum + each, 0);
   const rowHeight = Math.max(1.38 * fontSize, Math.min(2.3 * fontSize, (height - extra - 1) / total));
@@ -208,18 +226,23 @@ function levelsOf(
   const ys = rows.map((row, i) => {
     const heightOfRow = (units[i] ?? 0) * rowHeight + (extras[i] ?? 0);
     top += heightOfRow;
-    return top - (row.type === 'arrow' ? SLOPE - 2 : heightOfRow / 2 - SLOPE);
+    return top - (row.type === 'arrow' ? ARROW_SLOPE_PX - 2 : heightOfRow / 2 - ARROW_SLOPE_PX);
   });
   return { ys, rowHeight, bottom: Math.floor(total * rowHeight + extra) };
 }
 
-export function layOut(sequence: Sequence, available: SequenceRoom, words: Catalogue): SequenceLayout {
+export function layOutSequence(
+  sequence: Sequence,
+  available: SequenceSpace,
+  words: Catalogue,
+): SequenceLayout {
   const { rows } = sequence;
   const { fontSize, measure } = available;
   const gutter =
-    measure(timeOf(rows.at(-1)?.at ?? 0, words), 'plain', fontSize) + (available.width < 560 ? 10 : 32);
-  const lanes = lanesIn(available, sequence, gutter, words);
-  const { fit, xs, heads, width } = columnsOf(lanes, available, gutter);
+    measure(formatRowTime(rows.at(-1)?.at ?? 0, words), 'plain', fontSize) +
+    (available.width < 560 ? 10 : 32);
+  const lanes = lanesToDraw(available, sequence, gutter, words);
+  const { fit, xs, heads, width } = layOutColumns(lanes, available, gutter);
   const tiers = fit === 'staggered' ? 2 : 1;
   const tierHeight = Math.round((fit === 'roomy' ? 2.5 : 1.7) * fontSize) + 4;
   const headHeight = tiers * tierHeight + 2;
@@ -227,12 +250,12 @@ export function layOut(sequence: Sequence, available: SequenceRoom, words: Catal
   const context = { room: { ...available, width }, gutter, xOf, words };
   const labelled = rows.map((row, i) => ({
     row,
-    ...across(row, repeats(row, rows[i - 1], sequence.lanes), context),
+    ...placeRowHorizontally(row, repeatsBroadcast(row, rows[i - 1], sequence.lanes), context),
   }));
   const lineCounts = labelled.map(({ lines }) => lines.length);
   const belowHeads = { ...available, height: available.height - headHeight };
-  const { ys, rowHeight, bottom } = levelsOf(sequence, lineCounts, belowHeads);
-  const ends = endsOf(rows, ys, rowHeight);
+  const { ys, rowHeight, bottom } = placeRowsVertically(sequence, lineCounts, belowHeads);
+  const ends = arrowEndYs(rows, ys, rowHeight);
   let shownTime = '';
   return {
     width,
@@ -241,7 +264,7 @@ export function layOut(sequence: Sequence, available: SequenceRoom, words: Catal
     headHeight,
     rowHeight,
     lanes: lanes.map((lane, i) => {
-      const parts = partsOf(lane, rows, ys, bottom);
+      const parts = laneStateSpans(lane, rows, ys, bottom);
       return {
         lane,
         x: xs[i] ?? 0,
@@ -253,11 +276,11 @@ export function layOut(sequence: Sequence, available: SequenceRoom, words: Catal
     }),
     rows: labelled.map(({ row, ...label }, i) => {
       const y = ys[i] ?? 0;
-      const rowTime = row.type === 'wait' ? shownTime : timeOf(row.at, words);
+      const rowTime = row.type === 'wait' ? shownTime : formatRowTime(row.at, words);
       const time = rowTime === shownTime ? '' : rowTime;
       shownTime = rowTime;
-      const endY = ends.get(row) ?? y + (row.type === 'arrow' ? SLOPE * SHORT : 0);
-      const sentence = sentenceOf(row, sequence, words);
+      const endY = ends.get(row) ?? y + (row.type === 'arrow' ? ARROW_SLOPE_PX * UNDELIVERED_SHARE : 0);
+      const sentence = rowSentenceOf(row, sequence, words);
       return { row, y, endY, time, sentence, ...label };
     }),
   };

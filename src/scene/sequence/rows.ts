@@ -4,17 +4,25 @@ import { hasSeat } from '../../engine/names';
 import type { Catalogue } from '../../i18n';
 import type { SequenceEvent } from '../../i18n/sequence';
 import { OPERATOR, printable } from '../../i18n/wire';
-import type { Says, Trace, TracedMessage, TracedNote } from '../../worker/trace/types';
+import type { MessageMeaning, Trace, TracedMessage, TracedNote } from '../../worker/trace/types';
 import type { Note } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
-import { titled } from './anchors';
+import { titledChapterTypes } from './anchors';
 
-const exits = { crash: 'crashed', shutdown: 'shutDown', unreadable: 'didNotStart' } as const;
+const exitEvents = { crash: 'crashed', shutdown: 'shutDown', unreadable: 'didNotStart' } as const;
 
-export type Tone = 'ink' | 'quiet' | 'failed' | 'suspected' | 'asking' | 'agreed' | 'redirected' | 'frozen';
+export type RowTone =
+  | 'ink'
+  | 'quiet'
+  | 'failed'
+  | 'suspected'
+  | 'asking'
+  | 'agreed'
+  | 'redirected'
+  | 'frozen';
 
-interface Placed {
+interface RowBase {
   readonly at: number;
   readonly order: number;
   readonly text: string;
@@ -22,12 +30,12 @@ interface Placed {
   readonly about?: readonly string[];
 }
 
-export interface Arrow extends Placed {
+export interface ArrowRow extends RowBase {
   readonly type: 'arrow';
   /** The ids of the sender's and the receiver's lanes. */
   readonly from: string;
   readonly to: string;
-  readonly tone: Tone;
+  readonly tone: RowTone;
   readonly fate: 'arrived' | 'underWay' | 'lost';
   /**
    * The messages that the arrow represents: several if a lane is a group. The arrow has the times of the
@@ -36,22 +44,22 @@ export interface Arrow extends Placed {
   readonly messages: readonly [TracedMessage, ...TracedMessage[]];
 }
 
-export interface Event extends Placed {
+export interface EventRow extends RowBase {
   readonly type: 'event';
   readonly lane: string;
-  readonly tone: Tone;
+  readonly tone: RowTone;
   /** The notes that the event represents. Empty for one that makes no note, such as a condition. */
   readonly notes: readonly Note[];
 }
 
 /** A row across all lanes: an action on the network or the world, or a wait that is collapsed to one row. */
-export interface Band extends Placed {
+export interface BandRow extends RowBase {
   readonly type: 'action' | 'wait';
 }
 
-export type Row = Arrow | Event | Band;
+export type SequenceRow = ArrowRow | EventRow | BandRow;
 
-const tones: Partial<Readonly<Record<Says['type'], Tone>>> = {
+const messageTones: Partial<Readonly<Record<MessageMeaning['type'], RowTone>>> = {
   suspects: 'suspected',
   isDown: 'suspected',
   isDownYes: 'suspected',
@@ -67,21 +75,21 @@ const tones: Partial<Readonly<Record<Says['type'], Tone>>> = {
   snapshot: 'frozen',
 };
 
-function labelOf(says: Says, { sequence }: Catalogue): string {
+function messageText(says: MessageMeaning, { sequence }: Catalogue): string {
   if ('text' in says) return says.text;
   if (says.type === 'redirect') return sequence.redirect(says.how, says.node);
   return sequence.arrows[says.type]('node' in says ? says.node : '');
 }
 
-function arrowOf(message: TracedMessage, until: number, words: Catalogue): Arrow {
+function arrowOf(message: TracedMessage, until: number, words: Catalogue): ArrowRow {
   const { at, order, from, to, says, arrived, dueAt } = message;
   const fate = arrived ? 'arrived' : dueAt !== null && dueAt > until ? 'underWay' : 'lost';
-  const text = labelOf(says, words);
-  const tone = tones[says.type] ?? 'quiet';
+  const text = messageText(says, words);
+  const tone = messageTones[says.type] ?? 'quiet';
   return { type: 'arrow', at, order, from, to, text, tone, fate, messages: [message] };
 }
 
-const events: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent, Tone]>>> = {
+const noteEvents: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent, RowTone]>>> = {
   killed: ['killed', 'failed'],
   unplugged: ['unplugged', 'failed'],
   frozen: ['frozen', 'frozen'],
@@ -120,11 +128,11 @@ const events: Partial<Readonly<Record<Note['type'], readonly [SequenceEvent, Ton
   '+tilt': ['tilt', 'suspected'],
 };
 
-function happened(note: Note, { sequence }: Catalogue): readonly [text: string, Tone] | null {
+function describeNote(note: Note, { sequence }: Catalogue): readonly [text: string, RowTone] | null {
   const eventTexts = sequence.events;
   if (note.type === 'voteRefused') return [sequence.refusals[note.why], 'quiet'];
   if (note.type === 'writeLost') return [eventTexts.keyLost(printable(note.key)), 'failed'];
-  if (note.type === 'exited') return [eventTexts[exits[note.how]](''), 'failed'];
+  if (note.type === 'exited') return [eventTexts[exitEvents[note.how]](''), 'failed'];
   if (note.type === 'fail') {
     const { reports = 0, masters = 0 } = note.context ?? {};
     const text =
@@ -137,7 +145,7 @@ function happened(note: Note, { sequence }: Catalogue): readonly [text: string, 
     return [eventTexts.suspectsReplica(note.about), 'suspected'];
   // A SHUTDOWN succeeds without an answer.
   if (note.type === 'gaveUp' && note.context?.connection === 'closed') return null;
-  const [event, tone] = events[note.type] ?? [];
+  const [event, tone] = noteEvents[note.type] ?? [];
   const node = 'about' in note ? note.about : 'master' in note ? note.master : '';
   return event && tone ? [eventTexts[event](node), tone] : null;
 }
@@ -146,7 +154,7 @@ function happened(note: Note, { sequence }: Catalogue): readonly [text: string, 
  * Returns the processes that need a lane for this note: the small sides of a cut, or the node that is
  * declared failed.
  */
-function aboutOf(note: Note): readonly string[] {
+function processesConcerned(note: Note): readonly string[] {
   if (note.type === 'cut')
     return [note.from, note.to]
       .filter((side) => side.filter(hasSeat).length <= 2)
@@ -155,15 +163,15 @@ function aboutOf(note: Note): readonly string[] {
   return note.type === 'fail' || note.type === '+odown' ? [note.about] : [];
 }
 
-function rowOf(
+function rowsForNote(
   { at, order, note, process }: TracedNote,
   chapter: Chapter | undefined,
   words: Catalogue,
-): Row[] {
+): SequenceRow[] {
   const title = chapter && chapterText(chapter, words).title;
   if (title !== undefined && note.type !== 'writeLost')
-    return [{ type: 'action', at, order, text: title, about: aboutOf(note) }];
-  const [text, tone] = happened(note, words) ?? [];
+    return [{ type: 'action', at, order, text: title, about: processesConcerned(note) }];
+  const [text, tone] = describeNote(note, words) ?? [];
   return text && tone
     ? [
         {
@@ -174,7 +182,7 @@ function rowOf(
           text: title ?? text,
           tone,
           notes: [note],
-          about: aboutOf(note),
+          about: processesConcerned(note),
         },
       ]
     : [];
@@ -184,7 +192,7 @@ function rowOf(
  * Returns the band that introduces a slot moved by redis-cli, if this message begins that move. Only one slot
  * is drawn, as an example of all.
  */
-function exampleOf({ at, order, from, says }: TracedMessage, { sequence }: Catalogue): Band[] {
+function slotExampleBand({ at, order, from, says }: TracedMessage, { sequence }: Catalogue): BandRow[] {
   const [, slot] =
     /^CLUSTER SETSLOT (\d+) importing/i.exec(from === OPERATOR && 'text' in says ? says.text : '') ?? [];
   return slot ? [{ type: 'action', at, order: order - 0.1, text: sequence.eachSlot(slot) }] : [];
@@ -194,7 +202,7 @@ function exampleOf({ at, order, from, says }: TracedMessage, { sequence }: Catal
  * Returns the events around the RDB message of a full resync: the master writes the file before, and the
  * replica loads it after.
  */
-function resyncSteps(message: TracedMessage, { notes }: Trace, { sequence }: Catalogue): Event[] {
+function resyncSteps(message: TracedMessage, { notes }: Trace, { sequence }: Catalogue): EventRow[] {
   const { at, order, from, to, says } = message;
   if (says.type !== 'snapshot') return [];
   const step = { type: 'event', tone: 'ink', notes: [] } as const;
@@ -213,7 +221,7 @@ function resyncSteps(message: TracedMessage, { notes }: Trace, { sequence }: Cat
  * Returns the event for a chapter that has no notes: a condition, or lost keys. It is ordered after
  * everything else of its instant.
  */
-function unnoted(chapter: Chapter, { notes, messages }: Trace, words: Catalogue): Event[] {
+function rowsForNotelessChapter(chapter: Chapter, { notes, messages }: Trace, words: Catalogue): EventRow[] {
   const { at, summary } = chapter;
   if (summary.type !== 'condition' && summary.type !== 'keysLost') return [];
   const before = [...notes, ...messages, ...messages.flatMap(({ arrived }) => arrived ?? [])];
@@ -222,15 +230,15 @@ function unnoted(chapter: Chapter, { notes, messages }: Trace, words: Catalogue)
   return [{ type: 'event', at, order, lane: summary.node, text, tone: 'failed', notes: [] }];
 }
 
-export function rowsOf(trace: Trace, chapters: readonly Chapter[], words: Catalogue): Row[] {
+export function sequenceRowsOf(trace: Trace, chapters: readonly Chapter[], words: Catalogue): SequenceRow[] {
   const titles = new Map(
-    chapters.flatMap((each) => (titled.has(each.summary.type) ? [[each.notes[0]?.n, each]] : [])),
+    chapters.flatMap((each) => (titledChapterTypes.has(each.summary.type) ? [[each.notes[0]?.n, each]] : [])),
   );
   return [
     ...trace.messages.map((message) => arrowOf(message, trace.until, words)),
-    ...trace.messages.flatMap((message) => exampleOf(message, words)),
+    ...trace.messages.flatMap((message) => slotExampleBand(message, words)),
     ...trace.messages.flatMap((message) => resyncSteps(message, trace, words)),
-    ...trace.notes.flatMap((traced) => rowOf(traced, titles.get(traced.note.n), words)),
-    ...chapters.flatMap((chapter) => unnoted(chapter, trace, words)),
+    ...trace.notes.flatMap((traced) => rowsForNote(traced, titles.get(traced.note.n), words)),
+    ...chapters.flatMap((chapter) => rowsForNotelessChapter(chapter, trace, words)),
   ].toSorted((a, b) => a.order - b.order || a.at - b.at);
 }

@@ -3,26 +3,26 @@
 import { SLOTS, TURN, pathThrough } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
-import type { AreaShape, PieceShape, ShardsRequest } from './shapes';
+import type { AreaShape, BarPieceShape, ShardsSceneRequest } from './shapes';
 import { segmentAt, slotX } from './slots';
-import { shownName } from '../diagram/marks';
-import { wayTo } from './client';
+import { displayName } from '../diagram/marks';
+import { pathToCard } from './client';
 import { cardOf } from './routes';
 
 /** The largest number of pieces in the bar. With more ranges, the bar samples them at even steps. */
-const MOST_PIECES = 256;
+const MAX_BAR_PIECES = 256;
 /** The minimum width of a piece in px, so that a single slot is visible. */
-const LEAST_WIDTH = 3;
+const MIN_PIECE_WIDTH_PX = 3;
 
 /** The width in px of the channel that leads to a card in a lower row. It must match shards.css. */
-const CHANNEL = 10;
+const CHANNEL_WIDTH_PX = 10;
 
 const slotAt = (angle: number): number => Math.round((angle / TURN) * SLOTS);
 
-function titleOf(
-  { first, last, shard, service, box }: Omit<PieceShape, 'title'>,
-  { input: { texts, ring }, type, measure }: ShardsRequest,
-): PieceShape['title'] {
+function pieceTitle(
+  { first, last, shard, service, box }: Omit<BarPieceShape, 'title'>,
+  { input: { texts, ring }, type, measure }: ShardsSceneRequest,
+): BarPieceShape['title'] {
   const range = `${first}–${last}`;
   const trouble =
     shard < 0
@@ -32,7 +32,7 @@ function titleOf(
         : service === 'readOnly' || service === 'writeOnly'
           ? texts.partly[service]
           : texts.shards[service === 'slow' ? 'slow' : 'unserved'];
-  const owner = shownName(segmentAt(ring, first)?.owner ?? '');
+  const owner = displayName(segmentAt(ring, first)?.owner ?? '');
   // Once a shard has several pieces, funnels cross each other, so the title names the owner too.
   const isScattered = new Set(ring.map((segment) => segment.owner)).size < ring.length;
   const healthyTitles = isScattered ? [`${owner} · ${range}`, owner] : [range, owner];
@@ -44,21 +44,21 @@ function titleOf(
   return null;
 }
 
-export function piecesOf(bar: Box, request: ShardsRequest): PieceShape[] {
+export function barPieces(bar: Box, request: ShardsSceneRequest): BarPieceShape[] {
   const all = segmentShapes(request.input, false);
-  const step = all.length > MOST_PIECES ? SLOTS / MOST_PIECES : 1;
+  const step = all.length > MAX_BAR_PIECES ? SLOTS / MAX_BAR_PIECES : 1;
   const snapped = (angle: number): number => Math.ceil(slotAt(angle) / step) * step;
   return all
     .filter(({ from, to }) => snapped(from) < snapped(to))
     .map(({ from, to, ...segment }) => {
       const left = slotX(bar, snapped(from));
       const right = slotX(bar, snapped(to));
-      const inset = Math.min(LEAST_WIDTH, right - left - LEAST_WIDTH) / 2;
+      const inset = Math.min(MIN_PIECE_WIDTH_PX, right - left - MIN_PIECE_WIDTH_PX) / 2;
       const box = { ...bar, left: left + inset, right: right - inset };
       const piece = { ...segment, first: slotAt(from), last: slotAt(to) - 1, box };
       return {
         ...piece,
-        title: right - left < request.type.facts * 1.5 ? null : titleOf(piece, request),
+        title: right - left < request.type.facts * 1.5 ? null : pieceTitle(piece, request),
       };
     });
 }
@@ -67,7 +67,7 @@ type Span = Pick<Box, 'left' | 'right'>;
 
 const widthOf = ({ left, right }: Span): number => right - left;
 
-const band = (upper: Span, top: number, lower: Span, bottom: number): string =>
+const trapezoidPath = (upper: Span, top: number, lower: Span, bottom: number): string =>
   `${pathThrough([
     { x: upper.left, y: top },
     { x: upper.right, y: top },
@@ -79,23 +79,26 @@ const band = (upper: Span, top: number, lower: Span, bottom: number): string =>
  * Returns the funnels that join each shard's pieces of the bar to the top of its owner's card. If the card is
  * in a lower row, the funnel narrows into a channel that leads there.
  */
-export function funnelsOf(
-  pieces: readonly PieceShape[],
-  { input, layout, type }: ShardsRequest,
+export function funnelAreas(
+  pieces: readonly BarPieceShape[],
+  { input, layout, type }: ShardsSceneRequest,
 ): AreaShape[] {
   const bottom = layout.zones[0]?.box.top ?? layout.grid.top;
   const owners = new Map(input.ring.flatMap(({ shard, owner }) => (owner ? [[shard, owner]] : [])));
   return [...owners].flatMap(([shard, owner]): AreaShape[] => {
     const column = cardOf(owner, layout)?.box;
     if (!column) return [];
-    const [entry, ...rest] = wayTo(owner, layout);
+    const [entry, ...rest] = pathToCard(owner, layout);
     const channelStart = rest.length > 0 ? entry : undefined;
     const shardPieces = pieces.flatMap((piece) => (piece.shard === shard ? piece.box : []));
     const totalWidth = shardPieces.reduce((sum, box) => sum + widthOf(box), 0);
-    const scale = Math.min(4, (channelStart ? CHANNEL : widthOf(column) - type.facts * 1.4) / totalWidth);
+    const scale = Math.min(
+      4,
+      (channelStart ? CHANNEL_WIDTH_PX : widthOf(column) - type.facts * 1.4) / totalWidth,
+    );
     let right = (channelStart?.x ?? (column.left + column.right) / 2) - (totalWidth * scale) / 2;
     const paths = shardPieces.map((box) =>
-      band(box, box.bottom, { left: right, right: (right += widthOf(box) * scale) }, bottom),
+      trapezoidPath(box, box.bottom, { left: right, right: (right += widthOf(box) * scale) }, bottom),
     );
     const funnel = { kind: 'funnel', shard, path: paths.join('') } as const;
     return channelStart
@@ -105,15 +108,15 @@ export function funnelsOf(
 }
 
 /** Returns a progress bar under the slot bar for each range that migrates atomically. */
-export function copiesOf(bar: Box, { input, type }: ShardsRequest): AreaShape[] {
+export function migrationAreas(bar: Box, { input, type }: ShardsSceneRequest): AreaShape[] {
   const top = bar.bottom + 2;
   const bottom = bar.bottom + type.facts * 0.8;
   return migrationShapes(input, false).flatMap(({ shard, from, to, copied }) => {
     const left = slotX(bar, slotAt(from));
-    const width = Math.max(2 * LEAST_WIDTH, slotX(bar, slotAt(to)) - left);
+    const width = Math.max(2 * MIN_PIECE_WIDTH_PX, slotX(bar, slotAt(to)) - left);
     const path = (share: number): string => {
       const span = { left, right: left + width * share };
-      return band(span, top, span, bottom);
+      return trapezoidPath(span, top, span, bottom);
     };
     return [
       { kind: 'range', shard, path: path(1) },

@@ -1,27 +1,27 @@
 // Computes the clients of the Shards view: their cards, side by side above the slot bar, and their request
 // arrows (rays) and reply pills. Pure.
 import { isTrafficName } from '../../engine/names';
-import { calloutOf, raysOf } from '../clients/arrows';
-import type { Callout } from '../clients/arrows';
+import { rayCalloutOf, clientRays } from '../clients/arrows';
+import type { RayCallout } from '../clients/arrows';
 import { fitCard, placeCard } from '../clients/card';
-import { MOST_CLIENTS, chooseClients } from '../clients/choose';
+import { MAX_CLIENT_CARDS, chooseClients } from '../clients/choose';
 import type { ClientContent } from '../clients/choose';
 import {
   answeredHop,
-  clientIn,
-  isMuted,
-  isOutward,
+  senderNameOf,
+  isRequestMuted,
+  isOutgoingRay,
   stepBadge,
-  toneOf,
-  wordingsOf,
+  rayTones,
+  replyWordings,
 } from '../diagram/exchange';
 import { distance } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { hasWorkload } from '../diagram/requests';
 import type { PillShape, RayShape } from '../diagram/shapes';
 import type { Exchange } from '../diagram/stage';
-import { cardOf, isClearTo, smooth } from './routes';
-import type { ShardsLayout, ShardsRequest, ShardsScene } from './shapes';
+import { cardOf, isClearTo, withRoundCorners } from './routes';
+import type { ShardsLayout, ShardsSceneRequest, ShardsScene } from './shapes';
 
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
@@ -29,7 +29,7 @@ const middleOf = ({ left, right }: Box): number => (left + right) / 2;
  * Returns the points of the path from the top of the grid to a server's card, or none if it has no card. It
  * goes straight down, or past the cards above it on the client's side.
  */
-export function wayTo(server: string, layout: ShardsLayout): Point[] {
+export function pathToCard(server: string, layout: ShardsLayout): Point[] {
   const card = cardOf(server, layout);
   const { grid, gap } = layout;
   if (!card) return [];
@@ -56,7 +56,7 @@ export function wayTo(server: string, layout: ShardsLayout): Point[] {
 }
 
 /** Returns a path that runs parallel to another, with its first leg `offset` px to the right. */
-function straddled(path: readonly Point[], offset: number): Point[] {
+function offsetPath(path: readonly Point[], offset: number): Point[] {
   const turn = Math.sign((path.at(-1)?.x ?? 0) - (path[0]?.x ?? 0));
   return path.map(({ x, y }, at) => ({ x: at < 2 ? x + offset : x, y: at > 0 ? y - turn * offset * 2 : y }));
 }
@@ -68,22 +68,22 @@ function raysFrom(
   layout: ShardsLayout,
 ): RayShape[] {
   const inset = Math.min(box.bottom - box.top, box.right - box.left) / 2;
-  return raysOf(content, exchange, (server) => {
-    const [end] = wayTo(server, layout);
+  return clientRays(content, exchange, (server) => {
+    const [end] = pathToCard(server, layout);
     return (
       end && [{ x: Math.max(box.left + inset, Math.min(box.right - inset, end.x)), y: box.bottom + 5 }, end]
     );
   }).map((ray, _, all) => {
     // On a flat ray, keep the number above it away from the client, and the one below it away from the card.
     const slant = (ray.from.x - ray.to.x) / Math.hypot(ray.from.x - ray.to.x, ray.from.y - ray.to.y);
-    const stepAt = 0.5 + slant * (isOutward(ray.kind) ? 0.2 : -0.2);
-    const path = wayTo(ray.server, layout);
+    const stepAt = 0.5 + slant * (isOutgoingRay(ray.kind) ? 0.2 : -0.2);
+    const path = pathToCard(ray.server, layout);
     if (path.length < 2) return { ...ray, stepAt };
     // A request and its answer run side by side.
     const isPair = all.some((other) => other !== ray && other.server === ray.server);
-    const offset = isPair ? Math.min(5, layout.gap.x / 4) * (isOutward(ray.kind) ? -1 : 1) : 0;
-    const [end = ray.to, ...rest] = smooth(straddled(path, offset));
-    return { ...ray, stepAt, rest, ...(isOutward(ray.kind) ? { to: end } : { from: end }) };
+    const offset = isPair ? Math.min(5, layout.gap.x / 4) * (isOutgoingRay(ray.kind) ? -1 : 1) : 0;
+    const [end = ray.to, ...rest] = withRoundCorners(offsetPath(path, offset));
+    return { ...ray, stepAt, rest, ...(isOutgoingRay(ray.kind) ? { to: end } : { from: end }) };
   });
 }
 
@@ -108,26 +108,30 @@ function behindBar(ray: RayShape, { bar }: ShardsLayout, hasPins: boolean): RayS
 }
 
 /** Moves a step number to the client's end of its ray if it would overlap an earlier one. */
-const withStepsApart = (rays: readonly RayShape[], { type }: ShardsRequest): RayShape[] =>
+const withStepsApart = (rays: readonly RayShape[], { type }: ShardsSceneRequest): RayShape[] =>
   rays.map((ray, index) => {
     const badge = stepBadge(ray, type);
     const isTaken = rays
       .slice(0, index)
       .some((other) => other.step && distance(stepBadge(other, type), badge) < 1.5 * badge.r);
-    return isTaken ? { ...ray, stepAt: isOutward(ray.kind) ? 0.1 : 0.9 } : ray;
+    return isTaken ? { ...ray, stepAt: isOutgoingRay(ray.kind) ? 0.1 : 0.9 } : ray;
   });
 
-const pillWidth = (lines: readonly string[], { type, measure }: ShardsRequest): number =>
+const pillWidth = (lines: readonly string[], { type, measure }: ShardsSceneRequest): number =>
   measure(lines.join(' '), 'mono', type.mono) + type.mono * 1.2;
 
 /**
  * Returns the width (px) to reserve after the sender's card for a redirect or an error, or 0 if there is none
  * or it exceeds `maxWidth`.
  */
-function calloutRoom({ isSender, command }: ClientContent, maxWidth: number, request: ShardsRequest): number {
+function calloutRoom(
+  { isSender, command }: ClientContent,
+  maxWidth: number,
+  request: ShardsSceneRequest,
+): number {
   const hop = isSender && command && answeredHop(command);
   if (!hop || hop.how === 'ok') return 0;
-  const widths = wordingsOf(hop, request.input).map(
+  const widths = replyWordings(hop, request.input).map(
     (lines) => pillWidth(lines, request) + request.type.facts / 2,
   );
   return widths.find((width) => width <= maxWidth) ?? 0;
@@ -137,25 +141,25 @@ function calloutRoom({ isSender, command }: ClientContent, maxWidth: number, req
  * Returns the preferred x of a client's card: above the servers that it talks to, so that its arrows are
  * short. The source of the request streams stays in the middle.
  */
-function wantedX(
+function preferredCardX(
   { name, command, delivery, namesServer }: ClientContent,
-  { input, layout }: ShardsRequest,
+  { input, layout }: ShardsSceneRequest,
 ): number {
   const isSource = isTrafficName(name ?? '') || (!namesServer && hasWorkload(input));
   const servers = delivery ? [delivery.from] : (command?.hops.slice(-2).map(({ to }) => to) ?? []);
-  const places = isSource ? [] : servers.flatMap((server) => wayTo(server, layout)[0]?.x ?? []);
+  const places = isSource ? [] : servers.flatMap((server) => pathToCard(server, layout)[0]?.x ?? []);
   return places.length > 0 ? (Math.min(...places) + Math.max(...places)) / 2 : middleOf(layout.grid);
 }
 
-function cardsIn(line: Box, exchange: Exchange | null, request: ShardsRequest) {
+function placeClientCards(line: Box, exchange: Exchange | null, request: ShardsSceneRequest) {
   const { input, type } = request;
   const lineWidth = line.right - line.left;
   const gap = type.facts * 0.7;
   const contents = chooseClients(
     input,
     exchange,
-    Math.max(1, Math.min(MOST_CLIENTS, Math.floor(lineWidth / type.facts / 8))),
-  ).toSorted((a, b) => wantedX(a, request) - wantedX(b, request));
+    Math.max(1, Math.min(MAX_CLIENT_CARDS, Math.floor(lineWidth / type.facts / 8))),
+  ).toSorted((a, b) => preferredCardX(a, request) - preferredCardX(b, request));
   const calloutWidths = contents.map((content) =>
     calloutRoom(content, lineWidth / (contents.length + 1), request),
   );
@@ -167,7 +171,7 @@ function cardsIn(line: Box, exchange: Exchange | null, request: ShardsRequest) {
   return cards.map((card, at) => {
     const left = Math.max(
       free,
-      Math.min(wantedX(card.content, request) - card.width / 2, line.right - remainingWidth),
+      Math.min(preferredCardX(card.content, request) - card.width / 2, line.right - remainingWidth),
     );
     const shape = placeCard(card, { x: left + card.width / 2, y: line.bottom - card.height / 2 }, request);
     const taken = card.width + gap + (calloutWidths[at] ?? 0);
@@ -181,8 +185,8 @@ function cardsIn(line: Box, exchange: Exchange | null, request: ShardsRequest) {
 function pillAfter(
   box: Box,
   rightLimit: number,
-  { ray, wordings }: Callout,
-  request: ShardsRequest,
+  { ray, wordings }: RayCallout,
+  request: ShardsSceneRequest,
 ): PillShape[] {
   const em = request.type.facts;
   const left = box.right + em / 2;
@@ -192,31 +196,31 @@ function pillAfter(
   if (!lines) return [];
   const width = pillWidth(lines, request);
   const place = { x: left + width / 2, y: box.bottom - em * 0.95, width, height: em * 1.7 };
-  return [{ key: ray.key, tone: toneOf[ray.kind], lines: [lines.join(' ')], ...place }];
+  return [{ key: ray.key, tone: rayTones[ray.kind], lines: [lines.join(' ')], ...place }];
 }
 
-export function clientShapes(
-  request: ShardsRequest,
+export function shardsClientShapes(
+  request: ShardsSceneRequest,
   hasPins: boolean,
 ): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
   const { input, layout, quiet } = request;
   const isShownAsDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
   const isInSight = !isShownAsDot && request.exchange?.hops.some(({ to }) => layout.seats.has(to));
   const exchange = isInSight ? request.exchange : null;
-  if (!layout.client || input.whatIf || (!exchange && clientIn(input.processes, null) === null))
+  if (!layout.client || input.whatIf || (!exchange && senderNameOf(input.processes, null) === null))
     return { clients: [], rays: [], pills: [] };
   // A request that is drawn without text is not worth a detour around other cards.
   const isDirect = ({ server }: RayShape): boolean =>
-    !quiet && layout.seats.get(server)?.front === true && wayTo(server, layout).length < 3;
-  const perCard = cardsIn(layout.client, exchange, request).map(({ content, shape, free }) => {
+    !quiet && layout.seats.get(server)?.front === true && pathToCard(server, layout).length < 3;
+  const perCard = placeClientCards(layout.client, exchange, request).map(({ content, shape, free }) => {
     const rays = raysFrom(shape.box, content, exchange, layout).map((ray) => behindBar(ray, layout, hasPins));
-    if (exchange && isMuted(exchange, input))
+    if (exchange && isRequestMuted(exchange, input))
       return {
         shape,
         pills: [],
         rays: rays.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true })),
       };
-    const callout = calloutOf(content, shape, rays, input);
+    const callout = rayCalloutOf(content, shape, rays, input);
     return {
       shape,
       rays: withStepsApart(rays, request),

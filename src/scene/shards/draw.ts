@@ -4,21 +4,29 @@ import { pathThrough } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { NodeShape } from '../diagram/shapes';
-import { mend, moveMs, rectOf, setAll, setAttribute, settle, write } from '../draw/brush';
-import type { Brush, Layer } from '../draw/brush';
+import {
+  redrawChanged,
+  MOVE_DURATION_MS,
+  rectAttributes,
+  setAttributes,
+  setAttribute,
+  animateAttributes,
+  setTextContent,
+} from '../draw/brush';
+import type { DrawOptions, Layer } from '../draw/brush';
 import { drawChips } from '../draw/drawChips';
-import { LARGE_FROM, drawPills, drawRays } from '../draw/drawExchange';
+import { THICK_LINES_FROM_PX, drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
 import { drawClients } from '../draw/drawClients';
 import { drawTexts } from '../draw/drawNotes';
-import { drawWalls } from '../draw/drawWalls';
+import { drawCuts } from '../draw/drawWalls';
 import type { Layers } from '../draw/layers';
 import { tween } from '../draw/tween';
 import { drawKeys, drawPins } from './drawKeys';
 import { drawGauges, drawEvicted } from './drawLoad';
 import { drawSquares } from './drawSquares';
-import type { AreaShape, ArrowShape, CardShape, PieceShape, ShardsScene } from './shapes';
+import type { AreaShape, CardArrowShape, CardShape, BarPieceShape, ShardsScene } from './shapes';
 
 function drawAreas(layer: Layer, { areas }: ShardsScene): void {
   layer
@@ -26,12 +34,15 @@ function drawAreas(layer: Layer, { areas }: ShardsScene): void {
     .data(areas)
     .join('path')
     .each(function place({ kind, shard, path }) {
-      setAll(this, { class: `hs-area-${kind} ${hueClass(shard)}`, d: path });
+      setAttributes(this, { class: `hs-area-${kind} ${hueClass(shard)}`, d: path });
     });
 }
 
 /** Returns the SVG path of the hatching on an unserved piece of the bar, with a gap for its title. */
-function strokesIn({ box: { left, right, top, bottom }, title }: Pick<PieceShape, 'box' | 'title'>): string {
+function hatchingPath({
+  box: { left, right, top, bottom },
+  title,
+}: Pick<BarPieceShape, 'box' | 'title'>): string {
   const places = Array.from({ length: Math.floor((right - left) / 9) || 1 }, (_, at) =>
     Math.max(left, right - 4 - 9 * at),
   );
@@ -47,9 +58,9 @@ function strokesIn({ box: { left, right, top, bottom }, title }: Pick<PieceShape
     .join('');
 }
 
-function drawBar(layer: Layer, { bar }: ShardsScene, { type }: Brush): void {
+function drawBar(layer: Layer, { bar }: ShardsScene, { type }: DrawOptions): void {
   const groups = layer
-    .selectAll<SVGGElement, PieceShape>('g.hs-segment')
+    .selectAll<SVGGElement, BarPieceShape>('g.hs-segment')
     .data(bar)
     .join((enter) => {
       const group = enter.append('g').attr('role', 'button').attr('tabindex', -1);
@@ -58,26 +69,30 @@ function drawBar(layer: Layer, { bar }: ShardsScene, { type }: Brush): void {
       group.append('text').attr('class', 'hs-strong').attr('aria-hidden', true);
       return group;
     });
-  mend(
+  redrawChanged(
     groups,
     (piece) => JSON.stringify(piece),
     (group, { shard, service, spoken, selected, box, title }) => {
-      setAll(group.node(), {
+      setAttributes(group.node(), {
         class: `hs-segment hs-piece ${hueClass(shard)}`,
         'data-service': service,
         'aria-label': spoken,
         'aria-pressed': `${selected}`,
       });
-      setAll(group.select<SVGRectElement>('rect').node(), rectOf(box, type.facts * 0.3));
-      group.select('.hs-strokes').attr('d', service === 'unserved' ? strokesIn({ box, title }) : null);
+      setAttributes(group.select<SVGRectElement>('rect').node(), rectAttributes(box, type.facts * 0.3));
+      group.select('.hs-strokes').attr('d', service === 'unserved' ? hatchingPath({ box, title }) : null);
       const text = group.select<SVGTextElement>('text').node();
-      setAll(text, { x: title?.left ?? box.left, y: (box.top + box.bottom) / 2, 'font-size': type.facts });
-      write(text, title?.text ?? '');
+      setAttributes(text, {
+        x: title?.left ?? box.left,
+        y: (box.top + box.bottom) / 2,
+        'font-size': type.facts,
+      });
+      setTextContent(text, title?.text ?? '');
     },
   );
 }
 
-function drawCards(layer: Layer, { cards }: ShardsScene, brush: Brush): void {
+function drawCards(layer: Layer, { cards }: ShardsScene, brush: DrawOptions): void {
   layer
     .selectAll<SVGRectElement, CardShape>('rect')
     .data(cards, ({ name }) => name)
@@ -86,12 +101,12 @@ function drawCards(layer: Layer, { cards }: ShardsScene, brush: Brush): void {
       setAttribute(this, 'data-card', name);
       setAttribute(this, 'class', `hs-card hs-card-${look} ${hueClass(shard)}`);
     })
-    .call(settle, brush, ({ box }: CardShape) => rectOf(box, brush.type.facts * 0.7));
+    .call(animateAttributes, brush, ({ box }: CardShape) => rectAttributes(box, brush.type.facts * 0.7));
 }
 
-function drawArrows(layer: Layer, { arrows }: ShardsScene, { type }: Brush): void {
-  const groups = layer.selectAll<SVGGElement, ArrowShape>('g').data(arrows).join('g');
-  mend(
+function drawCardArrows(layer: Layer, { arrows }: ShardsScene, { type }: DrawOptions): void {
+  const groups = layer.selectAll<SVGGElement, CardArrowShape>('g').data(arrows).join('g');
+  redrawChanged(
     groups,
     (arrow) => JSON.stringify(arrow),
     (group, { kind, tone, path, head }) => {
@@ -107,13 +122,13 @@ function drawArrows(layer: Layer, { arrows }: ShardsScene, { type }: Brush): voi
   );
 }
 
-const lastPlaces = new WeakMap<Element, Point>();
+const lastLabelPositions = new WeakMap<Element, Point>();
 
 /** Animates each label from its previous position, so that it moves with its card. */
-function moveLabels(layer: Layer, { still }: Brush): void {
+function moveLabels(layer: Layer, { still }: DrawOptions): void {
   layer.selectAll<SVGGElement, NodeShape>('g.hs-label').each(function follow({ x, y }) {
-    const before = lastPlaces.get(this) ?? { x, y };
-    lastPlaces.set(this, { x, y });
+    const before = lastLabelPositions.get(this) ?? { x, y };
+    lastLabelPositions.set(this, { x, y });
     if (still || (before.x === x && before.y === y)) return;
     const place = (share: number): void =>
       setAttribute(
@@ -122,20 +137,20 @@ function moveLabels(layer: Layer, { still }: Brush): void {
         share < 1 ? `translate(${(before.x - x) * (1 - share)},${(before.y - y) * (1 - share)})` : null,
       );
     place(0);
-    tween(this, 'follow', { duration: moveMs }, place);
+    tween(this, 'follow', { duration: MOVE_DURATION_MS }, place);
   });
 }
 
-export function drawShards(layers: Layers, scene: ShardsScene, brush: Brush): void {
+export function drawShards(layers: Layers, scene: ShardsScene, brush: DrawOptions): void {
   drawAreas(layers.ground, scene);
   drawBar(layers.segments, scene, brush);
   drawCards(layers.cards, scene, brush);
   drawGauges(layers, scene, brush);
   drawEvicted(layers, scene, brush);
-  drawArrows(layers.watching, scene, brush);
-  layers.links.attr('data-large', brush.type.facts >= LARGE_FROM || null);
+  drawCardArrows(layers.watching, scene, brush);
+  layers.links.attr('data-large', brush.type.facts >= THICK_LINES_FROM_PX || null);
   drawLinks(layers.links, scene);
-  drawWalls(layers.walls, scene, brush);
+  drawCuts(layers.walls, scene, brush);
   drawPins(layers.tags, scene, brush);
   drawRays(layers.rays, scene, brush);
   drawNodes(layers.nodes, scene, brush);

@@ -1,28 +1,34 @@
 // Draws keys as SVG: as chips in their servers' cards, and as pins on the slot bar. A key that has just
 // migrated is animated from its old place.
-import { pathThrough, rounded } from '../diagram/geometry';
+import { pathThrough, roundToTenth } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { mend, rectOf, setAll, settle, write } from '../draw/brush';
-import type { Brush, Layer } from '../draw/brush';
+import {
+  redrawChanged,
+  rectAttributes,
+  setAttributes,
+  animateAttributes,
+  setTextContent,
+} from '../draw/brush';
+import type { DrawOptions, Layer } from '../draw/brush';
 import { wholeKeyText } from '../../story/key/text';
 import { arrowAlong } from './routes';
 import type { KeyShape, PinShape, ShardsScene } from './shapes';
 
-const moveTo = ({ left, right, top, bottom }: Box): string =>
-  `translate(${rounded((left + right) / 2)},${rounded((top + bottom) / 2)})`;
+const translateToCentre = ({ left, right, top, bottom }: Box): string =>
+  `translate(${roundToTenth((left + right) / 2)},${roundToTenth((top + bottom) / 2)})`;
 
 function centredRect({ left, right, top, bottom }: Box, em: number) {
   const x = (right - left) / 2;
   const y = (bottom - top) / 2;
-  return rectOf({ left: -x, right: x, top: -y, bottom: y }, em * 0.35);
+  return rectAttributes({ left: -x, right: x, top: -y, bottom: y }, em * 0.35);
 }
 
-export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): void {
+export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: DrawOptions): void {
   const em = brush.type.facts;
   const originOf = ({ key, from }: KeyShape): string | null => {
     const source = cards.find(({ name }) => name === from);
-    return source ? moveTo((source.keys.find((each) => each.key === key) ?? source).box) : null;
+    return source ? translateToCentre((source.keys.find((each) => each.key === key) ?? source).box) : null;
   };
   const groups = layer
     .selectAll<SVGGElement, KeyShape>('g')
@@ -39,7 +45,7 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
       group.append('text').attr('class', 'hs-mono');
       return group;
     });
-  mend(
+  redrawChanged(
     groups,
     (shape) => JSON.stringify(shape),
     (group, { key, server, state, shard, text, box, isPinned, isLost, isOlder }) => {
@@ -59,18 +65,18 @@ export function drawKeys(layer: Layer, { cards }: ShardsScene, brush: Brush): vo
         .join('line')
         .attr('x1', -half)
         .attr('x2', half);
-      setAll(group.select<SVGRectElement>('rect').node(), centredRect(box, em));
-      write(group.select<SVGTextElement>('text').attr('font-size', em).node(), text);
+      setAttributes(group.select<SVGRectElement>('rect').node(), centredRect(box, em));
+      setTextContent(group.select<SVGTextElement>('text').attr('font-size', em).node(), text);
     },
   );
-  groups.call(settle, brush, ({ box }: KeyShape) => ({ transform: moveTo(box) }));
+  groups.call(animateAttributes, brush, ({ box }: KeyShape) => ({ transform: translateToCentre(box) }));
 }
 
 /**
  * Returns the arrow from a key's name to its slot. It starts away from the ends of the name, so that
  * neighbouring arrowheads stay apart.
  */
-function arrowFrom(box: Box, slot: Point, em: number) {
+function arrowToSlot(box: Box, slot: Point, em: number) {
   const inset = Math.min(2.5 * em, (box.right - box.left) / 2);
   const x = Math.max(box.left + inset, Math.min(box.right - inset, slot.x));
   const offset = Math.max(-0.3 * em, Math.min(0.3 * em, (x - slot.x) / 8));
@@ -86,7 +92,7 @@ function arrowFrom(box: Box, slot: Point, em: number) {
 export function drawPins(
   layer: Layer,
   { pins, bar: pieces, layout: { bar } }: ShardsScene,
-  { type }: Brush,
+  { type }: DrawOptions,
 ): void {
   /** Whether a pin at `x` must end at the top of the bar, because it would hide a title or a narrow piece. */
   const isShort = (x: number): boolean =>
@@ -95,7 +101,7 @@ export function drawPins(
       return keepVisible && keepVisible.left - 2 < x && x < keepVisible.right + 2;
     });
   const groups = layer.selectAll<SVGGElement, PinShape>('g.hs-pin').data(pins).join('g');
-  mend(
+  redrawChanged(
     groups,
     (pin) => JSON.stringify([pin, bar, isShort(pin.x)]),
     (group, { slot, shard, parts, box, x }) => {
@@ -105,7 +111,7 @@ export function drawPins(
         .attr('data-slot', slot);
       if (!bar) return;
       const arrow =
-        box && bar.top - box.bottom > 2 * type.facts && arrowFrom(box, { x, y: bar.top - 5 }, type.facts);
+        box && bar.top - box.bottom > 2 * type.facts && arrowToSlot(box, { x, y: bar.top - 5 }, type.facts);
       if (arrow) {
         group.append('path').attr('d', arrow.path);
         group.append('path').attr('class', 'hs-pin-head').attr('d', arrow.head);
@@ -126,8 +132,8 @@ export function drawPins(
           ]),
         );
       if (!box) return;
-      const name = group.append('g').attr('transform', moveTo(box));
-      setAll(name.append('rect').node(), centredRect(box, type.facts));
+      const name = group.append('g').attr('transform', translateToCentre(box));
+      setAttributes(name.append('rect').node(), centredRect(box, type.facts));
       const text = name.append('text').attr('class', 'hs-mono').attr('font-size', type.facts);
       parts.forEach(
         (part, at) =>

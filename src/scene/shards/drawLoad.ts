@@ -1,8 +1,8 @@
 // Draws the signs of load in the Shards view as SVG: gauges, request queues, and evicted keys.
-import { grown, pathThrough } from '../diagram/geometry';
+import { padBox, pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { rectOf, setAll, setLine, settle, write } from '../draw/brush';
-import type { Brush, Layer } from '../draw/brush';
+import { rectAttributes, setAttributes, setLine, animateAttributes, setTextContent } from '../draw/brush';
+import type { DrawOptions, Layer } from '../draw/brush';
 import type { Layers } from '../draw/layers';
 import type { EvictedShape, GaugeShape, QueueShape, ShardsScene } from './shapes';
 import { dotsPath } from '../draw/drawTraffic';
@@ -13,7 +13,7 @@ function drawQueues(layer: Layer, queues: readonly QueueShape[], width: number):
     .data(queues)
     .join('path')
     .each(function place({ server, shard, dots }) {
-      setAll(this, {
+      setAttributes(this, {
         class: `hs-queue ${hueClass(shard)}`,
         'data-to': server,
         'stroke-width': width,
@@ -22,7 +22,7 @@ function drawQueues(layer: Layer, queues: readonly QueueShape[], width: number):
     });
 }
 
-export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brush: Brush): void {
+export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brush: DrawOptions): void {
   const em = brush.type.facts;
   drawQueues(layers.spokes, queues, em * 0.46);
   const groups = layers.gauges
@@ -37,8 +37,8 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
     })
     .each(function mark({ kind, shard, isAtLimit, ticks, box: { top, bottom } }) {
       const lines = ticks.map((x) => pathThrough([top, bottom].map((y) => ({ x, y }))));
-      setAll(this.querySelector('path'), { d: lines.join('') });
-      setAll(this, {
+      setAttributes(this.querySelector('path'), { d: lines.join('') });
+      setAttributes(this, {
         class: `hs-gauge ${hueClass(shard)}`,
         'data-gauge': kind,
         'data-at-limit': `${isAtLimit}`,
@@ -46,21 +46,25 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
     });
   groups
     .select<SVGRectElement>('.hs-gauge-track')
-    .call(settle, brush, ({ box, kind }: GaugeShape) =>
-      kind === 'memory' ? rectOf(box, 2) : rectOf(box, em),
+    .call(animateAttributes, brush, ({ box, kind }: GaugeShape) =>
+      kind === 'memory' ? rectAttributes(box, 2) : rectAttributes(box, em),
     );
   groups
     .select<SVGRectElement>('.hs-gauge-fill')
-    .call(settle, brush, ({ box: track, kind, share }: GaugeShape) => {
-      const box = kind === 'memory' ? grown(track, -1.3) : track;
-      return rectOf(
+    .call(animateAttributes, brush, ({ box: track, kind, share }: GaugeShape) => {
+      const box = kind === 'memory' ? padBox(track, -1.3) : track;
+      return rectAttributes(
         { ...box, right: box.left + share * Math.max(0, box.right - box.left) },
         kind === 'memory' ? 1 : em,
       );
     });
 }
 
-export function drawEvicted(layers: Layers, { evicted }: ShardsScene, { type: { facts: em } }: Brush): void {
+export function drawEvicted(
+  layers: Layers,
+  { evicted }: ShardsScene,
+  { type: { facts: em } }: DrawOptions,
+): void {
   layers.tags
     .selectAll<SVGGElement, EvictedShape>('g')
     .data(evicted)
@@ -72,11 +76,11 @@ export function drawEvicted(layers: Layers, { evicted }: ShardsScene, { type: { 
       return group;
     })
     .each(function place({ text, box, opacity }) {
-      setAll(this, { opacity });
-      setAll(this.querySelector('rect'), rectOf(box, em * 0.35));
+      setAttributes(this, { opacity });
+      setAttributes(this.querySelector('rect'), rectAttributes(box, em * 0.35));
       const words = this.querySelector('text');
-      setAll(words, { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2, 'font-size': em });
-      write(words, text);
+      setAttributes(words, { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2, 'font-size': em });
+      setTextContent(words, text);
       setLine(this.querySelector('line'), { x: box.left, y: box.bottom }, { x: box.right, y: box.top });
     });
 }

@@ -1,17 +1,17 @@
 // Draws the small squares that represent a server's keys as SVG. Each row of squares is one dashed line,
 // which keeps the SVG small. New squares fly in from their source server.
-import { between, rounded } from '../diagram/geometry';
+import { pointBetween, roundToTenth } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { moveMs, setAll, setAttribute, settle } from '../draw/brush';
-import type { Brush, Layer } from '../draw/brush';
+import { MOVE_DURATION_MS, setAttributes, setAttribute, animateAttributes } from '../draw/brush';
+import type { DrawOptions, Layer } from '../draw/brush';
 import { tween } from '../draw/tween';
 import type { ShardsScene, SquaresShape } from './shapes';
 
 /** The side of a square, as a share of the distance between two squares. */
-const SIDE = 0.78;
+const SQUARE_SIDE_SHARE = 0.78;
 
-const moveTo = ({ x, y }: Point): string => `translate(${rounded(x)},${rounded(y)})`;
+const moveTo = ({ x, y }: Point): string => `translate(${roundToTenth(x)},${roundToTenth(y)})`;
 
 /**
  * Returns the SVG attributes that draw the squares from index `first` on, each smaller by `inset` px on all
@@ -19,14 +19,14 @@ const moveTo = ({ x, y }: Point): string => `translate(${rounded(x)},${rounded(y
  */
 function attributesOf({ count, columns, pitch, shard }: SquaresShape, first = 0, inset = 0) {
   const step = Math.floor(10 * pitch) / 10;
-  const side = rounded(pitch * SIDE - 2 * inset);
-  const gap = rounded(step - side);
+  const side = roundToTenth(pitch * SQUARE_SIDE_SHARE - 2 * inset);
+  const gap = roundToTenth(step - side);
   let d = '';
   for (let at = first; at < count;) {
     const column = at % columns;
     const length = Math.min(count - at, columns - column);
     const y = (Math.floor(at / columns) + 0.5) * step;
-    d += `M${rounded(column * step + inset)},${rounded(y)}h${rounded(length * step - gap)}`;
+    d += `M${roundToTenth(column * step + inset)},${roundToTenth(y)}h${roundToTenth(length * step - gap)}`;
     at += length;
   }
   return {
@@ -37,7 +37,7 @@ function attributesOf({ count, columns, pitch, shard }: SquaresShape, first = 0,
   };
 }
 
-function fly(
+function flySquares(
   layer: Layer,
   shape: SquaresShape,
   first: number,
@@ -45,32 +45,33 @@ function fly(
 ): void {
   const path = layer.append('path').node();
   if (!path) return;
-  setAll(path, { ...attributesOf(shape, first), transform: moveTo(from) });
-  const place = (share: number): void => setAttribute(path, 'transform', moveTo(between(from, to, share)));
-  tween(path, 'arrive', { duration: 2 * moveMs }, place, () => path.remove());
+  setAttributes(path, { ...attributesOf(shape, first), transform: moveTo(from) });
+  const place = (share: number): void =>
+    setAttribute(path, 'transform', moveTo(pointBetween(from, to, share)));
+  tween(path, 'arrive', { duration: 2 * MOVE_DURATION_MS }, place, () => path.remove());
 }
 
 /** Animates the keys that sharding by a modulo would move. They fly to all other servers in equal shares. */
-function scatter(layer: Layer, from: SquaresShape, all: readonly SquaresShape[]): void {
+function scatterMovedSquares(layer: Layer, from: SquaresShape, all: readonly SquaresShape[]): void {
   const others = all.filter((other) => other !== from);
   const edge = (at: number): number => from.count - Math.round((at * from.hollow) / others.length);
-  others.forEach((to, at) => fly(layer, { ...from, count: edge(at) }, edge(at + 1), { from, to }));
+  others.forEach((to, at) => flySquares(layer, { ...from, count: edge(at) }, edge(at + 1), { from, to }));
 }
 
-function drawHoles(layer: Layer, squares: readonly SquaresShape[]): void {
+function drawHollowSquares(layer: Layer, squares: readonly SquaresShape[]): void {
   layer
     .selectAll<SVGPathElement, SquaresShape>('path.hs-holes')
     .data(squares.filter(({ hollow }) => hollow > 0))
     .join('path')
     .each(function place(shape) {
       const holes = attributesOf(shape, shape.count - shape.hollow, 1.2);
-      setAll(this, { ...holes, class: 'hs-squares hs-holes', transform: moveTo(shape) });
+      setAttributes(this, { ...holes, class: 'hs-squares hs-holes', transform: moveTo(shape) });
     });
 }
 
-const drawn = new WeakMap<Element, SquaresShape>();
+const lastDrawnSquares = new WeakMap<Element, SquaresShape>();
 
-export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: Brush): void {
+export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: DrawOptions): void {
   layer
     .selectAll<SVGPathElement, SquaresShape>('path.hs-stored')
     .data(squares, ({ server }) => server)
@@ -78,20 +79,21 @@ export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: Brush
     .each(function fill(shape) {
       const { server, count, keysEach, source } = shape;
       const attributes = attributesOf(shape);
-      setAll(this, {
+      setAttributes(this, {
         ...attributes,
         class: `${attributes.class} hs-stored`,
         'data-squares': count,
         'data-on': server,
       });
-      const before = drawn.get(this);
-      drawn.set(this, shape);
+      const before = lastDrawnSquares.get(this);
+      lastDrawnSquares.set(this, shape);
       const previousCount = before ? Math.ceil((before.count * before.keysEach) / keysEach) : count;
       const from = squares.find((other) => other.server === source);
       if (from && !brush.still && previousCount < count)
-        fly(layer, shape, previousCount, { from, to: shape });
-      if (before?.hollow === 0 && shape.hollow > 0 && !brush.still) scatter(layer, shape, squares);
+        flySquares(layer, shape, previousCount, { from, to: shape });
+      if (before?.hollow === 0 && shape.hollow > 0 && !brush.still)
+        scatterMovedSquares(layer, shape, squares);
     })
-    .call(settle, brush, (shape: SquaresShape) => ({ transform: moveTo(shape) }));
-  drawHoles(layer, squares);
+    .call(animateAttributes, brush, (shape: SquaresShape) => ({ transform: moveTo(shape) }));
+  drawHollowSquares(layer, squares);
 }

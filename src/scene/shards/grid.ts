@@ -3,38 +3,38 @@
 // Boundary: no pixels.
 import { isTrafficName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
-import { hasSlots, isServer, outsidersIn } from '../../story/state/servers';
+import { hasSlots, isServer, nonMemberNames } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
-import { zonesOf } from '../diagram/zones';
-import type { Zone } from '../diagram/zones';
-import type { Cell } from './shapes';
+import { nodeGroupsOf } from '../diagram/zones';
+import type { NodeGroup } from '../diagram/zones';
+import type { GridCell } from './shapes';
 import { segmentAt } from './slots';
 
-export interface Column {
+export interface ShardColumn {
   readonly isApart: boolean;
   readonly members: readonly NodeView[];
 }
 
-export interface Grid {
-  readonly cells: readonly Cell[];
+export interface ShardGrid {
+  readonly cells: readonly GridCell[];
   readonly rows: number;
-  readonly zones: readonly (Zone & { readonly first: number; readonly last: number })[];
+  readonly zones: readonly (NodeGroup & { readonly first: number; readonly last: number })[];
 }
 
 /**
  * The largest number of shards that are shown. Heavy traffic allows more, since the top of the traffic slider
  * needs seven masters.
  */
-const MOST_SHARDS = { usual: 6, heavy: 8 } as const;
+const MAX_SHOWN_SHARDS = { usual: 6, heavy: 8 } as const;
 /**
  * Sort keys that put the columns of sentinels, and of servers outside the deployment, after those of all
  * shards.
  */
-const SENTINELS = 1e6;
-const APART = 2e6;
+const SENTINEL_GROUP = 1e6;
+const OUTSIDER_GROUP = 2e6;
 
 /** Returns the names of the nodes that must be visible, most important first. */
-function important({
+function nodesToKeepVisible({
   subject,
   selection,
   key,
@@ -58,57 +58,63 @@ function important({
  * Returns at most `maxCount` items in their original order, choosing the preferred ones first and then the
  * earliest.
  */
-function limited<T>(all: readonly T[], maxCount: number, preferred: readonly T[]): T[] {
+function takePreferred<T>(all: readonly T[], maxCount: number, preferred: readonly T[]): T[] {
   const kept = new Set([...new Set([...preferred, ...all])].slice(0, maxCount));
   return all.filter((each) => kept.has(each));
 }
 
 const rowOf = (node: NodeView): number => (isServer(node) ? (node.row ?? 0) : 0);
 
-export function columnsOf(input: StageInput, maxColumns: number): Column[] {
+export function shardColumns(input: StageInput, maxColumns: number): ShardColumn[] {
   const { nodes, deployment, only } = input;
   const isSlotted = deployment === 'cluster';
-  const outsiders = outsidersIn(nodes, deployment);
+  const outsiders = nonMemberNames(nodes, deployment);
   const groups = new Map(
     nodes
       .filter(({ name }) => only?.includes(name) ?? true)
       .map((node) => [
         node.name,
-        !isServer(node) ? SENTINELS : outsiders.has(node.name) ? APART : isSlotted ? node.shard : 0,
+        !isServer(node)
+          ? SENTINEL_GROUP
+          : outsiders.has(node.name)
+            ? OUTSIDER_GROUP
+            : isSlotted
+              ? node.shard
+              : 0,
       ]),
   );
   const all = [...new Set(groups.values())].toSorted((a, b) => a - b);
-  const preferred = important(input).flatMap((name) => groups.get(name) ?? []);
-  const maxShards = MOST_SHARDS[input.data?.isHeavy ? 'heavy' : 'usual'];
-  return limited(all, Math.min(maxColumns, maxShards + (outsiders.size > 0 ? 1 : 0)), preferred).map(
+  const preferred = nodesToKeepVisible(input).flatMap((name) => groups.get(name) ?? []);
+  const maxShards = MAX_SHOWN_SHARDS[input.data?.isHeavy ? 'heavy' : 'usual'];
+  return takePreferred(all, Math.min(maxColumns, maxShards + (outsiders.size > 0 ? 1 : 0)), preferred).map(
     (group) => ({
-      isApart: group === APART,
+      isApart: group === OUTSIDER_GROUP,
       members: nodes
         .filter(({ name }) => groups.get(name) === group)
-        .toSorted((a, b) => (isSlotted && group !== APART ? rowOf(a) - rowOf(b) : 0)),
+        .toSorted((a, b) => (isSlotted && group !== OUTSIDER_GROUP ? rowOf(a) - rowOf(b) : 0)),
     }),
   );
 }
 
-const packed = (columns: readonly (readonly NodeView[])[], first = 0): Cell[] =>
+const packCells = (columns: readonly (readonly NodeView[])[], first = 0): GridCell[] =>
   columns.flatMap((members, column) => members.map(({ name }, at) => ({ name, column, row: first + at })));
 
-const rowsIn = (cells: readonly Cell[]): number => Math.max(0, ...cells.map(({ row }) => row + 1));
+const rowsIn = (cells: readonly GridCell[]): number => Math.max(0, ...cells.map(({ row }) => row + 1));
 
 /**
  * Returns a grid whose rows are grouped by zone, or null if there are no zones. A zone has as many rows as it
  * has servers of one shard. Nodes without a zone come last.
  */
-function inZones(columns: readonly Column[], input: StageInput): Grid | null {
-  const cells: Cell[] = [];
+function gridByZone(columns: readonly ShardColumn[], input: StageInput): ShardGrid | null {
+  const cells: GridCell[] = [];
   const add = (belongs: (node: NodeView) => boolean): void =>
     void cells.push(
-      ...packed(
+      ...packCells(
         columns.map(({ members }) => members.filter(belongs)),
         rowsIn(cells),
       ),
     );
-  const zones = zonesOf(input).flatMap((zone) => {
+  const zones = nodeGroupsOf(input).flatMap((zone) => {
     const { kind, name } = zone;
     const first = rowsIn(cells);
     if (kind !== 'outside') add((node) => node[kind] === name);
@@ -122,7 +128,7 @@ function inZones(columns: readonly Column[], input: StageInput): Grid | null {
  * Returns a grid in which each server of a cluster keeps its own row. If a spare replica could migrate to a
  * full column, a row is kept free for it.
  */
-function inOwnRows(columns: readonly Column[], maxRows: number): Grid {
+function gridWithFixedRows(columns: readonly ShardColumn[], maxRows: number): ShardGrid {
   const cells = columns.flatMap(({ members, isApart }, column) =>
     members.map((node, at) => ({ name: node.name, column, row: isApart ? at : Math.max(at, rowOf(node)) })),
   );
@@ -137,7 +143,7 @@ function inOwnRows(columns: readonly Column[], maxRows: number): Grid {
  * Moves each shard's slot owner to the top of its column, where the slots arrive. So a promoted replica
  * changes places with the server there.
  */
-function withOwnersOnTop(cells: readonly Cell[], columns: readonly Column[]): Cell[] {
+function withOwnersOnTop(cells: readonly GridCell[], columns: readonly ShardColumn[]): GridCell[] {
   const owners = columns.map(({ members, isApart }) => (isApart ? undefined : members.find(hasSlots)?.name));
   return cells.map((cell) => {
     const owner = cells.find(({ name }) => name === owners[cell.column]);
@@ -153,19 +159,19 @@ function withOwnersOnTop(cells: readonly Cell[], columns: readonly Column[]): Ce
  * Returns the grid that fits: grouped by zone, or with fixed rows, or packed with some nodes left out.
  * `maxRows` has the limits with zones and without.
  */
-export function gridOf(
-  columns: readonly Column[],
+export function chooseGrid(
+  columns: readonly ShardColumn[],
   input: StageInput,
   maxRows: { readonly zoned: number; readonly plain: number },
-): Grid {
-  const zoned = inZones(columns, input);
+): ShardGrid {
+  const zoned = gridByZone(columns, input);
   if (zoned && zoned.rows <= maxRows.zoned) return zoned;
-  const fixed = input.deployment === 'cluster' && !input.only && inOwnRows(columns, maxRows.plain);
+  const fixed = input.deployment === 'cluster' && !input.only && gridWithFixedRows(columns, maxRows.plain);
   if (fixed && fixed.rows <= maxRows.plain) return { ...fixed, cells: withOwnersOnTop(fixed.cells, columns) };
-  const names = important(input);
-  const cells = packed(
+  const names = nodesToKeepVisible(input);
+  const cells = packCells(
     columns.map(({ members }) =>
-      limited(members, maxRows.plain, [
+      takePreferred(members, maxRows.plain, [
         ...names.flatMap((name) => members.filter((node) => node.name === name)),
         ...members.filter(({ role }) => role === 'master'),
       ]),

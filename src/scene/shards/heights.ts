@@ -4,21 +4,21 @@
 // Boundary: all lengths are in em of a label.
 import type { GaugeKind } from './shapes';
 
-export const KEY_LINE = 1.9;
-export const KEY_HEIGHT = 1.6;
+export const KEY_LINE_EM = 1.9;
+export const KEY_HEIGHT_EM = 1.6;
 const CLIENT_HEIGHT = 1.9;
 /** The height of a client's card with a second line, such as a slot table. */
-const TALL_CLIENT = 3.4;
-export const PAD = 0.45;
-export const LABEL_LINE = 1.3;
+const TALL_CLIENT_HEIGHT = 3.4;
+export const CARD_PADDING_EM = 0.45;
+export const LABEL_LINE_EM = 1.3;
 /** The distance from the middle of a node to the top of its crown, in radii. */
-export const CROWN = 1.65;
+export const CROWN_TOP_RADII = 1.65;
 
 /**
  * The header of a card: a master's radius, whether its label is below it (`isStacked`) or beside it, and the
  * label's lines.
  */
-export interface Head {
+export interface CardHeader {
   readonly r: number;
   readonly isStacked: boolean;
   readonly lines: number;
@@ -28,8 +28,8 @@ export interface Head {
 export const gaugeHeights = { full: 2.1, thin: 0.75 } as const;
 export type GaugeSize = keyof typeof gaugeHeights;
 
-export interface Heights {
-  readonly head: Head;
+export interface ShardsHeights {
+  readonly head: CardHeader;
   /** The height of everything above the bar: the clients, and the pins below them. */
   readonly pins: number;
   readonly bar: number;
@@ -47,7 +47,7 @@ export interface Heights {
   readonly unused: number;
 }
 
-export interface Room {
+export interface HeightConstraints {
   readonly height: number;
   readonly cardWidth: number;
   readonly isSlotted: boolean;
@@ -63,52 +63,67 @@ export interface Room {
 /**
  * One candidate set of heights. `lines` is the number of lines for keys that must fit, in all rows together.
  */
-type Wish = Pick<Heights, 'pins' | 'funnel' | 'gauges'> &
-  Partial<Pick<Heights, 'client' | 'arrows'>> & { readonly lines: number };
+type PreferredHeights = Pick<ShardsHeights, 'pins' | 'funnel' | 'gauges'> &
+  Partial<Pick<ShardsHeights, 'client' | 'arrows'>> & { readonly lines: number };
 
-export const headHeight = ({ r, isStacked, lines }: Head): number =>
-  0.25 + r * (CROWN + 1.25) + (isStacked ? lines * LABEL_LINE : 0) + 0.25;
+export const cardHeaderHeight = ({ r, isStacked, lines }: CardHeader): number =>
+  0.25 + r * (CROWN_TOP_RADII + 1.25) + (isStacked ? lines * LABEL_LINE_EM : 0) + 0.25;
 
 /** Returns the card headers that suit the card's width, best first. */
-function headsFor({ cardWidth }: Room): Head[] {
-  const beside = (r: number): Head => ({ r, isStacked: false, lines: 2 });
-  const stacked = (r: number, lines = 2): Head => ({ r, isStacked: true, lines });
+function headerCandidates({ cardWidth }: HeightConstraints): CardHeader[] {
+  const beside = (r: number): CardHeader => ({ r, isStacked: false, lines: 2 });
+  const stacked = (r: number, lines = 2): CardHeader => ({ r, isStacked: true, lines });
   if (cardWidth >= 12.5) return (cardWidth >= 16 ? [1.7, 1.35, 1] : [1.2, 1]).map(beside);
   return [stacked(1.35), stacked(1.05), cardWidth >= 8.8 ? beside(1) : stacked(1, 1)];
 }
 
-export const bands = { pins: 2.4, arrows: 1.9, bar: 1.7, funnel: 1 } as const;
-const gapOf = ({ hasZones }: Room): number => (hasZones ? 2.1 : 1.35);
+export const sectionHeights = { pins: 2.4, arrows: 1.9, bar: 1.7, funnel: 1 } as const;
+const rowGap = ({ hasZones }: HeightConstraints): number => (hasZones ? 2.1 : 1.35);
 /** Returns the height to reserve above the first zone for its name. */
-const titleOf = ({ hasZones }: Room): number => (hasZones ? 0.8 : 0);
+const zoneTitleHeight = ({ hasZones }: HeightConstraints): number => (hasZones ? 0.8 : 0);
 
 /** Returns the height that is left for keys with these heights. It is negative if they do not fit. */
-function spare(
-  constraints: Room,
+function heightLeftForKeys(
+  constraints: HeightConstraints,
   rows: number,
-  head: Head,
-  { pins, funnel, gauges: [first, others] }: Wish,
+  head: CardHeader,
+  { pins, funnel, gauges: [first, others] }: PreferredHeights,
 ): number {
-  const above = funnel + titleOf(constraints) + pins + (constraints.isSlotted ? bands.bar : 0);
+  const above =
+    funnel + zoneTitleHeight(constraints) + pins + (constraints.isSlotted ? sectionHeights.bar : 0);
   const gauges = constraints.gauges.length * (gaugeHeights[first] + (rows - 1) * gaugeHeights[others]);
-  return constraints.height - above - gauges - rows * headHeight(head) - (rows - 1) * gapOf(constraints);
+  return (
+    constraints.height - above - gauges - rows * cardHeaderHeight(head) - (rows - 1) * rowGap(constraints)
+  );
 }
 
-const least: Wish = { pins: 0, funnel: bands.funnel, gauges: ['thin', 'thin'], lines: 0 };
+const minimalHeights: PreferredHeights = {
+  pins: 0,
+  funnel: sectionHeights.funnel,
+  gauges: ['thin', 'thin'],
+  lines: 0,
+};
 
 /** Returns the height above the bar that holds the client and a line of pins. */
-const aboveBar = ({ isSlotted }: Room): number => CLIENT_HEIGHT + (isSlotted ? 2 : 0.4);
+const heightAboveBar = ({ isSlotted }: HeightConstraints): number => CLIENT_HEIGHT + (isSlotted ? 2 : 0.4);
 
 /** Returns the largest number of rows of cards that fit, at least 1. */
-export function mostRows(constraints: Room): number {
-  const candidate = constraints.isHeavy ? { ...least, pins: aboveBar(constraints) } : least;
+export function maxCardRows(constraints: HeightConstraints): number {
+  const candidate = constraints.isHeavy
+    ? { ...minimalHeights, pins: heightAboveBar(constraints) }
+    : minimalHeights;
   let rows = 1;
-  while (headsFor(constraints).some((head) => spare(constraints, rows + 1, head, candidate) >= 0)) rows++;
+  while (
+    headerCandidates(constraints).some(
+      (head) => heightLeftForKeys(constraints, rows + 1, head, candidate) >= 0,
+    )
+  )
+    rows++;
   return rows;
 }
 
 /** Divides the lines for keys among the rows. The first row gets more, since it usually has the masters. */
-function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Room): number[] {
+function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: HeightConstraints): number[] {
   const isNarrow = cardWidth < 14;
   const evenShare = Math.floor(lines / rows);
   const others = Math.min(
@@ -123,38 +138,48 @@ function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Room):
  * Returns the first candidate that fits, with the best header for it and the height that is `left`. If none
  * fits, it returns the last.
  */
-const firstFitting = (candidates: readonly Wish[], constraints: Room, rows: number) =>
+const firstFitting = (
+  candidates: readonly PreferredHeights[],
+  constraints: HeightConstraints,
+  rows: number,
+) =>
   candidates
     .flatMap((candidate) =>
-      headsFor(constraints).map((head) => ({
+      headerCandidates(constraints).map((head) => ({
         ...candidate,
         head,
-        left: spare(constraints, rows, head, candidate),
+        left: heightLeftForKeys(constraints, rows, head, candidate),
       })),
     )
-    .reduce((best, next) => (best.left >= best.lines * KEY_LINE ? best : next));
+    .reduce((best, next) => (best.left >= best.lines * KEY_LINE_EM ? best : next));
 
 /**
  * Returns the candidate heights for a run with a workload, best first. The client stays as long as it can, in
  * the end without a line for pins.
  */
-function wishesWithWorkload(constraints: Room, rows: number): Omit<Wish, 'gauges'>[] {
-  const pins = aboveBar(constraints);
+function candidatesWithWorkload(
+  constraints: HeightConstraints,
+  rows: number,
+): Omit<PreferredHeights, 'gauges'>[] {
+  const pins = heightAboveBar(constraints);
   const fewest = constraints.hasZones ? rows : 1;
   return [
     { pins: pins + 1.5, funnel: 3, lines: rows + 2 },
     ...[rows, fewest, 0].map((lines) => ({ pins, funnel: 2.2, lines })),
-    { pins, funnel: bands.funnel, lines: 0 },
+    { pins, funnel: sectionHeights.funnel, lines: 0 },
     { pins: CLIENT_HEIGHT + 0.3, funnel: 0.7, lines: 0 },
   ].map((candidate) => ({ ...candidate, client: CLIENT_HEIGHT }));
 }
 
-function wishesWithout(constraints: Room, rows: number): Omit<Wish, 'gauges'>[] {
+function candidatesWithoutWorkload(
+  constraints: HeightConstraints,
+  rows: number,
+): Omit<PreferredHeights, 'gauges'>[] {
   const fewest = constraints.hasZones ? rows : 1;
   // With many rows, a run is about its replicas, so their keys matter more than the client.
   const withClient = rows > 2 ? [rows + 2, rows] : [rows + 2, rows, fewest];
   const withArrows = constraints.hasArrows ? [rows + 2, rows + 1] : [];
-  const pins = constraints.isSlotted ? bands.pins : 0;
+  const pins = constraints.isSlotted ? sectionHeights.pins : 0;
   const candidateOf = (client: number, lines: number, arrows = 0) => ({
     client,
     lines,
@@ -163,18 +188,18 @@ function wishesWithout(constraints: Room, rows: number): Omit<Wish, 'gauges'>[] 
     funnel: 2.2,
   });
   return [
-    ...withArrows.map((lines) => candidateOf(CLIENT_HEIGHT, lines, bands.arrows)),
-    ...withClient.map((lines) => candidateOf(TALL_CLIENT, lines)),
+    ...withArrows.map((lines) => candidateOf(CLIENT_HEIGHT, lines, sectionHeights.arrows)),
+    ...withClient.map((lines) => candidateOf(TALL_CLIENT_HEIGHT, lines)),
     ...withClient.map((lines) => candidateOf(CLIENT_HEIGHT, lines)),
-    ...[rows, fewest, 0].map((lines) => ({ pins, funnel: bands.funnel, lines })),
+    ...[rows, fewest, 0].map((lines) => ({ pins, funnel: sectionHeights.funnel, lines })),
   ];
 }
 
-function usualHeights(constraints: Room, rows: number): Heights {
-  const candidates = (constraints.hasWorkload ? wishesWithWorkload : wishesWithout)(
+function usualHeights(constraints: HeightConstraints, rows: number): ShardsHeights {
+  const candidates = (constraints.hasWorkload ? candidatesWithWorkload : candidatesWithoutWorkload)(
     constraints,
     rows,
-  ).flatMap((candidate): Wish[] => [
+  ).flatMap((candidate): PreferredHeights[] => [
     { ...candidate, gauges: ['full', 'full'] },
     { ...candidate, gauges: ['full', 'thin'] },
   ]);
@@ -186,20 +211,20 @@ function usualHeights(constraints: Room, rows: number): Heights {
     left,
     client = 0,
     arrows = 0,
-  } = firstFitting([...candidates, least], constraints, rows);
-  const keyLines = keyLinesOf(Math.max(0, Math.floor(left / KEY_LINE)), rows, constraints);
-  const rest = Math.max(0, left - KEY_LINE * keyLines.reduce((sum, lines) => sum + lines));
+  } = firstFitting([...candidates, minimalHeights], constraints, rows);
+  const keyLines = keyLinesOf(Math.max(0, Math.floor(left / KEY_LINE_EM)), rows, constraints);
+  const rest = Math.max(0, left - KEY_LINE_EM * keyLines.reduce((sum, lines) => sum + lines));
   const extraSpacing = Math.min(1, rest / (rows + 2.5));
   return {
     head,
     keyLines,
     gauges,
     pins: pins + (client > 0 ? extraSpacing : 0),
-    bar: constraints.isSlotted ? bands.bar + extraSpacing / 2 : 0,
-    funnel: funnel + titleOf(constraints) + (client > 0 ? 2 : 3) * extraSpacing,
+    bar: constraints.isSlotted ? sectionHeights.bar + extraSpacing / 2 : 0,
+    funnel: funnel + zoneTitleHeight(constraints) + (client > 0 ? 2 : 3) * extraSpacing,
     client,
     arrows,
-    gap: gapOf(constraints) + extraSpacing,
+    gap: rowGap(constraints) + extraSpacing,
     unused: rest - extraSpacing * (rows + 2.5),
   };
 }
@@ -208,35 +233,35 @@ function usualHeights(constraints: Room, rows: number): Heights {
  * Returns the heights under heavy traffic, where requests fly above the bar and queue below it. The first row
  * has a line for keys, including those that are evicted.
  */
-function heavyHeights(constraints: Room, rows: number): Heights {
-  const pins = aboveBar(constraints);
+function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeights {
+  const pins = heightAboveBar(constraints);
   const evicts = constraints.gauges.includes('memory') ? 1 : 0;
-  const candidates: Wish[] = [
+  const candidates: PreferredHeights[] = [
     { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 2 },
     { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: 1 },
-    ...(evicts ? [] : [{ ...least, pins, funnel: rows > 1 ? 1.6 : 2.6, lines: 1 }]),
+    ...(evicts ? [] : [{ ...minimalHeights, pins, funnel: rows > 1 ? 1.6 : 2.6, lines: 1 }]),
     { pins, funnel: 2.6, gauges: ['full', 'thin'], lines: 0 },
-    { ...least, pins, funnel: 2.6 },
-    { ...least, pins },
+    { ...minimalHeights, pins, funnel: 2.6 },
+    { ...minimalHeights, pins },
   ];
   const { head, gauges, left, ...candidate } = firstFitting(candidates, constraints, rows);
-  const lines = Math.max(candidate.lines, Math.min(rows > 1 ? 1 : 2, Math.floor((left - 4) / KEY_LINE)));
-  const rest = Math.max(0, left - lines * KEY_LINE);
+  const lines = Math.max(candidate.lines, Math.min(rows > 1 ? 1 : 2, Math.floor((left - 4) / KEY_LINE_EM)));
+  const rest = Math.max(0, left - lines * KEY_LINE_EM);
   const extraSpacing = Math.min(1.5, rest / (rows + 6));
   return {
     head,
     gauges,
     keyLines: Array.from({ length: rows }, (_, row) => (row === 0 ? lines : 0)),
     pins: candidate.pins + 4 * extraSpacing,
-    bar: constraints.isSlotted ? bands.bar : 0,
-    funnel: candidate.funnel + titleOf(constraints) + 3 * extraSpacing,
+    bar: constraints.isSlotted ? sectionHeights.bar : 0,
+    funnel: candidate.funnel + zoneTitleHeight(constraints) + 3 * extraSpacing,
     client: CLIENT_HEIGHT,
     arrows: 0,
-    gap: gapOf(constraints) + extraSpacing,
+    gap: rowGap(constraints) + extraSpacing,
     unused: rest - extraSpacing * (rows + 6),
   };
 }
 
 /** Returns the best heights that fit this number of rows. */
-export const heightsOf = (constraints: Room, rows: number): Heights =>
+export const chooseHeights = (constraints: HeightConstraints, rows: number): ShardsHeights =>
   (constraints.isHeavy ? heavyHeights : usualHeights)(constraints, rows);

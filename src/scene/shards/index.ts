@@ -3,11 +3,11 @@ import { zoneTargets } from '../diagram/targets';
 import type { StageView } from '../stage/view';
 import { drawShards } from './draw';
 import { drawEvicted } from './drawLoad';
-import { createLayout } from './layout';
+import { createShardsLayout } from './layout';
 import { shardsScene } from './scene';
 import type { ShardsLayout, ShardsScene } from './shapes';
 import { evictedShapes } from './evictions';
-import { streamTo } from './streams';
+import { shardsStreamTo } from './streams';
 import { textBox } from '../diagram/gaps';
 
 export const shards: StageView<ShardsLayout, ShardsScene> = {
@@ -19,10 +19,10 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
       ...(modulo > 0 && { modulo }),
     },
   }),
-  createLayout,
+  createLayout: createShardsLayout,
   scene: shardsScene,
   draw: drawShards,
-  streamTo,
+  streamTo: shardsStreamTo,
   targets: ({ texts, cards }, letters) => [
     ...zoneTargets(texts, letters),
     ...cards.flatMap(({ keys }) => keys.map(({ key: name, box }) => ({ kind: 'key', name, box }) as const)),

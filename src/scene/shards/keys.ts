@@ -4,25 +4,25 @@ import type { ServerKeys } from '../../engine/survey/view';
 import type { Box } from '../diagram/geometry';
 import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
-import { shortened } from '../diagram/type';
-import type { Letters } from '../diagram/type';
+import { truncateToWidth } from '../diagram/type';
+import type { Typography } from '../diagram/type';
 import { keyTextWithin } from '../../story/key/text';
 import type { PlacedKey } from '../../story/state/run';
-import { KEY_HEIGHT, KEY_LINE } from './heights';
-import { note } from './notes';
-import type { Card, KeyShape, ShardsRequest } from './shapes';
+import { KEY_HEIGHT_EM, KEY_LINE_EM } from './heights';
+import { quietText } from './notes';
+import type { NodeCard, KeyShape, ShardsSceneRequest } from './shapes';
 import { shardAt } from './slots';
 
-export const chipWidth = (text: string, { type, measure }: Letters): number =>
+export const keyChipWidth = (text: string, { type, measure }: Typography): number =>
   measure(text, 'mono', type.facts) + type.facts * 0.7;
 
 /**
  * The longest key name that a card shows, in characters. It is more than a sentence shows, because keys with
  * a hash tag differ only at their ends.
  */
-const KEY_LETTERS = 40;
+const MAX_CARD_KEY_CHARS = 40;
 
-interface Item {
+interface CardItem {
   readonly text: string;
   readonly width: number;
   /** The key that the item shows. If absent, the item is the followed key's value. */
@@ -35,13 +35,17 @@ interface Item {
  * Lays out items of these widths in wrapping lines in a card. Returns their boxes, or null if they do not
  * fit.
  */
-function flowed(widths: readonly number[], { keys: room, lines, isStacked }: Card, em: number): Box[] | null {
+function wrapItems(
+  widths: readonly number[],
+  { keys: room, lines, isStacked }: NodeCard,
+  em: number,
+): Box[] | null {
   let left = room.left;
   let line = 0;
   const boxes = widths.map((width) => {
     if (left + width > room.right + 0.01) [left, line] = [room.left, line + 1];
-    const top = room.top + line * KEY_LINE * em;
-    const box = { left, right: left + width, top, bottom: top + KEY_HEIGHT * em };
+    const top = room.top + line * KEY_LINE_EM * em;
+    const box = { left, right: left + width, top, bottom: top + KEY_HEIGHT_EM * em };
     left = box.right + em * 0.35;
     return box;
   });
@@ -74,18 +78,23 @@ const lossOf = (key: string, server: string, input: StageInput) =>
   input.key?.lost?.find((each) => each.key === key && each.master === server);
 
 function itemsOf(
-  { name, keys: room }: Card,
+  { name, keys: room }: NodeCard,
   keys: readonly PlacedKey[],
   pinned: readonly string[],
-  request: ShardsRequest,
-): Item[] {
+  request: ShardsSceneRequest,
+): CardItem[] {
   const { input, type, measure } = request;
   const widest = room.right - room.left;
-  const items = keys.map((key): Item => {
-    const plain = keyTextWithin(key.key, KEY_LETTERS);
+  const items = keys.map((key): CardItem => {
+    const plain = keyTextWithin(key.key, MAX_CARD_KEY_CHARS);
     const fullText = lossOf(key.key, name, input)?.isOlder ? input.texts.shards.older(plain) : plain;
-    const text = shortened(fullText, widest - 2, 'mono', type.facts, measure);
-    return { key, text, width: Math.min(widest, chipWidth(text, request)), rank: rankOf(key, keys, pinned) };
+    const text = truncateToWidth(fullText, widest - 2, 'mono', type.facts, measure);
+    return {
+      key,
+      text,
+      width: Math.min(widest, keyChipWidth(text, request)),
+      rank: rankOf(key, keys, pinned),
+    };
   });
   const at = keys.findIndex(({ key }) => key === input.key?.name);
   const chip = input.key?.chips.find(({ node }) => node === name);
@@ -93,25 +102,25 @@ function itemsOf(
   const hidesValue = chip?.isEmpty || input.key?.names !== undefined;
   if (!chip || keys[at]?.state === 'gone' || (hidesValue && !chip.differs)) return items;
   // Only the first wording names the key.
-  const text = chip.wordings.slice(at < 0 ? 0 : 1).find((each) => chipWidth(each, request) <= widest);
+  const text = chip.wordings.slice(at < 0 ? 0 : 1).find((each) => keyChipWidth(each, request) <= widest);
   return text === undefined
     ? items
-    : items.toSpliced(at + 1, 0, { text, width: chipWidth(text, request), rank: chip.differs ? 3 : 0 });
+    : items.toSpliced(at + 1, 0, { text, width: keyChipWidth(text, request), rank: chip.differs ? 3 : 0 });
 }
 
-const storedIn = (items: readonly Item[]): number =>
+const countStoredKeys = (items: readonly CardItem[]): number =>
   items.filter(({ key }) => key && key.state !== 'gone').length;
 
 /**
  * Drops the items of lowest priority until the rest fit, together with one wording of the text after them
  * (the `tail`, such as "+3 more").
  */
-function fitted(
-  items: readonly Item[],
-  tailsOf: (items: readonly Item[]) => readonly string[],
-  card: Card,
-  letters: Letters,
-): { items: readonly Item[]; boxes: Box[]; tail: string } {
+function fitItems(
+  items: readonly CardItem[],
+  tailsOf: (items: readonly CardItem[]) => readonly string[],
+  card: NodeCard,
+  letters: Typography,
+): { items: readonly CardItem[]; boxes: Box[]; tail: string } {
   const em = letters.type.facts;
   const lowest = Math.min(...items.map(({ rank }) => rank));
   const mayLackTail = lowest >= 1 || items.length <= 1;
@@ -120,10 +129,10 @@ function fitted(
       ...items.map(({ width }) => width),
       ...(tail ? [letters.measure(tail, 'plain', em) + 3] : []),
     ];
-    const boxes = flowed(widths, card, em);
+    const boxes = wrapItems(widths, card, em);
     if (boxes) return { items, boxes, tail };
   }
-  return fitted(
+  return fitItems(
     items.toSpliced(
       items.findLastIndex(({ rank }) => rank === lowest),
       1,
@@ -134,7 +143,7 @@ function fitted(
   );
 }
 
-export interface Contents {
+export interface CardContents {
   readonly count: number | null;
   readonly keys: KeyShape[];
   readonly chips: ChipShape[];
@@ -143,11 +152,11 @@ export interface Contents {
   readonly free: readonly Box[];
 }
 
-function freeIn({ keys: room, lines }: Card, taken: readonly Box[], em: number): Box[] {
-  const whole = { ...room, bottom: room.top + lines * KEY_LINE * em };
+function freeAreaIn({ keys: room, lines }: NodeCard, taken: readonly Box[], em: number): Box[] {
+  const whole = { ...room, bottom: room.top + lines * KEY_LINE_EM * em };
   const last = taken.at(-1);
   if (!last) return [whole];
-  const below = { ...whole, top: last.top + KEY_LINE * em };
+  const below = { ...whole, top: last.top + KEY_LINE_EM * em };
   return [below.bottom - below.top > em ? below : { ...whole, top: last.top, left: last.right + em / 2 }];
 }
 
@@ -158,7 +167,7 @@ function freeIn({ keys: room, lines }: Card, taken: readonly Box[], em: number):
 function namedKeys(
   serverKeys: ServerKeys,
   node: NodeShape,
-  { input, layout }: ShardsRequest,
+  { input, layout }: ShardsSceneRequest,
 ): readonly PlacedKey[] {
   const { hasManyKeys, open = [], resharded = [] } = input.data?.placement ?? {};
   // If no squares show the migration, names do.
@@ -178,7 +187,7 @@ function namedKeys(
   ];
 }
 
-function keyAt(node: NodeShape, { key, slot, state, from, to }: PlacedKey, { input }: ShardsRequest) {
+function keyAt(node: NodeShape, { key, slot, state, from, to }: PlacedKey, { input }: ShardsSceneRequest) {
   const server = node.name;
   const shard = slot === null ? node.shard : shardAt(input.ring, slot);
   const loss = lossOf(key, server, input);
@@ -195,12 +204,12 @@ function keyAt(node: NodeShape, { key, slot, state, from, to }: PlacedKey, { inp
 }
 
 /** Returns the key chips, the value chip and the count of other keys in a node's card. */
-export function contentsOf(
-  fullCard: Card,
+export function cardContents(
+  fullCard: NodeCard,
   node: NodeShape,
   pinned: readonly string[],
-  request: ShardsRequest,
-): Contents {
+  request: ShardsSceneRequest,
+): CardContents {
   const { input, type } = request;
   const { name: server, label, votes, ballots, process } = node;
   const serverKeys = input.data?.placement?.servers.find(({ name }) => name === server);
@@ -218,19 +227,19 @@ export function contentsOf(
   const keys = namedKeys(serverKeys, node, request);
   const total = input.texts.data.keys(count);
   const isCountInLabel = label?.lines.some(({ text }) => text.endsWith(total));
-  const tailsOf = (shown: readonly Item[]): readonly string[] => {
-    const named = storedIn(shown);
+  const tailsOf = (shown: readonly CardItem[]): readonly string[] => {
+    const named = countStoredKeys(shown);
     const isComplete = shown.filter(({ key }) => key).length === keys.length;
     if (named === count || (isComplete && isCountInLabel)) return [''];
     return named > 0 ? input.texts.shards.more(count - named) : [isCountInLabel ? '' : total];
   };
-  const { items, boxes, tail } = fitted(itemsOf(card, keys, pinned, request), tailsOf, card, request);
+  const { items, boxes, tail } = fitItems(itemsOf(card, keys, pinned, request), tailsOf, card, request);
   const placed = items.map((item, at) => ({ ...item, box: boxes[at] ?? card.keys }));
   const chip = input.key?.chips.find((each) => each.node === server);
   const end = boxes[items.length];
   return {
     count,
-    free: freeIn(card, boxes, type.facts),
+    free: freeAreaIn(card, boxes, type.facts),
     keys: placed.flatMap(({ key, text, box }) =>
       key ? { ...keyAt(node, key, request), text, box, isPinned: pinned.includes(key.key) } : [],
     ),
@@ -240,7 +249,7 @@ export function contentsOf(
       return { node: server, text, box, differs, isEmpty, isSource: server === input.key?.master };
     }),
     texts: end
-      ? [note(`more ${server}`, tail, { x: end.left + 3, y: (end.top + end.bottom) / 2 }, type)]
+      ? [quietText(`more ${server}`, tail, { x: end.left + 3, y: (end.top + end.bottom) / 2 }, type)]
       : [],
   };
 }
@@ -249,5 +258,5 @@ export function contentsOf(
  * Whether keys are drawn as squares. They are not under heavy traffic with a memory gauge, which shows the
  * amount instead.
  */
-export const hasSquares = ({ isHeavy, cards }: ShardsRequest['layout']): boolean =>
+export const hasSquares = ({ isHeavy, cards }: ShardsSceneRequest['layout']): boolean =>
   !isHeavy || !cards.some(({ gauges }) => gauges.some(({ kind }) => kind === 'memory'));

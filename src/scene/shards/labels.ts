@@ -1,30 +1,30 @@
 // Builds the node shapes of the Shards view with their labels. The bar already shows the slots, so a healthy
 // server's label shows its number of keys. Pure.
 import { keySlot } from '../../engine/server/keyspace/slot';
-import { boxesOf } from '../diagram/gaps';
-import type { Label } from '../diagram/labels';
+import { labelLineBoxes } from '../diagram/gaps';
+import type { LabelPosition } from '../diagram/labels';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
-import { isLong } from '../diagram/marks';
-import { loadOf, memoryOf } from '../diagram/metrics';
-import { wordedNodes } from '../diagram/nodes';
-import type { Worded } from '../diagram/nodes';
-import { refusingIn } from '../diagram/requests';
+import { isLongName } from '../diagram/marks';
+import { loadOf, memoryShareOf } from '../diagram/metrics';
+import { nodesWithTexts } from '../diagram/nodes';
+import type { NodeWithTexts } from '../diagram/nodes';
+import { mastersRefusingRequests } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
 import type { NodeLabel, NodeShape } from '../diagram/shapes';
-import { isUsual } from '../diagram/status';
+import { isUsualStatus } from '../diagram/status';
 import type { StatusContext } from '../diagram/status';
 import { pinnedKeys } from './pins';
 import { cardOf } from './routes';
-import type { ShardsRequest } from './shapes';
+import type { ShardsSceneRequest } from './shapes';
 
 /**
  * Returns label titles for a server's role in an atomic migration or an open slot, or none. The slots of a
  * reshard pass too quickly to be named, unless one has a pin.
  */
-function migrationTitles(name: string, request: ShardsRequest): readonly string[] {
+function migrationTitles(name: string, request: ShardsSceneRequest): readonly string[] {
   const { data, nodes, texts, hidesConditions } = request.input;
   const serverOf = (wanted: string) => nodes.filter(isServer).find((node) => node.name === wanted);
-  if (hidesConditions || isLong(name)) return [];
+  if (hidesConditions || isLongName(name)) return [];
   if (serverOf(name)?.migrations?.some(({ end }) => end === 'target')) return texts.shards.copies;
   const open = data?.placement?.open.find(({ from, to }) => from === name || to === name);
   const isPinned = pinnedKeys(request).some((key) => keySlot(key) === open?.slot);
@@ -36,13 +36,13 @@ function migrationTitles(name: string, request: ShardsRequest): readonly string[
  * Returns a server's state texts under heavy traffic: its response time, or its higher gauge reading if the
  * gauges have no room for text. Null if it has no load gauge or nothing to report.
  */
-function loadStates(name: string, { input, layout }: ShardsRequest): readonly string[] | null {
+function loadStates(name: string, { input, layout }: ShardsSceneRequest): readonly string[] | null {
   const node = input.nodes.filter(isServer).find((each) => each.name === name);
   const gauge = cardOf(name, layout)?.gauges.find(({ kind }) => kind === 'load');
   if (!node || !gauge) return null;
   const { share, responseTime } = loadOf(node, input.metrics);
   const { shards } = input.texts;
-  const memory = gauge.isThin ? memoryOf(node, input.metrics) : null;
+  const memory = gauge.isThin ? memoryShareOf(node, input.metrics) : null;
   if (memory !== null && memory > share)
     return [
       ...shards
@@ -57,11 +57,11 @@ function loadStates(name: string, { input, layout }: ShardsRequest): readonly st
     : shards.answersIn(responseTime);
 }
 
-function reworded(worded: Worded, request: ShardsRequest): Worded {
+function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): NodeWithTexts {
   const { input } = request;
   const { shape, status, titles, states } = worded;
   const count = input.data?.placement?.servers.find(({ name }) => name === shape.name)?.count;
-  if (shape.watch || !isUsual(status)) {
+  if (shape.watch || !isUsualStatus(status)) {
     const slow = status.kind === 'overloaded' ? loadStates(shape.name, request) : null;
     return { ...worded, keys: null, states: [...(slow ?? []), ...states] };
   }
@@ -72,16 +72,18 @@ function reworded(worded: Worded, request: ShardsRequest): Worded {
     keys: null,
     titles: [...migrationTitles(shape.name, request), ...titles],
     states:
-      (shape.look === 'master' && refusingIn(input).has(shape.name) ? input.texts.refusing : null) ??
+      (shape.look === 'master' && mastersRefusingRequests(input).has(shape.name)
+        ? input.texts.refusing
+        : null) ??
       loadStates(shape.name, request) ??
       (isCounted ? [input.texts.data.keys(count)] : shape.slots === '' ? states : []),
   };
 }
 
-function labelOf(worded: Worded, place: Label, request: ShardsRequest): NodeLabel | null {
+function labelOf(worded: NodeWithTexts, place: LabelPosition, request: ShardsSceneRequest): NodeLabel | null {
   const { anchor, x, y, box, beside, extent } = place;
   return (
-    labelWordings(reworded(worded, request))
+    labelWordings(withShardsWording(worded, request))
       .filter(({ lines }) => lines.length > 0 && lines.length <= place.lines)
       .map(({ lines }) => ({
         lines,
@@ -89,11 +91,12 @@ function labelOf(worded: Worded, place: Label, request: ShardsRequest): NodeLabe
         x,
         y: beside ? y : box.top + (lines.length * request.type.line) / 2,
       }))
-      .find((label) => boxesOf(label, request).every(({ left, right }) => right - left <= extent)) ?? null
+      .find((label) => labelLineBoxes(label, request).every(({ left, right }) => right - left <= extent)) ??
+    null
   );
 }
 
-export function labelledNodes(request: ShardsRequest, statusContext: StatusContext): NodeShape[] {
+export function labelledCardNodes(request: ShardsSceneRequest, statusContext: StatusContext): NodeShape[] {
   const { input, layout } = request;
   const texts = labelTexts(
     input.texts,
@@ -101,7 +104,7 @@ export function labelledNodes(request: ShardsRequest, statusContext: StatusConte
   );
   // Only nodes with a card need a name that fits inside, however large the cluster is.
   const nodes = input.nodes.filter(({ name }) => layout.seats.has(name));
-  return wordedNodes({ ...request, input: { ...input, nodes, texts } }, statusContext).map((worded) => {
+  return nodesWithTexts({ ...request, input: { ...input, nodes, texts } }, statusContext).map((worded) => {
     const place = layout.labels.get(worded.shape.name);
     return {
       ...worded.shape,

@@ -1,51 +1,51 @@
 // Computes and caches the pixel layout of the Shards view, from top to bottom: clients, pins, slot bar, and a
 // card for each node. Pure.
-import { cornerBox, hasCorner } from '../diagram/corner';
+import { keyFieldBox, hasKeyFieldCorner } from '../diagram/corner';
 import type { Box } from '../diagram/geometry';
-import type { Label } from '../diagram/labels';
-import { addButtonOn, keptIfSame, scalesFor } from '../diagram/layout';
-import type { Seat } from '../diagram/layout';
+import type { LabelPosition } from '../diagram/labels';
+import { addButtonOn, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
+import type { NodePosition } from '../diagram/layout';
 import { hasWorkload } from '../diagram/requests';
 import { isServer, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/stage';
-import type { Arranging } from '../stage/view';
-import { columnsOf, gridOf } from './grid';
+import type { ViewLayoutRequest } from '../stage/view';
+import { shardColumns, chooseGrid } from './grid';
 import {
-  CROWN,
-  KEY_HEIGHT,
-  KEY_LINE,
-  LABEL_LINE,
-  PAD,
-  bands,
+  CROWN_TOP_RADII,
+  KEY_HEIGHT_EM,
+  KEY_LINE_EM,
+  LABEL_LINE_EM,
+  CARD_PADDING_EM,
+  sectionHeights,
   gaugeHeights,
-  headHeight,
-  heightsOf,
-  mostRows,
+  cardHeaderHeight,
+  chooseHeights,
+  maxCardRows,
 } from './heights';
-import type { Head, Heights } from './heights';
-import { widthShare } from './memoryLimits';
-import { route } from './routes';
-import type { Card, GaugeKind, ShardsLayout } from './shapes';
+import type { CardHeader, ShardsHeights } from './heights';
+import { memoryWidthShare } from './memoryLimits';
+import { routeBetweenCards } from './routes';
+import type { NodeCard, GaugeKind, ShardsLayout } from './shapes';
 
 /**
  * Widths in em. `least` is the narrowest column with its gap, and `heavy` the same under heavy traffic,
  * without keys. `card` is the widest card among several; `single` and `small` are the widest and narrowest
  * card in a single column. `zones` is for zone names at the left.
  */
-const widths = { least: 7, heavy: 5, card: 25, single: 34, small: 17, zones: 6.5 } as const;
+const widthsInEm = { least: 7, heavy: 5, card: 25, single: 34, small: 17, zones: 6.5 } as const;
 
 /**
  * Returns the part of the stage that the page's controls leave free, less room for the lines below the last
  * row.
  */
-function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
+function stageBox({ size, input, type: { facts: em } }: ViewLayoutRequest): Box {
   const side = em * (size.width < 45 * em ? 0.9 : 1.6);
   const add = addButtonOn(size);
-  const controls = hasCorner(size) ? cornerBox(size, 0).top - em / 2 : add.y - add.r - 2;
+  const controls = hasKeyFieldCorner(size) ? keyFieldBox(size, 0).top - em / 2 : add.y - add.r - 2;
   return {
     left: side,
     right: size.width - side,
-    top: input.hasField && input.viewSwitch && hasCorner(size) ? input.viewSwitch.bottom + 4 : 3,
+    top: input.hasField && input.viewSwitch && hasKeyFieldCorner(size) ? input.viewSwitch.bottom + 4 : 3,
     bottom: input.hasField ? controls : size.height - em * 1.3,
   };
 }
@@ -54,19 +54,25 @@ function stageBox({ size, input, type: { facts: em } }: Arranging): Box {
  * Returns the x at which the clients' line begins. On stages between a phone and a wide one, the view switch
  * shares that line.
  */
-const clientsFrom = (stage: Box, top: number, { input, size }: Arranging): number =>
+const clientLineLeft = (stage: Box, top: number, { input, size }: ViewLayoutRequest): number =>
   input.hasField && input.viewSwitch && size.width > 560 && top < input.viewSwitch.bottom
     ? stage.left + input.viewSwitch.right / 3
     : stage.left;
 
-function across(stage: Box, columns: number, hasZones: boolean, { input, type: { facts: em } }: Arranging) {
-  const single = Math.max(widths.small, widths.single * widthShare(input));
+function horizontalLayout(
+  stage: Box,
+  columns: number,
+  hasZones: boolean,
+  { input, type: { facts: em } }: ViewLayoutRequest,
+) {
+  const single = Math.max(widthsInEm.small, widthsInEm.single * memoryWidthShare(input));
   const stageWidth = stage.right - stage.left;
-  const zoneNamesWidth = hasZones && stageWidth >= (widths.zones + 13 * columns) * em ? widths.zones * em : 0;
+  const zoneNamesWidth =
+    hasZones && stageWidth >= (widthsInEm.zones + 13 * columns) * em ? widthsInEm.zones * em : 0;
   const columnEm = (stageWidth - zoneNamesWidth) / columns / em;
-  const gap = em * (columnEm < widths.least ? 0.4 : columnEm < 14 ? 0.9 : 1.7);
+  const gap = em * (columnEm < widthsInEm.least ? 0.4 : columnEm < 14 ? 0.9 : 1.7);
   const card = Math.min(
-    (columns > 1 ? widths.card : single) * em,
+    (columns > 1 ? widthsInEm.card : single) * em,
     (stageWidth - zoneNamesWidth + gap) / columns - gap,
   );
   const width = columns * (card + gap) - gap;
@@ -74,7 +80,12 @@ function across(stage: Box, columns: number, hasZones: boolean, { input, type: {
   return { names: zoneNamesWidth, gap, card, left, right: left + width };
 }
 
-function seatIn({ box }: Card, node: NodeView, { r, isStacked }: Head, em: number): Seat {
+function nodePositionIn(
+  { box }: NodeCard,
+  node: NodeView,
+  { r, isStacked }: CardHeader,
+  em: number,
+): NodePosition {
   const front = node.role === 'master';
   return {
     name: node.name,
@@ -82,13 +93,18 @@ function seatIn({ box }: Card, node: NodeView, { r, isStacked }: Head, em: numbe
     front,
     beside: [],
     x: isStacked ? (box.left + box.right) / 2 : box.left + (r * 1.5 - 0.15) * em,
-    y: box.top + (0.25 + r * CROWN) * em,
+    y: box.top + (0.25 + r * CROWN_TOP_RADII) * em,
     r: (front ? r : Math.max(0.92, r * 0.8)) * em,
   };
 }
 
-function labelIn({ box: card }: Card, seat: Seat, { r, isStacked, lines }: Head, em: number): Label {
-  const half = (lines * LABEL_LINE * em) / 2;
+function labelIn(
+  { box: card }: NodeCard,
+  seat: NodePosition,
+  { r, isStacked, lines }: CardHeader,
+  em: number,
+): LabelPosition {
+  const half = (lines * LABEL_LINE_EM * em) / 2;
   const y = seat.y + (isStacked ? r * 1.25 * em + half : 0);
   const left = isStacked ? card.left + 1 : seat.x + r * 1.48 * em;
   const box = { left, right: card.right - 3, top: y - half, bottom: y + half };
@@ -109,19 +125,19 @@ function gaugesIn(input: StageInput): GaugeKind[] {
 }
 
 /** Chooses the grid of cards, and the widths and heights that suit it. */
-function plan(request: Arranging, stage: Box) {
+function planGrid(request: ViewLayoutRequest, stage: Box) {
   const { input, type } = request;
   const em = type.facts;
-  const minColumnEm = isHeavy(input) ? widths.heavy : widths.least;
-  const columns = columnsOf(input, Math.max(2, Math.floor((stage.right - stage.left) / em / minColumnEm)));
+  const minColumnEm = isHeavy(input) ? widthsInEm.heavy : widthsInEm.least;
+  const columns = shardColumns(input, Math.max(2, Math.floor((stage.right - stage.left) / em / minColumnEm)));
   const shown = columns.flatMap(({ members }) => members).length;
   const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
   const gauges = gaugesIn(input);
   // Below a single row, the arrows of a migration would cross the caption.
   const hasLineForScale = shown === columns.length && expectsSquares(input);
   const roomWith = (hasZones: boolean) => {
-    const x = across(stage, Math.max(1, columns.length), hasZones, request);
-    const captionHeight = (shown < wanted || hasLineForScale) && !input.hasField ? LABEL_LINE : 0;
+    const x = horizontalLayout(stage, Math.max(1, columns.length), hasZones, request);
+    const captionHeight = (shown < wanted || hasLineForScale) && !input.hasField ? LABEL_LINE_EM : 0;
     const height = (stage.bottom - stage.top) / em - captionHeight;
     const isSlotted = input.deployment === 'cluster';
     const hasArrows = (input.key?.names?.length ?? 0) > 1;
@@ -137,19 +153,22 @@ function plan(request: Arranging, stage: Box) {
       gauges,
     };
   };
-  const grid = gridOf(columns, input, { zoned: mostRows(roomWith(true)), plain: mostRows(roomWith(false)) });
+  const grid = chooseGrid(columns, input, {
+    zoned: maxCardRows(roomWith(true)),
+    plain: maxCardRows(roomWith(false)),
+  });
   const room = roomWith(grid.zones.length > 0);
   return {
     columns,
     grid,
     x: room.x,
     gauges,
-    heights: heightsOf(room, grid.rows),
+    heights: chooseHeights(room, grid.rows),
     hidden: wanted - grid.cells.length,
   };
 }
 
-function down(stage: Box, heights: Heights, gauges: number, em: number) {
+function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: number) {
   const { unused, pins, bar, funnel, head, gap, keyLines } = heights;
   const top = stage.top + unused * em * 0.35;
   const barBottom = top + (pins + bar) * em;
@@ -160,14 +179,15 @@ function down(stage: Box, heights: Heights, gauges: number, em: number) {
       keyLines
         .slice(0, row)
         .reduce(
-          (y, lines, at) => y + headHeight(head) + gauges * gaugeIn(at) + lines * KEY_LINE + gap,
+          (y, lines, at) => y + cardHeaderHeight(head) + gauges * gaugeIn(at) + lines * KEY_LINE_EM + gap,
           funnel,
         );
-  const pinsTop = top + (pins - KEY_HEIGHT - heights.arrows - (pins - heights.client > 2.1 ? 0.8 : 0.4)) * em;
+  const pinsTop =
+    top + (pins - KEY_HEIGHT_EM - heights.arrows - (pins - heights.client > 2.1 ? 0.8 : 0.4)) * em;
   return {
     top,
     gaugeIn,
-    pins: { top: pinsTop, bottom: pinsTop + KEY_HEIGHT * em },
+    pins: { top: pinsTop, bottom: pinsTop + KEY_HEIGHT_EM * em },
     bar: { top: top + pins * em, bottom: barBottom },
     client: { top, bottom: top + heights.client * em },
     rows: (first: number, last: number) => ({
@@ -178,10 +198,13 @@ function down(stage: Box, heights: Heights, gauges: number, em: number) {
 }
 
 /** Returns the boxes in a card below its header: the gauges, each `height` em high, and then the keys. */
-function insideOf(box: Box, head: Head, kinds: readonly GaugeKind[], height: number, em: number) {
-  const pad = (box.right - box.left < 14 * em ? PAD / 2 : PAD * 1.5) * em;
-  const top = box.top + (headHeight(head) - 0.1) * em;
-  const span = { left: box.left + Math.max(pad, PAD * em), right: box.right - Math.max(pad, PAD * em) };
+function cardInterior(box: Box, head: CardHeader, kinds: readonly GaugeKind[], height: number, em: number) {
+  const pad = (box.right - box.left < 14 * em ? CARD_PADDING_EM / 2 : CARD_PADDING_EM * 1.5) * em;
+  const top = box.top + (cardHeaderHeight(head) - 0.1) * em;
+  const span = {
+    left: box.left + Math.max(pad, CARD_PADDING_EM * em),
+    right: box.right - Math.max(pad, CARD_PADDING_EM * em),
+  };
   return {
     gauges: kinds.map((kind, at) => ({
       kind,
@@ -192,19 +215,19 @@ function insideOf(box: Box, head: Head, kinds: readonly GaugeKind[], height: num
   };
 }
 
-function layoutOf(request: Arranging): ShardsLayout {
+function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
   const { input, size, type } = request;
   const em = type.facts;
   const stage = stageBox(request);
-  const { columns, grid, x, gauges, heights, hidden } = plan(request, stage);
+  const { columns, grid, x, gauges, heights, hidden } = planGrid(request, stage);
   const { head, keyLines } = heights;
-  const y = down(stage, heights, gauges.length, em);
-  const cards = grid.cells.map((cell): Card => {
+  const y = verticalLayout(stage, heights, gauges.length, em);
+  const cards = grid.cells.map((cell): NodeCard => {
     const left = x.left + cell.column * (x.card + x.gap);
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
     return {
       ...cell,
-      ...insideOf(box, head, gauges, y.gaugeIn(cell.row), em),
+      ...cardInterior(box, head, gauges, y.gaugeIn(cell.row), em),
       box,
       lines: keyLines[cell.row] ?? 0,
       isStacked: head.isStacked,
@@ -212,16 +235,18 @@ function layoutOf(request: Arranging): ShardsLayout {
     };
   });
   const positioned = input.nodes.flatMap((node) =>
-    cards.flatMap((card) => (card.name === node.name ? { card, seat: seatIn(card, node, head, em) } : [])),
+    cards.flatMap((card) =>
+      card.name === node.name ? { card, seat: nodePositionIn(card, node, head, em) } : [],
+    ),
   );
   const span = { left: x.left, right: x.right };
-  const margin = PAD * em;
+  const margin = CARD_PADDING_EM * em;
   const bar = heights.bar > 0 ? { ...span, ...y.bar } : undefined;
   return {
     ...size,
-    ...scalesFor(Math.max(22, head.r * em * 1.2)),
+    ...arrowAndDotSizes(Math.max(22, head.r * em * 1.2)),
     detail: 'labels',
-    route,
+    route: routeBetweenCards,
     seats: new Map(positioned.map(({ seat }) => [seat.name, seat])),
     labels: new Map(positioned.map(({ card, seat }) => [seat.name, labelIn(card, seat, head, em)])),
     cards,
@@ -235,8 +260,9 @@ function layoutOf(request: Arranging): ShardsLayout {
     isHeavy: isHeavy(input),
     grid: { ...span, ...y.rows(0, grid.rows - 1) },
     gap: { x: x.gap, y: heights.gap * em },
-    pins: bar && heights.pins >= bands.pins ? { ...stage, ...y.pins } : null,
-    client: heights.client > 0 ? { ...stage, ...y.client, left: clientsFrom(stage, y.top, request) } : null,
+    pins: bar && heights.pins >= sectionHeights.pins ? { ...stage, ...y.pins } : null,
+    client:
+      heights.client > 0 ? { ...stage, ...y.client, left: clientLineLeft(stage, y.top, request) } : null,
     zones: grid.zones.map(({ first, last, ...zone }) => ({
       ...zone,
       box: {
@@ -250,7 +276,7 @@ function layoutOf(request: Arranging): ShardsLayout {
 }
 
 /** Returns every value that the layout depends on, as the key of its cache. */
-function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
+function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly unknown[] {
   const { nodes, subject, selection, key, draftKeys, exchanges, only, hasField } = input;
   const requestTargets = exchanges.flatMap(({ hops }) => hops.map(({ to }) => to)).join();
   return [
@@ -268,7 +294,7 @@ function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
     hasField,
     input.viewSwitch,
     input.showsModulo,
-    widthShare(input),
+    memoryWidthShare(input),
     expectsSquares(input),
     isHeavy(input),
     hasWorkload(input),
@@ -276,12 +302,12 @@ function inputsOf({ input, size, type }: Arranging): readonly unknown[] {
   ];
 }
 
-export function createLayout(): (request: Arranging) => ShardsLayout {
+export function createShardsLayout(): (request: ViewLayoutRequest) => ShardsLayout {
   let last: { inputs: readonly unknown[]; layout: ShardsLayout } | null = null;
   return (request) => {
-    const inputs = inputsOf(request);
+    const inputs = layoutDependencies(request);
     if (!last?.inputs.every((before, at) => before === inputs[at]))
-      last = { inputs, layout: keptIfSame(last?.layout ?? null, layoutOf(request)) };
+      last = { inputs, layout: reuseEqualLayout(last?.layout ?? null, computeShardsLayout(request)) };
     return last.layout;
   };
 }

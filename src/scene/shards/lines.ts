@@ -1,25 +1,25 @@
 // Computes the lines between the cards of the Shards view, other than replication: migrating keys, what
 // sentinels watch, and network cuts. Pure.
-import { cutTest, divisionOf } from '../../story/state/cuts';
-import { grown, overlaps } from '../diagram/geometry';
+import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
+import { padBox, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import { pathOf } from '../diagram/motion';
+import { messagePath } from '../diagram/motion';
 import { isSentinel } from '../../story/state/servers';
-import type { ClientShape, LinkShape, WallShape } from '../diagram/shapes';
-import { tieTones, tiesOf } from '../diagram/ties';
-import type { Tie } from '../diagram/ties';
-import { arrowAlong, outline } from './routes';
-import type { ArrowShape, ShardsRequest } from './shapes';
-import { MOST_CUT_LINKS, cutLinkShape, cutLinksOf, plainWall } from '../signs/cuts';
+import type { ClientShape, LinkShape, CutShape } from '../diagram/shapes';
+import { sentinelTieTones, sentinelTiesOf } from '../diagram/ties';
+import type { SentinelTie } from '../diagram/ties';
+import { arrowAlong, roundedBoxPath } from './routes';
+import type { CardArrowShape, ShardsSceneRequest } from './shapes';
+import { MAX_CUT_LINKS, cutLinkShape, cutLinksOf, cutShapeDefaults } from '../signs/cuts';
 
-type Line = Pick<Tie, 'from' | 'to'> & Pick<ArrowShape, 'kind'>;
+type Line = Pick<SentinelTie, 'from' | 'to'> & Pick<CardArrowShape, 'kind'>;
 
-export function arrowsOf({ input, layout }: ShardsRequest): ArrowShape[] {
+export function cardArrows({ input, layout }: ShardsSceneRequest): CardArrowShape[] {
   const { nodes, data, subject, hidesConditions } = input;
   const lines = nodes
     .filter(({ name }) => layout.seats.has(name))
     .flatMap((node): Line[] => {
-      if (isSentinel(node)) return tiesOf(node, input);
+      if (isSentinel(node)) return sentinelTiesOf(node, input);
       const { name, process, movesSlotsTo, migrations = [] } = node;
       if (process === 'dead' || hidesConditions) return [];
       const keys =
@@ -33,9 +33,13 @@ export function arrowsOf({ input, layout }: ShardsRequest): ArrowShape[] {
       return [...targets].map((to): Line => ({ kind: 'keys', from: name, to }));
     });
   return lines.flatMap(({ kind, from, to }) => {
-    const path = pathOf(from, to, 'ping', layout);
+    const path = messagePath(from, to, 'ping', layout);
     return path
-      ? { kind, tone: kind === 'keys' ? 'ink' : tieTones[kind], ...arrowAlong(path.points, layout.head) }
+      ? {
+          kind,
+          tone: kind === 'keys' ? 'ink' : sentinelTieTones[kind],
+          ...arrowAlong(path.points, layout.head),
+        }
       : [];
   });
 }
@@ -43,8 +47,8 @@ export function arrowsOf({ input, layout }: ShardsRequest): ArrowShape[] {
 /**
  * Returns one box around the named nodes' cards if that encloses no other card, or else one box around each.
  */
-function boxesAround(names: readonly string[], { layout: { cards, gap } }: ShardsRequest): Box[] {
-  const boxes = cards.flatMap(({ name, box }) => (names.includes(name) ? grown(box, gap.x * 0.25) : []));
+function boxesAround(names: readonly string[], { layout: { cards, gap } }: ShardsSceneRequest): Box[] {
+  const boxes = cards.flatMap(({ name, box }) => (names.includes(name) ? padBox(box, gap.x * 0.25) : []));
   const all = {
     left: Math.min(...boxes.map(({ left }) => left)),
     right: Math.max(...boxes.map(({ right }) => right)),
@@ -63,30 +67,30 @@ function boxesAround(names: readonly string[], { layout: { cards, gap } }: Shard
 function clientBoxes(
   inside: readonly string[],
   clients: readonly ClientShape[],
-  { input, type }: ShardsRequest,
+  { input, type }: ShardsSceneRequest,
 ): Box[] {
-  const isCut = cutTest(input.cuts);
+  const isCut = createCutTest(input.cuts);
   const isInside = (client: string) =>
     input.nodes.every(({ name }) => isCut(client, name) !== inside.includes(name));
   return clients
     .filter(({ names }) => names.length > 0 && names.every(isInside))
-    .map(({ box }) => grown(box, type.facts / 4));
+    .map(({ box }) => padBox(box, type.facts / 4));
 }
 
-export function wallsOf(
-  request: ShardsRequest,
+export function shardsWallShapes(
+  request: ShardsSceneRequest,
   arrows: readonly LinkShape[],
   clients: readonly ClientShape[],
-): WallShape[] {
+): CutShape[] {
   const { input, layout, type } = request;
-  const { borders, links } = divisionOf(input.cuts, input.nodes);
+  const { borders, links } = networkPartitionOf(input.cuts, input.nodes);
   const borderWalls = borders.flatMap(({ inside, against, open, letsIn, letsOut }) =>
-    boxesAround(inside, request).map((box): WallShape => ({
-      ...plainWall,
+    boxesAround(inside, request).map((box): CutShape => ({
+      ...cutShapeDefaults,
       kind: against || open.length > 0 ? 'partial' : 'border',
       names: inside,
-      path: outline(box),
-      area: outline(box),
+      path: roundedBoxPath(box),
+      area: roundedBoxPath(box),
       signs: [
         {
           x: box.right - Math.min(4 * type.facts, (box.right - box.left) / 4),
@@ -98,17 +102,17 @@ export function wallsOf(
     })),
   );
   const fences = borders.flatMap(({ inside }) =>
-    clientBoxes(inside, clients, request).map((box): WallShape => ({
-      ...plainWall,
+    clientBoxes(inside, clients, request).map((box): CutShape => ({
+      ...cutShapeDefaults,
       kind: 'fence',
       names: input.nodes.flatMap(({ name }) => (inside.includes(name) ? [] : name)),
-      path: outline(box),
+      path: roundedBoxPath(box),
       signs: [{ x: box.right + type.facts / 2, y: (box.top + box.bottom) / 2, kind: 'cut', turn: 0 }],
     })),
   );
   const linkWalls = cutLinksOf(links, arrows, input.cuts).flatMap((ends) => {
-    const path = pathOf(...ends, 'ping', layout);
+    const path = messagePath(...ends, 'ping', layout);
     return path ? cutLinkShape(ends, path, 0.5, input.cuts) : [];
   });
-  return [...borderWalls, ...fences, ...linkWalls.slice(0, MOST_CUT_LINKS)];
+  return [...borderWalls, ...fences, ...linkWalls.slice(0, MAX_CUT_LINKS)];
 }

@@ -3,11 +3,11 @@
 import type { Box } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/stage';
-import { bytesIn } from '../../story/state/memorySize';
+import { parseMemorySize } from '../../story/state/memorySize';
 
-const MOST_TICKS = 16;
+const MAX_GAUGE_TICKS = 16;
 
-const initialLimit = ({ data }: StageInput): number => bytesIn(data?.initialMaxmemory ?? '') || 0;
+const initialLimit = ({ data }: StageInput): number => parseMemorySize(data?.initialMaxmemory ?? '') || 0;
 
 const largestLimit = ({ nodes }: StageInput): number =>
   Math.max(0, ...nodes.filter(isServer).map(({ maxmemory }) => maxmemory));
@@ -16,7 +16,7 @@ const largestLimit = ({ nodes }: StageInput): number =>
  * Returns the share (0 to 1) of its full width that a single column takes. Under heavy traffic a person is
  * offered more memory, so the full width is reached only at twice the initial limit.
  */
-export function widthShare(input: StageInput): number {
+export function memoryWidthShare(input: StageInput): number {
   const initial = input.data?.isHeavy ? initialLimit(input) : 0;
   return initial > 0 ? Math.min(1, largestLimit(input) / (2 * initial)) || 1 : 1;
 }
@@ -25,10 +25,10 @@ export function widthShare(input: StageInput): number {
  * Returns the right edge of a server's memory gauge, and a tick at each multiple of the initial limit. All
  * gauges share one scale.
  */
-export function containerIn(room: Box, { maxmemory }: ServerView, input: StageInput) {
+export function memoryGaugeExtent(room: Box, { maxmemory }: ServerView, input: StageInput) {
   const initial = initialLimit(input);
   const pxPerByte = (room.right - room.left) / largestLimit(input);
-  const tickCount = maxmemory <= MOST_TICKS * initial ? Math.ceil(maxmemory / initial) - 1 : 0;
+  const tickCount = maxmemory <= MAX_GAUGE_TICKS * initial ? Math.ceil(maxmemory / initial) - 1 : 0;
   return {
     right: room.left + maxmemory * pxPerByte,
     ticks: Array.from({ length: tickCount }, (_, at) => room.left + (at + 1) * initial * pxPerByte),

@@ -1,18 +1,18 @@
 // Computes the texts of the Shards view that belong to no node: the names of zones and hosts, and the
 // caption. Pure.
-import { takenCorner } from '../diagram/corner';
+import { coveredKeyFieldBoxes } from '../diagram/corner';
 import type { Point } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
 import type { TextShape } from '../diagram/shapes';
-import { shortened } from '../diagram/type';
-import type { TypeScale } from '../diagram/type';
-import { wrap } from '../diagram/wrap';
-import { placeTitle } from '../diagram/zones';
-import { arrowsOf } from './lines';
-import { outline } from './routes';
-import type { AreaShape, ShardsRequest, SquaresShape } from './shapes';
+import { truncateToWidth } from '../diagram/type';
+import type { FontSizes } from '../diagram/type';
+import { wrapText } from '../diagram/wrap';
+import { nodeGroupTitle } from '../diagram/zones';
+import { cardArrows } from './lines';
+import { roundedBoxPath } from './routes';
+import type { AreaShape, ShardsSceneRequest, SquaresShape } from './shapes';
 
-export const note = (key: string, text: string, { x, y }: Point, type: TypeScale): TextShape => ({
+export const quietText = (key: string, text: string, { x, y }: Point, type: FontSizes): TextShape => ({
   key,
   text,
   x,
@@ -27,37 +27,37 @@ export const note = (key: string, text: string, { x, y }: Point, type: TypeScale
  * Returns the background and the name of each zone. The name goes left of its rows, or above them on a narrow
  * stage.
  */
-export function zoneShapes({
+export function shardsZoneShapes({
   input,
   layout,
   type,
   measure,
-}: ShardsRequest): { area: AreaShape; texts: TextShape[] }[] {
+}: ShardsSceneRequest): { area: AreaShape; texts: TextShape[] }[] {
   const { texts, nodes } = input;
   const em = type.facts;
   const dead = new Set(nodes.flatMap(({ name, process }) => (process === 'dead' ? name : [])));
   return layout.zones.map((zone) => {
     const { box, members, name } = zone;
     const isLost = members.every((member) => dead.has(member));
-    const title = placeTitle(zone, texts);
+    const title = nodeGroupTitle(zone, texts);
     const x = box.left + em * 0.7;
     const room = layout.grid.left - x - em * 0.8;
     const isBeside = room > em;
     const lines = isBeside
       ? [
-          ...wrap(title, room, (text) => measure(text, 'strong', em)),
+          ...wrapText(title, room, (text) => measure(text, 'strong', em)),
           ...(isLost ? [texts.shards.down] : []),
         ].slice(-3)
-      : [shortened(isLost ? texts.flow.lostPlace(title) : title, box.right - x, 'strong', em, measure)];
+      : [truncateToWidth(isLost ? texts.flow.lostPlace(title) : title, box.right - x, 'strong', em, measure)];
     const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top + em * 0.75;
     return {
       area: {
         kind: isLost ? 'lost-zone' : 'zone',
         shard: -1,
-        path: outline(box),
+        path: roundedBoxPath(box),
       },
       texts: lines.map((text, at) => ({
-        ...note(`zone ${name} ${at}`, text, { x, y: top + at * type.line }, type),
+        ...quietText(`zone ${name} ${at}`, text, { x, y: top + at * type.line }, type),
         ...(zone.kind === 'zone' && at === 0 && { zone: name }),
         isStrong: true,
         tone: isLost ? 'failed' : 'ink',
@@ -70,14 +70,14 @@ export function zoneShapes({
  * Returns the caption below the grid, centred and clear of the page's controls. It mentions hidden nodes, the
  * cost of evictions, the comparison with a modulo, and the scale of the squares.
  */
-export function captionOf(squares: readonly SquaresShape[], request: ShardsRequest): TextShape[] {
+export function shardsCaption(squares: readonly SquaresShape[], request: ShardsSceneRequest): TextShape[] {
   const { input, layout, type, measure } = request;
   const { hidden, grid, width, height } = layout;
   const { shards } = input.texts;
   const { keysEvicted = 0, missRatio = 0, servers = [] } = input.data?.placement ?? {};
   // Below a single row, the arrows of a migration need the room.
   const isTaken =
-    layout.isHeavy && layout.cards.every(({ row }) => row === 0) && arrowsOf(request).length > 0;
+    layout.isHeavy && layout.cards.every(({ row }) => row === 0) && cardArrows(request).length > 0;
   const [scale] = isTaken ? [] : squares.filter(({ count }) => count > 0);
   const moved = servers
     .filter(({ name }) => layout.modulo > 0 && layout.seats.get(name)?.front)
@@ -90,7 +90,7 @@ export function captionOf(squares: readonly SquaresShape[], request: ShardsReque
   ];
   if (parts.length === 0) return [];
   const add = addButtonOn(layout);
-  const left = input.hasField ? (takenCorner(layout)[0]?.right ?? 0) : 0;
+  const left = input.hasField ? (coveredKeyFieldBoxes(layout)[0]?.right ?? 0) : 0;
   const right = input.hasField ? add.x - add.r : width;
   const wordings = [0, 1, 2].map((at) => parts.map((part) => part[at] ?? part.at(-1)).join(' · '));
   const widthOf = (text: string): number => measure(text, 'plain', type.facts) + type.facts;
@@ -98,5 +98,5 @@ export function captionOf(squares: readonly SquaresShape[], request: ShardsReque
   const half = widthOf(text) / 2;
   const x = Math.min(right - half, Math.max(left + half, (grid.left + grid.right) / 2));
   const y = Math.min(grid.bottom + type.facts * 2.4, height - type.facts * 0.7);
-  return [{ ...note('caption', text, { x, y }, type), anchor: 'middle' }];
+  return [{ ...quietText('caption', text, { x, y }, type), anchor: 'middle' }];
 }

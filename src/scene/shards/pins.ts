@@ -1,22 +1,22 @@
 // Computes the pins above the slot bar, which show how a key finds its server: its name, the part that is
 // hashed, its slot and the slot's owner. Pure.
 import { isTrafficName } from '../../engine/names';
-import { hashedPart, keySlot } from '../../engine/server/keyspace/slot';
+import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
 import { quotable } from '../../runs/rediscli/printable';
 import type { Box } from '../diagram/geometry';
-import { shownName } from '../diagram/marks';
+import { displayName } from '../diagram/marks';
 import type { TextShape } from '../diagram/shapes';
-import { cutTo, keyText } from '../../story/key/text';
-import { chipWidth } from './keys';
-import { note } from './notes';
-import type { PinShape, ShardsRequest } from './shapes';
+import { truncateWithEllipsis, keyText } from '../../story/key/text';
+import { keyChipWidth } from './keys';
+import { quietText } from './notes';
+import type { PinShape, ShardsSceneRequest } from './shapes';
 import { segmentAt, shardAt, slotX } from './slots';
 
 /**
  * Returns the keys to pin, as bytes: those being typed, or else the keys of the person's last command and the
  * followed keys, or else a hot key.
  */
-export function pinnedKeys({ input, layout, exchange }: ShardsRequest): readonly string[] {
+export function pinnedKeys({ input, layout, exchange }: ShardsSceneRequest): readonly string[] {
   const { draftKeys = [], key, data } = input;
   const commandKeys = exchange && !isTrafficName(exchange.client) ? (exchange.keys ?? []) : [];
   const names = key?.names ?? (key?.name === undefined ? [] : [key.name]);
@@ -33,36 +33,46 @@ export function pinnedKeys({ input, layout, exchange }: ShardsRequest): readonly
   return userKeys.length === 0 && layout.isHeavy && data?.hot ? [data.hot.key] : userKeys;
 }
 
-function partsOf(key: string): PinShape['parts'] {
-  const [from, to] = hashedPart(key);
+function splitAtHashTag(key: string): PinShape['parts'] {
+  const [from, to] = hashedRange(key);
   if (from === 0) return ['', keyText(key), ''];
-  const part = (start: number, end?: number): string => cutTo(quotable(key.slice(start, end)), 14);
+  const part = (start: number, end?: number): string =>
+    truncateWithEllipsis(quotable(key.slice(start, end)), 14);
   return [part(0, from), part(from, to), part(to)];
 }
 
 /** The pinned keys of one slot, which are shown together. */
-interface Group {
+interface SlotGroup {
   readonly slot: number;
   readonly names: readonly PinShape['parts'][];
   readonly wordings: readonly string[];
 }
 
 /** The largest number of key names for one slot. More would be too far from it. */
-const MOST_NAMES = 3;
+const MAX_NAMES_PER_SLOT = 3;
 
-function groupsOf(keys: readonly string[], { input: { texts, ring, data }, layout }: ShardsRequest): Group[] {
+function groupBySlot(
+  keys: readonly string[],
+  { input: { texts, ring, data }, layout }: ShardsSceneRequest,
+): SlotGroup[] {
   const { open = [], resharded = [] } = data?.placement ?? {};
   const moving = resharded.length > 0 ? resharded : open.map(({ slot }) => slot);
   const slots = new Set(keys.length > 0 ? keys.map(keySlot) : moving.slice(0, 2));
   return [...slots]
     .toSorted((a, b) => a - b)
     .map((slot) => {
-      const names = keys.filter((key) => keySlot(key) === slot).map(partsOf);
+      const names = keys.filter((key) => keySlot(key) === slot).map(splitAtHashTag);
       const owner = segmentAt(ring, slot)?.owner ?? null;
       const hashed = names[0]?.[1];
       const wordings =
-        hashed === undefined ? [texts.slot(slot)] : texts.shards.pin(hashed, slot, owner && shownName(owner));
-      return { slot, names: names.slice(0, MOST_NAMES), wordings: layout.isHeavy && hashed ? [] : wordings }; // under heavy traffic, requests fly there
+        hashed === undefined
+          ? [texts.slot(slot)]
+          : texts.shards.pin(hashed, slot, owner && displayName(owner));
+      return {
+        slot,
+        names: names.slice(0, MAX_NAMES_PER_SLOT),
+        wordings: layout.isHeavy && hashed ? [] : wordings,
+      }; // under heavy traffic, requests fly there
     });
 }
 
@@ -72,7 +82,11 @@ type Span = Pick<Box, 'left' | 'right'>;
  * Places items in a line, each as near to its preferred middle as the others allow. Returns null if they do
  * not fit.
  */
-function spread(items: readonly { middle: number; width: number }[], line: Span, gap: number): Span[] | null {
+function spreadInLine(
+  items: readonly { middle: number; width: number }[],
+  line: Span,
+  gap: number,
+): Span[] | null {
   let nextLeft = line.left;
   let remainingWidth = items.reduce((sum, { width }) => sum + width + gap, -gap);
   if (remainingWidth > line.right - line.left) return null;
@@ -87,11 +101,11 @@ function spread(items: readonly { middle: number; width: number }[], line: Span,
  * Places each slot's text before or after its key names, at a distance from those of other slots. An entry is
  * null if its text does not fit.
  */
-function wordsBeside(
+function placeSlotTexts(
   spans: readonly Span[],
   texts: readonly string[],
   line: Box,
-  { type, measure }: ShardsRequest,
+  { type, measure }: ShardsSceneRequest,
 ) {
   const near = type.facts * 0.4;
   const far = type.facts * 1.6;
@@ -105,7 +119,7 @@ function wordsBeside(
     const isBefore = left - width >= nextLeft && (next !== undefined || !fitsAfter);
     nextLeft = right + (isBefore ? 0 : width) + far;
     if (text && !isBefore && !fitsAfter) return null;
-    const words = note(`pin ${at}`, text, { x: isBefore ? left - near : right + near, y }, type);
+    const words = quietText(`pin ${at}`, text, { x: isBefore ? left - near : right + near, y }, type);
     return { ...words, tone: 'ink', anchor: isBefore ? 'end' : 'start' };
   });
 }
@@ -114,16 +128,16 @@ function wordsBeside(
  * Returns the slots' texts in the longest wording that fits for all. The hash formula is left out if there
  * are several slots, or a redirect, whose arrows cross the line.
  */
-function wordsOf(
-  groups: readonly Group[],
+function fittingSlotTexts(
+  groups: readonly SlotGroup[],
   spans: readonly Span[],
   line: Box,
-  request: ShardsRequest,
+  request: ShardsSceneRequest,
 ): TextShape[] {
   const isRedirected = (request.exchange?.hops.length ?? 0) > 1;
   for (let level = groups.length > 1 || isRedirected ? 2 : 0; level < 5; level++) {
     const texts = groups.map(({ names, wordings }) => wordings[names.length > 0 ? level : 0] ?? '');
-    const words = wordsBeside(spans, texts, line, request);
+    const words = placeSlotTexts(spans, texts, line, request);
     if (words.every((each) => each !== null)) return words;
   }
   return [];
@@ -133,15 +147,15 @@ function wordsOf(
  * Spreads the key names further apart where they would leave no room for their slot numbers. Returns null if
  * that is not needed, or not possible.
  */
-function withRoomForWords(
-  groups: readonly Group[],
+function spreadForSlotTexts(
+  groups: readonly SlotGroup[],
   sizes: readonly { middle: number; width: number }[],
   line: Box,
-  request: ShardsRequest,
+  request: ShardsSceneRequest,
 ): Span[] | null {
   const { type, measure, input } = request;
-  const tightSpans = input.key?.names && spread(sizes, line, type.facts * 0.8);
-  if (!tightSpans || wordsOf(groups, tightSpans, line, request).length > 0) return null;
+  const tightSpans = input.key?.names && spreadInLine(sizes, line, type.facts * 0.8);
+  if (!tightSpans || fittingSlotTexts(groups, tightSpans, line, request).length > 0) return null;
   const textWidths = groups.map(
     ({ wordings }) => measure(wordings[3] ?? '', 'plain', type.facts) + type.facts * 0.5,
   );
@@ -150,7 +164,7 @@ function withRoomForWords(
     width: width + (textWidths[at] ?? 0),
   }));
   return (
-    spread(wider, line, type.facts * 1.6)?.map(({ left, right }, at) => ({
+    spreadInLine(wider, line, type.facts * 1.6)?.map(({ left, right }, at) => ({
       left: left + (textWidths[at] ?? 0),
       right,
     })) ?? null
@@ -164,7 +178,7 @@ function withRoomForWords(
 export function pinShapes(
   keys: readonly string[],
   bar: Box,
-  request: ShardsRequest,
+  request: ShardsSceneRequest,
 ): { pins: PinShape[]; texts: TextShape[] } {
   const { input, layout, type } = request;
   const markAt = (slot: number): PinShape => ({
@@ -175,9 +189,9 @@ export function pinShapes(
     x: slotX(bar, slot + 0.5),
   });
   const line = layout.pins;
-  const groups = groupsOf(keys, request);
+  const groups = groupBySlot(keys, request);
   const gap = type.facts * 0.4;
-  const widthOf = (parts: PinShape['parts']): number => chipWidth(parts.join(''), request);
+  const widthOf = (parts: PinShape['parts']): number => keyChipWidth(parts.join(''), request);
   const sizes = groups.map(({ slot, names }) => ({
     middle: markAt(slot).x,
     width: Math.max(
@@ -185,7 +199,8 @@ export function pinShapes(
       names.reduce((sum, parts) => sum + widthOf(parts) + gap, -gap),
     ),
   }));
-  const spans = line && (withRoomForWords(groups, sizes, line, request) ?? spread(sizes, line, 2 * gap));
+  const spans =
+    line && (spreadForSlotTexts(groups, sizes, line, request) ?? spreadInLine(sizes, line, 2 * gap));
   if (!line || !spans) {
     const last = keys.at(-1);
     if (last === undefined) return { pins: groups.map(({ slot }) => markAt(slot)), texts: [] };
@@ -198,7 +213,7 @@ export function pinShapes(
       texts: layout.isHeavy
         ? []
         : [
-            note(
+            quietText(
               'bar',
               input.texts.shards.bar,
               {
@@ -218,5 +233,5 @@ export function pinShapes(
     });
     return named.length > 0 ? named : markAt(slot);
   });
-  return { pins, texts: wordsOf(groups, spans, line, request) };
+  return { pins, texts: fittingSlotTexts(groups, spans, line, request) };
 }

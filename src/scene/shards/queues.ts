@@ -5,22 +5,22 @@ import { loadOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
 import type { ServerView } from '../diagram/stage';
 import { isOverloaded } from './gauges';
-import { note } from './notes';
+import { quietText } from './notes';
 import { isClearTo } from './routes';
-import type { Card, QueueShape, ShardsRequest } from './shapes';
+import type { NodeCard, QueueShape, ShardsSceneRequest } from './shapes';
 
 /** The distance from one dot to the next, in em. */
-export const PITCH = 0.58;
+export const QUEUE_DOT_SPACING_EM = 0.58;
 /** The approximate number of dots that a pile has room for. */
-const MOST_DOTS = 96;
+const MAX_QUEUE_DOTS = 96;
 /** The card width (em) from which the text goes beside the pile instead of above it. */
-const WIDE = 15;
+const WIDE_CARD_EM = 15;
 
 /**
  * Returns the area above a card for its queue: up to the bar, or in a lower row the gap beside the arrow from
  * its master.
  */
-function roomAbove(card: Card, { layout, type }: ShardsRequest): Box {
+function roomAbove(card: NodeCard, { layout, type }: ShardsSceneRequest): Box {
   const { box, row } = card;
   const bottom = box.top - 2;
   if (row > 0 || !isClearTo(card, -1, layout)) {
@@ -30,23 +30,26 @@ function roomAbove(card: Card, { layout, type }: ShardsRequest): Box {
   return { ...box, top: (layout.bar?.bottom ?? (layout.client?.bottom ?? 0) + type.facts) + 2, bottom };
 }
 
-export function queueOf(
-  card: Card,
+export function queueShapes(
+  card: NodeCard,
   node: ServerView,
-  request: ShardsRequest,
+  request: ShardsSceneRequest,
 ): { queue: QueueShape; texts: TextShape[] } {
   const { input, type, measure } = request;
   const em = type.facts;
   const room = roomAbove(card, request);
   const { name: server, shard } = node;
   const { waiting, failed } = loadOf(node, input.metrics);
-  const pitch = PITCH * em;
+  const pitch = QUEUE_DOT_SPACING_EM * em;
   const width = room.right - room.left;
   const height = room.bottom - room.top;
-  const isWide = card.box.right - card.box.left >= WIDE * em;
+  const isWide = card.box.right - card.box.left >= WIDE_CARD_EM * em;
   const textHeightAbove = !isWide && height >= 2.4 * em ? 1.25 * em : 0;
   const lines = Math.max(1, Math.min(10, Math.floor((height - textHeightAbove) / pitch)));
-  const columns = Math.min(Math.floor(((isWide ? 0.4 : 0.9) * width) / pitch), Math.ceil(MOST_DOTS / lines));
+  const columns = Math.min(
+    Math.floor(((isWide ? 0.4 : 0.9) * width) / pitch),
+    Math.ceil(MAX_QUEUE_DOTS / lines),
+  );
   const count = Math.min(waiting, columns * lines);
   const middle = isWide && card.row > 0 ? room.left + (columns * pitch) / 2 : (room.left + room.right) / 2;
   const center =
@@ -74,7 +77,7 @@ export function queueOf(
     const place = isWide
       ? { x: box.right + em * 0.4, y: room.bottom - (lineTexts.length - at - 0.5) * em * 1.2 }
       : { x: middle, y: box.top - textHeightAbove / 2 };
-    const shape = note(`queue ${server} ${at}`, text, place, type);
+    const shape = quietText(`queue ${server} ${at}`, text, place, type);
     return {
       ...shape,
       anchor: isWide ? 'start' : 'middle',

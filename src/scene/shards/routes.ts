@@ -1,28 +1,33 @@
 // Computes the paths between two cards of the Shards view. They run in the gaps between cards, so they cross
 // no text.
 // Boundary: points only.
-import { between, distance, pathThrough, towards } from '../diagram/geometry';
+import { pointBetween, distance, pathThrough, pointTowards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
-import type { Seat } from '../diagram/layout';
-import { arrowHead, measured } from '../diagram/paths';
+import type { NodePosition } from '../diagram/layout';
+import { arrowHead, measurePath } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
-import type { ArrowShape, Card, ShardsLayout } from './shapes';
+import type { CardArrowShape, NodeCard, ShardsLayout } from './shapes';
 
-const CORNER = 7;
+const CORNER_RADIUS_PX = 7;
 
 /** Returns a polyline with its corners rounded. */
-export const smooth = (points: readonly Point[]): Point[] =>
+export const withRoundCorners = (points: readonly Point[]): Point[] =>
   points.flatMap((corner, at) => {
     const before = points[at - 1];
     const after = points[at + 1];
     if (!before || !after) return corner;
-    const near = (end: Point): Point => towards(corner, end, Math.min(CORNER, distance(corner, end) / 2));
+    const near = (end: Point): Point =>
+      pointTowards(corner, end, Math.min(CORNER_RADIUS_PX, distance(corner, end) / 2));
     return [0, 0.33, 0.67, 1].map((share) =>
-      between(between(near(before), corner, share), between(corner, near(after), share), share),
+      pointBetween(
+        pointBetween(near(before), corner, share),
+        pointBetween(corner, near(after), share),
+        share,
+      ),
     );
   });
 
-export function outline({ left, right, top, bottom }: Box): string {
+export function roundedBoxPath({ left, right, top, bottom }: Box): string {
   const start = { x: (left + right) / 2, y: top };
   const corners = [
     { x: right, y: top },
@@ -30,22 +35,22 @@ export function outline({ left, right, top, bottom }: Box): string {
     { x: left, y: bottom },
     { x: left, y: top },
   ];
-  return `${pathThrough(smooth([start, ...corners, start]))}Z`;
+  return `${pathThrough(withRoundCorners([start, ...corners, start]))}Z`;
 }
 
-export const cardOf = (name: string, { cards }: ShardsLayout): Card | undefined =>
+export const cardOf = (name: string, { cards }: ShardsLayout): NodeCard | undefined =>
   cards.find((card) => card.name === name);
 
 /**
  * Whether no other card in this card's column lies between it and row `targetRow`. Row -1 is the top of the
  * grid.
  */
-export const isClearTo = ({ column, row }: Card, targetRow: number, { cards }: ShardsLayout): boolean =>
+export const isClearTo = ({ column, row }: NodeCard, targetRow: number, { cards }: ShardsLayout): boolean =>
   !cards.some((other) => other.column === column && (other.row - row) * (other.row - targetRow) < 0);
 
-type End = Card & Seat;
+type CardEndpoint = NodeCard & NodePosition;
 
-function withinColumn(from: End, to: End, layout: ShardsLayout): Point[] {
+function routeWithinColumn(from: CardEndpoint, to: CardEndpoint, layout: ShardsLayout): Point[] {
   if (isClearTo(from, to.row, layout)) {
     // The names of zones may be between the rows, at the left.
     const isNamedAbove = layout.zones.some(({ box }) => layout.grid.left - box.left < layout.gap.x);
@@ -68,10 +73,10 @@ function withinColumn(from: End, to: End, layout: ShardsLayout): Point[] {
  * Routes a line between two columns: out of a card's upper or lower edge, along the gap between two rows, and
  * into the nearest edge of the other card.
  */
-function betweenColumns(from: End, to: End, layout: ShardsLayout): Point[] {
+function routeBetweenColumns(from: CardEndpoint, to: CardEndpoint, layout: ShardsLayout): Point[] {
   const { gap, grid, height } = layout;
   const side = Math.sign(to.column - from.column);
-  const portOf = ({ box }: Card, toward: number): number =>
+  const portOf = ({ box }: NodeCard, toward: number): number =>
     box.left + (box.right - box.left) * (0.5 + toward * 0.2);
   const isUp = to.row < from.row;
   const start = { x: portOf(from, side), y: isUp ? from.box.top : from.box.bottom };
@@ -90,7 +95,7 @@ function betweenColumns(from: End, to: End, layout: ShardsLayout): Point[] {
  * Routes a line between a sentinel and a server in adjacent columns. The lines of all sentinels merge in the
  * gap between them.
  */
-function sideways(from: End, to: End): Point[] {
+function routeSideways(from: CardEndpoint, to: CardEndpoint): Point[] {
   const [start, end] =
     from.column < to.column ? [from.box.right, to.box.left] : [from.box.left, to.box.right];
   const x = (start + end) / 2;
@@ -104,19 +109,19 @@ function sideways(from: End, to: End): Point[] {
   return [{ x: start, y: from.y }, ...corners, { x: end + Math.sign(end - start) * 5, y: to.y }];
 }
 
-export function route(from: Seat, to: Seat, layout: ShardsLayout): Path {
+export function routeBetweenCards(from: NodePosition, to: NodePosition, layout: ShardsLayout): Path {
   const a = cardOf(from.name, layout);
   const b = cardOf(to.name, layout);
-  if (!a || !b) return measured([from, to]);
+  if (!a || !b) return measurePath([from, to]);
   const isWatched = Math.min(from.shard, to.shard) < 0 && Math.abs(a.column - b.column) === 1;
-  const routeOf = a.column === b.column ? withinColumn : isWatched ? sideways : betweenColumns;
-  return measured(smooth(routeOf({ ...from, ...a }, { ...to, ...b }, layout)));
+  const routeOf = a.column === b.column ? routeWithinColumn : isWatched ? routeSideways : routeBetweenColumns;
+  return measurePath(withRoundCorners(routeOf({ ...from, ...a }, { ...to, ...b }, layout)));
 }
 
 /** Returns the SVG paths of an arrow along these points, with a head of `size` px, or none if that is 0. */
-export function arrowAlong(points: readonly Point[], size: number): Pick<ArrowShape, 'path' | 'head'> {
+export function arrowAlong(points: readonly Point[], size: number): Pick<CardArrowShape, 'path' | 'head'> {
   const [before, tip] = points.slice(-2);
   if (!before || !tip || size === 0) return { path: pathThrough(points), head: '' };
-  const neck = towards(tip, before, Math.min(size / 2, distance(tip, before)));
+  const neck = pointTowards(tip, before, Math.min(size / 2, distance(tip, before)));
   return { path: pathThrough([...points.slice(0, -1), neck]), head: arrowHead(tip, before, size) };
 }

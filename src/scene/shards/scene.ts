@@ -1,23 +1,23 @@
 // Builds the scene of the Shards view: all shapes of one instant, as plain data. Pure.
 import { textBox } from '../diagram/gaps';
-import { linkShapes, threadOf } from '../diagram/links';
+import { linkShapes, selectedLinkPoints } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
 import { isServer } from '../../story/state/servers';
 import type { NodeShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
 import { statusContextOf } from '../diagram/status';
-import { copiesOf, funnelsOf, piecesOf } from './bar';
-import { clientShapes } from './client';
-import { gaugesOf } from './gauges';
-import { contentsOf } from './keys';
-import type { Contents } from './keys';
-import { labelledNodes } from './labels';
-import { arrowsOf, wallsOf } from './lines';
-import { captionOf, zoneShapes } from './notes';
+import { migrationAreas, funnelAreas, barPieces } from './bar';
+import { shardsClientShapes } from './client';
+import { gaugeShapes } from './gauges';
+import { cardContents } from './keys';
+import type { CardContents } from './keys';
+import { labelledCardNodes } from './labels';
+import { cardArrows, shardsWallShapes } from './lines';
+import { shardsCaption, shardsZoneShapes } from './notes';
 import { pinShapes, pinnedKeys } from './pins';
-import { queueOf } from './queues';
+import { queueShapes } from './queues';
 import { cardOf } from './routes';
-import type { Card, CardShape, ShardsRequest, ShardsScene } from './shapes';
+import type { NodeCard, CardShape, ShardsSceneRequest, ShardsScene } from './shapes';
 import { segmentAt } from './slots';
 import { squareShapes } from './squares';
 import { evictedShapes } from './evictions';
@@ -27,8 +27,8 @@ import { evictedShapes } from './evictions';
  * so they are included only while paused.
  */
 function withSpokenContents(
-  { node, keys, count }: Contents & { readonly node: NodeShape },
-  gauges: ReturnType<typeof gaugesOf>,
+  { node, keys, count }: CardContents & { readonly node: NodeShape },
+  gauges: ReturnType<typeof gaugeShapes>,
   { texts, playing }: StageInput,
 ): NodeShape {
   const names = keys.flatMap(({ state, text }) => (state === 'gone' ? [] : text));
@@ -54,19 +54,19 @@ function withSpokenContents(
 const outlined = (text: TextShape): TextShape => ({ ...text, isOutlined: true });
 
 /** Returns the gauges and the queue of each server that has a card with gauges. */
-const loadShapes = (request: ShardsRequest) =>
+const loadShapes = (request: ShardsSceneRequest) =>
   request.input.nodes.filter(isServer).flatMap((node) => {
     const card = cardOf(node.name, request.layout);
     if (!card || card.gauges.length === 0) return [];
     return {
-      gauges: gaugesOf(card, node, request),
-      queue: request.layout.isHeavy ? queueOf(card, node, request) : null,
+      gauges: gaugeShapes(card, node, request),
+      queue: request.layout.isHeavy ? queueShapes(card, node, request) : null,
     };
   });
 
 /** Returns the card of each node. `owners` are the servers that own the slots of the pinned keys. */
 function cardShapes(
-  contents: readonly (Contents & { readonly node: NodeShape; readonly card: Card })[],
+  contents: readonly (CardContents & { readonly node: NodeShape; readonly card: NodeCard })[],
   loads: ReturnType<typeof loadShapes>,
   owners: readonly (string | null | undefined)[],
 ): CardShape[] {
@@ -87,7 +87,7 @@ function cardShapes(
   );
 }
 
-export function shardsScene(request: ShardsRequest): ShardsScene {
+export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const { input, layout } = request;
   const statusContext = statusContextOf(input, input.deployment);
   const pinned = pinnedKeys(request);
@@ -95,21 +95,24 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
     ? pinShapes(pinned, layout.bar, request)
     : { pins: [], texts: [] };
   const owners = pinned.length > 0 ? pins.map(({ slot }) => segmentAt(input.ring, slot)?.owner) : [];
-  const contents = withSpokenChips(labelledNodes(request, statusContext), input.key).flatMap((node) => {
+  const contents = withSpokenChips(labelledCardNodes(request, statusContext), input.key).flatMap((node) => {
     const card = cardOf(node.name, layout);
-    return card ? { node, card, ...contentsOf(card, node, pinned, request) } : [];
+    return card ? { node, card, ...cardContents(card, node, pinned, request) } : [];
   });
   const loads = loadShapes(request);
   const cards = cardShapes(contents, loads, owners);
   const gauges = loads.flatMap((load) => load.gauges);
   const piles = loads.flatMap(({ queue }) => queue ?? []);
   const queues = piles.map(({ queue }) => queue);
-  const bar = layout.bar ? piecesOf(layout.bar, request) : [];
+  const bar = layout.bar ? barPieces(layout.bar, request) : [];
   const links = linkShapes(input, layout);
-  const zones = zoneShapes(request);
-  const client = clientShapes(request, pins.length > 0);
+  const zones = shardsZoneShapes(request);
+  const client = shardsClientShapes(request, pins.length > 0);
   const squares = squareShapes(contents, request);
-  const notes = [...[...zones, ...contents].flatMap(({ texts }) => texts), ...captionOf(squares, request)];
+  const notes = [
+    ...[...zones, ...contents].flatMap(({ texts }) => texts),
+    ...shardsCaption(squares, request),
+  ];
   return {
     ...client,
     layout,
@@ -123,13 +126,13 @@ export function shardsScene(request: ShardsRequest): ShardsScene {
     evicted: evictedShapes(request),
     nodes: contents.map((each) => withSpokenContents(each, gauges, input)),
     chips: contents.flatMap(({ chips }) => chips),
-    thread: threadOf(input, layout),
-    walls: wallsOf(request, links, client.clients),
+    thread: selectedLinkPoints(input, layout),
+    walls: shardsWallShapes(request, links, client.clients),
     areas: [
       ...zones.map(({ area }) => area),
-      ...(layout.bar ? [...funnelsOf(bar, request), ...copiesOf(layout.bar, request)] : []),
+      ...(layout.bar ? [...funnelAreas(bar, request), ...migrationAreas(layout.bar, request)] : []),
     ],
-    arrows: arrowsOf(request),
+    arrows: cardArrows(request),
     texts: [...pinTexts.map(outlined), ...notes, ...[...gauges, ...piles].flatMap(({ texts }) => texts)],
     taken: [
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),

@@ -4,12 +4,12 @@ import type { Box, Point } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
 import type { SegmentShape } from '../diagram/segments';
 import type { ClientShape, Scene, TextShape, Tone } from '../diagram/shapes';
-import type { Tie } from '../diagram/ties';
+import type { SentinelTie } from '../diagram/ties';
 import type { SceneRequest } from '../stage/view';
-import type { Zone } from '../diagram/zones';
+import type { NodeGroup } from '../diagram/zones';
 import type { PlacedKey } from '../../story/state/run';
 
-export interface Cell {
+export interface GridCell {
   readonly name: string;
   readonly column: number;
   readonly row: number;
@@ -18,7 +18,7 @@ export interface Cell {
 export type GaugeKind = 'load' | 'memory';
 
 /** The card of one node in the layout: its cell in the grid, and the boxes inside it. */
-export interface Card extends Cell {
+export interface NodeCard extends GridCell {
   readonly box: Box;
   /** The box of each gauge. A thin gauge has only its bar, and no text. */
   readonly gauges: readonly { readonly kind: GaugeKind; readonly box: Box; readonly isThin: boolean }[];
@@ -32,8 +32,8 @@ export interface Card extends Cell {
 }
 
 export interface ShardsLayout extends Layout {
-  readonly cards: readonly Card[];
-  readonly zones: readonly (Zone & { readonly box: Box })[];
+  readonly cards: readonly NodeCard[];
+  readonly zones: readonly (NodeGroup & { readonly box: Box })[];
   /** The bounding box of all cards. */
   readonly grid: Box;
   /** The gaps between two columns (`x`) and between two rows (`y`), in px. Lines run there. */
@@ -49,7 +49,7 @@ export interface ShardsLayout extends Layout {
   readonly hidden: number;
 }
 
-export type ShardsRequest = SceneRequest<ShardsLayout>;
+export type ShardsSceneRequest = SceneRequest<ShardsLayout>;
 
 export interface KeyShape extends Pick<PlacedKey, 'key' | 'state' | 'from' | 'to'> {
   readonly server: string;
@@ -81,7 +81,7 @@ export interface SquaresShape extends Point {
   readonly pitch: number;
 }
 
-export interface CardShape extends Pick<Card, 'name' | 'box'> {
+export interface CardShape extends Pick<NodeCard, 'name' | 'box'> {
   readonly look: 'plain' | 'apart' | 'dead' | 'owner' | 'strained';
   readonly shard: number;
   /** The number of all keys on the server. Null for a sentinel or a dead server. */
@@ -90,7 +90,7 @@ export interface CardShape extends Pick<Card, 'name' | 'box'> {
 }
 
 /** One range of slots in the slot bar. */
-export interface PieceShape extends Omit<SegmentShape, 'from' | 'to'> {
+export interface BarPieceShape extends Omit<SegmentShape, 'from' | 'to'> {
   readonly first: number;
   readonly last: number;
   readonly box: Box;
@@ -122,8 +122,8 @@ export interface PinShape {
 }
 
 /** An arrow between two cards: a sentinel's line to a server, or migrating keys if `kind` is `keys`. */
-export interface ArrowShape {
-  readonly kind: Tie['kind'] | 'keys';
+export interface CardArrowShape {
+  readonly kind: SentinelTie['kind'] | 'keys';
   readonly tone: Tone;
   readonly path: string;
   readonly head: string;
@@ -156,12 +156,12 @@ export interface EvictedShape extends Pick<KeyShape, 'server' | 'text' | 'box'> 
 }
 
 export interface ShardsScene extends Scene<ShardsLayout> {
-  readonly bar: readonly PieceShape[];
+  readonly bar: readonly BarPieceShape[];
   readonly areas: readonly AreaShape[];
   readonly pins: readonly PinShape[];
   readonly cards: readonly CardShape[];
   readonly squares: readonly SquaresShape[];
-  readonly arrows: readonly ArrowShape[];
+  readonly arrows: readonly CardArrowShape[];
   readonly gauges: readonly GaugeShape[];
   readonly queues: readonly QueueShape[];
   readonly evicted: readonly EvictedShape[];

@@ -1,36 +1,36 @@
 // Computes the course of the animated stream of requests in the Shards view: from the client, through each
 // request's slot on the bar, to its server. Pure.
 import { isTrafficName } from '../../engine/names';
-import { SLOTS, between } from '../diagram/geometry';
+import { SLOTS, pointBetween } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
-import { bandAlong, measured } from '../diagram/paths';
-import type { Letters } from '../diagram/type';
+import { bandAlong, measurePath } from '../diagram/paths';
+import type { Typography } from '../diagram/type';
 import type { StreamCourse } from '../signs/traffic';
-import { wayTo } from './client';
+import { pathToCard } from './client';
 import { cardOf } from './routes';
 import type { ShardsScene } from './shapes';
 import { slotX } from './slots';
 
 /** The share of the trip to the grid after which a request reaches the bar. */
-const TO_BAR = 0.55;
+const SHARE_TO_BAR = 0.55;
 /** The share of the whole trip after which a request for a lower row reaches the grid. */
-const TO_GRID = 0.6;
+const SHARE_TO_GRID = 0.6;
 
-export function streamTo(
+export function shardsStreamTo(
   server: string,
   { layout, queues, bar: pieces, clients }: ShardsScene,
-  { type }: Letters,
+  { type }: Typography,
 ): StreamCourse | null {
   const { bar, client, grid, seats, isHeavy, gap } = layout;
   const card = cardOf(server, layout);
-  const path = wayTo(server, layout);
+  const path = pathToCard(server, layout);
   const [entry] = path;
   if (!card || !entry) return null;
   const em = type.facts;
   const belowGridTop =
     path.length > 1
       ? bandAlong(
-          measured(path),
+          measurePath(path),
           Math.max(0.5, Math.min(em, gap.x / 2, ...path.map(({ x }) => 2 * (layout.width - x - 3.5)))),
         )
       : null;
@@ -47,21 +47,21 @@ export function streamTo(
       x: (queue ? (queue.left + queue.right) / 2 : (entry?.x ?? 0)) + across * width,
       y: queue?.top ?? entry?.y ?? 0,
     };
-    if (!bar) return between({ x: middle + lane * 3 * em, y: client?.bottom ?? 0 }, end, share);
+    if (!bar) return pointBetween({ x: middle + lane * 3 * em, y: client?.bottom ?? 0 }, end, share);
     const x = slotX(bar, slot);
-    if (!client) return between({ x, y: bar.bottom }, end, share);
-    return share < TO_BAR
-      ? between({ x: middle, y: client.bottom }, { x, y: bar.top - 3 }, share / TO_BAR)
-      : between({ x, y: bar.bottom + 3 }, end, (share - TO_BAR) / (1 - TO_BAR));
+    if (!client) return pointBetween({ x, y: bar.bottom }, end, share);
+    return share < SHARE_TO_BAR
+      ? pointBetween({ x: middle, y: client.bottom }, { x, y: bar.top - 3 }, share / SHARE_TO_BAR)
+      : pointBetween({ x, y: bar.bottom + 3 }, end, (share - SHARE_TO_BAR) / (1 - SHARE_TO_BAR));
   }
   const { left, right, top } = card.box;
   const spread = Math.min(3.2 * em, (right - left) / 3);
   const x = queue ? Math.max(left + spread, queue.left - spread - em / 2) : (left + right) / 2;
   return {
     at: (share, lane, slot) =>
-      belowGridTop && share > TO_GRID
-        ? belowGridTop((share - TO_GRID) / (1 - TO_GRID), lane)
-        : toGrid(belowGridTop ? share / TO_GRID : share, lane, slot),
+      belowGridTop && share > SHARE_TO_GRID
+        ? belowGridTop((share - SHARE_TO_GRID) / (1 - SHARE_TO_GRID), lane)
+        : toGrid(belowGridTop ? share / SHARE_TO_GRID : share, lane, slot),
     stop: belowGridTop ? 0.95 : client && bar ? 0.76 : 0.5,
     failures: (share, lane) => ({ x: x + lane * spread, y: top - em * (1.75 - 1.5 * share) }),
     mostRate: isHeavy ? Infinity : 150,

@@ -1,34 +1,34 @@
 // Positions the labelled arrows of messages between nodes, in every view. Each arrow tries several curves and
 // texts, and takes the combination that covers the least. Pure.
 import { curvesBetween } from '../diagram/curves';
-import { boxesOf, pillBox } from '../diagram/gaps';
-import { grown, overlaps, touchesCircle } from '../diagram/geometry';
+import { labelLineBoxes, pillBox } from '../diagram/gaps';
+import { padBox, overlaps, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle } from '../diagram/geometry';
-import { footprint } from '../diagram/layout';
+import { nodeFootprint } from '../diagram/layout';
 import { ballotBoxes } from '../diagram/nodes';
-import { lengthOf, pointAt } from '../diagram/paths';
+import { pathLength, pointAt } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
 import type { Scene } from '../diagram/shapes';
 import type { StageTexts } from '../diagram/stage';
-import type { Letters } from '../diagram/type';
-import { wallBoxes } from '../diagram/wallBoxes';
-import { wordingsOf } from '../diagram/messages';
-import type { Message } from '../diagram/messages';
+import type { Typography } from '../diagram/type';
+import { cutBounds } from '../diagram/wallBoxes';
+import { arrowWordings } from '../diagram/messages';
+import type { ArrowMessage } from '../diagram/messages';
 
-interface Words {
+interface ArrowLabel {
   readonly text: string;
   readonly box: Box;
 }
 
-export interface ArrowShape extends Message {
+export interface ArrowShape extends ArrowMessage {
   readonly path: Path;
   /** The arrow's label. Null if it has no room for one, or runs through the same label of another arrow. */
-  readonly words: Words | null;
+  readonly words: ArrowLabel | null;
   /** Whether the arrow is not drawn, because it has no room and the suspect's label says the same. */
   readonly isLeftOut: boolean;
 }
 
-interface Room extends Letters {
+interface ArrowSurroundings extends Typography {
   readonly scene: Scene;
   readonly texts: StageTexts;
   readonly circles: readonly Circle[];
@@ -47,7 +47,10 @@ interface Room extends Letters {
 /**
  * The positions on a path that are tried for a label, as fractions of its length, from the middle outwards.
  */
-const shares = Array.from({ length: 21 }, (_, step) => 0.5 + Math.ceil(step / 2) * (step % 2 ? -0.04 : 0.04));
+const labelPositions = Array.from(
+  { length: 21 },
+  (_, step) => 0.5 + Math.ceil(step / 2) * (step % 2 ? -0.04 : 0.04),
+);
 /** The penalties for an arrow's flaws, in the same unit as its length: px. */
 const costs = {
   noWords: 3000,
@@ -58,16 +61,16 @@ const costs = {
   onBox: 15,
   onArrow: 8,
 };
-const MOST_FOR_REPORT = 550;
+const MAX_REPORT_COST = 550;
 const DOT_PX = 6;
 /** To clear a node's label, an arrow's text may be lifted above its line by this share of half its height. */
-const MOST_LIFT = 0.7;
+const MAX_LABEL_LIFT = 0.7;
 /** How much of an arrow's line should stay visible beside its text, em. */
-const LEAST_SHOWN = 3;
-const MOST_RETRIED = 4;
+const MIN_VISIBLE_LINE_EM = 3;
+const MAX_ARROWS_TO_RETRY = 4;
 
-function dotsOn(path: Path): Circle[] {
-  const count = Math.ceil(lengthOf(path) / DOT_PX);
+function samplePath(path: Path): Circle[] {
+  const count = Math.ceil(pathLength(path) / DOT_PX);
   return Array.from({ length: count + 1 }, (_, dot) => ({
     ...pointAt(path, dot / (count || 1)),
     r: DOT_PX / 2,
@@ -76,7 +79,7 @@ function dotsOn(path: Path): Circle[] {
 
 const crosses = (dots: readonly Circle[], box: Box): boolean => dots.some((dot) => touchesCircle(box, dot));
 
-function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: Room): boolean {
+function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: ArrowSurroundings): boolean {
   return (
     box.left > 1 &&
     box.top > 1 &&
@@ -84,7 +87,7 @@ function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: Room): 
     box.bottom < layout.height - 1 &&
     !boxes.some((other) => overlaps(box, other)) &&
     !circles.some((circle) => touchesCircle(box, circle)) &&
-    !placed.some(({ words, dots }) => (words && overlaps(grown(box, 2), words.box)) || crosses(dots, box))
+    !placed.some(({ words, dots }) => (words && overlaps(padBox(box, 2), words.box)) || crosses(dots, box))
   );
 }
 
@@ -92,7 +95,12 @@ function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: Room): 
  * Returns the longest text that fits on the path and leaves both of its ends visible, with its box. Null if
  * none fits.
  */
-function wordsOn(path: Path, wordings: readonly string[], room: Room, lift = 0): Words | null {
+function fitLabelOnPath(
+  path: Path,
+  wordings: readonly string[],
+  room: ArrowSurroundings,
+  lift = 0,
+): ArrowLabel | null {
   const { type, measure, scene } = room;
   const ends = [
     { ...pointAt(path, 0), r: 7 },
@@ -101,7 +109,7 @@ function wordsOn(path: Path, wordings: readonly string[], room: Room, lift = 0):
   for (const text of wordings.slice(room.isBrief && wordings.length > 1 ? 1 : 0)) {
     const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
     const halfHeight = type.facts * 0.72;
-    for (const share of shares) {
+    for (const share of labelPositions) {
       const { x, y } = pointAt(path, share);
       const box = {
         left: x - halfWidth,
@@ -116,21 +124,21 @@ function wordsOn(path: Path, wordings: readonly string[], room: Room, lift = 0):
 }
 
 /** Returns the arrow that a message would have along this path, and the cost of what it would cover. */
-function tryPath(message: Message, path: Path, isOnlyPath: boolean, room: Room) {
+function evaluatePath(message: ArrowMessage, path: Path, isOnlyPath: boolean, room: ArrowSurroundings) {
   const { labels, boxes, avoided, placed, texts } = room;
-  const wordings = wordingsOf(message, texts);
-  const dots = dotsOn(path);
+  const wordings = arrowWordings(message, texts);
+  const dots = samplePath(path);
   const crossed = placed.filter(({ words }) => words && crosses(dots, words.box));
   const sharesLabel =
     isOnlyPath && crossed.some(({ kind, to }) => kind === message.kind && to === message.to);
   const unobstructedLabel = sharesLabel
     ? null
-    : wordsOn(path, wordings, { ...room, boxes: [...boxes, ...avoided] });
+    : fitLabelOnPath(path, wordings, { ...room, boxes: [...boxes, ...avoided] });
   const words = sharesLabel
     ? null
     : (unobstructedLabel ??
-      wordsOn(path, wordings, room) ??
-      (isOnlyPath ? wordsOn(path, wordings, room, MOST_LIFT) : null));
+      fitLabelOnPath(path, wordings, room) ??
+      (isOnlyPath ? fitLabelOnPath(path, wordings, room, MAX_LABEL_LIFT) : null));
   const countOn = (all: readonly Box[]): number =>
     dots.filter((dot) => all.some((box) => touchesCircle(box, dot))).length;
   const isOnArrow = ({ x, y }: Circle): boolean =>
@@ -141,7 +149,7 @@ function tryPath(message: Message, path: Path, isOnlyPath: boolean, room: Room) 
     (words ? costs.shorterWords * wordings.indexOf(words.text) : costs.noWords) +
     costs.throughWords * crossed.length +
     (unobstructedLabel &&
-    (dots.length - countOn([unobstructedLabel.box])) * DOT_PX > LEAST_SHOWN * room.type.facts
+    (dots.length - countOn([unobstructedLabel.box])) * DOT_PX > MIN_VISIBLE_LINE_EM * room.type.facts
       ? 0
       : costs.avoided) +
     costs.onLabel * countOn(labels) +
@@ -149,7 +157,7 @@ function tryPath(message: Message, path: Path, isOnlyPath: boolean, room: Room) 
     costs.onArrow * dots.filter(isOnArrow).length;
   const isLeftOut =
     message.kind === 'report'
-      ? !words || cost > MOST_FOR_REPORT
+      ? !words || cost > MAX_REPORT_COST
       : message.kind === 'noAnswer' && !words && !sharesLabel;
   return {
     arrow: { ...message, path, isLeftOut, ...(isLeftOut ? { words: null, dots: [] } : { words, dots }) },
@@ -161,12 +169,15 @@ function tryPath(message: Message, path: Path, isOnlyPath: boolean, room: Room) 
  * Returns a box around each node that the message does not involve. A text there would seem to belong to that
  * node.
  */
-const aroundOthers = ({ from, to }: Message, { scene, type }: Room): Box[] =>
+const aroundOthers = ({ from, to }: ArrowMessage, { scene, type }: ArrowSurroundings): Box[] =>
   scene.nodes
     .filter(({ name }) => name !== from && name !== to)
-    .map(({ x, y, r }) => grown({ left: x, right: x, top: y, bottom: y }, r + type.facts * 0.7));
+    .map(({ x, y, r }) => padBox({ left: x, right: x, top: y, bottom: y }, r + type.facts * 0.7));
 
-function bestArrow(message: Message, surroundings: Room): ReturnType<typeof tryPath> | undefined {
+function bestArrow(
+  message: ArrowMessage,
+  surroundings: ArrowSurroundings,
+): ReturnType<typeof evaluatePath> | undefined {
   const room = {
     ...surroundings,
     avoided: [...surroundings.avoided, ...aroundOthers(message, surroundings)],
@@ -175,16 +186,16 @@ function bestArrow(message: Message, surroundings: Room): ReturnType<typeof tryP
   const from = layout.seats.get(message.from);
   const to = layout.seats.get(message.to);
   const curves = from && to ? curvesBetween(from, to, layout) : [];
-  let best: ReturnType<typeof tryPath> | undefined;
+  let best: ReturnType<typeof evaluatePath> | undefined;
   for (const curve of curves) {
     if (best && best.cost <= curve.cost) break;
-    const { arrow, cost } = tryPath(message, curve.path, curves.length === 1, room);
+    const { arrow, cost } = evaluatePath(message, curve.path, curves.length === 1, room);
     if (!best || curve.cost + cost < best.cost) best = { arrow, cost: curve.cost + cost };
   }
   return best;
 }
 
-function placeInTurn(messages: readonly Message[], room: Room) {
+function placeInTurn(messages: readonly ArrowMessage[], room: ArrowSurroundings) {
   const placed = [...room.placed];
   let cost = 0;
   for (const message of messages) {
@@ -199,18 +210,18 @@ function placeInTurn(messages: readonly Message[], room: Room) {
  * Positions all arrows. The first may take the only good position of another, so a small number of them is
  * also tried in reverse order, and with shorter texts.
  */
-function placeAll(messages: readonly Message[], room: Room): Room['placed'] {
-  if (messages.length < 2 || messages.length > MOST_RETRIED) return placeInTurn(messages, room).placed;
+function placeAll(messages: readonly ArrowMessage[], room: ArrowSurroundings): ArrowSurroundings['placed'] {
+  if (messages.length < 2 || messages.length > MAX_ARROWS_TO_RETRY) return placeInTurn(messages, room).placed;
   const tries = [false, true].flatMap((isBrief) =>
     [messages, messages.toReversed()].map((order) => placeInTurn(order, { ...room, isBrief })),
   );
   return tries.reduce((best, next) => (next.cost < best.cost - 1 ? next : best)).placed;
 }
 
-export const arrowKey = ({ kind, from, to, about, isBlocked }: Message): string =>
+export const arrowKey = ({ kind, from, to, about, isBlocked }: ArrowMessage): string =>
   [kind, from, to, about, isBlocked].join();
 
-interface Request extends Letters, Pick<Room, 'scene' | 'texts'> {
+interface ArrowRequest extends Typography, Pick<ArrowSurroundings, 'scene' | 'texts'> {
   /** The boxes of the view's own texts and shapes. */
   readonly occupied: readonly Box[];
   /** The arrows of the previous picture. They keep their positions while their texts have room. */
@@ -222,18 +233,18 @@ interface Request extends Letters, Pick<Room, 'scene' | 'texts'> {
  * possible.
  */
 export function arrowShapes(
-  messages: readonly Message[],
-  { occupied, before, ...request }: Request,
+  messages: readonly ArrowMessage[],
+  { occupied, before, ...request }: ArrowRequest,
 ): ArrowShape[] {
   const { nodes, chips, pills, walls, layout, clients } = request.scene;
   const labels = [
-    ...nodes.flatMap(({ label }) => (label ? (label.kept ?? boxesOf(label, request)) : [])),
+    ...nodes.flatMap(({ label }) => (label ? (label.kept ?? labelLineBoxes(label, request)) : [])),
     ...nodes.flatMap(ballotBoxes),
     ...chips.map(({ box }) => box),
     ...clients.map(({ box }) => box),
   ];
-  const placed: Room['placed'][number][] = [];
-  const room: Room = {
+  const placed: ArrowSurroundings['placed'][number][] = [];
+  const room: ArrowSurroundings = {
     ...request,
     labels,
     placed,
@@ -241,14 +252,14 @@ export function arrowShapes(
       const card = look === 'dead' && layout.nodeTargets?.find((each) => each.name === name);
       return card ? { ...card.box, top: card.box.top - 1.6 * request.type.facts } : [];
     }),
-    boxes: [...labels, ...occupied, ...pills.map(pillBox), ...wallBoxes(walls, request)],
-    circles: nodes.flatMap((node) => footprint(node, node.crowned)),
+    boxes: [...labels, ...occupied, ...pills.map(pillBox), ...cutBounds(walls, request)],
+    circles: nodes.flatMap((node) => nodeFootprint(node, node.crowned)),
   };
   const unplaced = new Map(messages.map((message) => [arrowKey(message), message]));
   const hasSameMessages =
     before.length === unplaced.size && before.every((arrow) => unplaced.has(arrowKey(arrow)));
   for (const arrow of before)
     if ((arrow.words ? isFree(arrow.words.box, room) : hasSameMessages) && unplaced.delete(arrowKey(arrow)))
-      placed.push({ ...arrow, dots: arrow.isLeftOut ? [] : dotsOn(arrow.path) });
+      placed.push({ ...arrow, dots: arrow.isLeftOut ? [] : samplePath(arrow.path) });
   return placeAll([...unplaced.values()], room).map(({ dots: _, ...arrow }) => arrow);
 }

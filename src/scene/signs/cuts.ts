@@ -1,34 +1,34 @@
 // The shape of a cut link in every view: a dashed line with scissors, or with an arrow in the direction that
 // still works. Pure.
 // Boundary: a view says where the line runs.
-import { cutTest } from '../../story/state/cuts';
+import { createCutTest } from '../../story/state/cuts';
 import { pathThrough } from '../diagram/geometry';
 import { pointAt } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
-import type { LinkShape, WallShape } from '../diagram/shapes';
+import type { LinkShape, CutShape } from '../diagram/shapes';
 import type { Cut } from '../diagram/stage';
 
-export type Ends = readonly [from: string, to: string];
+export type CutLinkEnds = readonly [from: string, to: string];
 
 /**
  * The maximum number of cut links that get a line, since more would hide the picture. The labels name every
  * cut.
  */
-export const MOST_CUT_LINKS = 6;
+export const MAX_CUT_LINKS = 6;
 
-export const plainWall = { fine: false, crossings: [], signs: [], words: null } as const;
+export const cutShapeDefaults = { fine: false, crossings: [], signs: [], words: null } as const;
 
 /**
  * Returns those of `pairs` that need a line of their own. A pair with a replication arrow does not, since
  * that shows its cut itself. A one-way cut is ordered in the direction that still works.
  */
 export function cutLinksOf(
-  pairs: readonly Ends[],
+  pairs: readonly CutLinkEnds[],
   links: readonly LinkShape[],
   cuts: readonly Cut[],
-): Ends[] {
-  const isCut = cutTest(cuts);
-  const isShown = (ends: Ends): boolean =>
+): CutLinkEnds[] {
+  const isCut = createCutTest(cuts);
+  const isShown = (ends: CutLinkEnds): boolean =>
     links.some(({ key, master }) => ends.includes(key) && ends.includes(master) && isCut(master, key));
   return pairs
     .filter((ends) => !isShown(ends))
@@ -39,15 +39,15 @@ export function cutLinksOf(
  * Returns the shape of a link along `path`, with its icon at the fraction `share` of the path. A link that is
  * not cut is drawn as open: it is the exception in a border.
  */
-export function cutLinkShape(names: Ends, path: Path, share: number, cuts: readonly Cut[]): WallShape {
-  const isCut = cutTest(cuts);
+export function cutLinkShape(names: CutLinkEnds, path: Path, share: number, cuts: readonly Cut[]): CutShape {
+  const isCut = createCutTest(cuts);
   const [from, to] = names;
   const kind = isCut(from, to) ? 'cut' : isCut(to, from) ? 'passes' : 'open';
   const before = pointAt(path, share - 0.01);
   const after = pointAt(path, share + 0.01);
   const turn = kind === 'passes' ? (Math.atan2(after.y - before.y, after.x - before.x) * 180) / Math.PI : 0;
   return {
-    ...plainWall,
+    ...cutShapeDefaults,
     kind: kind === 'open' ? 'open' : 'link',
     names,
     path: pathThrough(path.points),

@@ -3,14 +3,14 @@ import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../i18n/en';
 import { meshLines } from '../diagram/mesh';
 import type { StageInput } from '../diagram/stage';
-import { createStaging, updateStaging } from '../stage/staging';
+import { createStageState, updateStageState } from '../stage/staging';
 import { trafficAfter } from '../testdata/played';
-import { roughly } from '../diagram/type';
+import { estimateTextWidth } from '../diagram/type';
 import type { StageView } from '../stage/view';
 import { flow } from '../flow';
 import { ring } from '../ring';
 import { shards } from '../shards';
-import { standingStill } from './traffic';
+import { freezeStreams } from './traffic';
 
 const calm = 'cluster masters=3 replicas=1 rate=90 cluster-node-timeout=3000 seed=7; run until=2s';
 const killed = `${calm}; kill n1`;
@@ -22,8 +22,8 @@ const after = (transcript: string): StageInput => ({
 });
 
 function drawn(transcript: string, view: StageView = ring) {
-  const staging = createStaging({ width: 1060, height: 670 }, roughly, view);
-  const { scene } = updateStaging(staging, after(transcript), 1);
+  const staging = createStageState({ width: 1060, height: 670 }, estimateTextWidth, view);
+  const { scene } = updateStageState(staging, after(transcript), 1);
   const { streams, arrows } = staging;
   return {
     scene,
@@ -111,7 +111,7 @@ test('a screen reader hears of failing requests and of arrows', () => {
 
 test('with reduced motion, a stream keeps its dots until it breaks', () => {
   const before = drawn(calm).streams;
-  const later = standingStill(before, drawn(`${killed}; run for=2s`).streams);
+  const later = freezeStreams(before, drawn(`${killed}; run for=2s`).streams);
   expect(later.map((stream) => before.includes(stream))).toEqual([false, true, true]);
 });
 

@@ -1,23 +1,23 @@
 // Labels the streams of requests with "reads" and "writes", while replicas serve reads. Pure.
-import { boxesOf, pillBox } from '../diagram/gaps';
+import { labelLineBoxes, pillBox } from '../diagram/gaps';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import type { Scene } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
-import type { Letters } from '../diagram/type';
-import { messagesIn } from '../diagram/messages';
+import type { Typography } from '../diagram/type';
+import { arrowMessagesIn } from '../diagram/messages';
 import type { StreamShape } from './traffic';
 
-interface Labelling extends Letters {
+interface StreamLabelRequest extends Typography {
   readonly input: StageInput;
   readonly scene: Scene;
   occupied(): readonly Box[];
 }
 
-const MOST_STREAMS = 6;
+const MAX_LABELLED_STREAMS = 6;
 /** The positions along a stream that are tried for its label, as fractions of its length. */
-const shares = [0.6, 0.5, 0.7, 0.8, 0.4, 0.9, 0.3];
+const labelPositions = [0.6, 0.5, 0.7, 0.8, 0.4, 0.9, 0.3];
 
 const withoutLabel = ({ label: _, ...stream }: StreamShape): StreamShape => stream;
 
@@ -25,10 +25,10 @@ const withoutLabel = ({ label: _, ...stream }: StreamShape): StreamShape => stre
  * Returns the streams with "reads" or "writes" labels where those help and fit. Old labels are always placed
  * anew, even on a stream that stands still, since other texts move.
  */
-export function withLabels(original: StreamShape[], request: Labelling): StreamShape[] {
+export function withStreamLabels(original: StreamShape[], request: StreamLabelRequest): StreamShape[] {
   const streams = original.map((stream) => (stream.label ? withoutLabel(stream) : stream));
   const { input, scene, type, measure } = request;
-  if (streams.length < 2 || streams.length > MOST_STREAMS) return streams;
+  if (streams.length < 2 || streams.length > MAX_LABELLED_STREAMS) return streams;
   const classified = streams.map((stream) => {
     const node = input.nodes.find(({ name }) => name === stream.server);
     const requests = requestsByServer(input).get(node?.index ?? -1) ?? [];
@@ -40,18 +40,21 @@ export function withLabels(original: StreamShape[], request: Labelling): StreamS
       isReadReplica: node?.role === 'replica' && kind === 'reads' && reads > 2,
     } as const;
   });
-  if (!classified.some(({ isReadReplica }) => isReadReplica) || messagesIn(input, []).length > 0)
+  if (!classified.some(({ isReadReplica }) => isReadReplica) || arrowMessagesIn(input, []).length > 0)
     return streams;
   const taken = [
     ...request.occupied(),
     ...scene.pills.map(pillBox),
     ...scene.chips.map(({ box }) => box),
-    ...scene.nodes.flatMap((node) => [boxAround(node), ...(node.label ? boxesOf(node.label, request) : [])]),
+    ...scene.nodes.flatMap((node) => [
+      boxAround(node),
+      ...(node.label ? labelLineBoxes(node.label, request) : []),
+    ]),
   ];
   return classified.map(({ stream, kind }) => {
     const text = input.texts.clients.streams[kind];
     const halfWidth = measure(text, 'plain', type.facts) / 2 + 1;
-    for (const share of stream.isStopped ? [] : shares) {
+    for (const share of stream.isStopped ? [] : labelPositions) {
       const { x, y: streamY } = stream.course.at(share, 0);
       const isHorizontal = Math.abs(stream.course.at(0, 0).y - streamY) < 1;
       const y = isHorizontal ? streamY - type.line : streamY;

@@ -4,7 +4,7 @@
 // real one.
 import { isWorkloadName } from '../../engine/names';
 import type { TracedRequest } from '../../engine/survey/view';
-import { cutTest } from '../../story/state/cuts';
+import { createCutTest } from '../../story/state/cuts';
 import type { Point } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
@@ -44,7 +44,7 @@ export interface StreamShape {
 }
 
 /** How long a request's dot travels, in µs of virtual time. */
-export const FLIGHT_US = 1_000_000;
+export const REQUEST_DOT_TRAVEL_US = 1_000_000;
 
 /** Returns a request's offset across its stream, -0.5…0.5. It looks random, but is fixed for each request. */
 const laneOf = ({ dueAt }: TracedRequest): number => ((dueAt * 37) % 101) / 100 - 0.5;
@@ -66,7 +66,7 @@ const crossPlaces = [
  */
 function crossesOf(requests: readonly TracedRequest[], course: StreamCourse, now: number): Point[] {
   const failed = requests.filter(({ failedAt }) => failedAt >= 0).length;
-  const sent = requests.filter(({ dueAt }) => now - dueAt < FLIGHT_US).length;
+  const sent = requests.filter(({ dueAt }) => now - dueAt < REQUEST_DOT_TRAVEL_US).length;
   const maxCrosses = course.mostCrosses ?? crossPlaces.length;
   const count = Math.min(
     maxCrosses,
@@ -79,7 +79,7 @@ function crossesOf(requests: readonly TracedRequest[], course: StreamCourse, now
 function isStopped(node: ServerView, { ring, cuts, processes }: StageInput): boolean {
   if (node.process !== 'up') return true;
   const client = node.cutOff ? (processes.findLast(isWorkloadName) ?? '') : null;
-  if (client !== null && cutTest(cuts)(client, node.name)) return true;
+  if (client !== null && createCutTest(cuts)(client, node.name)) return true;
   return (
     node.clusterState === 'fail' &&
     ring.some(({ shard, readBlocker }) => shard === node.shard && readBlocker !== undefined)
@@ -100,7 +100,7 @@ export function streamShapes(
     if (!course) return [];
     const stopped = isStopped(node, input);
     const dots = requests.flatMap((request) => {
-      const share = (input.at - request.dueAt) / FLIGHT_US;
+      const share = (input.at - request.dueAt) / REQUEST_DOT_TRAVEL_US;
       const end = stopped || request.failedAt >= 0 ? course.stop : 1;
       return request.rank < course.mostRate && share < end
         ? { ...course.at(share, laneOf(request), request.slot), isRead: request.isRead }
@@ -111,13 +111,13 @@ export function streamShapes(
   });
 }
 
-const isAbout = (a: number, b: number): boolean => a <= 2 * b + 4 && b <= 2 * a + 4;
+const isSimilarCount = (a: number, b: number): boolean => a <= 2 * b + 4 && b <= 2 * a + 4;
 
 /**
  * Freezes streams for reduced motion: returns each stream's previous shape, unless it has stopped, resumed,
  * or changed much in its numbers of dots or crosses.
  */
-export const standingStill = (before: readonly StreamShape[], now: readonly StreamShape[]): StreamShape[] =>
+export const freezeStreams = (before: readonly StreamShape[], now: readonly StreamShape[]): StreamShape[] =>
   now.map(
     (stream) =>
       before.find(
@@ -126,7 +126,7 @@ export const standingStill = (before: readonly StreamShape[], now: readonly Stre
           wasStopped === stream.isStopped &&
           dots.length > 0 === stream.dots.length > 0 &&
           crosses.length > 0 === stream.crosses.length > 0 &&
-          isAbout(dots.length, stream.dots.length) &&
-          isAbout(crosses.length, stream.crosses.length),
+          isSimilarCount(dots.length, stream.dots.length) &&
+          isSimilarCount(crosses.length, stream.crosses.length),
       ) ?? stream,
   );

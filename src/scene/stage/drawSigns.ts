@@ -1,8 +1,8 @@
 // Draws what all views share on top of a view's own picture: the streams of requests, and the arrows of
 // messages.
-import type { Staging } from './staging';
+import type { StageState } from './staging';
 import { setAttribute } from '../draw/brush';
-import type { Brush } from '../draw/brush';
+import type { DrawOptions } from '../draw/brush';
 import { drawArrows } from '../draw/drawArrows';
 import { drawTraffic } from '../draw/drawTraffic';
 import type { Layers } from '../draw/layers';
@@ -10,8 +10,8 @@ import type { Layers } from '../draw/layers';
 export function drawSigns(
   root: Element | null,
   layers: Layers,
-  { streams, arrows, scene }: Pick<Staging, 'streams' | 'arrows' | 'scene'>,
-  brush: Brush,
+  { streams, arrows, scene }: Pick<StageState, 'streams' | 'arrows' | 'scene'>,
+  brush: DrawOptions,
 ): void {
   setAttribute(root, 'data-focus', arrows.length > 0 ? 'arrows' : scene?.mesh?.length ? 'mesh' : null);
   drawTraffic(layers.traffic, streams, brush);

@@ -5,38 +5,43 @@
 import { isTrafficName } from '../../engine/names';
 import { arrowShapes } from '../signs/arrows';
 import type { ArrowShape } from '../signs/arrows';
-import { messagesIn, publishedIn } from '../diagram/messages';
-import { withLabels } from '../signs/streamLabels';
-import { standingStill, streamShapes } from '../signs/traffic';
+import { arrowMessagesIn, publishArrowsIn } from '../diagram/messages';
+import { withStreamLabels } from '../signs/streamLabels';
+import { freezeStreams, streamShapes } from '../signs/traffic';
 import type { StreamShape } from '../signs/traffic';
 import { controlBoxes } from '../diagram/corner';
-import { spelledOut } from '../diagram/exchange';
+import { requestToDraw } from '../diagram/exchange';
 import { isVoting } from '../diagram/flights';
-import { crowdFrom } from '../diagram/layout';
+import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
 import type { Layout } from '../diagram/layout';
-import { createMotion, followArrows, takeIn } from '../diagram/motion';
-import type { Motion } from '../diagram/motion';
+import { createMessageAnimation, followArrows, updateMessageAnimation } from '../diagram/motion';
+import type { MessageAnimation } from '../diagram/motion';
 import { withRawReply } from './rawReply';
 import type { Scene } from '../diagram/shapes';
-import { choose, emptyShowcase, isAtRest, isOldNews } from '../diagram/showcase';
-import type { Showcase } from '../diagram/showcase';
+import {
+  advanceFeaturedRequest,
+  noFeaturedRequest,
+  haveRaysTimedOut,
+  hasOnlyErrors,
+} from '../diagram/showcase';
+import type { FeaturedRequest } from '../diagram/showcase';
 import type { StageInput } from '../diagram/stage';
-import { typeScale } from '../diagram/type';
-import type { Measure } from '../diagram/type';
-import type { Arranging, SceneRequest, StageView } from './view';
+import { fontSizesFor } from '../diagram/type';
+import type { MeasureText } from '../diagram/type';
+import type { ViewLayoutRequest, SceneRequest, StageView } from './view';
 
-export interface Staging<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
+export interface StageState<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
   readonly view: StageView<L, S>;
-  readonly measure: Measure;
-  readonly motion: Motion;
-  readonly place: (request: Arranging) => L;
+  readonly measure: MeasureText;
+  readonly motion: MessageAnimation;
+  readonly place: (request: ViewLayoutRequest) => L;
   size: { readonly width: number; readonly height: number };
   scene: S | null;
   streams: readonly StreamShape[];
   arrows: readonly ArrowShape[];
   /** The input from which the scene was made. */
   drawn: StageInput | null;
-  showcase: Showcase;
+  showcase: FeaturedRequest;
   /** Whether the rays of the featured request are hidden. */
   quiet: boolean;
   /** When the last scene was made, and when the last input came, in wall ms. */
@@ -44,36 +49,38 @@ export interface Staging<L extends Layout = Layout, S extends Scene<L> = Scene<L
   updatedAt: number;
 }
 
-export const createStaging = <L extends Layout, S extends Scene<L>>(
-  size: Staging['size'],
-  measure: Measure,
+export const createStageState = <L extends Layout, S extends Scene<L>>(
+  size: StageState['size'],
+  measure: MeasureText,
   view: StageView<L, S>,
-): Staging<L, S> => ({
+): StageState<L, S> => ({
   view,
   measure,
-  motion: createMotion(),
+  motion: createMessageAnimation(),
   place: view.createLayout(),
   size,
   scene: null,
   streams: [],
   arrows: [],
   drawn: null,
-  showcase: emptyShowcase,
+  showcase: noFeaturedRequest,
   quiet: false,
   drawnAt: 0,
   updatedAt: 0,
 });
 
 /** The throttle for redrawing when only metrics have changed, as offsets do with every write, wall ms. */
-const metricsEveryMs = 240;
+const METRICS_THROTTLE_MS = 240;
 
 /**
  * The shorter throttle while a countdown runs. It is not used with many nodes, whose scene is slow to make.
  */
-const countdownEveryMs = 60;
+const COUNTDOWN_THROTTLE_MS = 60;
 
-const everyMs = ({ nodes }: StageInput): number =>
-  nodes.length < crowdFrom && nodes.some((node) => 'countdown' in node) ? countdownEveryMs : metricsEveryMs;
+const throttleMsFor = ({ nodes }: StageInput): number =>
+  nodes.length < MIN_NODES_FOR_FEW_LABELS && nodes.some((node) => 'countdown' in node)
+    ? COUNTDOWN_THROTTLE_MS
+    : METRICS_THROTTLE_MS;
 
 export const sameSettings = ({ settings: a }: StageInput, { settings: b }: StageInput): boolean =>
   a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
@@ -82,12 +89,12 @@ export const sameSettings = ({ settings: a }: StageInput, { settings: b }: Stage
  * Returns a comparison key for the piles of writes that also have a counter on the page. Those are not
  * throttled, so that the two agree.
  */
-const countedIn = ({ data }: StageInput): string => JSON.stringify([data?.atRisk, data?.lost]);
+const countedPilesKey = ({ data }: StageInput): string => JSON.stringify([data?.atRisk, data?.lost]);
 
 /**
  * Whether the scene must be made again, because the new input differs visibly from the one that was drawn.
  */
-function isStale({ drawn, drawnAt }: Staging, input: StageInput, wallMs: number): boolean {
+function needsNewScene({ drawn, drawnAt }: StageState, input: StageInput, wallMs: number): boolean {
   if (!drawn || !input.playing) return true;
   return (
     input.nodes !== drawn.nodes ||
@@ -111,12 +118,12 @@ function isStale({ drawn, drawnAt }: Staging, input: StageInput, wallMs: number)
     input.draftKeys !== drawn.draftKeys ||
     input.showsRawReply !== drawn.showsRawReply ||
     input.pickedTile !== drawn.pickedTile ||
-    (input.data !== drawn.data && countedIn(input) !== countedIn(drawn)) ||
-    (input.metrics !== drawn.metrics && wallMs - drawnAt > everyMs(input))
+    (input.data !== drawn.data && countedPilesKey(input) !== countedPilesKey(drawn)) ||
+    (input.metrics !== drawn.metrics && wallMs - drawnAt > throttleMsFor(input))
   );
 }
 
-function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
+function shouldHideRays({ showcase, quiet }: StageState, input: StageInput): boolean {
   const { shown } = showcase;
   // Among votes, the OK to CLUSTER FAILOVER would be mistaken for one.
   if (
@@ -129,10 +136,10 @@ function isQuiet({ showcase, quiet }: Staging, input: StageInput): boolean {
   // A sampled request stays on screen for seconds, during which its server may stop.
   const answeringServer = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
   if (input.nodes.some(({ name, process }) => name === answeringServer && process !== 'up')) return true;
-  return isVoting(input) || isAtRest(showcase) || (quiet && isOldNews(showcase));
+  return isVoting(input) || haveRaysTimedOut(showcase) || (quiet && hasOnlyErrors(showcase));
 }
 
-interface Staged<S> {
+interface StageUpdate<S> {
   readonly scene: S;
   /**
    * What must be redrawn: everything, only the client's request (which changes far more often than the rest),
@@ -142,28 +149,28 @@ interface Staged<S> {
 }
 
 /** Brings the state up to date with a new input. Returns the scene, and which part of it must be redrawn. */
-export function updateStaging<L extends Layout, S extends Scene<L>>(
-  staging: Staging<L, S>,
+export function updateStageState<L extends Layout, S extends Scene<L>>(
+  staging: StageState<L, S>,
   input: StageInput,
   wallMs: number,
-): Staged<S> {
+): StageUpdate<S> {
   const { size, measure, view, motion, scene: before, showcase, quiet: wasQuiet, updatedAt } = staging;
   staging.updatedAt = wallMs;
   const elapsed = updatedAt === 0 ? 0 : Math.min(input.isLive ? Infinity : 250, wallMs - updatedAt);
-  staging.showcase = input.whatIf ? emptyShowcase : choose(showcase, input, elapsed);
-  const exchange = spelledOut(staging.showcase.shown, input);
-  const lastExchange = spelledOut(showcase.shown, input);
-  const quiet = (staging.quiet = isQuiet(staging, input));
-  const type = typeScale(size.width, input.settings.theme);
+  staging.showcase = input.whatIf ? noFeaturedRequest : advanceFeaturedRequest(showcase, input, elapsed);
+  const exchange = requestToDraw(staging.showcase.shown, input);
+  const lastExchange = requestToDraw(showcase.shown, input);
+  const quiet = (staging.quiet = shouldHideRays(staging, input));
+  const type = fontSizesFor(size.width, input.settings.theme);
   const layout = staging.place({ input, size, type, measure });
   const request = { input, layout, type, exchange, quiet, measure };
   const hasRequestChanged = exchange !== lastExchange || (exchange !== null && quiet !== wasQuiet);
-  let update: Staged<S>;
+  let update: StageUpdate<S>;
   if (
     layout !== before?.layout ||
     exchange?.client !== lastExchange?.client ||
     (!view.request && hasRequestChanged) ||
-    isStale(staging, input, wallMs)
+    needsNewScene(staging, input, wallMs)
   ) {
     Object.assign(staging, { drawn: input, drawnAt: wallMs });
     update = { changed: 'all', scene: withRawReply(view.scene(request), request) };
@@ -175,7 +182,7 @@ export function updateStaging<L extends Layout, S extends Scene<L>>(
   }
   staging.scene = update.scene;
   const continuesLast = input.playing && layout === before?.layout && motion.generation === input.generation;
-  takeIn(motion, input, layout, update.scene.walls);
+  updateMessageAnimation(motion, input, layout, update.scene.walls);
   placeSigns(staging, update, request, continuesLast);
   return update;
 }
@@ -185,22 +192,22 @@ export function updateStaging<L extends Layout, S extends Scene<L>>(
  * from the previous one, so they may keep their positions.
  */
 function placeSigns<L extends Layout, S extends Scene<L>>(
-  staging: Staging<L, S>,
-  { scene, changed }: Staged<S>,
+  staging: StageState<L, S>,
+  { scene, changed }: StageUpdate<S>,
   { input, type, measure, exchange, quiet }: SceneRequest<L>,
   continuesLast: boolean,
 ): void {
   const { view, motion } = staging;
   const letters = { type, measure };
   const streams = streamShapes(input, (server) => view.streamTo(server, scene, letters));
-  staging.streams = withLabels(
-    continuesLast && input.settings.reducedMotion ? standingStill(staging.streams, streams) : streams,
+  staging.streams = withStreamLabels(
+    continuesLast && input.settings.reducedMotion ? freezeStreams(staging.streams, streams) : streams,
     { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },
   );
   const { seats } = scene.layout;
   const messages = [
-    ...messagesIn(input, motion.movers),
-    ...publishedIn(input, quiet ? null : exchange),
+    ...arrowMessagesIn(input, motion.movers),
+    ...publishArrowsIn(input, quiet ? null : exchange),
   ].filter(({ from, to }) => seats.has(from) && seats.has(to));
   if (messages.length === 0) staging.arrows = [];
   else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {

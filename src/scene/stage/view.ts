@@ -1,7 +1,7 @@
 // The interface that each view of the stage implements, generic in its layout and its scene.
 // Boundary: types only; scene/views.ts lists the views.
 import type { StageViewName } from '../../runs/share/query';
-import type { Brush } from '../draw/brush';
+import type { DrawOptions } from '../draw/brush';
 import type { Layers } from '../draw/layers';
 import type { Palette } from '../draw/palette';
 import type { DataWanted } from '../../story/state/run';
@@ -10,15 +10,15 @@ import type { Layout } from '../diagram/layout';
 import type { Scene } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/stage';
 import type { HitTarget } from '../diagram/targets';
-import type { Letters } from '../diagram/type';
+import type { Typography } from '../diagram/type';
 import type { StreamCourse } from '../signs/traffic';
 
-export interface Arranging extends Letters {
+export interface ViewLayoutRequest extends Typography {
   readonly input: StageInput;
   readonly size: { readonly width: number; readonly height: number };
 }
 
-export interface SceneRequest<L extends Layout> extends Letters {
+export interface SceneRequest<L extends Layout> extends Typography {
   readonly input: StageInput;
   readonly layout: L;
   /** The featured client request, as far as it is revealed. */
@@ -42,36 +42,36 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   /**
    * Creates the view's layout function. That function returns the same object for as long as nothing moves.
    */
-  createLayout(): (request: Arranging) => L;
+  createLayout(): (request: ViewLayoutRequest) => L;
   scene(request: SceneRequest<L>): S;
-  draw(layers: Layers, scene: S, brush: Brush): void;
+  draw(layers: Layers, scene: S, brush: DrawOptions): void;
   /**
    * A fast path for when only the featured request has changed, which happens far more often than other
    * changes.
    */
   readonly request?: {
     scene(request: SceneRequest<L>, before: S): S;
-    draw(layers: Layers, scene: S, brush: Brush): void;
+    draw(layers: Layers, scene: S, brush: DrawOptions): void;
   };
   /** Returns the route of the requests to a server, or null if the server gets no stream. */
-  streamTo(server: string, scene: S, letters: Letters): StreamCourse | null;
+  streamTo(server: string, scene: S, letters: Typography): StreamCourse | null;
   /**
    * Returns the boxes of the view's texts and shapes besides nodes, labels, chips and replies. The labels of
    * arrows avoid them.
    */
-  occupied(scene: S, letters: Letters): readonly Box[];
+  occupied(scene: S, letters: Typography): readonly Box[];
   /**
    * Returns the hit targets of the view's keys, disks and zones. The followed key's chips are not listed,
    * since they are the same in every view.
    */
-  targets?(scene: S, letters: Letters): readonly HitTarget[];
+  targets?(scene: S, letters: Typography): readonly HitTarget[];
   /**
    * A fast path for the view's own shapes that move with virtual time. `scene` returns null while there are
    * none.
    */
   readonly moving?: {
     scene(request: SceneRequest<L>, before: S): S | null;
-    draw(layers: Layers, scene: S, brush: Brush): void;
+    draw(layers: Layers, scene: S, brush: DrawOptions): void;
   };
   readonly backdrop?: Backdrop<S>;
   /**

@@ -2,7 +2,7 @@
 // invented.
 import { idle } from '../../engine/survey/load/load';
 import { create } from '../../engine';
-import { flightStride, kindsByNumber } from '../diagram/flights';
+import { flightStride, flightKindsByNumber } from '../diagram/flights';
 import { metricStride } from '../diagram/metrics';
 import { plainTexts } from './texts';
 import { isServer } from '../../story/state/servers';
@@ -25,7 +25,7 @@ interface Sizes {
 }
 
 /** Returns each master's slot range, rounded as by `redis-cli --cluster create`. */
-function sharesOf(masters: number): [number, number][] {
+function slotRangesFor(masters: number): [number, number][] {
   const each = SLOTS / masters;
   return Array.from({ length: masters }, (_, index) => [
     index === 0 ? 0 : Math.round(each * index),
@@ -93,7 +93,7 @@ function node(index: number, { masters }: Sizes, slots: [number, number] | undef
 }
 
 export function clusterOf(sizes: Sizes): ServerView[] {
-  const shares = sharesOf(sizes.masters);
+  const shares = slotRangesFor(sizes.masters);
   return Array.from({ length: sizes.masters * (1 + sizes.replicas) }, (_, index) => {
     const plain = node(index, sizes, shares[index]);
     if (index < sizes.masters) return plain;
@@ -122,7 +122,7 @@ export function servers(count: number, masters: Readonly<Record<string, string>>
 }
 
 /** Returns sentinels that watch n1. The first has the process index `from`. */
-export function watchers(count: number, from: number): SentinelView[] {
+export function sentinelFixtures(count: number, from: number): SentinelView[] {
   return Array.from({ length: count }, (_, index) => ({
     role: 'sentinel',
     index: from + index,
@@ -168,7 +168,7 @@ export function ringOf(nodes: readonly NodeView[]): Segment[] {
     .sort((a, b) => a.first - b.first);
 }
 
-export interface Sent {
+export interface MessageFixture {
   readonly from: string;
   readonly to: string;
   readonly kind: FlightKind;
@@ -181,7 +181,11 @@ export interface Sent {
 
 export const now = 12_482_000;
 
-export function flightsOf(sent: readonly Sent[], processes: readonly string[], at = now): Float64Array {
+export function flightsOf(
+  sent: readonly MessageFixture[],
+  processes: readonly string[],
+  at = now,
+): Float64Array {
   const flights = new Float64Array(sent.length * flightStride);
   sent.forEach(({ from, to, kind, ago = 100, lost = false, suspicion = false, about = '' }, index) => {
     const sentAt = at - ago;
@@ -189,7 +193,7 @@ export function flightsOf(sent: readonly Sent[], processes: readonly string[], a
     const numbers = [
       processes.indexOf(from),
       processes.indexOf(to),
-      kindsByNumber.indexOf(kind),
+      flightKindsByNumber.indexOf(kind),
       sentAt,
       arrivesAt,
       suspicion ? 1 : 0,
@@ -209,15 +213,21 @@ function metricsFor(nodes: readonly NodeView[]): Float64Array {
   return metrics;
 }
 
-export interface Told {
+export interface MomentOptions {
   readonly nodes: readonly NodeView[];
   readonly ring?: readonly Segment[];
-  readonly sent?: readonly Sent[];
+  readonly sent?: readonly MessageFixture[];
   readonly exchange?: Exchange;
   readonly cuts?: readonly Cut[];
 }
 
-export function moment({ nodes, ring = ringOf(nodes), sent = [], exchange, cuts = [] }: Told): StageInput {
+export function stageInputWith({
+  nodes,
+  ring = ringOf(nodes),
+  sent = [],
+  exchange,
+  cuts = [],
+}: MomentOptions): StageInput {
   const processes = [...nodes.map(({ name }) => name), 'w1', 'c1'];
   return {
     at: now,

@@ -1,10 +1,10 @@
 // Test fixtures: stage inputs for moments of one cluster, such as a redirect, a suspicion, an election, a
 // promotion and a partition. The numbers are those of the drawings from which the stage was designed.
 import type { Exchange, ServerView, StageInput } from '../diagram/stage';
-import { clusterOf, formerMaster, moment, now, ringOf, servers, watchers } from './cluster';
-import type { Sent } from './cluster';
+import { clusterOf, formerMaster, stageInputWith, now, ringOf, servers, sentinelFixtures } from './cluster';
+import type { MessageFixture } from './cluster';
 
-const heartbeats: Sent[] = [
+const heartbeats: MessageFixture[] = [
   { from: 'n1', to: 'n3', kind: 'ping' },
   { from: 'n6', to: 'n4', kind: 'ping' },
   { from: 'n3', to: 'n2', kind: 'pong', ago: 170 },
@@ -37,7 +37,7 @@ const ask = (text: string, key: string, slot: number, hops: Exchange['hops']): E
   done: hops.at(-1)?.how !== 'waiting',
 });
 
-export const redirect = moment({
+export const redirect = stageInputWith({
   nodes: change(six, { n4: { offset: 8398, lag: 14 } }),
   sent: heartbeats,
   exchange: ask('SET foo bar', 'foo', 12182, [
@@ -46,7 +46,7 @@ export const redirect = moment({
   ]),
 });
 
-export const answered = moment({
+export const answered = stageInputWith({
   nodes: change(six, { n4: { offset: 8398, lag: 14 } }),
   sent: heartbeats,
   exchange: ask('SET foo bar', 'foo', 12182, [
@@ -63,7 +63,7 @@ const suspecting = change(six, {
   n4: orphaned,
 });
 
-export const suspicion = moment({
+export const suspicion = stageInputWith({
   nodes: suspecting,
   ring: ringOf(six).map((segment) => ({ ...segment, served: segment.owner !== 'n1' })),
   sent: [
@@ -103,7 +103,7 @@ const agreed = change(six, {
   },
 });
 
-export const failing = moment({
+export const failing = stageInputWith({
   nodes: change(agreed, {
     n4: {
       ...orphaned,
@@ -123,7 +123,7 @@ export const failing = moment({
   exchange: ask('GET user:7', 'user:7', 2780, [hop('n3', 'error', 'CLUSTERDOWN The cluster is down')]),
 });
 
-export const election = moment({
+export const election = stageInputWith({
   nodes: agreed,
   ring: ringOf(agreed).map((segment) => ({ ...segment, served: false })),
   sent: [
@@ -161,13 +161,13 @@ const replaced = change(agreed, {
   },
 });
 
-export const promoted = moment({
+export const promoted = stageInputWith({
   nodes: replaced,
   sent: ['n2', 'n3', 'n5', 'n6'].map((to) => ({ from: 'n4', to, kind: 'pong' })),
   exchange: ask('GET user:7', 'user:7', 2780, [hop('n4', 'ok', '"Ada"')]),
 });
 
-export const comeback = moment({
+export const comeback = stageInputWith({
   nodes: change(replaced, {
     n1: {
       process: 'up',
@@ -189,7 +189,7 @@ export const comeback = moment({
 
 const cut = { from: ['n1', 'n4'], to: ['n2', 'n3', 'n5', 'n6'], oneWay: false };
 
-export const partition = moment({
+export const partition = stageInputWith({
   nodes: change(six, {
     n1: { cutOff: true, state: 'suspected', suspectedBy: ['n2', 'n3'], suspicions: 1, clusterState: 'fail' },
     n4: { cutOff: true },
@@ -206,7 +206,7 @@ export const partition = moment({
   ],
 });
 
-export const frozen = moment({
+export const frozen = stageInputWith({
   nodes: change(six, {
     n2: { process: 'frozen', state: 'frozen' },
     n6: { process: 'dead', state: 'dead', linkUp: false, lag: null },
@@ -218,9 +218,9 @@ const many = (
   masters: number,
   replicas: number,
   changes: Readonly<Record<string, Partial<ServerView>>> = {},
-) => moment({ nodes: change(clusterOf({ masters, replicas }), changes), sent: heartbeats });
+) => stageInputWith({ nodes: change(clusterOf({ masters, replicas }), changes), sent: heartbeats });
 
-const sixMasters = moment({
+const sixMasters = stageInputWith({
   nodes: clusterOf({ masters: 6, replicas: 2 }),
   sent: heartbeats,
   exchange: ask('GET cart:63', 'cart:63', 3014, [
@@ -231,13 +231,13 @@ const sixMasters = moment({
 
 const oneWay = { ...partition, cuts: [{ ...cut, oneWay: true }] };
 
-const zones = moment({
+const zones = stageInputWith({
   nodes: six.map((node, index) => ({ ...node, zone: `z${(index % 3) + 1}` })),
   sent: heartbeats,
 });
 
 /** An election in a large cluster: 26 of 51 masters have to vote. */
-const crowd = moment({
+const crowd = stageInputWith({
   nodes: change(clusterOf({ masters: 51, replicas: 1 }), {
     n3: { ...killed, state: 'failed', failed: true },
     n54: {
@@ -255,19 +255,19 @@ const crowd = moment({
 });
 
 const replicas: StageInput = {
-  ...moment({ nodes: change(servers(3), { n3: { behind: 2_000_000 } }) }),
+  ...stageInputWith({ nodes: change(servers(3), { n3: { behind: 2_000_000 } }) }),
   deployment: 'replication',
 };
 
 const says = [{ about: 'n1', sdown: true, odown: true }];
 const asks = { state: 'wait_start', epoch: 1, votes: 1, needed: 2, promoted: null };
 const sentinels: StageInput = {
-  ...moment({
+  ...stageInputWith({
     nodes: [
       ...change(servers(3), {
         n1: { process: 'dead', state: 'failed', failed: true, suspectedBy: ['s1', 's2', 's3'] },
       }),
-      ...watchers(3, 3).map((node) => ({
+      ...sentinelFixtures(3, 3).map((node) => ({
         ...node,
         verdicts: says,
         failover: node.name === 's2' ? asks : null,

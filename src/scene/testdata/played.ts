@@ -2,14 +2,14 @@
 import { create, requestsIn } from '../../engine';
 import type { Simulation } from '../../engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
-import { createPlacing, place } from '../ring/placing';
-import { scene } from '../ring/scene';
+import { createLayoutCache, cachedRingLayout } from '../ring/placing';
+import { buildRingScene } from '../ring/scene';
 import type { RingScene } from '../ring/shapes';
 import { packRequests } from '../../worker/frames/requests';
 import type { Scene } from '../diagram/shapes';
 import type { StageInput } from '../diagram/stage';
-import { roughly, typeScale } from '../diagram/type';
-import { moment } from './cluster';
+import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import { stageInputWith } from './cluster';
 
 function runAfter(lines: readonly string[]): Simulation {
   const script = parseTranscript(lines.join('\n'));
@@ -35,15 +35,15 @@ export function trafficAfter(...lines: readonly string[]): StageInput {
 export function inputOf(simulation: Simulation): StageInput {
   const { nodes, sentinels, ring, cuts } = simulation.survey();
   return {
-    ...moment({ nodes: [...nodes, ...sentinels], ring, cuts }),
+    ...stageInputWith({ nodes: [...nodes, ...sentinels], ring, cuts }),
     deployment: simulation.config.deployment,
     data: simulation.data(nodes),
   };
 }
 
 export function sceneOn(input: StageInput, size: { width: number; height: number }): RingScene {
-  const layout = place(createPlacing(), input, size, roughly);
-  return scene({ input, layout, type: typeScale(layout.width, 'light'), exchange: null });
+  const layout = cachedRingLayout(createLayoutCache(), input, size, estimateTextWidth);
+  return buildRingScene({ input, layout, type: fontSizesFor(layout.width, 'light'), exchange: null });
 }
 
 export const sceneAfter = (...lines: readonly string[]): RingScene =>

@@ -1,22 +1,22 @@
 // Predicts the steps that are still to come in the story, or why a failover will not happen. Where timing
 // decides, nothing is predicted. Pure.
-import type { Ahead } from '../../i18n/chapters';
+import type { UpcomingStep } from '../../i18n/chapters';
 import { guideOf, isWatched } from '../state/guide';
-import { hasPool, isAllWritable } from '../state/run';
+import { hasConnectionPool, isAllWritable } from '../state/run';
 import type { Note, NoteType } from '../state/run';
 import type { Chapter } from './chapter';
-import { inCluster, willClientsFollow } from './clusterAhead';
-import { nothing, serversOf, stepsFor } from './coming';
-import type { Coming, Now } from './coming';
+import { forecastCluster, willClientsFollow } from './clusterAhead';
+import { EMPTY_FORECAST, serversOf, forecastOfSteps } from './coming';
+import type { StepForecast, ForecastInput } from './coming';
 import { sinceConversion } from './growth';
-import { afterJoin } from './joinAhead';
-import { byHand, bySentinels } from './slotlessAhead';
+import { forecastJoin } from './joinAhead';
+import { forecastManualRepair, forecastSentinels } from './slotlessAhead';
 
-export type { Coming, Now } from './coming';
+export type { StepForecast, ForecastInput } from './coming';
 import { ALL_SERVERS } from '../../engine/names';
 
 /** The steps that servers or sentinels take by themselves, within their timeouts. */
-const awaited: ReadonlySet<Ahead> = new Set<Ahead>([
+const AUTOMATIC_STEPS: ReadonlySet<UpcomingStep> = new Set<UpcomingStep>([
   'suspect',
   'agree',
   'elect',
@@ -30,14 +30,14 @@ const awaited: ReadonlySet<Ahead> = new Set<Ahead>([
 ]);
 
 /** Whether no automatic step is due soon, so that the page may offer the next actions. */
-export const isAtRest = ({ ahead: [next], isDelayed }: Coming): boolean =>
-  next === undefined || isDelayed || !awaited.has(next);
+export const isAtRest = ({ ahead: [next], isDelayed }: StepForecast): boolean =>
+  next === undefined || isDelayed || !AUTOMATIC_STEPS.has(next);
 
 /**
  * Returns the steps that would follow if the user killed any one master of an untouched world. `false` marks
  * a step that would not.
  */
-function afterKill(now: Now): readonly (Ahead | false)[] {
+function stepsAfterKill(now: ForecastInput): readonly (UpcomingStep | false)[] {
   const { deployment, quorum, sentinels, parameters, servers: listed } = now.run.config;
   const servers = serversOf(now.nodes);
   const masters = servers.filter(({ slots }) => slots.length > 0);
@@ -70,63 +70,77 @@ function afterKill(now: Now): readonly (Ahead | false)[] {
  * Returns the steps to show when a world opens: a kill, and what follows it. There are none if the scenario
  * is about something else, such as a scripted cut or slot move.
  */
-function firstSteps(now: Now): Coming {
+function openingForecast(now: ForecastInput): StepForecast {
   const [first] = guideOf(now.run.preset)?.steps ?? [];
   const servers = serversOf(now.nodes);
   const victim =
     servers.find(({ name }) => name === first?.who) ?? servers.find(({ slots }) => slots.length > 0);
-  if (!victim || hasPool(now.run.config) || isWatched(now.run.preset) || (first && first.kind !== 'kill'))
-    return nothing;
+  if (
+    !victim ||
+    hasConnectionPool(now.run.config) ||
+    isWatched(now.run.preset) ||
+    (first && first.kind !== 'kill')
+  )
+    return EMPTY_FORECAST;
   return victim.role === 'replica'
-    ? stepsFor(victim.name, 'killReplica')
-    : stepsFor(victim.name, 'killMaster', ...afterKill(now));
+    ? forecastOfSteps(victim.name, 'killReplica')
+    : forecastOfSteps(victim.name, 'killMaster', ...stepsAfterKill(now));
 }
 
 /** The types of chapter that can appear before any fault, such as a client's redirects. */
-const quiet: ReadonlySet<Chapter['summary']['type']> = new Set([
+const ROUTINE_CHAPTERS: ReadonlySet<Chapter['summary']['type']> = new Set([
   'redirected',
   'stale',
   'did',
   'traffic',
 ] as const);
 /** Whether the story has a chapter beyond routine client traffic and minor actions. */
-export const hasBegun = (chapters: readonly Chapter[]): boolean =>
-  chapters.some(({ summary }) => !quiet.has(summary.type));
+export const hasStoryBegun = (chapters: readonly Chapter[]): boolean =>
+  chapters.some(({ summary }) => !ROUTINE_CHAPTERS.has(summary.type));
 
 /** Whether the world is still untouched and serving, so that the story may open with its description. */
-export const isOpening = (chapters: readonly Chapter[], { ring }: Pick<Now, 'ring'>): boolean =>
-  !hasBegun(chapters) && ring.length > 0 && isAllWritable({ ring });
+export const isWorldUntouched = (
+  chapters: readonly Chapter[],
+  { ring }: Pick<ForecastInput, 'ring'>,
+): boolean => !hasStoryBegun(chapters) && ring.length > 0 && isAllWritable({ ring });
 
 /**
  * Matches typed commands that can change what a kill leads to. Typed lines make no chapter, so their text is
  * searched.
  */
-const reconfigures = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;
+const RECONFIGURING_LINE = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;
 
-const administers = /^(?:config|cluster|sentinel|shutdown|debug|client|replicaof|slaveof|failover)$/i;
-const settling: ReadonlySet<NoteType> = new Set(['gaveUp', 'killed', 'unplugged', 'restarted'] as const);
+const ADMIN_COMMAND = /^(?:config|cluster|sentinel|shutdown|debug|client|replicaof|slaveof|failover)$/i;
+const COMMAND_ENDING_NOTES: ReadonlySet<NoteType> = new Set([
+  'gaveUp',
+  'killed',
+  'unplugged',
+  'restarted',
+] as const);
 
 /** How long before a kill a command can be sent and still reach the process after its restart. */
-const IN_FLIGHT = 1_000_000;
+const MAX_IN_FLIGHT_US = 1_000_000;
 
-function settles(note: Note, { process, type, at }: Note): boolean {
+function endsPendingCommand(note: Note, { process, type, at }: Note): boolean {
   if (process === ALL_SERVERS) return note.type === 'gaveUp';
   if (process !== note.process) return false;
-  return type === 'exited' ? note.type !== 'gaveUp' : note.type === 'gaveUp' || note.at - at > IN_FLIGHT;
+  return type === 'exited'
+    ? note.type !== 'gaveUp'
+    : note.type === 'gaveUp' || note.at - at > MAX_IN_FLIGHT_US;
 }
 
 /**
  * Whether a command that can change the outlook is on its way to a running process, or a process is in the
  * middle of exiting.
  */
-function isCommandPending({ notes, nodes }: Now): boolean {
+function isCommandPending({ notes, nodes }: ForecastInput): boolean {
   const pending = new Map<number, Note>();
   for (const note of notes) {
-    if (note.type === 'exited' || (note.type === 'command' && administers.test(note.argv[0] ?? '')))
+    if (note.type === 'exited' || (note.type === 'command' && ADMIN_COMMAND.test(note.argv[0] ?? '')))
       pending.set(note.n, note);
     else if (note.type === 'reply') for (const cause of note.causes) pending.delete(cause);
-    else if (settling.has(note.type))
-      for (const [n, each] of pending) if (settles(note, each)) pending.delete(n);
+    else if (COMMAND_ENDING_NOTES.has(note.type))
+      for (const [n, each] of pending) if (endsPendingCommand(note, each)) pending.delete(n);
   }
   return [...pending.values()].some(({ process: to }) =>
     nodes.some(({ name, process }) => (name === to || to === ALL_SERVERS) && process === 'up'),
@@ -134,21 +148,21 @@ function isCommandPending({ notes, nodes }: Now): boolean {
 }
 
 /** Predicts the next steps of the story from the chapters so far and the run's current state. */
-export function comingOf(chapters: readonly Chapter[], wholeRun: Now): Coming {
+export function forecastSteps(chapters: readonly Chapter[], wholeRun: ForecastInput): StepForecast {
   const now = sinceConversion(wholeRun);
   const { deployment, lab, formed } = now.run.config;
-  if ((lab && !formed) || serversOf(now.nodes).some(({ growth }) => growth?.step)) return nothing;
+  if ((lab && !formed) || serversOf(now.nodes).some(({ growth }) => growth?.step)) return EMPTY_FORECAST;
   const isUntouched =
     chapters.every(({ summary }) => summary.type === 'redirected') &&
-    !now.notes.some((note) => note.type === 'typed' && reconfigures.test(note.line));
-  if (isUntouched && isOpening(chapters, now)) return firstSteps(now);
+    !now.notes.some((note) => note.type === 'typed' && RECONFIGURING_LINE.test(note.line));
+  if (isUntouched && isWorldUntouched(chapters, now)) return openingForecast(now);
   const isUnsettled = serversOf(now.nodes).some(
     ({ pausedBy, relations }) => pausedBy === 'shutdown' || relations.scripted,
   );
-  if (isUnsettled || isCommandPending(now)) return nothing;
+  if (isUnsettled || isCommandPending(now)) return EMPTY_FORECAST;
   // A remedy's chapter covers all its steps, so they are not listed.
   const joining =
-    chapters.at(-1)?.summary.type === 'remedy' || deployment !== 'cluster' ? null : afterJoin(now);
-  if (deployment === 'cluster') return joining ?? inCluster(chapters, now);
-  return deployment === 'sentinel' ? bySentinels(now) : byHand(now);
+    chapters.at(-1)?.summary.type === 'remedy' || deployment !== 'cluster' ? null : forecastJoin(now);
+  if (deployment === 'cluster') return joining ?? forecastCluster(chapters, now);
+  return deployment === 'sentinel' ? forecastSentinels(now) : forecastManualRepair(now);
 }

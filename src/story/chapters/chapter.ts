@@ -15,11 +15,11 @@ export interface Chapter {
 }
 
 /** The types of chapter that are built from notes. */
-export type NotedType = Exclude<SummaryType, 'condition' | 'keysLost' | 'growth' | LoadSummary['type']>;
+export type NoteChapterType = Exclude<SummaryType, 'condition' | 'keysLost' | 'growth' | LoadSummary['type']>;
 
 /** A chapter whose notes are still being gathered, before it is summarized. */
-export interface Gathered {
-  readonly type: NotedType;
+export interface DraftChapter {
+  readonly type: NoteChapterType;
   /** What the chapter is about, usually a process. A note about something else begins a new chapter. */
   about: string;
   readonly notes: [Note, ...Note[]];
@@ -31,26 +31,27 @@ export interface Gathered {
    * An earlier chapter about the same event on other processes, which was too long ago for these notes to
    * join.
    */
-  readonly continues?: Gathered;
+  readonly continues?: DraftChapter;
 }
 
 /**
  * Computes the summary of a chapter, or null if there is nothing to say. `scripted` has the instants (µs) of
  * the preset's own actions.
  */
-export type Summarize<K extends NotedType> = (
-  chapter: Gathered,
+export type ChapterSummarizer<K extends NoteChapterType> = (
+  chapter: DraftChapter,
   scripted: ReadonlySet<number>,
 ) => Omit<SummaryOf<K>, 'type'> | null;
-export type Summarizers<T extends NotedType> = { readonly [K in T]: Summarize<K> };
+export type ChapterSummarizers<T extends NoteChapterType> = { readonly [K in T]: ChapterSummarizer<K> };
 
-export const all = <K extends NoteType>(
-  { notes }: Gathered,
+export const notesOfType = <K extends NoteType>(
+  { notes }: DraftChapter,
   ...types: readonly K[]
 ): (Note & { readonly type: K })[] =>
   notes.filter((note): note is Note & { readonly type: K } => types.some((type) => type === note.type));
-export const has = ({ notes }: Gathered, type: NoteType): boolean => notes.some((note) => note.type === type);
+export const hasNoteOfType = ({ notes }: DraftChapter, type: NoteType): boolean =>
+  notes.some((note) => note.type === type);
 /** Returns the names without duplicates, in natural order: n2 before n10. */
-export const distinct = (names: readonly string[]): string[] => [...new Set(names)].toSorted(inOrder);
+export const distinctNames = (names: readonly string[]): string[] => [...new Set(names)].toSorted(inOrder);
 export const processesOf = (notes: readonly Note[]): string[] =>
-  distinct(notes.map(({ process }) => process));
+  distinctNames(notes.map(({ process }) => process));

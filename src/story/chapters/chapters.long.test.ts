@@ -3,21 +3,21 @@ import { describe, expect, test } from 'vitest';
 import { catalogue as english } from '../../i18n/en';
 import { catalogue as korean } from '../../i18n/ko';
 import { presetNames } from '../../runs/share/presets';
-import { latestCommand, redirectOf } from '../key/commands';
+import { latestCommandOnKey, lastRedirectTarget } from '../key/commands';
 import type { Note } from '../state/run';
-import { heal, kill, operate, play, restart, say } from '../testdata/played';
-import type { Played } from '../testdata/played';
+import { heal, kill, operate, playPreset, restart, say } from '../testdata/played';
+import type { PresetSnapshot } from '../testdata/played';
 import { chapterText } from './text';
 import { chaptersOf } from '.';
-import { comingOf } from './ahead';
+import { forecastSteps } from './ahead';
 import { isIdleHeal } from './gather';
 
-const chaptersIn = ({ notes, run }: Played) => chaptersOf(notes, run);
-const titles = (played: Played, texts = english): string[] =>
+const chaptersIn = ({ notes, run }: PresetSnapshot) => chaptersOf(notes, run);
+const titles = (played: PresetSnapshot, texts = english): string[] =>
   chaptersIn(played).map((chapter) => chapterText(chapter, texts).title);
 
-function coming(played: Played): string[] {
-  const { ahead, never } = comingOf(chaptersIn(played), played);
+function coming(played: PresetSnapshot): string[] {
+  const { ahead, never } = forecastSteps(chaptersIn(played), played);
   return [
     ...ahead.map((step) => english.chapters.ahead[step]),
     ...(never ? [english.chapters.never[never.why](never).title] : []),
@@ -28,7 +28,7 @@ test.each(['CLUSTER REPLICATE', 'CLUSTER SETSLOT 12345 IMPORTING'])(
   'a title shortens the id in %s',
   (words) => {
     const argv = [...words.split(' '), '0123456789abcdef'.repeat(3).slice(0, 40)];
-    const played = play('three-masters', [[2, { type: 'command', id: 'n4', argv }]], 3);
+    const played = playPreset('three-masters', [[2, { type: 'command', id: 'n4', argv }]], 3);
     expect(titles(played)).toContain(`You sent ${words} 01234567… to n4`);
     expect(titles(played, korean)).toContain(`n4에 보낸 명령: ${words} 01234567…`);
   },
@@ -38,7 +38,7 @@ describe('a failover by vote', () => {
   const killed = [2, kill('n1')] as const;
 
   test('from the kill to the return of the old master', () => {
-    expect(titles(play('three-masters', [killed, [14, restart('n1')]], 20))).toEqual([
+    expect(titles(playPreset('three-masters', [killed, [14, restart('n1')]], 20))).toEqual([
       'n2 answers: moved to n3',
       'You killed n1',
       'n2 and n3 suspect n1',
@@ -54,7 +54,7 @@ describe('a failover by vote', () => {
   });
 
   test('in Korean, with the particles of each name', () => {
-    expect(titles(play('three-masters', [killed], 12), korean)).toEqual([
+    expect(titles(playPreset('three-masters', [killed], 12), korean)).toEqual([
       'n2가 MOVED로 n3을 알려 줍니다',
       'n1을 강제 종료했습니다',
       'n2, n3이 n1 장애를 의심합니다',
@@ -66,32 +66,32 @@ describe('a failover by vote', () => {
   });
 
   test('says at each moment what is still to come', () => {
-    expect(coming(play('three-masters', [], 1))).toEqual([
+    expect(coming(playPreset('three-masters', [], 1))).toEqual([
       'You kill a master',
       'Others suspect it',
       'A majority of masters agrees',
       'They elect its replica',
       'Clients follow',
     ]);
-    expect(coming(play('three-masters', [killed], 8))).toEqual([
+    expect(coming(playPreset('three-masters', [killed], 8))).toEqual([
       'A majority of masters agrees',
       'They elect its replica',
       'The replica becomes master',
       'Clients follow',
     ]);
-    expect(coming(play('three-masters', [killed], 12))).toEqual([]);
+    expect(coming(playPreset('three-masters', [killed], 12))).toEqual([]);
   });
 
   test('that cannot happen says why', () => {
-    expect(coming(play('three-masters', [killed, [2.5, kill('n2')]], 12))).toEqual([
+    expect(coming(playPreset('three-masters', [killed, [2.5, kill('n2')]], 12))).toEqual([
       'No majority: no replica can be elected',
     ]);
-    expect(coming(play('smallest', [killed], 12))).toEqual(['No replica can take over']);
+    expect(coming(playPreset('smallest', [killed], 12))).toEqual(['No replica can take over']);
   });
 });
 
 test('a partition: one side stops, the other goes on, and the healing costs the writes of the first', () => {
-  expect(titles(play('partition', [[20, heal]], 28))).toEqual([
+  expect(titles(playPreset('partition', [[20, heal]], 28))).toEqual([
     'n1 is cut off from the other 5',
     'n2 and n3 suspect n1',
     'n1 saw no majority of working masters',
@@ -110,7 +110,7 @@ test('a partition: one side stops, the other goes on, and the healing costs the 
 test('a failover by sentinels', () => {
   expect(
     titles(
-      play(
+      playPreset(
         'sentinel',
         [
           [2, kill('n1')],
@@ -135,7 +135,7 @@ test('a failover by sentinels', () => {
 });
 
 test('a split brain: replicas on the other side of the cut can take over', () => {
-  expect(coming(play('split-brain', [], 5))).toEqual([
+  expect(coming(playPreset('split-brain', [], 5))).toEqual([
     'Sentinels notice',
     'A quorum agrees',
     'A sentinel leads the failover',
@@ -145,23 +145,23 @@ test('a split brain: replicas on the other side of the cut can take over', () =>
 });
 
 test('a world without replicas promises no election; one about its replica asks to kill that', () => {
-  expect(coming(play('smallest', [], 2))).toEqual([
+  expect(coming(playPreset('smallest', [], 2))).toEqual([
     'You kill a master',
     'Others suspect it',
     'A majority of masters agrees',
   ]);
-  expect(coming(play('min-replicas', [], 2))).toEqual(['You kill a replica']);
+  expect(coming(playPreset('min-replicas', [], 2))).toEqual(['You kill a replica']);
 });
 
 test('too few sentinels: the story says so before the wait is over', () => {
-  const played = play('too-few-sentinels', [[4, kill('n1')]], 6);
+  const played = playPreset('too-few-sentinels', [[4, kill('n1')]], 6);
   expect(titles(played)).toEqual(['s2 is killed', 'You killed n1']);
   expect(coming(played)).toEqual(['A sentinel notices', 'Too few sentinels: none of them can lead']);
 });
 
 test('a replica that is promoted by hand', () => {
   const told = titles(
-    play(
+    playPreset(
       'replicas',
       [
         [2, kill('n1')],
@@ -176,7 +176,7 @@ test('a replica that is promoted by hand', () => {
 test('a server alone comes back with what its disk has kept', () => {
   expect(
     titles(
-      play(
+      playPreset(
         'alone-rdb',
         [
           [9, kill('n1')],
@@ -194,15 +194,15 @@ test('a server alone comes back with what its disk has kept', () => {
 });
 
 test('slots that move, a failover on command, a node that joins, a node that becomes another', () => {
-  const moved = play(
+  const moved = playPreset(
     'three-masters',
     [[2, operate('reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 20 --cluster-yes')]],
     6,
   );
   expect(titles(moved)).toContain('Slots have moved from n1 to n2');
-  const ordered = play('three-masters', [[2, say('n4', 'CLUSTER FAILOVER')]], 6);
+  const ordered = playPreset('three-masters', [[2, say('n4', 'CLUSTER FAILOVER')]], 6);
   expect(titles(ordered)).toContain('n4 is told to take over from n1');
-  const joined = play(
+  const joined = playPreset(
     'three-masters',
     [
       [2, { type: 'add' }],
@@ -211,7 +211,7 @@ test('slots that move, a failover on command, a node that joins, a node that bec
     8,
   );
   expect(titles(joined)).toContain('n7 joins the cluster');
-  const reset = play('three-masters', [[2, say('n4', 'CLUSTER RESET HARD')]], 4);
+  const reset = playPreset('three-masters', [[2, say('n4', 'CLUSTER RESET HARD')]], 4);
   expect(titles(reset)).toContain('n4 starts over as a new node');
 });
 
@@ -235,7 +235,7 @@ const turningPoints: ReadonlySet<Note['type']> = new Set<Note['type']>([
 ]);
 
 describe.each(presetNames)('%s, its master killed and brought back', (name) => {
-  const played = play(
+  const played = playPreset(
     name,
     [
       [6, kill('n1')],
@@ -266,7 +266,7 @@ describe.each(presetNames)('%s, its master killed and brought back', (name) => {
 });
 
 test('a client gives up after the redirect that sent it to a dead master', () => {
-  const played = play(
+  const played = playPreset(
     'three-masters',
     [
       [2, kill('n2')],
@@ -281,16 +281,20 @@ test('a client gives up after the redirect that sent it to a dead master', () =>
     expect.stringMatching(/answers: moved to n2$/),
     'The client gives up',
   ]);
-  const command = latestCommand(played.notes, 'name');
-  expect(command && redirectOf(command, played.notes)).toBe('n2');
+  const command = latestCommandOnKey(played.notes, 'name');
+  expect(command && lastRedirectTarget(command, played.notes)).toBe('n2');
 });
 
 test('the commands of a scenario are not called the reader’s', () => {
-  const told = titles(play('upgrade', [], 6));
+  const told = titles(playPreset('upgrade', [], 6));
   expect(told).toEqual(
     expect.arrayContaining(['An operator sent CLUSTER FAILOVER to n4', 'n4 becomes master']),
   );
   expect(
-    [...told, ...titles(play('atomic-migration', [], 7)), ...titles(play('reshard', [], 7))].join(),
+    [
+      ...told,
+      ...titles(playPreset('atomic-migration', [], 7)),
+      ...titles(playPreset('reshard', [], 7)),
+    ].join(),
   ).not.toContain('You');
 });

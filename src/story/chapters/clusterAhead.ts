@@ -1,13 +1,13 @@
 // Predicts the next steps of a cluster's failover, or why there will be none. Pure.
 // Source: the engine's outlook on each master that does not answer.
-import type { Never } from '../../i18n/chapters';
+import type { BlockedStep } from '../../i18n/chapters';
 import type { Outlook } from '../state/run';
 import type { Chapter } from './chapter';
-import { cutFromClients, nothing, serversOf, stepsFor } from './coming';
-import type { Coming, Now } from './coming';
+import { namesCutFromClients, EMPTY_FORECAST, serversOf, forecastOfSteps } from './coming';
+import type { StepForecast, ForecastInput } from './coming';
 
 /** The states that lead to a new master, the most advanced first. */
-const hopeful: readonly Outlook['state'][] = [
+const FAILOVER_PROGRESS_STATES: readonly Outlook['state'][] = [
   'waitingVotes',
   'waitingElection',
   'suspected',
@@ -15,7 +15,7 @@ const hopeful: readonly Outlook['state'][] = [
   'retry',
 ];
 
-const nevers: Partial<Record<Outlook['state'], Never['why']>> = {
+const OBSTACLE_BY_STATE: Partial<Record<Outlook['state'], BlockedStep['why']>> = {
   nobodyLeft: 'nobodyLeft',
   noQuorum: 'noMajority',
   minority: 'noAgreement',
@@ -30,8 +30,8 @@ const nevers: Partial<Record<Outlook['state'], Never['why']>> = {
  * Returns the obstacle that rules out this failover, as a list of one or none. An obstacle with a `due` time
  * will end, so it does not count.
  */
-function neverOf({ state, master: node, have, need, due }: Outlook): Never[] {
-  const why = nevers[state];
+function permanentObstacleOf({ state, master: node, have, need, due }: Outlook): BlockedStep[] {
+  const why = OBSTACLE_BY_STATE[state];
   return why && due === null ? [{ why, node, have, need }] : [];
 }
 
@@ -39,22 +39,22 @@ function neverOf({ state, master: node, have, need, due }: Outlook): Never[] {
  * Returns the first obstacle that rules out a failover. For a lack of votes, a master whose replica runs is
  * preferred.
  */
-function firstNever(outlook: readonly Outlook[]): Never | null {
+function firstPermanentObstacle(outlook: readonly Outlook[]): BlockedStep | null {
   const hasCandidate = outlook.some(({ state, replica }) => state === 'noQuorum' && replica !== null);
   const relevant = outlook.filter(
     ({ state, replica }) => !hasCandidate || state !== 'noQuorum' || replica !== null,
   );
-  return relevant.flatMap(neverOf)[0] ?? null;
+  return relevant.flatMap(permanentObstacleOf)[0] ?? null;
 }
 
 /** The fewest keys per master at which the workload is assumed to have keys in every shard. */
-const KEYS_PER_MASTER = 10;
+const MIN_KEYS_PER_MASTER = 10;
 
 /**
  * Whether the workload is sure to find a new master: it uses keys of every shard, and reaches all nodes
  * except perhaps `oldMaster`.
  */
-export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
+export function willClientsFollow(now: ForecastInput, oldMaster: string | null): boolean {
   const { rate, keys } = now.notes
     .filter((note) => note.type === 'workloadChanged')
     .reduce<{ rate: number; keys: number }>(
@@ -68,8 +68,8 @@ export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
   return (
     !isTurnedAway &&
     rate > 0 &&
-    keys >= KEYS_PER_MASTER * now.run.config.masters &&
-    cutFromClients(now).every((name) => name === oldMaster)
+    keys >= MIN_KEYS_PER_MASTER * now.run.config.masters &&
+    namesCutFromClients(now).every((name) => name === oldMaster)
   );
 }
 
@@ -77,7 +77,7 @@ export function willClientsFollow(now: Now, oldMaster: string | null): boolean {
  * Whether a cut may split the votes between the master's replicas. A replica that reaches only some masters
  * cannot win, but can take their votes from another replica again and again.
  */
-function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
+function maySplitVotes(master: string, { nodes, cuts }: ForecastInput): boolean {
   const running = serversOf(nodes).filter(({ name, process }) => process === 'up' && name !== master);
   const replicas = new Set(running.flatMap((node) => (node.master === master ? node.name : [])));
   const voters = new Set(running.flatMap(({ name, slots }) => (slots.length > 0 ? name : [])));
@@ -90,23 +90,23 @@ function maySplitVotes(master: string, { nodes, cuts }: Now): boolean {
  * Whether redis-cli is running. The end of a slot move raises the target's epoch, perhaps above that of its
  * successor.
  */
-const mayRaiseEpochs = ({ notes }: Now): boolean =>
+const mayRaiseEpochs = ({ notes }: ForecastInput): boolean =>
   notes.findLast(({ type }) => type === 'operatorSaid' || type === 'operatorDone')?.type === 'operatorSaid';
 
 /** Whether redis-cli is removing or emptying a node, which may be the replica or a voter. */
-function isRemovingNode({ nodes, notes }: Now): boolean {
+function isRemovingNode({ nodes, notes }: ForecastInput): boolean {
   if (!nodes.some(({ relations }) => relations.operated)) return false;
-  const lineOf = (note: Now['notes'][number]): string =>
+  const lineOf = (note: ForecastInput['notes'][number]): string =>
     note.type === 'typed' ? note.line : note.type === 'command' ? note.argv.join(' ') : '';
   const latest = notes.findLast((note) => /--cluster\s/.test(lineOf(note)));
   return latest !== undefined && /del-node|--cluster-weight\s.*=0\b/.test(lineOf(latest));
 }
 
-function stepsOf(
+function remainingFailoverSteps(
   { state, master, willSuspect, willFail, mayStall, mayRunOut }: Outlook,
   chapters: readonly Chapter[],
-  now: Now,
-): Coming {
+  now: ForecastInput,
+): StepForecast {
   const view = serversOf(now.nodes).find(({ name }) => name === master);
   const isNotFailedYet = view?.failed === false;
   // A master ignores a node that it has forgotten, and so may never hear of the FAIL.
@@ -116,7 +116,11 @@ function stepsOf(
   const agrees = willFail && !mayStall;
   // An election can be under way although too few masters still suspect the old master.
   const succeeds =
-    agrees && doAllMastersKnowIt && hopeful.includes(state) && !mayRunOut && !maySplitVotes(master, now);
+    agrees &&
+    doAllMastersKnowIt &&
+    FAILOVER_PROGRESS_STATES.includes(state) &&
+    !mayRunOut &&
+    !maySplitVotes(master, now);
   const isElectionShown =
     state === 'waitingVotes' ||
     chapters.some(
@@ -124,7 +128,7 @@ function stepsOf(
         summary.type === 'election' && summary.step === 'waits' && notes[0]?.context?.master === master,
     );
   const mayWinBack = view?.process === 'up' && mayRaiseEpochs(now);
-  const steps = stepsFor(
+  const steps = forecastOfSteps(
     master,
     willSuspect && isNotFailedYet && view.suspectedBy.length === 0 && 'suspect',
     agrees && isNotFailedYet && 'agree',
@@ -136,22 +140,25 @@ function stepsOf(
 }
 
 /** Predicts that clients will follow a replica that has just taken over. */
-function afterPromotion(chapters: readonly Chapter[], now: Now): Coming {
+function forecastAfterPromotion(chapters: readonly Chapter[], now: ForecastInput): StepForecast {
   const last = chapters.at(-1)?.summary;
   return last?.type === 'promoted' && willClientsFollow(now, null)
-    ? stepsFor(last.node, 'clientsFollow')
-    : nothing;
+    ? forecastOfSteps(last.node, 'clientsFollow')
+    : EMPTY_FORECAST;
 }
 
-export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
+export function forecastCluster(chapters: readonly Chapter[], now: ForecastInput): StepForecast {
   const { outlook } = now;
-  const [first] = [...hopeful.flatMap((state) => outlook.filter((each) => each.state === state)), ...outlook];
+  const [first] = [
+    ...FAILOVER_PROGRESS_STATES.flatMap((state) => outlook.filter((each) => each.state === state)),
+    ...outlook,
+  ];
   // A master that does not know that it was replaced still votes, and a new epoch would give it its slots back.
   const isDisputed = serversOf(now.nodes).some(
     ({ process, claims, slots }) => process === 'up' && slots.length === 0 && claims?.length,
   );
-  if (isDisputed || isRemovingNode(now)) return nothing;
-  if (!first) return afterPromotion(chapters, now);
+  if (isDisputed || isRemovingNode(now)) return EMPTY_FORECAST;
+  if (!first) return forecastAfterPromotion(chapters, now);
   // A replica that is finishing a full resync is about to have fresh data.
   const copying = serversOf(now.nodes).filter(
     (node) => node.copying !== null || node.condition === 'loading',
@@ -159,5 +166,5 @@ export function inCluster(chapters: readonly Chapter[], now: Now): Coming {
   const lasting = outlook.filter(
     ({ state, master }) => state !== 'dataTooOld' || !copying.some((node) => node.master === master),
   );
-  return { ...stepsOf(first, chapters, now), never: firstNever(lasting) };
+  return { ...remainingFailoverSteps(first, chapters, now), never: firstPermanentObstacle(lasting) };
 }

@@ -5,7 +5,7 @@ import { isClientName } from '../../engine/names';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { Course, LateAnswer } from '../../i18n/course';
 import { commandText } from '../../i18n/wire';
-import { namedKey } from '../key/namedKey';
+import { guessFirstKey } from '../key/namedKey';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
 
@@ -13,33 +13,35 @@ import type { Chapter } from './chapter';
  * The delay from which an answer counts as late. It is a client's pause before a retry, and the resolution of
  * the story's clock.
  */
-const LATE = 100_000;
+const LATE_ANSWER_US = 100_000;
 
-interface Pending {
+interface PendingUserCommand {
   readonly command: NoteOf<'command'>;
   retriedAfter: string | null;
   overtakenBy: string | null;
 }
 
 const isSameKey = (a: NoteOf<'command'>, b: NoteOf<'command'>): boolean =>
-  a.context?.isKeyless !== true && b.context?.isKeyless !== true && namedKey(a.argv) === namedKey(b.argv);
+  a.context?.isKeyless !== true &&
+  b.context?.isKeyless !== true &&
+  guessFirstKey(a.argv) === guessFirstKey(b.argv);
 
 /**
  * Describes an answer that was late or was overtaken by a later command, or returns null. An error may be the
  * first refusal itself, so only a successful reply shows that there was a retry.
  */
 function lateAnswer(
-  { command, retriedAfter, overtakenBy }: Pending,
+  { command, retriedAfter, overtakenBy }: PendingUserCommand,
   end: NoteOf<'reply'>,
 ): LateAnswer | null {
   const took = end.at - command.at;
-  if (took < LATE && overtakenBy === null) return null;
+  if (took < LATE_ANSWER_US && overtakenBy === null) return null;
   return { at: end.at, took, retriedAfter: end.reply.type === 'error' ? null : retriedAfter, overtakenBy };
 }
 
 /** Returns the late answers, keyed by the note number of their command. */
 function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
-  const pending = new Map<number, Pending>();
+  const pending = new Map<number, PendingUserCommand>();
   const late = new Map<number, LateAnswer>();
   for (const note of notes) {
     if (note.type === 'command')
@@ -70,7 +72,7 @@ function keylessAnswerer({ notes }: Chapter): string | undefined {
   return command.context?.isKeyless ? notes.findLast((note) => note.type === 'reply')?.from : undefined;
 }
 
-export function withCourses(chapters: readonly Chapter[], notes: readonly Note[]): readonly Chapter[] {
+export function withCommandDetails(chapters: readonly Chapter[], notes: readonly Note[]): readonly Chapter[] {
   const answers = lateAnswers(notes);
   let client: string | null = null;
   return chapters.map((chapter) => {

@@ -8,7 +8,7 @@ import type { Chapter } from './chapter';
  * Returns the note that ends the state which `start` began. The page gets the clusterUp for each clusterDown
  * that it got (worker/frames/story.ts).
  */
-const endOf = (start: Note, notes: readonly Note[]): Note | undefined =>
+const findStateEnd = (start: Note, notes: readonly Note[]): Note | undefined =>
   notes.find(
     (note) =>
       note.n > start.n &&
@@ -20,11 +20,11 @@ const endOf = (start: Note, notes: readonly Note[]): Note | undefined =>
  * Returns the chapter with `overAt` set if its state has ended. If a node died instead, `overAt` is null: the
  * text only changes to the past tense, since the death has its own chapter.
  */
-export function withEnd(chapter: Chapter, notes: readonly Note[]): Chapter {
+export function withEndTime(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary } = chapter;
   if (summary.type !== 'minority' && summary.type !== 'uncovered' && summary.type !== 'tilt') return chapter;
   const starts = chapter.notes.filter(({ type }) => type === 'clusterDown' || type === '+tilt');
-  const ends = starts.flatMap((start) => endOf(start, notes) ?? []);
+  const ends = starts.flatMap((start) => findStateEnd(start, notes) ?? []);
   if (summary.type !== 'uncovered' && ends.length === starts.length && !ends.every(isProcessEnd))
     return { ...chapter, summary: { ...summary, overAt: Math.max(...ends.map(({ at }) => at)) } };
   const hasDied = ({ n, process }: Note): boolean =>

@@ -4,22 +4,22 @@ import type { SummaryType } from '../../i18n/chapters';
 import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
 import type { KeyEvent } from '../../worker/key/record';
-import { setChapterOf, withFates } from './keyChapters';
+import { setChapterOf, withKeyEvents } from './keyChapters';
 import type { Note } from '../state/run';
 import type { Chapter } from '.';
 
-type Weight = 'action' | 'outcome' | 'step';
+type EntryWeight = 'action' | 'outcome' | 'step';
 
 /** One item in the story's list: a chapter, or an event of the followed key. */
-export interface Entry {
+export interface StoryEntry {
   readonly key: string;
   readonly of: Chapter | KeyEvent;
-  readonly weight: Weight;
+  readonly weight: EntryWeight;
   /** Set if the entry is shown as the user's SET of the followed key. */
   readonly set?: SetChapter;
 }
 
-const actions: readonly SummaryType[] = [
+const ACTION_CHAPTERS: readonly SummaryType[] = [
   'action',
   'cut',
   'healed',
@@ -30,7 +30,7 @@ const actions: readonly SummaryType[] = [
   'traffic',
   'remedy',
 ];
-const steps: readonly SummaryType[] = [
+const STEP_CHAPTERS: readonly SummaryType[] = [
   'suspected',
   'cleared',
   'failed',
@@ -66,18 +66,18 @@ function isStep({ summary, at }: Chapter, chapters: readonly Chapter[]): boolean
     case 'redirected':
       return summary.isWorkload;
     default:
-      return steps.includes(summary.type);
+      return STEP_CHAPTERS.includes(summary.type);
   }
 }
 
-const weightOf = (chapter: Chapter, chapters: readonly Chapter[]): Weight =>
-  actions.includes(chapter.summary.type) ? 'action' : isStep(chapter, chapters) ? 'step' : 'outcome';
+const weightOf = (chapter: Chapter, chapters: readonly Chapter[]): EntryWeight =>
+  ACTION_CHAPTERS.includes(chapter.summary.type) ? 'action' : isStep(chapter, chapters) ? 'step' : 'outcome';
 
 /**
  * Marks the entry that shows a SET. For a redirected SET that is the entry of its answer, because only then
  * was the value written.
  */
-function withSet(entries: readonly Entry[], asked: Chapter, set: SetChapter): readonly Entry[] {
+function withSet(entries: readonly StoryEntry[], asked: Chapter, set: SetChapter): readonly StoryEntry[] {
   const n = asked.notes[0]?.n;
   const commandEntries = entries.filter(
     ({ of }) =>
@@ -89,7 +89,7 @@ function withSet(entries: readonly Entry[], asked: Chapter, set: SetChapter): re
   const answer = commandEntries.find(({ of }) => 'summary' in of && of.summary.type === 'answered');
   if (!answer) return entries.map((entry) => (entry.of === asked ? { ...entry, set } : entry));
   const { otherClient: _, ...rest } = set; // the command's own chapter names the client and the slot
-  return entries.map((entry): Entry => {
+  return entries.map((entry): StoryEntry => {
     if (entry === answer) return { ...entry, set: { ...rest, slot: null } };
     return commandEntries.includes(entry)
       ? { ...entry, weight: entry.of === asked ? 'action' : 'step' }
@@ -97,34 +97,37 @@ function withSet(entries: readonly Entry[], asked: Chapter, set: SetChapter): re
   });
 }
 
-export function entriesOf(
+export function storyEntriesOf(
   chapters: readonly Chapter[],
   view: KeyView | null,
   notes: readonly Note[],
-): readonly Entry[] {
-  const plain = withFates(chapters, view).map((of): Entry =>
+): readonly StoryEntry[] {
+  const plain = withKeyEvents(chapters, view).map((of): StoryEntry =>
     'summary' in of
       ? { key: of.key, of, weight: weightOf(of, chapters) }
       : { key: `fate ${of.type} ${of.n}`, of, weight: 'outcome' },
   );
-  return chapters.reduce<readonly Entry[]>((entries, chapter) => {
+  return chapters.reduce<readonly StoryEntry[]>((entries, chapter) => {
     const set = view && setChapterOf(chapter, view, notes);
     return set ? withSet(entries, chapter, set) : entries;
   }, plain);
 }
 
 /** The most recent steps that stay unfolded. A Sentinel failover has this many, so it is shown whole. */
-const MOST_STEPS = 5;
+const MAX_UNFOLDED_STEPS = 5;
 
 /**
  * Hides the steps before the last action, and all but the latest few after it. Entries whose key is in `kept`
  * stay.
  */
-export function folded(entries: readonly Entry[], kept: ReadonlySet<string>): readonly Entry[] {
+export function foldOldSteps(
+  entries: readonly StoryEntry[],
+  kept: ReadonlySet<string>,
+): readonly StoryEntry[] {
   const latest = entries
     .slice(entries.findLastIndex(({ weight }) => weight === 'action') + 1)
     .filter(({ weight }) => weight === 'step')
-    .slice(-MOST_STEPS);
+    .slice(-MAX_UNFOLDED_STEPS);
   const shown = entries.filter(
     (entry) => entry.weight !== 'step' || latest.includes(entry) || kept.has(entry.key),
   );

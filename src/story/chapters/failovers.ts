@@ -1,16 +1,16 @@
 // Computes the summaries of the chapters of a failover, in a cluster and with sentinels. Pure.
 import { wasNever } from '../../i18n/format';
 import type { Note } from '../state/run';
-import { all, distinct, has, processesOf } from './chapter';
-import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
+import { notesOfType, distinctNames, hasNoteOfType, processesOf } from './chapter';
+import type { DraftChapter, NoteChapterType, ChapterSummarizer, ChapterSummarizers } from './chapter';
 
 /**
  * Summarizes the wait before an election, for the replica whose delay ends first. A wait that led to no
  * election gets no chapter.
  */
-const wait: Summarize<'election'> = (chapter) => {
-  const moves = all(chapter, 'electionPostponed', 'electionAdvanced');
-  const [first] = all(chapter, 'electionScheduled')
+const summarizeElectionWait: ChapterSummarizer<'election'> = (chapter) => {
+  const moves = notesOfType(chapter, 'electionPostponed', 'electionAdvanced');
+  const [first] = notesOfType(chapter, 'electionScheduled')
     .map((note) => {
       const ownMoves = moves.filter(({ causes }) => causes.includes(note.n));
       const moved = ownMoves.reduce(
@@ -37,33 +37,33 @@ const wait: Summarize<'election'> = (chapter) => {
  * Returns what only Valkey does in an election: asking without a delay (`isFirst`), and giving up an epoch
  * that another node has (`winner`).
  */
-function shortcuts(chapter: Gathered, candidate: string) {
-  const isFirst = all(chapter, 'electionScheduled').some(
+function valkeyElectionDetails(chapter: DraftChapter, candidate: string) {
+  const isFirst = notesOfType(chapter, 'electionScheduled').some(
     ({ process, first }) => first && process === candidate,
   );
-  const winner = all(chapter, 'electionAbandoned')[0]?.for;
+  const winner = notesOfType(chapter, 'electionAbandoned')[0]?.for;
   return { ...(isFirst && { isFirst }), ...(winner !== undefined && { winner }) };
 }
 
-const election: Summarize<'election'> = (chapter, scripted) => {
-  const [started] = all(chapter, 'electionStarted');
-  if (!started) return wait(chapter, scripted);
+const summarizeElection: ChapterSummarizer<'election'> = (chapter, scripted) => {
+  const [started] = notesOfType(chapter, 'electionStarted');
+  if (!started) return summarizeElectionWait(chapter, scripted);
   const { owners = [], master, isManual } = started.context ?? {};
-  const counted = all(chapter, 'voteCounted');
-  const yes = distinct(counted.map(({ from }) => from));
-  const { needed: need } = all(chapter, 'voteCounted', 'electionExpired').at(-1) ?? started;
-  const refused = all(chapter, 'voteRefused').filter(({ epoch }) => epoch === started.epoch);
+  const counted = notesOfType(chapter, 'voteCounted');
+  const yes = distinctNames(counted.map(({ from }) => from));
+  const { needed: need } = notesOfType(chapter, 'voteCounted', 'electionExpired').at(-1) ?? started;
+  const refused = notesOfType(chapter, 'voteRefused').filter(({ epoch }) => epoch === started.epoch);
   const settled = new Set([...yes, ...processesOf(refused), isManual ? '' : master]);
   const undecided = chapter.isOpen ? 'asks' : 'asked';
-  const step = has(chapter, 'electionExpired') ? 'expired' : yes.length >= need ? 'won' : undecided;
-  const unanswered = step === 'asks' ? distinct(owners.filter((name) => !settled.has(name))) : [];
+  const step = hasNoteOfType(chapter, 'electionExpired') ? 'expired' : yes.length >= need ? 'won' : undecided;
+  const unanswered = step === 'asks' ? distinctNames(owners.filter((name) => !settled.has(name))) : [];
   const { strangers } = started.context ?? {};
-  const extras = { ...(strangers && { strangers }), ...shortcuts(chapter, started.process) };
+  const extras = { ...(strangers && { strangers }), ...valkeyElectionDetails(chapter, started.process) };
   return { node: started.process, step, delay: 0, yes, need, unanswered, ...extras };
 };
 
-function clusterDown(chapter: Gathered) {
-  const notes = all(chapter, 'clusterDown');
+function summarizeClusterDown(chapter: DraftChapter) {
+  const notes = notesOfType(chapter, 'clusterDown');
   const nodes = processesOf(notes);
   const [start] = notes;
   const first = start && nodes.length > 1 && notes.some(({ at }) => at > start.at) ? start.process : null;
@@ -71,23 +71,26 @@ function clusterDown(chapter: Gathered) {
 }
 
 const undeletedIn = (note: Note | undefined): string | null => note?.context?.undeleted ?? null;
-const promotion = ({ about, notes: [note] }: Gathered) => ({ node: about, undeleted: undeletedIn(note) });
+const summarizePromotion = ({ about, notes: [note] }: DraftChapter) => ({
+  node: about,
+  undeleted: undeletedIn(note),
+});
 
-export const failovers = {
-  election,
-  minority: clusterDown,
-  uncovered: clusterDown,
+export const failoverSummarizers = {
+  election: summarizeElection,
+  minority: summarizeClusterDown,
+  uncovered: summarizeClusterDown,
   resumed: ({ about, notes }) => ({
     nodes: processesOf(notes),
     why: about === 'uncovered' ? about : 'minority',
   }),
   promoted(chapter) {
     const inherited = chapter.notes[0].context?.inherited;
-    return { ...promotion(chapter), ...(inherited && { inherited }) };
+    return { ...summarizePromotion(chapter), ...(inherited && { inherited }) };
   },
-  master: promotion,
+  master: summarizePromotion,
   suspected(chapter) {
-    const notes = all(chapter, 'pfail');
+    const notes = notesOfType(chapter, 'pfail');
     const named = notes.filter(({ context }) => context?.isMaster);
     const by = processesOf(named);
     const retryPause = notes[0]?.context?.retryPause;
@@ -111,7 +114,7 @@ export const failovers = {
     ...(note.type === 'fail' && note.by === 'stranger' && { isStranger: true }),
   }),
   stranded(chapter) {
-    const notes = all(chapter, 'slotsUpdated');
+    const notes = notesOfType(chapter, 'slotsUpdated');
     const [first] = notes;
     const down = processesOf(notes.filter(({ context }) => context?.staysDown));
     return first
@@ -119,7 +122,7 @@ export const failovers = {
       : null;
   },
   standsNot(chapter) {
-    const [note] = all(chapter, 'electionRefused');
+    const [note] = notesOfType(chapter, 'electionRefused');
     if (!note) return null;
     return {
       node: note.process,
@@ -127,64 +130,65 @@ export const failovers = {
     };
   },
   replaced(chapter) {
-    const [note] = all(chapter, 'demoted', 'becameReplica');
+    const [note] = notesOfType(chapter, 'demoted', 'becameReplica');
     if (note?.type === 'becameReplica') return { node: note.process, master: note.master, how: 'converted' };
     const how = note?.context?.isManual ? 'planned' : note?.context?.isDrained ? 'drained' : 'failed';
     return note ? { node: note.process, master: note.master, how } : null;
   },
   converted(chapter) {
-    const [note] = all(chapter, 'becameReplica');
+    const [note] = notesOfType(chapter, 'becameReplica');
     return note ? { node: note.process, master: note.master } : null;
   },
   ordered(chapter) {
-    const [note] = all(chapter, 'manualFailoverStarted');
-    const timedOut = has(chapter, 'manualFailoverTimedOut');
+    const [note] = notesOfType(chapter, 'manualFailoverStarted');
+    const timedOut = hasNoteOfType(chapter, 'manualFailoverTimedOut');
     if (!note) return null;
     const { process: node, master, how, byMaster } = note;
     return { node, master, how, timedOut, ...(byMaster && { byMaster }) };
   },
   missed(chapter) {
     const { symptom = 'silence', quorum = 1, quorumsDiffer, othersAgree } = chapter.notes[0].context ?? {};
-    const by = processesOf(all(chapter, '+sdown'));
+    const by = processesOf(notesOfType(chapter, '+sdown'));
     const isAlone = by.length === 1 && !chapter.continues && !othersAgree;
     return symptom === 'oldAddress'
       ? null
       : { node: chapter.about, by, symptom, needsOthers: isAlone && quorum > 1 && !quorumsDiffer };
   },
   unreached(chapter) {
-    const notes = all(chapter, '+sdown');
-    return { by: processesOf(notes), nodes: distinct(notes.map(({ about }) => about)) };
+    const notes = notesOfType(chapter, '+sdown');
+    return { by: processesOf(notes), nodes: distinctNames(notes.map(({ about }) => about)) };
   },
   down(chapter) {
-    const [note] = all(chapter, '+odown');
+    const [note] = notesOfType(chapter, '+odown');
     if (!note) return null;
     const whose = note.context?.quorumsDiffer && { whose: note.process };
     return { node: note.about, have: note.count, quorum: note.quorum, ...whose };
   },
   lead(chapter) {
-    const heard = all(chapter, 'leaderVoteReceived').filter((vote) => vote.for === chapter.about);
-    const yes = distinct([
-      ...processesOf(all(chapter, '+vote-for-leader')),
+    const heard = notesOfType(chapter, 'leaderVoteReceived').filter((vote) => vote.for === chapter.about);
+    const yes = distinctNames([
+      ...processesOf(notesOfType(chapter, '+vote-for-leader')),
       ...heard.map(({ from }) => from),
     ]);
-    const isLost = has(chapter, '-failover-abort-not-elected');
+    const isLost = hasNoteOfType(chapter, '-failover-abort-not-elected');
     const undecided = chapter.isOpen ? 'asks' : 'asked';
     return {
       node: chapter.about,
       yes,
-      step: has(chapter, '+elected-leader') ? 'won' : isLost ? 'expired' : undecided,
+      step: hasNoteOfType(chapter, '+elected-leader') ? 'won' : isLost ? 'expired' : undecided,
     };
   },
   forced(chapter) {
-    const [note] = all(chapter, '+try-failover');
+    const [note] = notesOfType(chapter, '+try-failover');
     return note ? { by: note.process, master: note.about } : null;
   },
   chosen(chapter) {
-    const [note] = all(chapter, '+selected-slave');
-    const [promoted] = all(chapter, 'becameMaster');
-    const isDone = promoted !== undefined || has(chapter, '+promoted-slave');
+    const [note] = notesOfType(chapter, '+selected-slave');
+    const [promoted] = notesOfType(chapter, 'becameMaster');
+    const isDone = promoted !== undefined || hasNoteOfType(chapter, '+promoted-slave');
     const isAborted =
-      has(chapter, '-failover-abort-slave-timeout') || has(chapter, '-failover-abort-master-timeout');
+      hasNoteOfType(chapter, '-failover-abort-slave-timeout') ||
+      hasNoteOfType(chapter, '-failover-abort-master-timeout');
     const step = isAborted ? 'aborted' : isDone ? 'done' : 'chosen';
     return note ? { by: note.process, node: note.about, step, undeleted: undeletedIn(promoted) } : null;
   },
@@ -194,4 +198,4 @@ export const failovers = {
     return { to: about, by, isAll: by.length > 1 && by.length === notes[0].context?.sentinels };
   },
   tilt: ({ about }) => ({ node: about }),
-} satisfies Partial<Summarizers<NotedType>>;
+} satisfies Partial<ChapterSummarizers<NoteChapterType>>;

@@ -4,18 +4,18 @@ import type { NoteOf } from '../../i18n/catalogue';
 import { secondsAndTenths } from '../../i18n/format';
 import { OPERATOR } from '../../i18n/wire';
 import type { Note } from '../state/run';
-import { all, has } from './chapter';
-import type { Gathered, NotedType } from './chapter';
+import { notesOfType, hasNoteOfType } from './chapter';
+import type { DraftChapter, NoteChapterType } from './chapter';
 import { isConversion } from './growth';
-import { isAnotherMove, isLate, toldIn } from './late';
-import { beginning, isSetUp, keyOf, learn } from './known';
-import type { Known } from './known';
-import { placesOf } from './place';
+import { isAnotherMove, isTooLateForChapter, findChapterNaming } from './late';
+import { initialGatherState, isSetupNote, openChapterKey, updateGatherState } from './known';
+import type { GatherState } from './known';
+import { chapterPlacesOf } from './place';
 import type { ChapterPlace } from './place';
 
-const doubts: readonly NotedType[] = ['suspected', 'failed', 'missed', 'down', 'stranded'];
+const SUSPICION_CHAPTERS: readonly NoteChapterType[] = ['suspected', 'failed', 'missed', 'down', 'stranded'];
 /** The chapters about something that a process is doing. They close when it ends. */
-const efforts: readonly NotedType[] = [
+const ACTIVITY_CHAPTERS: readonly NoteChapterType[] = [
   'election',
   'ordered',
   'lead',
@@ -26,7 +26,7 @@ const efforts: readonly NotedType[] = [
   'converted',
   'tilt',
 ];
-const untilPromotion: readonly NotedType[] = [
+const CLOSED_BY_PROMOTION: readonly NoteChapterType[] = [
   'election',
   'ordered',
   'followed',
@@ -39,46 +39,59 @@ const untilPromotion: readonly NotedType[] = [
  * The chapters about consequences, which close at each fault or repair so that they can be reported again. A
  * repair also closes those about beliefs.
  */
-const effects: readonly NotedType[] = ['lost', 'refused', 'stale', 'cleared', 'noneChosen', 'standsNot'];
-const beliefs: readonly NotedType[] = [...doubts, 'unreached', 'oldAddress', 'minority', 'uncovered'];
+const CONSEQUENCE_CHAPTERS: readonly NoteChapterType[] = [
+  'lost',
+  'refused',
+  'stale',
+  'cleared',
+  'noneChosen',
+  'standsNot',
+];
+const BELIEF_CHAPTERS: readonly NoteChapterType[] = [
+  ...SUSPICION_CHAPTERS,
+  'unreached',
+  'oldAddress',
+  'minority',
+  'uncovered',
+];
 
 /** Q7, Q10. The notes after which a sentinel is no longer a candidate for leader. */
-const endsAttempt: ReadonlySet<Note['type']> = new Set([
+const LEADER_ATTEMPT_ENDS: ReadonlySet<Note['type']> = new Set([
   '-failover-abort-not-elected',
   '+switch-master',
   '+reset-master',
   '-monitor',
 ]);
 
-const those =
-  (name: string, ...types: readonly NotedType[]) =>
-  (chapter: Gathered) =>
+const matchChaptersAbout =
+  (name: string, ...types: readonly NoteChapterType[]) =>
+  (chapter: DraftChapter) =>
     chapter.about === name && types.includes(chapter.type);
-const isWait = (chapter: Gathered): boolean =>
-  chapter.type === 'election' && !has(chapter, 'electionStarted');
+const isElectionWait = (chapter: DraftChapter): boolean =>
+  chapter.type === 'election' && !hasNoteOfType(chapter, 'electionStarted');
 
-const waitOf =
+const matchElectionWait =
   (note: Note) =>
-  (chapter: Gathered): boolean =>
-    isWait(chapter) && chapter.notes.some(({ process }) => process === note.process);
-const electionOf =
+  (chapter: DraftChapter): boolean =>
+    isElectionWait(chapter) && chapter.notes.some(({ process }) => process === note.process);
+const matchElection =
   (note: Note) =>
-  (chapter: Gathered): boolean =>
-    those(note.process, 'election')(chapter) || waitOf(note)(chapter);
+  (chapter: DraftChapter): boolean =>
+    matchChaptersAbout(note.process, 'election')(chapter) || matchElectionWait(note)(chapter);
 
 /**
  * Whether a chapter must close at a fault that hits these processes. The fault's consequences must not join a
  * chapter that comes before it.
  */
-const mayFollowFault = ({ type, about }: Gathered, hit: readonly string[]): boolean =>
-  effects.includes(type) ||
+const closesAtFault = ({ type, about }: DraftChapter, hit: readonly string[]): boolean =>
+  CONSEQUENCE_CHAPTERS.includes(type) ||
   type === 'minority' ||
   type === 'uncovered' ||
   ((type === 'suspected' || type === 'missed') && hit.includes(about));
 
 const stopsOperator = ({ type, process }: Note): boolean => type === 'killed' && process === OPERATOR;
-const isOperatorsWork = (chapter: Gathered, { byHand }: Known): boolean =>
-  all(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed').some(
+const isOperatorsWork = (chapter: DraftChapter, { byHand }: GatherState): boolean =>
+  notesOfType(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed').some(
     ({ causes }) => !causes.some((n) => byHand.has(n)),
   );
 
@@ -86,7 +99,7 @@ const isOperatorsWork = (chapter: Gathered, { byHand }: Known): boolean =>
  * Returns a test for the slot-move chapters that this note of redis-cli closes, or null. Each run of
  * redis-cli has its own move. What a stopped run had sent still arrives, and is not part of the next.
  */
-function endedByOperator(note: Note): ((chapter: Gathered) => boolean) | null {
+function chaptersClosedByOperator(note: Note): ((chapter: DraftChapter) => boolean) | null {
   if (note.type === 'operatorDone' || stopsOperator(note)) return ({ type }) => type === 'moved';
   return note.type === 'command' && note.process === OPERATOR
     ? ({ type, notes }) => type === 'moved' && !notes.some(({ context }) => context?.isOperating)
@@ -94,35 +107,36 @@ function endedByOperator(note: Note): ((chapter: Gathered) => boolean) | null {
 }
 
 /** Returns a test for the chapters that this note closes, or null if it closes none. */
-function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
+function chaptersClosedBy(note: Note): ((chapter: DraftChapter) => boolean) | null {
   switch (note.type) {
     case 'killed':
     case 'unplugged':
     case 'exited':
       return (chapter) =>
-        mayFollowFault(chapter, [note.process]) ||
-        those(note.process, ...efforts)(chapter) ||
-        waitOf(note)(chapter);
+        closesAtFault(chapter, [note.process]) ||
+        matchChaptersAbout(note.process, ...ACTIVITY_CHAPTERS)(chapter) ||
+        matchElectionWait(note)(chapter);
     case 'frozen':
-      return (chapter) => mayFollowFault(chapter, [note.process]);
+      return (chapter) => closesAtFault(chapter, [note.process]);
     case 'cut':
-      return (chapter) => chapter.type === 'unreached' || mayFollowFault(chapter, [...note.from, ...note.to]);
+      return (chapter) => chapter.type === 'unreached' || closesAtFault(chapter, [...note.from, ...note.to]);
     case 'restarted':
     case 'thawed':
     case 'healed':
-      return ({ type }) => type === 'resumed' || effects.includes(type) || beliefs.includes(type);
+      return ({ type }) =>
+        type === 'resumed' || CONSEQUENCE_CHAPTERS.includes(type) || BELIEF_CHAPTERS.includes(type);
     case 'pfail':
     case '+sdown':
       return (chapter) =>
-        those(note.about, 'cleared')(chapter) ||
-        (those(note.about, 'replaced')(chapter) && has(chapter, 'demoted'));
+        matchChaptersAbout(note.about, 'cleared')(chapter) ||
+        (matchChaptersAbout(note.about, 'replaced')(chapter) && hasNoteOfType(chapter, 'demoted'));
     case 'pfailCleared':
     case '-sdown':
-      return those(note.about, ...doubts);
+      return matchChaptersAbout(note.about, ...SUSPICION_CHAPTERS);
     case 'failCleared':
       return (chapter) =>
-        those(note.about, ...doubts)(chapter) ||
-        ((isWait(chapter) || those(note.process, 'election')(chapter)) &&
+        matchChaptersAbout(note.about, ...SUSPICION_CHAPTERS)(chapter) ||
+        ((isElectionWait(chapter) || matchChaptersAbout(note.process, 'election')(chapter)) &&
           chapter.notes[0].context?.master === note.about);
     case 'clusterDown':
       return ({ type }) => type === 'resumed';
@@ -130,27 +144,27 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
       return ({ type }) => type === 'minority' || type === 'uncovered';
     case 'electionRefused':
     case 'electionScheduled':
-      return those(note.process, 'election');
+      return matchChaptersAbout(note.process, 'election');
     case 'manualFailoverStarted':
-      return waitOf(note);
+      return matchElectionWait(note);
     case 'electionAbandoned':
     case 'electionExpired':
     case 'replicates':
     case 'nodeReset':
     case 'leftShard':
     case 'replicaMigrated':
-      return electionOf(note);
+      return matchElection(note);
     case 'manualFailoverTimedOut':
-      return note.context?.isMasterFailed ? null : electionOf(note);
+      return note.context?.isMasterFailed ? null : matchElection(note);
     case 'promoted':
     case 'becameMaster':
-      return those(note.process, ...untilPromotion);
+      return matchChaptersAbout(note.process, ...CLOSED_BY_PROMOTION);
     case 'becameReplica':
-      return those(note.process, 'replaced', 'converted');
+      return matchChaptersAbout(note.process, 'replaced', 'converted');
     case '+try-failover':
-      return those(note.process, note.context?.isManual ? 'lead' : 'forced', 'chosen');
+      return matchChaptersAbout(note.process, note.context?.isManual ? 'lead' : 'forced', 'chosen');
     default:
-      return endsAttempt.has(note.type) ? those(note.process, 'lead') : null;
+      return LEADER_ATTEMPT_ENDS.has(note.type) ? matchChaptersAbout(note.process, 'lead') : null;
   }
 }
 
@@ -158,39 +172,51 @@ function endedBy(note: Note): ((chapter: Gathered) => boolean) | null {
  * Whether a note may join an open chapter. The same action on several processes is one chapter only if all
  * have the same displayed time.
  */
-function mayJoin(chapters: readonly Gathered[], chapter: Gathered, note: Note, { byHand }: Known): boolean {
+function mayJoin(
+  chapters: readonly DraftChapter[],
+  chapter: DraftChapter,
+  note: Note,
+  { byHand }: GatherState,
+): boolean {
   const isSameTime = (): boolean => secondsAndTenths(note.at) === secondsAndTenths(chapter.notes[0].at);
   if (chapter.type === 'action') return chapter === chapters.at(-1) && isSameTime();
   if (chapter.type === 'moved') return !isAnotherMove(chapter, note, byHand);
   return chapter.type !== 'forgotten' || !note.causes.some((n) => byHand.has(n)) || isSameTime();
 }
 
-function keepOpen({ open }: Known, chapter: Gathered): void {
-  const before = open.get(keyOf(chapter));
+function keepOpen({ open }: GatherState, chapter: DraftChapter): void {
+  const before = open.get(openChapterKey(chapter));
   if (before) before.isOpen = false;
-  open.delete(keyOf(chapter));
-  open.set(keyOf(chapter), chapter);
+  open.delete(openChapterKey(chapter));
+  open.set(openChapterKey(chapter), chapter);
 }
 
 /**
  * Adds a note to the chapter at `place`, beginning a new one if needed. Returns false if the place requires
  * an open chapter and there is none.
  */
-function add(chapters: Gathered[], note: Note, place: ChapterPlace, state: Known): boolean {
+function addNoteToChapter(
+  chapters: DraftChapter[],
+  note: Note,
+  place: ChapterPlace,
+  state: GatherState,
+): boolean {
   const { type, about, how, renames } = place;
-  const chapter = how === 'begins' ? undefined : state.open.get(keyOf(place));
+  const chapter = how === 'begins' ? undefined : state.open.get(openChapterKey(place));
   const fitting = chapter && mayJoin(chapters, chapter, note, state) ? chapter : undefined;
-  const target = fitting && (toldIn(fitting, note) ?? (isLate(fitting, note) ? undefined : fitting));
+  const target =
+    fitting &&
+    (findChapterNaming(fitting, note) ?? (isTooLateForChapter(fitting, note) ? undefined : fitting));
   if (chapter && target) {
     target.notes.push(note);
     if (renames === undefined) return true;
-    state.open.delete(keyOf(chapter));
+    state.open.delete(openChapterKey(chapter));
     chapter.about = renames;
     keepOpen(state, chapter);
     return true;
   }
   if (how === 'joins') return false;
-  const begun: Gathered = {
+  const begun: DraftChapter = {
     type,
     about,
     notes: [note],
@@ -206,8 +232,8 @@ function add(chapters: Gathered[], note: Note, place: ChapterPlace, state: Known
  * Adds a failure of redis-cli --cluster, or any end of its `fix`, to the chapter of its command. It does so
  * even if the note also ends the chapter of a move.
  */
-function addOutcome(chapters: readonly Gathered[], end: NoteOf<'operatorDone'>): void {
-  const isItsCommand = ({ type, notes: [first] }: Gathered): boolean =>
+function addOperatorOutcome(chapters: readonly DraftChapter[], end: NoteOf<'operatorDone'>): void {
+  const isItsCommand = ({ type, notes: [first] }: DraftChapter): boolean =>
     type === 'did' &&
     first.type === 'command' &&
     (first.argv.includes('fix') || !end.ok) &&
@@ -219,7 +245,7 @@ function addOutcome(chapters: readonly Gathered[], end: NoteOf<'operatorDone'>):
  * Clears `isOperating` on a slot that the user assigned by hand. A redis-cli --cluster that happens to be
  * running has not moved it.
  */
-const withoutBystander = (note: Note, { byHand }: Known): Note =>
+const withoutUnrelatedOperator = (note: Note, { byHand }: GatherState): Note =>
   note.type === 'slotsAssigned' && note.context?.isOperating && note.causes.some((n) => byHand.has(n))
     ? { ...note, context: { ...note.context, isOperating: false } }
     : note;
@@ -228,18 +254,22 @@ const withoutBystander = (note: Note, { byHand }: Known): Note =>
 export const isIdleHeal = (note: Note): boolean => note.type === 'healed' && note.idle === true;
 
 /** Groups the notes into chapters, in order. `scripted` has the instants (µs) of the preset's own actions. */
-export function gather(notes: readonly Note[], scripted: ReadonlySet<number>): readonly Gathered[] {
-  let state = beginning(scripted);
-  const chapters: Gathered[] = [];
+export function gatherChapters(
+  notes: readonly Note[],
+  scripted: ReadonlySet<number>,
+): readonly DraftChapter[] {
+  let state = initialGatherState(scripted);
+  const chapters: DraftChapter[] = [];
   for (const original of notes) {
     if (isIdleHeal(original)) continue;
-    if (isConversion(original)) state = { ...beginning(scripted), asked: state.asked, open: state.open };
-    const note = withoutBystander(original, state);
-    if (isSetUp(state, note)) state.setUp.add(note.n);
-    else placesOf(note, state).some((place) => add(chapters, note, place, state));
-    if (note.type === 'operatorDone') addOutcome(chapters, note);
-    learn(state, note);
-    const isClosed = endedByOperator(note) ?? endedBy(note);
+    if (isConversion(original))
+      state = { ...initialGatherState(scripted), asked: state.asked, open: state.open };
+    const note = withoutUnrelatedOperator(original, state);
+    if (isSetupNote(state, note)) state.setUp.add(note.n);
+    else chapterPlacesOf(note, state).some((place) => addNoteToChapter(chapters, note, place, state));
+    if (note.type === 'operatorDone') addOperatorOutcome(chapters, note);
+    updateGatherState(state, note);
+    const isClosed = chaptersClosedByOperator(note) ?? chaptersClosedBy(note);
     if (!isClosed) continue;
     for (const [key, chapter] of state.open) {
       if (!isClosed(chapter)) continue;

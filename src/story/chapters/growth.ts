@@ -2,9 +2,9 @@
 // words.
 import type { Note } from '../../engine';
 import type { GrowthSummary } from '../../i18n/growth';
-import type { Known } from '../state/facts';
+import type { RunFacts } from '../state/facts';
 
-type Step = Extract<Note, { readonly type: 'conversionStep' }>;
+type ConversionStepNote = Extract<Note, { readonly type: 'conversionStep' }>;
 
 export interface GrowthEvent {
   readonly note: Note;
@@ -15,12 +15,15 @@ export const isConversion = (note: Note): boolean =>
   note.type === 'clientsReconfigured' && note.sentinels === 0;
 
 /** Drops the notes from before the world became a cluster, since they explain nothing about it. */
-export function sinceConversion<Seen extends Pick<Known, 'notes'>>(run: Seen): Seen {
+export function sinceConversion<Seen extends Pick<RunFacts, 'notes'>>(run: Seen): Seen {
   const at = run.notes.findIndex(isConversion);
   return at > 0 ? { ...run, notes: run.notes.slice(at) } : run;
 }
 
-function summaryOf(note: Step, earlier: readonly Step[]): GrowthSummary {
+function summarizeConversionStep(
+  note: ConversionStepNote,
+  earlier: readonly ConversionStepNote[],
+): GrowthSummary {
   const { step, node, slots = 0, isAtomic = false, context } = note;
   const base = { type: 'growth', node } as const;
   if (step === 'moving') return { ...base, step, slots, isAtomic };
@@ -35,7 +38,7 @@ function summaryOf(note: Step, earlier: readonly Step[]): GrowthSummary {
 
 export function growthEvents(notes: readonly Note[]): GrowthEvent[] {
   const events = [] as GrowthEvent[];
-  const steps = [] as Step[];
+  const steps = [] as ConversionStepNote[];
   for (const note of notes) {
     const { type, process } = note;
     if (type === 'clientsReconfigured' && note.sentinels > 0)
@@ -44,7 +47,7 @@ export function growthEvents(notes: readonly Note[]): GrowthEvent[] {
         summary: { type: 'growth', step: 'watched', node: process, sentinels: note.sentinels },
       });
     if (type === 'conversionStep') {
-      events.push({ note, summary: summaryOf(note, steps) });
+      events.push({ note, summary: summarizeConversionStep(note, steps) });
       steps.push(note);
     }
     const last =

@@ -3,17 +3,17 @@
 import { SCALE_IN } from '../../runs/timeline/growth';
 import { growthEvents } from './growth';
 import { terminalChapters } from './terminal';
-import { hasPool } from '../state/run';
+import { hasConnectionPool } from '../state/run';
 import type { NodeView, Note, RunInfo } from '../state/run';
 import type { Chapter } from './chapter';
-import { withCourses } from './course';
-import { withEnd } from './ends';
-import { gather } from './gather';
+import { withCommandDetails } from './course';
+import { withEndTime } from './ends';
+import { gatherChapters } from './gather';
 import { strainChapters, withRemedies } from './load';
-import { withRemoval } from './removal';
-import { scriptedIn } from './scripted';
-import { summarize } from './summarize';
-import { timeOf } from './time';
+import { withPlannedRemoval } from './removal';
+import { scriptedInstants } from './scripted';
+import { summarizeChapter } from './summarize';
+import { chapterTimeOf } from './time';
 
 export type { Chapter } from './chapter';
 import { replyText } from '../../i18n/wire';
@@ -24,21 +24,28 @@ const byTime = (a: Chapter, b: Chapter): number => a.at - b.at;
  * Returns the chapters that the notes make, in order of time. `storyOf` adds those that need the nodes'
  * state.
  */
-export function chaptersOf(notes: readonly Note[], run: Told['run']): readonly Chapter[] {
-  const scripted = scriptedIn(run);
-  const chapters = gather(notes, scripted).flatMap((gathered) => {
-    const summary = summarize(gathered, scripted);
+export function chaptersOf(notes: readonly Note[], run: StoryInput['run']): readonly Chapter[] {
+  const scripted = scriptedInstants(run);
+  const chapters = gatherChapters(notes, scripted).flatMap((gathered) => {
+    const summary = summarizeChapter(gathered, scripted);
     const { type, notes: chapterNotes } = gathered;
     return summary
-      ? [{ key: `${type} ${chapterNotes[0].n}`, at: timeOf(gathered, summary), notes: chapterNotes, summary }]
+      ? [
+          {
+            key: `${type} ${chapterNotes[0].n}`,
+            at: chapterTimeOf(gathered, summary),
+            notes: chapterNotes,
+            summary,
+          },
+        ]
       : [];
   });
   const typed = run.config?.lab ? [] : terminalChapters(notes, scripted); // in the lab, the screen is the record
   const growth = growthChapters(notes);
-  const merged = [...typed, ...withCourses(chapters, notes), ...growth]
-    .filter((chapter) => !isToldBy(growth, chapter) && !isStepOfScaleIn(chapter, notes))
-    .filter((chapter) => !isUpkeep(chapter, notes) && !isPartOfSetting(chapter, notes))
-    .map((chapter) => withEnd(withRemoval(withDemotion(chapter, notes), notes), notes))
+  const merged = [...typed, ...withCommandDetails(chapters, notes), ...growth]
+    .filter((chapter) => !isCoveredByGrowth(growth, chapter) && !isStepOfScaleIn(chapter, notes))
+    .filter((chapter) => !isSettingUpkeep(chapter, notes) && !isPartOfSetting(chapter, notes))
+    .map((chapter) => withEndTime(withPlannedRemoval(withDemotionTime(chapter, notes), notes), notes))
     .toSorted(byTime);
   return withRemedies(merged, { notes, config: run.config, scripted });
 }
@@ -61,7 +68,7 @@ function isStepOfScaleIn({ summary, notes: [firstNote] }: Chapter, notes: readon
 }
 
 /** Whether a chapter adds a sentinel that a growth chapter already reports, together with the others. */
-const isToldBy = (growth: readonly Chapter[], { summary, notes: [firstNote] }: Chapter): boolean =>
+const isCoveredByGrowth = (growth: readonly Chapter[], { summary, notes: [firstNote] }: Chapter): boolean =>
   summary.type === 'added' &&
   growth.some(({ notes: [note] }) => firstNote && note?.causes.includes(firstNote.n));
 
@@ -69,7 +76,7 @@ const isToldBy = (growth: readonly Chapter[], { summary, notes: [firstNote] }: C
  * Whether a chapter is the page's own CONFIG REWRITE, or its repetition of a setting for a server that
  * starts. Neither is a step of the story.
  */
-function isUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
+function isSettingUpkeep({ notes: [note] }: Chapter, notes: readonly Note[]): boolean {
   if (note?.type !== 'command' || note.process !== '*') return false;
   const starts = ({ type, at }: Note): boolean =>
     at === note.at && (type === 'added' || type === 'restarted');
@@ -93,7 +100,7 @@ function isPartOfSetting({ notes: [note] }: Chapter, notes: readonly Note[]): bo
  * Adds to a chapter of lost writes when their server stopped being a master. It loses its own writes only
  * some time after that.
  */
-function withDemotion(chapter: Chapter, notes: readonly Note[]): Chapter {
+function withDemotionTime(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary, at } = chapter;
   if (summary.type !== 'lost' || !chapter.notes.every((note) => 'by' in note && note.by === summary.copier))
     return chapter;
@@ -112,7 +119,7 @@ function withDemotion(chapter: Chapter, notes: readonly Note[]): Chapter {
  * The page gets only the first notes of a loss, so a chapter counts up to the next one, and the last up to
  * the total.
  */
-export function withLosses(
+export function withLostWriteCounts(
   chapters: readonly Chapter[],
   stillLost: number,
   nodes: readonly NodeView[],
@@ -155,7 +162,7 @@ export function withKeyLosses(chapters: readonly Chapter[], nodes: readonly Node
  * Adds what an exiting server is still doing to the chapter of its exit. The `exited` note comes before its
  * last work, which may be a long save.
  */
-function withEnding(chapters: readonly Chapter[], node: NodeView): readonly Chapter[] {
+function withExitProgress(chapters: readonly Chapter[], node: NodeView): readonly Chapter[] {
   if (node.role === 'sentinel' || !node.ending) return chapters;
   const at = chapters.findLastIndex(({ summary }) => summary.type === 'ended' && summary.node === node.name);
   const last = chapters[at];
@@ -173,7 +180,7 @@ export function withConditions(
   nodes: readonly NodeView[],
   config?: RunInfo['config'],
 ): readonly Chapter[] {
-  const chapters = nodes.reduce(withEnding, noted);
+  const chapters = nodes.reduce(withExitProgress, noted);
   // An exiting process is busy, too, but its exit already has a chapter.
   const isEnding = (name: string, from: number): boolean =>
     chapters.some(({ at, summary }) => at === from && summary.type === 'ended' && summary.node === name);
@@ -181,7 +188,7 @@ export function withConditions(
     (node.role === 'sentinel' ? [] : (node.history ?? []))
       .filter(
         ({ from, condition }) =>
-          !isEnding(node.name, from) && !(condition === 'overloaded' && hasPool(config)),
+          !isEnding(node.name, from) && !(condition === 'overloaded' && hasConnectionPool(config)),
       )
       .map(({ from: at, ...past }): Chapter => ({
         key: `${past.condition} ${node.name} ${at}`,
@@ -203,15 +210,15 @@ export function withConditions(
 }
 
 /** Returns all chapters of a run at one instant. The page does the same in steps, and memoizes each. */
-export function storyOf({ notes, run, nodes }: Told, stillLost: number): readonly Chapter[] {
+export function storyOf({ notes, run, nodes }: StoryInput, stillLost: number): readonly Chapter[] {
   return withConditions(
-    withKeyLosses(withLosses(chaptersOf(notes, run), stillLost, nodes), nodes),
+    withKeyLosses(withLostWriteCounts(chaptersOf(notes, run), stillLost, nodes), nodes),
     nodes,
     run.config,
   );
 }
 
-interface Told {
+interface StoryInput {
   readonly notes: readonly Note[];
   readonly run: Pick<RunInfo, 'preset' | 'setUp'> & Partial<Pick<RunInfo, 'config'>>;
   readonly nodes: readonly NodeView[];

@@ -4,18 +4,18 @@
 import type { Catalogue } from '../../i18n';
 import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
-import type { ScriptEvent } from '../../worker/key/milestones';
+import type { FailedScriptEvent } from '../../worker/key/milestones';
 import type { KeyEvent } from '../../worker/key/record';
-import { isAbout, isSet } from '../key/commands';
+import { isCommandOnKey, isSetCommand } from '../key/commands';
 import type { Note } from '../state/run';
 import type { Chapter } from '.';
-import { distinct } from './chapter';
+import { distinctNames } from './chapter';
 import type { ChapterText } from './text';
 import { withTerminalCommands } from '../key/terminalCommands';
-import { keyText, showIn, valueText } from '../key/text';
+import { keyText, valueFormatterFor, valueText } from '../key/text';
 
 export const isKeyChapter = ({ summary, notes }: Chapter, { key }: KeyView): boolean =>
-  summary.type === 'asked' && withTerminalCommands(notes).some((note) => isAbout(note, key));
+  summary.type === 'asked' && withTerminalCommands(notes).some((note) => isCommandOnKey(note, key));
 
 /**
  * Returns the details of the user's SET of the followed key, or null unless the chapter is such a SET and was
@@ -26,7 +26,7 @@ export function setChapterOf(chapter: Chapter, view: KeyView, allNotes: readonly
   const { summary, notes: chapterNotes } = chapter;
   const [command] = withTerminalCommands(chapterNotes);
   if (summary.type !== 'asked' || summary.by !== 'you' || !command) return null;
-  if (!isAbout(command, view.key) || !isSet(command)) return null;
+  if (!isCommandOnKey(command, view.key) || !isSetCommand(command)) return null;
   const selects = (note: Note): boolean =>
     note.type === 'command' && note.process === command.process && /^select$/i.test(note.argv[0] ?? '');
   if (notes.some((note) => note.n < command.n && selects(note))) return null; // perhaps another database
@@ -39,23 +39,23 @@ export function setChapterOf(chapter: Chapter, view: KeyView, allNotes: readonly
     value: valueText({ type: 'string', elements: [[command.argv[2] ?? '']], count: 1 }),
     node: reply.from,
     slot: command.context?.slot ?? null,
-    sentTo: distinct(sentTo),
-    notSentTo: distinct(notSentTo),
+    sentTo: distinctNames(sentTo),
+    notSentTo: distinctNames(notSentTo),
     ...(summary.otherClient !== undefined && { otherClient: summary.otherClient }),
     ...(summary.late && { late: summary.late }),
   };
 }
 
-export const setText = (set: SetChapter, words: Catalogue): ChapterText => words.key.chapters.set(set);
+export const setChapterText = (set: SetChapter, words: Catalogue): ChapterText => words.key.chapters.set(set);
 
-export const isOfScript = (event: KeyEvent): event is ScriptEvent =>
+export const isScriptEvent = (event: KeyEvent): event is FailedScriptEvent =>
   event.type === 'failed' || event.type === 'undone';
 
-export function fateText(event: KeyEvent, name: string, words: Catalogue): ChapterText {
+export function keyEventText(event: KeyEvent, name: string, words: Catalogue): ChapterText {
   const { chapters } = words.key;
   const key = keyText(name);
-  const format = showIn(words);
-  if (isOfScript(event)) return chapters[event.type]({ key, node: event.node });
+  const format = valueFormatterFor(words);
+  if (isScriptEvent(event)) return chapters[event.type]({ key, node: event.node });
   if (event.type === 'moved') return chapters.moved({ ...event, key });
   if (event.type === 'expired') return chapters.expired({ key, value: format(event.value) });
   if (event.type === 'evicted')
@@ -69,7 +69,7 @@ export function fateText(event: KeyEvent, name: string, words: Catalogue): Chapt
  * Merges the followed key's events into the chapters, in reading order. Within one instant, an event comes
  * before the chapters that begin with later notes.
  */
-export function withFates(
+export function withKeyEvents(
   chapters: readonly Chapter[],
   view: KeyView | null,
 ): readonly (Chapter | KeyEvent)[] {

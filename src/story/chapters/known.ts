@@ -3,11 +3,11 @@
 import { isAction, isProcessEnd } from '../../engine/actions/notes';
 import { hasSeat } from '../../engine/names';
 import type { Note } from '../state/run';
-import type { Gathered, NotedType } from './chapter';
+import type { DraftChapter, NoteChapterType } from './chapter';
 
-export interface Known {
-  /** The chapters that notes may still join, by `keyOf`, the oldest first. */
-  readonly open: Map<string, Gathered>;
+export interface GatherState {
+  /** The chapters that notes may still join, by `openChapterKey`, the oldest first. */
+  readonly open: Map<string, DraftChapter>;
   /** The nodes that are dead or frozen. */
   readonly stopped: Set<string>;
   /** The nodes that are cut off from more than half of all nodes. */
@@ -40,7 +40,7 @@ export interface Known {
   readonly scripted: ReadonlySet<number>;
 }
 
-export const beginning = (scripted: ReadonlySet<number>): Known => ({
+export const initialGatherState = (scripted: ReadonlySet<number>): GatherState => ({
   open: new Map(),
   stopped: new Set(),
   isolated: new Set(),
@@ -59,68 +59,71 @@ export const beginning = (scripted: ReadonlySet<number>): Known => ({
   scripted,
 });
 
-export const keyOf = ({ type, about }: Pick<Gathered, 'type' | 'about'>): string => `${type} ${about}`;
+export const openChapterKey = ({ type, about }: Pick<DraftChapter, 'type' | 'about'>): string =>
+  `${type} ${about}`;
 
 /** Returns the latest open chapter of a type that passes `fits`. */
-export const latest = (
-  { open }: Known,
-  type: NotedType,
-  fits: (chapter: Gathered) => boolean = () => true,
-): Gathered | undefined => [...open.values()].findLast((chapter) => chapter.type === type && fits(chapter));
+export const latestOpenChapter = (
+  { open }: GatherState,
+  type: NoteChapterType,
+  fits: (chapter: DraftChapter) => boolean = () => true,
+): DraftChapter | undefined =>
+  [...open.values()].findLast((chapter) => chapter.type === type && fits(chapter));
 
 /**
  * The types of note that count as a preset's setup. Its opening paragraph describes those, while its faults
  * are part of the story.
  */
-const settings: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] as const);
+const SETUP_NOTE_TYPES: ReadonlySet<Note['type']> = new Set(['command', 'linkChanged'] as const);
 
 /**
  * Whether a preset's command is part of the story rather than setup: a failover, a slot move, or a read that
  * meets one.
  */
-const isTold = (note: Note): boolean =>
+const isStoryCommand = (note: Note): boolean =>
   note.type === 'command' &&
   /^(?:M?GET|move-slots|scale-out|scale-in|make-cluster|CLUSTER (?:MIGRATION|FAILOVER))\b/.test(
     note.argv.join(' '),
   );
 
 /** Whether a note belongs to the preset's setup or was caused by it. Such notes get no chapter. */
-export const isSetUp = ({ setUp, scripted }: Known, note: Note): boolean =>
-  (settings.has(note.type) && scripted.has(note.at) && !isTold(note)) ||
+export const isSetupNote = ({ setUp, scripted }: GatherState, note: Note): boolean =>
+  (SETUP_NOTE_TYPES.has(note.type) && scripted.has(note.at) && !isStoryCommand(note)) ||
   note.causes.some((cause) => setUp.has(cause));
 
-export const isCalm = ({ stopped, isolated }: Known): boolean => stopped.size === 0 && isolated.size === 0;
+export const areAllNodesReachable = ({ stopped, isolated }: GatherState): boolean =>
+  stopped.size === 0 && isolated.size === 0;
 
-function shutOff({ from, to, context }: Note & { readonly type: 'cut' }): readonly string[] {
+function nodesIsolatedBy({ from, to, context }: Note & { readonly type: 'cut' }): readonly string[] {
   const isMajority = (side: readonly string[]): boolean =>
     2 * side.filter(hasSeat).length > (context?.nodes ?? Infinity);
   return (isMajority(to) ? from : isMajority(from) ? to : []).filter(hasSeat);
 }
 
-function learnMajority(outnumbered: Set<string>, note: Note): void {
+function trackMajority(outnumbered: Set<string>, note: Note): void {
   if (note.type === 'clusterDown' && note.why === 'minority') outnumbered.add(note.process);
   else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) outnumbered.delete(note.process);
 }
 
-function learnRefusal(state: Known, note: Note): void {
-  if (note.type === 'clusterDown' && latest(state, 'uncovered')?.notes.at(-1) === note)
+function trackRefusal(state: GatherState, note: Note): void {
+  if (note.type === 'clusterDown' && latestOpenChapter(state, 'uncovered')?.notes.at(-1) === note)
     state.refusing.add(note.process);
   else if (['clusterDown', 'clusterUp', 'restarted'].includes(note.type)) state.refusing.delete(note.process);
 }
 
-function learnLeader(announced: Map<string, string>, { type, process, context }: Note): void {
+function trackLeader(announced: Map<string, string>, { type, process, context }: Note): void {
   if (type === '+failover-state-reconf-slaves' && context?.master) announced.set(process, context.master);
   else if (['+switch-master', '+reset-master', '-monitor', 'restarted'].includes(type))
     announced.delete(process);
 }
 
-function learnAgreement(agreed: Set<string>, note: Note): void {
+function trackAgreement(agreed: Set<string>, note: Note): void {
   if (note.type === 'fail') agreed.add(note.about);
   else if (note.type === 'failCleared' || note.type === 'pfailCleared') agreed.delete(note.about);
   else if (note.type === 'restarted' || note.type === 'thawed') agreed.delete(note.process);
 }
 
-function learnPast({ past, scripted }: Known, note: Note): void {
+function trackUserActions({ past, scripted }: GatherState, note: Note): void {
   if (['slotOpened', 'slotsAssigned', 'slotsTakenOver'].includes(note.type)) past.add('resharded');
   else if (isAction(note) && note.type !== 'workloadChanged' && !scripted.has(note.at)) past.add('acted');
 }
@@ -129,23 +132,23 @@ function learnPast({ past, scripted }: Known, note: Note): void {
  * Forgets the promoted nodes when a new fault happens. Clients that find one of them would seem to belong to
  * the next failover.
  */
-function forgetSuccessors({ successors, doubted, stopped }: Known, note: Note): void {
+function forgetSuccessors({ successors, doubted, stopped }: GatherState, note: Note): void {
   const isStop = isProcessEnd(note) || note.type === 'frozen';
-  const hit = note.type === 'cut' ? shutOff(note) : isStop ? [note.process] : [];
+  const hit = note.type === 'cut' ? nodesIsolatedBy(note) : isStop ? [note.process] : [];
   const isNew = hit.some((name) => hasSeat(name) && !doubted.has(name) && !stopped.has(name));
   if (isNew || note.type === 'manualFailoverStarted') successors.clear();
   else if (isStop) successors.delete(note.process);
 }
 
 /** Updates the state with the next note. */
-export function learn(state: Known, note: Note): void {
+export function updateGatherState(state: GatherState, note: Note): void {
   const { stopped, isolated, outnumbered, doubted, declared, successors, replaced, asked, byHand } = state;
   forgetSuccessors(state, note);
-  learnMajority(outnumbered, note);
-  learnRefusal(state, note);
-  learnAgreement(state.agreed, note);
-  learnPast(state, note);
-  learnLeader(state.announced, note);
+  trackMajority(outnumbered, note);
+  trackRefusal(state, note);
+  trackAgreement(state.agreed, note);
+  trackUserActions(state, note);
+  trackLeader(state.announced, note);
   switch (note.type) {
     case 'killed':
     case 'unplugged':
@@ -162,7 +165,7 @@ export function learn(state: Known, note: Note): void {
       if (stopped.has(note.about)) declared.add(note.about);
       break;
     case 'cut':
-      for (const name of shutOff(note)) isolated.add(name);
+      for (const name of nodesIsolatedBy(note)) isolated.add(name);
       break;
     case 'healed':
       if (note.from.length === 0) isolated.clear();

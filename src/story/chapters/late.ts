@@ -2,17 +2,17 @@
 // same much later, as with a longer timeout, begins a new one. Pure.
 import type { NoteOf } from '../../i18n/catalogue';
 import type { Note } from '../state/run';
-import { all } from './chapter';
-import type { Gathered, NotedType } from './chapter';
+import { notesOfType } from './chapter';
+import type { DraftChapter, NoteChapterType } from './chapter';
 
 /**
  * The longest time between notes of one event. Sentinels exchange news every two seconds, so a process that
  * is later than this was held up.
  */
-const SPREADS_WITHIN = 3_000_000;
+const MAX_EVENT_SPREAD_US = 3_000_000;
 
 /** The main notes of each type of chapter: those whose processes it names, or that it counts. */
-const deeds: { readonly [K in NotedType]?: readonly Note['type'][] } = {
+const MAIN_NOTE_TYPES: { readonly [K in NoteChapterType]?: readonly Note['type'][] } = {
   suspected: ['pfail'],
   oldAddress: ['pfail', '+sdown'],
   cleared: ['pfailCleared', 'failCleared', '-sdown'],
@@ -27,12 +27,13 @@ const deeds: { readonly [K in NotedType]?: readonly Note['type'][] } = {
   lost: ['writeLost'],
 };
 
-const isDeed = ({ type }: Gathered, note: Note): boolean =>
-  deeds[type]?.includes(note.type) === true && (type !== 'suspected' || note.context?.isMaster === true);
+const isMainNote = ({ type }: DraftChapter, note: Note): boolean =>
+  MAIN_NOTE_TYPES[type]?.includes(note.type) === true &&
+  (type !== 'suspected' || note.context?.isMaster === true);
 
-export function isLate(chapter: Gathered, note: Note): boolean {
-  const first = isDeed(chapter, note) && chapter.notes.find((each) => isDeed(chapter, each));
-  return first ? note.at - first.at > SPREADS_WITHIN : false;
+export function isTooLateForChapter(chapter: DraftChapter, note: Note): boolean {
+  const first = isMainNote(chapter, note) && chapter.notes.find((each) => isMainNote(chapter, each));
+  return first ? note.at - first.at > MAX_EVENT_SPREAD_US : false;
 }
 
 const routeOf = (note: NoteOf<'slotOpened'>): string =>
@@ -42,11 +43,11 @@ const routeOf = (note: NoteOf<'slotOpened'>): string =>
  * Whether the note begins a separate move: the user opens a slot between two other nodes, long after the move
  * that they began by hand.
  */
-export function isAnotherMove(chapter: Gathered, note: Note, byHand: ReadonlySet<number>): boolean {
-  if (note.type !== 'slotOpened' || note.at - chapter.notes[0].at <= SPREADS_WITHIN) return false;
-  const opened = all(chapter, 'slotOpened');
+export function isAnotherMove(chapter: DraftChapter, note: Note, byHand: ReadonlySet<number>): boolean {
+  if (note.type !== 'slotOpened' || note.at - chapter.notes[0].at <= MAX_EVENT_SPREAD_US) return false;
+  const opened = notesOfType(chapter, 'slotOpened');
   return (
-    [note, ...opened, ...all(chapter, 'slotsAssigned')].every(({ causes }) =>
+    [note, ...opened, ...notesOfType(chapter, 'slotsAssigned')].every(({ causes }) =>
       causes.some((n) => byHand.has(n)),
     ) && !opened.some((each) => routeOf(each) === routeOf(note))
   );
@@ -58,11 +59,11 @@ const aboutOf = (note: Note): unknown => ('about' in note ? note.about : null);
  * Returns the chapter, or an earlier one that it continues, that already names the note's process. Undefined
  * if the note would add a name.
  */
-export function toldIn(chapter: Gathered, note: Note): Gathered | undefined {
-  if (chapter.type === 'lost' || !isDeed(chapter, note)) return undefined;
-  const mainNotes = chapter.notes.filter((each) => isDeed(chapter, each));
+export function findChapterNaming(chapter: DraftChapter, note: Note): DraftChapter | undefined {
+  if (chapter.type === 'lost' || !isMainNote(chapter, note)) return undefined;
+  const mainNotes = chapter.notes.filter((each) => isMainNote(chapter, each));
   const isNamed =
     mainNotes.some(({ process }) => process === note.process) &&
     (chapter.type !== 'unreached' || mainNotes.some((each) => aboutOf(each) === aboutOf(note)));
-  return isNamed ? chapter : chapter.continues && toldIn(chapter.continues, note);
+  return isNamed ? chapter : chapter.continues && findChapterNaming(chapter.continues, note);
 }

@@ -1,15 +1,15 @@
 // Builds the chapters about load and memory: a change of traffic, a strain (overload or eviction), a remedy
 // with all its steps, and the relief. Pure.
 import { inOrder } from '../../engine/names';
-import { wavesOf } from '../../worker/frames/waves';
+import { strainWavesOf } from '../../worker/frames/waves';
 import type { SummaryOf } from '../../i18n/chapters';
 import type { Note, RunInfo, ServerView } from '../state/run';
-import { remedyIn } from './remedies';
-import { distinct } from './chapter';
+import { remedyAttemptOf } from './remedies';
+import { distinctNames } from './chapter';
 import type { Chapter } from './chapter';
-import { byWhom } from './scripted';
+import { actorOf } from './scripted';
 
-interface Told {
+interface LoadChapterInput {
   readonly notes: readonly Note[];
   readonly config: RunInfo['config'] | undefined;
   readonly scripted: ReadonlySet<number>;
@@ -19,19 +19,19 @@ interface Told {
  * The time within which chapters merge: rate changes count as one drag of the slider, and steps count as part
  * of the remedy before them.
  */
-const SOON = 2_000_000;
+const MERGE_WINDOW_US = 2_000_000;
 
-function trafficIn(
+function toTrafficChapter(
   chapter: Chapter,
   last: Chapter | undefined,
-  { notes, config, scripted }: Told,
+  { notes, config, scripted }: LoadChapterInput,
 ): Chapter | null {
   const [note] = chapter.notes;
   if (note?.type !== 'workloadChanged') return null;
   const { rate, keys, reads, distribution, readFrom } = note;
   if ([rate, keys, reads, distribution, readFrom].filter((value) => value !== undefined).length > 1)
     return null;
-  const base = { type: 'traffic', by: byWhom(note, scripted) } as const;
+  const base = { type: 'traffic', by: actorOf(note, scripted) } as const;
   if (rate === undefined) {
     if (distribution === 'hot') return { ...chapter, summary: { ...base, change: 'hot' } };
     if (!note.context?.shortage) return null;
@@ -39,7 +39,8 @@ function trafficIn(
   }
   const previous =
     last?.summary.type === 'traffic' && last.summary.by === base.by ? last.notes.at(-1) : undefined;
-  const drag = last && previous && 'rate' in previous && note.at - previous.at <= SOON ? last : null;
+  const drag =
+    last && previous && 'rate' in previous && note.at - previous.at <= MERGE_WINDOW_US ? last : null;
   const first = drag?.notes[0] ?? note;
   const earlier = notes.findLast(
     (each) => each.n < first.n && each.type === note.type && each.rate !== undefined,
@@ -58,7 +59,7 @@ const hasFailed = ({ notes }: Chapter): boolean =>
   );
 
 /** Whether a chapter is a routine step of the server that a remedy has added. */
-function isStepOf({ remedy, nodes }: SummaryOf<'remedy'>, { summary }: Chapter): boolean {
+function isStepOfRemedy({ remedy, nodes }: SummaryOf<'remedy'>, { summary }: Chapter): boolean {
   if (remedy === 'replicas' || summary.type === 'joined')
     return (
       ['joined', 'follows', 'copied'].includes(summary.type) &&
@@ -76,9 +77,13 @@ function isStepOf({ remedy, nodes }: SummaryOf<'remedy'>, { summary }: Chapter):
  * Returns the chapter rewritten as a remedy, or null if it is none. It absorbs the other chapters of the same
  * button press, and removes them from `result`.
  */
-function remedyOf(chapter: Chapter, result: Chapter[], { notes, config }: Told): Chapter | null {
+function toRemedyChapter(
+  chapter: Chapter,
+  result: Chapter[],
+  { notes, config }: LoadChapterInput,
+): Chapter | null {
   const [note] = chapter.notes;
-  const tried = note && !hasFailed(chapter) ? remedyIn(note, notes, config) : null;
+  const tried = note && !hasFailed(chapter) ? remedyAttemptOf(note, notes, config) : null;
   if (!note || !tried) return null;
   const addsServer = tried.remedy === 'master' || tried.remedy === 'replicas';
   const addedAt = result.findLastIndex(({ at, summary }) => at === chapter.at && summary.type === 'added');
@@ -99,7 +104,7 @@ function remedyOf(chapter: Chapter, result: Chapter[], { notes, config }: Told):
   return {
     ...(others[0] ?? chapter),
     notes: [...others, chapter].flatMap((each) => each.notes),
-    summary: { type: 'remedy', ...tried, nodes: distinct(nodes), amount, ...(isDone && { isDone }) },
+    summary: { type: 'remedy', ...tried, nodes: distinctNames(nodes), amount, ...(isDone && { isDone }) },
   };
 }
 
@@ -107,21 +112,21 @@ function remedyOf(chapter: Chapter, result: Chapter[], { notes, config }: Told):
  * Rewrites the chapters of actions that change the load or try to relieve it, and merges their steps into
  * them.
  */
-export function withRemedies(chapters: readonly Chapter[], run: Told): readonly Chapter[] {
+export function withRemedies(chapters: readonly Chapter[], run: LoadChapterInput): readonly Chapter[] {
   const result: Chapter[] = [];
   for (const chapter of chapters) {
     const last = result.at(-1);
-    const traffic = trafficIn(chapter, last, run);
+    const traffic = toTrafficChapter(chapter, last, run);
     if (traffic && traffic.key === last?.key) result.pop();
-    const rewritten = traffic ?? remedyOf(chapter, result, run);
+    const rewritten = traffic ?? toRemedyChapter(chapter, result, run);
     const at = rewritten
       ? -1
-      : result.findLastIndex(({ summary }) => summary.type === 'remedy' && isStepOf(summary, chapter));
+      : result.findLastIndex(({ summary }) => summary.type === 'remedy' && isStepOfRemedy(summary, chapter));
     const remedy = result[at];
     const end =
       remedy && run.notes.find(({ type, at: when }) => type === 'operatorDone' && when >= remedy.at);
     const isOperated = remedy?.notes.some(({ process }) => process === 'op');
-    if (remedy && chapter.at <= (isOperated ? (end?.at ?? Infinity) : remedy.at) + SOON)
+    if (remedy && chapter.at <= (isOperated ? (end?.at ?? Infinity) : remedy.at) + MERGE_WINDOW_US)
       result[at] = { ...remedy, notes: [...remedy.notes, ...chapter.notes] };
     else result.push(rewritten ?? chapter);
   }
@@ -141,7 +146,7 @@ export function strainChapters(servers: readonly ServerView[]): readonly Chapter
     const key = `relief ${kind} ${at}`;
     return [[key, { key, at, notes: [], summary: { type: 'relief', kind } }]];
   });
-  const waves = wavesOf(servers).map(({ kind, from: at, hotKey, nodes }): Chapter => ({
+  const waves = strainWavesOf(servers).map(({ kind, from: at, hotKey, nodes }): Chapter => ({
     key: `strain ${kind} ${at} ${nodes[0]}`,
     at,
     notes: [],

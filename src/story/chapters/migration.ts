@@ -3,12 +3,12 @@
 import type { NoteOf } from '../../i18n/catalogue';
 import type { MigrationNote } from '../../i18n/migration';
 import type { Note } from '../state/run';
-import { all } from './chapter';
-import type { Gathered, Summarize } from './chapter';
-import { latest } from './known';
-import type { Known } from './known';
+import { notesOfType } from './chapter';
+import type { DraftChapter, ChapterSummarizer } from './chapter';
+import { latestOpenChapter } from './known';
+import type { GatherState } from './known';
 
-interface Place {
+interface MigrationChapterPlace {
   readonly type: 'migration';
   readonly about: string;
   readonly how: 'joins' | 'begins';
@@ -18,10 +18,13 @@ interface Place {
  * Returns the chapter for a migration note. It joins the last chapter about its slots if it continues that
  * step. Otherwise it begins a new one, or none for a pause or a trim.
  */
-export function migrationPlace(note: NoteOf<MigrationNote>, state: Known): Place | null {
-  const last = latest(state, 'migration', ({ about }) => about === note.slots);
+export function migrationPlace(
+  note: NoteOf<MigrationNote>,
+  state: GatherState,
+): MigrationChapterPlace | null {
+  const last = latestOpenChapter(state, 'migration', ({ about }) => about === note.slots);
   const place = { type: 'migration', about: note.slots } as const;
-  if (last && goesOn(note, last.notes[0])) return { ...place, how: 'joins' };
+  if (last && continuesMigrationStep(note, last.notes[0])) return { ...place, how: 'joins' };
   return note.type === 'slotMigrationPaused' || note.type === 'slotsTrimmed'
     ? null
     : { ...place, how: 'begins' };
@@ -30,9 +33,9 @@ export function migrationPlace(note: NoteOf<MigrationNote>, state: Known): Place
 /**
  * The time within which the other end's report of a failure joins the same chapter. A later one gets its own.
  */
-const ECHO = 1_000_000;
+const SAME_FAILURE_US = 1_000_000;
 
-function goesOn(note: NoteOf<MigrationNote>, first: Note): boolean {
+function continuesMigrationStep(note: NoteOf<MigrationNote>, first: Note): boolean {
   switch (note.type) {
     case 'slotSnapshotBegun':
       return first.type === 'slotMigrationStarted' && first.from === note.from && first.to === note.to;
@@ -48,15 +51,15 @@ function goesOn(note: NoteOf<MigrationNote>, first: Note): boolean {
         first.type === note.type &&
         first.process !== note.process &&
         note.why === 'connectionLost' &&
-        note.at - first.at < ECHO
+        note.at - first.at < SAME_FAILURE_US
       );
     default:
       return false;
   }
 }
 
-export const migration: Summarize<'migration'> = (chapter: Gathered) => {
-  const [first] = all(
+export const summarizeMigration: ChapterSummarizer<'migration'> = (chapter: DraftChapter) => {
+  const [first] = notesOfType(
     chapter,
     'slotMigrationStarted',
     'slotSnapshotBegun',
@@ -70,10 +73,10 @@ export const migration: Summarize<'migration'> = (chapter: Gathered) => {
       ...moving,
       step: 'handedOver',
       epoch: first.epoch,
-      dropped: all(chapter, 'slotsTrimmed')[0]?.keys ?? 0,
+      dropped: notesOfType(chapter, 'slotsTrimmed')[0]?.keys ?? 0,
     };
   if (first.type !== 'slotMigrationFailed')
-    return { ...moving, step: 'begun', keys: all(chapter, 'slotSnapshotBegun')[0]?.keys ?? null };
-  const retries = all(chapter, 'slotMigrationFailed').some((note) => note.retries);
+    return { ...moving, step: 'begun', keys: notesOfType(chapter, 'slotSnapshotBegun')[0]?.keys ?? null };
+  const retries = notesOfType(chapter, 'slotMigrationFailed').some((note) => note.retries);
   return { ...moving, step: 'stopped', node: first.process, why: first.why, retries };
 };

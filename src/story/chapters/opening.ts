@@ -1,24 +1,24 @@
 // Chooses the paragraph that opens the story. It says what a kill leads to only if the forecast says the
 // same. Pure.
 import type { Catalogue } from '../../i18n';
-import type { Opening, StartKind } from '../../i18n/chapters';
+import type { OpeningText, StartKind } from '../../i18n/chapters';
 import { presetNamed } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
 import { scriptOf } from '../state/guide';
-import { hasPool } from '../state/run';
+import { hasConnectionPool } from '../state/run';
 import type { RunView } from '../state/run';
 import type { Chapter } from '.';
-import { isOpening } from './ahead';
-import type { Coming, Now } from './ahead';
+import { isWorldUntouched } from './ahead';
+import type { StepForecast, ForecastInput } from './ahead';
 
 /** Which opening paragraph applies: a preset's own, or else the general one for a kind of world. */
-export interface Start {
+export interface OpeningChoice {
   readonly kind: StartKind | null;
   /** The preset, as long as it is unchanged, so that its own paragraph is true. */
   readonly preset: PresetName | null;
 }
 
-function kindOf({ ahead }: Coming, { run: { config }, nodes }: Now): StartKind | null {
+function openingKindOf({ ahead }: StepForecast, { run: { config }, nodes }: ForecastInput): StartKind | null {
   const steps = ahead[0] === 'killMaster' ? ahead : [];
   if (config.deployment === 'cluster') return steps.includes('elect') ? 'cluster' : 'anyCluster';
   if (nodes.length === 1) return 'standalone';
@@ -33,13 +33,16 @@ function kindOf({ ahead }: Coming, { run: { config }, nodes }: Now): StartKind |
 /**
  * The state from which the opening is chosen. `actions` are all actions of the run, including future ones.
  */
-type Run = Now & Pick<RunView['strip'], 'actions'>;
+type OpeningInput = ForecastInput & Pick<RunView['strip'], 'actions'>;
 
 /**
  * Returns the run's preset if it is unchanged, or else null. A run from a file or a link gets a preset's name
  * for its world alone, so it may lack the script or have more parameters.
  */
-function presetOf(chapters: readonly Chapter[], { run, cuts, notes, actions }: Run): PresetName | null {
+function unchangedPreset(
+  chapters: readonly Chapter[],
+  { run, cuts, notes, actions }: OpeningInput,
+): PresetName | null {
   const preset = presetNamed(run.preset ?? '');
   if (!preset) return null;
   const presetParameters = ['enable-debug-command', ...Object.keys(preset.config.parameters ?? {})];
@@ -58,7 +61,7 @@ function presetOf(chapters: readonly Chapter[], { run, cuts, notes, actions }: R
  * Returns the preset of a scenario about load, as long as its size, speed and memory are unchanged. It keeps
  * its paragraph after actions, since its numbers mean nothing without it.
  */
-function slowedPreset({ run }: Run): PresetName | null {
+function unchangedLoadPreset({ run }: OpeningInput): PresetName | null {
   const preset = presetNamed(run.preset ?? '');
   if (!preset?.config.connections) return null;
   const { parameters, ...settings } = preset.config;
@@ -68,12 +71,18 @@ function slowedPreset({ run }: Run): PresetName | null {
   return isSame && parameters?.['maxmemory'] === run.config.parameters['maxmemory'] ? preset.name : null;
 }
 
-export function startOf(chapters: readonly Chapter[], coming: Coming, now: Run): Start {
-  if (hasPool(now.run.config)) return { kind: null, preset: slowedPreset(now) };
-  return isOpening(chapters, now)
-    ? { kind: kindOf(coming, now), preset: presetOf(chapters, now) }
+export function chooseOpening(
+  chapters: readonly Chapter[],
+  coming: StepForecast,
+  now: OpeningInput,
+): OpeningChoice {
+  if (hasConnectionPool(now.run.config)) return { kind: null, preset: unchangedLoadPreset(now) };
+  return isWorldUntouched(chapters, now)
+    ? { kind: openingKindOf(coming, now), preset: unchangedPreset(chapters, now) }
     : { kind: null, preset: null };
 }
 
-export const startText = ({ kind, preset }: Start, { scenarios, chapters }: Catalogue): Opening | null =>
-  (preset && scenarios[preset].opening) ?? (kind && chapters.start[kind]);
+export const openingParagraph = (
+  { kind, preset }: OpeningChoice,
+  { scenarios, chapters }: Catalogue,
+): OpeningText | null => (preset && scenarios[preset].opening) ?? (kind && chapters.start[kind]);

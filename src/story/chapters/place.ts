@@ -5,16 +5,16 @@ import type { NoteOf } from '../../i18n/catalogue';
 import type { ActionNote } from '../../engine/record';
 import { OPERATOR } from '../../i18n/wire';
 import type { Note, NoteType } from '../state/run';
-import { all } from './chapter';
-import type { Gathered, NotedType } from './chapter';
-import { isCalm, keyOf, latest } from './known';
-import type { Known } from './known';
-import { decides } from './slotClaim';
+import { notesOfType } from './chapter';
+import type { DraftChapter, NoteChapterType } from './chapter';
+import { areAllNodesReachable, openChapterKey, latestOpenChapter } from './known';
+import type { GatherState } from './known';
+import { settlesSlotClaim } from './slotClaim';
 import { migrationPlace } from './migration';
-import { unplaced } from './unplaced';
+import { notesWithoutChapter } from './unplaced';
 
 export interface ChapterPlace {
-  readonly type: NotedType;
+  readonly type: NoteChapterType;
   readonly about: string;
   /**
    * How the note enters: `joins` needs an open chapter, `begins` always makes a new one, and `opens` makes
@@ -26,27 +26,27 @@ export interface ChapterPlace {
 }
 
 /** The possible chapters of a note. It goes into the first that accepts it. */
-type Choice = ChapterPlace | null | readonly (ChapterPlace | null)[];
+type PlaceCandidates = ChapterPlace | null | readonly (ChapterPlace | null)[];
 
-const opens = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'opens' });
-const joins = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'joins' });
-const begins = (type: NotedType, about = ''): ChapterPlace => ({ type, about, how: 'begins' });
-const into = (chapter: Gathered | undefined): ChapterPlace | null =>
+const opens = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'opens' });
+const joins = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'joins' });
+const begins = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'begins' });
+const joinsChapter = (chapter: DraftChapter | undefined): ChapterPlace | null =>
   chapter ? joins(chapter.type, chapter.about) : null;
 
-const commandOf = ({ causes }: Note, { asked }: Known): string =>
+const causingCommandId = ({ causes }: Note, { asked }: GatherState): string =>
   `${causes.find((cause) => asked.has(cause)) ?? ''}`;
 
 /**
  * Places a redirect. All redirects of a user's command get a chapter, but those of a workload only if they
  * matter to the story.
  */
-function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, state: Known): Choice {
+function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, state: GatherState): PlaceCandidates {
   const place = note.type === 'redirected' ? opens : joins;
-  const command = commandOf(note, state);
+  const command = causingCommandId(note, state);
   if (command !== '') return place('redirected', command);
   if (note.how === 'MOVED' && state.successors.has(note.to)) return place('followed', note.to);
-  if (!isCalm(state) || note.context?.isRetry) return null;
+  if (!areAllNodesReachable(state) || note.context?.isRetry) return null;
   // A client that only fills its empty slot table has nothing to do with what the user did.
   const isUnrelated = state.past.has('acted') && !state.past.has('resharded');
   return (isUnrelated ? joins : place)('redirected');
@@ -56,17 +56,17 @@ function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, state: K
  * Places a note with its command if a later command has been sent since. A chapter of its own would seem to
  * belong to that later command.
  */
-const ifOvertaken = (command: string, { asked }: Known): ChapterPlace | null =>
+const ifOvertaken = (command: string, { asked }: GatherState): ChapterPlace | null =>
   `${[...asked].at(-1)}` !== command ? joins('asked', command) : null;
 
 /**
  * Places a reply with its command. It gets its own chapter if a redirect, and no other command, came between
  * them.
  */
-function replyPlace(note: Note, state: Known): Choice {
-  const command = commandOf(note, state);
+function replyPlace(note: Note, state: GatherState): PlaceCandidates {
+  const command = causingCommandId(note, state);
   return [
-    state.open.has(keyOf(joins('redirected', command)))
+    state.open.has(openChapterKey(joins('redirected', command)))
       ? ifOvertaken(command, state)
       : joins('asked', command),
     begins('answered'),
@@ -77,9 +77,9 @@ function replyPlace(note: Note, state: Known): Choice {
  * Places the note that a client gave up, in the same way as a reply. For a workload's request it is in no
  * chapter.
  */
-function gaveUpPlace(note: Note, state: Known): Choice {
-  const command = commandOf(note, state);
-  const isRedirected = command !== '' && state.open.has(keyOf(joins('redirected', command)));
+function gaveUpPlace(note: Note, state: GatherState): PlaceCandidates {
+  const command = causingCommandId(note, state);
+  const isRedirected = command !== '' && state.open.has(openChapterKey(joins('redirected', command)));
   return isRedirected ? [ifOvertaken(command, state), begins('abandoned')] : joins('asked', command);
 }
 
@@ -87,7 +87,7 @@ function gaveUpPlace(note: Note, state: Known): Choice {
  * Places an action on a process. Actions of the same kind share a chapter if they have the same source: the
  * user, the scenario or chaos.
  */
-const action = (note: Note, { scripted }: Known): ChapterPlace =>
+const actionPlace = (note: Note, { scripted }: GatherState): ChapterPlace =>
   opens(
     'action',
     [
@@ -103,31 +103,39 @@ const action = (note: Note, { scripted }: Known): ChapterPlace =>
  * Whether a returning node only finds out about a master whose failure and replacement the story has already
  * reported.
  */
-const isOldNews = ({ about, context }: NoteOf<'pfail' | 'fail'>, { declared }: Known): boolean =>
-  context?.isReplaced === true && declared.has(about);
+const isAlreadyReported = (
+  { about, context }: NoteOf<'pfail' | 'fail'>,
+  { declared }: GatherState,
+): boolean => context?.isReplaced === true && declared.has(about);
 
 /**
  * Places a PFAIL. An isolated node suspects all others, so its notes join the chapter in which it loses the
  * majority.
  */
-function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: Known): ChapterPlace {
+function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: GatherState): ChapterPlace {
   if (context?.symptom === 'oldAddress') return opens('oldAddress');
   return isolated.has(process) && !isolated.has(about) ? joins('minority') : opens('suspected', about);
 }
 
-function sdownPlace({ about, context }: NoteOf<'+sdown'>, { open, replaced, doubted }: Known): Choice {
+function sdownPlace(
+  { about, context }: NoteOf<'+sdown'>,
+  { open, replaced, doubted }: GatherState,
+): PlaceCandidates {
   if (context?.symptom === 'oldAddress') return opens('oldAddress');
   // Only the master matters to a sentinel, so everything else that a cut hides from it shares one chapter. A
   // replaced master is marked down again as a replica, which gets no new chapter.
-  const isReported = replaced.has(about) && open.has(keyOf(joins('missed', about)));
+  const isReported = replaced.has(about) && open.has(openChapterKey(joins('missed', about)));
   if (context?.isCutOff && context.quorum === undefined) return (isReported ? joins : opens)('unreached');
-  const reportedSymptom = open.get(keyOf(joins('missed', about)))?.notes[0].context?.symptom;
+  const reportedSymptom = open.get(openChapterKey(joins('missed', about)))?.notes[0].context?.symptom;
   if (replaced.has(about) && doubted.has(about) && context?.quorum === undefined)
     return reportedSymptom === context?.symptom ? joins('missed', about) : null;
   return (reportedSymptom === context?.symptom ? opens : begins)('missed', about);
 }
 
-const clearedPlace = ({ about, type }: Note & { readonly about: string }, { doubted }: Known): Choice => [
+const clearedPlace = (
+  { about, type }: Note & { readonly about: string },
+  { doubted }: GatherState,
+): PlaceCandidates => [
   joins('cleared', about),
   joins('replaced', about),
   type === 'failCleared' || doubted.has(about) ? begins('cleared', about) : null,
@@ -137,64 +145,70 @@ const clearedPlace = ({ about, type }: Note & { readonly about: string }, { doub
  * Places a clusterDown note. It joins the chapter of a reset if the node knows no master, and that of a FAIL
  * if the FAIL caused it.
  */
-function downPlace({ why, process, causes, context }: NoteOf<'clusterDown'>, state: Known): Choice {
+function downPlace(
+  { why, process, causes, context }: NoteOf<'clusterDown'>,
+  state: GatherState,
+): PlaceCandidates {
   if (context?.masters === 0) return joins('reset', process);
-  return [why === 'uncovered' && causes.length > 0 ? into(latest(state, 'failed')) : null, opens(why)];
+  return [
+    why === 'uncovered' && causes.length > 0 ? joinsChapter(latestOpenChapter(state, 'failed')) : null,
+    opens(why),
+  ];
 }
 
 /**
  * Places a clusterUp note. It gets its own chapter if the node's refusal had one, or if a master still
  * refused after "Clients follow", which reads as the end of an outage.
  */
-function upPlace({ process, context }: NoteOf<'clusterUp'>, state: Known): Choice {
+function upPlace({ process, context }: NoteOf<'clusterUp'>, state: GatherState): PlaceCandidates {
   if (state.refusing.has(process)) return opens('resumed', 'uncovered');
-  if (context?.isMaster && state.outnumbered.has(process) && latest(state, 'followed'))
+  if (context?.isMaster && state.outnumbered.has(process) && latestOpenChapter(state, 'followed'))
     return opens('resumed');
-  return [joins('minority'), into(latest(state, 'promoted'))];
+  return [joins('minority'), joinsChapter(latestOpenChapter(state, 'promoted'))];
 }
 
 /**
  * Returns the `about` of the chapter in which all replicas of a master wait. It passes to the first replica
  * that asks for votes.
  */
-const waitOf = ({ context }: Note): string => `replicas of ${context?.master}`;
+const electionWaitKey = ({ context }: Note): string => `replicas of ${context?.master}`;
 
 /**
  * Places a note in the latest open chapter of this type that contains one of its causes, such as a sentinel's
  * command.
  */
-const orderedIn = (type: NotedType, { causes }: Note, state: Known): ChapterPlace | null =>
-  into(latest(state, type, ({ notes }) => notes.some(({ n }) => causes.includes(n))));
+const placeWithCause = (type: NoteChapterType, { causes }: Note, state: GatherState): ChapterPlace | null =>
+  joinsChapter(latestOpenChapter(state, type, ({ notes }) => notes.some(({ n }) => causes.includes(n))));
 
 /** The time within which a sentinel's command reaches a replica. After that, it is not named as the cause. */
-const ORDER_ARRIVES = 1_000_000;
+const MAX_ORDER_DELAY_US = 1_000_000;
 
 /**
  * Places a note in the chapter of a sentinel's +fix-slave-config for this node that has yet to take effect.
  */
-const correction = (node: string, { at }: Note, state: Known): ChapterPlace | null =>
-  into(
-    latest(
+const correctionPlace = (node: string, { at }: Note, state: GatherState): ChapterPlace | null =>
+  joinsChapter(
+    latestOpenChapter(
       state,
       'follows',
       ({ about, notes }) =>
         about === node &&
-        at - notes[0].at < ORDER_ARRIVES &&
+        at - notes[0].at < MAX_ORDER_DELAY_US &&
         notes.every(({ type }) => type === '+fix-slave-config'),
     ),
   );
 
-function replicaPlace(note: Note, state: Known): Choice {
-  const isConverted = note.context?.isMaster && commandOf(note, state) === '';
+function replicaPlace(note: Note, state: GatherState): PlaceCandidates {
+  const isConverted = note.context?.isMaster && causingCommandId(note, state) === '';
   const converted = isConverted ? [joins('replaced', note.process), joins('converted', note.process)] : [];
-  const corrected = commandOf(note, state) === '' ? correction(note.process, note, state) : null;
-  return [...converted, orderedIn('chosen', note, state), corrected, begins('follows', note.process)];
+  const corrected = causingCommandId(note, state) === '' ? correctionPlace(note.process, note, state) : null;
+  return [...converted, placeWithCause('chosen', note, state), corrected, begins('follows', note.process)];
 }
 
-const claimPlace = (note: Note, state: Known): ChapterPlace | null =>
-  into(latest(state, 'claimed', (chapter) => decides(note, chapter)));
+const claimPlace = (note: Note, state: GatherState): ChapterPlace | null =>
+  joinsChapter(latestOpenChapter(state, 'claimed', (chapter) => settlesSlotClaim(note, chapter)));
 
-function assignedPlace(note: NoteOf<'slotsAssigned'>, state: Known): Choice {
+function assignedPlace(note: NoteOf<'slotsAssigned'>, state: GatherState): PlaceCandidates {
   const { owner, process, context } = note;
   if (owner !== process || context?.previousOwner === owner) return [claimPlace(note, state), joins('moved')];
   if (context?.rival && !context.isOperating) return begins('claimed', `${process} ${note.slots}`);
@@ -204,9 +218,9 @@ function assignedPlace(note: NoteOf<'slotsAssigned'>, state: Known): Choice {
 /**
  * Places the end of redis-cli --cluster in the open slot move, unless that move was made entirely by hand.
  */
-function operatorEndPlace(_: Note, { open, byHand }: Known): ChapterPlace | null {
-  const chapter = open.get(keyOf(joins('moved')));
-  const steps = chapter ? all(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed') : [];
+function operatorEndPlace(_: Note, { open, byHand }: GatherState): ChapterPlace | null {
+  const chapter = open.get(openChapterKey(joins('moved')));
+  const steps = chapter ? notesOfType(chapter, 'slotOpened', 'slotsAssigned', 'migrationFailed') : [];
   return steps.every(({ causes }) => causes.some((n) => byHand.has(n))) ? null : joins('moved');
 }
 
@@ -214,69 +228,74 @@ function operatorEndPlace(_: Note, { open, byHand }: Known): ChapterPlace | null
  * Places a +switch-master. The leader has named the new master since the promotion, so its own switch begins
  * no chapter.
  */
-function switchPlace({ process, to }: NoteOf<'+switch-master'>, { announced, open }: Known): Choice {
+function switchPlace(
+  { process, to }: NoteOf<'+switch-master'>,
+  { announced, open }: GatherState,
+): PlaceCandidates {
   if (announced.get(process) !== to) return opens('told', to);
   const place = joins('told', to);
-  return open.get(keyOf(place))?.notes.some((note) => note.process === process) ? place : null;
+  return open.get(openChapterKey(place))?.notes.some((note) => note.process === process) ? place : null;
 }
 
 /** Places a lost write. All writes that are lost in one instant share a chapter, whatever their reasons. */
-const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, state: Known): Choice => [
-  into(latest(state, 'lost', ({ notes }) => notes[0].at === at)),
+const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, state: GatherState): PlaceCandidates => [
+  joinsChapter(latestOpenChapter(state, 'lost', ({ notes }) => notes[0].at === at)),
   opens('lost', why === 'copiedOver' ? `${why} ${process}` : why),
 ];
 
 /** Matches the errors that, while nodes are missing, only repeat what the story has already said. */
-const expected = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
+const EXPECTED_ERRORS = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
 
-const errorPlace = (error: string, state: Known): Choice =>
-  isCalm(state) || !expected.test(error) ? opens('refused', error.split(' ')[0]) : null;
+const errorPlace = (error: string, state: GatherState): PlaceCandidates =>
+  areAllNodesReachable(state) || !EXPECTED_ERRORS.test(error) ? opens('refused', error.split(' ')[0]) : null;
 
-const did = (): ChapterPlace => begins('did');
-const choosing = ({ process }: Note): ChapterPlace => joins('chosen', process);
+const generalActionPlace = (): ChapterPlace => begins('did');
+const chosenReplicaPlace = ({ process }: Note): ChapterPlace => joins('chosen', process);
 
-type Placed = Exclude<NoteType, ActionNote['type']> | 'repointed';
-type Places = { readonly [K in Placed]: ((note: NoteOf<K>, state: Known) => Choice) | null };
+type PlacedNoteType = Exclude<NoteType, ActionNote['type']> | 'repointed';
+type ChapterPlaceTable = {
+  readonly [K in PlacedNoteType]: ((note: NoteOf<K>, state: GatherState) => PlaceCandidates) | null;
+};
 
-const places: Places = {
-  ...unplaced,
-  killed: (note, state) => (note.process === OPERATOR ? did() : action(note, state)),
-  unplugged: action,
-  frozen: action,
-  thawed: action,
-  restarted: action,
+const places: ChapterPlaceTable = {
+  ...notesWithoutChapter,
+  killed: (note, state) => (note.process === OPERATOR ? generalActionPlace() : actionPlace(note, state)),
+  unplugged: actionPlace,
+  frozen: actionPlace,
+  thawed: actionPlace,
+  restarted: actionPlace,
   cut: () => begins('cut'),
   healed: () => begins('healed'),
   repointed: (note) => begins('repointed', note.process),
-  linkChanged: did,
-  cpuChanged: did,
-  tampered: did,
-  chaosChanged: did,
-  failoverStarted: did,
-  failoverAborted: did,
-  handoverSkipped: did,
-  simulatedFailure: did,
-  slotsReleased: did,
-  command: (note) => ([OPERATOR, '*'].includes(note.process) ? did() : begins('asked', `${note.n}`)),
+  linkChanged: generalActionPlace,
+  cpuChanged: generalActionPlace,
+  tampered: generalActionPlace,
+  chaosChanged: generalActionPlace,
+  failoverStarted: generalActionPlace,
+  failoverAborted: generalActionPlace,
+  handoverSkipped: generalActionPlace,
+  simulatedFailure: generalActionPlace,
+  slotsReleased: generalActionPlace,
+  command: (note) =>
+    [OPERATOR, '*'].includes(note.process) ? generalActionPlace() : begins('asked', `${note.n}`),
   operatorDone: operatorEndPlace,
   loaded: (note) => begins('loaded', note.process),
   exited: (note) => begins('ended', note.process),
-  pfail: (note, state) => (isOldNews(note, state) ? null : pfailPlace(note, state)),
+  pfail: (note, state) => (isAlreadyReported(note, state) ? null : pfailPlace(note, state)),
   failureReported: (note) => (note.reports > note.needed ? null : joins('suspected', note.about)),
   pfailCleared: clearedPlace,
   fail: (note, state) =>
-    (note.by !== 'message' && !isOldNews(note, state) && !state.agreed.has(note.about) ? opens : joins)(
-      'failed',
-      note.about,
-    ),
+    (note.by !== 'message' && !isAlreadyReported(note, state) && !state.agreed.has(note.about)
+      ? opens
+      : joins)('failed', note.about),
   failCleared: clearedPlace,
-  electionScheduled: (note) => opens('election', waitOf(note)),
+  electionScheduled: (note) => opens('election', electionWaitKey(note)),
   electionStarted: (note) => [
-    { ...joins('election', waitOf(note)), renames: note.process },
+    { ...joins('election', electionWaitKey(note)), renames: note.process },
     begins('election', note.process),
   ],
-  electionPostponed: (note, state) => orderedIn('election', note, state),
-  electionAdvanced: (note, state) => orderedIn('election', note, state),
+  electionPostponed: (note, state) => placeWithCause('election', note, state),
+  electionAdvanced: (note, state) => placeWithCause('election', note, state),
   electionAbandoned: (note) => joins('election', note.process),
   voteCounted: (note) => joins('election', note.process),
   electionExpired: (note) => joins('election', note.process),
@@ -285,7 +304,7 @@ const places: Places = {
   electionRefused: (note) => begins('standsNot', note.process),
   promoted: (note) => begins('promoted', note.process),
   slotsUpdated: (note, state) =>
-    note.context?.master && orderedIn('promoted', note, state)
+    note.context?.master && placeWithCause('promoted', note, state)
       ? opens('stranded', note.context.master)
       : [claimPlace(note, state), joins('promoted', note.owner)],
   updateSent: (note) => joins('promoted', note.owner),
@@ -306,29 +325,32 @@ const places: Places = {
   '+elected-leader': (note) => [joins('forced', note.process), joins('lead', note.process)],
   '-failover-abort-not-elected': (note) => joins('lead', note.process),
   '+selected-slave': (note) => begins('chosen', note.process),
-  '+failover-state-send-slaveof-noone': choosing,
-  '+failover-state-wait-promotion': choosing,
-  '+promoted-slave': choosing,
+  '+failover-state-send-slaveof-noone': chosenReplicaPlace,
+  '+failover-state-wait-promotion': chosenReplicaPlace,
+  '+promoted-slave': chosenReplicaPlace,
   // Q10. From here on the leader answers with the promoted replica, long before its own +switch-master.
   '+failover-state-reconf-slaves': (note) =>
-    note.context?.master ? opens('told', note.context.master) : choosing(note),
-  '+slave-reconf-sent': choosing,
-  '+slave-reconf-inprog': choosing,
-  '+slave-reconf-done': choosing,
-  '-slave-reconf-sent-timeout': choosing,
-  '+slave-reconf-sent-be': choosing,
-  '-failover-abort-master-timeout': choosing,
-  '-failover-abort-slave-timeout': choosing,
+    note.context?.master ? opens('told', note.context.master) : chosenReplicaPlace(note),
+  '+slave-reconf-sent': chosenReplicaPlace,
+  '+slave-reconf-inprog': chosenReplicaPlace,
+  '+slave-reconf-done': chosenReplicaPlace,
+  '-slave-reconf-sent-timeout': chosenReplicaPlace,
+  '+slave-reconf-sent-be': chosenReplicaPlace,
+  '-failover-abort-master-timeout': chosenReplicaPlace,
+  '-failover-abort-slave-timeout': chosenReplicaPlace,
   '-failover-abort-no-good-slave': (note) => begins('noneChosen', note.process),
   '+switch-master': switchPlace,
   '+convert-to-slave': ({ about }, { replaced }) => [
     joins('replaced', about),
     opens(replaced.has(about) ? 'replaced' : 'converted', about),
   ],
-  '+fix-slave-config': (note, state) => [correction(note.about, note, state), begins('follows', note.about)],
+  '+fix-slave-config': (note, state) => [
+    correctionPlace(note.about, note, state),
+    begins('follows', note.about),
+  ],
   '+tilt': (note) => begins('tilt', note.process),
   '-tilt': (note) => joins('tilt', note.process),
-  becameMaster: (note, state) => [orderedIn('chosen', note, state), begins('master', note.process)],
+  becameMaster: (note, state) => [placeWithCause('chosen', note, state), begins('master', note.process)],
   becameReplica: replicaPlace,
   replicaMigrated: (note) => begins('follows', note.process),
   replicates: (note) => [
@@ -337,7 +359,8 @@ const places: Places = {
   ],
   fullResync: ({ process, context }) => ((context?.attempt ?? 1) > 1 ? opens : begins)('copied', process),
   partialResync: (note, state) =>
-    orderedIn('follows', note, state) ?? (note.context?.isRenamed ? null : begins('continued', note.process)),
+    placeWithCause('follows', note, state) ??
+    (note.context?.isRenamed ? null : begins('continued', note.process)),
   replicaLinkUp: (note) => joins('copied', note.process),
   copyUnreadable: (note) => joins('copied', note.process),
   outputLimitReached: (note) => joins('copied', note.replica),
@@ -388,8 +411,10 @@ const places: Places = {
  * action, and begins a general chapter. The cast is needed because the compiler cannot match each type with
  * its function.
  */
-export function placesOf(note: Note, state: Known): readonly ChapterPlace[] {
-  if (!Object.hasOwn(places, note.type)) return [did()];
-  const choose = places[note.type as keyof Places] as ((note: Note, state: Known) => Choice) | null;
+export function chapterPlacesOf(note: Note, state: GatherState): readonly ChapterPlace[] {
+  if (!Object.hasOwn(places, note.type)) return [generalActionPlace()];
+  const choose = places[note.type as keyof ChapterPlaceTable] as
+    | ((note: Note, state: GatherState) => PlaceCandidates)
+    | null;
   return [choose?.(note, state) ?? null].flat().filter((place) => place !== null);
 }

@@ -1,10 +1,10 @@
 // Recognizes the actions that try to relieve overload or full memory, and why one cannot help. Pure.
 import type { Futility, Remedy } from '../../i18n/load';
-import { bytesIn } from '../state/memorySize';
+import { parseMemorySize } from '../state/memorySize';
 import type { Note, RunInfo } from '../state/run';
 
 /** A remedy that the user has tried. `futile` says why it cannot help, and is null if it can. */
-export interface Tried {
+export interface RemedyAttempt {
   readonly remedy: Remedy;
   /** The new capacity, in requests per second or in bytes. */
   readonly amount: number;
@@ -15,7 +15,11 @@ export interface Tried {
  * Returns the remedy that a note applies, or null if it is none. `notes` and `config` are used to find how
  * fast the server was before.
  */
-export function remedyIn(note: Note, notes: readonly Note[], config?: RunInfo['config']): Tried | null {
+export function remedyAttemptOf(
+  note: Note,
+  notes: readonly Note[],
+  config?: RunInfo['config'],
+): RemedyAttempt | null {
   const shortage = note.context?.shortage;
   if (!shortage) return null;
   const { isOverloaded, isFull, isWriteBound, hotKey, maxmemory } = shortage;
@@ -41,7 +45,7 @@ export function remedyIn(note: Note, notes: readonly Note[], config?: RunInfo['c
   if (note.type !== 'command') return null;
   if (note.argv[0] === 'scale-out')
     return { remedy: 'master', amount: 0, futile: lacksOnlySpeed && hotKey !== null ? 'oneKey' : null };
-  const amount = bytesIn(note.argv.slice(3).join(' '));
+  const amount = parseMemorySize(note.argv.slice(3).join(' '));
   return maxmemory > 0 && amount > maxmemory
     ? { remedy: 'larger', amount, futile: lacksOnlySpeed ? 'noSpeed' : null }
     : null;

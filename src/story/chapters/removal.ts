@@ -9,7 +9,7 @@ const isRefusedEnd = ({ type, context }: Note): boolean =>
  * Returns the master whose emptying made redis-cli fail in this chapter, if any. redis-cli keeps sending
  * SETSLOT to a master that it has emptied, and stops when that node, now a replica, refuses.
  */
-function emptiedIn({ notes: chapterNotes }: Chapter, notes: readonly Note[]): string | undefined {
+function findEmptiedMaster({ notes: chapterNotes }: Chapter, notes: readonly Note[]): string | undefined {
   const end = chapterNotes.find(isRefusedEnd);
   if (!end) return undefined;
   const [start = end.n] = end.causes;
@@ -41,14 +41,14 @@ function isRemoved(node: string, until: number, notes: readonly Note[]): boolean
  * Marks a reset, a shutdown or a failure of redis-cli as planned or harmless if it comes from removing a
  * node.
  */
-export function withRemoval(chapter: Chapter, notes: readonly Note[]): Chapter {
+export function withPlannedRemoval(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary } = chapter;
   if (summary.type === 'reset' || (summary.type === 'ended' && summary.how === 'shutdown'))
     return isRemoved(summary.node, chapter.notes[0]?.n ?? 0, notes)
       ? { ...chapter, summary: { ...summary, isPlanned: true } }
       : chapter;
   if (summary.type !== 'did' && summary.type !== 'moved') return chapter;
-  const emptied = emptiedIn(chapter, notes);
+  const emptied = findEmptiedMaster(chapter, notes);
   if (emptied === undefined) return chapter;
   if (summary.type === 'did') return { ...chapter, summary: { ...summary, outcome: 'harmless' } };
   const uneven = chapter.notes.find(isRefusedEnd)?.context?.uneven;

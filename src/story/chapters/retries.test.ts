@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
 import type { Note } from '../state/run';
-import { stepsOf } from './retries';
-import type { Caused } from './retries';
+import { causeChainOf } from './retries';
+import type { CauseTree } from './retries';
 
 /** `+` after a type gives the note a second cause. */
-function chain([word = '', ...rest]: readonly string[]): Caused {
+function chain([word = '', ...rest]: readonly string[]): CauseTree {
   const note = { type: word.replace('+', ''), process: 'n1' } as Note;
   const besides = word.endsWith('+') ? [chain(['killed'])] : [];
   return { note, because: rest.length > 0 ? [chain(rest), ...besides] : [] };
 }
 
 const told = (words: string): string =>
-  stepsOf(chain(words.split(' ')))
+  causeChainOf(chain(words.split(' ')))
     .map(({ note, times }) => (times > 1 ? `${note.type}×${times}` : note.type))
     .join(' ');
 const attempt = 'copyUnreadable fullResync ';

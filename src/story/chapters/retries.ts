@@ -4,21 +4,21 @@ import { isAction } from '../../engine/actions/notes';
 import type { Note } from '../state/run';
 
 /** A note with the tree of its causes. */
-export interface Caused {
+export interface CauseTree {
   readonly note: Note;
   /** The note's causes, the main one first. */
-  readonly because: readonly Caused[];
+  readonly because: readonly CauseTree[];
 }
 
 export interface ChainStep {
   readonly note: Note;
   /** The note's other causes, apart from the next step of the chain. */
-  readonly besides: readonly Caused[];
+  readonly besides: readonly CauseTree[];
   readonly times: number;
 }
 
 /** The most notes that one resync attempt has in a chain. */
-const LONGEST_ATTEMPT = 8;
+const MAX_ATTEMPT_NOTES = 8;
 
 const isRepeat = (one: ChainStep, other?: ChainStep): boolean =>
   other?.note.type === one.note.type && other.note.process === one.note.process && other.besides.length === 0;
@@ -27,8 +27,8 @@ const isRepeat = (one: ChainStep, other?: ChainStep): boolean =>
  * Returns the length of the resync attempt that the chain begins with, and how often it repeats in a row. A
  * step outside such an attempt counts once.
  */
-function firstOf(chain: readonly ChainStep[]): { readonly length: number; readonly times: number } {
-  for (let length = 1; length <= LONGEST_ATTEMPT; length++) {
+function leadingRepetition(chain: readonly ChainStep[]): { readonly length: number; readonly times: number } {
+  for (let length = 1; length <= MAX_ATTEMPT_NOTES; length++) {
     const attempt = chain.slice(0, length);
     if (!attempt.some(({ note }) => note.type === 'fullResync')) continue;
     const comesAt = (start: number): boolean =>
@@ -41,21 +41,21 @@ function firstOf(chain: readonly ChainStep[]): { readonly length: number; readon
 }
 
 /** Returns the chain of main causes from `cause` back to its origin, with repeated resync attempts folded. */
-export function stepsOf(cause: Caused): readonly ChainStep[] {
+export function causeChainOf(cause: CauseTree): readonly ChainStep[] {
   const chain: ChainStep[] = [];
-  for (let next: Caused | undefined = cause; next; next = next.because[0])
+  for (let next: CauseTree | undefined = cause; next; next = next.because[0])
     chain.push({ note: next.note, besides: next.because.slice(1), times: 1 });
   const steps: ChainStep[] = [];
   while (chain.length > 0) {
-    const { length, times } = firstOf(chain);
+    const { length, times } = leadingRepetition(chain);
     for (const step of chain.splice(0, length * times).slice(0, length)) steps.push({ ...step, times });
   }
   return steps;
 }
 
 /** Returns the action that a lost write goes back to, or null unless other steps lie between them. */
-export function beginningOf(loss: Caused): Note | null {
-  const [, ...steps] = stepsOf(loss);
+export function rootActionOfLoss(loss: CauseTree): Note | null {
+  const [, ...steps] = causeChainOf(loss);
   const first = steps.at(-1)?.note;
   return loss.note.type === 'writeLost' && steps.length > 1 && first && isAction(first) ? first : null;
 }

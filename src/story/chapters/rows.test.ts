@@ -1,7 +1,7 @@
 // The story folds repeated notes into one row, and knows which processes took part.
 import { describe, expect, test } from 'vitest';
 import type { Note } from '../state/run';
-import { participantsOf, rowsOf } from './rows';
+import { participantsOf, noteRowsOf } from './rows';
 
 const note = (n: number, process: string, content: object, causes: number[] = []): Note =>
   ({ n, at: n, process, causes, ...content }) as unknown as Note;
@@ -11,12 +11,12 @@ const told = (n: number, process: string) => note(n, process, { type: 'fail', ab
 
 describe('rows', () => {
   test('count what a client meets again and again', () => {
-    expect(rowsOf([refused(1), refused(2), refused(3)])).toMatchObject([
+    expect(noteRowsOf([refused(1), refused(2), refused(3)])).toMatchObject([
       { note: { n: 1 }, times: 3, others: [] },
     ]);
   });
   test('name the other nodes to which the same happened', () => {
-    expect(rowsOf([told(1, 'n3'), told(2, 'n6'), told(3, 'n5')])).toMatchObject([
+    expect(noteRowsOf([told(1, 'n3'), told(2, 'n6'), told(3, 'n5')])).toMatchObject([
       { note: { process: 'n3' }, times: 1, others: ['n5', 'n6'] },
     ]);
   });
@@ -28,7 +28,7 @@ describe('rows', () => {
       note(n, 'n1', { type: 'fullResync', master: 'n4', bytes: 100 + n }),
       note(n + 1, end.process, end),
     ]);
-    expect(rowsOf([...attempts, note(7, 'n1', { type: 'fullResync', master: 'n5' })])).toMatchObject([
+    expect(noteRowsOf([...attempts, note(7, 'n1', { type: 'fullResync', master: 'n5' })])).toMatchObject([
       { note: { n: 1 }, times: 3 },
       { note: { n: 2 }, times: 3 },
       { note: { n: 7 }, times: 1 },
@@ -36,11 +36,11 @@ describe('rows', () => {
   });
   test('begin anew after something of weight', () => {
     const killed = note(2, 'n2', { type: 'killed' });
-    expect(rowsOf([refused(1), killed, refused(3)])).toHaveLength(3);
+    expect(noteRowsOf([refused(1), killed, refused(3)])).toHaveLength(3);
   });
   test('leave out reports that come after the quorum', () => {
     const report = { type: 'failureReported', about: 'n1', by: 'n4', reports: 3, needed: 2 };
-    expect(rowsOf([note(1, 'n2', report)])).toEqual([]);
+    expect(noteRowsOf([note(1, 'n2', report)])).toEqual([]);
   });
 });
 

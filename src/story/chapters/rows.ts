@@ -3,7 +3,7 @@
 import type { Note } from '../state/run';
 import { inOrder } from '../../engine/names';
 
-export interface Row {
+export interface FoldedNoteRow {
   readonly note: Note;
   /** How often the note repeated for the same process before the next important note. */
   readonly times: number;
@@ -15,16 +15,16 @@ export interface Row {
  * Returns the rows for a list of notes, oldest first. Repetitions share one row: what every node does in
  * turn, what clients repeat while a slot is unserved, and a replica's attempts at a full resync.
  */
-export function rowsOf(notes: readonly Note[]): readonly Row[] {
-  const rows: Row[] = [];
+export function noteRowsOf(notes: readonly Note[]): readonly FoldedNoteRow[] {
+  const rows: FoldedNoteRow[] = [];
   let open = new Map<string, number>();
   for (const note of notes) {
-    if (isMoot(note)) continue;
+    if (isSurplusReport(note)) continue;
     const key = foldKey(note);
     const index = key === null ? undefined : open.get(key);
     const row = index === undefined ? undefined : rows[index];
     if (row && index !== undefined) {
-      rows[index] = folded(row, note);
+      rows[index] = foldIntoRow(row, note);
       continue;
     }
     if (key === null) open = new Map();
@@ -35,9 +35,10 @@ export function rowsOf(notes: readonly Note[]): readonly Row[] {
 }
 
 /** Whether the note is a failure report beyond the quorum, which changes nothing. */
-const isMoot = (note: Note): boolean => note.type === 'failureReported' && note.reports > note.needed;
+const isSurplusReport = (note: Note): boolean =>
+  note.type === 'failureReported' && note.reports > note.needed;
 
-function folded(row: Row, { process }: Note): Row {
+function foldIntoRow(row: FoldedNoteRow, { process }: Note): FoldedNoteRow {
   if (process === row.note.process) return { ...row, times: row.times + 1 };
   return row.others.includes(process) ? row : { ...row, others: [...row.others, process].sort(inOrder) };
 }
@@ -97,7 +98,7 @@ export function participantsOf(note: Note, noteByNumber: (n: number) => Note | n
 }
 
 /** Whether the note says that something was refused or failed, so that the user may ask why. */
-export function isHindered(note: Note): boolean {
+export function isRefusalNote(note: Note): boolean {
   switch (note.type) {
     case 'electionRefused':
     case 'electionExpired':
@@ -115,13 +116,22 @@ export function isHindered(note: Note): boolean {
  * Whether a chain of causes ends naturally at this note, although it is not an action. Such a note has no
  * cause.
  */
-export function endsHere({ type }: Note): boolean {
+export function isUncausedNote({ type }: Note): boolean {
   return type === 'slotTableUpdated' || type === 'foundMaster' || type.endsWith('role-change');
 }
 
-const naming: ReadonlySet<string> = new Set(['about', 'by', 'for', 'from', 'to', 'master', 'owner', 'with']);
+const PROCESS_NAME_FIELDS: ReadonlySet<string> = new Set([
+  'about',
+  'by',
+  'for',
+  'from',
+  'to',
+  'master',
+  'owner',
+  'with',
+]);
 
 function namesIn(note: Note): string[] {
-  const named = Object.entries(note).flatMap(([key, value]) => (naming.has(key) ? value : []));
+  const named = Object.entries(note).flatMap(([key, value]) => (PROCESS_NAME_FIELDS.has(key) ? value : []));
   return [note.process, ...named].filter((name) => typeof name === 'string' && /^[a-z]\d+$/.test(name));
 }

@@ -1,7 +1,7 @@
 // The chapter of a slot that is assigned to a node by hand while another master still owns it. Its second
 // note decides who keeps the slot. Pure.
 import type { Note } from '../state/run';
-import type { Gathered, Summarize } from './chapter';
+import type { DraftChapter, ChapterSummarizer } from './chapter';
 
 const covers = (slots: string, slot: number): boolean =>
   (slots.match(/\d+(?:-\d+)?/g) ?? []).some((range) => {
@@ -13,7 +13,7 @@ const covers = (slots: string, slot: number): boolean =>
  * Whether the note settles the chapter's claim: the claimant hears of an owner that outranks it, or its rival
  * gives up the slot.
  */
-export function decides(note: Note, { notes: [claim, decision] }: Gathered): boolean {
+export function settlesSlotClaim(note: Note, { notes: [claim, decision] }: DraftChapter): boolean {
   if (decision || claim.type !== 'slotsAssigned') return false;
   if (note.type !== 'slotsUpdated' && note.type !== 'slotsAssigned') return false;
   if (!covers(note.slots, Number.parseInt(claim.slots, 10))) return false;
@@ -22,7 +22,7 @@ export function decides(note: Note, { notes: [claim, decision] }: Gathered): boo
     : note.process === claim.context?.rival && note.owner === claim.process;
 }
 
-export const claimed: Summarize<'claimed'> = ({ notes: [claim, decision] }) => {
+export const summarizeSlotClaim: ChapterSummarizer<'claimed'> = ({ notes: [claim, decision] }) => {
   if (claim.type !== 'slotsAssigned' || !claim.context?.rival) return null;
   const base = { node: claim.process, slot: Number.parseInt(claim.slots, 10), rival: claim.context.rival };
   if (!decision) return { ...base, step: 'claims' };

@@ -2,12 +2,12 @@
 // hand. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
 import type { SentinelOutlook } from '../../engine/survey/view';
-import type { Never } from '../../i18n/chapters';
+import type { BlockedStep } from '../../i18n/chapters';
 import type { OutageCause, ServerView } from '../state/run';
-import { cutFromClients, nothing, serversOf, stepsFor } from './coming';
-import type { Coming, Now } from './coming';
+import { namesCutFromClients, EMPTY_FORECAST, serversOf, forecastOfSteps } from './coming';
+import type { StepForecast, ForecastInput } from './coming';
 
-function neverOf(node: string, { obstacle, missedBy, step }: SentinelOutlook): Never | null {
+function sentinelObstacleOf(node: string, { obstacle, missedBy, step }: SentinelOutlook): BlockedStep | null {
   switch (obstacle?.type) {
     case 'answers':
       // Before SDOWN, it is not known whether reports about the previous master will count.
@@ -23,13 +23,13 @@ function neverOf(node: string, { obstacle, missedBy, step }: SentinelOutlook): N
         need: obstacle.need,
       };
     case 'noReplica':
-      return { why: unsuitable[obstacle.why], node, have: 0, need: 1 };
+      return { why: OBSTACLE_BY_UNFITNESS[obstacle.why], node, have: 0, need: 1 };
     default:
       return null;
   }
 }
 
-const unsuitable = {
+const OBSTACLE_BY_UNFITNESS = {
   priority: 'priorityZero',
   stale: 'replicaStale',
   unknown: 'replicaUnknown',
@@ -39,10 +39,10 @@ const unsuitable = {
 } as const;
 
 /** Predicts the remaining steps of a Sentinel failover, or why there will be none. */
-export function bySentinels({ nodes, notes }: Now): Coming {
+export function forecastSentinels({ nodes, notes }: ForecastInput): StepForecast {
   const acting = serversOf(nodes).find(({ sentinelOutlook }) => sentinelOutlook !== null);
   const outlook = acting?.sentinelOutlook;
-  if (!acting || !outlook?.certain || outlook.step === 'reconfiguration') return nothing;
+  if (!acting || !outlook?.certain || outlook.step === 'reconfiguration') return EMPTY_FORECAST;
   const { step, obstacle, missedBy, delay, replica } = outlook;
   const master = outlook.master ?? acting.name;
   const isEarly = step === 'unnoticed' || step === 'sdown';
@@ -55,7 +55,7 @@ export function bySentinels({ nodes, notes }: Now): Coming {
   const agrees =
     obstacle === null || obstacle.type === 'noReplica' || (obstacle.type === 'tooFew' && obstacle.agree);
   const decidesAlone = nodes.some((node) => node.role === 'sentinel' && node.quorum === 1);
-  const steps = stepsFor(
+  const steps = forecastOfSteps(
     master,
     step === 'unnoticed' &&
       missedBy.length > 0 &&
@@ -73,7 +73,7 @@ export function bySentinels({ nodes, notes }: Now): Coming {
     obstacle?.type === 'tooFew' &&
     obstacle.why === 'unknown' &&
     notes.some(({ type }) => type === 'tampered');
-  const never = isBehind || mayMeet ? null : neverOf(master, outlook);
+  const never = isBehind || mayMeet ? null : sentinelObstacleOf(master, outlook);
   const differs = never?.why === 'belowQuorum' && running.some(({ quorum }) => quorum !== never.need);
   // With different timeouts, the next sentinel may take much longer than the first.
   const isUneven = step === 'sdown' && missedBy.length > 1 && outlook.timeout === null;
@@ -82,7 +82,7 @@ export function bySentinels({ nodes, notes }: Now): Coming {
 }
 
 /** The outage causes that switching to another master would end. */
-const gone: ReadonlySet<OutageCause> = new Set([
+const MASTER_GONE_CAUSES: ReadonlySet<OutageCause> = new Set([
   'dead',
   'frozen',
   'unreachable',
@@ -94,7 +94,7 @@ const gone: ReadonlySet<OutageCause> = new Set([
  * R18. Whether a FAILOVER command is under way. For a moment there is no master then, and the old one refuses
  * REPLICAOF.
  */
-function isHandingOver({ notes }: Now): boolean {
+function isHandingOver({ notes }: ForecastInput): boolean {
   const begun = notes.findLast(({ type }) => type === 'failoverStarted');
   const ends = ['failoverAborted', 'partialResync', 'fullResync', 'killed', 'unplugged', 'exited'];
   return (
@@ -107,17 +107,17 @@ function isHandingOver({ notes }: Now): boolean {
  * Returns the steps by which the user can end an outage without sentinels: promote a replica, repoint the
  * clients, or restart the master.
  */
-export function byHand(now: Now): Coming {
+export function forecastManualRepair(now: ForecastInput): StepForecast {
   const blocker = now.ring[0]?.blocker;
-  if (!blocker || !gone.has(blocker.cause)) return nothing;
+  if (!blocker || !MASTER_GONE_CAUSES.has(blocker.cause)) return EMPTY_FORECAST;
   const servers = serversOf(now.nodes).filter(({ spare }) => !spare);
-  if (isHandingOver(now)) return nothing;
-  const unreachable = cutFromClients(now, (name) => isTrafficName(name) || isClientName(name));
+  if (isHandingOver(now)) return EMPTY_FORECAST;
+  const unreachable = namesCutFromClients(now, (name) => isTrafficName(name) || isClientName(name));
   const isUsable = ({ name, process, cutOff }: ServerView): boolean =>
     process === 'up' && !(blocker.client === null ? cutOff : unreachable.includes(name));
   const usable = servers.filter(isUsable).toSorted((a, b) => b.slots.length - a.slots.length);
   const master = usable.find(({ role, isEndpoint }) => role === 'master' && !isEndpoint);
-  if (master) return stepsFor(master.name, 'repoint');
+  if (master) return forecastOfSteps(master.name, 'repoint');
   const replica = usable.find(({ role }) => role === 'replica');
   // The missing master may be the only server with all acknowledged writes.
   const missingMaster = servers.find(({ name }) => name === blocker.node);
@@ -125,7 +125,7 @@ export function byHand(now: Now): Coming {
   const receivesItsWrites = (one: ServerView): boolean =>
     one.process === 'up' && one.master === blocker.node && one.linkUp && one.prospects?.feed !== 'blocked';
   if (blocker.cause === 'unreachable' && missingMaster?.role === 'master' && servers.some(receivesItsWrites))
-    return nothing;
+    return EMPTY_FORECAST;
   const isBehind = ({ relations }: ServerView): boolean =>
     relations.lacksWritesOf.includes(blocker.node ?? '');
   if (
@@ -135,12 +135,14 @@ export function byHand(now: Now): Coming {
     usable.every(isBehind)
   )
     return blocker.cause === 'dead' && missingMaster.role === 'master'
-      ? stepsFor(missingMaster.name, 'restart')
-      : nothing;
+      ? forecastOfSteps(missingMaster.name, 'restart')
+      : EMPTY_FORECAST;
   // The replica answers REPLICAOF with -LOADING.
-  if (replica?.condition === 'loading') return nothing;
-  if (replica) return stepsFor(replica.name, 'promoteByHand', !replica.isEndpoint && 'repoint');
+  if (replica?.condition === 'loading') return EMPTY_FORECAST;
+  if (replica) return forecastOfSteps(replica.name, 'promoteByHand', !replica.isEndpoint && 'repoint');
   // A master that returns empty would wipe a replica that is only frozen or cut off.
-  if (servers.some(({ role, process }) => role === 'replica' && process !== 'dead')) return nothing;
-  return blocker.cause === 'dead' && blocker.node !== null ? stepsFor(blocker.node, 'restart') : nothing;
+  if (servers.some(({ role, process }) => role === 'replica' && process !== 'dead')) return EMPTY_FORECAST;
+  return blocker.cause === 'dead' && blocker.node !== null
+    ? forecastOfSteps(blocker.node, 'restart')
+    : EMPTY_FORECAST;
 }

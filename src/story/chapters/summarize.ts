@@ -8,24 +8,24 @@ import type { ChapterSummary } from '../../i18n/chapters';
 import type { Side } from '../../i18n/cut';
 import { commandText, replyText } from '../../i18n/wire';
 import type { Note } from '../state/run';
-import { all, distinct, has, processesOf } from './chapter';
-import type { Gathered, NotedType, Summarize, Summarizers } from './chapter';
-import { failovers } from './failovers';
-import { claimed } from './slotClaim';
-import { timeOf } from './time';
+import { notesOfType, distinctNames, hasNoteOfType, processesOf } from './chapter';
+import type { DraftChapter, NoteChapterType, ChapterSummarizer, ChapterSummarizers } from './chapter';
+import { failoverSummarizers } from './failovers';
+import { summarizeSlotClaim } from './slotClaim';
+import { chapterTimeOf } from './time';
 import { CLIENTS, hasSeat, isClientName, isWorkloadName, withoutConnection } from '../../engine/names';
 import { isVersion, versionName } from '../../engine/versions';
-import { migration } from './migration';
-import { byWhom, isOfScenario } from './scripted';
+import { summarizeMigration } from './migration';
+import { actorOf, isScenarioAction } from './scripted';
 
-const action: Summarize<'action'> = (chapter, scripted) => {
-  const [note] = all(chapter, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
+const summarizeAction: ChapterSummarizer<'action'> = (chapter, scripted) => {
+  const [note] = notesOfType(chapter, 'killed', 'unplugged', 'frozen', 'thawed', 'restarted');
   if (!note) return null;
   const did = note.type === 'restarted' && note.disk === 'empty' ? 'emptied' : note.type;
   return {
     did,
     who: processesOf(chapter.notes),
-    by: byWhom(note, scripted),
+    by: actorOf(note, scripted),
     hasMoved: 'address' in note,
     ...(note.type === 'restarted' && isVersion(note.version) && { version: versionName(note.version) }),
     isAlone: note.context?.nodes === 1,
@@ -36,8 +36,8 @@ const action: Summarize<'action'> = (chapter, scripted) => {
  * Describes one side of a cut. Terminals and similar processes, and simulated clients beside real programs,
  * are named only if the side has nothing else.
  */
-function sideOf(names: readonly string[], other: readonly string[], { context }: Note): Side {
-  const nodes = distinct(names.filter(hasSeat));
+function describeCutSide(names: readonly string[], other: readonly string[], { context }: Note): Side {
+  const nodes = distinctNames(names.filter(hasSeat));
   const clients = context?.hasPrograms
     ? 0
     : names.filter((name) => isClientName(name) || isWorkloadName(name)).length;
@@ -49,56 +49,63 @@ function sideOf(names: readonly string[], other: readonly string[], { context }:
   };
 }
 
-const cut: Summarize<'cut'> = (chapter, scripted) => {
-  const [note] = all(chapter, 'cut');
+const summarizeCut: ChapterSummarizer<'cut'> = (chapter, scripted) => {
+  const [note] = notesOfType(chapter, 'cut');
   if (!note) return null;
-  const sides = [sideOf(note.from, note.to, note), sideOf(note.to, note.from, note)] as const;
+  const sides = [
+    describeCutSide(note.from, note.to, note),
+    describeCutSide(note.to, note.from, note),
+  ] as const;
   const [from, to] =
     note.oneWay || sides[0].nodes.length <= sides[1].nodes.length ? sides : [sides[1], sides[0]];
   const lost = note.from.includes(CLIENTS) ? sides[1] : note.to.includes(CLIENTS) ? sides[0] : null;
   const programsLose = lost === null ? 'none' : lost === from ? 'from' : 'to';
   const programs = note.context?.hasPrograms && ({ programsLose } as const);
-  return { from, to, oneWay: note.oneWay, ...programs, by: byWhom(note, scripted) };
+  return { from, to, oneWay: note.oneWay, ...programs, by: actorOf(note, scripted) };
 };
 
 /** The shortest slot move whose duration is reported. A shorter one reads as a single moment. */
-const LASTING = 500_000;
+const MIN_TIMED_MOVE_US = 500_000;
 
 /**
  * Summarizes a slot move by redis-cli, or the assignment of slots that no other master still has. The page
  * gets one such note for each pair of nodes.
  */
-const moved: Summarize<'moved'> = (chapter) => {
-  const taken = all(chapter, 'slotsAssigned').filter(
+const summarizeSlotMove: ChapterSummarizer<'moved'> = (chapter) => {
+  const taken = notesOfType(chapter, 'slotsAssigned').filter(
     ({ owner, process, context }) => owner === process && context?.previousOwner !== owner,
   );
-  const [end] = all(chapter, 'operatorDone');
+  const [end] = notesOfType(chapter, 'operatorDone');
   const outcome = {
     hasFailed: end?.ok === false,
     ...(chapter.isStopped && { isStopped: chapter.isStopped }),
   };
   if (taken.length > 0) {
-    const from = distinct(taken.flatMap(({ context }) => context?.previousOwner || []));
+    const from = distinctNames(taken.flatMap(({ context }) => context?.previousOwner || []));
     const fields = {
       from,
       to: processesOf(taken),
       step: chapter.isOpen && taken.some(({ context }) => context?.isOperating) ? 'moving' : 'done',
       ...outcome,
     } as const;
-    const took = end ? end.at - timeOf(chapter, { type: 'moved', ...fields }) : 0;
-    return from.length > 0 && took >= LASTING ? { ...fields, took } : fields;
+    const took = end ? end.at - chapterTimeOf(chapter, { type: 'moved', ...fields }) : 0;
+    return from.length > 0 && took >= MIN_TIMED_MOVE_US ? { ...fields, took } : fields;
   }
   const ends = (how: string): string[] =>
-    distinct(all(chapter, 'slotOpened').map((note) => (note.how === how ? note.process : note.with)));
+    distinctNames(
+      notesOfType(chapter, 'slotOpened').map((note) => (note.how === how ? note.process : note.with)),
+    );
   return { from: ends('migrating'), to: ends('importing'), step: 'opened', ...outcome };
 };
 
-const copied: Summarize<'copied'> = (chapter) => {
-  const last = all(chapter, 'fullResync').at(-1);
+const summarizeFullResync: ChapterSummarizer<'copied'> = (chapter) => {
+  const last = notesOfType(chapter, 'fullResync').at(-1);
   if (!last) return null;
-  const done = all(chapter, 'replicaLinkUp').some(({ causes }) => causes.includes(last.n));
-  const drops = all(chapter, 'outputLimitReached').filter(({ process }) => process === last.master).length;
-  const refused = done ? undefined : all(chapter, 'copyUnreadable').at(-1);
+  const done = notesOfType(chapter, 'replicaLinkUp').some(({ causes }) => causes.includes(last.n));
+  const drops = notesOfType(chapter, 'outputLimitReached').filter(
+    ({ process }) => process === last.master,
+  ).length;
+  const refused = done ? undefined : notesOfType(chapter, 'copyUnreadable').at(-1);
   return {
     node: last.process,
     master: last.master,
@@ -110,11 +117,11 @@ const copied: Summarize<'copied'> = (chapter) => {
   };
 };
 
-const asked: Summarize<'asked'> = (chapter, scripted) => {
-  const [note] = all(chapter, 'command');
+const summarizeCommand: ChapterSummarizer<'asked'> = (chapter, scripted) => {
+  const [note] = notesOfType(chapter, 'command');
   if (!note) return null;
-  const reply = all(chapter, 'reply').at(-1);
-  const [end] = all(chapter, 'gaveUp');
+  const reply = notesOfType(chapter, 'reply').at(-1);
+  const [end] = notesOfType(chapter, 'gaveUp');
   const answer = reply ? replyText(reply.reply) : null;
   const hasOneSlot = isClientName(note.process) && !answer?.includes('CROSSSLOT');
   return {
@@ -123,7 +130,7 @@ const asked: Summarize<'asked'> = (chapter, scripted) => {
     isLocal: note.context?.isCutOff === true,
     slot: hasOneSlot ? (note.context?.slot ?? null) : null,
     reply: answer,
-    by: byWhom(note, scripted),
+    by: actorOf(note, scripted),
     gaveUp:
       reply || !end || end.why === 'hops'
         ? null
@@ -137,10 +144,10 @@ const asked: Summarize<'asked'> = (chapter, scripted) => {
  * Summarizes a redirect. A workload always remembers the new owner, but a user's command may come from a
  * client that does not follow redirects.
  */
-const redirected: Summarize<'redirected'> = (chapter) => {
-  const [note] = all(chapter, 'redirected');
+const summarizeRedirect: ChapterSummarizer<'redirected'> = (chapter) => {
+  const [note] = notesOfType(chapter, 'redirected');
   if (!note) return null;
-  const remembers = note.causes.length === 0 || has(chapter, 'redirectFollowed');
+  const remembers = note.causes.length === 0 || hasNoteOfType(chapter, 'redirectFollowed');
   return {
     by: note.process,
     to: note.to,
@@ -153,8 +160,8 @@ const redirected: Summarize<'redirected'> = (chapter) => {
   };
 };
 
-const followed: Summarize<'followed'> = (chapter) => {
-  const [note] = all(chapter, 'redirected', 'foundMaster', 'slotTableUpdated');
+const summarizeClientsFollowing: ChapterSummarizer<'followed'> = (chapter) => {
+  const [note] = notesOfType(chapter, 'redirected', 'foundMaster', 'slotTableUpdated');
   if (!note) return null;
   const isRedirect = note.type === 'redirected';
   const isBarred = note.context?.barred?.includes(chapter.about) === true;
@@ -168,56 +175,56 @@ const followed: Summarize<'followed'> = (chapter) => {
   };
 };
 
-const summarizers: Summarizers<NotedType> = {
-  ...failovers,
-  action,
-  cut,
-  moved,
-  migration,
-  claimed,
-  copied,
+const summarizers: ChapterSummarizers<NoteChapterType> = {
+  ...failoverSummarizers,
+  action: summarizeAction,
+  cut: summarizeCut,
+  moved: summarizeSlotMove,
+  migration: summarizeMigration,
+  claimed: summarizeSlotClaim,
+  copied: summarizeFullResync,
   continued: ({ notes: [note] }) =>
     note.type === 'partialResync' ? { node: note.process, master: note.master } : null,
-  asked,
-  redirected,
-  followed,
+  asked: summarizeCommand,
+  redirected: summarizeRedirect,
+  followed: summarizeClientsFollowing,
   did: (chapter, scripted) => {
-    const [end] = all(chapter, 'operatorDone');
+    const [end] = notesOfType(chapter, 'operatorDone');
     const [note] = chapter.notes;
-    const isScripted = isOfScenario(note, scripted);
+    const isScripted = isScenarioAction(note, scripted);
     return { outcome: end ? (end.ok ? 'finished' : 'failed') : null, ...(isScripted && { isScripted }) };
   },
   loaded: (chapter) => {
-    const note = all(chapter, 'loaded')[0];
-    const deleted = all(chapter, 'keysDeleted')[0]?.keys;
+    const note = notesOfType(chapter, 'loaded')[0];
+    const deleted = notesOfType(chapter, 'keysDeleted')[0]?.keys;
     return note && note.keys > 0
       ? { node: note.process, from: note.from, keys: note.keys, ...(deleted && { deleted }) }
       : null;
   },
   ended: (chapter) => {
-    const note = all(chapter, 'exited')[0];
+    const note = notesOfType(chapter, 'exited')[0];
     return note ? { node: note.process, how: note.how } : null;
   },
   healed: ({ notes: [note] }, scripted) => ({
-    by: byWhom(note, scripted),
+    by: actorOf(note, scripted),
     isWhole: note.context?.isWhole === true,
   }),
   repointed: ({ about }) => ({ node: about }),
   follows: (chapter) => {
-    const note = all(chapter, 'becameReplica', 'replicates', 'replicaMigrated')[0];
+    const note = notesOfType(chapter, 'becameReplica', 'replicates', 'replicaMigrated')[0];
     if (!note) return null;
     const from = note.type === 'replicaMigrated' ? note.from : null;
-    const [order] = all(chapter, '+fix-slave-config');
+    const [order] = notesOfType(chapter, '+fix-slave-config');
     return { node: note.process, from, master: note.master, ...(order && { by: order.process }) };
   },
   lost: (chapter) => {
-    const notes = all(chapter, 'writeLost').filter(({ at }) => at === chapter.notes[0].at);
+    const notes = notesOfType(chapter, 'writeLost').filter(({ at }) => at === chapter.notes[0].at);
     // A replica that ends with the last copy had received the write.
     const reasons = notes.map(({ why, process, by }) =>
       why === 'unreplicated' && process !== by ? 'memoryOnly' : why,
     );
     const [copier = null, other] = processesOf(chapter.notes);
-    const losses = all(chapter, 'writeLost');
+    const losses = notesOfType(chapter, 'writeLost');
     const master = losses[0]?.context?.master ?? null;
     const isDropped =
       other === undefined &&
@@ -241,29 +248,29 @@ const summarizers: Summarizers<NotedType> = {
   joined: ({ about }) => ({ node: about }),
   forgotten: ({ about, notes }) => ({ node: about, by: processesOf(notes) }),
   leftShard: (chapter) => {
-    const note = all(chapter, 'leftShard')[0];
+    const note = notesOfType(chapter, 'leftShard')[0];
     return note ? { node: note.process, master: note.master } : null;
   },
   reset: (chapter) => {
-    const note = all(chapter, 'nodeReset')[0];
+    const note = notesOfType(chapter, 'nodeReset')[0];
     return note ? { node: note.process, how: note.how } : null;
   },
   answered: (chapter) => {
-    const note = all(chapter, 'reply')[0];
+    const note = notesOfType(chapter, 'reply')[0];
     return note
       ? { from: note.from, text: replyText(note.reply), isError: note.reply.type === 'error' }
       : null;
   },
   abandoned: (chapter) => {
-    const [note] = all(chapter, 'gaveUp');
+    const [note] = notesOfType(chapter, 'gaveUp');
     return note ? { isLoop: note.why === 'hops' } : null;
   },
   stale: (chapter) => {
-    const note = all(chapter, 'staleRead')[0];
+    const note = notesOfType(chapter, 'staleRead')[0];
     return note ? { from: note.from, key: note.key, behind: note.behind } : null;
   },
   refused: (chapter) => {
-    const note = all(chapter, 'clientError', 'socketReply')[0];
+    const note = notesOfType(chapter, 'clientError', 'socketReply')[0];
     if (note?.type !== 'socketReply') return note ? { from: note.from, error: note.error } : null;
     const error = failureIn(note.reply) ?? '';
     return { from: note.from, error, ...(!isRefusal(error) && { mayHaveRun: true as const }) };
@@ -275,8 +282,11 @@ const summarizers: Summarizers<NotedType> = {
  * Returns the summary of a chapter, or null if there is nothing to say. The casts are needed because the
  * compiler cannot match each type with its function.
  */
-export function summarize(chapter: Gathered, scripted: ReadonlySet<number>): ChapterSummary | null {
+export function summarizeChapter(
+  chapter: DraftChapter,
+  scripted: ReadonlySet<number>,
+): ChapterSummary | null {
   const { type } = chapter;
-  const fields = (summarizers[type] as Summarize<typeof type>)(chapter, scripted);
+  const fields = (summarizers[type] as ChapterSummarizer<typeof type>)(chapter, scripted);
   return fields && ({ type, ...fields } as ChapterSummary);
 }

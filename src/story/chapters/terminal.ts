@@ -2,7 +2,7 @@
 import { commandText, replyText } from '../../i18n/wire';
 import type { Note } from '../state/run';
 import type { Chapter } from './chapter';
-import { byWhom } from './scripted';
+import { actorOf } from './scripted';
 
 /**
  * Returns a chapter for each terminal line that has been answered. Only the answer says which command a line
@@ -20,7 +20,7 @@ export function terminalChapters(notes: readonly Note[], scripted: ReadonlySet<n
       who: note.process,
       command: commandText(note.argv),
       reply: replyText(note.reply),
-      by: byWhom(typed, scripted),
+      by: actorOf(typed, scripted),
       isLocal: false,
       slot: note.reply.type === 'error' ? null : (note.context?.slot ?? null),
       gaveUp: null,

@@ -2,9 +2,9 @@
 // may lead up to that. Pure.
 import type { ChapterSummary } from '../../i18n/chapters';
 import type { Note } from '../state/run';
-import type { Gathered } from './chapter';
+import type { DraftChapter } from './chapter';
 
-function isDeed(note: Note, summary: ChapterSummary): boolean {
+function isTitleEvent(note: Note, summary: ChapterSummary): boolean {
   const { type, process } = note;
   switch (summary.type) {
     case 'suspected':
@@ -32,5 +32,5 @@ function isDeed(note: Note, summary: ChapterSummary): boolean {
   }
 }
 
-export const timeOf = ({ notes }: Gathered, summary: ChapterSummary): Note['at'] =>
-  (notes.find((note) => isDeed(note, summary)) ?? notes[0]).at;
+export const chapterTimeOf = ({ notes }: DraftChapter, summary: ChapterSummary): Note['at'] =>
+  (notes.find((note) => isTitleEvent(note, summary)) ?? notes[0]).at;

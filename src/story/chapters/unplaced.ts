@@ -1,5 +1,5 @@
 // The types of note that belong to no chapter.
-export const unplaced = {
+export const notesWithoutChapter = {
   conversionStep: null, // growth.ts tells these two
   clientsReconfigured: null,
   handshakeFailed: null,

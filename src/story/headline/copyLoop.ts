@@ -1,13 +1,13 @@
 // Finds a full resync that starts again and again, in any deployment. Pure; the engine counts the attempts.
 import type { RepeatedCopy, UnreadableCopy } from '../../i18n/situation';
 import { versionName } from '../../engine/versions';
-import type { Known } from '../state/facts';
+import type { RunFacts } from '../state/facts';
 
 /**
  * Finds a replica whose full resync keeps failing, or that cannot read its master's RDB format. The result
  * says nothing about requests, so call `outageOf` first.
  */
-export function repeatedCopyOf({ nodes }: Known): RepeatedCopy | UnreadableCopy | null {
+export function findResyncLoop({ nodes }: RunFacts): RepeatedCopy | UnreadableCopy | null {
   for (const { name: node, master, copyLoop, version, keys } of nodes) {
     if (!copyLoop || master === null) continue;
     if (copyLoop.cause !== 'format') return { type: 'repeatedCopy', node, master, ...copyLoop };

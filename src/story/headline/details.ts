@@ -2,10 +2,10 @@
 // Boundary: the panels run the queries and do the layout.
 import type { SeenLink, SlotMap } from '../../engine';
 import { slotsText } from '../../i18n';
-import { readSlots } from '../state/picked';
+import { parseSlotSelection } from '../state/picked';
 import type { Blocker, Range, RunInfo, RunView, Segment } from '../state/run';
 
-interface Selected extends Pick<RunView, 'ring'> {
+interface SelectionState extends Pick<RunView, 'ring'> {
   readonly run: Pick<RunInfo, 'config'> | null;
   readonly selection: string | null;
 }
@@ -14,12 +14,14 @@ interface Selected extends Pick<RunView, 'ring'> {
  * Returns the name of the thing whose details are shown. That is the selection, except that outside a cluster
  * a selected slot range means the master.
  */
-export const subjectOf = ({ run, ring, selection }: Selected): string | null =>
-  run?.config.deployment !== 'cluster' && readSlots(selection ?? '') ? (ring[0]?.owner ?? null) : selection;
+export const detailsTargetOf = ({ run, ring, selection }: SelectionState): string | null =>
+  run?.config.deployment !== 'cluster' && parseSlotSelection(selection ?? '')
+    ? (ring[0]?.owner ?? null)
+    : selection;
 
 export type LinkCut = 'none' | 'oneWay' | 'both';
 
-export const cutOf = ({ ways: [there, back] }: SeenLink): LinkCut =>
+export const linkCutOf = ({ ways: [there, back] }: SeenLink): LinkCut =>
   there.cut && back.cut ? 'both' : there.cut || back.cut ? 'oneWay' : 'none';
 
 export const rangesText = (ranges: readonly Range[]): string =>
@@ -34,7 +36,7 @@ export function slotTableOf(ring: readonly Segment[]): ReadonlyMap<string | null
 }
 
 /** The details of a range of slots that have one owner. */
-export interface Stretch {
+export interface SlotRangeInfo {
   readonly slots: Range;
   readonly owner: string | null;
   readonly blocker: Blocker | null;
@@ -46,7 +48,7 @@ export interface Stretch {
   readonly keys: number | null;
 }
 
-function keysIn({ keys }: SlotMap, [first, last]: Range): number {
+function countKeysInRange({ keys }: SlotMap, [first, last]: Range): number {
   let sum = 0;
   for (let at = 0; at < keys.length; at += 2) {
     const slot = keys[at] ?? 0;
@@ -56,11 +58,11 @@ function keysIn({ keys }: SlotMap, [first, last]: Range): number {
 }
 
 /** Returns the details of a selected range of slots, cut short to the segment in which it begins. */
-export function stretchOf(
+export function slotRangeInfoOf(
   [first, end]: Range,
   { ring, nodes }: Pick<RunView, 'ring' | 'nodes'>,
   map: SlotMap | null,
-): Stretch {
+): SlotRangeInfo {
   const segment = ring.find((each) => each.first <= first && each.last >= first);
   const slots = [first, Math.min(end, segment?.last ?? end)] as const; // the piece may have been split since it was selected
   const owner = segment?.owner ?? null;
@@ -73,6 +75,6 @@ export function stretchOf(
     replicas: nodes.flatMap((node) =>
       node.role === 'replica' && owner !== null && node.master === owner ? node.name : [],
     ),
-    keys: map && hasMemory ? keysIn(map, slots) : null,
+    keys: map && hasMemory ? countKeysInRange(map, slots) : null,
   };
 }

@@ -6,11 +6,11 @@ import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
 import type { Difference } from '../../i18n/compare';
 import type { NodeView, Note } from '../state/run';
-import { isTooFarBehind } from '../state/facts';
+import { isStaleReplicaAbort } from '../state/facts';
 import { failoverTime } from './failoverTime';
 
 /** One of the two runs that are compared. */
-export interface Compared {
+export interface ComparedRun {
   readonly notes: readonly Note[];
   readonly nodes: readonly NodeView[];
   /** The number of lost acknowledged writes and initial keys. */
@@ -19,7 +19,7 @@ export interface Compared {
   readonly unserved: number;
 }
 
-interface Side extends Compared {
+interface VersionedRun extends ComparedRun {
   readonly name: string;
   readonly traits: Traits;
 }
@@ -28,17 +28,17 @@ interface Side extends Compared {
  * Tests one possible explanation, taking `has` as the run whose version has a behaviour, and `lacks` as the
  * other.
  */
-type Rule = (has: Side, lacks: Side) => Difference | null;
+type DifferenceRule = (has: VersionedRun, lacks: VersionedRun) => Difference | null;
 
-const names = (has: Side, lacks: Side) => ({ has: has.name, lacks: lacks.name });
-const promotionIn = ({ notes }: Side): Note | undefined =>
+const ruleVersionNames = (has: VersionedRun, lacks: VersionedRun) => ({ has: has.name, lacks: lacks.name });
+const promotionIn = ({ notes }: VersionedRun): Note | undefined =>
   notes.find(({ type }) => type === 'promoted' || type === 'becameMaster');
 
 /**
  * Returns the timing of the run's first failover, if the masters agreed on the failure and one election
  * settled it.
  */
-function failoverIn(side: Side) {
+function firstFailoverTiming(side: VersionedRun) {
   const promoted = promotionIn(side);
   if (!promoted) return null;
   const before = side.notes.filter(({ n }) => n < promoted.n);
@@ -62,34 +62,34 @@ function failoverIn(side: Side) {
  * The smallest difference in time that the page shows, and the smallest share of it that is more than cron
  * jitter.
  */
-const VISIBLE = 100_000;
-const NOTICEABLE = 300_000;
+const MIN_SHOWN_DIFFERENCE_US = 100_000;
+const MIN_EXPLAINED_US = 300_000;
 
 /** The tolerance for comparing outages, since the two runs are not drawn at quite the same instant. */
-const SLACK = 1_000_000;
+const OUTAGE_TOLERANCE_US = 1_000_000;
 
 /**
  * Whether the runs differ in lost data or in time without service by more than a failover that is `by` µs
  * later explains.
  */
-const isOutweighed = (a: Side, b: Side, by: number): boolean =>
+const isOutweighed = (a: VersionedRun, b: VersionedRun, by: number): boolean =>
   2 * Math.min(a.lost, b.lost) < Math.max(a.lost, b.lost) ||
-  Math.abs(a.unserved - b.unserved) > 2 * by + SLACK;
+  Math.abs(a.unserved - b.unserved) > 2 * by + OUTAGE_TOLERANCE_US;
 
 /**
  * Explains a different failover time by the election delay, or by the limit on reconnects. The rule must
  * account for at least half of the difference; the rest is the phase of the heartbeats.
  */
-const timing: Rule = (has, lacks) => {
-  const own = failoverIn(has);
-  const other = failoverIn(lacks);
+const explainTiming: DifferenceRule = (has, lacks) => {
+  const own = firstFailoverTiming(has);
+  const other = firstFailoverTiming(lacks);
   if (!own || own.node !== other?.node || own.isStranger || other.isStranger) return null;
   if (own.at - own.took !== other.at - other.took) return null; // the table counts from different faults
   const by = Math.abs(own.at - other.at);
   if (isOutweighed(has, lacks, by)) return null;
   const ifSignificant = (rule: 'electionDelay' | 'limitsReconnects', part: number): Difference | null =>
-    by >= VISIBLE && part >= NOTICEABLE && 2 * part >= by
-      ? { rule, ...names(has, lacks), node: own.node, part }
+    by >= MIN_SHOWN_DIFFERENCE_US && part >= MIN_EXPLAINED_US && 2 * part >= by
+      ? { rule, ...ruleVersionNames(has, lacks), node: own.node, part }
       : null;
   if (own.at < other.at)
     return has.traits.electionDelay === 'scaled' && lacks.traits.electionDelay === 'fixed'
@@ -105,13 +105,13 @@ const timing: Rule = (has, lacks) => {
 };
 
 /** Finds each master that came back with another ID, and that only one version marked FAIL and replaced. */
-function strangersIn(has: Side, lacks: Side): Difference[] {
+function findChangedIdFailovers(has: VersionedRun, lacks: VersionedRun): Difference[] {
   if (lacks.traits.strangerFails) return [];
   return has.notes.flatMap((failed): Difference[] => {
     if (failed.type !== 'fail' || failed.by !== 'stranger') return [];
     const node = failed.about;
     const end = has.notes.findLast((note) => note.n < failed.n && note.process === node && isLoss(note));
-    const since = ({ notes }: Side) => notes.filter(({ at }) => at >= (end?.at ?? 0));
+    const since = ({ notes }: VersionedRun) => notes.filter(({ at }) => at >= (end?.at ?? 0));
     const own = since(has);
     const other = since(lacks);
     const election = own.find(({ type, context }) => type === 'electionStarted' && context?.master === node);
@@ -122,21 +122,22 @@ function strangersIn(has: Side, lacks: Side): Difference[] {
       ({ type, process }) => process === promoted.process && (type === 'fullResync' || type === 'promoted'),
     );
     const isEmptied = next?.type === 'fullResync' && lacks.lost > has.lost;
-    return [{ rule: 'strangerFails', ...names(has, lacks), node, isEmptied }];
+    return [{ rule: 'strangerFails', ...ruleVersionNames(has, lacks), node, isEmptied }];
   });
 }
 
-const emptied: Rule = (has, lacks) =>
-  strangersIn(has, lacks).findLast((each) => each.rule === 'strangerFails' && each.isEmptied) ?? null;
-const stranger: Rule = (has, lacks) => strangersIn(has, lacks).at(-1) ?? null;
+const explainEmptiedReplica: DifferenceRule = (has, lacks) =>
+  findChangedIdFailovers(has, lacks).findLast((each) => each.rule === 'strangerFails' && each.isEmptied) ??
+  null;
+const explainChangedId: DifferenceRule = (has, lacks) => findChangedIdFailovers(has, lacks).at(-1) ?? null;
 
 /**
  * Q7. Explains a SENTINEL FAILOVER that found all replicas too far behind in one run, but promoted one in the
  * other.
  */
-const lateOrder: Rule = (has, lacks) => {
+const explainAbortedFailover: DifferenceRule = (has, lacks) => {
   if (!has.traits.failoverMarksDown || lacks.traits.failoverMarksDown) return null;
-  const aborted = has.notes.find(isTooFarBehind);
+  const aborted = has.notes.find(isStaleReplicaAbort);
   const isOrder = (note: Note): boolean =>
     note.type === 'command' &&
     note.process === aborted?.process &&
@@ -150,14 +151,19 @@ const lateOrder: Rule = (has, lacks) => {
     choice?.type === '+selected-slave' &&
     choice.process === ordered.process &&
     'about' in aborted
-    ? { rule: 'failoverMarksDown', ...names(has, lacks), node: aborted.about, heir: promoted.process }
+    ? {
+        rule: 'failoverMarksDown',
+        ...ruleVersionNames(has, lacks),
+        node: aborted.about,
+        heir: promoted.process,
+      }
     : null;
 };
 
-const retry: Rule = (has, lacks) => {
+const explainMigrationRetry: DifferenceRule = (has, lacks) => {
   const failure = has.notes.find((note) => note.type === 'slotMigrationFailed' && note.retries);
   if (failure?.type !== 'slotMigrationFailed' || lacks.traits.retriesMigration) return null;
-  const lastIn = ({ notes }: Side) =>
+  const lastIn = ({ notes }: VersionedRun) =>
     notes.findLast(
       (note) =>
         (note.type === 'slotsTakenOver' || note.type === 'slotMigrationFailed') &&
@@ -170,7 +176,7 @@ const retry: Rule = (has, lacks) => {
   const hasCommandFailed = ended?.type === 'operatorDone' && !ended.ok;
   const hasFailed = lastIn(lacks) ? lastIn(lacks) === 'slotMigrationFailed' : hasCommandFailed;
   return starts.length === 1 && lastIn(has) === 'slotsTakenOver' && hasFailed
-    ? { rule: 'retriesMigration', ...names(has, lacks) }
+    ? { rule: 'retriesMigration', ...ruleVersionNames(has, lacks) }
     : null;
 };
 
@@ -178,7 +184,7 @@ const retry: Rule = (has, lacks) => {
  * Whether a slot was open when a replica that did not know so took over. If only the dead master had marked
  * it open, that shows only in the notes.
  */
-function wasLeftOpen({ notes }: Side, promoted: Note, slot: number): boolean {
+function wasLeftOpen({ notes }: VersionedRun, promoted: Note, slot: number): boolean {
   const last = notes.findLast(
     (note) =>
       note.n < promoted.n && (note.type === 'slotOpened' || note.type === 'slotClosed') && note.slot === slot,
@@ -186,50 +192,60 @@ function wasLeftOpen({ notes }: Side, promoted: Note, slot: number): boolean {
   return promoted.context?.missesOpenSlot ?? last?.type === 'slotOpened';
 }
 
-const openSlot: Rule = (has, lacks) => {
+const explainOpenSlot: DifferenceRule = (has, lacks) => {
   const own = has.notes.find(({ type, context }) => type === 'promoted' && context?.inherited);
   const other = lacks.notes.find(({ type, process }) => type === 'promoted' && process === own?.process);
   if (!own?.context?.inherited || !other || lacks.traits.replicatesOpenSlots) return null;
   return wasLeftOpen(lacks, other, own.context.inherited.slot)
-    ? { rule: 'replicatesOpenSlots', ...names(has, lacks), node: own.process }
+    ? { rule: 'replicatesOpenSlots', ...ruleVersionNames(has, lacks), node: own.process }
     : null;
 };
 
 /**
  * Adds the version and its traits to a run. Returns null unless all servers had the same version throughout.
  */
-function sideOf(run: Compared): Side | null {
+function toVersionedRun(run: ComparedRun): VersionedRun | null {
   const [version, second] = versionsAmong(run.nodes);
   if (!version || second || run.notes.some((note) => note.type === 'restarted' && note.version)) return null;
   return { ...run, name: versionName(version), traits: traitsOf({ version }) };
 }
 
-const faultsIn = ({ notes }: Side): string =>
+const faultSignature = ({ notes }: VersionedRun): string =>
   notes.flatMap((note) => (isFault(note) ? `${note.at} ${note.type} ${note.process}` : [])).join();
 
 /** Returns both runs with their versions, or null unless they have different versions and the same faults. */
-function sidesOf(first: Compared, second: Compared): readonly [Side, Side] | null {
-  const a = sideOf(first);
-  const b = sideOf(second);
-  return a && b && a.name !== b.name && faultsIn(a) === faultsIn(b) ? [a, b] : null;
+function comparablePair(
+  first: ComparedRun,
+  second: ComparedRun,
+): readonly [VersionedRun, VersionedRun] | null {
+  const a = toVersionedRun(first);
+  const b = toVersionedRun(second);
+  return a && b && a.name !== b.name && faultSignature(a) === faultSignature(b) ? [a, b] : null;
 }
 
 /** Whether both versions promoted a replica less than 0.1 s apart, and differ in nothing larger. */
-export function isSameFailover(first: Compared, second: Compared): boolean {
-  const sides = sidesOf(first, second);
+export function isSameFailover(first: ComparedRun, second: ComparedRun): boolean {
+  const sides = comparablePair(first, second);
   const [a, b] = sides?.map(promotionIn) ?? [];
   if (!sides || !a || !b) return false;
-  return Math.abs(a.at - b.at) < VISIBLE && !isOutweighed(...sides, 0);
+  return Math.abs(a.at - b.at) < MIN_SHOWN_DIFFERENCE_US && !isOutweighed(...sides, 0);
 }
 
 /**
  * Returns the behaviour that explains why two runs ended differently, or null. Lost data is explained first,
  * then lost service, then time. The runs must have the same world and seed, apart from the version.
  */
-export function differenceOf(first: Compared, second: Compared): Difference | null {
-  const [a, b] = sidesOf(first, second) ?? [];
+export function explainVersionDifference(first: ComparedRun, second: ComparedRun): Difference | null {
+  const [a, b] = comparablePair(first, second) ?? [];
   if (!a || !b) return null;
-  for (const rule of [emptied, lateOrder, stranger, openSlot, retry, timing]) {
+  for (const rule of [
+    explainEmptiedReplica,
+    explainAbortedFailover,
+    explainChangedId,
+    explainOpenSlot,
+    explainMigrationRetry,
+    explainTiming,
+  ]) {
     const found = rule(a, b) ?? rule(b, a);
     if (found) return found;
   }

@@ -2,32 +2,33 @@
 import { isLoss } from '../../engine/actions/notes';
 import type { Note, NoteType } from '../state/run';
 
-const isStart = (note: Note): boolean =>
+const mayStartFailover = (note: Note): boolean =>
   isLoss(note) || note.type === 'manualFailoverStarted' || note.type === 'failoverStarted';
 /** The notes that decide on a failover: a master was found to have failed, or a failover was requested. */
-const decisions: ReadonlySet<NoteType> = new Set([
+const FAILOVER_DECISIONS: ReadonlySet<NoteType> = new Set([
   'fail',
   '+try-failover',
   'manualFailoverStarted',
   'failoverStarted',
 ]);
-const ends: ReadonlySet<NoteType> = new Set(['promoted', 'becameMaster']);
+const FAILOVER_ENDS: ReadonlySet<NoteType> = new Set(['promoted', 'becameMaster']);
 
 /**
  * Returns the duration in µs of the first failover that ends at or after `from`, or null while there is none.
  * Its fault may be earlier than `from`.
  */
 export function failoverTime(notes: readonly Note[], from: number): number | null {
-  const end = notes.find(({ type, at }) => at >= from && ends.has(type));
+  const end = notes.find(({ type, at }) => at >= from && FAILOVER_ENDS.has(type));
   if (!end) return null;
   const before = notes.slice(0, notes.indexOf(end));
-  const decision = before.findLast(({ type }) => decisions.has(type));
+  const decision = before.findLast(({ type }) => FAILOVER_DECISIONS.has(type));
   const master = decision && 'about' in decision ? decision.about : null;
   const hits = (note: Note): boolean =>
     master === null || (note.type === 'cut' ? [...note.from, ...note.to] : [note.process]).includes(master);
-  const lastEnd = before.findLastIndex(({ type }) => ends.has(type));
+  const lastEnd = before.findLastIndex(({ type }) => FAILOVER_ENDS.has(type));
   const start =
-    before.findLast((note, index) => isStart(note) && hits(note) && (master !== null || index > lastEnd)) ??
-    decision;
+    before.findLast(
+      (note, index) => mayStartFailover(note) && hits(note) && (master !== null || index > lastEnd),
+    ) ?? decision;
   return start ? end.at - start.at : null;
 }

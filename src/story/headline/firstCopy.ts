@@ -1,9 +1,9 @@
 // Finds replicas that wait for their first full resync, in any deployment. Pure.
-import type { AwaitsCopy } from '../../i18n/situation';
+import type { AwaitsCopySituation } from '../../i18n/situation';
 import type { ServerView } from '../state/run';
 
 /** Finds the replicas that wait for their first full resync. Only those of one master are returned. */
-export function awaitedCopyOf(replicas: readonly ServerView[]): AwaitsCopy | null {
+export function findAwaitedFirstSync(replicas: readonly ServerView[]): AwaitsCopySituation | null {
   const waiting = replicas.filter(({ awaitsCopy }) => awaitsCopy);
   const master = waiting[0]?.master;
   if (!master) return null;

@@ -4,10 +4,10 @@ import { catalogue } from '../../i18n/en';
 import { presets } from '../../runs/share/presets';
 import { CALM_PACE } from '../../worker/director/directorState';
 import { isSentinel, isServer } from '../state/servers';
-import { justFrom, recentFrom } from '../state/facts';
+import { firstBriefNoteNumber, firstRecentNoteNumber } from '../state/facts';
 import { headlineOf } from './headline';
-import { begin, kill, say } from '../testdata/played';
-import type { Played } from '../testdata/played';
+import { startPreset, kill, say } from '../testdata/played';
+import type { PresetSnapshot } from '../testdata/played';
 
 const READING_US = 12_000_000 * CALM_PACE;
 const costless = {
@@ -21,22 +21,22 @@ const costless = {
   writesTo: null,
 };
 
-function headlineAt({ nodes, run, ...played }: Played, at: number): string {
+function headlineAt({ nodes, run, ...played }: PresetSnapshot, at: number): string {
   const known = {
     ...played,
     ...costless,
     run: { ...run, number: 1, seed: 7, processes: [] },
     nodes: nodes.filter(isServer),
     sentinels: nodes.filter(isSentinel),
-    justFrom: justFrom(played.notes, at),
-    recentFrom: recentFrom(played.notes, at),
+    justFrom: firstBriefNoteNumber(played.notes, at),
+    recentFrom: firstRecentNoteNumber(played.notes, at),
   };
   return headlineOf(known, catalogue).headline.replace(/\d+ s\b/, ''); // a lag that grows makes no other sentence
 }
 
 test.each(presets)('$name keeps its first sentence, unless a fault comes', ({ name, from, timeline }) => {
   const end = Math.min(from + READING_US, timeline.find(({ at }) => at > from)?.at ?? Infinity);
-  const playing = begin(name);
+  const playing = startPreset(name);
   const seen = new Set<string>();
   for (let at = from; at < end; at += 500_000) {
     playing.run(at / 1e6);
@@ -49,7 +49,7 @@ test.each([
   [say('n1', 'GET foo'), 'Wrong server: n1 sends the client to n3'],
   [kill('n1'), 'n1 is dead'],
 ])('an action replaces it at once: %o', (action, headline) => {
-  const playing = begin('three-masters');
+  const playing = startPreset('three-masters');
   playing.run(0.1);
   playing.act(action);
   playing.run(0.11);

@@ -1,12 +1,12 @@
 // The input of headlines outside a cluster: one acting master, and the servers around it. Pure.
 import type { OutageCause } from '../../engine/survey/view';
-import type { Away } from '../../i18n';
+import type { AbsenceReason } from '../../i18n';
 import { isAllWritable, isUp, namesOf } from '../state/run';
 import type { NodeView, Note, ServerView } from '../state/run';
-import { awayOf } from '../state/facts';
-import type { Known } from '../state/facts';
+import { absenceReasonOf } from '../state/facts';
+import type { RunFacts } from '../state/facts';
 
-export interface MasterGroup extends Known {
+export interface MasterGroup extends RunFacts {
   readonly master: ServerView;
   /** All running replicas, whichever server they replicate. */
   readonly replicas: readonly ServerView[];
@@ -16,9 +16,9 @@ export interface MasterGroup extends Known {
 }
 
 /** The outage causes that a client meets at the old master until it switches to the new one. */
-export const leftBehind: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
+export const OLD_MASTER_CAUSES: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
 
-export function groupOf(facts: Known): MasterGroup | null {
+export function masterGroupOf(facts: RunFacts): MasterGroup | null {
   const { nodes, ring } = facts;
   const master = nodes.find(({ slots }) => slots.length > 0) ?? nodes[0];
   const replicas = nodes.filter((node) => isUp(node) && node.role === 'replica');
@@ -37,7 +37,7 @@ export function groupOf(facts: Known): MasterGroup | null {
  * Returns the names of the running replicas that no replication chain connects to the master. Only replicas
  * that pass `fits` count as links of a chain.
  */
-export function detached(
+export function detachedReplicaNames(
   { nodes, master, replicas }: MasterGroup,
   fits: (replica: ServerView) => boolean,
 ): readonly string[] {
@@ -51,11 +51,11 @@ export function detached(
  * Returns the stopped processes that stopped in the same way as the first of them, and that way. Null if all
  * run.
  */
-export function alikeAway(
+export function findStoppedAlike(
   among: readonly NodeView[],
   notes: readonly Note[],
-): { readonly nodes: readonly NodeView[]; readonly away: Away } | null {
+): { readonly nodes: readonly NodeView[]; readonly away: AbsenceReason } | null {
   const gone = among.filter((node) => !isUp(node));
-  const away = gone[0] && awayOf(gone[0], notes);
-  return away ? { nodes: gone.filter((node) => awayOf(node, notes) === away), away } : null;
+  const away = gone[0] && absenceReasonOf(gone[0], notes);
+  return away ? { nodes: gone.filter((node) => absenceReasonOf(node, notes) === away), away } : null;
 }

@@ -6,18 +6,18 @@ import type { GrowthSummary } from '../../i18n/growth';
 import { SCALE_IN } from '../../runs/timeline/growth';
 import { growthEvents } from '../chapters/growth';
 import { isAllServed, isUp } from '../state/run';
-import type { Known } from '../state/facts';
+import type { RunFacts } from '../state/facts';
 
 const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'thawed' || type === 'healed';
 
-const isStrained = ({ nodes }: Known): boolean =>
+const isStrained = ({ nodes }: RunFacts): boolean =>
   nodes.some(({ strains = [] }) => strains.some(({ to }) => to === null));
 
 /**
  * Finds a replica that was just added in a world with a connection pool. There the usual headline is about
  * load, and would not mention it.
  */
-function newReplicaIn(facts: Known): GrowthSummary | null {
+function newReplicaIn(facts: RunFacts): GrowthSummary | null {
   const last = facts.run.config.connections > 0 ? facts.notes.findLast(isAction) : undefined;
   if (last?.type !== 'command' || last.argv[0] !== 'REPLICAOF') return null;
   const {
@@ -36,7 +36,7 @@ function newReplicaIn(facts: Known): GrowthSummary | null {
     : null;
 }
 
-function removedMasterIn(facts: Known): GrowthSummary | null {
+function removedMasterIn(facts: RunFacts): GrowthSummary | null {
   const last = facts.notes.findLast(isAction);
   if (last?.type !== 'command' || last.argv[0] !== SCALE_IN || !isAllServed(facts) || isStrained(facts))
     return null;
@@ -45,10 +45,10 @@ function removedMasterIn(facts: Known): GrowthSummary | null {
 }
 
 /** Returns the current step of a change of the deployment, or null if the usual headline applies. */
-export const growthSituationOf = (facts: Known): GrowthSummary | null =>
-  latestStepIn(facts) ?? newReplicaIn(facts) ?? removedMasterIn(facts);
+export const growthSituationOf = (facts: RunFacts): GrowthSummary | null =>
+  latestGrowthStep(facts) ?? newReplicaIn(facts) ?? removedMasterIn(facts);
 
-function latestStepIn(facts: Known): GrowthSummary | null {
+function latestGrowthStep(facts: RunFacts): GrowthSummary | null {
   const { notes, nodes, run, recentFrom } = facts;
   const growth = nodes.find((node) => node.growth)?.growth;
   const last = growth?.step || run.config.atStart?.deployment ? growthEvents(notes).at(-1) : undefined;

@@ -6,9 +6,9 @@ import { create } from '../../engine';
 import type { Action } from '../../engine';
 import { english, loadCatalogue } from '../../i18n';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import type { Look } from './eyes';
-import { pageOf, play } from '../testdata/looks';
-import type { Played } from '../testdata/looks';
+import type { HeadlessState } from './eyes';
+import { headlineTranscript, playSnapshots } from '../testdata/looks';
+import type { SnapshotScript } from '../testdata/looks';
 import { heal, kill, operate, restart, say } from '../testdata/played';
 import { headlineOf } from './headline';
 
@@ -27,14 +27,14 @@ const watched = { deployment: 'sentinel', masters: 1, replicas: 2, 'down-after-m
 const [, n2 = '', n3 = ''] = create({}, 7)
   .survey()
   .nodes.map(({ id }) => id);
-const handedOverEarly: NonNullable<Played['acts']> = [
+const handedOverEarly: NonNullable<SnapshotScript['acts']> = [
   [1, say('c1', 'SET foo bar')],
   [2, say('n2', `CLUSTER SETSLOT 12182 IMPORTING ${n3}`)],
   [2.1, say('n3', `CLUSTER SETSLOT 12182 MIGRATING ${n2}`)],
   [3, say('n2', `CLUSTER SETSLOT 12182 NODE ${n2}`)],
 ];
 
-const pages: Readonly<Record<string, Played>> = {
+const pages: Readonly<Record<string, SnapshotScript>> = {
   'A slot is handed over before its keys': { acts: handedOverEarly, until: 5 },
   'The same without replicas': { config: { replicas: 0 }, acts: handedOverEarly, until: 5 },
   'A master is killed, and comes back': {
@@ -140,7 +140,7 @@ const pages: Readonly<Record<string, Played>> = {
 
 test('the page reads', async () => {
   const texts = Object.entries(pages).map(
-    ([name, played]) => `# ${name}\n${pageOf(played, [english, korean])}\n`,
+    ([name, played]) => `# ${name}\n${headlineTranscript(played, [english, korean])}\n`,
   );
   await expect(texts.join('\n')).toMatchFileSnapshot('../testdata/headlines.txt');
 });
@@ -188,7 +188,7 @@ const runs = fc.record({
 });
 
 /** Compares a headline with the state of the run. */
-function contradiction(headline: string, { nodes, sentinels, ring }: Look): string {
+function contradiction(headline: string, { nodes, sentinels, ring }: HeadlessState): string {
   const all = [...nodes, ...sentinels];
   const who = all.filter(({ name }) => new RegExp(`\\b${name}\\b`).test(headline));
   const served = ring.every((segment) => segment.served);
@@ -209,7 +209,7 @@ function contradiction(headline: string, { nodes, sentinels, ring }: Look): stri
 test('a reshard is not charged with the outage of an earlier failover', () => {
   const reshard = operate('reshard n2 --cluster-from n2 --cluster-to n3 --cluster-slots 5 --cluster-yes');
   const last = [
-    ...play({
+    ...playSnapshots({
       acts: [
         [1, kill('n1')],
         [5, restart('n1')],
@@ -223,9 +223,9 @@ test('a reshard is not charged with the outage of an earlier failover', () => {
 });
 
 test('in random runs, every sentence is true, and no text is empty, broken or wrong in its grammar', () => {
-  const isHealthy = ({ acts, ...run }: Played): void => {
+  const isHealthy = ({ acts, ...run }: SnapshotScript): void => {
     const inOrder = [...(acts ?? [])].sort(([a], [b]) => a - b);
-    for (const known of play({ ...run, acts: inOrder, until: 11 }))
+    for (const known of playSnapshots({ ...run, acts: inOrder, until: 11 }))
       for (const words of [english, korean]) {
         const sentence = headlineOf(known, words);
         const wrong = [sentence?.headline ?? '', sentence?.line ?? ''].flatMap((text) =>

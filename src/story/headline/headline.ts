@@ -1,40 +1,41 @@
 // Puts the current situation of a run into words, for any deployment.
-import type { Catalogue, Cost, SlotlessSituation, Said, Situation } from '../../i18n';
+import type { Catalogue, Cost, SlotlessSituation, HeadlineText, Situation } from '../../i18n';
 import type { LabSituation } from '../../i18n/lab';
 import { isIdleHeal } from '../chapters/gather';
 import { sinceConversion } from '../chapters/growth';
 import { growthSituationOf } from './growth';
-import { clusterKinds, slotlessKinds } from './kinds';
-import type { HeadlineRow } from './kinds';
+import { clusterHeadlineTraits, slotlessHeadlineTraits } from './kinds';
+import type { HeadlineTraits } from './kinds';
 import { labSituationOf, labSubjects } from './lab';
-import type { Known } from '../state/facts';
-import { newLoss, withLossFirst } from './lossFirst';
+import type { RunFacts } from '../state/facts';
+import { lossSinceLastFault, withLossFirst } from './lossFirst';
 import { withLostZone } from './lostZone';
-import { withMissingKeys } from './missingKeys';
+import { amendForMissingKeys } from './missingKeys';
 import { slotlessSituationOf } from './slotlessSituation';
-import { situationOf } from './situation';
+import { clusterSituationOf } from './situation';
 import { type Tone, toneOfSummary } from './tone';
 import { clusterSubjects } from './subjects/cluster';
-import { subjectFrom } from './subjects/shared';
-import type { Told } from './subjects/shared';
+import { lookUpSubject } from './subjects/shared';
+import type { SentenceWithSubject } from './subjects/shared';
 import { slotlessSubjects } from './subjects/slotless';
 
-export interface Headline extends Told {
+export interface Headline extends SentenceWithSubject {
   readonly tone: Tone;
 }
 
 /** Returns the traits of the headline that would be shown now, such as its tone. */
-export const headlineKindOf = (facts: Known): HeadlineRow =>
+export const headlineKindOf = (facts: RunFacts): HeadlineTraits =>
   growthSituationOf(facts)
     ? { tone: 'ink' }
     : facts.run.config.deployment === 'cluster'
-      ? clusterKinds[situationOf(facts).type]
-      : slotlessKinds[slotlessSituationOf(facts).type];
+      ? clusterHeadlineTraits[clusterSituationOf(facts).type]
+      : slotlessHeadlineTraits[slotlessSituationOf(facts).type];
 
 /** Returns the headline and the line below it for the current situation, with their tone and subject. */
-export function headlineOf(facts: Known, words: Catalogue): Headline {
-  const wording = newsOf(withoutIdleHeals(facts), words);
-  const stuck = stuckLine(facts, words, 'stalled') ?? stuckLine(facts, words, 'refused');
+export function headlineOf(facts: RunFacts, words: Catalogue): Headline {
+  const wording = situationHeadline(withoutIdleHeals(facts), words);
+  const stuck =
+    stuckConnectionsLine(facts, words, 'stalled') ?? stuckConnectionsLine(facts, words, 'refused');
   if (stuck === null) return wording;
   return { ...wording, line: `${wording.line} ${stuck}`.trim(), essential: `${wording.headline}. ${stuck}` };
 }
@@ -43,7 +44,7 @@ export function headlineOf(facts: Known, words: Catalogue): Headline {
  * Returns a sentence that counts the stalled or refused connections of real programs, or null if there are
  * none. They get no service even if the servers are healthy.
  */
-function stuckLine(facts: Known, words: Catalogue, how: 'stalled' | 'refused'): string | null {
+function stuckConnectionsLine(facts: RunFacts, words: Catalogue, how: 'stalled' | 'refused'): string | null {
   const field = `${how}Connections` as const;
   const servers = [...facts.nodes, ...facts.sentinels].filter(({ relations }) => relations[field] > 0);
   const connections = servers.reduce((sum, { relations }) => sum + relations[field], 0);
@@ -51,10 +52,10 @@ function stuckLine(facts: Known, words: Catalogue, how: 'stalled' | 'refused'): 
   return connections > 0 ? words.served.programs[how](connections, names) : null;
 }
 
-const withoutIdleHeals = (facts: Known): Known =>
+const withoutIdleHeals = (facts: RunFacts): RunFacts =>
   facts.notes.some(isIdleHeal) ? { ...facts, notes: facts.notes.filter((note) => !isIdleHeal(note)) } : facts;
 
-function newsOf(wholeRun: Known, words: Catalogue): Headline {
+function situationHeadline(wholeRun: RunFacts, words: Catalogue): Headline {
   const growth = growthSituationOf(wholeRun);
   if (growth) {
     const nodes =
@@ -67,27 +68,32 @@ function newsOf(wholeRun: Known, words: Catalogue): Headline {
   const labSituation = labSituationOf(facts);
   if (labSituation) {
     const tone = labSituation.type === 'sharedId' && !labSituation.isStopped ? 'failed' : 'ink';
-    const subject = subjectFrom(labSubjects, labSituation, facts);
+    const subject = lookUpSubject(labSubjects, labSituation, facts);
     return {
-      ...(words.lab.situations[labSituation.type] as (shown: LabSituation) => Said)(labSituation),
+      ...(words.lab.situations[labSituation.type] as (shown: LabSituation) => HeadlineText)(labSituation),
       tone,
       subject,
     };
   }
   if (facts.run.config.deployment === 'cluster') {
-    const situation = situationOf(facts);
-    return sentence(words.situations[situation.type], situation, clusterKinds[situation.type], {
+    const situation = clusterSituationOf(facts);
+    return buildHeadline(words.situations[situation.type], situation, clusterHeadlineTraits[situation.type], {
       known: facts,
       words,
-      subject: subjectFrom(clusterSubjects, situation, facts),
+      subject: lookUpSubject(clusterSubjects, situation, facts),
     });
   }
   const situation = slotlessSituationOf(facts);
-  return sentence(words.slotless.situations[situation.type], situation, slotlessKinds[situation.type], {
-    known: facts,
-    words,
-    subject: subjectFrom(slotlessSubjects, situation, facts),
-  });
+  return buildHeadline(
+    words.slotless.situations[situation.type],
+    situation,
+    slotlessHeadlineTraits[situation.type],
+    {
+      known: facts,
+      words,
+      subject: lookUpSubject(slotlessSubjects, situation, facts),
+    },
+  );
 }
 
 /**
@@ -95,25 +101,30 @@ function newsOf(wholeRun: Known, words: Catalogue): Headline {
  * tone is never green.
  * `text` must belong to the situation's type, which the compiler cannot check.
  */
-function sentence<S extends Situation | SlotlessSituation>(
-  text: (shown: never) => Said,
+function buildHeadline<S extends Situation | SlotlessSituation>(
+  text: (shown: never) => HeadlineText,
   situation: S,
-  { tone, reassures, yieldsToLoss, namesZone }: HeadlineRow,
+  { tone, reassures, yieldsToLoss, namesZone }: HeadlineTraits,
   {
     known: facts,
     words,
     subject,
-  }: { readonly known: Known; readonly words: Catalogue } & Pick<Told, 'subject'>,
+  }: { readonly known: RunFacts; readonly words: Catalogue } & Pick<SentenceWithSubject, 'subject'>,
 ): Headline {
-  const describe = (shown: S): Told =>
-    withLostZone({ ...(text as (shown: S) => Said)(shown), subject }, namesZone === true, facts, words);
-  if (yieldsToLoss && newLoss(facts))
+  const describe = (shown: S): SentenceWithSubject =>
+    withLostZone(
+      { ...(text as (shown: S) => HeadlineText)(shown), subject },
+      namesZone === true,
+      facts,
+      words,
+    );
+  if (yieldsToLoss && lossSinceLastFault(facts))
     return {
       ...withLossFirst(facts, ({ isInHeadline }) => describe({ ...situation, isInHeadline }), words),
       tone: 'failed',
     };
   const wording = describe(situation);
-  const amended = withMissingKeys(wording, { situation, reassures }, facts, words.initialKeys);
+  const amended = amendForMissingKeys(wording, { situation, reassures }, facts, words.initialKeys);
   const { lost, keysLost, atRisk }: Partial<Cost> = 'atRisk' in situation ? situation : {};
   const isBad = amended !== null || Boolean(lost) || Boolean(keysLost) || Boolean(atRisk);
   return { ...wording, ...amended, tone: isBad && tone === 'agreed' ? 'failed' : tone };

@@ -6,22 +6,33 @@ import { isProcessEnd } from '../../engine/actions/notes';
 import type { NoteOf } from '../../i18n/catalogue';
 import type { NodeView, Note, RunInfo } from '../state/run';
 
-interface Told {
+interface RunWithNotes {
   readonly notes: readonly Note[];
   readonly nodes: readonly NodeView[];
   readonly run: Pick<RunInfo, 'config'>;
 }
 
-type Loss = NoteOf<'writeLost'>;
+type WriteLostNote = NoteOf<'writeLost'>;
 
 /** The reasons for a loss that a copy on a replica would have prevented. */
-const uncopied: readonly Loss['why'][] = ['unreplicated', 'minority', 'copiedOver', 'memoryOnly', 'unsynced'];
+const UNREPLICATED_REASONS: readonly WriteLostNote['why'][] = [
+  'unreplicated',
+  'minority',
+  'copiedOver',
+  'memoryOnly',
+  'unsynced',
+];
 
 /**
  * Returns the kind of obstacle between a master and a replica that the note changes, and whether it begins
  * (true) or ends. Null if it changes none. `usual` is the normal latency plus jitter, in µs.
  */
-function changeOf(note: Note, master: string, replica: string, usual: number): [string, boolean] | null {
+function obstacleChangeOf(
+  note: Note,
+  master: string,
+  replica: string,
+  usual: number,
+): [string, boolean] | null {
   const joins = (from: readonly string[], to: readonly string[]): boolean =>
     [master, replica].some((name) => from.includes(name)) &&
     [master, replica].some((name) => to.includes(name));
@@ -46,8 +57,12 @@ function changeOf(note: Note, master: string, replica: string, usual: number): [
  * replicated, oldest first. They count if they were in force between `ackedAt` (µs) and the master's end or
  * replacement.
  */
-export function hindrancesOf(loss: Loss, ackedAt: number, { notes, nodes, run }: Told): readonly Note[] {
-  if (!uncopied.includes(loss.why)) return [];
+export function findReplicationObstacles(
+  loss: WriteLostNote,
+  ackedAt: number,
+  { notes, nodes, run }: RunWithNotes,
+): readonly Note[] {
+  if (!UNREPLICATED_REASONS.includes(loss.why)) return [];
   const servers = nodes.flatMap((node) => (node.role === 'sentinel' ? [] : node));
   const shard = servers.find(({ name }) => name === loss.by)?.shard;
   const holders = notes.filter(({ n }) => loss.causes.includes(n)).map(({ process }) => process);
@@ -62,7 +77,8 @@ export function hindrancesOf(loss: Loss, ackedAt: number, { notes, nodes, run }:
   for (const replica of group.filter((name) => name !== loss.by && !holders.includes(name))) {
     const inForce = new Map<string, Note>();
     for (const note of notes.filter(({ n }) => n < end)) {
-      const [kind, begins] = changeOf(note, loss.by, replica, run.config.latency + run.config.jitter) ?? [];
+      const [kind, begins] =
+        obstacleChangeOf(note, loss.by, replica, run.config.latency + run.config.jitter) ?? [];
       if (kind && begins && (note.at <= ackedAt || !inForce.has(kind))) inForce.set(kind, note);
       else if (kind && !begins && note.at <= ackedAt) inForce.delete(kind);
     }

@@ -3,7 +3,7 @@
 import type { Situation, SlotlessSituation } from '../../i18n';
 import type { Tone } from './tone';
 
-export interface HeadlineRow {
+export interface HeadlineTraits {
   readonly tone: Tone;
   /**
    * The phase of an incident, which decides what news of the followed key may be shown. A kind without one is
@@ -27,7 +27,7 @@ const loadKinds = {
   balanced: { tone: 'ink', phase: 'calm', isNoNews: true },
 } as const;
 
-export const clusterKinds: Readonly<Record<Situation['type'], HeadlineRow>> = {
+export const clusterHeadlineTraits: Readonly<Record<Situation['type'], HeadlineTraits>> = {
   ...loadKinds,
   quiet: { tone: 'ink', phase: 'calm', reassures: 'headline', isNoNews: true },
   ready: { tone: 'agreed', phase: 'calm' },
@@ -91,7 +91,7 @@ export const clusterKinds: Readonly<Record<Situation['type'], HeadlineRow>> = {
   clusterDown: { tone: 'failed' },
 };
 
-export const slotlessKinds: Readonly<Record<SlotlessSituation['type'], HeadlineRow>> = {
+export const slotlessHeadlineTraits: Readonly<Record<SlotlessSituation['type'], HeadlineTraits>> = {
   ...loadKinds,
   watched: { tone: 'ink', phase: 'calm', isNoNews: true, yieldsToRisk: true },
   unwatched: { tone: 'suspected', phase: 'lasting' },

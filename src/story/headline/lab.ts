@@ -2,32 +2,32 @@
 import type { LabSituation } from '../../i18n/lab';
 import { isAllWritable, isUp, namesOf } from '../state/run';
 import type { NodeView } from '../state/run';
-import type { Known } from '../state/facts';
-import { wholeWorld } from './subject';
-import { about, request } from './subjects/shared';
-import type { Subjects } from './subjects/shared';
+import type { RunFacts } from '../state/facts';
+import { WHOLE_WORLD_SUBJECT } from './subject';
+import { nodesSubject, requestSubject } from './subjects/shared';
+import type { SubjectTable } from './subjects/shared';
 
-export const labSubjects: Subjects<LabSituation> = {
-  empty: () => wholeWorld,
-  forming: () => wholeWorld,
-  waiting: ({ node }) => about(node),
-  apart: ({ nodes }) => request(nodes),
-  few: ({ nodes }) => request(nodes),
-  sharedId: ({ one, other }) => about(one, other),
+export const labSubjects: SubjectTable<LabSituation> = {
+  empty: () => WHOLE_WORLD_SUBJECT,
+  forming: () => WHOLE_WORLD_SUBJECT,
+  waiting: ({ node }) => nodesSubject(node),
+  apart: ({ nodes }) => requestSubject(nodes),
+  few: ({ nodes }) => requestSubject(nodes),
+  sharedId: ({ one, other }) => nodesSubject(one, other),
 };
 
 /**
  * Returns the setup step or mistake that a lab is at, or null if the usual headline of its deployment
  * applies.
  */
-export function labSituationOf(facts: Known): LabSituation | null {
+export function labSituationOf(facts: RunFacts): LabSituation | null {
   const { run, nodes, sentinels, cuts, atRisk } = facts;
   if (!run.config.lab) return null;
-  const mistake = waitingIn(facts) ?? sharedIdIn(facts);
+  const mistake = findNodeAwaitingMaster(facts) ?? findSharedNodeId(facts);
   if (mistake) return mistake;
   if (nodes.length === 0) return { type: 'empty' };
   if (!nodes.every(isUp) || cuts.length > 0 || atRisk > 0) return null;
-  if (run.config.deployment === 'cluster') return inCluster(facts);
+  if (run.config.deployment === 'cluster') return labClusterSituation(facts);
   const isApart = nodes.length > 1 && sentinels.length === 0 && nodes.every(({ role }) => role === 'master');
   const isCalm = isAllWritable(facts) && nodes.filter(({ spare }) => !spare).length === 1;
   return isApart && isCalm && facts.lost === 0 ? { type: 'apart', nodes: namesOf(nodes) } : null;
@@ -37,22 +37,22 @@ export function labSituationOf(facts: Known): LabSituation | null {
  * Returns the address of a node's configured master if no process of the run is there. A sentinel's view then
  * has the address in place of a name.
  */
-const awaitedBy = (node: NodeView): string | null => {
+const missingMasterAddress = (node: NodeView): string | null => {
   const master = node.role === 'sentinel' ? node.follows : node.awaits;
   return isUp(node) && master?.includes(':') ? master : null;
 };
 
-function waitingIn({ nodes, sentinels }: Known): LabSituation | null {
+function findNodeAwaitingMaster({ nodes, sentinels }: RunFacts): LabSituation | null {
   if (nodes.some(({ role }) => role === 'master')) return null;
-  const node = [...nodes, ...sentinels].findLast(awaitedBy);
-  return node ? { type: 'waiting', node: node.name, address: awaitedBy(node) ?? '' } : null;
+  const node = [...nodes, ...sentinels].findLast(missingMasterAddress);
+  return node ? { type: 'waiting', node: node.name, address: missingMasterAddress(node) ?? '' } : null;
 }
 
 /**
  * Finds two cluster nodes with the same ID, preferring two that both run. Once one has stopped, a cut or a
  * third server's failure matters more.
  */
-function sharedIdIn({ nodes, run, cuts }: Known): LabSituation | null {
+function findSharedNodeId({ nodes, run, cuts }: RunFacts): LabSituation | null {
   if (run.config.deployment !== 'cluster') return null;
   const pairs = nodes.flatMap((one, at) =>
     nodes.slice(at + 1).flatMap((other) => (other.id === one.id ? [[one, other] as const] : [])),
@@ -71,7 +71,7 @@ function sharedIdIn({ nodes, run, cuts }: Known): LabSituation | null {
   return { type: 'sharedId', one: one.name, other: other.name, isStopped: isDead(one) };
 }
 
-function inCluster({ nodes, ring, run }: Known): LabSituation | null {
+function labClusterSituation({ nodes, ring, run }: RunFacts): LabSituation | null {
   if (ring.every(({ owner }) => owner === null))
     return nodes.length < 3 ? { type: 'few', nodes: namesOf(nodes) } : null;
   return run.config.formed ? null : { type: 'forming' };

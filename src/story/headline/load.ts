@@ -4,12 +4,12 @@ import { isLoss } from '../../engine/actions/notes';
 import type { Strain } from '../../engine/survey/view';
 import type { Situation, SlotlessSituation } from '../../i18n';
 import type { Futility, LoadSituation, Remedy } from '../../i18n/load';
-import { hasPool, isAboutMemory, isUp, namesOf, strainOn } from '../state/run';
-import { latest } from '../state/facts';
-import type { Known } from '../state/facts';
-import { remedyIn } from '../chapters/remedies';
+import { hasConnectionPool, isAboutMemory, isUp, namesOf, currentStrainOf } from '../state/run';
+import { latestNoteOfType } from '../state/facts';
+import type { RunFacts } from '../state/facts';
+import { remedyAttemptOf } from '../chapters/remedies';
 
-const helps: Readonly<Record<Strain['kind'], readonly (Remedy | Futility)[]>> = {
+const REMEDIES_BY_STRAIN: Readonly<Record<Strain['kind'], readonly (Remedy | Futility)[]>> = {
   overload: ['faster', 'replicas', 'master', 'noSpeed', 'noWrites', 'oneKey'],
   eviction: ['larger', 'master', 'noMemory', 'noRoom'],
 };
@@ -18,36 +18,39 @@ const helps: Readonly<Record<Strain['kind'], readonly (Remedy | Futility)[]>> = 
  * Finds the servers that are overloaded or evicting keys, with the remedy that was last tried and why it
  * cannot help.
  */
-export function strained({ nodes, notes, run }: Known, kind: Strain['kind']): LoadSituation | null {
-  const all = nodes.filter((node) => strainOn(node, kind));
-  const strains = all.flatMap((node) => strainOn(node, kind) ?? []);
+export function findStrainedServers(
+  { nodes, notes, run }: RunFacts,
+  kind: Strain['kind'],
+): LoadSituation | null {
+  const all = nodes.filter((node) => currentStrainOf(node, kind));
+  const strains = all.flatMap((node) => currentStrainOf(node, kind) ?? []);
   const [first] = strains;
   if (!first) return null;
   const hotKey = strains.every((strain) => strain.hotKey === first.hotKey) ? first.hotKey : null;
   const since = Math.min(...strains.map(({ from }) => from));
   const last = notes.findLast(({ context }) => context?.shortage);
-  const tried = last && last.at >= since ? remedyIn(last, notes, run.config) : null;
-  const futile = tried?.futile && helps[kind].includes(tried.futile) ? tried.futile : null;
-  const remedy = tried && helps[kind].includes(tried.remedy) ? tried.remedy : null;
+  const tried = last && last.at >= since ? remedyAttemptOf(last, notes, run.config) : null;
+  const futile = tried?.futile && REMEDIES_BY_STRAIN[kind].includes(tried.futile) ? tried.futile : null;
+  const remedy = tried && REMEDIES_BY_STRAIN[kind].includes(tried.remedy) ? tried.remedy : null;
   return { type: 'strained', kind, nodes: namesOf(all), hotKey, remedy, futile };
 }
 
 /** Finds a server that has evicted many keys at once, unless a fault or a remedy has followed. */
-function massEviction(facts: Known): LoadSituation | null {
-  const situation = strained(facts, 'eviction');
+function findMassEviction(facts: RunFacts): LoadSituation | null {
+  const situation = findStrainedServers(facts, 'eviction');
   if (situation?.type !== 'strained') return null;
   const since = facts.notes.findLast((note) => isLoss(note) || note.context?.shortage)?.at ?? 0;
   for (const node of facts.nodes) {
-    const found = strainOn(node, 'eviction')?.massEviction;
+    const found = currentStrainOf(node, 'eviction')?.massEviction;
     if (found && found.at >= since)
       return { ...situation, nodes: [node.name], evicted: found.evicted, kept: found.kept };
   }
   return null;
 }
 
-export const overloaded = (facts: Known): LoadSituation | null => strained(facts, 'overload');
+export const findOverload = (facts: RunFacts): LoadSituation | null => findStrainedServers(facts, 'overload');
 
-function balanced({ nodes, notes, run, readFrom = 'master' }: Known): LoadSituation {
+function describeBalancedLoad({ nodes, notes, run, readFrom = 'master' }: RunFacts): LoadSituation {
   const masters = namesOf(nodes.filter(({ slots }) => slots.length > 0));
   const linkedReplicas = nodes.filter(
     (node) => isUp(node) && node.linkUp && masters.includes(node.master ?? ''),
@@ -63,10 +66,10 @@ function balanced({ nodes, notes, run, readFrom = 'master' }: Known): LoadSituat
   };
 }
 
-type Kind = (Situation | SlotlessSituation)['type'];
+type SituationType = (Situation | SlotlessSituation)['type'];
 
 /** The situations that only say that all is well, or describe a side effect of load. */
-const calm: ReadonlySet<Kind> = new Set([
+const CALM_SITUATIONS: ReadonlySet<SituationType> = new Set([
   'quiet',
   'redirected',
   'alone',
@@ -76,7 +79,7 @@ const calm: ReadonlySet<Kind> = new Set([
   'resynced',
 ] as const);
 /** The situations that a server passes through while it joins. */
-const joining: ReadonlySet<Kind> = new Set([
+const JOINING_SITUATIONS: ReadonlySet<SituationType> = new Set([
   'newcomer',
   'moving',
   'migrating',
@@ -92,21 +95,24 @@ const joining: ReadonlySet<Kind> = new Set([
  * Replaces a routine situation with one about load or memory, where one applies. Evictions matter more than
  * routine, and a world with a connection pool is about load even while it is calm.
  */
-export function unlessAboutLoad<S extends Situation | SlotlessSituation>(
+export function preferLoadSituation<S extends Situation | SlotlessSituation>(
   situation: S,
-  facts: Known,
+  facts: RunFacts,
 ): S | LoadSituation {
   const { type } = situation;
-  const isCalm = calm.has(type);
+  const isCalm = CALM_SITUATIONS.has(type);
   const isJoining =
-    joining.has(type) ||
+    JOINING_SITUATIONS.has(type) ||
     (situation.type === 'outage' && situation.cause === 'loading' && situation.fails === 'none');
-  const isPast = (type === 'recovered' || type === 'well') && latest(facts.notes, 'writeLost') === undefined;
+  const isPast =
+    (type === 'recovered' || type === 'well') && latestNoteOfType(facts.notes, 'writeLost') === undefined;
   const isGoodNews = isCalm || isPast || type === 'promoted' || type === 'handedOver';
-  const eviction = isGoodNews && facts.atRisk + facts.keysLost + facts.lost === 0 && massEviction(facts);
+  const eviction = isGoodNews && facts.atRisk + facts.keysLost + facts.lost === 0 && findMassEviction(facts);
   if (eviction) return eviction;
   if (facts.atRisk + facts.keysLost > 0 || !(isCalm || isPast || (isJoining && facts.lost === 0)))
     return situation;
-  const hasTraffic = hasPool(facts.run.config) && (facts.rate ?? 0) > 0;
-  return strained(facts, 'eviction') ?? (isCalm && hasTraffic ? balanced(facts) : situation);
+  const hasTraffic = hasConnectionPool(facts.run.config) && (facts.rate ?? 0) > 0;
+  return (
+    findStrainedServers(facts, 'eviction') ?? (isCalm && hasTraffic ? describeBalancedLoad(facts) : situation)
+  );
 }

@@ -2,14 +2,14 @@
 // outcome, or where the user may see nothing of a world but its headline. Pure.
 import { isLoss } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
-import type { Known } from '../state/facts';
-import type { Told } from './subjects/shared';
+import type { RunFacts } from '../state/facts';
+import type { SentenceWithSubject } from './subjects/shared';
 
 /**
  * Returns the counts of lost keys and writes, with 0 for one that has not grown since the latest fault. Null
  * if neither has.
  */
-export function newLoss({ nodes, notes, lost, keysLost }: Known) {
+export function lossSinceLastFault({ nodes, notes, lost, keysLost }: RunFacts) {
   const from = notes.findLast(isLoss)?.at ?? 0;
   const keys = nodes.some(({ keyLosses }) => keyLosses?.some(({ at }) => at >= from)) ? keysLost : 0;
   const writes = notes.some(({ type, at }) => type === 'writeLost' && at >= from) ? lost : 0;
@@ -18,11 +18,11 @@ export function newLoss({ nodes, notes, lost, keysLost }: Known) {
 
 /** Returns the sentence of `describe`, under a headline about the loss if the latest fault has lost data. */
 export function withLossFirst(
-  facts: Known,
-  describe: (facts: Known) => Told,
+  facts: RunFacts,
+  describe: (facts: RunFacts) => SentenceWithSubject,
   { initialKeys }: Catalogue,
-): Told {
-  const loss = newLoss(facts);
+): SentenceWithSubject {
+  const loss = lossSinceLastFault(facts);
   if (!loss) return describe(facts);
   const isInHeadline = facts.atRisk === 0 && facts.keysLost === loss.keys && facts.lost === loss.writes;
   const headline = initialKeys.headline(loss);

@@ -1,20 +1,20 @@
 // Names the zone when a headline is about a server that has stopped with its whole zone. Pure.
 import type { Catalogue } from '../../i18n';
 import { isUp, namesOf } from '../state/run';
-import type { Known } from '../state/facts';
-import { about } from './subjects/shared';
-import type { Told } from './subjects/shared';
+import type { RunFacts } from '../state/facts';
+import { nodesSubject } from './subjects/shared';
+import type { SentenceWithSubject } from './subjects/shared';
 
 /**
  * Adds the zone to a sentence about a server whose whole zone has stopped. The subject always gets the zone;
  * the headline begins with it only if `isNamed`.
  */
 export function withLostZone(
-  sentence: Told,
+  sentence: SentenceWithSubject,
   isNamed: boolean,
-  { nodes, sentinels }: Known,
+  { nodes, sentinels }: RunFacts,
   words: Catalogue,
-): Told {
+): SentenceWithSubject {
   const all = [...nodes, ...sentinels];
   const { subject } = sentence;
   const zone = all.find(({ name, process }) => process === 'dead' && subject.nodes.includes(name))?.zone;
@@ -24,6 +24,6 @@ export function withLostZone(
   return {
     ...sentence,
     headline: words.inLostZone(zone.replace(/^zone-/, ''), sentence.headline),
-    subject: { ...subject, ...about(subject.nodes, namesOf(members)), place: zone },
+    subject: { ...subject, ...nodesSubject(subject.nodes, namesOf(members)), place: zone },
   };
 }

@@ -2,24 +2,24 @@
 // keys, or a server has just deleted keys at startup. Pure.
 // Boundary: a sentence that reports a cost names the loss itself; this file amends the others.
 import { isLoss } from '../../engine/actions/notes';
-import type { Said, Situation, SlotlessSituation } from '../../i18n';
+import type { HeadlineText, Situation, SlotlessSituation } from '../../i18n';
 import type { InitialKeysTexts } from '../../i18n/initialKeys';
 import { hasLoss } from '../../i18n/loss';
 import type { Note } from '../state/run';
-import { costOf, isPromotion } from '../state/facts';
-import type { Known } from '../state/facts';
-import type { HeadlineRow } from './kinds';
-import { about } from './subjects/shared';
-import type { Told } from './subjects/shared';
+import { incidentCostOf, isPromotion } from '../state/facts';
+import type { RunFacts } from '../state/facts';
+import type { HeadlineTraits } from './kinds';
+import { nodesSubject } from './subjects/shared';
+import type { SentenceWithSubject } from './subjects/shared';
 
-type Any = Situation | SlotlessSituation;
-type Amendment = Said & Partial<Pick<Told, 'subject'>>;
+type AnySituation = Situation | SlotlessSituation;
+type Amendment = HeadlineText & Partial<Pick<SentenceWithSubject, 'subject'>>;
 
 /**
  * Whether the replica has come from another shard. Its keys are then those of its former master, and are not
  * missing from `master`.
  */
-const isNewcomer = (name: string, master: string, { run, nodes }: Known): boolean =>
+const isFromOtherShard = (name: string, master: string, { run, nodes }: RunFacts): boolean =>
   run.config.deployment === 'cluster' &&
   nodes.some(
     (node) =>
@@ -33,14 +33,14 @@ const isNewcomer = (name: string, master: string, { run, nodes }: Known): boolea
  * Returns a sentence saying that a serving master lacks initial keys which another node still has, or null.
  * Acknowledged writes count as at risk instead.
  */
-function lackIn(situation: Any, facts: Known, texts: InitialKeysTexts): string | null {
+function missingKeysLine(situation: AnySituation, facts: RunFacts, texts: InitialKeysTexts): string | null {
   const { run, nodes } = facts;
   if (run.config.preload === 0) return null;
   if (situation.type === 'back' && situation.keepers[0])
     return texts.willLose(situation.node, situation.keepers[0]);
   for (const { name, process, slots, relations } of nodes) {
     if (process !== 'up' || slots.length === 0) continue;
-    const holder = relations.lacksWritesOf.find((other) => !isNewcomer(other, name, facts));
+    const holder = relations.lacksWritesOf.find((other) => !isFromOtherShard(other, name, facts));
     if (holder) return texts.lacks(name, holder);
   }
   const last = nodes.find(({ process, relations }) => process === 'up' && relations.rewritesLastCopy);
@@ -54,26 +54,33 @@ const isIncident = (note: Note): boolean =>
  * Returns a sentence saying that a master deleted keys at startup. Null if that is no longer the latest
  * event, or the node is not a master.
  */
-function deletionAtStart(facts: Known, texts: InitialKeysTexts): Amendment | null {
+function deletionAtStart(facts: RunFacts, texts: InitialKeysTexts): Amendment | null {
   const note = facts.notes.findLast((each) => each.context?.keysLoaded !== undefined || isIncident(each));
   const loaded = note?.context?.keysLoaded;
   if (note?.type !== 'keysDeleted' || loaded === undefined) return null;
   const { process: node, keys: deleted } = note;
   if (!facts.nodes.some(({ name, role }) => name === node && role === 'master')) return null;
-  const cost = costOf(facts);
+  const cost = incidentCostOf(facts);
   const { headline, line } = texts.deletedAtStart({ node, deleted, loaded });
-  return { headline, line: hasLoss(cost) ? `${line} ${texts.lost(cost)}` : line, subject: about(node) };
+  return {
+    headline,
+    line: hasLoss(cost) ? `${line} ${texts.lost(cost)}` : line,
+    subject: nodesSubject(node),
+  };
 }
 
 /** Returns the corrected sentence if it would hide missing keys, or null if it can stay as it is. */
-export function withMissingKeys(
-  sentence: Said,
-  { situation, reassures }: { readonly situation: Any; readonly reassures: HeadlineRow['reassures'] },
-  facts: Known,
+export function amendForMissingKeys(
+  sentence: HeadlineText,
+  {
+    situation,
+    reassures,
+  }: { readonly situation: AnySituation; readonly reassures: HeadlineTraits['reassures'] },
+  facts: RunFacts,
   texts: InitialKeysTexts,
 ): Amendment | null {
   if (!reassures && situation.type !== 'astray') return null;
-  const cost = costOf(facts);
+  const cost = incidentCostOf(facts);
   // While redis-cli runs, it may be about to move the stranded keys.
   const holder = facts.nodes.find(({ relations }) => relations.stranded && !relations.operated);
   if (holder?.relations.stranded && !cost.ongoing) {
@@ -84,7 +91,7 @@ export function withMissingKeys(
   if (situation.type === 'astray') return null;
   const deletion = (reassures === 'headline' || cost.keysLost > 0) && deletionAtStart(facts, texts);
   if (deletion) return deletion;
-  const missingLine = lackIn(situation, facts, texts);
+  const missingLine = missingKeysLine(situation, facts, texts);
   if (missingLine === null && cost.keysLost === 0) return null;
   const alreadyNamesLoss = 'keysLost' in situation && hasLoss(cost);
   return {

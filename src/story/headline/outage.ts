@@ -2,21 +2,21 @@
 // causes, and i18n the words.
 import type { Blocker } from '../../engine/survey/view';
 import type { Outage } from '../../i18n';
-import { chainedTo } from '../state/servers';
-import { hasPool } from '../state/run';
-import { awayOf, isCutTowards } from '../state/facts';
-import type { Known } from '../state/facts';
+import { chainedReplicasOf } from '../state/servers';
+import { hasConnectionPool } from '../state/run';
+import { absenceReasonOf, isCutTowards } from '../state/facts';
+import type { RunFacts } from '../state/facts';
 
 /**
  * Describes why requests fail, or returns null if none do. It takes the first blocker that passes `fits`,
  * looking at writes before reads.
  */
-export function outageOf(facts: Known, fits: (blocker: Blocker) => boolean = () => true): Outage | null {
+export function findOutage(facts: RunFacts, fits: (blocker: Blocker) => boolean = () => true): Outage | null {
   const { ring } = facts;
   for (const side of ['blocker', 'readBlocker'] as const) {
     const first = ring.flatMap((segment) => segment[side] ?? []).find(fits);
     if (!first) continue;
-    const affected = ring.filter((one) => isSame(one[side], first));
+    const affected = ring.filter((one) => isSameBlocker(one[side], first));
     const both = affected.filter(({ blocker, readBlocker }) => blocker && readBlocker);
     const fails = both.length > 0 ? 'both' : side === 'blocker' ? 'writes' : 'reads';
     const allKeys = ring.every(
@@ -30,14 +30,14 @@ export function outageOf(facts: Known, fits: (blocker: Blocker) => boolean = () 
       ),
     );
     const others = both.flatMap((one) => one[side === 'blocker' ? 'readBlocker' : 'blocker'] ?? []);
-    const [second] = others.some((one) => isSame(one, first)) ? [] : others;
+    const [second] = others.some((one) => isSameBlocker(one, first)) ? [] : others;
     const found: Outage = {
-      ...detailsOf(first, facts),
+      ...outageDetails(first, facts),
       fails,
       allKeys,
       alsoUnreachable: otherUnreachable.size,
       ...(second && {
-        also: { ...detailsOf(second, facts), fails: side === 'blocker' ? 'reads' : 'writes', allKeys },
+        also: { ...outageDetails(second, facts), fails: side === 'blocker' ? 'reads' : 'writes', allKeys },
       }),
     };
     const onlyAnswers = side === 'blocker' && otherUnreachable.size === 0 && losesOnlyAnswers(first, facts);
@@ -46,10 +46,10 @@ export function outageOf(facts: Known, fits: (blocker: Blocker) => boolean = () 
   return null;
 }
 
-const isSame = (a: Blocker | null | undefined, b: Blocker): boolean =>
+const isSameBlocker = (a: Blocker | null | undefined, b: Blocker): boolean =>
   a?.cause === b.cause && a.node === b.node;
 
-const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: Known): boolean =>
+const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: RunFacts): boolean =>
   cause === 'unreachable' &&
   client !== null &&
   node !== null &&
@@ -58,33 +58,33 @@ const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: Known): bo
 
 /**
  * Finds a server that is busy, overloaded, loading or has a stalled disk. The result says nothing about
- * requests, so call `outageOf` first. Overload with a connection pool is left to load.ts.
+ * requests, so call `findOutage` first. Overload with a connection pool is left to load.ts.
  */
-export function strainOf(facts: Known): Outage | null {
+export function findHinderedServer(facts: RunFacts): Outage | null {
   for (const { name: node, process, condition, diskStalled } of facts.nodes) {
     const isStrain =
       condition === 'busy' ||
-      (condition === 'overloaded' && !hasPool(facts.run.config)) ||
+      (condition === 'overloaded' && !hasConnectionPool(facts.run.config)) ||
       condition === 'loading';
     const cause = isStrain ? condition : diskStalled && process === 'up' ? 'diskStalled' : null;
-    if (cause) return { ...detailsOf({ cause, node }, facts), fails: 'none', allKeys: false };
+    if (cause) return { ...outageDetails({ cause, node }, facts), fails: 'none', allKeys: false };
   }
   return null;
 }
 
-function detailsOf(
+function outageDetails(
   { cause, node }: Pick<Blocker, 'cause' | 'node'>,
-  { nodes, sentinels, notes }: Known,
+  { nodes, sentinels, notes }: RunFacts,
 ): Omit<Outage, 'fails' | 'allKeys'> {
   const server = nodes.find(({ name }) => name === node);
   const process = server ?? sentinels.find(({ name }) => name === node);
-  const [chained] = cause === 'noReplicas' && server ? chainedTo(server, nodes) : [];
+  const [chained] = cause === 'noReplicas' && server ? chainedReplicasOf(server, nodes) : [];
   return {
     ...(chained?.master ? { chained: { node: chained.name, master: chained.master } } : {}),
     type: 'outage',
     cause,
     node: node ?? '',
-    away: cause === 'dead' && process ? awayOf(process, notes) : null,
+    away: cause === 'dead' && process ? absenceReasonOf(process, notes) : null,
     command: server?.busyWith ?? null,
     key: server?.hotKey ?? null,
     ...(server?.ending && (cause === 'busy' || cause === 'loading') && { ending: server.ending }),

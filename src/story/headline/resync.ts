@@ -1,13 +1,13 @@
 // Describes a replica that catches up, in any deployment: whether its resync is partial or full, and why.
 // Pure.
 import type { ResyncSituation } from '../../i18n/resync';
-import { named, newsIn, reachesMaster } from './cluster/nodes';
-import { latest } from '../state/facts';
-import type { Known } from '../state/facts';
+import { findServerByName, notesSinceLastFault, reachesMaster } from './cluster/nodes';
+import { latestNoteOfType } from '../state/facts';
+import type { RunFacts } from '../state/facts';
 
 /** Describes a full resync in progress, and whether it is needed because the backlog was too short. */
-export function copyingOf(node: string, master: string, { notes }: Known): ResyncSituation {
-  const last = latest(
+export function describeFullResync(node: string, master: string, { notes }: RunFacts): ResyncSituation {
+  const last = latestNoteOfType(
     notes.filter(({ process }) => process === node),
     'fullResync',
     'replicaLinkUp',
@@ -20,21 +20,21 @@ export function copyingOf(node: string, master: string, { notes }: Known): Resyn
  * Finds a replica that has just caught up after a broken link. Null if the incident has cost anything, or if
  * roles have changed or slots have moved since.
  */
-export function resyncedOf(facts: Known): ResyncSituation | null {
+export function findFinishedResync(facts: RunFacts): ResyncSituation | null {
   const { unserved, lost, keysLost, atRisk, earlierLoss } = facts;
   if (unserved + lost + keysLost + atRisk > 0 || earlierLoss) return null;
-  const recentNotes = newsIn(facts);
+  const recentNotes = notesSinceLastFault(facts);
   // R29. After a change of version, the server may have loaded a full copy that the old version left on its
   // disk.
-  if (latest(recentNotes, 'restarted')?.version) return null;
-  const last = latest(recentNotes, 'partialResync', 'fullResync');
+  if (latestNoteOfType(recentNotes, 'restarted')?.version) return null;
+  const last = latestNoteOfType(recentNotes, 'partialResync', 'fullResync');
   if (
     !last ||
-    latest(recentNotes, 'becameReplica', 'replicates', 'demoted', 'slotOpened', 'slotSnapshotBegun')
+    latestNoteOfType(recentNotes, 'becameReplica', 'replicates', 'demoted', 'slotOpened', 'slotSnapshotBegun')
   )
     return null;
   const { type, process: node, master, context } = last;
-  const replica = named(facts, node);
+  const replica = findServerByName(facts, node);
   const isPastBacklog = context?.isPastBacklog;
   if (!replica?.linkUp || replica.master !== master || !reachesMaster(facts, replica)) return null;
   return type === 'partialResync' || isPastBacklog ? { type: 'resynced', node, master, isPastBacklog } : null;

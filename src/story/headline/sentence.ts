@@ -2,22 +2,22 @@
 // followed key, or the usual headline.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
-import { answerOf, answerText } from './key/answer';
+import { findReplyHeadline, replyHeadlineText } from './key/answer';
 import { lostKeysHeadline } from './key/lostKeys';
-import { keyHeadlineOf, withKey } from './key/news';
-import { routingOf } from './key/routing';
+import { keyHeadlineOf, withKeyNews } from './key/news';
+import { findRoutingHeadline } from './key/routing';
 import { keySubjects, routingSubject } from './subjects/key';
-import { showIn } from '../key/text';
-import { wholeWorld } from './subject';
-import { asked } from './cluster/operations';
-import type { Known } from '../state/facts';
+import { valueFormatterFor } from '../key/text';
+import { WHOLE_WORLD_SUBJECT } from './subject';
+import { findUserRedirect } from './cluster/operations';
+import type { RunFacts } from '../state/facts';
 import { headlineKindOf, headlineOf } from './headline';
 import { withLossFirst } from './lossFirst';
 import { authoredSubject } from './subjects/authored';
-import { about, request, subjectFrom } from './subjects/shared';
-import type { Told } from './subjects/shared';
+import { nodesSubject, requestSubject, lookUpSubject } from './subjects/shared';
+import type { SentenceWithSubject } from './subjects/shared';
 
-interface Besides {
+interface SentenceOptions {
   readonly keyView: KeyView | null;
   /** The headline of a lesson's step, which is shown while nothing else is worth reporting. */
   readonly ofStep: string | null;
@@ -34,35 +34,39 @@ interface Besides {
  * Whether the user's command was just redirected because its key has moved ahead of its slot. That says more
  * than the key's value.
  */
-function isAsk(facts: Known): boolean {
-  const redirect = asked(facts);
+function isKeyRedirectedByAsk(facts: RunFacts): boolean {
+  const redirect = findUserRedirect(facts);
   return redirect?.type === 'redirected' && redirect.key !== undefined;
 }
 
 /** Returns the sentence to show above the scene, with its subject. */
-export function sentenceOf(facts: Known, words: Catalogue, options: Besides): Told {
+export function chooseSentence(
+  facts: RunFacts,
+  words: Catalogue,
+  options: SentenceOptions,
+): SentenceWithSubject {
   const { keyView, ofStep, isScripted, isCompared } = options;
   const showsReply = keyView !== null || ofStep === null;
-  const routing = showsReply ? routingOf(facts, keyView?.key ?? null) : null;
+  const routing = showsReply ? findRoutingHeadline(facts, keyView?.key ?? null) : null;
   if (routing)
     return { ...words.key.routing[routing.type](routing), subject: routingSubject(routing, facts) };
-  const answer = showsReply ? answerOf(keyView, facts) : null;
-  if (answer) return { ...answerText(answer, words), subject: request(answer.node) };
+  const answer = showsReply ? findReplyHeadline(keyView, facts) : null;
+  if (answer) return { ...replyHeadlineText(answer, words), subject: requestSubject(answer.node) };
   const lostKeys =
     keyView && ofStep === null && !isScripted && !isCompared && lostKeysHeadline(keyView, facts, words);
   if (lostKeys) return lostKeys;
-  const describe = (current: Known): Told =>
+  const describe = (current: RunFacts): SentenceWithSubject =>
     ofStep !== null && headlineKindOf(current).isNoNews
-      ? { headline: ofStep, line: '', subject: authoredSubject(ofStep, current, wholeWorld) }
+      ? { headline: ofStep, line: '', subject: authoredSubject(ofStep, current, WHOLE_WORLD_SUBJECT) }
       : headlineOf(current, words);
   const usual = isCompared ? withLossFirst(facts, describe, words) : describe(facts);
-  const found = keyView && keyHeadlineOf(keyView, facts, showIn(words));
-  if (!found || isAsk(facts)) return usual;
+  const found = keyView && keyHeadlineOf(keyView, facts, valueFormatterFor(words));
+  if (!found || isKeyRedirectedByAsk(facts)) return usual;
   const news =
     isScripted && found.news.type === 'set' ? { ...found.news, type: 'holds' as const } : found.news;
-  const keySubject = subjectFrom(keySubjects, news, facts);
+  const keySubject = lookUpSubject(keySubjects, news, facts);
   const subject = found.isAside
-    ? { ...usual.subject, ...about(usual.subject.nodes, keySubject.nodes) }
+    ? { ...usual.subject, ...nodesSubject(usual.subject.nodes, keySubject.nodes) }
     : keySubject;
-  return { ...withKey(usual, { ...found, news }, words), subject: { ...subject, key: keyView.key } };
+  return { ...withKeyNews(usual, { ...found, news }, words), subject: { ...subject, key: keyView.key } };
 }

@@ -5,46 +5,46 @@ import type { SentinelObstacle, SentinelOutlook } from '../../engine/survey/view
 import type { SlotlessSituation } from '../../i18n';
 import { isUp, namesOf } from '../state/run';
 import type { SentinelView } from '../state/run';
-import { awayOf, isTooFarBehind } from '../state/facts';
-import { alikeAway, leftBehind } from './group';
+import { absenceReasonOf, isStaleReplicaAbort } from '../state/facts';
+import { findStoppedAlike, OLD_MASTER_CAUSES } from './group';
 import type { MasterGroup } from './group';
-import { outageOf } from './outage';
+import { findOutage } from './outage';
 
-const watching = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
+const watchingSentinels = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
   sentinels.filter((one) => isUp(one) && one.follows !== null);
 
 const areAllTilted = (group: MasterGroup): boolean =>
-  watching(group).length > 0 && watching(group).every(({ tilt }) => tilt);
+  watchingSentinels(group).length > 0 && watchingSentinels(group).every(({ tilt }) => tilt);
 
 /**
  * Describes the current step of a Sentinel failover, or what prevents it. Null unless enough sentinels get no
  * answer from the master, or one of them is replacing it.
  */
-export function failover(group: MasterGroup): SlotlessSituation | null {
+export function findSentinelFailover(group: MasterGroup): SlotlessSituation | null {
   const { master, served, readable } = group;
   const outlook = master.sentinelOutlook;
   if (!outlook) return null;
   const { step, obstacle, delay } = outlook;
-  if (outlook.coordinated && step !== 'reconfiguration') return coordinated(group, outlook);
+  if (outlook.coordinated && step !== 'reconfiguration') return describeCoordinatedFailover(group, outlook);
   if (outlook.leader !== null && step !== 'election' && obstacle?.type !== 'noReplica')
-    return led(group, outlook);
+    return describeLeaderStep(group, outlook);
   const node = outlook.master;
   if (node !== master.name || master.role === 'replica')
     return group.sentinels.some(isUp) ? { type: 'misdirected', node, served, readable } : null;
   const isEarly = step === 'unnoticed' || step === 'sdown';
   if (obstacle?.type === 'answers' && (isEarly || step === 'odown')) return null;
-  const missingPassword = noPassword(group, outlook);
+  const missingPassword = findMissingAuthPass(group, outlook);
   if (missingPassword) return missingPassword;
   // What keeps a running master from answering its clients says more than the sentinels' suspicion.
-  const cause = outageOf(group, (blocker) => blocker.node === node && blocker.cause === master.condition);
+  const cause = findOutage(group, (blocker) => blocker.node === node && blocker.cause === master.condition);
   if (cause && cause.cause !== 'noReplicas' && (isEarly || obstacle)) return cause;
   const permanentObstacle =
-    obstacle?.type === 'tooFew' || !isEarly ? irreplaceable(group, obstacle, true) : null;
-  if (permanentObstacle) return ignored(group) ?? permanentObstacle;
+    obstacle?.type === 'tooFew' || !isEarly ? describeIrreplaceableMaster(group, obstacle, true) : null;
+  if (permanentObstacle) return findIgnoredMaster(group) ?? permanentObstacle;
   const waits = step === 'sdown' ? delay !== null : delay?.why === 'tilt' && !areAllTilted(group);
-  if (isEarly && !waits) return missed(group, outlook);
+  if (isEarly && !waits) return describeUnansweredMaster(group, outlook);
   if (delay) return { type: 'delayed', node, wanted: true, tilt: delay.why === 'tilt', until: delay.until };
-  const odownSentinels = watching(group).filter(({ verdicts }) =>
+  const odownSentinels = watchingSentinels(group).filter(({ verdicts }) =>
     verdicts.some((one) => one.about === node && one.odown),
   );
   const single = odownSentinels.find(({ name }) => name === outlook.leader) ?? odownSentinels[0];
@@ -59,9 +59,12 @@ export function failover(group: MasterGroup): SlotlessSituation | null {
  * Finds sentinels that all lack the master's password. They then know no replica and no other sentinel, but
  * that is only a consequence.
  */
-function noPassword(group: MasterGroup, { obstacle, missedBy }: SentinelOutlook): SlotlessSituation | null {
+function findMissingAuthPass(
+  group: MasterGroup,
+  { obstacle, missedBy }: SentinelOutlook,
+): SlotlessSituation | null {
   const { master, served, atRisk } = group;
-  const all = watching(group);
+  const all = watchingSentinels(group);
   const lacksPassword = ({ name, relations, knownReplicas }: SentinelView): boolean =>
     relations.lacksAuthPass && knownReplicas === 0 && missedBy.includes(name);
   return obstacle && isUp(master) && served && atRisk === 0 && all.length > 0 && all.every(lacksPassword)
@@ -70,20 +73,21 @@ function noPassword(group: MasterGroup, { obstacle, missedBy }: SentinelOutlook)
 }
 
 /** Finds a server that acts as a master while clients still turn to the stopped one. */
-function ignored({ nodes, master, ring, readable }: MasterGroup): SlotlessSituation | null {
+function findIgnoredMaster({ nodes, master, ring, readable }: MasterGroup): SlotlessSituation | null {
   const rival = nodes.find((node) => isUp(node) && node.claims !== null);
   return rival && !isUp(master) && ring[0]?.blocker?.node === master.name
     ? { type: 'ignored', node: rival.name, master: master.name, readable }
     : null;
 }
 
-function led(
+function describeLeaderStep(
   group: MasterGroup,
   { leader, step, replica, forced, obstacle }: SentinelOutlook,
 ): SlotlessSituation {
   // These steps can take minutes, and must not hide an outage that the failover does not explain.
   const isLong = step === 'reconfiguration' || (forced && obstacle !== null);
-  const outage = isLong && outageOf(group, ({ node, cause }) => node === replica || !leftBehind.has(cause));
+  const outage =
+    isLong && findOutage(group, ({ node, cause }) => node === replica || !OLD_MASTER_CAUSES.has(cause));
   if (outage) return outage;
   const shown = step === 'promotion' || step === 'reconfiguration' ? step : 'selection';
   return {
@@ -100,13 +104,13 @@ function led(
  * Describes a coordinated failover. Its write pause and change of roles are expected; any other outage is
  * shown instead.
  */
-function coordinated(
+function describeCoordinatedFailover(
   group: MasterGroup,
   { leader, step, replica, have, need }: SentinelOutlook,
 ): SlotlessSituation {
   const ballot = step === 'election' && have < need ? { have, need } : null;
   return (
-    outageOf(group, ({ cause }) => cause !== 'readOnly' && cause !== 'paused') ?? {
+    findOutage(group, ({ cause }) => cause !== 'readOnly' && cause !== 'paused') ?? {
       type: 'coordinated',
       sentinel: leader ?? '',
       replica,
@@ -115,13 +119,13 @@ function coordinated(
   );
 }
 
-function missed(
+function describeUnansweredMaster(
   group: MasterGroup,
   { step, missedBy, timeout, have, need }: SentinelOutlook,
 ): SlotlessSituation {
   const { master, cuts, notes, atRisk } = group;
   const node = master.name;
-  const by = missedBy.length < watching(group).length ? missedBy : null;
+  const by = missedBy.length < watchingSentinels(group).length ? missedBy : null;
   if (step === 'sdown') return { type: 'sdown', node, by, have, need, atRisk };
   const cutFromMaster = cuts.flatMap(({ from, to }) =>
     from.includes(node) ? to : to.includes(node) ? from : [],
@@ -131,7 +135,7 @@ function missed(
     type: 'unnoticed',
     node,
     by,
-    away: isAway ? awayOf(master, notes) : null,
+    away: isAway ? absenceReasonOf(master, notes) : null,
     timeout: master.relations.scripted ? null : timeout,
     tilt: areAllTilted(group),
     atRisk,
@@ -142,10 +146,10 @@ function missed(
  * Q7. Whether every sentinel was told to fail over and found no fit replica. More sentinels would not help
  * then.
  */
-function areOrdersInVain(group: MasterGroup): boolean {
+function haveManualFailoversFailed(group: MasterGroup): boolean {
   const { notes, master, replicas } = group;
-  const since = notes.slice(notes.findLastIndex(isFault) + 1).filter(isTooFarBehind);
-  const all = watching(group);
+  const since = notes.slice(notes.findLastIndex(isFault) + 1).filter(isStaleReplicaAbort);
+  const all = watchingSentinels(group);
   return (
     !isUp(master) &&
     all.length > 0 &&
@@ -158,13 +162,13 @@ function areOrdersInVain(group: MasterGroup): boolean {
  * Describes why the master cannot be replaced: too few sentinels, or no fit replica. `wanted` says whether a
  * failover is needed now.
  */
-function irreplaceable(
+function describeIrreplaceableMaster(
   group: MasterGroup,
   obstacle: SentinelObstacle | null,
   wanted: boolean,
 ): SlotlessSituation | null {
   const { master, served, readable, notes } = group;
-  const reset = watching(group).some(
+  const reset = watchingSentinels(group).some(
     ({ name, knownReplicas, knownSentinels }) =>
       (obstacle?.type === 'noReplica' ? knownReplicas : knownSentinels) === 0 &&
       notes.some(({ type, process }) => type === '+reset-master' && process === name),
@@ -172,13 +176,13 @@ function irreplaceable(
   const about = { node: master.name, wanted, served, readable, reset };
   if (obstacle?.type === 'noReplica') return { type: 'noReplica', ...about, unsuitable: obstacle.why };
   if (obstacle?.type !== 'tooFew') return null;
-  if (obstacle.isTooLate || (obstacle.why === 'stopped' && areOrdersInVain(group)))
+  if (obstacle.isTooLate || (obstacle.why === 'stopped' && haveManualFailoversFailed(group)))
     return { type: 'noReplica', ...about, reset: false, unsuitable: 'stale' };
   return { type: 'tooFew', ...about, shortage: obstacle.why, have: obstacle.have, need: obstacle.need };
 }
 
 /** Finds a master that some sentinels cannot reach or have marked down, but too few for a failover. */
-export function doubts(group: MasterGroup): SlotlessSituation | null {
+export function findSuspicionBelowQuorum(group: MasterGroup): SlotlessSituation | null {
   const { name: node, sentinelOutlook: outlook, suspectedBy } = group.master;
   if (outlook?.obstacle?.type !== 'answers' || suspectedBy.length === 0) return null;
   const by = outlook.missedBy;
@@ -188,19 +192,19 @@ export function doubts(group: MasterGroup): SlotlessSituation | null {
     type: 'noQuorum',
     node,
     by,
-    answered: watching(group).length - by.length,
+    answered: watchingSentinels(group).length - by.length,
     need,
-    differs: watching(group).some(({ quorum }) => quorum < need),
+    differs: watchingSentinels(group).some(({ quorum }) => quorum < need),
   };
 }
 
-export function sentinelTrouble(group: MasterGroup): SlotlessSituation | null {
+export function findStoppedOrTiltedSentinel(group: MasterGroup): SlotlessSituation | null {
   const { sentinels, master, notes } = group;
   const readiness = master.prospects?.readiness;
-  const gone = alikeAway(sentinels, notes);
+  const gone = findStoppedAlike(sentinels, notes);
   if (gone && readiness) {
     const { need, obstacle, delay, certain } = readiness;
-    const have = watching(group).length;
+    const have = watchingSentinels(group).length;
     const enough = have < need ? false : obstacle || delay || !certain ? null : true;
     return { type: 'sentinelAway', nodes: namesOf(gone.nodes), away: gone.away, have, need, enough };
   }
@@ -209,21 +213,21 @@ export function sentinelTrouble(group: MasterGroup): SlotlessSituation | null {
 }
 
 /** Finds a healthy master that could not be replaced if it failed. */
-export function unready(group: MasterGroup): SlotlessSituation | null {
+export function findUnprotectedMaster(group: MasterGroup): SlotlessSituation | null {
   const { name: node, prospects } = group.master;
   if (group.sentinels.length === 0) return null;
   return prospects?.readiness
-    ? irreplaceable(group, prospects.readiness.obstacle, false)
+    ? describeIrreplaceableMaster(group, prospects.readiness.obstacle, false)
     : { type: 'unwatched', node };
 }
 
 /** Finds cuts that leave too few sentinels for a failover. That says more than the cuts themselves. */
-export function sentinelsApart(group: MasterGroup): SlotlessSituation | null {
+export function findPartitionedSentinels(group: MasterGroup): SlotlessSituation | null {
   const isShort = group.master.prospects?.readiness?.obstacle?.type === 'tooFew';
-  return isShort && group.cuts.length > 0 && group.atRisk === 0 ? unready(group) : null;
+  return isShort && group.cuts.length > 0 && group.atRisk === 0 ? findUnprotectedMaster(group) : null;
 }
 
-export function watched(group: MasterGroup): SlotlessSituation | null {
+export function describeWatchedMaster(group: MasterGroup): SlotlessSituation | null {
   const { name: node, prospects } = group.master;
   if (!prospects?.readiness) return null;
   const { delay, need, certain } = prospects.readiness;
@@ -231,7 +235,7 @@ export function watched(group: MasterGroup): SlotlessSituation | null {
   return {
     type: 'watched',
     node,
-    sentinels: watching(group).filter(({ follows }) => follows === node).length,
+    sentinels: watchingSentinels(group).filter(({ follows }) => follows === node).length,
     need,
     ready: certain,
   };

@@ -5,62 +5,78 @@ import { isLoss } from '../../engine/actions/notes';
 import type { Situation } from '../../i18n';
 import { sinceConversion } from '../chapters/growth';
 import { isAllServed } from '../state/run';
-import { calm, passing, trouble, unlessAstray } from './cluster/calm';
-import { failover, withoutCluster } from './cluster/failover';
-import { asked, manualFailover, migrating, moving, newcomer, reset, unowned } from './cluster/operations';
-import { outcome, returning, switchover } from './cluster/outcome';
-import { clusterDown } from './cluster/service';
-import { repeatedCopyOf } from './copyLoop';
-import type { Known } from '../state/facts';
-import { overloaded, unlessAboutLoad } from './load';
-import { outageOf, strainOf } from './outage';
-import { wrongPasswordOf } from './wrongPassword';
-import { newsIn } from './cluster/nodes';
+import {
+  describeHealthyCluster,
+  findWorkloadRedirect,
+  findMinorTrouble,
+  preferWritesAtRisk,
+} from './cluster/calm';
+import { findClusterFailover, findMissingCluster } from './cluster/failover';
+import {
+  findUserRedirect,
+  findManualFailover,
+  findAtomicMigration,
+  findOpenSlots,
+  findJoiningOrLeavingNode,
+  findResetMaster,
+  findUnownedSlots,
+} from './cluster/operations';
+import { findFaultOutcome, findReturningNode, findSwitchover } from './cluster/outcome';
+import { findClusterDown } from './cluster/service';
+import { findResyncLoop } from './copyLoop';
+import type { RunFacts } from '../state/facts';
+import { findOverload, preferLoadSituation } from './load';
+import { findOutage, findHinderedServer } from './outage';
+import { findWrongPassword } from './wrongPassword';
+import { notesSinceLastFault } from './cluster/nodes';
 
-export const situationOf = (facts: Known): Situation => firstThatHolds(sinceConversion(facts));
+export const clusterSituationOf = (facts: RunFacts): Situation =>
+  mostUrgentClusterSituation(sinceConversion(facts));
 
-const firstThatHolds = (facts: Known): Situation =>
-  withoutCluster(facts) ??
-  manualFailover(facts) ??
-  failover(facts) ??
-  failing(facts) ??
-  asked(facts) ??
-  unlessAboutLoad(unlessAstray(serving(facts), facts), facts);
+const mostUrgentClusterSituation = (facts: RunFacts): Situation =>
+  findMissingCluster(facts) ??
+  findManualFailover(facts) ??
+  findClusterFailover(facts) ??
+  findClusterOutage(facts) ??
+  findUserRedirect(facts) ??
+  preferLoadSituation(preferWritesAtRisk(describeServingCluster(facts), facts), facts);
 
-function failing(facts: Known): Situation | null {
+function findClusterOutage(facts: RunFacts): Situation | null {
   if (isAllServed(facts)) return null;
   return (
-    switchover(facts) ??
-    reset(facts) ??
-    unowned(facts) ??
-    outageOf(facts, ({ cause }) => cause === 'dead' || cause === 'frozen' || cause === 'busy') ??
-    outageOf(facts, ({ cause }) => cause !== 'clusterDown') ??
-    returning(facts) ??
-    clusterDown(facts) ??
-    outageOf(facts)
+    findSwitchover(facts) ??
+    findResetMaster(facts) ??
+    findUnownedSlots(facts) ??
+    findOutage(facts, ({ cause }) => cause === 'dead' || cause === 'frozen' || cause === 'busy') ??
+    findOutage(facts, ({ cause }) => cause !== 'clusterDown') ??
+    findReturningNode(facts) ??
+    findClusterDown(facts) ??
+    findOutage(facts)
   );
 }
 
-function serving(facts: Known): Situation {
+function describeServingCluster(facts: RunFacts): Situation {
   const { notes, nodes } = facts;
   const isMoveLatest =
     notes.findLast((note) => isLoss(note) || note.type === 'promoted' || note.type === 'slotOpened')?.type ===
     'slotOpened';
   return (
-    strainOf({ ...facts, nodes: nodes.filter(({ slots }) => slots.length > 0) }) ??
-    overloaded(facts) ??
-    (isMoveLatest ? moving(facts) : null) ??
-    (newsIn(facts).some(({ type }) => type === 'slotSnapshotBegun') ? migrating(facts) : null) ??
-    repeatedCopyOf(facts) ??
-    wrongPasswordOf(facts) ??
-    newcomer(facts) ??
-    outcome(facts) ??
-    strainOf(facts) ??
-    returning(facts) ??
-    trouble(facts) ??
-    moving(facts) ??
-    migrating(facts) ??
-    passing(facts) ??
-    calm(facts)
+    findHinderedServer({ ...facts, nodes: nodes.filter(({ slots }) => slots.length > 0) }) ??
+    findOverload(facts) ??
+    (isMoveLatest ? findOpenSlots(facts) : null) ??
+    (notesSinceLastFault(facts).some(({ type }) => type === 'slotSnapshotBegun')
+      ? findAtomicMigration(facts)
+      : null) ??
+    findResyncLoop(facts) ??
+    findWrongPassword(facts) ??
+    findJoiningOrLeavingNode(facts) ??
+    findFaultOutcome(facts) ??
+    findHinderedServer(facts) ??
+    findReturningNode(facts) ??
+    findMinorTrouble(facts) ??
+    findOpenSlots(facts) ??
+    findAtomicMigration(facts) ??
+    findWorkloadRedirect(facts) ??
+    describeHealthyCluster(facts)
   );
 }

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import type { Action, Duration } from '../../engine';
 import { english, loadCatalogue } from '../../i18n';
-import { pageOf } from '../testdata/looks';
-import type { Played } from '../testdata/looks';
+import { headlineTranscript } from '../testdata/looks';
+import type { SnapshotScript } from '../testdata/looks';
 import { heal, kill, restart, say } from '../testdata/played';
 
 const korean = await loadCatalogue('ko');
@@ -20,7 +20,7 @@ const copied = { deployment: 'replication', masters: 1, replicas: 2 };
 const watched = { deployment: 'sentinel', masters: 1, replicas: 2, 'down-after-milliseconds': 1000 };
 const guarded = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '1' };
 
-const pages: Readonly<Record<string, Played>> = {
+const pages: Readonly<Record<string, SnapshotScript>> = {
   'One server, and its append-only file': {
     config: { ...alone, parameters: { appendonly: 'yes' } },
     acts: [
@@ -147,7 +147,7 @@ const pages: Readonly<Record<string, Played>> = {
 
 test('the page reads', async () => {
   const texts = Object.entries(pages).map(
-    ([name, played]) => `# ${name}\n${pageOf(played, [english, korean])}\n`,
+    ([name, played]) => `# ${name}\n${headlineTranscript(played, [english, korean])}\n`,
   );
   await expect(texts.join('\n')).toMatchFileSnapshot('../testdata/slotlessHeadlines.txt');
 });

@@ -5,76 +5,96 @@ import { isLoss } from '../../engine/actions/notes';
 import type { SlotlessSituation } from '../../i18n';
 import { isUp, namesOf } from '../state/run';
 import type { Note, ServerView } from '../state/run';
-import { repeatedCopyOf } from './copyLoop';
-import { awayOf, costOf, cutLine, failoverCostOf, isCutTowards, latest, wasShutOff } from '../state/facts';
-import type { Known } from '../state/facts';
-import { awaitedCopyOf } from './firstCopy';
-import { alikeAway, detached, groupOf, leftBehind } from './group';
+import { findResyncLoop } from './copyLoop';
+import {
+  absenceReasonOf,
+  incidentCostOf,
+  findWidestCut,
+  failoverCostOf,
+  isCutTowards,
+  latestNoteOfType,
+  wasIsolated,
+} from '../state/facts';
+import type { RunFacts } from '../state/facts';
+import { findAwaitedFirstSync } from './firstCopy';
+import { findStoppedAlike, detachedReplicaNames, masterGroupOf, OLD_MASTER_CAUSES } from './group';
 import type { MasterGroup } from './group';
-import { slotlessKinds } from './kinds';
-import { overloaded, unlessAboutLoad } from './load';
-import { outageOf, strainOf } from './outage';
-import { copyingOf, resyncedOf } from './resync';
-import { doubts, failover, sentinelsApart, sentinelTrouble, unready, watched } from './sentinelSituation';
-import { wrongPasswordOf } from './wrongPassword';
+import { slotlessHeadlineTraits } from './kinds';
+import { findOverload, preferLoadSituation } from './load';
+import { findOutage, findHinderedServer } from './outage';
+import { describeFullResync, findFinishedResync } from './resync';
+import {
+  findSuspicionBelowQuorum,
+  findSentinelFailover,
+  findPartitionedSentinels,
+  findStoppedOrTiltedSentinel,
+  findUnprotectedMaster,
+  describeWatchedMaster,
+} from './sentinelSituation';
+import { findWrongPassword } from './wrongPassword';
 
-const byUrgency: readonly ((group: MasterGroup) => SlotlessSituation | null)[] = [
-  failover,
-  awaitsHeir,
-  masterless,
-  oldAddress,
-  rivals,
-  failing,
-  repeatedCopyOf,
-  overloaded,
-  strainOf,
-  doubts,
-  wrongPasswordOf,
-  aftermath,
-  awayWithRisk,
-  sentinelOrCut,
-  serverAway,
-  sentinelsApart,
-  cutLine,
-  replication,
-  unready,
-  resyncedOf,
-  recovered,
-  spare,
-  watched,
+const FINDERS_BY_URGENCY: readonly ((group: MasterGroup) => SlotlessSituation | null)[] = [
+  findSentinelFailover,
+  findPendingHandover,
+  findMissingMaster,
+  findOutdatedAddress,
+  findRivalMasters,
+  findSlotlessOutage,
+  findResyncLoop,
+  findOverload,
+  findHinderedServer,
+  findSuspicionBelowQuorum,
+  findWrongPassword,
+  findRoleChange,
+  findStoppedServersWithRisk,
+  findSentinelTroubleOrCut,
+  findStoppedServers,
+  findPartitionedSentinels,
+  findWidestCut,
+  findReplicationTrouble,
+  findUnprotectedMaster,
+  findFinishedResync,
+  findRecovery,
+  findSpareServer,
+  describeWatchedMaster,
 ];
 
-export function slotlessSituationOf(facts: Known): SlotlessSituation {
-  const group = groupOf(facts);
-  if (!group) return { type: 'well', afterCut: false, ...costOf(facts) };
-  for (const find of byUrgency) {
+export function slotlessSituationOf(facts: RunFacts): SlotlessSituation {
+  const group = masterGroupOf(facts);
+  if (!group) return { type: 'well', afterCut: false, ...incidentCostOf(facts) };
+  for (const find of FINDERS_BY_URGENCY) {
     const found = find(group);
-    if (found) return unlessAboutLoad(unlessEndangered(found, group), facts);
+    if (found) return preferLoadSituation(preferEndangeredWrites(found, group), facts);
   }
-  return unlessAboutLoad(unlessEndangered(calm(group), group), facts);
+  return preferLoadSituation(preferEndangeredWrites(describeHealthyGroup(group), group), facts);
 }
 
-const unlessEndangered = (situation: SlotlessSituation, { atRisk }: MasterGroup): SlotlessSituation =>
-  atRisk > 0 && slotlessKinds[situation.type].yieldsToRisk ? { type: 'endangered', atRisk } : situation;
+const preferEndangeredWrites = (situation: SlotlessSituation, { atRisk }: MasterGroup): SlotlessSituation =>
+  atRisk > 0 && slotlessHeadlineTraits[situation.type].yieldsToRisk
+    ? { type: 'endangered', atRisk }
+    : situation;
 
 /** Returns the number of the server's last note of these types, or 0. */
-const when = ({ notes }: MasterGroup, { name }: ServerView, ...types: readonly Note['type'][]): number =>
-  notes.findLast(({ type, process }) => process === name && types.includes(type))?.n ?? 0;
+const lastNoteNumber = (
+  { notes }: MasterGroup,
+  { name }: ServerView,
+  ...types: readonly Note['type'][]
+): number => notes.findLast(({ type, process }) => process === name && types.includes(type))?.n ?? 0;
 
 /** Returns the number of the note that promoted the server since its last restart, or 0. */
-function promotedAt(group: MasterGroup, node: ServerView): number {
-  const promoted = when(group, node, 'becameMaster');
-  return promoted > when(group, node, 'restarted') ? promoted : 0;
+function promotionNoteNumber(group: MasterGroup, node: ServerView): number {
+  const promoted = lastNoteNumber(group, node, 'becameMaster');
+  return promoted > lastNoteNumber(group, node, 'restarted') ? promoted : 0;
 }
 
 /**
  * Returns the number of the note with which the server last came back (a restart, a thaw or a heal), or 0.
  */
-function returnedAt(group: MasterGroup, node: ServerView): number {
+function returnNoteNumber(group: MasterGroup, node: ServerView): number {
   const { notes } = group;
   const cut = notes.findLast((note) => note.type === 'cut' && [...note.from, ...note.to].includes(node.name));
-  const healed = cut && !node.cutOff ? latest(notes, 'healed') : undefined;
-  return Math.max(when(group, node, 'restarted', 'thawed'), healed?.n ?? 0);
+  const healed = cut && !node.cutOff ? latestNoteOfType(notes, 'healed') : undefined;
+  return Math.max(lastNoteNumber(group, node, 'restarted', 'thawed'), healed?.n ?? 0);
 }
 
 // ── Clients lack a master, or have two ─────────────────────────────────────────────────────────────────────────
@@ -85,17 +105,24 @@ const isActiveMaster = (node: ServerView): boolean => isUp(node) && node.role ==
  * Finds a master whose FAILOVER command still waits for its target. Until that is over, the server refuses
  * REPLICAOF.
  */
-function awaitsHeir({ master, nodes, notes, cuts, served, readable }: MasterGroup): SlotlessSituation | null {
+function findPendingHandover({
+  master,
+  nodes,
+  notes,
+  cuts,
+  served,
+  readable,
+}: MasterGroup): SlotlessSituation | null {
   const { name: node, master: heir } = master;
   if (!isUp(master) || !master.relations.handsOver || heir === null) return null;
   const target = nodes.find(({ name }) => name === heir);
   const isApart = isCutTowards(cuts, node, heir) || isCutTowards(cuts, heir, node);
-  const away = target && (!isUp(target) || isApart) ? awayOf(target, notes) : null;
+  const away = target && (!isUp(target) || isApart) ? absenceReasonOf(target, notes) : null;
   const isPromoted = target !== undefined && isActiveMaster(target);
   return { type: 'awaitsHeir', node, heir, away, isPromoted, served, readable };
 }
 
-function masterless({
+function findMissingMaster({
   master,
   nodes,
   replicas,
@@ -111,17 +138,20 @@ function masterless({
     return master.role === 'replica' ? { type: 'noMaster', node, served, readable, isLast } : null;
   const promoter = sentinels.length > 0 ? 'sentinel' : 'hand';
   const hope = nodes.length === 1 ? 'restart' : replicas.length > 0 ? promoter : 'none';
-  const away = awayOf(master, notes);
-  const areAllAway = nodes.length > 1 && nodes.every((one) => !isUp(one) && awayOf(one, notes) === away);
+  const away = absenceReasonOf(master, notes);
+  const areAllAway =
+    nodes.length > 1 && nodes.every((one) => !isUp(one) && absenceReasonOf(one, notes) === away);
   if (areAllAway) return { type: 'silent', node, away, hope, all: namesOf(nodes), awaited: null };
   const clientTarget = nodes.find(
     (one) => one !== master && !isUp(one) && one.name === ring[0]?.blocker?.node,
   );
-  const awaited = clientTarget ? { node: clientTarget.name, away: awayOf(clientTarget, notes) } : null;
+  const awaited = clientTarget
+    ? { node: clientTarget.name, away: absenceReasonOf(clientTarget, notes) }
+    : null;
   return { type: 'silent', node, away, hope, all: null, awaited };
 }
 
-function oldAddress({ ring, master, nodes, readable }: MasterGroup): SlotlessSituation | null {
+function findOutdatedAddress({ ring, master, nodes, readable }: MasterGroup): SlotlessSituation | null {
   const blocker = ring[0]?.blocker;
   const isReplica = nodes.some(
     (node) => node.name === blocker?.node && isUp(node) && node.role === 'replica',
@@ -135,37 +165,39 @@ function oldAddress({ ring, master, nodes, readable }: MasterGroup): SlotlessSit
  * Returns the master that takes the writes of all clients. Null if the sentinels have replaced it, since the
  * split brain matters more then.
  */
-function soleTarget({ served, writesTo, nodes, sentinels }: MasterGroup): string | null {
+function soleWriteTarget({ served, writesTo, nodes, sentinels }: MasterGroup): string | null {
   const [newest] = sentinels.toSorted((a, b) => b.configEpoch - a.configEpoch);
   const isTaking = served && nodes.some((node) => node.name === writesTo && isActiveMaster(node));
   return isTaking && (!newest || newest.follows === writesTo) ? writesTo : null;
 }
 
-function rivals(group: MasterGroup): SlotlessSituation | null {
+function findRivalMasters(group: MasterGroup): SlotlessSituation | null {
   const { master, nodes, notes, atRisk } = group;
   const masters = nodes.filter(isActiveMaster);
   const rival = masters.find((node) => node !== master);
-  const outage = outageOf(group);
+  const outage = findOutage(group);
   if (!rival || (outage && (outage.cause !== 'noReplicas' || outage.also))) return null;
   if (outage || masters.length > 2 || !rival.prospects?.willFollow) {
     const refusing = namesOf(masters.filter(({ refusesWrites }) => refusesWrites));
-    return { type: 'twoMasters', nodes: namesOf(masters), refusing, used: soleTarget(group), atRisk };
+    return { type: 'twoMasters', nodes: namesOf(masters), refusing, used: soleWriteTarget(group), atRisk };
   }
   const wasChosen = notes.some((note) => note.type === '+selected-slave' && note.about === rival.name);
-  const returned = returnedAt(group, rival);
-  const replaced = when(group, master, 'becameMaster');
+  const returned = returnNoteNumber(group, rival);
+  const replaced = lastNoteNumber(group, master, 'becameMaster');
   const isBack =
-    when(group, rival, 'restarted', 'thawed') > replaced ||
-    (returned > replaced && wasShutOff(rival.name, returned, group));
-  const how = promotedAt(group, rival) > 0 && !wasChosen ? 'byHand' : isBack ? 'back' : 'replaced';
+    lastNoteNumber(group, rival, 'restarted', 'thawed') > replaced ||
+    (returned > replaced && wasIsolated(rival.name, returned, group));
+  const how = promotionNoteNumber(group, rival) > 0 && !wasChosen ? 'byHand' : isBack ? 'back' : 'replaced';
   return { type: 'returning', node: rival.name, master: master.name, how, atRisk };
 }
 
-function failing(group: MasterGroup): SlotlessSituation | null {
+function findSlotlessOutage(group: MasterGroup): SlotlessSituation | null {
   const { master, nodes, served } = group;
-  const outage = outageOf(group);
-  if (!outage || served || !leftBehind.has(outage.cause)) return outage;
-  const change = nodes.some((node) => node !== master && node.name === outage.node) ? aftermath(group) : null;
+  const outage = findOutage(group);
+  if (!outage || served || !OLD_MASTER_CAUSES.has(outage.cause)) return outage;
+  const change = nodes.some((node) => node !== master && node.name === outage.node)
+    ? findRoleChange(group)
+    : null;
   return change?.type === 'promoted' ? { ...change, others: [] } : outage;
 }
 
@@ -175,22 +207,29 @@ function failing(group: MasterGroup): SlotlessSituation | null {
  * Finds what has changed since the last fault: a server has rejoined as a replica, or the master was promoted
  * or restarted.
  */
-function aftermath(group: MasterGroup): SlotlessSituation | null {
+function findRoleChange(group: MasterGroup): SlotlessSituation | null {
   const { master, replicas, notes } = group;
   const lastFault = notes.findLast(isLoss)?.n ?? 0;
-  const promoted = promotedAt(group, master);
-  const restarted = when(group, master, 'restarted');
+  const promoted = promotionNoteNumber(group, master);
+  const restarted = lastNoteNumber(group, master, 'restarted');
   const rejoined = replicas.find((node) => {
-    const returned = returnedAt(group, node);
+    const returned = returnNoteNumber(group, node);
     const hasRejoinedLast =
-      returned > Math.max(lastFault, promoted, restarted) && when(group, node, 'becameReplica') > returned;
+      returned > Math.max(lastFault, promoted, restarted) &&
+      lastNoteNumber(group, node, 'becameReplica') > returned;
     return hasRejoinedLast && node.master === master.name;
   });
-  const cost = costOf(group);
+  const cost = incidentCostOf(group);
   if (rejoined)
-    return { type: 'follows', node: rejoined.name, master: master.name, linked: isFed(rejoined), ...cost };
+    return {
+      type: 'follows',
+      node: rejoined.name,
+      master: master.name,
+      linked: receivesMasterWrites(rejoined),
+      ...cost,
+    };
   if (promoted > lastFault) {
-    const others = master.prospects?.readiness ? [] : detached(group, () => true);
+    const others = master.prospects?.readiness ? [] : detachedReplicaNames(group, () => true);
     return { type: 'promoted', node: master.name, others, ...failoverCostOf(group) };
   }
   if (restarted <= lastFault) return null;
@@ -208,11 +247,12 @@ function aftermath(group: MasterGroup): SlotlessSituation | null {
 
 // ── Smaller trouble, and calm ──────────────────────────────────────────────────────────────────────────────────
 
-const isFed = ({ linkUp, prospects }: ServerView): boolean => linkUp && prospects?.feed !== 'blocked';
+const receivesMasterWrites = ({ linkUp, prospects }: ServerView): boolean =>
+  linkUp && prospects?.feed !== 'blocked';
 
-function serverAway(group: MasterGroup): SlotlessSituation | null {
+function findStoppedServers(group: MasterGroup): SlotlessSituation | null {
   const { nodes, master, replicas, notes } = group;
-  const gone = alikeAway(nodes, notes);
+  const gone = findStoppedAlike(nodes, notes);
   return (
     gone && {
       type: 'serverAway',
@@ -221,8 +261,8 @@ function serverAway(group: MasterGroup): SlotlessSituation | null {
       away: gone.away,
       master: master.name,
       left: replicas.length,
-      behind: detached(group, isFed),
-      ...costOf(group),
+      behind: detachedReplicaNames(group, receivesMasterWrites),
+      ...incidentCostOf(group),
     }
   );
 }
@@ -231,32 +271,33 @@ function serverAway(group: MasterGroup): SlotlessSituation | null {
  * Finds a stopped server while writes are at risk. Writes that only it may have matter more than a missing
  * sentinel.
  */
-function awayWithRisk(group: MasterGroup): SlotlessSituation | null {
-  return group.atRisk > 0 ? serverAway(group) : null;
+function findStoppedServersWithRisk(group: MasterGroup): SlotlessSituation | null {
+  return group.atRisk > 0 ? findStoppedServers(group) : null;
 }
 
 /**
  * Finds trouble with a sentinel, unless the others can do without it and a cut keeps writes from all
  * replicas. Then it returns the cut.
  */
-function sentinelOrCut(group: MasterGroup): SlotlessSituation | null {
-  const trouble = sentinelTrouble(group);
+function findSentinelTroubleOrCut(group: MasterGroup): SlotlessSituation | null {
+  const trouble = findStoppedOrTiltedSentinel(group);
   if (!trouble || (trouble.type === 'sentinelAway' && trouble.enough === false)) return trouble;
-  const cut = cutLine(group);
+  const cut = findWidestCut(group);
   return cut?.unreplicated ? cut : trouble;
 }
 
-function replication(group: MasterGroup): SlotlessSituation | null {
+function findReplicationTrouble(group: MasterGroup): SlotlessSituation | null {
   const { replicas, master, notes } = group;
   const copying = replicas.find((node) => node.copying !== null && node.prospects?.feed !== 'blocked');
-  if (copying?.master) return copyingOf(copying.name, copying.master, group);
-  const read = latest(notes, 'staleRead');
+  if (copying?.master) return describeFullResync(copying.name, copying.master, group);
+  const read = latestNoteOfType(notes, 'staleRead');
   if (read && read.n >= group.justFrom && !read.context?.hasEvicted)
     return { type: 'staleRead', node: read.from };
-  const unfed = detached(group, isFed);
-  const awaited = awaitedCopyOf(replicas);
+  const unfed = detachedReplicaNames(group, receivesMasterWrites);
+  const awaited = findAwaitedFirstSync(replicas);
   const areChainsIntact =
-    detached(group, (node) => node.awaitsCopy || node.connects || isFed(node)).length === 0;
+    detachedReplicaNames(group, (node) => node.awaitsCopy || node.connects || receivesMasterWrites(node))
+      .length === 0;
   if (awaited && areChainsIntact) return awaited;
   const connecting = replicas.find(({ connects }) => connects);
   if (connecting?.master && areChainsIntact)
@@ -266,17 +307,17 @@ function replication(group: MasterGroup): SlotlessSituation | null {
   return slow.length > 0 ? { type: 'lagging', nodes: namesOf(slow) } : null;
 }
 
-function recovered(group: MasterGroup): SlotlessSituation | null {
+function findRecovery(group: MasterGroup): SlotlessSituation | null {
   const lastFault = group.notes.findLast(isLoss);
-  return lastFault ? { type: 'well', afterCut: lastFault.type === 'cut', ...costOf(group) } : null;
+  return lastFault ? { type: 'well', afterCut: lastFault.type === 'cut', ...incidentCostOf(group) } : null;
 }
 
-function spare({ nodes }: MasterGroup): SlotlessSituation | null {
+function findSpareServer({ nodes }: MasterGroup): SlotlessSituation | null {
   const added = nodes.findLast((node) => node.spare);
   return added ? { type: 'spare', node: added.name } : null;
 }
 
-function calm({ master, replicas, run }: MasterGroup): SlotlessSituation {
+function describeHealthyGroup({ master, replicas, run }: MasterGroup): SlotlessSituation {
   const node = master.name;
   if (run.config.deployment === 'standalone' && replicas.length === 0)
     return { type: 'alone', node, keeps: master.prospects?.keeps ?? null };

@@ -16,4 +16,4 @@ export interface Subject {
 }
 
 /** The subject of a headline that only describes the world. Nothing is dimmed. */
-export const wholeWorld: Subject = { nodes: [] };
+export const WHOLE_WORLD_SUBJECT: Subject = { nodes: [] };

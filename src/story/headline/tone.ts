@@ -66,7 +66,7 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
 };
 
 /** The actions that are repairs. Unlike other actions, they are not red. */
-const mending = new Set(['thawed', 'restarted', 'emptied']);
+const REPAIR_ACTIONS = new Set(['thawed', 'restarted', 'emptied']);
 
 export function toneOfSummary(summary: {
   readonly type: SummaryType;
@@ -85,6 +85,6 @@ export function toneOfSummary(summary: {
   if (summary.type === 'growth' && summary.step === 'done') return 'agreed';
   if (summary.isPlanned) return 'quiet';
   if (summary.isRefused) return 'suspected';
-  if (summary.did !== undefined && mending.has(summary.did)) return 'agreed';
+  if (summary.did !== undefined && REPAIR_ACTIONS.has(summary.did)) return 'agreed';
   return tones[summary.type];
 }

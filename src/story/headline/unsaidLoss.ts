@@ -1,14 +1,18 @@
 // Makes sure that the last sentence of a figure names all lost data. A figure may end at any instant, under
 // any sentence. Pure.
-import type { Catalogue, Said } from '../../i18n';
+import type { Catalogue, HeadlineText } from '../../i18n';
 import type { Loss } from '../../i18n/situation';
-import type { Known } from '../state/facts';
+import type { RunFacts } from '../state/facts';
 
 /**
  * Returns the losses that the sentence of `describe` does not mention, or null. A sentence mentions a count
  * if its text changes when that count changes.
  */
-export function unsaidLoss(facts: Known, writesLost: number, describe: (facts: Known) => Said): Loss | null {
+export function findUnmentionedLoss(
+  facts: RunFacts,
+  writesLost: number,
+  describe: (facts: RunFacts) => HeadlineText,
+): Loss | null {
   const sentence = JSON.stringify(describe(facts));
   const unmentioned = (count: 'lost' | 'keysLost' | 'atRisk', all = facts[count]): number =>
     all > 0 && JSON.stringify(describe({ ...facts, [count]: facts[count] + 1 })) === sentence ? all : 0;
@@ -26,5 +30,5 @@ export function unsaidLoss(facts: Known, writesLost: number, describe: (facts: K
 }
 
 /** Appends a loss to the sentence's line. It comes last, since the line may continue the headline. */
-export const withLoss = <S extends Said>(sentence: S, loss: Loss | null, { embed }: Catalogue): S =>
+export const appendLoss = <S extends HeadlineText>(sentence: S, loss: Loss | null, { embed }: Catalogue): S =>
   loss ? { ...sentence, line: `${sentence.line} ${embed.loss(loss)}`.trim() } : sentence;

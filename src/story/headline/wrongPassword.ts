@@ -1,8 +1,8 @@
 // Finds a replica that cannot authenticate with its master, in any deployment. Pure.
 import type { WrongPassword } from '../../i18n/situation';
-import type { Known } from '../state/facts';
+import type { RunFacts } from '../state/facts';
 
-export function wrongPasswordOf({ nodes }: Known): WrongPassword | null {
+export function findWrongPassword({ nodes }: RunFacts): WrongPassword | null {
   const node = nodes.find(({ relations, master }) => relations.wrongPassword && master !== null);
   return node?.master ? { type: 'wrongPassword', node: node.name, master: node.master } : null;
 }

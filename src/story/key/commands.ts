@@ -2,37 +2,37 @@
 import { isAction } from '../../engine/actions/notes';
 import { isPromotion } from '../state/facts';
 import type { Note } from '../state/run';
-import { namedKey } from './namedKey';
+import { guessFirstKey } from './namedKey';
 import { withTerminalCommands } from './terminalCommands';
 
 export type CommandNote = Extract<Note, { readonly type: 'command' }>;
 
 /** Whether the note is a command whose first key is `key`. Commands of redis-cli --cluster do not count. */
-export const isAbout = (note: Note, key: string): note is CommandNote =>
-  note.type === 'command' && note.process !== 'op' && namedKey(note.argv) === key;
+export const isCommandOnKey = (note: Note, key: string): note is CommandNote =>
+  note.type === 'command' && note.process !== 'op' && guessFirstKey(note.argv) === key;
 
-export const isSet = ({ argv: [name = ''] }: CommandNote): boolean => name.toUpperCase() === 'SET';
+export const isSetCommand = ({ argv: [name = ''] }: CommandNote): boolean => name.toUpperCase() === 'SET';
 
 /** Returns the note of the latest action or promotion. Lines typed in a terminal count as commands. */
-export const latestDeed = (notes: readonly Note[]): Note | undefined =>
+export const latestActionOrPromotion = (notes: readonly Note[]): Note | undefined =>
   withTerminalCommands(notes).findLast((note) => isAction(note) || isPromotion(note));
 
 /** Returns the user's command on the key, or null if another action or a promotion has followed it. */
-export function latestCommand(notes: readonly Note[], key: string): CommandNote | null {
-  const last = latestDeed(notes);
-  return last && isAbout(last, key) ? last : null;
+export function latestCommandOnKey(notes: readonly Note[], key: string): CommandNote | null {
+  const last = latestActionOrPromotion(notes);
+  return last && isCommandOnKey(last, key) ? last : null;
 }
 
 /**
  * Returns the note that ended a command: its reply, or its client giving up. Undefined while it is pending.
  */
-export const endOf = ({ n }: CommandNote, notes: readonly Note[]): Note | undefined =>
+export const findCommandEnd = ({ n }: CommandNote, notes: readonly Note[]): Note | undefined =>
   withTerminalCommands(notes).findLast(
     ({ type, causes }) => (type === 'reply' || type === 'gaveUp') && causes.includes(n),
   );
 
 /** Returns the node to which a command was last redirected, or null if it never was. */
-export function redirectOf({ n }: CommandNote, notes: readonly Note[]): string | null {
+export function lastRedirectTarget({ n }: CommandNote, notes: readonly Note[]): string | null {
   const last = notes.findLast(({ type, causes }) => type === 'redirected' && causes.includes(n));
   return last?.type === 'redirected' ? last.to : null;
 }

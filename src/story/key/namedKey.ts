@@ -4,7 +4,7 @@
  * Returns the first key in a command's arguments. Nearly all commands but scripts have it right after their
  * name.
  */
-export function namedKey(argv: readonly string[]): string | undefined {
+export function guessFirstKey(argv: readonly string[]): string | undefined {
   if (!/^eval/i.test(argv[0] ?? '')) return argv[1];
   return Number(argv[2]) > 0 ? argv[3] : undefined;
 }

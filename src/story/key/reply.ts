@@ -4,8 +4,8 @@ import { isAction } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
 import { replyText } from '../../i18n/wire';
 import type { Note } from '../state/run';
-import { endOf, redirectOf } from './commands';
-import type { Typed } from './typed';
+import { findCommandEnd, lastRedirectTarget } from './commands';
+import type { FieldInput } from './typed';
 
 export interface FieldReply {
   readonly text: string;
@@ -18,7 +18,7 @@ export interface FieldReply {
  * Returns the feedback for a sent command: its reply, or that it is waiting or got none. Null unless it is
  * the latest action.
  */
-export function commandReply(
+export function commandFeedback(
   argv: readonly string[],
   notes: readonly Note[],
   { key: { field } }: Catalogue,
@@ -26,21 +26,21 @@ export function commandReply(
 ): FieldReply | null {
   const command = notes.findLast(isAction);
   if (command?.type !== 'command' || command.argv.join(' ') !== argv.join(' ')) return null;
-  const end = endOf(command, notes);
+  const end = findCommandEnd(command, notes);
   if (end?.type === 'reply') {
     const isError = end.reply.type === 'error';
     return { text: `${end.from}: ${replyText(end.reply)}`, isError, isValue: !isError };
   }
   if (!end) return { text: isPaused ? field.waitingPaused : field.waiting, isError: false };
-  const to = redirectOf(command, notes);
+  const to = lastRedirectTarget(command, notes);
   return { text: to === null ? field.noReply : field.noResult(to), isError: true };
 }
 
 /**
  * Returns the feedback for a parsed line: why the field cannot send it, or else how its command has ended.
  */
-export function replyTo(
-  typed: Typed,
+export function fieldFeedback(
+  typed: FieldInput,
   notes: readonly Note[],
   words: Catalogue,
   isPaused: boolean,
@@ -49,5 +49,5 @@ export function replyTo(
   if (typed.type === 'quotes' || typed.type === 'curlyQuotes')
     return { text: field[typed.type], isError: true };
   if (typed.type === 'needsTerminal') return { text: field.needsTerminal(typed.command), isError: true };
-  return typed.type === 'command' ? commandReply(typed.argv, notes, words, isPaused) : null;
+  return typed.type === 'command' ? commandFeedback(typed.argv, notes, words, isPaused) : null;
 }

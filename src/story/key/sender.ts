@@ -1,13 +1,13 @@
 // Chooses the process that sends what is typed into the stage's command field. Pure.
 import { BESIDE_WORKLOAD, isWorkloadName } from '../../engine/names';
 import type { ClientView } from '../../engine/survey/view';
-import { cutTest } from '../state/cuts';
+import { createCutTest } from '../state/cuts';
 import type { Note, RunView } from '../state/run';
 
 /** The default client of the command field. It follows redirects, and asks the sentinels for the master. */
 const FIELD_CLIENT = 'c1';
 
-const ownClient = (notes: readonly Note[]): string =>
+const currentFieldClient = (notes: readonly Note[]): string =>
   notes.findLast(
     ({ type, process }) => type === 'command' && (process === FIELD_CLIENT || process === BESIDE_WORKLOAD),
   )?.process ?? FIELD_CLIENT;
@@ -18,14 +18,14 @@ const ownClient = (notes: readonly Note[]): string =>
  * it does, the user keeps their client and its routing table. Otherwise the command goes straight to the
  * master to which the workload still writes, or through a client that has the workload's cuts.
  */
-export function senderOf(
+export function chooseFieldSender(
   { nodes, cuts, notes }: Pick<RunView, 'nodes' | 'cuts'> & { readonly notes: readonly Note[] },
   clients: readonly Pick<ClientView, 'name' | 'master'>[],
 ): string {
-  const current = ownClient(notes);
+  const current = currentFieldClient(notes);
   const workload = clients.find(({ name }) => isWorkloadName(name));
   if (!workload) return current;
-  const isCut = cutTest(cuts);
+  const isCut = createCutTest(cuts);
   const unreachable = nodes.filter(({ name }) => isCut(workload.name, name) || isCut(name, workload.name));
   if (unreachable.length === 0) return current;
   const hasSameCuts = nodes.every(

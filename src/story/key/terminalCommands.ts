@@ -2,14 +2,14 @@
 // same code can describe both. Pure.
 import type { Note } from '../../engine';
 
-const converted = new WeakMap<readonly Note[], readonly Note[]>();
+const convertedNotesCache = new WeakMap<readonly Note[], readonly Note[]>();
 
 /**
  * Returns the notes with each answered terminal line turned into a `command` note, and its answer into a
  * `reply` note. Both keep their numbers. The result is cached.
  */
 export function withTerminalCommands(notes: readonly Note[]): readonly Note[] {
-  const cached = converted.get(notes);
+  const cached = convertedNotesCache.get(notes);
   if (cached?.length === notes.length) return cached;
   const result = [...notes];
   const lines = new Map<string, number>();
@@ -22,6 +22,6 @@ export function withTerminalCommands(notes: readonly Note[]): readonly Note[] {
     result[at] = { ...line, type: 'command', argv: note.argv, context: note.context };
     result[index] = { ...note, type: 'reply', from: note.context.answeredBy };
   });
-  converted.set(notes, result);
+  convertedNotesCache.set(notes, result);
   return result;
 }

@@ -5,11 +5,11 @@ import { quotable } from '../../runs/rediscli/printable';
 import { toText } from '../../runs/transcript/bytes';
 import type { ShortValue } from '../../worker/key/values';
 
-const KEY_LETTERS = 20;
-const VALUE_LETTERS = 22;
+const MAX_SHOWN_KEY_CHARS = 20;
+const MAX_SHOWN_VALUE_CHARS = 22;
 
 /** Truncates a text to at most `maxLength` characters, including the ellipsis. */
-export function cutTo(text: string, maxLength: number): string {
+export function truncateWithEllipsis(text: string, maxLength: number): string {
   const letters = Array.from(text);
   return letters.length > maxLength ? `${letters.slice(0, maxLength - 1).join('')}…` : text;
 }
@@ -19,11 +19,11 @@ export function cutTo(text: string, maxLength: number): string {
  * an escape.
  */
 export function keyTextWithin(key: string, letters: number): string {
-  const text = cutTo(quotable(key), letters);
+  const text = truncateWithEllipsis(quotable(key), letters);
   return /^[^\s\\]+$/.test(text) ? text : `"${text}"`;
 }
 
-export const keyText = (key: string): string => keyTextWithin(key, KEY_LETTERS);
+export const keyText = (key: string): string => keyTextWithin(key, MAX_SHOWN_KEY_CHARS);
 
 export const commandName = ([name = '']: readonly string[]): string =>
   keyText(name.replace(/[a-z]/g, (letter) => letter.toUpperCase()));
@@ -32,29 +32,30 @@ export const commandName = ([name = '']: readonly string[]): string =>
  * Formats a value by its type: a string `"Ada"`, a list `[a, b]`, a stream `[1-0, 2-0]`, a set `{a, b}`, a
  * hash `{field: value}` or a sorted set `{member (1)}`. Elements that do not fit are counted: `[a, b +3]`.
  */
-export function valueText({ type, elements, count }: ShortValue, maxLength = VALUE_LETTERS): string {
+export function valueText({ type, elements, count }: ShortValue, maxLength = MAX_SHOWN_VALUE_CHARS): string {
   const texts = elements.map((parts) => {
     const [first = '', second = ''] = parts.map(quotable);
     return type === 'hash' ? `${first}: ${second}` : type === 'zset' ? `${first} (${second})` : first;
   });
-  if (type === 'string') return `"${cutTo(texts.join(''), maxLength)}"`;
+  if (type === 'string') return `"${truncateWithEllipsis(texts.join(''), maxLength)}"`;
   const shown = texts.filter((_, at) => at === 0 || texts.slice(0, at + 1).join(', ').length <= maxLength);
   const inside =
-    cutTo(shown.join(', '), maxLength) + (count > shown.length ? ` +${count - shown.length}` : '');
+    truncateWithEllipsis(shown.join(', '), maxLength) +
+    (count > shown.length ? ` +${count - shown.length}` : '');
   return type === 'list' || type === 'stream' ? `[${inside}]` : `{${inside}}`;
 }
 
 /**
  * Formats a value for a sentence. `unlike` is another value in the same sentence, which is known to differ.
  */
-export type Show = (value: ShortValue, unlike?: ShortValue | null) => string;
+export type ValueFormatter = (value: ShortValue, unlike?: ShortValue | null) => string;
 
 /**
  * Returns the value formatter for a language. A stream is shown as its number of entries, since its ids tell
  * a reader nothing.
  */
-export const showIn =
-  ({ key }: Catalogue): Show =>
+export const valueFormatterFor =
+  ({ key }: Catalogue): ValueFormatter =>
   (value, unlike) =>
     value.type === 'stream'
       ? key.stream(value.count, unlike?.type === 'stream' && unlike.count === value.count)

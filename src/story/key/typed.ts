@@ -9,7 +9,7 @@ import type { ShortValue } from '../../worker/key/values';
  * A parsed line of the command field. `quotes` and `curlyQuotes` are quoting mistakes, and `needsTerminal` is
  * a command that needs a connection of its own.
  */
-export type Typed =
+export type FieldInput =
   | { readonly type: 'nothing' | 'quotes' | 'curlyQuotes' }
   | { readonly type: 'key'; readonly key: string }
   /** A command to send. `key` is its first key. */
@@ -17,7 +17,7 @@ export type Typed =
   | { readonly type: 'needsTerminal'; readonly command: string };
 
 /** Matches commands that would keep the client's connection busy, or change it for later commands. */
-const ownConnection =
+const CONNECTION_COMMANDS =
   /^(?:[ps]?(?:un)?subscribe|monitor|p?sync|multi|exec|discard|(?:un)?watch|wait|select|hello|auth|reset|quit|client|asking|read(?:only|write))$/i;
 
 /**
@@ -27,16 +27,19 @@ const ownConnection =
 const curlyQuote = /(?:^|\s)[“”„‘’]/;
 const straightQuoted = /"(?:\\.|[^"\\])*"|'(?:\\.|[^'\\])*'/g;
 
-type CommandQuestion = Extract<Question, { readonly kind: 'command' }>;
+type CommandInfoQuery = Extract<Question, { readonly kind: 'command' }>;
 
 /** Builds the query that looks a line up in the engine's command table, which the page does not load. */
-export const questionOf = (line: string): CommandQuestion => ({
+export const commandInfoQuery = (line: string): CommandInfoQuery => ({
   kind: 'command',
   argv: splitText(line.trim()) ?? line.trim().split(/\s+/),
 });
 
 /** Parses a line of the command field, given what the engine's command table says about it. */
-export function readTyped(line: string, { isKnown, isBlocking, keys }: AnswerTo<CommandQuestion>): Typed {
+export function parseFieldInput(
+  line: string,
+  { isKnown, isBlocking, keys }: AnswerTo<CommandInfoQuery>,
+): FieldInput {
   const text = line.trim();
   if (text === '') return { type: 'nothing' };
   const [first = '', second] = text.split(/\s+/);
@@ -50,25 +53,25 @@ export function readTyped(line: string, { isKnown, isBlocking, keys }: AnswerTo<
   if (curlyQuote.test(text.replace(straightQuoted, '_'))) return { type: 'curlyQuotes' };
   if (!argv) return { type: 'quotes' };
   const isName = /^client\s+setname\s/i.test(text);
-  if (isBlocking || (ownConnection.test(first) && !isName))
+  if (isBlocking || (CONNECTION_COMMANDS.test(first) && !isName))
     return { type: 'needsTerminal', command: first.toUpperCase() };
   return { type: 'command', argv, key: keys[0] ?? null };
 }
 
 /** Builds the command-table query for a line that is still being typed. An open quote is closed first. */
-export const draftQuestionOf = (line: string): CommandQuestion => ({
+export const draftCommandInfoQuery = (line: string): CommandInfoQuery => ({
   kind: 'command',
   argv: splitText(line) ?? splitText(`${line}"`) ?? splitText(`${line}'`) ?? toBytes(line).trim().split(/ +/),
 });
 
 /** Returns the keys that an unfinished line names so far. */
-export function draftKeysOf(line: string, info: AnswerTo<CommandQuestion>): readonly string[] {
-  const typed = readTyped(line, info);
+export function draftKeysOf(line: string, info: AnswerTo<CommandInfoQuery>): readonly string[] {
+  const typed = parseFieldInput(line, info);
   return typed.type === 'key' ? [typed.key] : info.keys;
 }
 
 /** Returns the command that reads the whole value of a key of this type. */
-export const readCommand = (key: string, type: ShortValue['type'] = 'string'): readonly string[] =>
+export const commandToReadKey = (key: string, type: ShortValue['type'] = 'string'): readonly string[] =>
   ({
     string: ['GET', key],
     list: ['LRANGE', key, '0', '-1'],

@@ -1,6 +1,6 @@
 // Lists the offers in the context menu of each thing on the stage, in a stable order. Pure.
 // Boundary: offers/safety.ts decides which of them may lose data.
-import { deploymentOffers, growthIn, replicaOffer, scaleInOffers } from '../offers/growth';
+import { deploymentOffers, growthStateOf, newReplicaOffer, scaleInOffers } from '../offers/growth';
 import { nodeMenuOffers } from '../offers/nodeMenu';
 import { checkVolume } from '../../engine/actions/ranges';
 import { isClientName, isTrafficName } from '../../engine/names';
@@ -8,16 +8,25 @@ import type { Action } from '../../engine/record';
 import { keySlot } from '../../engine/server/keyspace/slot';
 import { hasSlots } from '../state/servers';
 import { canReshard } from '../offers/clusterOffers';
-import { reshardOf, whyNoMove } from '../offers/gestures';
-import { recruit } from '../offers/loadOffers';
-import { healLink } from '../offers/networkOffers';
+import { reshardActionFor, slotMoveRefusal } from '../offers/gestures';
+import { findOrAddServer } from '../offers/loadOffers';
+import { healLinkOffer } from '../offers/networkOffers';
 import { rankOffers } from '../offers/ranking';
-import { isMaster, micros, obeys, offer, operate, replicasOf, say, serverNamed } from '../offers/offer';
+import {
+  isMaster,
+  micros,
+  acceptsCommands,
+  createOffer,
+  operatorAction,
+  replicasOf,
+  commandActionFor,
+  serverNamed,
+} from '../offers/offer';
 import type { Offer, OfferContext } from '../offers/offer';
-import { lifeOffers, offersFor, offersForAll, zoneOffers } from '../offers/offers';
+import { lifecycleOffers, offersForNode, offersForWorld, zoneOffers } from '../offers/offers';
 import { isUp } from '../state/run';
 import type { Range, ServerView } from '../state/run';
-import type { Target } from '../state/targets';
+import type { MenuTarget } from '../state/targets';
 
 export interface MenuContext extends OfferContext {
   readonly preset: string | null;
@@ -26,13 +35,13 @@ export interface MenuContext extends OfferContext {
   readonly past: readonly Action[];
 }
 
-const SLOW_US = 500_000;
+const SLOW_LINK_LATENCY_US = 500_000;
 const LOSS_PERCENT = 30;
-const LARGE_VALUE = 8192;
+const LARGE_VALUE_BYTES = 8192;
 const FAULTS_A_MINUTE = 6;
 /** The most entries of one kind that a menu lists, where each names another server or zone. */
-const FEW = 3;
-const MOST_SLOTS = 1000;
+const MAX_ENTRIES_PER_KIND = 3;
+const MAX_MOVED_SLOTS = 1000;
 const clientNames = ['shop', 'billing', 'search'];
 
 const cut = (from: readonly string[], to: readonly string[]): Action => ({
@@ -44,7 +53,7 @@ const cut = (from: readonly string[], to: readonly string[]): Action => ({
 const mastersIn = ({ servers }: OfferContext) =>
   servers.filter((node) => isUp(node) && isMaster(node) && hasSlots(node));
 /** Picks the last offer of each of the given kinds, in the order of `kinds`. */
-const ofKind = (offers: readonly Offer[], ...kinds: readonly Offer['kind'][]): Offer[] =>
+const pickByKind = (offers: readonly Offer[], ...kinds: readonly Offer['kind'][]): Offer[] =>
   kinds.flatMap((wanted) => offers.findLast(({ kind }) => kind === wanted) ?? []);
 
 function linkOffers(from: string, to: string, { isApart, config, past }: MenuContext): Offer[] {
@@ -58,12 +67,16 @@ function linkOffers(from: string, to: string, { isApart, config, past }: MenuCon
   const isChanged = last?.type === 'link' && (last.latency !== latency || last.loss !== loss);
   return [
     ...(isChanged
-      ? [offer('restoreLink', ends, { ...link, latency, jitter, loss })]
+      ? [createOffer('restoreLink', ends, { ...link, latency, jitter, loss })]
       : [
-          offer('slowLink', { ...ends, amount: SLOW_US }, { ...link, latency: micros(SLOW_US) }),
-          offer('lossyLink', { ...ends, amount: LOSS_PERCENT }, { ...link, loss: LOSS_PERCENT / 100 }),
+          createOffer(
+            'slowLink',
+            { ...ends, amount: SLOW_LINK_LATENCY_US },
+            { ...link, latency: micros(SLOW_LINK_LATENCY_US) },
+          ),
+          createOffer('lossyLink', { ...ends, amount: LOSS_PERCENT }, { ...link, loss: LOSS_PERCENT / 100 }),
         ]),
-    isApart(from, to) ? healLink(from, to) : offer('cutLink', ends, cut([from], [to])),
+    isApart(from, to) ? healLinkOffer(from, to) : createOffer('cutLink', ends, cut([from], [to])),
   ];
 }
 
@@ -78,20 +91,20 @@ function workloadOffers({ config, past, servers, readFrom, rate = 0, keys = 0 }:
     .at(-1);
   const isHot = (distribution ?? config.distribution) === 'hot';
   const readsFromReplicas = readFrom !== 'master';
-  const valueSize = config['value-size'] > 0 ? 0 : LARGE_VALUE;
+  const valueSize = config['value-size'] > 0 ? 0 : LARGE_VALUE_BYTES;
   const reading = { type: 'workload', readFrom: readsFromReplicas ? 'master' : 'any' } as const;
   return [
-    offer(
+    createOffer(
       'hotKey',
       { amount: Number(!isHot) },
       { type: 'workload', distribution: isHot ? 'uniform' : 'hot' },
     ),
     ...(readsFromReplicas || servers.some(({ linkUp }) => linkUp)
-      ? [offer('readFrom', { amount: Number(!readsFromReplicas) }, reading)]
+      ? [createOffer('readFrom', { amount: Number(!readsFromReplicas) }, reading)]
       : []),
     ...(checkVolume({ rate, keys }, valueSize)
       ? []
-      : [offer('valueSize', { amount: valueSize }, { type: 'workload', valueSize })]),
+      : [createOffer('valueSize', { amount: valueSize }, { type: 'workload', valueSize })]),
   ];
 }
 
@@ -102,8 +115,8 @@ function clientOffers(who: string, context: MenuContext): Offer[] {
   return [
     ...workloadOffers(context),
     isCut
-      ? offer('healAll', {}, { type: 'heal' })
-      : offer(
+      ? createOffer('healAll', {}, { type: 'heal' })
+      : createOffer(
           'cutClient',
           { who },
           cut(
@@ -122,13 +135,13 @@ function moveOffers(from: ServerView, range: Range, context: OfferContext): Offe
   const count = range[1] - range[0] + 1;
   return context.servers
     .filter((node) => node !== from && isUp(node) && isMaster(node) && node.knows > 1)
-    .slice(-FEW)
-    .filter(({ name }) => whyNoMove([from.name, name], context) === null)
+    .slice(-MAX_ENTRIES_PER_KIND)
+    .filter(({ name }) => slotMoveRefusal([from.name, name], context) === null)
     .map(({ name: to }) =>
-      offer(
+      createOffer(
         'moveSlots',
         { who: from, whom: to, amount: count },
-        reshardOf({ from: from.name, to, count, ranges: [range] }, context),
+        reshardActionFor({ from: from.name, to, count, ranges: [range] }, context),
       ),
     );
 }
@@ -136,14 +149,14 @@ function moveOffers(from: ServerView, range: Range, context: OfferContext): Offe
 function slotOffers(first: number, last: number, context: OfferContext): Offer[] {
   const owner = ownerOf(first, context);
   if (!owner) return [];
-  if (owner.process === 'dead') return ofKind(lifeOffers(owner), 'restart');
+  if (owner.process === 'dead') return pickByKind(lifecycleOffers(owner), 'restart');
   const end = Math.min(last, context.ring.find((segment) => first <= segment.last)?.last ?? last);
-  const half = Math.min(MOST_SLOTS, Math.ceil((end - first + 1) / 2));
+  const half = Math.min(MAX_MOVED_SLOTS, Math.ceil((end - first + 1) / 2));
   const shard = [owner, ...replicasOf(owner, context)].filter(({ process }) => process !== 'dead');
   const kills = shard.map(({ name: id }): Action => ({ type: 'kill', id }));
   return [
     ...moveOffers(owner, [first, first + half - 1], context),
-    offer(shard.length > 1 ? 'killShard' : 'kill', { who: owner }, ...kills),
+    createOffer(shard.length > 1 ? 'killShard' : 'kill', { who: owner }, ...kills),
   ];
 }
 
@@ -151,7 +164,7 @@ function keyOffers(key: string, context: OfferContext): Offer[] {
   const slot = keySlot(key);
   const owner = ownerOf(slot, context);
   return owner
-    ? [...moveOffers(owner, [slot, slot], context), ...ofKind(lifeOffers(owner), 'restart', 'kill')]
+    ? [...moveOffers(owner, [slot, slot], context), ...pickByKind(lifecycleOffers(owner), 'restart', 'kill')]
     : [];
 }
 
@@ -159,8 +172,10 @@ function diskOffers(name: string, context: OfferContext): Offer[] {
   const node = serverNamed(context, name);
   if (!node) return [];
   return [
-    ...(obeys(node) ? [offer('snapshot', { who: node }, say(node, 'BGSAVE', 'SCHEDULE'))] : []),
-    ...ofKind(offersFor(node, context), 'restart', 'restartEmpty', 'keepAof', 'stallDisk', 'unplug'),
+    ...(acceptsCommands(node)
+      ? [createOffer('snapshot', { who: node }, commandActionFor(node, 'BGSAVE', 'SCHEDULE'))]
+      : []),
+    ...pickByKind(offersForNode(node, context), 'restart', 'restartEmpty', 'keepAof', 'stallDisk', 'unplug'),
   ];
 }
 
@@ -175,15 +190,15 @@ function worldOffers(context: MenuContext): Offer[] {
   );
   return [
     ...(blockers.length > 0 ? rankOffers(context, preset).filter(({ kind }) => kind !== 'healAll') : []),
-    ...ofKind(offersForAll(context), 'healAll', 'rebalance'),
+    ...pickByKind(offersForWorld(context), 'healAll', 'rebalance'),
     ...(master && clients.length > 0
-      ? [offer('cutShard', { who: master }, cut([master.name, ...clients], ['*']))]
+      ? [createOffer('cutShard', { who: master }, cut([master.name, ...clients], ['*']))]
       : []),
     ...zoneOffers(context)
       .filter(({ kind }) => kind === 'kill')
-      .slice(0, FEW),
-    offer('chaos', { amount: rate }, { type: 'chaos', rate }),
-    ...(running.length > 0 ? [offer('unplugAll', {}, ...running)] : []),
+      .slice(0, MAX_ENTRIES_PER_KIND),
+    createOffer('chaos', { amount: rate }, { type: 'chaos', rate }),
+    ...(running.length > 0 ? [createOffer('unplugAll', {}, ...running)] : []),
   ];
 }
 
@@ -191,23 +206,25 @@ function worldOffers(context: MenuContext): Offer[] {
  * Returns the offers that add a replica or a master. There are none in a cluster that is not healthy, while
  * the deployment changes, or in the lab, where a new server's name is not known in advance.
  */
-function memberOffers(context: MenuContext): Offer[] {
+function newServerOffers(context: MenuContext): Offer[] {
   const isCluster = context.deployment === 'cluster';
   if (
     context.config?.lab ||
-    growthIn(context)?.step ||
+    growthStateOf(context)?.step ||
     (isCluster && (context.blockers.length > 0 || !canReshard(context)))
   )
     return [];
-  const { name, start } = recruit(context);
+  const { name, start } = findOrAddServer(context);
   const countOf = (node: ServerView): number => replicasOf(node, context).filter(isUp).length;
   return [
     ...mastersIn(context)
       .filter(({ cutOff }) => !cutOff)
       .toSorted((a, b) => countOf(a) - countOf(b))
-      .slice(0, FEW)
-      .map((master) => replicaOffer(master, context)),
-    ...(isCluster ? [offer('newMaster', { whom: name }, ...start, operate('scale-out', name))] : []),
+      .slice(0, MAX_ENTRIES_PER_KIND)
+      .map((master) => newReplicaOffer(master, context)),
+    ...(isCluster
+      ? [createOffer('newMaster', { whom: name }, ...start, operatorAction('scale-out', name))]
+      : []),
   ];
 }
 
@@ -218,18 +235,18 @@ function addOffers(context: MenuContext): Offer[] {
   const id = `c${number}`;
   const argv = ['CLIENT', 'SETNAME', clientNames[number - 2] ?? `app${number}`];
   return [
-    ...memberOffers(context),
+    ...newServerOffers(context),
     ...deploymentOffers(context),
     ...scaleInOffers(context).slice(0, 1),
     ...(context.blockers.length === 0
-      ? [offer('newClient', { who: id }, { type: 'command', id, argv })]
+      ? [createOffer('newClient', { who: id }, { type: 'command', id, argv })]
       : []),
-    offer('add', {}, { type: 'add' }),
+    createOffer('add', {}, { type: 'add' }),
   ];
 }
 
 /** Returns the entries of a target's context menu. */
-export function menuOffers(target: Target, context: MenuContext): readonly Offer[] {
+export function menuOffers(target: MenuTarget, context: MenuContext): readonly Offer[] {
   switch (target.kind) {
     case 'node':
       return context.nodes.flatMap((node) =>
@@ -248,7 +265,7 @@ export function menuOffers(target: Target, context: MenuContext): readonly Offer
     case 'zone':
       return zoneOffers(context).filter(({ who }) => who === target.name);
     case 'cut':
-      return [offer('cutLink', {}, cut(target.names, ['*']))];
+      return [createOffer('cutLink', {}, cut(target.names, ['*']))];
     case 'world':
       return worldOffers(context);
     case 'add':

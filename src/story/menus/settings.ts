@@ -5,27 +5,28 @@ import type { Config } from '../../engine/config';
 import { ALL_SERVERS } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import type { SettingName, SettingValues } from '../../i18n/menus';
-import { bytesText } from '../state/memorySize';
+import { formatMemorySize } from '../state/memorySize';
 import { micros } from '../offers/offer';
 import type { OfferContext } from '../offers/offer';
-import { groupIn } from '../offers/slotlessOffers';
-import { toAll } from '../offers/standing';
+import { sentinelMasterName } from '../offers/slotlessOffers';
+import { broadcastCommand } from '../offers/standing';
 import { isUp } from '../state/run';
 
 const MB = 1 << 20;
-const REAL_SPEED = '10';
-const POOL = 4;
+const REAL_COMMAND_TIME = '10';
+const POOL_CONNECTIONS = 4;
 
-const suited: Readonly<Record<Config['deployment'], readonly SettingName[]>> = {
+const settingsByDeployment: Readonly<Record<Config['deployment'], readonly SettingName[]>> = {
   standalone: ['disk', 'fsync', 'memory', 'speed'],
   replication: ['minReplicas', 'backlog', 'disk', 'fsync', 'memory', 'speed'],
   sentinel: ['downAfter', 'quorum', 'minReplicas', 'disk', 'memory', 'speed'],
   cluster: ['nodeTimeout', 'coverage', 'minReplicas', 'disk', 'memory', 'speed'],
 };
 
-export const settingsIn = ({ deployment }: OfferContext): readonly SettingName[] => suited[deployment];
+export const settingsIn = ({ deployment }: OfferContext): readonly SettingName[] =>
+  settingsByDeployment[deployment];
 
-const each = (parameter: string, ...values: readonly (string | number)[]): SettingValues[] =>
+const choicesForParameter = (parameter: string, ...values: readonly (string | number)[]): SettingValues[] =>
   values.map((value) => ({ [parameter]: `${value}` }));
 
 /**
@@ -36,7 +37,7 @@ const each = (parameter: string, ...values: readonly (string | number)[]): Setti
 function memoryChoices({ servers }: OfferContext): SettingValues[] {
   const used = Math.max(0, ...servers.map(({ memory }) => memory));
   const limit = Math.max(0, ...servers.map((server) => server.maxmemory));
-  const maxmemory = bytesText(limit || Math.ceil(used / MB + (servers.length > 1 ? 1.5 : 0.5)) * MB);
+  const maxmemory = formatMemorySize(limit || Math.ceil(used / MB + (servers.length > 1 ? 1.5 : 0.5)) * MB);
   return [
     { maxmemory: '0', 'maxmemory-policy': 'noeviction' },
     { maxmemory, 'maxmemory-policy': 'allkeys-lru' },
@@ -45,39 +46,41 @@ function memoryChoices({ servers }: OfferContext): SettingValues[] {
 }
 
 const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingValues[]>> = {
-  nodeTimeout: () => each('cluster-node-timeout', 1000, 2000, 5000, 15_000),
-  coverage: () => each('cluster-require-full-coverage', 'yes', 'no'),
-  downAfter: () => each('down-after-milliseconds', 2000, 5000, 30_000),
-  quorum: ({ sentinels }) => each('quorum', ...sentinels.map((_, at) => at + 1)),
-  minReplicas: () => each('min-replicas-to-write', 0, 1, 2),
-  backlog: () => each('repl-backlog-size', '16kb', '1mb', '16mb'),
+  nodeTimeout: () => choicesForParameter('cluster-node-timeout', 1000, 2000, 5000, 15_000),
+  coverage: () => choicesForParameter('cluster-require-full-coverage', 'yes', 'no'),
+  downAfter: () => choicesForParameter('down-after-milliseconds', 2000, 5000, 30_000),
+  quorum: ({ sentinels }) => choicesForParameter('quorum', ...sentinels.map((_, at) => at + 1)),
+  minReplicas: () => choicesForParameter('min-replicas-to-write', 0, 1, 2),
+  backlog: () => choicesForParameter('repl-backlog-size', '16kb', '1mb', '16mb'),
   disk: () => [
     { save: '', appendonly: 'no' },
     { save: '3600 1 300 100 60 10000', appendonly: 'no' },
     { save: '5 1', appendonly: 'no' },
     { save: '', appendonly: 'yes' },
   ],
-  fsync: () => each('appendfsync', 'always', 'everysec', 'no'),
+  fsync: () => choicesForParameter('appendfsync', 'always', 'everysec', 'no'),
   memory: memoryChoices,
-  speed: () => each('command-time', REAL_SPEED, 5000, 10_000),
+  speed: () => choicesForParameter('command-time', REAL_COMMAND_TIME, 5000, 10_000),
 };
 
-export const choicesOf = (name: SettingName, context: OfferContext): SettingValues[] =>
+export const settingChoices = (name: SettingName, context: OfferContext): SettingValues[] =>
   choices[name](context);
 
 /**
  * Returns the size of the workload's connection pool for a speed setting; 0 means no pool. Without a pool, a
  * queue would form in a slowed server and keep it from answering its peers.
  */
-const poolFor = (values: SettingValues): number => (values['command-time'] === REAL_SPEED ? 0 : POOL);
+const poolSizeFor = (values: SettingValues): number =>
+  values['command-time'] === REAL_COMMAND_TIME ? 0 : POOL_CONNECTIONS;
 
 /** Returns the actions that apply a setting to a running world. */
 export function settingActions(name: SettingName, values: SettingValues, context: OfferContext): Action[] {
   const pairs = Object.entries(values).flat();
   if (name === 'downAfter' || name === 'quorum')
-    return [toAll('SENTINEL', 'SET', groupIn(context), ...pairs)];
-  if (name !== 'speed') return [toAll('CONFIG', 'SET', ...pairs), toAll('CONFIG', 'REWRITE')];
-  const connections = poolFor(values);
+    return [broadcastCommand('SENTINEL', 'SET', sentinelMasterName(context), ...pairs)];
+  if (name !== 'speed')
+    return [broadcastCommand('CONFIG', 'SET', ...pairs), broadcastCommand('CONFIG', 'REWRITE')];
+  const connections = poolSizeFor(values);
   return [
     ...(connections === context.config?.connections ? [] : [{ type: 'workload', connections } as const]),
     { type: 'cpu', id: ALL_SERVERS, commandTime: micros(Number(values['command-time'])) },
@@ -102,7 +105,7 @@ export function withSetting(config: Config, name: SettingName, values: SettingVa
   return {
     ...config,
     ...Object.fromEntries(fields),
-    ...(name === 'speed' && { connections: poolFor(values) }),
+    ...(name === 'speed' && { connections: poolSizeFor(values) }),
     parameters: { ...config.parameters, ...parameters },
   };
 }

@@ -1,17 +1,17 @@
 // Parses the actions that a figure's author allows the reader, written as transcript lines, and finds those
 // that make sense now. Pure.
 import type { Action } from '../../engine/record';
-import { cutTest } from '../state/cuts';
+import { createCutTest } from '../state/cuts';
 import type { NodeView } from '../state/run';
 import { withMasters } from '../../runs/transcript/masterOf';
 import type { Servers } from '../../runs/transcript/masterOf';
 import { isMistake } from '../../runs/transcript/script';
 import { parseActionLine } from '../../runs/transcript/timed';
 import type { Offer, OfferContext } from './offer';
-import { offersFor, offersForAll } from './offers';
+import { offersForNode, offersForWorld } from './offers';
 import { hasSeat, withoutConnection } from '../../engine/names';
 
-export interface Allowed {
+export interface AllowedAction {
   readonly action: Action;
   /** The node beside which the action's button is shown, or null. */
   readonly node: string | null;
@@ -21,20 +21,20 @@ export interface Allowed {
  * Parses the author's lines as in a transcript. Invalid lines are skipped; figureMistakes.ts reports them.
  * `listed` are the server names that the world defines.
  */
-export function readAllowed(
+export function parseAllowedActions(
   lines: readonly string[],
   listed: readonly string[] = [],
   servers: Servers = { nodes: [], deployment: 'cluster' },
-): readonly Allowed[] {
+): readonly AllowedAction[] {
   return lines.flatMap((line) => {
     const written = parseActionLine(line, listed);
     if (isMistake(written)) return [];
     const action = withMasters(written, () => servers);
-    return typeof action === 'string' ? [] : { action, node: placeOf(action) };
+    return typeof action === 'string' ? [] : { action, node: buttonNodeOf(action) };
   });
 }
 
-function placeOf(action: Action): string | null {
+function buttonNodeOf(action: Action): string | null {
   if ('id' in action && hasSeat(action.id)) return withoutConnection(action.id);
   return action.type === 'cut' && action.from.length === 1 ? (action.from[0] ?? null) : null;
 }
@@ -43,24 +43,35 @@ function placeOf(action: Action): string | null {
  * The actions that work only in some states of a process. They make sense now only if the page would offer
  * them itself.
  */
-const ofState: ReadonlySet<Action['type']> = new Set(['kill', 'unplug', 'restart', 'freeze', 'thaw']);
+const STATE_DEPENDENT_ACTIONS: ReadonlySet<Action['type']> = new Set([
+  'kill',
+  'unplug',
+  'restart',
+  'freeze',
+  'thaw',
+]);
 
 /** Returns the allowed actions that make sense now, in the author's order. */
-export function possible(allowed: readonly Allowed[], context: OfferContext): readonly Allowed[] {
+export function applicableAllowedActions(
+  allowed: readonly AllowedAction[],
+  context: OfferContext,
+): readonly AllowedAction[] {
   const offers: readonly Offer[] = [
-    ...context.nodes.flatMap((node: NodeView) => offersFor(node, context)),
-    ...offersForAll(context),
+    ...context.nodes.flatMap((node: NodeView) => offersForNode(node, context)),
+    ...offersForWorld(context),
   ];
   const isOffered = (action: Action): boolean =>
     offers.some(
       ({ actions: [first, ...more] }) =>
-        more.length === 0 && first && isSame(plainly(first), plainly(action)),
+        more.length === 0 &&
+        first &&
+        isSameAction(withoutRestartOptions(first), withoutRestartOptions(action)),
     );
   return allowed.filter(({ action }) => {
     if (action.type === 'cut') return wouldCut(action, context);
     return action.type === 'heal'
       ? wouldHeal(action, context)
-      : !ofState.has(action.type) || isOffered(action);
+      : !STATE_DEPENDENT_ACTIONS.has(action.type) || isOffered(action);
   });
 }
 
@@ -68,7 +79,7 @@ function wouldCut(
   { from, to, oneWay }: Extract<Action, { type: 'cut' }>,
   { cuts, nodes }: OfferContext,
 ): boolean {
-  const isCut = cutTest(cuts);
+  const isCut = createCutTest(cuts);
   const named = (side: readonly string[]) => (side.includes('*') ? nodes.map(({ name }) => name) : side);
   return named(from).some((a) => named(to).some((b) => a !== b && !(isCut(a, b) && (oneWay || isCut(b, a)))));
 }
@@ -90,10 +101,10 @@ function wouldHeal(
 }
 
 /** Strips the address and version from a restart, since they do not affect whether it makes sense. */
-function plainly(action: Action): Action {
+function withoutRestartOptions(action: Action): Action {
   if (action.type !== 'restart') return action;
   const { ip: _ip, port: _port, bus: _bus, version: _version, ...rest } = action;
   return rest;
 }
 
-const isSame = (one: Action, other: Action): boolean => JSON.stringify(one) === JSON.stringify(other);
+const isSameAction = (one: Action, other: Action): boolean => JSON.stringify(one) === JSON.stringify(other);

@@ -4,17 +4,17 @@ import { SLOTS } from '../../engine/server/keyspace/slot';
 import type { Range, Segment } from '../state/run';
 
 /** A run of adjacent slots with one owner. On the ring, it may wrap around slot 0. */
-interface Side {
+interface OwnedSlotRun {
   readonly owner: string;
   readonly shard: number;
   readonly length: number;
 }
 
-export interface Boundary {
+export interface SlotBoundary {
   /** The first slot of `after`. */
   readonly at: number;
-  readonly before: Side;
-  readonly after: Side;
+  readonly before: OwnedSlotRun;
+  readonly after: OwnedSlotRun;
 }
 
 export interface SlotMove {
@@ -25,17 +25,17 @@ export interface SlotMove {
   readonly ranges: readonly Range[];
 }
 
-const wrapped = (slot: number): number => ((slot % SLOTS) + SLOTS) % SLOTS;
+const wrapSlot = (slot: number): number => ((slot % SLOTS) + SLOTS) % SLOTS;
 
 /**
  * Returns the boundaries at which the slots of two masters meet. Slots without an owner have none. `isClosed`
  * says whether the last slot touches the first, as on the ring.
  */
-export function boundariesOf(ring: readonly Segment[], isClosed = true): Boundary[] {
+export function slotBoundariesOf(ring: readonly Segment[], isClosed = true): SlotBoundary[] {
   const previous = <T>(all: readonly T[], index: number) => (isClosed ? all.at(index - 1) : all[index - 1]);
   const starts = ring.filter(({ owner }, index) => owner !== previous(ring, index)?.owner);
   const sides = starts.map(({ owner, shard, first }, index) => {
-    const length = wrapped((starts[(index + 1) % starts.length]?.first ?? 0) - first);
+    const length = wrapSlot((starts[(index + 1) % starts.length]?.first ?? 0) - first);
     return owner === null ? null : { owner, shard, length };
   });
   return starts.flatMap(({ first }, index) => {
@@ -45,20 +45,20 @@ export function boundariesOf(ring: readonly Segment[], isClosed = true): Boundar
   });
 }
 
-export const isSameBoundary = (a: Boundary, b: Boundary): boolean =>
+export const isSameBoundary = (a: SlotBoundary, b: SlotBoundary): boolean =>
   a.at === b.at && a.before.owner === b.before.owner && a.after.owner === b.after.owner;
 
 /**
  * Rounds a boundary's displacement to whole slots, and clamps it to the neighbouring boundaries. Positive
  * values move it towards higher slots.
  */
-export const clamped = ({ before, after }: Boundary, by: number): number =>
+export const clampBoundaryShift = ({ before, after }: SlotBoundary, by: number): number =>
   Math.max(-before.length, Math.min(after.length, Math.round(by)));
 
 /** Returns the slot move that results from shifting a boundary by `by` slots. */
-export function moveOf({ at, before, after }: Boundary, by: number): SlotMove {
+export function moveOfBoundaryShift({ at, before, after }: SlotBoundary, by: number): SlotMove {
   const [source, target] = by > 0 ? [after, before] : [before, after];
-  const first = wrapped(at + Math.min(0, by));
+  const first = wrapSlot(at + Math.min(0, by));
   const count = Math.abs(by);
   const last = first + count - 1;
   const ranges: Range[] = [[first, Math.min(last, SLOTS - 1)]];
@@ -67,13 +67,13 @@ export function moveOf({ at, before, after }: Boundary, by: number): SlotMove {
 }
 
 /** Half of a run of one master's slots, which can be dragged onto a server. */
-export interface Half {
+export interface HalfSlotRun {
   readonly from: string;
   readonly range: Range;
 }
 
 /** Returns the half that contains `slot` of its owner's run of slots, or null if the slot has no owner. */
-export function halfAt(slot: number, ring: readonly Segment[]): Half | null {
+export function halfSlotRunAt(slot: number, ring: readonly Segment[]): HalfSlotRun | null {
   const at = ring.findLastIndex(({ first }) => first <= slot);
   const from = ring[at]?.owner;
   if (!from) return null;
@@ -84,7 +84,7 @@ export function halfAt(slot: number, ring: readonly Segment[]): Half | null {
   return { from, range: slot < middle ? [first, middle - 1] : [middle, end - 1] };
 }
 
-export const moveOfHalf = ({ from, range }: Half, to: string): SlotMove => ({
+export const moveOfHalf = ({ from, range }: HalfSlotRun, to: string): SlotMove => ({
   from,
   to,
   count: range[1] - range[0] + 1,

@@ -2,38 +2,38 @@
 // --cluster. Pure.
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
-import { hasSlots, isPrompt } from '../state/servers';
+import { hasSlots, isResponsive } from '../state/servers';
 import {
   canMeet,
   canTalk,
   isMaster,
-  obeys,
+  acceptsCommands,
   isReplica,
-  isStranger,
-  offer,
-  operate,
-  placeOf,
+  knowsNoOtherNode,
+  createOffer,
+  operatorAction,
+  hostAndPortOf,
   replicasOf,
-  say,
+  commandActionFor,
   serverNamed,
 } from './offer';
-import { finishMoveOffers, isOrphan, meetAllOffers } from './clusterRepairs';
+import { finishMoveOffers, isOrphanedReplica, meetAllOffers } from './clusterRepairs';
 import { unreadableMoves } from './versionOffers';
 import type { Offer, OfferContext } from './offer';
 
-const mastersOf = ({ servers }: OfferContext): readonly ServerView[] =>
+const slotOwningMasters = ({ servers }: OfferContext): readonly ServerView[] =>
   servers.filter((node) => isMaster(node) && hasSlots(node));
 
-const knows = (node: ServerView, other: ServerView): boolean =>
-  !isStranger(node) && !isStranger(other) && !node.relations.lacks.includes(other.name);
-const hears = (a: ServerView, b: ServerView, context: OfferContext): boolean =>
+const knowsNode = (node: ServerView, other: ServerView): boolean =>
+  !knowsNoOtherNode(node) && !knowsNoOtherNode(other) && !node.relations.lacks.includes(other.name);
+const canGossip = (a: ServerView, b: ServerView, context: OfferContext): boolean =>
   canTalk(a, b, context) &&
-  knows(a, b) &&
-  knows(b, a) &&
+  knowsNode(a, b) &&
+  knowsNode(b, a) &&
   !a.relations.addressUnknown &&
   !b.relations.addressUnknown;
 const membersOf = ({ servers }: OfferContext): readonly ServerView[] =>
-  servers.filter((node) => !isStranger(node) || hasSlots(node) || node.relations.stillListed);
+  servers.filter((node) => !knowsNoOtherNode(node) || hasSlots(node) || node.relations.stillListed);
 
 /**
  * Whether redis-cli --cluster can work with this member. It connects to every member, skips a dead replica,
@@ -45,7 +45,7 @@ function isOperable(node: ServerView): boolean {
   if (process === 'dead') return !hasSlots(node);
   const isHindered = operated || locked || addressUnknown || manualFailover || cutOff || condition !== null;
   return (
-    isPrompt(node) &&
+    isResponsive(node) &&
     state === 'up' &&
     agrees &&
     !isHindered &&
@@ -58,17 +58,17 @@ function isOperable(node: ServerView): boolean {
  * Returns a master other than `but` for redis-cli --cluster to connect to first. Undefined unless it can work
  * with all members.
  */
-const entryFor = (context: OfferContext, but?: ServerView): ServerView | undefined =>
+const operatorEntryNode = (context: OfferContext, but?: ServerView): ServerView | undefined =>
   membersOf(context).every(isOperable) &&
-  context.servers.every((node) => isPrompt(node) || (node.process === 'dead' && !node.relations.dark))
-    ? mastersOf(context).find((node) => node !== but)
+  context.servers.every((node) => isResponsive(node) || (node.process === 'dead' && !node.relations.dark))
+    ? slotOwningMasters(context).find((node) => node !== but)
     : undefined;
 
 /**
  * Whether `redis-cli --cluster check` would pass: all slots have an owner, and none is open. No atomic
  * migration may run either, since SETSLOT needs that.
  */
-const isHealthy = (context: OfferContext): boolean =>
+const passesClusterCheck = (context: OfferContext): boolean =>
   membersOf(context)
     .filter(isUp)
     .every(
@@ -78,16 +78,22 @@ const isHealthy = (context: OfferContext): boolean =>
 
 /** Whether redis-cli would find nothing wrong with the cluster, and could move slots. */
 export const canReshard = (context: OfferContext): boolean =>
-  entryFor(context) !== undefined && isHealthy(context);
+  operatorEntryNode(context) !== undefined && passesClusterCheck(context);
 
 /**
  * Offers CLUSTER FAILOVER TAKEOVER, unless a master does not know the node. That master would ignore its
  * claim, and keep the slots' old owner.
  */
-const takeovers = (node: ServerView, context: OfferContext): readonly Offer[] =>
-  mastersOf(context).some((master) => isUp(master) && master.relations.lacks.includes(node.name))
+const takeoverOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  slotOwningMasters(context).some((master) => isUp(master) && master.relations.lacks.includes(node.name))
     ? []
-    : [offer('promoteUnvoted', { who: node }, say(node, 'CLUSTER', 'FAILOVER', 'TAKEOVER'))];
+    : [
+        createOffer(
+          'promoteUnvoted',
+          { who: node },
+          commandActionFor(node, 'CLUSTER', 'FAILOVER', 'TAKEOVER'),
+        ),
+      ];
 
 /**
  * Offers to promote a replica whose master is gone for good. The master cannot be asked, so this takes FORCE
@@ -95,13 +101,13 @@ const takeovers = (node: ServerView, context: OfferContext): readonly Offer[] =>
  */
 function orphanPromotions(node: ServerView, context: OfferContext): readonly Offer[] {
   const isUnderWay = context.servers.some(
-    (one) => isUp(one) && one.relations.manualFailover && isOrphan(one, context),
+    (one) => isUp(one) && one.relations.manualFailover && isOrphanedReplica(one, context),
   );
-  if (!obeys(node) || isUnderWay) return [];
-  const masters = mastersOf(context);
+  if (!acceptsCommands(node) || isUnderWay) return [];
+  const masters = slotOwningMasters(context);
   const voters = masters.filter(
     (voter) =>
-      hears(node, voter, context) &&
+      canGossip(node, voter, context) &&
       voter.relations.freeSlots.length === 0 &&
       voter.currentEpoch <= node.currentEpoch,
   );
@@ -109,8 +115,10 @@ function orphanPromotions(node: ServerView, context: OfferContext): readonly Off
   const size = masters.length + context.ring.filter(({ owner }) => owner === null).length;
   const canWin = !node.election && !node.relations.mustWait && 2 * voters.length > size;
   return [
-    ...(canWin ? [offer('promote', { who: node }, say(node, 'CLUSTER', 'FAILOVER', 'FORCE'))] : []),
-    ...takeovers(node, context),
+    ...(canWin
+      ? [createOffer('promote', { who: node }, commandActionFor(node, 'CLUSTER', 'FAILOVER', 'FORCE'))]
+      : []),
+    ...takeoverOffers(node, context),
   ];
 }
 
@@ -119,16 +127,16 @@ function orphanPromotions(node: ServerView, context: OfferContext): readonly Off
  * The gentlest comes first.
  */
 export function clusterPromotionOffers(node: ServerView, context: OfferContext): readonly Offer[] {
-  if (isOrphan(node, context)) return orphanPromotions(node, context);
+  if (isOrphanedReplica(node, context)) return orphanPromotions(node, context);
   const master = serverNamed(context, node.master);
-  if (!master || !hasSlots(master) || !obeys(node)) return [];
+  if (!master || !hasSlots(master) || !acceptsCommands(node)) return [];
   const isHeard =
-    hears(node, master, context) && !master.failed && node.linkUp && master.condition !== 'paused';
+    canGossip(node, master, context) && !master.failed && node.linkUp && master.condition !== 'paused';
   const who = { who: node };
-  const forced = say(node, 'CLUSTER', 'FAILOVER', 'FORCE');
-  const voters = mastersOf(context).filter(
+  const forced = commandActionFor(node, 'CLUSTER', 'FAILOVER', 'FORCE');
+  const voters = slotOwningMasters(context).filter(
     (voter) =>
-      hears(node, voter, context) &&
+      canGossip(node, voter, context) &&
       voter.claims?.length !== 0 && // after a reset it has no slots in its own table, and so no vote
       !voter.relations.lacks.includes(master.name) &&
       voter.currentEpoch <= node.currentEpoch,
@@ -143,15 +151,17 @@ export function clusterPromotionOffers(node: ServerView, context: OfferContext):
     !node.relations.operated &&
     voters.length >= node.needed;
   return [
-    ...(canWin ? [offer('promote', who, isHeard ? say(node, 'CLUSTER', 'FAILOVER') : forced)] : []),
-    ...(canWin && isHeard ? [offer('promoteUnasked', { who: node, whom: master }, forced)] : []),
-    ...takeovers(node, context),
+    ...(canWin
+      ? [createOffer('promote', who, isHeard ? commandActionFor(node, 'CLUSTER', 'FAILOVER') : forced)]
+      : []),
+    ...(canWin && isHeard ? [createOffer('promoteUnasked', { who: node, whom: master }, forced)] : []),
+    ...takeoverOffers(node, context),
   ];
 }
 
 function replicateOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (
-    !obeys(node) ||
+    !acceptsCommands(node) ||
     node.election ||
     node.relations.manualFailover ||
     node.claims !== null ||
@@ -159,10 +169,12 @@ function replicateOffers(node: ServerView, context: OfferContext): readonly Offe
   )
     return [];
   // A master that hands over may be a replica by the time the command arrives.
-  return mastersOf(context)
-    .filter((whom) => whom !== node && whom.name !== node.master && hears(node, whom, context))
+  return slotOwningMasters(context)
+    .filter((whom) => whom !== node && whom.name !== node.master && canGossip(node, whom, context))
     .filter((whom) => !whom.relations.manualFailover)
-    .map((whom) => offer('follow', { who: node, whom }, say(node, 'CLUSTER', 'REPLICATE', whom.id)));
+    .map((whom) =>
+      createOffer('follow', { who: node, whom }, commandActionFor(node, 'CLUSTER', 'REPLICATE', whom.id)),
+    );
 }
 
 /**
@@ -171,8 +183,14 @@ function replicateOffers(node: ServerView, context: OfferContext): readonly Offe
  */
 function meetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   return context.servers
-    .filter((whom) => obeys(node) && !knows(node, whom) && canMeet(node, whom, context))
-    .map((whom) => offer('meet', { who: node, whom }, say(node, 'CLUSTER', 'MEET', ...placeOf(whom))));
+    .filter((whom) => acceptsCommands(node) && !knowsNode(node, whom) && canMeet(node, whom, context))
+    .map((whom) =>
+      createOffer(
+        'meet',
+        { who: node, whom },
+        commandActionFor(node, 'CLUSTER', 'MEET', ...hostAndPortOf(whom)),
+      ),
+    );
 }
 
 /**
@@ -181,9 +199,9 @@ function meetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
  */
 export function newcomerMeetOffers(context: OfferContext): readonly Offer[] {
   const node = context.servers.find(
-    (one) => one.knows === 1 && !hasSlots(one) && one.claims === null && obeys(one),
+    (one) => one.knows === 1 && !hasSlots(one) && one.claims === null && acceptsCommands(one),
   );
-  return node ? meetOffers(node, { ...context, servers: mastersOf(context) }).slice(0, 1) : [];
+  return node ? meetOffers(node, { ...context, servers: slotOwningMasters(context) }).slice(0, 1) : [];
 }
 
 /**
@@ -192,18 +210,25 @@ export function newcomerMeetOffers(context: OfferContext): readonly Offer[] {
  */
 function forgetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const others = context.servers.filter(
-    (other) => other !== node && other.process !== 'dead' && knows(other, node),
+    (other) => other !== node && other.process !== 'dead' && knowsNode(other, node),
   );
-  if (others.length === 0 || !others.every((other) => obeys(other) && other.master !== node.name)) return [];
-  return [offer('forget', { who: node }, ...others.map((other) => say(other, 'CLUSTER', 'FORGET', node.id)))];
+  if (others.length === 0 || !others.every((other) => acceptsCommands(other) && other.master !== node.name))
+    return [];
+  return [
+    createOffer(
+      'forget',
+      { who: node },
+      ...others.map((other) => commandActionFor(other, 'CLUSTER', 'FORGET', node.id)),
+    ),
+  ];
 }
 
 function joinOffers(node: ServerView, context: OfferContext): readonly Offer[] {
-  const entry = entryFor(context, node);
+  const entry = operatorEntryNode(context, node);
   const isEmpty = !hasSlots(node) && node.claims === null;
   if (
     !entry ||
-    !isHealthy(context) ||
+    !passesClusterCheck(context) ||
     !isEmpty ||
     !canTalk(node, entry, context) ||
     node.relations.locked ||
@@ -212,14 +237,14 @@ function joinOffers(node: ServerView, context: OfferContext): readonly Offer[] {
     node.condition !== null
   )
     return [];
-  const masters = mastersOf(context);
+  const masters = slotOwningMasters(context);
   return [
-    offer('join', { who: node }, operate('add-node', node.name, entry.name)),
+    createOffer('join', { who: node }, operatorAction('add-node', node.name, entry.name)),
     ...masters.map((whom) =>
-      offer(
+      createOffer(
         'joinAsReplica',
         { who: node, whom },
-        operate('add-node', node.name, whom.name, '--cluster-slave', '--cluster-master-id', whom.name),
+        operatorAction('add-node', node.name, whom.name, '--cluster-slave', '--cluster-master-id', whom.name),
       ),
     ),
   ];
@@ -227,30 +252,41 @@ function joinOffers(node: ServerView, context: OfferContext): readonly Offer[] {
 
 /** Offers the next step in removing a node. A master with slots is first emptied, and only then deleted. */
 function leaveOffers(node: ServerView, context: OfferContext): readonly Offer[] {
-  const entry = entryFor(context, node);
+  const entry = operatorEntryNode(context, node);
   if (!entry) return [];
-  if (!hasSlots(node)) return [offer('remove', { who: node }, operate('del-node', entry.name, node.name))];
-  return isHealthy(context)
-    ? [offer('empty', { who: node }, operate('rebalance', entry.name, '--cluster-weight', `${node.name}=0`))]
+  if (!hasSlots(node))
+    return [createOffer('remove', { who: node }, operatorAction('del-node', entry.name, node.name))];
+  return passesClusterCheck(context)
+    ? [
+        createOffer(
+          'empty',
+          { who: node },
+          operatorAction('rebalance', entry.name, '--cluster-weight', `${node.name}=0`),
+        ),
+      ]
     : [];
 }
 
 /** Returns the gentlest promotion for each running replica of the node. */
-const heirs = (node: ServerView, context: OfferContext): readonly Offer[] =>
+const replicaPromotionOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   replicasOf(node, context)
     .filter(isUp)
     .flatMap((replica) => clusterPromotionOffers(replica, context).slice(0, 1));
 
 /** Returns the offers that change one node's role or membership in a cluster. */
-export function clusterRoles(node: ServerView, context: OfferContext): readonly Offer[] {
+export function clusterRoleOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!isUp(node))
-    return hasSlots(node) ? heirs(node, context) : isStranger(node) ? [] : forgetOffers(node, context);
-  if (isStranger(node)) return [...joinOffers(node, context), ...meetOffers(node, context)];
+    return hasSlots(node)
+      ? replicaPromotionOffers(node, context)
+      : knowsNoOtherNode(node)
+        ? []
+        : forgetOffers(node, context);
+  if (knowsNoOtherNode(node)) return [...joinOffers(node, context), ...meetOffers(node, context)];
   if (sharesOwnersId(node, context)) return [];
   const ownsNoSlots = isReplica(node) || !hasSlots(node);
   return [
     ...(isReplica(node) ? clusterPromotionOffers(node, context) : []),
-    ...heirs(node, context),
+    ...replicaPromotionOffers(node, context),
     ...finishMoveOffers(node, context),
     ...(ownsNoSlots ? replicateOffers(node, context) : []),
     ...leaveOffers(node, context),
@@ -259,32 +295,32 @@ export function clusterRoles(node: ServerView, context: OfferContext): readonly 
   ];
 }
 
-const slotsOf = ({ slots }: ServerView): number =>
+const countOwnedSlots = ({ slots }: ServerView): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
-const tolerated = 0.02; // of a master's share: redis-cli does not move fewer
+const REBALANCE_THRESHOLD = 0.02; // of a master's share: redis-cli does not move fewer
 
 function isUneven(context: OfferContext): boolean {
-  const masters = context.servers.filter((node) => isMaster(node) && isUp(node) && !isStranger(node));
+  const masters = context.servers.filter((node) => isMaster(node) && isUp(node) && !knowsNoOtherNode(node));
   const share = 16_384 / masters.length;
-  return masters.some((node) => Math.abs(slotsOf(node) - share) > share * tolerated);
+  return masters.some((node) => Math.abs(countOwnedSlots(node) - share) > share * REBALANCE_THRESHOLD);
 }
 
 /**
  * Returns the offers for the cluster as a whole: rebalance and fix, or else to introduce nodes that have lost
  * each other.
  */
-export function cluster(context: OfferContext): readonly Offer[] {
-  const entry = entryFor(context);
+export function wholeClusterOffers(context: OfferContext): readonly Offer[] {
+  const entry = operatorEntryNode(context);
   if (!entry) return meetAllOffers(context);
-  const rebalance = operate('rebalance', entry.name, '--cluster-use-empty-masters');
+  const rebalance = operatorAction('rebalance', entry.name, '--cluster-use-empty-masters');
   // redis-cli refuses to fix anything while it cannot reach a master.
-  const isRefused = entry.relations.listsLostMaster && !isHealthy(context);
+  const isRefused = entry.relations.listsLostMaster && !passesClusterCheck(context);
   return [
-    ...(isHealthy(context) && isUneven(context) ? [offer('rebalance', {}, rebalance)] : []),
+    ...(passesClusterCheck(context) && isUneven(context) ? [createOffer('rebalance', {}, rebalance)] : []),
     ...(!isRefused &&
     unreadableMoves(context).length === 0 &&
     membersOf(context).every((node) => isUp(node) || isReplica(node))
-      ? [offer('repair', {}, operate('fix', entry.name))]
+      ? [createOffer('repair', {}, operatorAction('fix', entry.name))]
       : []),
   ];
 }

@@ -1,17 +1,17 @@
 // The offers that repair the tables of a cluster's nodes: missing members, addresses and slots. Pure.
 import { canStartOn } from '../../engine/versions';
-import { hasSlots, isPrompt } from '../state/servers';
+import { hasSlots, isResponsive } from '../state/servers';
 import type { Range, ServerView } from '../state/run';
 import {
   canMeet,
   canTalk,
   isMaster,
-  isStranger,
-  obeys,
-  offer,
-  operate,
-  placeOf,
-  say,
+  knowsNoOtherNode,
+  acceptsCommands,
+  createOffer,
+  operatorAction,
+  hostAndPortOf,
+  commandActionFor,
   serverNamed,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
@@ -24,47 +24,56 @@ import { MOVE_SLOTS } from './typed';
  */
 export function meetAllOffers(context: OfferContext): readonly Offer[] {
   const members = context.servers.filter(
-    (node) => obeys(node) && (!isStranger(node) || hasSlots(node) || node.relations.stillListed),
+    (node) =>
+      acceptsCommands(node) && (!knowsNoOtherNode(node) || hasSlots(node) || node.relations.stillListed),
   );
-  const entry = members.find((node) => !isStranger(node)) ?? members[0];
+  const entry = members.find((node) => !knowsNoOtherNode(node)) ?? members[0];
   const actions = members.flatMap((node) => {
     const { lacks, unawarePeers } = node.relations;
     const lacked = lacks.length > 0 ? members.filter(({ name }) => lacks.includes(name)) : [];
     const unaware =
       unawarePeers.length > 0 &&
       members.find((peer) => unawarePeers.includes(peer.name) && canMeet(node, peer, context));
-    return [...lacked, ...(unaware ? [unaware] : []), ...(entry && isStranger(node) ? [entry] : [])]
+    return [...lacked, ...(unaware ? [unaware] : []), ...(entry && knowsNoOtherNode(node) ? [entry] : [])]
       .filter((whom) => canMeet(node, whom, context) && !whom.relations.isBanned)
-      .map((whom) => say(node, 'CLUSTER', 'MEET', ...placeOf(whom)));
+      .map((whom) => commandActionFor(node, 'CLUSTER', 'MEET', ...hostAndPortOf(whom)));
   });
-  return actions.length > 0 ? [offer('meetAll', {}, ...actions)] : [];
+  return actions.length > 0 ? [createOffer('meetAll', {}, ...actions)] : [];
 }
 
 /**
  * Whether the node belongs to no cluster: it knows no other node and has no slots. With slots, it would be a
  * cluster of its own.
  */
-export const isOutside = (node: ServerView): boolean => isStranger(node) && !hasSlots(node);
+export const isOutsideCluster = (node: ServerView): boolean => knowsNoOtherNode(node) && !hasSlots(node);
 
 /**
  * Offers `redis-cli --cluster create`, which needs at least three servers, all empty. If some are locked, it
  * offers to unlock them first.
  */
-export function createOffers(context: OfferContext): readonly Offer[] {
+export function createClusterOffers(context: OfferContext): readonly Offer[] {
   const { servers } = context;
   const isReady = (node: ServerView): boolean =>
-    isOutside(node) && isPrompt(node) && node.keys === 0 && !node.cutOff && !node.relations.operated;
+    isOutsideCluster(node) &&
+    isResponsive(node) &&
+    node.keys === 0 &&
+    !node.cutOff &&
+    !node.relations.operated;
   if (servers.length < 3 || !servers.every(isReady)) return [];
   // redis-cli must be able to connect to each of them.
-  const locked = servers.filter((node) => node.relations.locked || !obeys(node));
+  const locked = servers.filter((node) => node.relations.locked || !acceptsCommands(node));
   if (locked.length > 0) return locked.flatMap((node) => unlockOffers(node, context));
   const names = servers.map(({ name }) => name);
   return [
-    offer('create', {}, operate('create', ...names, '--cluster-replicas', names.length < 6 ? '0' : '1')),
+    createOffer(
+      'create',
+      {},
+      operatorAction('create', ...names, '--cluster-replicas', names.length < 6 ? '0' : '1'),
+    ),
   ];
 }
 
-const common = (some: readonly Range[], others: readonly Range[]): Range[] =>
+const intersectRanges = (some: readonly Range[], others: readonly Range[]): Range[] =>
   some
     .flatMap(([a, b]) => others.map(([c, d]): Range => [Math.max(a, c), Math.min(b, d)]))
     .filter(([first, last]) => first <= last);
@@ -73,44 +82,48 @@ const common = (some: readonly Range[], others: readonly Range[]): Range[] =>
  * Whether the node is a replica whose master is gone for good, and whose slots no node has taken. It may have
  * the only copy of their keys.
  */
-export const isOrphan = ({ relations: { orphanedSlots } }: ServerView, { ring }: OfferContext): boolean =>
+export const isOrphanedReplica = (
+  { relations: { orphanedSlots } }: ServerView,
+  { ring }: OfferContext,
+): boolean =>
   orphanedSlots.length > 0 &&
   ring.every(
-    ({ first, last, owner }) => owner === null || common([[first, last]], orphanedSlots).length === 0,
+    ({ first, last, owner }) =>
+      owner === null || intersectRanges([[first, last]], orphanedSlots).length === 0,
   );
 
 /** Offers to assign all slots without an owner to this master. */
-export function assignOffers(node: ServerView, { ring }: OfferContext): readonly Offer[] {
-  if (!isMaster(node) || !obeys(node) || node.relations.operated) return [];
+export function assignSlotsOffers(node: ServerView, { ring }: OfferContext): readonly Offer[] {
+  if (!isMaster(node) || !acceptsCommands(node) || node.relations.operated) return [];
   const unclaimed = ring
     .filter(({ blocker }) => blocker?.cause === 'noOwner')
     .map(({ first, last }): Range => [first, last]);
   if (unclaimed.length === 0) return [];
-  const taken = common(unclaimed, complement(node.relations.freeSlots));
+  const taken = intersectRanges(unclaimed, complementRanges(node.relations.freeSlots));
   const range = (verb: string, slots: readonly Range[]) =>
-    say(node, 'CLUSTER', verb, ...slots.flat().map(String));
+    commandActionFor(node, 'CLUSTER', verb, ...slots.flat().map(String));
   // A node refuses a slot that has an owner in its table, and the others accept its claim only with a newer
   // epoch.
   return [
-    offer(
+    createOffer(
       'assign',
       { who: node },
       ...(taken.length > 0 ? [range('DELSLOTSRANGE', taken)] : []),
       range('ADDSLOTSRANGE', unclaimed),
-      say(node, 'CLUSTER', 'BUMPEPOCH'),
+      commandActionFor(node, 'CLUSTER', 'BUMPEPOCH'),
     ),
   ];
 }
 
-const complement = (ranges: readonly Range[]): Range[] =>
+const complementRanges = (ranges: readonly Range[]): Range[] =>
   [...ranges, [16_384]].map(([next], at): Range => [(ranges[at - 1]?.[1] ?? -1) + 1, next - 1]);
 
 export function closeSlotsOffers(node: ServerView): readonly Offer[] {
   const actions = [...node.relations.migrating, ...node.relations.importing].map((slot) =>
-    say(node, 'CLUSTER', 'SETSLOT', `${slot}`, 'STABLE'),
+    commandActionFor(node, 'CLUSTER', 'SETSLOT', `${slot}`, 'STABLE'),
   );
-  return actions.length > 0 && isMaster(node) && obeys(node)
-    ? [offer('closeSlots', { who: node }, ...actions)]
+  return actions.length > 0 && isMaster(node) && acceptsCommands(node)
+    ? [createOffer('closeSlots', { who: node }, ...actions)]
     : [];
 }
 
@@ -137,18 +150,18 @@ export function finishMoveOffers(node: ServerView, context: OfferContext): reado
   const move = stranded ?? riskyImport(node, context);
   const owner = move && serverNamed(context, move.owner);
   if (!owner || operated || !canTalk(node, owner, context)) return [];
-  if ([node, owner].some((end) => !isPrompt(end) || end.relations.locked || end.cutOff)) return [];
+  if ([node, owner].some((end) => !isResponsive(end) || end.relations.locked || end.cutOff)) return [];
   if (node.relations.lacks.includes(owner.name) || owner.relations.lacks.includes(node.name)) return [];
-  if (isStranger(node) || !canStartOn({ reader: node.version, writer: owner.version })) return [];
+  if (knowsNoOtherNode(node) || !canStartOn({ reader: node.version, writer: owner.version })) return [];
   const slot = String(move.slot);
   const ends = ['--cluster-from', owner.name, '--cluster-to', node.name];
   return [
-    offer(
+    createOffer(
       'finishMove',
       { who: node, whom: owner, amount: move.slot },
       // A node ignores what gossip says about the owner of a slot that it imports.
-      ...(stranded ? [say(node, 'CLUSTER', 'SETSLOT', slot, 'NODE', owner.id)] : []),
-      operate(MOVE_SLOTS, owner.name, slot, ...ends, '--cluster-replace'),
+      ...(stranded ? [commandActionFor(node, 'CLUSTER', 'SETSLOT', slot, 'NODE', owner.id)] : []),
+      operatorAction(MOVE_SLOTS, owner.name, slot, ...ends, '--cluster-replace'),
     ),
   ];
 }

@@ -9,7 +9,7 @@ import type { ServerView } from '../state/run';
 import { offerContextOf } from './context';
 import type { OfferKind } from '../../i18n/offers';
 import type { OfferContext } from './offer';
-import { offersFor } from './offers';
+import { offersForNode } from './offers';
 import { offerText } from './offerText';
 
 type Change = (node: ServerView) => Partial<ServerView>;
@@ -29,7 +29,7 @@ const behind = world(({ name, relations }) =>
 
 function text(kind: OfferKind, who: string, [own, other]: readonly OfferContext[], texts = english): string {
   const node = own?.nodes.find(({ name }) => name === who);
-  const offer = own && node && offersFor(node, own).find((each) => each.kind === kind);
+  const offer = own && node && offersForNode(node, own).find((each) => each.kind === kind);
   if (!offer || !other) throw new Error(`${kind} ${who} is not offered`);
   return offerText(offer, { ...own, compared: { own: 'A', other: 'B', context: other } }, texts);
 }
@@ -70,7 +70,7 @@ test('an upgrade is judged as the version that the other cluster would get', () 
   const own = withDeadReplica('valkey-9.1');
   const context = withDeadReplica('redis-8.8');
   const node = own.nodes.find(({ name }) => name === 'n4') ?? expect.fail();
-  const upgrade = offersFor(node, own).find(({ kind }) => kind === 'restartAs') ?? expect.fail();
+  const upgrade = offersForNode(node, own).find(({ kind }) => kind === 'restartAs') ?? expect.fail();
   const compared = { own: 'A', other: 'B', context };
   expect(offerText(upgrade, { ...own, compared }, english)).toContain('may lose data in B');
   const told = { ...own, compared: { ...compared, version: 'redis-8.8' as const } };

@@ -1,31 +1,31 @@
 // Works out which servers' data may overwrite which others' in a shard once an offer is carried out. Pure.
 import { hasSlots } from '../state/servers';
 import type { ServerView } from '../state/run';
-import { isMaster, isReached, isReplica, lacksWritesOf } from './offer';
+import { isMaster, isUpAndReachable, isReplica, lacksWritesOf } from './offer';
 import type { OfferContext } from './offer';
-import type { Reach } from './reach';
+import type { OfferEffects } from './reach';
 
 /** A possible overwrite: the data of any of `winners` may replace that of all `losers`. */
-interface Contest {
+interface PossibleOverwrite {
   readonly winners: readonly ServerView[];
   readonly losers: readonly ServerView[];
 }
 
-export const shardOf = (node: ServerView, { servers }: OfferContext): readonly ServerView[] =>
+export const serversInShardOf = (node: ServerView, { servers }: OfferContext): readonly ServerView[] =>
   servers.filter(({ shard }) => shard === node.shard);
 
-export const failsOver = ({ deployment }: OfferContext): boolean =>
+export const hasAutomaticFailover = ({ deployment }: OfferContext): boolean =>
   deployment === 'cluster' || deployment === 'sentinel';
 
 /** Whether another server is the master of the node's shard, is reachable, and has all the node's writes. */
-export const isCovered = (node: ServerView, context: OfferContext): boolean =>
-  shardOf(node, context).some(
+export const areWritesOnMaster = (node: ServerView, context: OfferContext): boolean =>
+  serversInShardOf(node, context).some(
     (one) =>
       one !== node &&
       isMaster(one) &&
       hasSlots(one) &&
       !one.failed &&
-      isReached(one, context) &&
+      isUpAndReachable(one, context) &&
       !lacksWritesOf(one, node),
   );
 
@@ -33,18 +33,19 @@ export const isCovered = (node: ServerView, context: OfferContext): boolean =>
  * Returns the overwrites that may happen in one shard by themselves, through failovers and resyncs, once the
  * offer has restarted or reconnected processes.
  */
-export function contestsIn(
+export function possibleOverwritesIn(
   shard: readonly ServerView[],
-  reach: Reach,
+  reach: OfferEffects,
   context: OfferContext,
-): readonly Contest[] {
+): readonly PossibleOverwrite[] {
   const { touches, wakes, runs, joins } = reach;
   const named = (wanted: string | null) => shard.find(({ name }) => name === wanted);
   const owner = shard.find(hasSlots);
   const isOwnerBack = owner !== undefined && wakes(owner);
   // Sentinels replace a master that calls itself a replica.
   const lacksMaster =
-    failsOver(context) && (!owner || !runs(owner) || isReplica(owner) || (owner.failed && !isOwnerBack));
+    hasAutomaticFailover(context) &&
+    (!owner || !runs(owner) || isReplica(owner) || (owner.failed && !isOwnerBack));
   // The node has won an election of which the others have not heard.
   const isNewer = (node: ServerView): boolean =>
     context.deployment === 'cluster' && owner !== undefined && node.configEpoch > owner.configEpoch;
@@ -74,7 +75,8 @@ export function contestsIn(
     ...shard.filter((node) => wakes(node) && (node.chosen || (mayLead(node) && !getsCopy(node)))),
   ];
   const copies = (node: ServerView): boolean =>
-    runs(node) && (isReplica(node) || failsOver(context) || node.relations.startsAsReplicaOf !== null);
+    runs(node) &&
+    (isReplica(node) || hasAutomaticFailover(context) || node.relations.startsAsReplicaOf !== null);
   const isAffected = (node: ServerView): boolean =>
     [node, owner, named(node.master)].some((each) => each && touches(each));
   const isAboutToCopy = (node: ServerView): boolean =>
@@ -90,7 +92,7 @@ export function contestsIn(
     const master = named(node.master);
     const mayCopy = master && givesCopies(master) && isAlive(node) && (touches(node) || touches(master));
     // Without failovers, the master in use keeps what a stray replica gives up.
-    const isKept = mayCopy && !failsOver(context) && isCovered(node, context);
+    const isKept = mayCopy && !hasAutomaticFailover(context) && areWritesOnMaster(node, context);
     return mayCopy && !isKept ? [{ winners: [master], losers: [node] }] : [];
   });
   return [
@@ -101,5 +103,5 @@ export function contestsIn(
 }
 
 /** Whether an overwrite loses nothing: no winner lacks a write that a loser has. */
-export const keepsAll = ({ winners, losers }: Contest): boolean =>
+export const keepsAllWrites = ({ winners, losers }: PossibleOverwrite): boolean =>
   winners.every((winner) => !losers.some((loser) => lacksWritesOf(winner, loser)));

@@ -1,14 +1,14 @@
 // Builds the context from which offers are made, out of the page's state. Pure.
 import { CLIENTS } from '../../engine/names';
-import { cutTest, divisionOf } from '../state/cuts';
+import { createCutTest, networkPartitionOf } from '../state/cuts';
 import { isSentinel, isServer } from '../state/servers';
-import { hasPool } from '../state/run';
+import { hasConnectionPool } from '../state/run';
 import type { NodeView, RunInfo, RunView } from '../state/run';
-import type { Traffic } from '../state/facts';
+import type { WorkloadSettings } from '../state/facts';
 import type { OfferContext } from './offer';
 
-type Seen = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
-  Traffic & {
+type OfferContextInput = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
+  WorkloadSettings & {
     readonly run: (Pick<RunInfo, 'config'> & Partial<RunInfo>) | null;
   };
 
@@ -27,9 +27,9 @@ export function offerContextOf({
   rate,
   keys,
   readFrom,
-}: Seen): OfferContext {
-  const nodes = hasPool(run?.config) ? rawNodes.map(withoutQueue) : rawNodes;
-  const isCut = cutTest(cuts);
+}: OfferContextInput): OfferContext {
+  const nodes = hasConnectionPool(run?.config) ? rawNodes.map(withoutQueue) : rawNodes;
+  const isCut = createCutTest(cuts);
   return {
     deployment: run?.config.deployment ?? 'cluster',
     config: run?.config ?? null,
@@ -43,7 +43,7 @@ export function offerContextOf({
     blockers: ring.flatMap(({ blocker }) => blocker ?? []),
     ring,
     cuts,
-    isolated: divisionOf(cuts, nodes).walled,
+    isolated: networkPartitionOf(cuts, nodes).walled,
     isApart: (a, b) => isCut(a, b) || isCut(b, a),
   };
 }

@@ -3,12 +3,12 @@
 // Boundary: it counts what may happen, not what will. safety.ts decides for which offers and shards that
 // matters.
 import { SLOTS } from '../../engine/server/keyspace/slot';
-import { hasSlots, isPrompt } from '../state/servers';
+import { hasSlots, isResponsive } from '../state/servers';
 import { isUp } from '../state/run';
 import type { NodeView, ServerView } from '../state/run';
 import { actingMaster, isMaster, serverNamed } from './offer';
 import type { OfferContext } from './offer';
-import type { Reach } from './reach';
+import type { OfferEffects } from './reach';
 
 /** Returns the processes whose suspicions and votes count: a cluster's masters, or the sentinels. */
 const votersIn = ({ deployment, sentinels, servers }: OfferContext): readonly NodeView[] =>
@@ -18,7 +18,10 @@ const votersIn = ({ deployment, sentinels, servers }: OfferContext): readonly No
  * Returns a test for whether a master is marked as failed, or enough voters may suspect it. `wakes` says
  * which nodes the offer brings back; they return with their old suspicions.
  */
-export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (master: ServerView) => boolean {
+export function createDisputeTest(
+  wakes: OfferEffects['wakes'],
+  context: OfferContext,
+): (master: ServerView) => boolean {
   const voters = votersIn(context);
   const running = voters.filter((one) => isUp(one) || wakes(one));
   const woken = voters.filter(wakes);
@@ -38,7 +41,7 @@ export function disputesIn(wakes: Reach['wakes'], context: OfferContext): (maste
   return (master) => {
     const { name, suspectedBy, relations } = master;
     if (isElecting || master.failed || heldFailed.has(name)) return true;
-    const isSilent = relations.addressUnknown || (isUp(master) && !isPrompt(master));
+    const isSilent = relations.addressUnknown || (isUp(master) && !isResponsive(master));
     const late = new Set([...suspectedBy, ...relations.slowTo, ...relations.resendsTo]);
     const maySuspect = (voter: NodeView): boolean =>
       isSilent ||
@@ -80,7 +83,7 @@ export const isHinderedByCut = (node: ServerView, context: OfferContext): boolea
  * Whether a cluster master that is not marked as failed is cut off only from its own replicas. Their
  * suspicions do not count.
  */
-export const missesOnlyReplicas = (master: ServerView, context: OfferContext): boolean =>
+export const isCutOnlyFromReplicas = (master: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   isUp(master) &&
   hasSlots(master) &&
@@ -88,7 +91,7 @@ export const missesOnlyReplicas = (master: ServerView, context: OfferContext): b
   namesApartFrom(master, context).every((name) => serverNamed(context, name)?.master === master.name);
 
 /** Whether a sentinel would send clients to a master that the other sentinels have replaced. */
-export function isReplacedMasterNamed({ runs }: Reach, context: OfferContext): boolean {
+export function isReplacedMasterNamed({ runs }: OfferEffects, context: OfferContext): boolean {
   const master = actingMaster(context);
   return context.sentinels.filter(runs).some(({ follows }) => {
     const named = serverNamed(context, follows);

@@ -4,11 +4,19 @@
 import type { Action } from '../../engine/record';
 import type { GestureRefusal } from '../../i18n/gestures';
 import type { SlotMove } from './boundaries';
-import { hasSlots, isPrompt, isServer } from '../state/servers';
+import { hasSlots, isResponsive, isServer } from '../state/servers';
 import { isUp } from '../state/run';
 import type { NodeView, Range, ServerView } from '../state/run';
-import { canReshard, clusterRoles } from './clusterOffers';
-import { actingMaster, isMaster, isReplica, isStranger, operate, replicasOf, serverNamed } from './offer';
+import { canReshard, clusterRoleOffers } from './clusterOffers';
+import {
+  actingMaster,
+  isMaster,
+  isReplica,
+  knowsNoOtherNode,
+  operatorAction,
+  replicasOf,
+  serverNamed,
+} from './offer';
 import type { Offer, OfferContext } from './offer';
 import { followOffers } from './slotlessOffers';
 import { MOVE_SLOTS } from './typed';
@@ -17,20 +25,20 @@ import type { Order } from '../../engine/versions/migrationOrder';
 
 const refusal = (why: GestureRefusal['why'], node = '', other = ''): GestureRefusal => ({ why, node, other });
 
-const isOperated = ({ servers }: OfferContext): boolean =>
+const isOperatorRunning = ({ servers }: OfferContext): boolean =>
   servers.some(({ relations }) => relations.operated);
 
-const countOf = (ranges: readonly Range[]): number =>
+const countSlotsInRanges = (ranges: readonly Range[]): number =>
   ranges.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 /** Returns why no slots can move between the named masters now, or null if they can. */
-export function whyNoMove(names: readonly string[], context: OfferContext): GestureRefusal | null {
-  if (isOperated(context)) return refusal('busy');
+export function slotMoveRefusal(names: readonly string[], context: OfferContext): GestureRefusal | null {
+  if (isOperatorRunning(context)) return refusal('busy');
   const stopped = context.servers.find((node) => names.includes(node.name) && !isUp(node));
   if (stopped) return refusal('stopped', stopped.name);
   const busy = context.servers.find((node) => isUp(node) && node.migrations);
   if (busy) return refusal('migrating', busy.name);
-  const open = openSlotAt(context);
+  const open = findOpenSlot(context);
   if (open) return refusal('openSlot', open.node);
   return canReshard(context) ? null : refusal('unsettled');
 }
@@ -43,18 +51,22 @@ export const emptyMastersIn = ({ deployment, servers }: OfferContext): readonly 
   deployment === 'cluster' ? servers.filter((node) => isUp(node) && isMaster(node) && !hasSlots(node)) : [];
 
 /** Returns why slots of `from` cannot be dropped on the empty master `to` now, or null if they can. */
-export function whyNoFill(from: string, to: string | null, context: OfferContext): GestureRefusal | null {
+export function slotDropRefusal(
+  from: string,
+  to: string | null,
+  context: OfferContext,
+): GestureRefusal | null {
   const target = emptyMastersIn(context).find(({ name }) => name === to);
   if (!target) return refusal('notEmpty');
-  if (isStranger(target) && !isOperated(context)) return refusal('outside', target.name);
-  return whyNoMove([from, target.name], context);
+  if (knowsNoOtherNode(target) && !isOperatorRunning(context)) return refusal('outside', target.name);
+  return slotMoveRefusal([from, target.name], context);
 }
 
 /**
  * Finds a slot that is open for a move, with the first running node that has it open and all that do. Null if
  * there is none.
  */
-export function openSlotAt({
+export function findOpenSlot({
   servers,
 }: OfferContext): { readonly node: string; readonly slot: number; readonly nodes: readonly string[] } | null {
   const running = servers.filter(isUp);
@@ -70,26 +82,26 @@ export function openSlotAt({
 }
 
 /** Whether the move takes all slots of its source. */
-export const takesAll = ({ from, count }: SlotMove, context: OfferContext): boolean =>
-  count === countOf(serverNamed(context, from)?.slots ?? []);
+export const takesAllSlots = ({ from, count }: SlotMove, context: OfferContext): boolean =>
+  count === countSlotsInRanges(serverNamed(context, from)?.slots ?? []);
 
 /**
  * Returns the action for a slot move. `redis-cli --cluster reshard` takes the source's lowest slots, so any
  * others are moved by hand (SPEC O10).
  */
-export function reshardOf({ from, to, count, ranges }: SlotMove, context: OfferContext): Action {
+export function reshardActionFor({ from, to, count, ranges }: SlotMove, context: OfferContext): Action {
   const highest = ranges.at(-1)?.[1] ?? 0;
   const below = (serverNamed(context, from)?.slots ?? [])
     .filter(([first]) => first <= highest)
     .map(([first, last]): Range => [first, Math.min(last, highest)]);
   const ends = ['--cluster-from', from, '--cluster-to', to];
-  return countOf(below) === count
-    ? operate('reshard', from, ...ends, '--cluster-slots', `${count}`, '--cluster-yes')
-    : operate(MOVE_SLOTS, from, ranges.map((range) => range.join('-')).join(), ...ends);
+  return countSlotsInRanges(below) === count
+    ? operatorAction('reshard', from, ...ends, '--cluster-slots', `${count}`, '--cluster-yes')
+    : operatorAction(MOVE_SLOTS, from, ranges.map((range) => range.join('-')).join(), ...ends);
 }
 
 /** Returns the command for a slot move as an atomic migration, or null if the two servers cannot do that. */
-export function atomicMoveOf(
+export function atomicMoveAction(
   { from, to, ranges }: Pick<SlotMove, 'from' | 'to' | 'ranges'>,
   { servers }: Pick<OfferContext, 'servers'>,
 ): (Order & { readonly type: 'command' }) | null {
@@ -103,9 +115,10 @@ export const isMovable = (node: NodeView): node is ServerView =>
   isServer(node) && (isReplica(node) || !hasSlots(node));
 
 /** Returns one offer for each server that the node can become a replica of. */
-export function newMastersOf(node: NodeView, context: OfferContext): readonly Offer[] {
-  if (!isMovable(node) || isOperated(context)) return [];
-  const offers = context.deployment === 'cluster' ? clusterRoles(node, context) : followOffers(node, context);
+export function newMasterOffers(node: NodeView, context: OfferContext): readonly Offer[] {
+  if (!isMovable(node) || isOperatorRunning(context)) return [];
+  const offers =
+    context.deployment === 'cluster' ? clusterRoleOffers(node, context) : followOffers(node, context);
   return offers.filter(({ kind }) => kind === 'follow' || kind === 'joinAsReplica');
 }
 
@@ -113,7 +126,7 @@ export function newMastersOf(node: NodeView, context: OfferContext): readonly Of
  * Returns the master that would lose its last living replica if this node moved, or null. Only a master with
  * slots counts.
  */
-export function leftBare(node: ServerView, context: OfferContext): string | null {
+export function masterLeftWithoutReplica(node: ServerView, context: OfferContext): string | null {
   const master = serverNamed(context, node.master);
   if (!master || !hasSlots(master)) return null;
   return replicasOf(master, context).some((other) => other !== node && other.process !== 'dead')
@@ -122,19 +135,19 @@ export function leftBare(node: ServerView, context: OfferContext): string | null
 }
 
 /** Whether `former`, the previous master of a moved replica, has slots and no living replica left. */
-export function isBareNow(former: string | null, context: OfferContext): boolean {
+export function hasLostLastReplica(former: string | null, context: OfferContext): boolean {
   const master = serverNamed(context, former);
   if (!master || !hasSlots(master)) return false;
   return replicasOf(master, context).every(({ process }) => process === 'dead');
 }
 
-/** Returns why a replica cannot be dropped on a target for which `newMastersOf` has no offer. */
-export function whyNoDrop(
+/** Returns why a replica cannot be dropped on a target for which `newMasterOffers` has no offer. */
+export function replicaDropRefusal(
   node: ServerView,
   target: NodeView | undefined,
   context: OfferContext,
 ): GestureRefusal {
-  if (isOperated(context)) return refusal('busy');
+  if (isOperatorRunning(context)) return refusal('busy');
   if (!isUp(node)) return refusal('stopped', node.name);
   if (!target) return refusal('noTarget', node.name);
   const both = [node.name, target.name] as const;
@@ -153,7 +166,7 @@ export function whyNoDrop(
  * not. They point each replica that they know at their own master: they `will` if nothing hinders them, and
  * otherwise they `may`.
  */
-export function undoingOf({ who, whom }: Offer, context: OfferContext): 'will' | 'may' | null {
+export function sentinelUndoRisk({ who, whom }: Offer, context: OfferContext): 'will' | 'may' | null {
   const { sentinels, servers, nodes, cuts } = context;
   const master = actingMaster(context);
   const node = serverNamed(context, who);
@@ -161,7 +174,7 @@ export function undoingOf({ who, whom }: Offer, context: OfferContext): 'will' |
   const isCalm =
     cuts.length === 0 &&
     isMaster(master) &&
-    nodes.every((each) => isPrompt(each) && !each.relations.locked && each.relations.slowTo.length === 0);
+    nodes.every((each) => isResponsive(each) && !each.relations.locked && each.relations.slowTo.length === 0);
   const knowAll = sentinels.every(
     ({ follows, failover, verdicts, knownReplicas }) =>
       follows === master.name &&

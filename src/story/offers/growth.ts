@@ -4,24 +4,24 @@ import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
 import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import { canReshard } from './clusterOffers';
-import { recruit } from './loadOffers';
-import { actingMaster, isMaster, offer, operate, placeOf, replicasOf } from './offer';
+import { findOrAddServer } from './loadOffers';
+import { actingMaster, isMaster, createOffer, operatorAction, hostAndPortOf, replicasOf } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /** The size of the smallest cluster that redis-cli creates. */
-const FEWEST_MASTERS = 3;
+const MIN_CLUSTER_MASTERS = 3;
 
 /** Returns the engine's view of how the world can grow, and of a conversion that is under way. */
-export const growthIn = ({ servers }: OfferContext): ServerView['growth'] =>
+export const growthStateOf = ({ servers }: OfferContext): ServerView['growth'] =>
   servers.find(({ growth }) => growth)?.growth;
 
-export function replicaOffer(master: ServerView, context: OfferContext): Offer {
-  const { name, start } = recruit(context);
+export function newReplicaOffer(master: ServerView, context: OfferContext): Offer {
+  const { name, start } = findOrAddServer(context);
   const joining: Action =
     context.deployment === 'cluster'
-      ? operate('add-node', name, master.name, '--cluster-slave', '--cluster-master-id', master.name)
-      : { type: 'command', id: name, argv: ['REPLICAOF', ...placeOf(master)] };
-  return offer('newReplica', { who: master, whom: name }, ...start, joining);
+      ? operatorAction('add-node', name, master.name, '--cluster-slave', '--cluster-master-id', master.name)
+      : { type: 'command', id: name, argv: ['REPLICAOF', ...hostAndPortOf(master)] };
+  return createOffer('newReplica', { who: master, whom: name }, ...start, joining);
 }
 
 /**
@@ -29,14 +29,14 @@ export function replicaOffer(master: ServerView, context: OfferContext): Offer {
  * continued.
  */
 export function deploymentOffers(context: OfferContext): Offer[] {
-  const growth = growthIn(context);
+  const growth = growthStateOf(context);
   return [
     ...(growth?.noSentinels === null && context.deployment !== 'sentinel'
-      ? [offer('newSentinels', {}, { type: 'add', sentinels: 3 })]
+      ? [createOffer('newSentinels', {}, { type: 'add', sentinels: 3 })]
       : []),
     ...(growth?.noCluster === null
       ? [
-          offer(
+          createOffer(
             'makeCluster',
             { amount: Number(growth.step !== null) },
             { type: 'operate', argv: [MAKE_CLUSTER] },
@@ -47,11 +47,11 @@ export function deploymentOffers(context: OfferContext): Offer[] {
 }
 
 /** Offers the next step for a healthy world outside a cluster: a replica, then sentinels, then a cluster. */
-export function nextGrowth(context: OfferContext): Offer[] {
+export function nextGrowthOffers(context: OfferContext): Offer[] {
   const master = actingMaster(context);
-  if (!master || context.deployment === 'cluster' || growthIn(context)?.noCluster !== null) return [];
+  if (!master || context.deployment === 'cluster' || growthStateOf(context)?.noCluster !== null) return [];
   const replicas = replicasOf(master, context).filter(isUp);
-  if (replicas.length === 0) return [replicaOffer(master, context)];
+  if (replicas.length === 0) return [newReplicaOffer(master, context)];
   return replicas.every(({ linkUp }) => linkUp) ? deploymentOffers(context).slice(0, 1) : [];
 }
 
@@ -59,7 +59,7 @@ export function nextGrowth(context: OfferContext): Offer[] {
 export function scaleInOffers(context: OfferContext): Offer[] {
   const masters = context.servers.filter((node) => isMaster(node) && hasSlots(node));
   if (
-    masters.length <= FEWEST_MASTERS ||
+    masters.length <= MIN_CLUSTER_MASTERS ||
     context.config?.lab ||
     context.blockers.length > 0 ||
     !canReshard(context)
@@ -68,7 +68,7 @@ export function scaleInOffers(context: OfferContext): Offer[] {
   return masters
     .toReversed()
     .map((who) =>
-      offer(
+      createOffer(
         'scaleIn',
         { who, amount: replicasOf(who, context).length },
         { type: 'operate', argv: [SCALE_IN, who.name] },

@@ -5,12 +5,12 @@ import { isAction } from '../../engine/actions/notes';
 import { isClientName } from '../../engine/names';
 import { isLabScenario } from '../../runs/share/scenarios';
 import { guideOf, isWatched, scriptOf } from '../state/guide';
-import { hasPool } from '../state/run';
+import { hasConnectionPool } from '../state/run';
 import { hasSlots } from '../state/servers';
-import { growthIn } from './growth';
-import { usedFirst } from './offer';
+import { growthStateOf } from './growth';
+import { serversWithKeysFirst } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { lifeOffers, offersFor, offersForAll } from './offers';
+import { lifecycleOffers, offersForNode, offersForWorld } from './offers';
 import { matchesStep } from './ranking';
 
 export interface GuideProgress {
@@ -37,7 +37,7 @@ export function countPresses({ preset, notes }: GuideProgress): number {
  */
 export function countStepsLeft(context: OfferContext, progress: GuideProgress): number {
   const guide = guideOf(progress.preset);
-  if (guide?.goal) return context.deployment === guide.goal && !growthIn(context) ? -1 : Infinity;
+  if (guide?.goal) return context.deployment === guide.goal && !growthStateOf(context) ? -1 : Infinity;
   return (guide?.steps.length ?? 1) - countPresses(progress);
 }
 
@@ -50,7 +50,7 @@ export function hasScenarioEnded(context: OfferContext, progress: GuideProgress)
 
 /** Returns the name of a running master with slots, if possible one that has a replica. */
 function chooseMasterToKill(context: OfferContext): string | null {
-  const servers = usedFirst(context);
+  const servers = serversWithKeysFirst(context);
   const masters = servers.filter(
     ({ role, process, slots }) => role === 'master' && process === 'up' && slots.length > 0,
   );
@@ -67,13 +67,13 @@ const endsOpening = (note: Note): boolean =>
  * Returns null once a person has acted, and in a scenario that is about its script or about load.
  */
 export function openingKill(context: OfferContext, { notes, preset }: GuideProgress): Offer | null {
-  if (isWatched(preset) || hasPool(context.config) || context.blockers.length > 0) return null;
+  if (isWatched(preset) || hasConnectionPool(context.config) || context.blockers.length > 0) return null;
   const script = scriptOf(preset);
   if (notes.some((note) => endsOpening(note) && !script.has(note.at))) return null;
   const step = guideOf(preset)?.steps[0] ?? { kind: 'kill', who: chooseMasterToKill(context) ?? '' };
   const node = context.nodes.find(({ name, zone }) => name === step.who || zone === step.who);
   if (!node || step.kind !== 'kill') return null; // repairs are suggested only when something is broken
-  const offers = node.name === step.who ? offersFor(node, context) : offersForAll(context);
+  const offers = node.name === step.who ? offersForNode(node, context) : offersForWorld(context);
   return offers.find(matchesStep(step)) ?? null;
 }
 
@@ -90,7 +90,7 @@ export function pendingGuideKill(context: OfferContext, { preset, notes }: Guide
       type === 'promoted' || type === 'becameMaster' || (type === 'killed' && process === step.who),
   );
   if (hasHappened) return null;
-  return context.servers.filter(hasSlots).flatMap(lifeOffers).find(matchesStep(step)) ?? null;
+  return context.servers.filter(hasSlots).flatMap(lifecycleOffers).find(matchesStep(step)) ?? null;
 }
 
 /** Whether an action of the scenario's script comes after the instant `now` (µs) in this timeline. */

@@ -3,30 +3,37 @@
 import { isFault } from '../../engine/actions/notes';
 import type { Action } from '../../engine/record';
 import type { KeyView } from '../../worker/key/keyView';
-import { endOf, latestCommand } from '../key/commands';
+import { findCommandEnd, latestCommandOnKey } from '../key/commands';
 import { isCutFromClients } from '../state/cuts';
-import { reshardOf, takesAll, whyNoMove } from './gestures';
+import { reshardActionFor, takesAllSlots, slotMoveRefusal } from './gestures';
 import type { Offer, OfferContext } from './offer';
-import { lifeOffers } from './offers';
-import { nextSteps } from './scaling';
+import { lifecycleOffers } from './offers';
+import { nextScalingSteps } from './scaling';
 import { isAllServed } from '../state/run';
 import type { Note } from '../state/run';
-import { actingCopy } from '../headline/key/news';
-import { readCommand } from '../key/typed';
+import { masterCopyOf } from '../headline/key/news';
+import { commandToReadKey } from '../key/typed';
 
 /** The value that the page offers for a key that does not exist. */
-export const FIRST_VALUE = 'hello';
+export const SUGGESTED_VALUE = 'hello';
 
 /**
  * Whether to suggest a SET: the user has just read a key that no running server has. A real program's key is
  * left to that program.
  */
-export function maySet(view: KeyView, context: OfferContext, notes: readonly Note[]): boolean {
-  const command = latestCommand(notes, view.key);
-  if (!command || command.argv[0]?.toUpperCase() !== 'GET' || !endOf(command, notes) || !isAllServed(context))
+export function shouldSuggestSet(view: KeyView, context: OfferContext, notes: readonly Note[]): boolean {
+  const command = latestCommandOnKey(notes, view.key);
+  if (
+    !command ||
+    command.argv[0]?.toUpperCase() !== 'GET' ||
+    !findCommandEnd(command, notes) ||
+    !isAllServed(context)
+  )
     return false;
   return (
-    !context.hasPrograms && actingCopy(view) !== undefined && view.copies.every(({ value }) => value === null)
+    !context.hasPrograms &&
+    masterCopyOf(view) !== undefined &&
+    view.copies.every(({ value }) => value === null)
   );
 }
 
@@ -44,7 +51,7 @@ export interface ReplicaRead {
  * In a cluster the read needs READONLY first. A replica is skipped while it considers the cluster down, as
  * right after its start, or would redirect the read to another master.
  */
-export function replicaRead(view: KeyView, context: OfferContext): ReplicaRead | null {
+export function suggestReplicaRead(view: KeyView, context: OfferContext): ReplicaRead | null {
   const answers = (name: string): boolean =>
     context.servers.some(
       (server) =>
@@ -59,7 +66,7 @@ export function replicaRead(view: KeyView, context: OfferContext): ReplicaRead |
       !isMaster && !redirectsReads && differs === 'value' && answers(name),
   );
   if (!late || !isAllServed(context)) return null;
-  const read = readCommand(view.key, (late.value ?? actingCopy(view)?.value)?.type);
+  const read = commandToReadKey(view.key, (late.value ?? masterCopyOf(view)?.value)?.type);
   return {
     node: late.name,
     isLocal: isCutFromClients(late.name, context.cuts),
@@ -77,23 +84,23 @@ export interface KeyMove {
  * Suggests moving the key's slot to a master that waits for slots, or returns null. Such a master has no
  * boundary that could be dragged.
  */
-export function keyMove({ slot, master: from }: KeyView, context: OfferContext): KeyMove | null {
+export function suggestKeyMove({ slot, master: from }: KeyView, context: OfferContext): KeyMove | null {
   if (slot === null || from === null) return null;
-  const to = nextSteps(context).find(({ kind }) => kind === 'fill')?.who;
-  if (to === undefined || whyNoMove([from, to], context)) return null;
+  const to = nextScalingSteps(context).find(({ kind }) => kind === 'fill')?.who;
+  if (to === undefined || slotMoveRefusal([from, to], context)) return null;
   const move = { from, to, count: 1, ranges: [[slot, slot]] } as const;
-  return takesAll(move, context) ? null : { slot, to, action: reshardOf(move, context) };
+  return takesAllSlots(move, context) ? null : { slot, to, action: reshardActionFor(move, context) };
 }
 
 /**
  * Returns the offer to kill the key's master, if that has the key and all requests succeed. A real program's
  * key need not exist, since it may come and go, as a lock does.
  */
-export function keyKill(view: KeyView | null, context: OfferContext): Offer | null {
-  const isThere = view && (actingCopy(view)?.value || (context.hasPrograms && actingCopy(view)));
+export function keyMasterKillOffer(view: KeyView | null, context: OfferContext): Offer | null {
+  const isThere = view && (masterCopyOf(view)?.value || (context.hasPrograms && masterCopyOf(view)));
   const master = isThere && context.servers.find(({ name }) => name === view.master);
   if (!master || !isAllServed(context)) return null;
-  return lifeOffers(master).find(({ kind }) => kind === 'kill') ?? null;
+  return lifecycleOffers(master).find(({ kind }) => kind === 'kill') ?? null;
 }
 
 /**
@@ -101,8 +108,8 @@ export function keyKill(view: KeyView | null, context: OfferContext): Offer | nu
  * command on the key.
  */
 export function keyPrompt(view: KeyView | null, context: OfferContext, notes: readonly Note[]): Offer | null {
-  const isDue = view && (latestCommand(notes, view.key) !== null || !notes.some(isFault));
-  return isDue ? keyKill(view, context) : null;
+  const isDue = view && (latestCommandOnKey(notes, view.key) !== null || !notes.some(isFault));
+  return isDue ? keyMasterKillOffer(view, context) : null;
 }
 
 /**
@@ -115,9 +122,9 @@ export function withKeyKill(
   context: OfferContext,
   notes: readonly Note[],
 ): readonly Offer[] {
-  const kill = keyKill(view, context);
+  const kill = keyMasterKillOffer(view, context);
   if (!view) return next;
-  if (latestCommand(notes, view.key)) return next.filter(({ kind }) => kind !== 'kill');
+  if (latestCommandOnKey(notes, view.key)) return next.filter(({ kind }) => kind !== 'kill');
   if (!kill) return next;
   const isPrompted = keyPrompt(view, context, notes) !== null;
   return next.flatMap((offer) => (offer.kind !== 'kill' ? [offer] : isPrompted ? [] : [kill]));

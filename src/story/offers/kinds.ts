@@ -2,7 +2,7 @@
 // Boundary: offers.ts decides when an offer is made, and safety.ts whether it is safe at that moment.
 import type { OfferGroup, OfferKind } from '../../i18n/offers';
 
-interface OfferRow {
+interface OfferTraits {
   readonly group: OfferGroup;
   /**
    * The offer's priority. A node's menu shows `first` (repairs) and `often`. Lists put all kinds with a
@@ -19,7 +19,7 @@ interface OfferRow {
   readonly isAboutLoad?: true;
 }
 
-export const offerKinds: Readonly<Record<OfferKind, OfferRow>> = {
+export const offerKinds: Readonly<Record<OfferKind, OfferTraits>> = {
   restart: { group: 'process', wanted: 'first' },
   thaw: { group: 'process', wanted: 'first' },
   heal: { group: 'process', wanted: 'first' },
@@ -105,8 +105,8 @@ export const offerKinds: Readonly<Record<OfferKind, OfferRow>> = {
   newClient: { group: 'machine', isInert: true },
 };
 
-const order = Object.keys(offerKinds);
+const KIND_ORDER = Object.keys(offerKinds);
 
 /** Returns the position at which a kind of offer sorts in lists, lowest first. */
-export const rankOf = (kind: OfferKind): number =>
-  offerKinds[kind].wanted ? order.indexOf(kind) : order.length;
+export const offerRankOf = (kind: OfferKind): number =>
+  offerKinds[kind].wanted ? KIND_ORDER.indexOf(kind) : KIND_ORDER.length;

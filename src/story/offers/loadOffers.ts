@@ -2,28 +2,37 @@
 // calm world with a connection pool. Pure.
 import { MAKE_CLUSTER } from '../../runs/timeline/growth';
 import { hasSlots, isRetired } from '../state/servers';
-import { bytesIn, bytesText } from '../state/memorySize';
-import { hasPool, isAboutMemory, isUp, strainOn } from '../state/run';
+import { parseMemorySize, formatMemorySize } from '../state/memorySize';
+import { hasConnectionPool, isAboutMemory, isUp, currentStrainOf } from '../state/run';
 import type { ServerView } from '../state/run';
-import { isMaster, isStranger, micros, offer, operate, placeOf, replicasOf, say } from './offer';
+import {
+  isMaster,
+  knowsNoOtherNode,
+  micros,
+  createOffer,
+  operatorAction,
+  hostAndPortOf,
+  replicasOf,
+  commandActionFor,
+} from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /** The most that a machine's speed or memory can be multiplied by: two doublings. */
-const LARGEST = 4;
-const MOST_TRAFFIC = 600;
-const MOST_DATA = 100_000_000;
-const MOST_REMEDIES = 4;
+const MAX_MACHINE_FACTOR = 4;
+const MAX_OFFERED_RATE = 600;
+const MAX_OFFERED_DATA_BYTES = 100_000_000;
+const MAX_REMEDIES = 4;
 
 const isOverloaded = (node: ServerView): boolean =>
-  node.condition === 'overloaded' || Boolean(strainOn(node, 'overload'));
+  node.condition === 'overloaded' || Boolean(currentStrainOf(node, 'overload'));
 const isFull = (node: ServerView): boolean =>
-  node.condition === 'outOfMemory' || Boolean(strainOn(node, 'eviction'));
+  node.condition === 'outOfMemory' || Boolean(currentStrainOf(node, 'eviction'));
 
 /**
  * Offers to double the speed of these servers. One that the user has slowed down gets its usual speed back in
  * one step.
  */
-export function fasterOffers(
+export function fasterServerOffers(
   nodes: readonly ServerView[],
   { config, servers }: OfferContext,
 ): readonly Offer[] {
@@ -33,28 +42,30 @@ export function fasterOffers(
   const slowed = nodes.find(({ commandTime }) => commandTime > 2 * usual);
   if (slowed)
     return [
-      offer(
+      createOffer(
         'processor',
         { who: slowed, amount: usual },
         { type: 'cpu', id: slowed.name, commandTime: micros(usual) },
       ),
     ];
-  const eligible = nodes.filter(({ commandTime }) => commandTime > Math.ceil(usual / LARGEST));
+  const eligible = nodes.filter(({ commandTime }) => commandTime > Math.ceil(usual / MAX_MACHINE_FACTOR));
   const actions = eligible.map(
     ({ name: id, commandTime }) =>
       ({ type: 'cpu', id, commandTime: micros(Math.ceil(commandTime / 2)) }) as const,
   );
-  return eligible[0] ? [offer('faster', { who: eligible[0], amount: eligible.length }, ...actions)] : [];
+  return eligible[0]
+    ? [createOffer('faster', { who: eligible[0], amount: eligible.length }, ...actions)]
+    : [];
 }
 
 /**
  * Offers to double `maxmemory` on the masters among these servers, and on their replicas, which must hold the
  * same keys.
  */
-export function largerOffers(nodes: readonly ServerView[], context: OfferContext): readonly Offer[] {
-  const usual = bytesIn(context.config?.parameters['maxmemory'] ?? '') || Infinity;
+export function largerMemoryOffers(nodes: readonly ServerView[], context: OfferContext): readonly Offer[] {
+  const usual = parseMemorySize(context.config?.parameters['maxmemory'] ?? '') || Infinity;
   const mayGrow = ({ maxmemory, memory, relations }: ServerView): boolean =>
-    relations.takesCommands && 2 * maxmemory > memory && maxmemory < LARGEST * usual;
+    relations.takesCommands && 2 * maxmemory > memory && maxmemory < MAX_MACHINE_FACTOR * usual;
   const eligible = nodes.filter((node) => isMaster(node) && mayGrow(node));
   const all = eligible.flatMap((node) => [
     node,
@@ -62,15 +73,22 @@ export function largerOffers(nodes: readonly ServerView[], context: OfferContext
       (one) => isUp(one) && mayGrow(one) && one.maxmemory <= node.maxmemory,
     ),
   ]);
-  const actions = all.map((node) => say(node, 'CONFIG', 'SET', 'maxmemory', bytesText(2 * node.maxmemory)));
-  return eligible[0] ? [offer('larger', { who: eligible[0], amount: eligible.length }, ...actions)] : [];
+  const actions = all.map((node) =>
+    commandActionFor(node, 'CONFIG', 'SET', 'maxmemory', formatMemorySize(2 * node.maxmemory)),
+  );
+  return eligible[0]
+    ? [createOffer('larger', { who: eligible[0], amount: eligible.length }, ...actions)]
+    : [];
 }
 
 /**
  * Returns the name of a server for a new role, and the actions that start it. An idle server is reused;
  * otherwise `add` starts one.
  */
-export function recruit({ servers, deployment }: OfferContext): { name: string; start: Offer['actions'] } {
+export function findOrAddServer({ servers, deployment }: OfferContext): {
+  name: string;
+  start: Offer['actions'];
+} {
   const idle = servers.findLast(
     (node) =>
       isUp(node) &&
@@ -78,12 +96,12 @@ export function recruit({ servers, deployment }: OfferContext): { name: string; 
       !hasSlots(node) &&
       node.keys === 0 &&
       node.relations.takesCommands &&
-      (deployment === 'cluster' ? isStranger(node) && !node.relations.stillListed : node.spare),
+      (deployment === 'cluster' ? knowsNoOtherNode(node) && !node.relations.stillListed : node.spare),
   );
   return idle ? { name: idle.name, start: [] } : { name: `n${servers.length + 1}`, start: [{ type: 'add' }] };
 }
 
-function replicaOffers(
+function readReplicaOffers(
   nodes: readonly ServerView[],
   context: OfferContext,
   mayAdd: boolean,
@@ -92,13 +110,13 @@ function replicaOffers(
   const reading = { type: 'workload', readFrom: 'any' } as const;
   const replicated = masters.find((node) => replicasOf(node, context).some((one) => one.linkUp));
   if (replicated && context.readFrom === 'master')
-    return [offer('readReplicas', { who: replicated }, reading)];
+    return [createOffer('readReplicas', { who: replicated }, reading)];
   const unreplicated = masters.find((node) => replicasOf(node, context).length === 0);
   if (!unreplicated || !mayAdd) return [];
-  const { name, start } = recruit(context);
+  const { name, start } = findOrAddServer(context);
   const follow =
     context.deployment === 'cluster'
-      ? operate(
+      ? operatorAction(
           'add-node',
           name,
           unreplicated.name,
@@ -106,29 +124,33 @@ function replicaOffers(
           '--cluster-master-id',
           unreplicated.name,
         )
-      : ({ type: 'command', id: name, argv: ['REPLICAOF', ...placeOf(unreplicated)] } as const);
-  return [offer('readReplicas', { who: unreplicated, whom: name }, ...start, follow, reading)];
+      : ({ type: 'command', id: name, argv: ['REPLICAOF', ...hostAndPortOf(unreplicated)] } as const);
+  return [createOffer('readReplicas', { who: unreplicated, whom: name }, ...start, follow, reading)];
 }
 
-function shardOffers(nodes: readonly ServerView[], context: OfferContext, mayAdd: boolean): readonly Offer[] {
+function newShardOffers(
+  nodes: readonly ServerView[],
+  context: OfferContext,
+  mayAdd: boolean,
+): readonly Offer[] {
   const who = nodes.find(hasSlots);
   if (!who) return [];
   // Without eviction, a new master may fill up as well, and then refuses the keys that move to it.
   if (context.deployment !== 'cluster')
     return who.growth?.noCluster === null && context.rate && who.condition !== 'outOfMemory'
-      ? [offer('split', { who }, { type: 'operate', argv: [MAKE_CLUSTER] })]
+      ? [createOffer('split', { who }, { type: 'operate', argv: [MAKE_CLUSTER] })]
       : [];
   // A server that is full without any keys has none to give away.
   if (!mayAdd || (isFull(who) && who.keys === 0)) return [];
-  const { name, start } = recruit(context);
-  return [offer('scaleOut', { who, whom: name }, ...start, operate('scale-out', name))];
+  const { name, start } = findOrAddServer(context);
+  return [createOffer('scaleOut', { who, whom: name }, ...start, operatorAction('scale-out', name))];
 }
 
 /**
  * Returns the remedies for overload or full memory, best first, for a world with no other trouble. With a
  * connection pool, it includes those that cannot help, for the user to try.
  */
-export function remedies(context: OfferContext): readonly Offer[] {
+export function loadRemedyOffers(context: OfferContext): readonly Offer[] {
   const { servers, config, rate = 0 } = context;
   const busy = servers.filter(isOverloaded);
   const full = servers.filter(isFull);
@@ -147,11 +169,11 @@ export function remedies(context: OfferContext): readonly Offer[] {
           relations.slowTo.length === 0 &&
           (knows <= 1 || relations.lacks.length === 0),
       ) && context.blockers.every(({ cause }) => cause === 'outOfMemory');
-  const faster = fasterOffers(nodes, context);
-  const larger = largerOffers(nodes, context);
-  const replicas = rate > 0 ? replicaOffers(nodes, context, mayAdd) : [];
-  const shards = shardOffers(nodes, context, mayAdd);
-  const isHot = busy.some((node) => (strainOn(node, 'overload') ?? node).hotKey !== null);
+  const faster = fasterServerOffers(nodes, context);
+  const larger = largerMemoryOffers(nodes, context);
+  const replicas = rate > 0 ? readReplicaOffers(nodes, context, mayAdd) : [];
+  const shards = newShardOffers(nodes, context, mayAdd);
+  const isHot = busy.some((node) => (currentStrainOf(node, 'overload') ?? node).hotKey !== null);
   const [helpful, futile] = busy.length > 0 ? [[faster, replicas], [larger]] : [[larger], [replicas, faster]];
   const [best = [], ...others] = helpful;
   const order = isHot
@@ -159,17 +181,17 @@ export function remedies(context: OfferContext): readonly Offer[] {
     : context.deployment === 'cluster' && best[0]?.kind !== 'processor'
       ? [shards, ...helpful]
       : [best, shards, ...others];
-  return [...order, ...(hasPool(config) ? futile : [])].flat().slice(0, MOST_REMEDIES);
+  return [...order, ...(hasConnectionPool(config) ? futile : [])].flat().slice(0, MAX_REMEDIES);
 }
 
 /** Offers more data or more traffic while no server is overloaded or full. */
-export function growthOffers({ servers, config, rate = 0, keys = 0 }: OfferContext): readonly Offer[] {
+export function moreLoadOffers({ servers, config, rate = 0, keys = 0 }: OfferContext): readonly Offer[] {
   if (!config || rate === 0 || servers.some((node) => isOverloaded(node) || isFull(node))) return [];
-  if (isAboutMemory(config, servers) && 2 * keys * config['value-size'] <= MOST_DATA)
-    return [offer('moreData', {}, { type: 'workload', keys: 2 * keys })];
+  if (isAboutMemory(config, servers) && 2 * keys * config['value-size'] <= MAX_OFFERED_DATA_BYTES)
+    return [createOffer('moreData', {}, { type: 'workload', keys: 2 * keys })];
   // A cluster gets as much more as one master can answer, so that one more master is enough.
   const step = config.deployment === 'cluster' ? Math.round(1_000_000 / config['command-time']) : rate;
-  const more = Math.min(rate + Math.min(step, rate), MOST_TRAFFIC);
+  const more = Math.min(rate + Math.min(step, rate), MAX_OFFERED_RATE);
   const amount = more === 2 * rate ? 0 : more;
-  return more > rate ? [offer('moreTraffic', { amount }, { type: 'workload', rate: more })] : [];
+  return more > rate ? [createOffer('moreTraffic', { amount }, { type: 'workload', rate: more })] : [];
 }

@@ -6,12 +6,12 @@ import { OPERATOR } from '../../i18n/wire';
 import type { Note } from '../state/run';
 import { serverNamed } from './offer';
 import type { OfferContext } from './offer';
-import { typedLine } from './typed';
+import { actionShellLine } from './typed';
 
-type Start = NoteOf<'slotMigrationStarted'>;
-type Step = NoteOf<'slotSnapshotBegun' | 'slotsTakenOver' | 'slotMigrationFailed'>;
+type MigrationStartNote = NoteOf<'slotMigrationStarted'>;
+type MigrationStepNote = NoteOf<'slotSnapshotBegun' | 'slotsTakenOver' | 'slotMigrationFailed'>;
 
-interface Move {
+interface FinishedMigration {
   readonly from: string;
   readonly to: string;
   readonly ranges: readonly (readonly [first: number, last: number])[];
@@ -20,7 +20,7 @@ interface Move {
   readonly isDone: boolean;
 }
 
-export interface Migrated {
+export interface AtomicMigrationResult {
   /** The number of the note with which the migration began. */
   readonly n: number;
   readonly endedAt: number;
@@ -29,15 +29,15 @@ export interface Migrated {
   readonly slots: number;
   /** The number of keys in the snapshots, counted as for a move by the operator. */
   readonly keys: number;
-  readonly moves: readonly Move[];
+  readonly moves: readonly FinishedMigration[];
 }
 
-const isStart = (note: Note): note is Start => note.type === 'slotMigrationStarted';
+const isMigrationStart = (note: Note): note is MigrationStartNote => note.type === 'slotMigrationStarted';
 
-const isStep = (note: Note): note is Step =>
+const isMigrationStep = (note: Note): note is MigrationStepNote =>
   note.type === 'slotSnapshotBegun' || note.type === 'slotsTakenOver' || note.type === 'slotMigrationFailed';
 
-export function rangeOf(word: string): Move['ranges'][number] {
+export function parseSlotRangeWord(word: string): FinishedMigration['ranges'][number] {
   const [first = 0, last = first] = word.split('-').map(Number);
   return [first, last];
 }
@@ -46,9 +46,11 @@ export function rangeOf(word: string): Move['ranges'][number] {
  * Returns how one migration ended, or null until the target has the slots or has given up. After a failure it
  * may try again, even with another source.
  */
-function moveOf(start: Start, notes: readonly Note[]): Move | null {
+function finishedMigrationOf(start: MigrationStartNote, notes: readonly Note[]): FinishedMigration | null {
   const { n, slots, to } = start;
-  const steps = notes.filter(isStep).filter((note) => note.n > n && note.slots === slots && note.to === to);
+  const steps = notes
+    .filter(isMigrationStep)
+    .filter((note) => note.n > n && note.slots === slots && note.to === to);
   const handover = steps.find(({ type }) => type === 'slotsTakenOver');
   const failures = steps.filter((note) => note.type === 'slotMigrationFailed');
   const lastFailure = failures.findLast(({ process }) => process === start.process) ?? failures.at(-1);
@@ -57,7 +59,7 @@ function moveOf(start: Start, notes: readonly Note[]): Move | null {
   if (!end) return null;
   const snapshots = steps.filter((note) => note.type === 'slotSnapshotBegun');
   const keys = snapshots.findLast((note) => note.n < end.n)?.keys ?? 0;
-  const ranges = slots.split(',').map(rangeOf);
+  const ranges = slots.split(',').map(parseSlotRangeWord);
   return { from: end.from, to, ranges, keys, endedAt: end.at, isDone: end === handover };
 }
 
@@ -67,14 +69,14 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) =>
  * Returns the combined result of the latest migration command, or null until all its migrations have ended.
  * On Valkey, one command can start several.
  */
-export function migratedIn(notes: readonly Note[]): Migrated | null {
-  const last = notes.findLast(isStart);
+export function latestMigrationResult(notes: readonly Note[]): AtomicMigrationResult | null {
+  const last = notes.findLast(isMigrationStart);
   const command = last?.causes[0];
   if (!last || notes.some(({ n, process }) => n === command && process === OPERATOR)) return null;
   const starts = notes
-    .filter(isStart)
+    .filter(isMigrationStart)
     .filter(({ at, process }) => at === last.at && process === last.process);
-  const moves = starts.flatMap((start) => moveOf(start, notes) ?? []);
+  const moves = starts.flatMap((start) => finishedMigrationOf(start, notes) ?? []);
   if (moves.length < starts.length) return null;
   const done = moves.filter(({ isDone }) => isDone);
   return {
@@ -89,13 +91,13 @@ export function migratedIn(notes: readonly Note[]): Migrated | null {
 
 /** Returns the shell command that starts each migration. */
 export const migrationLines = (
-  { moves }: { readonly moves: readonly Pick<Move, 'from' | 'to' | 'ranges'>[] },
+  { moves }: { readonly moves: readonly Pick<FinishedMigration, 'from' | 'to' | 'ranges'>[] },
   context: OfferContext,
 ): readonly string[] =>
   moves.flatMap(({ from, to, ranges }) => {
     const source = serverNamed(context, from);
     const target = serverNamed(context, to);
     return source && target
-      ? typedLine({ type: 'command', ...migrationOrder(source, target, ranges) }, context)
+      ? actionShellLine({ type: 'command', ...migrationOrder(source, target, ranges) }, context)
       : [];
   });

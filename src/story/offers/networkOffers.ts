@@ -1,6 +1,6 @@
 // The offers to cut, heal and restore the links of one node. Pure.
 import type { NodeView } from '../state/run';
-import { offer } from './offer';
+import { createOffer } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /** Returns the processes at the other end of a node's cut links. */
@@ -8,11 +8,11 @@ const cutFrom = (name: string, { cuts }: OfferContext): readonly string[] => [
   ...new Set(cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : []))),
 ];
 
-export const healLink = (who: string, whom: string): Offer =>
-  offer('healLink', { who, whom }, { type: 'heal', from: [who], to: [whom] });
+export const healLinkOffer = (who: string, whom: string): Offer =>
+  createOffer('healLink', { who, whom }, { type: 'heal', from: [who], to: [whom] });
 
-export const reconnection = (who: string): Offer =>
-  offer('heal', { who }, { type: 'heal', from: [who], to: ['*'] });
+export const reconnectNodeOffer = (who: string): Offer =>
+  createOffer('heal', { who }, { type: 'heal', from: [who], to: ['*'] });
 
 /**
  * Offers to heal a node's cut links. If they only lead to an isolated side, the offer is left to that side's
@@ -24,8 +24,8 @@ export function healOffers({ name }: NodeView, context: OfferContext): readonly 
     (other) => isolated.has(name) || !isolated.has(other),
   );
   if (first === undefined) return [];
-  if (more.length === 0 && !isolated.has(name) && nodes.length > 1) return [healLink(name, first)];
-  return [reconnection(name)];
+  if (more.length === 0 && !isolated.has(name) && nodes.length > 1) return [healLinkOffer(name, first)];
+  return [reconnectNodeOffer(name)];
 }
 
 export function cutOffOffers(
@@ -34,7 +34,7 @@ export function cutOffOffers(
 ): readonly Offer[] {
   const hasPeer = nodes.length > 1 ? !isolated.has(name) : !cutOff && (hasPrograms || config?.rate !== 0);
   return hasPeer && process !== 'dead'
-    ? [offer('cutOff', { who: name }, { type: 'cut', from: [name], to: ['*'], oneWay: false })]
+    ? [createOffer('cutOff', { who: name }, { type: 'cut', from: [name], to: ['*'], oneWay: false })]
     : [];
 }
 
@@ -42,6 +42,10 @@ export function restoreLinkOffers({ name, relations }: NodeView, { config }: Off
   if (!config) return [];
   const { latency, jitter, loss } = config;
   return relations.slowTo.map((whom) =>
-    offer('restoreLink', { who: name, whom }, { type: 'link', from: name, to: whom, latency, jitter, loss }),
+    createOffer(
+      'restoreLink',
+      { who: name, whom },
+      { type: 'link', from: name, to: whom, latency, jitter, loss },
+    ),
   );
 }

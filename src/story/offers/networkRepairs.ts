@@ -2,9 +2,9 @@
 import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
-import { disputesIn } from './disputes';
-import { healLink, reconnection } from './networkOffers';
-import { offer } from './offer';
+import { createDisputeTest } from './disputes';
+import { healLinkOffer, reconnectNodeOffer } from './networkOffers';
+import { createOffer } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /** Returns the cuts with a living process on both sides. The others hinder nothing. */
@@ -17,8 +17,11 @@ function cutsThatMatter({ cuts, nodes }: OfferContext): OfferContext['cuts'] {
  * Finds a running master that must be reconnected first: it may be replaced, and only other cuts keep its
  * replica from being elected. If all cuts healed at once, the stale replica would win.
  */
-function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): ServerView | undefined {
-  const isDisputed = disputesIn(() => false, context);
+function findMasterToReconnectFirst(
+  cuts: OfferContext['cuts'],
+  context: OfferContext,
+): ServerView | undefined {
+  const isDisputed = createDisputeTest(() => false, context);
   const cutFromReplica = new Set(
     context.servers.flatMap((one) =>
       isUp(one) && one.master !== null && context.isApart(one.name, one.master) ? one.master : [],
@@ -44,13 +47,13 @@ function outrunMaster(cuts: OfferContext['cuts'], context: OfferContext): Server
   );
 }
 
-export function networkRepairs(context: OfferContext): readonly Offer[] {
+export function networkRepairOffers(context: OfferContext): readonly Offer[] {
   const { nodes } = context;
   const cuts = cutsThatMatter(context);
-  const first = outrunMaster(cuts, context);
-  if (first) return [reconnection(first.name)];
+  const first = findMasterToReconnectFirst(cuts, context);
+  if (first) return [reconnectNodeOffer(first.name)];
   const ends = cuts.flatMap(({ from, to }) => [...from, ...to]);
   const node = ends.length === 2 ? nodes.find(({ name }) => ends.includes(name)) : undefined;
-  if (node) return ends.flatMap((other) => (other === node.name ? [] : healLink(node.name, other)));
-  return cuts.length > 0 ? [offer('healAll', {}, { type: 'heal' })] : [];
+  if (node) return ends.flatMap((other) => (other === node.name ? [] : healLinkOffer(node.name, other)));
+  return cuts.length > 0 ? [createOffer('healAll', {}, { type: 'heal' })] : [];
 }

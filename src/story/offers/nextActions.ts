@@ -2,8 +2,8 @@
 // Boundary: ranking.ts puts the offers in order, and the components only render the result.
 import type { KeyView } from '../../worker/key/keyView';
 import { guideOf } from '../state/guide';
-import { hasPool } from '../state/run';
-import { growthIn, nextGrowth } from './growth';
+import { hasConnectionPool } from '../state/run';
+import { growthStateOf, nextGrowthOffers } from './growth';
 import {
   countPresses,
   countStepsLeft,
@@ -12,12 +12,12 @@ import {
   pendingGuideKill,
 } from './guideProgress';
 import type { GuideProgress } from './guideProgress';
-import { keyMove, keyPrompt, maySet, replicaRead, withKeyKill } from './keyOffers';
+import { suggestKeyMove, keyPrompt, shouldSuggestSet, suggestReplicaRead, withKeyKill } from './keyOffers';
 import type { KeyMove, ReplicaRead } from './keyOffers';
-import { isAboutLoad, isIn } from './offer';
+import { isLoadOffer, isInOfferGroup } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { rankOffers } from './ranking';
-import { isUndoing, nextSteps } from './scaling';
+import { removesSettledServer, nextScalingSteps } from './scaling';
 
 /** The state of the run on which every decision depends. */
 export interface NextActionState extends GuideProgress {
@@ -99,22 +99,23 @@ export function nextActions(state: NextActionState, at: StoryPlace | StagePlace 
 
 function storyButtons(state: NextActionState, story: StoryPlace): readonly StoryButton[] | null {
   const { context, keyView, notes } = state;
-  const hasSomethingToOffer = story.hasBegun || hasPool(context.config) || context.blockers.length > 0;
+  const hasSomethingToOffer =
+    story.hasBegun || hasConnectionPool(context.config) || context.blockers.length > 0;
   if (!hasSomethingToOffer || !story.isAtRest) return null;
   const isPlayingOut = state.isWaiting && story.isPlaying;
   const replay: StoryButton[] = story.hasPersonActed && !isPlayingOut ? [{ type: 'replay' }] : [];
   if (state.isOver) return replay;
 
   const buttons: StoryButton[] = [];
-  const read = keyView && replicaRead(keyView, context);
+  const read = keyView && suggestReplicaRead(keyView, context);
   if (read) buttons.push({ type: 'readKey', key: keyView.key, read });
-  const isKeyMissing = keyView !== null && maySet(keyView, context, notes);
+  const isKeyMissing = keyView !== null && shouldSuggestSet(keyView, context, notes);
   if (isKeyMissing) buttons.push({ type: 'setKey', key: keyView.key });
   for (const [index, offer] of storyOffers(state, story).entries()) {
-    const isPrimary = index === 0 && !isKeyMissing && !isUndoing(offer, context);
+    const isPrimary = index === 0 && !isKeyMissing && !removesSettledServer(offer, context);
     buttons.push({ type: 'offer', offer, isPrimary });
   }
-  const move = keyView && keyMove(keyView, context);
+  const move = keyView && suggestKeyMove(keyView, context);
   if (move) buttons.push({ type: 'moveKey', key: keyView.key, move });
   if (!story.isScriptAhead && !isPlayingOut && hasScenarioEnded(context, state))
     buttons.push({ type: 'nextTopic' });
@@ -126,14 +127,16 @@ function storyOffers(state: NextActionState, { isScriptAhead }: StoryPlace): rea
   const { context, preset, keyView, notes } = state;
   const ranked = rankOffers(context, preset, isScriptAhead);
   const offers = guideOf(preset)?.ignoresFollowedKey ? ranked : withKeyKill(ranked, keyView, context, notes);
-  if (hasPool(context.config)) return state.isWaiting ? offers.filter(isAllowedWhileLoadSettles) : offers;
+  if (hasConnectionPool(context.config))
+    return state.isWaiting ? offers.filter(isAllowedWhileLoadSettles) : offers;
   const mayGrow = !isScriptAhead && !state.isServed && offers.every(({ kind }) => kind === 'kill');
-  return mayGrow ? [...offers, ...nextGrowth(context)] : offers;
+  return mayGrow ? [...offers, ...nextGrowthOffers(context)] : offers;
 }
 
 /** A change of load or members waits until the last one has shown its effect. An unfinished `make-cluster` may continue. */
 const isAllowedWhileLoadSettles = (offer: Offer): boolean =>
-  (offer.kind === 'makeCluster' && offer.amount > 0) || !(isAboutLoad(offer) || isIn('members', offer));
+  (offer.kind === 'makeCluster' && offer.amount > 0) ||
+  !(isLoadOffer(offer) || isInOfferGroup('members', offer));
 
 // ── On the stage ───────────────────────────────────────────────────────────────────────────────────────────────
 
@@ -151,11 +154,11 @@ function stageButton(state: NextActionState, { hasStory, hasOtherGuide }: StageP
 
 /** Returns the step that continues `make-cluster`, relieves an overloaded server, or brings a new server in. */
 function stepInFigure({ context, isWaiting }: NextActionState): Offer | undefined {
-  if (growthIn(context)?.step) return rankOffers(context, null)[0];
-  if (isWaiting && hasPool(context.config)) return undefined;
-  const remedy = hasPool(context.config) && rankOffers(context, null).find(isAboutLoad);
+  if (growthStateOf(context)?.step) return rankOffers(context, null)[0];
+  if (isWaiting && hasConnectionPool(context.config)) return undefined;
+  const remedy = hasConnectionPool(context.config) && rankOffers(context, null).find(isLoadOffer);
   if (remedy) return remedy.kind === 'moreTraffic' || remedy.kind === 'moreData' ? undefined : remedy;
-  return nextSteps(context).find((step) => !isUndoing(step, context));
+  return nextScalingSteps(context).find((step) => !removesSettledServer(step, context));
 }
 
 // ── With a clicker ─────────────────────────────────────────────────────────────────────────────────────────────
@@ -177,5 +180,5 @@ function clickerOffer(state: NextActionState): Offer | null {
   const offer = opening ?? rankOffers(context, preset)[0] ?? null;
   if (!offer || stepsLeft > 0 || context.blockers.length > 0) return offer;
   // Beyond the guide's steps, a press only repairs what the person has broken.
-  return stepsLeft === 0 || offer.kind === 'kill' || isAboutLoad(offer) ? null : offer;
+  return stepsLeft === 0 || offer.kind === 'kill' || isLoadOffer(offer) ? null : offer;
 }

@@ -3,33 +3,33 @@
 import type { NodeView } from '../state/run';
 import { scaleInOffers } from './growth';
 import { rankOffers } from './ranking';
-import { isAboutLoad, isIn } from './offer';
+import { isLoadOffer, isInOfferGroup } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { mostWanted, offersFor } from './offers';
+import { topOffersForNode, offersForNode } from './offers';
 
-export const MENU_ENTRIES = 4;
+export const USUAL_NODE_MENU_ENTRIES = 4;
 
 export function nodeMenuOffers(
   node: NodeView,
   context: OfferContext,
   preset: string | null,
-  count = MENU_ENTRIES,
+  count = USUAL_NODE_MENU_ENTRIES,
 ): readonly Offer[] {
   const concerns = ({ who }: Offer): boolean =>
     who === node.name || (node.role === 'replica' && who === node.master);
   const repairs = (context.blockers.length > 0 ? rankOffers(context, preset) : []).filter(
-    (offer) => concerns(offer) && !isAboutLoad(offer) && !isIn('members', offer),
+    (offer) => concerns(offer) && !isLoadOffer(offer) && !isInOfferGroup('members', offer),
   );
   const distinct = (offers: readonly Offer[]) =>
     offers.filter(
       (offer) => offers.find(({ kind, who }) => kind === offer.kind && who === offer.who) === offer,
     );
-  const usual = distinct([...repairs, ...mostWanted(node, context, count)]).slice(0, count);
-  if (count < MENU_ENTRIES) return usual;
+  const usual = distinct([...repairs, ...topOffersForNode(node, context, count)]).slice(0, count);
+  if (count < USUAL_NODE_MENU_ENTRIES) return usual;
   const leaving = scaleInOffers(context).filter(({ who }) => who === node.name);
   if (leaving.length > 0) return [...usual, ...leaving];
   return distinct([
     ...usual,
-    ...offersFor(node, context).filter(({ kind }) => kind === 'empty' || kind === 'remove'),
+    ...offersForNode(node, context).filter(({ kind }) => kind === 'empty' || kind === 'remove'),
   ]);
 }

@@ -3,22 +3,22 @@
 import type { Action, Duration } from '../../engine/record';
 import type { Version } from '../../engine/versions';
 import type { Deployment } from '../../i18n';
-import type { OfferGroup, OfferKind, Offered } from '../../i18n/offers';
+import type { OfferGroup, OfferKind, OfferValues } from '../../i18n/offers';
 import { isUp } from '../state/run';
 import type { Blocker, NodeView, RunInfo, RunView, SentinelView, ServerView } from '../state/run';
-import type { Traffic } from '../state/facts';
-import { isPrompt, isStalled } from '../state/servers';
+import type { WorkloadSettings } from '../state/facts';
+import { isResponsive, isStalled } from '../state/servers';
 import { offerKinds } from './kinds';
 
 /** One action that makes sense now, or several in order. */
-export interface Offer extends Offered {
+export interface Offer extends OfferValues {
   /** The kind of offer, which chooses its text. */
   readonly kind: OfferKind;
   readonly actions: readonly Action[];
 }
 
 /** The state of the world from which offers are made. */
-export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'>, Traffic {
+export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'>, WorkloadSettings {
   readonly deployment: Deployment;
   readonly nodes: readonly NodeView[];
   /** The nodes that are not sentinels. */
@@ -50,14 +50,15 @@ export interface ComparedWorld {
   readonly version?: Version;
 }
 
-export const isGrave = ({ kind }: Offer): boolean => offerKinds[kind].isGrave === true;
-export const isAboutLoad = ({ kind }: Offer): boolean => offerKinds[kind].isAboutLoad === true;
-export const isIn = (group: OfferGroup, { kind }: Offer): boolean => offerKinds[kind].group === group;
+export const isDestructiveOffer = ({ kind }: Offer): boolean => offerKinds[kind].isGrave === true;
+export const isLoadOffer = ({ kind }: Offer): boolean => offerKinds[kind].isAboutLoad === true;
+export const isInOfferGroup = (group: OfferGroup, { kind }: Offer): boolean =>
+  offerKinds[kind].group === group;
 
 /**
  * What an offer's text names: the node or zone that it acts on (`who`), a second one (`whom`), and a number.
  */
-export interface Details {
+export interface OfferDetails {
   readonly who?: NodeView | string;
   readonly whom?: NodeView | string | null;
   readonly amount?: number;
@@ -66,16 +67,16 @@ export interface Details {
 const nameOf = (node: NodeView | string | null | undefined): string =>
   typeof node === 'string' ? node : (node?.name ?? '');
 
-export const offer = (
+export const createOffer = (
   kind: OfferKind,
-  { who, whom, amount = 0 }: Details,
+  { who, whom, amount = 0 }: OfferDetails,
   ...actions: readonly Action[]
 ): Offer => ({ kind, who: nameOf(who), whom: nameOf(whom), amount, actions });
 
 // ── Commands ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** Builds the action that sends a command to one server or sentinel. */
-export const say = ({ name: id }: NodeView, ...argv: readonly string[]): Action => ({
+export const commandActionFor = ({ name: id }: NodeView, ...argv: readonly string[]): Action => ({
   type: 'command',
   id,
   argv,
@@ -84,13 +85,17 @@ export const say = ({ name: id }: NodeView, ...argv: readonly string[]): Action 
  * Builds the action that runs `redis-cli --cluster` with these arguments, which may name nodes (n1). Its
  * prompts are answered with yes.
  */
-export const operate = (...argv: readonly string[]): Action => ({ type: 'operate', argv, answers: ['yes'] });
+export const operatorAction = (...argv: readonly string[]): Action => ({
+  type: 'operate',
+  argv,
+  answers: ['yes'],
+});
 export const micros = (us: number): Duration => us as Duration;
 
 /**
  * Splits a node's address into host and port, at the last colon, since an IPv6 address has colons of its own.
  */
-export function placeOf({ address }: NodeView): readonly [host: string, port: string] {
+export function hostAndPortOf({ address }: NodeView): readonly [host: string, port: string] {
   const colon = address.lastIndexOf(':');
   return [address.slice(0, colon), address.slice(colon + 1)];
 }
@@ -100,18 +105,22 @@ export function placeOf({ address }: NodeView): readonly [host: string, port: st
 export const isMaster = ({ role }: NodeView): boolean => role === 'master';
 export const isReplica = ({ role }: NodeView): boolean => role === 'replica';
 /** Whether a cluster node knows no other node. */
-export const isStranger = ({ knows }: ServerView): boolean => knows <= 1;
+export const knowsNoOtherNode = ({ knows }: ServerView): boolean => knows <= 1;
 /** Whether the node runs and is not isolated by a cut. */
-export const isReached = (node: NodeView, { isolated }: OfferContext): boolean =>
+export const isUpAndReachable = (node: NodeView, { isolated }: OfferContext): boolean =>
   isUp(node) && !isolated.has(node.name);
 /** Whether the node would run a user's command now. */
-export const obeys = (node: NodeView): boolean =>
+export const acceptsCommands = (node: NodeView): boolean =>
   isUp(node) && node.relations.takesCommands && !isStalled(node);
-const isLate = ({ relations }: NodeView, { name }: NodeView): boolean =>
+const hasSlowLinkTo = ({ relations }: NodeView, { name }: NodeView): boolean =>
   relations.slowTo.includes(name) || relations.resendsTo.includes(name);
 /** Whether two nodes answer each other in time. */
 export const canTalk = (a: NodeView, b: NodeView, { isApart }: OfferContext): boolean =>
-  isPrompt(a) && isPrompt(b) && !isApart(a.name, b.name) && !isLate(a, b) && !isLate(b, a);
+  isResponsive(a) &&
+  isResponsive(b) &&
+  !isApart(a.name, b.name) &&
+  !hasSlowLinkTo(a, b) &&
+  !hasSlowLinkTo(b, a);
 /**
  * Whether a CLUSTER MEET between two nodes would have a lasting effect. Not while redis-cli --cluster runs,
  * since it introduces nodes itself, or is about to reset one.
@@ -125,14 +134,14 @@ export const actingMaster = ({ servers }: OfferContext): ServerView | undefined 
  * Finds a replica to which clients successfully write (replica-read-only no). It passes their writes on to no
  * other server.
  */
-export const writtenReplica = ({ servers, blockers }: OfferContext): ServerView | undefined =>
+export const findWrittenReplica = ({ servers, blockers }: OfferContext): ServerView | undefined =>
   blockers.length === 0 ? servers.find((node) => node.isEndpoint && isReplica(node)) : undefined;
 export const serverNamed = ({ servers }: OfferContext, name: string | null): ServerView | undefined =>
   servers.find((server) => server.name === name);
 /** Whether the node is a replica whose master runs and is not isolated. */
-export function hasMaster(node: NodeView, context: OfferContext): boolean {
+export function hasReachableMaster(node: NodeView, context: OfferContext): boolean {
   const master = node.role === 'replica' ? serverNamed(context, node.master) : undefined;
-  return master !== undefined && isReached(master, context);
+  return master !== undefined && isUpAndReachable(master, context);
 }
 export const replicasOf = ({ name }: NodeView, { servers }: OfferContext): readonly ServerView[] =>
   servers.filter(({ master }) => master === name);
@@ -144,5 +153,5 @@ export const lacksWritesOf = (node: ServerView, other: ServerView): boolean =>
  * Returns the servers, those with keys first if real programs are connected. A program may use only one
  * shard, and a fault in another would show nothing.
  */
-export const usedFirst = ({ servers, hasPrograms }: OfferContext): readonly ServerView[] =>
+export const serversWithKeysFirst = ({ servers, hasPrograms }: OfferContext): readonly ServerView[] =>
   hasPrograms ? servers.toSorted((a, b) => Number(b.keys > 0) - Number(a.keys > 0)) : servers;

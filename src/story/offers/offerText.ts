@@ -2,24 +2,25 @@
 // offer is a deliberate fault or is known to be safe. If two worlds are compared, that must hold in both.
 // Pure.
 import type { OfferTexts } from '../../i18n/offers';
-import { counterpartOf } from './counterpart';
-import { isIdleIn } from './idle';
+import { findCounterpartOffer } from './counterpart';
+import { isNoOpInOtherWorld } from './idle';
 import { offerKinds } from './kinds';
 import { serverNamed } from './offer';
 import type { ComparedWorld, Offer, OfferContext } from './offer';
-import { precautions } from './rescues';
-import { isSafe } from './safety';
+import { precautionOffers } from './rescues';
+import { isOfferSafe } from './safety';
 
 /**
  * Whether the offer does harm on purpose, so that its name is warning enough. That includes a slower
  * processor and less memory.
  */
-function isFault({ kind, who, amount }: Offer, context: OfferContext): boolean {
+function isDeliberateFault({ kind, who, amount }: Offer, context: OfferContext): boolean {
   const node = serverNamed(context, who);
   if (node && kind === 'processor') return amount > node.commandTime;
   if (node && kind === 'memory') return amount > 0 && amount < (node.maxmemory || Infinity);
   // A freeze that is meant to save writes needs a warning if it may fail to.
-  if (kind === 'freeze') return !precautions(context).some((one) => one.kind === kind && one.who === who);
+  if (kind === 'freeze')
+    return !precautionOffers(context).some((one) => one.kind === kind && one.who === who);
   return offerKinds[kind].isFault === true;
 }
 
@@ -33,24 +34,24 @@ function warnsInOther(
   own: OfferContext,
   compared: ComparedWorld,
 ): boolean {
-  if (offerKinds[offer.kind].isFault || isIdleIn(offer, own, compared.context)) return false;
-  const same = counterpartOf(offer, compared);
+  if (offerKinds[offer.kind].isFault || isNoOpInOtherWorld(offer, own, compared.context)) return false;
+  const same = findCounterpartOffer(offer, compared);
   const other = compared.context;
   // These actions mean the same in every world.
   if (
     !same &&
     ['faster', 'moreTraffic', 'moreData', 'split', 'makeCluster', 'newSentinels'].includes(offer.kind)
   )
-    return !isSafe(offer, other);
+    return !isOfferSafe(offer, other);
   if (!same) return !isOwnFault;
-  return !(isOwnFault && isFault(same, other)) && !isSafe(same, other);
+  return !(isOwnFault && isDeliberateFault(same, other)) && !isOfferSafe(same, other);
 }
 
 export function offerText(offer: Offer, context: OfferContext, texts: OfferTexts): string {
   const name = texts.names[offer.kind](offer);
   const { compared } = context;
-  const isOwnFault = isFault(offer, context);
-  const warns = !isOwnFault && !isSafe(offer, context);
+  const isOwnFault = isDeliberateFault(offer, context);
+  const warns = !isOwnFault && !isOfferSafe(offer, context);
   if (compared && warns !== warnsInOther(offer, isOwnFault, context, compared))
     return texts.costlyIn(name, warns ? compared.own : compared.other);
   return warns ? texts.costly(name) : name;

@@ -6,7 +6,7 @@ import type { NodeView, Note, SentinelView, ServerView } from '../state/run';
 import { create } from '../../engine';
 import { offerContextOf } from './context';
 import type { Offer, OfferContext } from './offer';
-import { mostWanted, offersFor, offersForAll } from './offers';
+import { topOffersForNode, offersForNode, offersForWorld } from './offers';
 import { openingKill } from './guideProgress';
 
 type Change = Partial<ServerView>;
@@ -68,7 +68,7 @@ const said = (offers: readonly Offer[], texts = english): string[] =>
   offers.map((offer) => texts.names[offer.kind](offer));
 function menu(name: string, { nodes, ...rest }: OfferContext, texts = english): string[] {
   const found = nodes.find((each) => each.name === name) ?? node(name);
-  return said(mostWanted(found, { nodes, ...rest }, 4), texts);
+  return said(topOffersForNode(found, { nodes, ...rest }, 4), texts);
 }
 
 describe('in a cluster', () => {
@@ -112,12 +112,12 @@ describe('in a cluster', () => {
     ]);
   });
   test('slots are spread only where that moves some', () => {
-    expect(said(offersForAll(context('cluster', cluster())))).toEqual([
+    expect(said(offersForWorld(context('cluster', cluster())))).toEqual([
       'Start an empty server',
       'Check the slots and repair them',
     ]);
     const more = [...cluster(), node('n7')];
-    expect(said(offersForAll(context('cluster', more)))).toContain('Spread the slots evenly');
+    expect(said(offersForWorld(context('cluster', more)))).toContain('Spread the slots evenly');
   });
 });
 
@@ -150,7 +150,7 @@ describe('without a cluster', () => {
 
 test('zones are killed, cut off and brought back as a whole', () => {
   const nodes = [node('n1', { zone: 'z1', ...dead }), node('n2', { zone: 'z2' })];
-  expect(said(offersForAll(context('replication', nodes, ['n2'])))).toEqual([
+  expect(said(offersForWorld(context('replication', nodes, ['n2'])))).toEqual([
     'Heal the network',
     'Bring zone 1 back',
     'Reconnect zone 1',
@@ -163,7 +163,7 @@ test('zones are killed, cut off and brought back as a whole', () => {
 test('an address with colons of its own is sent as host and port', () => {
   const [, second] = group();
   const followed =
-    second && offersFor(second, context('replication', group())).find(({ kind }) => kind === 'follow');
+    second && offersForNode(second, context('replication', group())).find(({ kind }) => kind === 'follow');
   expect(followed?.actions).toEqual([{ type: 'command', id: 'n2', argv: ['REPLICAOF', '::1', '7002'] }]);
 });
 

@@ -7,7 +7,7 @@ import type { ServerView } from '../state/run';
 import { sharesSlots } from './disputes';
 import { isMaster } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { reachOf } from './reach';
+import { offerEffectsOf } from './reach';
 
 /**
  * Whether the server, once it runs, would take writes as a master although another server is in charge of its
@@ -26,7 +26,7 @@ function takesStrayWrites(node: ServerView, context: OfferContext): boolean {
 /** Whether the offer lets a real program reach a master that has been replaced. */
 export function exposesReplacedMaster(offer: Offer, context: OfferContext): boolean {
   if (!context.hasPrograms) return false;
-  const { touches, runs } = reachOf(offer, context);
+  const { touches, runs } = offerEffectsOf(offer, context);
   const isRejoined = ({ name }: ServerView): boolean =>
     offer.kind === 'healAll' && context.isApart(name, CLIENTS);
   return context.servers.some(

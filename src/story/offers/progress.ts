@@ -5,26 +5,26 @@ import { versionName } from '../../engine/versions';
 import type { GestureTexts } from '../../i18n/gestures';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
 import type { ServerView } from '../state/run';
-import { openSlotAt } from './gestures';
-import { migrationLines, rangeOf } from './migrated';
+import { findOpenSlot } from './gestures';
+import { migrationLines, parseSlotRangeWord } from './migrated';
 import type { OfferContext } from './offer';
-import { MOVE_SLOTS, isAtomicMove, typedLine, typedMove } from './typed';
-import type { TypedMove } from './typed';
+import { MOVE_SLOTS, isAtomicMove, actionShellLine, moveShellLines } from './typed';
+import type { MoveShellLines } from './typed';
 import { unreadableMoves } from './versionOffers';
 
-type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
+type ReshardStatus = AnswerTo<{ readonly kind: 'reshard' }>;
 
 /** How many slots must have moved before the remaining time is estimated. */
-const SAMPLE = 20;
+const MIN_SLOTS_FOR_ESTIMATE = 20;
 
 export function reshardText(
-  { state, slots, total, keys, argv, timeLeft = 0 }: Reshard,
+  { state, slots, total, keys, argv, timeLeft = 0 }: ReshardStatus,
   texts: GestureTexts,
 ): string {
   if (state === 'stopped' && isAtomicMove(argv)) return texts.unwatched(slots, keys);
   if (state !== 'running') return texts.ended[state](slots, keys);
   if (total === null) return argv[0] === MAKE_CLUSTER ? texts.converting : texts.reading;
-  const seconds = slots < SAMPLE ? 0 : Math.round(timeLeft / 10_000_000) * 10;
+  const seconds = slots < MIN_SLOTS_FOR_ESTIMATE ? 0 : Math.round(timeLeft / 10_000_000) * 10;
   return texts.running(slots, total, keys) + (seconds > 10 ? ` · ${texts.timeLeft(seconds)}` : '');
 }
 
@@ -32,22 +32,28 @@ export function reshardText(
  * Returns the hint for a reshard that waits for Play to begin, or null. A later pause adds no line, which
  * would take room from the ring.
  */
-export const pausedText = ({ total, slots, echoed }: Reshard, texts: GestureTexts): string | null =>
-  total === null && slots === 0 && !echoed ? texts.paused : null;
+export const reshardPausedText = (
+  { total, slots, echoed }: ReshardStatus,
+  texts: GestureTexts,
+): string | null => (total === null && slots === 0 && !echoed ? texts.paused : null);
 
 /** A move whose estimated total time exceeds this gets a hint. */
-const SLOW = 300_000_000;
+const SLOW_RESHARD_US = 300_000_000;
 
-const isSlow = ({ slots, total, timeLeft = 0 }: Reshard): boolean =>
-  total !== null && slots >= SAMPLE && timeLeft * total > SLOW * (total - slots);
+const isSlowReshard = ({ slots, total, timeLeft = 0 }: ReshardStatus): boolean =>
+  total !== null && slots >= MIN_SLOTS_FOR_ESTIMATE && timeLeft * total > SLOW_RESHARD_US * (total - slots);
 
 /**
  * Returns the extra lines below a reshard's status: that it is slow, or why it ended and what it left open.
  */
-export function reshardNotes(status: Reshard, context: OfferContext, texts: GestureTexts): readonly string[] {
+export function reshardRemarks(
+  status: ReshardStatus,
+  context: OfferContext,
+  texts: GestureTexts,
+): readonly string[] {
   const { state, argv, error, down } = status;
-  if (state === 'running') return isSlow(status) ? [texts.slow] : [];
-  const open = openSlotAt(context);
+  if (state === 'running') return isSlowReshard(status) ? [texts.slow] : [];
+  const open = findOpenSlot(context);
   const [move] = error.includes('DUMP payload version') ? unreadableMoves(context) : [];
   return [
     down && texts.wentDown[down.end](down.name),
@@ -63,21 +69,28 @@ export function reshardNotes(status: Reshard, context: OfferContext, texts: Gest
  * Returns the real commands that the operator's move stands for. For a scale-out, these are the ones sent so
  * far.
  */
-export function reshardCommands(status: Reshard, context: OfferContext, texts: GestureTexts): TypedMove {
+export function reshardCommands(
+  status: ReshardStatus,
+  context: OfferContext,
+  texts: GestureTexts,
+): MoveShellLines {
   const { argv, sent, migrated } = status;
   if (argv[0] === MAKE_CLUSTER || argv[0] === SCALE_IN) return { slot: null, lines: status.echoed ?? [] };
-  if (!sent) return typedMove(status, context, texts);
+  if (!sent) return moveShellLines(status, context, texts);
   const meetings = sent.met.map((address) =>
-    typedLine(
+    actionShellLine(
       { type: 'command', id: argv[1] ?? '', argv: ['CLUSTER', 'MEET', ...address.split(/[:@]/, 2)] },
       context,
     ),
   );
   const moves = sent.moves.flatMap(({ from, to, slots, isAtomic }) => {
     if (isAtomic)
-      return migrationLines({ moves: [{ from, to, ranges: slots.split(',').map(rangeOf) }] }, context);
+      return migrationLines(
+        { moves: [{ from, to, ranges: slots.split(',').map(parseSlotRangeWord) }] },
+        context,
+      );
     const byHand = [MOVE_SLOTS, from, slots, '--cluster-from', from, '--cluster-to', to];
-    return [...typedMove({ argv: byHand, migrated }, context, texts).lines, '…'];
+    return [...moveShellLines({ argv: byHand, migrated }, context, texts).lines, '…'];
   });
   return { slot: null, lines: [...new Set([...meetings, ...moves])] };
 }
@@ -86,7 +99,7 @@ export function reshardCommands(status: Reshard, context: OfferContext, texts: G
  * Returns the status line of a replica that was dragged to the master `wanted`. Once the command is answered,
  * it names the node's actual master, since a sentinel may have changed it again.
  */
-export function replicaText(
+export function replicaMoveText(
   node: ServerView,
   wanted: string,
   isAnswered: boolean,

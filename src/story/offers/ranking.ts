@@ -2,33 +2,39 @@
 // joins or leaves, then the kill of another master. Pure.
 // Boundary: a scenario's guide only chooses among the offers that the state calls for. nextActions.ts decides where they show.
 import { isSentinelName } from '../../engine/names';
-import { hasPool, isAllServed, isUp } from '../state/run';
+import { hasConnectionPool, isAllServed, isUp } from '../state/run';
 import type { NodeView, ServerView } from '../state/run';
 import { hasSlots } from '../state/servers';
 import { isBystander } from './disputes';
-import { deploymentOffers, growthIn, nextGrowth, scaleInOffers } from './growth';
+import { deploymentOffers, growthStateOf, nextGrowthOffers, scaleInOffers } from './growth';
 import { guideOf, healsItself, isWatched } from '../state/guide';
 import type { Suggestion } from '../state/guide';
-import { remedies, growthOffers } from './loadOffers';
-import { networkRepairs } from './networkRepairs';
+import { loadRemedyOffers, moreLoadOffers } from './loadOffers';
+import { networkRepairOffers } from './networkRepairs';
 import {
   actingMaster,
   isMaster,
-  isReached,
+  isUpAndReachable,
   isReplica,
-  obeys,
+  acceptsCommands,
   replicasOf,
   serverNamed,
-  usedFirst,
-  offer as makeOffer,
+  serversWithKeysFirst,
+  createOffer as makeOffer,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { lifeOffers, zoneOffers } from './offers';
-import { allRepairs, curesIn, restartAllOffers, reviveOffers, staleImports } from './repairs';
-import { precautions, urgentRescues } from './rescues';
-import { isHarmless, isSafe } from './safety';
-import { isScaling, isUndoing, nextSteps } from './scaling';
-import { abortFailoverOffers, awaitsHeir } from './serverRepairs';
+import { lifecycleOffers, zoneOffers } from './offers';
+import {
+  allRepairOffers,
+  outageRepairOffers,
+  restartAllOffers,
+  reviveOffers,
+  staleImportOffers,
+} from './repairs';
+import { precautionOffers, urgentRescueOffers } from './rescues';
+import { isOfferItselfSafe, isOfferSafe } from './safety';
+import { isScaling, removesSettledServer, nextScalingSteps } from './scaling';
+import { abortFailoverOffers, awaitsFailoverTarget } from './serverRepairs';
 import { areReplicasStale, repointOffers } from './slotlessOffers';
 import { spareOffers } from './spare';
 
@@ -52,9 +58,9 @@ const guideStepsFirst = (steps: readonly Suggestion[], offers: readonly Offer[])
 const isReplaceable = (node: NodeView, context: OfferContext): boolean =>
   isMaster(node) &&
   hasSlots(node) &&
-  isReached(node, context) &&
+  isUpAndReachable(node, context) &&
   replicasOf(node, context).some(
-    (replica) => isReached(replica, context) && replica.linkUp && !replica.copyLoop,
+    (replica) => isUpAndReachable(replica, context) && replica.linkUp && !replica.copyLoop,
   );
 
 /**
@@ -81,7 +87,7 @@ function guidedKill(
     !openRepairs.every((offer) => later.some(matchesStep(offer)))
   )
     return [];
-  return [...targets.flatMap(lifeOffers), ...zoneOffers(context)].filter(matchesStep(first));
+  return [...targets.flatMap(lifecycleOffers), ...zoneOffers(context)].filter(matchesStep(first));
 }
 
 /**
@@ -148,10 +154,16 @@ function isUnrelatedToOutage({ kind, who }: Offer, context: OfferContext): boole
 /** Returns the ways to end a FAILOVER that waits for its target: an abort, or the target's return. Returns null if none waits. */
 function stuckFailoverOffers(context: OfferContext): readonly Offer[] | null {
   const master = actingMaster(context);
-  if (!master || !awaitsHeir(master) || !obeys(master) || context.deployment === 'sentinel') return null;
+  if (
+    !master ||
+    !awaitsFailoverTarget(master) ||
+    !acceptsCommands(master) ||
+    context.deployment === 'sentinel'
+  )
+    return null;
   const target = serverNamed(context, master.master);
   if (!target) return abortFailoverOffers(master, context);
-  const healing = context.isApart(master.name, target.name) ? networkRepairs(context) : [];
+  const healing = context.isApart(master.name, target.name) ? networkRepairOffers(context) : [];
   const repair = [...reviveOffers(target), ...healing].slice(0, 1);
   // After an abort, a target that has taken over would be a second master.
   return isUp(target) && isMaster(target)
@@ -161,27 +173,27 @@ function stuckFailoverOffers(context: OfferContext): readonly Offer[] | null {
 
 /** Whether this is a world about load in which every server has slots or a master. Its servers need no further steps. */
 const isLoadWorldComplete = ({ config, servers }: OfferContext): boolean =>
-  hasPool(config) && servers.every((node) => hasSlots(node) || node.linkUp);
+  hasConnectionPool(config) && servers.every((node) => hasSlots(node) || node.linkUp);
 
 /** Returns remedies if only load or memory makes requests fail. In a calm world about load, it suggests more traffic or data. */
 function loadSuggestions(context: OfferContext, isScriptAhead: boolean): readonly Offer[] {
   const { blockers, servers, config } = context;
   if (blockers.some(({ cause }) => cause !== 'overloaded' && cause !== 'outOfMemory')) return [];
-  const isCalm = hasPool(config) && !isScriptAhead && isAllServed(context);
+  const isCalm = hasConnectionPool(config) && !isScriptAhead && isAllServed(context);
   const isJoining =
     isScaling(context) ||
     servers.filter(isUp).some(({ spare, knows }) => spare || (knows === 1 && servers.length > 1));
-  return [...remedies(context), ...(isCalm && !isJoining ? growthOffers(context) : [])];
+  return [...loadRemedyOffers(context), ...(isCalm && !isJoining ? moreLoadOffers(context) : [])];
 }
 
 /** Returns the repairs that an unfinished `make-cluster` waits for, and its continuation. Returns null if none is unfinished. */
 function makeClusterSuggestions(context: OfferContext): readonly Offer[] | null {
-  const step = growthIn(context)?.step;
+  const step = growthStateOf(context)?.step;
   if (!step) return null;
   const absent = context.nodes.filter(({ process }) => step !== 'stopping' || process === 'frozen');
   return topDistinct([
     ...absent.flatMap(reviveOffers),
-    ...networkRepairs(context),
+    ...networkRepairOffers(context),
     ...deploymentOffers(context),
   ]);
 }
@@ -190,10 +202,10 @@ function makeClusterSuggestions(context: OfferContext): readonly Offer[] | null 
 function growthSuggestions(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   const loadOffers = loadSuggestions(context, false);
-  const remedy = nextGrowth(context);
+  const remedy = nextGrowthOffers(context);
   if (!master || context.blockers.length > 0 || isScaling(context)) return loadOffers;
-  const kill = lifeOffers(master).filter(({ kind }) => kind === 'kill');
-  if (remedies(context).length > 0)
+  const kill = lifecycleOffers(master).filter(({ kind }) => kind === 'kill');
+  if (loadRemedyOffers(context).length > 0)
     return topDistinct([
       ...deploymentOffers(context).slice(-1),
       ...loadOffers.filter(({ kind }) => kind !== 'split'),
@@ -229,15 +241,15 @@ export function rankOffers(
     (guide?.awaitsReplicaMigration ? spareOffers(context, steps) : stuckFailoverOffers(context));
   if (exclusive) return exclusive;
   // After any other action, it would be too late for the rescue.
-  const urgent = urgentRescues(context);
+  const urgent = urgentRescueOffers(context);
   if (urgent.length > 0) return urgent;
-  const openRepairs = guideStepsFirst(steps, allRepairs(context));
+  const openRepairs = guideStepsFirst(steps, allRepairOffers(context));
   const loadOffers =
     openRepairs.length > 0
       ? []
       : (guide?.suggestsGrowth ? growthSuggestions : loadSuggestions)(context, isScriptAhead);
   if (loadOffers.length > 0) return loadOffers;
-  const allowsFault = !isScriptAhead && !isWatched(preset) && !hasPool(context.config);
+  const allowsFault = !isScriptAhead && !isWatched(preset) && !hasConnectionPool(context.config);
   return rankRepairsAndChanges(context, openRepairs, steps, allowsFault);
 }
 
@@ -252,30 +264,35 @@ function rankRepairsAndChanges(
   const repairs = withoutIdleSentinels(
     isServed
       ? openRepairs
-      : withoutIdleReplicas([...guideStepsFirst(steps, curesIn(context)), ...openRepairs], context),
+      : withoutIdleReplicas(
+          [...guideStepsFirst(steps, outageRepairOffers(context)), ...openRepairs],
+          context,
+        ),
     context,
   ).slice(0, MAX_EXAMINED_REPAIRS);
-  const isRisky = repairs.some((offer) => !isHarmless(offer, context));
-  const safeguards = isRisky ? precautions(context) : [];
+  const isRisky = repairs.some((offer) => !isOfferItselfSafe(offer, context));
+  const safeguards = isRisky ? precautionOffers(context) : [];
   const candidates = [...withoutEarlyHealing(repairs, context), ...safeguards];
   const relevant = candidates.filter((offer) => !isUnrelatedToOutage(offer, context));
-  const harmless = relevant.filter((offer) => isHarmless(offer, context));
+  const harmless = relevant.filter((offer) => isOfferItselfSafe(offer, context));
   const mayKill =
     allowsFault && isServed && !isRisky && !context.servers.some(isUnsettled) && !isScaling(context);
-  const victim = mayKill ? usedFirst(context).find((node) => isReplaceable(node, context)) : undefined;
+  const victim = mayKill
+    ? serversWithKeysFirst(context).find((node) => isReplaceable(node, context))
+    : undefined;
   // A new member helps nothing while writes are at stake.
   const scaling =
-    isServed && !isLoadWorldComplete(context) && repairs.every((offer) => isSafe(offer, context))
-      ? nextSteps(context)
+    isServed && !isLoadWorldComplete(context) && repairs.every((offer) => isOfferSafe(offer, context))
+      ? nextScalingSteps(context)
       : [];
-  const forwardScaling = scaling.filter((offer) => !isUndoing(offer, context));
+  const forwardScaling = scaling.filter((offer) => !removesSettledServer(offer, context));
   const ranked = [
     ...restartAllOffers(context),
     ...(repairs.length === 0 && forwardScaling.length > 0 ? scaling : []),
     ...(mayKill ? guidedKill(steps, openRepairs, context) : []),
     // No other repair ends this outage, however safe it is.
-    ...(context.blockers.every(({ cause }) => cause === 'clusterDown') ? staleImports(context) : []),
-    ...harmless.filter((offer) => isSafe(offer, context)),
+    ...(context.blockers.every(({ cause }) => cause === 'clusterDown') ? staleImportOffers(context) : []),
+    ...harmless.filter((offer) => isOfferSafe(offer, context)),
     ...harmless,
     // Every other repair may lose writes, so a precaution comes first. Service must return even if none helps.
     ...safeguards,
@@ -284,7 +301,7 @@ function rankRepairsAndChanges(
     ...relevant,
     ...candidates,
     ...forwardScaling,
-    ...(victim ? lifeOffers(victim).filter(({ kind }) => kind === 'kill') : []),
+    ...(victim ? lifecycleOffers(victim).filter(({ kind }) => kind === 'kill') : []),
     ...scaling,
   ];
   return topDistinct(ranked);

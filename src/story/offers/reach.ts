@@ -4,7 +4,7 @@ import type { NodeView } from '../state/run';
 import type { Offer, OfferContext } from './offer';
 
 /** Predicates that say how an offer affects each node. */
-export interface Reach {
+export interface OfferEffects {
   /** Whether the offer is about the node, or about one of its links. */
   readonly touches: (node: NodeView) => boolean;
   /** Whether the node is dead or frozen, and the offer makes it run. */
@@ -15,7 +15,7 @@ export interface Reach {
   readonly joins: (node: NodeView) => boolean;
 }
 
-export function reachOf({ kind, who, whom }: Offer, { isolated }: OfferContext): Reach {
+export function offerEffectsOf({ kind, who, whom }: Offer, { isolated }: OfferContext): OfferEffects {
   const isNamed = ({ name, zone }: NodeView): boolean => who === '*' || name === who || zone === who;
   const isHealing = kind === 'healAll' || kind === 'heal' || kind === 'healLink';
   const touches = (node: NodeView): boolean =>

@@ -3,18 +3,24 @@
 import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
-import { contestsIn, failsOver, isCovered, keepsAll, shardOf } from './contests';
 import {
-  disputesIn,
+  possibleOverwritesIn,
+  hasAutomaticFailover,
+  areWritesOnMaster,
+  keepsAllWrites,
+  serversInShardOf,
+} from './contests';
+import {
+  createDisputeTest,
   isHinderedByCut,
   isReplacedMasterNamed,
-  missesOnlyReplicas,
+  isCutOnlyFromReplicas,
   sharesSlots,
 } from './disputes';
 import {
   actingMaster,
   isMaster,
-  isReached,
+  isUpAndReachable,
   isReplica,
   lacksWritesOf,
   replicasOf,
@@ -22,8 +28,8 @@ import {
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { exposesReplacedMaster } from './programs';
-import { reachOf } from './reach';
-import type { Reach } from './reach';
+import { offerEffectsOf } from './reach';
+import type { OfferEffects } from './reach';
 
 /**
  * Whether this dead master would be back before the sentinels try again. All of them are waiting after a
@@ -47,7 +53,7 @@ function returnsBeforeRetry(node: ServerView, { sentinels, cuts }: OfferContext)
  * of a failover, or it was replaced while it was frozen and still has the clients' connections.
  */
 function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
-  if (!isMaster(node) || !failsOver(context)) return false;
+  if (!isMaster(node) || !hasAutomaticFailover(context)) return false;
   // A frozen master also has no slots if no running node knows it.
   const isReplaced =
     (!hasSlots(node) || node.claims !== null) &&
@@ -70,7 +76,7 @@ function mayTakeDoomedWrites(node: ServerView, context: OfferContext): boolean {
  * Whether sentinels that suspect the master may hear each other before they hear it again, and replace it
  * while it takes writes.
  */
-function mayReachQuorum({ runs }: Reach, context: OfferContext): boolean {
+function mayReachQuorum({ runs }: OfferEffects, context: OfferContext): boolean {
   const master = actingMaster(context);
   if (!master || !runs(master) || !isMaster(master)) return false;
   // The last report of a sentinel counts for some seconds after it has stopped.
@@ -87,17 +93,19 @@ function mayReachQuorum({ runs }: Reach, context: OfferContext): boolean {
  * Whether the node returns as a cluster master while the node that replaced it stays away. Then perhaps no
  * node can tell it that it was replaced.
  */
-const missesItsHeir = (node: ServerView, { runs }: Reach, context: OfferContext): boolean =>
+const returnsWithoutSuccessor = (node: ServerView, { runs }: OfferEffects, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   isMaster(node) &&
   (hasSlots(node) || !context.servers.some((one) => isUp(one) && hasSlots(one))) &&
-  shardOf(node, context).some((one) => isMaster(one) && !runs(one) && one.configEpoch > node.configEpoch);
+  serversInShardOf(node, context).some(
+    (one) => isMaster(one) && !runs(one) && one.configEpoch > node.configEpoch,
+  );
 
 /**
  * Whether the node returns as a failed cluster master, and its first resync would let an empty or stale
  * replica stand for election while it takes writes.
  */
-const enablesItsHeir = (node: ServerView, context: OfferContext): boolean =>
+const enablesStaleCandidate = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   hasSlots(node) &&
   node.failed &&
@@ -123,13 +131,13 @@ const rivalsReplacedMaster = (node: ServerView, { deployment, servers }: OfferCo
  * Whether roles are about to change, because a sentinel names a replica as the master, or the master lacks
  * the writes of another.
  */
-function areSentinelsAstray(context: OfferContext): boolean {
+function areSentinelsMisdirected(context: OfferContext): boolean {
   const master = actingMaster(context);
   if (context.deployment !== 'sentinel' || !master || !isUp(master) || !isMaster(master)) return false;
   return (
     context.sentinels.some((one) => isUp(one) && serverNamed(context, one.follows)?.role === 'replica') ||
     context.servers.some(
-      (one) => isReached(one, context) && isMaster(one) && !one.spare && lacksWritesOf(master, one),
+      (one) => isUpAndReachable(one, context) && isMaster(one) && !one.spare && lacksWritesOf(master, one),
     )
   );
 }
@@ -145,11 +153,15 @@ const isLastOrphan = ({ relations }: ServerView): boolean =>
  * Whether the offer may supply the vote, the link or the replica with which a master is replaced while it
  * takes writes. The shard `butShard` is ignored.
  */
-export function mayDepose(effects: Reach, context: OfferContext, butShard?: number): boolean {
+export function mayReplaceRunningMaster(
+  effects: OfferEffects,
+  context: OfferContext,
+  butShard?: number,
+): boolean {
   const { touches, wakes, runs, joins } = effects;
-  if (!failsOver(context)) return false;
+  if (!hasAutomaticFailover(context)) return false;
   const touched = context.nodes.filter(touches);
-  const isDisputed = disputesIn(wakes, context);
+  const isDisputed = createDisputeTest(wakes, context);
   const mayStand = new Map<string | null, ServerView[]>();
   for (const one of context.servers.filter(runs))
     mayStand.set(one.master, [...(mayStand.get(one.master) ?? []), one]);
@@ -172,7 +184,7 @@ export function mayDepose(effects: Reach, context: OfferContext, butShard?: numb
  * have.
  */
 const isStaleEndpoint = (node: ServerView, context: OfferContext): boolean =>
-  !failsOver(context) &&
+  !hasAutomaticFailover(context) &&
   node.isEndpoint === true &&
   isMaster(node) &&
   node.relations.lacksWritesOf.length > 0;
@@ -183,33 +195,34 @@ const isStaleEndpoint = (node: ServerView, context: OfferContext): boolean =>
  */
 export function isSafeToReconnect(offer: Offer, context: OfferContext): boolean {
   if (exposesReplacedMaster(offer, context)) return false;
-  const effects = reachOf(offer, context);
+  const effects = offerEffectsOf(offer, context);
   if (context.servers.some((node) => effects.touches(node) && mayTakeDoomedWrites(node, context)))
     return false;
   if (context.sentinels.some(effects.touches) && mayReachQuorum(effects, context)) return false;
-  if (mayDepose(effects, context) || isReplacedMasterNamed(effects, context)) return false;
+  if (mayReplaceRunningMaster(effects, context) || isReplacedMasterNamed(effects, context)) return false;
   if (context.servers.some((node) => effects.touches(node) && isStaleEndpoint(node, context))) return false;
   const woken = context.servers.filter(effects.wakes);
-  if (woken.some((node) => node.relations.roleChangeWaits || missesItsHeir(node, effects, context)))
+  if (woken.some((node) => node.relations.roleChangeWaits || returnsWithoutSuccessor(node, effects, context)))
     return false;
-  if (woken.some((node) => enablesItsHeir(node, context) || areSentinelsAstray(context))) return false;
+  if (woken.some((node) => enablesStaleCandidate(node, context) || areSentinelsMisdirected(context)))
+    return false;
   if (woken.some((node) => rivalsReplacedMaster(node, context))) return false;
   // The server's writes are counted with the file that is still being written.
-  if (woken.some((node) => node.relations.childStillSaves && !isCovered(node, context))) return false;
+  if (woken.some((node) => node.relations.childStillSaves && !areWritesOnMaster(node, context))) return false;
   // A sentinel that returns sends clients to the running master, although another server has more.
   const master = context.sentinels.some(effects.wakes) ? actingMaster(context) : undefined;
   if (master && isUp(master) && master.relations.lacksWritesOf.length > 0) return false;
   const mayVote = context.nodes.some(
     (node) => effects.touches(node) && (node.role === 'sentinel' || hasSlots(node)),
   );
-  const isWaking = failsOver(context) && context.nodes.some(effects.wakes);
+  const isWaking = hasAutomaticFailover(context) && context.nodes.some(effects.wakes);
   // A master that stays behind a cut may be replaced while it takes writes, once there is a replica or a vote for that.
   const isExposed = (node: ServerView): boolean =>
     isWaking &&
     hasSlots(node) &&
     effects.runs(node) &&
     isHinderedByCut(node, context) &&
-    !missesOnlyReplicas(node, context);
+    !isCutOnlyFromReplicas(node, context);
   const isConcerned = (node: ServerView): boolean =>
     effects.touches(node) ||
     (mayVote && hasSlots(node) && (!isUp(node) || node.failed || isReplica(node) || isExposed(node)));
@@ -222,6 +235,6 @@ export function isSafeToReconnect(offer: Offer, context: OfferContext): boolean 
   return [...shards.values()].every(
     (shard) =>
       !shard.some(isConcerned) ||
-      (!shard.some(isUnforeseeable) && contestsIn(shard, effects, context).every(keepsAll)),
+      (!shard.some(isUnforeseeable) && possibleOverwritesIn(shard, effects, context).every(keepsAllWrites)),
   );
 }

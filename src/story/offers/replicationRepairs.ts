@@ -7,13 +7,19 @@ import {
   canTalk,
   isMaster,
   isReplica,
-  obeys,
+  acceptsCommands,
   replicasOf,
   serverNamed,
-  writtenReplica,
+  findWrittenReplica,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { detachOffers, followOffers, monitorOffers, promotions, repointOffers } from './slotlessOffers';
+import {
+  detachOffers,
+  followOffers,
+  monitorOffers,
+  slotlessPromotionOffers,
+  repointOffers,
+} from './slotlessOffers';
 
 /** The most stray servers for which offers are computed, since a world may have a thousand. */
 const MAX_STRAY_SERVERS = 8;
@@ -29,7 +35,7 @@ const outranks = ({ relations: rival }: ServerView, { relations: master }: Serve
  * Offers to attach a server to the master. A replica with writes that the master lacks is detached to replace
  * it instead, unless the master has writes of its own.
  */
-function attachment(node: ServerView, master: ServerView, context: OfferContext): readonly Offer[] {
+function attachOffersFor(node: ServerView, master: ServerView, context: OfferContext): readonly Offer[] {
   if (isReplica(node) && node.relations.hasLastCopy && isUp(master) && !master.relations.hasLastCopy)
     return detachOffers(node, context);
   return followOffers(node, context).filter(({ whom }) => whom === master.name);
@@ -39,8 +45,8 @@ function attachment(node: ServerView, master: ServerView, context: OfferContext)
  * Offers to attach stray servers to the master, or to choose between two masters. In plain replication, only
  * the user can do that.
  */
-export function attachments(context: OfferContext): readonly Offer[] {
-  const written = writtenReplica(context);
+export function strayServerOffers(context: OfferContext): readonly Offer[] {
+  const written = findWrittenReplica(context);
   // The replica's next full copy would drop the writes that it has taken.
   if (written) return detachOffers(written, context);
   const master = actingMaster(context);
@@ -48,7 +54,7 @@ export function attachments(context: OfferContext): readonly Offer[] {
   const isRival = (node: ServerView): boolean => isMaster(node) && node !== master && !node.spare;
   const heir = context.servers.find((node) => isRival(node) && isUp(node) && outranks(node, master));
   // Clients may be unable to reach it until the network is repaired.
-  if (heir) return heir.cutOff || !obeys(heir) || heir.relations.locked ? [] : repointOffers(heir);
+  if (heir) return heir.cutOff || !acceptsCommands(heir) || heir.relations.locked ? [] : repointOffers(heir);
   const isStray = (node: ServerView): boolean => {
     const currentMaster = serverNamed(context, node.master);
     if (!isReplica(node)) return isRival(node);
@@ -62,7 +68,7 @@ export function attachments(context: OfferContext): readonly Offer[] {
     .filter(isStray)
     .toSorted((a, b) => isApart(a) - isApart(b))
     .slice(0, MAX_STRAY_SERVERS)
-    .flatMap((node) => attachment(node, master, context));
+    .flatMap((node) => attachOffersFor(node, master, context));
 }
 
 /**
@@ -79,7 +85,7 @@ const hasAllAndMore = (one: ServerView, other: ServerView): boolean =>
  * Whether a master in plain replication is cut off from its clients and from all its replicas. It is then as
  * good as gone.
  */
-export function isMarooned(master: ServerView, context: OfferContext): boolean {
+export function isCutFromClientsAndReplicas(master: ServerView, context: OfferContext): boolean {
   return (
     context.deployment === 'replication' &&
     context.blockers.some(({ cause, node }) => cause === 'unreachable' && node === master.name) &&
@@ -91,12 +97,12 @@ export function isMarooned(master: ServerView, context: OfferContext): boolean {
  * Returns the offers that give the clients a master outside a cluster: promote a replica, and point clients
  * or sentinels at the master.
  */
-export function newMasters(context: OfferContext): readonly Offer[] {
+export function replaceMasterOffers(context: OfferContext): readonly Offer[] {
   const { servers, sentinels, deployment } = context;
   const master = actingMaster(context);
   if (deployment === 'cluster' || !master) return [];
   const promotable = servers.filter(
-    (node) => !context.isolated.has(node.name) && promotions(node, context).length > 0,
+    (node) => !context.isolated.has(node.name) && slotlessPromotionOffers(node, context).length > 0,
   );
   const able = promotable.filter((node) => !promotable.some((other) => hasAllAndMore(other, node)));
   // The offset of a replica that its master still feeds says nothing: it grows.
@@ -104,10 +110,13 @@ export function newMasters(context: OfferContext): readonly Offer[] {
     .filter((node) => node.lag !== null || able.every(({ offset }) => offset <= node.offset))
     .toSorted((a, b) => Number(a.cutOff) - Number(b.cutOff) || b.offset - a.offset);
   const isThere =
-    isUp(master) && isMaster(master) && deployment !== 'sentinel' && !isMarooned(master, context);
+    isUp(master) &&
+    isMaster(master) &&
+    deployment !== 'sentinel' &&
+    !isCutFromClientsAndReplicas(master, context);
   return [
     ...repointOffers(master),
-    ...(isThere ? [] : candidates.flatMap((node) => promotions(node, context))),
+    ...(isThere ? [] : candidates.flatMap((node) => slotlessPromotionOffers(node, context))),
     ...sentinels.flatMap((sentinel) => monitorOffers(sentinel, context)),
   ];
 }

@@ -5,19 +5,25 @@ import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
 import { clusterPromotionOffers } from './clusterOffers';
-import { isOrphan } from './clusterRepairs';
-import { disputesIn } from './disputes';
-import { isMaster, isReplica, lacksWritesOf, offer, replicasOf, serverNamed } from './offer';
+import { isOrphanedReplica } from './clusterRepairs';
+import { createDisputeTest } from './disputes';
+import { isMaster, isReplica, lacksWritesOf, createOffer, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { lifeOffers } from './offers';
+import { lifecycleOffers } from './offers';
 import { reviveOffers } from './repairs';
 import { unlockOffers, upgradeOffers } from './serverRepairs';
-import { detachOffers, preferOffers, promotions, replaceOffers, switchOverOffers } from './slotlessOffers';
+import {
+  detachOffers,
+  preferOffers,
+  slotlessPromotionOffers,
+  sentinelFailoverOffers,
+  switchOverOffers,
+} from './slotlessOffers';
 
-const few = 8;
+const MAX_RESCUE_CANDIDATES = 8;
 
 /** A replica with writes that no master has (`keeper`), and the master that would overwrite them. */
-interface Danger {
+interface EndangeredCopy {
   readonly keeper: ServerView;
   readonly master: ServerView;
 }
@@ -35,7 +41,7 @@ function hasStaleLink(node: ServerView, context: OfferContext): boolean {
  * Whether another replica has taken over with all of the keeper's writes, although the keeper has not heard
  * of that yet.
  */
-const isKeptByHeir = (keeper: ServerView, { servers }: OfferContext): boolean =>
+const isKeptBySuccessor = (keeper: ServerView, { servers }: OfferContext): boolean =>
   servers.some(
     (one) =>
       one.shard === keeper.shard &&
@@ -50,14 +56,14 @@ const isKeptByHeir = (keeper: ServerView, { servers }: OfferContext): boolean =>
  * Finds the replicas whose last copy of writes may be overwritten, in each shard the one with the most data
  * first. A replica of a replaced master is left out, since it cannot take over from it.
  */
-const dangersIn = (context: OfferContext): readonly Danger[] =>
+const findEndangeredCopies = (context: OfferContext): readonly EndangeredCopy[] =>
   context.servers
     .filter((node) => isReplica(node) && (node.relations.hasLastCopy || hasStaleLink(node, context)))
     .toSorted((a, b) => a.shard - b.shard || Number(isUp(b)) - Number(isUp(a)) || b.offset - a.offset)
     .flatMap((keeper) => {
       const master = serverNamed(context, keeper.master);
       const isChained = context.deployment === 'replication' && !!master && isReplica(master);
-      return master && (hasSlots(master) || isChained) && !isKeptByHeir(keeper, context)
+      return master && (hasSlots(master) || isChained) && !isKeptBySuccessor(keeper, context)
         ? [{ keeper, master }]
         : [];
     });
@@ -66,24 +72,24 @@ const dangersIn = (context: OfferContext): readonly Danger[] =>
  * Offers the next step in waking a stopped replica safely. It cannot be promoted while stopped, and would
  * copy its master as soon as it runs, so the master is frozen first.
  */
-function wakeKeeperOffers({ keeper, master }: Danger, context: OfferContext): readonly Offer[] {
+function wakeKeeperOffers({ keeper, master }: EndangeredCopy, context: OfferContext): readonly Offer[] {
   if (!isUp(master)) return reviveOffers(keeper);
   // Another replica would take over, and overwrite the keeper in its turn.
   const hasRival =
     context.deployment !== 'replication' &&
     replicasOf(master, context).some((node) => isUp(node) && !node.relations.hasLastCopy);
-  return hasRival ? [] : lifeOffers(master).filter(({ kind }) => kind === 'freeze');
+  return hasRival ? [] : lifecycleOffers(master).filter(({ kind }) => kind === 'freeze');
 }
 
 /** Returns the next step towards making the endangered replica a master, the gentlest first. */
-function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
+function rescueOffers(danger: EndangeredCopy, context: OfferContext): readonly Offer[] {
   const { keeper } = danger;
   if (!isUp(keeper)) return wakeKeeperOffers(danger, context);
   // The keeper's writes are in a copy that it cannot read, and a promotion would give them up.
   if (keeper.relations.refusedCopy && keeper.relations.neededVersion) return upgradeOffers(keeper);
   if (context.deployment === 'cluster') return clusterPromotionOffers(keeper, context);
   if (context.deployment !== 'sentinel')
-    return [...promotions(keeper, context), ...detachOffers(keeper, context)];
+    return [...slotlessPromotionOffers(keeper, context), ...detachOffers(keeper, context)];
   // Sentinels undo the promotion of a replica that they know.
   if (context.sentinels.every(({ knownReplicas }) => knownReplicas === 0))
     return detachOffers(keeper, context);
@@ -93,15 +99,15 @@ function rescues(danger: Danger, context: OfferContext): readonly Offer[] {
   if (preferred.length > 0) return preferred;
   return context.sentinels
     .filter(({ relations }) => serverNamed(context, relations.wouldPromote)?.relations.hasLastCopy)
-    .flatMap((sentinel) => replaceOffers(sentinel, context));
+    .flatMap((sentinel) => sentinelFailoverOffers(sentinel, context));
 }
 
 /**
  * Finds the replicas that are about to copy a master which is back with fewer writes. A replica that was
  * given another master is left alone.
  */
-const urgentDangers = (context: OfferContext): readonly Danger[] =>
-  dangersIn(context).filter(
+const findCopiesAboutToBeLost = (context: OfferContext): readonly EndangeredCopy[] =>
+  findEndangeredCopies(context).filter(
     ({ keeper, master }) =>
       isUp(keeper) &&
       keeper.relations.outlivedMaster &&
@@ -115,20 +121,25 @@ const urgentDangers = (context: OfferContext): readonly Danger[] =>
  * Offers to promote the replica and move the clients to it in one step. Until they leave the emptied master,
  * it takes more writes that cannot be kept together with the replica's.
  */
-const withClients = ({ keeper, master }: Danger, context: OfferContext): readonly Offer[] =>
+const rescueWithClientsOffers = (
+  { keeper, master }: EndangeredCopy,
+  context: OfferContext,
+): readonly Offer[] =>
   context.deployment === 'replication' && master.isEndpoint ? switchOverOffers(keeper, context) : [];
 
 /** Returns the offer that saves a replica which is about to be overwritten, if there is one. */
-export const urgentRescues = (context: OfferContext): readonly Offer[] =>
-  urgentDangers(context)
+export const urgentRescueOffers = (context: OfferContext): readonly Offer[] =>
+  findCopiesAboutToBeLost(context)
     .slice(0, 1)
-    .flatMap((danger) => [...withClients(danger, context), ...rescues(danger, context)].slice(0, 1));
+    .flatMap((danger) =>
+      [...rescueWithClientsOffers(danger, context), ...rescueOffers(danger, context)].slice(0, 1),
+    );
 
 /**
  * Whether the replica has come from another shard. If it took over, it would overwrite the keys of its new
  * master.
  */
-const isNewcomer = ({ keeper, master }: Danger, { deployment }: OfferContext): boolean =>
+const isKeeperFromOtherShard = ({ keeper, master }: EndangeredCopy, { deployment }: OfferContext): boolean =>
   deployment === 'cluster' &&
   !keeper.relations.outlivedMaster &&
   isUp(master) &&
@@ -140,9 +151,9 @@ const isNewcomer = ({ keeper, master }: Danger, { deployment }: OfferContext): b
  */
 const orphanRescues = (context: OfferContext): readonly Offer[] =>
   context.servers
-    .filter((node) => node.cutOff && node.relations.hasLastCopy && isOrphan(node, context))
+    .filter((node) => node.cutOff && node.relations.hasLastCopy && isOrphanedReplica(node, context))
     .toSorted((a, b) => b.keys - a.keys)
-    .slice(0, few)
+    .slice(0, MAX_RESCUE_CANDIDATES)
     .flatMap((node) => clusterPromotionOffers(node, context))
     .slice(0, 1);
 
@@ -151,29 +162,31 @@ const orphanRescues = (context: OfferContext): readonly Offer[] =>
  * Frozen, it cannot stand until the master is trusted again. A replica whose data is too old cannot stand
  * anyway.
  */
-function restraints(context: OfferContext): readonly Offer[] {
+function freezeStaleReplicaOffers(context: OfferContext): readonly Offer[] {
   if (context.deployment !== 'cluster') return [];
-  const isDisputed = disputesIn(() => false, context);
+  const isDisputed = createDisputeTest(() => false, context);
   return context.servers
     .filter((node) => isUp(node) && node.master !== null && context.isApart(node.name, node.master))
-    .slice(0, few)
+    .slice(0, MAX_RESCUE_CANDIDATES)
     .filter((node) => {
       const master = serverNamed(context, node.master);
       if (!master || !isUp(master) || !hasSlots(master) || node.relations.hasLastCopy) return false;
       return !node.relations.isTooOld && lacksWritesOf(node, master) && isDisputed(master);
     })
-    .map((node) => offer('freeze', { who: node, whom: node.master }, { type: 'freeze', id: node.name }));
+    .map((node) =>
+      createOffer('freeze', { who: node, whom: node.master }, { type: 'freeze', id: node.name }),
+    );
 }
 
 /**
  * Returns the offers to take before a repair, to save writes that the repair would let another server
  * overwrite.
  */
-export const precautions = (context: OfferContext): readonly Offer[] => [
-  ...dangersIn(context)
-    .filter((danger) => !isNewcomer(danger, context))
-    .slice(0, few)
-    .flatMap((danger) => rescues(danger, context).slice(0, 1)),
+export const precautionOffers = (context: OfferContext): readonly Offer[] => [
+  ...findEndangeredCopies(context)
+    .filter((danger) => !isKeeperFromOtherShard(danger, context))
+    .slice(0, MAX_RESCUE_CANDIDATES)
+    .flatMap((danger) => rescueOffers(danger, context).slice(0, 1)),
   ...orphanRescues(context),
-  ...restraints(context),
+  ...freezeStaleReplicaOffers(context),
 ];

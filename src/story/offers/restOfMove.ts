@@ -7,18 +7,18 @@ import type { SlotMove } from './boundaries';
 import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { Range, ServerView } from '../state/run';
-import { whyNoMove } from './gestures';
-import { isMaster, operate, serverNamed } from './offer';
+import { slotMoveRefusal } from './gestures';
+import { isMaster, operatorAction, serverNamed } from './offer';
 import type { OfferContext } from './offer';
 import { MOVE_SLOTS, SCALE_OUT, isAtomicMove } from './typed';
 
-type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
+type ReshardState = AnswerTo<{ readonly kind: 'reshard' }>;
 
 /**
  * Whether a move has ended early in a way that can be resumed. Not if the target cannot read the keys, which
  * would fail again, and not for an atomic migration, which goes on without its operator.
  */
-export const isInterrupted = ({ state, down, slots, error, argv }: Reshard): boolean =>
+export const isResumableMove = ({ state, down, slots, error, argv }: ReshardState): boolean =>
   state === 'stopped'
     ? !isAtomicMove(argv)
     : state === 'failed' && (down !== null || slots > 0) && !error.includes('DUMP payload version');
@@ -30,10 +30,10 @@ function masterFor(word: string, { servers }: OfferContext): ServerView | undefi
   return masters.find(hasSlots) ?? masters[0];
 }
 
-const slotsIn = (ranges: readonly Range[]): number[] =>
+const expandSlotRanges = (ranges: readonly Range[]): number[] =>
   ranges.flatMap(([first, last]) => Array.from({ length: last - first + 1 }, (_, i) => first + i));
 
-function rangesOf(slots: readonly number[]): Range[] {
+function groupSlotsIntoRanges(slots: readonly number[]): Range[] {
   const lasts = slots.filter((slot, i) => slots[i + 1] !== slot + 1);
   return slots.filter((slot, i) => slots[i - 1] !== slot - 1).map((first, i) => [first, lasts[i] ?? first]);
 }
@@ -42,13 +42,14 @@ function rangesOf(slots: readonly number[]): Range[] {
  * Returns the slots that an interrupted move has yet to move. Null if none are left, or if the cluster is not
  * ready.
  */
-export function restOfMove(status: Reshard, context: OfferContext): SlotMove | null {
-  if (!isInterrupted(status)) return null;
+export function restOfMove(status: ReshardState, context: OfferContext): SlotMove | null {
+  if (!isResumableMove(status)) return null;
   const { argv } = status;
   const option = (name: string): string => (argv.includes(name) && argv[argv.indexOf(name) + 1]) || '';
   const [source, target] = ['--cluster-from', '--cluster-to'].map((name) => masterFor(option(name), context));
-  if (!source || !target || source === target || whyNoMove([source.name, target.name], context)) return null;
-  const owned = slotsIn(source.slots);
+  if (!source || !target || source === target || slotMoveRefusal([source.name, target.name], context))
+    return null;
+  const owned = expandSlotRanges(source.slots);
   const named = (argv[2] ?? '').split(',').map((range) => range.split('-').map(Number));
   // redis-cli takes the lowest slots of the source.
   const rest =
@@ -56,7 +57,7 @@ export function restOfMove(status: Reshard, context: OfferContext): SlotMove | n
       ? owned.filter((slot) => named.some(([first = 0, last = first]) => first <= slot && slot <= last))
       : owned.slice(0, Math.max(0, Number(option('--cluster-slots')) - status.slots));
   return rest.length > 0
-    ? { from: source.name, to: target.name, count: rest.length, ranges: rangesOf(rest) }
+    ? { from: source.name, to: target.name, count: rest.length, ranges: groupSlotsIntoRanges(rest) }
     : null;
 }
 
@@ -64,28 +65,30 @@ export function restOfMove(status: Reshard, context: OfferContext): SlotMove | n
  * Returns the action that resumes an interrupted rebalance, scale-out or scale-in, or null. These plan from
  * the current slots, so the same command finishes them.
  */
-export function restOfRebalance(status: Reshard, context: OfferContext): Action | null {
+export function restOfRebalance(status: ReshardState, context: OfferContext): Action | null {
   if (status.argv[0] === SCALE_OUT) return restOfScaleOut(status, context);
   if (status.argv[0] === SCALE_IN)
-    return isInterrupted(status) && !whyNoMove(status.argv.slice(1, 2), context)
-      ? operate(...status.argv)
+    return isResumableMove(status) && !slotMoveRefusal(status.argv.slice(1, 2), context)
+      ? operatorAction(...status.argv)
       : null;
   const [subcommand, , ...options] = status.argv.slice(2);
-  if (subcommand !== 'rebalance' || !isInterrupted(status) || whyNoMove([], context)) return null;
+  if (subcommand !== 'rebalance' || !isResumableMove(status) || slotMoveRefusal([], context)) return null;
   // Its weights may name a master that has been replaced.
   if (status.down && options.includes('--cluster-weight')) return null;
   const entry = context.servers.find((node) => isUp(node) && hasSlots(node));
-  return entry ? operate(subcommand, entry.name, ...options) : null;
+  return entry ? operatorAction(subcommand, entry.name, ...options) : null;
 }
 
 /**
  * Returns the action that resumes a scale-out, or null if the new master has its share already. A migration
  * that was under way may have brought the rest.
  */
-function restOfScaleOut(status: Reshard, context: OfferContext): Action | null {
+function restOfScaleOut(status: ReshardState, context: OfferContext): Action | null {
   const target = serverNamed(context, status.argv[1] ?? null);
-  if (!target || !isMaster(target) || !isInterrupted(status) || whyNoMove([target.name], context))
+  if (!target || !isMaster(target) || !isResumableMove(status) || slotMoveRefusal([target.name], context))
     return null;
   const masters = context.servers.filter((node) => node === target || hasSlots(node)).length;
-  return slotsIn(target.slots).length < SLOTS / masters - masters ? operate(...status.argv) : null;
+  return expandSlotRanges(target.slots).length < SLOTS / masters - masters
+    ? operatorAction(...status.argv)
+    : null;
 }

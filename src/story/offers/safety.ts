@@ -7,41 +7,41 @@ import type { OfferKind } from '../../i18n/offers';
 import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
-import { isOutside } from './clusterRepairs';
-import { failsOver, isCovered, keepsAll, shardOf } from './contests';
+import { isOutsideCluster } from './clusterRepairs';
+import { hasAutomaticFailover, areWritesOnMaster, keepsAllWrites, serversInShardOf } from './contests';
 import { isBystander, isHinderedByCut } from './disputes';
 import { offerKinds } from './kinds';
 import {
   isMaster,
-  isReached,
+  isUpAndReachable,
   isReplica,
   lacksWritesOf,
   replicasOf,
   serverNamed,
-  writtenReplica,
+  findWrittenReplica,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { reachOf } from './reach';
-import { leavesSteady } from './steadiness';
+import { offerEffectsOf } from './reach';
+import { leavesWorldStable } from './steadiness';
 import { staysReadable } from './versionOffers';
-import { isSafeToReconnect, mayDepose } from './reconnectSafety';
+import { isSafeToReconnect, mayReplaceRunningMaster } from './reconnectSafety';
 
-type Proof = (offer: Offer, context: OfferContext) => boolean;
+type SafetyCheck = (offer: Offer, context: OfferContext) => boolean;
 
-const about =
-  (check: (node: ServerView, context: OfferContext, offer: Offer) => boolean): Proof =>
+const checkForServer =
+  (check: (node: ServerView, context: OfferContext, offer: Offer) => boolean): SafetyCheck =>
   (offer, context) => {
     const node = serverNamed(context, offer.who);
     return node ? check(node, context, offer) : isSafeToReconnect(offer, context);
   };
 
 /** Whether a replica can leave its master without dropping writes that are still on their way from there. */
-const mayLeave = ({ relations }: ServerView): boolean => !relations.awaitsWrites;
+const canLeaveMasterSafely = ({ relations }: ServerView): boolean => !relations.awaitsWrites;
 
 const hasAllWrites = (node: ServerView, context: OfferContext): boolean =>
-  mayLeave(node) &&
+  canLeaveMasterSafely(node) &&
   !node.relations.refusedCopy &&
-  keepsAll({ winners: [node], losers: shardOf(node, context) });
+  keepsAllWrites({ winners: [node], losers: serversInShardOf(node, context) });
 
 /** Whether the offer is a graceful failover, in which the master waits until its replica has everything. */
 const isHandover = ({ actions: [first] }: Offer): boolean =>
@@ -53,7 +53,7 @@ const isHandover = ({ actions: [first] }: Offer): boolean =>
  */
 const hasRival = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
-  shardOf(node, context).some(
+  serversInShardOf(node, context).some(
     (one) =>
       one !== node &&
       isUp(one) &&
@@ -68,7 +68,7 @@ const hasRival = (node: ServerView, context: OfferContext): boolean =>
  */
 function electsStaleReplica(node: ServerView, context: OfferContext): boolean {
   const isSuspectedOrAway = (one: ServerView): boolean =>
-    !isReached(one, context) ||
+    !isUpAndReachable(one, context) ||
     (one.state === 'suspected'
       ? !one.suspectedBy.every((name) => isBystander(name, context))
       : one.state !== 'up');
@@ -86,28 +86,30 @@ const isSecondMaster = (node: ServerView, offer: Offer, context: OfferContext): 
   !isHandover(offer) &&
   context.servers.some((one) => one !== node && isUp(one) && isMaster(one) && hasSlots(one));
 
-const isSafeToPromote = about(
+const isSafeToPromote = checkForServer(
   (node, context, offer) =>
     !hasRival(node, context) &&
     !isSecondMaster(node, offer, context) &&
     !electsStaleReplica(node, context) &&
-    !mayDepose(reachOf(offer, context), context, node.shard) &&
+    !mayReplaceRunningMaster(offerEffectsOf(offer, context), context, node.shard) &&
     hasAllWrites((isHandover(offer) && serverNamed(context, node.master)) || node, context),
 );
 
 /** Whether it is safe to let a server take writes again. If it is a master, it must be the one that stays. */
-const isSafeToAllowWrites = about(
+const isSafeToAllowWrites = checkForServer(
   (node, context, offer) =>
     (isReplica(node) ||
-      (hasSlots(node) && !node.failed && isReached(node, context) && hasAllWrites(node, context))) &&
+      (hasSlots(node) && !node.failed && isUpAndReachable(node, context) && hasAllWrites(node, context))) &&
     isSafeToReconnect(offer, context),
 );
 
 /** Whether it is safe to drop a server's memory: its AOF or a master must have the same writes. */
-const isSafeToReboot = about(
+const isSafeToReboot = checkForServer(
   (node, context, offer) =>
     (node.prospects?.keeps?.startsWith('aof') === true ||
-      shardOf(node, context).some((one) => one !== node && hasSlots(one) && !lacksWritesOf(one, node))) &&
+      serversInShardOf(node, context).some(
+        (one) => one !== node && hasSlots(one) && !lacksWritesOf(one, node),
+      )) &&
     isSafeToReconnect(offer, context),
 );
 
@@ -126,53 +128,69 @@ const rivalsEndpoint = (node: ServerView, { servers }: OfferContext): boolean =>
   );
 
 /** Whether the deployment can do without the node's data. */
-const isSpared = about((node) => !node.relations.hasLastCopy);
+const isDataDispensable = checkForServer((node) => !node.relations.hasLastCopy);
 
 /**
  * Whether the offer is a MEET with an empty server outside the cluster. Any other MEET links members, and may
  * bring a vote or news of a failover.
  */
-const addsEmptyServer: Proof = ({ kind, who, whom }, { servers }) =>
+const addsEmptyServer: SafetyCheck = ({ kind, who, whom }, { servers }) =>
   kind === 'meet' &&
-  servers.some((node) => [who, whom].includes(node.name) && isOutside(node) && !node.relations.stillListed);
+  servers.some(
+    (node) => [who, whom].includes(node.name) && isOutsideCluster(node) && !node.relations.stillListed,
+  );
 
 /**
  * Whether `--cluster fix` would keep all keys. It may delete some in an open slot, and does not look for keys
  * on replicas.
  */
-const fixKeepsKeys: Proof = (_, { servers }) =>
+const fixKeepsKeys: SafetyCheck = (_, { servers }) =>
   !servers.some(({ relations }) => relations.mayLoseKeysToFix || relations.hasLeftKeys);
 
-const always: Proof = () => true;
-const safe = (...kinds: readonly OfferKind[]) => Object.fromEntries(kinds.map((kind) => [kind, always]));
+const alwaysSafe: SafetyCheck = () => true;
+const alwaysSafeKinds = (...kinds: readonly OfferKind[]) =>
+  Object.fromEntries(kinds.map((kind) => [kind, alwaysSafe]));
 
 /** The safety check for each kind of offer. A kind that is not listed is never known to be safe. */
-const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
-  kill: always,
+const SAFETY_CHECKS: Readonly<Partial<Record<OfferKind, SafetyCheck>>> = {
+  kill: alwaysSafe,
   // The writes that only this node has are out of reach afterwards.
-  freeze: about((node, context) => !shardOf(node, context).some((one) => lacksWritesOf(one, node))),
-  detach: about((node, context) => mayLeave(node) && !rivalsEndpoint(node, context)),
+  freeze: checkForServer(
+    (node, context) => !serversInShardOf(node, context).some((one) => lacksWritesOf(one, node)),
+  ),
+  detach: checkForServer((node, context) => canLeaveMasterSafely(node) && !rivalsEndpoint(node, context)),
   repair: fixKeepsKeys,
-  finishMove: about(({ relations }) => relations.stranded?.hasTwins !== true),
+  finishMove: checkForServer(({ relations }) => relations.stranded?.hasTwins !== true),
   meet: (offer, context) => addsEmptyServer(offer, context) || isSafeToReconnect(offer, context),
   // `addReplica` only starts an empty server.
-  ...safe('add', 'addReplica', 'wait', 'keepNothing', 'keepRdb', 'keepAof', 'snapshot', 'newClient'),
-  ...safe('readReplicas', 'split', 'moreTraffic', 'moreData', 'hotKey', 'readFrom', 'valueSize'),
+  ...alwaysSafeKinds(
+    'add',
+    'addReplica',
+    'wait',
+    'keepNothing',
+    'keepRdb',
+    'keepAof',
+    'snapshot',
+    'newClient',
+  ),
+  ...alwaysSafeKinds('readReplicas', 'split', 'moreTraffic', 'moreData', 'hotKey', 'readFrom', 'valueSize'),
   // These are offered only in a healthy cluster. A new member is empty, and slots move with their keys.
-  ...safe('join', 'joinAsReplica', 'fill', 'empty', 'rebalance', 'scaleOut'),
-  ...safe('moveSlots', 'newReplica', 'newMaster', 'newSentinels', 'scaleIn'),
+  ...alwaysSafeKinds('join', 'joinAsReplica', 'fill', 'empty', 'rebalance', 'scaleOut'),
+  ...alwaysSafeKinds('moveSlots', 'newReplica', 'newMaster', 'newSentinels', 'scaleIn'),
   makeCluster: ({ amount }, { servers }) => amount === 0 || servers.every((one) => !one.movesSlotsTo),
-  faster: about((node) => isReplica(node) || (hasSlots(node) && !node.failed && node.claims === null)),
+  faster: checkForServer(
+    (node) => isReplica(node) || (hasSlots(node) && !node.failed && node.claims === null),
+  ),
   larger: isSafeToAllowWrites,
-  remove: isSpared,
-  forget: isSpared,
-  shutDown: isSpared,
-  resetSentinel: always, // offered only while all sentinels reach the master
-  restartEmpty: about(
+  remove: isDataDispensable,
+  forget: isDataDispensable,
+  shutDown: isDataDispensable,
+  resetSentinel: alwaysSafe, // offered only while all sentinels reach the master
+  restartEmpty: checkForServer(
     (node, context, offer) =>
-      isCovered(node, context) &&
+      areWritesOnMaster(node, context) &&
       !node.isEndpoint &&
-      replicasOf(node, context).every((one) => isCovered(one, context)) &&
+      replicasOf(node, context).every((one) => areWritesOnMaster(one, context)) &&
       isSafeToReconnect({ ...offer, kind: 'restart' }, context),
   ),
   restart: isSafeToReconnect,
@@ -191,53 +209,54 @@ const proofs: Readonly<Partial<Record<OfferKind, Proof>>> = {
   promote: isSafeToPromote,
   promoteUnasked: isSafeToPromote,
   promoteUnvoted: isSafeToPromote,
-  repoint: (offer, context) => !writtenReplica(context) && isSafeToPromote(offer, context),
+  repoint: (offer, context) => !findWrittenReplica(context) && isSafeToPromote(offer, context),
   switchOver: isSafeToPromote,
   priority: isSafeToPromote,
   prefer: isSafeToPromote,
   guard: isSafeToAllowWrites,
   memory: isSafeToAllowWrites,
   unpause: isSafeToAllowWrites,
-  abortFailover: about(
+  abortFailover: checkForServer(
     (node, context) =>
-      hasAllWrites(node, context) && !shardOf(node, context).some((one) => isUp(one) && isMaster(one)),
+      hasAllWrites(node, context) &&
+      !serversInShardOf(node, context).some((one) => isUp(one) && isMaster(one)),
   ),
   unlock: isSafeToAllowWrites,
   processor: isSafeToAllowWrites,
   reboot: isSafeToReboot,
   // R29. Its memory is empty, and the new version loads the copy that it could not read.
-  upgrade: about((node, context, offer) =>
+  upgrade: checkForServer((node, context, offer) =>
     (node.relations.refusedCopy && node.keys === 0 ? isSafeToReconnect : isSafeToReboot)(offer, context),
   ),
-  follow: about((node, context, { whom }) => {
+  follow: checkForServer((node, context, { whom }) => {
     const master = serverNamed(context, whom);
     if (!master) return false;
-    if (isReplica(node) && node.linkUp && isCovered(node, context)) return true;
+    if (isReplica(node) && node.linkUp && areWritesOnMaster(node, context)) return true;
     if (context.deployment === 'cluster' && isReplica(node) && node.shard !== master.shard) return false;
-    return mayLeave(node) && keepsAll({ winners: [master], losers: [node] });
+    return canLeaveMasterSafely(node) && keepsAllWrites({ winners: [master], losers: [node] });
   }),
-  replace: about((node, context) =>
+  replace: checkForServer((node, context) =>
     context.sentinels.every(({ relations }) =>
       hasAllWrites(serverNamed(context, relations.wouldPromote) ?? node, context),
     ),
   ),
   // The slots come without their keys.
-  assign: about((node, { servers }) =>
+  assign: checkForServer((node, { servers }) =>
     servers.every((one) => one === node || isReplica(one) || (isUp(one) && one.keys === 0)),
   ),
 };
 
 /**
- * Whether the offer itself keeps all writes. Other trouble may still set off a failover, which `isSafe` also
+ * Whether the offer itself keeps all writes. Other trouble may still set off a failover, which `isOfferSafe` also
  * rules out.
  */
-export const isHarmless = (offer: Offer, context: OfferContext): boolean =>
-  proofs[offer.kind]?.(offer, context) ?? false;
+export const isOfferItselfSafe = (offer: Offer, context: OfferContext): boolean =>
+  SAFETY_CHECKS[offer.kind]?.(offer, context) ?? false;
 
 /** Whether the offer is known to keep all writes, and leaves no trouble that could set off a failover. */
-export const isSafe = (offer: Offer, context: OfferContext): boolean =>
-  isHarmless(offer, context) &&
+export const isOfferSafe = (offer: Offer, context: OfferContext): boolean =>
+  isOfferItselfSafe(offer, context) &&
   (offerKinds[offer.kind].isInert ||
     addsEmptyServer(offer, context) ||
-    !failsOver(context) ||
-    leavesSteady(offer, context));
+    !hasAutomaticFailover(context) ||
+    leavesWorldStable(offer, context));

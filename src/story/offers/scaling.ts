@@ -4,44 +4,44 @@
 import { hasSlots, isDispensable, isRetired } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
-import { cluster, clusterRoles, newcomerMeetOffers, sharesOwnersId } from './clusterOffers';
-import { isOutside } from './clusterRepairs';
+import { wholeClusterOffers, clusterRoleOffers, newcomerMeetOffers, sharesOwnersId } from './clusterOffers';
+import { isOutsideCluster } from './clusterRepairs';
 import {
   actingMaster,
   canTalk,
   isMaster,
   isReplica,
-  isStranger,
-  obeys,
-  offer,
+  knowsNoOtherNode,
+  acceptsCommands,
+  createOffer,
   replicasOf,
-  say,
+  commandActionFor,
   serverNamed,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { followOffers, groupIn } from './slotlessOffers';
+import { followOffers, sentinelMasterName } from './slotlessOffers';
 
 /** The size of the smallest cluster that redis-cli creates. The page suggests no smaller one. */
-const fewestMasters = 3;
+const MIN_SUGGESTED_MASTERS = 3;
 /** The most servers whose next steps are computed, since a world may have a thousand. */
-const few = 4;
+const MAX_SCALING_CANDIDATES = 4;
 
-const shutdowns = (node: ServerView, context: OfferContext): readonly Offer[] =>
-  isDispensable(node, context) && obeys(node) && node.condition === null && !node.diskStalled
-    ? [offer('shutDown', { who: node }, say(node, 'SHUTDOWN'))]
+const shutdownOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  isDispensable(node, context) && acceptsCommands(node) && node.condition === null && !node.diskStalled
+    ? [createOffer('shutDown', { who: node }, commandActionFor(node, 'SHUTDOWN'))]
     : [];
 
 /**
  * Offers SENTINEL RESET on one sentinel that still lists a retired replica, which it would never forget by
  * itself. They are reset one at a time, since each must find the others again.
  */
-function sentinelResets(node: ServerView, context: OfferContext): readonly Offer[] {
+function sentinelResetOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const { sentinels } = context;
   const master = actingMaster(context);
   if (!master || !isMaster(master) || !isRetired(node, context)) return [];
   const isCalm = sentinels.every(
     (each) =>
-      obeys(each) &&
+      acceptsCommands(each) &&
       canTalk(each, master, context) &&
       each.follows === master.name &&
       each.knownSentinels === sentinels.length - 1 &&
@@ -50,22 +50,32 @@ function sentinelResets(node: ServerView, context: OfferContext): readonly Offer
   );
   const who = sentinels.find(({ verdicts }) => verdicts.some(({ about }) => about === node.name));
   return isCalm && who
-    ? [offer('resetSentinel', { who, whom: node }, say(who, 'SENTINEL', 'RESET', groupIn(context)))]
+    ? [
+        createOffer(
+          'resetSentinel',
+          { who, whom: node },
+          commandActionFor(who, 'SENTINEL', 'RESET', sentinelMasterName(context)),
+        ),
+      ]
     : [];
 }
 
 const isEmptyMaster = (node: ServerView, context: OfferContext): boolean =>
-  isUp(node) && isMaster(node) && !isStranger(node) && !hasSlots(node) && !sharesOwnersId(node, context);
+  isUp(node) &&
+  isMaster(node) &&
+  !knowsNoOtherNode(node) &&
+  !hasSlots(node) &&
+  !sharesOwnersId(node, context);
 
 const fillOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   context.deployment === 'cluster' && isEmptyMaster(node, context)
-    ? cluster(context)
+    ? wholeClusterOffers(context)
         .filter(({ kind }) => kind === 'rebalance')
-        .map(({ actions }) => offer('fill', { who: node }, ...actions))
+        .map(({ actions }) => createOffer('fill', { who: node }, ...actions))
     : [];
 
 /** Whether the node is an added master that serves slots and has no replica. */
-const isBare = (node: ServerView, context: OfferContext): boolean =>
+const isAddedMasterWithoutReplica = (node: ServerView, context: OfferContext): boolean =>
   context.deployment === 'cluster' &&
   node.scaling?.isAdded === true &&
   isUp(node) &&
@@ -76,50 +86,54 @@ const isBare = (node: ServerView, context: OfferContext): boolean =>
  * Offers to start a server as the future replica of an added master. Not while a server waits to join, or
  * redis-cli is running.
  */
-const replicaStarts = (node: ServerView, context: OfferContext): readonly Offer[] =>
-  isBare(node, context) &&
+const startReplicaOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  isAddedMasterWithoutReplica(node, context) &&
   !node.relations.operated &&
-  !context.servers.some((each) => isUp(each) && isOutside(each))
-    ? [offer('addReplica', { who: node }, { type: 'add' })]
+  !context.servers.some((each) => isUp(each) && isOutsideCluster(each))
+    ? [createOffer('addReplica', { who: node }, { type: 'add' })]
     : [];
 
 /** Returns the offers that only a joining or leaving server has. */
 export const scalingOffers = (node: ServerView, context: OfferContext): readonly Offer[] => [
   ...fillOffers(node, context),
-  ...replicaStarts(node, context),
-  ...shutdowns(node, context),
-  ...sentinelResets(node, context),
+  ...startReplicaOffers(node, context),
+  ...shutdownOffers(node, context),
+  ...sentinelResetOffers(node, context),
 ];
 
 /** Picks, from offers to become a replica, the one for the master with the fewest running replicas. */
-function neediest(offers: readonly Offer[], { servers }: OfferContext): readonly Offer[] {
+function forLeastReplicatedMaster(offers: readonly Offer[], { servers }: OfferContext): readonly Offer[] {
   const counts = new Map<string | null, number>();
   for (const { master } of servers.filter(isUp)) counts.set(master, (counts.get(master) ?? 0) + 1);
   return offers.toSorted((a, b) => (counts.get(a.whom) ?? 0) - (counts.get(b.whom) ?? 0)).slice(0, 1);
 }
 
-function inCluster(node: ServerView, context: OfferContext): readonly Offer[] {
+function clusterScalingSteps(node: ServerView, context: OfferContext): readonly Offer[] {
   const { isAdded = false, gaveSlots = false, hasLeft = false } = node.scaling ?? {};
   const isDrained = gaveSlots && !hasSlots(node);
-  if (!isUp(node) || !(isAdded || isDrained || isOutside(node) || isEmptyMaster(node, context))) return [];
-  if (hasLeft && isOutside(node)) return shutdowns(node, context);
-  const roles = clusterRoles(node, context);
+  if (!isUp(node) || !(isAdded || isDrained || isOutsideCluster(node) || isEmptyMaster(node, context)))
+    return [];
+  if (hasLeft && isOutsideCluster(node)) return shutdownOffers(node, context);
+  const roles = clusterRoleOffers(node, context);
   const ofKind = (wanted: Offer['kind']) => roles.filter(({ kind }) => kind === wanted);
-  if (isStranger(node)) {
-    const unreplicated = context.servers.findLast((each) => isBare(each, context));
+  if (knowsNoOtherNode(node)) {
+    const unreplicated = context.servers.findLast((each) => isAddedMasterWithoutReplica(each, context));
     const needed = ofKind('joinAsReplica').filter(({ whom }) => whom === unreplicated?.name);
     return needed.length > 0
       ? [...needed, ...ofKind('join')]
-      : [...ofKind('join'), ...neediest(ofKind('joinAsReplica'), context)];
+      : [...ofKind('join'), ...forLeastReplicatedMaster(ofKind('joinAsReplica'), context)];
   }
-  const maySpare = context.servers.filter(hasSlots).length > fewestMasters;
-  if (hasSlots(node)) return [...replicaStarts(node, context), ...(maySpare ? ofKind('empty') : [])];
+  const maySpare = context.servers.filter(hasSlots).length > MIN_SUGGESTED_MASTERS;
+  if (hasSlots(node)) return [...startReplicaOffers(node, context), ...(maySpare ? ofKind('empty') : [])];
   if (isDrained || isReplica(node)) return ofKind('remove');
   // The choice waits until all nodes know it, since only then can it take slots.
-  return fillOffers(node, context).flatMap((fill) => [fill, ...neediest(ofKind('follow'), context)]);
+  return fillOffers(node, context).flatMap((fill) => [
+    fill,
+    ...forLeastReplicatedMaster(ofKind('follow'), context),
+  ]);
 }
 
-function withoutSlots(node: ServerView, context: OfferContext): readonly Offer[] {
+function slotlessScalingSteps(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!node.spare) return node.linkUp || !isUp(node) ? scalingOffers(node, context) : [];
   const master = actingMaster(context);
   if (!master || !isMaster(master) || !canTalk(node, master, context)) return [];
@@ -127,42 +141,48 @@ function withoutSlots(node: ServerView, context: OfferContext): readonly Offer[]
 }
 
 /** Returns the next steps of a joining or leaving server, the usual one first. */
-export const stepsOf = (node: ServerView, context: OfferContext): readonly Offer[] =>
-  (context.deployment === 'cluster' ? inCluster : withoutSlots)(node, context);
+export const scalingStepsOf = (node: ServerView, context: OfferContext): readonly Offer[] =>
+  (context.deployment === 'cluster' ? clusterScalingSteps : slotlessScalingSteps)(node, context);
 
 /**
  * Whether the server is halfway through joining or leaving. Its next step may have to wait for redis-cli or
  * for gossip.
  */
-const isUnderWay = (node: ServerView, context: OfferContext): boolean =>
+const isJoiningOrLeaving = (node: ServerView, context: OfferContext): boolean =>
   isUp(node) &&
   (context.deployment === 'cluster'
-    ? isEmptyMaster(node, context) || isOutside(node) || (node.scaling?.gaveSlots === true && !hasSlots(node))
+    ? isEmptyMaster(node, context) ||
+      isOutsideCluster(node) ||
+      (node.scaling?.gaveSlots === true && !hasSlots(node))
     : node.spare);
 
 /** Whether the offer would begin to remove a server that is fully in place. */
-export function isUndoing({ kind, who }: Offer, context: OfferContext): boolean {
+export function removesSettledServer({ kind, who }: Offer, context: OfferContext): boolean {
   const node = ['empty', 'remove', 'shutDown'].includes(kind) ? serverNamed(context, who) : undefined;
-  return node !== undefined && !isUnderWay(node, context);
+  return node !== undefined && !isJoiningOrLeaving(node, context);
 }
 
 /** Whether slots or members are changing. The page suggests no fault then. */
 export const isScaling = (context: OfferContext): boolean =>
   context.servers.some(
-    (node) => node.relations.operated || (node.scaling && !isStranger(node) && isUnderWay(node, context)),
+    (node) =>
+      node.relations.operated ||
+      (node.scaling && !knowsNoOtherNode(node) && isJoiningOrLeaving(node, context)),
   );
 
 /**
  * Returns the next scaling steps for one server: one that is joining or leaving, or else the one that was
  * added last.
  */
-export function nextSteps(context: OfferContext): readonly Offer[] {
+export function nextScalingSteps(context: OfferContext): readonly Offer[] {
   const latest = context.servers.toReversed();
-  const underWay = latest.filter((node) => isUnderWay(node, context)).slice(0, few);
+  const underWay = latest
+    .filter((node) => isJoiningOrLeaving(node, context))
+    .slice(0, MAX_SCALING_CANDIDATES);
   const firstOf = (nodes: readonly ServerView[]) =>
-    nodes.map((node) => stepsOf(node, context)).find(({ length }) => length > 0);
+    nodes.map((node) => scalingStepsOf(node, context)).find(({ length }) => length > 0);
   if (underWay.length === 0)
-    return firstOf(latest.filter(({ scaling }) => scaling?.isAdded).slice(0, few)) ?? [];
+    return firstOf(latest.filter(({ scaling }) => scaling?.isAdded).slice(0, MAX_SCALING_CANDIDATES)) ?? [];
   // redis-cli adds a server only to a healthy cluster.
   return (
     firstOf(underWay) ??

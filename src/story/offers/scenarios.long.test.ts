@@ -1,20 +1,20 @@
 // Each scenario shows what it is about, whether a person presses the suggested buttons or a clicker.
 import { describe, expect, test } from 'vitest';
 import { clickThrough } from '../../../e2e/judges/picture/clicker';
-import type { Never, SummaryType } from '../../i18n/chapters';
+import type { BlockedStep, SummaryType } from '../../i18n/chapters';
 import { presets } from '../../runs/share/presets';
 import { scenarios } from '../../runs/share/scenarios';
 import type { PresetName } from '../../runs/share/scenarios';
 import { storyOf } from '../chapters';
-import { comingOf, hasBegun, isAtRest } from '../chapters/ahead';
-import { begin } from '../testdata/played';
+import { forecastSteps, hasStoryBegun, isAtRest } from '../chapters/ahead';
+import { startPreset } from '../testdata/played';
 import { offerContextOf } from './context';
 import { isScriptAhead } from './guideProgress';
 import { nextActions } from './nextActions';
 
 interface Outcome {
   /** The chapter to which the suggestions lead, or the reason why something does not happen. */
-  readonly chapter: SummaryType | Never['why'];
+  readonly chapter: SummaryType | BlockedStep['why'];
   /** The headlines at which a clicker rests, in order. */
   readonly headlines: readonly RegExp[];
 }
@@ -91,22 +91,22 @@ describe.each(presets)('$name', (preset) => {
 
   test(`the first button leads through the guide's steps to the chapter ${chapter}`, () => {
     const { steps } = scenarios[name].guide;
-    const played = begin(name);
+    const played = startPreset(name);
     const opened = preset.from / 1_000_000;
     let taken = 0;
     for (let second = opened; second < MAX_VIRTUAL_SECONDS; second++) {
       played.run(second);
       const now = played.look();
       const chapters = storyOf(now, 0);
-      const coming = comingOf(chapters, now);
+      const coming = forecastSteps(chapters, now);
       if (chapters.some(({ summary }) => summary.type === chapter) || coming.never?.why === chapter) return;
       // There is no worker here to say so: the visitor waits until the script has had an effect on the story.
-      const isWaiting = preset.timeline.length > 0 && !hasBegun(chapters);
+      const isWaiting = preset.timeline.length > 0 && !hasStoryBegun(chapters);
       const state = { ...plainRun, context: offerContextOf(now), preset: name, notes: now.notes, isWaiting };
       const onStage = nextActions(state, { place: 'stage', hasStory: true, hasOtherGuide: false });
       const belowStory = nextActions(state, {
         place: 'story',
-        hasBegun: hasBegun(chapters),
+        hasBegun: hasStoryBegun(chapters),
         isAtRest: isAtRest(coming),
         hasPersonActed: taken > 0,
         isScriptAhead: isScriptAhead(second * 1e6, preset.timeline, name),

@@ -2,21 +2,22 @@
 // password, maxclients, a new address, an old version. Pure.
 import { isUp } from '../state/run';
 import type { NodeView, ServerView } from '../state/run';
-import { canTalk, isReplica, obeys, offer, say, serverNamed } from './offer';
+import { canTalk, isReplica, acceptsCommands, createOffer, commandActionFor, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 
-const usualClients = '10000'; // Redis's default of maxclients
+const DEFAULT_MAXCLIENTS = '10000'; // Redis's default of maxclients
 
 export function unpauseOffers(node: ServerView, { deployment }: OfferContext): readonly Offer[] {
-  if (node.condition !== 'paused' || !obeys(node)) return [];
-  if (node.pausedBy === 'command') return [offer('unpause', { who: node }, say(node, 'CLIENT', 'UNPAUSE'))];
+  if (node.condition !== 'paused' || !acceptsCommands(node)) return [];
+  if (node.pausedBy === 'command')
+    return [createOffer('unpause', { who: node }, commandActionFor(node, 'CLIENT', 'UNPAUSE'))];
   // A cluster gives a manual failover up by itself.
-  if (deployment === 'cluster' || awaitsHeir(node)) return [];
-  return [offer('unpause', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
+  if (deployment === 'cluster' || awaitsFailoverTarget(node)) return [];
+  return [createOffer('unpause', { who: node }, commandActionFor(node, 'FAILOVER', 'ABORT'))];
 }
 
 /** Whether FAILOVER has made the server a replica, and its target has not yet confirmed that it took over. */
-export const awaitsHeir = (node: ServerView): boolean =>
+export const awaitsFailoverTarget = (node: ServerView): boolean =>
   isUp(node) && isReplica(node) && node.relations.handsOver;
 
 /**
@@ -24,11 +25,13 @@ export const awaitsHeir = (node: ServerView): boolean =>
  * over before the command arrives.
  */
 export function abortFailoverOffers(node: ServerView, context: OfferContext): readonly Offer[] {
-  if (!awaitsHeir(node) || !obeys(node)) return [];
+  if (!awaitsFailoverTarget(node) || !acceptsCommands(node)) return [];
   const target = serverNamed(context, node.master);
   const isHealthy =
     target && canTalk(node, target, context) && target.condition === null && !target.relations.locked;
-  return isHealthy ? [] : [offer('abortFailover', { who: node }, say(node, 'FAILOVER', 'ABORT'))];
+  return isHealthy
+    ? []
+    : [createOffer('abortFailover', { who: node }, commandActionFor(node, 'FAILOVER', 'ABORT'))];
 }
 
 /**
@@ -38,23 +41,25 @@ export function abortFailoverOffers(node: ServerView, context: OfferContext): re
 export function unlockOffers(node: ServerView, { config }: OfferContext): readonly Offer[] {
   const { name: id, relations } = node;
   if (!isUp(node) || !relations.locked) return [];
-  if (obeys(node))
+  if (acceptsCommands(node))
     return [
-      offer(
+      createOffer(
         'unlock',
         { who: node },
-        say(node, 'CONFIG', 'SET', 'requirepass', '', 'maxclients', usualClients),
+        commandActionFor(node, 'CONFIG', 'SET', 'requirepass', '', 'maxclients', DEFAULT_MAXCLIENTS),
       ),
     ];
   const isInFile = ['requirepass', 'maxclients'].some((name) => name in (config?.parameters ?? {}));
-  return isInFile ? [] : [offer('reboot', { who: node }, { type: 'kill', id }, { type: 'restart', id })];
+  return isInFile
+    ? []
+    : [createOffer('reboot', { who: node }, { type: 'kill', id }, { type: 'restart', id })];
 }
 
 export function masterauthOffers(node: ServerView): readonly Offer[] {
   const { wrongPassword, masterPassword } = node.relations;
-  if (!wrongPassword || !obeys(node)) return [];
-  const setting = say(node, 'CONFIG', 'SET', 'masterauth', masterPassword);
-  return [offer('masterauth', { who: node, whom: node.master }, setting)];
+  if (!wrongPassword || !acceptsCommands(node)) return [];
+  const setting = commandActionFor(node, 'CONFIG', 'SET', 'masterauth', masterPassword);
+  return [createOffer('masterauth', { who: node, whom: node.master }, setting)];
 }
 
 /** Offers to restart a replica as its master's version, if it cannot read the master's full copy. */
@@ -65,7 +70,10 @@ export function upgradeOffers(node: ServerView): readonly Offer[] {
   } = node;
   if (!isUp(node) || version === null) return [];
   return [
-    { ...offer('upgrade', { who: node }, { type: 'kill', id }, { type: 'restart', id, version }), version },
+    {
+      ...createOffer('upgrade', { who: node }, { type: 'kill', id }, { type: 'restart', id, version }),
+      version,
+    },
   ];
 }
 
@@ -81,5 +89,7 @@ export function moveBackOffers(node: NodeView, { nodes }: OfferContext): readonl
     nodes.some(({ address }) => address === `${movedFrom.ip}:${movedFrom.port}`)
   )
     return [];
-  return [offer('moveBack', { who: node }, { type: 'kill', id }, { type: 'restart', id, ...movedFrom })];
+  return [
+    createOffer('moveBack', { who: node }, { type: 'kill', id }, { type: 'restart', id, ...movedFrom }),
+  ];
 }

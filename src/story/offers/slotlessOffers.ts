@@ -7,25 +7,25 @@ import {
   isMaster,
   isReplica,
   lacksWritesOf,
-  obeys,
-  offer,
-  placeOf,
+  acceptsCommands,
+  createOffer,
+  hostAndPortOf,
   replicasOf,
-  say,
+  commandActionFor,
   serverNamed,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 
-const mayTake = '5000'; // ms until FAILOVER gives up
-const usualPriority = '100'; // Redis's default of replica-priority
-export const groupIn = ({ config }: OfferContext): string => config?.masterName ?? 'mymaster';
+const FAILOVER_TIMEOUT_MS = '5000'; // ms until FAILOVER gives up
+const DEFAULT_REPLICA_PRIORITY = '100'; // Redis's default of replica-priority
+export const sentinelMasterName = ({ config }: OfferContext): string => config?.masterName ?? 'mymaster';
 
 /**
  * Whether the node's role can be changed now. Redis refuses REPLICAOF during a FAILOVER, and a sentinel that
  * leads a failover sends its own commands.
  */
-const mayChange = (node: ServerView, { sentinels }: OfferContext): boolean =>
-  obeys(node) &&
+const canChangeRole = (node: ServerView, { sentinels }: OfferContext): boolean =>
+  acceptsCommands(node) &&
   !node.relations.handsOver &&
   !sentinels.some((each) => isUp(each) && each.failover && each.failover.state !== 'wait_start');
 
@@ -33,54 +33,60 @@ const mayChange = (node: ServerView, { sentinels }: OfferContext): boolean =>
  * Offers a graceful FAILOVER from a master to its replica. The old master becomes a replica of the new one,
  * and no write is lost.
  */
-function handedOver(to: ServerView, from: ServerView, context: OfferContext): readonly Offer[] {
+function gracefulFailoverOffers(to: ServerView, from: ServerView, context: OfferContext): readonly Offer[] {
   const isReady =
     to.linkUp &&
     to.condition === null &&
     !to.relations.locked &&
     !from.relations.locked &&
     canTalk(to, from, context);
-  if (to.master !== from.name || !isReady || !mayChange(from, context)) return [];
-  const [host, port] = placeOf(to);
+  if (to.master !== from.name || !isReady || !canChangeRole(from, context)) return [];
+  const [host, port] = hostAndPortOf(to);
   const parameters = context.config?.parameters;
   const announced = [
     parameters?.['replica-announce-ip'] || host,
     parameters?.['replica-announce-port'] || port,
   ];
-  return [offer('promote', { who: to }, say(from, 'FAILOVER', 'TO', ...announced, 'TIMEOUT', mayTake))];
+  return [
+    createOffer(
+      'promote',
+      { who: to },
+      commandActionFor(from, 'FAILOVER', 'TO', ...announced, 'TIMEOUT', FAILOVER_TIMEOUT_MS),
+    ),
+  ];
 }
 
 /**
  * Returns the names of the node and of all direct and indirect replicas of it. It must not follow one of
  * them, or replication would form a cycle.
  */
-function behind(
+function replicationSubtree(
   node: ServerView,
   context: OfferContext,
   seen: ReadonlySet<string> = new Set(),
 ): ReadonlySet<string> {
   if (seen.has(node.name)) return seen;
   return replicasOf(node, context).reduce<ReadonlySet<string>>(
-    (all, replica) => new Set([...all, ...behind(replica, context, all)]),
+    (all, replica) => new Set([...all, ...replicationSubtree(replica, context, all)]),
     new Set([...seen, node.name]),
   );
 }
 
-const replicaOfNoOne = (node: ServerView) => say(node, 'REPLICAOF', 'NO', 'ONE');
+const replicaOfNoOne = (node: ServerView) => commandActionFor(node, 'REPLICAOF', 'NO', 'ONE');
 
 export const detachOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
-  isReplica(node) && node.master !== null && mayChange(node, context)
-    ? [offer('detach', { who: node, whom: node.master }, replicaOfNoOne(node))]
+  isReplica(node) && node.master !== null && canChangeRole(node, context)
+    ? [createOffer('detach', { who: node, whom: node.master }, replicaOfNoOne(node))]
     : [];
 
 /**
  * Offers to promote a replica by hand. With sentinels, only if they already take it for the master, since
  * they would not send clients to it otherwise.
  */
-export function promotions(node: ServerView, context: OfferContext): readonly Offer[] {
+export function slotlessPromotionOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
-  if (!master || !isReplica(node) || !mayChange(node, context)) return [];
-  const promotion = [offer('promote', { who: node }, replicaOfNoOne(node))];
+  if (!master || !isReplica(node) || !canChangeRole(node, context)) return [];
+  const promotion = [createOffer('promote', { who: node }, replicaOfNoOne(node))];
   if (context.deployment === 'sentinel')
     return context.sentinels.every(({ follows, failover }) => follows === node.name && !failover)
       ? promotion
@@ -92,18 +98,20 @@ export function promotions(node: ServerView, context: OfferContext): readonly Of
         ? !node.cutOff
         : !context.isApart(client, node.name) && !node.relations.slowTo.includes(client)),
   );
-  return !isUp(master) || !isMaster(master) || isOnlyWay ? promotion : handedOver(node, master, context);
+  return !isUp(master) || !isMaster(master) || isOnlyWay
+    ? promotion
+    : gracefulFailoverOffers(node, master, context);
 }
 
 /** Offers SENTINEL FAILOVER on this sentinel. One is enough, since a manual failover needs no agreement. */
-export function replaceOffers(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
+export function sentinelFailoverOffers(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
   const master = serverNamed(context, sentinel.follows);
   const candidate = serverNamed(context, sentinel.relations.wouldPromote);
   // A leader that waits for a dead replica gives way to a newer failover.
   const isBusy = ({ failover }: SentinelView): boolean =>
     failover !== null && serverNamed(context, failover.promoted)?.process !== 'dead';
   const isFree =
-    obeys(sentinel) &&
+    acceptsCommands(sentinel) &&
     !sentinel.tilt &&
     !sentinel.failover &&
     context.sentinels.every(
@@ -128,14 +136,26 @@ export function replaceOffers(sentinel: SentinelView, context: OfferContext): re
   const isReady = (node: ServerView): boolean =>
     canTalk(sentinel, node, context) && node.condition !== 'paused' && !node.relations.locked;
   return [candidate, ...candidates].every(isReady)
-    ? [offer('replace', { who: master }, say(sentinel, 'SENTINEL', 'FAILOVER', groupIn(context)))]
+    ? [
+        createOffer(
+          'replace',
+          { who: master },
+          commandActionFor(sentinel, 'SENTINEL', 'FAILOVER', sentinelMasterName(context)),
+        ),
+      ]
     : [];
 }
 
 /** Offers to restore the default priority of a replica whose priority is 0, which sentinels never choose. */
 export const priorityOffers = (node: ServerView, { deployment }: OfferContext): readonly Offer[] =>
-  deployment === 'sentinel' && isReplica(node) && node.relations.priority === 0 && obeys(node)
-    ? [offer('priority', { who: node }, say(node, 'CONFIG', 'SET', 'replica-priority', usualPriority))]
+  deployment === 'sentinel' && isReplica(node) && node.relations.priority === 0 && acceptsCommands(node)
+    ? [
+        createOffer(
+          'priority',
+          { who: node },
+          commandActionFor(node, 'CONFIG', 'SET', 'replica-priority', DEFAULT_REPLICA_PRIORITY),
+        ),
+      ]
     : [];
 
 /**
@@ -144,7 +164,7 @@ export const priorityOffers = (node: ServerView, { deployment }: OfferContext): 
  */
 export function preferOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const master = serverNamed(context, node.master);
-  if (!master || isUp(master) || !obeys(node) || node.relations.priority <= 1) return [];
+  if (!master || isUp(master) || !acceptsCommands(node) || node.relations.priority <= 1) return [];
   const isPassedOver = context.sentinels.some(({ relations }) => {
     const candidate = serverNamed(context, relations.wouldPromote);
     return (
@@ -155,7 +175,7 @@ export function preferOffers(node: ServerView, context: OfferContext): readonly 
     );
   });
   return isPassedOver
-    ? [offer('prefer', { who: node }, say(node, 'CONFIG', 'SET', 'replica-priority', '1'))]
+    ? [createOffer('prefer', { who: node }, commandActionFor(node, 'CONFIG', 'SET', 'replica-priority', '1'))]
     : [];
 }
 
@@ -163,25 +183,33 @@ export function preferOffers(node: ServerView, context: OfferContext): readonly 
 function monitorCommands(sentinel: SentinelView, master: ServerView, context: OfferContext) {
   const { config } = context;
   if (!config) return [];
-  const group = groupIn(context);
+  const group = sentinelMasterName(context);
   const timeouts = (['down-after-milliseconds', 'failover-timeout'] as const).flatMap((name) => [
     name,
     `${config[name]}`,
   ]);
   return [
     // A dead sentinel will read its old master from its file.
-    ...(sentinel.follows === null && isUp(sentinel) ? [] : [say(sentinel, 'SENTINEL', 'REMOVE', group)]),
-    say(sentinel, 'SENTINEL', 'MONITOR', group, ...placeOf(master), `${config.quorum}`),
-    say(sentinel, 'SENTINEL', 'SET', group, ...timeouts),
+    ...(sentinel.follows === null && isUp(sentinel)
+      ? []
+      : [commandActionFor(sentinel, 'SENTINEL', 'REMOVE', group)]),
+    commandActionFor(sentinel, 'SENTINEL', 'MONITOR', group, ...hostAndPortOf(master), `${config.quorum}`),
+    commandActionFor(sentinel, 'SENTINEL', 'SET', group, ...timeouts),
   ];
 }
 
 /** Offers SENTINEL MONITOR for a sentinel that watches nothing, or watches an address without a server. */
 export function monitorOffers(sentinel: SentinelView, context: OfferContext): readonly Offer[] {
   const whom = actingMaster(context);
-  if (!context.config || !whom || !isUp(whom) || !obeys(sentinel) || serverNamed(context, sentinel.follows))
+  if (
+    !context.config ||
+    !whom ||
+    !isUp(whom) ||
+    !acceptsCommands(sentinel) ||
+    serverNamed(context, sentinel.follows)
+  )
     return [];
-  return [offer('monitor', { who: sentinel, whom }, ...monitorCommands(sentinel, whom, context))];
+  return [createOffer('monitor', { who: sentinel, whom }, ...monitorCommands(sentinel, whom, context))];
 }
 
 /**
@@ -201,64 +229,66 @@ export function areReplicasStale(context: OfferContext): boolean {
  * That is needed if the replicas lost their dead master too long before the sentinels did; not even SENTINEL
  * FAILOVER chooses one then. Dead sentinels are started first, or they would go on naming the old master.
  */
-export function rewatchOffers(node: ServerView, context: OfferContext): readonly Offer[] {
+export function failoverByHandOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const { config, sentinels } = context;
   const master = actingMaster(context);
   if (!config || !master || !areReplicasStale(context)) return [];
-  const isReady = (one: ServerView): boolean => mayChange(one, context) && !one.relations.locked;
+  const isReady = (one: ServerView): boolean => canChangeRole(one, context) && !one.relations.locked;
   if (node.master !== master.name || !isReady(node) || 'requirepass' in config.parameters) return [];
   const dead = sentinels.filter(({ process }) => process === 'dead');
   const willHear = (each: SentinelView): boolean =>
     dead.includes(each)
       ? !context.isApart(each.name, node.name)
-      : obeys(each) && canTalk(each, node, context);
+      : acceptsCommands(each) && canTalk(each, node, context);
   if (!sentinels.every(willHear)) return [];
   const others = replicasOf(master, context).filter((one) => one !== node && isReady(one));
   return [
-    offer(
+    createOffer(
       'rewatch',
       { who: node, amount: dead.length },
       ...dead.map(({ name }) => ({ type: 'restart', id: name }) as const),
       replicaOfNoOne(node),
-      ...others.map((one) => say(one, 'REPLICAOF', ...placeOf(node))),
+      ...others.map((one) => commandActionFor(one, 'REPLICAOF', ...hostAndPortOf(node))),
       ...sentinels.flatMap((each) => monitorCommands(each, node, context)),
     ),
   ];
 }
 
-export const sentinelRoles = (sentinel: SentinelView, context: OfferContext): readonly Offer[] => [
-  ...replaceOffers(sentinel, context),
+export const sentinelRoleOffers = (sentinel: SentinelView, context: OfferContext): readonly Offer[] => [
+  ...sentinelFailoverOffers(sentinel, context),
   ...monitorOffers(sentinel, context),
 ];
 
 /** Offers to point the clients at this master. Without sentinels, only the user can do that. */
 export const repointOffers = (node: ServerView): readonly Offer[] =>
   isUp(node) && isMaster(node) && node.isEndpoint === false
-    ? [offer('repoint', { who: node }, { type: 'repoint', id: node.name })]
+    ? [createOffer('repoint', { who: node }, { type: 'repoint', id: node.name })]
     : [];
 
 /** Offers to detach a replica from its master, and point the clients at it. */
 export const switchOverOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   node.isEndpoint === false && !node.cutOff && !node.relations.locked
     ? detachOffers(node, context).map(({ actions }) =>
-        offer('switchOver', { who: node }, ...actions, { type: 'repoint', id: node.name }),
+        createOffer('switchOver', { who: node }, ...actions, { type: 'repoint', id: node.name }),
       )
     : [];
 
 export function followOffers(node: ServerView, context: OfferContext): readonly Offer[] {
-  if (!mayChange(node, context)) return [];
-  const subtree = behind(node, context);
+  if (!canChangeRole(node, context)) return [];
+  const subtree = replicationSubtree(node, context);
   return context.servers
     .filter((other) => isUp(other) && !subtree.has(other.name) && other.name !== node.master)
     .toSorted((a, b) => b.slots.length - a.slots.length)
-    .map((whom) => offer('follow', { who: node, whom }, say(node, 'REPLICAOF', ...placeOf(whom))));
+    .map((whom) =>
+      createOffer('follow', { who: node, whom }, commandActionFor(node, 'REPLICAOF', ...hostAndPortOf(whom))),
+    );
 }
 
 /** Returns the offers that change one server's role outside a cluster. */
-export function slotlessRoles(node: ServerView, context: OfferContext): readonly Offer[] {
+export function slotlessRoleOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   const promoted = (isReplica(node) ? [node] : replicasOf(node, context)).flatMap((each) => [
-    ...promotions(each, context),
-    ...rewatchOffers(each, context),
+    ...slotlessPromotionOffers(each, context),
+    ...failoverByHandOffers(each, context),
   ]);
   const isDetachedByPromotion = promoted.some(
     ({ actions: [first] }) => first && 'id' in first && first.id === node.name,
@@ -270,7 +300,7 @@ export function slotlessRoles(node: ServerView, context: OfferContext): readonly
     ...repointOffers(node),
     ...priorityOffers(node, context),
     ...preferOffers(node, context),
-    ...watchers.flatMap((sentinel) => replaceOffers(sentinel, context)).slice(0, 1),
+    ...watchers.flatMap((sentinel) => sentinelFailoverOffers(sentinel, context)).slice(0, 1),
     ...followOffers(node, context),
   ];
 }

@@ -3,7 +3,7 @@ import { isAllServed, isUp } from '../state/run';
 import type { Suggestion } from '../state/guide';
 import { replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { lifeOffers } from './offers';
+import { lifecycleOffers } from './offers';
 
 /**
  * Suggests nothing until the orphaned master has a replica again, and then its kill. Returns null if the run has gone another way.
@@ -16,5 +16,5 @@ export function spareOffers(context: OfferContext, steps: readonly Suggestion[])
   if (cuts.length > 0 || !isAllServed(context) || !servers.every((one) => one === lost || isUp(one)))
     return null;
   const isCopied = replicasOf(orphan, context).some((one) => isUp(one) && one.linkUp);
-  return isCopied ? lifeOffers(orphan).filter(({ kind }) => kind === 'kill') : [];
+  return isCopied ? lifecycleOffers(orphan).filter(({ kind }) => kind === 'kill') : [];
 }

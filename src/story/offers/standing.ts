@@ -2,13 +2,17 @@
 import { ALL_SERVERS, isSentinelName, isZoneName, isForSentinels } from '../../engine/names';
 import type { Action } from '../../engine/record';
 
-export const toAll = (...argv: readonly string[]): Action => ({ type: 'command', id: ALL_SERVERS, argv });
+export const broadcastCommand = (...argv: readonly string[]): Action => ({
+  type: 'command',
+  id: ALL_SERVERS,
+  argv,
+});
 
 /**
  * Returns the last value of each setting that these actions sent to all servers, or with `ofSentinels` to all
  * sentinels.
  */
-export function standingSettings(past: readonly Action[], ofSentinels: boolean): Map<string, string> {
+export function broadcastSettings(past: readonly Action[], ofSentinels: boolean): Map<string, string> {
   const settings = new Map<string, string>();
   for (const action of past) {
     if (action.type !== 'command' || action.id !== ALL_SERVERS) continue;
@@ -24,7 +28,7 @@ export function standingSettings(past: readonly Action[], ofSentinels: boolean):
  * Whether the process that the action starts may have missed a setting: it is new, has lost its files, or is
  * not known to have run when the last one was sent.
  */
-export function hasMissed(action: Action, past: readonly Action[]): boolean {
+export function mayHaveMissedSettings(action: Action, past: readonly Action[]): boolean {
   if (action.type !== 'restart') return action.type === 'add' && !action.sentinels;
   const ended = past.findLastIndex(
     (each) => (each.type === 'kill' || each.type === 'unplug') && each.id === action.id,
@@ -39,14 +43,16 @@ export function hasMissed(action: Action, past: readonly Action[]): boolean {
  * Returns the action, followed by the commands that repeat the settings which its process may have missed.
  * `group` is the name by which sentinels know the master.
  */
-export function withStandingSettings(action: Action, past: readonly Action[], group: string): Action[] {
-  if (!hasMissed(action, past)) return [action];
+export function withBroadcastSettings(action: Action, past: readonly Action[], group: string): Action[] {
+  if (!mayHaveMissedSettings(action, past)) return [action];
   const id = action.type === 'restart' ? action.id : '';
-  const servers = isSentinelName(id) ? [] : [...standingSettings(past, false)].flat();
-  const sentinels = isSentinelName(id) || isZoneName(id) ? [...standingSettings(past, true)].flat() : [];
+  const servers = isSentinelName(id) ? [] : [...broadcastSettings(past, false)].flat();
+  const sentinels = isSentinelName(id) || isZoneName(id) ? [...broadcastSettings(past, true)].flat() : [];
   return [
     action,
-    ...(sentinels.length > 0 ? [toAll('SENTINEL', 'SET', group, ...sentinels)] : []),
-    ...(servers.length > 0 ? [toAll('CONFIG', 'SET', ...servers), toAll('CONFIG', 'REWRITE')] : []),
+    ...(sentinels.length > 0 ? [broadcastCommand('SENTINEL', 'SET', group, ...sentinels)] : []),
+    ...(servers.length > 0
+      ? [broadcastCommand('CONFIG', 'SET', ...servers), broadcastCommand('CONFIG', 'REWRITE')]
+      : []),
   ];
 }

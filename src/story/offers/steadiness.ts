@@ -4,10 +4,10 @@
 import { traitsOf } from '../../engine/versions';
 import { isUp } from '../state/run';
 import type { NodeView } from '../state/run';
-import { hasSlots, isPrompt } from '../state/servers';
+import { hasSlots, isResponsive } from '../state/servers';
 import { isMaster, replicasOf, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { reachOf } from './reach';
+import { offerEffectsOf } from './reach';
 
 /** Whether a cut still separates two running processes after the offer. */
 function leavesCut(
@@ -29,7 +29,7 @@ function leavesCut(
  * Whether the owner of some slots is stopped, and lacks writes that another master has. Its return decides
  * whether they survive.
  */
-function hasLesserOwner({ servers }: OfferContext): boolean {
+function hasStoppedStaleOwner({ servers }: OfferContext): boolean {
   const masters = new Set(servers.filter(isMaster).map(({ name }) => name));
   return servers.some(
     (node) => hasSlots(node) && !isUp(node) && node.relations.lacksWritesOf.some((name) => masters.has(name)),
@@ -54,7 +54,10 @@ function thawsIntoElection({ kind, who }: Offer, context: OfferContext): boolean
  * Whether the offer forces a failover while the master runs. That does not pause the master, which takes
  * writes until it hears of the result.
  */
-function overtakesMaster({ kind, who, actions: [first] }: Offer, context: OfferContext): boolean {
+function forcesFailoverOfRunningMaster(
+  { kind, who, actions: [first] }: Offer,
+  context: OfferContext,
+): boolean {
   // This holds even if no client writes to it yet, since sentinels send clients there until they have
   // switched.
   if (kind === 'replace')
@@ -74,10 +77,10 @@ function isPausedIntoFailover(node: NodeView, { deployment }: OfferContext): boo
 }
 
 /** Whether nothing that could set off a failover remains after the offer. */
-export function leavesSteady(offer: Offer, context: OfferContext): boolean {
-  if (thawsIntoElection(offer, context) || overtakesMaster(offer, context)) return false;
+export function leavesWorldStable(offer: Offer, context: OfferContext): boolean {
+  if (thawsIntoElection(offer, context) || forcesFailoverOfRunningMaster(offer, context)) return false;
   const { kind, who, whom } = offer;
-  const nodes = context.nodes.filter(reachOf(offer, context).runs);
+  const nodes = context.nodes.filter(offerEffectsOf(offer, context).runs);
   const running = new Set(nodes.map(({ name }) => name));
   function isTroubled(node: NodeView): boolean {
     const { name, relations } = node;
@@ -88,9 +91,9 @@ export function leavesSteady(offer: Offer, context: OfferContext): boolean {
       relations.manualFailover ||
       ((relations.handsOver || isPausedIntoFailover(node, context)) && !cures('unpause', 'abortFailover')) ||
       relations.slowTo.some((other) => running.has(other) && !isRestored(other)) ||
-      (isUp(node) && !isPrompt(node) && !cures('processor')) ||
+      (isUp(node) && !isResponsive(node) && !cures('processor')) ||
       (relations.locked && node.process !== 'dead' && !cures('unlock', 'reboot'))
     );
   }
-  return !nodes.some(isTroubled) && !hasLesserOwner(context) && !leavesCut(offer, running, context);
+  return !nodes.some(isTroubled) && !hasStoppedStaleOwner(context) && !leavesCut(offer, running, context);
 }

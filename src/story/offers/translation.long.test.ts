@@ -4,7 +4,7 @@ import { create } from '../../engine';
 import type { Action, Instant, Note } from '../../engine/record';
 import { cancelOrder, migrationOrder } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
-import { translated } from './translation';
+import { translateAction } from './translation';
 
 const seconds = (n: number) => (n * 1e6) as Instant;
 
@@ -31,10 +31,10 @@ test.each([...pairs, ['redis-8.8', 'redis-7.0']] as const)(
   (a, b) => {
     const own = world(a);
     const other = world(b);
-    const before = translated(own.move, own.seen(), other.seen());
+    const before = translateAction(own.move, own.seen(), other.seen());
     own.run.act(own.move);
     own.run.runUntil(seconds(2));
-    expect(translated(own.move, own.seen(), other.seen(), 0)).toEqual(before);
+    expect(translateAction(own.move, own.seen(), other.seen(), 0)).toEqual(before);
     other.run.act(before);
     other.run.runUntil(seconds(10));
     expect([own.firstSlotOfN1(), other.firstSlotOfN1()]).toEqual([1000, 1000]);
@@ -48,7 +48,7 @@ test.each(pairs)('a migration that is cancelled on %s is cancelled on %s', (a, b
     run.act(move);
     run.runUntil(seconds(1));
   }
-  other.run.act(translated(own.cancel, own.seen(), other.seen()));
+  other.run.act(translateAction(own.cancel, own.seen(), other.seen()));
   for (const { run } of [own, other]) run.runUntil(seconds(10));
   expect([own.firstSlotOfN1(), other.firstSlotOfN1()]).toEqual([1000, 0]);
 });
@@ -56,13 +56,13 @@ test.each(pairs)('a migration that is cancelled on %s is cancelled on %s', (a, b
 test('a command stays as it is in the world that it was meant for', () => {
   const own = world('redis-8.8');
   const other = world('valkey-9.1');
-  expect(translated(own.move, other.seen(), own.seen())).toEqual(own.move);
+  expect(translateAction(own.move, other.seen(), own.seen())).toEqual(own.move);
 });
 
 test('a restart as a version that the other cluster cannot have takes that of the cluster', () => {
   const own = world('redis-8.8').seen();
   const other = world('valkey-9.1').seen();
   const restart = (version: Version): Action => ({ type: 'restart', id: 'n1', version });
-  expect(translated(restart('redis-8.8'), own, other)).toEqual(restart('valkey-9.1'));
-  expect(translated(restart('redis-7.0'), own, other)).toEqual(restart('redis-7.0'));
+  expect(translateAction(restart('redis-8.8'), own, other)).toEqual(restart('valkey-9.1'));
+  expect(translateAction(restart('redis-7.0'), own, other)).toEqual(restart('redis-7.0'));
 });

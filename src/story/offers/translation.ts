@@ -4,10 +4,10 @@ import type { Action } from '../../engine/record';
 import { canShareCluster, cancelOrder, migratesAtomically, migrationOrder } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import type { Note, ServerView } from '../state/run';
-import { operate } from './offer';
+import { operatorAction } from './offer';
 import { MOVE_SLOTS } from './typed';
 
-export interface Cluster {
+export interface ComparedCluster {
   /** The version that the world has, or is upgraded to. */
   readonly version: Version;
   readonly servers: readonly Pick<ServerView, 'name' | 'id' | 'version' | 'slots'>[];
@@ -16,14 +16,14 @@ export interface Cluster {
 
 type Command = Extract<Action, { type: 'command' }>;
 
-const migrationsAt = (name: string, { notes }: Cluster) =>
+const migrationsAt = (name: string, { notes }: ComparedCluster) =>
   notes.flatMap((note) => (note.type === 'slotMigrationStarted' && note.process === name ? [note] : []));
 
 /**
  * Parses a command that starts or cancels an atomic migration into its source, target and slot ranges. A
  * cancel has no ranges. Returns null for any other command.
  */
-function migrationOf({ id, argv }: Command, own: Cluster, at: number) {
+function parseMigrationCommand({ id, argv }: Command, own: ComparedCluster, at: number) {
   const line = argv.join(' ');
   const [, pulled] = /^CLUSTER MIGRATION IMPORT((?: \d+ \d+)+)$/i.exec(line) ?? [];
   const [, pushed, target] = /^CLUSTER MIGRATESLOTS SLOTSRANGE((?: \d+ \d+)+) NODE (\w+)$/i.exec(line) ?? [];
@@ -47,9 +47,14 @@ function migrationOf({ id, argv }: Command, own: Cluster, at: number) {
   return { from: running?.from, to: running?.to, ranges };
 }
 
-function translatedCommand(command: Command, own: Cluster, other: Cluster, at: number): Action {
-  const migration = migrationOf(command, own, at);
-  const endsIn = ({ servers }: Cluster) =>
+function translateCommand(
+  command: Command,
+  own: ComparedCluster,
+  other: ComparedCluster,
+  at: number,
+): Action {
+  const migration = parseMigrationCommand(command, own, at);
+  const endsIn = ({ servers }: ComparedCluster) =>
     [migration?.from, migration?.to].map((name) => servers.find((node) => node.name === name));
   const [from, to] = endsIn(own);
   const [source, target] = endsIn(other);
@@ -61,11 +66,11 @@ function translatedCommand(command: Command, own: Cluster, other: Cluster, at: n
   if (migratesAtomically(source, target)) return { ...command, ...orderOf(source, target) };
   if (ranges.length === 0) return command;
   const slots = ranges.map((range) => range.join('-')).join();
-  return operate(MOVE_SLOTS, from.name, slots, '--cluster-from', from.name, '--cluster-to', to.name);
+  return operatorAction(MOVE_SLOTS, from.name, slots, '--cluster-from', from.name, '--cluster-to', to.name);
 }
 
 /** Replaces the version in a restart or add action with `version`, if the two cannot share a cluster. */
-export function withVersionFor(action: Action, version: Version): Action {
+export function withCompatibleVersion(action: Action, version: Version): Action {
   if ((action.type !== 'restart' && action.type !== 'add') || !action.version) return action;
   return canShareCluster([action.version, version]) ? action : { ...action, version };
 }
@@ -75,7 +80,12 @@ export function withVersionFor(action: Action, version: Version): Action {
  * cancelled with the other version's command, or else moves key by key. `at` is the action's instant if it
  * has already happened in `own`.
  */
-export function translated(action: Action, own: Cluster, other: Cluster, at = Infinity): Action {
-  if (action.type === 'command') return translatedCommand(action, own, other, at);
-  return withVersionFor(action, other.version);
+export function translateAction(
+  action: Action,
+  own: ComparedCluster,
+  other: ComparedCluster,
+  at = Infinity,
+): Action {
+  if (action.type === 'command') return translateCommand(action, own, other, at);
+  return withCompatibleVersion(action, other.version);
 }

@@ -5,7 +5,7 @@ import type { GestureTexts } from '../../i18n/gestures';
 import { toText } from '../../runs/transcript/bytes';
 import { hasSlots } from '../state/servers';
 import type { ServerView } from '../state/run';
-import { placeOf, serverNamed } from './offer';
+import { hostAndPortOf, serverNamed } from './offer';
 import type { OfferContext } from './offer';
 
 /** The operator's command for moving slots by hand (SPEC O10). It is not a subcommand of redis-cli. */
@@ -21,11 +21,11 @@ export const isAtomicMove = (argv: readonly string[]): boolean =>
   argv.includes('--cluster-use-atomic-slot-migration');
 
 /** Returns the name of the operator's program: redis-cli or valkey-cli. */
-export const cliIn = (config: OfferContext['config']): string =>
+export const cliProgramName = (config: OfferContext['config']): string =>
   `${traitsOf(config ?? { version: DEFAULT_VERSION }).programPrefix}-cli`;
 
-function lineAt(node: ServerView, command: string): string {
-  const [host, port] = placeOf(node);
+function shellLineFor(node: ServerView, command: string): string {
+  const [host, port] = hostAndPortOf(node);
   return `${traitsOf(node).programPrefix}-cli ${host === '127.0.0.1' ? '' : `-h ${host} `}-p ${port} ${command}`;
 }
 
@@ -33,34 +33,34 @@ function lineAt(node: ServerView, command: string): string {
  * Returns the shell line for a command to a server or for redis-cli --cluster. Any other action gives an
  * empty string.
  */
-export function typedLine(action: Action, context: OfferContext): string {
+export function actionShellLine(action: Action, context: OfferContext): string {
   const node = action.type === 'command' ? serverNamed(context, action.id) : undefined;
-  if (action.type === 'command' && node) return lineAt(node, action.argv.join(' '));
+  if (action.type === 'command' && node) return shellLineFor(node, action.argv.join(' '));
   if (action.type !== 'operate') return '';
   const words = action.argv.map((word, at) => {
     const named = serverNamed(context, word);
     return (action.argv[at - 1] === '--cluster-master-id' ? named?.id : named?.address) ?? word;
   });
-  return `${cliIn(context.config)} --cluster ${words.join(' ')}`;
+  return `${cliProgramName(context.config)} --cluster ${words.join(' ')}`;
 }
 
-export interface TypedMove {
+export interface MoveShellLines {
   /** The slot that the lines move, for a move by hand. They are repeated for each other slot. */
   readonly slot: number | null;
   readonly lines: readonly string[];
 }
 
-interface SeenMove {
+interface MoveReport {
   /** The arguments of the operator's command, as its note has them. */
   readonly argv: readonly string[];
   readonly migrated: { readonly slot: number; readonly keys: readonly string[] } | null;
 }
 
 /** The most masters whose SETSLOT NODE line is shown. */
-const mostTold = 4;
+const MAX_SETSLOT_LINES = 4;
 
 /** The most keys that a MIGRATE line shows. A comment counts the rest. */
-const mostKeys = 3;
+const MAX_MIGRATE_KEYS_SHOWN = 3;
 
 const inHex = (byte: string): string => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
 
@@ -74,8 +74,9 @@ function shellKey(bytes: string): string {
 }
 
 function keysText(keys: readonly string[], texts: GestureTexts): string {
-  const more = keys.length > mostKeys ? ` # ${texts.moreKeys(keys.length - mostKeys)}` : '';
-  return keys.slice(0, mostKeys).map(shellKey).join(' ') + more;
+  const more =
+    keys.length > MAX_MIGRATE_KEYS_SHOWN ? ` # ${texts.moreKeys(keys.length - MAX_MIGRATE_KEYS_SHOWN)}` : '';
+  return keys.slice(0, MAX_MIGRATE_KEYS_SHOWN).map(shellKey).join(' ') + more;
 }
 
 /**
@@ -86,8 +87,8 @@ function atomicLines(from: ServerView, to: ServerView, slots: string): readonly 
     .split(',')
     .map((range) => (range.includes('-') ? range.replace('-', ' ') : `${range} ${range}`));
   return [
-    lineAt(from, `CLUSTER MIGRATESLOTS SLOTSRANGE ${ranges.join(' ')} NODE ${to.id}`),
-    lineAt(from, 'CLUSTER GETSLOTMIGRATIONS'),
+    shellLineFor(from, `CLUSTER MIGRATESLOTS SLOTSRANGE ${ranges.join(' ')} NODE ${to.id}`),
+    shellLineFor(from, 'CLUSTER GETSLOTMIGRATIONS'),
   ];
 }
 
@@ -95,11 +96,11 @@ function atomicLines(from: ServerView, to: ServerView, slots: string): readonly 
  * Returns the shell lines of a slot move. A move by hand is shown by its first slot with keys, since slots
  * without keys need no MIGRATE.
  */
-export function typedMove(
-  { argv, migrated }: SeenMove,
+export function moveShellLines(
+  { argv, migrated }: MoveReport,
   context: OfferContext,
   texts: GestureTexts,
-): TypedMove {
+): MoveShellLines {
   if (argv[0] !== MOVE_SLOTS) return { slot: null, lines: [argv.join(' ')] };
   const valueOf = (option: string) =>
     argv.includes(option) ? (argv[argv.indexOf(option) + 1] ?? null) : null;
@@ -115,13 +116,20 @@ export function typedMove(
     ...context.servers.filter((node) => hasSlots(node) && node !== from && node !== to),
   ];
   const lines = [
-    lineAt(to, `CLUSTER SETSLOT ${slot} IMPORTING ${from.id}`),
-    lineAt(from, `CLUSTER SETSLOT ${slot} MIGRATING ${to.id}`),
-    lineAt(from, `CLUSTER GETKEYSINSLOT ${slot} ${valueOf('--cluster-pipeline') ?? 10}`),
+    shellLineFor(to, `CLUSTER SETSLOT ${slot} IMPORTING ${from.id}`),
+    shellLineFor(from, `CLUSTER SETSLOT ${slot} MIGRATING ${to.id}`),
+    shellLineFor(from, `CLUSTER GETKEYSINSLOT ${slot} ${valueOf('--cluster-pipeline') ?? 10}`),
     ...(migrated
-      ? [lineAt(from, `MIGRATE ${placeOf(to).join(' ')} "" 0 60000 KEYS ${keysText(migrated.keys, texts)}`)]
+      ? [
+          shellLineFor(
+            from,
+            `MIGRATE ${hostAndPortOf(to).join(' ')} "" 0 60000 KEYS ${keysText(migrated.keys, texts)}`,
+          ),
+        ]
       : []),
-    ...recipients.slice(0, mostTold).map((node) => lineAt(node, `CLUSTER SETSLOT ${slot} NODE ${to.id}`)),
+    ...recipients
+      .slice(0, MAX_SETSLOT_LINES)
+      .map((node) => shellLineFor(node, `CLUSTER SETSLOT ${slot} NODE ${to.id}`)),
   ];
-  return { slot, lines: recipients.length > mostTold ? [...lines, '…'] : lines };
+  return { slot, lines: recipients.length > MAX_SETSLOT_LINES ? [...lines, '…'] : lines };
 }

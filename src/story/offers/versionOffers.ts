@@ -9,7 +9,7 @@ import {
   versionsAmong,
 } from '../../engine/versions';
 import type { NodeView, ServerView } from '../state/run';
-import { offer, serverNamed } from './offer';
+import { createOffer, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /**
@@ -32,7 +32,7 @@ export function versionOffers(
         canShareCluster([...members, version]),
     )
     .map((version) =>
-      offer(
+      createOffer(
         'restartAs',
         { who: node, whom: versionName(version) },
         { type: 'restart', id: node.name, version },

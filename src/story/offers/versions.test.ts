@@ -2,14 +2,14 @@
 import { expect, test } from 'vitest';
 import { create } from '../../engine';
 import { offerContextOf } from './context';
-import { offersFor } from './offers';
+import { offersForNode } from './offers';
 
 function offeredTo(name: string, world: Record<string, unknown>): readonly string[] {
   const simulation = create(world, 1);
   simulation.act({ type: 'kill', id: 'n1' });
   const survey = simulation.survey();
   const node = survey.nodes.find((one) => one.name === name) ?? expect.fail();
-  const offers = offersFor(node, offerContextOf({ ...survey, run: simulation }));
+  const offers = offersForNode(node, offerContextOf({ ...survey, run: simulation }));
   return offers.filter(({ kind }) => kind === 'restartAs').map(({ whom }) => whom);
 }
 

@@ -9,7 +9,7 @@ type Pair = readonly [string, string];
 type IsCut = (from: string, to: string) => boolean;
 
 /** A partition around a group of nodes. */
-export interface Border {
+export interface PartitionBorder {
   readonly inside: Names;
   /** The nodes that the inside is cut from, or null for all other nodes. */
   readonly against: Names | null;
@@ -21,19 +21,19 @@ export interface Border {
 }
 
 /** How the cuts partition the nodes. */
-export interface Division {
+export interface NetworkPartition {
   /** The nodes that have no two-way path to the largest side, not even through other nodes. */
   readonly walled: ReadonlySet<string>;
-  readonly borders: readonly Border[];
+  readonly borders: readonly PartitionBorder[];
   /** The cut links that are not part of any border. */
   readonly links: readonly Pair[];
 }
 
 /** The most links that are shown one by one. More would be hard to tell apart. */
-const mostLinks = 3;
+const MAX_SINGLE_LINKS = 3;
 
 /** Returns a function that tests whether the cuts drop a message from one process to another. */
-export function cutTest(cuts: readonly Cut[]): IsCut {
+export function createCutTest(cuts: readonly Cut[]): IsCut {
   const sets = cuts.map(({ from, to, oneWay }) => ({ from: new Set(from), to: new Set(to), oneWay }));
   return (a, b) =>
     sets.some(({ from, to, oneWay }) => (from.has(a) && to.has(b)) || (!oneWay && from.has(b) && to.has(a)));
@@ -47,7 +47,7 @@ const without = (names: Names, some: Names): Names => {
 const pairsOf = (from: Names, to: Names): Pair[] => from.flatMap((a) => to.map((b): Pair => [a, b]));
 
 /** Returns the connected components of the nodes, over the links that work in both directions. */
-function sidesOf(names: Names, isApart: IsCut): Names[] {
+function connectedSides(names: Names, isApart: IsCut): Names[] {
   const unvisited = new Set(names);
   const sides: Names[] = [];
   for (const first of unvisited) {
@@ -60,7 +60,11 @@ function sidesOf(names: Names, isApart: IsCut): Names[] {
   return sides;
 }
 
-function directions(inside: Names, outside: Names, isCut: IsCut): Pick<Border, 'letsIn' | 'letsOut'> {
+function passableDirections(
+  inside: Names,
+  outside: Names,
+  isCut: IsCut,
+): Pick<PartitionBorder, 'letsIn' | 'letsOut'> {
   const passes = (from: Names, to: Names) => from.some((a) => to.some((b) => !isCut(a, b) && isCut(b, a)));
   return { letsIn: passes(outside, inside), letsOut: passes(inside, outside) };
 }
@@ -69,18 +73,19 @@ function directions(inside: Names, outside: Names, isCut: IsCut): Pick<Border, '
  * Returns the border between `side` and the other nodes if all but a few links across it are cut, or else
  * null.
  */
-function leaking(side: Names, names: Names, isCut: IsCut): Border | null {
+function findLeakyBorder(side: Names, names: Names, isCut: IsCut): PartitionBorder | null {
   const others = without(names, side);
   const [inside, outside] = side.length < others.length ? [side, others] : [others, side];
   const open: Pair[] = [];
   for (const a of inside)
-    for (const b of outside) if (!isCut(a, b) && !isCut(b, a) && open.push([a, b]) > mostLinks) return null;
-  if (inside.length * outside.length - open.length <= mostLinks) return null;
-  return { inside, against: null, open, ...directions(inside, outside, isCut) };
+    for (const b of outside)
+      if (!isCut(a, b) && !isCut(b, a) && open.push([a, b]) > MAX_SINGLE_LINKS) return null;
+  if (inside.length * outside.length - open.length <= MAX_SINGLE_LINKS) return null;
+  return { inside, against: null, open, ...passableDirections(inside, outside, isCut) };
 }
 
 /** Returns the parts of the cuts whose two ends lie within the same side. */
-const within = (cuts: readonly Cut[], sides: readonly Names[]): Cut[] =>
+const cutsWithinSides = (cuts: readonly Cut[], sides: readonly Names[]): Cut[] =>
   sides.flatMap((side) => {
     const members = new Set(side);
     const onThisSide = (names: Names) => names.filter((name) => members.has(name));
@@ -89,8 +94,8 @@ const within = (cuts: readonly Cut[], sides: readonly Names[]): Cut[] =>
       .filter(({ from, to }) => from.length > 0 && to.length > 0);
   });
 
-function divide(cuts: readonly Cut[], names: Names, voters: Names): Division {
-  const isCut = cutTest(cuts);
+function computePartition(cuts: readonly Cut[], names: Names, voters: Names): NetworkPartition {
+  const isCut = createCutTest(cuts);
   const isApart: IsCut = (a, b) => isCut(a, b) || isCut(b, a);
   const clients = cuts.flatMap(({ from, to }) => [...from, ...to].filter(isTrafficName));
   const countCutFromClients = (side: Names) =>
@@ -100,52 +105,55 @@ function divide(cuts: readonly Cut[], names: Names, voters: Names): Division {
   // Of two equally large sides, the one with fewer votes is walled off, or else the one without the clients.
   const sides = isOneLink
     ? [names]
-    : sidesOf(names, isApart).toSorted(
+    : connectedSides(names, isApart).toSorted(
         (a, b) =>
           a.length - b.length || votes(a) - votes(b) || countCutFromClients(b) - countCutFromClients(a),
       );
   const walled = sides.slice(0, -1);
-  const borders = walled.map((inside): Border => ({
+  const borders = walled.map((inside): PartitionBorder => ({
     inside,
     against: null,
     open: [],
-    ...directions(inside, without(names, inside), isCut),
+    ...passableDirections(inside, without(names, inside), isCut),
   }));
-  let rest = within(cuts, sides);
+  let rest = cutsWithinSides(cuts, sides);
   const [leak] = rest.flatMap(({ from, to }) =>
-    walled.length > 0 ? [] : (leaking(to, names, isCut) ?? leaking(from, names, isCut) ?? []),
+    walled.length > 0 ? [] : (findLeakyBorder(to, names, isCut) ?? findLeakyBorder(from, names, isCut) ?? []),
   );
   if (leak) {
     borders.push(leak);
-    rest = within(rest, [leak.inside, without(names, leak.inside)]);
+    rest = cutsWithinSides(rest, [leak.inside, without(names, leak.inside)]);
   }
   const links: Pair[] = [];
   for (const { from, to } of rest) {
     const [inside, against] = from.length <= to.length ? [from, to] : [to, from];
-    if (from.length * to.length <= mostLinks) links.push(...pairsOf(from, to));
-    else borders.push({ inside, against, open: [], ...directions(inside, against, isCut) });
+    if (from.length * to.length <= MAX_SINGLE_LINKS) links.push(...pairsOf(from, to));
+    else borders.push({ inside, against, open: [], ...passableDirections(inside, against, isCut) });
   }
   return { walled: new Set(walled.flat()), borders, links };
 }
 
-const undivided: Division = { walled: new Set(), borders: [], links: [] };
+const NO_PARTITION: NetworkPartition = { walled: new Set(), borders: [], links: [] };
 /**
  * Caches the division for each list of cuts. Computing it looks at every pair of nodes, and cuts seldom
  * change.
  */
-const known = new WeakMap<readonly Cut[], { readonly world: string; readonly division: Division }>();
+const partitionCache = new WeakMap<
+  readonly Cut[],
+  { readonly world: string; readonly division: NetworkPartition }
+>();
 
 /** Returns how the cuts partition the nodes. `nodes` must be all servers and sentinels. */
-export function divisionOf(cuts: readonly Cut[], nodes: readonly NodeView[]): Division {
-  if (cuts.length === 0) return undivided;
+export function networkPartitionOf(cuts: readonly Cut[], nodes: readonly NodeView[]): NetworkPartition {
+  if (cuts.length === 0) return NO_PARTITION;
   const names = nodes.map(({ name }) => name);
   const voters = nodes.flatMap((node) =>
     node.role === 'sentinel' || (node.knows > 0 && node.slots.length > 0) ? node.name : [],
   );
-  const cached = known.get(cuts);
+  const cached = partitionCache.get(cuts);
   const cacheKey = `${names.join()} ${voters.join()}`;
-  const division = cached?.world === cacheKey ? cached.division : divide(cuts, names, voters);
-  known.set(cuts, { world: cacheKey, division });
+  const division = cached?.world === cacheKey ? cached.division : computePartition(cuts, names, voters);
+  partitionCache.set(cuts, { world: cacheKey, division });
   return division;
 }
 
@@ -155,7 +163,7 @@ export function divisionOf(cuts: readonly Cut[], nodes: readonly NodeView[]): Di
  */
 export function isCutFromClients(node: string, cuts: readonly Cut[]): boolean {
   const names = cuts.flatMap(({ from, to }) => [...from, ...to]);
-  const isCut = cutTest(cuts);
+  const isCut = createCutTest(cuts);
   return names
     .filter(names.some(isTrafficName) ? isTrafficName : isClientName)
     .some((client) => isCut(client, node) || isCut(node, client));

@@ -3,14 +3,14 @@
 import type { ClientView } from '../../engine';
 import { isLoss, isProcessEnd } from '../../engine/actions/notes';
 import type { WorkloadView } from '../../engine/survey/view';
-import type { Away, Cost, CutLine } from '../../i18n';
+import type { AbsenceReason, Cost, CutLine } from '../../i18n';
 import type { FailoverCost } from '../../i18n/situation';
 import { isAllServed, isAllWritable } from './run';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
 import { hasSeat } from '../../engine/names';
 
 /** What the page knows about a run at one instant. It is the input of every headline. */
-export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
+export type RunFacts = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
   readonly nodes: readonly ServerView[];
   readonly sentinels: readonly SentinelView[];
   readonly run: RunInfo;
@@ -21,17 +21,17 @@ export type Known = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
    * that long.
    */
   readonly recentFrom: number;
-} & Figures;
+} & RunMetrics;
 
 /** The current settings of the workload. Empty if there is no workload. */
-export type Traffic = Partial<Pick<WorkloadView, 'rate' | 'keys' | 'readFrom'>>;
+export type WorkloadSettings = Partial<Pick<WorkloadView, 'rate' | 'keys' | 'readFrom'>>;
 
-export function trafficOf(clients: readonly ClientView[]): Traffic {
+export function workloadSettingsOf(clients: readonly ClientView[]): WorkloadSettings {
   const workload = clients.find((client) => client.workload)?.workload;
   return workload ? { rate: workload.rate, keys: workload.keys, readFrom: workload.readFrom } : {};
 }
 
-type Figures = Traffic &
+type RunMetrics = WorkloadSettings &
   Omit<Cost, 'ongoing'> &
   Pick<Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'> & {
     /**
@@ -54,8 +54,8 @@ export const writesStillLost = ({ writesLost, writesRecovered }: Totals): number
   writesLost - writesRecovered;
 
 /** Extracts what sentences need from the run's counters and clients, which change all the time. */
-export const figuresOf = (totals: Totals, clients: readonly ClientView[]): Figures => ({
-  ...trafficOf(clients),
+export const runMetricsOf = (totals: Totals, clients: readonly ClientView[]): RunMetrics => ({
+  ...workloadSettingsOf(clients),
   writesTo: commonMaster(clients),
   unserved: toWholeMs(totals.unservedInIncident),
   outages: totals.outagesInIncident,
@@ -70,27 +70,27 @@ export const figuresOf = (totals: Totals, clients: readonly ClientView[]): Figur
 });
 
 /** How long a redirect or a stale read is shown, in virtual time. */
-const MOMENT = 1_000_000;
+const BRIEF_NOTICE_US = 1_000_000;
 
 /** How long the answer to a user's command is shown, in virtual time. */
-export const WHILE = 5_000_000;
+export const REPLY_NOTICE_US = 5_000_000;
 
 /**
  * Returns a function that finds the number of the first note less than `us` old. It gives Infinity if there
  * is none.
  */
-const firstWithin =
+const firstNoteWithin =
   (us: number) =>
   (notes: readonly Note[], at: number): number =>
     notes[notes.findLastIndex((note) => at - note.at >= us) + 1]?.n ?? Infinity;
 
-export const justFrom = firstWithin(MOMENT);
-export const recentFrom = firstWithin(WHILE);
+export const firstBriefNoteNumber = firstNoteWithin(BRIEF_NOTICE_US);
+export const firstRecentNoteNumber = firstNoteWithin(REPLY_NOTICE_US);
 
 type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
 
 /** Returns the last note of any of the given types. */
-export const latest = <K extends Note['type']>(notes: readonly Note[], ...types: readonly K[]) =>
+export const latestNoteOfType = <K extends Note['type']>(notes: readonly Note[], ...types: readonly K[]) =>
   notes.findLast((note): note is NoteOf<K> => (types as readonly string[]).includes(note.type));
 
 export const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';
@@ -99,7 +99,7 @@ export const isPromotion = ({ type }: Note): boolean => type === 'promoted' || t
  * Whether the note says that a sentinel aborted a failover, and found a replica unfit because its link had
  * been down too long.
  */
-export const isTooFarBehind = ({ type, context }: Note): boolean =>
+export const isStaleReplicaAbort = ({ type, context }: Note): boolean =>
   type === '-failover-abort-no-good-slave' && (context?.unfit ?? []).some(({ why }) => why === 'linkDown');
 
 /** Returns the smaller side of a cut, which counts as the one that is cut off. */
@@ -107,7 +107,7 @@ export const smallerSide = ({ from, to }: Pick<NoteOf<'cut'>, 'from' | 'to'>): r
   from.length <= to.length ? from : to;
 
 /** Whether a cut drops the messages that `a` sends to `b`. */
-export const isCutTowards = (cuts: Known['cuts'], a: string, b: string): boolean =>
+export const isCutTowards = (cuts: RunFacts['cuts'], a: string, b: string): boolean =>
   cuts.some(
     ({ from, to, oneWay }) =>
       (from.includes(a) && to.includes(b)) || (!oneWay && from.includes(b) && to.includes(a)),
@@ -117,7 +117,7 @@ export const isCutTowards = (cuts: Known['cuts'], a: string, b: string): boolean
  * Returns the situation that describes the widest cut in force, or null if no cut touches a server or a
  * sentinel.
  */
-export function cutLine({ cuts, ring, nodes, atRisk }: Known): CutLine | null {
+export function findWidestCut({ cuts, ring, nodes, atRisk }: RunFacts): CutLine | null {
   const visibleCuts = cuts
     .map(({ from, to, oneWay }) => ({ from: from.filter(hasSeat), to: to.filter(hasSeat), oneWay }))
     .filter(({ from, to }) => from.length + to.length > 0);
@@ -137,7 +137,7 @@ export function cutLine({ cuts, ring, nodes, atRisk }: Known): CutLine | null {
  * Returns why a process is unavailable: cut off, frozen, or the way in which it ended. A running one is taken
  * to be cut off.
  */
-export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Away {
+export function absenceReasonOf({ name, process }: NodeView, notes: readonly Note[]): AbsenceReason {
   if (process === 'up') return 'cutOff';
   if (process === 'frozen') return 'frozen';
   // One note covers all the processes that make-cluster shuts down.
@@ -145,38 +145,38 @@ export function awayOf({ name, process }: NodeView, notes: readonly Note[]): Awa
     note.type === 'conversionStep' ? note.step === 'stopping' : note.process === name && isProcessEnd(note),
   );
   if (end?.type === 'conversionStep') return 'exited';
-  return end ? (end.type as Away) : 'killed';
+  return end ? (end.type as AbsenceReason) : 'killed';
 }
 
 /** Returns what the current incident has cost so far: time without service, lost data, and writes at risk. */
-export function costOf(facts: Known): Cost {
+export function incidentCostOf(facts: RunFacts): Cost {
   const { unserved, outages, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline } = facts;
   const ongoing = !isAllWritable(facts);
   return { unserved, outages, ongoing, lost, keysLost, atRisk, earlierOutage, earlierLoss, isInHeadline };
 }
 
 /** The latency from which a link counts as slow, because a replica behind it lags visibly. */
-const slowUs = 50_000;
+const SLOW_LINK_US = 50_000;
 
 /**
  * Whether an action has made a link of this node slow or lossy. With `master`, only its link to that node
  * counts.
  */
-export function isSlow(name: string, notes: readonly Note[], master?: string | null): boolean {
+export function hasSlowLink(name: string, notes: readonly Note[], master?: string | null): boolean {
   const change = notes.findLast(
     (note): note is NoteOf<'linkChanged'> =>
       note.type === 'linkChanged' &&
       [note.from, note.to].includes(name) &&
       (master === undefined || [note.from, note.to].includes(master ?? '')),
   );
-  return change !== undefined && (change.loss > 0 || change.latency >= slowUs);
+  return change !== undefined && (change.loss > 0 || change.latency >= SLOW_LINK_US);
 }
 
 /**
  * Whether cuts had separated the node from most other nodes before the note number `healed`. Only cuts since
  * the last complete heal count.
  */
-export function wasShutOff(name: string, healed: number, { notes, nodes, sentinels }: Known): boolean {
+export function wasIsolated(name: string, healed: number, { notes, nodes, sentinels }: RunFacts): boolean {
   const lastFullHeal = notes.findLast(
     (note) => note.n < healed && note.type === 'healed' && note.from.length === 0,
   );
@@ -197,8 +197,8 @@ const OVERLAP_US = 500_000;
  * settled.
  * `bystanders` are the masters that took no part in the failover. Their faults are ignored.
  */
-export function failoverCostOf(facts: Known, bystanders: readonly ServerView[] = []): FailoverCost {
-  const cost = costOf(facts);
+export function failoverCostOf(facts: RunFacts, bystanders: readonly ServerView[] = []): FailoverCost {
+  const cost = incidentCostOf(facts);
   const { notes, outageFrom } = facts;
   if (cost.ongoing || cost.unserved === 0 || outageFrom === undefined) return cost;
   const fault = notes.find(
@@ -206,7 +206,7 @@ export function failoverCostOf(facts: Known, bystanders: readonly ServerView[] =
   );
   const beganEarlier = fault !== undefined && fault.at > outageFrom + OVERLAP_US;
   const endedLater = (facts.unexplained ?? 0) > OVERLAP_US;
-  const lastChange = latest(
+  const lastChange = latestNoteOfType(
     notes,
     'promoted',
     'becameMaster',

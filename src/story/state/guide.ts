@@ -3,7 +3,7 @@ import type { OfferKind } from '../../i18n/offers';
 import { presetNamed } from '../../runs/share/presets';
 import { scenarioNamed } from '../../runs/share/scenarios';
 import type { Guide } from '../../runs/share/scenarios/scenario';
-import { WHILE } from './facts';
+import { REPLY_NOTICE_US } from './facts';
 
 export interface Suggestion {
   readonly kind: OfferKind;
@@ -29,4 +29,4 @@ const ANSWER_US = 200_000;
 
 /** The instant (µs) until which the script has something to show. The answer to its last command stays for a while. */
 export const scriptEndOf = (preset: string | null): number =>
-  Math.max(0, ...scriptOf(preset)) + (isWatched(preset) ? WHILE + ANSWER_US : 0);
+  Math.max(0, ...scriptOf(preset)) + (isWatched(preset) ? REPLY_NOTICE_US + ANSWER_US : 0);

@@ -10,10 +10,10 @@ const units: Readonly<Record<string, number>> = {
 };
 
 /** Parses a size such as `16mb` into bytes. Returns NaN if the text is not a size. */
-export function bytesIn(text: string): number {
+export function parseMemorySize(text: string): number {
   const [, digits, unit = ''] = /^(\d+)([kmg]b?)?$/.exec(text.toLowerCase()) ?? [];
   return Number(digits) * (units[unit] ?? 1);
 }
 
-export const bytesText = (bytes: number): string =>
+export const formatMemorySize = (bytes: number): string =>
   bytes % (1 << 20) === 0 ? `${bytes / (1 << 20)}mb` : bytes % 1024 === 0 ? `${bytes / 1024}kb` : `${bytes}`;

@@ -13,7 +13,7 @@ export interface PickedMessage {
 }
 
 /** A selected link or message. */
-interface Picked {
+interface LinkOrMessageSelection {
   readonly from: string;
   readonly to: string;
   /** When the message arrives, in µs. Null for a link. */
@@ -25,10 +25,10 @@ interface Picked {
  * Matches the process names that the simulation generates. Other names may contain a dash, so their links are
  * written with a tilde: `cache-0~cache-3`.
  */
-const given = /^(?:[cnpstw]s?\d+|op|clients|outside)$/;
+const GENERATED_NAME = /^(?:[cnpstw]s?\d+|op|clients|outside)$/;
 
 export const linkName = (a: string, b: string): string =>
-  `${a}${given.test(a) && given.test(b) ? '-' : '~'}${b}`;
+  `${a}${GENERATED_NAME.test(a) && GENERATED_NAME.test(b) ? '-' : '~'}${b}`;
 
 export const messageName = ({ from, to, arrivesAt }: Omit<PickedMessage, 'sentAt'>, rank = 0): string =>
   `${from}>${to}@${arrivesAt}${rank > 0 ? `#${rank}` : ''}`;
@@ -36,7 +36,7 @@ export const messageName = ({ from, to, arrivesAt }: Omit<PickedMessage, 'sentAt
 export const slotsName = (first: number, last: number): string => `slots ${first}-${last}`;
 
 /** Parses a selection that names a link or a message. Returns null for any other selection. */
-export function readPicked(selection: string | null): Picked | null {
+export function parseLinkOrMessage(selection: string | null): LinkOrMessageSelection | null {
   const [, from, to, at, rank] =
     /^([\w.-]+)>([\w.-]+)@(\d+)(?:#(\d+))?$/.exec(selection ?? '') ??
     /^(\w+(?=-\w+$)|[\w.-]+(?=~))[-~]([\w.-]+)$/.exec(selection ?? '') ??
@@ -47,7 +47,7 @@ export function readPicked(selection: string | null): Picked | null {
 }
 
 /** Parses a selection that names a range of slots. Returns null for any other selection. */
-export function readSlots(selection: string | null): readonly [first: number, last: number] | null {
+export function parseSlotSelection(selection: string | null): readonly [first: number, last: number] | null {
   const [, first, last] = /^slots (\d{1,5})-(\d{1,5})$/.exec(selection ?? '') ?? [];
   if (first === undefined || last === undefined) return null;
   const slots = [Number(first), Number(last)] as const;

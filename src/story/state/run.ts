@@ -2,7 +2,7 @@
 import type { Config } from '../../engine/config';
 import type { Note } from '../../engine/record';
 import type { Cut, NodeView, Outlook, Segment, ServerView, Strain } from '../../engine/survey/view';
-import type { Strip } from '../../worker/protocol';
+import type { TimelineStrip } from '../../worker/protocol';
 
 export type { Note, NoteType } from '../../engine/record';
 export type {
@@ -54,7 +54,7 @@ export interface RunView {
   readonly cuts: readonly Cut[];
   /** The notes that the page shows, newest last. There are at most `MAX_NOTES`. */
   readonly notes: readonly Note[];
-  readonly strip: Strip;
+  readonly strip: TimelineStrip;
 }
 
 export const isUp = ({ process }: NodeView): boolean => process === 'up';
@@ -67,7 +67,7 @@ export const isAllServed = ({ ring }: Pick<RunView, 'ring'>): boolean =>
   ring.every(({ blocker, readBlocker }) => !blocker && !readBlocker);
 
 /** Whether the workload uses a connection pool. With one, an overloaded server stays in service. */
-export const hasPool = (config: RunInfo['config'] | null | undefined): boolean =>
+export const hasConnectionPool = (config: RunInfo['config'] | null | undefined): boolean =>
   (config?.connections ?? 0) > 0;
 
 /** Whether the world is set up to show memory use: values are padded, and a server has a memory limit. */
@@ -75,5 +75,5 @@ export const isAboutMemory = (config: RunInfo['config'], servers: readonly Serve
   config['value-size'] > 0 && servers.some(({ maxmemory }) => maxmemory > 0);
 
 /** Returns the overload or eviction period that a running server is in now, if any. */
-export const strainOn = (node: ServerView, kind: Strain['kind']): Strain | undefined =>
+export const currentStrainOf = (node: ServerView, kind: Strain['kind']): Strain | undefined =>
   isUp(node) ? node.strains?.find((strain) => strain.kind === kind && strain.to === null) : undefined;

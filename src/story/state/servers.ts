@@ -33,19 +33,22 @@ export const isStalled = (node: NodeView): boolean =>
   isServer(node) && stallingConditions.has(node.condition);
 
 /** The longest time per command at which a server still answers its peers in time. */
-export const slowestPrompt = 10_000;
+export const MAX_RESPONSIVE_COMMAND_TIME_US = 10_000;
 
 /** Whether the node answers its peers in time. */
-export const isPrompt = (node: NodeView): boolean =>
-  isUp(node) && !isStalled(node) && (isSentinel(node) || node.commandTime <= slowestPrompt);
+export const isResponsive = (node: NodeView): boolean =>
+  isUp(node) && !isStalled(node) && (isSentinel(node) || node.commandTime <= MAX_RESPONSIVE_COMMAND_TIME_US);
 
 /** Returns the running servers that replicate one of this server's replicas. */
-export function chainedTo({ name }: ServerView, servers: readonly ServerView[]): readonly ServerView[] {
+export function chainedReplicasOf(
+  { name }: ServerView,
+  servers: readonly ServerView[],
+): readonly ServerView[] {
   const direct = new Set(servers.flatMap((node) => (node.master === name ? node.name : [])));
   return servers.filter(({ master, process }) => process === 'up' && master !== null && direct.has(master));
 }
 
-interface Servers {
+interface DeploymentServers {
   readonly deployment: Deployment;
   readonly servers: readonly ServerView[];
 }
@@ -54,7 +57,7 @@ interface Servers {
  * Whether a server can be stopped without harm: the user has added or removed it, and no other server or
  * client needs it.
  */
-export function isDispensable(node: ServerView, { deployment, servers }: Servers): boolean {
+export function isDispensable(node: ServerView, { deployment, servers }: DeploymentServers): boolean {
   const { scaling, relations } = node;
   if (deployment === 'cluster')
     return scaling?.hasLeft === true && node.knows <= 1 && !hasSlots(node) && !relations.stillListed;
@@ -67,7 +70,7 @@ export function isDispensable(node: ServerView, { deployment, servers }: Servers
 }
 
 /** Whether the server was shut down on purpose. It has not failed, so restarting it is not a repair. */
-export const isRetired = (node: ServerView, all: Servers): boolean =>
+export const isRetired = (node: ServerView, all: DeploymentServers): boolean =>
   node.process === 'dead' && node.scaling?.isShutDown === true && isDispensable(node, all);
 
 /** Whether the node has replaced a master that has not become a replica yet. */
@@ -83,7 +86,7 @@ export const isPromoted = (node: NodeView | undefined, nodes: readonly NodeView[
  * Returns the names of the servers that have been removed or have yet to join. It is empty before a cluster
  * is formed, when that would be all of them.
  */
-export function outsidersIn(nodes: readonly NodeView[], deployment: Deployment): ReadonlySet<string> {
+export function nonMemberNames(nodes: readonly NodeView[], deployment: Deployment): ReadonlySet<string> {
   const servers = nodes.filter(isServer);
   const isOutside = (node: ServerView): boolean =>
     deployment === 'cluster' ? node.knows === 1 && !node.relations.stillListed : node.spare;

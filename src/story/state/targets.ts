@@ -1,9 +1,9 @@
 // The things on the stage that have a context menu. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
-import { readPicked, readSlots } from './picked';
+import { parseLinkOrMessage, parseSlotSelection } from './picked';
 
 /** The thing that a context menu is opened for. */
-export type Target =
+export type MenuTarget =
   /** A key's name is a byte string. A disk has the name of its server. */
   | { readonly kind: 'client' | 'key' | 'disk' | 'zone'; readonly name: string }
   /** A node is a target only in views that have no room for its actions beside it. */
@@ -16,9 +16,9 @@ export type Target =
 /**
  * Returns the menu target for a selected link, slot range or client. Returns null for a node or a message.
  */
-export function targetOfSelection(name: string): Target | null {
-  const link = readPicked(name);
-  const slots = readSlots(name);
+export function targetOfSelection(name: string): MenuTarget | null {
+  const link = parseLinkOrMessage(name);
+  const slots = parseSlotSelection(name);
   if (link) return link.arrivesAt === null ? { kind: 'link', from: link.from, to: link.to } : null;
   if (slots) return { kind: 'slots', first: slots[0], last: slots[1] };
   return isClientName(name) || isTrafficName(name) ? { kind: 'client', name } : null;

@@ -2,13 +2,13 @@
 import { create } from '../../engine';
 import type { Action, Instant, Note } from '../../engine';
 import type { Catalogue } from '../../i18n';
-import { isShown } from '../../worker/frames/story';
+import { shouldShowNote } from '../../worker/frames/story';
 import { createStrip, markNote } from '../../worker/frames/strip';
-import { eyes } from '../headline/eyes';
-import type { Look } from '../headline/eyes';
+import { createStateReader } from '../headline/eyes';
+import type { HeadlessState } from '../headline/eyes';
 import { headlineOf } from '../headline/headline';
 
-export interface Played {
+export interface SnapshotScript {
   readonly config?: object;
   readonly seed?: number;
   readonly acts?: readonly (readonly [seconds: number, action: Action])[];
@@ -17,10 +17,15 @@ export interface Played {
 }
 
 /** The longest time between two snapshots. One is also taken after every note that the page shows. */
-const EVERY = 0.2;
+const SNAPSHOT_INTERVAL_SECONDS = 0.2;
 const micros = (seconds: number): Instant => Math.round(seconds * 1_000_000) as Instant;
 
-export function* play({ config, seed = 7, acts = [], until }: Played): Generator<Look> {
+export function* playSnapshots({
+  config,
+  seed = 7,
+  acts = [],
+  until,
+}: SnapshotScript): Generator<HeadlessState> {
   const shownBefore = new Map<string, number>();
   const strip = createStrip();
   const notes: Note[] = [];
@@ -28,13 +33,13 @@ export function* play({ config, seed = 7, acts = [], until }: Played): Generator
     withContext: true,
     note(note: Note): void {
       markNote(strip, note);
-      if (isShown(note, shownBefore)) notes.push(note);
+      if (shouldShowNote(note, shownBefore)) notes.push(note);
     },
   };
   const simulation = create({ rate: 20, 'cluster-node-timeout': 1000, ...config }, seed, { listener });
-  const takeSnapshot = eyes(simulation, strip, notes);
+  const takeSnapshot = createStateReader(simulation, strip, notes);
   const due = acts.map(([seconds, action]) => ({ at: micros(seconds), action }));
-  for (let next = EVERY; simulation.now < micros(until);) {
+  for (let next = SNAPSHOT_INTERVAL_SECONDS; simulation.now < micros(until);) {
     const noteCount = notes.length;
     const act = due[0];
     const end = Math.min(micros(next), act?.at ?? Infinity) as Instant;
@@ -44,17 +49,17 @@ export function* play({ config, seed = 7, acts = [], until }: Played): Generator
       if (act?.at === end) {
         simulation.act(act.action); // one that makes no sense is refused, as on the page
         due.shift();
-      } else next += EVERY;
+      } else next += SNAPSHOT_INTERVAL_SECONDS;
     }
     yield takeSnapshot();
   }
 }
 
 /** Returns the headlines of a run as text, each with the second at which it first appears. */
-export function pageOf(script: Played, languages: readonly Catalogue[]): string {
+export function headlineTranscript(script: SnapshotScript, languages: readonly Catalogue[]): string {
   const lines: string[] = [];
   let last = '';
-  for (const facts of play(script)) {
+  for (const facts of playSnapshots(script)) {
     const text = languages
       .map((words) => headlineOf(facts, words))
       .flatMap((shownBefore) => [shownBefore?.headline, `  ${shownBefore?.line}`])

@@ -4,9 +4,9 @@ import type { Action, Instant, Note } from '../../engine/record';
 import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../state/run';
 import { presetNamed } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
-import { isShown } from '../../worker/frames/story';
+import { shouldShowNote } from '../../worker/frames/story';
 
-export interface Played {
+export interface PresetSnapshot {
   readonly run: Pick<RunInfo, 'config' | 'preset'>;
   readonly notes: readonly Note[];
   readonly nodes: readonly NodeView[];
@@ -17,19 +17,19 @@ export interface Played {
 
 const at = (seconds: number): Instant => Math.round(seconds * 1_000_000) as Instant;
 
-interface Playing {
+interface PresetDriver {
   run(untilSeconds: number): void;
   act(action: Action): void;
-  look(): Played;
+  look(): PresetSnapshot;
 }
 
 /** Starts a preset for a test to drive. The preset's scripted actions happen at their instants. */
-export function begin(name: PresetName): Playing {
+export function startPreset(name: PresetName): PresetDriver {
   const preset = presetNamed(name);
   if (!preset) throw new Error(`there is no preset ${name}`);
   const notes: Note[] = [];
   const before = new Map<string, number>();
-  const note = (heard: Note): void => void (isShown(heard, before) && notes.push(heard));
+  const note = (heard: Note): void => void (shouldShowNote(heard, before) && notes.push(heard));
   const simulation = create(preset.config, preset.seed, { listener: { note, withContext: true } });
   const script = [...preset.timeline];
   return {
@@ -52,12 +52,12 @@ export function begin(name: PresetName): Playing {
 }
 
 /** Runs a preset with the user's `acts`, each at its second, and returns the state at `until` seconds. */
-export function play(
+export function playPreset(
   name: PresetName,
   acts: readonly (readonly [seconds: number, action: Action])[],
   until: number,
-): Played {
-  const playing = begin(name);
+): PresetSnapshot {
+  const playing = startPreset(name);
   for (const [seconds, action] of acts) {
     playing.run(seconds);
     playing.act(action);

@@ -5,16 +5,16 @@ import { isAllServed } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
 import { headlineKindOf, headlineOf } from '../../story/headline/headline';
-import { useChapters, useComing } from '../panels/story/useChapters';
-import { useKnown } from '../panels/story/useKnown';
+import { useChapters, useUpcomingSteps } from '../panels/story/useChapters';
+import { useHeadlineInput } from '../panels/story/useKnown';
 import { useStore } from '../store';
-import { useStepScene } from '../store/stepScene';
+import { useLessonStepDisplay } from '../store/stepScene';
 import { useCatchingUp } from '../ui/useCatchingUp';
 import { useWords } from '../ui/words';
 
 /** Whether announcements are off, because they would give away the answer to a lesson's question. */
-function isStepSilent(): boolean {
-  const { isAsking, isStoryHidden } = useStepScene.getState();
+function isLessonHidingStory(): boolean {
+  const { isAsking, isStoryHidden } = useLessonStepDisplay.getState();
   return isAsking || isStoryHidden;
 }
 
@@ -22,8 +22,8 @@ function isStepSilent(): boolean {
  * Returns the headline of a completed recovery, with its outage and lost writes. Returns '' at any other
  * time.
  */
-function useResult(): string {
-  const known = useKnown();
+function useRecoverySummary(): string {
+  const known = useHeadlineInput();
   const words = useWords();
   if (!known || !isAllServed(known)) return '';
   const { phase, tone } = headlineKindOf(known);
@@ -33,19 +33,19 @@ function useResult(): string {
 }
 
 /** Removes the numbers from a text, so that a growing count is not announced as a new result. */
-const withoutFigures = (text: string): string => text.replaceAll(/\b\d[\d.,]*/g, '');
+const withoutNumbers = (text: string): string => text.replaceAll(/\b\d[\d.,]*/g, '');
 
-const EVERY_MS = 2500;
-const MOST_AT_ONCE = 3;
+const ANNOUNCE_INTERVAL_MS = 2500;
+const MAX_ANNOUNCED_CHAPTERS = 3;
 
 export function Announcer() {
   const run = useStore((state) => state.run?.number);
   const words = useWords();
   const texts = words.chapters;
   const chapters = useChapters();
-  const obstacle = useComing(chapters)?.never;
+  const obstacle = useUpcomingSteps(chapters)?.never;
   const isCatchingUp = useCatchingUp();
-  const result = useResult();
+  const result = useRecoverySummary();
   const region = useRef<HTMLDivElement>(null);
   const announced = useRef<{ chapters: readonly Chapter[]; result: string; lastAt: number; timer: number }>({
     chapters: [],
@@ -70,17 +70,22 @@ export function Announcer() {
         ({ key, summary }) => !announcedKeys.has(key) && summary.type !== 'did',
       );
       state.chapters = chapters;
-      const titles = newChapters.slice(-MOST_AT_ONCE).map((chapter) => chapterText(chapter, words).title);
-      const newResult = withoutFigures(result) === state.result ? '' : result;
-      state.result = withoutFigures(result);
+      const titles = newChapters
+        .slice(-MAX_ANNOUNCED_CHAPTERS)
+        .map((chapter) => chapterText(chapter, words).title);
+      const newResult = withoutNumbers(result) === state.result ? '' : result;
+      state.result = withoutNumbers(result);
       const sentences = [...titles.filter((title) => !newResult.startsWith(title)), obstacleTitle, newResult];
       const text = sentences.filter((sentence) => sentence !== '').join('. ');
-      if (!region.current || text === '' || isStepSilent()) return;
+      if (!region.current || text === '' || isLessonHidingStory()) return;
       state.lastAt = performance.now();
       region.current.textContent = `${text}.`;
     };
     clearTimeout(state.timer);
-    state.timer = window.setTimeout(announce, Math.max(0, state.lastAt + EVERY_MS - performance.now()));
+    state.timer = window.setTimeout(
+      announce,
+      Math.max(0, state.lastAt + ANNOUNCE_INTERVAL_MS - performance.now()),
+    );
     return () => clearTimeout(state.timer);
   }, [chapters, words, obstacleTitle, result, isCatchingUp]);
   return <div ref={region} className="unseen announcer" role="status" aria-live="polite" />;

@@ -3,19 +3,20 @@
 import { useRef } from 'react';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { hasActed } from '../panels/time/acted';
-import { controls, panelOf, useStore } from '../store';
+import { controls, openPanelOf, useStore } from '../store';
 import { useWords } from '../ui/words';
 
 /** The default width of the panel. page.css makes sure that the scene keeps the room that it needs. */
-const USUAL = 380;
-const TERMINAL = 720; // 80 columns, the insets and a scroll bar
-const LEAST = 320;
-const MOST = 900;
-const STEP = 20;
+const DEFAULT_PANEL_WIDTH_PX = 380;
+const TERMINAL_PANEL_WIDTH_PX = 720; // 80 columns, the insets and a scroll bar
+const MIN_PANEL_WIDTH_PX = 320;
+const MAX_PANEL_WIDTH_PX = 900;
+const RESIZE_STEP_PX = 20;
 
-const within = (width: number): number => Math.min(MOST, Math.max(LEAST, Math.round(width)));
+const clampPanelWidth = (width: number): number =>
+  Math.min(MAX_PANEL_WIDTH_PX, Math.max(MIN_PANEL_WIDTH_PX, Math.round(width)));
 
-const resize = (edge: HTMLElement | null, width: number): void =>
+const previewPanelWidth = (edge: HTMLElement | null, width: number): void =>
   edge?.closest<HTMLElement>('.page')?.style.setProperty('--chosen', `${width}px`);
 
 /**
@@ -24,32 +25,40 @@ const resize = (edge: HTMLElement | null, width: number): void =>
  */
 export function usePanelWidth(): number {
   return useStore(({ settings, comparing }) => {
-    const panel = comparing ? null : panelOf(settings);
-    return settings.panelWidth ?? (panel === 'terminal' ? TERMINAL : USUAL);
+    const panel = comparing ? null : openPanelOf(settings);
+    return settings.panelWidth ?? (panel === 'terminal' ? TERMINAL_PANEL_WIDTH_PX : DEFAULT_PANEL_WIDTH_PX);
   });
 }
 
-export function Edge() {
+export function PanelSplitter() {
   const { labels } = useWords();
   const width = usePanelWidth();
   // The first screen hides the splitter, like the time bar's menu, until it is useful.
   const isFirstScreen = useStore(
     (state) =>
-      state.playing && !hasActed(state) && panelOf(state.settings) === 'story' && !state.settings.panelWidth,
+      state.playing &&
+      !hasActed(state) &&
+      openPanelOf(state.settings) === 'story' &&
+      !state.settings.panelWidth,
   );
   const edge = useRef<HTMLDivElement>(null);
   const draggedWidth = useRef<number | null>(null);
-  const choose = (chosen: number) => controls.set({ panelWidth: within(chosen) });
+  const choose = (chosen: number) => controls.changeSettings({ panelWidth: clampPanelWidth(chosen) });
   const onKeyDown = (event: KeyboardEvent) => {
-    const steps = { ArrowLeft: STEP, ArrowRight: -STEP, Home: LEAST - width, End: MOST - width }[event.key];
+    const steps = {
+      ArrowLeft: RESIZE_STEP_PX,
+      ArrowRight: -RESIZE_STEP_PX,
+      Home: MIN_PANEL_WIDTH_PX - width,
+      End: MAX_PANEL_WIDTH_PX - width,
+    }[event.key];
     if (steps === undefined) return;
     event.preventDefault(); // the same keys move time
     choose(width + steps);
   };
   const onDrag = ({ clientX }: PointerEvent) => {
     if (draggedWidth.current === null) return;
-    draggedWidth.current = within(innerWidth - clientX);
-    resize(edge.current, draggedWidth.current);
+    draggedWidth.current = clampPanelWidth(innerWidth - clientX);
+    previewPanelWidth(edge.current, draggedWidth.current);
   };
   const endDrag = () => {
     if (draggedWidth.current !== null && draggedWidth.current !== width) choose(draggedWidth.current);
@@ -65,11 +74,11 @@ export function Edge() {
       tabIndex={0}
       aria-orientation="vertical"
       aria-label={labels.page.panelWidth}
-      aria-valuemin={LEAST}
-      aria-valuemax={MOST}
+      aria-valuemin={MIN_PANEL_WIDTH_PX}
+      aria-valuemax={MAX_PANEL_WIDTH_PX}
       aria-valuenow={width}
       onKeyDown={onKeyDown}
-      onDoubleClick={() => controls.set({ panelWidth: null })}
+      onDoubleClick={() => controls.changeSettings({ panelWidth: null })}
       onPointerDown={(event) => {
         event.currentTarget.setPointerCapture(event.pointerId);
         draggedWidth.current = width;

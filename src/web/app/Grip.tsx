@@ -2,7 +2,7 @@
 import { useRef } from 'react';
 import { useWords } from '../ui/words';
 
-interface GripProps {
+interface DrawerHandleProps {
   readonly open: boolean;
   readonly onMove: (open: boolean) => void;
 }
@@ -11,7 +11,7 @@ interface GripProps {
  * The button that toggles the drawer on a tap. A drag upwards opens the drawer, and a drag downwards closes
  * it.
  */
-export function Grip({ open, onMove }: GripProps) {
+export function DrawerHandle({ open, onMove }: DrawerHandleProps) {
   const { labels } = useWords();
   const startY = useRef(0);
   return (
@@ -27,11 +27,11 @@ export function Grip({ open, onMove }: GripProps) {
       }}
       onClick={({ clientY, detail }) => {
         const distanceY = detail === 0 ? 0 : clientY - startY.current; // a press by keyboard has no direction
-        onMove(Math.abs(distanceY) < FAR ? !open : distanceY < 0);
+        onMove(Math.abs(distanceY) < MIN_DRAWER_DRAG_PX ? !open : distanceY < 0);
       }}
     />
   );
 }
 
 /** A shorter movement counts as a tap. */
-const FAR = 12;
+const MIN_DRAWER_DRAG_PX = 12;

@@ -1,14 +1,17 @@
 // The playground's header: the current scenario and its Redis version, Learn, Present, Tools, Share, and a
 // menu for everything else.
 import { controls, useStore } from '../store';
-import { part } from '../ui/part';
+import { lazyComponent } from '../ui/part';
 import { PopoverButton } from '../ui/menu/PopoverButton';
 import { RunVersion } from '../ui/RunVersion';
-import { Share, VersionButton, WorldButton } from './headButtons';
+import { ShareButton, VersionButton, CatalogueButton } from './headButtons';
 import { PageMenu, ToolsMenu } from './menus';
 import { useWords } from '../ui/words';
 
-const BackToLesson = part(() => import('../panels/learn').then((module) => module.BackToLesson), null);
+const BackToLesson = lazyComponent(
+  () => import('../panels/learn').then((module) => module.BackToLesson),
+  null,
+);
 
 export function Header() {
   const { labels } = useWords();
@@ -18,24 +21,24 @@ export function Header() {
       <h1 className="logo">
         hash<span>slot</span>
       </h1>
-      <WorldButton />
+      <CatalogueButton />
       <RunVersion />
       <VersionButton />
       <div className="header-end">
         {isInLesson ? (
           <BackToLesson />
         ) : (
-          <button type="button" className="plain" onClick={() => controls.show('learn')}>
+          <button type="button" className="plain" onClick={() => controls.showPanel('learn')}>
             {labels.page.learn}
           </button>
         )}
-        <button type="button" className="plain present-door" onClick={() => controls.present(true)}>
+        <button type="button" className="plain present-door" onClick={() => controls.setPresenting(true)}>
           {labels.page.present}
         </button>
         <PopoverButton label={labels.page.tools} className="tools-door">
           <ToolsMenu />
         </PopoverButton>
-        <Share />
+        <ShareButton />
         <PopoverButton name={labels.page.menu} label="•••" isDialog>
           <PageMenu />
         </PopoverButton>

@@ -7,7 +7,7 @@ import { useStore } from '../store';
 import { reloadWithRun } from '../store/handOver';
 import { useOffline } from '../store/offline';
 import { useDialogs } from '../ui/dialogs';
-import { MissingNotice } from '../ui/Missing';
+import { LoadErrorNotice } from '../ui/Missing';
 import { Notice } from '../ui/Notice';
 import { useIsOnline } from '../ui/online';
 import { Menu, MenuItem, MenuLink } from '../ui/menu/Menu';
@@ -25,7 +25,7 @@ export function PageNotices() {
   const [isClosed, setClosed] = useState(false);
   return (
     <div className="page-notices" aria-live="polite">
-      {!hasDialog && <MissingNotice />}
+      {!hasDialog && <LoadErrorNotice />}
       {!isSuppressed && <StorageNotice />}
       {hasUpdate && !isClosed && !isSuppressed && (
         <Notice text={offline.update} onClose={() => setClosed(true)}>

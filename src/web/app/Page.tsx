@@ -3,49 +3,55 @@
 import { useEffect, useMemo } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
 import type { QueryProblem } from '../../runs/share/query';
-import { controls, homeOf, panelOf, useStore } from '../store';
+import { controls, defaultPanelOf, openPanelOf, useStore } from '../store';
 import type { State } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { useDrawer, useWide } from '../store/drawer';
+import { useIsDrawerOpen, useIsPanelWide } from '../store/drawer';
 import { usePanelWidth } from './Edge';
-import { FirstStep } from './FirstStep';
+import { PrerenderedTourStep } from './FirstStep';
 import { Header } from './Header';
-import { useBehind, useComputing, useHasPrograms, useIsServed } from '../ui/served';
-import { useKeys } from '../ui/keys';
-import { part } from '../ui/part';
+import { useLagText, useReplayProgress, useHasRealClients, useIsServed } from '../ui/served';
+import { useShortcuts } from '../ui/keys';
+import { lazyComponent } from '../ui/part';
 import { PageNotices } from './Offline';
-import type { Opened } from './open';
-import { Panel, useShownPanel } from './Panel';
+import type { StartupResult } from './open';
+import { SidePanel, useShownPanel } from './Panel';
 import { Scene } from '../panels/scene/Scene';
 import { TrafficRow, useHasTraffic } from '../panels/scene/TrafficRow';
 import { Transport } from '../panels/time/Transport';
 import { AddressSync } from '../panels/share/AddressSync';
 import { Announcer } from './Announcer';
 import { DropTarget } from '../panels/share/DropTarget';
-import { OpenDialog } from './OpenDialog';
+import { CurrentDialog } from './OpenDialog';
 import { Present } from '../panels/present/Present';
-import { RefusedPage } from '../panels/share/RefusedPage';
+import { RefusedLinkPage } from '../panels/share/RefusedPage';
 import { ShareNotices } from '../panels/share/ShareNotices';
-import { keepRuns } from '../panels/time/keeping';
-import { NoCourse } from '../ui/NoCourse';
-import { Notices, Problem } from '../ui/Trouble';
+import { startAutosave } from '../panels/time/keeping';
+import { LessonsLoadError } from '../ui/NoCourse';
+import { UrlProblemNotices, ErrorBanner } from '../ui/Trouble';
 import { CommonMenu } from './menus';
 import { LanguageProvider, useWords } from '../ui/words';
 import { scenarioNamed } from '../../runs/share/scenarios';
 import { shownView } from '../store/views';
 
-const ServedNotices = part(() => import('../panels/served').then((module) => module.ServedNotices), null);
-const Course = part(() => import('../panels/learn').then((module) => module.Course), <NoCourse />);
-const comparison = () => import('../panels/compare/Comparison');
-const FrontName = part(() => comparison().then((module) => module.FrontName), null);
-const OtherScene = part(() => comparison().then((module) => module.OtherScene));
+const ServedNotices = lazyComponent(
+  () => import('../panels/served').then((module) => module.ServedNotices),
+  null,
+);
+const Course = lazyComponent(
+  () => import('../panels/learn').then((module) => module.Course),
+  <LessonsLoadError />,
+);
+const importComparison = () => import('../panels/compare/Comparison');
+const FrontName = lazyComponent(() => importComparison().then((module) => module.MainWorldHeading), null);
+const OtherScene = lazyComponent(() => importComparison().then((module) => module.ComparedScene));
 
 /**
  * Handles the skip link by focusing the panel. Following the link would overwrite the URL's hash, which holds
  * the run.
  */
-function toPanel(event: MouseEvent): void {
+function skipToPanel(event: MouseEvent): void {
   event.preventDefault();
   document.getElementById('panel')?.focus();
 }
@@ -65,9 +71,9 @@ function ServedRow() {
 
 function usePageKeys(): void {
   const { open } = useDialogs();
-  useKeys(
+  useShortcuts(
     useMemo(
-      () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.present(true) }),
+      () => ({ '?': () => open('keys'), f: toggleFullScreen, p: () => controls.setPresenting(true) }),
       [open],
     ),
   );
@@ -82,11 +88,11 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const prefersKeyField = useStore(({ run }) => scenarioNamed(run?.preset)?.prefersKeyField === true);
   const panel = useShownPanel();
   const width = usePanelWidth();
-  const isDrawerOpen = useDrawer();
-  const isWide = useWide();
-  const isBehind = useBehind(() => '') !== null;
-  const isComputing = useComputing() !== null;
-  const hasPrograms = useHasPrograms();
+  const isDrawerOpen = useIsDrawerOpen();
+  const isWide = useIsPanelWide();
+  const isBehind = useLagText(() => '') !== null;
+  const isComputing = useReplayProgress() !== null;
+  const hasPrograms = useHasRealClients();
   const hasTraffic = useHasTraffic();
   usePageKeys();
   return (
@@ -105,7 +111,7 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
       data-compared-in={comparing ? shown : undefined}
       style={{ '--chosen': `${width}px` } as CSSProperties}
     >
-      <a className="skip" href="#panel" onClick={toPanel}>
+      <a className="skip" href="#panel" onClick={skipToPanel}>
         {labels.page.skipToStory}
       </a>
       <PageNotices />
@@ -119,31 +125,31 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
         {comparing && <OtherScene />}
         <TrafficRow />
       </main>
-      <Panel />
+      <SidePanel />
       <Transport />
       {/* Last, so that the keyboard reaches the scene and its button first. */}
       <Header />
       <Announcer />
-      <OpenDialog />
+      <CurrentDialog />
       <Present />
     </div>
   );
 }
 
-function CoursePage({ fallen }: Pick<Opened, 'fallen'>) {
+function CoursePage({ fallen }: Pick<StartupResult, 'fallen'>) {
   const presenting = useStore((state) => state.presenting);
   return (
     <div className="course" data-presenting={presenting}>
       <PageNotices />
-      <FirstStep />
+      <PrerenderedTourStep />
       <Course menu={<CommonMenu />} />
       <div className="trouble" role="status">
-        <Notices fallen={fallen} />
-        <Problem />
+        <UrlProblemNotices fallen={fallen} />
+        <ErrorBanner />
         <ShareNotices />
       </div>
       <Announcer />
-      <OpenDialog />
+      <CurrentDialog />
     </div>
   );
 }
@@ -152,14 +158,16 @@ function CoursePage({ fallen }: Pick<Opened, 'fallen'>) {
  * Whether the page shows the lessons instead of the playground. Present has no tools, so there a task is
  * always shown as its lesson.
  */
-function isTeaching({ settings, opened, presenting }: State): boolean {
-  const panel = panelOf(settings);
-  return panel === 'learn' || (homeOf(opened?.world) === 'lesson' && (panel === 'lesson' || presenting));
+function showsLessonPage({ settings, opened, presenting }: State): boolean {
+  const panel = openPanelOf(settings);
+  return (
+    panel === 'learn' || (defaultPanelOf(opened?.world) === 'lesson' && (panel === 'lesson' || presenting))
+  );
 }
 
-function Shown({ fallen, query }: Opened) {
-  const showsLessons = useStore((state) => (state.opened ? isTeaching(state) : query.lesson !== null));
-  useEffect(keepRuns, []);
+function PageContent({ fallen, query }: StartupResult) {
+  const showsLessons = useStore((state) => (state.opened ? showsLessonPage(state) : query.lesson !== null));
+  useEffect(startAutosave, []);
   return (
     <>
       {showsLessons ? <CoursePage fallen={fallen} /> : <Playground fallen={fallen} />}
@@ -169,11 +177,13 @@ function Shown({ fallen, query }: Opened) {
   );
 }
 
-export function Page(opened: Opened) {
+export function Page(opened: StartupResult) {
   const { first, refusal } = opened;
   return (
     <LanguageProvider first={first}>
-      <DialogProvider>{refusal ? <RefusedPage refusal={refusal} /> : <Shown {...opened} />}</DialogProvider>
+      <DialogProvider>
+        {refusal ? <RefusedLinkPage refusal={refusal} /> : <PageContent {...opened} />}
+      </DialogProvider>
     </LanguageProvider>
   );
 }

@@ -2,32 +2,35 @@
 import { useMenu } from '../store/menu';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
-import { controls, front, homeOf, panelOf, useStore } from '../store';
+import { controls, front, defaultPanelOf, openPanelOf, useStore } from '../store';
 import type { Panel as PanelName, Tool } from '../store';
-import { readPicked } from '../../story/state/picked';
+import { parseLinkOrMessage } from '../../story/state/picked';
 import { Counters } from '../panels/story/Counters';
-import { Grip } from './Grip';
-import { setDrawer, useDrawer } from '../store/drawer';
-import { useStepScene } from '../store/stepScene';
+import { DrawerHandle } from './Grip';
+import { setDrawerOpen, useIsDrawerOpen } from '../store/drawer';
+import { useLessonStepDisplay } from '../store/stepScene';
 import { useChosenRun } from '../store/chosenRun';
-import { ErrorBoundary, part } from '../ui/part';
+import { ErrorBoundary, lazyComponent } from '../ui/part';
 import { RunStoresContext } from '../ui/runStores';
-import { Edge } from './Edge';
-import { KeptRun } from '../panels/time/KeptRun';
-import { OpenTool, Task } from './OpenTool';
+import { PanelSplitter } from './Edge';
+import { KeptRunBanner } from '../panels/time/KeptRun';
+import { CurrentTool, Task } from './OpenTool';
 import { Guide, useIsGuideDisplaced } from '../panels/story/Guide';
 import { Story } from '../panels/story/Story';
 import { useWords } from '../ui/words';
 
-const Details = part(() => import('../panels/details').then((module) => module.Details));
-const Settings = part(() => import('../panels/menus/Settings').then((module) => module.Settings));
-const YoursTabs = part(
-  () => import('../panels/yourCluster/YoursTool').then((module) => module.YoursTabs),
+const Details = lazyComponent(() => import('../panels/details').then((module) => module.Details));
+const Settings = lazyComponent(() => import('../panels/menus/Settings').then((module) => module.SettingsTab));
+const YoursTabs = lazyComponent(
+  () => import('../panels/yourCluster/YoursTool').then((module) => module.YourClusterTabs),
   null,
 );
-const comparison = () => import('../panels/compare/Comparison');
-const MetricsOfBoth = part(() => comparison().then((module) => module.MetricsOfBoth), null);
-const WhoseStory = part(() => comparison().then((module) => module.WhoseStory), null);
+const importComparison = () => import('../panels/compare/Comparison');
+const MetricsOfBoth = lazyComponent(
+  () => importComparison().then((module) => module.ComparisonSummary),
+  null,
+);
+const WhoseStory = lazyComponent(() => importComparison().then((module) => module.ComparedRunSwitch), null);
 
 interface TabsProps {
   readonly shown: PanelName;
@@ -43,7 +46,9 @@ interface TabsProps {
  * whose servers read the user's files, or beside an audit's verdict.
  */
 const useHasSettings = (): boolean =>
-  useStore(({ opened, run, verdict }) => homeOf(opened?.world) === 'story' && !run?.config.lab && !verdict);
+  useStore(
+    ({ opened, run, verdict }) => defaultPanelOf(opened?.world) === 'story' && !run?.config.lab && !verdict,
+  );
 
 function Tabs({ shown, home }: TabsProps) {
   const { labels } = useWords();
@@ -52,7 +57,7 @@ function Tabs({ shown, home }: TabsProps) {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
     const at = names.findIndex((name) => name === shown) + (event.key === 'ArrowLeft' ? -1 : 1);
     const next = names.at(at % names.length) ?? home;
-    controls.show(next);
+    controls.showPanel(next);
     document.getElementById(`tab-${next}`)?.focus();
   };
   return (
@@ -66,7 +71,7 @@ function Tabs({ shown, home }: TabsProps) {
           aria-selected={shown === name}
           aria-controls="panel"
           tabIndex={shown === name ? 0 : -1}
-          onClick={() => controls.show(name)}
+          onClick={() => controls.showPanel(name)}
           onKeyDown={onKeyDown}
         >
           {labels.tabs[name]}
@@ -76,7 +81,7 @@ function Tabs({ shown, home }: TabsProps) {
   );
 }
 
-function ToolHead({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<TabsProps, 'home'>) {
+function ToolHeader({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<TabsProps, 'home'>) {
   const { labels } = useWords();
   return (
     <header className="tool-head">
@@ -86,7 +91,7 @@ function ToolHead({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<TabsP
         type="button"
         className="quiet"
         aria-label={labels.page.close}
-        onClick={() => controls.show(home)}
+        onClick={() => controls.showPanel(home)}
       >
         ✕
       </button>
@@ -99,7 +104,7 @@ function ToolHead({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<TabsP
  * which are pages of their own.
  */
 export function useShownPanel(): Exclude<PanelName, 'learn' | 'lesson'> {
-  const chosen = useStore(({ settings }) => panelOf(settings));
+  const chosen = useStore(({ settings }) => openPanelOf(settings));
   const hasSettings = useHasSettings();
   return chosen === 'learn' || chosen === 'lesson' || (chosen === 'settings' && !hasSettings)
     ? 'story'
@@ -110,10 +115,10 @@ export function useShownPanel(): Exclude<PanelName, 'learn' | 'lesson'> {
  * Opens the Details tab when a message or link is selected, since nothing else shows it. A link's open menu
  * is enough, though.
  */
-function useDetailsOfPicked(): void {
-  const picked = useStore(({ selection }) => readPicked(selection) && selection);
+function useOpenDetailsOnSelect(): void {
+  const picked = useStore(({ selection }) => parseLinkOrMessage(selection) && selection);
   useEffect(() => {
-    if (picked !== null && useMenu.getState()?.target.kind !== 'link') controls.show('details');
+    if (picked !== null && useMenu.getState()?.target.kind !== 'link') controls.showPanel('details');
   }, [picked]);
 }
 
@@ -127,16 +132,16 @@ function FixedGuide({ hasStep }: { readonly hasStep: boolean }) {
   );
 }
 
-export function Panel() {
-  const home = useStepScene((step) => (step.isStoryHidden ? 'lesson' : 'story'));
+export function SidePanel() {
+  const home = useLessonStepDisplay((step) => (step.isStoryHidden ? 'lesson' : 'story'));
   const shown = useShownPanel();
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const comparing = useStore((state) => state.comparing);
-  const open = useDrawer();
+  const open = useIsDrawerOpen();
   const stores = useChosenRun();
-  const hasGuide = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && !verdict);
+  const hasGuide = useStore(({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict);
   const isGuideInStory = (useIsGuideDisplaced() || !hasGuide) && shown === 'story';
-  useDetailsOfPicked();
+  useOpenDetailsOnSelect();
   const aside = useRef<HTMLElement>(null);
   useLayoutEffect(() => {
     if (shown === 'story') return; // the story sets its own scroll position
@@ -146,10 +151,10 @@ export function Panel() {
   const isTool = shown !== 'story' && shown !== 'settings' && shown !== 'details';
   return (
     <aside ref={aside} className="panels" data-panel={shown} data-comparing={comparing} data-open={open}>
-      <Edge />
-      <Grip open={open} onMove={setDrawer} />
+      <PanelSplitter />
+      <DrawerHandle open={open} onMove={setDrawerOpen} />
       {!isTool && <Tabs shown={shown} home={home} />}
-      {isTool && <ToolHead tool={shown} home={home} />}
+      {isTool && <ToolHeader tool={shown} home={home} />}
       <div
         className="panel"
         id="panel"
@@ -160,7 +165,7 @@ export function Panel() {
         {comparing && shown === 'terminal' && <WhoseStory isTerminal />}
         {isTool ? (
           <RunStoresContext value={shown === 'terminal' ? stores : front}>
-            <OpenTool tool={shown} />
+            <CurrentTool tool={shown} />
           </RunStoresContext>
         ) : (
           <>
@@ -177,7 +182,7 @@ export function Panel() {
       </div>
       {hasGuide && !isGuideInStory && shown !== 'yours' && <FixedGuide hasStep={shown !== 'story'} />}
       {inLesson && <Task />}
-      <KeptRun />
+      <KeptRunBanner />
       {comparing ? shown !== 'compare' && <MetricsOfBoth /> : shown !== 'yours' && <Counters />}
     </aside>
   );

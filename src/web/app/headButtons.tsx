@@ -7,7 +7,7 @@ import { useIsServed } from '../ui/served';
 import { useWords } from '../ui/words';
 
 /** The button that opens the catalogue of scenarios. Its label is the name of the current one. */
-export function WorldButton() {
+export function CatalogueButton() {
   const { labels, scenarios, slotless } = useWords();
   const { open } = useDialogs();
   const preset = useStore((state) => state.run?.preset ?? null);
@@ -52,7 +52,7 @@ export function VersionButton() {
   );
 }
 
-export function Share() {
+export function ShareButton() {
   const { labels } = useWords();
   const { open } = useDialogs();
   return (

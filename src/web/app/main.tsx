@@ -2,14 +2,14 @@
 // page.
 import { createRoot } from 'react-dom/client';
 import './styles.css';
-import { followMarks } from '../store/marks';
+import { syncMarkHeadlines } from '../store/marks';
 import { startOffline } from '../store/offline';
-import { lessons } from '../ui/lessons';
-import { openFrom } from './open';
+import { lessonLoader } from '../ui/lessons';
+import { startFromUrl } from './open';
 import { Page } from './Page';
 
-lessons.load = () => import('../panels/learn');
+lessonLoader.load = () => import('../panels/learn');
 startOffline();
-followMarks();
+syncMarkHeadlines();
 const root = document.getElementById('root');
-void openFrom(location).then((opened) => root && createRoot(root).render(<Page {...opened} />));
+void startFromUrl(location).then((opened) => root && createRoot(root).render(<Page {...opened} />));

@@ -8,19 +8,19 @@ import { presetNamed, versioned } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
 import { EDITOR_META } from '../../runs/share/siteFiles';
 import { metaContent } from '../offline/register';
-import { controls, later, whenMissing, tools, useStore } from '../store';
+import { controls, lazyImport, loadFailureReporter, tools, useStore } from '../store';
 import type { Settings } from '../store';
 import { useDialogs } from '../ui/dialogs';
 import { Menu, MenuItem, MenuLink } from '../ui/menu/Menu';
 import { usePopover } from '../ui/menu/Popover';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { Share, WorldButton } from './headButtons';
+import { ShareButton, CatalogueButton } from './headButtons';
 import { OfflineMenu } from './Offline';
 import { SiteMenuLinks } from '../ui/SiteLinks';
-import { lessons } from '../ui/lessons';
-import { isReduced } from '../panels/scene/Stage';
+import { lessonLoader } from '../ui/lessons';
+import { isMotionReduced } from '../panels/scene/Stage';
 import { useWords } from '../ui/words';
-import { typedNumber } from '../ui/typedNumber';
+import { parseTypedNumber } from '../ui/typedNumber';
 import type { Language } from '../../i18n';
 
 function EditorLink() {
@@ -39,11 +39,11 @@ export function ToolsMenu() {
   return (
     <Menu>
       {tools.map((tool) => (
-        <MenuItem key={tool} onChoose={() => controls.show(tool)}>
+        <MenuItem key={tool} onChoose={() => controls.showPanel(tool)}>
           {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
         </MenuItem>
       ))}
-      <MenuItem onChoose={() => controls.show('yours')}>
+      <MenuItem onChoose={() => controls.showPanel('yours')}>
         {labels.page.yours} <small>{labels.page.yoursHelp}</small>
       </MenuItem>
       <EditorLink />
@@ -51,14 +51,14 @@ export function ToolsMenu() {
   );
 }
 
-interface ChoiceProps<Value extends string> {
+interface SelectSettingProps<Value extends string> {
   readonly label: string;
   readonly value: Value;
   readonly choices: Readonly<Record<Value, string>>;
   readonly onChoose: (value: Value) => void;
 }
 
-function Choice<Value extends string>({ label, value, choices, onChoose }: ChoiceProps<Value>) {
+function SelectSetting<Value extends string>({ label, value, choices, onChoose }: SelectSettingProps<Value>) {
   return (
     <label>
       {label}
@@ -73,13 +73,13 @@ function Choice<Value extends string>({ label, value, choices, onChoose }: Choic
   );
 }
 
-interface SwitchProps {
+interface CheckboxSettingProps {
   readonly label: string;
   readonly on: boolean;
   readonly onChange: (on: boolean) => void;
 }
 
-function Switch({ label, on, onChange }: SwitchProps) {
+function CheckboxSetting({ label, on, onChange }: CheckboxSettingProps) {
   return (
     <label>
       {label}
@@ -88,20 +88,20 @@ function Switch({ label, on, onChange }: SwitchProps) {
   );
 }
 
-function View() {
+function DisplaySettings() {
   const { labels, language } = useWords();
   const { theme, heartbeats, motion, shortcuts } = useStore((state) => state.settings);
   const { settings } = labels;
-  const set = (some: Partial<Settings>) => controls.set(some);
+  const set = (some: Partial<Settings>) => controls.changeSettings(some);
   return (
     <>
-      <Choice
+      <SelectSetting
         label={settings.theme}
         value={theme}
         choices={settings.themes}
         onChoose={(chosen) => set({ theme: chosen })}
       />
-      <Choice
+      <SelectSetting
         label={labels.page.language}
         value={language}
         choices={
@@ -112,46 +112,50 @@ function View() {
         }
         onChoose={(lang) => set({ lang })}
       />
-      <Switch label={settings.heartbeats} on={heartbeats} onChange={(shown) => set({ heartbeats: shown })} />
-      <Switch
+      <CheckboxSetting
+        label={settings.heartbeats}
+        on={heartbeats}
+        onChange={(shown) => set({ heartbeats: shown })}
+      />
+      <CheckboxSetting
         label={settings.reducedMotion}
-        on={isReduced(motion)}
+        on={isMotionReduced(motion)}
         onChange={(reduced) => set({ motion: reduced ? 'reduced' : 'full' })}
       />
-      <Switch label={settings.shortcuts} on={shortcuts} onChange={(on) => set({ shortcuts: on })} />
+      <CheckboxSetting label={settings.shortcuts} on={shortcuts} onChange={(on) => set({ shortcuts: on })} />
     </>
   );
 }
 
 /** Reopens the current world, or the current step of a lesson, with another seed. */
-function openSeed(seed: number): void {
+function reopenWithSeed(seed: number): void {
   const { run, opened } = useStore.getState();
-  if (opened?.world.lesson && lessons.load) {
+  if (opened?.world.lesson && lessonLoader.load) {
     const query = { ...parseQuery(location.search), seed };
-    void later(lessons.load, whenMissing('lessons')).then(({ follow }) =>
+    void lazyImport(lessonLoader.load, loadFailureReporter('lessons')).then(({ follow }) =>
       follow(query, location.hash.slice(1)),
     );
     return;
   }
   const preset = presetNamed(run?.preset ?? '');
   const [version = run?.config.version] = opened ? versionsOfPreset(opened.world) : [];
-  if (preset) controls.open({ ...versioned(preset, version), seed, preset: preset.name });
+  if (preset) controls.openNewRun({ ...versioned(preset, version), seed, preset: preset.name });
   else if (run) controls.openConfig(configAtStart(run.config), seed);
 }
 
-function Seed() {
+function SeedForm() {
   const { labels } = useWords();
   const { close } = usePopover();
   const seed = useStore((state) => state.run?.seed ?? 0);
   const [typed, setTyped] = useState<string | null>(null);
-  const seedTyped = typed === null ? seed : typedNumber(typed);
+  const seedTyped = typed === null ? seed : parseTypedNumber(typed);
   const isValid = Number.isInteger(seedTyped) && seedTyped >= 0 && seedTyped <= MAX_SEED;
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     if (!isValid || typed === null) return;
     close();
     setTyped(null);
-    openSeed(seedTyped);
+    reopenWithSeed(seedTyped);
   };
   return (
     <form onSubmit={submit} title={labels.page.seedHelp}>
@@ -175,19 +179,19 @@ function Seed() {
   );
 }
 
-const explanations = ['legend', 'about', 'keys'] as const;
+const helpDialogNames = ['legend', 'about', 'keys'] as const;
 
 export function PageMenu() {
   return (
     <>
       {/* For phones, whose header has no room for these buttons. */}
       <div className="narrow-head">
-        <WorldButton />
+        <CatalogueButton />
         <ToolsMenu />
-        <Share />
+        <ShareButton />
       </div>
       <CommonMenu>
-        <Seed />
+        <SeedForm />
       </CommonMenu>
     </>
   );
@@ -203,17 +207,17 @@ export function CommonMenu({ children }: { readonly children?: ReactNode }) {
   const presenting = useStore((state) => state.presenting);
   return (
     <>
-      <View />
+      <DisplaySettings />
       {children}
       <Menu>
-        <MenuItem onChoose={() => controls.present(!presenting)}>
+        <MenuItem onChoose={() => controls.setPresenting(!presenting)}>
           {presenting ? labels.page.endPresent : labels.page.present}
         </MenuItem>
         {document.fullscreenEnabled && (
           <MenuItem onChoose={toggleFullScreen}>{labels.page.fullScreen}</MenuItem>
         )}
         <SiteMenuLinks />
-        {explanations.map((name) => (
+        {helpDialogNames.map((name) => (
           <MenuItem key={name} onChoose={() => open(name)}>
             {labels.page[name]}
           </MenuItem>

@@ -7,22 +7,28 @@ import type { Catalogue } from '../../i18n';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { parseQuery } from '../../runs/share/query';
 import type { Query, QueryProblem } from '../../runs/share/query';
-import { atNextTry, controls, sayMissing, useStore, whenMissing } from '../store';
-import { takeHandedOver } from '../store/handOver';
-import { reviveWhenLost } from '../store/reviving';
-import { presentEntry, wasYours } from '../store/yoursEntry';
-import { buffered } from '../../worker/page/remote';
+import { onNextRetry, controls, reportLoadFailure, useStore, loadFailureReporter } from '../store';
+import { takeReloadState } from '../store/handOver';
+import { restartWorkerWhenLost } from '../store/reviving';
+import { currentAuditEntry, wasShowingAudit } from '../store/yoursEntry';
+import { bufferedConnection } from '../../worker/page/remote';
 import { startEngine } from '../../worker/page/start';
-import { follow as followAddress } from '../panels/share/address';
-import { arrive } from '../panels/share/opening';
-import type { Arrival } from '../panels/share/opening';
-import { dress, isLink, isOtherAddress, problemsOf, startOf } from '../ui/address';
+import { openFromUrl as followAddress } from '../panels/share/address';
+import { prepareLink } from '../panels/share/opening';
+import type { LinkArrival } from '../panels/share/opening';
+import {
+  applyDisplayParameters,
+  isSharedRunHash,
+  hasUrlChanged,
+  urlProblemsOf,
+  firstRunFromUrl,
+} from '../ui/address';
 import type { FirstRun } from '../ui/address';
-import { lessons } from '../ui/lessons';
-import { resume } from './resume';
+import { lessonLoader } from '../ui/lessons';
+import { resumeAfterReload } from './resume';
 
 /** What the page needs from startup for its first render. `first` is the catalogue of texts. */
-export interface Opened {
+export interface StartupResult {
   readonly first: Catalogue;
   /** The URL parameters with invalid values, for which the defaults are used. */
   readonly fallen: readonly QueryProblem[];
@@ -32,7 +38,7 @@ export interface Opened {
 }
 
 /** A function that decodes the run in a URL's hash, given without its #, or says why it is refused. */
-export type Arrive = (hash: string, query: Query) => Promise<Arrival | ShareRefusal>;
+export type LinkDecoder = (hash: string, query: Query) => Promise<LinkArrival | ShareRefusal>;
 
 const engine = startEngine();
 engine.catch(() => undefined); // `begin` reports it
@@ -41,31 +47,31 @@ engine.catch(() => undefined); // `begin` reports it
  * Starts the page from a URL, and follows the browser's history from then on. Resolves as soon as the texts
  * have loaded, without waiting for the engine. `panes` says whether the page may show two runs side by side.
  */
-export async function openFrom(
+export async function startFromUrl(
   { search, hash }: Pick<Location, 'search' | 'hash'>,
   panes: 'one' | 'two' = 'two',
-  arriveAt: Arrive = arrive,
-): Promise<Opened> {
+  arriveAt: LinkDecoder = prepareLink,
+): Promise<StartupResult> {
   const query = parseQuery(search);
-  isOtherAddress(); // remembers the current URL
+  hasUrlChanged(); // remembers the current URL
   addEventListener('popstate', () => {
     // The URL omits real server names, so two pasted clusters may have the same one.
-    if (isOtherAddress() || presentEntry()) void followAddress(panes);
+    if (hasUrlChanged() || currentAuditEntry()) void followAddress(panes);
   });
-  const savedRuns = takeHandedOver() ?? (panes === 'two' ? runToReturnTo() : null);
+  const savedRuns = takeReloadState() ?? (panes === 'two' ? runToReturnTo() : null);
   let isResumed = false;
   const beginOrResume = (fromUrl: FirstRun): void => {
-    isResumed = savedRuns !== null && resume(savedRuns, fromUrl, begin);
-    if (!isResumed) begin(fromUrl);
+    isResumed = savedRuns !== null && resumeAfterReload(savedRuns, fromUrl, startFirstRun);
+    if (!isResumed) startFirstRun(fromUrl);
   };
-  const arrival = isLink(hash) ? arriveAt(hash.slice(1), query) : null;
+  const arrival = isSharedRunHash(hash) ? arriveAt(hash.slice(1), query) : null;
   const started = arrival
     ? null
-    : startOf(query, panes)
+    : firstRunFromUrl(query, panes)
         .then(beginOrResume)
-        .then(() => showLessons(query));
-  dress(query);
-  followTheme();
+        .then(() => showListForUnknownLesson(query));
+  applyDisplayParameters(query);
+  syncThemeAttribute();
   const { lang } = useStore.getState().settings;
   const first = await loadCatalogue(languageFor(lang, navigator.languages)).catch(() => english);
   document.documentElement.lang = first.language;
@@ -76,58 +82,59 @@ export async function openFrom(
     beginOrResume(panes === 'one' ? { ...start, beside: null } : start);
     if (!isResumed) follow();
   }
-  if (panes === 'two' && wasYours())
+  if (panes === 'two' && wasShowingAudit())
     await Promise.resolve(started)
-      .then(() => showYours(isResumed))
-      .catch(whenMissing('yours'));
+      .then(() => reopenAuditAfterReload(isResumed))
+      .catch(loadFailureReporter('yours'));
   if (query.version && query.lesson !== null) await started?.catch(() => undefined); // a missing lesson is reported elsewhere
-  return { first, fallen: problemsOf(query, hash), refusal: null, query };
+  return { first, fallen: urlProblemsOf(query, hash), refusal: null, query };
 }
 
 /**
  * Restores the audit of a pasted cluster after a reload, since the URL holds neither its names nor its
  * verdict. If a run was resumed, that run stays on screen.
  */
-async function showYours(isRunResumed: boolean): Promise<void> {
-  const { recall, showVerdict } = await import('../panels/yourCluster/controls');
+async function reopenAuditAfterReload(isRunResumed: boolean): Promise<void> {
+  const { restoreAudit: recall, showVerdict } = await import('../panels/yourCluster/controls');
   if (!recall() || isRunResumed) return;
   showVerdict();
-  controls.show('yours');
+  controls.showPanel('yours');
 }
 
 /** Shows the list of lessons if the URL names an unknown lesson. The list reports that. */
-function showLessons({ lesson }: Query): void {
-  if (lesson !== null && lessons.load && !useStore.getState().opened?.world.lesson) controls.show('learn');
+function showListForUnknownLesson({ lesson }: Query): void {
+  if (lesson !== null && lessonLoader.load && !useStore.getState().opened?.world.lesson)
+    controls.showPanel('learn');
 }
 
 /**
  * Reports that the engine could not be loaded, and reloads the page at the next retry. There is no run to
  * lose yet.
  */
-function beginAgain(): void {
-  sayMissing('engine');
-  atNextTry(() => location.reload());
+function reportMissingEngine(): void {
+  reportLoadFailure('engine');
+  onNextRetry(() => location.reload());
 }
 
 /**
  * Keeps the root element's `data-theme` in step with the settings. Call it before the stage reads its
  * colours.
  */
-function followTheme(): void {
+function syncThemeAttribute(): void {
   const show = () => (document.documentElement.dataset['theme'] = useStore.getState().settings.theme);
   show();
   useStore.subscribe(show);
 }
 
 /** Opens the first run without waiting for the engine. What the user does meanwhile is queued. */
-export function begin(first: FirstRun): void {
-  controls.start({ remote: buffered(engine), ...first });
-  engine.then((remote) => reviveWhenLost(remote, startEngine), noEngine);
+export function startFirstRun(first: FirstRun): void {
+  controls.startPage({ remote: bufferedConnection(engine), ...first });
+  engine.then((remote) => restartWorkerWhenLost(remote, startEngine), reportEngineFailure);
 }
 
-function noEngine(reason: unknown): void {
+function reportEngineFailure(reason: unknown): void {
   const isMissing = reason instanceof TypeError; // browsers throw this when a script fails to load
   const text = reason instanceof Error ? reason.message : String(reason);
-  if (isMissing) beginAgain();
+  if (isMissing) reportMissingEngine();
   else useStore.setState({ problem: { kind: 'engine', text } });
 }

@@ -5,10 +5,10 @@ import { presetNamed } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
 import { controls, useStore } from '../store';
-import { dress, isLink, problemsOf, startOf } from '../ui/address';
+import { applyDisplayParameters, isSharedRunHash, urlProblemsOf, firstRunFromUrl } from '../ui/address';
 import type { FirstRun } from '../ui/address';
-import { begin } from './open';
-import type { Arrive, Opened } from './open';
+import { startFirstRun } from './open';
+import type { LinkDecoder, StartupResult } from './open';
 
 type Address = Pick<Location, 'search' | 'hash'>;
 
@@ -16,55 +16,56 @@ type Address = Pick<Location, 'search' | 'hash'>;
  * Applies a new URL to the open page, and returns its new state. If only time, speed or appearance differ,
  * the run is kept.
  */
-export async function reopen(
+export async function navigateEmbed(
   { search, hash }: Address,
-  { first, refusal }: Opened,
-  arrive: Arrive,
-): Promise<Opened> {
+  { first, refusal }: StartupResult,
+  arrive: LinkDecoder,
+): Promise<StartupResult> {
   const marks = useStore.getState().opened?.world.marks;
   const before = parseQuery(location.search, marks);
   const query = parseQuery(search, marks);
-  const isSame = !refusal && runIn({ search, hash }) === runIn(location) && isSameWorld(before, query);
+  const isSame =
+    !refusal && runKeyOfUrl({ search, hash }) === runKeyOfUrl(location) && isSameWorld(before, query);
   history.replaceState(null, '', location.pathname + search + hash);
-  dress(query);
-  if (isSame) keep(before, query);
+  applyDisplayParameters(query);
+  if (isSame) applySpeedAndTime(before, query);
   else {
-    const arrived = isLink(hash) ? await arrive(hash.slice(1), query) : null;
+    const arrived = isSharedRunHash(hash) ? await arrive(hash.slice(1), query) : null;
     if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
-    show(arrived?.start ?? (await startOf(query, 'one')));
+    replaceRun(arrived?.start ?? (await firstRunFromUrl(query, 'one')));
     arrived?.follow();
   }
-  return { first, fallen: problemsOf(query, hash), refusal: null, query };
+  return { first, fallen: urlProblemsOf(query, hash), refusal: null, query };
 }
 
 /**
  * Returns a key for the run in a URL: its hash and its `setting` parameters, with which sliders change the
  * transcript.
  */
-const runIn = ({ search, hash }: Address): string =>
+const runKeyOfUrl = ({ search, hash }: Address): string =>
   JSON.stringify([hash.slice(1), new URLSearchParams(search).getAll('setting')]);
 
 const isSameWorld = (a: Query, b: Query): boolean =>
   (['scenario', 'deployment', 'version', 'seed', 'preload'] as const).every((field) => a[field] === b[field]);
 
 /** Applies a new URL's speed and time to the open run. */
-function keep(before: Query, { t, speed }: Query): void {
+function applySpeedAndTime(before: Query, { t, speed }: Query): void {
   if (speed !== before.speed) {
-    if (speed === null) controls.director(true);
-    else controls.speed(speed);
+    if (speed === null) controls.setDirector(true);
+    else controls.setSpeed(speed);
   }
-  if (t !== before.t) controls.seek(t ?? usualStart());
+  if (t !== before.t) controls.seek(t ?? defaultStartTime());
 }
 
-function usualStart(): number {
+function defaultStartTime(): number {
   const { opened, run } = useStore.getState();
   if (opened?.world.isScheduled) return leadIn(opened.world.timeline);
   return presetNamed(run?.preset ?? '')?.from ?? 0;
 }
 
 /** Replaces the open run. If the first URL was refused, there is none yet, and this starts the first. */
-function show({ opening, ...pace }: FirstRun): void {
+function replaceRun({ opening, ...pace }: FirstRun): void {
   const { opened, speed, director } = useStore.getState();
-  if (opened === null) begin({ opening, ...pace, beside: null });
-  else controls.openAt({ playing: true, speed, director, ...pace }, opening);
+  if (opened === null) startFirstRun({ opening, ...pace, beside: null });
+  else controls.openWithPlayback({ playing: true, speed, director, ...pace }, opening);
 }

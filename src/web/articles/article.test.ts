@@ -4,13 +4,13 @@ import { parseLesson } from '../../lessons/format/parse';
 import { isMistake } from '../../runs/transcript';
 import { blocksHtml } from '../../lessons/format/markupHtml';
 import { articlePage } from './article';
-import type { Article, Figure } from './article';
+import type { Article, StepFigure } from './article';
 import { contentsPage } from './contents';
-import type { Site } from './frame';
+import type { SiteConfig } from './frame';
 import { english } from '../../i18n';
 import { articles as koreanTexts } from '../../i18n/ko/articles';
 
-const unknown: Site = { address: null, icon: '<link rel="icon" href="data:," />' };
+const unknown: SiteConfig = { address: null, icon: '<link rel="icon" href="data:," />' };
 
 function lessonOf(text: string): Article['lesson'] {
   const lesson = parseLesson(text);
@@ -58,7 +58,7 @@ hint: Use \`kill\`.
 kill n1
 \`\`\``);
 
-const figure: Figure = {
+const figure: StepFigure = {
   step: 2,
   view: 'flow',
   headline: 'n4 is "new" & <master>',

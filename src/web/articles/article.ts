@@ -9,15 +9,15 @@ import { answerOrder } from '../../lessons/play/shuffle';
 import type { QuestionPlace } from '../../lessons/play/shuffle';
 import { plainText } from '../../lessons/format/markdown';
 import type { Links } from '../../lessons/format/markdown';
-import { folderOf, framed, pathTo } from './frame';
-import type { Site } from './frame';
+import { lessonFolder, renderLessonDocument, pathTo } from './frame';
+import type { SiteConfig } from './frame';
 import { wideSize } from './picture';
-import type { Picture } from './picture';
+import type { StepPicture } from './picture';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { StageViewName } from '../../runs/share/query';
 
 /** The picture at the end of a step, with what the live figure needs to play that step. */
-export interface Figure extends Picture {
+export interface StepFigure extends StepPicture {
   /** The step's number in the whole lesson, from 1. The picture's files are named after it. */
   readonly step: number;
   /**
@@ -36,7 +36,7 @@ export interface SolutionStep {
   readonly lines: readonly string[];
 }
 
-interface Named {
+interface LessonLink {
   readonly name: string;
   readonly title: string;
 }
@@ -50,58 +50,58 @@ export interface Article {
   /** The page's <title>. The default is the lesson's title. */
   readonly pageTitle?: string | undefined;
   /** The figures of the steps that change something. */
-  readonly figures: readonly Figure[];
+  readonly figures: readonly StepFigure[];
   /** The solution of each step's challenge, as moves in the playground. */
   readonly solutions: readonly (readonly SolutionStep[])[];
   /** The lesson's position among the `count` lessons, from 1. `before` and `next` are its neighbours. */
   readonly place: number;
   readonly count: number;
-  readonly before: Named | null;
-  readonly next: Named | null;
+  readonly before: LessonLink | null;
+  readonly next: LessonLink | null;
 }
 
-const linksOf = ({ language, name, lesson: { definitions } }: Article): Links => ({
+const linkContextOf = ({ language, name, lesson: { definitions } }: Article): Links => ({
   definitions,
-  root: pathTo(folderOf(language, name), ''),
+  root: pathTo(lessonFolder(language, name), ''),
 });
 
-const transcript = ({ lines }: Pick<Block, 'lines'>): string =>
+const codeBlockHtml = ({ lines }: Pick<Block, 'lines'>): string =>
   `<pre><code>${escapeHtml(lines.join('\n').trim())}</code></pre>`;
-const folded = (summary: string, content: string): string =>
+const detailsHtml = (summary: string, content: string): string =>
   `<details><summary>${summary}</summary>${content}</details>`;
 
 /**
  * Returns the HTML-escaped URL that opens a lesson in the playground, optionally at a step. It is relative to
  * the lesson's page.
  */
-export function lessonAddress({ language, name }: Pick<Article, 'language' | 'name'>, step?: number): string {
+export function lessonUrl({ language, name }: Pick<Article, 'language' | 'name'>, step?: number): string {
   const query = new URLSearchParams({
     lesson: name,
     ...(step !== undefined && { step: String(storedStep(versionsOf(name), step)) }),
     ...(language !== 'en' && { lang: language }),
   });
-  return escapeHtml(`${pathTo(folderOf(language, name), '')}?${query.toString()}`);
+  return escapeHtml(`${pathTo(lessonFolder(language, name), '')}?${query.toString()}`);
 }
 
-export function articlePage(article: Article, site: Site): string {
+export function articlePage(article: Article, site: SiteConfig): string {
   const { language, name, lesson, place, count } = article;
   const words = article.texts;
-  const links = linksOf(article);
+  const links = linkContextOf(article);
   let step = 0;
   const parts = lesson.parts.map(({ title, steps }) => {
     const heading = title === null ? '' : `<h2>${lineHtml(title, links)}</h2>\n`;
-    return `<section>\n${heading}${steps.map((each) => stepOf(each, (step += 1), article)).join('\n')}\n</section>`;
+    return `<section>\n${heading}${steps.map((each) => stepHtml(each, (step += 1), article)).join('\n')}\n</section>`;
   });
   const main = [
     `<p class="quiet">${words.place(place, count)} · ${words.minutes(lesson.minutes)}</p>`,
     `<h1>${lineHtml(lesson.title, links)}</h1>`,
     blocksHtml([lesson.summary], links).replaceAll(/^<p>/gm, '<p class="lead">'),
-    `<p><a class="button" href="${lessonAddress(article)}">${words.start}</a></p>`,
+    `<p><a class="button" href="${lessonUrl(article)}">${words.start}</a></p>`,
     ...parts,
-    neighbours(article, words),
+    neighboursHtml(article, words),
   ];
   const description = plainText(lesson.summary, links);
-  return framed(
+  return renderLessonDocument(
     {
       language,
       texts: words,
@@ -114,9 +114,13 @@ export function articlePage(article: Article, site: Site): string {
   );
 }
 
-function stepOf({ text, question, does, because, challenge }: Step, step: number, article: Article): string {
+function stepHtml(
+  { text, question, does, because, challenge }: Step,
+  step: number,
+  article: Article,
+): string {
   const words = article.texts;
-  const links = linksOf(article);
+  const links = linkContextOf(article);
   const figure = article.figures.find((each) => each.step === step);
   const right = question?.answers.find(({ isRight }) => isRight)?.text ?? '';
   const why = blocksHtml(because, links);
@@ -124,9 +128,9 @@ function stepOf({ text, question, does, because, challenge }: Step, step: number
     '<div class="step">',
     blocksHtml(text, links),
     question ? questionHtml(question, { id: article.name, step, seed: null }, links) : '',
-    question ? folded(words.answer, `<p>${lineHtml(right, links)}</p>${does ? '' : why}`) : '',
+    question ? detailsHtml(words.answer, `<p>${lineHtml(right, links)}</p>${does ? '' : why}`) : '',
     does ? doBlockHtml(does, words, links) : '',
-    figure ? figureOf(figure, article) : '',
+    figure ? figureHtml(figure, article) : '',
     does ? why : '',
     challenge ? challengeHtml(challenge, step, article) : '',
     '</div>',
@@ -148,23 +152,23 @@ function questionHtml({ text, answers }: Question, place: QuestionPlace, links: 
  */
 function doBlockHtml({ label, lines }: DoBlock, words: ArticleTexts, links: Links): string {
   const commands = lines.filter((line) => /^\s*(?:at \S+ )?(?:client|node|operator|terminal|\$) /.test(line));
-  const code = commands.length > 0 ? transcript({ lines: commands }) : '';
+  const code = commands.length > 0 ? codeBlockHtml({ lines: commands }) : '';
   return `<div class="done"><p>${lineHtml(label ?? words.goOn, links)}</p>${code}</div>`;
 }
 
 function challengeHtml({ goal, hints }: Challenge, step: number, article: Article): string {
   const words = article.texts;
-  const links = linksOf(article);
-  const address = lessonAddress(article, step);
+  const links = linkContextOf(article);
+  const address = lessonUrl(article, step);
   const moves = (article.solutions[step - 1] ?? []).map(
-    (move) => `<li>${escapeHtml(move.text)}${move.lines.length > 0 ? transcript(move) : ''}</li>`,
+    (move) => `<li>${escapeHtml(move.text)}${move.lines.length > 0 ? codeBlockHtml(move) : ''}</li>`,
   );
   const facts = goal.map(({ text }) => `<li><code>${escapeHtml(text)}</code></li>`).join('');
   return [
     `<p class="question">${words.goal}</p>`,
     `<ul>${facts}</ul>`,
-    ...hints.map((hint, i) => folded(words.hint(i + 1), blocksHtml([hint], links))),
-    folded(words.solution, `<ol>${moves.join('')}</ol>`),
+    ...hints.map((hint, i) => detailsHtml(words.hint(i + 1), blocksHtml([hint], links))),
+    detailsHtml(words.solution, `<ol>${moves.join('')}</ol>`),
     `<p><a class="button" href="${address}">${words.tryIt}</a></p>`,
   ].join('\n');
 }
@@ -173,8 +177,8 @@ function challengeHtml({ goal, hints }: Challenge, step: number, article: Articl
  * Renders a <hashslot-player> around a step's caption and picture. The layout matches the live figure's, so
  * nothing shifts when that loads.
  */
-function figureOf(
-  { step, run, until, follows, view, hasMesh, headline, line, seen }: Figure,
+function figureHtml(
+  { step, run, until, follows, view, hasMesh, headline, line, seen }: StepFigure,
   article: Article,
 ): string {
   const { language } = article;
@@ -190,12 +194,12 @@ function figureOf(
 <source media="screen and (prefers-color-scheme: dark)" srcset="${step}.svg#dark" />
 <img src="${step}.svg" width="${width}" height="${height}" alt="${escapeHtml(seen)}" />
 </picture>
-<a href="${lessonAddress(article, step)}">${article.texts.step}</a>
+<a href="${lessonUrl(article, step)}">${article.texts.step}</a>
 </figure></hashslot-player>`;
 }
 
-function neighbours({ language, before, next }: Article, words: ArticleTexts): string {
-  const link = (to: Named | null, rel: string, word: string): string =>
+function neighboursHtml({ language, before, next }: Article, words: ArticleTexts): string {
+  const link = (to: LessonLink | null, rel: string, word: string): string =>
     to
       ? `<a rel="${rel}" href="../${to.name}/"><span class="quiet">${word}</span> ${escapeHtml(plainText(to.title))}</a>`
       : '';

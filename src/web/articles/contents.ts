@@ -7,32 +7,32 @@ import { siteTexts } from '../site/texts';
 import type { Article } from './article';
 import { plainText } from '../../lessons/format/markdown';
 import { grouped, lessonGroups } from '../../lessons/order';
-import { folderOf, framed, pathTo } from './frame';
-import type { Site } from './frame';
+import { lessonFolder, renderLessonDocument, pathTo } from './frame';
+import type { SiteConfig } from './frame';
 import { playgroundPath } from '../../runs/share/sitePaths';
 import type { Catalogue } from '../../i18n';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 
-type Entry = Pick<Article, 'name' | 'lesson'>;
+type LessonEntry = Pick<Article, 'name' | 'lesson'>;
 
 /**
  * Whether a lesson has a static page. The tour and the puzzles have none, since they only work interactively.
  */
-export const isWritten = (name: string): boolean =>
+export const hasStaticPage = (name: string): boolean =>
   !lessonGroups.some(
     ({ group, names }) => ['start', 'puzzles'].includes(group) && names.some((one) => one === name),
   );
 
 export const thumbnailPath = (topic: string): string => `learn/topics/${topic}.svg`;
 
-export function contentsPage(words: Catalogue, entries: readonly Entry[], site: Site): string {
+export function contentsPage(words: Catalogue, entries: readonly LessonEntry[], site: SiteConfig): string {
   const { language, articles: texts, learn, scenarios } = words;
-  const root = pathTo(folderOf(language, null), '');
+  const root = pathTo(lessonFolder(language, null), '');
   const playgroundHref = (query: Record<string, string>): string =>
     escapeHtml(root + playgroundPath(language, query));
-  const item = ({ name, lesson: { title, minutes } }: Entry, extraHtml = ''): string =>
-    `<li><a href="${isWritten(name) ? `${name}/` : playgroundHref({ lesson: name })}">${escapeHtml(plainText(title))}</a> <span class="quiet">${texts.minutes(minutes)}</span>${extraHtml}</li>`;
-  const itemWithSummary = (entry: Entry): string =>
+  const item = ({ name, lesson: { title, minutes } }: LessonEntry, extraHtml = ''): string =>
+    `<li><a href="${hasStaticPage(name) ? `${name}/` : playgroundHref({ lesson: name })}">${escapeHtml(plainText(title))}</a> <span class="quiet">${texts.minutes(minutes)}</span>${extraHtml}</li>`;
+  const itemWithSummary = (entry: LessonEntry): string =>
     item(entry, blocksHtml([entry.lesson.summary], { definitions: entry.lesson.definitions, root }));
   function card(topic: Topic): string {
     const { name, lessons, article, scenario, variants } = topic;
@@ -59,7 +59,7 @@ export function contentsPage(words: Catalogue, entries: readonly Entry[], site: 
         `<h3>${learn.groups[each.group]}</h3>\n<ol class="contents">\n${each.entries.map(itemWithSummary).join('\n')}\n</ol>`,
     ),
   ].join('\n');
-  return framed(
+  return renderLessonDocument(
     { language, texts, name: null, title: siteTexts[language].titles.learn, description: texts.about, main },
     site,
   );

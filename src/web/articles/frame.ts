@@ -4,19 +4,19 @@
 import type { ArticleTexts, Language } from '../../i18n';
 import { pathTo } from '../../runs/share/sitePaths';
 import { topics } from '../../runs/share/topics';
-import { siteFiles, siteHeader } from '../site/header';
+import { siteHeadTags, siteHeader } from '../site/header';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { metadataTags, type PageMetadata } from '../site/metadata';
 import { siteTexts } from '../site/texts';
 
-export interface Site {
+export interface SiteConfig {
   /** The URL of the built site with a trailing slash, or null if the build does not know it. */
   readonly address: string | null;
   /** The HTML of the favicon's <link>. */
   readonly icon: string;
 }
 
-export interface Framed {
+export interface LessonPageContent {
   readonly language: Language;
   readonly texts: ArticleTexts;
   /** The lesson's name, or null for the index page. */
@@ -30,7 +30,7 @@ export interface Framed {
  * Returns the folder of a lesson's page, or of the index page for null. It is relative to the site's root,
  * with a trailing slash.
  */
-export const folderOf = (language: Language, name: string | null): string =>
+export const lessonFolder = (language: Language, name: string | null): string =>
   `learn/${language === 'en' ? '' : `${language}/`}${name === null ? '' : `${name}/`}`;
 
 export { pathTo };
@@ -39,7 +39,7 @@ export { pathTo };
  * Returns a page's <head> tags: viewport, title, description, metadata and icon. "Redis" is added to a title
  * that lacks it.
  */
-export function describePage(page: PageMetadata, { address, icon }: Site): string[] {
+export function headTagsFor(page: PageMetadata, { address, icon }: SiteConfig): string[] {
   const title = page.title.includes('Redis')
     ? page.title
     : `${page.title} · ${siteTexts[page.language].product}`;
@@ -53,29 +53,29 @@ export function describePage(page: PageMetadata, { address, icon }: Site): strin
   ];
 }
 
-function headOf(page: Framed, site: Site): string {
+function headHtml(page: LessonPageContent, site: SiteConfig): string {
   const { language, name } = page;
-  const here = folderOf(language, name);
-  const translation = (other: Language): string => folderOf(other, name);
+  const here = lessonFolder(language, name);
+  const translation = (other: Language): string => lessonFolder(other, name);
   const topic = topics.find(({ lessons }) => name !== null && lessons.includes(name))?.name;
   return [
     '<meta charset="utf-8" />',
-    ...describePage({ ...page, here, translation, topic, type: name === null ? 'website' : 'article' }, site),
-    siteFiles(here),
+    ...headTagsFor({ ...page, here, translation, topic, type: name === null ? 'website' : 'article' }, site),
+    siteHeadTags(here),
     `<link rel="stylesheet" href="${pathTo(here, 'learn/learn.css')}" />`,
     ...(name === null ? [] : [`<script async src="${pathTo(here, 'hashslot.js')}"></script>`]),
   ].join('\n    ');
 }
 
 /** Returns the whole HTML document around the main content of a lesson or of the index page. */
-export function framed(page: Framed, site: Site): string {
+export function renderLessonDocument(page: LessonPageContent, site: SiteConfig): string {
   const { language, name, main } = page;
-  const here = folderOf(language, name);
-  const translation = (other: Language): string => folderOf(other, name);
+  const here = lessonFolder(language, name);
+  const translation = (other: Language): string => lessonFolder(other, name);
   return `<!doctype html>
 <html lang="${language}">
   <head>
-    ${headOf(page, site)}
+    ${headHtml(page, site)}
   </head>
   <body>
     ${siteHeader({ here, language, section: 'learn', translation })}

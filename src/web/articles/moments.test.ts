@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { create } from '../../engine';
 import { parseLesson } from '../../lessons/format/parse';
 import { isMistake } from '../../runs/transcript';
-import { momentsOf } from './moments';
+import { takeStepSnapshots } from './moments';
 
 const text = `# A master dies (1 minute)
 
@@ -30,7 +30,7 @@ run until=promoted within=60s
 \`\`\``;
 
 const lesson = parseLesson(text);
-const moments = isMistake(lesson) ? [] : lesson.parts.flatMap(momentsOf);
+const moments = isMistake(lesson) ? [] : lesson.parts.flatMap(takeStepSnapshots);
 
 test('each step has the instants at which it begins and ends, and what people did until then', () => {
   expect(moments.map(({ from, triple: { end, timeline } }) => [from, end, timeline.length])).toEqual([

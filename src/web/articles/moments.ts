@@ -14,7 +14,7 @@ import type { Mistake, Triple } from '../../runs/transcript';
 import { defaultView } from '../../runs/share/defaultView';
 import type { StageViewName } from '../../runs/share/query';
 
-export interface Moment extends Seen {
+export interface StepSnapshot extends Seen {
   /** The run up to the end of the step. `from` is the instant at which the step began. */
   readonly triple: Triple;
   readonly from: Instant;
@@ -27,7 +27,7 @@ export interface Moment extends Seen {
 }
 
 /** Runs a part of a lesson, and returns a snapshot of the end of each step. */
-export function momentsOf(part: Part): readonly Moment[] {
+export function takeStepSnapshots(part: Part): readonly StepSnapshot[] {
   const script = validate(scriptOf(part, { steps: part.steps.length }));
   const { triple, instants, acted } = validate(runTranscript(script));
   const steps = beginnings(part).map((lines) => ({
@@ -38,7 +38,7 @@ export function momentsOf(part: Part): readonly Moment[] {
   const key = part.steps[first]?.follows ?? null;
   const watcher = watch(triple, key === null ? null : toBytes(key));
   function* takeSnapshots() {
-    const moments: Moment[] = [];
+    const moments: StepSnapshot[] = [];
     for (const [i, step] of steps.slice(1).entries()) {
       const observation = yield* watcher.momentAt(step.end, step.timeline);
       const view =
@@ -54,7 +54,7 @@ export function momentsOf(part: Part): readonly Moment[] {
         ...(i < first ? { keyView: null, follows: null } : { follows: key }),
         triple: { ...triple, ...step },
         from: steps[i]?.end ?? step.end,
-        moves: movesAt(part, i, observation),
+        moves: solutionMovesAt(part, i, observation),
       });
     }
     return moments;
@@ -62,7 +62,7 @@ export function momentsOf(part: Part): readonly Moment[] {
   return carryOut(takeSnapshots());
 }
 
-function movesAt(part: Part, index: number, { nodes }: Seen): readonly Move[] {
+function solutionMovesAt(part: Part, index: number, { nodes }: Seen): readonly Move[] {
   const step = part.steps[index];
   if (!step?.challenge) return [];
   const { instants } = validate(runTranscript(validate(scriptOf(part, { steps: index + 1, solved: true }))));

@@ -2,11 +2,11 @@
 // Pure.
 import { inputFrom, saidAt, seenIn } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
-import { createDrawer, stagePrinter } from '../../scene/stage/still';
+import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
 import { stageViews } from '../../scene/views';
-import type { Moment } from './moments';
+import type { StepSnapshot } from './moments';
 
-export interface Picture {
+export interface StepPicture {
   /** The headline above the scene. `line` is the secondary text below it. */
   readonly headline: string;
   readonly line: string;
@@ -21,12 +21,12 @@ export const wideSize = { width: 640, height: 430 } as const;
 const narrowSize = { width: 350, height: 390 } as const;
 
 /** Returns a function that renders a snapshot as a wide and a narrow SVG, with its captions. */
-export function createPainter(words: Catalogue): (moment: Moment) => Picture {
+export function createStepPainter(words: Catalogue): (moment: StepSnapshot) => StepPicture {
   const painterOf = (size: typeof wideSize | typeof narrowSize) => {
     const printer = stagePrinter('target');
-    return (moment: Moment, title: string) => {
+    return (moment: StepSnapshot, title: string) => {
       const input = { ...inputFrom(moment, words), hasMesh: moment.hasMesh };
-      const { layers, scene } = createDrawer(size, printer, stageViews[moment.view])(input);
+      const { layers, scene } = createStillRenderer(size, printer, stageViews[moment.view])(input);
       return {
         seen: seenIn(scene, input),
         svg: printer.file({ ...size, title, body: layers.flat().join('') }),

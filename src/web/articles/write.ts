@@ -6,41 +6,44 @@ import type { Catalogue } from '../../i18n';
 import type { Lesson } from '../../lessons/lesson';
 import { builtInLessons } from '../../lessons/known';
 import type { Move } from '../../lessons/play/solution';
-import { moveText } from '../panels/learn/moveText';
+import { solutionMoveText } from '../panels/learn/moveText';
 import { languageCodes } from '../../runs/share/languages';
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
 import { printTime } from '../../runs/transcript';
 import { articlePage } from './article';
-import type { Article, Figure, SolutionStep } from './article';
-import { contentsPage, isWritten, thumbnailPath } from './contents';
-import { folderOf } from './frame';
-import type { Site } from './frame';
+import type { Article, StepFigure, SolutionStep } from './article';
+import { contentsPage, hasStaticPage, thumbnailPath } from './contents';
+import { lessonFolder } from './frame';
+import type { SiteConfig } from './frame';
 import style from './learn.css?raw';
-import { momentsOf } from './moments';
-import type { Moment } from './moments';
+import { takeStepSnapshots } from './moments';
+import type { StepSnapshot } from './moments';
 import { allPaths } from './pathFilter';
-import { createPainter } from './picture';
+import { createStepPainter } from './picture';
 import prose from './prose.css?raw';
 import { pageTitles } from './titles';
 
-export async function writeArticles(site: Site, isWanted = allPaths): Promise<ReadonlyMap<string, string>> {
+export async function writeArticles(
+  site: SiteConfig,
+  isWanted = allPaths,
+): Promise<ReadonlyMap<string, string>> {
   const files = new Map([['learn/learn.css', prose + style]]);
   if (isWanted('learn/topics/'))
     for (const [topic, svg] of Object.entries(drawThumbnails().pictures))
       files.set(thumbnailPath(topic), svg);
-  const moments = new Map<string, readonly Moment[]>();
+  const moments = new Map<string, readonly StepSnapshot[]>();
   for (const language of languageCodes) {
     const words = await loadCatalogue(language);
     const all = [...builtInLessons(language)].map(([name, lesson]) => ({ name, lesson }));
-    const entries = all.filter(({ name }) => isWritten(name));
-    files.set(`${folderOf(language, null)}index.html`, contentsPage(words, all, site));
+    const entries = all.filter(({ name }) => hasStaticPage(name));
+    files.set(`${lessonFolder(language, null)}index.html`, contentsPage(words, all, site));
     for (const [i, { name, lesson }] of entries.entries()) {
-      if (!isWanted(folderOf(language, name))) continue;
+      if (!isWanted(lessonFolder(language, name))) continue;
       // The snapshots are cached, since the run is the same in every language.
-      const snapshots = moments.get(name) ?? lesson.parts.flatMap(momentsOf);
+      const snapshots = moments.get(name) ?? lesson.parts.flatMap(takeStepSnapshots);
       moments.set(name, snapshots);
-      const figures = await figuresOf(lesson, snapshots, words);
+      const figures = await createStepFigures(lesson, snapshots, words);
       const solutions = snapshots.map((moment) =>
         moment.moves.map((move) => solutionStep(move, moment, words)),
       );
@@ -68,13 +71,13 @@ export async function writeArticles(site: Site, isWanted = allPaths): Promise<Re
   return files;
 }
 
-const solutionStep = (move: Move, { nodes }: Moment, words: Catalogue): SolutionStep => ({
-  text: moveText(words, move, nodes),
+const solutionStep = (move: Move, { nodes }: StepSnapshot, words: Catalogue): SolutionStep => ({
+  text: solutionMoveText(words, move, nodes),
   lines: move.type === 'type' ? move.lines : [],
 });
 
-function addArticle(files: Map<string, string>, article: Article, site: Site): void {
-  const folder = folderOf(article.language, article.name);
+function addArticle(files: Map<string, string>, article: Article, site: SiteConfig): void {
+  const folder = lessonFolder(article.language, article.name);
   files.set(`${folder}index.html`, articlePage(article, site));
   for (const { step, wide, narrow } of article.figures) {
     files.set(`${folder}${step}.svg`, wide);
@@ -83,19 +86,19 @@ function addArticle(files: Map<string, string>, article: Article, site: Site): v
 }
 
 /** How long before its step a figure begins, so that the reader sees the first action happen. */
-const BEFORE = 500_000;
+const LEAD_IN_US = 500_000;
 
 /**
  * Returns a figure for a lesson's first step, and for each step that does something. A case gets none, since
  * a figure would give its solution away.
  */
-async function figuresOf(
+async function createStepFigures(
   { parts }: Lesson,
-  moments: readonly Moment[],
+  moments: readonly StepSnapshot[],
   words: Catalogue,
-): Promise<readonly Figure[]> {
+): Promise<readonly StepFigure[]> {
   const steps = parts.flatMap((part) => {
-    const paint = createPainter(words);
+    const paint = createStepPainter(words);
     const isCase = part.steps.some(({ hidesStory }) => hidesStory);
     return part.steps.map(({ does }) => ({ does, isCase, paint }));
   });
@@ -112,16 +115,19 @@ async function figuresOf(
         view: moment.view,
         hasMesh: moment.hasMesh,
         ...paint(moment),
-        ...(await liveOf(moment)),
+        ...(await playerAttributesOf(moment)),
       };
     }),
   );
 }
 
 /** Returns the `run` and `until` attributes with which a live figure plays one step. */
-async function liveOf({ triple, from }: Moment): Promise<Pick<Figure, 'run' | 'until'>> {
+async function playerAttributesOf({
+  triple,
+  from,
+}: StepSnapshot): Promise<Pick<StepFigure, 'run' | 'until'>> {
   const { config, seed, timeline, end } = triple;
-  const at = Math.max(0, from - BEFORE);
+  const at = Math.max(0, from - LEAD_IN_US);
   const view = { playing: false, speed: 1, director: true, selection: null, panels: [] };
   const run = await printLink({ rules: RULES, config, seed, timeline, at, hash: null, view });
   if (run === null) throw new Error('a lesson is too large for a link');

@@ -5,30 +5,30 @@ import { languageCodes, languages } from '../../runs/share/languages';
 import { limits } from '../../runs/share/refusal';
 import { MANUAL_META } from '../../runs/share/siteFiles';
 import { printTranscriptLink } from '../../runs/share/transcriptLink';
-import { exampleOf } from '../gallery/examples';
+import { readExample } from '../gallery/examples';
 import { metaContent } from '../offline/register';
 import { draftFile } from '../panels/figure/codes';
-import { fileNameOf } from '../panels/figure/pictures';
-import { Outcome, useCopying } from '../ui/copying';
-import type { Copying } from '../ui/copying';
+import { figureFileName } from '../panels/figure/pictures';
+import { CopyFeedback, useCopyState } from '../ui/copying';
+import type { CopyState } from '../ui/copying';
 import { ErrorBoundary } from '../ui/part';
 import { saveBlob } from '../ui/saveFile';
 import { LanguageProvider, useWords } from '../ui/words';
-import type { Arrival } from './arrival';
-import { nameOf } from './draft';
-import type { KeptDraft } from './drafts';
-import { Examples } from './Examples';
-import { SITE, editorTexts, useEditorTexts } from './page';
+import type { InitialDraft } from './arrival';
+import { draftName } from './draft';
+import type { SavedDraft } from './drafts';
+import { ExamplesDialog } from './Examples';
+import { SITE_URL, editorTexts, useEditorTexts } from './page';
 import { useDraft } from './useDraft';
 import { Workspace } from './Workspace';
 
-interface HeadProps {
-  readonly draft: KeptDraft;
-  readonly copying: Copying;
+interface EditorHeaderProps {
+  readonly draft: SavedDraft;
+  readonly copying: CopyState;
   readonly onExamples: () => void;
 }
 
-function Head({ draft, copying, onExamples }: HeadProps) {
+function EditorHeader({ draft, copying, onExamples }: EditorHeaderProps) {
   const texts = useEditorTexts();
   const { language, labels, share } = useWords();
   const manual = metaContent(MANUAL_META);
@@ -41,18 +41,18 @@ function Head({ draft, copying, onExamples }: HeadProps) {
     if ((await address) === null) copying.say(share.why({ why: 'tooLarge', limit: limits.bytes }));
   }
   function save(): void {
-    const name = fileNameOf({ title: nameOf(draft) }, '.hashslot.md');
+    const name = figureFileName({ title: draftName(draft) }, '.hashslot.md');
     saveBlob(name, new Blob([draftFile(draft.text, options)], { type: 'text/markdown' }));
     copying.say(texts.saved(name));
   }
   return (
     <header className="editor-head">
-      <a className="logo" href={`${SITE}?lang=${language}`}>
+      <a className="logo" href={`${SITE_URL}?lang=${language}`}>
         hash<span>slot</span>
       </a>
       <h1>{texts.title}</h1>
       <button type="button" onClick={onExamples}>
-        {draft.example ? `${texts.examples}: ${exampleOf(draft.example, language).title}` : texts.examples}
+        {draft.example ? `${texts.examples}: ${readExample(draft.example, language).title}` : texts.examples}
       </button>
       <nav>
         <button type="button" className="quiet" onClick={save}>
@@ -74,17 +74,17 @@ function Head({ draft, copying, onExamples }: HeadProps) {
   );
 }
 
-function Editor({ first }: { readonly first: Arrival }) {
+function Editor({ first }: { readonly first: InitialDraft }) {
   const texts = useEditorTexts();
   const { share } = useWords();
-  const copying = useCopying();
+  const copying = useCopyState();
   const { draft, refusal, file, opening, isKept, open, openFile, paste, change } = useDraft(first, copying);
   const [showsExamples, setShowsExamples] = useState(false);
   return (
     <div className="editor">
-      <Head draft={draft} copying={copying} onExamples={() => setShowsExamples(true)} />
+      <EditorHeader draft={draft} copying={copying} onExamples={() => setShowsExamples(true)} />
       <div className="editor-notices">
-        <Outcome copying={copying} />
+        <CopyFeedback copying={copying} />
         {refusal && <p role="alert">{`${texts.refused(file)} ${share.why(refusal)}`}</p>}
         {!isKept && <p role="alert">{texts.notKept}</p>}
       </div>
@@ -97,12 +97,14 @@ function Editor({ first }: { readonly first: Arrival }) {
           onTidied={() => copying.say(texts.tidied)}
         />
       </ErrorBoundary>
-      {showsExamples && <Examples onOpen={open} onFile={openFile} onClose={() => setShowsExamples(false)} />}
+      {showsExamples && (
+        <ExamplesDialog onOpen={open} onFile={openFile} onClose={() => setShowsExamples(false)} />
+      )}
     </div>
   );
 }
 
-export function EditorPage({ words, first }: { readonly words: Catalogue; readonly first: Arrival }) {
+export function EditorPage({ words, first }: { readonly words: Catalogue; readonly first: InitialDraft }) {
   useEffect(() => void (document.title = `${editorTexts[words.language].title} · Redis · Hashslot`), [words]);
   return (
     <LanguageProvider first={words}>

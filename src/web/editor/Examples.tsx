@@ -1,25 +1,25 @@
 // The editor's dialog for opening a draft: a blank one, a file, one saved in this browser, or an example from
 // the gallery.
 import { useRef, useState } from 'react';
-import { exampleNames, exampleOf } from '../gallery/examples';
-import { DialogFrame } from '../ui/DialogFrame';
+import { exampleNames, readExample } from '../gallery/examples';
+import { ModalDialog } from '../ui/DialogFrame';
 import { useWords } from '../ui/words';
 import { openExample } from './arrival';
-import { nameOf } from './draft';
-import { MOST_DRAFTS, opened } from './drafts';
-import type { KeptDraft } from './drafts';
+import { draftName } from './draft';
+import { MAX_DRAFTS, createSavedDraft } from './drafts';
+import type { SavedDraft } from './drafts';
 import { drafts, useEditorTexts } from './page';
 
-const BLANK = { text: 'cluster masters=3 replicas=1\n', options: { bare: 'yes' } };
+const BLANK_DRAFT = { text: 'cluster masters=3 replicas=1\n', options: { bare: 'yes' } };
 
 /**
  * The length limit of a draft's tooltip. The tooltip shows the text, which tells drafts of the same name
  * apart.
  */
-const LONGEST_TIP = 600;
+const MAX_TOOLTIP_LENGTH = 600;
 
 interface Props {
-  readonly onOpen: (draft: KeptDraft) => void;
+  readonly onOpen: (draft: SavedDraft) => void;
   readonly onFile: (file: File) => void;
   readonly onClose: () => void;
 }
@@ -46,35 +46,35 @@ function FileButton({ onFile }: Pick<Props, 'onFile'>) {
   );
 }
 
-export function Examples({ onOpen, onFile, onClose }: Props) {
+export function ExamplesDialog({ onOpen, onFile, onClose }: Props) {
   const texts = useEditorTexts();
   const { language } = useWords();
   const [savedDrafts] = useState(() => drafts.list());
   const unchanged = savedDrafts.filter(({ isUnchanged }) => isUnchanged);
-  const choose = (button: HTMLElement, draft: KeptDraft): void => {
+  const choose = (button: HTMLElement, draft: SavedDraft): void => {
     button.closest('dialog')?.close();
     onOpen(draft);
   };
-  const buttonFor = (draft: KeptDraft, index: number) => (
+  const buttonFor = (draft: SavedDraft, index: number) => (
     <button
       key={index}
       type="button"
-      title={draft.text.slice(0, LONGEST_TIP)}
+      title={draft.text.slice(0, MAX_TOOLTIP_LENGTH)}
       onClick={({ currentTarget }) => choose(currentTarget, draft)}
     >
-      {nameOf(draft)}
+      {draftName(draft)}
     </button>
   );
   return (
-    <DialogFrame title={texts.examples} wide onClose={onClose}>
+    <ModalDialog title={texts.examples} wide onClose={onClose}>
       <section className="drafts">
         <h3>
-          {texts.drafts} <span className="muted">{texts.draftsHint(MOST_DRAFTS)}</span>
+          {texts.drafts} <span className="muted">{texts.draftsHint(MAX_DRAFTS)}</span>
         </h3>
         <button
           type="button"
           className="primary"
-          onClick={({ currentTarget }) => choose(currentTarget, opened(BLANK))}
+          onClick={({ currentTarget }) => choose(currentTarget, createSavedDraft(BLANK_DRAFT))}
         >
           {texts.blank}
         </button>
@@ -91,11 +91,11 @@ export function Examples({ onOpen, onFile, onClose }: Props) {
             onClick={({ currentTarget }) => choose(currentTarget, openExample(name, language))}
           >
             <img src={`./gallery/${language}/${name}.svg`} alt="" />
-            <b>{exampleOf(name, language).title}</b>{' '}
-            <span className="muted">{exampleOf(name, language).summary}</span>
+            <b>{readExample(name, language).title}</b>{' '}
+            <span className="muted">{readExample(name, language).summary}</span>
           </button>
         ))}
       </div>
-    </DialogFrame>
+    </ModalDialog>
   );
 }

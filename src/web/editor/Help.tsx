@@ -1,26 +1,26 @@
 // The panel below the editor's text field: lists the mistake or the warnings, and explains the line at the
 // cursor.
-import type { Cursor, Problem } from './codeMirror';
-import { helpOn } from './completion';
+import type { Cursor, EditorProblem } from './codeMirror';
+import { helpForLine } from './completion';
 import { useEditorTexts } from './page';
 
 interface Props {
   readonly cursor: Cursor | null;
   readonly hasMarks: boolean;
-  readonly problems: readonly Problem[];
-  readonly onProblem: (problem: Problem) => void;
+  readonly problems: readonly EditorProblem[];
+  readonly onProblem: (problem: EditorProblem) => void;
 }
 
 /** The most problems that are listed. The rest are still underlined in the text. */
-const MOST_LISTED = 20;
+const MAX_LISTED_PROBLEMS = 20;
 
-export function Help({ cursor, hasMarks, problems, onProblem }: Props) {
+export function LineHelp({ cursor, hasMarks, problems, onProblem }: Props) {
   const texts = useEditorTexts();
-  const help = cursor && helpOn(cursor.text, cursor.column, cursor, texts.syntax);
+  const help = cursor && helpForLine(cursor.text, cursor.column, cursor, texts.syntax);
   return (
     <div className="line-help">
       <div className="problems" role="status">
-        {problems.slice(0, MOST_LISTED).map((problem) => (
+        {problems.slice(0, MAX_LISTED_PROBLEMS).map((problem) => (
           <button
             key={`${problem.line} ${problem.message}`}
             type="button"

@@ -3,24 +3,24 @@
 import { useEffect, useEffectEvent, useMemo, useRef, useState } from 'react';
 import type { Mark, Mistake } from '../../runs/transcript';
 import { FigureMaker } from '../panels/figure/FigureMaker';
-import { serversOf, withChange } from '../panels/figure/options';
-import { useAttempts } from '../ui/Failed';
+import { serverNamesOf, withOptionsChange } from '../panels/figure/options';
+import { useRetry } from '../ui/Failed';
 import { useWords } from '../ui/words';
-import type { Cursor, Problem } from './codeMirror';
+import type { Cursor, EditorProblem } from './codeMirror';
 import { instantOfLine, lineOfMark } from './compile';
-import type { Compiled } from './compile';
+import type { CompiledTranscript } from './compile';
 import type { Draft } from './draft';
-import type { Edit, KeptDraft } from './drafts';
-import { Help } from './Help';
-import { explain, slotsWithoutMaster } from './mistakes';
-import { SITE, useEditorTexts } from './page';
-import { followRenames, withoutVanished } from './renaming';
+import type { EditKind, SavedDraft } from './drafts';
+import { LineHelp } from './Help';
+import { explainMistake, slotsWithoutMaster } from './mistakes';
+import { SITE_URL, useEditorTexts } from './page';
+import { followRenames, withoutRemovedNames } from './renaming';
 import { useCompiled } from './useCompiled';
 import type { ChangeDraft } from './useDraft';
 import { useTextField } from './useTextField';
 
 interface Props {
-  readonly draft: KeptDraft;
+  readonly draft: SavedDraft;
   readonly onDraft: ChangeDraft;
   readonly onTidied: () => void;
   /** Offers pasted text to the page. Returns true if the page opens it as another draft. */
@@ -28,11 +28,11 @@ interface Props {
 }
 
 /** Returns what to underline and list: the text's mistake, or else the warnings of its last good run. */
-function useProblems(lastGood: Compiled | null, mistake: Mistake | null): readonly Problem[] {
+function useProblems(lastGood: CompiledTranscript | null, mistake: Mistake | null): readonly EditorProblem[] {
   const texts = useEditorTexts();
   const { hint: describe } = useWords().share.transcript;
   return useMemo(() => {
-    if (mistake) return [{ ...mistake, severity: 'error', message: explain(mistake.message, texts) }];
+    if (mistake) return [{ ...mistake, severity: 'error', message: explainMistake(mistake.message, texts) }];
     if (!lastGood) return [];
     const unownedSlots = slotsWithoutMaster(lastGood.run);
     const line = lastGood.script.lines.find(({ statement }) => statement)?.number ?? 1;
@@ -47,7 +47,7 @@ function useProblems(lastGood: Compiled | null, mistake: Mistake | null): readon
  * Tracks the cursor and the instant that the preview shows. That is the instant of the cursor's line, unless
  * the user has chosen another since the cursor last moved.
  */
-function useInstant(lastGood: Compiled | null, text: string) {
+function usePreviewInstant(lastGood: CompiledTranscript | null, text: string) {
   const [{ cursor, chosenAt }, setPosition] = useState<{ cursor: Cursor | null; chosenAt: number | null }>({
     cursor: null,
     chosenAt: null,
@@ -72,22 +72,22 @@ function useInstant(lastGood: Compiled | null, text: string) {
 const withText =
   (text: string, isUnrelated: boolean) =>
   (old: Draft): Partial<Draft> =>
-    isUnrelated ? { text, options: withoutVanished(old.options, old.text, text) } : { text };
+    isUnrelated ? { text, options: withoutRemovedNames(old.options, old.text, text) } : { text };
 
 export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const texts = useEditorTexts();
-  const { attempt, failure } = useAttempts();
+  const { attempt, failure } = useRetry();
   const { text, lastGood, mistake } = useCompiled(draft, attempt, (before, after) =>
     onDraft((old) => ({ options: followRenames(old.options, before.run, after.run) }), 'followed'),
   );
-  const { at, cursor, onCursor, setInstant } = useInstant(lastGood, draft.text);
+  const { at, cursor, onCursor, setInstant } = usePreviewInstant(lastGood, draft.text);
   const problems = useProblems(lastGood, mistake);
   const host = useRef<HTMLDivElement>(null);
   const world = () => ({
-    servers: lastGood ? serversOf(lastGood.run) : [],
+    servers: lastGood ? serverNamesOf(lastGood.run) : [],
     deployment: lastGood?.run.config.deployment,
   });
-  const onText = (typed: string, edit: Edit) =>
+  const onText = (typed: string, edit: EditKind) =>
     onDraft(withText(typed, !lastGood && edit !== 'edited'), edit);
   const handlers = { onText, onPaste, onTidied, onCursor };
   const field = useTextField(host, { text: draft.text, texts, world, ...handlers }, problems);
@@ -106,7 +106,7 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
     if (line) field.current?.goTo(line);
     else setInstant(instant);
   }
-  function showProblem({ line, column }: Problem): void {
+  function showProblem({ line, column }: EditorProblem): void {
     field.current?.goTo(line, column);
     field.current?.focus();
   }
@@ -116,7 +116,7 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
       <div className="transcript">
         <div ref={host} className="text-field" />
         {failure}
-        <Help
+        <LineHelp
           hasMarks={/^\s*mark\s/m.test(draft.text)}
           cursor={cursor}
           problems={problems}
@@ -131,8 +131,10 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
           at={at}
           isPending={text !== draft.text}
           outdated={mistake && texts.outdated(mistake.line)}
-          site={SITE}
-          onChange={(change) => onDraft((old) => ({ options: withChange(old.options, change) }), 'edited')}
+          site={SITE_URL}
+          onChange={(change) =>
+            onDraft((old) => ({ options: withOptionsChange(old.options, change) }), 'edited')
+          }
           onSeek={seek}
         />
       )}

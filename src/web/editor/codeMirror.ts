@@ -22,10 +22,10 @@ import {
 import type { ViewUpdate } from '@codemirror/view';
 import type { EditorTexts } from '../../i18n/editor';
 import { isStatement } from '../../runs/transcript/parse';
-import { suggest } from './completion';
-import type { Place, Suggestion } from './completion';
-import type { Edit } from './drafts';
-import { editOf, tidyPasted } from './edits';
+import { suggestCompletions } from './completion';
+import type { LineContext, Suggestion } from './completion';
+import type { EditKind } from './drafts';
+import { classifyEdit, tidyPasted } from './edits';
 import { linkedNames } from './linkedNames';
 import { theme } from './theme';
 
@@ -39,7 +39,7 @@ export interface Cursor {
   readonly isFirst: boolean;
 }
 
-export interface Problem {
+export interface EditorProblem {
   readonly severity: 'error' | 'warning';
   /** The line number. Both it and the column count from 1. */
   readonly line: number;
@@ -47,11 +47,11 @@ export interface Problem {
   readonly message: string;
 }
 
-export interface FieldOptions {
+export interface TextFieldOptions {
   readonly text: string;
   readonly texts: EditorTexts;
-  readonly world: () => Omit<Place, 'isFirst'>;
-  readonly onText: (text: string, edit: Edit) => void;
+  readonly world: () => Omit<LineContext, 'isFirst'>;
+  readonly onText: (text: string, edit: EditKind) => void;
   readonly onTidied: () => void;
   readonly onCursor: (cursor: Cursor) => void;
   /**
@@ -61,7 +61,7 @@ export interface FieldOptions {
 }
 
 export interface TextField {
-  underline(problems: readonly Problem[]): void;
+  underline(problems: readonly EditorProblem[]): void;
   /** Moves the cursor to a line and a column, both counted from 1. The default is the end of the line. */
   goTo(line: number, column?: number): void;
   focus(): void;
@@ -76,17 +76,17 @@ function cursorIn(doc: Text, position: number): Cursor {
 }
 
 /** Matches the tokens that are highlighted: a comment, a quoted string, and the first word of a line. */
-const words = new MatchDecorator({
+const tokenMatcher = new MatchDecorator({
   regexp: /(^\s*#.*)|("(?:\\.|[^"\\])*")|^\s*[\w$>-]+/g,
   decoration: ([, comment, quoted]) =>
     Decoration.mark({ class: comment ? 'comment' : quoted ? 'quoted' : 'verb' }),
 });
 
-const colours = ViewPlugin.define(
+const syntaxColours = ViewPlugin.define(
   (view) => ({
-    marks: words.createDeco(view),
+    marks: tokenMatcher.createDeco(view),
     update(update: ViewUpdate) {
-      this.marks = words.updateDeco(update, this.marks);
+      this.marks = tokenMatcher.updateDeco(update, this.marks);
     },
   }),
   { decorations: ({ marks }) => marks },
@@ -109,11 +109,11 @@ const completionOf = ({ label, detail, meaning, needsArgument }: Suggestion): Co
 
 function complete(
   { state, pos, explicit }: CompletionContext,
-  options: FieldOptions,
+  options: TextFieldOptions,
 ): CompletionResult | null {
   const { text, column, isFirst } = cursorIn(state.doc, pos);
   const lineContext = { isFirst, ...options.world() };
-  const { typed, suggestions } = suggest(text.slice(0, column), lineContext, options.texts.syntax);
+  const { typed, suggestions } = suggestCompletions(text.slice(0, column), lineContext, options.texts.syntax);
   // The list stays closed if the line may be complete, so that Enter begins a new line.
   const isComplete = typed === '' || suggestions.some(({ label }) => label === typed);
   if (!explicit && (isComplete || /^\S/.test(text.slice(column)))) return null;
@@ -122,7 +122,10 @@ function complete(
 }
 
 /** Returns the range to underline: the word at an error's column, or else the whole line. */
-function rangeOf(doc: Text, { severity, line, column }: Problem): { from: number; to: number } {
+function underlineRangeOf(
+  doc: Text,
+  { severity, line, column }: EditorProblem,
+): { from: number; to: number } {
   const { from, to, text } = doc.line(Math.min(Math.max(1, line), doc.lines));
   const length = /^\S+/.exec(text.slice(column - 1))?.[0].length;
   return severity === 'error' && length
@@ -144,7 +147,7 @@ function replaceSelection(view: EditorView, text: string): boolean {
  * Handles a paste: passes the text to `onPaste`, or inserts it tidied. Returns false if CodeMirror should
  * insert it unchanged.
  */
-function paste(view: EditorView, text: string, { onPaste, onTidied }: FieldOptions): boolean {
+function handlePaste(view: EditorView, text: string, { onPaste, onTidied }: TextFieldOptions): boolean {
   if (onPaste(text)) return true;
   const tidied = tidyPasted(text, view.state);
   if (tidied === text) return false;
@@ -153,9 +156,9 @@ function paste(view: EditorView, text: string, { onPaste, onTidied }: FieldOptio
   return true;
 }
 
-const extensionsOf = (options: FieldOptions) => [
+const extensionsOf = (options: TextFieldOptions) => [
   theme,
-  colours,
+  syntaxColours,
   linkedNames,
   history(),
   lineNumbers(),
@@ -172,17 +175,18 @@ const extensionsOf = (options: FieldOptions) => [
     beforeinput: ({ inputType, data }, view) =>
       inputType === 'insertText' && data !== null && replaceSelection(view, data),
     compositionstart: (_, view) => void replaceSelection(view, ''),
-    paste: ({ clipboardData }, view) => paste(view, clipboardData?.getData('text/plain') ?? '', options),
+    paste: ({ clipboardData }, view) =>
+      handlePaste(view, clipboardData?.getData('text/plain') ?? '', options),
     drop: ({ dataTransfer }) => Boolean(dataTransfer?.files.length), // the page opens a file
   }),
   EditorView.updateListener.of(({ state, docChanged, selectionSet, transactions }) => {
     for (const each of transactions)
-      if (each.docChanged) options.onText(each.newDoc.toString(), editOf(each));
+      if (each.docChanged) options.onText(each.newDoc.toString(), classifyEdit(each));
     if (docChanged || selectionSet) options.onCursor(cursorIn(state.doc, state.selection.main.head));
   }),
 ];
 
-export function createTextField(host: HTMLElement, options: FieldOptions): TextField {
+export function createTextField(host: HTMLElement, options: TextFieldOptions): TextField {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   const view = new EditorView({ root, parent: root, doc: options.text, extensions: extensionsOf(options) });
   return {
@@ -191,7 +195,7 @@ export function createTextField(host: HTMLElement, options: FieldOptions): TextF
       view.dispatch(
         setDiagnostics(
           state,
-          problems.map((each) => ({ ...each, ...rangeOf(state.doc, each) })),
+          problems.map((each) => ({ ...each, ...underlineRangeOf(state.doc, each) })),
         ),
       );
     },

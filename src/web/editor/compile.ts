@@ -9,12 +9,12 @@ import { isMistake, marksOf, parseTranscript } from '../../runs/transcript';
 import type { LineHint, Mistake, Script } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { withSuggestion } from '../../runs/transcript/suggestion';
-import type { CarriedOut } from '../../worker/protocol';
-import type { Remote } from '../../worker/page/remote';
-import type { Source } from '../panels/figure/options';
+import type { TranscriptResult } from '../../worker/protocol';
+import type { EngineConnection } from '../../worker/page/remote';
+import type { FigureInput } from '../panels/figure/options';
 
 /** A transcript that has been parsed and run without a mistake. */
-export interface Compiled extends Source {
+export interface CompiledTranscript extends FigureInput {
   readonly transcript: string;
   readonly script: Script;
   /** The instant at which each line of the script had finished, in µs. */
@@ -22,7 +22,7 @@ export interface Compiled extends Source {
   readonly hints: readonly LineHint[];
 }
 
-export const runScript = (engine: Remote, script: Script): Promise<CarriedOut> =>
+export const runScript = (engine: EngineConnection, script: Script): Promise<TranscriptResult> =>
   new Promise((resolve, reject) => {
     engine.listen((message) => {
       if (message.type === 'scripted') resolve(message.done);
@@ -32,11 +32,11 @@ export const runScript = (engine: Remote, script: Script): Promise<CarriedOut> =
   });
 
 /** Parses a transcript and runs it with `execute`. Returns the result, or the first mistake. */
-export async function compile(
+export async function compileTranscript(
   transcript: string,
   query: Partial<Query>,
-  execute: (script: Script) => Promise<CarriedOut>,
-): Promise<Compiled | Mistake> {
+  execute: (script: Script) => Promise<TranscriptResult>,
+): Promise<CompiledTranscript | Mistake> {
   if (toBytes(transcript).length > limits.bytes)
     return { line: 1, column: 1, message: `a figure's transcript has at most ${limits.bytes / 1024} kB` };
   const script = parseFigureScript(transcript, query);
@@ -54,11 +54,11 @@ export async function compile(
  * Returns the instant just after a line, in µs. `number` counts from 1. An `at` line gives the time that it
  * names.
  */
-export function instantOfLine({ script, instants, run }: Compiled, number: number): number {
+export function instantOfLine({ script, instants, run }: CompiledTranscript, number: number): number {
   const index = script.lines.findLastIndex((line) => line.number <= number);
   const statement = script.lines[index]?.statement;
   return statement?.type === 'actAt' ? Math.min(statement.at, run.at) : (instants[index] ?? 0);
 }
 
-export const lineOfMark = ({ script }: Compiled, name: string | undefined): number | undefined =>
+export const lineOfMark = ({ script }: CompiledTranscript, name: string | undefined): number | undefined =>
   script.lines.find(({ mark }) => mark !== undefined && mark.name === name)?.number;

@@ -18,7 +18,7 @@ export interface Suggestion {
 }
 
 /** What the suggestions depend on, besides the text of the line. */
-export interface Place {
+export interface LineContext {
   /** Whether this is the first statement, which describes the world. */
   readonly isFirst: boolean;
   readonly servers: readonly string[];
@@ -56,28 +56,37 @@ export const verbs: Readonly<Record<Verb, { readonly example: string; readonly r
 
 const isVerb = (word: string): word is Verb => Object.hasOwn(verbs, word);
 const worlds = ['cluster', 'replication', 'sentinel', 'standalone'] as const;
-const words = (labels: string, needsArgument = false): Suggestion[] =>
+const toSuggestions = (labels: string, needsArgument = false): Suggestion[] =>
   labels.split(' ').map((label) => ({ label, needsArgument }));
 
 /** The common note types for `run until=`, by deployment. The parser accepts all types. */
-const notes = {
-  cluster: words('promoted fail pfail voted becameMaster'),
-  sentinel: words('becameMaster +sdown +odown +switch-master'),
-  replication: words('replicaLinkUp becameMaster'),
+const noteSuggestions = {
+  cluster: toSuggestions('promoted fail pfail voted becameMaster'),
+  sentinel: toSuggestions('becameMaster +sdown +odown +switch-master'),
+  replication: toSuggestions('replicaLinkUp becameMaster'),
   standalone: [],
 };
-const commands = words('SET GET MSET MGET DEL INCR HSET LPUSH SADD WAIT CLUSTER REPLICAOF CONFIG', true);
-const programs = words('make-cluster scale-out scale-in add-node del-node reshard rebalance check');
+const commandSuggestions = toSuggestions(
+  'SET GET MSET MGET DEL INCR HSET LPUSH SADD WAIT CLUSTER REPLICAOF CONFIG',
+  true,
+);
+const operatorSuggestions = toSuggestions(
+  'make-cluster scale-out scale-in add-node del-node reshard rebalance check',
+);
 
 type Rule = Parameters<typeof allowed>[0];
 
-const isNamed = (field: Field): field is Field & Rule =>
+const isNamedField = (field: Field): field is Field & Rule =>
   !field.bare && ['integer', 'number', 'fraction', 'word', 'words'].includes(field.kind);
 
-const valuesOf = (rule: Rule | undefined): Suggestion[] =>
-  rule && 'words' in rule ? words(rule.words.join(' ')) : rule?.kind === 'flag' ? words('yes no') : [];
+const suggestValues = (rule: Rule | undefined): Suggestion[] =>
+  rule && 'words' in rule
+    ? toSuggestions(rule.words.join(' '))
+    : rule?.kind === 'flag'
+      ? toSuggestions('yes no')
+      : [];
 
-function settingsOf(deployment: string, texts: SyntaxTexts): Suggestion[] {
+function suggestSettings(deployment: string, texts: SyntaxTexts): Suggestion[] {
   const settings = Object.entries(fieldsIn(deployment)).flatMap(([name, rule]) => {
     if (!isField(name) || !(name in texts.settings)) return [];
     const meaning = texts.settings[name as keyof typeof texts.settings];
@@ -89,12 +98,16 @@ function settingsOf(deployment: string, texts: SyntaxTexts): Suggestion[] {
 /**
  * Suggests the next word of the first statement: a deployment, a setting, or the value of the setting `name`.
  */
-function inWorld([world]: readonly string[], name: string | null, texts: SyntaxTexts): Suggestion[] {
+function suggestInWorldLine(
+  [world]: readonly string[],
+  name: string | null,
+  texts: SyntaxTexts,
+): Suggestion[] {
   if (world === undefined) return worlds.map((label) => ({ label, meaning: texts.worlds[label] }));
-  if (name !== null) return isField(name) ? valuesOf(configFields[name]) : [];
+  if (name !== null) return isField(name) ? suggestValues(configFields[name]) : [];
   const directives = directiveNames().filter((each) => !isField(each));
   return [
-    ...settingsOf(world, texts),
+    ...suggestSettings(world, texts),
     ...directives.map((each) => ({ label: `${each}=`, meaning: texts.directive })),
   ];
 }
@@ -103,7 +116,7 @@ function inWorld([world]: readonly string[], name: string | null, texts: SyntaxT
  * Suggests the next argument of an action from its row in the engine's table. `args` are the words after the
  * verb. `name` is set if the cursor is in the value of `name=`.
  */
-function inRow(
+function suggestActionArguments(
   { takes }: ActionRow,
   args: readonly string[],
   name: string | null,
@@ -111,19 +124,19 @@ function inRow(
 ): Suggestion[] {
   const fields = Object.entries(takes);
   const namedFields = fields.flatMap(([key, field]) =>
-    isNamed(field) ? [[written(key), field] as const] : [],
+    isNamedField(field) ? [[written(key), field] as const] : [],
   );
-  if (name !== null) return valuesOf(namedFields.find(([key]) => key === name)?.[1]);
+  if (name !== null) return suggestValues(namedFields.find(([key]) => key === name)?.[1]);
   const needed = fields.filter(([, { kind }]) => kind === 'process').length;
   if (args.length < needed || fields.some(([, { kind }]) => kind === 'side')) return names;
   return namedFields.map(([key, field]) => ({ label: `${key}=`, detail: allowed(field) }));
 }
 
 /** Suggests the next word of a later line. `before` are the complete words before the cursor. */
-function inAction(
+function suggestInActionLine(
   before: readonly string[],
   name: string | null,
-  context: Place,
+  context: LineContext,
   texts: SyntaxTexts,
 ): Suggestion[] {
   const [verb, ...args] = before;
@@ -137,29 +150,29 @@ function inAction(
   const servers = context.servers.map((label) => ({ label, needsArgument: verb === 'node' }));
   switch (verb) {
     case 'at':
-      return args.length > 0 ? inAction(args.slice(1), name, context, texts) : [];
+      return args.length > 0 ? suggestInActionLine(args.slice(1), name, context, texts) : [];
     case 'run':
       return name === 'until'
-        ? notes[context.deployment ?? 'cluster']
+        ? noteSuggestions[context.deployment ?? 'cluster']
         : name === null && args.length === 0
-          ? words('for= until=')
+          ? toSuggestions('for= until=')
           : [];
     case 'client':
     case 'node':
       return name === null
-        ? ([verb === 'node' ? servers : words('c1 c2', true), commands][args.length] ?? [])
+        ? ([verb === 'node' ? servers : toSuggestions('c1 c2', true), commandSuggestions][args.length] ?? [])
         : [];
     case 'operator':
-      return args.length === 0 ? programs : [];
+      return args.length === 0 ? operatorSuggestions : [];
     case 'server':
       return name === 'master'
         ? servers
         : name === null && args.length > 0
-          ? words('slots= master= zone=')
+          ? toSuggestions('slots= master= zone=')
           : [];
     default: {
       const row = isVerb(verb) ? verbs[verb].row : undefined;
-      return row ? inRow(row, args, name, servers) : [];
+      return row ? suggestActionArguments(row, args, name, servers) : [];
     }
   }
 }
@@ -168,15 +181,17 @@ function inAction(
  * Returns the suggestions for a line, of which `start` is the text before the cursor. `typed` is the end of
  * that text, which a suggestion replaces.
  */
-export function suggest(
+export function suggestCompletions(
   start: string,
-  context: Place,
+  context: LineContext,
   texts: SyntaxTexts,
 ): { typed: string; suggestions: Suggestion[] } {
   const before = start.trimStart().split(/\s+/);
   const [, name = null, typed = ''] = /^(?:([\w-]+)=)?(.*)$/.exec(before.pop() ?? '') ?? [];
   if (start.trimStart().startsWith('#')) return { typed, suggestions: [] };
-  const all = context.isFirst ? inWorld(before, name, texts) : inAction(before, name, context, texts);
+  const all = context.isFirst
+    ? suggestInWorldLine(before, name, texts)
+    : suggestInActionLine(before, name, context, texts);
   const isAlreadySet = ({ label }: Suggestion): boolean =>
     label.endsWith('=') && before.some((word) => word.startsWith(label));
   const fits = ({ label }: Suggestion): boolean => label.toLowerCase().startsWith(typed.toLowerCase());
@@ -187,10 +202,10 @@ export function suggest(
  * Returns an example and an explanation for the setting at the cursor, or else for the whole line. `column`
  * counts from 0.
  */
-export function helpOn(
+export function helpForLine(
   line: string,
   column: number,
-  context: Pick<Place, 'isFirst'>,
+  context: Pick<LineContext, 'isFirst'>,
   texts: SyntaxTexts,
 ): { code: string; meaning: string } | null {
   const [verb = ''] = line.trim().split(/\s+/);
@@ -198,7 +213,7 @@ export function helpOn(
     return isVerb(verb) ? { code: verbs[verb].example, meaning: texts.verbs[verb] } : null;
   const start = line.slice(0, column).search(/\S*$/);
   const word = line.slice(start);
-  const setting = settingsOf(verb, texts).find(({ label }) => word.startsWith(label));
+  const setting = suggestSettings(verb, texts).find(({ label }) => word.startsWith(label));
   if (setting) return { code: `${setting.label}${setting.detail}`, meaning: setting.meaning ?? '' };
   const world = worlds.find((each) => each === verb);
   return world ? { code: world, meaning: texts.worlds[world] } : null;

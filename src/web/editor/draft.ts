@@ -12,7 +12,7 @@ import { isNotText, linesOf, readText, unfenced } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { readableTranscript } from '../../runs/transcript/readable';
 import { tidyIfWrong } from '../../runs/transcript/tidyText';
-import { exampleOf } from '../gallery/examples';
+import { readExample } from '../gallery/examples';
 import type { ExampleName } from '../gallery/examples';
 
 export interface Draft {
@@ -21,7 +21,7 @@ export interface Draft {
 }
 
 /** A draft from a paste or a file, with what the user should know about how it was read. */
-export interface Brought extends Draft {
+export interface ImportedDraft extends Draft {
   readonly isTidied?: true;
   /** The number of figures in the input, if it had several. The draft is the first of them. */
   readonly firstOf?: number;
@@ -31,51 +31,51 @@ export interface Brought extends Draft {
  * Returns a name for a draft: its `title` or `headline` option, else the last headline of a mark, else its
  * first line.
  */
-export const nameOf = ({ text, options }: Draft): string =>
+export const draftName = ({ text, options }: Draft): string =>
   options['title'] ??
   (options['headline'] === 'none' ? undefined : options['headline']) ??
   [...text.matchAll(/^[ \t]*mark \S+ ["“](.+)["”]/gm)].at(-1)?.[1] ??
   text.trim().split('\n', 1).join();
 
 export function exampleDraft(name: ExampleName, language: Language): Draft {
-  const { transcript, info } = exampleOf(name, language);
+  const { transcript, info } = readExample(name, language);
   const { text, options, wrongOption } = readBlock(transcript.trimEnd(), info);
   if (wrongOption) throw new Error(`the example ${name} has a wrong option`);
   return { text, options };
 }
 
-function ofRun(run: SharedRun | ShareRefusal, options: Options = {}): Draft | ShareRefusal {
+function draftFromRun(run: SharedRun | ShareRefusal, options: Options = {}): Draft | ShareRefusal {
   if (isRefusal(run)) return run;
   const end = Math.max(run.at, run.end ?? 0, run.timeline.at(-1)?.at ?? 0);
   return { text: readableTranscript({ ...run, end: end as never }, run.marks).trimEnd(), options };
 }
 
-export async function draftOfForm(form: Form): Promise<Draft | ShareRefusal> {
+export async function draftFromForm(form: Form): Promise<Draft | ShareRefusal> {
   const read = await readFigure(form);
   if (isRefusal(read)) return read;
-  if ('run' in read) return ofRun(read.run, read.options);
+  if ('run' in read) return draftFromRun(read.run, read.options);
   return read.wrongOption ?? { text: read.text, options: read.options };
 }
 
 /** Whether a pasted text is a whole figure, rather than lines to insert into the open draft. */
-export const isWhole = (text: string): boolean =>
+export const isWholeFigure = (text: string): boolean =>
   /^\s*\{\s*"format"/.test(text) || formsIn(text).length > 0 || unfenced(text) !== text;
 
 const TOO_LARGE = { why: 'tooLarge', limit: limits.bytes } as const;
 
 const plainDraft = (text: string): Draft | ShareRefusal =>
   /^\s*\{/.test(text)
-    ? ofRun(readFile(text))
+    ? draftFromRun(readFile(text))
     : { text: linesOf(unfenced(text)).join('\n').trimStart(), options: {} };
 
 /**
  * Imports a transcript, a run file or any form of a figure as a draft. A link's text is not tidied, since its
  * checksum shows that it is intact.
  */
-export async function draftOf(input: string, tidy = tidyIfWrong): Promise<Brought | ShareRefusal> {
+export async function importDraft(input: string, tidy = tidyIfWrong): Promise<ImportedDraft | ShareRefusal> {
   const forms = formsIn(input);
   const [form] = forms;
-  const draft = form ? await draftOfForm(form) : plainDraft(input);
+  const draft = form ? await draftFromForm(form) : plainDraft(input);
   if (isRefusal(draft)) return draft;
   if (toBytes(draft.text).length > limits.bytes) return TOO_LARGE;
   const text = form && 'hash' in form ? draft.text : tidy(draft.text);
@@ -86,7 +86,7 @@ export async function draftOf(input: string, tidy = tidyIfWrong): Promise<Brough
   };
 }
 
-export async function draftOfFile(file: Blob): Promise<Brought | ShareRefusal> {
+export async function importDraftFile(file: Blob): Promise<ImportedDraft | ShareRefusal> {
   const bytes = await file
     .slice(0, limits.fileBytes)
     .arrayBuffer()
@@ -95,5 +95,5 @@ export async function draftOfFile(file: Blob): Promise<Brought | ShareRefusal> {
   if (text === null) return { why: 'unreadable' };
   const isOtherKind = isNotText(text) && text.why === 'notText';
   if (file.size > limits.fileBytes && !isOtherKind) return TOO_LARGE;
-  return isNotText(text) ? { why: 'notText', reason: text } : draftOf(text);
+  return isNotText(text) ? { why: 'notText', reason: text } : importDraft(text);
 }

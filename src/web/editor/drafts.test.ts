@@ -3,10 +3,10 @@ import { readFileSync } from 'node:fs';
 import { EditorState } from '@codemirror/state';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { arrive, openExample } from './arrival';
+import { loadInitialDraft, openExample } from './arrival';
 import type { Draft } from './draft';
-import { Drafts, MOST_DRAFTS, opened } from './drafts';
-import { editOf, tidyPasted } from './edits';
+import { DraftStorage, MAX_DRAFTS, createSavedDraft } from './drafts';
+import { classifyEdit, tidyPasted } from './edits';
 
 function memory(room = Infinity) {
   const items = new Map<string, string>();
@@ -22,19 +22,19 @@ function memory(room = Infinity) {
 }
 
 async function load(browser = memory(), tab = memory(), search = '') {
-  const drafts = new Drafts({ tab: () => tab, browser: () => browser });
-  await arrive(drafts, { search, hash: '' }, 'en');
+  const drafts = new DraftStorage({ tab: () => tab, browser: () => browser });
+  await loadInitialDraft(drafts, { search, hash: '' }, 'en');
   return drafts;
 }
 
 /** As the text field does it: at the end, or in place of all. */
-function enter(drafts: Drafts, insert: string, how: 'type' | 'typeOver' | 'paste'): void {
+function enter(drafts: DraftStorage, insert: string, how: 'type' | 'typeOver' | 'paste'): void {
   const doc = drafts.current?.text ?? '';
   const transaction = EditorState.create({ doc }).update({
     changes: { from: how === 'type' ? doc.length : 0, to: doc.length, insert },
     userEvent: how === 'paste' ? 'input.paste' : 'input.type',
   });
-  drafts.change({ text: transaction.newDoc.toString() }, editOf(transaction));
+  drafts.change({ text: transaction.newDoc.toString() }, classifyEdit(transaction));
 }
 
 const textOf = (word: string): string => `cluster masters=3\nkill n1\nmark ${word}`;
@@ -52,13 +52,13 @@ const steps = [
   'close',
 ] as const;
 
-function act(drafts: Drafts, step: (typeof steps)[number], word: string, pick: number): void {
+function act(drafts: DraftStorage, step: (typeof steps)[number], word: string, pick: number): void {
   const listed = drafts.list()[pick];
   if (step === 'type') enter(drafts, `\nmark ${word}`, step);
   if (step === 'typeOver' || step === 'paste') enter(drafts, textOf(word), step);
   if (step === 'choose')
     drafts.change({ options: { headline: `${drafts.current?.options['headline'] ?? ''}${word}` } }, 'edited');
-  if (step === 'block') drafts.open(opened({ text: textOf(word), options: { view: 'flow' } }));
+  if (step === 'block') drafts.open(createSavedDraft({ text: textOf(word), options: { view: 'flow' } }));
   if (step === 'example') drafts.open(openExample('failover', 'en'));
   if (step === 'reopen' && listed) drafts.open(listed);
 }
@@ -115,11 +115,11 @@ test.each([Infinity, 2000])(
     const browser = memory(room);
     const drafts = await load(browser);
     enter(drafts, textOf('first'), 'typeOver');
-    for (let i = 0; i < 3 * MOST_DRAFTS; i++) act(drafts, i % 2 ? 'paste' : 'block', `w${i}`, 0);
+    for (let i = 0; i < 3 * MAX_DRAFTS; i++) act(drafts, i % 2 ? 'paste' : 'block', `w${i}`, 0);
     enter(drafts, textOf('last'.repeat(50)), 'typeOver');
     const texts = (await load(browser)).list().map(({ text }) => text);
     expect([texts[0], texts.at(-1)]).toEqual([textOf('last'.repeat(50)), textOf('first')]);
-    expect(texts.length).toBeLessThanOrEqual(MOST_DRAFTS + 2);
+    expect(texts.length).toBeLessThanOrEqual(MAX_DRAFTS + 2);
   },
 );
 
@@ -141,8 +141,8 @@ test('the drafts of rules 6 open whole, and count as written', async () => {
   browser.setItem('hashslot.figures', list);
   const drafts = await load(browser);
   expect(drafts.current).toEqual(old[0]);
-  for (let i = 0; i <= MOST_DRAFTS; i++) act(drafts, 'block', `w${i}`, 0);
-  expect(drafts.list().slice(MOST_DRAFTS)).toEqual(old);
+  for (let i = 0; i <= MAX_DRAFTS; i++) act(drafts, 'block', `w${i}`, 0);
+  expect(drafts.list().slice(MAX_DRAFTS)).toEqual(old);
 });
 
 test('a stored draft without rules has those of 1.0, and one that is written today stays as it is', async () => {

@@ -9,7 +9,7 @@ import { exampleNames } from '../gallery/examples';
 import type { ExampleName } from '../gallery/examples';
 import type { Draft } from './draft';
 
-export interface KeptDraft extends Draft {
+export interface SavedDraft extends Draft {
   /** A random id of this version. Every edit gets a new one. */
   readonly id: string;
   /** The gallery example that this draft is. An edit clears it. */
@@ -23,20 +23,20 @@ export interface KeptDraft extends Draft {
  * `pasted`: the whole text is from the clipboard. Both of these begin another draft. `followed`: the editor
  * has adapted the options to the text.
  */
-export type Edit = 'edited' | 'replaced' | 'pasted' | 'followed';
+export type EditKind = 'edited' | 'replaced' | 'pasted' | 'followed';
 
 /** A draft as it is stored, with the version of the rules that it was written under. */
-type StoredDraft = KeptDraft & { readonly rules?: unknown };
+type StoredDraft = SavedDraft & { readonly rules?: unknown };
 
-type Store = () => Pick<Storage, 'getItem' | 'setItem'>;
+type StorageGetter = () => Pick<Storage, 'getItem' | 'setItem'>;
 
-const OF_TAB = 'hashslot.figure';
-const OF_BROWSER = 'hashslot.figures';
+const TAB_DRAFT_KEY = 'hashslot.figure';
+const DRAFT_LIST_KEY = 'hashslot.figures';
 /** The most drafts that are saved. Edited and unchanged drafts each have this limit. */
-export const MOST_DRAFTS = 50;
+export const MAX_DRAFTS = 50;
 
 /** Returns a draft with a new id, marked as unchanged. */
-export const opened = ({ text, options }: Draft, example?: ExampleName): KeptDraft => ({
+export const createSavedDraft = ({ text, options }: Draft, example?: ExampleName): SavedDraft => ({
   text,
   options,
   id: crypto.getRandomValues(new Uint32Array(2)).join('-'),
@@ -44,7 +44,7 @@ export const opened = ({ text, options }: Draft, example?: ExampleName): KeptDra
   isUnchanged: true,
 });
 
-export const isSame = (a: Draft, b: Draft): boolean =>
+export const isSameDraft = (a: Draft, b: Draft): boolean =>
   a.text === b.text &&
   Object.keys({ ...a.options, ...b.options }).every((name) => a.options[name] === b.options[name]);
 
@@ -60,14 +60,14 @@ function isDraft(value: unknown): value is StoredDraft {
   );
 }
 
-const toStored = (draft: KeptDraft): StoredDraft => ({ ...draft, rules: RULES });
+const toStored = (draft: SavedDraft): StoredDraft => ({ ...draft, rules: RULES });
 
-const fromStored = ({ rules, ...draft }: StoredDraft): KeptDraft => ({
+const fromStored = ({ rules, ...draft }: StoredDraft): SavedDraft => ({
   ...draft,
   text: asWrittenUnder(typeof rules === 'number' ? rules : UNNUMBERED_DRAFT_RULES, draft.text),
 });
 
-function read(store: Store, key: string): unknown {
+function readJson(store: StorageGetter, key: string): unknown {
   try {
     return JSON.parse(store().getItem(key) ?? 'null');
   } catch {
@@ -75,7 +75,7 @@ function read(store: Store, key: string): unknown {
   }
 }
 
-function write(store: Store, key: string, value: unknown): boolean {
+function writeJson(store: StorageGetter, key: string, value: unknown): boolean {
   try {
     store().setItem(key, JSON.stringify(value));
     return true;
@@ -84,27 +84,27 @@ function write(store: Store, key: string, value: unknown): boolean {
   }
 }
 
-const isWorthKeeping = ({ example, text }: KeptDraft): boolean => !example && text.trim() !== '';
+const isWorthKeeping = ({ example, text }: SavedDraft): boolean => !example && text.trim() !== '';
 
-function latest(drafts: readonly KeptDraft[], maxUnchanged: number): readonly KeptDraft[] {
-  const remaining = { written: MOST_DRAFTS, unchanged: maxUnchanged };
+function limitDrafts(drafts: readonly SavedDraft[], maxUnchanged: number): readonly SavedDraft[] {
+  const remaining = { written: MAX_DRAFTS, unchanged: maxUnchanged };
   return drafts.filter(({ isUnchanged }) => remaining[isUnchanged ? 'unchanged' : 'written']-- > 0);
 }
 
 /** One tab's access to its own draft and to the list that all tabs share. */
-export class Drafts {
-  private readonly tab: Store;
-  private readonly browser: Store;
+export class DraftStorage {
+  private readonly tab: StorageGetter;
+  private readonly browser: StorageGetter;
   /** The drafts that localStorage has refused. They stay in memory while the page is open. */
-  private unsaved: readonly KeptDraft[] = [];
+  private unsaved: readonly SavedDraft[] = [];
   private isTabSaved = true;
   /** The open draft. It starts as the one from before the reload, if any. */
-  current: KeptDraft | null;
+  current: SavedDraft | null;
 
-  constructor({ tab, browser }: { readonly tab: Store; readonly browser: Store }) {
+  constructor({ tab, browser }: { readonly tab: StorageGetter; readonly browser: StorageGetter }) {
     this.tab = tab;
     this.browser = browser;
-    const kept = read(tab, OF_TAB);
+    const kept = readJson(tab, TAB_DRAFT_KEY);
     this.current = isDraft(kept) ? fromStored(kept) : null;
   }
 
@@ -113,14 +113,14 @@ export class Drafts {
   }
 
   /** Returns the saved drafts, newest first and without duplicates. */
-  list(): readonly KeptDraft[] {
+  list(): readonly SavedDraft[] {
     const all = [...this.unsaved, ...this.stored()];
-    return all.filter((draft, i) => all.findIndex((other) => isSame(draft, other)) === i);
+    return all.filter((draft, i) => all.findIndex((other) => isSameDraft(draft, other)) === i);
   }
 
   /** Makes a draft the tab's open one, without changing the shared list. */
-  show(draft: KeptDraft): KeptDraft {
-    this.isTabSaved = write(this.tab, OF_TAB, toStored(draft));
+  show(draft: SavedDraft): SavedDraft {
+    this.isTabSaved = writeJson(this.tab, TAB_DRAFT_KEY, toStored(draft));
     return (this.current = draft);
   }
 
@@ -128,13 +128,13 @@ export class Drafts {
   keep(): void {
     const draft = this.current;
     if (!draft || !isWorthKeeping(draft)) return;
-    const isDuplicate = (other: KeptDraft) =>
-      isSame(draft, other) && (draft.isUnchanged || !other.isUnchanged);
+    const isDuplicate = (other: SavedDraft) =>
+      isSameDraft(draft, other) && (draft.isUnchanged || !other.isUnchanged);
     if (!this.stored().some(isDuplicate)) this.replace(draft, draft);
   }
 
   /** Opens a draft. Both it and the previous one are added to the shared list. */
-  open(draft: KeptDraft): KeptDraft {
+  open(draft: SavedDraft): SavedDraft {
     this.keep();
     this.show(draft);
     this.keep();
@@ -142,18 +142,18 @@ export class Drafts {
   }
 
   /** Applies an edit to the open draft, saves it, and returns the new version. */
-  change(changed: Partial<Draft>, edit: Edit): KeptDraft {
-    const before = this.current ?? opened({ text: '', options: {} });
+  change(changed: Partial<Draft>, edit: EditKind): SavedDraft {
+    const before = this.current ?? createSavedDraft({ text: '', options: {} });
     const isUnchanged = edit === 'followed' ? before.isUnchanged : edit === 'pasted';
-    const after = { ...opened({ ...before, ...changed }), isUnchanged };
-    if (isSame(before, after)) return before;
+    const after = { ...createSavedDraft({ ...before, ...changed }), isUnchanged };
+    if (isSameDraft(before, after)) return before;
     if (edit === 'replaced' || edit === 'pasted') return this.open(after);
     this.replace(before, after);
     return this.show(after);
   }
 
-  private stored(): readonly KeptDraft[] {
-    const kept = read(this.browser, OF_BROWSER);
+  private stored(): readonly SavedDraft[] {
+    const kept = readJson(this.browser, DRAFT_LIST_KEY);
     return Array.isArray(kept) ? kept.filter(isDraft).map(fromStored) : [];
   }
 
@@ -161,13 +161,13 @@ export class Drafts {
    * Replaces one version of a draft in the shared list. If storage is full, unchanged drafts are dropped to
    * make room for an edited one.
    */
-  private replace(before: KeptDraft, after: KeptDraft): void {
-    const isOther = (draft: KeptDraft): boolean => draft.id !== before.id || !isSame(draft, before);
+  private replace(before: SavedDraft, after: SavedDraft): void {
+    const isOther = (draft: SavedDraft): boolean => draft.id !== before.id || !isSameDraft(draft, before);
     const added = isWorthKeeping(after) ? [after] : [];
     const all = [...added, ...this.stored().filter(isOther)];
     const trySave = (maxUnchanged: number) =>
-      write(this.browser, OF_BROWSER, latest(all, maxUnchanged).map(toStored));
-    const isStored = trySave(MOST_DRAFTS) || (!after.isUnchanged && trySave(0));
+      writeJson(this.browser, DRAFT_LIST_KEY, limitDrafts(all, maxUnchanged).map(toStored));
+    const isStored = trySave(MAX_DRAFTS) || (!after.isUnchanged && trySave(0));
     this.unsaved = [...(isStored ? [] : added), ...this.unsaved.filter(isOther)];
   }
 }

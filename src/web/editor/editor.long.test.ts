@@ -15,23 +15,23 @@ import {
   runTranscript,
 } from '../../runs/transcript';
 import { exampleNames } from '../gallery/examples';
-import { codeBlock, codeOf, liveOptions } from '../panels/figure/codes';
-import { designOf } from '../panels/figure/options';
+import { codeBlock, embedCodeOf, liveOptions } from '../panels/figure/codes';
+import { createDesign } from '../panels/figure/options';
 import type { Options } from '../panels/figure/options';
-import { compile, instantOfLine } from './compile';
-import type { Compiled } from './compile';
-import { helpOn, suggest, verbs } from './completion';
-import { draftOf, exampleDraft, isWhole } from './draft';
-import { explain, slotsWithoutMaster } from './mistakes';
-import { followRenames, withoutVanished } from './renaming';
+import { compileTranscript, instantOfLine } from './compile';
+import type { CompiledTranscript } from './compile';
+import { helpForLine, suggestCompletions, verbs } from './completion';
+import { importDraft, exampleDraft, isWholeFigure } from './draft';
+import { explainMistake, slotsWithoutMaster } from './mistakes';
+import { followRenames, withoutRemovedNames } from './renaming';
 
 const tryCompile = (text: string) =>
-  compile(text, {}, async (script) => {
+  compileTranscript(text, {}, async (script) => {
     const done = runTranscript(script);
     return isMistake(done) ? { mistake: done } : done;
   });
 
-async function compiled(...lines: readonly string[]): Promise<Compiled> {
+async function compiled(...lines: readonly string[]): Promise<CompiledTranscript> {
   const result = await tryCompile(lines.join('\n'));
   if (isMistake(result)) throw new Error(describeMistake(result));
   return result;
@@ -39,7 +39,9 @@ async function compiled(...lines: readonly string[]): Promise<Compiled> {
 
 describe('completion', () => {
   const labelsAfter = (start: string, isFirst = false): string[] =>
-    suggest(start, { isFirst, servers: ['A', 'B'] }, en.syntax).suggestions.map(({ label }) => label);
+    suggestCompletions(start, { isFirst, servers: ['A', 'B'] }, en.syntax).suggestions.map(
+      ({ label }) => label,
+    );
 
   test.each([
     ['ki', ['kill']],
@@ -62,8 +64,11 @@ describe('completion', () => {
 
   test('each setting is accepted with the default that is shown', () => {
     for (const world of ['cluster', 'sentinel', 'replication', 'standalone'])
-      for (const { label, detail } of suggest(`${world} `, { isFirst: true, servers: [] }, en.syntax)
-        .suggestions)
+      for (const { label, detail } of suggestCompletions(
+        `${world} `,
+        { isFirst: true, servers: [] },
+        en.syntax,
+      ).suggestions)
         if (detail) expect(parseTranscript(`${world} ${label}${detail}`)).not.toHaveProperty('message');
   });
 
@@ -78,7 +83,11 @@ describe('completion', () => {
   ] as const)(
     'the notes to wait for in a %s exist, and the first comes in a failover',
     async (deployment, setting) => {
-      const { suggestions } = suggest('run until=', { isFirst: false, servers: [], deployment }, en.syntax);
+      const { suggestions } = suggestCompletions(
+        'run until=',
+        { isFirst: false, servers: [], deployment },
+        en.syntax,
+      );
       expect(suggestions.filter(({ label }) => !isNoteType(label))).toEqual([]);
       const { hints } = await compiled(
         `${deployment} ${setting}`,
@@ -100,7 +109,8 @@ describe('completion', () => {
   );
 
   test('help is about the setting at the cursor, with its range and without Markdown', () => {
-    const { code, meaning } = helpOn('cluster formed=no zones=2', 10, { isFirst: true }, en.syntax) ?? {};
+    const { code, meaning } =
+      helpForLine('cluster formed=no zones=2', 10, { isFirst: true }, en.syntax) ?? {};
     expect(code).toBe('formed=yes');
     expect(meaning).toBe('with no, the nodes have not met and have no slots (yes or no)');
   });
@@ -152,7 +162,7 @@ describe('a mistake', () => {
     ['explode n1', 'expected client, mark, run, kill or another action, not explode'],
     ['mark "Words"', 'try this line: mark step1 "Words"'],
   ])('in %s is told briefly', async (line, message) => {
-    expect(explain((await mistakeIn(`cluster\n${line}`)).message, en)).toBe(message);
+    expect(explainMistake((await mistakeIn(`cluster\n${line}`)).message, en)).toBe(message);
   });
 
   test.each([
@@ -176,7 +186,7 @@ describe('a mistake', () => {
     'kill n1',
     '',
   ])('is Korean for %j', async (text) => {
-    expect(explain((await mistakeIn(text)).message, ko)).toMatch(/^(?!.*expected).*[가-힣]/);
+    expect(explainMistake((await mistakeIn(text)).message, ko)).toMatch(/^(?!.*expected).*[가-힣]/);
   });
 
   test('curly quotes around a headline are none', async () => {
@@ -197,7 +207,7 @@ describe('options follow the text', () => {
 
   test('a text that is replaced before it has run takes its keys along', () => {
     const options = { follow: 'name cart key:7' };
-    expect(withoutVanished(options, setting('name', 'cart'), setting('name'))).toEqual({
+    expect(withoutRemovedNames(options, setting('name', 'cart'), setting('name'))).toEqual({
       follow: 'name key:7',
     });
   });
@@ -232,7 +242,7 @@ describe('what is exported opens again', () => {
   const SITE = 'https://example.org/hashslot/';
 
   async function drawn(options: Options) {
-    const design = designOf(await compiled(...TEXT), options, { language: 'en', theme: 'light' });
+    const design = createDesign(await compiled(...TEXT), options, { language: 'en', theme: 'light' });
     const { run, choices } = design;
     return { design, at: run.at, figure: figureOf(run, { ...choices, words: english, marks: run.marks }) };
   }
@@ -247,21 +257,21 @@ describe('what is exported opens again', () => {
   };
 
   test.each(['block', 'frame', 'link'] as const)('the %s, with every choice', async (form) => {
-    const code = (await codeOf(form, await drawn(chosen), SITE)) ?? '';
-    expect(isWhole(code)).toBe(true);
+    const code = (await embedCodeOf(form, await drawn(chosen), SITE)) ?? '';
+    expect(isWholeFigure(code)).toBe(true);
     const own = form === 'block' ? { animate: 'yes' } : {};
-    expect(await draftOf(code)).toEqual({
+    expect(await importDraft(code)).toEqual({
       text: TEXT.with(4, 'mark 끝').join('\n'),
       options: { ...chosen, ...own },
     });
   });
 
   test('the element has them as attributes, and no markup of the author', async () => {
-    const code = (await codeOf('element', await drawn(chosen), SITE)) ?? '';
+    const code = (await embedCodeOf('element', await drawn(chosen), SITE)) ?? '';
     expect(code).toContain(
       'view="shards" only="n1 n2" headline="a &quot;b&quot; `c`" t="끝" width="560" theme="dark" lang="ko"',
     );
-    const marked = (await codeOf('element', await drawn({}), SITE)) ?? '';
+    const marked = (await embedCodeOf('element', await drawn({}), SITE)) ?? '';
     expect(marked.match(/<\/?[\w-]+/g)).toEqual([
       '<script',
       '</script',
@@ -278,7 +288,7 @@ describe('what is exported opens again', () => {
 
   test('a run file becomes a text with the same run and marks', async () => {
     const { run } = await compiled(...TEXT);
-    const draft = await draftOf(printFile(run));
+    const draft = await importDraft(printFile(run));
     expect(isRefusal(draft) || (await compiled(draft.text)).run).toMatchObject({
       hash: run.hash,
       marks: run.marks,
@@ -291,7 +301,7 @@ describe('what is exported opens again', () => {
         fc.stringMatching(/^[ a`~#"\n]{0,30}[a`~]$/),
         fc.stringMatching(/^[ a`~"=\\]{0,9}a$/),
         async (text, title) => {
-          expect(await draftOf(codeBlock(text, { title }))).toEqual({ text, options: { title } });
+          expect(await importDraft(codeBlock(text, { title }))).toEqual({ text, options: { title } });
         },
       ),
       { seed: 7, numRuns: 300 },
@@ -325,7 +335,7 @@ describe('what is exported opens again', () => {
           ),
         ),
         async (parts) => {
-          const draft = await draftOf(parts.join(''));
+          const draft = await importDraft(parts.join(''));
           expect(isRefusal(draft) ? english.share.why(draft) : draft.text).toBeTypeOf('string');
         },
       ),
@@ -333,7 +343,7 @@ describe('what is exported opens again', () => {
     ));
 
   test('a wrong option is refused with its line', async () => {
-    expect(await draftOf('Text\r\n\r\n```hashslot veiw=flow\r\ncluster\r\n```')).toMatchObject({
+    expect(await importDraft('Text\r\n\r\n```hashslot veiw=flow\r\ncluster\r\n```')).toMatchObject({
       why: 'wrongLine',
       line: 3,
     });
@@ -341,6 +351,6 @@ describe('what is exported opens again', () => {
 
   test.each(exampleNames)('the example %s', async (name) => {
     const draft = exampleDraft(name, 'ko');
-    expect(await draftOf(codeBlock(draft.text, draft.options))).toEqual(draft);
+    expect(await importDraft(codeBlock(draft.text, draft.options))).toEqual(draft);
   });
 });

@@ -2,15 +2,15 @@
 import type { EditorState, Transaction } from '@codemirror/state';
 import { beginsWithWorld } from '../../runs/transcript';
 import { tidyText } from '../../runs/transcript/tidyText';
-import type { Edit } from './drafts';
+import type { EditKind } from './drafts';
 
 /**
  * The fewest removed characters that count as a replacement, so that deleting a word of a very short text
  * begins no second draft.
  */
-const LEAST_REPLACED = 12;
+const MIN_REPLACED_CHARS = 12;
 
-export function editOf(transaction: Transaction): Edit {
+export function classifyEdit(transaction: Transaction): EditKind {
   let removed = '';
   let inserted = '';
   transaction.changes.iterChanges((from, to, _, __, text) => {
@@ -20,7 +20,7 @@ export function editOf(transaction: Transaction): Edit {
   const before = transaction.startState.doc.toString().trim();
   const isPaste = transaction.isUserEvent('input.paste');
   if (isPaste && removed.trim() === before) return 'pasted';
-  const isMost = removed.length >= LEAST_REPLACED && removed.length * 2 > before.length;
+  const isMost = removed.length >= MIN_REPLACED_CHARS && removed.length * 2 > before.length;
   return isMost || (isPaste && removed.includes('\n') && beginsWithWorld(inserted)) ? 'replaced' : 'edited';
 }
 

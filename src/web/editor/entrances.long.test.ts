@@ -13,11 +13,11 @@ import { isRefusal } from '../../runs/share/refusal';
 import { RULES } from '../../runs/share/rules';
 import { printTranscriptLink } from '../../runs/share/transcriptLink';
 import { isMistake, runTranscript } from '../../runs/transcript';
-import { codeBlock, codeForms, codeOf, draftFile } from '../panels/figure/codes';
-import { designOf } from '../panels/figure/options';
-import { detectFormat, hasLog, isMeant } from '../panels/share/detectFormat';
-import { compile } from './compile';
-import { draftOf, draftOfFile, isWhole } from './draft';
+import { codeBlock, codeForms, embedCodeOf, draftFile } from '../panels/figure/codes';
+import { createDesign } from '../panels/figure/options';
+import { detectFormat, isLogText, isOpenableText } from '../panels/share/detectFormat';
+import { compileTranscript } from './compile';
+import { importDraft, importDraftFile, isWholeFigure } from './draft';
 
 const TEXT = `cluster replicas=0
 client c1 SET 키 "<hashslot-player> &amp; https://a.example/#f1:5.abcde"
@@ -39,7 +39,7 @@ const CHOSEN = {
 };
 
 async function compiled(text: string, seed?: number) {
-  const result = await compile(text, { seed }, async (script) => {
+  const result = await compileTranscript(text, { seed }, async (script) => {
     const done = runTranscript(script);
     return isMistake(done) ? { mistake: done } : done;
   });
@@ -47,13 +47,16 @@ async function compiled(text: string, seed?: number) {
   return result;
 }
 
-const design = designOf(await compiled(TEXT, 9), CHOSEN, { language: 'en', theme: 'light' });
+const design = createDesign(await compiled(TEXT, 9), CHOSEN, { language: 'en', theme: 'light' });
 const { run, choices } = design;
 const drawing = { ...choices, at: choices.until, words: korean, marks: run.marks };
 const drawn = { design, at: choices.until, figure: figureOf(run, drawing) };
 const exported = async (form: (typeof codeForms)[number], transcript: string | null = TEXT) =>
-  (await codeOf(form, { ...drawn, design: { ...design, transcript } }, 'https://example.org/hashslot/')) ??
-  '';
+  (await embedCodeOf(
+    form,
+    { ...drawn, design: { ...design, transcript } },
+    'https://example.org/hashslot/',
+  )) ?? '';
 
 const folder = tempFolder();
 afterEach(() => vi.restoreAllMocks());
@@ -88,12 +91,12 @@ describe.each<readonly [string, string]>([
   ['link in Markdown', `[${link}](${link})`],
 ])('the %s opens', (_, code) => {
   test('in the editor', async () => {
-    expect(isWhole(code)).toBe(true);
-    expect(await draftOfFile(new Blob([code]))).toMatchObject({ text: TEXT, options: CHOSEN });
+    expect(isWholeFigure(code)).toBe(true);
+    expect(await importDraftFile(new Blob([code]))).toMatchObject({ text: TEXT, options: CHOSEN });
   });
 
   test('in the playground', async () => {
-    expect([isMeant(code), hasLog(code)]).toEqual([true, false]);
+    expect([isOpenableText(code), isLogText(code)]).toEqual([true, false]);
     const found = await onPage(code);
     if (!('script' in found)) throw new Error(JSON.stringify(found));
     expect(runTranscript(found.script)).toHaveProperty('hash', run.hash);
@@ -110,7 +113,7 @@ test.each(['element', 'frame', 'link'] as const)(
   'the %s of a run without a transcript opens everywhere',
   async (form) => {
     const code = await exported(form, null);
-    const draft = await draftOf(code);
+    const draft = await importDraft(code);
     expect(isRefusal(draft) || (await compiled(draft.text)).run.hash).toBe(run.hash);
     expect(await onPage(code)).toMatchObject({
       run: { hash: run.hash },
@@ -127,19 +130,19 @@ test.each([
   ['Mermaid', figureOf(run, { ...drawing, view: 'sequence' }).mermaid ?? ''],
 ])('%s is refused as a picture', async (_, text) => {
   const refusal = { reason: { likely: 'a picture' } };
-  expect([await draftOfFile(new Blob([text])), await onPage(text)]).toMatchObject([refusal, refusal]);
+  expect([await importDraftFile(new Blob([text])), await onPage(text)]).toMatchObject([refusal, refusal]);
   await expect(draw(fileWith(text))).rejects.toThrow('is a picture');
 });
 
 test('of several figures, none is left out in silence', async () => {
-  expect(await draftOf(block + block)).toHaveProperty('firstOf', 2);
+  expect(await importDraft(block + block)).toHaveProperty('firstOf', 2);
   expect(await onPage(block + block)).toEqual({ why: 'severalFigures', count: 2 });
   await expect(draw(fileWith(block + block))).rejects.toThrow('one figure, not 2');
 });
 
 test.each([TEXT, TEXT.replace(/.*\n/, ''), `# from ${link}\nkill n1`])(
   'lines with a link in them stay lines: %#',
-  (text) => expect(isWhole(text)).toBe(false),
+  (text) => expect(isWholeFigure(text)).toBe(false),
 );
 
 test.each([
@@ -152,7 +155,7 @@ test.each([
     '```hashslot follow=“name” title=“A b” headline=“Hi”\ncluster',
     { text: 'cluster', options: { follow: 'name', title: 'A b', headline: '“Hi”' } },
   ],
-])('written by hand: %j', async (text, draft) => expect(await draftOf(text)).toEqual(draft));
+])('written by hand: %j', async (text, draft) => expect(await importDraft(text)).toEqual(draft));
 
 test('a link may be the argument, and other arguments come before its choices', async () => {
   expect((await draw(link, { width: '400' })).svg).toBe(figureOf(run, { ...drawing, width: 400 }).svg);
@@ -170,8 +173,8 @@ test.each([
 
 test('a link that names no rules keeps the shell of rules 6', async () => {
   const text = 'lab\n$ printf a';
-  expect(await draftOf(`#${await printTranscriptLink(text)}`)).toHaveProperty('text', text);
-  expect(await draftOf(`#${await pack('f1', text)}`)).toHaveProperty(
+  expect(await importDraft(`#${await printTranscriptLink(text)}`)).toHaveProperty('text', text);
+  expect(await importDraft(`#${await pack('f1', text)}`)).toHaveProperty(
     'text',
     expect.stringContaining('shell-rules=6'),
   );
@@ -200,7 +203,7 @@ describe('the rules of a draft', () => {
     ['the number 7', codeBlock(`# Hashslot rules 7\n${LAB}`, {}), true],
     ['no number', codeBlock(LAB, {}), true],
   ])('with %s, every entrance reads its typed lines alike', async (_, file, isOld) => {
-    const read = [await draftOf(file), await onPage(file), await runInputOf(fileWith(file))];
+    const read = [await importDraft(file), await onPage(file), await runInputOf(fileWith(file))];
     const texts = read.map((each) => JSON.stringify(each));
     expect(texts.map((text) => text.includes('redis-benchmark'))).toEqual([true, true, true]);
     expect(texts.map((text) => OLD.test(text))).toEqual([isOld, isOld, isOld]);
@@ -208,7 +211,7 @@ describe('the rules of a draft', () => {
 
   test('are named by a copied code block only if they matter', async () => {
     expect(block).not.toContain('rules');
-    expect(await draftOf(await exported('block', LAB))).toMatchObject({ text: LAB });
+    expect(await importDraft(await exported('block', LAB))).toMatchObject({ text: LAB });
   });
 
   test('do not shift the line of a mistake', async () => {

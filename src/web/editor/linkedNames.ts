@@ -10,7 +10,7 @@ interface Range {
   readonly to: number;
 }
 
-interface Linked {
+interface LinkedName {
   readonly name: Range;
   readonly others: readonly Range[];
   /** The name when typing began. The other occurrences show it while the typed text is not a valid name. */
@@ -24,7 +24,7 @@ const DECLARATION = /^(\s*server\s+)([\w.-]+)/;
  * Returns a pattern for the uses of a server's name. Its first group captures what must be skipped: the first
  * word of a line, and a mark's name. A part of a key and the name of a setting do not match.
  */
-const usesOf = (name: string): RegExp =>
+const namePattern = (name: string): RegExp =>
   new RegExp(
     `(^\\s*mark\\s+\\S+|^\\s*[^\\s]+)|(?<=[\\s="“<|])${name.replaceAll('.', '\\.')}(?![\\w:={}-]|\\.\\w)`,
     'g',
@@ -33,7 +33,7 @@ const usesOf = (name: string): RegExp =>
 /**
  * Finds the server that the line at `position` declares, with all its uses. Returns null if there is none.
  */
-function linkedAt(doc: Text, position: number): Linked | null {
+function findLinkedName(doc: Text, position: number): LinkedName | null {
   const line = doc.lineAt(position);
   const [, before, word] = DECLARATION.exec(line.text) ?? [];
   if (before === undefined || word === undefined) return null;
@@ -44,43 +44,45 @@ function linkedAt(doc: Text, position: number): Linked | null {
     if (number === line.number) continue;
     if (DECLARATION.exec(text)?.[2] === word) return null; // a copied line gets a name of its own
     const isCommand = /^\s*(?:at\s+\S+\s+)?client\s/.test(text); // its words are data
-    for (const { index, 1: skipped } of isCommand ? [] : text.matchAll(usesOf(word)))
+    for (const { index, 1: skipped } of isCommand ? [] : text.matchAll(namePattern(word)))
       if (skipped === undefined) others.push({ from: from + index, to: from + index + word.length });
   }
   return { name, others, original: word };
 }
 
-const mapped = ({ from, to }: Range, changes: ChangeDesc): Range => ({
+const mapRange = ({ from, to }: Range, changes: ChangeDesc): Range => ({
   from: changes.mapPos(from, -1),
   to: changes.mapPos(to, 1),
 });
 
-const setLinked = StateEffect.define<Linked>();
+const setLinkedName = StateEffect.define<LinkedName>();
 
 /** The editor state of the rename in progress. Any other change of the text clears it. */
-const linked = StateField.define<Linked | null>({
+const linkedNameField = StateField.define<LinkedName | null>({
   create: () => null,
   update: (value, { effects, docChanged }) =>
-    effects.find((effect) => effect.is(setLinked))?.value ?? (docChanged ? null : value),
+    effects.find((effect) => effect.is(setLinkedName))?.value ?? (docChanged ? null : value),
 });
 
 /** Extends a transaction that edits a server's name, so that it edits all uses of the name too. */
-function mirror(transaction: Transaction) {
+function mirrorRename(transaction: Transaction) {
   const { changes, startState, newDoc } = transaction;
   const changed: Range[] = [];
   changes.iterChangedRanges((from, to) => changed.push({ from, to }));
   const [edit] = changed;
   if (!edit || changed.length > 1 || !['input', 'delete'].some((event) => transaction.isUserEvent(event)))
     return transaction;
-  const containsEdit = (link: Linked | null): link is Linked =>
+  const containsEdit = (link: LinkedName | null): link is LinkedName =>
     link !== null && edit.from >= link.name.from && edit.to <= link.name.to;
-  const link = [startState.field(linked), linkedAt(startState.doc, edit.from)].find(containsEdit);
+  const link = [startState.field(linkedNameField), findLinkedName(startState.doc, edit.from)].find(
+    containsEdit,
+  );
   if (!link) return transaction;
-  const name = mapped(link.name, changes);
+  const name = mapRange(link.name, changes);
   const typed = newDoc.sliceString(name.from, name.to);
   if (/\s/.test(typed)) return transaction;
   const insert = NAME.test(typed) ? typed : link.original;
-  const others = link.others.map((range) => mapped(range, changes));
+  const others = link.others.map((range) => mapRange(range, changes));
   const mirrored = ChangeSet.of(
     others
       .filter(({ from, to }) => newDoc.sliceString(from, to) !== insert)
@@ -89,10 +91,10 @@ function mirror(transaction: Transaction) {
   );
   const next = {
     ...link,
-    name: mapped(name, mirrored),
-    others: others.map((range) => mapped(range, mirrored)),
+    name: mapRange(name, mirrored),
+    others: others.map((range) => mapRange(range, mirrored)),
   };
-  return [transaction, { changes: mirrored, effects: setLinked.of(next), sequential: true }];
+  return [transaction, { changes: mirrored, effects: setLinkedName.of(next), sequential: true }];
 }
 
-export const linkedNames: Extension = [linked, EditorState.transactionFilter.of(mirror)];
+export const linkedNames: Extension = [linkedNameField, EditorState.transactionFilter.of(mirrorRename)];

@@ -8,7 +8,7 @@ import { verbs } from './completion';
  * Returns a rough distance between two words: the letters that only one of them has, plus the difference in
  * length.
  */
-const difference = (a: string, b: string): number =>
+const letterDistance = (a: string, b: string): number =>
   Array.from(a).filter((letter) => !b.includes(letter)).length +
   Array.from(b).filter((letter) => !a.includes(letter)).length +
   Math.abs(a.length - b.length);
@@ -17,11 +17,11 @@ function nearestVerb(word: string): string | undefined {
   const typed = word.toLowerCase();
   const [nearest = ''] = Object.keys(verbs)
     .filter((verb) => verb.startsWith(typed.charAt(0)))
-    .toSorted((a, b) => difference(typed, a) - difference(typed, b));
-  return nearest && (nearest.startsWith(typed) || difference(typed, nearest) <= 2) ? nearest : undefined;
+    .toSorted((a, b) => letterDistance(typed, a) - letterDistance(typed, b));
+  return nearest && (nearest.startsWith(typed) || letterDistance(typed, nearest) <= 2) ? nearest : undefined;
 }
 
-export function explain(message: string, { mistakes }: EditorTexts): string {
+export function explainMistake(message: string, { mistakes }: EditorTexts): string {
   const [, word] = /^expected kill, .*, not (\S+)$/.exec(message) ?? [];
   return word === undefined ? mistakes.other(message) : mistakes.verb(word, nearestVerb(word));
 }

@@ -3,13 +3,13 @@ import type { EditorTexts } from '../../i18n/editor';
 import { editor as en } from '../../i18n/en/editor';
 import { editor as ko } from '../../i18n/ko/editor';
 import { useWords } from '../ui/words';
-import { Drafts } from './drafts';
+import { DraftStorage } from './drafts';
 
 export const editorTexts = { en, ko } as const;
 
 export const useEditorTexts = (): EditorTexts => editorTexts[useWords().language];
 
 /** The URL of the site's root, which is the playground. */
-export const SITE = new URL('..', location.href).href;
+export const SITE_URL = new URL('..', location.href).href;
 
-export const drafts = new Drafts({ tab: () => sessionStorage, browser: () => localStorage });
+export const drafts = new DraftStorage({ tab: () => sessionStorage, browser: () => localStorage });

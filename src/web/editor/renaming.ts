@@ -3,7 +3,7 @@
 import { keysOf } from '../../engine';
 import type { SharedRun } from '../../runs/share/run';
 import { toText } from '../../runs/transcript/bytes';
-import { serversOf, withChange } from '../panels/figure/options';
+import { serverNamesOf, withOptionsChange } from '../panels/figure/options';
 import type { Options } from '../panels/figure/options';
 
 /**
@@ -30,7 +30,7 @@ function successorsOf(name: string, before: readonly string[], after: readonly s
 }
 
 /** The most keys that fit in a picture. */
-const MOST_KEYS = 4;
+const MAX_FOLLOWED_KEYS = 4;
 
 /** Returns the options with the keys, servers and marks of the run `before` replaced by those of `after`. */
 export function followRenames(options: Options, before: SharedRun, after: SharedRun): Options {
@@ -41,22 +41,22 @@ export function followRenames(options: Options, before: SharedRun, after: Shared
     const now = namesIn(after);
     // If the option follows all keys, it also follows a new one.
     const isAll = namesIn === keysIn && old.length > 0 && old.every((key) => names.includes(key));
-    const added = isAll && new Set(now).size <= MOST_KEYS ? now : [];
+    const added = isAll && new Set(now).size <= MAX_FOLLOWED_KEYS ? now : [];
     const next = [...new Set([...names.flatMap((name) => successorsOf(name, old, now)), ...added])].join(' ');
     return next === names.join(' ') ? (options[option] ?? null) : next || null;
   }
-  const lists = { follow: keysIn, only: serversOf, t: marksIn, from: marksIn, until: marksIn };
+  const lists = { follow: keysIn, only: serverNamesOf, t: marksIn, from: marksIn, until: marksIn };
   const changes = Object.entries(lists)
     .map(([option, namesIn]) => [option, renamed(option, namesIn)] as const)
     .filter(([option, value]) => value !== (options[option] ?? null));
-  return changes.length > 0 ? withChange(options, Object.fromEntries(changes)) : options;
+  return changes.length > 0 ? withOptionsChange(options, Object.fromEntries(changes)) : options;
 }
 
 /**
  * Returns the options without the keys and marks that are in the text `before`, but not in `after`. This is
  * for a text that is replaced before it has run.
  */
-export function withoutVanished(options: Options, before: string, after: string): Options {
+export function withoutRemovedNames(options: Options, before: string, after: string): Options {
   const isGone = (name: string): boolean => before.includes(name) && !after.includes(name);
   const changes = ['follow', 't', 'from', 'until'].flatMap((option) => {
     const names = options[option]?.split(' ') ?? [];
@@ -64,5 +64,5 @@ export function withoutVanished(options: Options, before: string, after: string)
       ? [[option, names.filter((name) => !isGone(name)).join(' ') || null] as const]
       : [];
   });
-  return changes.length > 0 ? withChange(options, Object.fromEntries(changes)) : options;
+  return changes.length > 0 ? withOptionsChange(options, Object.fromEntries(changes)) : options;
 }

@@ -3,9 +3,9 @@
 import { createRoot } from 'react-dom/client';
 import { english, languageFor, loadCatalogue } from '../../i18n';
 import { parseQuery } from '../../runs/share/query';
-import { keepOffline } from '../offline/register';
+import { enableOfflineUse } from '../offline/register';
 import { useStore } from '../store';
-import { arrive, takeAddress } from './arrival';
+import { loadInitialDraft, consumeUrl } from './arrival';
 import { EditorPage } from './EditorPage';
 import { drafts } from './page';
 
@@ -16,13 +16,13 @@ async function mount(root: Element): Promise<void> {
   useStore.setState(({ settings }) => ({ settings: { ...settings, lang: language } }));
   const [words, first] = await Promise.all([
     loadCatalogue(language).catch(() => english),
-    arrive(drafts, takeAddress(language), language),
+    loadInitialDraft(drafts, consumeUrl(language), language),
   ]);
   createRoot(root).render(<EditorPage words={words} first={first} />);
 }
 
 export const start = (root: Element): Promise<void> => {
   const mounted = mount(root);
-  keepOffline(mounted, () => undefined, '..').catch(() => null); // a browser may forbid all storage
+  enableOfflineUse(mounted, () => undefined, '..').catch(() => null); // a browser may forbid all storage
   return mounted;
 };

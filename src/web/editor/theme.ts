@@ -2,7 +2,7 @@
 // their custom properties do.
 import { EditorView } from '@codemirror/view';
 
-const wavy = (colour: string) => ({
+const wavyUnderline = (colour: string) => ({
   backgroundImage: 'none',
   textDecorationLine: 'underline',
   textDecorationStyle: 'wavy',
@@ -26,8 +26,8 @@ export const theme = EditorView.theme({
   '.verb': { color: 'var(--hs-focus)', fontWeight: '700' },
   '.quoted': { color: 'var(--hs-agreed)' },
   '.comment': { color: 'var(--hs-quiet)' },
-  '.cm-lintRange-error': wavy('failed'),
-  '.cm-lintRange-warning': { ...wavy('suspected'), textDecorationStyle: 'dashed' },
+  '.cm-lintRange-error': wavyUnderline('failed'),
+  '.cm-lintRange-warning': { ...wavyUnderline('suspected'), textDecorationStyle: 'dashed' },
   '.cm-tooltip': {
     maxWidth: 'min(420px, 90vw)',
     border: '1px solid var(--hs-hairline)',

@@ -3,21 +3,21 @@ import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { parseQuery } from '../../runs/share/query';
 import { isMistake } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
-import { abortable, useEngine } from '../panels/figure/useEngine';
-import type { Attempts } from '../ui/Failed';
-import { compile, runScript } from './compile';
-import type { Compiled } from './compile';
+import { startAbortable, useEngine } from '../panels/figure/useEngine';
+import type { RetryControls } from '../ui/Failed';
+import { compileTranscript, runScript } from './compile';
+import type { CompiledTranscript } from './compile';
 import type { Draft } from './draft';
 
 /**
  * The debounce delay: shorter than the pause between two words, and longer than a held key's repeat interval.
  */
-const PAUSE_MS = 60;
+const DEBOUNCE_MS = 60;
 
-interface Outcome {
+interface CompileState {
   /** The text that was compiled last, or null before the first result. */
   readonly text: string | null;
-  readonly lastGood: Compiled | null;
+  readonly lastGood: CompiledTranscript | null;
   readonly mistake: Mistake | null;
 }
 
@@ -27,24 +27,24 @@ interface Outcome {
  */
 export function useCompiled(
   { text, options: { seed } }: Draft,
-  attempt: Attempts['attempt'],
-  onNext: (before: Compiled, after: Compiled) => void,
-): Outcome {
+  attempt: RetryControls['attempt'],
+  onNext: (before: CompiledTranscript, after: CompiledTranscript) => void,
+): CompileState {
   const engine = useEngine();
-  const [outcome, setOutcome] = useState<Outcome>({ text: null, lastGood: null, mistake: null });
-  const last = useRef<Compiled | null>(null);
-  const applyResult = useEffectEvent((result: Compiled | Mistake) => {
+  const [outcome, setOutcome] = useState<CompileState>({ text: null, lastGood: null, mistake: null });
+  const last = useRef<CompiledTranscript | null>(null);
+  const applyResult = useEffectEvent((result: CompiledTranscript | Mistake) => {
     if (isMistake(result)) return setOutcome({ text, lastGood: last.current, mistake: result });
     if (last.current) onNext(last.current, result);
     setOutcome({ text, lastGood: (last.current = result), mistake: null });
   });
   useEffect(
     () =>
-      abortable(attempt, async (signal) => {
-        await new Promise((resume) => setTimeout(resume, PAUSE_MS));
+      startAbortable(attempt, async (signal) => {
+        await new Promise((resume) => setTimeout(resume, DEBOUNCE_MS));
         signal.throwIfAborted();
         const query = parseQuery(new URLSearchParams(seed === undefined ? {} : { seed }).toString());
-        const result = await compile(text, query, (script) =>
+        const result = await compileTranscript(text, query, (script) =>
           engine.run((remote) => runScript(remote, script), signal),
         );
         if (!signal.aborted) applyResult(result);

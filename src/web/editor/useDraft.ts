@@ -4,40 +4,40 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { isRefusal } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { tidyText } from '../../runs/transcript/tidyText';
-import type { Copying } from '../ui/copying';
+import type { CopyState } from '../ui/copying';
 import { useWords } from '../ui/words';
-import { arrive, takeAddress } from './arrival';
-import type { Arrival } from './arrival';
-import { draftOf, draftOfFile, isWhole } from './draft';
-import type { Brought, Draft } from './draft';
-import { opened } from './drafts';
-import type { Edit, KeptDraft } from './drafts';
+import { loadInitialDraft, consumeUrl } from './arrival';
+import type { InitialDraft } from './arrival';
+import { importDraft, importDraftFile, isWholeFigure } from './draft';
+import type { ImportedDraft, Draft } from './draft';
+import { createSavedDraft } from './drafts';
+import type { EditKind, SavedDraft } from './drafts';
 import { drafts, useEditorTexts } from './page';
 
-interface Shown extends Arrival {
+interface OpenDraftState extends InitialDraft {
   /** Counts the opened drafts. It is the React key that gives each a new text field. */
   readonly opening: number;
   /** The name of the file that was refused. */
   readonly file?: string;
 }
 
-export type ChangeDraft = (change: (draft: Draft) => Partial<Draft>, edit: Edit) => void;
+export type ChangeDraft = (change: (draft: Draft) => Partial<Draft>, edit: EditKind) => void;
 
-export function useDraft(first: Arrival, { say, attempt }: Copying) {
+export function useDraft(first: InitialDraft, { say, attempt }: CopyState) {
   const texts = useEditorTexts();
   const { language } = useWords();
-  const [state, setState] = useState<Shown>({ ...first, opening: 0 });
+  const [state, setState] = useState<OpenDraftState>({ ...first, opening: 0 });
 
-  function show(arrival: Arrival): void {
+  function show(arrival: InitialDraft): void {
     say(null);
     setState(({ opening }) => ({ ...arrival, opening: opening + 1 }));
   }
-  const open = (draft: KeptDraft): void => show({ draft: drafts.open(draft), refusal: null });
-  const openImported = (reading: Promise<Brought | ShareRefusal>, file?: string): void =>
+  const open = (draft: SavedDraft): void => show({ draft: drafts.open(draft), refusal: null });
+  const openImported = (reading: Promise<ImportedDraft | ShareRefusal>, file?: string): void =>
     attempt(async () => {
       const read = await reading;
       if (isRefusal(read)) return setState((old) => ({ ...old, refusal: read, file }));
-      open(opened(read));
+      open(createSavedDraft(read));
       say(
         [read.firstOf && texts.firstOf(read.firstOf), read.isTidied && texts.tidied]
           .filter(Boolean)
@@ -45,11 +45,11 @@ export function useDraft(first: Arrival, { say, attempt }: Copying) {
       );
     });
   function paste(text: string): boolean {
-    const isFigure = isWhole(text);
-    if (isFigure) openImported(draftOf(text, tidyText));
+    const isFigure = isWholeFigure(text);
+    if (isFigure) openImported(importDraft(text, tidyText));
     return isFigure;
   }
-  const openFile = (file: File): void => openImported(draftOfFile(file), file.name);
+  const openFile = (file: File): void => openImported(importDraftFile(file), file.name);
   const drop = useEffectEvent((event: DragEvent) => {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
@@ -57,7 +57,7 @@ export function useDraft(first: Arrival, { say, attempt }: Copying) {
     if (event.type === 'drop' && file) openFile(file);
   });
   const followAddress = useEffectEvent(() =>
-    attempt(() => arrive(drafts, takeAddress(language), language).then(show)),
+    attempt(() => loadInitialDraft(drafts, consumeUrl(language), language).then(show)),
   );
   useEffect(() => {
     const listening = new AbortController();

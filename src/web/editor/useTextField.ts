@@ -3,12 +3,12 @@
 import { useEffect, useEffectEvent, useRef } from 'react';
 import type { RefObject } from 'react';
 import { createTextField } from './codeMirror';
-import type { FieldOptions, Problem, TextField } from './codeMirror';
+import type { TextFieldOptions, EditorProblem, TextField } from './codeMirror';
 
 export function useTextField(
   host: RefObject<HTMLElement | null>,
-  options: FieldOptions,
-  problems: readonly Problem[],
+  options: TextFieldOptions,
+  problems: readonly EditorProblem[],
 ): RefObject<TextField | null> {
   const field = useRef<TextField | null>(null);
   const latest = useEffectEvent(() => options);

@@ -4,14 +4,14 @@ import { useEffect, useState } from 'react';
 import { namingFields } from '../../runs/share/address';
 import { Track } from '../panels/time/Track';
 import { PlayButton } from '../panels/time/Transport';
-import { useEnding } from '../store/ending';
-import { focusPlay } from '../ui/focus';
+import { useFigureEnd } from '../store/ending';
+import { focusPlayButton } from '../ui/focus';
 import { RunVersion } from '../ui/RunVersion';
 import { useRunState } from '../ui/runStores';
 import { useWords } from '../ui/words';
-import { ownActions } from '../panels/time/actionText';
+import { filterUserActions } from '../panels/time/actionText';
 import { replay } from './ending';
-import { linkToRun, wholePage } from './link';
+import { linkToRun, playgroundUrl } from './link';
 import { hasTranscript } from './transcript';
 
 /**
@@ -19,10 +19,10 @@ import { hasTranscript } from './transcript';
  * transcript or the reader has acted. Encoding a run is asynchronous, so that happens before the click: on a
  * pause, an action, hover and focus.
  */
-function WholePage() {
+function PlaygroundLink() {
   const run = useRunState((state) => state.run?.number);
   const isPaused = useRunState(({ playing, isJumping }) => !playing && !isJumping);
-  const actionCount = useRunState(({ branches, strip }) => ownActions(branches, strip.actions).length);
+  const actionCount = useRunState(({ branches, strip }) => filterUserActions(branches, strip.actions).length);
   const needsLink = actionCount > 0 || hasTranscript();
   const [link, setLink] = useState<string | null>(null);
   const [refreshCount, setRefreshCount] = useState(0);
@@ -41,7 +41,7 @@ function WholePage() {
   return (
     <a
       className="whole-page"
-      href={`${wholePage}?${search.toString()}${hash}`}
+      href={`${playgroundUrl}?${search.toString()}${hash}`}
       target="_blank"
       rel="noreferrer"
       onPointerEnter={refreshLink}
@@ -52,22 +52,22 @@ function WholePage() {
   );
 }
 
-export function Bar({ hasTrack }: { readonly hasTrack: boolean }) {
+export function ControlBar({ hasTrack }: { readonly hasTrack: boolean }) {
   const { labels, embed } = useWords();
-  const { isEnd, goesOn } = useEnding();
+  const { isEnd, goesOn } = useFigureEnd();
   return (
     <>
       <section className="transport" aria-label={labels.transport.name}>
         <PlayButton onReplay={isEnd && !goesOn ? replay : undefined} />
         {goesOn && (
-          <button type="button" className="replay" onClick={() => (focusPlay(), replay())}>
+          <button type="button" className="replay" onClick={() => (focusPlayButton(), replay())}>
             {embed.replay}
           </button>
         )}
         {hasTrack && <Track />}
         <RunVersion />
       </section>
-      <WholePage />
+      <PlaygroundLink />
     </>
   );
 }

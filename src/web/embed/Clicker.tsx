@@ -2,16 +2,16 @@
 // Without marks, they step between turning points, as in the playground's Present mode.
 import { useEffect } from 'react';
 import { NEWS_US, restAfter } from '../../runs/timeline/results';
-import { usePress } from '../panels/present/usePress';
+import { usePressHandler } from '../panels/present/usePress';
 import { useClickerPress } from '../panels/present/useClickerPress';
-import { isReduced } from '../panels/scene/Stage';
+import { isMotionReduced } from '../panels/scene/Stage';
 import { controls, useLive, useStore } from '../store';
-import { beats, noBeats } from '../store/beats';
-import type { Beats } from '../store/beats';
+import { clickerHandlers, noClickerHandlers } from '../store/beats';
+import type { ClickerHandlers } from '../store/beats';
 import { isScripted } from './ending';
-import { endGlide, presentGlide, startGlide } from './glide';
+import { endGlide, currentGlide, startGlide } from './glide';
 
-function jumpTo(at: number): void {
+function jumpAndPause(at: number): void {
   endGlide();
   controls.seek(at);
   controls.pause();
@@ -21,14 +21,16 @@ function jumpTo(at: number): void {
  * Returns the clicker's handlers for the next and the previous stop. `stops` are the start of the run and its
  * marks, in µs. A second press during a glide jumps straight to the mark.
  */
-function betweenMarks(stops: readonly number[], now: number): Beats {
+function stepsBetweenMarks(stops: readonly number[], now: number): ClickerHandlers {
   const next = stops.find((at) => at > now);
   const back = stops.findLast((at) => at < now && at + NEWS_US !== now);
   const goTo = (at: number): void =>
-    presentGlide() || isReduced(useStore.getState().settings.motion) ? jumpTo(at) : startGlide(now, at);
+    currentGlide() || isMotionReduced(useStore.getState().settings.motion)
+      ? jumpAndPause(at)
+      : startGlide(now, at);
   return {
     next: next === undefined ? null : () => goTo(next),
-    back: back === undefined ? null : () => jumpTo(back),
+    back: back === undefined ? null : () => jumpAndPause(back),
   };
 }
 
@@ -37,24 +39,24 @@ export function Clicker({ isEnd }: { readonly isEnd: boolean }) {
   const now = useLive(({ at }) => at);
   const playing = useStore((state) => state.playing);
   const next = useClickerPress({ mayAct: !isScripted(), mayEnd: true });
-  const press = usePress();
+  const press = usePressHandler();
   useEffect(() => {
-    const { from = 0, marks = [], timeline = [] } = controls.opened() ?? {};
+    const { from = 0, marks = [], timeline = [] } = controls.currentOpening() ?? {};
     const stops = marks.flatMap(({ at }) => (at > from ? at : []));
     const restAt =
       !playing && stops.includes(now)
         ? restAfter(now, useStore.getState().notes, [...marks, ...timeline])
         : now;
-    if (restAt === now + NEWS_US) jumpTo(restAt);
+    if (restAt === now + NEWS_US) jumpAndPause(restAt);
     const steps =
       stops.length > 0
-        ? betweenMarks([from, ...stops], now)
+        ? stepsBetweenMarks([from, ...stops], now)
         : {
             next: next === 'end' ? null : () => press(next),
             back: now > from + 1000 ? () => controls.skip(true) : null,
           };
-    beats.setState(isEnd ? { ...steps, next: null } : steps);
+    clickerHandlers.setState(isEnd ? { ...steps, next: null } : steps);
   });
-  useEffect(() => () => beats.setState(noBeats), []);
+  useEffect(() => () => clickerHandlers.setState(noClickerHandlers), []);
   return null;
 }

@@ -5,41 +5,41 @@ import { DEFAULT_VERSION } from '../../engine/versions';
 import { defaultView } from '../../runs/share/defaultView';
 import { NO_HEADLINE, parseQuery, stageViewIn } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
-import { checkedFields, selectedIn } from '../../scene/figureMistakes';
+import { checkedFigureFields, parseSelectedName } from '../../scene/figureMistakes';
 import { Announcer } from '../app/Announcer';
-import type { Opened } from '../app/open';
+import type { StartupResult } from '../app/open';
 import { Scene } from '../panels/scene/Scene';
 import { TrafficRow } from '../panels/scene/TrafficRow';
-import { RefusedPage } from '../panels/share/RefusedPage';
+import { RefusedLinkPage } from '../panels/share/RefusedPage';
 import { controls, useStore } from '../store';
-import { useEnding } from '../store/ending';
-import { MissingNotice } from '../ui/Missing';
+import { useFigureEnd } from '../store/ending';
+import { LoadErrorNotice } from '../ui/Missing';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { useKeys } from '../ui/keys';
+import { useShortcuts } from '../ui/keys';
 import { RunVersion } from '../ui/RunVersion';
 import { useRunState } from '../ui/runStores';
 import { LanguageProvider, useWords } from '../ui/words';
-import { Bar } from './Bar';
+import { ControlBar } from './Bar';
 import { Clicker } from './Clicker';
-import { followDirection, takeColours } from './direction';
+import { applyDisplayOptions, applyHostColours } from './direction';
 import { isScripted, watchEnd } from './ending';
-import { WrongAttributes, WrongTranscript } from './Mistakes';
+import { AttributeMistakeNotices, TranscriptMistakePage } from './Mistakes';
 import { hasTranscript } from './transcript';
-import { inPlaceOfRing } from './views';
+import { renderStageReplacement } from './views';
 
 const moreKeys = { f: toggleFullScreen };
 const noActions: readonly string[] = [];
 
-type Props = Opened & { readonly search: string };
+type Props = StartupResult & { readonly search: string };
 
 /** Applies the parameters `until`, `loop` and `selected` to each run once it has opened. */
-function useMoment({ until, loop }: Query, selected: string | null): void {
+function useEndAndSelection({ until, loop }: Query, selected: string | null): void {
   const run = useRunState((state) => state.run?.number); // both effects start again for each run
   useEffect(() => (run === undefined ? undefined : watchEnd(run, { until, loop })), [until, loop, run]);
   useEffect(() => {
     const config = useStore.getState().run?.config;
     if (!config || selected === null) return undefined;
-    controls.select(selectedIn(selected, config));
+    controls.select(parseSelectedName(selected, config));
     return () => controls.select(null);
   }, [selected, run]);
 }
@@ -48,30 +48,32 @@ function useMoment({ until, loop }: Query, selected: string | null): void {
  * Parses the URL parameters with the marks of the transcript, and applies the author's display options.
  * Returns the parameters, and the problems that remain once the marks are known.
  */
-function useDirected({ fallen, search }: Props) {
+function useFigureParameters({ fallen, search }: Props) {
   const marks = useRunState(({ opened }) => opened?.world.marks);
   const query = useMemo(() => parseQuery(search, marks), [search, marks]);
-  useLayoutEffect(() => followDirection(query), [query]);
-  useLayoutEffect(() => takeColours(search), [search]);
+  useLayoutEffect(() => applyDisplayOptions(query), [query]);
+  useLayoutEffect(() => applyHostColours(search), [search]);
   const problems = [
-    ...fallen.filter(({ field }) => field !== 't' && !checkedFields.some((checked) => checked === field)),
+    ...fallen.filter(
+      ({ field }) => field !== 't' && !checkedFigureFields.some((checked) => checked === field),
+    ),
     ...query.problems.filter(({ field }) => field === 't'),
   ];
   return { query, problems };
 }
 
 /** Returns whether the figure shows the Traffic slider, or null if its world decides that. */
-function trafficIn({ traffic, bare, actions, present }: Query): boolean | null {
+function showsTrafficSlider({ traffic, bare, actions, present }: Query): boolean | null {
   const isAllowed = actions?.some((line) => /^workload\s(?:.*\s)?rate=/.test(line)) ?? true;
   return traffic ?? (isAllowed && !bare && !present ? null : false);
 }
 
-function Layout(props: Props) {
+function FigureLayout(props: Props) {
   const { search } = props;
-  const { query, problems } = useDirected(props);
+  const { query, problems } = useFigureParameters(props);
   const { labels } = useWords();
-  useKeys(moreKeys);
-  useMoment(query, new URLSearchParams(search).get('selected'));
+  useShortcuts(moreKeys);
+  useEndAndSelection(query, new URLSearchParams(search).get('selected'));
   const controlsMode = query.controls ?? (query.bare || query.present ? 'none' : 'full');
   const fallbackView = useRunState(({ run, opened }) =>
     defaultView(
@@ -85,7 +87,7 @@ function Layout(props: Props) {
     ),
   );
   const view = query.view ?? fallbackView;
-  const { isEnd } = useEnding();
+  const { isEnd } = useFigureEnd();
   const hasRun = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');
   const findsSlots = view === 'key' && hasSlots;
@@ -108,18 +110,18 @@ function Layout(props: Props) {
         fallen={problems}
         notices={
           <>
-            <MissingNotice />
-            <WrongAttributes search={search} />
+            <LoadErrorNotice />
+            <AttributeMistakeNotices search={search} />
           </>
         }
-        view={inPlaceOfRing(view, query)}
+        view={renderStageReplacement(view, query)}
         picture={findsSlots ? 'shards' : stageViewIn(view)}
         acts={query.actions ?? (isWatchOnly ? noActions : true)}
         field={findsSlots || (query.field ?? view === 'key')}
         isEnd={isEnd}
       />
-      <TrafficRow isShown={trafficIn(query)} />
-      {controlsMode !== 'none' && <Bar hasTrack={controlsMode === 'full'} />}
+      <TrafficRow isShown={showsTrafficSlider(query)} />
+      {controlsMode !== 'none' && <ControlBar hasTrack={controlsMode === 'full'} />}
       {controlsMode === 'none' && !query.bare && (query.version !== null || !hasDefaultVersion) && (
         <RunVersion />
       )}
@@ -131,10 +133,10 @@ function Layout(props: Props) {
 
 export function EmbedPage(props: Props) {
   const { first, refusal } = props;
-  const RefusalPage = hasTranscript() ? WrongTranscript : RefusedPage;
+  const RefusalPage = hasTranscript() ? TranscriptMistakePage : RefusedLinkPage;
   return (
     <LanguageProvider first={first}>
-      {refusal ? <RefusalPage refusal={refusal} /> : <Layout {...props} />}
+      {refusal ? <RefusalPage refusal={refusal} /> : <FigureLayout {...props} />}
     </LanguageProvider>
   );
 }

@@ -8,20 +8,20 @@ import { useRunState } from '../ui/runStores';
 import { useWords } from '../ui/words';
 
 /** How many characters of a long line are shown on each side of the mistake. */
-const CONTEXT = 120;
+const CONTEXT_CHARS = 120;
 
 function MarkedLine({ text, column }: { readonly text: string; readonly column: number }) {
-  const [, word = '', after = ''] = /^(\S*)(.*)/s.exec(text.slice(column - 1, column + CONTEXT)) ?? [];
+  const [, word = '', after = ''] = /^(\S*)(.*)/s.exec(text.slice(column - 1, column + CONTEXT_CHARS)) ?? [];
   return (
     <pre className="code">
-      {text.slice(Math.max(0, column - CONTEXT), column - 1)}
+      {text.slice(Math.max(0, column - CONTEXT_CHARS), column - 1)}
       <mark>{word || ' '}</mark>
       {after}
     </pre>
   );
 }
 
-export function WrongTranscript({ refusal }: { readonly refusal: ShareRefusal }) {
+export function TranscriptMistakePage({ refusal }: { readonly refusal: ShareRefusal }) {
   const { embed, share, start } = useWords();
   const why =
     refusal.why === 'wrongLine'
@@ -38,7 +38,7 @@ export function WrongTranscript({ refusal }: { readonly refusal: ShareRefusal })
   );
 }
 
-export function WrongAttributes({ search }: { readonly search: string }) {
+export function AttributeMistakeNotices({ search }: { readonly search: string }) {
   const { embed } = useWords();
   const config = useRunState(({ run }) => run?.config);
   const actions = useRunState(({ strip }) => strip.actions);

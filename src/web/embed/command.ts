@@ -7,7 +7,7 @@ import type { Reply } from '../../runs/rediscli';
 import { isMistake, parseActionLine, withMasters } from '../../runs/transcript';
 import { toText } from '../../runs/transcript/bytes';
 import { splitText } from '../../runs/transcript/words';
-import { senderOf } from '../../story/key/sender';
+import { chooseFieldSender } from '../../story/key/sender';
 import type { CommandReply, ReplyValue } from '../player/types';
 import { controls, frames, front, useLive, useStore } from '../store';
 
@@ -15,10 +15,10 @@ import { controls, frames, front, useLive, useStore } from '../store';
  * Calls `send` and waits until the engine has handled it. Returns the latest commands and replies, or throws
  * the reason if the engine refused the action.
  */
-async function carryOut(send: () => void) {
+async function sendToEngine(send: () => void) {
   const { problem: before } = useStore.getState();
   send();
-  const history = await controls.look(front, { kind: 'said', count: 2 }); // the engine answers in order
+  const history = await controls.query(front, { kind: 'said', count: 2 }); // the engine answers in order
   const { problem } = useStore.getState();
   if (problem === before || problem?.kind !== 'action') return history?.lines ?? [];
   controls.dismissProblem(); // the host page gets the error, not the reader
@@ -26,7 +26,7 @@ async function carryOut(send: () => void) {
 }
 
 /** Replaces each reference to a master in an action with the name of that server. Throws if there is none. */
-function withRealNames(written: Action): Action {
+function resolveServerNames(written: Action): Action {
   const { run, nodes } = useStore.getState();
   const action = withMasters(written, () => ({ nodes, deployment: run?.config.deployment ?? 'cluster' }));
   if (typeof action === 'string') throw new Error(action);
@@ -34,60 +34,66 @@ function withRealNames(written: Action): Action {
 }
 
 /** Parses one line of a transcript into an action for the current run. Throws if the line is invalid. */
-export function actionOf(line: string): Action {
+export function parseFigureAction(line: string): Action {
   const serverNames = useStore.getState().run?.config.servers.map(({ name }) => name);
   const parsed = parseActionLine(line, serverNames);
   if (isMistake(parsed)) throw new Error(parsed.message);
-  return withRealNames(parsed);
+  return resolveServerNames(parsed);
 }
 
-export async function act(line: string): Promise<void> {
-  const action = actionOf(line);
-  await carryOut(() => controls.perform(action));
+export async function performLine(line: string): Promise<void> {
+  const action = parseFigureAction(line);
+  await sendToEngine(() => controls.perform(action));
 }
 
 /**
  * Performs the action of a <hashslot-link>. If it is a command, this waits for the reply, as a transcript
  * does. A refusal is not thrown, because the figure shows it to the reader.
  */
-export async function actForReader(action: Action): Promise<void> {
+export async function performLinkAction(action: Action): Promise<void> {
   const { problem } = useStore.getState();
   controls.perform(action);
-  const history = await controls.look(front, { kind: 'said', count: 2 });
+  const history = await controls.query(front, { kind: 'said', count: 2 });
   const sent = history?.lines.findLast(({ type }) => type === 'sent');
   const isAwaited = action.type === 'command' && action.wait !== false;
-  if (sent && isAwaited && useStore.getState().problem === problem) await replyTo(sent.n).catch(() => null);
+  if (sent && isAwaited && useStore.getState().problem === problem)
+    await waitForReply(sent.n).catch(() => null);
 }
 
 /**
  * Sends a command, written as in redis-cli, and resolves with its reply. `to` names a server or a client. If
  * it is empty, the client of the key field sends the command.
  */
-export async function command(line: string, to: string): Promise<CommandReply> {
+export async function sendCommand(line: string, to: string): Promise<CommandReply> {
   const argv = splitText(line.trim());
   if (!argv) throw new Error('the quotes do not match');
   if (argv.length === 0) throw new Error('expected a command such as GET foo');
-  const recipient = to || senderOf(useStore.getState(), useLive.getState().clients);
-  const { id } = withRealNames({ type: 'command', id: recipient, argv }) as Extract<
+  const recipient = to || chooseFieldSender(useStore.getState(), useLive.getState().clients);
+  const { id } = resolveServerNames({ type: 'command', id: recipient, argv }) as Extract<
     Action,
     { type: 'command' }
   >;
-  const lines = await carryOut(() => controls.typeCommand(id, argv));
+  const lines = await sendToEngine(() => controls.typeCommand(id, argv));
   const sent = lines.findLast(({ type }) => type === 'sent');
   if (!sent) throw new Error('the scene was closed');
-  const { from, reply } = await replyTo(sent.n);
+  const { from, reply } = await waitForReply(sent.n);
   // The texts of COMMAND DOCS and HELP are lazy loaded: they are 14 kB, and no figure needs them at its
   // start.
   const fullReply = (await import('../../runs/commandDocs')).withDocuments(reply);
   const text = formatReply(fullReply, argv).replace(/\n$/, '');
-  return { from, text: toText(text) ?? text, value: valueOf(fullReply), isError: reply.type === 'error' };
+  return {
+    from,
+    text: toText(text) ?? text,
+    value: toReplyValue(fullReply),
+    isError: reply.type === 'error',
+  };
 }
 
 /**
  * Resolves with the reply to the command whose `sent` note has this number. Rejects if the client gives up,
  * or if the run is replaced or rewound.
  */
-function replyTo(command: number): Promise<{ readonly from: string; readonly reply: Reply }> {
+function waitForReply(command: number): Promise<{ readonly from: string; readonly reply: Reply }> {
   const { opened } = useStore.getState();
   return new Promise((resolve, reject) => {
     let isFirst = true; // the first frame is from before the command
@@ -109,28 +115,28 @@ function replyTo(command: number): Promise<{ readonly from: string; readonly rep
 }
 
 /** Decodes a byte string as UTF-8. If it is not valid UTF-8, each byte stays one character. */
-const textOf = (bytes: string): string => toText(bytes) ?? bytes;
+const decodeBytes = (bytes: string): string => toText(bytes) ?? bytes;
 
-function valueOf(reply: Reply): ReplyValue {
+function toReplyValue(reply: Reply): ReplyValue {
   switch (reply.type) {
     case 'simple':
     case 'error':
     case 'verbatim':
     case 'double':
     case 'bigNumber':
-      return textOf(reply.text);
+      return decodeBytes(reply.text);
     case 'integer':
       return reply.digits ?? reply.value;
     case 'bulk':
-      return reply.value === null ? null : textOf(reply.value);
+      return reply.value === null ? null : decodeBytes(reply.value);
     case 'boolean':
       return reply.value;
     case 'array':
     case 'set':
     case 'push':
-      return reply.items?.map(valueOf) ?? null;
+      return reply.items?.map(toReplyValue) ?? null;
     case 'map':
-      return reply.pairs.flat().map(valueOf);
+      return reply.pairs.flat().map(toReplyValue);
     case 'null':
     case 'documents':
     case 'help':

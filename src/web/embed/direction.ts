@@ -3,25 +3,25 @@
 // Boundary: store/direction.ts passes them to the scene.
 import { NO_HEADLINE } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
-import { useDirection } from '../store/direction';
-import { followMarks } from '../store/marks';
+import { useAuthorOptions } from '../store/direction';
+import { syncMarkHeadlines } from '../store/marks';
 
 /**
  * Stores the display options, and shows the headline of each mark as time passes. Returns the unsubscribe
  * function.
  */
-export function followDirection({ only, headline, bare, mesh }: Query): () => void {
+export function applyDisplayOptions({ only, headline, bare, mesh }: Query): () => void {
   const fixedHeadline = headline === NO_HEADLINE ? null : headline;
-  useDirection.setState({ only, isBare: bare === true, hasMesh: mesh === true, headline: fixedHeadline });
+  useAuthorOptions.setState({ only, isBare: bare === true, hasMesh: mesh === true, headline: fixedHeadline });
   document.documentElement.toggleAttribute('data-bare', bare === true);
-  return followMarks(fixedHeadline);
+  return syncMarkHeadlines(fixedHeadline);
 }
 
 /**
  * Sets the CSS colour variables from `paper` and `ink`, in which the element passes its page's colours to a
  * bare figure.
  */
-export function takeColours(search: string): void {
+export function applyHostColours(search: string): void {
   const parameters = new URLSearchParams(search);
   for (const [property, name] of Object.entries({ paper: 'paper', surface: 'paper', ink: 'ink' })) {
     const colour = parameters.get(name) ?? '';

@@ -1,18 +1,18 @@
 // Pauses a figure at its end, which is `until` or the end of its transcript. Replay or `loop` starts it
 // again.
 // If the event that `until` names never happens, it does not stop the figure.
-import { ending } from '../store/ending';
+import { figureEndStore } from '../store/ending';
 import type { TimedAction } from '../../engine/record';
 import { leadIn } from '../../runs/share/figureScript';
 import { OUTCOME } from '../../runs/share/query';
 import type { Query } from '../../runs/share/query';
-import { keepsScheduled } from '../../worker/time/scheduled';
-import { weightOf } from '../../worker/director/weights';
-import { isReduced } from '../panels/scene/Stage';
-import { ownActions } from '../panels/time/actionText';
+import { keepsScheduledActions } from '../../worker/time/scheduled';
+import { noteWeightOf } from '../../worker/director/weights';
+import { isMotionReduced } from '../panels/scene/Stage';
+import { filterUserActions } from '../panels/time/actionText';
 import { controls, frames, useStore } from '../store';
-import type { Latest } from '../store';
-import { endGlide, followGlide, presentGlide } from './glide';
+import type { LatestFrame } from '../store';
+import { endGlide, endGlideIfFinished, currentGlide } from './glide';
 
 /** How long a run goes on after its last important note, so that the clients have caught up. */
 const SETTLE_US = 1_000_000;
@@ -20,7 +20,7 @@ const SETTLE_US = 1_000_000;
 const LOOP_AFTER_MS = 4000;
 
 /** The state with which one run's end is found and enforced. */
-interface Watch {
+interface EndTracker {
   readonly until: Query['until'];
   /** The instant at which the event of `until` happened, or null while that is unknown. */
   found: number | null;
@@ -32,27 +32,27 @@ interface Watch {
   pauseRequestedAt: number | null;
   /** The actions that the reader has added to the run. */
   readerActions: readonly TimedAction[];
-  saved: KeptEnd | null;
+  saved: SavedEnd | null;
 }
 
 /**
  * What is known about a figure's end when its iframe is unloaded. It applies again once the restored run has
  * reached the instant `at`.
  */
-export interface KeptEnd extends Pick<Watch, 'found' | 'isPassed'> {
+export interface SavedEnd extends Pick<EndTracker, 'found' | 'isPassed'> {
   readonly at: number;
 }
 
-const held: { tracker: Watch | null; saved: KeptEnd | null } = { tracker: null, saved: null };
+const endState: { tracker: EndTracker | null; saved: SavedEnd | null } = { tracker: null, saved: null };
 
-export const keepEnd = (at: number): KeptEnd => ({
+export const saveEnd = (at: number): SavedEnd => ({
   at,
-  found: held.tracker?.found ?? null,
-  isPassed: held.tracker?.isPassed ?? false,
+  found: endState.tracker?.found ?? null,
+  isPassed: endState.tracker?.isPassed ?? false,
 });
 
 /** Remembers a saved end, which applies to the next run that opens. */
-export const restoreEnd = (saved: KeptEnd): void => void (held.saved = saved);
+export const restoreEnd = (saved: SavedEnd): void => void (endState.saved = saved);
 
 /**
  * Whether the run comes from a transcript with actions. A transcript without any only describes a world for
@@ -63,7 +63,7 @@ export const isScripted = ({ opened } = useStore.getState()): boolean =>
 
 /** Plays the figure again from its start. A transcript gets its original timeline back. */
 export function replay(): void {
-  const opening = controls.opened();
+  const opening = controls.currentOpening();
   if (!opening) return;
   endGlide();
   const { strip } = useStore.getState();
@@ -79,11 +79,11 @@ export function replay(): void {
  * Returns the instant after which nothing more happens without an action, or undefined until the run has
  * reached it.
  */
-function outcomeAt({ at }: Latest): number | undefined {
+function findOutcomeInstant({ at }: LatestFrame): number | undefined {
   const { strip, notes, coming } = useStore.getState();
   const mark = strip.marks.at(-1);
   if (!mark || coming) return undefined;
-  const lastImportantNote = notes.findLast(({ type }) => weightOf(type).hold > 0);
+  const lastImportantNote = notes.findLast(({ type }) => noteWeightOf(type).hold > 0);
   const end = Math.max(mark.at, lastImportantNote?.at ?? 0) + SETTLE_US;
   return at >= end ? end : undefined;
 }
@@ -92,45 +92,46 @@ function outcomeAt({ at }: Latest): number | undefined {
  * Returns the instant at which the figure ends, or Infinity if none is known. It records in `tracker` when
  * the event of `until` happens.
  */
-function endOf(tracker: Watch, latest: Latest): number {
+function findEnd(tracker: EndTracker, latest: LatestFrame): number {
   const { until, lastActionAt, readerActions } = tracker;
   if (typeof until === 'number') return until;
   if (latest.playing && until !== null)
     tracker.found ??=
       (until === OUTCOME
-        ? outcomeAt(latest)
+        ? findOutcomeInstant(latest)
         : latest.fresh.find(({ type, at }) => type === until && at > lastActionAt)?.at) ?? null;
-  const isAsWritten = isScripted() && readerActions.every(({ action }) => keepsScheduled(action));
-  return Math.min(tracker.found ?? Infinity, (isAsWritten && controls.opened()?.end) || Infinity);
+  const isAsWritten = isScripted() && readerActions.every(({ action }) => keepsScheduledActions(action));
+  return Math.min(tracker.found ?? Infinity, (isAsWritten && controls.currentOpening()?.end) || Infinity);
 }
 
 /**
  * Updates the tracker when the reader's actions have changed. An action before the end may move the end. An
  * action at the end resumes playback, unless it is a command, which gets its reply anyway.
  */
-function followActions(tracker: Watch): void {
+function trackReaderActions(tracker: EndTracker): void {
   const { branches, strip } = useStore.getState();
-  const readerActions = ownActions(branches, strip.actions);
+  const readerActions = filterUserActions(branches, strip.actions);
   const last = readerActions.at(-1);
   const before = tracker.readerActions.at(-1);
   if (readerActions.length === tracker.readerActions.length && last?.at === before?.at) return;
   tracker.readerActions = readerActions;
   if (!last || last.at < (tracker.found ?? Infinity))
     [tracker.found, tracker.lastActionAt] = [null, last?.at ?? -1];
-  if (last && ending.getState().isEnd && isScripted() && !keepsScheduled(last.action)) controls.play();
+  if (last && figureEndStore.getState().isEnd && isScripted() && !keepsScheduledActions(last.action))
+    controls.play();
 }
 
 /** Pauses the run if this frame has reached the end, and publishes whether the figure has ended. */
-function onFrame(tracker: Watch, latest: Latest): void {
+function onFrame(tracker: EndTracker, latest: LatestFrame): void {
   const { at, playing, reset } = latest;
-  followActions(tracker);
-  followGlide(latest);
+  trackReaderActions(tracker);
+  endGlideIfFinished(latest);
   if (tracker.saved && at >= tracker.saved.at) {
     [tracker.found, tracker.isPassed] = [tracker.saved.found, tracker.saved.isPassed];
     tracker.saved = null;
   }
-  const end = endOf(tracker, latest);
-  const glide = presentGlide();
+  const end = findEnd(tracker, latest);
+  const glide = currentGlide();
   const stopAt = glide?.until ?? end;
   const isSeeking = controls.isSeeking() || useStore.getState().isJumping;
   if (at < end) tracker.isPassed = false;
@@ -156,10 +157,10 @@ function onFrame(tracker: Watch, latest: Latest): void {
     hasActed ||
     (isScripted() && tracker.readerActions.length > 0) ||
     (tracker.isPassed && playing && at > end && !controls.isSeeking());
-  const published = ending.getState();
+  const published = figureEndStore.getState();
   // A seek to the end does not use up the worker's pause there, which would swallow the next Play.
   if (isEnd && !published.isEnd && !glide) controls.pauseAt(Infinity);
-  if (published.isEnd !== isEnd || published.goesOn !== goesOn) ending.setState({ isEnd, goesOn });
+  if (published.isEnd !== isEnd || published.goesOn !== goesOn) figureEndStore.setState({ isEnd, goesOn });
 }
 
 /**
@@ -168,20 +169,20 @@ function onFrame(tracker: Watch, latest: Latest): void {
  */
 export function watchEnd(run: number, { until, loop }: Pick<Query, 'until' | 'loop'>): () => void {
   const wanted = until ?? (loop && !isScripted() ? OUTCOME : null);
-  const tracker: Watch = {
+  const tracker: EndTracker = {
     until: wanted,
     found: null,
     lastActionAt: -1,
     isPassed: false,
     pauseRequestedAt: null,
     readerActions: [],
-    saved: held.saved,
+    saved: endState.saved,
   };
-  [held.tracker, held.saved] = [tracker, null];
+  [endState.tracker, endState.saved] = [tracker, null];
   let timer = 0;
-  const stopLooping = ending.subscribe(({ isEnd, goesOn }) => {
+  const stopLooping = figureEndStore.subscribe(({ isEnd, goesOn }) => {
     clearTimeout(timer);
-    const prefersReducedMotion = isReduced(useStore.getState().settings.motion);
+    const prefersReducedMotion = isMotionReduced(useStore.getState().settings.motion);
     if (loop && isEnd && !goesOn && !prefersReducedMotion) timer = window.setTimeout(replay, LOOP_AFTER_MS);
   });
   const stop = frames.subscribe((latest) => latest.run === run && onFrame(tracker, latest));
@@ -190,6 +191,6 @@ export function watchEnd(run: number, { until, loop }: Pick<Query, 'until' | 'lo
     stopLooping();
     clearTimeout(timer);
     controls.pauseAt(Infinity);
-    ending.setState({ isEnd: false, goesOn: false });
+    figureEndStore.setState({ isEnd: false, goesOn: false });
   };
 }

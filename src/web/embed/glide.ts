@@ -2,11 +2,11 @@
 // The figure's own speed is then restored.
 // Boundary: ending.ts tells the worker where to pause.
 import { controls, useStore } from '../store';
-import type { Latest, State } from '../store';
+import type { LatestFrame, State } from '../store';
 
 /** The limits of a glide's duration, in real seconds. */
-const SHORTEST = 1.2;
-const LONGEST = 3;
+const MIN_GLIDE_SECONDS = 1.2;
+const MAX_GLIDE_SECONDS = 3;
 
 interface Glide {
   /** The instant at which the glide ends, in µs. */
@@ -21,7 +21,7 @@ interface Glide {
 
 let glide: Glide | null = null;
 
-export const presentGlide = (): Pick<Glide, 'until' | 'pace'> | null => glide;
+export const currentGlide = (): Pick<Glide, 'until' | 'pace'> | null => glide;
 
 /** Plays the run from `from` to `until`, both in µs, at the speed that fits a glide's duration. */
 export function startGlide(from: number, until: number): void {
@@ -29,7 +29,9 @@ export function startGlide(from: number, until: number): void {
   glide = { until, pace: { speed, director }, hasBegun: false };
   const seconds = (until - from) / 1e6;
   controls.seek(from);
-  controls.speed(Math.max(0.001, seconds / Math.min(LONGEST, Math.max(SHORTEST, seconds))));
+  controls.setSpeed(
+    Math.max(0.001, seconds / Math.min(MAX_GLIDE_SECONDS, Math.max(MIN_GLIDE_SECONDS, seconds))),
+  );
   controls.pauseAt(until);
   controls.play();
 }
@@ -39,12 +41,12 @@ export function endGlide(): void {
   if (!glide) return;
   const { speed, director } = glide.pace;
   glide = null;
-  controls.speed(speed);
-  controls.director(director);
+  controls.setSpeed(speed);
+  controls.setDirector(director);
 }
 
 /** Ends the glide when a frame has reached its last instant. */
-export function followGlide({ at }: Latest): void {
+export function endGlideIfFinished({ at }: LatestFrame): void {
   if (!glide) return;
   if (at < glide.until) glide.hasBegun = true;
   else if (glide.hasBegun && !controls.isSeeking()) endGlide();

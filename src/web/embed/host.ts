@@ -1,11 +1,11 @@
 // Waits for the host page, the page around the iframe, to send a MessagePort.
 import { GREETING } from '../player/messages';
-import { answerOn } from './port';
-import type { Scenes } from './port';
+import { serveHostPage } from './port';
+import type { FigureLoader } from './port';
 
-export function awaitHost(scenes: Scenes): void {
+export function listenForHostPort(scenes: FigureLoader): void {
   addEventListener('message', ({ source, data, ports: [port] }) => {
     if (source !== parent || data !== GREETING || !port) return;
-    answerOn(port, scenes);
+    serveHostPage(port, scenes);
   });
 }

@@ -4,15 +4,15 @@
 import { printKept, readKept } from '../../runs/share/kept';
 import { controls, frames, useStore } from '../store';
 import type { State } from '../store';
-import { keptRunOf } from '../store/handOver';
-import { keepEnd, restoreEnd } from './ending';
-import type { KeptEnd } from './ending';
-import { presentGlide } from './glide';
-import { isWaitingToPlay, playWhenSeen, stopWaiting } from './seen';
+import { toSavedRun } from '../store/handOver';
+import { saveEnd, restoreEnd } from './ending';
+import type { SavedEnd } from './ending';
+import { currentGlide } from './glide';
+import { isAutoplayPending, playWhenVisible, cancelAutoplay } from './seen';
 
-interface Kept extends Pick<State, 'playing' | 'speed' | 'director' | 'selection'> {
+interface SavedFigure extends Pick<State, 'playing' | 'speed' | 'director' | 'selection'> {
   readonly run: string;
-  readonly end: KeptEnd;
+  readonly end: SavedEnd;
   readonly isWaiting: boolean;
 }
 
@@ -20,10 +20,10 @@ interface Kept extends Pick<State, 'playing' | 'speed' | 'director' | 'selection
  * Returns the run and its playback state as JSON. A glide is saved as if it had ended. Throws if the run
  * could not be restored as it is.
  */
-export function keep(): string {
+export function saveFigure(): string {
   const state = useStore.getState();
-  const glide = presentGlide();
-  const currentRun = keptRunOf(state, frames);
+  const glide = currentGlide();
+  const currentRun = toSavedRun(state, frames);
   if (!currentRun || (!glide && (state.isJumping || controls.isSeeking())))
     throw new Error('the figure is busy');
   const at = glide?.until ?? currentRun.at;
@@ -31,10 +31,10 @@ export function keep(): string {
   if (!readKept(run)) throw new Error('the run is too large');
   const { speed, director } = glide?.pace ?? state;
   const playing = state.playing && !glide;
-  const isWaiting = isWaitingToPlay();
-  const saved: Kept = {
+  const isWaiting = isAutoplayPending();
+  const saved: SavedFigure = {
     run,
-    end: keepEnd(at),
+    end: saveEnd(at),
     selection: state.selection,
     playing,
     speed,
@@ -45,16 +45,16 @@ export function keep(): string {
 }
 
 /** Opens a saved run and starts the seek to its instant. Returns the process that was selected. */
-export function restore(text: string): string | null {
-  const { run, end, playing, speed, director, selection, isWaiting } = JSON.parse(text) as Kept;
+export function restoreFigure(text: string): string | null {
+  const { run, end, playing, speed, director, selection, isWaiting } = JSON.parse(text) as SavedFigure;
   const saved = readKept(run);
-  const opening = controls.opened();
+  const opening = controls.currentOpening();
   if (!saved || !opening) throw new Error('the run was not kept');
   const { current, given, branches: all, at } = saved;
-  stopWaiting();
+  cancelAutoplay();
   restoreEnd(end);
-  controls.openAt({ playing, speed, director }, { ...opening, branches: { current, given, all } });
+  controls.openWithPlayback({ playing, speed, director }, { ...opening, branches: { current, given, all } });
   controls.seek(at);
-  if (isWaiting) playWhenSeen();
+  if (isWaiting) playWhenVisible();
   return selection;
 }

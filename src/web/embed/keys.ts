@@ -2,22 +2,25 @@
 // dialogs.
 // Boundary: a key counts as used if its event was prevented, or if the browser handles it in the focused
 // element.
-import type { ToPage } from '../player/messages';
+import type { MessageToHost } from '../player/messages';
 
 /** Fields and menus keep their keys. */
-const typing = 'input, select, textarea, [contenteditable], .popover';
+const TEXT_INPUT_SELECTOR = 'input, select, textarea, [contenteditable], .popover';
 /**
  * The keys that a presentation clicker sends. They always go to the host page, since the time track has other
  * keys for the same moves.
  */
-const clicker: ReadonlySet<string> = new Set(['PageUp', 'PageDown']);
+const clickerKeys: ReadonlySet<string> = new Set(['PageUp', 'PageDown']);
 /** The keys that both a slide deck and the figure use. */
-const shared: ReadonlySet<string> = new Set([' ', 'ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']);
-const modifiers: ReadonlySet<string> = new Set(['Tab', 'Shift', 'Control', 'Alt', 'Meta']);
+const sharedKeys: ReadonlySet<string> = new Set([' ', 'ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown']);
+const neverForwardedKeys: ReadonlySet<string> = new Set(['Tab', 'Shift', 'Control', 'Alt', 'Meta']);
 
-function isUsed({ key, target, defaultPrevented }: KeyboardEvent): boolean {
-  if (defaultPrevented || modifiers.has(key) || !(target instanceof Element)) return true;
-  return target.closest(typing) !== null || ((key === 'Enter' || key === ' ') && target !== document.body);
+function isUsedByFigure({ key, target, defaultPrevented }: KeyboardEvent): boolean {
+  if (defaultPrevented || neverForwardedKeys.has(key) || !(target instanceof Element)) return true;
+  return (
+    target.closest(TEXT_INPUT_SELECTOR) !== null ||
+    ((key === 'Enter' || key === ' ') && target !== document.body)
+  );
 }
 
 /**
@@ -25,7 +28,7 @@ function isUsed({ key, target, defaultPrevented }: KeyboardEvent): boolean {
  * first. If the reader came in with Tab, the figure keeps them.
  * Returns the function to call with a key that the host page did not use, so that the figure handles it.
  */
-export function forwardKeys(post: (message: ToPage) => void): (key: string) => void {
+export function forwardKeys(post: (message: MessageToHost) => void): (key: string) => void {
   let isHostFirst = false;
   /** The events that were offered to the host page, by key. */
   const offered = new Map<string, KeyboardEvent>();
@@ -33,10 +36,10 @@ export function forwardKeys(post: (message: ToPage) => void): (key: string) => v
     post({ type: 'key', key, code, keyCode, shiftKey, ctrlKey, altKey, metaKey });
   function onKeyCapture(event: KeyboardEvent): void {
     const { key, target, isTrusted } = event;
-    if (key === 'Tab' || clicker.has(key)) isHostFirst = key !== 'Tab';
-    const isTyping = target instanceof Element && target.closest(typing) !== null;
-    const isOffered = isTrusted && isHostFirst && shared.has(key) && !isTyping;
-    if (!isOffered && !clicker.has(key)) return void (isTrusted && offered.delete(key));
+    if (key === 'Tab' || clickerKeys.has(key)) isHostFirst = key !== 'Tab';
+    const isTyping = target instanceof Element && target.closest(TEXT_INPUT_SELECTOR) !== null;
+    const isOffered = isTrusted && isHostFirst && sharedKeys.has(key) && !isTyping;
+    if (!isOffered && !clickerKeys.has(key)) return void (isTrusted && offered.delete(key));
     event.stopImmediatePropagation();
     if (isOffered) {
       event.preventDefault();
@@ -47,7 +50,7 @@ export function forwardKeys(post: (message: ToPage) => void): (key: string) => v
   addEventListener('pointerdown', () => (isHostFirst = true), { capture: true });
   addEventListener('keyup', ({ key }) => key === 'Tab' && (isHostFirst = false)); // Tab came from the host page
   addEventListener('keydown', onKeyCapture, { capture: true });
-  addEventListener('keydown', (event) => !event.isTrusted || isUsed(event) || forward(event));
+  addEventListener('keydown', (event) => !event.isTrusted || isUsedByFigure(event) || forward(event));
   return (key) => {
     const event = offered.get(key);
     const target = document.activeElement;

@@ -7,12 +7,12 @@ import { authoredNow } from '../store/marks';
 /**
  * The playground's URL, relative to the iframe. A site uses embed.htm if its server breaks URLs with .html.
  */
-export const wholePage = location.pathname.endsWith('.htm') ? './' : './index.html';
+export const playgroundUrl = location.pathname.endsWith('.htm') ? './' : './index.html';
 
 /** Returns a share link to the current run, or null if there is no run or it is too large for a link. */
 export async function linkToRun(): Promise<string | null> {
   const authored = authoredNow();
-  const record = await controls.record();
+  const record = await controls.fetchRunRecord();
   if (!record) return null;
   const { hash, triple } = record;
   const { config, seed, timeline, end: at } = triple;
@@ -21,5 +21,5 @@ export async function linkToRun(): Promise<string | null> {
   const link = await printLink({ rules: RULES, config, seed, timeline, at, hash, view, ...authored }).catch(
     () => null,
   );
-  return link && new URL(`${wholePage}#${link}`, location.href).href;
+  return link && new URL(`${playgroundUrl}#${link}`, location.href).href;
 }

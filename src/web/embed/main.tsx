@@ -2,30 +2,33 @@
 import { createRoot } from 'react-dom/client';
 import './styles.css';
 import { EmbedPage } from './EmbedPage';
-import { openFrom } from '../app/open';
-import type { Opened } from '../app/open';
+import { startFromUrl } from '../app/open';
+import type { StartupResult } from '../app/open';
 import { controls } from '../store';
-import { watchHash } from './author';
-import { awaitHost } from './host';
-import { reopen } from '../app/reopen';
-import { watchSight } from './seen';
-import { arriveInFigure } from './transcript';
+import { watchHashMismatch } from './author';
+import { listenForHostPort } from './host';
+import { navigateEmbed } from '../app/reopen';
+import { watchVisibility } from './seen';
+import { loadFigureFromHash } from './transcript';
 
-const place = document.getElementById('root');
-const root = place && createRoot(place);
+const container = document.getElementById('root');
+const root = container && createRoot(container);
 
-function mount(opened: Opened): Opened {
+function mount(opened: StartupResult): StartupResult {
   if (opened.refusal) controls.pause(); // stops the previous run
   root?.render(<EmbedPage {...opened} search={location.search} />);
   return opened;
 }
 
-watchSight();
-watchHash();
+watchVisibility();
+watchHashMismatch();
 
-const first = openFrom(location, 'one', arriveInFigure).then(mount);
-let shown = first;
-awaitHost({
-  first,
-  show: (address) => (shown = shown.then((before) => reopen(address, before, arriveInFigure)).then(mount)),
+const firstFigure = startFromUrl(location, 'one', loadFigureFromHash).then(mount);
+let latestFigure = firstFigure;
+listenForHostPort({
+  first: firstFigure,
+  show: (address) =>
+    (latestFigure = latestFigure
+      .then((before) => navigateEmbed(address, before, loadFigureFromHash))
+      .then(mount)),
 });

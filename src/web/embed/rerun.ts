@@ -2,28 +2,28 @@
 // worker runs the transcript again. That worker is closed when the slider has been idle for a while.
 import type { Script } from '../../runs/transcript';
 import { hasSameTimeline } from '../../runs/transcript/sameTimeline';
-import { carryOutOn } from '../../worker/page/background';
-import type { CarriedOut } from '../../worker/protocol';
+import { runTranscriptOn } from '../../worker/page/background';
+import type { TranscriptResult } from '../../worker/protocol';
 import { startEngine } from '../../worker/page/start';
 import { createEngineQueue } from '../panels/figure/engineQueue';
 
-const REST_MS = 20_000;
+const WORKER_IDLE_MS = 20_000;
 
 const queue = createEngineQueue(startEngine);
-const never = new AbortController().signal;
+const neverAborted = new AbortController().signal;
 let timer = 0;
 
 /**
  * Runs a transcript with new settings. `before` is its result with other settings. If the timeline can be
  * reused from there, nothing is run, and the result has no hints and no hash.
  */
-export async function rerun(script: Script, before?: CarriedOut): Promise<CarriedOut> {
+export async function rerun(script: Script, before?: TranscriptResult): Promise<TranscriptResult> {
   if (before && 'triple' in before && hasSameTimeline(script, before.triple.config))
     return { ...before, hints: [], hash: '', triple: { ...before.triple, ...script.world } };
   clearTimeout(timer);
   try {
-    const done = await queue.run((engine) => carryOutOn(engine, script), never);
-    timer = window.setTimeout(() => queue.close(), REST_MS);
+    const done = await queue.run((engine) => runTranscriptOn(engine, script), neverAborted);
+    timer = window.setTimeout(() => queue.close(), WORKER_IDLE_MS);
     return done;
   } catch (error) {
     queue.close();

@@ -3,28 +3,29 @@
 import { controls, useStore } from '../store';
 
 /** Autoplay starts when half of the iframe is visible, or this much of a tall one. */
-const ENOUGH_PX = 280;
+const MIN_VISIBLE_PX = 280;
 
-const seen = { isVisible: true, isMostlyVisible: false, keepAwakeCount: 0 };
+const visibility = { isVisible: true, isMostlyVisible: false, keepAwakeCount: 0 };
 /** The opened run that waits for autoplay. */
-let waiting: object | null = null;
+let pendingAutoplay: object | null = null;
 
-function follow(): void {
-  controls.sleep(!seen.isVisible && seen.keepAwakeCount === 0);
-  if (!seen.isMostlyVisible || waiting === null) return;
-  if (waiting === useStore.getState().opened) controls.play();
-  waiting = null;
+function applyVisibility(): void {
+  controls.setSuspended(!visibility.isVisible && visibility.keepAwakeCount === 0);
+  if (!visibility.isMostlyVisible || pendingAutoplay === null) return;
+  if (pendingAutoplay === useStore.getState().opened) controls.play();
+  pendingAutoplay = null;
 }
 
-export function watchSight(): void {
+export function watchVisibility(): void {
   const threshold = Array.from({ length: 21 }, (_, step) => step / 20);
   const observer = new IntersectionObserver(
     (entries) => {
       const entry = entries.at(-1);
       if (!entry) return;
-      seen.isVisible = entry.isIntersecting;
-      seen.isMostlyVisible = entry.intersectionRatio >= 0.5 || entry.intersectionRect.height >= ENOUGH_PX;
-      follow();
+      visibility.isVisible = entry.isIntersecting;
+      visibility.isMostlyVisible =
+        entry.intersectionRatio >= 0.5 || entry.intersectionRect.height >= MIN_VISIBLE_PX;
+      applyVisibility();
     },
     { threshold },
   );
@@ -32,26 +33,27 @@ export function watchSight(): void {
 }
 
 /** Plays the opened run as soon as enough of the figure is in the viewport. */
-export function playWhenSeen(): void {
-  waiting = useStore.getState().opened;
-  follow();
+export function playWhenVisible(): void {
+  pendingAutoplay = useStore.getState().opened;
+  applyVisibility();
 }
 
 /** Cancels a pending autoplay, because the host page has taken control of playback. */
-export function stopWaiting(): void {
-  waiting = null;
+export function cancelAutoplay(): void {
+  pendingAutoplay = null;
 }
 
-export const isWaitingToPlay = (): boolean => waiting !== null && waiting === useStore.getState().opened;
+export const isAutoplayPending = (): boolean =>
+  pendingAutoplay !== null && pendingAutoplay === useStore.getState().opened;
 
 /** Keeps simulated time running until `work` settles, even outside the viewport. */
-export async function awake<T>(work: Promise<T>): Promise<T> {
-  seen.keepAwakeCount += 1;
-  follow();
+export async function keepAwakeDuring<T>(work: Promise<T>): Promise<T> {
+  visibility.keepAwakeCount += 1;
+  applyVisibility();
   try {
     return await work;
   } finally {
-    seen.keepAwakeCount -= 1;
-    follow();
+    visibility.keepAwakeCount -= 1;
+    applyVisibility();
   }
 }

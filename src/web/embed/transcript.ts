@@ -15,30 +15,30 @@ import { readTranscriptLink } from '../../runs/share/transcriptLink';
 import { describeHint, isMistake, isNotText, linesOf, readText } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { fromJson } from '../../runs/transcript/bytes';
-import { carryOutScript } from '../../worker/page/background';
-import type { CarriedOut } from '../../worker/protocol';
-import type { Arrive } from '../app/open';
-import { onPage, presetOf } from '../panels/share/config';
-import { arrive } from '../panels/share/opening';
-import type { Arrival } from '../panels/share/opening';
-import { TRANSCRIPT } from '../player/messages';
+import { runTranscriptInBackground } from '../../worker/page/background';
+import type { TranscriptResult } from '../../worker/protocol';
+import type { LinkDecoder } from '../app/open';
+import { withTranscriptDefaults, findMatchingPreset } from '../panels/share/config';
+import { prepareLink } from '../panels/share/opening';
+import type { LinkArrival } from '../panels/share/opening';
+import { TRANSCRIPT_HASH_PREFIX } from '../player/messages';
 import { controls } from '../store';
-import { tellAuthor, tellOfOtherHash } from './author';
-import { awake, playWhenSeen } from './seen';
+import { warnAuthor, warnOfHashMismatch } from './author';
+import { keepAwakeDuring, playWhenVisible } from './seen';
 
 export const hasTranscript = (): boolean =>
-  location.hash.startsWith(`#${TRANSCRIPT}`) || isTranscriptLink(location.hash.slice(1));
+  location.hash.startsWith(`#${TRANSCRIPT_HASH_PREFIX}`) || isTranscriptLink(location.hash.slice(1));
 
 /** Loads what the hash of a figure's URL holds: a transcript, or else a shared run. */
-export const arriveInFigure: Arrive = async (hash, query) => {
-  if (!hash.startsWith(TRANSCRIPT) && !isTranscriptLink(hash)) return arrive(hash, query);
+export const loadFigureFromHash: LinkDecoder = async (hash, query) => {
+  if (!hash.startsWith(TRANSCRIPT_HASH_PREFIX) && !isTranscriptLink(hash)) return prepareLink(hash, query);
   const read = isTranscriptLink(hash)
     ? await readTranscriptLink(hash)
-    : decoded(hash.slice(TRANSCRIPT.length));
-  return isRefusal(read) ? read : arriveAtTranscript(read.text, query);
+    : decodeTranscript(hash.slice(TRANSCRIPT_HASH_PREFIX.length));
+  return isRefusal(read) ? read : loadTranscript(read.text, query);
 };
 
-function decoded(base64: string): { readonly text: string } | ShareRefusal {
+function decodeTranscript(base64: string): { readonly text: string } | ShareRefusal {
   const bytes = fromJson({ base64 });
   if (bytes === null) return { why: 'damaged' };
   if (bytes.length > limits.bytes) return { why: 'tooLarge', limit: limits.bytes };
@@ -47,55 +47,56 @@ function decoded(base64: string): { readonly text: string } | ShareRefusal {
 }
 
 /** Returns the `setting=NAME=VALUE` parameters, which come from sliders in the host page's text. */
-const settingsIn = (search: string): readonly Setting[] =>
+const parseSliderSettings = (search: string): readonly Setting[] =>
   new URLSearchParams(search).getAll('setting').map((setting) => {
     const [name = '', ...value] = setting.split('=');
     return [name, value.join('=')];
   });
 
-let latest: { readonly text: string; readonly result: CarriedOut } | undefined;
+let lastResult: { readonly text: string; readonly result: TranscriptResult } | undefined;
 
 /**
  * Returns how to open a transcript's run, or why it is refused. A transcript's commands wait for their
  * replies, so it is run once beforehand to learn when each was sent.
  */
-async function arriveAtTranscript(text: string, query: Query): Promise<Arrival | ShareRefusal> {
+async function loadTranscript(text: string, query: Query): Promise<LinkArrival | ShareRefusal> {
   // The refusal has the whole line, so that the column can be marked in it.
   const refuse = (mistake: Mistake): ShareRefusal =>
     Object.assign(wrongLine('', mistake), { text: linesOf(text)[mistake.line - 1] ?? '' });
-  const settings = settingsIn(location.search);
+  const settings = parseSliderSettings(location.search);
   const script = parseFigureScript(text, query, settings);
   if (isMistake(script)) return refuse(script);
-  const before = latest?.text === text ? latest.result : undefined;
+  const before = lastResult?.text === text ? lastResult.result : undefined;
   const pendingResult =
     settings.length === 0
-      ? carryOutScript(script)
+      ? runTranscriptInBackground(script)
       : import('./rerun').then(({ rerun }) => rerun(script, before));
   const result = await pendingResult.catch(() => null);
   if (!result) return { why: 'unreadable' };
   if ('mistake' in result) return refuse(result.mistake);
-  latest = { text, result };
+  lastResult = { text, result };
   for (const hint of [...script.hints, ...result.hints])
-    tellAuthor(`line ${hint.line}: ${describeHint(hint)}`);
-  if (settings.length === 0 && !isSameRun(result.hash, hashNamedIn(script) ?? result.hash)) tellOfOtherHash();
+    warnAuthor(`line ${hint.line}: ${describeHint(hint)}`);
+  if (settings.length === 0 && !isSameRun(result.hash, hashNamedIn(script) ?? result.hash))
+    warnOfHashMismatch();
   const { config, seed, timeline, end } = result.triple;
   const authored = authoredOf(script, result.instants);
   const { t, until, speed, autoplay, present } = parseQuery(location.search, authored.marks);
   const opening = {
-    config: onPage(config),
+    config: withTranscriptDefaults(config),
     seed,
     timeline,
     from: t ?? leadIn(timeline),
     ...authored,
     isScheduled: true,
-    preset: presetOf(config, timeline),
+    preset: findMatchingPreset(config, timeline),
   } as const;
   return {
     start: { opening, playing: false, speed: speed ?? 1, director: speed === null },
     follow() {
-      if (settings.length === 0) return void ((autoplay ?? !present) && playWhenSeen());
+      if (settings.length === 0) return void ((autoplay ?? !present) && playWhenVisible());
       controls.seek(typeof until === 'number' ? until : end); // after a slider moves, show the outcome
-      void awake(controls.arrival());
+      void keepAwakeDuring(controls.whenRunLoaded());
     },
   };
 }

@@ -2,15 +2,17 @@
 import type { ReactNode } from 'react';
 import type { Query, View } from '../../runs/share/query';
 import { Sequence } from '../panels/sequence';
-import { part } from '../ui/part';
+import { lazyComponent } from '../ui/part';
 
-const Terminal = part(() => import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool));
+const Terminal = lazyComponent(() =>
+  import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool),
+);
 
 /**
  * Returns the sequence diagram or the terminal to show below the headline, or null if the view uses the
  * stage.
  */
-export function inPlaceOfRing(view: View, { from, only }: Query): ReactNode {
+export function renderStageReplacement(view: View, { from, only }: Query): ReactNode {
   if (view === 'sequence') return <Sequence looks={false} from={from} only={only} />;
   return view === 'terminal' ? <Terminal showsClients /> : null;
 }

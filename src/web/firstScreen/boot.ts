@@ -3,7 +3,7 @@
 // Boundary: the build inlines the source of these functions, so they use only their arguments and globals.
 
 /** The rule for which URLs get a prerendered screen. */
-export interface Address {
+export interface UrlRule {
   /**
    * The parameters that the URL may have, among those that choose a run, each with its only allowed value.
    */
@@ -15,15 +15,15 @@ export interface Address {
 export interface BootOptions {
   /** The URL parameters that choose a run or change its first picture. */
   readonly parameters: readonly string[];
-  readonly screens: readonly (Address & { readonly name: string })[];
+  readonly screens: readonly (UrlRule & { readonly name: string })[];
   readonly languages: readonly string[];
 }
 
 /** Starts the page. It gets the two functions below as arguments, since each is inlined separately. */
 export function boot(
   { parameters, screens, languages }: BootOptions,
-  showScreen: typeof show,
-  fitStage: typeof fit,
+  showScreen: typeof showFirstScreen,
+  fitStage: typeof fitPicture,
 ): void {
   const query = new URLSearchParams(location.search);
   const attempt = <T>(work: () => T): T | undefined => {
@@ -78,7 +78,11 @@ export function boot(
  * Shows the first of the named screens for which the page has a template. A press of its button gets an
  * immediate response, and is remembered for the live page.
  */
-export function show(names: readonly (string | undefined)[], panelWidth: number, fitStage: typeof fit): void {
+export function showFirstScreen(
+  names: readonly (string | undefined)[],
+  panelWidth: number,
+  fitStage: typeof fitPicture,
+): void {
   const templates = (name: string) => [
     ...document.querySelectorAll<HTMLTemplateElement>(
       `template.${name}[lang=${document.documentElement.lang}]`,
@@ -116,7 +120,7 @@ export function show(names: readonly (string | undefined)[], panelWidth: number,
 }
 
 /** Shows the prerendered picture whose size fits the stage best, and positions the Kill button on it. */
-export function fit(stage: HTMLElement, pictures: readonly HTMLTemplateElement[]): void {
+export function fitPicture(stage: HTMLElement, pictures: readonly HTMLTemplateElement[]): void {
   const sizes = pictures.map((template) => {
     const [width = 1, height = 1, left = 0, top = 0] = template.dataset['box']?.split(' ').map(Number) ?? [];
     const scaleX = stage.clientWidth / width;

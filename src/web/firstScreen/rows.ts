@@ -13,16 +13,16 @@ import type { StageView } from '../../scene/stage/view';
 import { plainFlow } from '../../scene/plain';
 import { PLAIN_SIZE } from '../../scene/plain/layout';
 import { ring } from '../../scene/ring';
-import type { Address } from './boot';
+import type { UrlRule } from './boot';
 
 export interface Size {
   readonly width: number;
   readonly height: number;
 }
 
-export interface Row {
+export interface FirstScreenSpec {
   /** The URLs that show this screen, or null for a screen that only a press leads to. */
-  readonly address: Address | null;
+  readonly address: UrlRule | null;
   /** Returns the run, whose end is the instant that is drawn. */
   readonly run: () => FigureRun;
   readonly view: StageView;
@@ -30,13 +30,13 @@ export interface Row {
   readonly sizes: readonly Size[];
 }
 
-export const TARGET = 'n1';
+export const KILL_TARGET = 'n1';
 
 /**
  * The size of the stage in a narrow iframe, on a phone, in an article, on a small laptop, on a tablet and on
  * a large laptop.
  */
-const stages = [
+const stageSizes = [
   { width: 320, height: 300 },
   { width: 390, height: 340 },
   { width: 720, height: 432 },
@@ -46,19 +46,19 @@ const stages = [
 ];
 
 /** The URL parameters that change how a run is played or shown, but not its first picture. */
-const harmless = ['theme', 'lang', 'speed', 'autoplay', 'until', 'loop', 'problems'];
+const playbackParameters = ['theme', 'lang', 'speed', 'autoplay', 'until', 'loop', 'problems'];
 export const sceneParameters = [...Object.keys(parseQuery('')), 'class', 'live', TOUR].filter(
-  (name) => !harmless.includes(name),
+  (name) => !playbackParameters.includes(name),
 );
 
 const preset = presetFor(firstPresets.cluster);
 
-function cluster(timeline: readonly TimedAction[]): FigureRun {
+function clusterRun(timeline: readonly TimedAction[]): FigureRun {
   const { config, seed } = preloaded(preset, null);
   return { config: create(config, seed).config, seed, timeline, at: preset.from };
 }
 
-function tour(): FigureRun {
+function tourRun(): FigureRun {
   const [part] = tourIn('en').parts;
   const script = part && scriptOf(part, { steps: 0 });
   const done = script && !isMistake(script) ? runTranscript(script) : null;
@@ -66,20 +66,20 @@ function tour(): FigureRun {
   return { ...done.triple, at: done.triple.end };
 }
 
-const kill = { at: preset.from, action: { type: 'kill', id: TARGET } } as TimedAction;
+const kill = { at: preset.from, action: { type: 'kill', id: KILL_TARGET } } as TimedAction;
 
-export const rows = {
+export const firstScreenSpecs = {
   cluster: {
     address: { allows: { scenario: preset.name, deployment: 'cluster', seed: String(preset.seed) } },
-    run: () => cluster([]),
+    run: () => clusterRun([]),
     view: ring,
-    sizes: stages,
+    sizes: stageSizes,
   },
-  killed: { address: null, run: () => cluster([kill]), view: ring, sizes: stages },
+  killed: { address: null, run: () => clusterRun([kill]), view: ring, sizes: stageSizes },
   tour: {
     address: { allows: { [TOUR]: '', lesson: TOUR, step: '1' }, needsOneOf: [TOUR, 'lesson'] },
-    run: tour,
+    run: tourRun,
     view: plainFlow,
     sizes: [PLAIN_SIZE],
   },
-} satisfies Readonly<Record<string, Row>>;
+} satisfies Readonly<Record<string, FirstScreenSpec>>;

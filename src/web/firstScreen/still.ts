@@ -5,14 +5,14 @@ import type { Moment } from '../../export/figure/watch';
 import { carryOut } from '../../export/figure/work';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { StageInput } from '../../scene/diagram/stage';
-import { createStaging } from '../../scene/stage/staging';
-import { roughly } from '../../scene/diagram/type';
-import type { SheetElement } from '../../scene/draw/sheet';
-import { drawSheet } from '../../scene/stage/still';
-import type { Row, Size } from './rows';
+import { createStageState } from '../../scene/stage/staging';
+import { estimateTextWidth } from '../../scene/diagram/type';
+import type { VirtualSvgElement } from '../../scene/draw/sheet';
+import { drawVirtualSvg } from '../../scene/stage/still';
+import type { FirstScreenSpec, Size } from './rows';
 import { viewSwitchBox } from './viewSwitchBox';
 
-export function momentOf(row: Row): Moment {
+export function momentOfScreen(row: FirstScreenSpec): Moment {
   const run = row.run();
   return carryOut(watch(run, null).momentAt(run.at));
 }
@@ -21,9 +21,9 @@ export function momentOf(row: Row): Moment {
  * Serializes an SVG element without roles and ARIA names, so that tests and screen readers wait for the live
  * nodes. The layers with the keys and the client button are left out too.
  */
-function markup({ name, attributes, children, textContent }: SheetElement): string {
+function serializeElement({ name, attributes, children, textContent }: VirtualSvgElement): string {
   if (/^hs-layer-(?:keys|client-button)$/.test(attributes.get('class') ?? '')) return '';
-  const inside = escapeHtml(textContent) + children.map(markup).join('');
+  const inside = escapeHtml(textContent) + children.map(serializeElement).join('');
   if (name === 'g' && inside === '') return '';
   const kept = [...attributes].filter(
     ([key]) => !/^(?:role|tabindex|aria-.*|data-(?:node|role|slots|claims))$/.test(key),
@@ -35,11 +35,11 @@ function markup({ name, attributes, children, textContent }: SheetElement): stri
   return `<${name}${written.join('')}>${inside}</${name}>`;
 }
 
-export function stillOf({ view }: Row, input: StageInput, size: Size) {
-  const { root, scene } = drawSheet(createStaging(size, roughly, view), {
+export function renderScreenStill({ view }: FirstScreenSpec, input: StageInput, size: Size) {
+  const { root, scene } = drawVirtualSvg(createStageState(size, estimateTextWidth, view), {
     ...input,
     viewSwitch: viewSwitchBox,
   });
-  const inside = root.children.map(markup).join('');
+  const inside = root.children.map(serializeElement).join('');
   return { scene, svg: `<svg viewBox="0 0 ${size.width} ${size.height}" aria-hidden="true">${inside}</svg>` };
 }

@@ -6,24 +6,28 @@ import { plainText } from '../../lessons/format/markdown';
 import { blocksHtml } from '../../lessons/format/markupHtml';
 import { tourIn } from '../../lessons/tour';
 import { escapeHtml } from '../../runs/share/escapeHtml';
-import { plainWords } from '../../scene/plain/words';
-import { wholeWorld } from '../../story/headline/subject';
-import { rows } from './rows';
-import { momentOf, stillOf } from './still';
+import { tourStageTexts } from '../../scene/plain/words';
+import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subject';
+import { firstScreenSpecs } from './rows';
+import { momentOfScreen, renderScreenStill } from './still';
 
 export function tourScreen(words: Catalogue): string {
   const { parts } = tourIn(words.language);
   const part = parts[0];
   const step = parts[0]?.steps[0];
-  const [size] = rows.tour.sizes;
+  const [size] = firstScreenSpecs.tour.sizes;
   if (!part?.title || !step?.does?.label || !size)
     throw new Error('the tour must begin with a title and a button');
-  const moment = momentOf(rows.tour);
+  const moment = momentOfScreen(firstScreenSpecs.tour);
   const { deployment } = moment.known.run.config;
-  const texts = plainWords(words.slotless.stage, words.tour, deployment === 'standalone');
-  const { svg } = stillOf(rows.tour, { ...inputFrom(moment, words, wholeWorld), texts }, size);
+  const texts = tourStageTexts(words.slotless.stage, words.tour, deployment === 'standalone');
+  const { svg } = renderScreenStill(
+    firstScreenSpecs.tour,
+    { ...inputFrom(moment, words, WHOLE_WORLD_SUBJECT), texts },
+    size,
+  );
   const title = `<div class="lesson-title"><h1>${escapeHtml(plainText(step.headline ?? part.title))}</h1></div>`;
-  const stage = `<div class="hs-stage first-still" data-deployment="${deployment}" data-view="${rows.tour.view.name}">${svg}</div>`;
+  const stage = `<div class="hs-stage first-still" data-deployment="${deployment}" data-view="${firstScreenSpecs.tour.view.name}">${svg}</div>`;
   const body = `<div class="lesson-body"><div class="prose">${blocksHtml(step.text, {})}</div></div>`;
   const button = `<button type="button" class="primary" data-loading="${escapeHtml(words.start.loading)}">${escapeHtml(plainText(step.does.label))}</button>`;
   const side = `<div class="lesson-side">${body}<div class="lesson-actions">${button}</div></div>`;

@@ -4,42 +4,45 @@ import { transpose } from 'd3';
 import { inputFrom, saidAt } from '../../export/figure/moment';
 import type { Moment } from '../../export/figure/watch';
 import { loadCatalogue } from '../../i18n';
-import type { Catalogue, Said } from '../../i18n';
+import type { Catalogue, HeadlineText } from '../../i18n';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { languageCodes } from '../../runs/share/languages';
 import { TOUR } from '../../runs/share/query';
-import { promptSpot } from '../../scene/diagram/promptSpot';
-import { shownIn } from '../../scene/diagram/spot';
-import { roughly, typeScale } from '../../scene/diagram/type';
+import { placePrompt } from '../../scene/diagram/promptSpot';
+import { sceneObstacles } from '../../scene/diagram/spot';
+import { estimateTextWidth, fontSizesFor } from '../../scene/diagram/type';
 import type { BootOptions } from './boot';
-import { TARGET, rows, sceneParameters } from './rows';
+import { KILL_TARGET, firstScreenSpecs, sceneParameters } from './rows';
 import type { Size } from './rows';
-import { momentOf, stillOf } from './still';
+import { momentOfScreen, renderScreenStill } from './still';
 import { tourScreen } from './tour';
 
-export { boot, fit, show } from './boot';
+export { boot, fitPicture, showFirstScreen } from './boot';
 
 type Page = 'index' | 'embed';
 type Moments = Readonly<Record<'cluster' | 'killed', Moment>>;
 
 export const bootOptions: BootOptions = {
   parameters: sceneParameters,
-  screens: Object.entries(rows).flatMap(([name, { address }]) => (address ? { name, ...address } : [])),
+  screens: Object.entries(firstScreenSpecs).flatMap(([name, { address }]) =>
+    address ? { name, ...address } : [],
+  ),
   languages: languageCodes,
 };
 
-const killLabel = ({ offers }: Catalogue): string => offers.names.kill({ who: TARGET, whom: '', amount: 0 });
+const killLabel = ({ offers }: Catalogue): string =>
+  offers.names.kill({ who: KILL_TARGET, whom: '', amount: 0 });
 
 /**
  * Returns the <template> with the stage's SVG in one size. `data-box` has that size and the position of the
  * Kill button, which after a press says that the page is loading.
  */
-function picture(name: keyof Moments, moment: Moment, size: Size, words: Catalogue): string {
-  const { svg, scene } = stillOf(rows[name], inputFrom(moment, words), size);
-  const shown = shownIn(scene, { type: typeScale(size.width, 'auto'), measure: roughly });
+function pictureTemplate(name: keyof Moments, moment: Moment, size: Size, words: Catalogue): string {
+  const { svg, scene } = renderScreenStill(firstScreenSpecs[name], inputFrom(moment, words), size);
+  const shown = sceneObstacles(scene, { type: fontSizesFor(size.width, 'auto'), measure: estimateTextWidth });
   const label = name === 'killed' ? words.start.loading : killLabel(words);
-  const button = { width: Math.round(roughly(label, 'plain', 13)) + 24, height: 32 };
-  const { left = 0, top = 0 } = promptSpot({ ...scene.layout, shown }, TARGET, button) ?? {};
+  const button = { width: Math.round(estimateTextWidth(label, 'plain', 13)) + 24, height: 32 };
+  const { left = 0, top = 0 } = placePrompt({ ...scene.layout, shown }, KILL_TARGET, button) ?? {};
   const box = [size.width, size.height, left, top].map(Math.round).join(' ');
   return `<template class="picture-${name}" lang="${words.language}" data-box="${box}">${svg}</template>`;
 }
@@ -47,7 +50,7 @@ function picture(name: keyof Moments, moment: Moment, size: Size, words: Catalog
 /**
  * Returns a skeleton of the live page: its layout with the headline and the stage, and all other areas empty.
  */
-function screen(page: Page, { headline, line }: Said, stage: string, tourLink = ''): string {
+function pageSkeleton(page: Page, { headline, line }: HeadlineText, stage: string, tourLink = ''): string {
   const sentence = `<div class="sentence"><p class="headline">${escapeHtml(headline)}</p><p class="quiet">${escapeHtml(line)}</p></div>`;
   const field = page === 'index' ? `<div class="key-field"></div>${tourLink}` : '';
   const scene = `<div class="scene">${sentence}<div class="stage-frame">${stage}</div>${field}</div>`;
@@ -61,10 +64,10 @@ function clusterScreen(page: Page, { cluster, killed }: Moments, words: Catalogu
   const data = after.flatMap(([name, text]) =>
     typeof text === 'string' ? ` data-${name}="${escapeHtml(text)}"` : [],
   );
-  const button = `<button type="button" class="primary danger" value="${TARGET}"${data.join('')}>${escapeHtml(killLabel(words))}</button>`;
+  const button = `<button type="button" class="primary danger" value="${KILL_TARGET}"${data.join('')}>${escapeHtml(killLabel(words))}</button>`;
   const stage = `<div class="first-stage"><div class="hs-stage" data-deployment="cluster"></div><div class="prompt">${button}</div></div>`;
   const tourLink = `<a class="tour-door" href="?${TOUR}">${escapeHtml(words.tour.door)}</a>`;
-  return screen(page, saidAt(cluster, words), stage, tourLink);
+  return pageSkeleton(page, saidAt(cluster, words), stage, tourLink);
 }
 
 function templatesIn(words: Catalogue, page: Page, moments: Moments): string[] {
@@ -73,19 +76,22 @@ function templatesIn(words: Catalogue, page: Page, moments: Moments): string[] {
   const waiting = `<p class="course-waiting">${escapeHtml(words.labels.page.loading)}</p>`;
   return [
     template('cluster', clusterScreen(page, moments, words)),
-    template('placeholder', screen(page, { headline: words.labels.page.loading, line: '' }, '')),
+    template('placeholder', pageSkeleton(page, { headline: words.labels.page.loading, line: '' }, '')),
     template('lesson', `<main class="course">${waiting}</main>`),
     page === 'index' ? template('tour', tourScreen(words)) : '',
-    ...rows.cluster.sizes.flatMap((size) =>
-      (['cluster', 'killed'] as const).map((name) => picture(name, moments[name], size, words)),
+    ...firstScreenSpecs.cluster.sizes.flatMap((size) =>
+      (['cluster', 'killed'] as const).map((name) => pictureTemplate(name, moments[name], size, words)),
     ),
   ];
 }
 
 /** Returns the HTML of all first-screen templates of a page, in all languages. */
-export async function firstScreen(page: Page): Promise<string> {
+export async function renderFirstScreens(page: Page): Promise<string> {
   const catalogues = await Promise.all(languageCodes.map(loadCatalogue));
-  const moments = { cluster: momentOf(rows.cluster), killed: momentOf(rows.killed) };
+  const moments = {
+    cluster: momentOfScreen(firstScreenSpecs.cluster),
+    killed: momentOfScreen(firstScreenSpecs.killed),
+  };
   // Pictures of the same size are placed next to each other, so that gzip finds what they share.
   return transpose<string>(catalogues.map((words) => templatesIn(words, page, moments)))
     .flat()

@@ -2,11 +2,12 @@
 import type { Language } from '../../runs/share/languages';
 import { inLanguage } from '../../runs/share/sitePaths';
 
-export const GALLERY = 'editor/gallery/';
+export const GALLERY_PATH = 'editor/gallery/';
 
-export const galleryFolder = (language: Language): string => inLanguage(GALLERY, language);
+export const galleryFolder = (language: Language): string => inLanguage(GALLERY_PATH, language);
 
-export const stillPath = (name: string, language: Language): string => `${GALLERY}${language}/${name}.svg`;
+export const stillPath = (name: string, language: Language): string =>
+  `${GALLERY_PATH}${language}/${name}.svg`;
 
 /** Returns the path that opens an example in the editor. */
 export const editorPath = (name: string, language: Language): string =>

@@ -9,7 +9,7 @@ import type { Beat } from '../../export/figure/pace';
 import { watch } from '../../export/figure/watch';
 import { carryOut } from '../../export/figure/work';
 import { headlineAt, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
-import { exampleNames, exampleOf } from './examples';
+import { exampleNames, readExample } from './examples';
 import type { ExampleName } from './examples';
 import { embedExample } from './write';
 
@@ -151,8 +151,8 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
 const withoutWords = (transcript: string): string => transcript.replaceAll(/^(#|mark \S+) .*/gm, '$1');
 
 describe.for(exampleNames)('%s', (name) => {
-  const english = exampleOf(name, 'en');
-  const korean = exampleOf(name, 'ko');
+  const english = readExample(name, 'en');
+  const korean = readExample(name, 'ko');
   const lines = english.transcript.trimEnd().split('\n');
   const marks = lines.flatMap((line, index) => {
     const [, headline] = /^mark \S+ "(.*)"$/.exec(line) ?? [];

@@ -19,7 +19,7 @@ export const exampleNames = [
 
 export type ExampleName = (typeof exampleNames)[number];
 
-export interface Example {
+export interface GalleryExample {
   readonly name: ExampleName;
   readonly title: string;
   /** A description in one sentence. */
@@ -34,11 +34,11 @@ const files = import.meta.glob<string>(['./*/*.md', '!./*/README.md'], {
   import: 'default',
   eager: true,
 });
-const FILE = /^# (.+)\n\n(.+)\n\n```hashslot (.+)\n([^`]+)```\n$/;
+const EXAMPLE_FILE_PATTERN = /^# (.+)\n\n(.+)\n\n```hashslot (.+)\n([^`]+)```\n$/;
 
-export function exampleOf(name: ExampleName, language: Language): Example {
+export function readExample(name: ExampleName, language: Language): GalleryExample {
   const text = files[`./${language}/${name}.md`]?.replaceAll('\r\n', '\n') ?? '';
-  const [, title, summary, info, transcript] = FILE.exec(text) ?? [];
+  const [, title, summary, info, transcript] = EXAMPLE_FILE_PATTERN.exec(text) ?? [];
   if (!title || !summary || !info || !transcript)
     throw new Error(`src/web/gallery/${language}/${name}.md needs a title, a sentence and a code block`);
   return { name, title, summary, info, transcript };

@@ -1,7 +1,7 @@
 // The gallery's pages lead to their stills, and to the editor.
 import { readdirSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { exampleNames, exampleOf } from './examples';
+import { exampleNames, readExample } from './examples';
 import { writeGallery } from './write';
 
 const files = writeGallery({ address: null, icon: '' });
@@ -25,7 +25,7 @@ test.for([
   expect(addresses(/(?<=<img src=")[^"]+/g)).toEqual(stills);
   expect(addresses(/(?<="stylesheet" href=")[^"]+/g).map((path) => files.has(path))).toContain(true);
   for (const [index, name] of exampleNames.entries()) {
-    const headline = exampleOf(name, language)
+    const headline = readExample(name, language)
       .transcript.match(/(?<=^mark \S+ ").*(?=")/gm)
       ?.at(-1);
     expect(files.get(stills[index] ?? '')).toContain(`>${headline}</title>`);

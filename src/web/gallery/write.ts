@@ -2,21 +2,21 @@
 // build calls it in Node.
 // Boundary: reads and writes no files. scripts/write.mjs does that.
 import { createEmbedder } from '../../export/codeBlock/block';
-import type { Embedded } from '../../export/codeBlock/block';
+import type { EmbeddedFigure } from '../../export/codeBlock/block';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { describeMistake, isMistake } from '../../runs/transcript';
 import { toText } from '../../runs/transcript/bytes';
-import { describePage, pathTo } from '../articles/frame';
-import type { Site } from '../articles/frame';
+import { headTagsFor, pathTo } from '../articles/frame';
+import type { SiteConfig } from '../articles/frame';
 import { allPaths } from '../articles/pathFilter';
 import prose from '../articles/prose.css?raw';
-import { siteFiles, siteHeader } from '../site/header';
+import { siteHeadTags, siteHeader } from '../site/header';
 import { siteTexts } from '../site/texts';
-import { GALLERY, editorPath, galleryFolder, stillPath } from './addresses';
-import { exampleNames, exampleOf } from './examples';
-import type { Example } from './examples';
+import { GALLERY_PATH, editorPath, galleryFolder, stillPath } from './addresses';
+import { exampleNames, readExample } from './examples';
+import type { GalleryExample } from './examples';
 import style from './gallery.css?raw';
 
 const introductions = import.meta.glob<string>('./*/README.md', {
@@ -26,7 +26,7 @@ const introductions = import.meta.glob<string>('./*/README.md', {
 });
 
 /** Renders an example's code block as the Markdown plugins do. Throws if it has a mistake. */
-export function embedExample(example: Example, language: Language): Embedded {
+export function embedExample(example: GalleryExample, language: Language): EmbeddedFigure {
   const embedded = createEmbedder({ lang: language })(example);
   if (isMistake(embedded))
     throw new Error(`the example ${language}/${example.name}: ${describeMistake(embedded)}`);
@@ -34,10 +34,14 @@ export function embedExample(example: Example, language: Language): Embedded {
 }
 
 /** Decodes the SVG of a rendered figure's still picture from its data URL. */
-export const stillOf = ({ image: { src = '' } }: Embedded): string =>
+export const stillSvgOf = ({ image: { src = '' } }: EmbeddedFigure): string =>
   toText(atob(src.slice(src.indexOf(',') + 1))) ?? '';
 
-function itemOf({ name, title, summary }: Example, { image: { alt = '' } }: Embedded, language: Language) {
+function galleryItemHtml(
+  { name, title, summary }: GalleryExample,
+  { image: { alt = '' } }: EmbeddedFigure,
+  language: Language,
+) {
   const to = (path: string): string => escapeHtml(pathTo(galleryFolder(language), path));
   return `<li>
         <h2><a href="${to(editorPath(name, language))}">${escapeHtml(title)}</a></h2>
@@ -46,7 +50,7 @@ function itemOf({ name, title, summary }: Example, { image: { alt = '' } }: Embe
       </li>`;
 }
 
-function pageOf(language: Language, items: readonly string[], site: Site): string {
+function galleryPageHtml(language: Language, items: readonly string[], site: SiteConfig): string {
   const here = galleryFolder(language);
   const root = pathTo(here, '');
   const [title = '', description = ''] = introductions[`./${language}/README.md`]?.match(/[^#\s].*/g) ?? [];
@@ -55,9 +59,9 @@ function pageOf(language: Language, items: readonly string[], site: Site): strin
 <html lang="${language}">
   <head>
     <meta charset="utf-8" />
-    ${describePage({ ...page, type: 'website', translation: galleryFolder, topic: 'slots' }, site).join('\n    ')}
-    ${siteFiles(here)}
-    <link rel="stylesheet" href="${root}${GALLERY}gallery.css" />
+    ${headTagsFor({ ...page, type: 'website', translation: galleryFolder, topic: 'slots' }, site).join('\n    ')}
+    ${siteHeadTags(here)}
+    <link rel="stylesheet" href="${root}${GALLERY_PATH}gallery.css" />
   </head>
   <body>
     ${siteHeader({ here, language, section: 'figures' })}
@@ -72,18 +76,18 @@ function pageOf(language: Language, items: readonly string[], site: Site): strin
 }
 
 /** Returns the gallery's files, as a map from their path in the site to their content. */
-export function writeGallery(site: Site, isWanted = allPaths): ReadonlyMap<string, string> {
-  const files = new Map([[`${GALLERY}gallery.css`, prose + style]]);
+export function writeGallery(site: SiteConfig, isWanted = allPaths): ReadonlyMap<string, string> {
+  const files = new Map([[`${GALLERY_PATH}gallery.css`, prose + style]]);
   for (const language of languageCodes) {
     const page = `${galleryFolder(language)}index.html`;
     const names = exampleNames.filter((name) => isWanted(page) || isWanted(stillPath(name, language)));
     const items = names.map((name) => {
-      const example = exampleOf(name, language);
+      const example = readExample(name, language);
       const embedded = embedExample(example, language);
-      files.set(stillPath(name, language), stillOf(embedded));
-      return itemOf(example, embedded, language);
+      files.set(stillPath(name, language), stillSvgOf(embedded));
+      return galleryItemHtml(example, embedded, language);
     });
-    if (isWanted(page)) files.set(page, pageOf(language, items, site));
+    if (isWanted(page)) files.set(page, galleryPageHtml(language, items, site));
   }
   return files;
 }

@@ -6,15 +6,15 @@ import MarkdownIt from 'markdown-it';
 import { markdownItHashslot } from '../../export/codeBlock/markdownIt';
 import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
-import { describePage, pathTo } from '../articles/frame';
-import type { Site } from '../articles/frame';
+import { headTagsFor, pathTo } from '../articles/frame';
+import type { SiteConfig } from '../articles/frame';
 import { allPaths } from '../articles/pathFilter';
 import prose from '../articles/prose.css?raw';
-import { POLICY, siteFiles, siteHeader } from '../site/header';
+import { STATIC_PAGE_CSP, siteHeadTags, siteHeader } from '../site/header';
 import style from './example.css?raw';
-import { SITE, textOf } from './markdown';
-import { ARTICLE } from './paths';
-import { texts } from './texts';
+import { SITE_PLACEHOLDER, tokenText } from './markdown';
+import { ARTICLE_FILE } from './paths';
+import { manualTexts } from './texts';
 
 export interface ExampleArticle {
   readonly name: 'lost-write' | 'cluster';
@@ -24,38 +24,46 @@ export interface ExampleArticle {
   readonly source: (language: Language) => string;
 }
 
-function articleAt(name: ExampleArticle['name'], subfolder: string): ExampleArticle {
+function defineArticle(name: ExampleArticle['name'], subfolder: string): ExampleArticle {
   const folder = (language: Language) => `example/${language === 'en' ? '' : `${language}/`}${subfolder}`;
-  return { name, folder, source: (language) => `public/${folder(language)}${ARTICLE}` };
+  return { name, folder, source: (language) => `public/${folder(language)}${ARTICLE_FILE}` };
 }
 
 /** The articles, in reading order. */
-export const exampleArticles = [articleAt('cluster', 'cluster/'), articleAt('lost-write', '')] as const;
+export const exampleArticles = [
+  defineArticle('cluster', 'cluster/'),
+  defineArticle('lost-write', ''),
+] as const;
 
-function examplePage(article: ExampleArticle, language: Language, markdown: string, site: Site): string {
+function examplePage(
+  article: ExampleArticle,
+  language: Language,
+  markdown: string,
+  site: SiteConfig,
+): string {
   const here = article.folder(language);
   const root = pathTo(here, '');
-  const md = new MarkdownIt().use(markdownItHashslot, { src: SITE, lang: language });
+  const md = new MarkdownIt().use(markdownItHashslot, { src: SITE_PLACEHOLDER, lang: language });
   const env = { path: article.source(language) };
   const tokens = md.parse(markdown, env);
-  const [title = '', description = ''] = tokens.filter(({ type }) => type === 'inline').map(textOf);
+  const [title = '', description = ''] = tokens.filter(({ type }) => type === 'inline').map(tokenText);
   for (const [index, token] of tokens.entries())
     if (token.type === 'heading_open' && token.tag === 'h2')
-      token.attrSet('id', slug(textOf(tokens[index + 1])));
+      token.attrSet('id', slug(tokenText(tokens[index + 1])));
   const topic = article.name === 'cluster' ? 'load' : 'loss';
-  const { articleSource: source, playground } = texts[language];
+  const { articleSource: source, playground } = manualTexts[language];
   // In the repository, an article links to another's Markdown. On the site, it links to that folder.
   const body = md.renderer
     .render(tokens, md.options, env)
-    .replaceAll(` src="${SITE}`, ` src="${root}`)
-    .replaceAll(`/${ARTICLE}">`, '/">');
+    .replaceAll(` src="${SITE_PLACEHOLDER}`, ` src="${root}`)
+    .replaceAll(`/${ARTICLE_FILE}">`, '/">');
   return `<!doctype html>
 <html lang="${language}">
   <head>
     <meta charset="utf-8" />
-    <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
-    ${describePage({ language, title, description, here, type: 'article', translation: article.folder, topic }, site).join('\n    ')}
-    ${siteFiles(here)}
+    <meta http-equiv="Content-Security-Policy" content="${STATIC_PAGE_CSP}" />
+    ${headTagsFor({ language, title, description, here, type: 'article', translation: article.folder, topic }, site).join('\n    ')}
+    ${siteHeadTags(here)}
     <link rel="stylesheet" href="${root}example/example.css" />
     <script src="${root}hashslot.js"></script>
   </head>
@@ -64,7 +72,7 @@ function examplePage(article: ExampleArticle, language: Language, markdown: stri
     <main>
 ${body}
     </main>
-    <footer><a href="${root}">${playground}</a> <a href="${ARTICLE}">${source}</a></footer>
+    <footer><a href="${root}">${playground}</a> <a href="${ARTICLE_FILE}">${source}</a></footer>
   </body>
 </html>
 `;
@@ -76,7 +84,7 @@ ${body}
  */
 export function writeExample(
   read: (path: string) => string | null,
-  site: Site,
+  site: SiteConfig,
   isWanted = allPaths,
 ): ReadonlyMap<string, string> {
   const files = new Map([['example/example.css', prose + style]]);

@@ -4,23 +4,23 @@ import { deployments, termIds } from '../../i18n';
 import type { Catalogue, PresetName, TermId } from '../../i18n';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { Language } from '../../runs/share/languages';
-import { describePage } from '../articles/frame';
-import type { Site } from '../articles/frame';
+import { headTagsFor } from '../articles/frame';
+import type { SiteConfig } from '../articles/frame';
 import type { ExampleName } from '../gallery/examples';
 import { pathTo, sectionsIn } from '../../runs/share/sitePaths';
-import { POLICY, siteFiles, siteHeader } from '../site/header';
+import { STATIC_PAGE_CSP, siteHeadTags, siteHeader } from '../site/header';
 import { siteTexts } from '../site/texts';
-import { figureEntry, lessonEntry, scenarioEntry } from './entries';
-import type { Entry } from './entries';
+import { figureTarget, lessonTarget, scenarioTarget } from './entries';
+import type { LinkTarget } from './entries';
 import { synonyms } from './synonyms';
 import { glossaries } from '../../i18n/glossaries';
 
-type Shown =
+type DemoReference =
   | readonly ['lesson', string]
   | readonly ['figure', ExampleName]
   | readonly ['scenario', PresetName];
 
-const shownBy: Readonly<Record<TermId, Shown>> = {
+const demoByTerm: Readonly<Record<TermId, DemoReference>> = {
   redis: ['lesson', 'tour'],
   key: ['lesson', 'tour'],
   master: ['figure', 'replication'],
@@ -86,21 +86,21 @@ const shownBy: Readonly<Record<TermId, Shown>> = {
   replicaMigration: ['lesson', 'spare'],
 };
 
-function entryOf([kind, name]: Shown, words: Catalogue): Entry {
-  if (kind === 'figure') return figureEntry(name, words);
-  return kind === 'lesson' ? lessonEntry(name, words) : scenarioEntry(name, words);
+function resolveDemo([kind, name]: DemoReference, words: Catalogue): LinkTarget {
+  if (kind === 'figure') return figureTarget(name, words);
+  return kind === 'lesson' ? lessonTarget(name, words) : scenarioTarget(name, words);
 }
 
 /** Returns the lesson, figure or scenario that demonstrates a term of the glossary. */
-export const entryShowing = (id: TermId, words: Catalogue): Entry => entryOf(shownBy[id], words);
+export const demoOfTerm = (id: TermId, words: Catalogue): LinkTarget => resolveDemo(demoByTerm[id], words);
 
-export function glossaryPage(words: Catalogue, site: Site): string {
+export function glossaryPage(words: Catalogue, site: SiteConfig): string {
   const { language, slotless } = words;
   const here = sectionsIn(language).glossary;
   const texts = siteTexts[language];
   const item = (id: TermId): string => {
     const entry = glossaries[language][id];
-    const { href, kind, title } = entryShowing(id, words);
+    const { href, kind, title } = demoOfTerm(id, words);
     const others = synonyms[language][id]?.join(', ');
     const also = others ? `<dd class="quiet">${texts.related}: ${escapeHtml(others)}</dd>` : '';
     const notes = deployments.flatMap((name) =>
@@ -121,9 +121,9 @@ export function glossaryPage(words: Catalogue, site: Site): string {
 <html lang="${language}">
   <head>
     <meta charset="utf-8" />
-    <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
-    ${describePage({ language, title: texts.titles.glossary, description, here, type: 'website', translation }, site).join('\n    ')}
-    ${siteFiles(here)}
+    <meta http-equiv="Content-Security-Policy" content="${STATIC_PAGE_CSP}" />
+    ${headTagsFor({ language, title: texts.titles.glossary, description, here, type: 'website', translation }, site).join('\n    ')}
+    ${siteHeadTags(here)}
     <link rel="stylesheet" href="${pathTo(here, 'glossary/glossary.css')}" />
   </head>
   <body>

@@ -18,10 +18,10 @@ hljs.registerLanguage('transcript', () => ({
  * Recognizes a transcript by its first statement. GitHub has no such language, so the docs mark transcripts
  * as `text`.
  */
-const TRANSCRIPT = /^(?:#.*\n+)*(?:cluster|sentinel|replication|standalone)(?: [\w-]+=.*)?\n/;
+const TRANSCRIPT_START = /^(?:#.*\n+)*(?:cluster|sentinel|replication|standalone)(?: [\w-]+=.*)?\n/;
 
 export function highlight(code: string, declaredLanguage: string): string {
   const language =
-    /^(?:te?xt)?$/.test(declaredLanguage) && TRANSCRIPT.test(code) ? 'transcript' : declaredLanguage;
+    /^(?:te?xt)?$/.test(declaredLanguage) && TRANSCRIPT_START.test(code) ? 'transcript' : declaredLanguage;
   return hljs.getLanguage(language) ? hljs.highlight(code, { language }).value : escapeHtml(code);
 }

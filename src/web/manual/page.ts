@@ -4,34 +4,34 @@
 // heading's anchor.
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { Language } from '../../runs/share/languages';
-import { describePage } from '../articles/frame';
+import { headTagsFor } from '../articles/frame';
 import { inLanguage as folderIn, pathTo } from '../../runs/share/sitePaths';
-import { POLICY, iconButton, siteFiles, siteHeader } from '../site/header';
-import type { Site } from '../articles/frame';
-import type { Rendered } from './markdown';
+import { STATIC_PAGE_CSP, iconButton, siteHeadTags, siteHeader } from '../site/header';
+import type { SiteConfig } from '../articles/frame';
+import type { RenderedPage } from './markdown';
 import { headingsOf, summaryOf, titleOf } from './outline';
-import type { Entry, Group } from './outline';
-import { CONTENTS, languageOf, manualPath } from './paths';
-import { texts } from './texts';
-import type { Texts } from './texts';
+import type { NavigationEntry, NavigationGroup } from './outline';
+import { CONTENTS_FILE, languageOfPath, manualPath } from './paths';
+import { manualTexts } from './texts';
+import type { ManualTexts } from './texts';
 
 const hrefOf = (from: string, to: string): string => encodeURI(pathTo(manualPath(from), manualPath(to)));
 
-const inLanguage = ({ source, title }: Entry): string =>
-  `<span lang="${languageOf(source)}">${escapeHtml(title)}</span>`;
+const titleHtml = ({ source, title }: NavigationEntry): string =>
+  `<span lang="${languageOfPath(source)}">${escapeHtml(title)}</span>`;
 
-function navigation(here: string, groups: readonly Group[], words: Texts): string {
-  const item = (entry: Entry): string =>
-    `<li><a href="${hrefOf(here, entry.source)}"${entry.source === here ? ' aria-current="page"' : ''}>${inLanguage(entry)}</a></li>`;
+function navigationHtml(here: string, groups: readonly NavigationGroup[], words: ManualTexts): string {
+  const item = (entry: NavigationEntry): string =>
+    `<li><a href="${hrefOf(here, entry.source)}"${entry.source === here ? ' aria-current="page"' : ''}>${titleHtml(entry)}</a></li>`;
   const lists = groups.map(
     ({ title, entries }) =>
-      `<li><b lang="${languageOf(entries[0]?.source ?? '')}">${escapeHtml(title)}</b><ul>${entries.map(item).join('')}</ul></li>`,
+      `<li><b lang="${languageOfPath(entries[0]?.source ?? '')}">${escapeHtml(title)}</b><ul>${entries.map(item).join('')}</ul></li>`,
   );
   return `<nav class="pages" aria-label="${words.manual}"><ul>${lists.join('\n')}</ul></nav>`;
 }
 
 /** Renders a page's table of contents twice: beside the text, and collapsed above it for narrow screens. */
-function outline(page: Rendered, words: Texts): { beside: string; above: string } {
+function outlineHtml(page: RenderedPage, words: ManualTexts): { beside: string; above: string } {
   const items = headingsOf(page)
     .filter(({ tag }) => tag === 'h2' || tag === 'h3')
     .map(({ tag, id, text }) => `<li class="${tag}"><a href="#${id}">${escapeHtml(text)}</a></li>`);
@@ -43,22 +43,25 @@ function outline(page: Rendered, words: Texts): { beside: string; above: string 
   };
 }
 
-function neighbours(here: string, groups: readonly Group[], words: Texts): string {
-  const order = [{ source: CONTENTS, title: texts.en.contents }, ...groups.flatMap(({ entries }) => entries)];
+function neighboursHtml(here: string, groups: readonly NavigationGroup[], words: ManualTexts): string {
+  const order = [
+    { source: CONTENTS_FILE, title: manualTexts.en.contents },
+    ...groups.flatMap(({ entries }) => entries),
+  ];
   const index = order.findIndex(({ source }) => source === here);
-  const link = (entry: Entry | undefined, rel: string, label: string): string =>
+  const link = (entry: NavigationEntry | undefined, rel: string, label: string): string =>
     entry
-      ? `<a rel="${rel}" href="${hrefOf(here, entry.source)}"><span class="quiet">${label}</span> ${inLanguage(entry)}</a>`
+      ? `<a rel="${rel}" href="${hrefOf(here, entry.source)}"><span class="quiet">${label}</span> ${titleHtml(entry)}</a>`
       : '';
   const links = link(order[index - 1], 'prev', words.before) + link(order[index + 1], 'next', words.next);
   return index < 0 ? '' : `<nav class="neighbours" aria-label="${words.neighbours}">${links}</nav>`;
 }
 
-export function manualPage(page: Rendered, groups: readonly Group[], site: Site): string {
+export function manualPage(page: RenderedPage, groups: readonly NavigationGroup[], site: SiteConfig): string {
   const { source, html } = page;
   const here = manualPath(source);
-  const language = languageOf(source);
-  const words = texts[language];
+  const language = languageOfPath(source);
+  const words = manualTexts[language];
   const root = pathTo(here, '');
   const metadata = {
     language,
@@ -66,11 +69,11 @@ export function manualPage(page: Rendered, groups: readonly Group[], site: Site)
     description: summaryOf(page),
     type: 'article',
   } as const;
-  const { beside, above } = outline(page, words);
+  const { beside, above } = outlineHtml(page, words);
   const before = `<a class="skip" href="#Text">${words.skip}</a>${iconButton('menu', words.menu)}`;
   const translation = (other: Language): string | undefined => {
     const wanted = source.replace(/^docs\/(?:\w\w\/)?/, folderIn('docs/', other));
-    return wanted === CONTENTS ||
+    return wanted === CONTENTS_FILE ||
       groups.some(({ entries }) => entries.some((entry) => entry.source === wanted))
       ? manualPath(wanted)
       : undefined;
@@ -79,23 +82,23 @@ export function manualPage(page: Rendered, groups: readonly Group[], site: Site)
 <html lang="${language}">
   <head>
     <meta charset="utf-8" />
-    <meta http-equiv="Content-Security-Policy" content="${POLICY}" />
-    ${describePage({ ...metadata, here, translation }, site).join('\n    ')}
-    ${siteFiles(here)}
+    <meta http-equiv="Content-Security-Policy" content="${STATIC_PAGE_CSP}" />
+    ${headTagsFor({ ...metadata, here, translation }, site).join('\n    ')}
+    ${siteHeadTags(here)}
     <link rel="stylesheet" href="${root}docs/manual.css" />
     <script src="${root}docs/manual.js"></script>
   </head>
   <body>
     ${siteHeader({ here, language, section: 'manual', translation, before, after: iconButton('dark', words.dark) })}
     <div class="columns">
-      ${navigation(source, groups, words)}
+      ${navigationHtml(source, groups, words)}
       <main id="Text">
 ${html.replace('</h1>', () => `</h1>${above}`)}
-        ${neighbours(source, groups, words)}
+        ${neighboursHtml(source, groups, words)}
       </main>
       ${beside}
     </div>
-    <dialog class="drawer" aria-label="${words.menu}"><div><a href="${hrefOf(source, CONTENTS)}">${words.contents}</a>${iconButton('close', words.close)}</div></dialog>
+    <dialog class="drawer" aria-label="${words.menu}"><div><a href="${hrefOf(source, CONTENTS_FILE)}">${words.contents}</a>${iconButton('close', words.close)}</div></dialog>
   </body>
 </html>
 `;

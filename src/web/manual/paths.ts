@@ -4,40 +4,43 @@ import { isLanguage } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { editorPath, galleryFolder } from '../gallery/addresses';
 
-export const CONTENTS = 'docs/README.md';
+export const CONTENTS_FILE = 'docs/README.md';
 
 /** Matches files that are on the site anyway: the playground's pages, and what Vite copies from public/. */
-const ON_SITE = /^(?:public\/|(?=(?:index|embed)\.html$))/;
+const ALREADY_ON_SITE = /^(?:public\/|(?=(?:index|embed)\.html$))/;
 
 /** The name of an article's Markdown file in public/, which becomes its folder's page. See example.ts. */
-export const ARTICLE = 'article.md';
+export const ARTICLE_FILE = 'article.md';
 
 /**
  * Matches a Markdown file of the gallery. A README maps to the gallery's page, and any other file to the
  * editor with that figure.
  */
-const IN_GALLERY = /^src\/web\/gallery\/\w+\/([\w-]+)\.md$/;
+const GALLERY_FILE = /^src\/web\/gallery\/\w+\/([\w-]+)\.md$/;
 
-export const isPage = (source: string): boolean =>
-  source.endsWith('.md') && !ON_SITE.test(source) && !IN_GALLERY.test(source);
+export const isManualPage = (source: string): boolean =>
+  source.endsWith('.md') && !ALREADY_ON_SITE.test(source) && !GALLERY_FILE.test(source);
 
 /**
  * Whether a file is copied into the manual unchanged: a picture, or another file in docs/, such as an example
  * to download.
  */
-export const isCopied = (source: string): boolean =>
-  !isPage(source) && !ON_SITE.test(source) && /^docs\/.*\.\w+$|\.(?:svg|png|webp|gif|jpe?g)$/.test(source);
+export const isCopiedFile = (source: string): boolean =>
+  !isManualPage(source) &&
+  !ALREADY_ON_SITE.test(source) &&
+  /^docs\/.*\.\w+$|\.(?:svg|png|webp|gif|jpe?g)$/.test(source);
 
 /**
  * Returns the path on the site for a file of the repository, or null if it is not published, like a source
  * file.
  */
 export function sitePath(source: string): string | null {
-  if (ON_SITE.test(source)) return source.replace(ON_SITE, '').replace(ARTICLE, 'index.html');
-  const [, name] = IN_GALLERY.exec(source) ?? [];
-  if (name === 'README') return `${galleryFolder(languageOf(source))}index.html`;
-  if (name) return editorPath(name, languageOf(source));
-  return isPage(source) || isCopied(source) ? manualPath(source) : null;
+  if (ALREADY_ON_SITE.test(source))
+    return source.replace(ALREADY_ON_SITE, '').replace(ARTICLE_FILE, 'index.html');
+  const [, name] = GALLERY_FILE.exec(source) ?? [];
+  if (name === 'README') return `${galleryFolder(languageOfPath(source))}index.html`;
+  if (name) return editorPath(name, languageOfPath(source));
+  return isManualPage(source) || isCopiedFile(source) ? manualPath(source) : null;
 }
 
 /** Returns the path of a file within the manual. Files from outside docs/ go under docs/project/. */
@@ -50,7 +53,7 @@ export const manualPath = (source: string): string =>
  * Resolves a link in the file `from` to a file of the repository. `rest` is its query string and hash.
  * Returns null for a link to another site or within the page.
  */
-export function resolve(from: string, href: string): { source: string; rest: string } | null {
+export function resolveLink(from: string, href: string): { source: string; rest: string } | null {
   if (/^(?:[a-z][a-z\d+.-]*:|\/\/|#|$)/i.test(href)) return null;
   const { pathname, search, hash } = new URL(href, `file:///${from}`);
   return { source: decodeURIComponent(pathname.slice(1)), rest: search + hash };
@@ -59,4 +62,4 @@ export function resolve(from: string, href: string): { source: string; rest: str
 /**
  * Returns the language that a path names, as in docs/ko/tutorial.md. The default is English.
  */
-export const languageOf = (source: string): Language => source.split(/[/.]/).find(isLanguage) ?? 'en';
+export const languageOfPath = (source: string): Language => source.split(/[/.]/).find(isLanguage) ?? 'en';

@@ -3,9 +3,9 @@
 import type { TermId } from '../../i18n/terms';
 import type { Language } from '../../runs/share/languages';
 
-type Table = Readonly<Partial<Record<TermId, readonly string[]>>>;
+type PhrasesByTerm = Readonly<Partial<Record<TermId, readonly string[]>>>;
 
-export const synonyms: Readonly<Record<Language, Table>> = {
+export const synonyms: Readonly<Record<Language, PhrasesByTerm>> = {
   en: {
     master: ['primary'],
     replica: ['secondary', 'read replica'],
@@ -74,7 +74,7 @@ export const synonyms: Readonly<Record<Language, Table>> = {
  * The errors that each term explains: codes, and distinctive fragments of messages from servers and client
  * libraries.
  */
-export const errors: Table = {
+export const errorsByTerm: PhrasesByTerm = {
   moved: ['too many cluster redirections', 'cluster attempts left'],
   ask: ['ASKING'],
   crossslot: ['hash to the same slot', 'same key slot'],

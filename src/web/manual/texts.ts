@@ -21,9 +21,9 @@ const en = {
   close: 'Close',
 };
 
-export type Texts = typeof en;
+export type ManualTexts = typeof en;
 
-const ko: Texts = {
+const ko: ManualTexts = {
   manual: '매뉴얼',
   playground: '플레이그라운드',
   articleSource: '이 글의 Markdown 원문',
@@ -42,4 +42,4 @@ const ko: Texts = {
   close: '닫기',
 };
 
-export const texts: Readonly<Record<Language, Texts>> = { en, ko };
+export const manualTexts: Readonly<Record<Language, ManualTexts>> = { en, ko };

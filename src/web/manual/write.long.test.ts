@@ -10,21 +10,21 @@ import { lessonNames } from '../../lessons/order';
 import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { MANUAL_INDEX, SITE_SCRIPT, SITE_STYLES, searchIndex, sectionsIn } from '../../runs/share/sitePaths';
-import { isWritten } from '../articles/contents';
-import { folderOf } from '../articles/frame';
+import { hasStaticPage } from '../articles/contents';
+import { lessonFolder } from '../articles/frame';
 import { createSearch } from '../site/search';
 import type { Passage } from '../site/search';
 import { exampleArticles } from './example';
 import { writeManual } from './write';
-import { writeSite } from './writeSite';
+import { writeGlossaryAndIndex } from './writeSite';
 
 const site = { address: null, icon: '' };
 const { copies, ...manual } = writeManual(repository(), site);
-const files = new Map([...manual.files, ...(await writeSite(repository().read, site))]);
+const files = new Map([...manual.files, ...(await writeGlossaryAndIndex(repository().read, site))]);
 
 const foldersIn = (language: Language): string[] => [
   sectionsIn(language).figures,
-  ...[null, ...lessonNames.filter(isWritten)].map((name) => folderOf(language, name)),
+  ...[null, ...lessonNames.filter(hasStaticPage)].map((name) => lessonFolder(language, name)),
   ...exampleArticles.map(({ folder }) => folder(language)),
 ];
 /** The build makes them from other sources. */

@@ -1,8 +1,8 @@
 // A small repository as a manual: its pages, links, navigation, code, figures and search.
 import { describe, expect, test } from 'vitest';
 import { createSearch } from '../site/search';
-import type { Marked, Passage } from '../site/search';
-import { render } from './markdown';
+import type { HighlightedText, Passage } from '../site/search';
+import { renderMarkdown } from './markdown';
 import { writeManual } from './write';
 
 const fence = (info: string, text: string): string => `\`\`\`${info}\n${text}\n\`\`\``;
@@ -107,7 +107,7 @@ test('a Korean page and its figure are Korean, and the figure finds the site und
 
 test('a figure comes with its transcript if the paragraph before it ends with a colon', () => {
   const hasCode = (paragraph: string) =>
-    render('docs/a.md', `${paragraph}\n\n${fence('hashslot', 'standalone')}`).html.includes('<pre');
+    renderMarkdown('docs/a.md', `${paragraph}\n\n${fence('hashslot', 'standalone')}`).html.includes('<pre');
   expect([hasCode('Save this:'), hasCode('Watch it.')]).toEqual([true, false]);
 });
 
@@ -119,7 +119,8 @@ test('a mistake in a figure names its place', () => {
 
 describe('the search', () => {
   const search = createSearch(JSON.parse(files.get('docs/search.json') ?? '') as Passage[], 'en');
-  const shown = (pieces: Marked = []) => pieces.map((piece, at) => (at % 2 ? `[${piece}]` : piece)).join('');
+  const shown = (pieces: HighlightedText = []) =>
+    pieces.map((piece, at) => (at % 2 ? `[${piece}]` : piece)).join('');
 
   test.each([
     ['--seed', 'reference/options.html#row:--seed-n'],

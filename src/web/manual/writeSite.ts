@@ -10,26 +10,30 @@ import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { scenarioNames } from '../../runs/share/scenarios';
 import { topics } from '../../runs/share/topics';
-import type { Site } from '../articles/frame';
+import type { SiteConfig } from '../articles/frame';
 import prose from '../articles/prose.css?raw';
 import { exampleNames } from '../gallery/examples';
 import { playgroundPath, searchIndex, sectionsIn } from '../../runs/share/sitePaths';
 import type { Passage } from '../site/search';
-import { figureEntry, lessonEntry, scenarioEntry } from './entries';
-import type { Entry } from './entries';
+import { figureTarget, lessonTarget, scenarioTarget } from './entries';
+import type { LinkTarget } from './entries';
 import { exampleArticles } from './example';
 import { deployments } from '../../i18n';
-import { entryShowing, glossaryPage } from './glossary';
+import { demoOfTerm, glossaryPage } from './glossary';
 import style from './glossary.css?raw';
-import { errors, synonyms } from './synonyms';
+import { errorsByTerm, synonyms } from './synonyms';
 import { glossaries } from '../../i18n/glossaries';
 
-type Read = (path: string) => string | null;
+type ReadFile = (path: string) => string | null;
 
 /** A search phrase that leads to the tour, which shows both deployments and says when each is needed. */
-const COMPARISON = { en: 'Sentinel or Cluster', ko: '센티널과 클러스터' };
+const COMPARISON_PHRASE = { en: 'Sentinel or Cluster', ko: '센티널과 클러스터' };
 
-const passageOf = ({ href, kind, title, summary }: Entry, language: Language, heading = ''): Passage => ({
+const passageOf = (
+  { href, kind, title, summary }: LinkTarget,
+  language: Language,
+  heading = '',
+): Passage => ({
   href,
   kind,
   language,
@@ -43,9 +47,9 @@ const passageOf = ({ href, kind, title, summary }: Entry, language: Language, he
  * Returns the search passages of all lessons. The explanations of puzzles, challenges and cases are left out,
  * since they give the solution away.
  */
-const ofLessons = (words: Catalogue): Passage[] =>
+const lessonPassages = (words: Catalogue): Passage[] =>
   [...builtInLessons(words.language)].flatMap(([name, { parts, isTour }]) => {
-    const entry = lessonEntry(name, words);
+    const entry = lessonTarget(name, words);
     const partPassages = parts.map(({ title, steps }) => {
       const paragraphs = steps
         .flatMap(({ text, because, challenge }) =>
@@ -61,10 +65,10 @@ const ofLessons = (words: Catalogue): Passage[] =>
       topic.lessons[0] === name ? words.topics.questions[topic.name] : [],
     );
     const termSynonyms = termIds.flatMap((id) =>
-      entryShowing(id, words).href === entry.href ? (synonyms[words.language][id] ?? []) : [],
+      demoOfTerm(id, words).href === entry.href ? (synonyms[words.language][id] ?? []) : [],
     );
     const group = name.startsWith('puzzle-') ? [words.learn.groups.puzzles] : [];
-    const compared = isTour ? [COMPARISON[words.language]] : [];
+    const compared = isTour ? [COMPARISON_PHRASE[words.language]] : [];
     return [
       {
         ...passageOf(entry, words.language),
@@ -74,7 +78,7 @@ const ofLessons = (words: Catalogue): Passage[] =>
     ];
   });
 
-function ofArticle(markdown: string, folder: string, language: Language): Passage[] {
+function articlePassages(markdown: string, folder: string, language: Language): Passage[] {
   const sections = markdown
     .replaceAll(/^```[^]*?^```|\]\(.*?"\)|\]\(\S*?\)|[[`*|]|^-{3}.*/gm, '')
     .split(/^#+ /m)
@@ -88,7 +92,7 @@ function ofArticle(markdown: string, folder: string, language: Language): Passag
   });
 }
 
-function passagesIn(words: Catalogue, read: Read): Passage[] {
+function allPassages(words: Catalogue, read: ReadFile): Passage[] {
   const { language } = words;
   const terms = termIds.map((id): Passage => {
     const entry = glossaries[language][id];
@@ -99,18 +103,18 @@ function passagesIn(words: Catalogue, read: Read): Passage[] {
     return {
       ...passageOf({ kind: 'glossary', href, title: entry.word, summary }, language),
       synonyms: [...others],
-      errors: [...codes, ...(errors[id] ?? [])],
-      shownBy: entryShowing(id, words).href,
+      errors: [...codes, ...(errorsByTerm[id] ?? [])],
+      shownBy: demoOfTerm(id, words).href,
     };
   });
   const entries = [
-    ...exampleNames.map((name) => figureEntry(name, words)),
-    ...scenarioNames.map((name) => scenarioEntry(name, words)),
+    ...exampleNames.map((name) => figureTarget(name, words)),
+    ...scenarioNames.map((name) => scenarioTarget(name, words)),
   ];
   return [
-    ...ofLessons(words),
+    ...lessonPassages(words),
     ...exampleArticles.flatMap(({ source, folder }) =>
-      ofArticle(read(source(language)) ?? '', folder(language), language),
+      articlePassages(read(source(language)) ?? '', folder(language), language),
     ),
     ...entries.map((entry) => passageOf(entry, language)),
     ...terms,
@@ -121,12 +125,15 @@ function passagesIn(words: Catalogue, read: Read): Passage[] {
  * Returns the glossary and the search index in each language, as a map from path to content. `read` takes a
  * path in the repository.
  */
-export async function writeSite(read: Read, site: Site): Promise<ReadonlyMap<string, string>> {
+export async function writeGlossaryAndIndex(
+  read: ReadFile,
+  site: SiteConfig,
+): Promise<ReadonlyMap<string, string>> {
   const files = new Map([['glossary/glossary.css', prose + style]]);
   for (const language of languageCodes) {
     const words = await loadCatalogue(language);
     files.set(`${sectionsIn(language).glossary}index.html`, glossaryPage(words, site));
-    files.set(searchIndex(language), JSON.stringify(passagesIn(words, read)));
+    files.set(searchIndex(language), JSON.stringify(allPassages(words, read)));
   }
   return files;
 }

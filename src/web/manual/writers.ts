@@ -3,4 +3,4 @@ export { writeArticles } from '../articles/write';
 export { writeGallery } from '../gallery/write';
 export { writeExample } from './example';
 export { writeManual } from './write';
-export { writeSite } from './writeSite';
+export { writeGlossaryAndIndex } from './writeSite';

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { freshOrSaved } from './freshOrSaved';
+import { fetchWithFallback } from './freshOrSaved';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers().unstubAllGlobals());
@@ -15,7 +15,7 @@ test.each([
   ['is silent', () => new Promise(() => {}), 'saved'],
 ])('the page of a host that %s', async (_, host, shown) => {
   vi.stubGlobal('fetch', host);
-  const page = freshOrSaved(new Request('https://your.site/'), new Response('saved'));
+  const page = fetchWithFallback(new Request('https://your.site/'), new Response('saved'));
   await vi.runAllTimersAsync();
   expect(await (await page).text()).toBe(shown);
 });

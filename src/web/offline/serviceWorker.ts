@@ -2,34 +2,37 @@
 // version takes over at once, since the caches of older tabs stay.
 // Boundary: it answers only for Hashslot's files. Workbox's precaching is not used: it deletes the old
 // version under open tabs, and saves whatever a host has at a listed URL.
-import { freshOrSaved } from './freshOrSaved';
-import { isAsset, precache, savedAsset } from './precache';
-import type { Build } from './precache';
-import { cacheName, deleteUnused, isHosted, uninstall } from './versions';
+import { fetchWithFallback } from './freshOrSaved';
+import { isAsset, precache, findCachedAsset } from './precache';
+import type { PrecacheManifest } from './precache';
+import { cacheName, deleteUnusedCaches, isWorkerHosted, uninstall } from './versions';
 
 // These types are declared by hand, since TypeScript cannot have those of a page and a service worker in one
 // program.
-interface Extendable {
+interface ExtendableEvent {
   waitUntil(work: Promise<unknown>): void;
 }
-interface Events {
-  install: Extendable;
-  activate: Extendable;
-  message: Extendable & MessageEvent<unknown>;
-  fetch: Extendable & { readonly request: Request; respondWith(response: Promise<Response>): void };
+interface ServiceWorkerEvents {
+  install: ExtendableEvent;
+  activate: ExtendableEvent;
+  message: ExtendableEvent & MessageEvent<unknown>;
+  fetch: ExtendableEvent & { readonly request: Request; respondWith(response: Promise<Response>): void };
 }
 declare const self: {
   readonly registration: ServiceWorkerRegistration;
   readonly clients: { claim(): Promise<void> };
   skipWaiting(): Promise<void>;
-  addEventListener<Type extends keyof Events>(type: Type, listener: (event: Events[Type]) => void): void;
+  addEventListener<Type extends keyof ServiceWorkerEvents>(
+    type: Type,
+    listener: (event: ServiceWorkerEvents[Type]) => void,
+  ): void;
 };
-declare const HASHSLOT_BUILD: Build;
+declare const HASHSLOT_BUILD: PrecacheManifest;
 
 const build = HASHSLOT_BUILD;
 const { registration } = self;
 const { scope } = registration;
-const unhashed = new Set(['index.html', ...build.optional.map(({ path }) => path)]);
+const unhashedPaths = new Set(['index.html', ...build.optional.map(({ path }) => path)]);
 
 self.addEventListener('install', (event) =>
   event.waitUntil(precache(scope, build).then(() => self.skipWaiting())),
@@ -40,16 +43,16 @@ self.addEventListener('activate', (event) => event.waitUntil(self.clients.claim(
 // A tab sends its version, and gets this worker's version in reply.
 self.addEventListener('message', (event) => {
   const reply = (): void => event.ports[0]?.postMessage(build.version);
-  event.waitUntil(tend(event.data === build.version).finally(reply));
+  event.waitUntil(maintainCaches(event.data === build.version).finally(reply));
 });
 
 /** Repairs this version's cache if the tab uses it, and deletes the caches that no tab needs. */
-async function tend(isSameVersion: boolean): Promise<void> {
+async function maintainCaches(isSameVersion: boolean): Promise<void> {
   if (isSameVersion) {
     await precache(scope, build); // another script of the origin may have deleted the cache
     await self.clients.claim(); // a hard reload bypasses the worker
   }
-  if (!registration.installing && !registration.waiting) await deleteUnused(scope, build.version);
+  if (!registration.installing && !registration.waiting) await deleteUnusedCaches(scope, build.version);
 }
 
 self.addEventListener('fetch', (event) => {
@@ -57,17 +60,17 @@ self.addEventListener('fetch', (event) => {
   if (request.method !== 'GET' || !request.url.startsWith(scope)) return;
   const path = request.url.slice(scope.length).replace(/[?#].*$/, '');
   const file = path.replace(/(^|\/)$/, '$1index.html');
-  if (isAsset(path)) event.respondWith(savedAsset(scope, path).then((saved) => saved ?? fetch(request)));
-  else if (unhashed.has(file)) event.respondWith(networkFirst(request, file));
+  if (isAsset(path)) event.respondWith(findCachedAsset(scope, path).then((saved) => saved ?? fetch(request)));
+  else if (unhashedPaths.has(file)) event.respondWith(networkFirst(request, file));
   // If another site has replaced Hashslot, no page is left to unregister the worker, so it does that itself.
-  if (file === 'index.html' && navigator.onLine) event.waitUntil(leaveIfGone());
+  if (file === 'index.html' && navigator.onLine) event.waitUntil(uninstallIfUnhosted());
 });
 
-async function leaveIfGone(): Promise<void> {
-  if ((await isHosted(scope)) === false) await uninstall(registration);
+async function uninstallIfUnhosted(): Promise<void> {
+  if ((await isWorkerHosted(scope)) === false) await uninstall(registration);
 }
 
 async function networkFirst(request: Request, file: string): Promise<Response> {
   const saved = await caches.match(scope + file, { cacheName: cacheName(scope, build.version) });
-  return saved ? freshOrSaved(request, saved) : fetch(request);
+  return saved ? fetchWithFallback(request, saved) : fetch(request);
 }

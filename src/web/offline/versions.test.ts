@@ -1,6 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { NO_SERVICE_WORKER } from '../../runs/share/siteFiles';
-import { isHosted } from './versions';
+import { isWorkerHosted } from './versions';
 
 afterEach(() => vi.unstubAllGlobals());
 
@@ -16,5 +16,5 @@ test.each([
   [204, { [NO_SERVICE_WORKER]: '1' }, false],
 ])('a login page does not remove the worker: %i with %j gives %s', async (status, headers, hosted) => {
   vi.stubGlobal('fetch', () => Promise.resolve(new Response(null, { status, headers })));
-  expect(await isHosted('https://site.example/')).toBe(hosted);
+  expect(await isWorkerHosted('https://site.example/')).toBe(hosted);
 });

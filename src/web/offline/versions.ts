@@ -14,15 +14,15 @@ export const cacheNames = async (scope: string): Promise<readonly string[]> =>
   (await caches.keys()).filter((name) => name.startsWith(cacheName(scope, '')));
 
 /** Whether a version is completely cached. That is so if index.html is there, since it is saved last. */
-export const isSaved = async (scope: string, version: string): Promise<boolean> =>
+export const isVersionCached = async (scope: string, version: string): Promise<boolean> =>
   (await caches.match(`${scope}index.html`, { cacheName: cacheName(scope, version) })) !== undefined;
 
 /** Takes the lock that keeps a version's cache from being deleted until this tab closes. */
-export const hold = (scope: string, version: string): Promise<never> =>
+export const lockVersion = (scope: string, version: string): Promise<never> =>
   navigator.locks.request(cacheName(scope, version), { mode: 'shared' }, () => new Promise<never>(() => {}));
 
 /** Deletes the caches of all versions but this one, except those that an open tab has locked. */
-export async function deleteUnused(scope: string, version: string): Promise<void> {
+export async function deleteUnusedCaches(scope: string, version: string): Promise<void> {
   for (const name of await cacheNames(scope))
     if (name !== cacheName(scope, version))
       await navigator.locks.request(name, { ifAvailable: true }, (lock) => lock && caches.delete(name));
@@ -37,7 +37,7 @@ export async function uninstall(registration: ServiceWorkerRegistration): Promis
  * Whether the host still serves the service worker's script. Returns null if that is unknown: no network, an
  * error, or a login page.
  */
-export async function isHosted(scope: string): Promise<boolean | null> {
+export async function isWorkerHosted(scope: string): Promise<boolean | null> {
   const request = fetch(scope + SERVICE_WORKER, { method: 'HEAD', cache: 'no-store', redirect: 'manual' });
   const response = await request.catch(() => null);
   if (!response) return null;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { framePage } from './address';
+import { embedPageUrl } from './address';
 
 const base = 'https://docs.example/redis/';
 
@@ -14,10 +14,10 @@ describe('the site of an element', () => {
     ['/hashslot/embed.htm', 'https://docs.example/hashslot/embed.htm'],
     ['/hashslot', 'https://docs.example/hashslot/embed.html'],
   ])('%s has the frame %s', (place, frame) => {
-    expect(framePage(place, base)?.href).toBe(frame);
+    expect(embedPageUrl(place, base)?.href).toBe(frame);
   });
 
   test.each([null, 'https://', 'javascript:alert(1)', 'data:text/html,hello'])('is not at %s', (place) => {
-    expect(framePage(place, base)).toBeNull();
+    expect(embedPageUrl(place, base)).toBeNull();
   });
 });

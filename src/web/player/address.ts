@@ -2,7 +2,7 @@
 // Boundary: the iframe parses the parameters and reports invalid ones.
 
 /** The attributes that are passed on as URL parameters of embed.html. */
-export const parameters = [
+export const parameterAttributes = [
   'scenario',
   'deployment',
   'version',
@@ -32,7 +32,7 @@ export const parameters = [
 ] as const;
 
 /** The end of the iframe's URL, which says what the figure shows. */
-export interface Scene {
+export interface FigureSource {
   readonly query: string;
   /** The URL's hash without `#`: the payload of a share link, or an encoded transcript. */
   readonly run: string;
@@ -42,9 +42,13 @@ export interface Scene {
  * Returns the query string and hash that describe an element's figure. `defaults` are parameters that come
  * from the host page, such as its theme. An attribute of the same name overrides one.
  */
-export function sceneOf(element: Element, defaults: string[][], transcript: string | null): Scene {
+export function figureSourceOf(
+  element: Element,
+  defaults: string[][],
+  transcript: string | null,
+): FigureSource {
   const query = new URLSearchParams(defaults);
-  for (const name of parameters) {
+  for (const name of parameterAttributes) {
     const value = element.getAttribute(name);
     if (value !== null) query.set(name, value);
   }
@@ -67,7 +71,7 @@ export function maxWidthOf(width: string | null): string {
  * Returns the URL of embed.html on the site at `siteUrl`, which is the site's folder or a file in it. Returns
  * null if that is not an HTTP or HTTPS URL.
  */
-export function framePage(siteUrl: string | null, base: string): URL | null {
+export function embedPageUrl(siteUrl: string | null, base: string): URL | null {
   if (siteUrl === null) return null;
   try {
     const site = new URL(siteUrl, base);

@@ -1,21 +1,21 @@
 // The element's end of the MessageChannel to its iframe. It queues messages while there is no port, and gives
 // each request a promise for its answer.
-import type { ToFrame } from './messages';
+import type { MessageToIframe } from './messages';
 
 type WithoutId<Message> = Message extends { readonly id: number } ? Omit<Message, 'id'> : never;
-type Request = WithoutId<ToFrame>;
+type IframeRequest = WithoutId<MessageToIframe>;
 
-interface Pending {
+interface PendingRequest {
   resolve(text: string): void;
   reject(reason: Error): void;
 }
 
-export class Channel {
+export class IframeChannel {
   #port: MessagePort | null = null;
   #isHeld = false;
   /** The messages that could not be sent yet: every request, and the latest message of each other type. */
-  readonly #queue = new Map<string, ToFrame>();
-  readonly #pending = new Map<number, Pending>();
+  readonly #queue = new Map<string, MessageToIframe>();
+  readonly #pending = new Map<number, PendingRequest>();
   /** The ids of the promises that resolve when playback starts. */
   readonly #playRequestIds: number[] = [];
   #lastId = 0;
@@ -49,7 +49,7 @@ export class Channel {
     for (const message of queued) this.send(message);
   }
 
-  send(message: ToFrame): void {
+  send(message: MessageToIframe): void {
     this.sentCount++;
     if (this.#port && (!this.#isHeld || message.type === 'show')) return this.#port.postMessage(message);
     const kind = 'id' in message ? `${message.id}` : message.type;
@@ -57,7 +57,7 @@ export class Channel {
     this.#queue.set(kind, message);
   }
 
-  request(message: Request): Promise<string> {
+  request(message: IframeRequest): Promise<string> {
     const id = ++this.#lastId;
     this.send({ ...message, id });
     return new Promise((resolve, reject) => this.#pending.set(id, { resolve, reject }));

@@ -1,8 +1,8 @@
 // Sends a presentation clicker's keys to the visible figure with `present`, as long as it has a step in that
 // direction. Otherwise the slide deck gets them.
-import { directed } from './directed';
+import { figureHandles } from './directed';
 
-const ways: Readonly<Record<string, 'next' | 'back'>> = {
+const directionByKey: Readonly<Record<string, 'next' | 'back'>> = {
   PageDown: 'next',
   ArrowRight: 'next',
   ' ': 'next',
@@ -14,7 +14,7 @@ const ways: Readonly<Record<string, 'next' | 'back'>> = {
  * Whether a figure is on the current slide. This needs a hit test, since decks keep other slides in the
  * viewport, transparent or covered.
  */
-function isInSight(figure: Element): boolean {
+function isOnCurrentSlide(figure: Element): boolean {
   const { x, y, width, height } = figure.getBoundingClientRect();
   const isInFront = figure.contains(document.elementFromPoint(x + width / 2, y + height / 2));
   return isInFront && !figure.closest('[hidden], [aria-hidden="true"]');
@@ -22,7 +22,7 @@ function isInSight(figure: Element): boolean {
 
 function onKey(event: KeyboardEvent): void {
   const { key, target, ctrlKey, metaKey, altKey, shiftKey, repeat } = event;
-  const direction = ways[key];
+  const direction = directionByKey[key];
   const keyConsumers = `input, select, textarea, [contenteditable]${key === ' ' ? ', button, summary' : ''}`;
   if (
     !direction ||
@@ -34,8 +34,8 @@ function onKey(event: KeyboardEvent): void {
   )
     return;
   const figures = [...document.querySelectorAll('hashslot-player[present]')]
-    .filter(isInSight)
-    .flatMap((each) => directed.get(each) ?? []);
+    .filter(isOnCurrentSlide)
+    .flatMap((each) => figureHandles.get(each) ?? []);
   for (const figure of figures.filter((each) => each.state()?.beats?.[direction])) {
     event.preventDefault();
     event.stopImmediatePropagation();

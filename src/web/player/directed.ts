@@ -15,7 +15,7 @@ export interface FigureState {
   readonly beats?: Readonly<Record<'next' | 'back', boolean>>;
 }
 
-export interface Directed {
+export interface FigureHandle {
   readonly element: HTMLElement;
   cue(cue: Cue, value: string): Promise<unknown>;
   /** Runs the transcript again with another value for a setting in its first line. */
@@ -23,20 +23,20 @@ export interface Directed {
   state(): FigureState | null;
 }
 
-export const directed = new WeakMap<Element, Directed>();
+export const figureHandles = new WeakMap<Element, FigureHandle>();
 
 /**
  * Returns the player whose id is in a link's `figure` attribute. It matches the tag too, since a heading may
  * have the same id.
  */
-export function figureOf(link: Element): Directed | undefined {
+export function findLinkedFigure(link: Element): FigureHandle | undefined {
   const id = CSS.escape(link.getAttribute('figure') ?? '');
   const figure = id && (link.getRootNode() as ParentNode).querySelector(`hashslot-player#${id}`);
-  return figure ? directed.get(figure) : undefined;
+  return figure ? figureHandles.get(figure) : undefined;
 }
 
 /**
  * The reason in events and rejections when the iframe never answers. It is the one error that readers can
  * meet without a mistake by the author.
  */
-export const NO_ANSWER = 'the site does not answer';
+export const NO_ANSWER_REASON = 'the site does not answer';

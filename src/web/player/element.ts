@@ -2,24 +2,24 @@
 // inside it is shown until the figure has loaded, and in print.
 // Boundary: the figure is embed.html in an iframe. The two share a MessagePort, and cannot run code in each
 // other.
-import { framePage, maxWidthOf, parameters, sceneOf } from './address';
-import type { Scene } from './address';
-import { coloursOf, heightOf, isBare } from './bare';
-import { Channel } from './channel';
-import { directed, NO_ANSWER } from './directed';
+import { embedPageUrl, maxWidthOf, parameterAttributes, figureSourceOf } from './address';
+import type { FigureSource } from './address';
+import { inheritHostColours, figureHeightOf, isBare } from './bare';
+import { IframeChannel } from './channel';
+import { figureHandles, NO_ANSWER_REASON } from './directed';
 import type { FigureState } from './directed';
-import { createFrame } from './frame';
-import { LONGEST_TEXT } from './messages';
-import type { Cue, ToFrame, ToPage } from './messages';
+import { createIframe } from './frame';
+import { MAX_MESSAGE_TEXT_LENGTH } from './messages';
+import type { Cue, MessageToIframe, MessageToHost } from './messages';
 import { setPictureScheme } from './pictureScheme';
 import { Poster } from './poster';
-import { schemeAt } from './scheme';
-import { Sleep } from './sleep';
+import { detectColourScheme } from './scheme';
+import { OffscreenSleep } from './sleep';
 import { startTexts } from './startTexts';
-import { styleElement, stylePicture } from './style';
-import { inLanguage } from './support';
+import { stylePlayer, stylePicture } from './style';
+import { pickTextsByLanguage } from './support';
 import { watchTranscript } from './transcript';
-import type { CommandReply, Happening, HashslotPlayerEvents, On, Totals } from './types';
+import type { CommandReply, Happening, HashslotPlayerEvents, TypedListenerMethod, Totals } from './types';
 
 const PRINT_EVENTS = ['beforeprint', 'afterprint'];
 
@@ -29,17 +29,19 @@ declare global {
   }
 }
 
-type Moment = Extract<ToPage, { type: 'time' }>;
-const nowhere = { at: 0, paused: true, ended: false };
+type TimeMessage = Extract<MessageToHost, { type: 'time' }>;
+const initialPlayback = { at: 0, paused: true, ended: false };
 
 /** The URL from which this script was loaded. It locates the site for elements without `src`. */
-export const home: { script: string | null } = { script: null };
+export const scriptLocation: { script: string | null } = { script: null };
 
 export class HashslotPlayer extends HTMLElement {
-  declare readonly addEventListener: On<HashslotPlayerEvents> & HTMLElement['addEventListener'];
-  declare readonly removeEventListener: On<HashslotPlayerEvents> & HTMLElement['removeEventListener'];
+  declare readonly addEventListener: TypedListenerMethod<HashslotPlayerEvents> &
+    HTMLElement['addEventListener'];
+  declare readonly removeEventListener: TypedListenerMethod<HashslotPlayerEvents> &
+    HTMLElement['removeEventListener'];
 
-  static readonly observedAttributes = [...parameters, 'run', 'transcript', 'file', 'src', 'title'];
+  static readonly observedAttributes = [...parameterAttributes, 'run', 'transcript', 'file', 'src', 'title'];
 
   readonly #slot = document.createElement('slot');
   readonly #probe = document.createElement('i');
@@ -53,9 +55,9 @@ export class HashslotPlayer extends HTMLElement {
   readonly #observer = new IntersectionObserver((entries) => this.#onIntersection(entries), {
     rootMargin: '100%',
   });
-  readonly #channel = new Channel();
+  readonly #channel = new IframeChannel();
   readonly #readTranscript = watchTranscript(this, () => this.#update());
-  readonly #sleep = new Sleep(this.#channel, {
+  readonly #sleep = new OffscreenSleep(this.#channel, {
     source: () => (this.getAttribute('loading') === 'eager' || this.#failure !== null ? null : this.#source),
     close: () => {
       this.#shouldLoad = false;
@@ -65,7 +67,7 @@ export class HashslotPlayer extends HTMLElement {
   /** The `NAME=VALUE` settings that sliders in the text have chosen, by name. */
   readonly #settings = new Map<string, string>();
   #iframe: HTMLIFrameElement | null = null;
-  #source: Scene | null = null;
+  #source: FigureSource | null = null;
   #state: FigureState | null = null;
   #shouldLoad = false;
   /** The source or failure that was applied last, as JSON, to detect a change. */
@@ -76,22 +78,22 @@ export class HashslotPlayer extends HTMLElement {
   #speed = 1;
   #paused = true;
   /** The playback state that the iframe reported last. A change of it dispatches events. */
-  #reported: Pick<Moment, 'at' | 'paused' | 'ended'> = nowhere;
+  #reported: Pick<TimeMessage, 'at' | 'paused' | 'ended'> = initialPlayback;
 
   constructor() {
     super();
     const root = this.attachShadow({ mode: 'open', delegatesFocus: true });
-    styleElement(root);
+    stylePlayer(root);
     root.append(this.#slot, this.#probe, this.#alert);
     this.#alert.setAttribute('role', 'alert');
     this.#slot.onslotchange = () => {
       const hasPicture = this.#slot.assignedElements().some(({ localName }) => localName !== 'script');
       this.#slot.classList.toggle('picture', hasPicture);
       this.#poster.update();
-      if (this.isConnected) setPictureScheme(this, schemeAt(this.#probe));
+      if (this.isConnected) setPictureScheme(this, detectColourScheme(this.#probe));
     };
     this.#probe.ontransitionend = () => this.#update();
-    directed.set(this, {
+    figureHandles.set(this, {
       element: this,
       cue: (cue, value) => this.#cue(cue, value),
       state: () => this.#state,
@@ -217,7 +219,7 @@ export class HashslotPlayer extends HTMLElement {
 
   /** Starts loading the figure for a request. Throws if `line` is invalid or the figure has failed. */
   #prepareRequest(line = ''): void {
-    if (typeof line !== 'string' || line.length > LONGEST_TEXT)
+    if (typeof line !== 'string' || line.length > MAX_MESSAGE_TEXT_LENGTH)
       throw new TypeError('expected a line of text');
     this.#shouldLoad = true;
     this.#update();
@@ -225,7 +227,7 @@ export class HashslotPlayer extends HTMLElement {
   }
 
   /** Sends a message to the iframe, after applying any attributes that were set just before. */
-  #send(message: ToFrame): void {
+  #send(message: MessageToIframe): void {
     this.#shouldLoad ||= this.#sleep.isAsleep;
     if (this.#iframe || this.#sleep.isAsleep) this.#update();
     this.#channel.send(message);
@@ -240,21 +242,21 @@ export class HashslotPlayer extends HTMLElement {
   }
 
   get #texts() {
-    return inLanguage(startTexts, this.lang);
+    return pickTextsByLanguage(startTexts, this.lang);
   }
 
   /** Applies the attributes: updates the styles, then loads the iframe or sends it the changed URL. */
   #update(): void {
     if (!this.isConnected) return;
     this.#poster.update(this.#texts);
-    const scheme = schemeAt(this.#probe);
+    const scheme = detectColourScheme(this.#probe);
     this.#slot.style.colorScheme = scheme; // a picture with both themes follows it
     setPictureScheme(this, this.#isPrinting ? 'light' : scheme);
-    this.#slot.style.height = this.hasAttribute('bare') ? `${heightOf(this)}px` : '';
+    this.#slot.style.height = this.hasAttribute('bare') ? `${figureHeightOf(this)}px` : '';
     const maxWidth = maxWidthOf(this.getAttribute('width'));
     this.#slot.style.maxWidth = maxWidth;
     this.#slot.classList.toggle('limited', maxWidth !== '');
-    const colours = coloursOf(this, this.#probe);
+    const colours = inheritHostColours(this, this.#probe);
     if (!this.#shouldLoad) return;
     if (this.#sleep.isAsleep) void this.#sleep.wake((kept) => this.#show(kept)).then(() => this.#reveal());
     const transcript = this.#readTranscript(this.#texts);
@@ -268,7 +270,7 @@ export class HashslotPlayer extends HTMLElement {
       ...colours,
       ...[...this.#settings.values()].map((one) => ['setting', one]),
     ];
-    const source = 'packed' in transcript ? sceneOf(this, defaults, transcript.packed) : transcript;
+    const source = 'packed' in transcript ? figureSourceOf(this, defaults, transcript.packed) : transcript;
     const before = this.#appliedJson;
     this.#appliedJson = JSON.stringify(source);
     if (this.#appliedJson !== before) {
@@ -283,17 +285,17 @@ export class HashslotPlayer extends HTMLElement {
     this.#channel.hold(false);
   }
 
-  #show(source: Scene): void {
+  #show(source: FigureSource): void {
     this.#source = source;
     const isUnanswered = this.#iframe !== null && this.#alert.textContent !== '';
     if (!isUnanswered) this.#clearFailure();
     if (this.#iframe) return this.#channel.send({ type: 'show', ...source });
-    const src = this.getAttribute('src') ?? home.script;
-    const page = framePage(src, document.baseURI);
+    const src = this.getAttribute('src') ?? scriptLocation.script;
+    const page = embedPageUrl(src, document.baseURI);
     if (!page) return this.#fail('src is not the address of the site', this.#texts.noSite(src ?? '""'));
-    this.#iframe = createFrame(page, source, this.#channel, {
+    this.#iframe = createIframe(page, source, this.#channel, {
       onMessage: (message) => this.#onMessage(message),
-      onTimeout: () => this.#fail(NO_ANSWER, this.#texts.noSite(page.href)),
+      onTimeout: () => this.#fail(NO_ANSWER_REASON, this.#texts.noSite(page.href)),
     });
     this.#iframe.title = this.title;
     this.#poster.showLoading();
@@ -320,10 +322,10 @@ export class HashslotPlayer extends HTMLElement {
     this.#channel.rejectAll(reason);
     this.#appliedJson = '';
     this.#paused = true;
-    this.#reported = nowhere;
+    this.#reported = initialPlayback;
   }
 
-  #onMessage(message: ToPage): void {
+  #onMessage(message: MessageToHost): void {
     this.#sleep.restartTimer();
     if (this.#sleep.isWaking && ['ready', 'time', 'state', 'note'].includes(message.type)) return;
     switch (message.type) {
@@ -360,7 +362,7 @@ export class HashslotPlayer extends HTMLElement {
     }
   }
 
-  #onTime(moment: Moment): void {
+  #onTime(moment: TimeMessage): void {
     const { at, paused, ended } = this.#reported;
     this.#reported = moment;
     this.#at = moment.at;

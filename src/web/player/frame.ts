@@ -1,18 +1,18 @@
 // Creates the element's iframe and the MessageChannel to it.
 // Boundary: element.ts decides when there is an iframe, and handles its messages.
-import type { Scene } from './address';
-import type { Channel } from './channel';
-import { GREETING, readToPage } from './messages';
-import type { ToPage } from './messages';
+import type { FigureSource } from './address';
+import type { IframeChannel } from './channel';
+import { GREETING, parseMessageToHost } from './messages';
+import type { MessageToHost } from './messages';
 
 /**
  * How long the iframe may take to answer the greeting. This counts from its `load` event, after its script
  * has arrived, so a slow network does not matter.
  */
-const ANSWER_WITHIN_MS = 5000;
+const GREETING_TIMEOUT_MS = 5000;
 
-interface Hearing {
-  onMessage(message: ToPage): void;
+interface IframeListener {
+  onMessage(message: MessageToHost): void;
   onTimeout(): void;
 }
 
@@ -20,11 +20,11 @@ interface Hearing {
  * Creates an iframe that shows `source` in the page at `embedUrl`, and connects `channel` to it once it has
  * loaded.
  */
-export function createFrame(
+export function createIframe(
   embedUrl: URL,
-  source: Scene,
-  channel: Channel,
-  listener: Hearing,
+  source: FigureSource,
+  channel: IframeChannel,
+  listener: IframeListener,
 ): HTMLIFrameElement {
   const iframe = document.createElement('iframe');
   iframe.allow = 'fullscreen';
@@ -33,10 +33,10 @@ export function createFrame(
   // iframe.
   iframe.onload = () => {
     const { port1, port2 } = new MessageChannel();
-    const timer = setTimeout(() => channel.uses(port1) && listener.onTimeout(), ANSWER_WITHIN_MS);
+    const timer = setTimeout(() => channel.uses(port1) && listener.onTimeout(), GREETING_TIMEOUT_MS);
     port1.onmessage = ({ data }) => {
       clearTimeout(timer);
-      const message = readToPage(data);
+      const message = parseMessageToHost(data);
       if (message) listener.onMessage(message);
     };
     iframe.contentWindow?.postMessage(GREETING, embedUrl.origin, [port2]);

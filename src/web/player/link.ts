@@ -1,16 +1,16 @@
 // The custom element <hashslot-link>: words in a page's text that control a figure or show one of its totals.
 // Without this script, and in print, they are plain text.
 // Boundary: it reaches the figure only through directed.ts.
-import { figureOf, NO_ANSWER } from './directed';
+import { findLinkedFigure, NO_ANSWER_REASON } from './directed';
 import type { Cue } from './messages';
-import { showFigure } from './pin';
+import { revealFigure } from './pin';
 import { startTexts } from './startTexts';
-import { addStep, markStep } from './steps';
+import { addStep, markCurrentStep } from './steps';
 import { styleLink } from './style';
-import { inLanguage } from './support';
+import { pickTextsByLanguage } from './support';
 
 /** What the function that renders one kind of link needs. */
-interface Parts {
+interface LinkContext {
   readonly link: HTMLElement;
   /** The value of the attribute that chooses the link's kind, such as `go` or `total`. */
   readonly value: string;
@@ -22,23 +22,23 @@ interface Parts {
 }
 
 /** Returns the figure that a link controls, and shows a mistake if there is none. */
-function figureFor({ link, showMistake }: Parts) {
-  const figure = figureOf(link);
+function requireFigure({ link, showMistake }: LinkContext) {
+  const figure = findLinkedFigure(link);
   showMistake(figure ? '' : `there is no figure with id=${link.getAttribute('figure')}`);
   return figure;
 }
 
-function cue(context: Parts, name: Cue, value = context.value): void {
-  const figure = figureFor(context);
+function sendCue(context: LinkContext, name: Cue, value = context.value): void {
+  const figure = requireFigure(context);
   figure?.cue(name, value).catch(({ message }: Error) => {
     context.showMistake(
-      message === NO_ANSWER ? inLanguage(startTexts, figure.element.lang).noAnswer : message,
+      message === NO_ANSWER_REASON ? pickTextsByLanguage(startTexts, figure.element.lang).noAnswer : message,
     );
   });
 }
 
 /** Wraps the link's text in a span that acts as a button. A real <button> cannot wrap across lines. */
-function button({ slot }: Parts, press: () => void): HTMLElement {
+function createInlineButton({ slot }: LinkContext, press: () => void): HTMLElement {
   const span = document.createElement('span');
   span.setAttribute('role', 'button');
   span.tabIndex = 0;
@@ -56,24 +56,29 @@ function button({ slot }: Parts, press: () => void): HTMLElement {
  * Returns a button that brings the figure into the viewport and sends it a cue. Outside the viewport, a
  * figure's time stops.
  */
-const showing = (context: Parts, name: Cue): HTMLElement =>
-  button(context, () => {
-    const figure = figureOf(context.link);
-    if (figure) showFigure(figure.element, context.link);
-    if (context.link.hasAttribute('step')) markStep(context.link);
-    cue(context, name);
+const createCueButton = (context: LinkContext, name: Cue): HTMLElement =>
+  createInlineButton(context, () => {
+    const figure = findLinkedFigure(context.link);
+    if (figure) revealFigure(figure.element, context.link);
+    if (context.link.hasAttribute('step')) markCurrentStep(context.link);
+    sendCue(context, name);
   });
 
-function step(context: Parts): Node[] {
-  addStep(context.link, () => cue(context, 'step'), context.signal);
-  return [showing(context, 'go')];
+function renderStepLink(context: LinkContext): Node[] {
+  addStep(context.link, () => sendCue(context, 'step'), context.signal);
+  return [createCueButton(context, 'go')];
 }
 
-function point(context: Parts): Node[] {
-  const on = () => cue(context, 'point');
-  const off = () => cue(context, 'point', '');
+function renderPointLink(context: LinkContext): Node[] {
+  const on = () => sendCue(context, 'point');
+  const off = () => sendCue(context, 'point', '');
   return [
-    Object.assign(button(context, on), { onpointerenter: on, onfocus: on, onpointerleave: off, onblur: off }),
+    Object.assign(createInlineButton(context, on), {
+      onpointerenter: on,
+      onfocus: on,
+      onpointerleave: off,
+      onblur: off,
+    }),
   ];
 }
 
@@ -81,11 +86,11 @@ function point(context: Parts): Node[] {
  * Returns the nodes that show a live total, such as `writesLost`. With `NAME at MARK`, the number updates
  * only while the figure is paused at that mark.
  */
-function total({ link, value, slot, signal, showMistake }: Parts): Node[] {
+function renderTotal({ link, value, slot, signal, showMistake }: LinkContext): Node[] {
   const [name = '', mark] = value.trim().split(/\s+at\s+/);
   const number = document.createElement('b');
   const update = (): void => {
-    const { numbers, marks } = figureOf(link)?.state() ?? {};
+    const { numbers, marks } = findLinkedFigure(link)?.state() ?? {};
     if (!numbers || !marks) return;
     const text = Object.hasOwn(numbers, name) ? (numbers[name] ?? '') : '';
     if (text === '') showMistake(`expected ${Object.keys(numbers).join(', ')}, not ${name}`);
@@ -100,7 +105,7 @@ function total({ link, value, slot, signal, showMistake }: Parts): Node[] {
 }
 
 /** Returns a slider for `set="NAME VALUE VALUE …"`, which reruns the figure with the chosen value. */
-function slider(context: Parts): Node[] {
+function renderSlider(context: LinkContext): Node[] {
   const { link, slot } = context;
   const [name = '', ...values] = context.value.trim().split(/\s+/);
   const input = document.createElement('input');
@@ -122,26 +127,26 @@ function slider(context: Parts): Node[] {
   slot.onslotchange = start; // the parser may not have read the text yet
   input.oninput = () => {
     const value = show();
-    const figure = figureFor(context);
+    const figure = requireFigure(context);
     figure?.set(name, value);
     for (const number of (link.getRootNode() as ParentNode).querySelectorAll('hashslot-link[total]'))
-      if (figure && figureOf(number) === figure) number.setAttribute('aria-busy', 'true');
+      if (figure && findLinkedFigure(number) === figure) number.setAttribute('aria-busy', 'true');
   };
   return [input, valueLabel, slot];
 }
 
 /** The render function for each attribute that chooses a kind of link. */
-const kinds: Readonly<Record<string, (context: Parts) => Node[]>> = {
-  go: (context) => [showing(context, 'go')],
-  act: (context) => [showing(context, 'act')],
-  step,
-  point,
-  total,
-  set: slider,
+const linkRenderers: Readonly<Record<string, (context: LinkContext) => Node[]>> = {
+  go: (context) => [createCueButton(context, 'go')],
+  act: (context) => [createCueButton(context, 'act')],
+  step: renderStepLink,
+  point: renderPointLink,
+  total: renderTotal,
+  set: renderSlider,
 };
 
 export class HashslotLink extends HTMLElement {
-  static readonly observedAttributes = ['figure', ...Object.keys(kinds)];
+  static readonly observedAttributes = ['figure', ...Object.keys(linkRenderers)];
 
   #abortController: AbortController | null = null;
 
@@ -153,8 +158,8 @@ export class HashslotLink extends HTMLElement {
     const slot = document.createElement('slot');
     const mistake = document.createElement('small');
     const showMistake = (message: string): void => void (mistake.textContent = message && ` (${message})`);
-    const [name, render] = Object.entries(kinds).find(([kind]) => this.hasAttribute(kind)) ?? [''];
-    if (!render) showMistake(`expected one of the attributes ${Object.keys(kinds).join(', ')}`);
+    const [name, render] = Object.entries(linkRenderers).find(([kind]) => this.hasAttribute(kind)) ?? [''];
+    if (!render) showMistake(`expected one of the attributes ${Object.keys(linkRenderers).join(', ')}`);
     const context = { link: this, value: this.getAttribute(name) ?? '', slot, signal, showMistake };
     root.replaceChildren(...(render?.(context) ?? [slot]), mistake);
   }

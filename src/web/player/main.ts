@@ -1,9 +1,9 @@
 // The entry point of hashslot.js, which registers the custom elements <hashslot-player> and <hashslot-link>.
 // Boundary: element.ts and link.ts implement them.
 import { listenToClicker } from './clicker';
-import { HashslotPlayer, home } from './element';
+import { HashslotPlayer, scriptLocation } from './element';
 import { HashslotLink } from './link';
-import { isSupported } from './support';
+import { isBrowserSupported } from './support';
 import { UnsupportedPlayer } from './unsupported';
 
 export type { HashslotPlayer } from './element';
@@ -11,8 +11,8 @@ export type { CommandReply, Happening, ReplyValue, Totals } from './types';
 
 const script = document.currentScript;
 if (!customElements.get('hashslot-player')) {
-  home.script = script instanceof HTMLScriptElement ? script.src : null;
-  customElements.define('hashslot-player', isSupported() ? HashslotPlayer : UnsupportedPlayer);
-  if (isSupported()) customElements.define('hashslot-link', HashslotLink);
+  scriptLocation.script = script instanceof HTMLScriptElement ? script.src : null;
+  customElements.define('hashslot-player', isBrowserSupported() ? HashslotPlayer : UnsupportedPlayer);
+  if (isBrowserSupported()) customElements.define('hashslot-link', HashslotLink);
   listenToClicker();
 }

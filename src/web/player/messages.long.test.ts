@@ -1,9 +1,9 @@
 // Two pages that do not trust each other share a port, so each side must read any nonsense.
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { readToFrame, readToPage } from './messages';
+import { parseMessageToIframe, parseMessageToHost } from './messages';
 
-const sides = { 'the frame': readToFrame, 'the page': readToPage };
+const sides = { 'the frame': parseMessageToIframe, 'the page': parseMessageToHost };
 
 const types =
   'show play pause replay seek speed act command link cue keep restore state unusedKey hello ready time note answer key refused error constructor __proto__'.split(
@@ -36,9 +36,9 @@ describe.each(Object.entries(sides))('%s', (_, read) => {
 
 test('what is meant is heard as it was said', () => {
   const act = { type: 'act', id: 1, line: 'kill n1' };
-  expect(readToFrame({ ...act, more: 'ignored' })).toEqual(act);
+  expect(parseMessageToIframe({ ...act, more: 'ignored' })).toEqual(act);
   const time = { type: 'time', at: 2.5, paused: false, ended: false, speed: 1 };
-  expect(readToPage(time)).toEqual(time);
+  expect(parseMessageToHost(time)).toEqual(time);
 });
 
 test.each([
@@ -49,5 +49,5 @@ test.each([
   { type: 'act', id: 1, line: ['kill n1'] },
   { type: 'ready' },
 ])('the frame does not obey %j', (message) => {
-  expect(readToFrame(message)).toBeNull();
+  expect(parseMessageToIframe(message)).toBeNull();
 });

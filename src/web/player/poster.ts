@@ -3,16 +3,16 @@
 // Boundary: element.ts loads the iframe. A picture counts as animated if it has a <source> for readers who
 // allow motion.
 import type { StartTexts } from '../../i18n/start';
-import { isBare, isOn } from './bare';
+import { isBare, isFlagOn } from './bare';
 
-const MOVING = 'source[media*="prefers-reduced-motion"]';
+const ANIMATED_SOURCE = 'source[media*="prefers-reduced-motion"]';
 /** A suffix that makes any media query false. */
-const NEVER = ' and (max-width: 0px)';
+const NEVER_MATCHES = ' and (max-width: 0px)';
 
 /** Whether readers can change the run, as far as the attributes show. */
 function allowsActions(element: Element): boolean {
   const view = element.getAttribute('view');
-  if (view === 'terminal' || view === 'key' || isOn(element, 'field') || isOn(element, 'traffic'))
+  if (view === 'terminal' || view === 'key' || isFlagOn(element, 'field') || isFlagOn(element, 'traffic'))
     return true;
   const actions = element.getAttribute('actions');
   if (actions !== null) return actions.trim() !== '';
@@ -46,7 +46,7 @@ export class Poster {
     this.#motionButton.onclick = () => this.#toggle();
     figure.addEventListener('click', ({ target }) => {
       const isPicture = target instanceof HTMLImageElement && !target.closest('a');
-      if (isPicture && this.isWaiting && figure.querySelector(MOVING)) load();
+      if (isPicture && this.isWaiting && figure.querySelector(ANIMATED_SOURCE)) load();
     });
   }
 
@@ -92,7 +92,7 @@ export class Poster {
     this.#motionButton.title = this.#isStopped ? poster.resume : poster.stop;
     this.#motionButton.setAttribute('aria-label', this.#motionButton.title);
     this.#motionButton.textContent = this.#isStopped ? '↻' : '■';
-    this.#motionButton.hidden = !this.#figure.querySelector(MOVING);
+    this.#motionButton.hidden = !this.#figure.querySelector(ANIMATED_SOURCE);
     this.#slot.classList.toggle('moving', !this.#motionButton.hidden && this.#phase !== 'absent');
   }
 
@@ -108,8 +108,8 @@ export class Poster {
    */
   #chooseSource(): void {
     const isStill = this.#isStopped || !this.#isVisible;
-    for (const source of this.#figure.querySelectorAll<HTMLSourceElement>(MOVING))
-      if (source.media.endsWith(NEVER) !== isStill)
-        source.media = isStill ? source.media + NEVER : source.media.replace(NEVER, '');
+    for (const source of this.#figure.querySelectorAll<HTMLSourceElement>(ANIMATED_SOURCE))
+      if (source.media.endsWith(NEVER_MATCHES) !== isStill)
+        source.media = isStill ? source.media + NEVER_MATCHES : source.media.replace(NEVER_MATCHES, '');
   }
 }

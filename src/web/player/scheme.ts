@@ -3,7 +3,7 @@
 // Boundary: reads only computed styles. Any change starts a CSS transition on a hidden probe element, so
 // nothing is polled.
 
-export type Scheme = 'light' | 'dark';
+export type ColourScheme = 'light' | 'dark';
 
 /** The CSS of the probe element. Its background is the text colour, converted to sRGB. */
 export const probeStyle = `i {
@@ -15,7 +15,7 @@ export const probeStyle = `i {
   transition: 1ms color, 1ms outline-color;
 }`;
 
-export function schemeAt(probe: Element): Scheme {
+export function detectColourScheme(probe: Element): ColourScheme {
   const { colorScheme, backgroundColor } = getComputedStyle(probe);
   const declared = colorScheme.replace('only', '').trim();
   if (declared === 'light' || declared === 'dark') return declared;
@@ -27,7 +27,7 @@ export function schemeAt(probe: Element): Scheme {
 const isOpaque = (colour: string): boolean => !/^rgba|\//.test(colour);
 
 /** Returns the background colour of the element, or of its nearest ancestor that has an opaque one. */
-export function paperAt(element: Element, probe: Element): string {
+export function findBackgroundColour(element: Element, probe: Element): string {
   for (let box: Element | null = element; box; box = box.parentElement) {
     const { backgroundColor } = getComputedStyle(box);
     // The wrapper of a figure with steps gets its own colour from this function, so it is skipped.

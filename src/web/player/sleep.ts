@@ -1,8 +1,8 @@
 // Unloads the iframe of a figure, and with it the worker, when it has been far outside the viewport for a
 // while. Its time is stopped there anyway. The figure's state is restored when it is needed again.
 // Boundary: embed/keeping.ts decides what is saved. The element removes and creates the iframe.
-import type { Scene } from './address';
-import type { Channel } from './channel';
+import type { FigureSource } from './address';
+import type { IframeChannel } from './channel';
 
 /**
  * The idle time after the last message before a figure is unloaded, so that scrolling back and forth reloads
@@ -10,16 +10,16 @@ import type { Channel } from './channel';
  */
 const SLEEP_AFTER_MS = 1000;
 
-interface Sleeper {
+interface SleepableFigure {
   /** Returns what the iframe shows, or null if the figure must stay loaded. */
-  source(): Scene | null;
+  source(): FigureSource | null;
   close(): void;
 }
 
-export class Sleep {
-  readonly #channel: Channel;
-  readonly #figure: Sleeper;
-  #saved: { readonly source: Scene; readonly kept: string } | null = null;
+export class OffscreenSleep {
+  readonly #channel: IframeChannel;
+  readonly #figure: SleepableFigure;
+  #saved: { readonly source: FigureSource; readonly kept: string } | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
   isFar = false;
   /**
@@ -27,7 +27,7 @@ export class Sleep {
    */
   isWaking = false;
 
-  constructor(channel: Channel, figure: Sleeper) {
+  constructor(channel: IframeChannel, figure: SleepableFigure) {
     this.#channel = channel;
     this.#figure = figure;
   }
@@ -50,7 +50,7 @@ export class Sleep {
    * Restores an unloaded figure, for which `load` must create the iframe. Resolves when that shows the saved
    * instant.
    */
-  async wake(load: (source: Scene) => void): Promise<void> {
+  async wake(load: (source: FigureSource) => void): Promise<void> {
     if (!this.#saved) return;
     const { source, kept } = this.#saved;
     [this.#saved, this.isWaking] = [null, true];

@@ -2,7 +2,7 @@
 // a strict Content Security Policy allows no <style>.
 import { probeStyle } from './scheme';
 
-const own = `
+const playerCss = `
 :host { display: block; position: relative; height: 560px; overflow: hidden }
 :host([view='sequence']) { height: 680px }
 :host([bare]) { height: auto }
@@ -40,7 +40,7 @@ ${probeStyle}`;
  * CSS that sets `--hashslot-header` to the height of the fixed header in the default themes of Docusaurus 3
  * and VitePress 1.6. VitePress fixes its header from 960 px on, and has a second bar of 48 px below 1280 px.
  */
-const headers = `
+const headerHeightCss = `
 .navbar--fixed-top:not([class*='navbarHidden']) ~ * { --hashslot-header: var(--ifm-navbar-height) }
 .VPContent { --hashslot-header: calc(var(--vp-layout-top-height, 0px) + var(--hashslot-nav, 0px) + var(--hashslot-local-nav, 0px)) }
 @media (min-width: 960px) { .VPNav ~ .VPContent { --hashslot-nav: var(--vp-nav-height) } }
@@ -51,7 +51,7 @@ const headers = `
  * CSS for the host document: the picture, steps and pinned figures. Markdown wraps a picture in a paragraph,
  * where ::slotted() does not reach. Any rule of the page overrides those in `:where()`.
  */
-const picture = `
+const hostDocumentCss = `
 :where(hashslot-player img, hashslot-player > svg) { display: block; width: 100%; height: 100%; max-height: 100%; object-fit: contain }
 :where(div.hashslot) { margin-block: 16px }
 :where(hashslot-player) :where(picture, p:only-of-type, a:only-child) { display: contents }
@@ -64,9 +64,9 @@ const picture = `
 @media screen and (min-height: 480px) {
   .hashslot-pinned, .hashslot-steps > :first-child { position: sticky; top: var(--hashslot-top, var(--hashslot-header, 0)); z-index: 1; background: var(--hashslot-paper); box-shadow: 0 10px 8px var(--hashslot-paper) }
 }
-${headers}`;
+${headerHeightCss}`;
 
-const link = `
+const linkCss = `
 :host { --accent: color-mix(in srgb, currentcolor 25%, #2f6fe8) }
 :host([go]), :host([act]), :host([step]) { color: var(--accent) }
 :host([point]), :host([total]), :host([set]) { font-weight: 700; font-variant-numeric: tabular-nums }
@@ -83,7 +83,7 @@ small { color: #d23a45 }
 
 const sheets = new Map<string, CSSStyleSheet>();
 
-function adopt(root: Node, text: string): void {
+function adoptStyleSheet(root: Node, text: string): void {
   if (root !== document && !(root instanceof ShadowRoot)) return;
   const scope = root as Document | ShadowRoot;
   const sheet = sheets.get(text) ?? new CSSStyleSheet();
@@ -93,9 +93,10 @@ function adopt(root: Node, text: string): void {
     scope.adoptedStyleSheets = [...scope.adoptedStyleSheets, sheet];
 }
 
-export const styleElement = (root: ShadowRoot): void => adopt(root, own);
+export const stylePlayer = (root: ShadowRoot): void => adoptStyleSheet(root, playerCss);
 
-export const styleLink = (root: ShadowRoot): void => adopt(root, link);
+export const styleLink = (root: ShadowRoot): void => adoptStyleSheet(root, linkCss);
 
 /** Adds the CSS that fits the picture into the element to the element's document or shadow root. */
-export const stylePicture = (element: Element): void => adopt(element.getRootNode(), picture);
+export const stylePicture = (element: Element): void =>
+  adoptStyleSheet(element.getRootNode(), hostDocumentCss);

@@ -7,7 +7,7 @@ export const minimumVersions = { safari: 16.4, firefox: 115, chrome: 111 } as co
  * Whether the browser is new enough. It tests one needed feature for each of `minimumVersions`, in their
  * order. The build inlines this function's source into the pages, so it is ES5 and uses only globals.
  */
-export function isSupported(): boolean {
+export function isBrowserSupported(): boolean {
   return (
     'adoptedStyleSheets' in document &&
     typeof [].toSorted === 'function' &&
@@ -19,7 +19,7 @@ export function isSupported(): boolean {
  * Returns the texts in the chosen language, else in the browser's, else in English. The build inlines this
  * function, so it is ES5.
  */
-export function inLanguage<Texts extends { readonly language: string }>(
+export function pickTextsByLanguage<Texts extends { readonly language: string }>(
   all: readonly Texts[],
   chosen: string,
 ): Texts {

@@ -1,15 +1,15 @@
 // Finds the transcript of a <hashslot-player>: in an attribute, in a <script> inside it, or in a file.
 // Boundary: only passes the bytes on. The iframe decodes and parses them.
 import type { StartTexts } from '../../i18n/start';
-import { TRANSCRIPT } from './messages';
+import { TRANSCRIPT_HASH_PREFIX } from './messages';
 
-const LONGEST_KB = 256;
+const MAX_TRANSCRIPT_KB = 256;
 
 /**
  * A transcript encoded for the hash of the iframe's URL, or why it failed to load. `packed` is null if the
  * element has no transcript.
  */
-export type Source = { readonly packed: string | null } | { readonly failure: string };
+export type TranscriptResult = { readonly packed: string | null } | { readonly failure: string };
 
 type Texts = Pick<StartTexts, 'noFile' | 'tooLong'>;
 
@@ -22,19 +22,21 @@ export function dedent(text: string): string {
   return (first.trim() === '' ? lines : [first.trimStart(), ...lines]).join('\n');
 }
 
-function pack(bytes: Uint8Array, texts: Texts): Source {
-  if (bytes.length > LONGEST_KB * 1024) return { failure: texts.tooLong(LONGEST_KB) };
-  return { packed: TRANSCRIPT + btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')) };
+function encodeTranscript(bytes: Uint8Array, texts: Texts): TranscriptResult {
+  if (bytes.length > MAX_TRANSCRIPT_KB * 1024) return { failure: texts.tooLong(MAX_TRANSCRIPT_KB) };
+  return {
+    packed: TRANSCRIPT_HASH_PREFIX + btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join('')),
+  };
 }
 
-async function download(file: string, texts: Texts): Promise<Source> {
+async function download(file: string, texts: Texts): Promise<TranscriptResult> {
   try {
     const response = await fetch(file);
     if (!response.ok) return { failure: texts.noFile.status(file, response.status) };
     const bytes = new Uint8Array(await response.arrayBuffer());
     // Many hosts answer with their start page when a file is missing.
     const isPage = /^\s*<(?:!doctype|html)/i.test(new TextDecoder().decode(bytes.subarray(0, 200)));
-    return isPage ? { failure: texts.noFile.page(file) } : pack(bytes, texts);
+    return isPage ? { failure: texts.noFile.page(file) } : encodeTranscript(bytes, texts);
   } catch {
     return { failure: texts.noFile.unreachable(file) };
   }
@@ -51,12 +53,15 @@ function isParsed(element: Element): boolean {
  * Returns a function that reads an element's transcript, or returns null while that is still loading.
  * `onChange` is called whenever the result may have changed.
  */
-export function watchTranscript(element: Element, onChange: () => void): (texts: Texts) => Source | null {
-  let last: { readonly file: string; source: Source | null } | null = null;
+export function watchTranscript(
+  element: Element,
+  onChange: () => void,
+): (texts: Texts) => TranscriptResult | null {
+  let last: { readonly file: string; source: TranscriptResult | null } | null = null;
   new MutationObserver(onChange).observe(element, { childList: true, characterData: true, subtree: true });
   if (document.readyState === 'loading') document.addEventListener('DOMContentLoaded', onChange);
 
-  function fromFile(file: string, texts: Texts): Source | null {
+  function fromFile(file: string, texts: Texts): TranscriptResult | null {
     if (last?.file === file) return last.source;
     const request: typeof last = (last = { file, source: null });
     void download(file, texts).then((source) => {
@@ -73,6 +78,6 @@ export function watchTranscript(element: Element, onChange: () => void): (texts:
     if (attribute === null && file !== null) return fromFile(file, texts);
     if (attribute === null && !isParsed(element)) return null;
     const text = attribute ?? script?.textContent ?? null;
-    return text === null ? { packed: null } : pack(new TextEncoder().encode(dedent(text)), texts);
+    return text === null ? { packed: null } : encodeTranscript(new TextEncoder().encode(dedent(text)), texts);
   };
 }

@@ -67,7 +67,7 @@ export interface HashslotPlayerEvents {
 }
 
 /** The type of `addEventListener` and `removeEventListener` for a map of events. */
-export type On<Events> = <Type extends keyof Events>(
+export type TypedListenerMethod<Events> = <Type extends keyof Events>(
   type: Type,
   listener: (event: Events[Type]) => void,
   options?: boolean | AddEventListenerOptions,

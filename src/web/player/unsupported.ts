@@ -2,7 +2,7 @@
 // versions that it needs, and dispatches `error`.
 // Boundary: uses only what every browser with custom elements has.
 import { startTexts } from './startTexts';
-import { inLanguage } from './support';
+import { pickTextsByLanguage } from './support';
 
 export class UnsupportedPlayer extends HTMLElement {
   readonly paused = true;
@@ -13,17 +13,20 @@ export class UnsupportedPlayer extends HTMLElement {
   playbackRate = 1;
 
   get #texts() {
-    return inLanguage(startTexts, this.lang);
+    return pickTextsByLanguage(startTexts, this.lang);
   }
 
   connectedCallback(): void {
     if (this.shadowRoot) return;
     const { tooOld, language } = this.#texts;
-    const box = styled('div', 'display: flex; flex-direction: column; height: 100%');
-    const sentence = styled('p', 'margin: 0; padding: 8px 16px; font-size: 14px; text-align: center');
+    const box = createStyledElement('div', 'display: flex; flex-direction: column; height: 100%');
+    const sentence = createStyledElement(
+      'p',
+      'margin: 0; padding: 8px 16px; font-size: 14px; text-align: center',
+    );
     sentence.textContent = tooOld;
     sentence.lang = language;
-    box.append(styled('slot', 'display: block; flex: auto; overflow: hidden'), sentence);
+    box.append(createStyledElement('slot', 'display: block; flex: auto; overflow: hidden'), sentence);
     this.attachShadow({ mode: 'open' }).append(box);
     // The event waits until the page's scripts have added their listeners.
     const report = () => setTimeout(() => this.dispatchEvent(new CustomEvent('error', { detail: tooOld })));
@@ -40,7 +43,7 @@ export class UnsupportedPlayer extends HTMLElement {
   readonly pause = (): void => undefined;
 }
 
-function styled(name: string, style: string): HTMLElement {
+function createStyledElement(name: string, style: string): HTMLElement {
   const element = document.createElement(name);
   element.style.cssText = style; // a strict policy allows no <style>
   return element;

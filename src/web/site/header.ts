@@ -10,7 +10,7 @@ import { SITE_SCRIPT, SITE_STYLES, pathTo, playgroundPath, sectionsIn } from '..
 import type { Section } from '../../runs/share/sitePaths';
 import { siteTexts } from './texts';
 
-export const POLICY = [
+export const STATIC_PAGE_CSP = [
   ...['default-src', 'base-uri', 'form-action'].map((name) => `${name} 'none'`),
   ...['script-src', 'style-src', 'connect-src', 'frame-src'].map((name) => `${name} 'self'`),
   "img-src 'self' data:",
@@ -33,10 +33,10 @@ export const iconButton = (name: keyof typeof icons, label: string): string =>
  * Returns the tags that load the site's style sheet and script in the page at `here`. The script is small and
  * blocking, so that no button appears late.
  */
-export const siteFiles = (here: string): string =>
+export const siteHeadTags = (here: string): string =>
   `<link rel="stylesheet" href="${pathTo(here, SITE_STYLES)}" />\n    <script src="${pathTo(here, SITE_SCRIPT)}"></script>`;
 
-export interface Header {
+export interface SiteHeaderOptions {
   /** The page's path from the root of the site. */
   readonly here: string;
   readonly language: Language;
@@ -55,7 +55,7 @@ export function siteHeader({
   translation,
   before = '',
   after = '',
-}: Header): string {
+}: SiteHeaderOptions): string {
   const words = siteTexts[language];
   const to = (path: string): string => escapeHtml(pathTo(here, path));
   const home = to(playgroundPath(language));

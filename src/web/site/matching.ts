@@ -2,9 +2,9 @@
 // each word. Pure.
 import MiniSearch from 'minisearch';
 import type { SearchResult } from 'minisearch';
-import { isKorean, pairsOf, partsOf, singular, variantsOf, wordsIn } from './words';
+import { isKorean, koreanBigrams, splitAtPunctuation, singular, variantsOf, wordsIn } from './words';
 
-export interface Match {
+export interface PassageMatch {
   /** The index of the passage. */
   readonly id: number;
   readonly terms: string[];
@@ -13,12 +13,12 @@ export interface Match {
   coverage: number;
 }
 
-const termsIn = (text: string): string[] => wordsIn(text).flatMap(pairsOf);
+const termsIn = (text: string): string[] => wordsIn(text).flatMap(koreanBigrams);
 
 export function createIndex(passages: readonly object[]): MiniSearch {
   const index = new MiniSearch({
     fields: ['name', 'synonyms', 'heading', 'page', 'text'],
-    tokenize: (text) => termsIn(text).flatMap((term) => [...new Set([term, ...partsOf(term)])]),
+    tokenize: (text) => termsIn(text).flatMap((term) => [...new Set([term, ...splitAtPunctuation(term)])]),
     processTerm: singular,
     searchOptions: { tokenize: termsIn, prefix: (term) => !/^\d+$/.test(term), combineWith: 'AND' },
   });
@@ -26,17 +26,18 @@ export function createIndex(passages: readonly object[]): MiniSearch {
   return index;
 }
 
-const lettersOf = (term: string): string => Array.from(term).toSorted().join('');
+const sortedLetters = (term: string): string => Array.from(term).toSorted().join('');
 
 /**
  * Whether `typed` is a plausible typo of `term`: one wrong letter, or two swapped ones. A long word may have
  * two wrong letters. The first letter must be right.
  */
 const isTypo = (typed: string, term: string, distance: number): boolean =>
-  typed[0] === term[0] && (distance < 2 || typed.length > 7 || lettersOf(typed) === lettersOf(term));
+  typed[0] === term[0] && (distance < 2 || typed.length > 7 || sortedLetters(typed) === sortedLetters(term));
 
-function resultsFor(index: MiniSearch, word: string): SearchResult[] {
-  const parts = word.startsWith('--') || partsOf(word).length < 2 ? [] : [partsOf(word).join(' ')];
+function searchWord(index: MiniSearch, word: string): SearchResult[] {
+  const parts =
+    word.startsWith('--') || splitAtPunctuation(word).length < 2 ? [] : [splitAtPunctuation(word).join(' ')];
   const others = [...parts, ...variantsOf(word)].flatMap((each) => index.search(each));
   const found = [...index.search(word), ...others.map((result) => ({ ...result, isVariant: true }))];
   if (found.length > 0 || !/^[a-z-]{5}/.test(word)) return found;
@@ -49,7 +50,7 @@ function resultsFor(index: MiniSearch, word: string): SearchResult[] {
  * Splits a Korean word into pieces that the index knows. This handles a compound that the site writes with a
  * space, and an unusual ending. Other words stay whole.
  */
-function piecesOf(index: MiniSearch, word: string): string[] {
+function splitKoreanCompound(index: MiniSearch, word: string): string[] {
   if (!isKorean(word)) return [word];
   const isKnown = (piece: string): boolean => piece.length > 1 && index.search(piece).length > 0;
   for (let end = word.length; end > 1; end--)
@@ -61,7 +62,7 @@ function piecesOf(index: MiniSearch, word: string): string[] {
  * Returns the score of one word's result. A match in a title counts double, and MiniSearch's own score breaks
  * ties.
  */
-function strengthOf({ match, score, isVariant }: SearchResult): number {
+function scoreResult({ match, score, isVariant }: SearchResult): number {
   const isInTitle = Object.values(match)
     .flat()
     .some((field) => field === 'name' || field === 'synonyms');
@@ -72,25 +73,25 @@ function strengthOf({ match, score, isVariant }: SearchResult): number {
  * Returns the passages that contain any of the keywords, with scores. `hasMostWords` says whether more than
  * half of the words occur anywhere on the site.
  */
-export function matchesOf(
+export function matchKeywords(
   index: MiniSearch,
   keywords: readonly string[],
-): { matches: Match[]; hasMostWords: boolean } {
-  const words = keywords.flatMap((word) => piecesOf(index, word));
+): { matches: PassageMatch[]; hasMostWords: boolean } {
+  const words = keywords.flatMap((word) => splitKoreanCompound(index, word));
   const foundWords = words.flatMap((word) => {
-    const weakestFirst = resultsFor(index, word).toSorted((a, b) => strengthOf(a) - strengthOf(b));
+    const weakestFirst = searchWord(index, word).toSorted((a, b) => scoreResult(a) - scoreResult(b));
     const results = new Map(weakestFirst.map((result) => [result.id as number, result]));
     return results.size > 0
       ? { results, weight: Math.log(1 + index.documentCount / (results.size + 10)) }
       : [];
   });
   const total = foundWords.reduce((sum, { weight }) => sum + weight, 0);
-  const matches = new Map<number, Match>();
+  const matches = new Map<number, PassageMatch>();
   for (const { results, weight } of foundWords)
     for (const [id, result] of results) {
       const match = matches.get(id) ?? { id, terms: [], score: 0, coverage: 0 };
       match.terms.push(...result.terms);
-      match.score += (strengthOf(result) * weight) / total;
+      match.score += (scoreResult(result) * weight) / total;
       match.coverage += weight / total;
       matches.set(id, match);
     }

@@ -21,7 +21,7 @@ export interface PageMetadata {
 }
 
 /** The gallery figure that is the link preview of each topic. */
-export const previews: Readonly<Record<TopicName, string>> = {
+export const previewFigureByTopic: Readonly<Record<TopicName, string>> = {
   failover: 'failover',
   loss: 'lost-write',
   slots: 'hash-slots',
@@ -48,7 +48,7 @@ const meta = (property: string, content: string): string =>
 
 const withoutIndex = (path: string): string => path.replace(/\/index\.html$/, '/');
 
-function alternates({ here, translation }: PageMetadata, siteUrl: string | null): string[] {
+function alternateLinks({ here, translation }: PageMetadata, siteUrl: string | null): string[] {
   const links = languageCodes.flatMap((language) => {
     const path = translation(language);
     if (path === undefined) return [];
@@ -66,7 +66,7 @@ export function metadataTags(page: PageMetadata, siteUrl: string | null): string
       : [
           `<link rel="canonical" href="${escapeHtml(siteUrl + here)}" />`,
           meta('og:url', siteUrl + here),
-          meta('og:image', siteUrl + previewPath(previews[page.topic ?? 'failover'])),
+          meta('og:image', siteUrl + previewPath(previewFigureByTopic[page.topic ?? 'failover'])),
           '<meta name="twitter:card" content="summary_large_image" />',
         ];
   return [
@@ -76,6 +76,6 @@ export function metadataTags(page: PageMetadata, siteUrl: string | null): string
     meta('og:description', page.description),
     meta('og:locale', languages[page.language].locale),
     ...absolute,
-    ...alternates(page, siteUrl),
+    ...alternateLinks(page, siteUrl),
   ];
 }

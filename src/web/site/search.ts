@@ -1,8 +1,8 @@
 // Ranks the passages of the site for a query, and cuts an excerpt for each result. Pure.
 import type { Language } from '../../runs/share/languages';
-import { createIndex, matchesOf } from './matching';
+import { createIndex, matchKeywords } from './matching';
 import type { SiteTexts } from './texts';
-import { keywordsIn, pairsOf, singular, wordsIn } from './words';
+import { keywordsIn, koreanBigrams, singular, wordsIn } from './words';
 
 /** One searchable unit of the site: the text under a heading, or a row of a table. */
 export interface Passage {
@@ -27,31 +27,38 @@ export interface Passage {
 }
 
 /** A text split for highlighting. The pieces at odd indexes are matches. */
-export type Marked = readonly string[];
+export type HighlightedText = readonly string[];
 
-export interface Result {
+export interface SiteSearchResult {
   readonly href: string;
   readonly kind: Passage['kind'];
-  readonly title: Marked;
-  readonly excerpt: Marked;
+  readonly title: HighlightedText;
+  readonly excerpt: HighlightedText;
 }
 
-const MOST_RESULTS = 20;
-const BEFORE_MATCH = 40;
-const EXCERPT = 160;
+const MAX_RESULTS = 20;
+const CHARS_BEFORE_MATCH = 40;
+const EXCERPT_CHARS = 160;
 
 /**
  * The kinds of passages in ranking order. What explains a subject comes before what only shows or lists it.
  */
-const kinds: readonly Passage['kind'][] = ['lesson', 'glossary', 'article', 'figure', 'scenario', 'manual'];
+const kindsByRank: readonly Passage['kind'][] = [
+  'lesson',
+  'glossary',
+  'article',
+  'figure',
+  'scenario',
+  'manual',
+];
 
 const isListing = ({ href }: Passage): boolean => /#row:|\/reference\//.test(href);
 
 /** Normalizes a text to lower-case singular words, with a space at both ends to match whole words. */
-const phraseOf = (text: string): string => ` ${wordsIn(text).map(singular).join(' ')} `;
+const normalizePhrase = (text: string): string => ` ${wordsIn(text).map(singular).join(' ')} `;
 
 /** Removes a phrase's spaces and inner hyphens, so that comparisons ignore them. Spacing varies in Korean. */
-const lettersOf = (phrase: string): string => phrase.replaceAll(/(?<=\w)-| /g, '');
+const withoutSeparators = (phrase: string): string => phrase.replaceAll(/(?<=\w)-| /g, '');
 
 const EXACT = 0;
 const SYNONYM = 1;
@@ -63,19 +70,20 @@ const SCATTERED = 4;
 function closenessOf(passage: Passage, phrase: string): number {
   const { name, text, synonyms = [] } = passage;
   const isTechnical = /\S[-_.]\S|^ --/.test(phrase);
-  const isSame = (part: string): boolean => lettersOf(phraseOf(part)) === lettersOf(phrase);
+  const isSame = (part: string): boolean =>
+    withoutSeparators(normalizePhrase(part)) === withoutSeparators(phrase);
   // Korean attaches particles to a word, so its end needs no word boundary.
   const has = (within: string): boolean =>
-    phraseOf(within).includes(/[가-힣] $/.test(phrase) ? phrase.trimEnd() : phrase);
+    normalizePhrase(within).includes(/[가-힣] $/.test(phrase) ? phrase.trimEnd() : phrase);
   if (isListing(passage)) {
-    const isCommand = /^[A-Z]{3}/.test(name) && phraseOf(name).startsWith(phrase);
+    const isCommand = /^[A-Z]{3}/.test(name) && normalizePhrase(name).startsWith(phrase);
     if (isTechnical && isSame(name)) return EXACT;
-    if (isCommand || (isTechnical && phraseOf(name).includes(phrase.trim()))) return IN_TITLE;
+    if (isCommand || (isTechnical && normalizePhrase(name).includes(phrase.trim()))) return IN_TITLE;
   } else {
     // A title may name two things, as in "Lost writes: what does OK promise?" or "replica (slave)".
     if ([name, ...name.split(/: |, |\(/)].some(isSame)) return EXACT;
     if (synonyms.some((each) => isSame(keywordsIn(each).join(' ')))) return SYNONYM;
-    if (phraseOf(name).includes(phrase.trimEnd())) return IN_TITLE; // "shard" in "Sharding"
+    if (normalizePhrase(name).includes(phrase.trimEnd())) return IN_TITLE; // "shard" in "Sharding"
   }
   return has(`${name} ${text}`) ? IN_TEXT : SCATTERED;
 }
@@ -84,41 +92,41 @@ function closenessOf(passage: Passage, phrase: string): number {
  * Whether a query contains one of the errors that a passage explains. A short code counts only in capitals:
  * ASK is not "ask".
  */
-const explains = ({ errors = [] }: Passage, query: string): boolean =>
+const explainsError = ({ errors = [] }: Passage, query: string): boolean =>
   errors.some((error) =>
     /^[A-Z]{1,6}$/.test(error)
       ? query.split(/\W+/).includes(error)
-      : phraseOf(query).includes(phraseOf(error).trim()),
+      : normalizePhrase(query).includes(normalizePhrase(error).trim()),
   );
 
 /** The smallest share of the query that a result must contain. */
-const LEAST_COVERAGE = 0.4;
+const MIN_COVERAGE = 0.4;
 /** Longer queries, such as pasted logs, are cut to this many words. */
-const MOST_WORDS = 24;
+const MAX_QUERY_WORDS = 24;
 
 /** Returns the passages that match a query, best first: by closeness and kind, and then by score. */
-function ranked(
+function rankPassages(
   index: ReturnType<typeof createIndex>,
   passages: readonly Passage[],
   query: string,
   language: Language,
 ) {
-  const keywords = keywordsIn(query).slice(0, MOST_WORDS);
-  const { matches, hasMostWords } = matchesOf(index, keywords);
-  const phrases = [query, keywords.join(' ')].map(phraseOf);
+  const keywords = keywordsIn(query).slice(0, MAX_QUERY_WORDS);
+  const { matches, hasMostWords } = matchKeywords(index, keywords);
+  const phrases = [query, keywords.join(' ')].map(normalizePhrase);
   const hits = matches.flatMap(({ id, terms, score, coverage }) => {
     const passage = passages[id] as Passage;
     const hasAllWords = coverage > 0.99;
     if (
       !hasMostWords ||
-      coverage < LEAST_COVERAGE ||
+      coverage < MIN_COVERAGE ||
       (!hasAllWords && (isListing(passage) || (keywords.length < 3 && passage.kind === 'manual')))
     )
       return [];
     const closeness = hasAllWords
       ? Math.min(...phrases.map((phrase) => closenessOf(passage, phrase)))
       : SCATTERED;
-    const order = (passage.language === language ? 0 : 10) + kinds.indexOf(passage.kind);
+    const order = (passage.language === language ? 0 : 10) + kindsByRank.indexOf(passage.kind);
     const rank =
       closeness <= IN_TITLE ? closeness * 100 + order : (isListing(passage) ? SCATTERED : IN_TEXT) * 100;
     return {
@@ -128,7 +136,7 @@ function ranked(
       score: score * coverage * (closeness === IN_TEXT ? 1.3 : 1) * (passage.kind === 'manual' ? 0.75 : 1),
     };
   });
-  const explaining = passages.filter((passage) => explains(passage, query));
+  const explaining = passages.filter((passage) => explainsError(passage, query));
   const showing = explaining.flatMap(({ shownBy }) => passages.find(({ href }) => href === shownBy) ?? []);
   const errorHits = [...explaining, ...showing].map((passage) => ({
     passage,
@@ -140,24 +148,30 @@ function ranked(
 }
 
 /** Indexes the passages, and returns the search function. That gives at most one result for each section. */
-export function createSearch(passages: readonly Passage[], language: Language): (query: string) => Result[] {
+export function createSearch(
+  passages: readonly Passage[],
+  language: Language,
+): (query: string) => SiteSearchResult[] {
   const index = createIndex(passages);
   return (query) => {
-    const sections = new Map<string, Result>();
-    for (const { passage, terms } of ranked(index, passages, query, language)) {
+    const sections = new Map<string, SiteSearchResult>();
+    for (const { passage, terms } of rankPassages(index, passages, query, language)) {
       const { href, kind, page, heading, text } = passage;
       const section = `${href.split('#')[0]} ${kind === 'manual' ? heading : page}`;
       if (sections.has(section)) continue;
-      const pattern = patternOf([...terms, ...wordsIn(query).filter((word) => pairsOf(word).length > 1)]);
+      const pattern = highlightPattern([
+        ...terms,
+        ...wordsIn(query).filter((word) => koreanBigrams(word).length > 1),
+      ]);
       const title = heading ? `${page} › ${heading}` : page;
       sections.set(section, { href, kind, title: title.split(pattern), excerpt: excerptOf(text, pattern) });
-      if (sections.size === MOST_RESULTS) break;
+      if (sections.size === MAX_RESULTS) break;
     }
     return [...sections.values()];
   };
 }
 
-function patternOf(terms: readonly string[]): RegExp {
+function highlightPattern(terms: readonly string[]): RegExp {
   const choices = terms.toSorted((a, b) => b.length - a.length).map((term) => term.replaceAll('.', '\\.'));
   return new RegExp(
     `(${choices.map((term) => (/^\w/.test(term) ? `(?<![a-z])${term}(?:s\\b)?` : term)).join('|')})`,
@@ -165,14 +179,14 @@ function patternOf(terms: readonly string[]): RegExp {
   );
 }
 
-function excerptOf(text: string, pattern: RegExp): Marked {
+function excerptOf(text: string, pattern: RegExp): HighlightedText {
   const [longest = ''] = text
     .split(pattern)
     .filter((_, at) => at % 2)
     .toSorted((a, b) => b.length - a.length);
   const match = text.indexOf(longest);
-  const start = match > BEFORE_MATCH ? text.lastIndexOf(' ', match - BEFORE_MATCH) + 1 : 0;
-  const end = text.indexOf(' ', Math.max(match, start + EXCERPT));
+  const start = match > CHARS_BEFORE_MATCH ? text.lastIndexOf(' ', match - CHARS_BEFORE_MATCH) + 1 : 0;
+  const end = text.indexOf(' ', Math.max(match, start + EXCERPT_CHARS));
   return `${start > 0 ? '… ' : ''}${end < 0 ? text.slice(start) : `${text.slice(start, end)} …`}`.split(
     pattern,
   );

@@ -16,18 +16,18 @@ export const isKorean = (word: string): boolean => /^[가-힣]/.test(word);
  * Splits a Korean word into overlapping pairs of syllables, since Korean joins nouns and particles without a
  * space. Other words stay whole.
  */
-export const pairsOf = (word: string): string[] =>
+export const koreanBigrams = (word: string): string[] =>
   isKorean(word) && word.length > 2
     ? Array.from({ length: word.length - 1 }, (_, at) => word.slice(at, at + 2))
     : [word];
 
-export const partsOf = (term: string): string[] => term.split(/[-_.]/).filter(Boolean);
+export const splitAtPunctuation = (term: string): string[] => term.split(/[-_.]/).filter(Boolean);
 
 /** Removes the plural s from a term. A flag such as `--seeds` keeps it. */
 export const singular = (term: string): string => term.replace(/(?<=^\w.*\w[^s])s$/, '');
 
 /** The words that are dropped from a query, since they only turn its keywords into a question. */
-const filler = new Set(
+const stopWords = new Set(
   `a an the i me my we our you your it its is are was be been do does did dont doesnt isnt cant wont can could will would should
   how what whats why where when which who happen happens there this that to of in on at for from by with into or and if so but not
   vs versus between difference mean means about get gets getting go goes have has use using work works explain explained
@@ -36,28 +36,30 @@ const filler = new Set(
     /\s+/,
   ),
 );
-const KOREAN_FILLER = /^(?:뭐|뭔|무엇|무슨|되|돼|됨|하[나는면려]|해[야요]|있|인가|어떤|알려)/;
+const KOREAN_STOP_WORD = /^(?:뭐|뭔|무엇|무슨|되|돼|됨|하[나는면려]|해[야요]|있|인가|어떤|알려)/;
 
 /** Matches the usual particles and endings of a Korean word. */
-const ENDING =
+const KOREAN_ENDING =
   /(?<=[가-힣]{2}|^[키값존])(?:[하한할해되된될돼됨][가-힣]*|인가요|에서|으로|이란|이랑|[이가은는을를의에와과로란랑도])$/;
-const PARTICLE = /^(?:이란|이랑|에서|[이가은는을를의에와과로란랑])$/;
+const KOREAN_PARTICLE = /^(?:이란|이랑|에서|[이가은는을를의에와과로란랑])$/;
 
 /** Matches the addresses and exception names in a pasted error, which the search ignores. */
-const PASTED = /\S+:\d{2,5}\b|\b[\w.]+(?:Exception|Error):/g;
+const ERROR_NOISE = /\S+:\d{2,5}\b|\b[\w.]+(?:Exception|Error):/g;
 
 /**
  * Returns a query's distinct words without stop words and Korean endings, or all its words if none would be
  * left.
  */
 export function keywordsIn(query: string): string[] {
-  const words = wordsIn(query.replaceAll(PASTED, ' ')).map((word) => word.replace(ENDING, ''));
-  const kept = words.filter((word) => !filler.has(word) && !KOREAN_FILLER.test(word) && !PARTICLE.test(word));
+  const words = wordsIn(query.replaceAll(ERROR_NOISE, ' ')).map((word) => word.replace(KOREAN_ENDING, ''));
+  const kept = words.filter(
+    (word) => !stopWords.has(word) && !KOREAN_STOP_WORD.test(word) && !KOREAN_PARTICLE.test(word),
+  );
   return kept.length > 0 ? [...new Set(kept)] : wordsIn(query);
 }
 
 /** Groups of everyday words with the same meaning. Redis's own terms have their synonyms in the glossary. */
-const alike: readonly (readonly string[])[] = [
+const synonymGroups: readonly (readonly string[])[] = [
   'die died dead down crash crashe crashed kill killed',
   'master primary',
   'replica slave secondary',
@@ -85,7 +87,7 @@ const alike: readonly (readonly string[])[] = [
 
 /** Returns a word's stem and its synonyms, without the word itself. */
 export function variantsOf(word: string): string[] {
-  const row = alike.find((words) =>
+  const row = synonymGroups.find((words) =>
     words.some((each) => (isKorean(each) ? word.startsWith(each) : each === singular(word))),
   );
   return [word.replace(/(?<=^[a-z]{4,})(?:ing|ed|ion|e)$/, ''), ...(row ?? [])].filter(

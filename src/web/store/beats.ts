@@ -2,9 +2,9 @@
 // Boundary: embed/Clicker.tsx sets them; the element in the host page listens for the keys.
 import { createStore } from 'zustand';
 
-export type Beats = Readonly<Record<'next' | 'back', (() => void) | null>>;
+export type ClickerHandlers = Readonly<Record<'next' | 'back', (() => void) | null>>;
 
-export const noBeats: Beats = { next: null, back: null };
+export const noClickerHandlers: ClickerHandlers = { next: null, back: null };
 
 /** The current handlers. A null handler leaves that key to the slide deck. */
-export const beats = createStore<Beats>(() => noBeats);
+export const clickerHandlers = createStore<ClickerHandlers>(() => noClickerHandlers);

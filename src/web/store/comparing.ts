@@ -2,9 +2,9 @@
 import { configAtStart, isConfigError } from '../../engine/config';
 import type { ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
-import { forgetAllBut } from './look';
-import { open, openAt, openBeside, opened, checked } from './opening';
-import { session, send } from './session';
+import { cancelQueriesExcept } from './look';
+import { openNewRun, openWithPlayback, openBeside, currentOpening, validateOpening } from './opening';
+import { session, sendToRun } from './session';
 import type { Opening } from './session';
 import { useStore } from './stores';
 import { play } from './time';
@@ -14,22 +14,22 @@ import { play } from './time';
  * opened. Returns the error if the config is invalid.
  */
 export function compareWith(opening: Opening): ConfigError | null {
-  const config = checked(opening);
+  const config = validateOpening(opening);
   if (isConfigError(config)) return config;
-  const world = session.front?.opening.served && opened();
+  const world = session.front?.opening.served && currentOpening();
   // Real programs talk to one world only, so a served run is compared without them.
-  if (world) open({ ...world, timeline: useStore.getState().strip.actions });
+  if (world) openNewRun({ ...world, timeline: useStore.getState().strip.actions });
   const from = session.front?.opening.from ?? 0;
-  send({ type: 'seek', at: from });
+  sendToRun({ type: 'seek', at: from });
   openBeside({ ...opening, from });
   play();
   return null;
 }
 
 /** Opens two worlds side by side. */
-export function compare(first: Opening, other: Opening): void {
+export function compareWorlds(first: Opening, other: Opening): void {
   const { speed, director } = useStore.getState();
-  openAt({ playing: true, speed, director }, first, other);
+  openWithPlayback({ playing: true, speed, director }, first, other);
 }
 
 /**
@@ -40,16 +40,16 @@ export function compareBranch(id: number, timeline: readonly TimedAction[], from
   const { run } = useStore.getState();
   if (!run) return;
   const { config, seed, preset, setUp } = run;
-  send({ type: 'seek', at: from });
+  sendToRun({ type: 'seek', at: from });
   openBeside({ config: configAtStart(config), seed, preset, setUp, timeline, from });
   useStore.setState({ compared: id });
   play();
 }
 
 export function stopComparing(): void {
-  send({ type: 'close' }, session.beside);
+  sendToRun({ type: 'close' }, session.beside);
   session.beside = null;
-  forgetAllBut([session.front?.run]);
+  cancelQueriesExcept([session.front?.run]);
   const { opened } = useStore.getState();
   useStore.setState({ comparing: false, compared: null, opened: opened && { ...opened, other: null } });
 }

@@ -2,7 +2,7 @@
 // the headline and the stage read it.
 import { create } from 'zustand';
 
-interface Direction {
+interface AuthorOptions {
   /** The processes that the figure is about, or null for all. */
   readonly only: readonly string[] | null;
   readonly isBare: boolean;
@@ -19,7 +19,7 @@ interface Direction {
   readonly shown: string;
 }
 
-export const useDirection = create<Direction>()(() => ({
+export const useAuthorOptions = create<AuthorOptions>()(() => ({
   only: null,
   isBare: false,
   hasMesh: false,

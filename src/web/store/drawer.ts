@@ -2,9 +2,9 @@
 // it is wide.
 import { create } from 'zustand';
 
-export const useDrawer = create<boolean>()(() => false);
+export const useIsDrawerOpen = create<boolean>()(() => false);
 
-export const setDrawer = (isOpen: boolean): void => useDrawer.setState(isOpen, true);
+export const setDrawerOpen = (isOpen: boolean): void => useIsDrawerOpen.setState(isOpen, true);
 
 /** Whether the panel is widened to cover the stage. This applies to every screen size. */
-export const useWide = create<boolean>()(() => false);
+export const useIsPanelWide = create<boolean>()(() => false);

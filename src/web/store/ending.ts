@@ -1,7 +1,7 @@
 // The store for whether an embedded figure has reached the end of its run. The embedded page sets it.
 import { createStore, useStore } from 'zustand';
 
-interface Ending {
+interface FigureEndState {
   /** Whether the run is paused at or after its end. */
   readonly isEnd: boolean;
   /**
@@ -11,6 +11,6 @@ interface Ending {
   readonly goesOn: boolean;
 }
 
-export const ending = createStore<Ending>(() => ({ isEnd: false, goesOn: false }));
+export const figureEndStore = createStore<FigureEndState>(() => ({ isEnd: false, goesOn: false }));
 
-export const useEnding = (): Ending => useStore(ending);
+export const useFigureEnd = (): FigureEndState => useStore(figureEndStore);

@@ -1,23 +1,23 @@
 // Publishes each frame to its subscribers. What changes with every frame goes straight to the stage and
 // bypasses React.
 import type { StoreApi } from 'zustand';
-import type { Latest, State } from './state';
+import type { LatestFrame, State } from './state';
 
-export interface Feed {
-  subscribe(listener: (latest: Latest) => void): () => void;
-  current(): Latest | null;
+export interface FrameFeed {
+  subscribe(listener: (latest: LatestFrame) => void): () => void;
+  current(): LatestFrame | null;
 }
 
-export interface Frames {
-  readonly frames: Feed;
+export interface FrameChannel {
+  readonly frames: FrameFeed;
   /** Stores a frame as the current one, and passes it to all listeners. */
-  show(latest: Latest): void;
+  show(latest: LatestFrame): void;
 }
 
-export function createFrames(store: StoreApi<State>): Frames {
-  const listeners = new Set<(latest: Latest) => void>();
-  let latest: Latest | null = null;
-  const show = (next: Latest): void => {
+export function createFrameChannel(store: StoreApi<State>): FrameChannel {
+  const listeners = new Set<(latest: LatestFrame) => void>();
+  let latest: LatestFrame | null = null;
+  const show = (next: LatestFrame): void => {
     latest = next;
     for (const listener of listeners) listener(next);
   };
@@ -29,7 +29,7 @@ export function createFrames(store: StoreApi<State>): Frames {
       return;
     show({ ...latest, selection, highlight, settings, reset: false, fresh: [] });
   });
-  const frames: Feed = {
+  const frames: FrameFeed = {
     subscribe(listener) {
       listeners.add(listener);
       if (latest) listener(latest);

@@ -9,7 +9,7 @@ import { RULES } from '../../runs/share/rules';
 import { beside, front, useStore } from './stores';
 import type { RunStores } from './stores';
 
-export interface HandedOver {
+export interface ReloadState {
   readonly first: KeptRun;
   readonly second: KeptRun | null;
   /** The branch that the second run shows, or null if it is a separate world. */
@@ -26,7 +26,7 @@ export interface HandedOver {
  * Returns a run in the form in which it is saved. Returns null if no run is open, if its engine threw (it
  * would throw again), or if it is a run of `hashslot serve` (the servers keep it).
  */
-export function keptRunOf(
+export function toSavedRun(
   { run, branches, problem, opened, actedAt }: ReturnType<RunStores['state']['getState']>,
   frames: RunStores['frames'],
 ): KeptRun | null {
@@ -49,15 +49,15 @@ export function keptRunOf(
   };
 }
 
-function textOf({ state, frames }: RunStores): string | null {
-  const run = keptRunOf(state.getState(), frames);
+function serializeRun({ state, frames }: RunStores): string | null {
+  const run = toSavedRun(state.getState(), frames);
   return run && printKept(run);
 }
 
 export function reloadWithRun(): void {
   const { run, opened, verdict, comparing, compared, speed, director } = useStore.getState();
-  const first = verdict === null ? textOf(front) : null; // yoursEntry.ts restores a verdict
-  const second = comparing ? textOf(beside) : null;
+  const first = verdict === null ? serializeRun(front) : null; // yoursEntry.ts restores a verdict
+  const second = comparing ? serializeRun(beside) : null;
   const isFree = opened?.world.lesson?.isFree;
   const handedOver = { first, second, compared, setUp: run?.setUp, isFree, speed, director };
   try {
@@ -71,7 +71,7 @@ export function reloadWithRun(): void {
  * Returns the runs that `reloadWithRun` saved and removes them, so a later call returns null. They are
  * validated, because another version of the page may have saved them.
  */
-export function takeHandedOver(): HandedOver | null {
+export function takeReloadState(): ReloadState | null {
   const { handedOver, ...rest } = (history.state ?? {}) as Record<string, unknown>;
   if (!handedOver) return null;
   history.replaceState(rest, '');

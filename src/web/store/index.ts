@@ -10,13 +10,13 @@
 export type {
   Belief,
   Highlight,
-  Live,
-  Latest,
-  Piece,
+  LiveValues,
+  LatestFrame,
+  LazyModuleName,
   Problem,
   RunInfo,
   Settings,
-  Shared,
+  SharedRunInfo,
   State,
 } from './state';
 export type {
@@ -29,16 +29,16 @@ export type {
   ServerView,
   Totals,
 } from '../../engine/survey/view';
-export type { BranchList, FlightKind, StepBy, Strip } from '../../worker/protocol';
+export type { BranchList, FlightKind, StepUnit, TimelineStrip } from '../../worker/protocol';
 export type { Exchange, Hop } from '../../worker/messages/wording';
 export type { Note, NoteType } from '../../engine/record';
-export type { Feed } from './frames';
+export type { FrameFeed } from './frames';
 export type { RunStores } from './stores';
 export type {
   AnswerTo,
   Beliefs,
   Dispute,
-  Held,
+  HealthOpinion,
   KeysPage,
   LedgerPage,
   Question,
@@ -53,11 +53,11 @@ export type {
   SlotMap,
   StreamTail,
 } from '../../engine';
-export { atNextTry, later, sayMissing, whenMissing } from './later';
-export type { Start } from './opening';
+export { onNextRetry, lazyImport, reportLoadFailure, loadFailureReporter } from './later';
+export type { StartOptions } from './opening';
 export type { LessonPlace, Opening } from './session';
 export type { RunRecord } from './look';
-export { homeOf, panelOf, tools } from './panel';
+export { defaultPanelOf, openPanelOf, tools } from './panel';
 export type { Panel, Tool } from './panel';
 export { MAX_NOTES } from './state';
 export { beside, front, frames, useLive, useLiveOf, useStateOf, useStore } from './stores';

@@ -1,6 +1,6 @@
 // What could not be loaded is asked for again at the next click, and when the network is back.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { later, sayMissing } from './later';
+import { lazyImport, reportLoadFailure } from './later';
 import { useStore } from './stores';
 
 const page = new EventTarget();
@@ -26,7 +26,7 @@ function flaky(failures: number) {
 test('each click asks once more, until it is there', async () => {
   const { asked, load } = flaky(2);
   const failed = vi.fn(() => true);
-  const piece = later(load, failed);
+  const piece = lazyImport(load, failed);
   await settled();
   expect([asked.times, failed.mock.calls.length]).toEqual([1, 1]);
   await tell('click');
@@ -38,21 +38,21 @@ test('each click asks once more, until it is there', async () => {
 
 test('what is not wanted any more is not asked for', async () => {
   const { asked, load } = flaky(9);
-  void later(load, () => false);
+  void lazyImport(load, () => false);
   await settled();
   await tell('click');
   expect(asked.times).toBe(1);
 });
 
 test('the page says that something is missing until the next try, and hides no other message', async () => {
-  sayMissing();
-  sayMissing();
+  reportLoadFailure();
+  reportLoadFailure();
   expect(useStore.getState().problem).toEqual({ kind: 'missing' });
   await tell('click');
   expect(useStore.getState().problem).toBeNull();
   const problem = { kind: 'engine', text: 'broken' } as const;
   useStore.setState({ problem });
-  sayMissing();
+  reportLoadFailure();
   await tell('click');
   expect(useStore.getState().problem).toBe(problem);
 });

@@ -1,30 +1,30 @@
 // Lazy loading of code and texts, with retries. A failed load is retried at the next click and when the
 // network is back; this is the one place that decides when.
 // Boundary: ui/part.tsx shows the error.
-import type { Piece, Problem } from './state';
+import type { LazyModuleName, Problem } from './state';
 import { useStore } from './stores';
 
-const waiting = new Set<() => void>();
+const pendingRetries = new Set<() => void>();
 
-function tryAgain(): void {
-  const attempts = [...waiting];
-  waiting.clear();
+function retryAll(): void {
+  const attempts = [...pendingRetries];
+  pendingRetries.clear();
   for (const attempt of attempts) attempt();
 }
 
 /** Calls `attempt` once, at the next click or when the browser comes back online. */
-export function atNextTry(attempt: () => void): void {
-  waiting.add(attempt);
-  for (const eventType of ['click', 'online']) addEventListener(eventType, tryAgain); // the same listener counts once
+export function onNextRetry(attempt: () => void): void {
+  pendingRetries.add(attempt);
+  for (const eventType of ['click', 'online']) addEventListener(eventType, retryAll); // the same listener counts once
 }
 
 /**
  * Calls `load` until it succeeds, and resolves with its result; it never rejects. `onFailure` is called after
  * each failed attempt, and returns whether to retry.
  */
-export const later = <T>(load: () => Promise<T>, onFailure: () => boolean = () => true): Promise<T> =>
+export const lazyImport = <T>(load: () => Promise<T>, onFailure: () => boolean = () => true): Promise<T> =>
   new Promise((resolve) => {
-    const attempt = (): void => void load().then(resolve, () => onFailure() && atNextTry(attempt));
+    const attempt = (): void => void load().then(resolve, () => onFailure() && onNextRetry(attempt));
     attempt();
   });
 
@@ -32,12 +32,12 @@ export const later = <T>(load: () => Promise<T>, onFailure: () => boolean = () =
  * Shows a "could not be loaded" banner until the next retry, for a module that has no place of its own for an
  * error. Returns true, which makes `lazyImport` retry.
  */
-export function sayMissing(piece?: Piece): true {
+export function reportLoadFailure(piece?: LazyModuleName): true {
   const failure: Problem = { kind: 'missing', piece };
   useStore.setState(({ problem }) => ({ problem: problem ?? failure }));
-  atNextTry(() => useStore.setState(({ problem }) => ({ problem: problem === failure ? null : problem })));
+  onNextRetry(() => useStore.setState(({ problem }) => ({ problem: problem === failure ? null : problem })));
   return true;
 }
 
 /** Returns an `onFailure` callback for `lazyImport` that shows the error banner for this module. */
-export const whenMissing = (piece: Piece) => (): true => sayMissing(piece);
+export const loadFailureReporter = (piece: LazyModuleName) => (): true => reportLoadFailure(piece);

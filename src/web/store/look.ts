@@ -10,32 +10,32 @@ import type { FromWorker, RunNumber } from '../../worker/protocol';
  * instant.
  */
 export type RunRecord = Pick<Extract<FromWorker, { type: 'hash' }>, 'hash' | 'triple'>;
-type Answered = Answer | ClientTotals | RunRecord | null;
-type Settle = (answer: Answered) => void;
+type QueryResult = Answer | ClientTotals | RunRecord | null;
+type ResolveQuery = (answer: QueryResult) => void;
 
 /** The resolvers of the unanswered queries of each run, oldest first. */
-const waiting = new Map<RunNumber, Settle[]>();
+const pendingQueries = new Map<RunNumber, ResolveQuery[]>();
 
 /**
  * Returns a promise for the answer to the query that is sent next. It resolves with null if the run is closed
  * first.
  */
-export const answerFrom = (run: RunNumber): Promise<Answered> =>
-  new Promise((resolve) => waiting.set(run, [...(waiting.get(run) ?? []), resolve]));
+export const awaitAnswer = (run: RunNumber): Promise<QueryResult> =>
+  new Promise((resolve) => pendingQueries.set(run, [...(pendingQueries.get(run) ?? []), resolve]));
 
 /** Resolves a run's oldest pending query with the worker's answer. */
-export function answered(message: Extract<FromWorker, { type: 'seen' | 'hash' }>): void {
+export function resolveNextQuery(message: Extract<FromWorker, { type: 'seen' | 'hash' }>): void {
   const { run } = message;
-  const [first, ...others] = waiting.get(run) ?? [];
-  waiting.set(run, others);
+  const [first, ...others] = pendingQueries.get(run) ?? [];
+  pendingQueries.set(run, others);
   first?.(message.type === 'hash' ? message : (message.totals ?? message.answer));
 }
 
 /** Resolves all pending queries with null, except those to the given runs. */
-export function forgetAllBut(runs: readonly (RunNumber | undefined)[]): void {
-  for (const [run, resolvers] of waiting) {
+export function cancelQueriesExcept(runs: readonly (RunNumber | undefined)[]): void {
+  for (const [run, resolvers] of pendingQueries) {
     if (runs.includes(run)) continue;
-    waiting.delete(run);
+    pendingQueries.delete(run);
     for (const resolve of resolvers) resolve(null);
   }
 }

@@ -4,7 +4,7 @@ import { controls, front } from '.';
 import type { PickedMessage } from '../../story/state/picked';
 import { linkName, messageName } from '../../story/state/picked';
 
-export function lookAt(message: PickedMessage): void {
+export function pauseAtMessage(message: PickedMessage): void {
   const { from, to, sentAt, arrivesAt } = message;
   controls.pause();
   if (Number.isNaN(arrivesAt)) return controls.select(linkName(from, to)); // it waits behind a cut

@@ -1,10 +1,10 @@
 // The store for the context menu that is open on the stage.
 import { create } from 'zustand';
 import type { Point } from '../../scene/diagram/geometry';
-import type { Target } from '../../story/state/targets';
+import type { MenuTarget } from '../../story/state/targets';
 
 export interface OpenMenu {
-  readonly target: Target;
+  readonly target: MenuTarget;
   /** The clicked point, in px from the stage's corner. Null anchors the menu at its opener, which is a button. */
   readonly at: Point | null;
   /** The element that gets the focus back. */
@@ -13,7 +13,7 @@ export interface OpenMenu {
 
 export const useMenu = create<OpenMenu | null>()(() => null);
 
-export const openMenu = (target: Target, at: Point): void =>
+export const openMenu = (target: MenuTarget, at: Point): void =>
   useMenu.setState({ target, at, opener: document.activeElement }, true);
 
 export const closeMenu = (): void => useMenu.setState(null, true);

@@ -5,37 +5,37 @@ import type { Config, ConfigError } from '../../engine/config';
 import { wrongInWorld } from '../../engine/directives';
 import type { Version } from '../../engine/versions';
 import { presetNamed, versioned } from '../../runs/share/presets';
-import { createPump } from '../../worker/page/pump';
-import type { PumpClock } from '../../worker/page/pump';
-import type { Remote } from '../../worker/page/remote';
+import { createTickLoop } from '../../worker/page/pump';
+import type { TickClock } from '../../worker/page/pump';
+import type { EngineConnection } from '../../worker/page/remote';
 import { clusterIn } from './acting';
-import { homeOf, panelOf, tools, withPanel } from './panel';
+import { defaultPanelOf, openPanelOf, tools, withPanel } from './panel';
 import type { Tool } from './panel';
-import { answered, forgetAllBut } from './look';
-import { receive } from './receive';
-import { session, send, seeking, sleeper } from './session';
+import { resolveNextQuery, cancelQueriesExcept } from './look';
+import { receiveMessage } from './receive';
+import { session, sendToRun, seekThrottle, sleeper } from './session';
 import type { Opening } from './session';
 import type { State } from './state';
 import { beside, emptyRun, front, useStore } from './stores';
-import { followForLesson, tellFollowed } from './following';
-import { tellWanted } from './wanted';
-import { chosenVersion, openingOn } from './version';
-import { yoursEntries } from './yoursEntry';
+import { followForLesson, sendFollowedKey } from './following';
+import { resendDataRequest } from './wanted';
+import { chosenVersion, convertOpeningToVersion } from './version';
+import { auditHistoryEntries } from './yoursEntry';
 import { scriptEndOf } from '../../story/state/guide';
 
-export interface Start {
-  readonly remote: Remote;
+export interface StartOptions {
+  readonly remote: EngineConnection;
   readonly opening: Opening | string;
   /** A second run to compare with from the start. */
   readonly beside?: Opening | null;
   readonly playing?: boolean;
   readonly speed?: number;
   readonly director?: boolean;
-  readonly clock?: PumpClock;
+  readonly clock?: TickClock;
 }
 
 /** Connects the page to an engine and opens the first run. main.tsx calls it once. */
-export function start(options: Start): void {
+export function startPage(options: StartOptions): void {
   const {
     remote,
     opening,
@@ -45,7 +45,7 @@ export function start(options: Start): void {
     director: isDirectorOn,
     clock,
   } = options;
-  connect(remote, clock);
+  connectEngine(remote, clock);
   const { speed: defaultSpeed, director: defaultDirector } = useStore.getState();
   const playback = {
     playing: playing ?? true,
@@ -53,7 +53,7 @@ export function start(options: Start): void {
     director: isDirectorOn ?? defaultDirector,
   };
   if (typeof opening !== 'string') {
-    openAt(playback, opening, other);
+    openWithPlayback(playback, opening, other);
   } else {
     useStore.setState(playback);
     openPreset(opening);
@@ -61,49 +61,50 @@ export function start(options: Start): void {
 }
 
 /** Sends all further messages to this engine, and routes its messages to the stores. */
-export function connect(remote: Remote, clock: PumpClock = sleeper.clock): void {
-  session.pump = createPump(remote, clock, (message) => {
+export function connectEngine(remote: EngineConnection, clock: TickClock = sleeper.clock): void {
+  session.pump = createTickLoop(remote, clock, (message) => {
     if (message.type === 'ready') return;
-    if (message.type === 'seen' || message.type === 'hash') return answered(message);
+    if (message.type === 'seen' || message.type === 'hash') return resolveNextQuery(message);
     const { front: first, beside: second } = session;
     if (message.type === 'forServers')
       return message.run === first?.run
         ? first.opening.served?.act(message.action, message.isLive)
         : undefined;
-    if (message.type === 'frame' && !message.frame.behind) seeking.onArrival();
+    if (message.type === 'frame' && !message.frame.behind) seekThrottle.onArrival();
     if (message.run === first?.run || message.run === 0)
-      receive(front, message, first?.opening.preset ?? null, first?.opening.setUp);
+      receiveMessage(front, message, first?.opening.preset ?? null, first?.opening.setUp);
     else if (message.run === second?.run)
-      receive(beside, message, second.opening.preset, second.opening.setUp);
+      receiveMessage(beside, message, second.opening.preset, second.opening.setUp);
     const hasLoaded = message.type === 'frame' && !message.frame.behind && !first?.opening.postponed;
     if (message.run !== first?.run || !(hasLoaded || message.type === 'panic')) return;
-    arrivals.run = first.run;
-    for (const resolve of arrivals.waiting.splice(0)) resolve();
+    runLoading.run = first.run;
+    for (const resolve of runLoading.waiting.splice(0)) resolve();
   });
 }
 
 /**
  * The number of the last run that reached its starting instant, and the callbacks that wait for the next one.
  */
-const arrivals = { run: 0, waiting: [] as (() => void)[] };
+const runLoading = { run: 0, waiting: [] as (() => void)[] };
 
 /**
  * Whether a run (by default the open one) has been computed up to the instant at which it was opened. Also
  * true if no run is open.
  */
-export const hasArrived = (run = session.front?.run): boolean => run === undefined || run === arrivals.run;
+export const hasRunLoaded = (run = session.front?.run): boolean =>
+  run === undefined || run === runLoading.run;
 
 /** Resolves when the open run has been computed up to its starting instant, or its engine has thrown. */
-export const arrival = (): Promise<void> =>
-  hasArrived() ? Promise.resolve() : new Promise((resolve) => void arrivals.waiting.push(resolve));
+export const whenRunLoaded = (): Promise<void> =>
+  hasRunLoaded() ? Promise.resolve() : new Promise((resolve) => void runLoading.waiting.push(resolve));
 
 /**
  * Opens a run in place of the current one, and returns null. If its config or seed is invalid, returns the
  * error and keeps the current run.
  */
-export function open(opening: Opening): ConfigError | null {
+export function openNewRun(opening: Opening): ConfigError | null {
   const isSameScenario = session.front ? opening.preset === session.front.opening.preset : isReload();
-  return openClosing(opening, isSameScenario ? ['compare'] : tools);
+  return openAndCloseTools(opening, isSameScenario ? ['compare'] : tools);
 }
 
 const isReload = (): boolean =>
@@ -113,15 +114,16 @@ const isReload = (): boolean =>
  * Opens a run like `openNewRun`. If one of `toolsToClose` is open, it is closed, because it was about the
  * previous run.
  */
-function openClosing(opening: Opening, toolsToClose: readonly Tool[]): ConfigError | null {
-  const config = checked(opening);
+function openAndCloseTools(opening: Opening, toolsToClose: readonly Tool[]): ConfigError | null {
+  const config = validateOpening(opening);
   if (isConfigError(config)) return config;
   session.beside = null;
   session.front = { run: ++session.runs, opening };
-  forgetAllBut([session.front.run]);
+  cancelQueriesExcept([session.front.run]);
   const { playing, speed, director: on, settings } = useStore.getState();
-  const home = config.lab && homeOf(opening) === 'story' ? 'terminal' : homeOf(opening);
-  const switchesPanel = home !== 'story' || ['learn', 'lesson', ...toolsToClose].includes(panelOf(settings));
+  const home = config.lab && defaultPanelOf(opening) === 'story' ? 'terminal' : defaultPanelOf(opening);
+  const switchesPanel =
+    home !== 'story' || ['learn', 'lesson', ...toolsToClose].includes(openPanelOf(settings));
   useStore.setState({
     ...emptyRun,
     ...(switchesPanel && { settings: { ...settings, panels: withPanel(settings, home) } }),
@@ -134,8 +136,8 @@ function openClosing(opening: Opening, toolsToClose: readonly Tool[]): ConfigErr
     shared: null,
   });
   const { seed, timeline, from, branches, isScheduled, served } = opening;
-  seeking.reset();
-  send({
+  seekThrottle.reset();
+  sendToRun({
     type: 'open',
     scriptEnd: opening.lesson || timeline.length === 0 ? 0 : scriptEndOf(opening.preset),
     config,
@@ -147,23 +149,23 @@ function openClosing(opening: Opening, toolsToClose: readonly Tool[]): ConfigErr
     ...(served && { servedUntil: 0 }),
   });
   if (!opening.lesson) followForLesson(null);
-  tellFollowed(session.front);
-  tellWanted(front);
-  send({ type: 'speed', speed });
-  send({ type: 'director', on });
-  send({ type: served ? 'goLive' : playing ? 'play' : 'pause' });
+  sendFollowedKey(session.front);
+  resendDataRequest(front);
+  sendToRun({ type: 'speed', speed });
+  sendToRun({ type: 'director', on });
+  sendToRun({ type: served ? 'goLive' : playing ? 'play' : 'pause' });
   served?.begin();
   return null;
 }
 
 /** Opens a run, or two that are compared, and sets whether they play and how fast. */
-export function openAt(
+export function openWithPlayback(
   playback: Pick<State, 'playing' | 'speed' | 'director'>,
   opening: Opening,
   other?: Opening | null,
 ): void {
   useStore.setState(playback);
-  const error = other ? openClosing(opening, []) : open(opening);
+  const error = other ? openAndCloseTools(opening, []) : openNewRun(opening);
   if (other && !error) openBeside(other);
 }
 
@@ -171,8 +173,8 @@ export function openAt(
  * Parses an opening's config and checks its seed. Returns the config, or the error, which is also shown on
  * the page.
  */
-export function checked({ config, seed }: Opening): Config | ConfigError {
-  const parsed = checkSeed(seed) ?? parseConfig(onPage(config));
+export function validateOpening({ config, seed }: Opening): Config | ConfigError {
+  const parsed = checkSeed(seed) ?? parseConfig(withDebugEnabled(config));
   const result = isConfigError(parsed) ? parsed : (wrongInWorld(parsed) ?? parsed);
   if (isConfigError(result)) useStore.setState({ problem: { kind: 'config', error: result } });
   return result;
@@ -182,7 +184,7 @@ export function checked({ config, seed }: Opening): Config | ConfigError {
  * Returns the config with DEBUG enabled by default, so that people can try DEBUG SLEEP and SEGFAULT. A real
  * server forbids them by default.
  */
-function onPage(config: unknown): Readonly<Record<string, unknown>> {
+function withDebugEnabled(config: unknown): Readonly<Record<string, unknown>> {
   // Drop `atStart`: a world that is made from a running one begins with its current values.
   const { atStart: _, ...given } = config as Readonly<Record<string, unknown>>;
   const parameters = given['parameters'] as object | undefined;
@@ -190,7 +192,7 @@ function onPage(config: unknown): Readonly<Record<string, unknown>> {
 }
 
 /** The Redis version that the person had chosen before opening a scenario that prescribes its own. */
-let ownVersion: Version | undefined;
+let userVersion: Version | undefined;
 
 /**
  * Returns the Redis version for the next world: the current one, or the person's earlier choice if a scenario
@@ -200,7 +202,7 @@ export function nextVersion(): Version | undefined {
   const state = useStore.getState();
   const current = chosenVersion(state) ?? state.run?.config.version;
   const isPrescribed = current === presetNamed(state.run?.preset ?? '')?.config.version;
-  return isPrescribed ? (ownVersion ?? current) : current;
+  return isPrescribed ? (userVersion ?? current) : current;
 }
 
 /**
@@ -210,30 +212,30 @@ export function nextVersion(): Version | undefined {
 export function openPreset(name: string): boolean {
   const preset = presetNamed(name);
   if (!preset) return false;
-  endLesson();
-  ownVersion = nextVersion();
-  open({ ...versioned(preset, preset.config.version ?? ownVersion), preset: name });
+  resumeAfterLesson();
+  userVersion = nextVersion();
+  openNewRun({ ...versioned(preset, preset.config.version ?? userVersion), preset: name });
   return true;
 }
 
 export function openConfig(config: unknown, seed: number): ConfigError | null {
-  endLesson();
-  return open({ config, seed, timeline: [], from: 0, preset: null });
+  resumeAfterLesson();
+  return openNewRun({ config, seed, timeline: [], from: 0, preset: null });
 }
 
 /** Turns playing back on when a lesson is left. Lesson steps are paused, but the next world should play. */
-function endLesson(): void {
+function resumeAfterLesson(): void {
   if (useStore.getState().opened?.world.lesson) useStore.setState({ playing: true });
 }
 
 /** Restarts the current world with the same seed, as it was opened. */
-export const again = (): void => restartAs((opening) => opening);
+export const restartRun = (): void => restartAs((opening) => opening);
 
 /**
  * Returns an opening for a fresh start: without the link to `hashslot serve`, and without what a person did
  * (branches, and actions repeated from another world).
  */
-const anew = ({
+const freshOpening = ({
   branches: _,
   actedAt: _actedAt,
   served: _served,
@@ -249,7 +251,7 @@ const anew = ({
  * Restarts the current world with a random seed. The lesson and marks are dropped, because they describe the
  * old seed.
  */
-export function newSeed(): void {
+export function restartWithNewSeed(): void {
   const seed = Math.floor(Math.random() * (MAX_SEED + 1));
   restartAs(({ lesson: _, marks: _marks, ...opening }) => ({ ...opening, seed }));
 }
@@ -258,45 +260,45 @@ export function newSeed(): void {
  * Reopens the current world and seed with another Redis version for every server and sentinel. A world that
  * it is compared with stays open.
  */
-export function openAs(version: Version): ConfigError | null {
-  const current = opened();
+export function reopenOnVersion(version: Version): ConfigError | null {
+  const current = currentOpening();
   if (!current) return null;
   const { lesson: _, marks: _marks, ...opening } = current;
-  endLesson();
-  const world = openingOn(opening, version, clusterIn(front));
-  const entry = yoursEntries.get(opening.timeline);
-  if (entry) yoursEntries.set(world.timeline, entry); // it is still a run of that pasted cluster
+  resumeAfterLesson();
+  const world = convertOpeningToVersion(opening, version, clusterIn(front));
+  const entry = auditHistoryEntries.get(opening.timeline);
+  if (entry) auditHistoryEntries.set(world.timeline, entry); // it is still a run of that pasted cluster
   const other = useStore.getState().compared === null ? session.beside?.opening : null;
-  const error = openClosing(world, []);
-  if (other && !error) openBeside({ ...anew(other), from: world.from });
+  const error = openAndCloseTools(world, []);
+  if (other && !error) openBeside({ ...freshOpening(other), from: world.from });
   return error;
 }
 
 /**
  * Returns what reopens the current run from its start, without a person's actions. Null if no run is open.
  */
-export const opened = (): Opening | null => session.front && anew(session.front.opening);
+export const currentOpening = (): Opening | null => session.front && freshOpening(session.front.opening);
 
 function restartAs(change: (opening: Opening) => Opening): void {
   const { front: first, beside: second } = session;
   if (!first) return;
   const comparesBranch = useStore.getState().compared !== null;
   useStore.setState({ playing: true });
-  openClosing(change(anew(first.opening)), []);
-  if (second && !comparesBranch) openBeside(change(anew(second.opening)));
+  openAndCloseTools(change(freshOpening(first.opening)), []);
+  if (second && !comparesBranch) openBeside(change(freshOpening(second.opening)));
 }
 
 export function openBeside(opening: Opening): void {
-  const config = checked(opening);
+  const config = validateOpening(opening);
   if (isConfigError(config) || !session.front) return;
   session.beside = { run: ++session.runs, opening };
   beside.state.setState({ ...emptyRun, run: null, problem: null });
   useStore.setState({ comparing: true, opened: { world: session.front.opening, other: opening } });
   const { seed, timeline, from, branches } = opening;
-  send(
+  sendToRun(
     { type: 'open', config, seed, timeline, from, ...(branches && { branches }), beside: session.front.run },
     session.beside,
   );
-  tellFollowed(session.beside);
-  tellWanted(beside);
+  sendFollowedKey(session.beside);
+  resendDataRequest(beside);
 }

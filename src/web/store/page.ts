@@ -1,6 +1,6 @@
 // Changes what the page shows: the selection, the open panel, the view and the settings.
 // Boundary: performs no action in the run.
-import { homeOf, withPanel } from './panel';
+import { defaultPanelOf, withPanel } from './panel';
 import type { Panel } from './panel';
 import { saveSettings } from './settings';
 import type { Highlight, Settings, State } from './state';
@@ -12,13 +12,13 @@ export const select = (selection: string | null): void => useStore.setState({ se
 export const highlight = (chosen: Highlight | null, stores: RunStores = front): void =>
   stores.state.setState({ highlight: chosen });
 /** Shows the stage as the named process believes things to be. Null shows the true state. */
-export const seeAs = (as: string | null, stores: RunStores = front): void =>
+export const showBeliefsOf = (as: string | null, stores: RunStores = front): void =>
   stores.state.setState({ as, belief: null });
 /**
  * Sets what the stage draws while it shows the beliefs of one process. The panel that reads the beliefs calls
  * this.
  */
-export const believe = (
+export const setBeliefs = (
   change: Partial<Pick<State, 'belief' | 'disputed'>>,
   stores: RunStores = front,
 ): void => stores.state.setState(change);
@@ -27,10 +27,11 @@ export function dismissProblem(): void {
 }
 
 /** Opens a panel beside the stage, in place of the current one. */
-export const show = (panel: Panel): void => set({ panels: withPanel(useStore.getState().settings, panel) });
+export const showPanel = (panel: Panel): void =>
+  changeSettings({ panels: withPanel(useStore.getState().settings, panel) });
 
 /** Closes the open tool and shows the default panel: the story, or the lesson step. */
-export const goHome = (): void => show(homeOf(useStore.getState().opened?.world));
+export const showDefaultPanel = (): void => showPanel(defaultPanelOf(useStore.getState().opened?.world));
 
 export const showView = (view: State['view']): void => useStore.setState({ view });
 
@@ -38,7 +39,7 @@ export const showView = (view: State['view']): void => useStore.setState({ view 
  * Turns presentation mode on or off. In that mode a scenario waits for the first key press, so one whose
  * script was already playing is rewound.
  */
-export function present(presenting: boolean): void {
+export function setPresenting(presenting: boolean): void {
   useStore.setState({ presenting });
   const { opened, strip, playing } = useStore.getState();
   if (!presenting || !opened?.world.preset) return;
@@ -49,7 +50,7 @@ export function present(presenting: boolean): void {
   pause();
 }
 
-export function set(change: Partial<Settings>): void {
+export function changeSettings(change: Partial<Settings>): void {
   const settings = { ...useStore.getState().settings, ...change };
   useStore.setState({ settings });
   saveSettings(settings);

@@ -23,7 +23,7 @@ const formerNames: Readonly<Record<string, Panel>> = {
 const panels: readonly string[] = ['story', 'settings', 'details', 'learn', 'lesson', 'yours', ...tools];
 const isPanel = (name: string): name is Panel => panels.includes(name);
 
-export function panelOf({ panels }: Pick<Settings, 'panels'>): Panel {
+export function openPanelOf({ panels }: Pick<Settings, 'panels'>): Panel {
   const open = Object.keys(panels).filter((name) => panels[name] === true);
   return open.map((name) => formerNames[name] ?? name).find(isPanel) ?? 'story';
 }
@@ -39,8 +39,8 @@ export function withPanel({ panels }: Pick<Settings, 'panels'>, panel: Panel): S
  * the selection.
  */
 export const withoutDetails = (settings: Settings): Settings =>
-  panelOf(settings) === 'details' ? { ...settings, panels: withPanel(settings, 'story') } : settings;
+  openPanelOf(settings) === 'details' ? { ...settings, panels: withPanel(settings, 'story') } : settings;
 
 /** Returns the panel to show when no tool is open: the lesson step during a lesson, or else the story. */
-export const homeOf = (opening: Pick<Opening, 'lesson'> | null | undefined): 'story' | 'lesson' =>
+export const defaultPanelOf = (opening: Pick<Opening, 'lesson'> | null | undefined): 'story' | 'lesson' =>
   opening?.lesson && !opening.lesson.isFree ? 'lesson' : 'story';

@@ -3,18 +3,18 @@
 import type { Note } from '../../engine/record';
 import type { NodeView } from '../../engine/survey/view';
 import type { Frame, FromWorker } from '../../worker/protocol';
-import { shownClients, shownExchanges } from '../../worker/messages/wording';
-import { reportOf } from './report';
+import { formatClients, formatExchanges } from '../../worker/messages/wording';
+import { formatBugReport } from './report';
 import { MAX_NOTES } from './state';
-import type { Live, State } from './state';
+import type { LiveValues, State } from './state';
 import { beside, emptyRun, front } from './stores';
 import type { RunStores } from './stores';
 
 /** The throttle interval for text that changes all the time, such as the clock, in real milliseconds. */
 const LIVE_EVERY_MS = 200;
-const shownAt = new WeakMap<RunStores, number>();
+const liveUpdatedAt = new WeakMap<RunStores, number>();
 
-export function receive(
+export function receiveMessage(
   stores: RunStores,
   message: FromWorker,
   preset: string | null,
@@ -38,7 +38,7 @@ export function receive(
       store.setState({ problem: { kind: 'action', error: message.error } });
       return;
     case 'panic':
-      store.setState({ problem: { kind: 'panic', report: reportOf(message) }, playing: false });
+      store.setState({ problem: { kind: 'panic', report: formatBugReport(message) }, playing: false });
       return;
     case 'ready':
     case 'forServers':
@@ -56,11 +56,11 @@ export function receive(
 
 function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
   const { state: store, frames } = stores;
-  const changed = changes(frame, store.getState());
+  const changed = changedFields(frame, store.getState());
   if (Object.keys(changed).length > 0) store.setState(changed);
   const state = store.getState();
   const { at, end, speed, totals, clients } = frame;
-  renewLive(stores, frame);
+  updateLiveStore(stores, frame);
   const { nodes, ring, outlook, holding, playing, selection, highlight, settings } = state;
   stores.show({
     run,
@@ -72,8 +72,8 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
     hash: frame.hash,
     reset: frame.reset,
     fresh: frame.notes,
-    exchanges: shownExchanges(frame.exchanges, state.run?.setUp),
-    clientDetails: shownClients(frame.clientDetails),
+    exchanges: formatExchanges(frame.exchanges, state.run?.setUp),
+    clientDetails: formatClients(frame.clientDetails),
     metrics: frame.metrics,
     data: frame.data ?? frames.current()?.data ?? null,
     flights: frame.flights,
@@ -90,7 +90,13 @@ function receiveFrame(stores: RunStores, frame: Frame, run: number): void {
   });
 }
 
-const liveOf = ({ at, end, speed, totals, clients }: Live): Live => ({ at, end, speed, totals, clients });
+const liveOf = ({ at, end, speed, totals, clients }: LiveValues): LiveValues => ({
+  at,
+  end,
+  speed,
+  totals,
+  clients,
+});
 
 /**
  * Whether a frame changes the counts of lost or at-risk data. The stage draws their piles at once, so the
@@ -107,26 +113,26 @@ function havePilesChanged({ live }: RunStores, { totals }: Frame): boolean {
  * Updates the `live` store, at most every LIVE_EVERY_MS unless the frame is urgent. Two compared runs must
  * show values of the same instant, so the second run's frame, which arrives first, waits for the main run's.
  */
-function renewLive(stores: RunStores, frame: Frame): void {
+function updateLiveStore(stores: RunStores, frame: Frame): void {
   const now = performance.now();
   // When service returns, the headline states the cost, so the totals must be those of the same frame.
   const isUrgent = frame.reset || frame.ring || !frame.playing || havePilesChanged(stores, frame);
-  const isDue = stores !== beside && now - (shownAt.get(stores) ?? -Infinity) >= LIVE_EVERY_MS;
+  const isDue = stores !== beside && now - (liveUpdatedAt.get(stores) ?? -Infinity) >= LIVE_EVERY_MS;
   if (!isUrgent && !isDue) return;
-  shownAt.set(stores, now);
+  liveUpdatedAt.set(stores, now);
   stores.live.setState(liveOf(frame));
-  if (stores === beside) shownAt.delete(front);
+  if (stores === beside) liveUpdatedAt.delete(front);
   const other = stores === front ? beside.frames.current() : null;
   if (other?.at === frame.at) beside.live.setState(liveOf(other));
 }
 
 /** Returns only the state fields that a frame changes, so that no subscriber is notified needlessly. */
-function changes(frame: Frame, state: State): Partial<State> {
+function changedFields(frame: Frame, state: State): Partial<State> {
   const changed: { -readonly [K in keyof State]?: State[K] } = {};
   if (frame.reset || frame.notes.length > 0)
-    changed.notes = appended(frame.reset ? [] : state.notes, frame.notes);
+    changed.notes = appendNotes(frame.reset ? [] : state.notes, frame.notes);
   if (frame.reset || frame.nodes.length > 0)
-    changed.nodes = merged(frame.reset ? [] : state.nodes, frame.nodes);
+    changed.nodes = mergeNodes(frame.reset ? [] : state.nodes, frame.nodes);
   if (frame.config?.deployment === 'cluster')
     // A Sentinel deployment that became a cluster has no sentinels any more.
     changed.nodes = (changed.nodes ?? state.nodes).filter(({ role }) => role !== 'sentinel');
@@ -152,10 +158,10 @@ function changes(frame: Frame, state: State): Partial<State> {
   return changed;
 }
 
-const appended = (notes: readonly Note[], fresh: readonly Note[]): readonly Note[] =>
+const appendNotes = (notes: readonly Note[], fresh: readonly Note[]): readonly Note[] =>
   [...notes, ...fresh].slice(-MAX_NOTES);
 
-function merged(nodes: readonly NodeView[], changed: readonly NodeView[]): readonly NodeView[] {
+function mergeNodes(nodes: readonly NodeView[], changed: readonly NodeView[]): readonly NodeView[] {
   const byIndex = new Map(nodes.map((node) => [node.index, node]));
   for (const node of changed) byIndex.set(node.index, node);
   return [...byIndex.values()].sort((a, b) => a.index - b.index);

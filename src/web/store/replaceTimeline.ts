@@ -1,8 +1,8 @@
 // Swaps the timeline of the open world, for example for the next lesson step. To the page this is a jump in
 // time, not a new run.
-import { openAt } from './opening';
-import { homeOf, withPanel } from './panel';
-import { send, session } from './session';
+import { openWithPlayback } from './opening';
+import { defaultPanelOf, withPanel } from './panel';
+import { sendToRun, session } from './session';
 import type { LessonPlace, Opening } from './session';
 import { useStore } from './stores';
 
@@ -17,27 +17,27 @@ export function replaceTimeline(opening: Opening, until: number | null = null, i
   if (first && !beside && config === opening.config && seed === opening.seed) {
     session.front = { run: first.run, opening };
     useStore.setState({ opened: { world: opening, other: null }, actedAt: 0, problem: null });
-    showHome(opening);
+    openDefaultPanelUnsaved(opening);
   } else {
     const { speed, director } = useStore.getState();
-    openAt({ playing: false, speed, director }, opening);
+    openWithPlayback({ playing: false, speed, director }, opening);
   }
   const { timeline, from } = opening;
-  send({ type: 'replaceTimeline', timeline, at: from, until, isBrief });
+  sendToRun({ type: 'replaceTimeline', timeline, at: from, until, isBrief });
 }
 
 /** Records which lesson step the open run shows, and opens its panel. The run itself does not change. */
-export function nameLesson(lesson: LessonPlace): void {
+export function setLessonPlace(lesson: LessonPlace): void {
   const { front: first } = session;
   if (!first) return;
   const opening = { ...first.opening, lesson };
   session.front = { run: first.run, opening };
   useStore.setState(({ opened }) => ({ opened: opened && { ...opened, world: opening } }));
-  showHome(opening);
+  openDefaultPanelUnsaved(opening);
 }
 
 /** Opens the default panel without saving that setting, because the person did not choose it. */
-const showHome = (opening: Opening): void =>
+const openDefaultPanelUnsaved = (opening: Opening): void =>
   useStore.setState(({ settings }) => ({
-    settings: { ...settings, panels: withPanel(settings, homeOf(opening)) },
+    settings: { ...settings, panels: withPanel(settings, defaultPanelOf(opening)) },
   }));

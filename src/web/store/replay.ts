@@ -7,8 +7,8 @@ import { hasNames, nameless } from '../../runs/share/nameless';
 import type { SharedRun } from '../../runs/share/run';
 import type { StageInput } from '../../scene/diagram/stage';
 import type { FromWorker, ToWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/page/remote';
-import { receive } from './receive';
+import type { EngineConnection } from '../../worker/page/remote';
+import { receiveMessage } from './receive';
 import { stageInputOf } from './stageInput';
 import { createRunStores, useStore } from './stores';
 import type { RunStores } from './stores';
@@ -20,31 +20,38 @@ export interface Replay {
   look(question: Question): Promise<Answer | null>;
 }
 
-type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
+type WithoutRunNumber<M> = M extends unknown ? Omit<M, 'run'> : never;
 type Reply<T> = Extract<FromWorker, { type: T }>;
 
 /**
  * Opens a run on an engine, paused at the instant `from`, and returns its stores and controls. This closes
  * whatever ran on that engine before.
  */
-async function openAt(engine: Remote, { config, seed, timeline, view }: SharedRun, from: number) {
+async function openReplay(
+  engine: EngineConnection,
+  { config, seed, timeline, view }: SharedRun,
+  from: number,
+) {
   const stores = createRunStores(useStore.getState().settings);
   const waiting: { type: string; resolve(message: FromWorker): void; reject(error: Error): void }[] = [];
   const status = { failure: null as Error | null, isOpen: true };
   engine.listen((message) => {
     if (!status.isOpen) return;
     if (message.type === 'panic') status.failure = new Error(message.error);
-    else receive(stores, message, null, view.setUp);
+    else receiveMessage(stores, message, null, view.setUp);
     if (status.failure) for (const request of waiting.splice(0)) request.reject(status.failure);
     if (waiting[0]?.type === message.type) waiting.shift()?.resolve(message);
   });
-  const ask = <T extends FromWorker['type']>(message: Unnumbered<ToWorker>, type: T): Promise<Reply<T>> =>
+  const ask = <T extends FromWorker['type']>(
+    message: WithoutRunNumber<ToWorker>,
+    type: T,
+  ): Promise<Reply<T>> =>
     new Promise((resolve, reject) => {
       if (status.failure) return reject(status.failure);
       waiting.push({ type, reject, resolve: (reply) => resolve(reply as Reply<T>) });
       engine.send({ ...message, run: 1 });
     });
-  async function sendAndCatchUp(message: Unnumbered<ToWorker>): Promise<void> {
+  async function sendAndCatchUp(message: WithoutRunNumber<ToWorker>): Promise<void> {
     engine.send({ ...message, run: 1 });
     engine.send({ type: 'pause', run: 1 });
     while ((await ask({ type: 'tick', elapsed: 100 }, 'frame')).frame.behind)
@@ -63,11 +70,14 @@ async function openAt(engine: Remote, { config, seed, timeline, view }: SharedRu
  * Returns node ids that the run's own nodes had at some time. It replays only until it has seen all ids that
  * occur in the run's commands.
  */
-async function ownIdsIn(run: SharedRun, engine: () => Promise<Remote>): Promise<readonly string[]> {
+async function findOwnNodeIds(
+  run: SharedRun,
+  engine: () => Promise<EngineConnection>,
+): Promise<readonly string[]> {
   const idsInCommands: string[] = [];
   nameless({ ...run, beside: undefined }, { has: (id) => idsInCommands.push(id) > 0 });
   if (idsInCommands.length === 0) return [];
-  const { stores, seek, leave } = await openAt(await engine(), run, 0);
+  const { stores, seek, leave } = await openReplay(await engine(), run, 0);
   const ids = new Set<string>();
   for (const at of new Set([0, ...run.timeline.map((timed) => timed.at)])) {
     await seek(at);
@@ -82,17 +92,23 @@ async function ownIdsIn(run: SharedRun, engine: () => Promise<Remote>): Promise<
  * Returns an anonymized copy of a run, without a hash, or the run itself if it has no real names. Most runs
  * need no engine for this.
  */
-export async function withoutNames(run: SharedRun, engine: () => Promise<Remote>): Promise<SharedRun> {
+export async function anonymizeRun(
+  run: SharedRun,
+  engine: () => Promise<EngineConnection>,
+): Promise<SharedRun> {
   if (!hasNames(run)) return run;
-  const ids = [...(await ownIdsIn(run, engine)), ...(run.beside ? await ownIdsIn(run.beside, engine) : [])];
+  const ids = [
+    ...(await findOwnNodeIds(run, engine)),
+    ...(run.beside ? await findOwnNodeIds(run.beside, engine) : []),
+  ];
   return nameless(run, new Set(ids));
 }
 
 /** Anonymizes a run and replays it, to compute its new hash and to answer queries about it. */
-export async function replayWithoutNames(named: SharedRun, engine: Remote): Promise<Replay> {
-  const { beside: other, ...run } = await withoutNames(named, () => Promise.resolve(engine));
+export async function replayAnonymized(named: SharedRun, engine: EngineConnection): Promise<Replay> {
+  const { beside: other, ...run } = await anonymizeRun(named, () => Promise.resolve(engine));
   async function replayAndHash(one: SharedRun) {
-    const opened = await openAt(engine, one, one.at);
+    const opened = await openReplay(engine, one, one.at);
     const { hash } = await opened.ask({ type: 'hash' }, 'hash');
     return { ...opened, run: { ...one, hash } };
   }

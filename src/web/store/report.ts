@@ -4,11 +4,11 @@
 import { copyRun } from '../../runs/transcript/copy';
 import type { FromWorker } from '../../worker/protocol';
 
-export function reportOf({ error, what, triple }: Extract<FromWorker, { type: 'panic' }>): string {
-  return [error, `while it handled ${what}`, triple ? runOf(triple) : ''].join('\n\n');
+export function formatBugReport({ error, what, triple }: Extract<FromWorker, { type: 'panic' }>): string {
+  return [error, `while it handled ${what}`, triple ? formatRunSafely(triple) : ''].join('\n\n');
 }
 
-function runOf(triple: Parameters<typeof copyRun>[0]): string {
+function formatRunSafely(triple: Parameters<typeof copyRun>[0]): string {
   try {
     return copyRun(triple);
   } catch {

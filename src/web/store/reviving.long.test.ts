@@ -4,10 +4,10 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { create } from '../../engine';
 import { createHost } from '../../worker/host';
 import type { FromWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/page/remote';
+import type { EngineConnection } from '../../worker/page/remote';
 import { beside, controls, frames, useStore } from '.';
 import type { State } from '.';
-import { revive, reviveWhenLost } from './reviving';
+import { restartWorker, restartWorkerWhenLost } from './reviving';
 
 /** Frames that the page has asked the browser for, the workers that live with what waits for their locks, and what starts the next. */
 const page = {
@@ -17,7 +17,7 @@ const page = {
   start: anotherWorker,
 };
 
-function startWorker(): Remote {
+function startWorker(): EngineConnection {
   const lock = `worker ${++page.started}`;
   const listeners: ((message: FromWorker) => void)[] = [];
   const host = createHost({
@@ -35,7 +35,7 @@ function startWorker(): Remote {
   };
 }
 
-async function anotherWorker(): Promise<Remote> {
+async function anotherWorker(): Promise<EngineConnection> {
   return startWorker();
 }
 
@@ -84,8 +84,8 @@ beforeEach(async () => {
     },
   });
   const remote = startWorker();
-  controls.start({ remote, opening: 'three-masters', playing: false });
-  reviveWhenLost(remote, () => page.start());
+  controls.startPage({ remote, opening: 'three-masters', playing: false });
+  restartWorkerWhenLost(remote, () => page.start());
   controls.seek(START);
   await until(isAt(START));
   controls.kill('n1');
@@ -99,10 +99,10 @@ test('the run is back where it was, to the bit and with all its versions', async
   controls.kill('n2'); // another version
   await until(() => done().length === 2);
   const { branches, run } = useStore.getState();
-  const before = await controls.record();
+  const before = await controls.fetchRunRecord();
   await lose();
   await until(isAt(START - 1_000_000));
-  expect(await controls.record()).toEqual(before);
+  expect(await controls.fetchRunRecord()).toEqual(before);
   expect(lost()).toEqual({ kind: 'lost', now: 'goesOn', at: START - 1_000_000 });
   expect(useStore.getState()).toMatchObject({ run, branches: { current: 2, all: branches.all } });
 });
@@ -140,8 +140,8 @@ test('a worker that ends on the way there leaves the aim as it was', async () =>
 test('after three that ended soon, the page waits until a person asks or opens another run', async () => {
   for (let times = 1; times <= 4; times++) await lose();
   expect([now(), page.workers.size, useStore.getState().playing]).toEqual(['stopped', 0, false]);
-  expect(await controls.record()).toBeNull(); // nobody waits for an answer that cannot come
-  revive();
+  expect(await controls.fetchRunRecord()).toBeNull(); // nobody waits for an answer that cannot come
+  restartWorker();
   await until(isAt(START));
   expect([now(), done()]).toEqual([undefined, ['kill']]);
   for (let times = 1; times <= 4; times++) await lose();

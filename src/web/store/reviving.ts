@@ -3,13 +3,13 @@
 // Runs keep their numbers, so messages sent in the meantime still apply.
 // Boundary: worker/page/life.ts detects that the worker is gone.
 import { configAtStart, isConfigError } from '../../engine/config';
-import { watchLife } from '../../worker/page/life';
+import { watchWorkerLiveness } from '../../worker/page/life';
 import type { FromWorker, ToWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/page/remote';
-import { forgetAllBut } from './look';
-import { checked, connect } from './opening';
-import { seeking, session } from './session';
-import type { Opened } from './session';
+import type { EngineConnection } from '../../worker/page/remote';
+import { cancelQueriesExcept } from './look';
+import { validateOpening, connectEngine } from './opening';
+import { seekThrottle, session } from './session';
+import type { OpenRunHandle } from './session';
 import type { Problem } from './state';
 import { beside, front, useStore } from './stores';
 import type { RunStores } from './stores';
@@ -18,15 +18,15 @@ import type { RunStores } from './stores';
  * The number of automatic restarts for one run, if each worker dies soon after it starts. After that, the
  * person decides.
  */
-const MOST_IN_A_ROW = 3;
-const SOON_MS = 5 * 60_000;
+const MAX_RESTARTS_IN_A_ROW = 3;
+const EARLY_CRASH_MS = 5 * 60_000;
 
-type Opening = Extract<ToWorker, { type: 'open' }>;
-type Lost = Extract<Problem, { kind: 'lost' }>['now'];
+type OpenMessage = Extract<ToWorker, { type: 'open' }>;
+type WorkerLostStatus = Extract<Problem, { kind: 'lost' }>['now'];
 
-interface Reviving {
-  readonly first: Remote;
-  readonly startEngine: () => Promise<Remote>;
+interface WorkerRecovery {
+  readonly first: EngineConnection;
+  readonly startEngine: () => Promise<EngineConnection>;
   /** Terminates the current worker, if it still runs, and stops watching it. */
   stopWorker: () => void;
   startedAt: number;
@@ -34,16 +34,19 @@ interface Reviving {
   run: number;
   crashCount: number;
   /** The `open` messages of the current worker, until it has caught up with their instant. */
-  pendingOpens: readonly Opening[];
+  pendingOpens: readonly OpenMessage[];
 }
 
-const watched: { engine: Reviving | null } = { engine: null };
+const watched: { engine: WorkerRecovery | null } = { engine: null };
 
 /**
  * Watches the page's first engine, and each replacement, and restarts it when its worker dies. A second call
  * with the same engine does nothing.
  */
-export function reviveWhenLost(first: Remote, startEngine: () => Promise<Remote>): void {
+export function restartWorkerWhenLost(
+  first: EngineConnection,
+  startEngine: () => Promise<EngineConnection>,
+): void {
   if (watched.engine?.first === first) return;
   watched.engine = {
     first,
@@ -54,24 +57,25 @@ export function reviveWhenLost(first: Remote, startEngine: () => Promise<Remote>
     crashCount: 0,
     pendingOpens: [],
   };
-  watch(watched.engine, first);
+  watchWorker(watched.engine, first);
 }
 
 /** Starts a new worker at the person's request, and resets the crash count. */
-export function revive(): void {
+export function restartWorker(): void {
   const { engine } = watched;
   if (!engine) return;
   engine.crashCount = 0;
   useStore.setState({ problem: null });
-  void replace(engine);
+  void replaceWorker(engine);
 }
 
-const say = (now: Lost, at = 0): void => useStore.setState({ problem: { kind: 'lost', now, at } });
+const reportWorkerLost = (now: WorkerLostStatus, at = 0): void =>
+  useStore.setState({ problem: { kind: 'lost', now, at } });
 
-function watch(engine: Reviving, remote: Remote): void {
+function watchWorker(engine: WorkerRecovery, remote: EngineConnection): void {
   engine.startedAt = performance.now();
   if (remote.place === 'page') return;
-  const stop = watchLife(remote, { onEnd: () => void onEnd(engine), onSilence });
+  const stop = watchWorkerLiveness(remote, { onEnd: () => void onWorkerEnd(engine), onSilence });
   engine.stopWorker = () => {
     stop();
     remote.close();
@@ -79,63 +83,63 @@ function watch(engine: Reviving, remote: Remote): void {
 }
 
 function onSilence(isSilent: boolean): void {
-  if (isSilent) say('silent');
+  if (isSilent) reportWorkerLost('silent');
   else if (useStore.getState().problem?.kind === 'lost') useStore.setState({ problem: null });
 }
 
-async function onEnd(engine: Reviving): Promise<void> {
+async function onWorkerEnd(engine: WorkerRecovery): Promise<void> {
   const run = session.front?.run ?? 0;
-  const isRepeatCrash = run === engine.run && performance.now() - engine.startedAt < SOON_MS;
+  const isRepeatCrash = run === engine.run && performance.now() - engine.startedAt < EARLY_CRASH_MS;
   engine.crashCount = isRepeatCrash ? engine.crashCount + 1 : 1;
   engine.run = run;
-  if (engine.crashCount > MOST_IN_A_ROW) return rest(engine, 'stopped');
-  const from = await replace(engine);
-  if (from !== null && session.front?.run === run) say('goesOn', from);
+  if (engine.crashCount > MAX_RESTARTS_IN_A_ROW) return giveUpRestarting(engine, 'stopped');
+  const from = await replaceWorker(engine);
+  if (from !== null && session.front?.run === run) reportWorkerLost('goesOn', from);
 }
 
 /**
  * Stops restarting and shows why. The page stays as it is, without an engine, until the person asks for one,
  * presses Play or opens another run.
  */
-function rest(engine: Reviving, why: Lost): void {
-  engine.pendingOpens = whatIsOpen(engine);
+function giveUpRestarting(engine: WorkerRecovery, why: WorkerLostStatus): void {
+  engine.pendingOpens = reopenMessages(engine);
   engine.stopWorker();
-  forgetAllBut([]);
+  cancelQueriesExcept([]);
   session.pump = {
     send(message) {
       const { type } = message;
-      if (type === 'open' || type === 'play') revive();
-      else forgetAllBut([]); // there is no worker to answer queries
+      if (type === 'open' || type === 'play') restartWorker();
+      else cancelQueriesExcept([]); // there is no worker to answer queries
       if (type === 'play') session.pump?.send(message);
     },
   };
   useStore.setState({ playing: false });
-  say(why);
+  reportWorkerLost(why);
 }
 
 /**
  * Starts a new worker and reopens the runs in it. Returns the instant from which the run continues, or null
  * if no run is open or no worker starts.
  */
-async function replace(engine: Reviving): Promise<number | null> {
-  const openings = whatIsOpen(engine).map(withServed);
+async function replaceWorker(engine: WorkerRecovery): Promise<number | null> {
+  const openings = reopenMessages(engine).map(withServed);
   const { playing, isLive, speed, director: on, selection, as, followed: key } = useStore.getState();
   engine.pendingOpens = openings;
   engine.stopWorker();
   const queued: ToWorker[] = [];
   session.pump = { send: (message) => void queued.push(message) };
-  forgetAllBut([]);
-  seeking.reset();
+  cancelQueriesExcept([]);
+  seekThrottle.reset();
   const remote = await engine.startEngine().catch(() => null);
   if (!remote) {
-    rest(engine, 'failed');
+    giveUpRestarting(engine, 'failed');
     return null;
   }
-  connect(remote);
+  connectEngine(remote);
   const [first] = openings;
   remote.listen((message) => {
     if (message.type === 'opened' && message.run === first?.run) useStore.setState({ selection, as }); // opening a run clears both
-    if (hasArrived(message, first)) engine.pendingOpens = [];
+    if (hasCaughtUp(message, first)) engine.pendingOpens = [];
   });
   const run = first?.run ?? 0;
   const playback: readonly ToWorker[] = [
@@ -147,7 +151,7 @@ async function replace(engine: Reviving): Promise<number | null> {
   if (session.front?.opening.served?.isOver)
     queued.push({ type: 'grow', run, actions: [], until: 0, isOver: true });
   for (const message of [...openings, ...playback, ...queued]) session.pump.send(message);
-  watch(engine, remote);
+  watchWorker(engine, remote);
   return first?.from ?? null;
 }
 
@@ -155,12 +159,12 @@ async function replace(engine: Reviving): Promise<number | null> {
  * Adds the latest actions of `hashslot serve` to an `open` message, since a served run also grows while there
  * is no worker.
  */
-function withServed(opening: Opening): Opening {
+function withServed(opening: OpenMessage): OpenMessage {
   const served = session.front?.opening.served;
   return served ? { ...opening, timeline: [...served.actions], servedUntil: served.until } : opening;
 }
 
-const hasArrived = (message: FromWorker, first: Opening | undefined): boolean =>
+const hasCaughtUp = (message: FromWorker, first: OpenMessage | undefined): boolean =>
   message.type === 'frame' &&
   message.run === first?.run &&
   (message.frame.at >= first.from || !message.frame.behind);
@@ -168,17 +172,17 @@ const hasArrived = (message: FromWorker, first: Opening | undefined): boolean =>
 /**
  * Returns the `open` messages that restore the page's runs at the instant that they show, the main run first.
  */
-function whatIsOpen({ pendingOpens }: Reviving): readonly Opening[] {
+function reopenMessages({ pendingOpens }: WorkerRecovery): readonly OpenMessage[] {
   const { front: first, beside: second } = session;
-  const openingIn = (stores: RunStores, opened: Opened | null): Opening | null =>
-    opened && (pendingOpens.find(({ run }) => run === opened.run) ?? openingOf(stores, opened));
+  const openingIn = (stores: RunStores, opened: OpenRunHandle | null): OpenMessage | null =>
+    opened && (pendingOpens.find(({ run }) => run === opened.run) ?? reopenMessageFor(stores, opened));
   const other = openingIn(beside, second);
   return [openingIn(front, first), other && first && { ...other, beside: first.run }].filter(
     (opening) => opening !== null,
   );
 }
 
-function openingOf({ state, frames }: RunStores, { run, opening }: Opened): Opening | null {
+function reopenMessageFor({ state, frames }: RunStores, { run, opening }: OpenRunHandle): OpenMessage | null {
   const { run: runInfo, branches } = state.getState();
   const latest = frames.current();
   const scheduled = opening.isScheduled && { isScheduled: opening.isScheduled };
@@ -190,7 +194,7 @@ function openingOf({ state, frames }: RunStores, { run, opening }: Opened): Open
     return { type: 'open', run, config, seed, timeline: [], from: latest.at, branches: tree, ...scheduled };
   }
   // The worker ended before it showed anything of this run.
-  const config = checked(opening);
+  const config = validateOpening(opening);
   if (isConfigError(config)) return null;
   const { seed, timeline, from, branches: kept } = opening;
   return { type: 'open', run, config, seed, timeline, from, ...(kept && { branches: kept }), ...scheduled };

@@ -1,6 +1,6 @@
 // The browser's storage as several tabs see it: each finds its own run again, and a new one finds the latest.
 import { afterEach, expect, test, vi } from 'vitest';
-import { discardLatest, discardOwn, keepText, keptTexts } from './runStorage';
+import { discardLatestRun, discardTabRun, saveRunText, savedRunTexts } from './runStorage';
 
 interface Tab {
   /** Does something in this tab. */
@@ -42,16 +42,16 @@ function openBrowser({ ofTab = 1000, ofAll = 1000 }: Quota = {}) {
 
 const clock = { now: 0 };
 const runIn = (text: string | undefined) => JSON.parse(text ?? '{}') as { name?: string; actedAt?: number };
-const offered = (tab: Tab): string | undefined => tab.in(() => runIn(keptTexts()[0]).name);
+const offered = (tab: Tab): string | undefined => tab.in(() => runIn(savedRunTexts()[0]).name);
 
 /** Saves a run in which a person has just acted. */
 const keep = (tab: Tab, name: string): boolean =>
-  tab.in(() => keepText(JSON.stringify({ actedAt: ++clock.now, name })));
+  tab.in(() => saveRunText(JSON.stringify({ actedAt: ++clock.now, name })));
 
 const discard = (tab: Tab): void =>
   tab.in(() => {
-    discardLatest((text) => text === keptTexts()[0]);
-    discardOwn();
+    discardLatestRun((text) => text === savedRunTexts()[0]);
+    discardTabRun();
   });
 
 afterEach(() => vi.unstubAllGlobals());
@@ -94,7 +94,7 @@ test('what is discarded is not offered again, and the run of another tab stays',
 
 test('a run without the time of an action, as release 1.0 kept it, replaces no other run', () => {
   const { openTab } = openBrowser();
-  for (const name of ['first', 'second']) openTab().in(() => keepText(JSON.stringify({ name })));
+  for (const name of ['first', 'second']) openTab().in(() => saveRunText(JSON.stringify({ name })));
   expect(offered(openTab())).toBe('first');
   keep(openTab(), 'n1 killed');
   expect(offered(openTab())).toBe('n1 killed');

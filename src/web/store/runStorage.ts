@@ -9,11 +9,11 @@ const KEY = 'hashslot.run';
  * The value stored for a tab whose saved run was discarded, so that the next reload does not offer the latest
  * run instead.
  */
-const NOTHING = '';
+const DISCARDED = '';
 
-type Place = 'sessionStorage' | 'localStorage';
+type StorageName = 'sessionStorage' | 'localStorage';
 
-function read(storage: Place, key = KEY): string | null {
+function read(storage: StorageName, key = KEY): string | null {
   try {
     return globalThis[storage].getItem(key);
   } catch {
@@ -22,7 +22,7 @@ function read(storage: Place, key = KEY): string | null {
 }
 
 /** Writes an item, or removes it if `text` is null. Returns false if the browser refused. */
-function write(storage: Place, text: string | null, key = KEY): boolean {
+function write(storage: StorageName, text: string | null, key = KEY): boolean {
   try {
     if (text === null) globalThis[storage].removeItem(key);
     else globalThis[storage].setItem(key, text);
@@ -33,9 +33,9 @@ function write(storage: Place, text: string | null, key = KEY): boolean {
 }
 
 /** Returns the saved runs that this tab may offer to resume: its own first, then the latest of any tab. */
-export function keptTexts(): readonly string[] {
+export function savedRunTexts(): readonly string[] {
   const tabRun = read('sessionStorage');
-  return tabRun === NOTHING ? [] : [tabRun, read('localStorage')].filter((text) => text !== null);
+  return tabRun === DISCARDED ? [] : [tabRun, read('localStorage')].filter((text) => text !== null);
 }
 
 /** Reads `actedAt` from a stored run without parsing all its actions. It is 0 if the run has none. */
@@ -58,7 +58,7 @@ function replacesLatest(text: string, hasChanged: boolean): boolean {
 }
 
 /** Saves this tab's run. Returns false if the browser refused to save it for a later visit. */
-export function keepText(text: string): boolean {
+export function saveRunText(text: string): boolean {
   const hasChanged = text !== read('sessionStorage');
   const isSavedInTab = !hasChanged || write('sessionStorage', text);
   const isRefused = replacesLatest(text, hasChanged) && !write('localStorage', text);
@@ -67,28 +67,29 @@ export function keepText(text: string): boolean {
 }
 
 /** Removes the latest run if it is the discarded one. Another tab may have replaced it since it was offered. */
-export function discardLatest(isDiscarded: (text: string) => boolean): void {
+export function discardLatestRun(isDiscarded: (text: string) => boolean): void {
   if (isDiscarded(read('localStorage') ?? '')) write('localStorage', null);
 }
 
 /** Removes this tab's saved run. After a reload, no run is offered. */
-export function discardOwn(): void {
-  if (!write('sessionStorage', NOTHING)) write('sessionStorage', null);
+export function discardTabRun(): void {
+  if (!write('sessionStorage', DISCARDED)) write('sessionStorage', null);
 }
 
-const SHOWN_AT = 'hashslot.shownAt';
+const ADDRESS_KEY = 'hashslot.shownAt';
 
 /**
  * Saves the URL at which this tab shows its saved run. Pass null while it shows another run. Returns false if
  * the browser refused.
  */
-export const keepAddress = (address: string | null): boolean => write('sessionStorage', address, SHOWN_AT);
+export const saveRunAddress = (address: string | null): boolean =>
+  write('sessionStorage', address, ADDRESS_KEY);
 
 /** Returns this tab's saved run if the tab last showed it at that URL, or else null. */
-export const textShownAt = (address: string): string | null =>
-  read('sessionStorage', SHOWN_AT) === address ? read('sessionStorage') : null;
+export const savedRunTextAt = (address: string): string | null =>
+  read('sessionStorage', ADDRESS_KEY) === address ? read('sessionStorage') : null;
 
-const PLAYBACK = 'hashslot.playback';
+const PLAYBACK_KEY = 'hashslot.playback';
 
-export const keepPlayback = (text: string): boolean => write('sessionStorage', text, PLAYBACK);
-export const keptPlayback = (): string => read('sessionStorage', PLAYBACK) ?? '';
+export const savePlaybackText = (text: string): boolean => write('sessionStorage', text, PLAYBACK_KEY);
+export const loadPlaybackText = (): string => read('sessionStorage', PLAYBACK_KEY) ?? '';

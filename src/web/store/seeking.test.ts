@@ -1,10 +1,10 @@
 // Dragging over the timeline: the page shows as many instants as it can, and always the last one.
 import { expect, test } from 'vitest';
-import { createSeeking } from './seeking';
+import { createSeekThrottle } from './seeking';
 
 test('of many instants that are wanted at once the first and the last are looked for', () => {
   const asked: number[] = [];
-  const seeking = createSeeking((at) => asked.push(at));
+  const seeking = createSeekThrottle((at) => asked.push(at));
   for (const at of [1, 2, 3]) seeking.request(at);
   expect(asked).toEqual([1]);
   seeking.onArrival();
@@ -16,7 +16,7 @@ test('of many instants that are wanted at once the first and the last are looked
 
 test('what is done next is done at the last instant that was wanted', () => {
   const asked: number[] = [];
-  const seeking = createSeeking((at) => asked.push(at));
+  const seeking = createSeekThrottle((at) => asked.push(at));
   for (const at of [1, 2]) seeking.request(at);
   seeking.flush();
   expect(asked).toEqual([1, 2]);

@@ -2,7 +2,7 @@
 // seek is in flight at a time, and only the newest waiting one is sent after it.
 // Boundary: the caller supplies the function that sends.
 
-interface Seeking {
+interface SeekThrottle {
   request(at: number): void;
   /** Reports that the frame for the seek in flight has arrived, and sends the waiting seek. */
   onArrival(): void;
@@ -13,7 +13,7 @@ interface Seeking {
   isPending(): boolean;
 }
 
-export function createSeeking(sendSeek: (at: number) => void): Seeking {
+export function createSeekThrottle(sendSeek: (at: number) => void): SeekThrottle {
   let isInFlight = false;
   let waitingAt: number | null = null;
   function flush(): void {

@@ -4,28 +4,28 @@
 // it.
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { Action } from '../../engine/record';
-import { PARTS_META } from '../../runs/share/siteFiles';
+import { LAZY_MODULES_META } from '../../runs/share/siteFiles';
 import { LIVE } from '../../runs/timeline/feed';
 import type { FeedLine } from '../../runs/timeline/feed';
 import { actionToJson } from '../../runs/transcript/actionJson';
 import { metaContent } from '../offline/register';
-import { atFirst, useFollowing } from './servedState';
-import type { Following } from './servedState';
-import { BEHIND_US, send, session } from './session';
+import { initialServedConnection, useServedConnection } from './servedState';
+import type { ServedConnection } from './servedState';
+import { MAX_PICTURE_LAG_US, sendToRun, session } from './session';
 import type { Opening, ServedRun } from './session';
 import { frames, useStore } from './stores';
 
 /** The served run that this tab followed last. Once the servers have stopped, this is its only copy. */
-const last: { opening: Opening | null; over: Following['over'] } = { opening: null, over: null };
+const lastServed: { opening: Opening | null; over: ServedConnection['over'] } = { opening: null, over: null };
 
 /**
  * Backpressure: reading pauses while this many actions are still to be replayed, so a paused or hidden tab
  * takes nothing more from the servers.
  */
-const MOST_AHEAD = 20_000;
+const MAX_UNREPLAYED_ACTIONS = 20_000;
 const WAIT_MS = 50;
 
-async function* linesIn(body: ReadableStream<Uint8Array>): AsyncGenerator<FeedLine, undefined> {
+async function* readJsonLines(body: ReadableStream<Uint8Array>): AsyncGenerator<FeedLine, undefined> {
   const reader = body.getReader();
   const decoder = new TextDecoder();
   let partialLine = '';
@@ -47,23 +47,23 @@ async function* linesIn(body: ReadableStream<Uint8Array>): AsyncGenerator<FeedLi
  * Preloads all lazy modules without running them, because they can no longer be fetched once the servers
  * stop.
  */
-function fetchParts(): void {
+function preloadLazyModules(): void {
   if (document.querySelector('link[rel="modulepreload"]')) return;
-  for (const href of metaContent(PARTS_META)?.split(' ') ?? [])
+  for (const href of metaContent(LAZY_MODULES_META)?.split(' ') ?? [])
     document.head.append(Object.assign(document.createElement('link'), { rel: 'modulepreload', href }));
 }
 
 /**
  * Returns an opening that replays the last served run as far as this tab read it, or null if there was none.
  */
-function keptOpening(over: Following['over']): Opening | null {
-  const { opening } = last;
-  useFollowing.setState({ ...atFirst, over: opening ? over : 'absent' });
+function lastServedOpening(over: ServedConnection['over']): Opening | null {
+  const { opening } = lastServed;
+  useServedConnection.setState({ ...initialServedConnection, over: opening ? over : 'absent' });
   if (!opening?.served) return null;
   const { actions, until } = opening.served;
   function begin(): void {
-    send({ type: 'grow', actions, until, isOver: true });
-    send({ type: 'goLive' });
+    sendToRun({ type: 'grow', actions, until, isOver: true });
+    sendToRun({ type: 'goLive' });
   }
   return { ...opening, served: { ...opening.served, now: until, isOver: true, begin } };
 }
@@ -74,24 +74,24 @@ function keptOpening(over: Following['over']): Opening | null {
  * another run is opened.
  */
 export async function servedOpening(): Promise<Opening | null> {
-  if (last.over === 'ended') return keptOpening('ended');
+  if (lastServed.over === 'ended') return lastServedOpening('ended');
   const response = await fetch(LIVE).catch(() => null);
-  const lines = response?.ok && response.body ? linesIn(response.body) : null;
+  const lines = response?.ok && response.body ? readJsonLines(response.body) : null;
   const world = (await lines?.next())?.value;
-  if (!lines || world?.type !== 'world') return keptOpening('missed');
-  useFollowing.setState(atFirst);
-  fetchParts();
+  if (!lines || world?.type !== 'world') return lastServedOpening('missed');
+  useServedConnection.setState(initialServedConnection);
+  preloadLazyModules();
   const served: ServedRun = {
     actions: [],
     until: 0,
     now: 0,
     isOver: false,
-    act: inTurn(),
-    begin: () => void read(lines, served),
+    act: createActionQueue(),
+    begin: () => void followStream(lines, served),
   };
   // The page allows DEBUG unless a world says otherwise, and a copy must replay the same refusals.
   const parameters = { 'enable-debug-command': 'no', ...world.config.parameters };
-  last.opening = {
+  lastServed.opening = {
     config: { ...world.config, parameters },
     seed: world.seed,
     timeline: [],
@@ -99,22 +99,22 @@ export async function servedOpening(): Promise<Opening | null> {
     preset: null,
     served,
   };
-  return last.opening;
+  return lastServed.opening;
 }
 
 /** Returns the latest frame if it belongs to the open run, or else null. */
-function shown() {
+function latestFrameOfOpenRun() {
   const latest = frames.current();
   return latest?.run === session.front?.run ? latest : null;
 }
 
-async function read(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<void> {
+async function followStream(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<void> {
   const isOpen = (): boolean => session.front?.opening.served === served;
   const sendToWorker = (actions: ServedRun['actions']): void => {
     const { until, isOver } = served;
     if (isOpen()) session.pump?.send({ type: 'grow', run: session.front?.run ?? 0, actions, until, isOver });
   };
-  let over: Following['over'] = 'ended';
+  let over: ServedConnection['over'] = 'ended';
   for await (const line of lines) {
     if (!isOpen()) return;
     if (line.type === 'tooLong') over = 'tooLong';
@@ -123,8 +123,9 @@ async function read(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<
     served.until = Math.max(served.until, line.until);
     served.now = line.now;
     sendToWorker([...line.actions]);
-    const isFull = (): boolean => (served.actions.at(-MOST_AHEAD)?.at ?? 0) > (shown()?.end ?? 0);
-    say({ isBehind: isFull() || line.now - (shown()?.at ?? 0) > BEHIND_US });
+    const isFull = (): boolean =>
+      (served.actions.at(-MAX_UNREPLAYED_ACTIONS)?.at ?? 0) > (latestFrameOfOpenRun()?.end ?? 0);
+    setBehind({ isBehind: isFull() || line.now - (latestFrameOfOpenRun()?.at ?? 0) > MAX_PICTURE_LAG_US });
     const receivedAt = performance.now();
     while (isFull() && isOpen()) {
       await new Promise((done) => setTimeout(done, WAIT_MS));
@@ -134,30 +135,35 @@ async function read(lines: AsyncIterable<FeedLine>, served: ServedRun): Promise<
   served.isOver = true;
   sendToWorker([]);
   if (!isOpen()) return;
-  last.over = over;
-  useFollowing.setState({ over, isBehind: false });
+  lastServed.over = over;
+  useServedConnection.setState({ over, isBehind: false });
 }
 
-function say({ isBehind }: Pick<Following, 'isBehind'>): void {
-  if (isBehind !== useFollowing.getState().isBehind) useFollowing.setState({ isBehind });
+function setBehind({ isBehind }: Pick<ServedConnection, 'isBehind'>): void {
+  if (isBehind !== useServedConnection.getState().isBehind) useServedConnection.setState({ isBehind });
 }
 
 /**
  * Returns a function that posts actions to the servers one at a time, because an offer's actions and typed
  * lines must arrive in order. It records why an action was not sent.
  */
-function inTurn(): ServedRun['act'] {
+function createActionQueue(): ServedRun['act'] {
   let sent = Promise.resolve();
   return (action, isLive) => {
-    const { over, isBehind } = useFollowing.getState();
+    const { over, isBehind } = useServedConnection.getState();
     const notSent = over ? 'over' : !isLive ? 'past' : isBehind ? 'behind' : null;
-    useFollowing.setState({ notSent, repointed: !notSent && action.type === 'repoint' ? action.id : null });
+    useServedConnection.setState({
+      notSent,
+      repointed: !notSent && action.type === 'repoint' ? action.id : null,
+    });
     if (!notSent)
-      sent = sent.then(() => post(action)).catch(() => useFollowing.setState({ notSent: 'over' }));
+      sent = sent
+        .then(() => postAction(action))
+        .catch(() => useServedConnection.setState({ notSent: 'over' }));
   };
 }
 
-async function post(action: Action): Promise<void> {
+async function postAction(action: Action): Promise<void> {
   const response = await fetch(`act?${LIVE}`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },

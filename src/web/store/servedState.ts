@@ -2,7 +2,7 @@
 // Boundary: served.ts, which is lazily loaded, updates it.
 import { create } from 'zustand';
 
-export interface Following {
+export interface ServedConnection {
   /**
    * Why the stream is over, or null while it runs. `missed`: the servers stopped while the page showed
    * another run. `absent`: no servers were found.
@@ -19,5 +19,10 @@ export interface Following {
   readonly repointed: string | null;
 }
 
-export const atFirst: Following = { over: null, isBehind: false, notSent: null, repointed: null };
-export const useFollowing = create<Following>(() => atFirst);
+export const initialServedConnection: ServedConnection = {
+  over: null,
+  isBehind: false,
+  notSent: null,
+  repointed: null,
+};
+export const useServedConnection = create<ServedConnection>(() => initialServedConnection);

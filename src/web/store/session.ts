@@ -1,14 +1,14 @@
 // The connection to the engine: records which runs are open, and sends messages to them.
 import type { Action, TimedAction } from '../../engine/record';
-import type { Authored } from '../../runs/share/authored';
+import type { AuthoredFields } from '../../runs/share/authored';
 import type { ToWorker } from '../../worker/protocol';
 import { pageClock } from '../../worker/page/pump';
-import type { Pump } from '../../worker/page/pump';
-import { createSleeper } from '../../worker/page/sleep';
-import { createSeeking } from './seeking';
+import type { TickLoop } from '../../worker/page/pump';
+import { createSuspendableClock } from '../../worker/page/sleep';
+import { createSeekThrottle } from './seeking';
 
 /** Everything needed to open a run: config, seed, timeline, and the instant (µs) to show first. */
-export interface Opening extends Authored {
+export interface Opening extends AuthoredFields {
   /** The config, not yet validated. The engine's parser checks it. */
   readonly config: unknown;
   readonly seed: number;
@@ -30,9 +30,9 @@ export interface Opening extends Authored {
    * The messages that are held back until the full world opens. Set only for an interim world that still
    * lacks some of its faults.
    */
-  readonly postponed?: Message[];
+  readonly postponed?: RunMessage[];
   /** All branches of a resumed run. They replace `timeline`. */
-  readonly branches?: Kept;
+  readonly branches?: SavedBranches;
   /** When a person last acted in those branches: see `State`. */
   readonly actedAt?: number;
   /** The step of a lesson that the run shows. */
@@ -44,7 +44,7 @@ export interface Opening extends Authored {
 }
 
 /** The lag (µs) beyond which the picture no longer counts as showing the servers' present. */
-export const BEHIND_US = 3_000_000;
+export const MAX_PICTURE_LAG_US = 3_000_000;
 
 /** The run of `hashslot serve` as far as the page has read it. served.ts updates it. */
 export interface ServedRun {
@@ -76,10 +76,10 @@ export interface LessonPlace {
   readonly isFree: boolean;
 }
 
-type Kept = NonNullable<Extract<ToWorker, { type: 'open' }>['branches']>;
+type SavedBranches = NonNullable<Extract<ToWorker, { type: 'open' }>['branches']>;
 
 /** A run that is open on one side of the page: its number, and what it was opened with. */
-export interface Opened {
+export interface OpenRunHandle {
   readonly run: number;
   readonly opening: Opening;
 }
@@ -88,19 +88,24 @@ export interface Opened {
  * The connection to the engine, the count of runs opened so far, and the open runs. Use it only inside
  * src/web/store.
  */
-export const session: { pump: Pump | null; runs: number; front: Opened | null; beside: Opened | null } = {
+export const session: {
+  pump: TickLoop | null;
+  runs: number;
+  front: OpenRunHandle | null;
+  beside: OpenRunHandle | null;
+} = {
   pump: null,
   runs: 0,
   front: null,
   beside: null,
 };
 
-type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
+type WithoutRunNumber<M> = M extends unknown ? Omit<M, 'run'> : never;
 
-export type Message = Unnumbered<ToWorker>;
+export type RunMessage = WithoutRunNumber<ToWorker>;
 
 /** Worker messages that neither advance time nor change the world. */
-const passive: ReadonlySet<Message['type']> = new Set([
+const passiveMessageTypes: ReadonlySet<RunMessage['type']> = new Set([
   'open',
   'close',
   'speed',
@@ -115,9 +120,9 @@ const passive: ReadonlySet<Message['type']> = new Set([
  * Sends a message to an open run, by default the main one. While the run has `postponed`, messages that would
  * move or change it are queued there.
  */
-export function send(message: Message, to = session.front): void {
-  if (message.type !== 'seek') seeking.flush();
-  if (to?.opening.postponed && !passive.has(message.type)) {
+export function sendToRun(message: RunMessage, to = session.front): void {
+  if (message.type !== 'seek') seekThrottle.flush();
+  if (to?.opening.postponed && !passiveMessageTypes.has(message.type)) {
     to.opening.postponed.push(message);
     if (message.type !== 'pause') return;
   }
@@ -125,7 +130,7 @@ export function send(message: Message, to = session.front): void {
 }
 
 /** Throttles seeks to as many as can be shown. */
-export const seeking = createSeeking((at) => send({ type: 'seek', at }));
+export const seekThrottle = createSeekThrottle((at) => sendToRun({ type: 'seek', at }));
 
 /** The page's clock, which can be suspended. While it sleeps, virtual time does not advance. */
-export const sleeper = createSleeper(pageClock);
+export const sleeper = createSuspendableClock(pageClock);

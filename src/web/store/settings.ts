@@ -14,7 +14,7 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
 /** A validator for each setting. An invalid value counts as not saved. */
-const allowed: { readonly [K in keyof Settings]: (value: unknown) => boolean } = {
+const settingValidators: { readonly [K in keyof Settings]: (value: unknown) => boolean } = {
   theme: oneOf('auto', 'light', 'dark', 'projector'),
   lang: oneOf('auto', ...languageCodes),
   heartbeats: oneOf(true, false),
@@ -28,7 +28,7 @@ export function loadSettings(): Partial<Settings> {
   try {
     const saved: unknown = JSON.parse(localStorage.getItem(KEY) ?? '{}');
     if (!isObject(saved)) return {};
-    const valid = Object.entries(allowed).filter(([name, isAllowed]) => isAllowed(saved[name]));
+    const valid = Object.entries(settingValidators).filter(([name, isAllowed]) => isAllowed(saved[name]));
     return Object.fromEntries(valid.map(([name]) => [name, saved[name]]));
   } catch {
     return {};

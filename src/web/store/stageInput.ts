@@ -2,14 +2,14 @@
 // Boundary: no DOM; the panel passes in the language and the results of media queries.
 import type { StageInput } from '../../scene/diagram/stage';
 import { viewSwitchBox } from '../firstScreen/viewSwitchBox';
-import type { Latest, State } from './state';
+import type { LatestFrame, State } from './state';
 
-type Viewing = Pick<StageInput, 'texts' | 'generation'> & { readonly reducedMotion: boolean };
+type ViewerOptions = Pick<StageInput, 'texts' | 'generation'> & { readonly reducedMotion: boolean };
 
 export function stageInputOf(
   state: State,
-  latest: Latest,
-  { texts, generation, reducedMotion }: Viewing,
+  latest: LatestFrame,
+  { texts, generation, reducedMotion }: ViewerOptions,
 ): StageInput {
   const { run, cuts, nodes, ring, selection, highlight, settings, belief, disputed, verdict } = state;
   return {

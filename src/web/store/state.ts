@@ -1,13 +1,13 @@
 // The types and defaults of the page's state: what it knows of the run, and what the person has chosen.
 // Boundary: no logic. What changes with every frame (clock, offsets, messages) is in `LatestFrame` and
 // `LiveValues`, not in `State`.
-import type { ShownClient } from '../../worker/messages/wording';
+import type { FormattedClient } from '../../worker/messages/wording';
 import type { Labels } from '../../i18n/labels';
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { ConfigError } from '../../engine/config';
 import type { Note } from '../../engine/record';
 import type { ClientView, DataView, NodeView, Outlook, Segment, Totals } from '../../engine/survey/view';
-import type { Idle } from '../../runs/share/idle';
+import type { IdleLine } from '../../runs/share/idle';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { LineHint } from '../../runs/transcript';
 import type { BranchList } from '../../worker/protocol';
@@ -23,7 +23,7 @@ import type { KeyView } from '../../worker/key/keyView';
 export type { RunInfo };
 
 /** The name of a lazily loaded module, which selects its label in an error message. */
-export type Piece = keyof Labels['pieces'];
+export type LazyModuleName = keyof Labels['pieces'];
 
 /** An error that the page reports to the person. */
 export type Problem =
@@ -35,7 +35,7 @@ export type Problem =
   /** The file with this name could not be opened. */
   | { readonly kind: 'file'; readonly name: string; readonly refusal: ShareRefusal }
   /** Code or texts that could not be loaded. */
-  | { readonly kind: 'missing'; readonly piece?: Piece }
+  | { readonly kind: 'missing'; readonly piece?: LazyModuleName }
   /** The engine could not be started. */
   | { readonly kind: 'engine'; readonly text: string }
   /**
@@ -72,7 +72,7 @@ export interface Highlight {
 }
 
 /** Information about a run that was opened from a link, a file or a transcript. */
-export interface Shared {
+export interface SharedRunInfo {
   /** Whether it was shared from the audit of a pasted cluster. The verdict is not shared. */
   readonly isPasted?: boolean;
   readonly from: 'link' | 'file' | 'transcript';
@@ -81,7 +81,7 @@ export interface Shared {
   /** Warnings about commands in a transcript that are probably not what its writer meant. */
   readonly hints?: readonly LineHint[];
   /** An action in the file that matches no process, if there is one. */
-  readonly idle?: Idle | null;
+  readonly idle?: IdleLine | null;
   /** The version of the simulation rules under which it was made: see share/rules.ts. */
   readonly rules: number;
   /** Whether the run has the same hash as when it was shared. */
@@ -93,8 +93,8 @@ export interface Shared {
  * state. The panel that reads beliefs sets it. Immutable.
  */
 export type Belief = (
-  latest: Latest,
-) => Pick<Latest, 'nodes' | 'ring' | 'metrics' | 'flights' | 'exchanges'> & Pick<State, 'cuts'>;
+  latest: LatestFrame,
+) => Pick<LatestFrame, 'nodes' | 'ring' | 'metrics' | 'flights' | 'exchanges'> & Pick<State, 'cuts'>;
 
 /**
  * A function that returns the headline and the marks for the stage while it shows the audit of a pasted
@@ -158,7 +158,7 @@ export interface State extends RunView {
   /** When a person last acted in this run, in Unix milliseconds, or 0. Playing, rewinding and undoing do not count. */
   readonly actedAt: number;
   readonly problem: Problem | null;
-  readonly shared: Shared | null;
+  readonly shared: SharedRunInfo | null;
   /** The view on the stage, or null for the default view. */
   readonly view: StageViewName | 'sequence' | null;
   /** Whether the page is in presentation mode, with only the headline, the stage and the timeline. */
@@ -173,7 +173,7 @@ export interface State extends RunView {
  * The values for texts that change all the time, such as the clock. They are updated at most five times a
  * second. Times are virtual µs.
  */
-export interface Live {
+export interface LiveValues {
   readonly at: number;
   /** Latest instant that this run has reached. */
   readonly end: number;
@@ -184,7 +184,7 @@ export interface Live {
 }
 
 /** Everything that the stage draws, once per frame. Arrays are replaced, never changed. */
-export interface Latest extends Live {
+export interface LatestFrame extends LiveValues {
   readonly run: number;
   /** The hash of the run at this instant, if the frame has one: see protocol.ts. */
   readonly hash: string | null;
@@ -197,7 +197,7 @@ export interface Latest extends Live {
   readonly ring: readonly Segment[];
   readonly outlook: readonly Outlook[];
   readonly exchanges: readonly Exchange[];
-  readonly clientDetails?: readonly ShownClient[];
+  readonly clientDetails?: readonly FormattedClient[];
   /** New notes that the page shows. */
   readonly fresh: readonly Note[];
   /** The metrics of all processes, METRIC_STRIDE numbers each: see protocol.ts. */

@@ -1,7 +1,7 @@
 // The store for what a lesson step asks of the headline and the stage. The lesson sets it.
 import { create } from 'zustand';
 
-export interface StepScene {
+export interface LessonStepDisplay {
   readonly headline: string | null;
   /** The text of the step's question. The servers that it names are part of the subject. */
   readonly question: string;
@@ -16,7 +16,7 @@ export interface StepScene {
   readonly isStoryHidden: boolean;
 }
 
-export const noStep: StepScene = {
+export const noLessonStep: LessonStepDisplay = {
   headline: null,
   question: '',
   isFixed: false,
@@ -24,4 +24,4 @@ export const noStep: StepScene = {
   isStoryHidden: false,
 };
 
-export const useStepScene = create<StepScene>()(() => noStep);
+export const useLessonStepDisplay = create<LessonStepDisplay>()(() => noLessonStep);

@@ -7,12 +7,12 @@ import type { Config } from '../../engine/config';
 import type { Instant, Note } from '../../engine/record';
 import type { LedgerPage } from '../../engine';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
-import type { Remote } from '../../worker/page/remote';
+import type { EngineConnection } from '../../worker/page/remote';
 import { beside, controls, front, frames, useLive, useStore } from '.';
 
 const sent: ToWorker[] = [];
 let say: (message: FromWorker) => void = () => {};
-const remote: Remote = {
+const remote: EngineConnection = {
   place: 'page',
   send: (message) => sent.push(message),
   listen: (next) => (say = next),
@@ -75,7 +75,7 @@ const names = ['n1', 'n2', 'n3', 'w1'];
 
 beforeEach(() => {
   sent.length = 0;
-  controls.start({ remote, opening: 'three-masters', clock });
+  controls.startPage({ remote, opening: 'three-masters', clock });
   say({ type: 'opened', run: run(), config: parseConfig({}) as Config, seed: 7, processes: names });
   show({ reset: true, processes: names, nodes: [node(0), node(1), node(2)] });
 });
@@ -123,7 +123,7 @@ describe('the store', () => {
 
   test('sends the read of a key before a command that is typed within the same frame', () => {
     controls.readKey('name', () => {});
-    controls.tryCommand(['PING']);
+    controls.sendKeyFieldCommand(['PING']);
     const commands = sent.flatMap((each) =>
       each.type === 'act' && 'argv' in each.action ? [each.action.argv] : [],
     );
@@ -154,7 +154,7 @@ describe('the store', () => {
 
   test('ignores what a run says that is no longer open', () => {
     const old = run();
-    controls.again();
+    controls.restartRun();
     say({ type: 'frame', run: old, frame: { ...quiet, notes: [note(9)] } });
     expect(useStore.getState().notes).toEqual([]);
     expect(run()).toBe(old + 1);
@@ -172,7 +172,7 @@ describe('the store', () => {
     expect(useStore.getState().problem).toMatchObject({
       report: expect.stringMatching(/the engine broke[^]*tick[^]*seed=7[^]*at 1\.5s kill n1/),
     });
-    controls.again();
+    controls.restartRun();
     expect(useStore.getState().problem).toBeNull();
   });
 
@@ -236,7 +236,7 @@ describe('two runs side by side', () => {
   });
 
   test('begin again together, and part', () => {
-    controls.again();
+    controls.restartRun();
     expect(
       opens()
         .slice(-2)
@@ -256,23 +256,25 @@ describe('a look into the run', () => {
   const page = (at: number) => ({ kind: 'ledger', at, totals: {}, rows: [] }) as unknown as LedgerPage;
 
   test('is answered in the order of the questions', async () => {
-    const answers = [controls.look(front, question), controls.look(front, question)];
+    const answers = [controls.query(front, question), controls.query(front, question)];
     expect(sent.at(-1)).toEqual({ type: 'look', run: run(), question });
     for (const at of [1, 2]) say({ type: 'seen', run: run(), answer: page(at) });
     expect((await Promise.all(answers)).map((answer) => answer?.at)).toEqual([1, 2]);
   });
 
   test('of a run that is closed is never shown', async () => {
-    const answer = controls.look(front, question);
+    const answer = controls.query(front, question);
     controls.openPreset('smallest');
     expect(await answer).toBeNull();
-    expect(await controls.look(beside, question)).toBeNull();
+    expect(await controls.query(beside, question)).toBeNull();
   });
 });
 
 test('two worlds show their figures of the same instant, whichever of them has news', () => {
   const own = run();
-  controls.compareWith({ ...controls.opened(), timeline: [] } as Parameters<typeof controls.compareWith>[0]);
+  controls.compareWith({ ...controls.currentOpening(), timeline: [] } as Parameters<
+    typeof controls.compareWith
+  >[0]);
   const other = run();
   for (let at = 2; at < 8; at++) {
     say({ type: 'frame', run: other, frame: { ...quiet, at, reset: at === 2, ring: at === 3 ? [] : null } });

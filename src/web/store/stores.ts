@@ -1,9 +1,9 @@
 // The page's zustand stores, a set of them for each run on the page. receive.ts turns frames into state.
 import { create, useStore as useZustand } from 'zustand';
 import type { StoreApi, UseBoundStore } from 'zustand';
-import { createFrames } from './frames';
-import type { Frames } from './frames';
-import type { Live, Settings, State } from './state';
+import { createFrameChannel } from './frames';
+import type { FrameChannel } from './frames';
+import type { LiveValues, Settings, State } from './state';
 import { defaultSettings, noTotals } from './state';
 import { withoutDetails } from './panel';
 import { loadSettings } from './settings';
@@ -34,9 +34,9 @@ export const emptyRun = {
  * The stores of one run: `state` for events and choices, `live` for throttled values, and `frames` for
  * drawing.
  */
-export interface RunStores extends Frames {
+export interface RunStores extends FrameChannel {
   readonly state: UseBoundStore<StoreApi<State>>;
-  readonly live: UseBoundStore<StoreApi<Live>>;
+  readonly live: UseBoundStore<StoreApi<LiveValues>>;
 }
 
 export const createRunStores = (settings: Settings): RunStores => {
@@ -60,8 +60,8 @@ export const createRunStores = (settings: Settings): RunStores => {
     comparing: false,
     compared: null,
   }));
-  const live = create<Live>()(() => ({ at: 0, end: 0, speed: 1, totals: noTotals, clients: [] }));
-  return { state, live, ...createFrames(state) };
+  const live = create<LiveValues>()(() => ({ at: 0, end: 0, speed: 1, totals: noTotals, clients: [] }));
+  return { state, live, ...createFrameChannel(state) };
 };
 
 /** The stores of the page's main run. */
@@ -72,7 +72,7 @@ export const { state: useStore, live: useLive, frames } = front;
 
 export const useStateOf = <T>(stores: RunStores, select: (state: State) => T): T =>
   useZustand(stores.state, select);
-export const useLiveOf = <T>(stores: RunStores, select: (live: Live) => T): T =>
+export const useLiveOf = <T>(stores: RunStores, select: (live: LiveValues) => T): T =>
   useZustand(stores.live, select);
 
 // Both runs share the selection and the settings.

@@ -2,7 +2,7 @@
 // should open.
 import type { Action } from '../../engine/record';
 import { create } from 'zustand';
-import { show } from './page';
+import { showPanel } from './page';
 
 type TerminalRequest = { readonly line: string } | { readonly client: string };
 
@@ -10,7 +10,7 @@ export const useTerminalRequest = create<TerminalRequest | null>()(() => null);
 
 export function continueInTerminal(request: TerminalRequest): void {
   useTerminalRequest.setState(request, true);
-  show('terminal');
+  showPanel('terminal');
 }
 
 /** The id of the terminal window in which the key field has begun a transaction, or null. */

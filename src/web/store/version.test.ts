@@ -6,7 +6,7 @@ import type { Action, Instant, Note, TimedAction } from '../../engine/record';
 import { migrationOrder, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import { isServer } from '../../story/state/servers';
-import { changedActions, openingOn } from './version';
+import { countChangedActions, convertOpeningToVersion } from './version';
 
 const actions: readonly Action[] = [
   { type: 'kill', id: 'n1' },
@@ -20,14 +20,14 @@ test.each(versions.flatMap((version) => [null, 'three-masters'].map((preset) => 
   'on %s, the servers that a link starts have that version, with the preset %s',
   (version, preset) => {
     const before = { config: { masters: 3, replicas: 1 }, seed: 7, timeline, from: 0, preset };
-    const after = openingOn(before, version, null);
+    const after = convertOpeningToVersion(before, version, null);
     const run = create(after.config as Partial<Config>, after.seed);
     for (const { at, action } of after.timeline) {
       run.runUntil(at);
       expect(run.act(action)).toBeNull();
     }
     expect(run.survey().nodes.map((node) => node.version)).toEqual(Array(7).fill(version));
-    expect(changedActions(before, after)).toBe(changes[version]);
+    expect(countChangedActions(before, after)).toBe(changes[version]);
   },
 );
 
@@ -56,9 +56,9 @@ test.each([
   const before = { config: { version: own }, seed: 7, timeline: stored, from: 0, preset: null };
   const present = clusterAfter(own, stored);
   expect(present.servers[1]?.slots[0]).toEqual([0, 9]);
-  const after = openingOn(before, version, present);
+  const after = convertOpeningToVersion(before, version, present);
   expect(clusterAfter(version, after.timeline).servers.map(({ slots }) => slots)).toEqual(
     present.servers.map(({ slots }) => slots),
   );
-  expect(changedActions(before, after)).toBe(1);
+  expect(countChangedActions(before, after)).toBe(1);
 });

@@ -6,8 +6,8 @@ import { versionsAmong } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import { onVersion, versionsOfPreset } from '../../runs/share/compared';
 import { presetNamed } from '../../runs/share/presets';
-import { translated } from '../../story/offers/translation';
-import type { Cluster } from '../../story/offers/translation';
+import { translateAction } from '../../story/offers/translation';
+import type { ComparedCluster } from '../../story/offers/translation';
 import type { Opening } from './session';
 import type { State } from './state';
 
@@ -30,13 +30,17 @@ export function chosenVersion({ opened, nodes }: Pick<State, 'opened' | 'nodes'>
  * Returns an opening converted to another Redis version, with its actions translated to that version's
  * commands. `running` is the running cluster, or null for another deployment.
  */
-export function openingOn(opening: Opening, version: Version, running: Cluster | null): Opening {
+export function convertOpeningToVersion(
+  opening: Opening,
+  version: Version,
+  running: ComparedCluster | null,
+): Opening {
   const world = onVersion(opening, version);
   if (!running) return world;
   const other = { version, servers: running.servers.map((node) => ({ ...node, version })), notes: [] };
   const timeline = world.timeline.map((timed) => ({
     ...timed,
-    action: translated(timed.action, running, other, timed.at),
+    action: translateAction(timed.action, running, other, timed.at),
   }));
   return { ...world, timeline };
 }
@@ -45,7 +49,7 @@ export function openingOn(opening: Opening, version: Version, running: Cluster |
  * Counts the actions that a conversion to another version has changed. A scenario's own actions do not count,
  * since it has a script for each version.
  */
-export function changedActions(before: Opening, after: Opening): number {
+export function countChangedActions(before: Opening, after: Opening): number {
   const script = versionsOfPreset(before).length > 0 ? presetNamed(before.preset ?? '')?.timeline : null;
   return before.timeline.filter(
     (timed, i) => i >= (script?.length ?? 0) && JSON.stringify(timed) !== JSON.stringify(after.timeline[i]),

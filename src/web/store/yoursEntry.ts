@@ -8,7 +8,7 @@ const ADDRESS = 'hashslot.yours.address';
  * Writes an item to sessionStorage, or removes it if `value` is null. Returns false if the browser refused;
  * the old value is removed first in any case.
  */
-export function write(key: string, value: string | null): boolean {
+export function writeSessionItem(key: string, value: string | null): boolean {
   try {
     sessionStorage.removeItem(key);
     if (value !== null) sessionStorage.setItem(key, value);
@@ -18,7 +18,7 @@ export function write(key: string, value: string | null): boolean {
   }
 }
 
-export function read(key: string): unknown {
+export function readSessionJson(key: string): unknown {
   try {
     return JSON.parse(sessionStorage.getItem(key) ?? 'null');
   } catch {
@@ -30,23 +30,23 @@ export function read(key: string): unknown {
  * The `history.state` of an entry that shows a pasted cluster: its verdict, or one of its runs if `isRun` is
  * set.
  */
-export interface YoursEntry {
+export interface AuditHistoryEntry {
   readonly yours: string;
   readonly isRun: boolean;
 }
 
 /** The history entry of each run that was opened for a pasted cluster, keyed by the run's timeline. */
-export const yoursEntries = new WeakMap<object, YoursEntry>();
+export const auditHistoryEntries = new WeakMap<object, AuditHistoryEntry>();
 
-export function presentEntry(): YoursEntry | null {
+export function currentAuditEntry(): AuditHistoryEntry | null {
   const { yours, isRun } = (history.state ?? {}) as Record<string, unknown>;
   return typeof yours === 'string' ? { yours, isRun: isRun === true } : null;
 }
 
 const address = (): string => location.search + location.hash;
 
-export const keepAddress = (isYours: boolean): boolean =>
-  write(ADDRESS, isYours ? JSON.stringify(address()) : null);
+export const saveAuditAddress = (isYours: boolean): boolean =>
+  writeSessionItem(ADDRESS, isYours ? JSON.stringify(address()) : null);
 
 /** Whether the tab was showing a pasted cluster when it last left the current URL. */
-export const wasYours = (): boolean => read(ADDRESS) === address();
+export const wasShowingAudit = (): boolean => readSessionJson(ADDRESS) === address();

@@ -3,7 +3,7 @@
 import { useEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 import { useDialogs } from './dialogs';
-import { MissingNotice } from './Missing';
+import { LoadErrorNotice } from './Missing';
 import { useWords } from './words';
 
 interface Props {
@@ -15,7 +15,7 @@ interface Props {
   readonly children: ReactNode;
 }
 
-export function DialogFrame({ title, wide = false, className = '', onClose, children }: Props) {
+export function ModalDialog({ title, wide = false, className = '', onClose, children }: Props) {
   const { labels } = useWords();
   const { close } = useDialogs();
   const dialog = useRef<HTMLDialogElement>(null);
@@ -40,7 +40,7 @@ export function DialogFrame({ title, wide = false, className = '', onClose, chil
             ✕
           </button>
         </header>
-        <MissingNotice role="alert" />
+        <LoadErrorNotice role="alert" />
         {children}
       </div>
     </dialog>

@@ -1,7 +1,7 @@
 // The popover that explains a glossary term beside its word. The run is paused while it is open.
 import { createPortal } from 'react-dom';
 import type { TermId } from '../../i18n';
-import { Meaning } from './Meaning';
+import { TermDefinition } from './Meaning';
 import { usePause } from './pausing';
 import { Popover } from './menu/Popover';
 import { useWords } from './words';
@@ -13,7 +13,7 @@ interface Props {
   readonly onClose: () => void;
 }
 
-export function Explained({ term, opener, onClose }: Props) {
+export function TermPopover({ term, opener, onClose }: Props) {
   const entry = glossaries[useWords().language][term];
   usePause(true);
   return createPortal(
@@ -26,7 +26,7 @@ export function Explained({ term, opener, onClose }: Props) {
       onClose={onClose}
     >
       <strong>{entry.word}</strong>
-      <Meaning entry={entry} />
+      <TermDefinition entry={entry} />
     </Popover>,
     document.body, // a panel would clip it
   );

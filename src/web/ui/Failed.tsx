@@ -1,14 +1,14 @@
 // Error messages with a retry button, for a component that has thrown and for a button whose work has failed.
 import { useCallback, useState } from 'react';
 import type { ReactNode } from 'react';
-import { DialogFrame } from './DialogFrame';
+import { ModalDialog } from './DialogFrame';
 import { useWords } from './words';
 
-export interface FailedProps {
+export interface ErrorFallbackProps {
   readonly retry: () => void;
 }
 
-export function Failed({ retry }: FailedProps) {
+export function ErrorFallback({ retry }: ErrorFallbackProps) {
   const { failed, tryAgain } = useWords().labels.page;
   return (
     <span className="missing" role="alert">
@@ -21,17 +21,17 @@ export function Failed({ retry }: FailedProps) {
 }
 
 /** The error fallback for a dialog that has thrown. It is itself a dialog, so it can be closed as usual. */
-export function FailedDialog({ retry }: FailedProps) {
+export function ErrorFallbackDialog({ retry }: ErrorFallbackProps) {
   return (
-    <DialogFrame title={useWords().labels.page.failedTitle}>
+    <ModalDialog title={useWords().labels.page.failedTitle}>
       <p>
-        <Failed retry={retry} />
+        <ErrorFallback retry={retry} />
       </p>
-    </DialogFrame>
+    </ModalDialog>
   );
 }
 
-export interface Attempts {
+export interface RetryControls {
   /** Runs a button's work, which may be async, and catches its error. */
   readonly attempt: (work: () => unknown) => void;
   /** The error message to show near the buttons, or null unless the last work has failed. */
@@ -39,7 +39,7 @@ export interface Attempts {
 }
 
 /** Catches errors in event handlers and promises, which React's error boundaries miss, and offers a retry. */
-export function useAttempts(): Attempts {
+export function useRetry(): RetryControls {
   const [failed, setFailed] = useState<{ readonly work: () => unknown } | null>(null);
   const attempt = useCallback((work: () => unknown) => {
     setFailed(null);
@@ -48,5 +48,5 @@ export function useAttempts(): Attempts {
       setFailed({ work });
     });
   }, []);
-  return { attempt, failure: failed && <Failed retry={() => attempt(failed.work)} /> };
+  return { attempt, failure: failed && <ErrorFallback retry={() => attempt(failed.work)} /> };
 }

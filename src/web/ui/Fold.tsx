@@ -13,7 +13,7 @@ interface Props {
   readonly children: () => ReactNode;
 }
 
-export function Fold({ id, name, open = false, children }: Props) {
+export function FoldableSection({ id, name, open = false, children }: Props) {
   const panels = useStore((state) => state.settings.panels);
   const isOpen = panels[id] ?? open;
   const contentId = useId();
@@ -24,7 +24,7 @@ export function Fold({ id, name, open = false, children }: Props) {
           type="button"
           aria-expanded={isOpen}
           aria-controls={contentId}
-          onClick={() => controls.set({ panels: { ...panels, [id]: !isOpen } })}
+          onClick={() => controls.changeSettings({ panels: { ...panels, [id]: !isOpen } })}
         >
           {name}
         </button>

@@ -2,18 +2,18 @@
 // restart.
 import { controls } from '../store';
 import type { Problem } from '../store';
-import { revive } from '../store/reviving';
+import { restartWorker } from '../store/reviving';
 import { clockText } from './clock';
-import { focusPlay } from './focus';
+import { focusPlayButton } from './focus';
 import { Notice } from './Notice';
 import { useWords } from './words';
 
-export function Lost({ now, at }: Extract<Problem, { kind: 'lost' }>) {
+export function WorkerLostNotice({ now, at }: Extract<Problem, { kind: 'lost' }>) {
   const { trouble } = useWords();
   const { goesOn, tryAgain } = trouble.lost;
   const restart = () => {
-    focusPlay();
-    revive();
+    focusPlayButton();
+    restartWorker();
   };
   return (
     <Notice

@@ -4,7 +4,7 @@ import { meaningsOf } from '../../i18n/meanings';
 import type { GlossaryEntry } from '../../i18n/reading';
 import { useStore } from '../store';
 
-export function Meaning({ entry }: { readonly entry: GlossaryEntry }) {
+export function TermDefinition({ entry }: { readonly entry: GlossaryEntry }) {
   const joinedVersions = useStore(({ run, nodes }) =>
     [...new Set((nodes.length > 0 || !run ? nodes : [run.config]).map(({ version }) => version))].join(' '),
   );

@@ -1,6 +1,6 @@
 // A dismissible message, usually about a problem.
 import type { ReactNode } from 'react';
-import { focusPast } from './focus';
+import { focusNextNotice } from './focus';
 import { useWords } from './words';
 
 interface NoticeProps {
@@ -22,7 +22,7 @@ export function Notice({ text, onClose, children }: NoticeProps) {
         className="quiet"
         aria-label={labels.page.close}
         onClick={(event) => {
-          focusPast(event.currentTarget);
+          focusNextNotice(event.currentTarget);
           onClose();
         }}
       >

@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../i18n';
-import { part } from './part';
+import { lazyComponent } from './part';
 
-const Explained = part(() => import('./Explained').then((module) => module.Explained));
+const TermPopover = lazyComponent(() => import('./Explained').then((module) => module.TermPopover));
 
 /** A glossary term, as a button that toggles a popover with its explanation. */
 export function TermButton({ id, children }: { readonly id: TermId; readonly children: ReactNode }) {
@@ -19,27 +19,27 @@ export function TermButton({ id, children }: { readonly id: TermId; readonly chi
       >
         {children}
       </button>
-      {opener && <Explained term={id} opener={opener} onClose={() => setOpener(null)} />}
+      {opener && <TermPopover term={id} opener={opener} onClose={() => setOpener(null)} />}
     </>
   );
 }
 
 /** Returns the characters that follow a term without a space: a plural s, a Korean particle, punctuation. */
-const endingIn = (next: Text[number] | undefined): string =>
+const termSuffixIn = (next: Text[number] | undefined): string =>
   typeof next === 'string' ? (/^\S*/.exec(next)?.[0] ?? '') : '';
 
 /**
  * Renders a text with its glossary terms as buttons. Each term is wrapped together with its suffix, since a
  * browser may break the line after any button.
  */
-export function Words({ text }: { readonly text: Text }) {
+export function TextWithTerms({ text }: { readonly text: Text }) {
   return text.map((segment, index) => {
     if (typeof segment === 'string')
-      return typeof text[index - 1] === 'object' ? segment.slice(endingIn(segment).length) : segment;
+      return typeof text[index - 1] === 'object' ? segment.slice(termSuffixIn(segment).length) : segment;
     return (
       <span key={index} className="whole-word">
         <TermButton id={segment.term}>{segment.word}</TermButton>
-        {endingIn(text[index + 1])}
+        {termSuffixIn(text[index + 1])}
       </span>
     );
   });

@@ -3,14 +3,14 @@ import { useState } from 'react';
 import { versionName } from '../../engine/versions';
 import type { QueryProblem } from '../../runs/share/query';
 import { controls } from '../store';
-import { copy } from './clipboard';
-import { Lost } from './Lost';
+import { copyToClipboard } from './clipboard';
+import { WorkerLostNotice } from './Lost';
 import { Notice } from './Notice';
 import { useRunState } from './runStores';
 import { useWords } from './words';
 
 /** The crash report of the engine, with buttons to copy it and to start again. */
-function Panic({ report }: { readonly report: string }) {
+function CrashReport({ report }: { readonly report: string }) {
   const { trouble } = useWords();
   const [copied, setCopied] = useState(false);
   return (
@@ -26,10 +26,10 @@ function Panic({ report }: { readonly report: string }) {
         onFocus={(event) => event.target.select()}
       />
       <div className="actions">
-        <button type="button" onClick={() => void copy(report).then(setCopied)}>
+        <button type="button" onClick={() => void copyToClipboard(report).then(setCopied)}>
           {copied ? trouble.copied : trouble.copy}
         </button>
-        <button type="button" className="primary" onClick={controls.again}>
+        <button type="button" className="primary" onClick={controls.restartRun}>
           {trouble.startAgain}
         </button>
       </div>
@@ -38,7 +38,7 @@ function Panic({ report }: { readonly report: string }) {
 }
 
 /** Shows the run's current problem, if any: a refusal, a crash, or a worker that is lost or cannot start. */
-export function Problem() {
+export function ErrorBanner() {
   const { trouble } = useWords();
   const problem = useRunState((state) => state.problem);
   switch (problem?.kind) {
@@ -58,16 +58,16 @@ export function Problem() {
         />
       );
     case 'panic':
-      return <Panic report={problem.report} />;
+      return <CrashReport report={problem.report} />;
     case 'lost':
-      return <Lost {...problem} />;
+      return <WorkerLostNotice {...problem} />;
     case 'engine':
       return <Notice text={`${trouble.noWorker} ${problem.text}`} onClose={controls.dismissProblem} />;
   }
 }
 
 /** Shows a dismissible notice for each URL parameter that was invalid or ignored. */
-export function Notices({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
+export function UrlProblemNotices({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { trouble } = useWords();
   const [closed, setClosed] = useState<readonly string[]>([]);
   function textOf(problem: QueryProblem): string {

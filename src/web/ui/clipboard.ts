@@ -1,7 +1,7 @@
 // Writes text to the clipboard, and returns whether that worked. The browser may refuse in a sandboxed
 // iframe, on an insecure origin, or because the user has denied it.
 
-export async function copy(text: string): Promise<boolean> {
+export async function copyToClipboard(text: string): Promise<boolean> {
   try {
     await navigator.clipboard.writeText(text);
     return true;
@@ -14,7 +14,7 @@ export async function copy(text: string): Promise<boolean> {
  * Copies a text that is still being computed, and returns whether that worked. Call it during the click,
  * since Safari allows writing only then. A null text copies nothing.
  */
-export async function copyWhenMade(pendingText: Promise<string | null>): Promise<boolean> {
+export async function copyWhenReady(pendingText: Promise<string | null>): Promise<boolean> {
   const blob = pendingText.then((text) => {
     if (text === null) throw new Error('there is nothing to copy');
     return new Blob([text], { type: 'text/plain' });
@@ -25,6 +25,6 @@ export async function copyWhenMade(pendingText: Promise<string | null>): Promise
     return true;
   } catch {
     const text = await pendingText;
-    return text !== null && copy(text);
+    return text !== null && copyToClipboard(text);
   }
 }

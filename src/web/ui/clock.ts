@@ -9,19 +9,19 @@ export function clockText(us: number): string {
 }
 
 /** Formats a time to the microsecond, such as "0:09.682 114". */
-export function exactText(us: number): string {
+export function exactClockText(us: number): string {
   const digits = String(us % 1_000_000).padStart(6, '0');
   return `${clockText(us).slice(0, -2)}.${digits.slice(0, 3)} ${digits.slice(3)}`;
 }
 
-const SLOW_MOTION = 0.095;
+const SLOW_MOTION_BELOW = 0.095;
 
 /**
  * Formats a continuously changing speed, rounded down to a few steps. Below a tenth it returns the label
  * `slowMotion`.
  */
-export function paceText(speed: number, slowMotion: string): string {
-  if (speed < SLOW_MOTION) return slowMotion;
+export function roundedSpeedText(speed: number, slowMotion: string): string {
+  if (speed < SLOW_MOTION_BELOW) return slowMotion;
   const rounds = [0.1, 0.25, 0.5, 1, 2, 5, 10, 20, 50, 100];
   return speedText(rounds.findLast((round) => speed >= round * 0.95) ?? speed);
 }

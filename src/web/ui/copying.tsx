@@ -1,12 +1,12 @@
 // The state and feedback of Copy buttons: a confirmation if copying worked, or the text selected in a field
 // if the browser refused.
 import { useCallback, useState } from 'react';
-import { copy, copyWhenMade } from './clipboard';
-import { useAttempts } from './Failed';
-import type { Attempts } from './Failed';
+import { copyToClipboard, copyWhenReady } from './clipboard';
+import { useRetry } from './Failed';
+import type { RetryControls } from './Failed';
 import { useWords } from './words';
 
-export interface Copying extends Attempts {
+export interface CopyState extends RetryControls {
   /** The confirmation to show after the last copy, or null. */
   readonly done: string | null;
   readonly refused: string | null;
@@ -18,22 +18,22 @@ export interface Copying extends Attempts {
   readonly say: (text: string | null) => void;
 }
 
-export function useCopying(): Copying {
+export function useCopyState(): CopyState {
   const [done, say] = useState<string | null>(null);
   const [refused, setRefused] = useState<string | null>(null);
   const copyText = useCallback(async (given: string | Promise<string | null>, word: string) => {
     const [isCopied, text] = await Promise.all([
-      typeof given === 'string' ? copy(given) : copyWhenMade(given),
+      typeof given === 'string' ? copyToClipboard(given) : copyWhenReady(given),
       Promise.resolve(given),
     ]);
     say(isCopied ? word : null);
     setRefused(isCopied ? null : text);
   }, []);
-  return { done, refused, copyText, say, ...useAttempts() };
+  return { done, refused, copyText, say, ...useRetry() };
 }
 
 /** Shows the result of a copy: a confirmation, an error, or the text to copy by hand. */
-export function Outcome({ copying }: { readonly copying: Copying }) {
+export function CopyFeedback({ copying }: { readonly copying: CopyState }) {
   const texts = useWords().share;
   const { done, refused, failure } = copying;
   return (

@@ -11,15 +11,20 @@ interface Dialogs {
   close(): void;
 }
 
-const Context = createContext<Dialogs>({ current: null, open: () => undefined, close: () => undefined });
-export const useDialogs = (): Dialogs => useContext(Context);
+const DialogContext = createContext<Dialogs>({
+  current: null,
+  open: () => undefined,
+  close: () => undefined,
+});
+export const useDialogs = (): Dialogs => useContext(DialogContext);
 
 /** Returns the dialog to open at startup: the teachers' dialog if the URL has `?class`, or else none. */
-const first = (): DialogName | null => (new URLSearchParams(location.search).has('class') ? 'class' : null);
+const initialDialog = (): DialogName | null =>
+  new URLSearchParams(location.search).has('class') ? 'class' : null;
 
 export function DialogProvider({ children }: { readonly children: ReactNode }) {
-  const [current, setCurrent] = useState<DialogName | null>(first);
+  const [current, setCurrent] = useState<DialogName | null>(initialDialog);
   const dialogs = useMemo(() => ({ current, open: setCurrent, close: () => setCurrent(null) }), [current]);
   usePause(current !== null);
-  return <Context value={dialogs}>{children}</Context>;
+  return <DialogContext value={dialogs}>{children}</DialogContext>;
 }

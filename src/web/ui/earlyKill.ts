@@ -1,7 +1,7 @@
 // Whether the user has pressed Kill on the prerendered first screen, and the engine has not yet killed n1.
 // Meanwhile the page shows the prerendered picture of that kill.
 import { useSyncExternalStore } from 'react';
-import { firstScreen, isPressedEarly, onEarlyPress } from '../firstScreen/take';
+import { prerenderedScene, isPressedEarly, onEarlyPress } from '../firstScreen/take';
 import { useIsFirstRun } from '../store/firstRun';
 import { useStore } from '../store';
 
@@ -9,5 +9,5 @@ export function useIsKillPending(): boolean {
   const isPressed = useSyncExternalStore(onEarlyPress, isPressedEarly);
   const isFirstRun = useIsFirstRun();
   const isDead = useStore(({ nodes }) => nodes.some(({ process }) => process === 'dead'));
-  return isPressed && isFirstRun && !isDead && firstScreen() !== null;
+  return isPressed && isFirstRun && !isDead && prerenderedScene() !== null;
 }

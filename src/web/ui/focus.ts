@@ -8,7 +8,7 @@ export function focusNode(name: string): void {
  * Moves the focus from the button of a closing notice to a neighbouring notice, or else to a node on the
  * stage.
  */
-export function focusPast(closing: HTMLElement): void {
+export function focusNextNotice(closing: HTMLElement): void {
   const buttons = [...document.querySelectorAll<HTMLElement>('.notice .quiet')];
   const at = buttons.indexOf(closing);
   const next = buttons[at + 1] ?? buttons[at - 1] ?? document.querySelector<SVGGElement>('.hs-node');
@@ -20,16 +20,17 @@ export function focusPast(closing: HTMLElement): void {
  * `name`, if the stage has it.
  */
 export function focusStage(name = ''): void {
-  const node = isByKeyboard() && document.querySelector<SVGGElement>(`.stage .hs-node[data-node="${name}"]`);
+  const node =
+    isKeyboardFocus() && document.querySelector<SVGGElement>(`.stage .hs-node[data-node="${name}"]`);
   (node || document.querySelector<HTMLElement>('.stage-frame'))?.focus({ preventScroll: true });
 }
 
-export function focusPlay(): void {
+export function focusPlayButton(): void {
   document.querySelector<HTMLElement>('.transport .play')?.focus({ preventScroll: true });
 }
 
 /** Whether the focused element shows a focus ring, which usually means that the user is on the keyboard. */
-export const isByKeyboard = (): boolean => document.activeElement?.matches(':focus-visible') === true;
+export const isKeyboardFocus = (): boolean => document.activeElement?.matches(':focus-visible') === true;
 
 /**
  * Focuses the container of the story's suggested actions, which are then one Tab away. Returns false if it is
@@ -45,4 +46,4 @@ export function focusNextSteps(): boolean {
  * Whether the user has opened a panel, as opposed to the page starting with it. Only then may the panel take
  * the focus. The test is whether any element has the focus.
  */
-export const isOpenedByHand = (): boolean => (document.activeElement ?? document.body) !== document.body;
+export const isOpenedByUser = (): boolean => (document.activeElement ?? document.body) !== document.body;

@@ -5,7 +5,7 @@ import type { Query } from '../../runs/share/query';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { Opening } from '../store';
 
-interface Lessons {
+interface LessonsModule {
   /**
    * Returns the run with which the URL's lesson step begins, or null if there is none. `link` is the hash
    * without its #.
@@ -17,4 +17,4 @@ interface Lessons {
   open(text: string): Promise<ShareRefusal | null>;
 }
 
-export const lessons: { load: (() => Promise<Lessons>) | null } = { load: null };
+export const lessonLoader: { load: (() => Promise<LessonsModule>) | null } = { load: null };

@@ -5,12 +5,12 @@ import { controls } from '../store';
 import type { AnswerTo, Question, RunStores } from '../store';
 import { useRunStores } from './runStores';
 
-const USUALLY_MS = 250;
+const DEFAULT_POLL_INTERVAL_MS = 250;
 
 /**
  * Returns a key that changes whenever an answer may have changed: with the time, an action, or another run.
  */
-function momentOf({ live, state }: RunStores): string {
+function runChangeKey({ live, state }: RunStores): string {
   const { run, strip, isJumping } = state.getState();
   return `${run?.number} ${live.getState().at} ${strip.actions.length} ${isJumping}`;
 }
@@ -19,7 +19,10 @@ function momentOf({ live, state }: RunStores): string {
  * Polls the run with a query, and returns the latest answer, or null while there is none. Queries are
  * compared by content, so `question` may be a new object on each render. Null asks nothing.
  */
-export function useLook<Q extends Question>(question: Q | null, everyMs = USUALLY_MS): AnswerTo<Q> | null {
+export function useQuery<Q extends Question>(
+  question: Q | null,
+  everyMs = DEFAULT_POLL_INTERVAL_MS,
+): AnswerTo<Q> | null {
   const stores = useRunStores();
   const questionJson = JSON.stringify(question);
   const [latest, setLatest] = useState<{ questionJson: string; answer: AnswerTo<Q> | null } | null>(null);
@@ -29,10 +32,10 @@ export function useLook<Q extends Question>(question: Q | null, everyMs = USUALL
     let answeredKey = '';
     let jumps = 0;
     const poll = async () => {
-      const runKey = `${jumps} ${momentOf(stores)}`;
+      const runKey = `${jumps} ${runChangeKey(stores)}`;
       if (isPending || runKey === answeredKey) return;
       isPending = true;
-      const answer = await controls.look(stores, JSON.parse(questionJson) as Q);
+      const answer = await controls.query(stores, JSON.parse(questionJson) as Q);
       isPending = false;
       if (!isActive) return;
       answeredKey = runKey;

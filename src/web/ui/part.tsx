@@ -3,14 +3,14 @@
 // Boundary: store/later.ts decides when to retry.
 import { Component, createElement, useEffect, useState } from 'react';
 import type { ComponentType, FunctionComponent, ReactNode } from 'react';
-import { later } from '../store';
-import { Failed } from './Failed';
-import type { FailedProps } from './Failed';
-import { Missing } from './Missing';
+import { lazyImport } from '../store';
+import { ErrorFallback } from './Failed';
+import type { ErrorFallbackProps } from './Failed';
+import { LoadError } from './Missing';
 
 interface BoundaryProps {
   readonly children: ReactNode;
-  readonly Fallback?: ComponentType<FailedProps> | undefined;
+  readonly Fallback?: ComponentType<ErrorFallbackProps> | undefined;
 }
 
 /**
@@ -21,7 +21,7 @@ export class ErrorBoundary extends Component<BoundaryProps, { readonly failed: b
   override state = { failed: false };
   static getDerivedStateFromError = () => ({ failed: true });
   override render() {
-    const { children, Fallback = Failed } = this.props;
+    const { children, Fallback = ErrorFallback } = this.props;
     return this.state.failed ? <Fallback retry={() => this.setState({ failed: false })} /> : children;
   }
 }
@@ -30,7 +30,7 @@ export class ErrorBoundary extends Component<BoundaryProps, { readonly failed: b
  * Loads a value lazily, with retries. Returns the value, which is `initial` until then, and whether the last
  * try failed. `load` must be the same function on each render.
  */
-export function useLater<T>(load: () => Promise<T>, initial: T | null = null) {
+export function useLazyImport<T>(load: () => Promise<T>, initial: T | null = null) {
   const [state, setState] = useState({ value: initial, isMissing: false });
   useEffect(() => {
     let isActive = true;
@@ -38,7 +38,7 @@ export function useLater<T>(load: () => Promise<T>, initial: T | null = null) {
       if (isActive) setState(({ value }) => ({ value, isMissing: true }));
       return isActive;
     };
-    void later(load, failed).then((value) => isActive && setState({ value, isMissing: false }));
+    void lazyImport(load, failed).then((value) => isActive && setState({ value, isMissing: false }));
     return () => {
       isActive = false;
     };
@@ -51,15 +51,15 @@ export function useLater<T>(load: () => Promise<T>, initial: T | null = null) {
  * loading failed, and `Fallback` if the component throws.
  * Example: `const Why = lazyComponent(() => import(…).then((module) => module.Why))`
  */
-export function part<P extends object = object>(
+export function lazyComponent<P extends object = object>(
   load: () => Promise<ComponentType<P>>,
-  missing: ReactNode = <Missing />,
+  missing: ReactNode = <LoadError />,
   Fallback?: BoundaryProps['Fallback'],
 ): FunctionComponent<P> {
   let cached: ComponentType<P> | null = null;
   const remember = () => load().then((loaded) => (cached = loaded));
   return function LazyComponent(props: P) {
-    const { value, isMissing } = useLater(remember, cached);
+    const { value, isMissing } = useLazyImport(remember, cached);
     return (
       <ErrorBoundary Fallback={Fallback}>
         {value ? createElement(value, props) : isMissing && missing}

@@ -2,8 +2,8 @@
 // Boundary: panels/served renders the notices about them.
 import { CLIENTS } from '../../engine/names';
 import { useStore } from '../store';
-import { useFollowing } from '../store/servedState';
-import { BEHIND_US } from '../store/session';
+import { useServedConnection } from '../store/servedState';
+import { MAX_PICTURE_LAG_US } from '../store/session';
 import { useRunLive, useRunState } from './runStores';
 import { useCatchingUp } from './useCatchingUp';
 import { useWords } from './words';
@@ -11,23 +11,25 @@ import { useWords } from './words';
 export const useIsServed = (): boolean => useStore(({ opened }) => opened?.world.served !== undefined);
 
 /** Whether the page shows a served run that has ended, and takes no more actions. */
-export function useIsOver(): boolean {
-  const isOver = useFollowing(({ over }) => over !== null);
+export function useIsServedRunOver(): boolean {
+  const isOver = useServedConnection(({ over }) => over !== null);
   return useIsServed() && isOver;
 }
 
 /** Formats a time as minutes and seconds, such as "1:05". */
-export const minutes = (us: number): string =>
+export const formatMinutes = (us: number): string =>
   `${Math.floor(us / 60_000_000)}:${`${Math.floor(us / 1_000_000) % 60}`.padStart(2, '0')}`;
 
 /**
  * Returns a text while the page lags behind the served run that it follows, or else null. `format` gets the
  * page's time and the servers' time.
  */
-export function useBehind(format: (at: string, now: string) => string): string | null {
+export function useLagText(format: (at: string, now: string) => string): string | null {
   const served = useStore(({ opened, isLive }) => (isLive ? opened?.world.served : undefined));
   return useRunLive(({ at }) =>
-    served && served.now - at > BEHIND_US ? format(minutes(at), minutes(served.now)) : null,
+    served && served.now - at > MAX_PICTURE_LAG_US
+      ? format(formatMinutes(at), formatMinutes(served.now))
+      : null,
   );
 }
 
@@ -35,17 +37,17 @@ export function useBehind(format: (at: string, now: string) => string): string |
  * Returns a progress text while a shared transcript is being read, or a shared run is being replayed up to
  * its time. Returns null otherwise.
  */
-export function useComputing(): string | null {
+export function useReplayProgress(): string | null {
   const { line, reading } = useWords().served.catchingUp;
   const percent = useStore(({ shared }) => shared?.percent);
   const isCatchingUp = useCatchingUp();
   const goal = useStore(({ opened }) => opened?.world.from ?? 0);
   const progressText = useRunLive(({ at }) =>
-    isCatchingUp && at < goal ? line(minutes(at), minutes(goal)) : null,
+    isCatchingUp && at < goal ? line(formatMinutes(at), formatMinutes(goal)) : null,
   );
   return percent === undefined ? progressText : reading(percent);
 }
 
 /** Whether the run has real client programs, which have connected to `hashslot serve`. */
-export const useHasPrograms = (): boolean =>
+export const useHasRealClients = (): boolean =>
   useRunState(({ run }) => run?.processes.includes(CLIENTS) === true);

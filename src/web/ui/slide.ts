@@ -7,18 +7,18 @@ import { useStore } from '../store';
  * The media query for a viewport that is wide enough for slide mode. present.css and embed.css use the same
  * widths. An iframe needs less, since a slide deck scales its slides up from about 960 px.
  */
-const wide = matchMedia(`(min-width: ${window.parent === window ? 1000 : 800}px)`);
+const slideWidthQuery = matchMedia(`(min-width: ${window.parent === window ? 1000 : 800}px)`);
 
-export const isSlide = (): boolean => useStore.getState().presenting && wide.matches;
+export const isSlideMode = (): boolean => useStore.getState().presenting && slideWidthQuery.matches;
 
 /** Calls `listener` whenever slide mode may have changed. Returns a function that unsubscribes. */
-export function onSlideChange(listener: () => void): () => void {
-  wide.addEventListener('change', listener);
+export function onSlideModeChange(listener: () => void): () => void {
+  slideWidthQuery.addEventListener('change', listener);
   const stop = useStore.subscribe((now, before) => now.presenting !== before.presenting && listener());
   return () => {
-    wide.removeEventListener('change', listener);
+    slideWidthQuery.removeEventListener('change', listener);
     stop();
   };
 }
 
-export const useIsSlide = (): boolean => useSyncExternalStore(onSlideChange, isSlide);
+export const useIsSlideMode = (): boolean => useSyncExternalStore(onSlideModeChange, isSlideMode);

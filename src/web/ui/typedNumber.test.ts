@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { typedNumber } from './typedNumber';
+import { parseTypedNumber } from './typedNumber';
 
 test.each([
   ['3000', 3000],
@@ -8,9 +8,9 @@ test.each([
   [' 0.5 ', 0.5],
   ['２００', 200],
 ])('%s is a number', (text, value) => {
-  expect(typedNumber(text)).toBe(value);
+  expect(parseTypedNumber(text)).toBe(value);
 });
 
 test.each(['', ' ', '3,00', '3 000', 'ten', '5%'])('“%s” is none', (text) => {
-  expect(typedNumber(text)).toBeNaN();
+  expect(parseTypedNumber(text)).toBeNaN();
 });

@@ -1,6 +1,6 @@
 // Lets a panel handle Escape before the page's own shortcut does.
 import { useEffect } from 'react';
-import { isFree } from './keys';
+import { isShortcutAllowed } from './keys';
 
 /**
  * Calls `onEscape` when Escape is pressed, in place of the page's shortcut. Null leaves the key to the page.
@@ -9,7 +9,7 @@ export function useEscape(onEscape: (() => void) | null): void {
   useEffect(() => {
     if (!onEscape) return;
     const onKey = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape' || !isFree(event)) return;
+      if (event.key !== 'Escape' || !isShortcutAllowed(event)) return;
       event.preventDefault(); // so the page ignores it
       onEscape();
     };

@@ -5,7 +5,7 @@ import { DEFAULT_VERSION } from '../../engine/versions';
 import { languageFor, loadCatalogue } from '../../i18n';
 import type { Catalogue } from '../../i18n';
 import { withProgramsOf } from '../../i18n/programs';
-import { later, sayMissing, useStore } from '../store';
+import { lazyImport, reportLoadFailure, useStore } from '../store';
 
 const CatalogueContext = createContext<Catalogue | null>(null);
 
@@ -34,7 +34,9 @@ export function LanguageProvider({
     if (language === words.language) return;
     let isActive = true;
     const load = () => loadCatalogue(language);
-    void later(load, () => isActive && sayMissing('language')).then((loaded) => isActive && setWords(loaded));
+    void lazyImport(load, () => isActive && reportLoadFailure('language')).then(
+      (loaded) => isActive && setWords(loaded),
+    );
     return () => {
       isActive = false;
     };

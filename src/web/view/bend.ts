@@ -7,15 +7,19 @@ import { segmentShapes } from '../../scene/diagram/segments';
 import type { StageInput } from '../../scene/diagram/stage';
 import { pathThrough } from '../../scene/diagram/geometry';
 import { tween } from '../../scene/draw/tween';
-import { bentPiece } from '../../scene/plain/bend';
+import { bentSegmentOutline } from '../../scene/plain/bend';
 
-const TEMPO = { duration: 1400 };
+const BEND_TIMING = { duration: 1400 };
 
 /**
  * Returns a listener to call with each new layout of the stage in `container`. It plays the animation when a
  * layout with a ring follows one with a bar.
  */
-export function createBend(): (container: HTMLElement | null, layout: Layout, input: StageInput) => void {
+export function createBendAnimation(): (
+  container: HTMLElement | null,
+  layout: Layout,
+  input: StageInput,
+) => void {
   let latestLayout: Layout | undefined;
   return (container, layout, input) => {
     const bar = latestLayout?.bar;
@@ -34,9 +38,10 @@ export function createBend(): (container: HTMLElement | null, layout: Layout, in
     const draw = (share: number): void =>
       void pieces.attr(
         'd',
-        (piece) => `${pathThrough(bentPiece(piece, bar, latestLayout?.geometry ?? geometry, share))}Z`,
+        (piece) =>
+          `${pathThrough(bentSegmentOutline(piece, bar, latestLayout?.geometry ?? geometry, share))}Z`,
       );
     draw(0);
-    for (const element of overlay) tween(element, 'bend', TEMPO, draw, () => element.remove());
+    for (const element of overlay) tween(element, 'bend', BEND_TIMING, draw, () => element.remove());
   };
 }

@@ -1,19 +1,19 @@
 // Manages the two canvases of a stage: the backdrop behind the picture, and the message dots above it.
 // Boundary: sizes and clears them; scene/draw paints.
-import type { Motion } from '../../scene/diagram/motion';
+import type { MessageAnimation } from '../../scene/diagram/motion';
 import type { Scene } from '../../scene/diagram/shapes';
 import { paintDots } from '../../scene/draw/paintDots';
-import type { Stage } from '../../scene/draw/paintDots';
+import type { DotPaintOptions } from '../../scene/draw/paintDots';
 import type { Palette } from '../../scene/draw/palette';
 import { fitCanvas } from './surface';
 import type { Backdrop } from '../../scene/stage/view';
 
-export interface Bands {
+export interface BackdropCanvas {
   readonly resize: (width: number, height: number) => void;
   readonly paint: (scene: Scene, palette: Palette) => void;
 }
 
-export function createBands(canvas: HTMLCanvasElement, backdrop?: Backdrop): Bands {
+export function createBackdropCanvas(canvas: HTMLCanvasElement, backdrop?: Backdrop): BackdropCanvas {
   const pen = canvas.getContext('2d');
   let size = { width: 0, height: 0 };
   let lastPainted: { readonly scene: Scene; readonly palette: Palette } | null = null;
@@ -35,12 +35,12 @@ export function createBands(canvas: HTMLCanvasElement, backdrop?: Backdrop): Ban
   };
 }
 
-export interface Dots {
+export interface DotsCanvas {
   readonly resize: (width: number, height: number) => void;
-  readonly paint: (motion: Motion, palette: Palette, options: Stage) => void;
+  readonly paint: (motion: MessageAnimation, palette: Palette, options: DotPaintOptions) => void;
 }
 
-export function createDots(canvas: HTMLCanvasElement): Dots {
+export function createDotsCanvas(canvas: HTMLCanvasElement): DotsCanvas {
   const pen = canvas.getContext('2d');
   let hasDots = false;
   let size = { width: 0, height: 0 };

@@ -4,34 +4,34 @@
 import type { Point } from '../../scene/diagram/geometry';
 import type { HitTarget } from '../../scene/diagram/targets';
 import { targetOfSelection } from '../../story/state/targets';
-import type { Target } from '../../story/state/targets';
+import type { MenuTarget } from '../../story/state/targets';
 import { drawTargets, targetAt } from './targets';
 import { pointer, select } from 'd3';
-import { createBands, createDots } from './canvases';
-import type { Bands, Dots } from './canvases';
-import type { Brush } from '../../scene/draw/brush';
+import { createBackdropCanvas, createDotsCanvas } from './canvases';
+import type { BackdropCanvas, DotsCanvas } from './canvases';
+import type { DrawOptions } from '../../scene/draw/brush';
 import { drawSigns } from '../../scene/stage/drawSigns';
-import { moverAt } from '../../scene/draw/paintDots';
+import { messageDotAt } from '../../scene/draw/paintDots';
 import type { StageView } from '../../scene/stage/view';
-import { isCrowd } from '../../scene/diagram/flights';
+import { hasManyNodes } from '../../scene/diagram/flights';
 import type { Layout } from '../../scene/diagram/layout';
 import { canvasMeasure } from './measure';
-import { advance } from '../../scene/diagram/motion';
-import { rememberSeats } from './seats';
+import { advanceMessageAnimation } from '../../scene/diagram/motion';
+import { registerNodePositions } from './seats';
 import { readPalette } from './palette';
 import type { PickedMessage } from '../../story/state/picked';
 import type { Palette } from '../../scene/draw/palette';
-import { isNode, keepOneStop, listenToKeys, nameOf } from './pressing';
+import { isNodeElement, ensureTabStop, listenToStageKeys, elementNameOf } from './pressing';
 import type { Scene } from '../../scene/diagram/shapes';
-import { shownIn } from '../../scene/diagram/spot';
-import type { Places } from '../../scene/diagram/spot';
+import { sceneObstacles } from '../../scene/diagram/spot';
+import type { PlacementLayout } from '../../scene/diagram/spot';
 import type { PickedTile, StageInput } from '../../scene/diagram/stage';
-import { createStaging, sameSettings, updateStaging } from '../../scene/stage/staging';
-import type { Staging } from '../../scene/stage/staging';
-import { createSurface } from './surface';
-import type { Surface } from './surface';
+import { createStageState, sameSettings, updateStageState } from '../../scene/stage/staging';
+import type { StageState } from '../../scene/stage/staging';
+import { createStageElements } from './surface';
+import type { StageElements } from './surface';
 import { tileAt } from './tiles';
-import { faces, typeScale } from '../../scene/diagram/type';
+import { textFaces, fontSizesFor } from '../../scene/diagram/type';
 import type { DataWanted } from '../../story/state/run';
 
 interface DiagramOptions {
@@ -42,7 +42,7 @@ interface DiagramOptions {
   readonly onSelect: (name: string | null) => void;
   /** The context menus of things other than nodes. For those, `open` is called instead of `onSelect`. */
   readonly menus?: {
-    open(target: Target, at: Point, selection: string | null): void;
+    open(target: MenuTarget, at: Point, selection: string | null): void;
     titleOf(this: void, target: HitTarget): string;
   };
   /** Called when a message is clicked, as a moving dot or as an arrow. */
@@ -51,7 +51,7 @@ interface DiagramOptions {
    * Called when nodes or labels have moved, so that popovers and buttons beside them can follow (see
    * spot.ts).
    */
-  readonly onLayout?: (layout: Layout & Pick<Places, 'shown'>, input: StageInput) => void;
+  readonly onLayout?: (layout: Layout & Pick<PlacementLayout, 'shown'>, input: StageInput) => void;
   readonly onWanted: (wanted: DataWanted | null) => void;
 }
 
@@ -60,11 +60,11 @@ interface Diagram {
   destroy(): void;
 }
 
-interface Running extends Staging {
-  readonly surface: Surface;
+interface DiagramState extends StageState {
+  readonly surface: StageElements;
   readonly options: DiagramOptions;
-  readonly dots: Dots;
-  readonly bands: Bands;
+  readonly dots: DotsCanvas;
+  readonly bands: BackdropCanvas;
   input: StageInput | null;
   pickedTile: PickedTile | null;
   showsRawReply: boolean;
@@ -75,14 +75,14 @@ interface Running extends Staging {
 }
 
 /** Redraws the part of the picture that is out of date. */
-function draw(state: Running, input: StageInput): void {
+function draw(state: DiagramState, input: StageInput): void {
   const { size, surface, drawn, view, scene: before } = state;
   if (size.width < 40 || size.height < 40 || input.nodes.length === 0) return;
-  const { scene, changed } = updateStaging(state, input, performance.now());
+  const { scene, changed } = updateStageState(state, input, performance.now());
   const { layout } = scene;
   const resized = before?.layout.width !== size.width || before.layout.height !== size.height;
-  const brush: Brush = {
-    type: typeScale(size.width, input.settings.theme),
+  const brush: DrawOptions = {
+    type: fontSizesFor(size.width, input.settings.theme),
     head: layout.head,
     still: resized || input.generation !== drawn?.generation || input.settings.reducedMotion,
   };
@@ -105,57 +105,57 @@ function draw(state: Running, input: StageInput): void {
       { ...scene, key: input.key },
       menus.titleOf,
     );
-  const shown = shownIn(scene, letters);
-  if (hasLayoutChanged || JSON.stringify(shown) !== JSON.stringify(before && shownIn(before, letters)))
+  const shown = sceneObstacles(scene, letters);
+  if (hasLayoutChanged || JSON.stringify(shown) !== JSON.stringify(before && sceneObstacles(before, letters)))
     state.options.onLayout?.({ ...layout, shown }, input);
 }
 
-function drawPicture(state: Running, scene: Scene, brush: Brush): void {
+function drawPicture(state: DiagramState, scene: Scene, brush: DrawOptions): void {
   state.view.draw(state.surface.layers, scene, brush);
-  keepOneStop(state.surface.picture);
+  ensureTabStop(state.surface.picture);
   state.bands.paint(scene, paletteOf(state));
 }
 
-const paletteOf = (state: Running): Palette => (state.palette ??= readPalette(state.surface.root));
+const paletteOf = (state: DiagramState): Palette => (state.palette ??= readPalette(state.surface.root));
 
 /**
  * Advances and paints the message dots for one animation frame. It requests the next one only while something
  * moves.
  */
-function move(state: Running, wallMs: number): void {
+function animateDots(state: DiagramState, wallMs: number): void {
   const { input, motion, dots, scene } = state;
   state.animationRequest = 0;
   if (!input || !scene) return;
   const { layout } = scene;
   const elapsed = state.movedAt === 0 ? 16 : Math.min(100, wallMs - state.movedAt);
   const reducedMotion = input.settings.reducedMotion;
-  const isMoving = advance(motion, elapsed, reducedMotion);
-  dots.paint(motion, paletteOf(state), stageOf(input, layout));
+  const isMoving = advanceMessageAnimation(motion, elapsed, reducedMotion);
+  dots.paint(motion, paletteOf(state), dotPaintOptions(input, layout));
   state.movedAt = isMoving ? wallMs : 0;
-  if (isMoving) wake(state);
+  if (isMoving) requestAnimation(state);
 }
 
-const stageOf = (input: StageInput, layout: Layout) => ({
+const dotPaintOptions = (input: StageInput, layout: Layout) => ({
   layout,
-  crowded: isCrowd(input),
+  crowded: hasManyNodes(input),
   picked: input.selection,
 });
 
-function wake(state: Running): void {
+function requestAnimation(state: DiagramState): void {
   if (state.animationRequest === 0)
-    state.animationRequest = requestAnimationFrame((wallMs) => move(state, wallMs));
+    state.animationRequest = requestAnimationFrame((wallMs) => animateDots(state, wallMs));
 }
 
-function update(state: Running, next: StageInput): void {
+function update(state: DiagramState, next: StageInput): void {
   const hadDots = state.motion.movers.length > 0;
   if (next.generation !== state.input?.generation) state.pickedTile = null;
   state.showsRawReply &&= state.scene?.pills.some(({ tone }) => tone === 'redirected') ?? false;
   state.input = { ...next, pickedTile: state.pickedTile, showsRawReply: state.showsRawReply };
   draw(state, state.input);
-  if (hadDots || state.motion.movers.length > 0) wake(state);
+  if (hadDots || state.motion.movers.length > 0) requestAnimation(state);
 }
 
-function resize(state: Running): void {
+function resize(state: DiagramState): void {
   const { surface, size, input } = state;
   const { clientWidth: width, clientHeight: height } = surface.root;
   if (width === size.width && height === size.height) return;
@@ -168,19 +168,19 @@ function resize(state: Running): void {
 }
 
 /** Returns how near to a message a click has to be, px. A finger is less exact, and messages move. */
-const reach = () => (matchMedia('(pointer: coarse)').matches ? 24 : 14);
+const messageHitRadius = () => (matchMedia('(pointer: coarse)').matches ? 24 : 14);
 
-function messageAt({ motion, surface, options }: Running, event: MouseEvent): PickedMessage | null {
+function messageAt({ motion, surface, options }: DiagramState, event: MouseEvent): PickedMessage | null {
   if (!options.onMessage) return null;
   const [x, y] = pointer(event, surface.picture);
-  return moverAt(motion, { x, y }, reach());
+  return messageDotAt(motion, { x, y }, messageHitRadius());
 }
 
 /**
  * Selects or deselects a tile of Flow, whose writes are then listed. Returns whether the target belongs to a
  * strip of tiles.
  */
-function pickTile(state: Running, target: Element): boolean {
+function pickTile(state: DiagramState, target: Element): boolean {
   const { pickedTile, input } = state;
   state.pickedTile = tileAt(target, pickedTile);
   if (input && state.pickedTile !== pickedTile) update(state, input);
@@ -191,7 +191,7 @@ function pickTile(state: Running, target: Element): boolean {
  * Handles a click on the stage. Tiles, pills and things with a menu come first; then a node, a message, and
  * any other element with a name. On the backdrop canvas, the nearest node is selected.
  */
-function onStageClick(state: Running, event: MouseEvent): void {
+function onStageClick(state: DiagramState, event: MouseEvent): void {
   const { scene, surface, options } = state;
   const target = event.target as Element;
   if (pickTile(state, target)) return;
@@ -200,22 +200,23 @@ function onStageClick(state: Running, event: MouseEvent): void {
     return update(state, state.input);
   }
   const [x, y] = pointer(event, surface.picture);
-  if (opensMenu(state, target, { x, y })) return;
-  if (isNode(target)) return options.onSelect(nameOf(target));
+  if (tryOpenMenu(state, target, { x, y })) return;
+  if (isNodeElement(target)) return options.onSelect(elementNameOf(target));
   // On a live page a link wins: selecting a message would pause the page, and a busy link always has one.
   const isLinkFirst = state.input?.isLive === true && target.closest('.hs-link') !== null;
   const message = !isLinkFirst && messageAt(state, event);
   if (message) return options.onMessage?.(message);
-  const name = pressed(state, target) ?? (scene && options.view.backdrop?.nodeAt({ x, y }, scene)) ?? null;
+  const name =
+    selectableNameOf(state, target) ?? (scene && options.view.backdrop?.nodeAt({ x, y }, scene)) ?? null;
   if (name === null && options.menus && event.detail < 2)
     options.menus.open({ kind: 'world' }, { x, y }, null);
   else options.onSelect(name);
 }
 
-function opensMenu({ options: { menus } }: Running, element: Element, at: Point): boolean {
+function tryOpenMenu({ options: { menus } }: DiagramState, element: Element, at: Point): boolean {
   if (!menus) return false;
   const hitTarget = targetAt(element);
-  const name = hitTarget || isNode(element) ? null : nameOf(element);
+  const name = hitTarget || isNodeElement(element) ? null : elementNameOf(element);
   // A terminal's card is drawn where the clients are, and opens their menu.
   const isCard = element.matches('.hs-client-button');
   const target =
@@ -224,29 +225,29 @@ function opensMenu({ options: { menus } }: Running, element: Element, at: Point)
   return target !== null;
 }
 
-function onStageKey(state: Running, target: Element): void {
+function onStageKey(state: DiagramState, target: Element): void {
   const { x, y, width, height } = target.getBoundingClientRect();
   const corner = state.surface.root.getBoundingClientRect();
   const middle = { x: x + width / 2 - corner.x, y: y + height / 2 - corner.y };
-  if (!pickTile(state, target) && !opensMenu(state, target, middle))
-    state.options.onSelect(pressed(state, target));
+  if (!pickTile(state, target) && !tryOpenMenu(state, target, middle))
+    state.options.onSelect(selectableNameOf(state, target));
 }
 
 /**
  * Returns the name that a press on this element selects, or null. Elements other than nodes can be selected
  * only where the page has details to show.
  */
-const pressed = ({ options }: Running, target: Element): string | null =>
-  isNode(target) || options.onMessage ? nameOf(target) : null;
+const selectableNameOf = ({ options }: DiagramState, target: Element): string | null =>
+  isNodeElement(target) || options.onMessage ? elementNameOf(target) : null;
 
-function start(container: HTMLElement, options: DiagramOptions): Running {
-  const surface = createSurface(container);
+function createDiagramState(container: HTMLElement, options: DiagramOptions): DiagramState {
+  const surface = createStageElements(container);
   return {
     surface,
     options,
-    ...createStaging({ width: 0, height: 0 }, canvasMeasure(surface.root), options.view),
-    dots: createDots(surface.dots),
-    bands: createBands(surface.bands, options.view.backdrop),
+    ...createStageState({ width: 0, height: 0 }, canvasMeasure(surface.root), options.view),
+    dots: createDotsCanvas(surface.dots),
+    bands: createBackdropCanvas(surface.bands, options.view.backdrop),
     input: null,
     pickedTile: null,
     showsRawReply: false,
@@ -260,29 +261,29 @@ function start(container: HTMLElement, options: DiagramOptions): Running {
  * Reads the palette and measures the fonts in advance, which is slow the first time, while the first picture
  * is on its way.
  */
-function prepare(state: Running): void {
+function warmUp(state: DiagramState): void {
   paletteOf(state);
-  for (const face of faces) state.measure('0', face, 1);
+  for (const face of textFaces) state.measure('0', face, 1);
 }
 
 /** Mounts a live diagram in `container`. Call `update` with each new input, and `destroy` to remove it. */
 export function createDiagram(container: HTMLElement, options: DiagramOptions): Diagram {
-  const state = start(container, options);
+  const state = createDiagramState(container, options);
   const { surface } = state;
-  const warmUpTimer = setTimeout(prepare, 0, state);
+  const warmUpTimer = setTimeout(warmUp, 0, state);
   surface.root.toggleAttribute('data-looks', options.onMessage !== undefined);
   surface.root.dataset['view'] = options.view.name;
-  rememberSeats(surface.root, () => [...(state.scene?.layout.seats.values() ?? [])]);
+  registerNodePositions(surface.root, () => [...(state.scene?.layout.seats.values() ?? [])]);
   const observer = new ResizeObserver(() => resize(state));
   observer.observe(surface.root);
   const scheme = matchMedia('(prefers-color-scheme: dark)');
   const recolor = () => {
     state.palette = null;
     if (state.scene) state.bands.paint(state.scene, paletteOf(state));
-    wake(state);
+    requestAnimation(state);
   };
   scheme.addEventListener('change', recolor);
-  listenToKeys(surface.root, (target) => onStageKey(state, target));
+  listenToStageKeys(surface.root, (target) => onStageKey(state, target));
   select(surface.root)
     .on('click', (event: MouseEvent) => onStageClick(state, event))
     .on('pointermove', (event: MouseEvent) => {

@@ -5,7 +5,7 @@
 import { distance } from '../../scene/diagram/geometry';
 import type { Point } from '../../scene/diagram/geometry';
 
-export interface Grab {
+export interface DragHandlers {
   move(to: Point): void;
   drop(at: Point): void;
   cancel(): void;
@@ -15,7 +15,7 @@ export interface DragListener {
   /**
    * Called on a press. Returns the handlers for a drag from there, or null if nothing there can be dragged.
    */
-  grab(at: Point, isFinger: boolean, target: Element): Grab | null;
+  grab(at: Point, isFinger: boolean, target: Element): DragHandlers | null;
   /**
    * Called when the pointer moves without a drag. The point is null when it leaves the stage, or a drag ends.
    */
@@ -23,7 +23,7 @@ export interface DragListener {
 }
 
 /** The distance from which a press becomes a drag, px. A hand moves a little when it clicks. */
-const leastDrag = { mouse: 5, finger: 10 };
+const dragThresholdPx = { mouse: 5, finger: 10 };
 
 function pointOn(stage: HTMLElement, { clientX, clientY }: PointerEvent): Point {
   const { left, top } = stage.getBoundingClientRect();
@@ -33,13 +33,13 @@ function pointOn(stage: HTMLElement, { clientX, clientY }: PointerEvent): Point 
 interface Press {
   readonly id: number;
   readonly from: Point;
-  readonly grab: Grab;
+  readonly grab: DragHandlers;
   phase: 'pressed' | 'dragged' | 'cancelled';
 }
 
-function follow(stage: HTMLElement, press: Press, event: PointerEvent): void {
+function trackPress(stage: HTMLElement, press: Press, event: PointerEvent): void {
   const at = pointOn(stage, event);
-  const threshold = leastDrag[event.pointerType === 'touch' ? 'finger' : 'mouse'];
+  const threshold = dragThresholdPx[event.pointerType === 'touch' ? 'finger' : 'mouse'];
   if (press.phase === 'pressed' && distance(at, press.from) >= threshold) {
     press.phase = 'dragged';
     stage.setPointerCapture(press.id);
@@ -66,7 +66,7 @@ export function listenToDrags(stage: HTMLElement, listener: DragListener): () =>
     press = grab && { id: event.pointerId, from, grab, phase: 'pressed' };
   }
   function onMove(event: PointerEvent): void {
-    if (press?.id === event.pointerId) follow(stage, press, event);
+    if (press?.id === event.pointerId) trackPress(stage, press, event);
     else if (event.pointerType !== 'touch') listener.hover(pointOn(stage, event));
   }
   function onEnd(event: PointerEvent): void {

@@ -2,17 +2,17 @@
 // under it.
 // Boundary: draws numbers into the caller's element.
 import { area, max, pointer, scaleLinear } from 'd3';
-import { MARGIN, withTimeAxis } from './timeAxis';
+import { AXIS_MARGIN_PX, withTimeAxis } from './timeAxis';
 
-export interface Point {
+export interface ChartPoint {
   /** The instant, µs. */
   readonly at: number;
   /** The metric's value. Null leaves a gap in the chart. */
   readonly value: number | null;
 }
 
-interface Line {
-  readonly points: readonly Point[];
+interface AreaChartOptions {
+  readonly points: readonly ChartPoint[];
   readonly width: number;
   readonly height: number;
   /** The present instant, µs. */
@@ -20,14 +20,17 @@ interface Line {
   readonly onPick: (at: number) => void;
 }
 
-const TOP = 4;
+const TOP_MARGIN_PX = 4;
 const SECOND = 1_000_000;
 
-export function drawLine(element: SVGSVGElement, { points, width, height, now, onPick }: Line): void {
+export function drawAreaChart(
+  element: SVGSVGElement,
+  { points, width, height, now, onPick }: AreaChartOptions,
+): void {
   const end = Math.max(1, points.at(-1)?.at ?? 1);
-  const x = scaleLinear([0, end / SECOND], [MARGIN, width - MARGIN]).clamp(true);
-  const y = scaleLinear([0, max(points, ({ value }) => value) || 1], [height, TOP]);
-  const shape = area<Point>(
+  const x = scaleLinear([0, end / SECOND], [AXIS_MARGIN_PX, width - AXIS_MARGIN_PX]).clamp(true);
+  const y = scaleLinear([0, max(points, ({ value }) => value) || 1], [height, TOP_MARGIN_PX]);
+  const shape = area<ChartPoint>(
     ({ at }) => x(at / SECOND),
     height,
     ({ value }) => y(value ?? 0),

@@ -1,12 +1,12 @@
 // Measures the widths of texts in this page's fonts with a hidden canvas, and caches them.
-import { roughly } from '../../scene/diagram/type';
-import type { Face, Measure } from '../../scene/diagram/type';
+import { estimateTextWidth } from '../../scene/diagram/type';
+import type { TextFace, MeasureText } from '../../scene/diagram/type';
 
-export function canvasMeasure(host: HTMLElement): Measure {
+export function canvasMeasure(host: HTMLElement): MeasureText {
   const pen = document.createElement('canvas').getContext('2d');
-  if (!pen) return roughly;
+  if (!pen) return estimateTextWidth;
   const style = getComputedStyle(host);
-  const families: Readonly<Record<Face, string>> = {
+  const families: Readonly<Record<TextFace, string>> = {
     strong: style.getPropertyValue('--hs-font') || 'sans-serif',
     plain: style.getPropertyValue('--hs-font') || 'sans-serif',
     mono: style.getPropertyValue('--hs-mono') || 'monospace',

@@ -2,49 +2,54 @@
 import { describe, expect, test } from 'vitest';
 import { FLIGHT_STRIDE, METRIC_STRIDE, flightKinds } from '../../worker/protocol';
 import { metricStride } from '../../scene/diagram/metrics';
-import { flightStride, kindsByNumber } from '../../scene/diagram/flights';
+import { flightStride, flightKindsByNumber } from '../../scene/diagram/flights';
 import { distance } from '../../scene/diagram/geometry';
-import { advance, createMotion, isCarried, takeIn } from '../../scene/diagram/motion';
-import type { Motion } from '../../scene/diagram/motion';
+import {
+  advanceMessageAnimation,
+  createMessageAnimation,
+  isMergedWithLead,
+  updateMessageAnimation,
+} from '../../scene/diagram/motion';
+import type { MessageAnimation } from '../../scene/diagram/motion';
 import { pointAt } from '../../scene/diagram/paths';
 import { trackPath } from '../../scene/ring/routes';
-import { createPlacing, place } from '../../scene/ring/placing';
+import { createLayoutCache, cachedRingLayout } from '../../scene/ring/placing';
 import type { StageInput } from '../../scene/diagram/stage';
-import { clusterOf, flightsOf, moment } from '../../scene/testdata/cluster';
-import type { Sent } from '../../scene/testdata/cluster';
+import { clusterOf, flightsOf, stageInputWith } from '../../scene/testdata/cluster';
+import type { MessageFixture } from '../../scene/testdata/cluster';
 import { election, redirect, suspicion } from '../../scene/testdata/moments';
-import { roughly } from '../../scene/diagram/type';
+import { estimateTextWidth } from '../../scene/diagram/type';
 
 /** Only a large cluster has a track. */
-const layout = place(
-  createPlacing(),
-  moment({ nodes: clusterOf({ masters: 7, replicas: 1 }) }),
+const layout = cachedRingLayout(
+  createLayoutCache(),
+  stageInputWith({ nodes: clusterOf({ masters: 7, replicas: 1 }) }),
   { width: 1092, height: 768 },
-  roughly,
+  estimateTextWidth,
 );
 
-const playing = (input: StageInput, sent: readonly Sent[], at = input.at): StageInput => ({
+const playing = (input: StageInput, sent: readonly MessageFixture[], at = input.at): StageInput => ({
   ...input,
   at,
   playing: true,
   flights: flightsOf(sent, input.processes, at),
 });
 
-const set = (input: StageInput): Motion => {
-  const motion = createMotion();
-  takeIn(motion, input, layout);
+const set = (input: StageInput): MessageAnimation => {
+  const motion = createMessageAnimation();
+  updateMessageAnimation(motion, input, layout);
   return motion;
 };
 
 /** Wall time passes in frames. */
-function pass(motion: Motion, ms: number, still = false): void {
-  for (let left = ms; left > 0; left -= 20) advance(motion, 20, still);
+function pass(motion: MessageAnimation, ms: number, still = false): void {
+  for (let left = ms; left > 0; left -= 20) advanceMessageAnimation(motion, 20, still);
 }
 
-const told = ({ movers }: Motion) => movers.map(({ from, to, kind }) => `${from} ${to} ${kind}`);
+const told = ({ movers }: MessageAnimation) => movers.map(({ from, to, kind }) => `${from} ${to} ${kind}`);
 
 test('the view reads flights and figures as the protocol writes them', () => {
-  expect(kindsByNumber).toEqual(flightKinds);
+  expect(flightKindsByNumber).toEqual(flightKinds);
   expect(flightStride).toBe(FLIGHT_STRIDE);
   expect(metricStride).toBe(METRIC_STRIDE);
 });
@@ -53,8 +58,8 @@ describe('a message', () => {
   test('sets out once, however often it is told', () => {
     const input = playing(redirect, [{ from: 'n1', to: 'n2', kind: 'ping' }]);
     const motion = set(input);
-    takeIn(motion, input, layout);
-    takeIn(motion, { ...input, flights: new Float64Array(input.flights) }, layout);
+    updateMessageAnimation(motion, input, layout);
+    updateMessageAnimation(motion, { ...input, flights: new Float64Array(input.flights) }, layout);
     expect(told(motion)).toEqual(['n1 n2 ping']);
   });
 
@@ -71,7 +76,7 @@ describe('a message', () => {
     const motion = set(playing(election, [{ from: 'n4', to: 'n2', kind: 'voteRequest', ago: 100 }]));
     pass(motion, 5000);
     expect(motion.movers[0]?.progress).toBeLessThan(0.6);
-    takeIn(motion, playing(election, [], election.at + 200), layout);
+    updateMessageAnimation(motion, playing(election, [], election.at + 200), layout);
     pass(motion, 1000);
     expect(motion.movers).toEqual([]);
   });
@@ -94,8 +99,8 @@ describe('a message', () => {
     const input = playing(redirect, [{ from: 'n1', to: 'n2', kind: 'fail', lost: true }]);
     const seats = [layout.seats.get('n1'), layout.seats.get('n8')];
     const angle = ((seats[0]?.angle ?? 0) + (seats[1]?.angle ?? 0)) / 2;
-    const motion = createMotion();
-    takeIn(motion, input, layout, [{ names: ['n1'], crossings: [angle] }]);
+    const motion = createMessageAnimation();
+    updateMessageAnimation(motion, input, layout, [{ names: ['n1'], crossings: [angle] }]);
     pass(motion, 600);
     const [mover] = motion.movers;
     const at = pointAt(mover?.path ?? { points: [], lengths: [] }, mover?.progress ?? 0);
@@ -107,19 +112,19 @@ describe('a message', () => {
 
   test('is dropped with the past it belongs to', () => {
     const motion = set(playing(redirect, [{ from: 'n1', to: 'n2', kind: 'ping' }]));
-    takeIn(motion, { ...playing(redirect, []), generation: 2 }, layout);
+    updateMessageAnimation(motion, { ...playing(redirect, []), generation: 2 }, layout);
     expect(motion.movers).toEqual([]);
   });
 
   test('that carries a suspicion is told apart only while it is news', () => {
-    const gossip: Sent[] = [{ from: 'n2', to: 'n3', kind: 'ping', suspicion: true }];
+    const gossip: MessageFixture[] = [{ from: 'n2', to: 'n3', kind: 'ping', suspicion: true }];
     expect(told(set(playing(suspicion, gossip)))).toEqual(['n2 n3 suspicion']);
     expect(told(set(playing(redirect, gossip)))).toEqual(['n2 n3 ping']);
   });
 });
 
 test('who has which slots is worth a word only to a master that was replaced and does not know it', () => {
-  const sent: Sent[] = [{ from: 'n3', to: 'n1', kind: 'update' }];
+  const sent: MessageFixture[] = [{ from: 'n3', to: 'n1', kind: 'update' }];
   expect(told(set(playing(redirect, sent)))).toEqual(['n3 n1 ping']);
   const nodes = redirect.nodes.map((node) =>
     node.name === 'n1' ? { ...node, slots: [], claims: [[0, 5460]] as const } : node,
@@ -136,19 +141,19 @@ describe('a request for votes', () => {
   test('runs each way round as one dot, from which the others turn off', () => {
     const motion = set(asked);
     pass(motion, 200);
-    expect(motion.movers.filter((mover) => !isCarried(mover))).toHaveLength(2);
+    expect(motion.movers.filter((mover) => !isMergedWithLead(mover))).toHaveLength(2);
   });
 
   test('makes heartbeats and data step back', () => {
     const motion = set(playing(redirect, [{ from: 'n1', to: 'n2', kind: 'ping' }]));
-    takeIn(motion, playing(election, [{ from: 'n3', to: 'n6', kind: 'stream' }]), layout);
+    updateMessageAnimation(motion, playing(election, [{ from: 'n3', to: 'n6', kind: 'stream' }]), layout);
     pass(motion, 500);
     expect(motion.movers).toEqual([]);
   });
 });
 
 describe('a live run does not wait for its picture', () => {
-  const sent: Sent[] = [
+  const sent: MessageFixture[] = [
     { from: 'n4', to: 'n2', kind: 'voteRequest', ago: 700 },
     { from: 'n2', to: 'n4', kind: 'vote', ago: 400 },
   ];
@@ -164,7 +169,11 @@ describe('a live run does not wait for its picture', () => {
 
   test('so they are gone after that second, however few frames it had', () => {
     const motion = set(live);
-    takeIn(motion, { ...playing(election, [], election.at + 1_100_000), isLive: true }, layout);
+    updateMessageAnimation(
+      motion,
+      { ...playing(election, [], election.at + 1_100_000), isLive: true },
+      layout,
+    );
     expect(motion.movers).toEqual([]);
   });
 });
@@ -173,13 +182,13 @@ describe('a still', () => {
   test('has messages under way on the track, and nothing moves', () => {
     const motion = set(election);
     const before = motion.movers.map(({ progress }) => progress);
-    expect(advance(motion, 10_000, false)).toBe(false);
+    expect(advanceMessageAnimation(motion, 10_000, false)).toBe(false);
     expect(motion.movers.map(({ progress }) => progress)).toEqual(before);
     expect(Math.min(...before)).toBeGreaterThan(0.1);
   });
 
   test('with reduced motion is what is seen of a message, for long enough to read it', () => {
-    const sent: Sent[] = [{ from: 'n4', to: 'n2', kind: 'voteRequest', ago: 400 }];
+    const sent: MessageFixture[] = [{ from: 'n4', to: 'n2', kind: 'voteRequest', ago: 400 }];
     const input = { ...playing(election, sent), settings: { ...election.settings, reducedMotion: true } };
     const motion = set(input);
     const [before] = motion.movers.map(({ progress }) => progress);
@@ -196,20 +205,24 @@ describe('a still', () => {
     });
     const at = election.at + 1000;
     const flights = flightsOf([{ from: 'n3', to: 'n4', kind: 'vote' }], election.processes, at);
-    takeIn(motion, { ...election, at, flights }, layout);
+    updateMessageAnimation(motion, { ...election, at, flights }, layout);
     expect(told(motion)).toEqual(['n3 n4 vote']);
   });
 });
 
 test('of a hundred nodes a dozen messages are drawn, and no heartbeat', () => {
   const nodes = clusterOf({ masters: 60, replicas: 1 });
-  const sent = nodes.slice(1).flatMap(({ name }): Sent[] => [
+  const sent = nodes.slice(1).flatMap(({ name }): MessageFixture[] => [
     { from: 'n1', to: name, kind: 'fail' },
     { from: name, to: 'n1', kind: 'ping' },
   ]);
-  const large = moment({ nodes, sent });
-  const motion = createMotion();
-  takeIn(motion, large, place(createPlacing(), large, { width: 1092, height: 768 }, roughly));
+  const large = stageInputWith({ nodes, sent });
+  const motion = createMessageAnimation();
+  updateMessageAnimation(
+    motion,
+    large,
+    cachedRingLayout(createLayoutCache(), large, { width: 1092, height: 768 }, estimateTextWidth),
+  );
   expect(motion.movers).toHaveLength(12);
   expect(new Set(motion.movers.map(({ kind }) => kind))).toEqual(new Set(['fail']));
 });

@@ -1,6 +1,6 @@
 // Reads the colours of colors.css for the current theme, as the computed values that a canvas needs.
 // Boundary: reads computed styles; leaves no style behind.
-import { colorNames, paletteOf } from '../../scene/draw/palette';
+import { colorNames, createPalette } from '../../scene/draw/palette';
 import type { Palette } from '../../scene/draw/palette';
 
 /**
@@ -19,7 +19,7 @@ export function readPalette(host: HTMLElement): Palette {
   };
   const probeByName = new Map(colorNames.map((name) => [name, probeOf(name)]));
   host.append(probes);
-  const palette = paletteOf(
+  const palette = createPalette(
     (name) => getComputedStyle(probeByName.get(name) ?? host).color,
     Number.parseFloat(getComputedStyle(host).getPropertyValue('--hs-weight')) || 1,
   );

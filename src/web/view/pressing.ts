@@ -4,7 +4,7 @@
 // Boundary: finds elements that the drawing functions made; selects nothing itself.
 import { select } from 'd3';
 
-const kinds = [
+const focusableKinds = [
   '.hs-node',
   '.hs-segment',
   '.hs-client-button',
@@ -12,29 +12,32 @@ const kinds = [
   '.hs-target',
   '.hs-strip',
 ] as const;
-const pressable = kinds.join();
+const focusableSelector = focusableKinds.join();
 
 /** Returns the name of the node, slot segment, client or link to which an element belongs, or null. */
-export function nameOf(target: Element): string | null {
-  const element = target.closest(`${pressable}, .hs-label, .hs-card`);
+export function elementNameOf(target: Element): string | null {
+  const element = target.closest(`${focusableSelector}, .hs-label, .hs-card`);
   return element ? (select<Element, { readonly name: string }>(element).datum().name ?? null) : null;
 }
 
-export const isNode = (target: Element): boolean => target.closest('.hs-node, .hs-label, .hs-card') !== null;
+export const isNodeElement = (target: Element): boolean =>
+  target.closest('.hs-node, .hs-label, .hs-card') !== null;
 
-const steps: Readonly<Record<string, readonly [along: number, across: number]>> = {
+const arrowKeySteps: Readonly<Record<string, readonly [along: number, across: number]>> = {
   ArrowRight: [1, 0],
   ArrowLeft: [-1, 0],
   ArrowDown: [0, 1],
   ArrowUp: [0, -1],
 };
 
-function goalOf(
+function nextFocusTarget(
   picture: Element,
   from: Element,
   [along, across]: readonly [number, number],
 ): Element | undefined {
-  const groups = kinds.map((kind) => [...picture.querySelectorAll(kind)]).filter(({ length }) => length > 0);
+  const groups = focusableKinds
+    .map((kind) => [...picture.querySelectorAll(kind)])
+    .filter(({ length }) => length > 0);
   const at = groups.findIndex((group) => group.includes(from));
   const group = groups.at((at + across) % groups.length) ?? [];
   return across === 0 ? group.at((group.indexOf(from) + along) % group.length) : group[0];
@@ -44,7 +47,7 @@ function goalOf(
  * Makes sure that the picture has a tab stop. The element that last had the focus stays it; if that is gone,
  * the first node takes over.
  */
-export function keepOneStop(picture: Element): void {
+export function ensureTabStop(picture: Element): void {
   const stops = picture.querySelectorAll('[tabindex="0"]');
   if (stops.length === 0) picture.querySelector('.hs-node')?.setAttribute('tabindex', '0');
 }
@@ -54,20 +57,20 @@ export function keepOneStop(picture: Element): void {
  * on the stage's container, since an SVG with a focus listener becomes a tab stop itself, with nothing to
  * press.
  */
-export function listenToKeys(stage: HTMLElement, press: (target: Element) => void): void {
+export function listenToStageKeys(stage: HTMLElement, press: (target: Element) => void): void {
   stage.addEventListener('focusin', ({ target }) => {
-    if (!(target instanceof Element) || !target.matches(pressable)) return;
+    if (!(target instanceof Element) || !target.matches(focusableSelector)) return;
     for (const stop of stage.querySelectorAll('[tabindex="0"]')) stop.setAttribute('tabindex', '-1');
     target.setAttribute('tabindex', '0');
   });
   stage.addEventListener('keydown', (event) => {
     const { target, key } = event;
-    const step = steps[key];
+    const step = arrowKeySteps[key];
     if (!(target instanceof SVGElement) || (key !== 'Enter' && !step)) return;
     event.preventDefault();
     event.stopPropagation();
     if (!step) return press(target);
-    const goal = goalOf(stage, target, step);
+    const goal = nextFocusTarget(stage, target, step);
     if (goal instanceof SVGElement) goal.focus();
   });
 }

@@ -1,8 +1,10 @@
 // A registry that gives the positions of a stage's nodes by its root element. It includes nodes that are only
 // painted on the canvas, and so have no element.
-import type { Seat } from '../../scene/diagram/layout';
+import type { NodePosition } from '../../scene/diagram/layout';
 
-const known = new WeakMap<Element, () => readonly Seat[]>();
+const positionsByStage = new WeakMap<Element, () => readonly NodePosition[]>();
 
-export const rememberSeats = (root: Element, seats: () => readonly Seat[]): unknown => known.set(root, seats);
-export const seatsOn = (root: Element): readonly Seat[] => known.get(root)?.() ?? [];
+export const registerNodePositions = (root: Element, seats: () => readonly NodePosition[]): unknown =>
+  positionsByStage.set(root, seats);
+export const nodePositionsOn = (root: Element): readonly NodePosition[] =>
+  positionsByStage.get(root)?.() ?? [];

@@ -5,19 +5,19 @@ import { select } from 'd3';
 import type { Selection } from 'd3';
 import type { Catalogue } from '../../i18n';
 import type { StageTheme } from '../../scene/diagram/stage';
-import { typeScale } from '../../scene/diagram/type';
-import { drawHeads, drawRows, extraOf } from '../../scene/sequence/drawSequence';
-import type { Shards } from '../../scene/sequence/drawSequence';
-import { layOut } from '../../scene/sequence/layout';
+import { fontSizesFor } from '../../scene/diagram/type';
+import { drawSequenceHeads, drawSequenceRows, extraLabelHeight } from '../../scene/sequence/drawSequence';
+import type { ShardByServer } from '../../scene/sequence/drawSequence';
+import { layOutSequence } from '../../scene/sequence/layout';
 import type { LaneShape, RowShape, SequenceLayout } from '../../scene/sequence/layout';
-import type { Arrow } from '../../scene/sequence/rows';
+import type { ArrowRow } from '../../scene/sequence/rows';
 import type { Sequence } from '../../scene/sequence/sequence';
 import { targetOfSelection } from '../../story/state/targets';
 import { canvasMeasure } from './measure';
 
 export interface SequenceInput {
   readonly sequence: Sequence;
-  readonly shards: Shards;
+  readonly shards: ShardByServer;
   readonly words: Catalogue;
   /** The `order` of the arrow that was pressed, or null. The rows after it are drawn faint. */
   readonly picked: number | null;
@@ -29,7 +29,7 @@ interface SequenceDiagram {
   destroy(): void;
 }
 
-type Rows = ReturnType<typeof drawRows>;
+type Rows = ReturnType<typeof drawSequenceRows>;
 
 type OnSelect = (process: string, head: Element) => void;
 
@@ -58,17 +58,17 @@ function onKey(event: KeyboardEvent, press: () => void): void {
   event.preventDefault();
 }
 
-function addButtons(
+function addArrowButtons(
   rows: Rows,
   { rowHeight, fontSize }: SequenceLayout,
   tabStopOrder: number | null,
-  onPress: (arrow: Arrow) => void,
+  onPress: (arrow: ArrowRow) => void,
 ) {
   const press = ({ row }: RowShape): void => (row.type === 'arrow' ? onPress(row) : undefined);
   const arrows = rows.filter(({ row }) => row.type === 'arrow');
   const first = arrows.data().find(({ row }) => row.order === tabStopOrder) ?? arrows.data()[0];
   const top = (shape: RowShape): number =>
-    shape.y - extraOf(shape, fontSize) - (shape.lines.length === 0 ? 0.2 : 0.75) * rowHeight;
+    shape.y - extraLabelHeight(shape, fontSize) - (shape.lines.length === 0 ? 0.2 : 0.75) * rowHeight;
   const left = ({ x, endX, labelX, labelWidth }: RowShape): number =>
     Math.min(x, endX, labelX - labelWidth / 2) - 4;
   rows
@@ -99,7 +99,7 @@ function addButtons(
 }
 
 function addHeadButtons(
-  heads: ReturnType<typeof drawHeads>,
+  heads: ReturnType<typeof drawSequenceHeads>,
   onSelect: OnSelect,
   focused?: string | null,
 ): void {
@@ -129,7 +129,10 @@ function markRows(rows: Rows, picked: number | null): Rows {
 }
 
 /** Updates the sticky lane heads, so that they show each process's state at the top of the visible rows. */
-function showRoles(heads: Selection<SVGSVGElement, unknown, null, undefined>, scrollTop: number): void {
+function updateHeadStates(
+  heads: Selection<SVGSVGElement, unknown, null, undefined>,
+  scrollTop: number,
+): void {
   heads
     .attr('data-scrolled', scrollTop > 0)
     .selectAll<SVGGElement, LaneShape>('.hs-lane-head')
@@ -137,12 +140,12 @@ function showRoles(heads: Selection<SVGSVGElement, unknown, null, undefined>, sc
 }
 
 const fontSizeAt = (width: number, theme: StageTheme): number =>
-  typeScale(width, theme).least ??
+  fontSizesFor(width, theme).least ??
   (width < 560 ? 12 : width < 1100 ? 13 : 15) * (theme === 'projector' ? 1.25 : 1);
 
 export function createSequenceDiagram(
   container: HTMLElement,
-  onPress: (arrow: Arrow) => void,
+  onPress: (arrow: ArrowRow) => void,
   onSelect: OnSelect | null,
 ): SequenceDiagram {
   const heads = select(container).append('svg').attr('class', 'hs-sequence-heads');
@@ -158,14 +161,18 @@ export function createSequenceDiagram(
     const focused = body.select<SVGElement>(':focus');
     const focusedOrder = focused.empty() ? null : (focused.datum() as RowShape).row.order;
     const focusedHead = heads.select<SVGElement>(':focus').node()?.textContent;
-    const layout = layOut(sequence, { width, height, measure, fontSize: fontSizeAt(width, theme) }, words);
+    const layout = layOutSequence(
+      sequence,
+      { width, height, measure, fontSize: fontSizeAt(width, theme) },
+      words,
+    );
     for (const svg of [heads, body]) svg.attr('width', layout.width).selectChildren().remove();
-    const headGroups = drawHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
+    const headGroups = drawSequenceHeads(heads.attr('height', layout.headHeight).append('g'), layout, shards);
     if (onSelect) addHeadButtons(headGroups, onSelect, focusedHead);
     else heads.attr('aria-hidden', 'true');
     body.attr('height', layout.height - layout.headHeight).attr('aria-label', words.sequence.name);
-    const rows = markRows(drawRows(body.append('g'), layout, shards), picked);
-    const buttons = addButtons(rows, layout, focusedOrder ?? picked, onPress);
+    const rows = markRows(drawSequenceRows(body.append('g'), layout, shards), picked);
+    const buttons = addArrowButtons(rows, layout, focusedOrder ?? picked, onPress);
     buttons
       .filter(({ row }) => row.order === focusedOrder)
       .node()
@@ -179,7 +186,7 @@ export function createSequenceDiagram(
     container.scrollTop = sticksToEnd ? container.scrollHeight : scrollTop;
     followScroll();
   }
-  const followScroll = (): void => showRoles(heads, container.scrollTop);
+  const followScroll = (): void => updateHeadStates(heads, container.scrollTop);
   container.addEventListener('scroll', followScroll);
   let animationRequest = 0;
   const observer = new ResizeObserver(() => {

@@ -5,7 +5,7 @@ import { select } from 'd3';
 import { addLayers } from '../../scene/draw/layers';
 import type { Layers } from '../../scene/draw/layers';
 
-export interface Surface {
+export interface StageElements {
   readonly root: HTMLDivElement;
   readonly bands: HTMLCanvasElement;
   readonly picture: SVGSVGElement;
@@ -14,7 +14,7 @@ export interface Surface {
   readonly layers: Layers;
 }
 
-export function createSurface(container: HTMLElement): Surface {
+export function createStageElements(container: HTMLElement): StageElements {
   const root = document.createElement('div');
   root.className = 'hs-stage';
   const canvas = () => select(root).append('canvas').attr('aria-hidden', 'true').node();

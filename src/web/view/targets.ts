@@ -4,9 +4,9 @@ import { toBytes } from '../../runs/transcript/bytes';
 import type { Scene } from '../../scene/diagram/shapes';
 import type { StageInput } from '../../scene/diagram/stage';
 import type { HitTarget } from '../../scene/diagram/targets';
-import { grown } from '../../scene/diagram/geometry';
-import { rectOf, setAll } from '../../scene/draw/brush';
-import type { Target } from '../../story/state/targets';
+import { padBox } from '../../scene/diagram/geometry';
+import { rectAttributes, setAttributes } from '../../scene/draw/brush';
+import type { MenuTarget } from '../../story/state/targets';
 
 /**
  * Draws an invisible button for each of the view's hit targets, for each chip of the followed key, and for
@@ -31,10 +31,10 @@ export function drawTargets(
       enter.append('rect').attr('class', 'hs-target').attr('role', 'button').attr('tabindex', -1),
     )
     .each(function place(target) {
-      setAll(this, {
+      setAttributes(this, {
         'data-target': target.kind,
         'aria-label': titleOf(target),
-        ...rectOf(grown(target.box, 2), 6),
+        ...rectAttributes(padBox(target.box, 2), 6),
       });
     });
 }
@@ -43,7 +43,7 @@ export function drawTargets(
  * Returns the menu target that an element represents, or null. That is a hit target's button or, on the ring,
  * a key's name in its master's label.
  */
-export function targetAt(element: Element): Target | null {
+export function targetAt(element: Element): MenuTarget | null {
   if (element.matches('.hs-target')) return select<Element, HitTarget>(element).datum();
   const key = element.closest('[data-key]')?.getAttribute('data-key');
   return key ? { kind: 'key', name: toBytes(key) } : null;

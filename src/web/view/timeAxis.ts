@@ -3,9 +3,9 @@ import { axisBottom, select } from 'd3';
 import type { ScaleLinear } from 'd3';
 
 /** The space at each end of the axis, for half a tick label, px. */
-export const MARGIN = 22;
-const AXIS = 24;
-const PER_TICK = 90;
+export const AXIS_MARGIN_PX = 22;
+const AXIS_HEIGHT_PX = 24;
+const PX_PER_TICK = 90;
 
 /**
  * Sizes an SVG for a plot of `height` px with a time axis below it, and draws that axis. Returns the
@@ -18,11 +18,11 @@ export function withTimeAxis(
   height: number,
 ) {
   const svg = select(element)
-    .attr('viewBox', `0 0 ${width} ${height + AXIS}`)
+    .attr('viewBox', `0 0 ${width} ${height + AXIS_HEIGHT_PX}`)
     .attr('width', width)
-    .attr('height', height + AXIS);
+    .attr('height', height + AXIS_HEIGHT_PX);
   const axis = axisBottom<number>(x)
-    .ticks(width / PER_TICK)
+    .ticks(width / PX_PER_TICK)
     .tickSize(4)
     .tickSizeOuter(0)
     .tickFormat((seconds) => `${seconds} s`);

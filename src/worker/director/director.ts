@@ -8,11 +8,11 @@ import { isLabName } from '../../engine/names';
 import type { Note } from '../../engine/record';
 import { CALM_PACE, LAB_PACE } from './directorState';
 import type { Director } from './directorState';
-import { hasteAfter, isExchange, isNews } from './haste';
-import { isTurnComing, KEY_BY_KEY_PACE } from './situation';
+import { scriptSpeedupAfter, isCommandOrReply, bringsHeadline } from './haste';
+import { isTurningPointComing, KEY_BY_KEY_PACE } from './situation';
 import type { Situation } from './situation';
 import { FLIGHT_PACE, STILL_PACE, VOTE_PACE } from './weight';
-import { weightOf } from './weights';
+import { noteWeightOf } from './weights';
 
 /** The pace at the start of a run, from which it accelerates. The first 20 ms take two seconds. */
 const OPENING_PACE = 1 / 20_000;
@@ -24,7 +24,7 @@ const DOUBLING_MS = 200;
  */
 const CALM_MS = 4000;
 /** The wall ms that it takes to play one node timeout. */
-const SILENCE_MS = 2000;
+const NODE_TIMEOUT_WALL_MS = 2000;
 const ELECTION_DELAY_MS = 700;
 const RETRY_MS = 2500;
 /**
@@ -43,7 +43,7 @@ const RETURN_PACE = 8;
  */
 const OPERATION_PACE = 12;
 const OPERATION_DOUBLING_MS = 800;
-const FASTEST = 100;
+const MAX_PACE = 100;
 /**
  * Between these two times after a turning point, holds shrink to a tenth. The aim is that no headline stays
  * for 5 s while more is to come.
@@ -54,38 +54,38 @@ const TURN_HURRY_FULL_MS = 3000;
 const PATIENCE_MS = 2400;
 const IMPATIENT_DOUBLING_MS = 200;
 /** The longest wait for a returning master, whatever the settings are: three of Sentinel's INFO periods. */
-const LONGEST_RETURN_MS = 30_000;
+const MAX_RETURN_WAIT_MS = 30_000;
 /** While a story's age grows from the first value to the second, holds shrink to a quarter. */
 const HURRY_FROM_MS = 12_500;
 const HURRY_FULL_MS = 17_000;
 /** The share of its hold that a note gets if the same type was already shown for another process. */
-const ANOTHER = 0.35;
+const REPEATED_HOLD_SHARE = 0.35;
 /** A redirect outside a story causes another hold only after this many wall ms. */
 const REDIRECT_AGAIN_MS = 90_000;
 /** The wall ms for which a vote, or a request for one, is shown in flight. */
-const VOTE_FLIES_MS = 1400;
+const VOTE_FLIGHT_MS = 1400;
 /** The wall ms to which a less important note may extend the current hold. */
-const SHARE_MS = 350;
+const HOLD_EXTENSION_MS = 350;
 
 /**
  * Updates the director with a new note. Returns true if the note causes a hold, so the current time slice
  * must end.
  */
-export function hear(director: Director, note: Note): boolean {
-  const { opens, from, still } = weightOf(note.type);
+export function onDirectorNote(director: Director, note: Note): boolean {
+  const { opens, from, still } = noteWeightOf(note.type);
   if (opens && !('by' in note && note.by === 'operator')) openStory(director);
   if (note.type === 'promoted') director.promoted = note.process;
   if (note.type === 'command') director.hasUserCommand = true;
-  if (director.tourBudget?.even || !isMeant(director, note)) return false;
-  const turns = isTurn(director, note);
-  const hold = holdFor(director, note);
+  if (director.tourBudget?.even || !mayCauseHold(director, note)) return false;
+  const turns = isNewTurningPoint(director, note);
+  const hold = holdMsFor(director, note);
   if (opens || hold > 0) director.changedAt = note.at;
   if (hold <= 0) return false;
-  if (isNews(note, director.promoted) || (!director.hasWorkload && isExchange(note)))
+  if (bringsHeadline(note, director.promoted) || (!director.hasWorkload && isCommandOrReply(note)))
     director.headlineAgeMs = 0;
   if (turns && !('isUnnoticed' in director.situation)) director.waitedMs = 0;
   if (director.holdLeftMs > 0 && hold <= director.holdWeight) {
-    director.holdLeftMs = Math.max(director.holdLeftMs, Math.min(SHARE_MS, hold));
+    director.holdLeftMs = Math.max(director.holdLeftMs, Math.min(HOLD_EXTENSION_MS, hold));
   } else {
     director.holdLeftMs = Math.max(director.holdLeftMs, director.holdLeftMs > 0 ? 0.75 * hold : hold);
     director.holdNote = note.n;
@@ -98,24 +98,24 @@ export function hear(director: Director, note: Note): boolean {
 }
 
 /** Whether the note is the first turning point of its type in this story, and so changes the headline. */
-const isTurn = ({ heldTopics }: Director, { type }: Note): boolean =>
-  weightOf(type).turns === true && !heldTopics.has(type);
+const isNewTurningPoint = ({ heldTopics }: Director, { type }: Note): boolean =>
+  noteWeightOf(type).turns === true && !heldTopics.has(type);
 
-const isOfFailover = ({ situation }: Director, note: Note): boolean =>
+const isFailoverNote = ({ situation }: Director, note: Note): boolean =>
   note.type !== 'redirected' &&
-  (isLoss(note) || weightOf(note.type).turns === true || isTurnComing(situation));
+  (isLoss(note) || noteWeightOf(note.type).turns === true || isTurningPointComing(situation));
 
 /**
  * Whether the note may cause a hold now. Some notes matter only in certain stories, such as redirects and
  * replies to clients. A vote that a replica refuses never does.
  */
-function isMeant(director: Director, note: Note): boolean {
+function mayCauseHold(director: Director, note: Note): boolean {
   if (note.type === 'conversionStep') return true;
   if ('pace' in director.situation && !isAction(note)) return false;
-  if (director.isRealTime && !isOfFailover(director, note)) return false;
+  if (director.isRealTime && !isFailoverNote(director, note)) return false;
   switch (note.type) {
     case 'redirected':
-      return isRedirectMeant(director, note);
+      return isRedirectWorthHold(director, note);
     case 'reply':
     case 'clientError':
     case 'gaveUp':
@@ -133,9 +133,9 @@ function isMeant(director: Director, note: Note): boolean {
  * Whether a redirect may cause a hold. The workload is redirected all the time, so only three cases count: a
  * user's own command, a redirect to a new master, and the first one in a while when all is well.
  */
-function isRedirectMeant(director: Director, { how, to, causes }: Redirect): boolean {
+function isRedirectWorthHold(director: Director, { how, to, causes }: Redirect): boolean {
   const { promoted, hasUserCommand, heldTopics, situation, totalWallMs, redirects } = director;
-  const isNew = !heldTopics.has(redirectOf(how));
+  const isNew = !heldTopics.has(redirectTopic(how));
   if (hasUserCommand && causes.length > 0) return isNew;
   if (promoted !== null && isNew) return to === promoted;
   const isWell = situation.waiting === 'nothing' || situation.waiting === 'operation';
@@ -147,7 +147,7 @@ function isRedirectMeant(director: Director, { how, to, causes }: Redirect): boo
 }
 
 type Redirect = Extract<Note, { readonly type: 'redirected' }>;
-const redirectOf = (how: Redirect['how']): string => `redirected ${how}`;
+const redirectTopic = (how: Redirect['how']): string => `redirected ${how}`;
 
 function openStory(director: Director): void {
   director.storyAgeMs = 0;
@@ -161,26 +161,26 @@ function openStory(director: Director): void {
  * Returns the wall ms to hold at a note, and records the note as shown. A repeated note gets 0. The hold is
  * shorter if the type was shown for another process, or if the story is long.
  */
-function holdFor(director: Director, note: Note): number {
-  const { hold, from } = weightOf(note.type);
+function holdMsFor(director: Director, note: Note): number {
+  const { hold, from } = noteWeightOf(note.type);
   if (hold === 0) return 0;
   const { heldTopics } = director;
   if (note.type === 'redirected') {
-    heldTopics.add(redirectOf(note.how));
+    heldTopics.add(redirectTopic(note.how));
     director.redirects.set(note.how, director.totalWallMs);
     return hold; // a redirect is a story of its own, however late it comes
   }
   if (note.type === 'conversionStep') return note.step === 'stopping' ? hold : 1;
   const subject = `${note.type} ${'about' in note ? note.about : ''} ${'epoch' in note ? note.epoch : ''}`;
   if (heldTopics.has(subject)) return 0;
-  const share = heldTopics.has(note.type) ? ANOTHER : 1;
-  const isSpared = isTurn(director, note) || from === VOTE_PACE;
+  const share = heldTopics.has(note.type) ? REPEATED_HOLD_SHARE : 1;
+  const isSpared = isNewTurningPoint(director, note) || from === VOTE_PACE;
   heldTopics.add(subject).add(note.type);
-  return share * hold * (isSpared ? calmness(director) : leisure(director));
+  return share * hold * (isSpared ? storyAgeFactor(director) : holdFactor(director));
 }
 
 /** Returns the factor (0.25 to 1) by which holds shrink as a story gets long. */
-function calmness({ storyAgeMs }: Director): number {
+function storyAgeFactor({ storyAgeMs }: Director): number {
   const hurry = (storyAgeMs - HURRY_FROM_MS) / (HURRY_FULL_MS - HURRY_FROM_MS);
   return 1 - 0.75 * Math.min(1, Math.max(0, hurry));
 }
@@ -189,17 +189,17 @@ function calmness({ storyAgeMs }: Director): number {
  * Returns the factor (0.1 to 1) by which holds shrink when the story is long or the next turning point is
  * overdue.
  */
-function leisure(director: Director): number {
+function holdFactor(director: Director): number {
   const hurry = (director.waitedMs - TURN_HURRY_FROM_MS) / (TURN_HURRY_FULL_MS - TURN_HURRY_FROM_MS);
-  return Math.min(calmness(director), 1 - 0.9 * clamp(hurry, 0, 1));
+  return Math.min(storyAgeFactor(director), 1 - 0.9 * clamp(hurry, 0, 1));
 }
 
 /**
  * Tells the director what the run is waiting for and when play will pause (`end`), so that it can choose a
  * pace.
  */
-export function look(director: Director, situation: Situation, now: number, end = Infinity): void {
-  keepTime(director, situation, now, end);
+export function updateSituation(director: Director, situation: Situation, now: number, end = Infinity): void {
+  applyTimeBudget(director, situation, now, end);
   const before = director.situation;
   const due = 'due' in situation ? situation.due : null;
   const same =
@@ -213,27 +213,27 @@ export function look(director: Director, situation: Situation, now: number, end 
     director.calmPace =
       end === Infinity || director.isRealTime
         ? director.idlePace
-        : clamp(paceFor(end, now, CALM_MS), CALM_PACE, FASTEST);
+        : clamp(paceFor(end, now, CALM_MS), CALM_PACE, MAX_PACE);
   }
-  const isWaiting = willEnd(director, situation, now);
+  const isWaiting = willWaitEnd(director, situation, now);
   if (same && isWaiting === director.isWaiting) return;
   if (isWaiting && !director.isWaiting) director.sinceHoldMs = 0;
   if (!isWaiting) director.waitedMs = 0;
   director.isWaiting = isWaiting;
-  director.cruisePace = isWaiting ? cruiseFor(director, now) : director.calmPace;
+  director.cruisePace = isWaiting ? cruisePaceFor(director, now) : director.calmPace;
 }
 
 /**
  * Applies the time budget of a scenario's script or of a tour's event. A failover keeps its own pace, even in
  * a script.
  */
-function keepTime(director: Director, situation: Situation, now: number, end: number): void {
-  director.isScripted = !director.isRealTime && now < director.scriptEnd && !isTurnComing(situation);
+function applyTimeBudget(director: Director, situation: Situation, now: number, end: number): void {
+  director.isScripted = !director.isRealTime && now < director.scriptEnd && !isTurningPointComing(situation);
   if (!director.isScripted) director.headlineAgeMs = 0;
   if (end === Infinity) director.tourBudget = null;
   const { tourBudget } = director;
   if (!tourBudget || tourBudget.directedMs > 0) return;
-  tourBudget.even ??= clamp(paceFor(end, now, tourBudget.restMs), FLIGHT_PACE, FASTEST);
+  tourBudget.even ??= clamp(paceFor(end, now, tourBudget.restMs), FLIGHT_PACE, MAX_PACE);
   director.holdLeftMs = 0;
 }
 
@@ -241,28 +241,28 @@ function keepTime(director: Director, situation: Situation, now: number, end: nu
  * Whether the run is waiting for something that will come. A wait that has lasted longer than detection ever
  * takes will not end: for example, a minority suspects the other nodes for ever.
  */
-export function willEnd(
+export function willWaitEnd(
   { changedAt, nodeTimeoutMs }: Director,
   { waiting }: Situation,
   now: number,
 ): boolean {
   if (!['detection', 'gossip', 'copy', 'return'].includes(waiting)) return waiting !== 'nothing';
-  const longestMs = Math.max(3 * nodeTimeoutMs + 2000, waiting === 'return' ? LONGEST_RETURN_MS : 0);
+  const longestMs = Math.max(3 * nodeTimeoutMs + 2000, waiting === 'return' ? MAX_RETURN_WAIT_MS : 0);
   return now - changedAt <= longestMs * 1000;
 }
 
-function cruiseFor({ situation, calmPace, nodeTimeoutMs }: Director, now: number): number {
+function cruisePaceFor({ situation, calmPace, nodeTimeoutMs }: Director, now: number): number {
   switch (situation.waiting) {
     case 'nothing':
     case 'load':
       return calmPace;
     case 'detection':
     case 'gossip':
-      return clamp(nodeTimeoutMs / SILENCE_MS, CALM_PACE, FASTEST);
+      return clamp(nodeTimeoutMs / NODE_TIMEOUT_WALL_MS, CALM_PACE, MAX_PACE);
     case 'election':
-      return clamp(paceFor(situation.due, now, ELECTION_DELAY_MS), CALM_PACE, FASTEST);
+      return clamp(paceFor(situation.due, now, ELECTION_DELAY_MS), CALM_PACE, MAX_PACE);
     case 'retry':
-      return clamp(paceFor(situation.due, now, RETRY_MS), 1, FASTEST);
+      return clamp(paceFor(situation.due, now, RETRY_MS), 1, MAX_PACE);
     case 'votes':
       return 0.02;
     case 'operation':
@@ -283,38 +283,40 @@ const clamp = (value: number, least: number, most: number): number => Math.min(m
  * Whether virtual time is stopped for the current hold. This shows notes of the same microsecond one after
  * the other.
  */
-export const isStill = ({ holdLeftMs, isTimeStopped: still }: Director): boolean => still && holdLeftMs > 0;
+export const isTimeStopped = ({ holdLeftMs, isTimeStopped: still }: Director): boolean =>
+  still && holdLeftMs > 0;
 
 /** Returns the director's current playback speed, in virtual seconds per wall second. */
-export const pace = (director: Director): number =>
-  director.tourBudget?.even ?? Math.min(FASTEST, usualPace(director) * hasteAfter(director.headlineAgeMs));
+export const directorPace = (director: Director): number =>
+  director.tourBudget?.even ??
+  Math.min(MAX_PACE, unhurriedPace(director) * scriptSpeedupAfter(director.headlineAgeMs));
 
-function usualPace(director: Director): number {
-  if (isStill(director)) return STILL_PACE;
+function unhurriedPace(director: Director): number {
+  if (isTimeStopped(director)) return STILL_PACE;
   const isVoting = director.resumePace === VOTE_PACE;
   if (director.holdLeftMs > 0) return isVoting ? VOTE_PACE : FLIGHT_PACE;
-  if (isVoting && director.sinceHoldMs < VOTE_FLIES_MS) return VOTE_PACE;
+  if (isVoting && director.sinceHoldMs < VOTE_FLIGHT_MS) return VOTE_PACE;
   const { situation } = director;
   if ('pace' in situation && situation.pace) return situation.pace;
-  if (director.isRealTime && !isTurnComing(situation))
+  if (director.isRealTime && !isTurningPointComing(situation))
     return 'isKeyByKey' in situation ? KEY_BY_KEY_PACE : director.idlePace;
   const operating = director.situation.waiting === 'operation';
-  const doubling = operating ? OPERATION_DOUBLING_MS : DOUBLING_MS * leisure(director);
+  const doubling = operating ? OPERATION_DOUBLING_MS : DOUBLING_MS * holdFactor(director);
   const start = operating ? Math.max(director.resumePace, CALM_PACE) : director.resumePace;
   const accelerated = start * 2 ** (director.sinceHoldMs / doubling);
-  const cruisePace = impatient(director);
+  const cruisePace = grownCruisePace(director);
   return cruisePace < director.resumePace ? cruisePace : Math.min(cruisePace, accelerated);
 }
 
 /** Returns the cruising pace, which grows during a long wait. A retry keeps one pace for its whole length. */
-function impatient({ cruisePace, situation, waitedMs }: Director): number {
+function grownCruisePace({ cruisePace, situation, waitedMs }: Director): number {
   if (situation.waiting === 'retry') return cruisePace;
-  return Math.min(FASTEST, cruisePace * 2 ** (Math.max(0, waitedMs - PATIENCE_MS) / IMPATIENT_DOUBLING_MS));
+  return Math.min(MAX_PACE, cruisePace * 2 ** (Math.max(0, waitedMs - PATIENCE_MS) / IMPATIENT_DOUBLING_MS));
 }
 
 /** Advances the director's timers by `wallMs`, and ends the hold when it has run out. */
-export function spend(director: Director, wallMs: number): void {
-  const elapsedMs = wallMs * hasteAfter(director.headlineAgeMs);
+export function advanceDirector(director: Director, wallMs: number): void {
+  const elapsedMs = wallMs * scriptSpeedupAfter(director.headlineAgeMs);
   if (director.isScripted) director.headlineAgeMs += wallMs;
   if (director.tourBudget) director.tourBudget.directedMs -= wallMs;
   director.storyAgeMs += elapsedMs;
@@ -335,7 +337,7 @@ export function spend(director: Director, wallMs: number): void {
  * Clears the current story and hold after a jump in time. At instant 0 the run starts slowly, so that its
  * first picture can be read.
  */
-export function reset(director: Director, now: number): void {
+export function resetDirector(director: Director, now: number): void {
   openStory(director);
   director.redirects.clear();
   Object.assign(director, {
@@ -353,7 +355,7 @@ export function reset(director: Director, now: number): void {
  * Turns real-time playback on while the workload has a connection pool, so that its queues can be watched. A
  * pool can be added or removed during a run.
  */
-export function followPool(director: Director, hasPool: boolean): void {
+export function setRealTimeForPool(director: Director, hasPool: boolean): void {
   if (director.isRealTime === hasPool) return;
   director.isRealTime = hasPool;
   director.idlePace = hasPool ? LAB_PACE : CALM_PACE;

@@ -1,6 +1,6 @@
 // The state of the director, which chooses the playback speed. director.ts updates it, and explains the words
 // "pace", "hold" and "story".
-import type { Brief } from './haste';
+import type { TourBudget } from './haste';
 import type { Situation } from './situation';
 
 export interface Director {
@@ -60,7 +60,7 @@ export interface Director {
    * a failover.
    */
   isRealTime: boolean;
-  tourBudget: Brief | null;
+  tourBudget: TourBudget | null;
 }
 
 /** The pace while nothing happens: slow enough to watch a few heartbeats a second. */

@@ -8,13 +8,13 @@ import { makesCluster } from '../../runs/timeline/growth';
  */
 const READING_MS = 2800;
 const DOUBLING_MS = 250;
-const MOST_HASTE = 32;
+const MAX_SPEEDUP = 32;
 
 /** Returns the factor by which a script is sped up after `wallMs` without a new headline. */
-export const hasteAfter = (wallMs: number): number =>
-  Math.min(MOST_HASTE, 2 ** (Math.max(0, wallMs - READING_MS) / DOUBLING_MS));
+export const scriptSpeedupAfter = (wallMs: number): number =>
+  Math.min(MAX_SPEEDUP, 2 ** (Math.max(0, wallMs - READING_MS) / DOUBLING_MS));
 
-const news: ReadonlySet<Note['type']> = new Set([
+const headlineNoteTypes: ReadonlySet<Note['type']> = new Set([
   'killed',
   'restarted',
   'cut',
@@ -34,17 +34,17 @@ const news: ReadonlySet<Note['type']> = new Set([
  * Whether a note that causes a hold also brings a new headline. A promotion's headline stays until the next
  * action.
  */
-export const isNews = ({ type }: Note, promoted: string | null): boolean =>
-  promoted === null ? news.has(type) : type === 'promoted';
+export const bringsHeadline = ({ type }: Note, promoted: string | null): boolean =>
+  promoted === null ? headlineNoteTypes.has(type) : type === 'promoted';
 
 /** Whether the note is a command or a reply. In a run without a workload, each of them has a headline. */
-export const isExchange = ({ type }: Note): boolean => type === 'command' || type === 'reply';
+export const isCommandOrReply = ({ type }: Note): boolean => type === 'command' || type === 'reply';
 
 /**
  * The time budget of a tour's event. The director sets the pace for `directedMs` of wall time, and the rest
  * plays at a constant pace in `restMs`.
  */
-export interface Brief {
+export interface TourBudget {
   directedMs: number;
   readonly restMs: number;
   /** The constant pace for the rest, once it has been chosen. */
@@ -59,7 +59,7 @@ const isOperation = (action: Action): boolean =>
  * plays at a constant pace from the start, since the director would linger on its first commands.
  * `make-cluster` has its own pace.
  */
-export const briefFor = (timeline: readonly TimedAction[], from: number): Brief =>
+export const tourBudgetFor = (timeline: readonly TimedAction[], from: number): TourBudget =>
   timeline.some(({ at, action }) => at >= from && makesCluster(action))
     ? { directedMs: 7500, restMs: 1000 }
     : timeline.some(({ at, action }) => at >= from && isOperation(action))

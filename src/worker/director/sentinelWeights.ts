@@ -2,24 +2,24 @@
 // the first few are shown.
 import type { NoteType } from '../../engine/record';
 import { VOTE_PACE } from './weight';
-import type { Weight } from './weight';
+import type { NoteWeight } from './weight';
 
 type SentinelNoteType = Extract<
   NoteType,
   `${'+' | '-'}${string}` | 'downReported' | 'leaderVoteReceived' | 'simulatedFailure' | 'confRefused'
 >;
 
-const SOME = 8;
-const passing: Weight = { hold: 0, maxShown: SOME };
-const short: Weight = { hold: 500, from: 0.05, maxShown: SOME };
-const long: Weight = { hold: 1000, from: 0.05, maxShown: SOME };
+const MAX_SHOWN_REPEATS = 8;
+const noHold: NoteWeight = { hold: 0, maxShown: MAX_SHOWN_REPEATS };
+const shortHold: NoteWeight = { hold: 500, from: 0.05, maxShown: MAX_SHOWN_REPEATS };
+const longHold: NoteWeight = { hold: 1000, from: 0.05, maxShown: MAX_SHOWN_REPEATS };
 
-export const sentinelWeights: Readonly<Record<SentinelNoteType, Weight>> = {
-  '+sdown': { hold: 1000, from: 0.1, maxShown: SOME, turns: true },
-  '-sdown': short,
+export const sentinelWeights: Readonly<Record<SentinelNoteType, NoteWeight>> = {
+  '+sdown': { hold: 1000, from: 0.1, maxShown: MAX_SHOWN_REPEATS, turns: true },
+  '-sdown': shortHold,
   downReported: { hold: 600, from: 0.05, maxShown: 2 },
   '+odown': { hold: 1000, from: 0.05, maxShown: 2, turns: true },
-  '-odown': short,
+  '-odown': shortHold,
   '+new-epoch': { hold: 0, maxShown: 0 },
   '+try-failover': { hold: 700, from: VOTE_PACE },
   '+vote-for-leader': { hold: 500, from: VOTE_PACE },
@@ -31,35 +31,35 @@ export const sentinelWeights: Readonly<Record<SentinelNoteType, Weight>> = {
   '+failover-state-wait-promotion': { hold: 400, from: 0.05 },
   '+promoted-slave': { hold: 1200, from: 0.02 },
   '+failover-state-reconf-slaves': { hold: 0 },
-  '+slave-reconf-sent': { hold: 600, from: 0.01, maxShown: SOME },
-  '+slave-reconf-inprog': passing,
-  '+slave-reconf-done': short,
-  '-slave-reconf-sent-timeout': long,
-  '+slave-reconf-sent-be': short,
+  '+slave-reconf-sent': { hold: 600, from: 0.01, maxShown: MAX_SHOWN_REPEATS },
+  '+slave-reconf-inprog': noHold,
+  '+slave-reconf-done': shortHold,
+  '-slave-reconf-sent-timeout': longHold,
+  '+slave-reconf-sent-be': shortHold,
   '+failover-end': { hold: 0, maxShown: 0 },
-  '+failover-end-for-timeout': long,
+  '+failover-end-for-timeout': longHold,
   '-failover-abort-not-elected': { hold: 1200, from: 0.1 },
   '-failover-abort-no-good-slave': { hold: 1200, from: 0.1 },
   '-failover-abort-master-timeout': { hold: 1200, from: 0.1 },
   '-failover-abort-slave-timeout': { hold: 1200, from: 0.1 },
-  '+switch-master': { hold: 1200, from: 0.02, maxShown: SOME },
-  '+config-update-from': passing,
-  '+convert-to-slave': long,
-  '+fix-slave-config': long,
-  '+monitor': passing,
-  '-monitor': short,
-  '+reset-master': short,
+  '+switch-master': { hold: 1200, from: 0.02, maxShown: MAX_SHOWN_REPEATS },
+  '+config-update-from': noHold,
+  '+convert-to-slave': longHold,
+  '+fix-slave-config': longHold,
+  '+monitor': noHold,
+  '-monitor': shortHold,
+  '+reset-master': shortHold,
   '+slave': { hold: 0, maxShown: 0 },
-  '+sentinel': passing,
-  '+reboot': passing,
+  '+sentinel': noHold,
+  '+reboot': noHold,
   '+role-change': { hold: 0, maxShown: 0 },
-  '-role-change': passing,
-  '+sentinel-address-switch': passing,
-  '+sentinel-invalid-addr': passing,
-  '+sentinel-address-update': passing,
-  '+tilt': long,
-  '-tilt': long,
-  '+set': passing,
-  simulatedFailure: long,
-  confRefused: long,
+  '-role-change': noHold,
+  '+sentinel-address-switch': noHold,
+  '+sentinel-invalid-addr': noHold,
+  '+sentinel-address-update': noHold,
+  '+tilt': longHold,
+  '-tilt': longHold,
+  '+set': noHold,
+  simulatedFailure: longHold,
+  confRefused: longHold,
 };

@@ -26,7 +26,7 @@ export type Situation =
   /** A replica is about to migrate or to reach its master, or is copying it. A sentinel may be about to promote one. */
   | { readonly waiting: 'copy'; readonly isPromoting?: true };
 
-const turning: ReadonlySet<Situation['waiting']> = new Set([
+const turningPointWaits: ReadonlySet<Situation['waiting']> = new Set([
   'detection',
   'election',
   'retry',
@@ -38,8 +38,8 @@ const turning: ReadonlySet<Situation['waiting']> = new Set([
  * Whether a turning point, such as a suspicion or a promotion, will come without another action. The end of a
  * sync or of an operation is not one.
  */
-export const isTurnComing = (situation: Situation): boolean =>
-  turning.has(situation.waiting) || 'isPromoting' in situation;
+export const isTurningPointComing = (situation: Situation): boolean =>
+  turningPointWaits.has(situation.waiting) || 'isPromoting' in situation;
 
 const urgency: Readonly<Record<Situation['waiting'], number>> = {
   votes: 5,
@@ -54,7 +54,7 @@ const urgency: Readonly<Record<Situation['waiting'], number>> = {
   nothing: 0,
 };
 
-type Seen = Pick<Survey, 'outlook' | 'nodes' | 'isSettling'> & {
+type SituationSurvey = Pick<Survey, 'outlook' | 'nodes' | 'isSettling'> & {
   readonly sentinels?: Survey['sentinels'];
   readonly operating?: boolean;
 };
@@ -67,7 +67,7 @@ export const KEY_BY_KEY_PACE = 40;
  * unreachable. The outage plays in real time. An atomic migration is slowed down, or it would be over before
  * it is seen.
  */
-function conversionPace({ nodes }: Seen): number | null {
+function conversionPace({ nodes }: SituationSurvey): number | null {
   const master = nodes.find(({ growth }) => growth?.isRunning);
   const step = master?.growth?.step;
   if (!master || (step !== 'stopping' && nodes.some(({ process, cutOff }) => process !== 'up' || cutOff)))
@@ -77,35 +77,38 @@ function conversionPace({ nodes }: Seen): number | null {
 }
 
 /** Returns the most urgent thing that the run is waiting for. */
-export function situationOf(survey: Seen, deployment: Config['deployment'] = 'cluster'): Situation {
+export function situationOf(
+  survey: SituationSurvey,
+  deployment: Config['deployment'] = 'cluster',
+): Situation {
   const pace = conversionPace(survey);
   if (pace !== null) return { waiting: 'operation', pace };
-  const wait = deployment === 'cluster' ? clusterWait(survey) : groupWait(survey);
+  const wait = deployment === 'cluster' ? clusterWait(survey) : nonClusterWait(survey);
   return wait.waiting === 'nothing' && survey.isSettling ? { waiting: 'load' } : wait;
 }
 
-function clusterWait(survey: Seen): Situation {
+function clusterWait(survey: SituationSurvey): Situation {
   const { outlook, nodes, operating = false } = survey;
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const judged = new Set(outlook.map(({ master }) => master));
-  const waits: Situation[] = outlook.map((view) => waitOf(view, byName));
-  if (nodes.some((node) => !judged.has(node.name) && isMissed(node, byName)))
+  const waits: Situation[] = outlook.map((view) => situationOfOutlook(view, byName));
+  if (nodes.some((node) => !judged.has(node.name) && isAwaitingFail(node, byName)))
     waits.push({ waiting: 'detection' });
   if (nodes.some((node) => isCopying(node) && byName.get(node.master ?? '')?.state === 'up'))
     waits.push({ waiting: 'copy' });
   if (nodes.some(({ process, relations }) => process === 'up' && relations.spareFor))
     waits.push({ waiting: 'copy' });
   if (nodes.some(isReturning)) waits.push({ waiting: 'return' });
-  if (newcomerIn(nodes)) waits.push({ waiting: 'gossip' });
+  if (findJoiningMaster(nodes)) waits.push({ waiting: 'gossip' });
   if (operating)
     waits.push({
       waiting: 'operation',
       ...(nodes.some(({ isResharded }) => isResharded) && { isKeyByKey: true }),
     });
-  return mostUrgent(waits);
+  return mostUrgentSituation(waits);
 }
 
-export const mostUrgent = (waits: readonly Situation[]): Situation =>
+export const mostUrgentSituation = (waits: readonly Situation[]): Situation =>
   waits.reduce<Situation>((most, wait) => (urgency[wait.waiting] > urgency[most.waiting] ? wait : most), {
     waiting: 'nothing',
   });
@@ -119,7 +122,7 @@ const beforePromotion: ReadonlySet<string> = new Set([
 /**
  * Returns what a deployment without a cluster is waiting for. There, only sentinels notice a silent server.
  */
-function groupWait({ nodes, sentinels = [] }: Seen): Situation {
+function nonClusterWait({ nodes, sentinels = [] }: SituationSurvey): Situation {
   const running = sentinels.filter(({ process }) => process === 'up');
   const steps = running.flatMap(({ failover }) => failover ?? []);
   if (steps.some(({ state }) => beforePromotion.has(state))) return { waiting: 'copy', isPromoting: true };
@@ -140,7 +143,7 @@ function groupWait({ nodes, sentinels = [] }: Seen): Situation {
 }
 
 type Node = Survey['nodes'][number];
-type Nodes = ReadonlyMap<string, Node>;
+type NodesByName = ReadonlyMap<string, Node>;
 
 /**
  * Whether a node is reachable again, but is still suspected by others or must still wait before it serves.
@@ -152,7 +155,7 @@ const isReturning = ({ process, cutOff, condition, state, downBecause }: Node): 
  * Whether a node is down or suspected, but not yet marked FAIL. Suspicions from a failed node do not count,
  * since it suspects all the others.
  */
-const isMissed = (node: Node, byName: Nodes): boolean =>
+const isAwaitingFail = (node: Node, byName: NodesByName): boolean =>
   !node.failed &&
   (node.process !== 'up' ||
     (node.suspicions > 0 && node.suspectedBy.some((name) => !byName.get(name)?.failed)));
@@ -161,7 +164,7 @@ const isMissed = (node: Node, byName: Nodes): boolean =>
  * Returns the newly added master that has met the cluster but cannot take slots yet, or null. Either not all
  * members know each other (`isKnown` is false), or its cluster state is still `fail`.
  */
-export function newcomerIn(
+export function findJoiningMaster(
   nodes: readonly Node[],
 ): { readonly name: string; readonly isKnown: boolean } | null {
   const node = nodes.findLast(
@@ -184,7 +187,10 @@ export function newcomerIn(
 const isCopying = ({ process, role, linkUp, copying }: Node): boolean =>
   process === 'up' && role === 'replica' && (!linkUp || copying !== null);
 
-function waitOf({ state, due, master, willFail }: Survey['outlook'][number], byName: Nodes): Situation {
+function situationOfOutlook(
+  { state, due, master, willFail }: Survey['outlook'][number],
+  byName: NodesByName,
+): Situation {
   const node = byName.get(master);
   switch (state) {
     case 'unnoticed':
@@ -206,7 +212,7 @@ function waitOf({ state, due, master, willFail }: Survey['outlook'][number], byN
   }
 }
 
-function isUnknownToSome({ name, suspectedBy }: Node, byName: Nodes): boolean {
+function isUnknownToSome({ name, suspectedBy }: Node, byName: NodesByName): boolean {
   const running = [...byName.values()].filter((other) => other.process === 'up' && other.name !== name);
   return suspectedBy.length < running.length;
 }

@@ -1,7 +1,7 @@
 // The weight of a note type (how long playback slows down for it, and how many the page shows), and the
 // slow-motion paces.
 
-export interface Weight {
+export interface NoteWeight {
   /** The wall ms of slow motion at the first such note of a story. 0 means no hold. */
   readonly hold: number;
   /** The pace (virtual seconds per wall second) from which time accelerates after the hold. */

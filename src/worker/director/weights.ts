@@ -4,21 +4,21 @@
 import type { ActionNote, NoteType } from '../../engine/record';
 import { sentinelWeights } from './sentinelWeights';
 import { FLIGHT_PACE, VOTE_PACE } from './weight';
-import type { Weight } from './weight';
+import type { NoteWeight } from './weight';
 
-const SOME = 8;
-const FIRST = 1;
+const MAX_SHOWN_REPEATS = 8;
+const FIRST_ONLY = 1;
 const NEVER = 0;
 
-const passing: Weight = { hold: 0 };
+const noHold: NoteWeight = { hold: 0 };
 
 /** The default weight of a user's action. */
-const action: Weight = { hold: 300, from: 0.1, opens: true };
+const actionWeight: NoteWeight = { hold: 300, from: 0.1, opens: true };
 
-type OfActions = ActionNote['type'];
+type ActionNoteType = ActionNote['type'];
 
-export const weights: Readonly<
-  Record<Exclude<NoteType, OfActions>, Weight> & Partial<Record<OfActions, Weight>>
+export const noteWeights: Readonly<
+  Record<Exclude<NoteType, ActionNoteType>, NoteWeight> & Partial<Record<ActionNoteType, NoteWeight>>
 > = {
   ...sentinelWeights,
   // The user's actions.
@@ -38,13 +38,13 @@ export const weights: Readonly<
   command: { hold: 250, from: 1 / 4000, opens: true },
 
   // Suspicion and agreement.
-  pfail: { hold: 1200, from: 0.1, maxShown: SOME, turns: true },
-  failureReported: { hold: 300, from: 0.1, maxShown: FIRST },
-  fail: { hold: 1600, from: 0.05, maxShown: SOME, turns: true },
-  pfailCleared: { hold: 700, from: 0.05, maxShown: SOME },
-  failCleared: { hold: 900, from: 0.05, maxShown: SOME },
-  clusterDown: { hold: 900, from: 0.05, maxShown: SOME },
-  clusterUp: { hold: 700, from: 0.05, maxShown: SOME },
+  pfail: { hold: 1200, from: 0.1, maxShown: MAX_SHOWN_REPEATS, turns: true },
+  failureReported: { hold: 300, from: 0.1, maxShown: FIRST_ONLY },
+  fail: { hold: 1600, from: 0.05, maxShown: MAX_SHOWN_REPEATS, turns: true },
+  pfailCleared: { hold: 700, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  failCleared: { hold: 900, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  clusterDown: { hold: 900, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  clusterUp: { hold: 700, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
 
   // Election.
   electionScheduled: { hold: 500, from: 0.2 },
@@ -55,34 +55,34 @@ export const weights: Readonly<
   electionStarted: { hold: 800, from: VOTE_PACE, turns: true },
   electionExpired: { hold: 1000, from: 0.2, turns: true },
   voted: { hold: 450, from: VOTE_PACE },
-  voteRefused: { hold: 600, from: VOTE_PACE, maxShown: SOME },
+  voteRefused: { hold: 600, from: VOTE_PACE, maxShown: MAX_SHOWN_REPEATS },
   voteCounted: { hold: 700, from: VOTE_PACE, still: true },
   promoted: { hold: 1800, from: 0.002, turns: true },
   demoted: { hold: 1500, from: 0.01, turns: true },
   epochCollision: { hold: 900, from: 0.05 },
-  slotsUpdated: { hold: 0, maxShown: SOME },
-  updateSent: { hold: 700, from: FLIGHT_PACE, maxShown: FIRST },
+  slotsUpdated: { hold: 0, maxShown: MAX_SHOWN_REPEATS },
+  updateSent: { hold: 700, from: FLIGHT_PACE, maxShown: FIRST_ONLY },
 
   // Nodes and slots by hand.
   added: { hold: 700, from: 0.1, opens: true },
   meetStarted: { hold: 600, from: 0.05 },
-  met: { hold: 900, from: 0.05, maxShown: SOME },
+  met: { hold: 900, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
   handshakeFailed: { hold: 1000, from: 0.1 },
-  nodeLearned: { hold: 0, maxShown: SOME },
-  addressUpdated: { hold: 600, from: 0.05, maxShown: FIRST },
-  forgotten: { hold: 900, from: 0.1, maxShown: SOME },
+  nodeLearned: { hold: 0, maxShown: MAX_SHOWN_REPEATS },
+  addressUpdated: { hold: 600, from: 0.05, maxShown: FIRST_ONLY },
+  forgotten: { hold: 900, from: 0.1, maxShown: MAX_SHOWN_REPEATS },
   nodeReset: { hold: 900, from: 0.1 },
-  replicates: { hold: 900, from: 0.02, maxShown: SOME },
-  slotsAssigned: { hold: 700, from: 0.05, maxShown: FIRST },
-  slotsReleased: { hold: 700, from: 0.05, maxShown: SOME },
-  meetRepeated: { hold: 600, from: 0.05, maxShown: SOME },
+  replicates: { hold: 900, from: 0.02, maxShown: MAX_SHOWN_REPEATS },
+  slotsAssigned: { hold: 700, from: 0.05, maxShown: FIRST_ONLY },
+  slotsReleased: { hold: 700, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  meetRepeated: { hold: 600, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
   leftShard: { hold: 900, from: 0.1 },
-  openSlotInherited: { hold: 900, from: 0.05, maxShown: SOME },
-  slotsFound: { hold: 900, from: 0.05, maxShown: SOME },
-  slotOpened: { hold: 900, from: 0.02, maxShown: SOME },
-  keyMigrated: { hold: 800, from: FLIGHT_PACE, maxShown: SOME },
-  migrationFailed: { hold: 1200, from: 0.05, maxShown: SOME },
-  keysDeleted: { hold: 900, from: 0.05, maxShown: SOME },
+  openSlotInherited: { hold: 900, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  slotsFound: { hold: 900, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  slotOpened: { hold: 900, from: 0.02, maxShown: MAX_SHOWN_REPEATS },
+  keyMigrated: { hold: 800, from: FLIGHT_PACE, maxShown: MAX_SHOWN_REPEATS },
+  migrationFailed: { hold: 1200, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  keysDeleted: { hold: 900, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
   slotMigrationStarted: { hold: 900, from: FLIGHT_PACE },
   slotSnapshotBegun: { hold: 1200, from: 0.05 },
   slotMigrationPaused: { hold: 1200, from: FLIGHT_PACE },
@@ -96,9 +96,9 @@ export const weights: Readonly<
   handoverSkipped: { hold: 1200, from: 0.1 },
   writesResumed: { hold: 500, from: 0.05 },
   replicaMigrated: { hold: 1600, from: 0.01 },
-  slotClosed: { hold: 700, from: 0.05, maxShown: SOME },
-  epochBumped: { hold: 700, from: 0.05, maxShown: SOME },
-  configEpochSet: { hold: 300, from: 0.1, maxShown: SOME },
+  slotClosed: { hold: 700, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  epochBumped: { hold: 700, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  configEpochSet: { hold: 300, from: 0.1, maxShown: MAX_SHOWN_REPEATS },
 
   // Replication.
   failoverStarted: { hold: 800, from: 0.02 },
@@ -110,36 +110,36 @@ export const weights: Readonly<
   loaded: { hold: 800, from: 0.02 },
   fullResync: { hold: 1000, from: 0.02 },
   partialResync: { hold: 800, from: 0.02 },
-  replicaLinkUp: { hold: 500, from: 0.05, maxShown: SOME },
-  replicaLinkDown: { hold: 0, maxShown: SOME },
+  replicaLinkUp: { hold: 500, from: 0.05, maxShown: MAX_SHOWN_REPEATS },
+  replicaLinkDown: { hold: 0, maxShown: MAX_SHOWN_REPEATS },
   copyUnreadable: { hold: 1000, from: 0.02 },
   outputLimitReached: { hold: 1000, from: 0.02 },
 
   // Clients.
-  redirected: { hold: 3000, from: FLIGHT_PACE, maxShown: FIRST }, // there, back, and on to the right node
-  redirectFollowed: { hold: 0, maxShown: FIRST },
+  redirected: { hold: 3000, from: FLIGHT_PACE, maxShown: FIRST_ONLY }, // there, back, and on to the right node
+  redirectFollowed: { hold: 0, maxShown: FIRST_ONLY },
   reply: { hold: 600, from: 0.02 },
   pushed: { hold: 600, from: 0.02 },
   socketOpened: { hold: 0, maxShown: NEVER }, // programs connect by the thousand
   socketSaid: { hold: 0, maxShown: NEVER },
   socketReply: { hold: 0, maxShown: NEVER },
   socketCopied: { hold: 0, maxShown: NEVER },
-  socketGarbled: { hold: 0, maxShown: FIRST },
+  socketGarbled: { hold: 0, maxShown: FIRST_ONLY },
   socketEnded: { hold: 0, maxShown: NEVER },
-  socketClosed: { hold: 0, maxShown: FIRST },
+  socketClosed: { hold: 0, maxShown: FIRST_ONLY },
   busDeed: { hold: 0, maxShown: NEVER },
   busSought: { hold: 0, maxShown: NEVER },
-  busRefused: { hold: 0, maxShown: FIRST },
+  busRefused: { hold: 0, maxShown: FIRST_ONLY },
   busHeard: { hold: 0, maxShown: NEVER },
-  busClosed: { hold: 0, maxShown: FIRST },
-  clientTimeout: { hold: 0, maxShown: FIRST },
-  clientRefused: { hold: 0, maxShown: FIRST },
-  clientDisconnected: { hold: 0, maxShown: FIRST },
-  clientError: { hold: 500, from: 0.05, maxShown: FIRST },
-  gaveUp: { hold: 400, from: 0.05, maxShown: FIRST },
-  slotTableUpdated: { hold: 0, maxShown: SOME },
-  foundMaster: { hold: 600, from: 0.05, maxShown: FIRST },
-  staleRead: { hold: 2400, from: 0.02, maxShown: FIRST },
+  busClosed: { hold: 0, maxShown: FIRST_ONLY },
+  clientTimeout: { hold: 0, maxShown: FIRST_ONLY },
+  clientRefused: { hold: 0, maxShown: FIRST_ONLY },
+  clientDisconnected: { hold: 0, maxShown: FIRST_ONLY },
+  clientError: { hold: 500, from: 0.05, maxShown: FIRST_ONLY },
+  gaveUp: { hold: 400, from: 0.05, maxShown: FIRST_ONLY },
+  slotTableUpdated: { hold: 0, maxShown: MAX_SHOWN_REPEATS },
+  foundMaster: { hold: 600, from: 0.05, maxShown: FIRST_ONLY },
+  staleRead: { hold: 2400, from: 0.02, maxShown: FIRST_ONLY },
   writeAcknowledged: { hold: 0, maxShown: NEVER }, // the counter shows it
   replicasCounted: { hold: 0, maxShown: NEVER }, // the reply says it
   operatorSaid: { hold: 0, maxShown: NEVER }, // it is shown in the terminal
@@ -151,8 +151,8 @@ export const weights: Readonly<
   answered: { hold: 0, maxShown: NEVER },
   printed: { hold: 0, maxShown: NEVER },
   hungUp: { hold: 0, maxShown: NEVER },
-  writeLost: { hold: 900, from: 0.02, maxShown: FIRST },
-  violation: passing,
+  writeLost: { hold: 900, from: 0.02, maxShown: FIRST_ONLY },
+  violation: noHold,
 };
 
-export const weightOf = (type: NoteType): Weight => weights[type] ?? action;
+export const noteWeightOf = (type: NoteType): NoteWeight => noteWeights[type] ?? actionWeight;

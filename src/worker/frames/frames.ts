@@ -7,30 +7,30 @@ import type { Note } from '../../engine/record';
 import type { DataWanted, Survey, Totals } from '../../engine/survey/view';
 import { followedKeys, lastUsedKey } from '../../runs/share/followedKeys';
 import { redoneOf, nextAt, notesSoFar, print } from '../../runs/timeline';
-import type { Branches, Branching, Player } from '../../runs/timeline';
-import { changesIn, nothingSent } from './changes';
-import type { Sent } from './changes';
+import type { Branches, BranchingState, Player } from '../../runs/timeline';
+import { diffSurvey, createSentSurvey } from './changes';
+import type { SentSurvey } from './changes';
 import { METRIC_STRIDE } from '../protocol';
 import type { BranchList, Frame } from '../protocol';
-import type { Request } from '../messages/requests';
-import type { Served } from '../served';
-import { isTurnComing, situationOf } from '../director/situation';
-import { beginsDeployment, isShown, ofPresentDeployment } from './story';
+import type { TrackedRequest } from '../messages/requests';
+import type { ServedRun } from '../served';
+import { isTurningPointComing, situationOf } from '../director/situation';
+import { beginsDeployment, shouldShowNote, notesOfCurrentDeployment } from './story';
 import { packRequests } from './requests';
-import { createStrip, markConditions, markNote, paint, printStrip } from './strip';
+import { createStrip, markConditions, markNote, recordOutages, stripForFrame } from './strip';
 import type { StripLog } from './strip';
-import { ageTraffic, createTraffic, onNote, printTraffic } from '../messages/traffic';
+import { ageTraffic, createTraffic, onTrafficNote, trafficForFrame } from '../messages/traffic';
 import type { Traffic } from '../messages/traffic';
-import { ask, nothingAsked, readAsked } from './wanted';
-import type { Asked } from './wanted';
+import { setOptionalData, createOptionalData, readOptionalData } from './wanted';
+import type { OptionalData } from './wanted';
 import { keyViewOf } from '../key/keyView';
-import type { LostWrites } from '../key/lostWrite';
+import type { MissingWritesCache } from '../key/lostWrite';
 import type { OwnWrites } from '../key/record';
 
 /**
  * The state that a run keeps between frames: what the page has, what is pending, and the throttling timers.
  */
-export interface Framing {
+export interface FramingState {
   readonly traffic: Traffic;
   /** The instant of the last frame if the run was paused then, or else null. */
   pausedAt: number | null;
@@ -51,35 +51,35 @@ export interface Framing {
   /** Counts of the notes shown so far, by topic: see story.ts. */
   readonly shown: Map<string, number>;
   /** What has already been sent to the page. */
-  sent: Sent;
+  sent: SentSurvey;
   sentNames: number;
   sentConfig: Config | null;
   sentBranches: BranchList | null;
   tree: Branches | null;
   /** The followed key, or a text that names several. */
   key: string | null;
-  readonly optionalData: Asked;
+  readonly optionalData: OptionalData;
   /** The user's last command, as of the last frame. */
-  own: Request | null;
+  own: TrackedRequest | null;
   ownWrites: OwnWrites;
-  lostWrites: LostWrites;
+  lostWrites: MissingWritesCache;
 }
 
 /**
  * Clusters with more nodes than this are surveyed less often as they grow, since a survey looks at every pair
  * of nodes.
  */
-const SMALL_CLUSTER = 100;
+const MAX_UNTHROTTLED_NODES = 100;
 const SURVEY_EVERY_MS_PER_NODE = 1;
 /** This many segments of the slot ring cost as much to survey as one node. */
-const PIECES_PER_NODE = 30;
+const SEGMENTS_PER_NODE = 30;
 /** After a note, the interval between surveys is divided by this. */
-const SOONER = 2;
+const STALE_SURVEY_SPEEDUP = 2;
 const STRIP_EVERY_MS = 250;
 const DATA_EVERY_MS = 200;
-const NOTES_AFTER_RESET = 2000;
+const MAX_NOTES_AFTER_RESET = 2000;
 
-export function createFraming(names: Traffic['names']): Framing {
+export function createFramingState(names: Traffic['names']): FramingState {
   return {
     traffic: createTraffic(names),
     pausedAt: null,
@@ -93,34 +93,34 @@ export function createFraming(names: Traffic['names']): Framing {
     reset: true,
     pendingNotes: [],
     shown: new Map(),
-    sent: nothingSent(),
+    sent: createSentSurvey(),
     sentNames: 0,
     sentConfig: null,
     sentBranches: null,
     tree: null,
     key: null,
-    optionalData: nothingAsked(),
+    optionalData: createOptionalData(),
     own: null,
     ownWrites: new Map(),
     lostWrites: new Map(),
   };
 }
 
-export function wantData(framing: Framing, wanted: DataWanted | null): void {
-  ask(framing.optionalData, wanted);
+export function wantData(framing: FramingState, wanted: DataWanted | null): void {
+  setOptionalData(framing.optionalData, wanted);
   framing.dataAge = Infinity;
 }
 
-export function followKey(framing: Framing, key: string | null): void {
+export function followKey(framing: FramingState, key: string | null): void {
   framing.key = key;
-  placeKeysSoon(framing);
+  invalidateKeyPlacement(framing);
 }
 
 /**
  * Makes the next frame include the data if a view shows keys on servers, so that a user's change appears at
  * once.
  */
-function placeKeysSoon(framing: Framing): void {
+function invalidateKeyPlacement(framing: FramingState): void {
   const { placement, storage } = framing.optionalData.wanted;
   if (placement || storage) framing.dataAge = Infinity;
 }
@@ -129,14 +129,14 @@ function placeKeysSoon(framing: Framing): void {
  * Updates the strip and the traffic with a note, and queues it for the next frame. Returns whether the page
  * shows the note.
  */
-export function hearNote(framing: Framing, note: Note): boolean {
+export function addNoteToFrame(framing: FramingState, note: Note): boolean {
   framing.isSurveyStale = true;
   framing.reset ||= beginsDeployment(note);
-  if (note.type === 'clientsReconfigured' || note.type === 'conversionStep') surveySoon(framing);
+  if (note.type === 'clientsReconfigured' || note.type === 'conversionStep') invalidateSurvey(framing);
   markNote(framing.strip, note);
-  onNote(framing.traffic, note);
-  if (note.type === 'reply' || note.type === 'answered') placeKeysSoon(framing);
-  const isInStory = isShown(note, framing.shown);
+  onTrafficNote(framing.traffic, note);
+  if (note.type === 'reply' || note.type === 'answered') invalidateKeyPlacement(framing);
+  const isInStory = shouldShowNote(note, framing.shown);
   if (isInStory) framing.pendingNotes.push(note);
   return isInStory;
 }
@@ -144,7 +144,7 @@ export function hearNote(framing: Framing, note: Note): boolean {
 /**
  * Makes the next frame replace everything that the page has. Call it when the run jumps to another instant.
  */
-export function startOver(framing: Framing): void {
+export function resetFraming(framing: FramingState): void {
   framing.reset = true;
   framing.isSurveyStale = true;
   framing.pendingNotes = [];
@@ -153,18 +153,18 @@ export function startOver(framing: Framing): void {
 }
 
 /** Returns the cached survey, or makes a new one if one is due. */
-function surveyed(framing: Framing, player: Player): Survey {
+function throttledSurvey(framing: FramingState, player: Player): Survey {
   if (!framing.survey || isSurveyDue(framing)) {
     framing.survey = player.simulation.survey();
     framing.surveyAge = 0;
     framing.isSurveyStale = false;
-    paintStrip(framing, player);
+    updateStrip(framing, player);
   }
   return framing.survey;
 }
 
 /** Forces a new survey for the next frame, for example after the user has acted or paused. */
-export function surveySoon(framing: Framing): void {
+export function invalidateSurvey(framing: FramingState): void {
   framing.isSurveyStale = true;
   framing.surveyAge = Infinity;
 }
@@ -172,24 +172,24 @@ export function surveySoon(framing: Framing): void {
 /**
  * Returns the last frame's survey if no note has arrived since. Otherwise, it makes a new one if one is due.
  */
-export const lastSurvey = (framing: Framing, player: Player): Survey =>
-  framing.survey && !framing.isSurveyStale ? framing.survey : surveyed(framing, player);
+export const lastSurvey = (framing: FramingState, player: Player): Survey =>
+  framing.survey && !framing.isSurveyStale ? framing.survey : throttledSurvey(framing, player);
 
 /** Records outages and server conditions on the timeline strip, up to the current instant. */
-export function paintStrip({ strip }: Framing, { simulation }: Player): void {
-  paint(strip, simulation.service(), simulation.now);
+export function updateStrip({ strip }: FramingState, { simulation }: Player): void {
+  recordOutages(strip, simulation.service(), simulation.now);
   simulation.read((seen) => markConditions(strip, seen));
 }
 
-function isSurveyDue({ survey, isSurveyStale, reset, surveyAge }: Framing): boolean {
-  const nodes = survey ? Math.max(survey.nodes.length, survey.ring.length / PIECES_PER_NODE) : 0;
-  if (nodes <= SMALL_CLUSTER || reset) return true;
+function isSurveyDue({ survey, isSurveyStale, reset, surveyAge }: FramingState): boolean {
+  const nodes = survey ? Math.max(survey.nodes.length, survey.ring.length / SEGMENTS_PER_NODE) : 0;
+  if (nodes <= MAX_UNTHROTTLED_NODES || reset) return true;
   const every = nodes * SURVEY_EVERY_MS_PER_NODE;
-  return surveyAge >= (isSurveyStale ? every / SOONER : every);
+  return surveyAge >= (isSurveyStale ? every / STALE_SURVEY_SPEEDUP : every);
 }
 
 /** Advances the timers that throttle surveys, data and message samples by `elapsedMs` of wall time. */
-export function ageFraming(framing: Framing, elapsedMs: number): void {
+export function ageFraming(framing: FramingState, elapsedMs: number): void {
   framing.surveyAge += elapsedMs;
   framing.stripAge += elapsedMs;
   framing.dataAge += elapsedMs;
@@ -197,22 +197,22 @@ export function ageFraming(framing: Framing, elapsedMs: number): void {
   ageTraffic(framing.traffic, elapsedMs);
 }
 
-type Tempo = Pick<Frame, 'playing' | 'speed' | 'director' | 'behind' | 'holding' | 'isLive'>;
+type PlaybackFields = Pick<Frame, 'playing' | 'speed' | 'director' | 'behind' | 'holding' | 'isLive'>;
 
-interface Framed {
-  readonly framing: Framing;
+interface FrameSource {
+  readonly framing: FramingState;
   readonly player: Player;
-  readonly branching: Branching;
-  readonly served?: Served | null;
+  readonly branching: BranchingState;
+  readonly served?: ServedRun | null;
 }
 
 /** Whether the run is seeking to another instant, playing, or paused. */
 export type Movement = 'jumping' | 'flowing' | 'paused';
 
 /** Builds the next frame of a run, and records in `framing` what it has sent. */
-export function frame(
-  { framing, player, branching, served }: Framed,
-  tempo: Tempo,
+export function buildFrame(
+  { framing, player, branching, served }: FrameSource,
+  tempo: PlaybackFields,
   movement: Movement,
 ): Frame {
   const { traffic } = framing;
@@ -220,20 +220,20 @@ export function frame(
   const isPaused = movement === 'paused';
   const hasArrived = traffic.jumping && movement !== 'jumping';
   if (hasArrived) [framing.reset, traffic.jumping] = [true, false];
-  if (isPaused && framing.pausedAt !== now) surveySoon(framing);
+  if (isPaused && framing.pausedAt !== now) invalidateSurvey(framing);
   if (isPaused) framing.stripAge = Infinity;
   framing.pausedAt = isPaused ? now : null;
   const { reset } = framing;
-  const survey = surveyed(framing, player);
+  const survey = throttledSurvey(framing, player);
   const { clients } = survey;
-  if (reset) Object.assign(framing, { sent: nothingSent(), sentNames: 0 });
-  const notes = reset ? storySoFar(framing, player) : framing.pendingNotes;
+  if (reset) Object.assign(framing, { sent: createSentSurvey(), sentNames: 0 });
+  const notes = reset ? shownNotesSoFar(framing, player) : framing.pendingNotes;
   framing.pendingNotes = [];
   framing.reset = false;
-  const changes = changesIn(framing.sent, survey, isPaused);
+  const changes = diffSurvey(framing.sent, survey, isPaused);
   if (isPaused || changes.nodes.length > 0 || changes.ring) framing.dataAge = Infinity;
   if (reset || movement !== 'flowing') framing.optionalData.elapsedMs = Infinity;
-  if (framing.own !== traffic.requests.own) placeKeysSoon(framing);
+  if (framing.own !== traffic.requests.own) invalidateKeyPlacement(framing);
   framing.own = traffic.requests.own;
   return {
     ...tempo,
@@ -243,22 +243,22 @@ export function frame(
     clients,
     end: player.end,
     hash: nextAt(player) > now ? player.simulation.hash() : null,
-    coming: isTurnComing(situationOf(survey, config.deployment)),
+    coming: isTurningPointComing(situationOf(survey, config.deployment)),
     processes: changedNames(framing, processes),
     ...changedConfig(framing, config),
     ...changes,
-    ...countsOf(framing, player, survey),
+    ...totalsAndData(framing, player, survey),
     metrics: metricsOf(survey, processes.length),
     requests: packRequests(player.simulation.read(({ run }) => requestsIn(run))),
-    ...printTraffic(traffic, player.simulation, { survey, exact: isPaused || hasArrived }),
-    ...followedIn(framing, player, survey),
+    ...trafficForFrame(traffic, player.simulation, { survey, exact: isPaused || hasArrived }),
+    ...followedKeyFields(framing, player, survey),
     strip: changedStrip(framing, served?.acted ?? player.actions),
     ...changedBranches(framing, served ? null : player, branching),
   };
 }
 
-function followedIn(
-  { key: text, ownWrites, lostWrites }: Framing,
+function followedKeyFields(
+  { key: text, ownWrites, lostWrites }: FramingState,
   { simulation, actions }: Player,
   survey: Survey,
 ): Pick<Frame, 'keyView'> {
@@ -273,20 +273,20 @@ function followedIn(
  * Returns the notes that the page shows up to now (the latest 2,000), read again from the log. It also
  * rebuilds `framing.shown`.
  */
-export function storySoFar(framing: Framing, { log }: Player): readonly Note[] {
+export function shownNotesSoFar(framing: FramingState, { log }: Player): readonly Note[] {
   framing.shown.clear();
-  return ofPresentDeployment(notesSoFar(log))
-    .filter((note) => isShown(note, framing.shown))
-    .slice(-NOTES_AFTER_RESET);
+  return notesOfCurrentDeployment(notesSoFar(log))
+    .filter((note) => shouldShowNote(note, framing.shown))
+    .slice(-MAX_NOTES_AFTER_RESET);
 }
 
-function changedNames(framing: Framing, names: readonly string[]): readonly string[] | null {
+function changedNames(framing: FramingState, names: readonly string[]): readonly string[] | null {
   if (names.length === framing.sentNames) return null;
   framing.sentNames = names.length;
   return names;
 }
 
-function changedConfig(framing: Framing, config: Config): Pick<Frame, 'config'> {
+function changedConfig(framing: FramingState, config: Config): Pick<Frame, 'config'> {
   if (!(config.lab || config.atStart || framing.sentConfig) || config === framing.sentConfig) return {};
   framing.sentConfig = config;
   return { config };
@@ -306,7 +306,7 @@ function metricsOf({ nodes }: Survey, processes: number): Float64Array {
   return metrics;
 }
 
-const hasTurned = (before: Totals, now: Totals): boolean =>
+const haveLossesChanged = (before: Totals, now: Totals): boolean =>
   before.writesLost !== now.writesLost ||
   before.writesRecovered !== now.writesRecovered ||
   before.keysLost !== now.keysLost ||
@@ -316,28 +316,28 @@ const hasTurned = (before: Totals, now: Totals): boolean =>
  * Returns a frame's totals, and its data if that is due. The count of writes at risk is updated only with the
  * data, so that it agrees with the piles of writes that are drawn.
  */
-function countsOf(
-  framing: Framing,
+function totalsAndData(
+  framing: FramingState,
   { simulation, actions }: Player,
   { nodes, totals }: Survey,
 ): Pick<Frame, 'data' | 'totals'> {
   const { dataTotals, dataAge, optionalData, key } = framing;
-  if (dataTotals && dataAge < DATA_EVERY_MS && !hasTurned(dataTotals, totals))
+  if (dataTotals && dataAge < DATA_EVERY_MS && !haveLossesChanged(dataTotals, totals))
     return { totals: { ...totals, writesAtRisk: dataTotals.writesAtRisk } };
   const data = {
     ...simulation.data(nodes),
-    ...readAsked(optionalData, simulation, nodes, followedKeys(key, actions)),
+    ...readOptionalData(optionalData, simulation, nodes, followedKeys(key, actions)),
   };
   framing.dataAge = 0;
   framing.dataTotals = { ...totals, writesAtRisk: data.atRisk.reduce((sum, { writes }) => sum + writes, 0) };
   return { data, totals: framing.dataTotals };
 }
 
-function changedStrip(framing: Framing, actions: Player['actions']): Frame['strip'] {
+function changedStrip(framing: FramingState, actions: Player['actions']): Frame['strip'] {
   const { strip, stripAge } = framing;
   if (!strip.changed && !(strip.grown && stripAge >= STRIP_EVERY_MS)) return null;
   framing.stripAge = 0;
-  return printStrip(strip, actions);
+  return stripForFrame(strip, actions);
 }
 
 /**
@@ -345,9 +345,9 @@ function changedStrip(framing: Framing, actions: Player['actions']): Frame['stri
  * what Undo would take back. Without a player, nothing can be undone.
  */
 function changedBranches(
-  framing: Framing,
+  framing: FramingState,
   player: Player | null,
-  { branches }: Branching,
+  { branches }: BranchingState,
 ): Pick<Frame, 'branches' | 'undo'> {
   const before = framing.sentBranches;
   const undo = player?.actions[player.applied - 1] ?? null;

@@ -4,7 +4,7 @@
 import type { Note } from '../../engine/record';
 
 /** The shape of a timeline mark, by its label. */
-export const shapes = {
+export const markShapes = {
   died: 'fault',
   shutDown: 'fault',
   frozen: 'fault',
@@ -38,10 +38,10 @@ export const shapes = {
   awaitsReplicas: 'fault',
 } as const;
 
-export type Saying = keyof typeof shapes;
+export type MarkLabel = keyof typeof markShapes;
 
 /** Returns the label of a note's mark on the timeline, or null if the note gets no mark. */
-export function sayingOf(note: Note): Saying | null {
+export function markLabelOf(note: Note): MarkLabel | null {
   switch (note.type) {
     case 'killed':
     case 'unplugged':

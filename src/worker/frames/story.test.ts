@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import type { Note } from '../../engine/record';
 import type { Outlook, ServerView } from '../../engine/survey/view';
 import { situationOf } from '../director/situation';
-import { isShown } from './story';
-import { createStrip, markNote, paint, printStrip, stripUpTo } from './strip';
+import { shouldShowNote } from './story';
+import { createStrip, markNote, recordOutages, stripForFrame, stripUpTo } from './strip';
 
 const note = (type: string, more: object = {}): Note =>
   ({ type, n: 1, at: 0, process: 'n2', causes: [], ...more }) as unknown as Note;
@@ -12,33 +12,34 @@ const note = (type: string, more: object = {}): Note =>
 describe('the story', () => {
   test('tells of a redirect once for each place, until something changes', () => {
     const told = new Map<string, number>();
-    const redirected = (to: string): boolean => isShown(note('redirected', { to, slot: 1 }), told);
+    const redirected = (to: string): boolean => shouldShowNote(note('redirected', { to, slot: 1 }), told);
     expect([redirected('n1'), redirected('n1'), redirected('n3')]).toEqual([true, false, true]);
-    isShown(note('promoted'), told);
+    shouldShowNote(note('promoted'), told);
     expect(redirected('n1')).toBe(true);
   });
 
   test('says nothing of votes that come in when a majority has decided, until the next election', () => {
     const told = new Map<string, number>();
-    const vote = (): boolean => isShown(note('voteCounted', { from: 'n3', votes: 1, needed: 2 }), told);
+    const vote = (): boolean =>
+      shouldShowNote(note('voteCounted', { from: 'n3', votes: 1, needed: 2 }), told);
     expect(vote()).toBe(true);
-    isShown(note('promoted'), told);
+    shouldShowNote(note('promoted'), told);
     expect(vote()).toBe(false);
-    isShown(note('electionStarted'), told);
+    shouldShowNote(note('electionStarted'), told);
     expect(vote()).toBe(true);
   });
 
   test("tells all of a person's own command", () => {
     const told = new Map<string, number>();
     const followed = note('redirectFollowed', { process: 'c1', to: 'n1', causes: [4] });
-    expect([isShown(followed, told), isShown(followed, told)]).toEqual([true, true]);
+    expect([shouldShowNote(followed, told), shouldShowNote(followed, told)]).toEqual([true, true]);
   });
 
   test('leaves acknowledged writes to the counter, and a thousand that hear of a failure to the first few', () => {
     const told = new Map<string, number>();
-    expect(isShown(note('writeAcknowledged'), told)).toBe(false);
+    expect(shouldShowNote(note('writeAcknowledged'), told)).toBe(false);
     const heard = Array.from({ length: 1000 }, () =>
-      isShown(note('fail', { about: 'n1', by: 'message' }), told),
+      shouldShowNote(note('fail', { about: 'n1', by: 'message' }), told),
     );
     expect(heard.filter(Boolean)).toHaveLength(8);
   });
@@ -115,14 +116,14 @@ describe('the situation', () => {
 describe('the strip', () => {
   test('paints the stretches without service and the marks of the failover', () => {
     const strip = createStrip();
-    paint(strip, { outages: [], since: null }, 100);
-    paint(strip, { outages: [], since: 200 }, 200);
+    recordOutages(strip, { outages: [], since: null }, 100);
+    recordOutages(strip, { outages: [], since: 200 }, 200);
     markNote(strip, note('pfail', { n: 1, at: 250 }));
     markNote(strip, note('fail', { n: 2, at: 260, by: 'message' }));
-    paint(strip, { outages: [], since: 200 }, 300);
-    expect(printStrip(strip, [])).toMatchObject({ unserved: [[200, 300]], open: true });
-    paint(strip, { outages: [[200, 400]], since: null }, 400);
-    expect(printStrip(strip, [])).toEqual({
+    recordOutages(strip, { outages: [], since: 200 }, 300);
+    expect(stripForFrame(strip, [])).toMatchObject({ unserved: [[200, 300]], open: true });
+    recordOutages(strip, { outages: [[200, 400]], since: null }, 400);
+    expect(stripForFrame(strip, [])).toEqual({
       marks: [{ at: 250, kind: 'pfail', n: 1, who: 'n2', says: 'suspected' }],
       unserved: [[200, 400]],
       open: false,
@@ -139,7 +140,7 @@ describe('the strip', () => {
     markNote(strip, note('pfail', { n: 4, at: 22, process: 'n3', about: 'n1' }));
     markNote(strip, note('fail', { n: 5, at: 23, process: 'n3', about: 'n1', by: 'quorum' }));
     markNote(strip, note('pfail', { n: 6, at: 24, process: 'n4', about: 'n1' }));
-    const { marks } = printStrip(strip, []);
+    const { marks } = stripForFrame(strip, []);
     expect(marks.map(({ at, kind, who }) => [at, kind, who])).toEqual([
       [10, 'fault', 'n1'],
       [21, 'pfail', 'n1'],
@@ -151,23 +152,23 @@ describe('the strip', () => {
     const strip = createStrip();
     for (let round = 0; round < 2; round++) {
       markNote(strip, note('promoted', { n: 7, at: 150 }));
-      paint(strip, { outages: [], since: 100 }, 100);
-      paint(strip, { outages: [[100, 200]], since: null }, 200);
+      recordOutages(strip, { outages: [], since: 100 }, 100);
+      recordOutages(strip, { outages: [[100, 200]], since: null }, 200);
     }
-    const { marks, unserved } = printStrip(strip, []);
+    const { marks, unserved } = stripForFrame(strip, []);
     expect(marks).toHaveLength(1);
     expect(unserved).toEqual([[100, 200]]);
   });
 
   test('of a branch has nothing of what lies after its beginning, and the old one keeps it', () => {
     const strip = createStrip();
-    paint(strip, { outages: [], since: 100 }, 100);
-    paint(strip, { outages: [], since: 100 }, 300);
+    recordOutages(strip, { outages: [], since: 100 }, 100);
+    recordOutages(strip, { outages: [], since: 100 }, 300);
     markNote(strip, note('promoted', { n: 7, at: 290 }));
     const branch = stripUpTo(strip, 200, 3);
-    expect(printStrip(branch, [])).toMatchObject({ marks: [], unserved: [[100, 200]] });
-    paint(branch, { outages: [[100, 400]], since: null }, 400);
-    expect(printStrip(branch, []).unserved).toEqual([[100, 400]]);
-    expect(printStrip(strip, [])).toMatchObject({ marks: [{ at: 290 }], unserved: [[100, 300]] });
+    expect(stripForFrame(branch, [])).toMatchObject({ marks: [], unserved: [[100, 200]] });
+    recordOutages(branch, { outages: [[100, 400]], since: null }, 400);
+    expect(stripForFrame(branch, []).unserved).toEqual([[100, 400]]);
+    expect(stripForFrame(strip, [])).toMatchObject({ marks: [{ at: 290 }], unserved: [[100, 300]] });
   });
 });

@@ -3,11 +3,11 @@
 // Boundary: the catalogues have the text of each note.
 import { failureIn } from '../../engine';
 import type { Note, NoteType } from '../../engine/record';
-import { weightOf } from '../director/weights';
+import { noteWeightOf } from '../director/weights';
 import { isClientName, isWorkloadName } from '../../engine/names';
 
 /** Note types that change the world. After one of them, the counts of repeated notes start again. */
-const changes: ReadonlySet<NoteType> = new Set([
+const worldChangingNoteTypes: ReadonlySet<NoteType> = new Set([
   'killed',
   'unplugged',
   'exited',
@@ -21,7 +21,7 @@ const changes: ReadonlySet<NoteType> = new Set([
 ]);
 
 /** The key in `counts` that holds the number of the latest command's note. */
-const COMMAND = 'latest command';
+const LATEST_COMMAND_KEY = 'latest command';
 
 /**
  * Clears the counts of shown notes. It keeps the entries for a conversion, a user's command and a node that
@@ -33,7 +33,7 @@ function forgetTopics(counts: Map<string, number>): void {
 }
 
 /** Note types that are hidden during `make-cluster` (O17). The page shows the conversion's steps instead. */
-const routine: ReadonlySet<NoteType> = new Set([
+const conversionNoteTypes: ReadonlySet<NoteType> = new Set([
   'exited',
   'loaded',
   'slotsFound',
@@ -68,7 +68,7 @@ function isPartOfConversion(note: Note, counts: Map<string, number>): boolean {
   if (!counts.has('converting')) return false;
   if (type === 'redirected') return !causes.some((cause) => counts.has(`asked ${cause}`));
   return (
-    routine.has(type) ||
+    conversionNoteTypes.has(type) ||
     (isWorkloadName(process) && type !== 'workloadChanged') ||
     ('by' in note && note.by === 'operator')
   );
@@ -78,17 +78,18 @@ function isPartOfConversion(note: Note, counts: Map<string, number>): boolean {
  * Whether the page shows this note. Call it once for each note, in order: it updates `counts`, which counts
  * the notes shown since the world last changed.
  */
-export function isShown(note: Note, counts: Map<string, number>): boolean {
+export function shouldShowNote(note: Note, counts: Map<string, number>): boolean {
   if (isPartOfConversion(note, counts)) return false;
-  if (changes.has(note.type)) forgetTopics(counts);
+  if (worldChangingNoteTypes.has(note.type)) forgetTopics(counts);
   if (isLateVote(note, counts)) return false;
-  if (note.type === 'command' || note.type === 'typed') counts.set(`asked ${note.n}`, 1).set(COMMAND, note.n);
+  if (note.type === 'command' || note.type === 'typed')
+    counts.set(`asked ${note.n}`, 1).set(LATEST_COMMAND_KEY, note.n);
   // Only the first answer to a typed line is shown.
   if (note.type === 'typed') counts.set(`unanswered ${note.process}`, 1);
   if (note.type === 'answered') return counts.delete(`unanswered ${note.process}`);
   if (note.type === 'fullResync') counts.delete(`replicaLinkUp ${note.process}`);
   const isFailure = note.type === 'socketReply' && failureIn(note.reply) !== null;
-  const maxShown = weightOf(isFailure ? 'clientError' : note.type).maxShown ?? Infinity;
+  const maxShown = noteWeightOf(isFailure ? 'clientError' : note.type).maxShown ?? Infinity;
   if (maxShown === 0 || maxShown === Infinity) return maxShown > 0;
   if (note.causes.length > 0 && isClientName(note.process)) return true; // the user's own command
   if (
@@ -96,7 +97,7 @@ export function isShown(note: Note, counts: Map<string, number>): boolean {
     note.causes.some((cause) => counts.has(`asked ${cause}`))
   )
     return true;
-  const topic = topicOf(note, counts.get(COMMAND) ?? 0);
+  const topic = topicOf(note, counts.get(LATEST_COMMAND_KEY) ?? 0);
   const times = counts.get(topic) ?? 0;
   counts.set(topic, times + 1);
   if (note.type === 'clusterDown' && times < maxShown) counts.set(`refusing ${note.process}`, 1);
@@ -111,7 +112,7 @@ export function isShown(note: Note, counts: Map<string, number>): boolean {
 export const beginsDeployment = (note: Note): boolean => note.type === 'added' && note.deployment === 'new';
 
 /** Returns the notes since the lab's current deployment began. Outside the lab, that is all notes. */
-export const ofPresentDeployment = (notes: readonly Note[]): readonly Note[] =>
+export const notesOfCurrentDeployment = (notes: readonly Note[]): readonly Note[] =>
   notes.slice(Math.max(0, notes.findLastIndex(beginsDeployment)));
 
 /**

@@ -1,21 +1,21 @@
 // Collects the data of the timeline strip: marks for turning points, and outages. The strip grows as the run
 // reaches new time, and replaying known time adds nothing. Pure.
 import { historyOf, strainsIn } from '../../engine';
-import type { Seen, Service } from '../../engine';
+import type { ReadableRun, Service } from '../../engine';
 import type { Action, Note, TimedAction } from '../../engine/record';
 import { continuesDrag } from '../../runs/timeline';
-import { wavesOf } from './waves';
-import { sayingOf, shapes } from './marks';
-import type { Saying } from './marks';
-import type { Strip } from '../protocol';
+import { strainWavesOf } from './waves';
+import { markLabelOf, markShapes } from './marks';
+import type { MarkLabel } from './marks';
+import type { TimelineStrip } from '../protocol';
 
-type Mark = Strip['marks'][number];
+type Mark = TimelineStrip['marks'][number];
 
 export interface StripLog {
   marks: Mark[];
   /** The marks at which server conditions began, keyed by instant, server and condition. */
   readonly conditions: Map<string, { readonly mark: Mark; readonly seenAt: number }>;
-  unserved: Strip['unserved'];
+  unserved: TimelineStrip['unserved'];
   /** Whether the last outage was still going on at `until`. */
   open: boolean;
   /** The instant up to which outages are recorded. */
@@ -45,13 +45,13 @@ export const createStrip = (): StripLog => ({
 export function markNote(strip: StripLog, note: Note): boolean {
   if (note.n <= strip.lastNote) return false;
   strip.lastNote = note.n;
-  const says = sayingOf(note);
+  const says = markLabelOf(note);
   if (says === null) return false;
-  const kind = shapes[says];
-  const who = whoIn(note);
+  const kind = markShapes[says];
+  const who = markSubjectOf(note);
   if (kind === 'lost' && isLossMarked(strip.marks, note.at)) return false;
   if (says === 'released' && isRepeated(strip.marks.at(-1), note)) return false;
-  if (!isNews(strip.marks, { kind, who, by: note.process })) return false;
+  if (!isNewMark(strip.marks, { kind, who, by: note.process })) return false;
   strip.marks.push({ at: note.at, kind, n: note.n, who, says });
   strip.changed = true;
   return true;
@@ -75,7 +75,7 @@ const isLossMarked = (marks: readonly Mark[], at: number): boolean =>
   at - (marks.findLast(({ kind }) => kind === 'lost')?.at ?? -Infinity) < ONE_LOSS_US;
 
 /** Returns the names of the processes that a note's mark is about. For a cut, that is the smaller side. */
-function whoIn(note: Note): string {
+function markSubjectOf(note: Note): string {
   if (note.type === 'cut' || note.type === 'healed')
     return (note.to.length < note.from.length ? note.to : note.from).join(', ');
   return 'about' in note && note.type !== '+try-failover' && note.type !== '+elected-leader'
@@ -87,7 +87,7 @@ function whoIn(note: Note): string {
  * Whether a mark adds information. A failure gets one mark for suspicion and one for agreement, however many
  * nodes report it. Reports from a node that has a fault itself do not count.
  */
-function isNews(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | 'who'> & { by: string }) {
+function isNewMark(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | 'who'> & { by: string }) {
   if (kind !== 'pfail' && kind !== 'fail') return true;
   const turns = marks.filter(({ kind: shape, says }) => shape !== 'action' && says !== 'released');
   const isAbout = (mark: Mark, name: string): boolean =>
@@ -103,7 +103,7 @@ function isNews(marks: readonly Mark[], { kind, who, by }: Pick<Mark, 'kind' | '
 }
 
 /** Copies the engine's outages up to `now` into the strip, unless the strip already reaches further. */
-export function paint(
+export function recordOutages(
   strip: StripLog,
   { outages, since }: Pick<Service, 'outages' | 'since'>,
   now: number,
@@ -117,18 +117,18 @@ export function paint(
 }
 
 /** Adds a mark for the start of each server condition so far, such as busy, loading or overloaded. */
-export function markConditions(strip: StripLog, { run }: Seen): void {
-  function mark(at: number, who: string, says: Saying): void {
+export function markConditions(strip: StripLog, { run }: ReadableRun): void {
+  function mark(at: number, who: string, says: MarkLabel): void {
     const key = `${at} ${who} ${says}`;
     if (strip.conditions.has(key)) return;
-    strip.conditions.set(key, { mark: { at, kind: shapes[says], n: 0, who, says }, seenAt: run.now });
+    strip.conditions.set(key, { mark: { at, kind: markShapes[says], n: 0, who, says }, seenAt: run.now });
     strip.changed = true;
   }
   const { hasPool, servers } = strainsIn(run);
   for (const [index, { name }] of run.processes.entries())
     for (const { condition, from } of historyOf(run, index))
       if (!hasPool || condition !== 'overloaded') mark(from, name, condition);
-  for (const { kind, from, nodes } of wavesOf(servers))
+  for (const { kind, from, nodes } of strainWavesOf(servers))
     mark(from, nodes[0] ?? '', kind === 'overload' ? 'overloaded' : 'evicting');
 }
 
@@ -156,7 +156,7 @@ export function stripUpTo(strip: StripLog, at: number, lastNote: number): StripL
 }
 
 /** Action types that get no mark: commands, terminal input and the traffic of real programs. */
-const spoken: ReadonlySet<Action['type']> = new Set([
+const unmarkedActionTypes: ReadonlySet<Action['type']> = new Set([
   'command',
   'type',
   'save',
@@ -169,7 +169,7 @@ const spoken: ReadonlySet<Action['type']> = new Set([
 /**
  * Returns all marks of the strip in time order, including marks for recorded actions that still lie ahead.
  */
-export function turnsOn(
+export function allMarksOf(
   { marks: noted, conditions }: StripLog,
   actions: readonly TimedAction[],
 ): readonly Mark[] {
@@ -180,17 +180,17 @@ export function turnsOn(
   const told = new Set(marks.map(({ at }) => at));
   const acted = actions
     .filter((timed, index) => !continuesDrag(actions[index - 1], timed))
-    .filter(({ at, action }) => !spoken.has(action.type) && !told.has(at))
+    .filter(({ at, action }) => !unmarkedActionTypes.has(action.type) && !told.has(at))
     .map(({ at }): Mark => ({ at, kind: 'action', n: 0, who: '' }));
   return [...acted, ...marks].sort((a, b) => a.at - b.at);
 }
 
 /** Returns the strip in the form that a frame carries, and clears its change flags. */
-export function printStrip(strip: StripLog, actions: readonly TimedAction[]): Strip {
+export function stripForFrame(strip: StripLog, actions: readonly TimedAction[]): TimelineStrip {
   strip.changed = false;
   strip.grown = false;
   return {
-    marks: turnsOn(strip, actions),
+    marks: allMarksOf(strip, actions),
     unserved: strip.unserved,
     open: strip.open,
     actions,

@@ -4,7 +4,7 @@ import { create, parseConfig } from '../../engine';
 import type { Action, Config, Instant } from '../../engine';
 import { createHost } from '../host';
 import type { Frame, ToWorker } from '../protocol';
-import { shownExchanges } from '../messages/wording';
+import { formatExchanges } from '../messages/wording';
 
 const config = parseConfig({ replicas: 0, rate: 0, keys: 5000, preload: 5000 }) as Config;
 const command = (id: string, line: string): Action => ({ type: 'command', id, argv: line.split(' ') });
@@ -67,7 +67,7 @@ test('a paused frame has both hops of an ASK, and all keys of a CROSSSLOT', () =
     command('c1', 'GET foo'),
     command('c1', 'MGET a b'),
   ];
-  const shownAt = (at: number) => shownExchanges(open(actions, at)(50, pause).exchanges)[0];
+  const shownAt = (at: number) => formatExchanges(open(actions, at)(50, pause).exchanges)[0];
   expect(shownAt(29_000)?.hops.map(({ to, how }) => `${to} ${how}`)).toEqual(['n3 ask', 'n1 ok']);
   expect(shownAt(39_000)).toMatchObject({ keys: ['a', 'b'], hops: [{ how: 'error' }] });
 });

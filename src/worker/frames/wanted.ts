@@ -4,7 +4,7 @@ import { createPlacementReader, createTileReader, evictionsIn, storageOf } from 
 import type { DataView, DataWanted, PlacementReader, Simulation, Survey, TileReader } from '../../engine';
 
 /** The optional data that a view wants in frames, with the stateful readers for it. */
-export interface Asked {
+export interface OptionalData {
   wanted: DataWanted;
   readTiles: TileReader;
   readonly readPlacement: PlacementReader;
@@ -12,20 +12,20 @@ export interface Asked {
   elapsedMs: number;
 }
 
-export const nothingAsked = (): Asked => ({
+export const createOptionalData = (): OptionalData => ({
   wanted: {},
   readTiles: createTileReader(),
   readPlacement: createPlacementReader(),
   elapsedMs: Infinity,
 });
 
-export function ask(optionalData: Asked, wanted: DataWanted | null): void {
+export function setOptionalData(optionalData: OptionalData, wanted: DataWanted | null): void {
   optionalData.wanted = wanted ?? {};
   optionalData.readTiles = createTileReader();
 }
 
-export function readAsked(
-  optionalData: Asked,
+export function readOptionalData(
+  optionalData: OptionalData,
   simulation: Pick<Simulation, 'read'>,
   nodes: Survey['nodes'],
   followed: readonly string[],

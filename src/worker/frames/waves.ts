@@ -3,24 +3,24 @@
 import { inOrder } from '../../engine/names';
 import type { Strain } from '../../engine/survey/view';
 
-export interface Wave extends Pick<Strain, 'kind' | 'from' | 'hotKey'> {
+export interface StrainWave extends Pick<Strain, 'kind' | 'from' | 'hotKey'> {
   /** The affected servers, in the order in which their strain began. */
   readonly nodes: string[];
 }
 
 /** A strain that begins more than this long after a wave's start begins a new wave. */
-const TOGETHER = 4_000_000;
+const WAVE_WINDOW_US = 4_000_000;
 
-export function wavesOf(
+export function strainWavesOf(
   servers: readonly { readonly name: string; readonly strains?: readonly Strain[] }[],
-): Wave[] {
+): StrainWave[] {
   const all = servers
     .flatMap(({ name, strains = [] }) => strains.map((strain) => ({ ...strain, name })))
     .toSorted((a, b) => a.from - b.from || inOrder(a.name, b.name));
-  const waves: Wave[] = [];
+  const waves: StrainWave[] = [];
   for (const { name, kind, from, hotKey } of all) {
     const last = waves.findLast((wave) => wave.kind === kind && wave.hotKey === hotKey);
-    if (last && from - last.from <= TOGETHER && !last.nodes.includes(name)) last.nodes.push(name);
+    if (last && from - last.from <= WAVE_WINDOW_US && !last.nodes.includes(name)) last.nodes.push(name);
     else waves.push({ kind, from, hotKey, nodes: [name] });
   }
   return waves;

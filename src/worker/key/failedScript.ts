@@ -2,23 +2,27 @@
 // never acknowledged, so the ledger does not report its loss.
 // Boundary: ownWrites.ts keeps the records.
 import type { KeyCopy, Note } from '../../engine';
-import type { ScriptEvent } from './milestones';
-import { MOST_FATES, copiesOf, hasWrite, isOver } from './record';
-import type { KeyRecord, OwnWrite, Run } from './record';
+import type { FailedScriptEvent } from './milestones';
+import { MAX_KEY_EVENTS, keyCopiesIn, hasWrite, isWriteGone } from './record';
+import type { KeyRecord, OwnWrite, RunReader } from './record';
 
-const told = (record: KeyRecord, write: OwnWrite, event: ScriptEvent): KeyRecord => ({
+const withScriptEvent = (record: KeyRecord, write: OwnWrite, event: FailedScriptEvent): KeyRecord => ({
   ...record,
   write,
-  fates: [...record.fates, event].slice(-MOST_FATES),
+  fates: [...record.fates, event].slice(-MAX_KEY_EVENTS),
 });
 
-const undone = (record: KeyRecord, write: OwnWrite, node: string, { n, at }: Pick<Note, 'n' | 'at'>) =>
-  told(record, { ...write, isUndone: true }, { type: 'undone', node, n, at });
+const withWriteUndone = (
+  record: KeyRecord,
+  write: OwnWrite,
+  node: string,
+  { n, at }: Pick<Note, 'n' | 'at'>,
+) => withScriptEvent(record, { ...write, isUndone: true }, { type: 'undone', node, n, at });
 
 const lacks = (copy: KeyCopy, write: OwnWrite): boolean => !hasWrite({ ...copy, claims: true }, write);
 
-const arrivals: ReadonlySet<Note['type']> = new Set(['promoted', 'becameMaster']);
-const departures: ReadonlySet<Note['type']> = new Set([
+const promotionNoteTypes: ReadonlySet<Note['type']> = new Set(['promoted', 'becameMaster']);
+const stepDownNoteTypes: ReadonlySet<Note['type']> = new Set([
   'becameReplica',
   'demoted',
   'killed',
@@ -30,11 +34,15 @@ const departures: ReadonlySet<Note['type']> = new Set([
  * Returns the key's copy on the master that is in charge after this note, if the note changes that. It is a
  * promoted replica of the write's master, or a rival master once the write's master steps down or ends.
  */
-function heirOf({ type, process }: Note, write: OwnWrite, copies: readonly KeyCopy[]): KeyCopy | undefined {
+function nextMasterCopyOf(
+  { type, process }: Note,
+  write: OwnWrite,
+  copies: readonly KeyCopy[],
+): KeyCopy | undefined {
   const holder = write.fate?.node ?? write.by;
   const own = copies.find(({ name }) => name === process);
   const rival = copies.find(({ name, claims }) => claims && name !== process);
-  if (departures.has(type)) return process === holder && !write.isAway ? rival : undefined;
+  if (stepDownNoteTypes.has(type)) return process === holder && !write.isAway ? rival : undefined;
   const { sentTo, notSentTo } = write.delivery;
   const isReplica = own?.follows === holder || [...sentTo, ...notSentTo].includes(process);
   return isReplica && !rival ? own : undefined;
@@ -44,7 +52,7 @@ function heirOf({ type, process }: Note, write: OwnWrite, copies: readonly KeyCo
  * Returns a key's record updated with a note, if its write is from a failed script. It records the error
  * reply, the master's restart, or that a new master lacks the write.
  */
-export function afterNote(key: string, record: KeyRecord, note: Note, run: Run): KeyRecord {
+export function updateFailedWrite(key: string, record: KeyRecord, note: Note, run: RunReader): KeyRecord {
   const { write } = record;
   if (!write?.failure || write.isUndone) return record;
   const { n, at, causes, process } = note;
@@ -52,26 +60,30 @@ export function afterNote(key: string, record: KeyRecord, note: Note, run: Run):
     const { client, error } = write.failure;
     const isOwn = process === client && note.reply.type === 'error' && note.reply.text === error;
     if (!isOwn || write.answered) return record;
-    return told(record, { ...write, answered: { n, at, causes } }, { type: 'failed', node: write.by, n, at });
+    return withScriptEvent(
+      record,
+      { ...write, answered: { n, at, causes } },
+      { type: 'failed', node: write.by, n, at },
+    );
   }
-  if (!write.answered || isOver(write, at)) return record;
+  if (!write.answered || isWriteGone(write, at)) return record;
   if (note.type === 'restarted' && write.isAway && process === (write.fate?.node ?? write.by))
     return { ...record, write: { ...write, restart: { n, at, process } } };
-  if (!arrivals.has(note.type) && !departures.has(note.type)) return record;
-  const heir = heirOf(note, write, copiesOf(run, key));
-  return heir && lacks(heir, write) ? undone(record, write, heir.name, note) : record;
+  if (!promotionNoteTypes.has(note.type) && !stepDownNoteTypes.has(note.type)) return record;
+  const heir = nextMasterCopyOf(note, write, keyCopiesIn(run, key));
+  return heir && lacks(heir, write) ? withWriteUndone(record, write, heir.name, note) : record;
 }
 
 /**
  * Updates the record of a failed script's write once its restarted master has loaded its data. The write
  * counts as undone if the master lacks it.
  */
-export function afterStart(key: string, record: KeyRecord, run: Run): KeyRecord {
+export function updateFailedWriteOnLoad(key: string, record: KeyRecord, run: RunReader): KeyRecord {
   if (!record.write?.restart) return record;
   const { restart, ...write } = record.write;
-  const copy = copiesOf(run, key).find(({ name }) => name === restart.process);
+  const copy = keyCopiesIn(run, key).find(({ name }) => name === restart.process);
   if (!copy?.isLoaded) return record;
   return copy.claims && !write.isUndone && lacks(copy, write)
-    ? undone(record, write, copy.name, restart)
+    ? withWriteUndone(record, write, copy.name, restart)
     : { ...record, write };
 }

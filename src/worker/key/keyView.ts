@@ -1,16 +1,16 @@
 // Builds a frame's view of the key that the user follows: its master, its copies, and the user's last write
 // to it.
 // Boundary: depends only on the run, the instant and the key. story/key turns the view into text.
-import { crc16, hashedPart, keyCopies, keySlot } from '../../engine';
+import { crc16, hashedRange, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
 import { missingWritesTo } from './lostWrite';
-import type { LostWrites, MissingWrites } from './lostWrite';
-import type { Receipt } from './milestones';
+import type { MissingWritesCache, MissingWrites } from './lostWrite';
+import type { WriteReceipt } from './milestones';
 import { ownKeysOf } from './ownKeys';
 import type { OwnKeys } from './ownKeys';
-import { withEnd } from './ownWrites';
+import { withSilentChanges } from './ownWrites';
 import { hasExpired, hasValue, hasWrite } from './record';
-import type { Fate, KeyEvent, OwnWrite, OwnWrites } from './record';
+import type { WriteFate, KeyEvent, OwnWrite, OwnWrites } from './record';
 import { isSameValue, shortValue } from './values';
 import type { ShortValue } from './values';
 
@@ -58,7 +58,7 @@ export interface WriteView {
   readonly hasExpired: boolean;
   /** The master that has evicted the key, or null. */
   readonly evictedBy: string | null;
-  readonly fate: Fate | null;
+  readonly fate: WriteFate | null;
 }
 
 export interface KeyView {
@@ -79,7 +79,7 @@ export interface KeyView {
   readonly write: WriteView | null;
   readonly fates: readonly KeyEvent[];
   /** For each of the user's acknowledged writes, the replicas that it had been sent to. */
-  readonly receipts: readonly Receipt[];
+  readonly receipts: readonly WriteReceipt[];
   /** Where the keys that the user wrote last are, if there are any. */
   readonly own?: OwnKeys;
   /** The writes of real programs to this key that are lost or missing. */
@@ -92,16 +92,16 @@ const FRESH_US = 20_000;
  * Returns the server that answers for a key: the slot's owner, or the migration's target if the key has
  * already moved.
  */
-function masterOf(owner: string | null, allCopies: readonly KeyCopy[]): string | null {
+function answeringMasterOf(owner: string | null, allCopies: readonly KeyCopy[]): string | null {
   const source = allCopies.find(({ name }) => name === owner);
   const target = source && !source.stored && allCopies.find(({ name }) => name === source.movesTo);
   return target && target.stored ? target.name : owner;
 }
 
-function locate(key: string, simulation: Pick<Simulation, 'read'>, ring: Survey['ring']) {
+function locateKey(key: string, simulation: Pick<Simulation, 'read'>, ring: Survey['ring']) {
   const slot = keySlot(key);
   const allCopies = simulation.read(({ run }) => keyCopies(run, key));
-  const master = masterOf(
+  const master = answeringMasterOf(
     ring.find(({ first, last }) => first <= slot && slot <= last)?.owner ?? null,
     allCopies,
   );
@@ -152,13 +152,17 @@ export function keyViewOf(
   simulation: Pick<Simulation, 'read' | 'now' | 'config' | 'ledgerRows' | 'processes'>,
   { ring, nodes, totals }: Pick<Survey, 'ring' | 'nodes' | 'totals'>,
   writes: OwnWrites,
-  lostWrites: LostWrites = new Map(),
+  lostWrites: MissingWritesCache = new Map(),
 ): KeyView {
   const { now, config } = simulation;
-  const { slot, all: allCopies, master, acting } = locate(key, simulation, ring);
-  const own = ownKeysOf(writes, now, (each) => locate(each, simulation, ring).acting);
+  const { slot, all: allCopies, master, acting } = locateKey(key, simulation, ring);
+  const own = ownKeysOf(writes, now, (each) => locateKey(each, simulation, ring).acting);
   const record = writes.get(key);
-  const { write = null, fates = [], receipts = [] } = record ? withEnd(key, record, simulation) : {};
+  const {
+    write = null,
+    fates = [],
+    receipts = [],
+  } = record ? withSilentChanges(key, record, simulation) : {};
   const isRival = ({ name, claims, movesTo }: KeyCopy): boolean =>
     claims && movesTo !== master && !nodes.some((node) => node.name === name && node.spare);
   const exists = allCopies.some(({ stored }) => stored) || write?.stored != null;
@@ -180,7 +184,7 @@ export function keyViewOf(
       isOwn: write !== null && hasWrite(copy, write),
     };
   });
-  const hashed = key.slice(...hashedPart(key));
+  const hashed = key.slice(...hashedRange(key));
   const missingWrites = missingWritesTo(key, simulation, { ring, totals, master: acting }, lostWrites);
   return {
     key,

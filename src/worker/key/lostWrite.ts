@@ -30,11 +30,14 @@ export interface MissingWrites {
  * Caches the last result and its instant, keyed by its inputs. Reading all ledger rows is too slow for every
  * frame.
  */
-export type LostWrites = Map<string, { readonly at: number; readonly found: MissingWrites | undefined }>;
+export type MissingWritesCache = Map<
+  string,
+  { readonly at: number; readonly found: MissingWrites | undefined }
+>;
 
 /** How long a cached result is used while writes are at risk. */
-const AT_RISK_US = 1_000_000;
-const LONGEST_NAME = 24;
+const AT_RISK_CACHE_US = 1_000_000;
+const MAX_CLIENT_NAME_LENGTH = 24;
 
 function summaryOf(rows: readonly LedgerRow[], isPartial: boolean): MissingWrites | undefined {
   const first = rows[0];
@@ -46,7 +49,9 @@ function summaryOf(rows: readonly LedgerRow[], isPartial: boolean): MissingWrite
     lastAt: last.at,
     count: rows.length,
     client:
-      first === last && first.client !== CLIENTS && first.client.length <= LONGEST_NAME ? first.client : null,
+      first === last && first.client !== CLIENTS && first.client.length <= MAX_CLIENT_NAME_LENGTH
+        ? first.client
+        : null,
     lost: rows.filter(({ lost }) => lost !== null).length,
     endedAt: rows.reduce((end, { lostAt }) => Math.max(end, lostAt ?? 0), last.at),
     isPartial,
@@ -61,14 +66,14 @@ export function missingWritesTo(
   key: string,
   simulation: Pick<Simulation, 'ledgerRows' | 'read' | 'processes' | 'now'>,
   { ring, totals, master }: Pick<Survey, 'ring' | 'totals'> & { readonly master: KeyCopy | undefined },
-  cache: LostWrites,
+  cache: MissingWritesCache,
 ): MissingWrites | undefined {
   if (!master || !simulation.processes.includes(CLIENTS)) return undefined;
   const { now } = simulation;
   const isAtRisk = totals.writesAtRisk > 0;
   const cacheKey = `${totals.writesLost} ${totals.writesRecovered} ${isAtRisk} ${master.name} ${master.history} ${key}`;
   const last = cache.get(cacheKey);
-  if (last && last.at <= now && (!isAtRisk || now - last.at < AT_RISK_US)) return last.found;
+  if (last && last.at <= now && (!isAtRisk || now - last.at < AT_RISK_CACHE_US)) return last.found;
   const owners = new Set([master.name, ...ring.map(({ owner }) => owner)]);
   const isMissing = ({ lost, on }: LedgerRow): boolean =>
     lost !== null || !on.some((name) => owners.has(name));

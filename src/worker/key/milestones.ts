@@ -9,17 +9,17 @@ import type { ShortValue } from './values';
  * The running replicas of a write's master, split by whether the write had been sent to them when the reply
  * arrived.
  */
-export interface Delivery {
+export interface WriteDelivery {
   readonly sentTo: readonly string[];
   readonly notSentTo: readonly string[];
 }
 
-export interface Receipt extends Delivery {
+export interface WriteReceipt extends WriteDelivery {
   /** The notes that caused the acknowledgement. They include the note of the write's command. */
   readonly causes: readonly number[];
 }
 
-export interface Move {
+export interface KeyMove {
   readonly type: 'moved';
   readonly from: string;
   readonly node: string;
@@ -30,7 +30,7 @@ export interface Move {
   readonly at: number;
 }
 
-export interface Expiry {
+export interface KeyExpiry {
   readonly type: 'expired';
   readonly value: ShortValue;
   /** The number of the note that acknowledged the write, since an expiry has no note of its own. */
@@ -38,7 +38,7 @@ export interface Expiry {
   readonly at: number;
 }
 
-export interface Eviction extends Omit<Expiry, 'type'> {
+export interface KeyEviction extends Omit<KeyExpiry, 'type'> {
   readonly type: 'evicted';
   readonly node: string;
 }
@@ -47,7 +47,7 @@ export interface Eviction extends Omit<Expiry, 'type'> {
  * An event of a failed script's write. `failed`: the script failed on `node` after the write. `undone`:
  * `node` is now the key's master, and lacks the write.
  */
-export interface ScriptEvent {
+export interface FailedScriptEvent {
   readonly type: 'failed' | 'undone';
   readonly node: string;
   readonly n: number;
@@ -55,7 +55,7 @@ export interface ScriptEvent {
 }
 
 /** Returns the delivery with the replica `to` moved from `notSentTo` to `sentTo`. */
-export const withSent = ({ sentTo, notSentTo }: Delivery, to: string): Delivery => ({
+export const withDeliveryTo = ({ sentTo, notSentTo }: WriteDelivery, to: string): WriteDelivery => ({
   sentTo: notSentTo.includes(to) ? [...sentTo, to] : sentTo,
   notSentTo: notSentTo.filter((name) => name !== to),
 });
@@ -64,10 +64,10 @@ export const withSent = ({ sentTo, notSentTo }: Delivery, to: string): Delivery 
  * Returns the move that a `keyMigrated` note describes, or null for a MIGRATE that is not part of a slot
  * migration. The note comes while the source still has the key.
  */
-export function moveOf(
+export function keyMoveOf(
   { key, copy, process, n, at }: Extract<Note, { readonly type: 'keyMigrated' }>,
   copies: readonly KeyCopy[],
-): Move | null {
+): KeyMove | null {
   const source = copies.find(({ name }) => name === process);
   const target = copies.find(({ name }) => name === source?.movesTo);
   return !copy && target?.stored
@@ -79,11 +79,11 @@ export function moveOf(
  * Returns the move of `key` in an atomic slot migration, or null if the key was not in it. The note comes
  * while the target still hides the key, so the source's copy shows whether it exists.
  */
-export function takeoverOf(
+export function atomicKeyMoveOf(
   { slots, from, to, n, at }: Extract<Note, { readonly type: 'slotsTakenOver' }>,
   key: string,
   copies: readonly KeyCopy[],
-): Move | null {
+): KeyMove | null {
   const slot = keySlot(key);
   const isAmong = slots.split(',').some((range) => {
     const [first = 0, last = first] = range.split('-').map(Number);

@@ -4,7 +4,7 @@ import type { KeyCopy } from '../../engine';
 import { hasExpired, hasValue } from './record';
 import type { OwnWrites } from './record';
 
-const MOST_OWN_KEYS = 8;
+const MAX_OWN_KEYS = 8;
 
 export interface OwnKey {
   /** The key, as a byte string. */
@@ -36,7 +36,7 @@ export function ownKeysOf(
   const all = [...writes].flatMap(([key, { write }]) =>
     write?.stored && write.answered && !hasExpired(write, now) ? { key, write } : [],
   );
-  const last = all.slice(-MOST_OWN_KEYS);
+  const last = all.slice(-MAX_OWN_KEYS);
   const kept: OwnKey[] = [];
   const lost: LostKey[] = [];
   for (const { key, write } of last) {

@@ -3,26 +3,34 @@
 // The records are saved with each checkpoint and do not depend on the followed key, so they are the same
 // however an instant was reached.
 // Boundary: the ledger decides that a write is lost.
-import type { Flight, Note, ServerMessage, Stored } from '../../engine';
+import type { Flight, Note, ServerMessage, StoredKeyValue } from '../../engine';
 import { evictionAfter, isWriteLost, storedAt } from '../../engine';
 import { isProcessEnd } from '../../engine/actions/notes';
 import { hasSeat, isTrafficName } from '../../engine/names';
-import { afterNote, afterStart } from './failedScript';
-import { moveOf, takeoverOf, withSent } from './milestones';
-import type { Eviction, Expiry } from './milestones';
-import { MOST_FATES, copiesOf, hasExpired, hasValue, hasWrite, holders, isOver } from './record';
-import type { Fate, KeyRecord, OwnWrite, OwnWrites, Run, WritePosition } from './record';
+import { updateFailedWrite, updateFailedWriteOnLoad } from './failedScript';
+import { keyMoveOf, atomicKeyMoveOf, withDeliveryTo } from './milestones';
+import type { KeyEviction, KeyExpiry } from './milestones';
+import {
+  MAX_KEY_EVENTS,
+  keyCopiesIn,
+  hasExpired,
+  hasValue,
+  hasWrite,
+  copiesWithWrite,
+  isWriteGone,
+} from './record';
+import type { WriteFate, KeyRecord, OwnWrite, OwnWrites, RunReader, WritePosition } from './record';
 import { isSameValue, shortValue } from './values';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { readonly type: T }>;
 
-const MOST_KEYS = 64;
-const MOST_RECEIPTS = 64;
+const MAX_TRACKED_KEYS = 64;
+const MAX_RECEIPTS = 64;
 /**
  * How many positions are kept for a migrated write. It needs two, because the ledger follows a move only once
  * the source has the reply.
  */
-const MOST_PLACES = 2;
+const MAX_WRITE_POSITIONS = 2;
 
 function supersede(records: OwnWrites, key: string): void {
   const record = records.get(key);
@@ -38,7 +46,7 @@ function update(records: OwnWrites, key: string, change: Partial<KeyRecord>): vo
  * Returns the expiry event of a write, or null unless the key's master kept the write until its time to live
  * ended.
  */
-function expiryOf(write: OwnWrite, now: number): Expiry | null {
+function expiryOf(write: OwnWrite, now: number): KeyExpiry | null {
   const { stored, movedUntil, answered } = write;
   const until = movedUntil ?? stored?.until ?? Infinity;
   if (!stored || !answered || now <= until) return null;
@@ -50,7 +58,7 @@ function expiryOf(write: OwnWrite, now: number): Expiry | null {
 /**
  * Returns the eviction event of a write, or null unless a master evicted it before its time to live ended.
  */
-function evictionOf(key: string, write: OwnWrite, run: Run): Eviction | null {
+function evictionOf(key: string, write: OwnWrite, run: RunReader): KeyEviction | null {
   const { stored, answered, mark } = write;
   if (!stored || !answered || write.evictedBy) return null;
   const last = run.read((seen) => evictionAfter(seen.run, key, mark));
@@ -60,10 +68,10 @@ function evictionOf(key: string, write: OwnWrite, run: Run): Eviction | null {
 }
 
 /** Returns the record without the write's loss if a master of the key has the value again. */
-function withoutUndoneLoss(key: string, record: KeyRecord, run: Run): KeyRecord {
+function withoutUndoneLoss(key: string, record: KeyRecord, run: RunReader): KeyRecord {
   const { write, fates } = record;
   if (write?.fate?.type !== 'lost' || !write.stored || hasExpired(write, run.now)) return record;
-  if (!holders(run, key, write).some(({ claims }) => claims)) return record;
+  if (!copiesWithWrite(run, key, write).some(({ claims }) => claims)) return record;
   const { n } = write.fate;
   return {
     ...record,
@@ -76,50 +84,51 @@ function withoutUndoneLoss(key: string, record: KeyRecord, run: Run): KeyRecord 
  * Returns the record updated with the changes that no note or message reports: an expiry, an eviction, a
  * recovery, or a restart without a data file.
  */
-export function withEnd(key: string, given: KeyRecord, run: Run): KeyRecord {
-  const record = withoutUndoneLoss(key, afterStart(key, given, run), run);
+export function withSilentChanges(key: string, given: KeyRecord, run: RunReader): KeyRecord {
+  const record = withoutUndoneLoss(key, updateFailedWriteOnLoad(key, given, run), run);
   const { write, fates } = record;
   const end = write && !write.isExpiryTold && (evictionOf(key, write, run) ?? expiryOf(write, run.now));
   if (!end) return record;
   const told = end.type === 'evicted' ? { evictedBy: end.node } : { isExpiryTold: true };
   // A key that expires or is evicted in the instant of its load has not survived the restart.
   const earlier = fates.filter(({ type, at }) => type !== 'loaded' || at !== end.at);
-  return { ...record, write: { ...write, ...told }, fates: [...earlier, end].slice(-MOST_FATES) };
+  return { ...record, write: { ...write, ...told }, fates: [...earlier, end].slice(-MAX_KEY_EVENTS) };
 }
 
-function recordEnds(records: OwnWrites, run: Run): void {
-  for (const [key, record] of records) if (record.write) records.set(key, withEnd(key, record, run));
+function recordSilentChanges(records: OwnWrites, run: RunReader): void {
+  for (const [key, record] of records)
+    if (record.write) records.set(key, withSilentChanges(key, record, run));
 }
 
-function remember(
+function recordWrite(
   records: OwnWrites,
   key: string,
   made: WritePosition & Pick<OwnWrite, 'stored' | 'isOk' | 'mark' | 'failure' | 'hasOtherKeys'>,
-  run: Run,
+  run: RunReader,
 ): void {
   const { write: before, fates = [], receipts = [] } = records.get(key) ?? {};
   const hadTtl = before?.stored?.until != null;
-  const notSentTo = copiesOf(run, key).flatMap(({ name, follows }) => (follows === made.by ? name : []));
+  const notSentTo = keyCopiesIn(run, key).flatMap(({ name, follows }) => (follows === made.by ? name : []));
   const delivery = { sentTo: [], notSentTo };
   const write = { ...made, hadTtl, delivery, places: [], answered: null, fate: null };
   records.delete(key);
   records.set(key, { write, fates, receipts });
   const [oldest] = records.keys();
-  if (records.size > MOST_KEYS && oldest !== undefined) records.delete(oldest);
+  if (records.size > MAX_TRACKED_KEYS && oldest !== undefined) records.delete(oldest);
 }
 
 /** Records the write's new position after MIGRATE has copied its key to another node. */
-function follow(
+function recordMigratedWrite(
   records: OwnWrites,
   key: string,
-  stored: Stored | null,
+  stored: StoredKeyValue | null,
   to: WritePosition & Pick<OwnWrite, 'mark'>,
-  run: Run,
+  run: RunReader,
 ): void {
   const write = records.get(key)?.write;
   if (!write || !stored || !isSameValue(stored.value, write.stored?.value)) return;
-  if (!holders(run, key, write).some(({ isMaster }) => isMaster)) return;
-  const places = [to, ...write.places].slice(0, MOST_PLACES);
+  if (!copiesWithWrite(run, key, write).some(({ isMaster }) => isMaster)) return;
+  const places = [to, ...write.places].slice(0, MAX_WRITE_POSITIONS);
   update(records, key, { write: { ...write, places, mark: to.mark, movedUntil: stored.until } });
 }
 
@@ -128,20 +137,20 @@ function follow(
  * write whose client has left, or a FLUSHALL that leaves the count of unsaved changes at 0. A DEL for an
  * expiry, an eviction, MIGRATE or a lost slot does not count.
  */
-function hearStream(
+function onReplicationStream(
   records: OwnWrites,
   commands: readonly (readonly string[])[],
   from: string,
   at: number,
-  run: Run,
+  run: RunReader,
 ): void {
   for (const [key, { write }] of records) {
-    if (!write || isOver(write, at)) continue;
+    if (!write || isWriteGone(write, at)) continue;
     if (from !== write.by && from !== write.fate?.node && from !== write.places[0]?.by) continue;
     if (!commands.some((argv) => /^flushall$/i.test(argv[0] ?? '') || argv.includes(key, 1))) continue;
-    const sender = copiesOf(run, key).find(({ name }) => name === from);
+    const sender = keyCopiesIn(run, key).find(({ name }) => name === from);
     if (!sender?.claims || sender.hasJustEvicted) continue;
-    if (!holders(run, key, write).some(({ isMaster }) => isMaster)) supersede(records, key);
+    if (!copiesWithWrite(run, key, write).some(({ isMaster }) => isMaster)) supersede(records, key);
   }
 }
 
@@ -149,17 +158,17 @@ function hearStream(
  * Handles the end of a server: marks its writes as away, or forgets those that were silently overwritten,
  * which no stream reveals without replicas. The note comes while the server still has its keys.
  */
-function hearEnd(records: OwnWrites, { process, at }: Note, run: Run): void {
+function onServerEnd(records: OwnWrites, { process, at }: Note, run: RunReader): void {
   for (const [key, { write }] of records) {
-    if (!write || write.isAway || isOver(write, at)) continue;
+    if (!write || write.isAway || isWriteGone(write, at)) continue;
     if (process !== (write.fate?.node ?? write.by)) continue;
-    const isOwner = copiesOf(run, key).some(({ name, claims }) => name === process && claims);
-    if (isOwner && holders(run, key, write).length === 0) supersede(records, key);
+    const isOwner = keyCopiesIn(run, key).some(({ name, claims }) => name === process && claims);
+    if (isOwner && copiesWithWrite(run, key, write).length === 0) supersede(records, key);
     else update(records, key, { write: { ...write, isAway: true } });
   }
 }
 
-function hearDemotion(records: OwnWrites, { process }: Note): void {
+function onDemotion(records: OwnWrites, { process }: Note): void {
   for (const [key, { write }] of records)
     if (write && process === (write.fate?.node ?? write.by))
       update(records, key, { write: { ...write, isPassedOver: true } });
@@ -169,12 +178,12 @@ function hearDemotion(records: OwnWrites, { process }: Note): void {
  * Removes the event that a write survived a load or a promotion, if its key is overwritten or dropped in that
  * same instant. Queued input can do that, and so can the loss of its slot.
  */
-function retractSurvival(records: OwnWrites, run: Run): void {
+function retractSurvival(records: OwnWrites, run: RunReader): void {
   for (const [key, { write, fates }] of records) {
     const fate = write?.fate;
     if (!write || (fate?.type !== 'loaded' && fate?.type !== 'promoted')) continue;
     if (fate.at !== run.read((seen) => seen.run.now)) continue;
-    if (holders(run, key, write).some(({ name }) => name === fate.node)) continue;
+    if (copiesWithWrite(run, key, write).some(({ name }) => name === fate.node)) continue;
     update(records, key, {
       write: { ...write, fate: null, isPassedOver: true },
       fates: fates.filter((each) => each !== fate),
@@ -186,25 +195,30 @@ function retractSurvival(records: OwnWrites, run: Run): void {
  * Records that a master has sent its stream up to `offset` to the replica `to`. A master does that right
  * after its reply.
  */
-function hearFeed(records: OwnWrites, { by, offset }: WritePosition, to: string): void {
+function onReplicaFed(records: OwnWrites, { by, offset }: WritePosition, to: string): void {
   for (const [key, { write }] of records)
     if (write && !write.answered && write.by === by && write.offset <= offset)
-      update(records, key, { write: { ...write, delivery: withSent(write.delivery, to) } });
+      update(records, key, { write: { ...write, delivery: withDeliveryTo(write.delivery, to) } });
 }
 
 /**
  * Updates the records of the user's writes from a reply or a replication message. A reply is sent right after
  * its command, so the key is still as the command left it.
  */
-export function hearReply(records: OwnWrites, flight: Flight, names: readonly string[], run: Run): void {
+export function trackWritesInMessage(
+  records: OwnWrites,
+  flight: Flight,
+  names: readonly string[],
+  run: RunReader,
+): void {
   const message = flight.message as ServerMessage;
   if (message.kind !== 'stream' && message.kind !== 'reply') return;
   const [by = '', client = ''] = [names[flight.from], names[flight.to]];
-  recordEnds(records, run);
+  recordSilentChanges(records, run);
   retractSurvival(records, run);
   if (message.kind === 'stream') {
-    if (flight.arrivesAt !== null) hearFeed(records, { by, offset: message.offset }, client);
-    return hearStream(records, message.commands, by, flight.sentAt, run);
+    if (flight.arrivesAt !== null) onReplicaFed(records, { by, offset: message.offset }, client);
+    return onReplicationStream(records, message.commands, by, flight.sentAt, run);
   }
   if (!message.aside.write) return;
   const { write } = message.aside;
@@ -213,7 +227,8 @@ export function hearReply(records: OwnWrites, flight: Flight, names: readonly st
   const storedIn = (key: string) => run.read((seen) => storedAt(seen.run, flight.from, key));
   const isPerson = !isTrafficName(client);
   if (isPerson && hasSeat(client)) {
-    if (write.db === 0 && records.has(write.key)) follow(records, write.key, storedIn(write.key), made, run);
+    if (write.db === 0 && records.has(write.key))
+      recordMigratedWrite(records, write.key, storedIn(write.key), made, run);
     return;
   }
   const isOk = message.reply.type === 'simple' && message.reply.text === 'OK';
@@ -224,14 +239,15 @@ export function hearReply(records: OwnWrites, flight: Flight, names: readonly st
     for (const [key, { write: last }] of new Map(records)) {
       if (!last) continue;
       const isDropped = last.stored && !hasExpired(last, flight.sentAt) && !storedIn(key);
-      const isOwner = copiesOf(run, key).some(({ name, claims }) => name === by && claims);
+      const isOwner = keyCopiesIn(run, key).some(({ name, claims }) => name === by && claims);
       const isFlush = write.changes?.some(({ db, leaves }) => db === 0 && leaves === 'noKeys');
-      if (isPerson && isFlush && isDropped && isOwner) remember(records, key, { ...own, stored: null }, run);
-      else if (!holders(run, key, last).some(({ isMaster }) => isMaster)) supersede(records, key);
+      if (isPerson && isFlush && isDropped && isOwner)
+        recordWrite(records, key, { ...own, stored: null }, run);
+      else if (!copiesWithWrite(run, key, last).some(({ isMaster }) => isMaster)) supersede(records, key);
     }
   for (const { key, db } of write.changes?.filter(({ leaves }) => leaves !== 'noKeys') ?? [write]) {
     if (db !== 0) continue;
-    if (isPerson) remember(records, key, { ...own, stored: storedIn(key) }, run);
+    if (isPerson) recordWrite(records, key, { ...own, stored: storedIn(key) }, run);
     else supersede(records, key);
   }
 }
@@ -240,16 +256,16 @@ export function hearReply(records: OwnWrites, flight: Flight, names: readonly st
  * Whether a write to several keys is lost, according to the ledger. The note of the loss names only one of
  * the keys.
  */
-const isLostWithOtherKey = ({ hasOtherKeys, mark, answered, fate }: OwnWrite, run: Run): boolean =>
+const isLostWithOtherKey = ({ hasOtherKeys, mark, answered, fate }: OwnWrite, run: RunReader): boolean =>
   hasOtherKeys === true &&
   answered !== null &&
   fate?.type !== 'lost' &&
   run.read((seen) => isWriteLost(seen.run, mark, answered.at));
 
-function isLost(note: NoteOf<'writeLost'>, key: string, write: OwnWrite, run: Run): boolean {
+function isLost(note: NoteOf<'writeLost'>, key: string, write: OwnWrite, run: RunReader): boolean {
   if (write.evictedBy) return false; // the ledger means that an older value may come back (W15)
   if (!write.places.some(({ by, offset }) => note.by === by && note.offset === offset)) return false;
-  const others = copiesOf(run, key).filter(({ name }) => name !== note.process);
+  const others = keyCopiesIn(run, key).filter(({ name }) => name !== note.process);
   // The note for a flush, or for a DEL of several keys, need not name this key.
   if (!write.stored)
     return write.fate?.type !== 'lost' && (note.key === key || others.some(({ stored }) => stored));
@@ -260,11 +276,15 @@ function isLost(note: NoteOf<'writeLost'>, key: string, write: OwnWrite, run: Ru
   return !others.some((copy) => hasWrite(copy, write)); // an earlier write may have left the same
 }
 
-function describe(key: string, write: OwnWrite, run: Run): Pick<Fate, 'value' | 'ttl' | 'isOk'> {
+function describeWrite(
+  key: string,
+  write: OwnWrite,
+  run: RunReader,
+): Pick<WriteFate, 'value' | 'ttl' | 'isOk'> {
   const { stored, isOk, hadTtl } = write;
   if (!stored) return { value: null, ttl: null, isOk };
   const isRemoved =
-    hadTtl || copiesOf(run, key).some((copy) => hasValue(copy, write) && !hasWrite(copy, write));
+    hadTtl || keyCopiesIn(run, key).some((copy) => hasValue(copy, write) && !hasWrite(copy, write));
   return {
     value: shortValue(stored.value),
     ttl: stored.until !== null ? 'set' : isRemoved ? 'removed' : null,
@@ -272,9 +292,9 @@ function describe(key: string, write: OwnWrite, run: Run): Pick<Fate, 'value' | 
   };
 }
 
-function fateOf(note: Note, key: string, write: OwnWrite, run: Run): Fate['type'] | null {
+function fateOf(note: Note, key: string, write: OwnWrite, run: RunReader): WriteFate['type'] | null {
   if (note.type === 'writeLost') return isLost(note, key, write, run) ? 'lost' : null;
-  const holder = holders(run, key, write).find(({ name }) => name === note.process);
+  const holder = copiesWithWrite(run, key, write).find(({ name }) => name === note.process);
   if (!holder || write.fate?.type === 'lost') return null;
   if (note.type !== 'loaded') return 'promoted';
   return note.process === (write.fate?.node ?? write.by) || note.process === write.places[0]?.by
@@ -286,29 +306,29 @@ function fateOf(note: Note, key: string, write: OwnWrite, run: Run): Fate['type'
  * Whether the note makes a server the key's master although it lacks the write. A promotion's note comes
  * before the replica claims the key and, outside a cluster, while it still follows its old master.
  */
-function isPassedOver({ type, process }: Note, key: string, write: OwnWrite, run: Run): boolean {
+function isPassedOver({ type, process }: Note, key: string, write: OwnWrite, run: RunReader): boolean {
   if (type === 'writeLost') return false;
-  const copy = copiesOf(run, key).find(({ name }) => name === process);
+  const copy = keyCopiesIn(run, key).find(({ name }) => name === process);
   if (!copy || hasWrite(copy, write)) return false;
   if (type === 'loaded') return copy.claims;
   const { sentTo, notSentTo } = write.delivery;
   return [...sentTo, ...notSentTo].includes(process) || copy.follows === (write.fate?.node ?? write.by);
 }
 
-function hearMove(records: OwnWrites, note: NoteOf<'keyMigrated' | 'slotsTakenOver'>, run: Run): void {
+function onKeyMove(records: OwnWrites, note: NoteOf<'keyMigrated' | 'slotsTakenOver'>, run: RunReader): void {
   for (const [key, { fates }] of records) {
     if (note.type === 'keyMigrated' && note.key !== key) continue;
-    const copies = copiesOf(run, key);
-    const move = note.type === 'keyMigrated' ? moveOf(note, copies) : takeoverOf(note, key, copies);
-    if (move) update(records, key, { fates: [...fates, move].slice(-MOST_FATES) });
+    const copies = keyCopiesIn(run, key);
+    const move = note.type === 'keyMigrated' ? keyMoveOf(note, copies) : atomicKeyMoveOf(note, key, copies);
+    if (move) update(records, key, { fates: [...fates, move].slice(-MAX_KEY_EVENTS) });
   }
 }
 
-const deciding: ReadonlySet<Note['type']> = new Set(['writeLost', 'promoted', 'becameMaster', 'loaded']);
+const fateNoteTypes: ReadonlySet<Note['type']> = new Set(['writeLost', 'promoted', 'becameMaster', 'loaded']);
 
 const readsValue = /^(?:get|lrange|hgetall|smembers|zrange|xrange|xrevrange)$/i;
 
-function hearRead(records: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf<'command'>): void {
+function onReadCommand(records: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf<'command'>): void {
   const write = records.get(key)?.write;
   if (write?.answered && readsValue.test(name)) update(records, key, { write: { ...write, read: n } });
 }
@@ -317,15 +337,19 @@ function hearRead(records: OwnWrites, { n, argv: [name = '', key = ''] }: NoteOf
  * Records a stale read if a replica has answered the user's read without the written value. A replica that
  * lacks the value when its reply arrives also lacked it when it answered.
  */
-function hearAnswer(records: OwnWrites, { n, at, causes, from, reply }: NoteOf<'reply'>, run: Run): void {
+function onReadReply(
+  records: OwnWrites,
+  { n, at, causes, from, reply }: NoteOf<'reply'>,
+  run: RunReader,
+): void {
   for (const [key, { write, fates }] of records) {
     if (write?.read === undefined || !causes.includes(write.read) || reply.type === 'error') continue;
-    const copies = copiesOf(run, key);
+    const copies = keyCopiesIn(run, key);
     const having = copies.filter((copy) => hasValue(copy, write)).map(({ name }) => name);
     const master = copies.find(({ name }) => name === from)?.follows;
     if (!master || !having.includes(master) || having.includes(from)) continue;
-    const fate = { type: 'stale', node: from, ...describe(key, write, run), n, at } as const;
-    update(records, key, { fates: [...fates, fate].slice(-MOST_FATES) });
+    const fate = { type: 'stale', node: from, ...describeWrite(key, write, run), n, at } as const;
+    update(records, key, { fates: [...fates, fate].slice(-MAX_KEY_EVENTS) });
   }
 }
 
@@ -339,18 +363,18 @@ const isAddress = (by: string): boolean => by.includes(':');
  * Updates the records of the user's writes with a note, such as an acknowledgement, a promotion, a migration
  * or a loss.
  */
-export function hearFate(records: OwnWrites, note: Note, run: Run): void {
-  recordEnds(records, run);
+export function trackWritesInNote(records: OwnWrites, note: Note, run: RunReader): void {
+  recordSilentChanges(records, run);
   for (const [key, record] of records)
-    if (record.write?.failure) records.set(key, afterNote(key, record, note, run));
-  if (note.type === 'keyMigrated' || note.type === 'slotsTakenOver') return hearMove(records, note, run);
-  if (note.type === 'command') return hearRead(records, note);
-  if (note.type === 'reply') return hearAnswer(records, note, run);
+    if (record.write?.failure) records.set(key, updateFailedWrite(key, record, note, run));
+  if (note.type === 'keyMigrated' || note.type === 'slotsTakenOver') return onKeyMove(records, note, run);
+  if (note.type === 'command') return onReadCommand(records, note);
+  if (note.type === 'reply') return onReadReply(records, note, run);
   if (note.type === 'keysDeleted') return retractSurvival(records, run);
-  if (note.type === 'becameReplica') return hearDemotion(records, note);
-  if (isProcessEnd(note)) return hearEnd(records, note, run);
+  if (note.type === 'becameReplica') return onDemotion(records, note);
+  if (isProcessEnd(note)) return onServerEnd(records, note, run);
   const isReply = note.type === 'writeAcknowledged' && !isTrafficName(note.process);
-  if (!isReply && !deciding.has(note.type)) return;
+  if (!isReply && !fateNoteTypes.has(note.type)) return;
   const { n, at, causes, process } = note;
   for (const [key, { write, fates, receipts }] of records) {
     if (!write) continue;
@@ -365,7 +389,7 @@ export function hearFate(records: OwnWrites, note: Note, run: Run): void {
         const places = [...write.places, { by: write.by, offset }, { by, offset }];
         update(records, key, {
           write: { ...write, places, answered: { n, at, causes } },
-          receipts: [...receipts, { ...write.delivery, causes }].slice(-MOST_RECEIPTS),
+          receipts: [...receipts, { ...write.delivery, causes }].slice(-MAX_RECEIPTS),
         });
       }
       continue;
@@ -377,11 +401,11 @@ export function hearFate(records: OwnWrites, note: Note, run: Run): void {
       continue;
     }
     const node = type === 'lost' ? write.by : process;
-    const fate = { type, node, ...describe(key, write, run), n, at };
+    const fate = { type, node, ...describeWrite(key, write, run), n, at };
     const isTold = type === 'lost' || write.stored !== null; // a key that stays deleted has not survived
     update(records, key, {
       write: { ...write, fate, isAway: false, isPassedOver: false },
-      fates: isTold ? [...fates, fate].slice(-MOST_FATES) : fates,
+      fates: isTold ? [...fates, fate].slice(-MAX_KEY_EVENTS) : fates,
     });
   }
 }

@@ -1,8 +1,15 @@
 // The record of a user's write to a key, and helpers that find the servers which have that write.
 // Boundary: ownWrites.ts updates the records.
-import type { KeyCopy, Note, Simulation, Stored, evictionAfter } from '../../engine';
+import type { KeyCopy, Note, Simulation, StoredKeyValue, evictionAfter } from '../../engine';
 import { keyCopies } from '../../engine';
-import type { Delivery, Eviction, Expiry, Move, Receipt, ScriptEvent } from './milestones';
+import type {
+  WriteDelivery,
+  KeyEviction,
+  KeyExpiry,
+  KeyMove,
+  WriteReceipt,
+  FailedScriptEvent,
+} from './milestones';
 import { isSameValue } from './values';
 import type { ShortValue } from './values';
 
@@ -14,9 +21,9 @@ export interface WritePosition {
 /** The user's last write to a key, and what is known about it since. */
 export interface OwnWrite {
   /** What the write left in the key, or null if it deleted the key. */
-  readonly stored: Stored | null;
+  readonly stored: StoredKeyValue | null;
   /** When the key expires on the target of MIGRATE, which receives only the remaining time. */
-  readonly movedUntil?: Stored['until'];
+  readonly movedUntil?: StoredKeyValue['until'];
   /** Whether the user's previous write had left a time to live. */
   readonly hadTtl: boolean;
   readonly by: string;
@@ -39,8 +46,8 @@ export interface OwnWrite {
   readonly restart?: Pick<Note, 'n' | 'at' | 'process'>;
   /** Whether the key now has a master that lacks the failed script's write. */
   readonly isUndone?: boolean;
-  readonly delivery: Delivery;
-  readonly fate: Fate | null;
+  readonly delivery: WriteDelivery;
+  readonly fate: WriteFate | null;
   /** The note of the last command that has read the value since the write. */
   readonly read?: Note['n'];
   /** Whether the write's master has ended, and no server has loaded or taken over the key since. */
@@ -62,7 +69,7 @@ export interface OwnWrite {
  * it from disk. `lost`: `node` acknowledged it, but it is lost. `stale`: the replica `node` answered a read
  * without it.
  */
-export interface Fate {
+export interface WriteFate {
   readonly type: 'promoted' | 'loaded' | 'lost' | 'stale';
   readonly node: string;
   /** The written value, or null for a deletion. */
@@ -77,15 +84,15 @@ export interface Fate {
 }
 
 /** An event in the history of a key. Each gets its own chapter in the story. */
-export type KeyEvent = Fate | Move | Expiry | Eviction | ScriptEvent;
+export type KeyEvent = WriteFate | KeyMove | KeyExpiry | KeyEviction | FailedScriptEvent;
 
-export const MOST_FATES = 64;
+export const MAX_KEY_EVENTS = 64;
 
 export interface KeyRecord {
   /** The user's last write, or null once any other write has changed the key. */
   readonly write: OwnWrite | null;
   readonly fates: readonly KeyEvent[];
-  readonly receipts: readonly Receipt[];
+  readonly receipts: readonly WriteReceipt[];
 }
 
 /**
@@ -94,7 +101,7 @@ export interface KeyRecord {
  */
 export type OwnWrites = Map<string, KeyRecord>;
 
-export type Run = Pick<Simulation, 'read' | 'now'>;
+export type RunReader = Pick<Simulation, 'read' | 'now'>;
 
 /**
  * Whether a server's copy is exactly as the write left it, including its time to live. A deletion counts only
@@ -110,13 +117,13 @@ export function hasWrite({ stored, claims }: KeyCopy, write: OwnWrite): boolean 
 export const hasValue = ({ stored }: KeyCopy, write: OwnWrite): boolean =>
   stored !== null && isSameValue(stored.value, write.stored?.value);
 
-export const copiesOf = (run: Run, key: string) => run.read((seen) => keyCopies(seen.run, key));
+export const keyCopiesIn = (run: RunReader, key: string) => run.read((seen) => keyCopies(seen.run, key));
 /** Returns the servers' copies of `key` that are exactly as the write left it. */
-export const holders = (run: Run, key: string, write: OwnWrite) =>
-  copiesOf(run, key).filter((copy) => hasWrite(copy, write));
+export const copiesWithWrite = (run: RunReader, key: string, write: OwnWrite) =>
+  keyCopiesIn(run, key).filter((copy) => hasWrite(copy, write));
 
 export const hasExpired = ({ stored }: OwnWrite, at: number): boolean => at > (stored?.until ?? Infinity);
 
 /** Whether the write is lost, evicted or expired at the instant `at`. */
-export const isOver = (write: OwnWrite, at: number): boolean =>
+export const isWriteGone = (write: OwnWrite, at: number): boolean =>
   write.fate?.type === 'lost' || write.evictedBy !== undefined || hasExpired(write, at);

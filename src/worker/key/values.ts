@@ -12,38 +12,38 @@ export interface ShortValue {
 
 type Collection = Exclude<Value, string>;
 
-const MOST_ELEMENTS = 3;
+const MAX_ELEMENTS = 3;
 /**
  * Elements are cut to this length. It is more than the page ever shows, so the page knows when to add an
  * ellipsis.
  */
-const MOST_BYTES = 120;
+const MAX_ELEMENT_BYTES = 120;
 
 /**
  * Caches the short and the serialized form of each collection. That is safe because a collection is never
  * mutated.
  */
-const known = new WeakMap<Collection, { readonly short: ShortValue; readonly whole: string }>();
+const collectionCache = new WeakMap<Collection, { readonly short: ShortValue; readonly whole: string }>();
 
-function read(value: Collection) {
-  let found = known.get(value);
+function readCollection(value: Collection) {
+  let found = collectionCache.get(value);
   if (!found) {
     const all = elementsOf(value);
     const elements = all
-      .slice(0, MOST_ELEMENTS)
-      .map((parts) => parts.map((part) => part.slice(0, MOST_BYTES)));
+      .slice(0, MAX_ELEMENTS)
+      .map((parts) => parts.map((part) => part.slice(0, MAX_ELEMENT_BYTES)));
     found = { short: { type: value.type, elements, count: all.length }, whole: JSON.stringify(all) };
-    known.set(value, found);
+    collectionCache.set(value, found);
   }
   return found;
 }
 
 export const shortValue = (value: Value): ShortValue =>
   typeof value === 'string'
-    ? { type: 'string', elements: [[value.slice(0, MOST_BYTES)]], count: 1 }
-    : read(value).short;
+    ? { type: 'string', elements: [[value.slice(0, MAX_ELEMENT_BYTES)]], count: 1 }
+    : readCollection(value).short;
 
 export function isSameValue(a: Value | undefined, b: Value | undefined): boolean {
   if (typeof a !== 'object' || typeof b !== 'object' || a === b) return a === b;
-  return a.type === b.type && a.bytes === b.bytes && read(a).whole === read(b).whole;
+  return a.type === b.type && a.bytes === b.bytes && readCollection(a).whole === readCollection(b).whole;
 }

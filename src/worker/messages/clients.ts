@@ -5,12 +5,12 @@ import { slotTableOf } from '../../engine';
 import type { Flight, ServerMessage, Simulation } from '../../engine';
 import { isWorkloadName } from '../../engine/names';
 import type { ClientDetails } from '../protocol';
-import { reportRequest } from './exchanges';
+import { requestForFrame } from './exchanges';
 import { withoutEarlyAnswer } from './requests';
-import type { Request } from './requests';
-import type { Places } from './watching';
+import type { TrackedRequest } from './requests';
+import type { ProcessIndex } from './watching';
 
-interface Delivery {
+interface PublishedDelivery {
   readonly from: string;
   /** The published message, as a byte string. */
   readonly message: string;
@@ -21,19 +21,19 @@ interface Delivery {
 
 interface ClientRecord {
   readonly label?: string;
-  readonly last?: Request;
+  readonly last?: TrackedRequest;
   /**
    * The client's last answered master lookup at a sentinel. It is dropped when a second command follows it.
    */
-  readonly lookup?: Request | undefined;
-  readonly delivery?: Delivery;
+  readonly lookup?: TrackedRequest | undefined;
+  readonly delivery?: PublishedDelivery;
 }
 
 /** The record of each client by process name, with the most recently active last. */
 export type ClientRecords = Map<string, ClientRecord>;
 
-const MOST_REPORTED = 8;
-const MOST_BYTES = 80;
+const MAX_REPORTED_CLIENTS = 8;
+const MAX_TEXT_BYTES = 80;
 
 function update(records: ClientRecords, name: string, change: ClientRecord): void {
   const before = records.get(name);
@@ -45,7 +45,7 @@ function update(records: ClientRecords, name: string, change: ClientRecord): voi
  * Updates a client's record when one of its requests has changed. The workload's ordinary requests are
  * ignored.
  */
-export function recordRequest(records: ClientRecords, request: Request): void {
+export function recordRequest(records: ClientRecords, request: TrackedRequest): void {
   const { client, cause, number, argv, hops } = request;
   if ((cause === 0 && number !== 0) || client === '') return;
   const isAnswered = hops.at(-1)?.how === 'ok';
@@ -54,7 +54,7 @@ export function recordRequest(records: ClientRecords, request: Request): void {
     if (isAnswered && command === 'SENTINEL GET-MASTER-ADDR-BY-NAME')
       update(records, client, { lookup: request });
   } else if (command === 'CLIENT SETNAME') {
-    if (isAnswered) update(records, client, { label: argv[2]?.slice(0, MOST_BYTES) ?? '' });
+    if (isAnswered) update(records, client, { label: argv[2]?.slice(0, MAX_TEXT_BYTES) ?? '' });
   } else {
     const { last, lookup } = records.get(client) ?? {};
     const isUsed = last && lookup && last.cause !== cause && last.at > lookup.at;
@@ -69,8 +69,8 @@ export function recordRequest(records: ClientRecords, request: Request): void {
 export function recordDelivery(
   records: ClientRecords,
   flight: Flight,
-  own: Request | null,
-  places: Places,
+  own: TrackedRequest | null,
+  places: ProcessIndex,
 ): void {
   const { from, to, arrivesAt } = flight;
   const message = flight.message as ServerMessage;
@@ -82,26 +82,26 @@ export function recordDelivery(
   update(records, places.names[to] ?? '', {
     delivery: {
       from: places.names[from] ?? '',
-      message: text.slice(0, MOST_BYTES),
+      message: text.slice(0, MAX_TEXT_BYTES),
       arrivesAt,
       cause: own.cause,
     },
   });
 }
 
-export function reportClients(
+export function clientDetailsOf(
   records: ClientRecords,
-  own: Request | null,
-  { names }: Places,
+  own: TrackedRequest | null,
+  { names }: ProcessIndex,
   simulation: Pick<Simulation, 'now' | 'read' | 'config'>,
 ): ClientDetails[] {
   const { now, config } = simulation;
   const isSlotted = config.deployment === 'cluster';
-  const report = (request?: Request) =>
-    request ? reportRequest(withoutEarlyAnswer(request, now), isSlotted) : null;
+  const report = (request?: TrackedRequest) =>
+    request ? requestForFrame(withoutEarlyAnswer(request, now), isSlotted) : null;
   const reported = new Set([
     ...names.filter(isWorkloadName).slice(-1),
-    ...[...records.keys()].slice(-MOST_REPORTED),
+    ...[...records.keys()].slice(-MAX_REPORTED_CLIENTS),
   ]);
   return [...reported].map((name) => {
     const { label = '', last, lookup, delivery } = records.get(name) ?? {};

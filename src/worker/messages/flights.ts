@@ -5,10 +5,10 @@ import type { BusMessage, ServerMessage } from '../../engine';
 import type { Flight } from '../../engine/record';
 import { FLIGHT_STRIDE, flightKinds } from '../protocol';
 import type { FlightKind } from '../protocol';
-import { watchKind } from './watching';
-import type { Places } from './watching';
+import { classifySentinelMessage } from './watching';
+import type { ProcessIndex } from './watching';
 
-interface Drawn {
+interface DrawnFlight {
   readonly from: number;
   readonly to: number;
   readonly kind: FlightKind;
@@ -20,20 +20,20 @@ interface Drawn {
 }
 
 /** Returns the index of the process with this interned id, run id or address, or -1. */
-export type Finder = (name: number | string) => number;
+export type ProcessFinder = (name: number | string) => number;
 
 /** The kinds of message that are rate-limited. */
-type Thinned = 'ping' | 'suspicion' | 'stream' | 'key';
+type RateLimitedKind = 'ping' | 'suspicion' | 'stream' | 'key';
 
-export interface Flights {
+export interface FlightSampler {
   /**
    * The processes that are drawn on the stage. Clients are not among them: requests.ts follows their
    * requests.
    */
-  readonly places: Places;
-  drawn: Drawn[];
+  readonly places: ProcessIndex;
+  drawn: DrawnFlight[];
   /** A token bucket for each kind: how many more may be drawn. Wall time refills it. */
-  readonly allowance: Map<Thinned, number>;
+  readonly allowance: Map<RateLimitedKind, number>;
   /** The links (`from * 4096 + to`) on which a PING was drawn, so that its PONG is drawn too. */
   readonly awaited: Set<number>;
   /** Virtual µs when arrived messages were last removed to make room. */
@@ -43,23 +43,23 @@ export interface Flights {
 }
 
 /** How many messages of each kind are drawn per second of wall time. Other kinds have no limit. */
-const perSecond: Readonly<Record<Thinned, number>> = { ping: 3, suspicion: 2, stream: 5, key: 8 };
+const perSecond: Readonly<Record<RateLimitedKind, number>> = { ping: 3, suspicion: 2, stream: 5, key: 8 };
 const BURST = 2;
 /**
  * From this many servers on, only messages that decide something are drawn, and only for a sample of about a
  * dozen servers.
  */
-const MULTITUDE = 100;
-const SAMPLE = 12;
+const LARGE_CLUSTER_SERVERS = 100;
+const SAMPLED_SERVERS = 12;
 /** The maximum number of messages that one frame draws. */
-const MOST = 400;
+const MAX_DRAWN_FLIGHTS = 400;
 const CLEARED_EVERY_US = 10_000;
 /**
  * How long a message that never arrives, because of a cut or a dead process, is drawn in flight (virtual µs).
  */
 const LOST_FOR_US = 1000;
 
-export const createFlights = (places: Places): Flights => ({
+export const createFlightSampler = (places: ProcessIndex): FlightSampler => ({
   places,
   drawn: [],
   allowance: new Map(),
@@ -72,27 +72,29 @@ export const createFlights = (places: Places): Flights => ({
  * Whether the message is a heartbeat that will not be drawn. This is a fast path, since most messages in a
  * large cluster are.
  */
-export function isPassing({ allowance, awaited, places }: Flights, flight: Flight): boolean {
+export function isSkippedHeartbeat({ allowance, awaited, places }: FlightSampler, flight: Flight): boolean {
   const message = flight.message as BusMessage | ServerMessage;
   if (message.kind !== 'ping' && message.kind !== 'pong') return false;
-  if (places.servers.size >= MULTITUDE) return true;
+  if (places.servers.size >= LARGE_CLUSTER_SERVERS) return true;
   if (message.aside.failing && message.aside.failing.size > 0) return false;
   return message.kind === 'ping' ? (allowance.get('ping') ?? BURST) < 1 : awaited.size === 0;
 }
 
 /** Returns how a message is drawn, or null if it is never drawn. */
-function drawnOf(flight: Flight, { servers, sentinels }: Places): Drawn | null {
+function toDrawnFlight(flight: Flight, { servers, sentinels }: ProcessIndex): DrawnFlight | null {
   const { from, to, sentAt, arrivesAt } = flight;
   if (!servers.has(from) || !servers.has(to)) return null;
   const message = flight.message as BusMessage | ServerMessage;
   const watch =
-    sentinels.has(from) || sentinels.has(to) ? watchKind(flight.message as ServerMessage) : undefined;
+    sentinels.has(from) || sentinels.has(to)
+      ? classifySentinelMessage(flight.message as ServerMessage)
+      : undefined;
   const kind = watch === undefined ? kindOf(message) : watch?.kind;
   if (!kind) return null;
   const many = servers.size;
   if (
-    many >= MULTITUDE &&
-    (isThinned(kind) || kind === 'pong' || (from + to) % Math.ceil(many / SAMPLE) !== 0)
+    many >= LARGE_CLUSTER_SERVERS &&
+    (isRateLimited(kind) || kind === 'pong' || (from + to) % Math.ceil(many / SAMPLED_SERVERS) !== 0)
   )
     return null;
   const suspicion = watch?.suspicion ?? ('gossip' in message && (message.aside.failing?.size ?? 0) > 0);
@@ -101,21 +103,27 @@ function drawnOf(flight: Flight, { servers, sentinels }: Places): Drawn | null {
 }
 
 /** Adds a message to those that are drawn, if its kind is drawn and the limits allow it. */
-export function takeFlight(flights: Flights, flight: Flight): void {
-  const drawn = drawnOf(flight, flights.places);
-  if (!drawn || (flights.drawn.length >= MOST && !hasMadeRoom(flights, drawn.sentAt))) return;
+export function sampleFlight(flights: FlightSampler, flight: Flight): void {
+  const drawn = toDrawnFlight(flight, flights.places);
+  if (!drawn || (flights.drawn.length >= MAX_DRAWN_FLIGHTS && !hasMadeRoom(flights, drawn.sentAt))) return;
   if (isAllowed(flights, drawn)) flights.drawn.push(drawn);
 }
 
 /** Remembers a message that will never arrive, so that a paused frame can still draw it for a moment. */
-export function takeLost({ lost }: Flights, flight: Flight): void {
+export function recordDroppedFlight({ lost }: FlightSampler, flight: Flight): void {
   while (lost[0] && lost[0].sentAt + LOST_FOR_US <= flight.sentAt) lost.shift();
-  if (lost.length < MOST) lost.push(flight);
+  if (lost.length < MAX_DRAWN_FLIGHTS) lost.push(flight);
 }
 
 /** Replaces the sampled messages with all drawable messages that are in flight now. */
-export function showExactly(flights: Flights, underWay: readonly Flight[], now: number): void {
-  flights.drawn = [...underWay, ...flights.lost].flatMap((flight) => drawnOf(flight, flights.places) ?? []);
+export function replaceWithExactFlights(
+  flights: FlightSampler,
+  underWay: readonly Flight[],
+  now: number,
+): void {
+  flights.drawn = [...underWay, ...flights.lost].flatMap(
+    (flight) => toDrawnFlight(flight, flights.places) ?? [],
+  );
   flights.awaited.clear();
   forgetArrived(flights, now);
 }
@@ -124,19 +132,22 @@ export function showExactly(flights: Flights, underWay: readonly Flight[], now: 
  * Removes the messages that have arrived, and returns whether there is room for another. It is throttled,
  * because scanning all messages for each new one would cost more than the engine itself.
  */
-function hasMadeRoom(flights: Flights, now: number): boolean {
+function hasMadeRoom(flights: FlightSampler, now: number): boolean {
   if (now < flights.clearedAt + CLEARED_EVERY_US && now >= flights.clearedAt) return false;
   flights.clearedAt = now;
   forgetArrived(flights, now);
-  return flights.drawn.length < MOST;
+  return flights.drawn.length < MAX_DRAWN_FLIGHTS;
 }
 
-const isThinned = (kind: FlightKind): kind is FlightKind & Thinned => kind in perSecond;
+const isRateLimited = (kind: FlightKind): kind is FlightKind & RateLimitedKind => kind in perSecond;
 
-function isAllowed({ allowance, awaited }: Flights, { from, to, kind, suspicion }: Drawn): boolean {
+function isAllowed(
+  { allowance, awaited }: FlightSampler,
+  { from, to, kind, suspicion }: DrawnFlight,
+): boolean {
   if (kind === 'pong' && !suspicion) return awaited.delete(to * 4096 + from);
   const thinned = suspicion ? 'suspicion' : kind;
-  if (thinned !== 'suspicion' && !isThinned(thinned)) return true;
+  if (thinned !== 'suspicion' && !isRateLimited(thinned)) return true;
   const left = allowance.get(thinned) ?? BURST;
   if (left < 1) return false;
   allowance.set(thinned, left - 1);
@@ -145,8 +156,8 @@ function isAllowed({ allowance, awaited }: Flights, { from, to, kind, suspicion 
 }
 
 /** Refills the rate limit of each kind of message for `elapsedMs` of wall time. */
-export function refill({ allowance }: Flights, elapsedMs: number): void {
-  for (const [kind, rate] of Object.entries(perSecond) as [Thinned, number][])
+export function refillRateLimits({ allowance }: FlightSampler, elapsedMs: number): void {
+  for (const [kind, rate] of Object.entries(perSecond) as [RateLimitedKind, number][])
     allowance.set(kind, Math.min(BURST, (allowance.get(kind) ?? BURST) + (rate * elapsedMs) / 1000));
 }
 
@@ -154,7 +165,7 @@ export function refill({ allowance }: Flights, elapsedMs: number): void {
  * Returns the kind to draw for a message about the process `about`. A sentinel answers a vote request with
  * the leader that it has chosen. If that is another sentinel, the answer is drawn as a plain PONG.
  */
-function shownAs({ kind, to, names }: Drawn, about: number): FlightKind {
+function drawnKindOf({ kind, to, names }: DrawnFlight, about: number): FlightKind {
   if (names === undefined) return kind;
   if (kind === 'vote' && about !== to) return 'pong';
   return kind === 'update' && about < 0 ? 'ping' : kind;
@@ -164,12 +175,16 @@ function shownAs({ kind, to, names }: Drawn, about: number): FlightKind {
  * Packs the messages that are in flight, or were sent since the last frame, into `Frame.flights`. Then it
  * removes those that have arrived.
  */
-export function printFlights(flights: Flights, now: number, find: Finder = () => -1): Float64Array {
+export function packFlights(
+  flights: FlightSampler,
+  now: number,
+  find: ProcessFinder = () => -1,
+): Float64Array {
   const numbers = new Float64Array(flights.drawn.length * FLIGHT_STRIDE);
   flights.drawn.forEach((drawn, index) => {
     const { from, to, sentAt, arrivesAt, suspicion, names } = drawn;
     const about = names === undefined ? -1 : find(names);
-    const kind = flightKinds.indexOf(shownAs(drawn, about));
+    const kind = flightKinds.indexOf(drawnKindOf(drawn, about));
     const row = [from, to, kind, sentAt, arrivesAt ?? NaN, suspicion ? 1 : 0, about];
     numbers.set(row, index * FLIGHT_STRIDE);
   });
@@ -177,7 +192,7 @@ export function printFlights(flights: Flights, now: number, find: Finder = () =>
   return numbers;
 }
 
-function forgetArrived(flights: Flights, now: number): void {
+function forgetArrived(flights: FlightSampler, now: number): void {
   flights.drawn = flights.drawn.filter(({ arrivesAt, sentAt }) => (arrivesAt ?? sentAt + LOST_FOR_US) > now);
 }
 

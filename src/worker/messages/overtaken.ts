@@ -3,11 +3,11 @@
 // Boundary: pure, without wall time. It reads the survey and the records of requests.ts.
 import { firstKey } from '../../engine';
 import type { Survey } from '../../engine';
-import type { FollowedHop } from '../protocol';
-import { ARRIVING_US, NETWORK, isRedirect } from './requests';
-import type { Request, Requests } from './requests';
+import type { RequestHop } from '../protocol';
+import { REPLY_ARRIVAL_US, NETWORK_KEY, isRedirect } from './requests';
+import type { TrackedRequest, RequestTracker } from './requests';
 
-const changedAt = ({ changedAt: all }: Requests, names: readonly string[]): number =>
+const changedAt = ({ changedAt: all }: RequestTracker, names: readonly string[]): number =>
   Math.max(...names.map((name) => all.get(name) ?? -Infinity));
 
 const nodesOf = ({ nodes, sentinels }: Survey) => [...nodes, ...sentinels];
@@ -22,19 +22,24 @@ export const isCutOff = ({ cuts }: Survey, client: string, server: string): bool
  * Whether a hop failed at a server that is reachable again. This includes a refusal that was still in flight
  * when the server came back.
  */
-export function isRepaired(hop: FollowedHop, client: string, all: Requests, survey: Survey): boolean {
+export function isFailureRepaired(
+  hop: RequestHop,
+  client: string,
+  all: RequestTracker,
+  survey: Survey,
+): boolean {
   const { to, reply, answeredAt } = hop;
   if (reply !== null || answeredAt === null) return false;
   // redis-cli does not name the server, and the lab may have none yet. So any server's start may have fixed
   // the failure.
-  if (to === '') return answeredAt <= all.lastStartAt + ARRIVING_US;
-  if (answeredAt > changedAt(all, [NETWORK, to]) + ARRIVING_US) return false;
+  if (to === '') return answeredAt <= all.lastStartAt + REPLY_ARRIVAL_US;
+  if (answeredAt > changedAt(all, [NETWORK_KEY, to]) + REPLY_ARRIVAL_US) return false;
   const isUp = nodesOf(survey).some(({ name, process }) => name === to && process === 'up');
   return isUp && !isCutOff(survey, client, to);
 }
 
 /** Returns the address to which a redirect or a sentinel's reply sends the client, if the hop has one. */
-function addressIn(hop: FollowedHop): string | undefined {
+function addressIn(hop: RequestHop): string | undefined {
   const { reply } = hop;
   if (reply?.type === 'error' && isRedirect(hop)) return reply.text.split(' ')[2];
   if (reply?.type !== 'array' || reply.items?.length !== 2) return undefined;
@@ -45,27 +50,41 @@ function addressIn(hop: FollowedHop): string | undefined {
  * Whether the hop is the OK to a keyless command, such as CLUSTER FAILOVER. That reply announces a change, so
  * the change does not outdate it.
  */
-const announces = ({ how, reply }: FollowedHop, { argv }: Request): boolean =>
+const announcesChange = ({ how, reply }: RequestHop, { argv }: TrackedRequest): boolean =>
   how === 'ok' && reply?.type !== 'array' && reply?.type !== 'bulk' && firstKey(argv) === null;
 
 /** Whether the server that answered, or the one that its answer names, has changed its role or state since. */
-export function hasChangedSince(hop: FollowedHop, request: Request, all: Requests, survey: Survey): boolean {
+export function hasChangedSince(
+  hop: RequestHop,
+  request: TrackedRequest,
+  all: RequestTracker,
+  survey: Survey,
+): boolean {
   const { to, answeredAt } = hop;
-  if (answeredAt === null || announces(hop, request)) return false;
+  if (answeredAt === null || announcesChange(hop, request)) return false;
   const address = addressIn(hop);
   const named = address ? nodesOf(survey).filter((node) => node.address === address) : [];
   return answeredAt < changedAt(all, [to, ...named.map(({ name }) => name)]);
 }
 
-function isOvertaken(hop: FollowedHop, request: Request, all: Requests, survey: Survey): boolean {
+function isHopOutdated(
+  hop: RequestHop,
+  request: TrackedRequest,
+  all: RequestTracker,
+  survey: Survey,
+): boolean {
   const { reply, answeredAt } = hop;
-  if (reply === null || answeredAt === null) return isRepaired(hop, request.client, all, survey);
-  const isBeforeCut = answeredAt < changedAt(all, [NETWORK]) && !announces(hop, request);
+  if (reply === null || answeredAt === null) return isFailureRepaired(hop, request.client, all, survey);
+  const isBeforeCut = answeredAt < changedAt(all, [NETWORK_KEY]) && !announcesChange(hop, request);
   return isBeforeCut || hasChangedSince(hop, request, all, survey);
 }
 
 /** Returns the request with only the hops that follow its last outdated hop. */
-export function withoutOvertaken(request: Request, all: Requests, survey: Survey): Request {
-  const last = request.hops.findLastIndex((hop) => isOvertaken(hop, request, all, survey));
+export function withoutOutdatedHops(
+  request: TrackedRequest,
+  all: RequestTracker,
+  survey: Survey,
+): TrackedRequest {
+  const last = request.hops.findLastIndex((hop) => isHopOutdated(hop, request, all, survey));
   return last < 0 ? request : { ...request, hops: request.hops.slice(last + 1) };
 }

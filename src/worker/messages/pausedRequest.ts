@@ -4,15 +4,21 @@
 // Boundary: pure. It depends neither on wall time nor on what was shown before.
 import { firstKey, isWrite, keySlot, stuckRequest } from '../../engine';
 import type { Simulation, Survey } from '../../engine';
-import { hasChangedSince, isCutOff, isRepaired } from './overtaken';
-import type { FollowedHop } from '../protocol';
-import { ARRIVING_US, OWN_US, endOf, isRedirect, withoutEarlyAnswer } from './requests';
-import type { Request, Requests } from './requests';
+import { hasChangedSince, isCutOff, isFailureRepaired } from './overtaken';
+import type { RequestHop } from '../protocol';
+import {
+  REPLY_ARRIVAL_US,
+  USER_COMMAND_STAYS_US,
+  requestEndOf,
+  isRedirect,
+  withoutEarlyAnswer,
+} from './requests';
+import type { TrackedRequest, RequestTracker } from './requests';
 
 type Run = Pick<Simulation, 'now' | 'read'>;
 
 /** How long a workload's request is shown after its last hop. */
-const OTHER_US = 1_000_000;
+const WORKLOAD_STAYS_US = 1_000_000;
 
 /**
  * How long a real program's last command is shown. It does not stay for ever, since the program may have
@@ -21,19 +27,19 @@ const OTHER_US = 1_000_000;
 const PROGRAM_STAYS_US = 10_000_000;
 
 /** Returns the most recent request if a real program sent it, or else null. */
-const lastOfProgram = ({ latest, own }: Requests): Request | null =>
+const lastOfProgram = ({ latest, own }: RequestTracker): TrackedRequest | null =>
   latest?.program !== undefined && latest.at >= (own?.at ?? 0) ? latest : null;
 
 /**
  * Whether the most recent request is a real program's and is too old to show. No request is featured then,
  * paused or playing.
  */
-export function haveProgramsLeft(all: Requests, now: number): boolean {
+export function haveProgramsLeft(all: RequestTracker, now: number): boolean {
   const last = lastOfProgram(all);
-  return last !== null && now - endOf(last) > PROGRAM_STAYS_US;
+  return last !== null && now - requestEndOf(last) > PROGRAM_STAYS_US;
 }
 
-function stuckIn(simulation: Run, { ring }: Survey): Request | null {
+function findStuckRequest(simulation: Run, { ring }: Survey): TrackedRequest | null {
   const blocking = new Set(ring.flatMap(({ blocker }) => blocker?.node ?? []));
   const stuck = blocking.size > 0 && simulation.read(({ run }) => stuckRequest(run, blocking));
   if (!stuck) return null;
@@ -46,12 +52,17 @@ function stuckIn(simulation: Run, { ring }: Survey): Request | null {
  * Returns the request with only its last hop and the redirect that led to it. Hops that are outdated at `now`
  * are dropped.
  */
-function asOfNow(request: Request, requests: Requests, survey: Survey, now: number): Request {
+function withCurrentHops(
+  request: TrackedRequest,
+  requests: RequestTracker,
+  survey: Survey,
+  now: number,
+): TrackedRequest {
   const { client } = request;
-  const holds = (hop: FollowedHop): boolean => {
+  const holds = (hop: RequestHop): boolean => {
     const { to: server, askedAt, reply } = hop;
     const node = [...survey.nodes, ...survey.sentinels].find(({ name }) => name === server);
-    if (reply === null) return !isRepaired(hop, client, requests, survey);
+    if (reply === null) return !isFailureRepaired(hop, client, requests, survey);
     if (hasChangedSince(hop, request, requests, survey)) return false;
     const isCut = isCutOff(survey, client, server);
     return node?.process === 'up' && !isCut && (requests.stoppedAt.get(server) ?? -1) < askedAt;
@@ -65,29 +76,33 @@ function asOfNow(request: Request, requests: Requests, survey: Survey, now: numb
 }
 
 /** Whether a request is still representative: it is not over yet, or it would end the same way now. */
-function isTypical(request: Request, { ring }: Survey, now: number): boolean {
+function isTypical(request: TrackedRequest, { ring }: Survey, now: number): boolean {
   const key = firstKey(request.argv);
   const last = request.hops.at(-1);
   if (!last) return false;
-  if (key === null || last.how === 'waiting' || endOf(request) >= now || isRedirect(last)) return true;
+  if (key === null || last.how === 'waiting' || requestEndOf(request) >= now || isRedirect(last)) return true;
   const slot = keySlot(key);
   const segment = ring.find(({ first, last: end }) => first <= slot && slot <= end);
   const isBlocked = (isWrite(request.argv) ? segment?.blocker : segment?.readBlocker) !== undefined;
   return isBlocked !== (last.how === 'ok' || last.how === 'stale');
 }
 
-export function pausedRequest(all: Requests, simulation: Run, survey: Survey): Request | null {
+export function featuredRequestInPause(
+  all: RequestTracker,
+  simulation: Run,
+  survey: Survey,
+): TrackedRequest | null {
   const { now } = simulation;
-  const recent = (request: Request | null, within: number): Request | null =>
-    request && now - endOf(request) <= within ? asOfNow(request, all, survey, now) : null;
-  const own = recent(all.own, OWN_US);
+  const recent = (request: TrackedRequest | null, within: number): TrackedRequest | null =>
+    request && now - requestEndOf(request) <= within ? withCurrentHops(request, all, survey, now) : null;
+  const own = recent(all.own, USER_COMMAND_STAYS_US);
   if (own) return own;
-  const notable = recent(all.notable, OTHER_US);
-  const latest = recent(all.latest, OTHER_US);
+  const notable = recent(all.notable, WORKLOAD_STAYS_US);
+  const latest = recent(all.latest, WORKLOAD_STAYS_US);
   // A redirect that led nowhere is no longer worth showing.
-  const isTold = notable && (notable.done || now - endOf(notable) <= ARRIVING_US);
+  const isTold = notable && (notable.done || now - requestEndOf(notable) <= REPLY_ARRIVAL_US);
   const chosen =
-    stuckIn(simulation, survey) ??
+    findStuckRequest(simulation, survey) ??
     [isTold ? notable : null, latest].find((each) => each && isTypical(each, survey, now));
   const bare = haveProgramsLeft(all, now) ? null : (latest ?? lastOfProgram(all) ?? all.own);
   return chosen ?? (bare && { ...bare, hops: [] });

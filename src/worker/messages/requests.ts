@@ -7,16 +7,16 @@ import type { ServerMessage } from '../../engine';
 import { isTrafficName } from '../../engine/names';
 import type { Flight, Note } from '../../engine/record';
 import { splitText } from '../../runs/transcript/words';
-import { isGreeting, repeatedBy } from './programRequests';
-import type { FollowedHop } from '../protocol';
-import type { Places } from './watching';
+import { isConnectionSetup, findRepeatedRequest } from './programRequests';
+import type { RequestHop } from '../protocol';
+import type { ProcessIndex } from './watching';
 
 type RequestMessage = Extract<ServerMessage, { kind: 'request' }>;
 type ReplyMessage = Extract<ServerMessage, { kind: 'reply' }>;
-type How = FollowedHop['how'];
+type HopOutcome = RequestHop['how'];
 type Reply = ReplyMessage['reply'];
 
-export interface Request {
+export interface TrackedRequest {
   readonly id: number;
   /** The client's name. It is empty for a command that was addressed to a node and is not sent yet. */
   readonly client: string;
@@ -24,7 +24,7 @@ export interface Request {
   readonly program?: string;
   readonly number: number;
   readonly argv: readonly string[];
-  readonly hops: readonly FollowedHop[];
+  readonly hops: readonly RequestHop[];
   readonly done: boolean;
   /** The number of the note of a user's command, or 0 for any other request. */
   readonly cause: number;
@@ -32,22 +32,22 @@ export interface Request {
   readonly at: number;
 }
 
-export interface Requests {
+export interface RequestTracker {
   /** The requests that may still change, by id. */
-  readonly open: Map<number, Request>;
+  readonly open: Map<number, TrackedRequest>;
   /**
    * `own` is the user's last command. `latest` is the other request that changed last. `notable` is the last
    * of those that was redirected or read a stale value.
    */
-  own: Request | null;
-  latest: Request | null;
-  notable: Request | null;
+  own: TrackedRequest | null;
+  latest: TrackedRequest | null;
+  notable: TrackedRequest | null;
   /** The process whose notes report on `own`. */
   speaker: string;
   /** When each process last died or froze. */
   readonly stoppedAt: Map<string, number>;
   /**
-   * When each process last changed its role or state, and when the cuts did (under the key `NETWORK`).
+   * When each process last changed its role or state, and when the cuts did (under the key `NETWORK_KEY`).
    * `lastChangeAt` is the latest of these.
    */
   readonly changedAt: Map<string, number>;
@@ -56,19 +56,19 @@ export interface Requests {
   lastStartAt: number;
 }
 
-export const NETWORK = '';
+export const NETWORK_KEY = '';
 
-const FOLLOWED_AT_MOST = 256;
+const MAX_OPEN_REQUESTS = 256;
 /** An unfinished request is dropped after this long, since a client gives up without sending a message. */
-const FORGOTTEN_US = 30_000_000;
-const MOST_HOPS = 17;
-const MOST_PROCESSES = 65_536;
+const FORGET_AFTER_US = 30_000_000;
+const MAX_HOPS = 17;
+const MAX_PROCESSES = 65_536;
 /** The placeholder for the id and the number of a request that has not been sent yet. */
 const UNSENT = -1;
-const ITEMS_READ = 8;
-const BYTES_READ = 80;
+const MAX_REPLY_ITEMS = 8;
+const MAX_REPLY_BYTES = 80;
 
-export const createRequests = (): Requests => ({
+export const createRequestTracker = (): RequestTracker => ({
   open: new Map(),
   own: null,
   latest: null,
@@ -80,66 +80,70 @@ export const createRequests = (): Requests => ({
   lastStartAt: -Infinity,
 });
 
-export const copyRequests = (tracker: Requests): Requests => ({
+export const copyRequestTracker = (tracker: RequestTracker): RequestTracker => ({
   ...tracker,
   open: new Map(tracker.open),
   stoppedAt: new Map(tracker.stoppedAt),
   changedAt: new Map(tracker.changedAt),
 });
 
-export const isRedirect = ({ how }: FollowedHop): boolean => how === 'moved' || how === 'ask';
-export const isNotable = (hop: FollowedHop): boolean => isRedirect(hop) || hop.how === 'stale';
+export const isRedirect = ({ how }: RequestHop): boolean => how === 'moved' || how === 'ask';
+export const isRedirectOrStale = (hop: RequestHop): boolean => isRedirect(hop) || hop.how === 'stale';
 
-const idOf = (client: number, number: number): number => number * MOST_PROCESSES + client;
-const find = ({ own, open }: Requests, id: number): Request | undefined =>
+const idOf = (client: number, number: number): number => number * MAX_PROCESSES + client;
+const find = ({ own, open }: RequestTracker, id: number): TrackedRequest | undefined =>
   own?.id === id ? own : open.get(id);
 
-const withLast = ({ hops }: Request, hop: FollowedHop): FollowedHop[] => [...hops.slice(0, -1), hop];
+const withLastHop = ({ hops }: TrackedRequest, hop: RequestHop): RequestHop[] => [...hops.slice(0, -1), hop];
 
 /**
  * The time within which a reply counts as arriving. One that is due later may not have left its server yet.
  */
-export const ARRIVING_US = 10_000;
+export const REPLY_ARRIVAL_US = 10_000;
 
 /** How long a user's command is shown after its last hop. */
-export const OWN_US = 5_000_000;
+export const USER_COMMAND_STAYS_US = 5_000_000;
 
 /** Returns when the last hop of a request was answered, or else when the request last changed. */
-export const endOf = ({ hops, at }: Request): number => hops.at(-1)?.answeredAt ?? at;
+export const requestEndOf = ({ hops, at }: TrackedRequest): number => hops.at(-1)?.answeredAt ?? at;
 
 /**
  * Returns the request with its last hop set back to waiting, if the reply is not due yet. The engine knows
  * the reply to a slow command from its start, but the picture must not show it early.
  */
-export function withoutEarlyAnswer(request: Request, now: number): Request {
+export function withoutEarlyAnswer(request: TrackedRequest, now: number): TrackedRequest {
   const last = request.hops.at(-1);
-  if (!last || endOf(request) <= now + ARRIVING_US) return request;
+  if (!last || requestEndOf(request) <= now + REPLY_ARRIVAL_US) return request;
   return {
     ...request,
-    hops: withLast(request, { ...last, how: 'waiting', answeredAt: null, reply: null }),
+    hops: withLastHop(request, { ...last, how: 'waiting', answeredAt: null, reply: null }),
     done: false,
   };
 }
 
-function keep(tracker: Requests, request: Request): Request {
+function storeRequest(tracker: RequestTracker, request: TrackedRequest): TrackedRequest {
   tracker.open.set(request.id, request);
   if (request.cause === 0) {
     tracker.latest = request;
-    if (request.hops.some(isNotable)) tracker.notable = request;
+    if (request.hops.some(isRedirectOrStale)) tracker.notable = request;
   } else if (request.cause >= (tracker.own?.cause ?? 0)) tracker.own = request;
   return request;
 }
 
-function forgetOld({ open }: Requests, now: number): void {
+function forgetOld({ open }: RequestTracker, now: number): void {
   for (const { id, done, hops, at } of open.values()) {
-    const isOver = done ? (hops.at(-1)?.answeredAt ?? at) < now : at < now - FORGOTTEN_US;
-    if (!isOver && open.size < FOLLOWED_AT_MOST) return;
+    const isOver = done ? (hops.at(-1)?.answeredAt ?? at) < now : at < now - FORGET_AFTER_US;
+    if (!isOver && open.size < MAX_OPEN_REQUESTS) return;
     open.delete(id);
   }
 }
 
 /** Updates the tracked requests with a message. Returns the request that changed, or null. */
-export function followFlight(tracker: Requests, flight: Flight, places: Places): Request | null {
+export function trackRequestMessage(
+  tracker: RequestTracker,
+  flight: Flight,
+  places: ProcessIndex,
+): TrackedRequest | null {
   const message = flight.message as ServerMessage;
   if (message.kind === 'request' && !places.servers.has(flight.from))
     return onRequest(tracker, flight, message, places);
@@ -149,30 +153,30 @@ export function followFlight(tracker: Requests, flight: Flight, places: Places):
 }
 
 function onRequest(
-  tracker: Requests,
+  tracker: RequestTracker,
   { from, to, sentAt: at }: Flight,
   { argv: sent, aside }: RequestMessage,
-  { names, sentinels }: Places,
-): Request | null {
+  { names, sentinels }: ProcessIndex,
+): TrackedRequest | null {
   const { exchange: number, program } = aside;
-  if (program !== undefined && isGreeting(sent)) return null;
+  if (program !== undefined && isConnectionSetup(sent)) return null;
   const argv = program === undefined ? sent : redacted(sent);
   if (number === 0 && !(sentinels.has(to) && argv[0] === 'SENTINEL')) return null;
   const id = idOf(from, number);
   const client = names[from] ?? '';
-  const repeated = program === undefined ? undefined : repeatedBy(argv, tracker.notable);
+  const repeated = program === undefined ? undefined : findRepeatedRequest(argv, tracker.notable);
   const before = repeated ?? (number > 0 ? find(tracker, id) : undefined);
-  const hop: FollowedHop = {
+  const hop: RequestHop = {
     to: names[to] ?? '',
     askedAt: at,
     answeredAt: null,
     how: 'waiting',
     reply: null,
   };
-  const ended = before?.hops.filter(({ how }) => how !== 'waiting').slice(1 - MOST_HOPS);
+  const ended = before?.hops.filter(({ how }) => how !== 'waiting').slice(1 - MAX_HOPS);
   const cause = aside.cause > 0 && !isTrafficName(client) ? aside.cause : 0;
   forgetOld(tracker, at);
-  return keep(tracker, {
+  return storeRequest(tracker, {
     id,
     client,
     ...(program !== undefined && { program }),
@@ -186,11 +190,11 @@ function onRequest(
 }
 
 function onReply(
-  tracker: Requests,
+  tracker: RequestTracker,
   { from, to, sentAt: at, arrivesAt }: Flight,
   { reply, aside }: ReplyMessage,
-  { names }: Places,
-): Request | null {
+  { names }: ProcessIndex,
+): TrackedRequest | null {
   const found = find(tracker, idOf(to, aside.exchange));
   const last = found?.hops.at(-1);
   if (!found || last?.how !== 'waiting' || last.to !== names[from] || arrivesAt === null) return null;
@@ -204,8 +208,14 @@ function onReply(
         ? 'error'
         : 'ok';
   const written = error !== null && aside.write !== null && { hasWritten: true as const };
-  const hops = withLast(found, { ...last, ...written, answeredAt: arrivesAt, how, reply: beginning(reply) });
-  return keep(tracker, { ...found, hops, done: error === null || !isRetried(error), at });
+  const hops = withLastHop(found, {
+    ...last,
+    ...written,
+    answeredAt: arrivesAt,
+    how,
+    reply: truncateReply(reply),
+  });
+  return storeRequest(tracker, { ...found, hops, done: error === null || !isRetried(error), at });
 }
 
 /** Whether a cluster-aware client retries by itself after this error. */
@@ -213,7 +223,7 @@ const isRetried = (answer: string): boolean =>
   /^(?:MOVED|ASK|CLUSTERDOWN|TRYAGAIN|LOADING|MASTERDOWN) /.test(answer);
 
 /** Updates the tracked requests with a note. Returns the request that changed, or null. */
-export function followNote(tracker: Requests, note: Note): Request | null {
+export function trackRequestNote(tracker: RequestTracker, note: Note): TrackedRequest | null {
   switch (note.type) {
     case 'command':
       return note.process === 'op' ? null : onCommand(tracker, note, note.argv); // the operator's line is no Redis command
@@ -224,15 +234,15 @@ export function followNote(tracker: Requests, note: Note): Request | null {
     case 'staleRead':
       return onStaleRead(tracker, note);
     case 'clientTimeout':
-      return onTrouble(tracker, note, 'timeout');
+      return onConnectionFailure(tracker, note, 'timeout');
     case 'clientRefused':
-      return onTrouble(tracker, note, 'refused');
+      return onConnectionFailure(tracker, note, 'refused');
     case 'clientDisconnected':
-      return onTrouble(tracker, note, 'disconnected');
+      return onConnectionFailure(tracker, note, 'disconnected');
     case 'socketClosed':
       // Requests are not tracked by connection, so act only if the server has stopped, which ends them all.
       if (tracker.stoppedAt.get(note.by) !== (tracker.changedAt.get(note.by) ?? NaN)) return null;
-      return onTrouble(tracker, { ...note, to: note.by }, 'disconnected');
+      return onConnectionFailure(tracker, { ...note, to: note.by }, 'disconnected');
     case 'killed':
     case 'unplugged':
     case 'exited':
@@ -256,13 +266,13 @@ export function followNote(tracker: Requests, note: Note): Request | null {
       return onChange(tracker, note.process, note.at);
     case 'cut':
     case 'healed':
-      return onChange(tracker, NETWORK, note.at);
+      return onChange(tracker, NETWORK_KEY, note.at);
     default:
       return null;
   }
 }
 
-function onChange(tracker: Requests, name: string, at: number): null {
+function onChange(tracker: RequestTracker, name: string, at: number): null {
   tracker.changedAt.set(name, at);
   tracker.lastChangeAt = at;
   return null;
@@ -281,7 +291,7 @@ function commandIn(line: string): readonly string[] {
 }
 
 /** Records a user's command before it is sent, since it may never get a connection. */
-function onCommand(tracker: Requests, { n, at, process }: Note, argv: readonly string[]): null {
+function onCommand(tracker: RequestTracker, { n, at, process }: Note, argv: readonly string[]): null {
   if (argv.length === 0) return null;
   const client = /^[ct]\d+$/.test(process) ? process : '';
   tracker.speaker = process;
@@ -289,12 +299,15 @@ function onCommand(tracker: Requests, { n, at, process }: Note, argv: readonly s
   return null;
 }
 
-function failed(request: Request, { to, how, at }: { to: string; how: How; at: number }): Request {
+function withFailedHop(
+  request: TrackedRequest,
+  { to, how, at }: { to: string; how: HopOutcome; at: number },
+): TrackedRequest {
   const last = request.hops.at(-1);
   const hops =
     last?.how === 'waiting'
-      ? withLast(request, { ...last, how, answeredAt: at })
-      : [...request.hops.slice(1 - MOST_HOPS), { to, how, askedAt: at, answeredAt: at, reply: null }];
+      ? withLastHop(request, { ...last, how, answeredAt: at })
+      : [...request.hops.slice(1 - MAX_HOPS), { to, how, askedAt: at, answeredAt: at, reply: null }];
   return { ...request, hops, at };
 }
 
@@ -302,11 +315,11 @@ function failed(request: Request, { to, how, at }: { to: string; how: How; at: n
  * Ends the user's SHUTDOWN request when its server exits. redis-cli prints nothing when that connection
  * closes.
  */
-function onEnd(tracker: Requests, { process: to, at }: Note): Request | null {
+function onEnd(tracker: RequestTracker, { process: to, at }: Note): TrackedRequest | null {
   const { own } = tracker;
   const last = own?.hops.at(-1);
   if (own?.argv[0]?.toUpperCase() !== 'SHUTDOWN' || last?.how !== 'waiting' || last.to !== to) return null;
-  return keep(tracker, { ...failed(own, { to, how: 'disconnected', at }), done: true });
+  return storeRequest(tracker, { ...withFailedHop(own, { to, how: 'disconnected', at }), done: true });
 }
 
 /**
@@ -314,9 +327,9 @@ function onEnd(tracker: Requests, { process: to, at }: Note): Request | null {
  * and does not name the server.
  */
 function onPrinted(
-  tracker: Requests,
+  tracker: RequestTracker,
   { text, causes, at }: Extract<Note, { type: 'printed' }>,
-): Request | null {
+): TrackedRequest | null {
   const { own } = tracker;
   if (!own || !causes.some((cause) => cause === own.cause)) return null;
   const how = text.startsWith('Could not connect')
@@ -324,27 +337,27 @@ function onPrinted(
     : text.startsWith('Error: Server closed')
       ? 'disconnected'
       : null;
-  return how && keep(tracker, { ...failed(own, { to: '', how, at }), done: true });
+  return how && storeRequest(tracker, { ...withFailedHop(own, { to: '', how, at }), done: true });
 }
 
 /**
  * Fails the client's requests that wait at a server after a timeout, a refusal or a disconnect. Returns the
  * last of them, or null.
  */
-function onTrouble(
-  tracker: Requests,
+function onConnectionFailure(
+  tracker: RequestTracker,
   { process, to, at }: Note & { readonly to: string },
-  how: How,
-): Request | null {
+  how: HopOutcome,
+): TrackedRequest | null {
   const { own, speaker, open } = tracker;
-  const waitsThere = ({ hops }: Request) => hops.at(-1)?.how === 'waiting' && hops.at(-1)?.to === to;
-  const isConnecting = ({ hops, done }: Request) =>
+  const waitsThere = ({ hops }: TrackedRequest) => hops.at(-1)?.how === 'waiting' && hops.at(-1)?.to === to;
+  const isConnecting = ({ hops, done }: TrackedRequest) =>
     !done && how !== 'disconnected' && hops.at(-1)?.how !== 'waiting';
   const hit =
     own && process === speaker && (waitsThere(own) || isConnecting(own))
       ? [own]
       : [...open.values()].filter((each) => each.client === process && waitsThere(each));
-  return hit.map((each) => keep(tracker, failed(each, { to, how, at }))).at(-1) ?? null;
+  return hit.map((each) => storeRequest(tracker, withFailedHop(each, { to, how, at }))).at(-1) ?? null;
 }
 
 /**
@@ -352,22 +365,22 @@ function onTrouble(
  * arrived.
  */
 function onStaleRead(
-  tracker: Requests,
+  tracker: RequestTracker,
   { process, from, key, at }: Extract<Note, { type: 'staleRead' }>,
-): Request | null {
+): TrackedRequest | null {
   const found = [...tracker.open.values()].findLast(
     ({ client, argv, hops }) => client === process && argv[1] === key && hops.at(-1)?.to === from,
   );
   const last = found?.hops.at(-1);
   if (!found || last?.how !== 'ok') return null;
-  return keep(tracker, { ...found, hops: withLast(found, { ...last, how: 'stale' }), at });
+  return storeRequest(tracker, { ...found, hops: withLastHop(found, { ...last, how: 'stale' }), at });
 }
 
 /** Truncates a reply. It may be a report on a thousand nodes, but the page shows only one line of it. */
-function beginning(reply: Reply): Reply {
+function truncateReply(reply: Reply): Reply {
   if (reply.type === 'array' && reply.items)
-    return { ...reply, items: reply.items.slice(0, ITEMS_READ).map(beginning) };
+    return { ...reply, items: reply.items.slice(0, MAX_REPLY_ITEMS).map(truncateReply) };
   if (reply.type === 'bulk' && reply.value !== null)
-    return { ...reply, value: reply.value.slice(0, BYTES_READ) };
+    return { ...reply, value: reply.value.slice(0, MAX_REPLY_BYTES) };
   return reply;
 }

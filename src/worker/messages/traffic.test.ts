@@ -2,13 +2,18 @@
 import { describe, expect, test } from 'vitest';
 import { create } from '../../engine';
 import type { Flight, Note } from '../../engine/record';
-import { createExchanges, favourRedirect, playingRequest, reportRequest } from './exchanges';
-import { createFlights, printFlights, refill, takeFlight } from './flights';
+import {
+  createFeaturedRequestPicker,
+  featureNextRedirect,
+  featuredRequestInPlay,
+  requestForFrame,
+} from './exchanges';
+import { createFlightSampler, packFlights, refillRateLimits, sampleFlight } from './flights';
 import { FLIGHT_STRIDE, flightKinds } from '../protocol';
-import { ageTraffic, createTraffic, onFlight, onNote, printTraffic } from './traffic';
+import { ageTraffic, createTraffic, onTrafficFlight, onTrafficNote, trafficForFrame } from './traffic';
 import type { Traffic } from './traffic';
-import { createPlaces } from './watching';
-import { inWords } from './wording';
+import { createProcessIndex } from './watching';
+import { formatRequest } from './wording';
 
 const names = ['n1', 'n2', 'n3', 'n4', 'w1', 'c1'];
 const index = (name: string): number => names.indexOf(name);
@@ -31,7 +36,7 @@ const reply = (exchange: number, text: string, type = 'simple') => ({
   aside: { exchange, cause: 0, write: null },
 });
 
-const thinning = () => createFlights(createPlaces(names));
+const thinning = () => createFlightSampler(createProcessIndex(names));
 const kindsOf = (numbers: Float64Array): string[] =>
   Array.from(
     { length: numbers.length / FLIGHT_STRIDE },
@@ -42,52 +47,54 @@ describe('flights', () => {
   test('show a few heartbeats per second of wall time, with their answers', () => {
     const flights = thinning();
     for (let i = 0; i < 100; i++) {
-      takeFlight(flights, flight('n1', 'n2', ping()));
-      takeFlight(flights, flight('n2', 'n1', { ...ping(), kind: 'pong' }));
+      sampleFlight(flights, flight('n1', 'n2', ping()));
+      sampleFlight(flights, flight('n2', 'n1', { ...ping(), kind: 'pong' }));
     }
-    const first = kindsOf(printFlights(flights, 1000));
+    const first = kindsOf(packFlights(flights, 1000));
     expect(first.filter((kind) => kind === 'ping')).toHaveLength(2);
     expect(first.filter((kind) => kind === 'pong')).toHaveLength(2);
-    refill(flights, 400);
-    for (let i = 0; i < 100; i++) takeFlight(flights, flight('n1', 'n2', ping(), 2000));
-    expect(kindsOf(printFlights(flights, 3000))).toEqual(['ping']);
+    refillRateLimits(flights, 400);
+    for (let i = 0; i < 100; i++) sampleFlight(flights, flight('n1', 'n2', ping(), 2000));
+    expect(kindsOf(packFlights(flights, 3000))).toEqual(['ping']);
   });
 
   test('show a few heartbeats that carry suspicion, and all that is said of failure and election', () => {
     const flights = thinning();
-    for (let i = 0; i < 20; i++) takeFlight(flights, flight('n1', 'n2', ping(1)));
+    for (let i = 0; i < 20; i++) sampleFlight(flights, flight('n1', 'n2', ping(1)));
     for (const kind of ['fail', 'authRequest', 'authAck', 'update'])
-      takeFlight(flights, flight('n1', 'n2', { kind, aside: {} }));
-    const numbers = printFlights(flights, 1000);
+      sampleFlight(flights, flight('n1', 'n2', { kind, aside: {} }));
+    const numbers = packFlights(flights, 1000);
     expect(kindsOf(numbers)).toEqual(['ping', 'ping', 'fail', 'voteRequest', 'vote', 'update']);
     expect(numbers[FLIGHT_STRIDE - 2]).toBe(1);
   });
 
   test('stay while they are under way, and are told once when they have arrived', () => {
     const flights = thinning();
-    takeFlight(flights, flight('n1', 'n2', { kind: 'fail', aside: {} }, 1000));
-    expect(kindsOf(printFlights(flights, 1100))).toEqual(['fail']);
-    expect(kindsOf(printFlights(flights, 1300))).toEqual(['fail']);
-    expect(kindsOf(printFlights(flights, 1400))).toEqual([]);
+    sampleFlight(flights, flight('n1', 'n2', { kind: 'fail', aside: {} }, 1000));
+    expect(kindsOf(packFlights(flights, 1100))).toEqual(['fail']);
+    expect(kindsOf(packFlights(flights, 1300))).toEqual(['fail']);
+    expect(kindsOf(packFlights(flights, 1400))).toEqual([]);
   });
 
   test('leave out what clients say and housekeeping, and tell a key that moves', () => {
     const flights = thinning();
-    takeFlight(flights, flight('n1', 'w1', reply(1, 'OK')));
-    takeFlight(flights, flight('w1', 'n1', request(1, ['GET', 'a'])));
-    takeFlight(flights, flight('n4', 'n1', request(0, ['REPLCONF', 'ACK', '1'])));
-    takeFlight(flights, flight('n1', 'n2', request(0, ['RESTORE-ASKING', 'a'])));
-    expect(kindsOf(printFlights(flights, 1000))).toEqual(['key']);
+    sampleFlight(flights, flight('n1', 'w1', reply(1, 'OK')));
+    sampleFlight(flights, flight('w1', 'n1', request(1, ['GET', 'a'])));
+    sampleFlight(flights, flight('n4', 'n1', request(0, ['REPLCONF', 'ACK', '1'])));
+    sampleFlight(flights, flight('n1', 'n2', request(0, ['RESTORE-ASKING', 'a'])));
+    expect(kindsOf(packFlights(flights, 1000))).toEqual(['key']);
   });
 
   test('of a hundred nodes show a dozen that decide something', () => {
-    const flights = createFlights(createPlaces(Array.from({ length: 120 }, (_, i) => `n${i + 1}`)));
+    const flights = createFlightSampler(
+      createProcessIndex(Array.from({ length: 120 }, (_, i) => `n${i + 1}`)),
+    );
     for (let to = 1; to < 120; to++) {
       const sent = { from: 0, to, sentAt: 0, arrivesAt: 200 };
-      takeFlight(flights, { ...sent, message: { kind: 'authRequest', aside: {} } } as unknown as Flight);
-      takeFlight(flights, { ...sent, message: ping(1) } as unknown as Flight);
+      sampleFlight(flights, { ...sent, message: { kind: 'authRequest', aside: {} } } as unknown as Flight);
+      sampleFlight(flights, { ...sent, message: ping(1) } as unknown as Flight);
     }
-    const kinds = kindsOf(printFlights(flights, 100));
+    const kinds = kindsOf(packFlights(flights, 100));
     expect(new Set(kinds)).toEqual(new Set(['voteRequest']));
     expect(kinds.length).toBeLessThanOrEqual(12);
   });
@@ -96,11 +103,11 @@ describe('flights', () => {
 describe('the middle of the stage', () => {
   const playing = (): Traffic => ({ ...createTraffic(() => names), jumping: false });
   const shown = ({ exchanges }: Traffic, now = Infinity) => {
-    const found = playingRequest(exchanges, now);
-    return found && inWords(reportRequest(found, true));
+    const found = featuredRequestInPlay(exchanges, now);
+    return found && formatRequest(requestForFrame(found, true));
   };
   const follow = (all: Traffic, ...flights: Flight[]): void => {
-    for (const each of flights) onFlight(all, each);
+    for (const each of flights) onTrafficFlight(all, each);
   };
 
   test('shows the answer to a long command only when it comes', () => {
@@ -118,7 +125,7 @@ describe('the middle of the stage', () => {
   ])('gives up a %s that will get no answer: %o', (command, note, at) => {
     const all = playing();
     follow(all, flight('c1', 'n1', request(1, [command], 9), 1000));
-    onNote(all, { n: 10, at: 2000, causes: [], ...note } as unknown as Note);
+    onTrafficNote(all, { n: 10, at: 2000, causes: [], ...note } as unknown as Note);
     ageTraffic(all, 4000);
     follow(all, flight('w1', 'n2', request(1, ['GET', 'a']), at));
     expect(shown(all)?.text).toBe('GET a');
@@ -196,7 +203,7 @@ describe('the middle of the stage', () => {
       flight('c1', 'n1', request(1, ['GET', 'c'], 5)),
       flight('w1', 'n2', request(3, ['GET', 'b'])),
     );
-    favourRedirect(all.exchanges);
+    featureNextRedirect(all.exchanges);
     follow(all, flight('n2', 'w1', reply(3, 'MOVED 1 127.0.0.1:7003', 'error')));
     expect(shown(all)?.number).toBe(3);
   });
@@ -204,7 +211,7 @@ describe('the middle of the stage', () => {
   test('says what became of a request without an answer', () => {
     const all = playing();
     follow(all, flight('w1', 'n1', request(1, ['GET', 'a'])));
-    onNote(all, { type: 'clientTimeout', process: 'w1', to: 'n1', at: 9 } as unknown as Note);
+    onTrafficNote(all, { type: 'clientTimeout', process: 'w1', to: 'n1', at: 9 } as unknown as Note);
     expect(shown(all)?.hops).toMatchObject([{ to: 'n1', how: 'timeout', answeredAt: 9 }]);
   });
 
@@ -222,7 +229,7 @@ describe('the middle of the stage', () => {
     const all = playing();
     follow(all, flight('w1', 'n3', request(1, ['GET', 'a'])), flight('n3', 'w1', reply(1, 'old')));
     const note = { type: 'staleRead', process: 'w1', from: 'n3', key: 'a', at: 9 };
-    onNote(all, note as unknown as Note);
+    onTrafficNote(all, note as unknown as Note);
     expect(shown(all)?.hops).toMatchObject([{ to: 'n3', how: 'stale' }]);
   });
 
@@ -243,9 +250,9 @@ test('[L4] a new deployment begins without a request in the middle', () => {
     createTraffic(() => names),
     { jumping: false },
   );
-  onFlight(traffic, flight('w1', 'n1', request(1, ['GET', 'a'])));
+  onTrafficFlight(traffic, flight('w1', 'n1', request(1, ['GET', 'a'])));
   expect(traffic.exchanges.shown).not.toBeNull();
-  onNote(traffic, { type: 'added', deployment: 'new' } as Note);
+  onTrafficNote(traffic, { type: 'added', deployment: 'new' } as Note);
   expect(traffic.exchanges.shown).toBeNull();
 });
 
@@ -254,11 +261,11 @@ test('a redirect gives way after a few seconds of virtual time, however fast the
     createTraffic(() => names),
     { jumping: false },
   );
-  onFlight(traffic, flight('w1', 'n1', request(1, ['GET', 'a'])));
-  onFlight(traffic, flight('n1', 'w1', reply(1, 'MOVED 1 127.0.0.1:7001', 'error')));
-  onFlight(traffic, flight('w1', 'n2', request(2, ['GET', 'b']), 1_000_000));
+  onTrafficFlight(traffic, flight('w1', 'n1', request(1, ['GET', 'a'])));
+  onTrafficFlight(traffic, flight('n1', 'w1', reply(1, 'MOVED 1 127.0.0.1:7001', 'error')));
+  onTrafficFlight(traffic, flight('w1', 'n2', request(2, ['GET', 'b']), 1_000_000));
   expect(traffic.exchanges.shown?.number).toBe(1);
-  onFlight(traffic, flight('w1', 'n2', request(3, ['GET', 'c']), 4_000_000));
+  onTrafficFlight(traffic, flight('w1', 'n2', request(3, ['GET', 'c']), 4_000_000));
   expect(traffic.exchanges.shown?.number).toBe(3);
 });
 
@@ -269,24 +276,24 @@ test('a command whose answer no longer held in a pause gives way as soon as the 
     { jumping: false },
   );
   const own = { id: 1, client: 'c1', number: 1, argv: ['SET', 'a', '1'], hops: [], cause: 5, at: 0 };
-  traffic.exchanges = createExchanges({ ...own, done: true });
-  printTraffic(traffic, run, { survey: run.survey(), exact: false });
-  onFlight(traffic, flight('w1', 'n2', request(2, ['GET', 'b'])));
+  traffic.exchanges = createFeaturedRequestPicker({ ...own, done: true });
+  trafficForFrame(traffic, run, { survey: run.survey(), exact: false });
+  onTrafficFlight(traffic, flight('w1', 'n2', request(2, ['GET', 'b'])));
   expect(traffic.exchanges.shown?.argv).toEqual(['GET', 'b']);
 });
 
 test('the last command of a program is in a playing and a paused picture alike, and leaves both', () => {
   const run = create({ rate: 0 }, 1);
   const traffic = { ...createTraffic(() => names), jumping: false };
-  onFlight(traffic, flight('c1', 'n1', request(1, ['GET', 'typed'], 9)));
-  onFlight(traffic, flight('n1', 'c1', reply(1, 'OK'), 200));
+  onTrafficFlight(traffic, flight('c1', 'n1', request(1, ['GET', 'typed'], 9)));
+  onTrafficFlight(traffic, flight('n1', 'c1', reply(1, 'OK'), 200));
   ageTraffic(traffic, 50_000);
   const aside = { exchange: 1, cause: 0, program: 'mail' };
-  onFlight(traffic, flight('w1', 'n1', { ...request(1, ['GET', 'sent']), aside }, 50_000_000));
-  onFlight(traffic, flight('n1', 'w1', reply(1, 'OK'), 50_000_200));
+  onTrafficFlight(traffic, flight('w1', 'n1', { ...request(1, ['GET', 'sent']), aside }, 50_000_000));
+  onTrafficFlight(traffic, flight('n1', 'w1', reply(1, 'OK'), 50_000_200));
   const shownAt = (seconds: number) => {
     run.runUntil((seconds * 1e6) as never);
-    const printed = (exact: boolean) => printTraffic({ ...traffic }, run, { survey: run.survey(), exact });
+    const printed = (exact: boolean) => trafficForFrame({ ...traffic }, run, { survey: run.survey(), exact });
     return [false, true].map((exact) => printed(exact).exchanges[0]?.key);
   };
   expect(shownAt(55)).toEqual(['sent', 'sent']);

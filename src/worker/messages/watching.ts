@@ -9,19 +9,19 @@ import { hasSeat, isSentinelName } from '../../engine/names';
  * The names of all processes, the indexes of those that are drawn on the stage (`servers`, which includes
  * sentinels), and the indexes of the sentinels.
  */
-export interface Places {
+export interface ProcessIndex {
   names: readonly string[];
   readonly servers: Set<number>;
   readonly sentinels: Set<number>;
 }
 
-export function createPlaces(names: readonly string[]): Places {
-  const places: Places = { names, servers: new Set(), sentinels: new Set() };
-  learnPlaces(places, names);
+export function createProcessIndex(names: readonly string[]): ProcessIndex {
+  const places: ProcessIndex = { names, servers: new Set(), sentinels: new Set() };
+  updateProcessIndex(places, names);
   return places;
 }
 
-export function learnPlaces(places: Places, names: readonly string[]): void {
+export function updateProcessIndex(places: ProcessIndex, names: readonly string[]): void {
   const { servers, sentinels } = places;
   places.names = names;
   servers.clear();
@@ -34,7 +34,7 @@ export function learnPlaces(places: Places, names: readonly string[]): void {
 
 const ASK_ANY = '*'; // in place of a run id: no vote is asked for
 
-export interface Watching {
+export interface SentinelFlight {
   readonly kind: FlightKind;
   readonly suspicion: boolean;
   /** The run id that a vote is for, or the address of the master to follow. */
@@ -45,7 +45,7 @@ export interface Watching {
  * Returns how to draw a message between a sentinel and a server or another sentinel, or null if it is not
  * drawn.
  */
-export function watchKind(message: ServerMessage): Watching | null {
+export function classifySentinelMessage(message: ServerMessage): SentinelFlight | null {
   switch (message.kind) {
     case 'request':
       return requestKind(message.argv);
@@ -56,7 +56,7 @@ export function watchKind(message: ServerMessage): Watching | null {
   }
 }
 
-function requestKind(argv: readonly string[]): Watching | null {
+function requestKind(argv: readonly string[]): SentinelFlight | null {
   const [command = '', subcommand = ''] = argv.map((word) => word.toUpperCase());
   switch (command) {
     case 'PING':
@@ -80,7 +80,7 @@ function requestKind(argv: readonly string[]): Watching | null {
   }
 }
 
-function replyKind(reply: Extract<ServerMessage, { kind: 'reply' }>['reply']): Watching | null {
+function replyKind(reply: Extract<ServerMessage, { kind: 'reply' }>['reply']): SentinelFlight | null {
   if (reply.type === 'simple') return reply.text === 'PONG' ? { kind: 'pong', suspicion: false } : null;
   if (reply.type !== 'array' || reply.items?.length !== 3) return null;
   const leader = reply.items[1];

@@ -8,11 +8,11 @@ import { printable, withEllipsis } from '../../runs/rediscli/printable';
 import { hasScriptRun } from '../../runs/rediscli/scriptError';
 import { toText } from '../../runs/transcript/bytes';
 import { quoteText, withLetters } from '../../runs/transcript/words';
-import type { ClientDetails, Followed, FollowedHop } from '../protocol';
+import type { ClientDetails, ClientRequest, RequestHop } from '../protocol';
 
 /** A client request with its replies, formatted for the stage. */
 export interface Exchange extends Pick<
-  Followed,
+  ClientRequest,
   'client' | 'program' | 'number' | 'key' | 'slot' | 'done' | 'changedAt'
 > {
   /** The command as typed, such as `SET foo bar`, truncated. */
@@ -22,14 +22,14 @@ export interface Exchange extends Pick<
   readonly hops: readonly Hop[];
 }
 
-export interface Hop extends Omit<FollowedHop, 'reply'> {
+export interface Hop extends Omit<RequestHop, 'reply'> {
   /** The reply as one line of text, such as `MOVED 12182 127.0.0.1:7002`, `OK` or `"Ada"`. */
   readonly answer: string;
   /** Set if a script has run and ended with this error. */
   readonly isScriptError?: true;
 }
 
-const TEXT_LENGTH = 40;
+const MAX_TEXT_LENGTH = 40;
 
 const isScript = ([command = '']: readonly string[]): boolean => /^eval(?:sha)?(?:_ro)?$/i.test(command);
 
@@ -37,7 +37,7 @@ const isScript = ([command = '']: readonly string[]): boolean => /^eval(?:sha)?(
 const withoutScript = (argv: readonly string[], key: string | null): readonly string[] =>
   isScript(argv) ? [...argv.slice(0, 1), ...(key === null ? [] : [key])] : argv;
 
-export const inWords = ({
+export const formatRequest = ({
   client,
   program,
   number,
@@ -48,17 +48,17 @@ export const inWords = ({
   hops,
   done,
   changedAt,
-}: Followed): Exchange => ({
+}: ClientRequest): Exchange => ({
   client,
   ...(program !== undefined && { program }),
   number,
-  text: commandLine(withoutScript(argv, key)),
+  text: formatCommandLine(withoutScript(argv, key)),
   key: key === null ? null : shorten(toText(headOf(key)) ?? quoteText(headOf(key))),
   slot,
   ...(keys && { keys }),
   hops: hops.map(({ reply, ...hop }) => ({
     ...hop,
-    answer: reply ? replyLine(argv, reply) : '',
+    answer: reply ? formatReplyLine(argv, reply) : '',
     ...(reply?.type === 'error' && isScript(argv) && hasScriptRun(reply.text) && { isScriptError: true }),
   })),
   done,
@@ -69,7 +69,10 @@ export const inWords = ({
  * Whether the request is a setup command that only recreates an audited deployment's state, and so is hidden.
  * Each waits for its reply, so all have been sent by the last instant in `setUp`.
  */
-const isSetUp = ({ argv, key, hops: [first] }: Followed, setUp: readonly number[] = []): boolean =>
+const isSetupCommand = (
+  { argv, key, hops: [first] }: ClientRequest,
+  setUp: readonly number[] = [],
+): boolean =>
   setUp.length > 0 &&
   key === null &&
   /^(?:SENTINEL (?:SET|REMOVE)|CLUSTER (?:SETSLOT|RESET)) /.test(argv.join(' ')) &&
@@ -82,30 +85,30 @@ const CONNECT_US = 1000;
  * Formats requests for the stage, and leaves out setup commands. `setUp` has the instants of the actions that
  * only recreate an audited deployment's state.
  */
-export const shownExchanges = (exchanges: readonly Followed[], setUp?: readonly number[]): Exchange[] =>
-  exchanges.filter((one) => !isSetUp(one, setUp)).map(inWords);
+export const formatExchanges = (exchanges: readonly ClientRequest[], setUp?: readonly number[]): Exchange[] =>
+  exchanges.filter((one) => !isSetupCommand(one, setUp)).map(formatRequest);
 
-export type ShownClient = ClientDetails<Exchange>;
+export type FormattedClient = ClientDetails<Exchange>;
 
-export const shownClients = (clients: readonly ClientDetails[] = []): ShownClient[] =>
+export const formatClients = (clients: readonly ClientDetails[] = []): FormattedClient[] =>
   clients.map(({ last, lookup, ...client }) => ({
     ...client,
-    last: last && inWords(last),
-    lookup: lookup && inWords(lookup),
+    last: last && formatRequest(last),
+    lookup: lookup && formatRequest(lookup),
   }));
 
-export const commandLine = (argv: readonly string[]): string =>
-  shorten(headOfCommand(argv.slice(0, TEXT_LENGTH)).map(quoteText).join(' '));
+export const formatCommandLine = (argv: readonly string[]): string =>
+  shorten(headOfCommand(argv.slice(0, MAX_TEXT_LENGTH)).map(quoteText).join(' '));
 
-export function replyLine(argv: readonly string[], whole: Reply): string {
+export function formatReplyLine(argv: readonly string[], whole: Reply): string {
   const reply = headOfReply(whole);
-  return shorten(placeIn(argv, reply) ?? idsIn(argv, reply) ?? answerOf(argv, reply));
+  return shorten(masterAddressIn(argv, reply) ?? streamIdsIn(argv, reply) ?? replyOnOneLine(argv, reply));
 }
 
 /**
  * Returns the master's address in a sentinel's reply, such as `127.0.0.1:7000`, or null for any other reply.
  */
-function placeIn([command]: readonly string[], reply: Reply): string | null {
+function masterAddressIn([command]: readonly string[], reply: Reply): string | null {
   if (command?.toUpperCase() !== 'SENTINEL' || reply.type !== 'array' || reply.items?.length !== 2)
     return null;
   return reply.items.map((item) => (item.type === 'bulk' ? (item.value ?? '') : '')).join(':');
@@ -115,7 +118,7 @@ function placeIn([command]: readonly string[], reply: Reply): string | null {
  * Returns the IDs of the stream entries in a reply as one line, or null if it has none. In redis-cli's
  * format, one line would show only the numbering of nested lists.
  */
-function idsIn([command = '']: readonly string[], reply: Reply): string | null {
+function streamIdsIn([command = '']: readonly string[], reply: Reply): string | null {
   const entries = entriesIn(command.toUpperCase(), reply);
   const ids = entries.flatMap((entry) => itemsOf(entry).slice(0, 1));
   return ids.flatMap((id) => (id.type === 'bulk' ? `${id.value} …` : [])).join(', ') || null;
@@ -133,10 +136,10 @@ function entriesIn(command: string, reply: Reply): readonly Reply[] {
 }
 
 /** Formats a reply as redis-cli does, but on one line, and without "(error)" before an error. */
-const answerOf = (argv: readonly string[], reply: Reply): string =>
+const replyOnOneLine = (argv: readonly string[], reply: Reply): string =>
   reply.type === 'error'
     ? printable(reply.text)
     : withLetters(printable(formatReply(reply, argv).replaceAll(/\r?\n/g, ' '))).trimEnd();
 
 const shorten = (text: string): string =>
-  text.length > TEXT_LENGTH ? withEllipsis(text.slice(0, TEXT_LENGTH - 1)) : text;
+  text.length > MAX_TEXT_LENGTH ? withEllipsis(text.slice(0, MAX_TEXT_LENGTH - 1)) : text;

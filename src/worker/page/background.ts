@@ -1,16 +1,16 @@
 // Starts background jobs from the page, and returns their results as promises. jobs.ts runs them. A job may
 // take long, so it gets its own engine and the page's run keeps playing.
-import type { Authored } from '../../runs/share/authored';
+import type { AuthoredFields } from '../../runs/share/authored';
 import type { Course, Sample } from '../../runs/study/series';
 import type { Script, Triple } from '../../runs/transcript';
 import type { Job } from '../jobs';
-import type { CarriedOut, FromWorker } from '../protocol';
-import type { Remote } from './remote';
+import type { TranscriptResult, FromWorker } from '../protocol';
+import type { EngineConnection } from './remote';
 import { startEngine } from './start';
 
 type ResultOf<T> = (message: FromWorker) => T | false;
 
-function ask<T>(engine: Remote, job: Job, resultOf: ResultOf<T>): Promise<T> {
+function runJobOn<T>(engine: EngineConnection, job: Job, resultOf: ResultOf<T>): Promise<T> {
   return new Promise<T>((resolve, reject) => {
     engine.listen((message) => {
       const result = resultOf(message);
@@ -23,21 +23,28 @@ function ask<T>(engine: Remote, job: Job, resultOf: ResultOf<T>): Promise<T> {
 
 async function inBackground<T>(job: Job, resultOf: ResultOf<T>): Promise<T> {
   const engine = await startEngine();
-  return ask(engine, job, resultOf).finally(() => engine.close());
+  return runJobOn(engine, job, resultOf).finally(() => engine.close());
 }
 
 /** Runs a transcript on an engine that the caller owns, and leaves that engine open. */
-export const carryOutOn = (engine: Remote, script: Script): Promise<CarriedOut> =>
-  ask(engine, { type: 'script', run: 0, script }, (message) => message.type === 'scripted' && message.done);
+export const runTranscriptOn = (engine: EngineConnection, script: Script): Promise<TranscriptResult> =>
+  runJobOn(
+    engine,
+    { type: 'script', run: 0, script },
+    (message) => message.type === 'scripted' && message.done,
+  );
 
 /** Runs a transcript on a new background engine. */
-export const carryOutScript = (script: Script, onProgress?: (percent: number) => void): Promise<CarriedOut> =>
+export const runTranscriptInBackground = (
+  script: Script,
+  onProgress?: (percent: number) => void,
+): Promise<TranscriptResult> =>
   inBackground({ type: 'script', run: 0, script }, (message) => {
     if (message.type === 'scripting') onProgress?.(message.percent);
     return message.type === 'scripted' && message.done;
   });
 
-export const editableTranscriptOf = (triple: Triple & Authored): Promise<string> =>
+export const editableTranscriptOf = (triple: Triple & AuthoredFields): Promise<string> =>
   inBackground(
     { type: 'print', run: 0, triple },
     (message) => message.type === 'printed' && message.transcript,
@@ -47,5 +54,5 @@ export const editableTranscriptOf = (triple: Triple & Authored): Promise<string>
  * Returns the samples for a run's charts. Samples are not stored, so a background engine computes the run
  * again.
  */
-export const samplesOf = (course: Course): Promise<readonly Sample[]> =>
+export const computeChartSamples = (course: Course): Promise<readonly Sample[]> =>
   inBackground({ type: 'chart', run: 0, course }, (message) => message.type === 'charted' && message.samples);

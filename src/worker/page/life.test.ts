@@ -1,8 +1,8 @@
 // A page learns that its worker is gone from the lock that the worker held. Without locks it knows only how long the worker is silent.
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { showLife, watchLife } from './life';
+import { signalWorkerAlive, watchWorkerLiveness } from './life';
 import type { FromWorker } from '../protocol';
-import type { Remote } from './remote';
+import type { EngineConnection } from './remote';
 
 /** The browser's locks: one holder of a name at a time, the others wait in line. */
 function createLocks() {
@@ -57,7 +57,7 @@ function startWorker(locks?: ReturnType<typeof createLocks>) {
   const lock = new Promise<string>((resolve) =>
     listeners.push((message) => message.type === 'ready' && message.lock && resolve(message.lock)),
   );
-  const remote: Remote = {
+  const remote: EngineConnection = {
     place: 'worker',
     lock,
     send() {},
@@ -65,13 +65,13 @@ function startWorker(locks?: ReturnType<typeof createLocks>) {
     close() {},
   };
   const worker = { isBusy: false };
-  showLife((message) => worker.isBusy || speak(message));
+  signalWorkerAlive((message) => worker.isBusy || speak(message));
   return { remote, worker, end: async () => locks?.free(await lock) };
 }
 
 test('a worker that is busy for an hour is not gone, and one that has ended is gone at once', async () => {
   const { remote, worker, end } = startWorker(createLocks());
-  watchLife(remote, hearing);
+  watchWorkerLiveness(remote, hearing);
   await seconds(1);
   worker.isBusy = true;
   await seconds(3600);
@@ -83,7 +83,7 @@ test('a worker that is busy for an hour is not gone, and one that has ended is g
 
 test('a worker that is stopped on purpose is not reported', async () => {
   const { remote, end } = startWorker(createLocks());
-  const stop = watchLife(remote, hearing);
+  const stop = watchWorkerLiveness(remote, hearing);
   await seconds(1);
   stop();
   await end();
@@ -93,7 +93,7 @@ test('a worker that is stopped on purpose is not reported', async () => {
 
 test('without locks, a minute of silence is reported until the worker speaks again', async () => {
   const { remote, worker } = startWorker();
-  watchLife(remote, hearing);
+  watchWorkerLiveness(remote, hearing);
   await seconds(3600);
   expect(said).toEqual([]);
   worker.isBusy = true;
@@ -108,7 +108,7 @@ test('without locks, a minute of silence is reported until the worker speaks aga
 
 test('an hour in the background is no silence', async () => {
   const { remote, worker } = startWorker();
-  watchLife(remote, hearing);
+  watchWorkerLiveness(remote, hearing);
   worker.isBusy = true;
   page.hidden = true;
   await seconds(3600);

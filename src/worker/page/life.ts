@@ -3,15 +3,15 @@
 // Until it has the lock, or if Web Locks are not available, the worker sends heartbeats whenever it has time.
 // The page can then only notice a long silence.
 import type { FromWorker } from '../protocol';
-import type { Remote } from './remote';
+import type { EngineConnection } from './remote';
 
-const SIGN_EVERY_MS = 5000;
+const HEARTBEAT_EVERY_MS = 5000;
 const SILENT_AFTER_S = 60;
 
 /** Runs in the worker: takes a Web Lock and posts its name. It posts heartbeats until it has the lock. */
-export function showLife(post: (message: FromWorker) => void): void {
+export function signalWorkerAlive(post: (message: FromWorker) => void): void {
   const lock = `hashslot.engine.${Math.random()}`;
-  const heartbeats = setInterval(() => post({ type: 'ready' }), SIGN_EVERY_MS);
+  const heartbeats = setInterval(() => post({ type: 'ready' }), HEARTBEAT_EVERY_MS);
   const hold = (): Promise<never> => {
     clearInterval(heartbeats);
     post({ type: 'ready', lock });
@@ -21,7 +21,7 @@ export function showLife(post: (message: FromWorker) => void): void {
   ask().catch(() => {}); // the heartbeats go on
 }
 
-interface Hearing {
+interface LivenessCallbacks {
   /** Called when the worker is gone. */
   onEnd(): void;
   /**
@@ -32,7 +32,10 @@ interface Hearing {
 }
 
 /** Runs on the page: reports when the worker ends or falls silent. Returns a function that stops watching. */
-export function watchLife(remote: Remote, { onEnd, onSilence }: Hearing): () => void {
+export function watchWorkerLiveness(
+  remote: EngineConnection,
+  { onEnd, onSilence }: LivenessCallbacks,
+): () => void {
   let isWatched = true;
   const stopCounting = watchSilence(remote, onSilence);
   const whenFree = async (): Promise<void> => {
@@ -52,7 +55,7 @@ export function watchLife(remote: Remote, { onEnd, onSilence }: Hearing): () => 
  * Reports a minute without messages from the worker, and returns a function that stops watching. Only seconds
  * in which the page is visible and awake count, since a timer sleeps when the tab or the machine does.
  */
-function watchSilence(remote: Remote, onSilence: Hearing['onSilence']): () => void {
+function watchSilence(remote: EngineConnection, onSilence: LivenessCallbacks['onSilence']): () => void {
   let seconds = 0;
   const timer = setInterval(() => {
     if (!document.hidden && ++seconds === SILENT_AFTER_S) onSilence(true);

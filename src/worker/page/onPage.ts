@@ -3,13 +3,13 @@
 import { create } from '../../engine';
 import type { FromWorker } from '../protocol';
 import { createHost } from '../host';
-import type { Remote } from './remote';
+import type { EngineConnection } from './remote';
 
 /**
  * Creates an engine on the calling thread. A tick blocks for at most `sliceMs`, which a program that draws
  * nothing can raise.
  */
-export function createOnPage(sliceMs = 10): Remote {
+export function createMainThreadEngine(sliceMs = 10): EngineConnection {
   let listener: (message: FromWorker) => void = () => {};
   // Deliver messages asynchronously, as a worker would, and never inside the call that caused them.
   const post = (message: FromWorker): void => queueMicrotask(() => listener(message));

@@ -2,17 +2,17 @@
 import { describe, expect, test } from 'vitest';
 import { parseConfig } from '../../engine/config';
 import type { Config } from '../../engine/config';
-import { createPump } from './pump';
+import { createTickLoop } from './pump';
 import type { Frame, FromWorker, ToWorker } from '../protocol';
-import type { Remote } from './remote';
+import type { EngineConnection } from './remote';
 
-function pumping(place: Remote['place'] = 'worker') {
+function pumping(place: EngineConnection['place'] = 'worker') {
   const sent: ToWorker[] = [];
   const drawn: number[] = [];
   let callback: (() => void) | null = null;
   let listener: (message: FromWorker) => void = () => {};
   const page = { now: 0, hidden: false };
-  const pump = createPump(
+  const pump = createTickLoop(
     { place, send: (message) => sent.push(message), listen: (next) => (listener = next), close() {} },
     {
       now: () => page.now,

@@ -3,9 +3,9 @@
 // move.
 // Boundary: the clock and requestAnimationFrame are passed in.
 import type { FromWorker, RunNumber, ToWorker } from '../protocol';
-import type { Remote } from './remote';
+import type { EngineConnection } from './remote';
 
-export interface PumpClock {
+export interface TickClock {
   now(): number;
   requestFrame(callback: () => void): void;
   /** Calls back in a microtask. */
@@ -13,15 +13,15 @@ export interface PumpClock {
   isHidden(): boolean;
 }
 
-export interface Pump {
+export interface TickLoop {
   /** Sends a message to the engine, and schedules a tick if the message needs a new frame. */
   send(message: ToWorker): void;
 }
 
 /** The most wall time that one tick reports, so that a tab which was hidden does not catch up. */
-const LONGEST_TICK_MS = 100;
+const MAX_TICK_MS = 100;
 
-export const pageClock: PumpClock = {
+export const pageClock: TickClock = {
   now: () => performance.now(),
   requestFrame: (callback) => requestAnimationFrame(callback),
   soon: (callback) => queueMicrotask(callback),
@@ -32,7 +32,7 @@ export const pageClock: PumpClock = {
  * Whether the user is waiting for this message's frame, so that the tick should not wait for an animation
  * frame.
  */
-const isUrgent = ({ type }: ToWorker, { place }: Remote): boolean =>
+const isUrgent = ({ type }: ToWorker, { place }: EngineConnection): boolean =>
   type === 'open' || (type === 'seek' && place !== 'page');
 
 /**
@@ -42,7 +42,11 @@ const isUrgent = ({ type }: ToWorker, { place }: Remote): boolean =>
 const needsNoFrame = (message: ToWorker): boolean =>
   message.type === 'grow' || (message.type === 'look' && message.question.kind === 'totals');
 
-export function createPump(remote: Remote, clock: PumpClock, listener: (message: FromWorker) => void): Pump {
+export function createTickLoop(
+  remote: EngineConnection,
+  clock: TickClock,
+  listener: (message: FromWorker) => void,
+): TickLoop {
   let run: RunNumber = 0;
   /** The run that was opened beside `run`. Its frames come with those of `run`. */
   let beside: RunNumber = 0;
@@ -65,7 +69,7 @@ export function createPump(remote: Remote, clock: PumpClock, listener: (message:
       return;
     }
     const now = clock.now();
-    const elapsed = lastTickAt === null ? 0 : Math.min(now - lastTickAt, LONGEST_TICK_MS);
+    const elapsed = lastTickAt === null ? 0 : Math.min(now - lastTickAt, MAX_TICK_MS);
     lastTickAt = now;
     isTickPending = true;
     needsAnotherTick = false;

@@ -3,7 +3,7 @@
 import type { FromWorker, ToWorker } from '../protocol';
 
 /** A connection to an engine, in a worker or on the main thread. */
-export interface Remote {
+export interface EngineConnection {
   /** Where the engine runs. */
   readonly place: 'worker' | 'page';
   /** The name of a Web Lock that the browser releases when the worker ends: see life.ts. */
@@ -24,10 +24,10 @@ export type WorkerLike = Pick<Worker, 'postMessage' | 'terminate' | 'addEventLis
 export async function connectWorker(
   start: () => WorkerLike,
   past: readonly Event[] = [],
-): Promise<Remote | null> {
+): Promise<EngineConnection | null> {
   try {
     const worker = start();
-    if (past[0] ? past[0].type === 'message' : await isReady(worker)) return remoteOver(worker, past);
+    if (past[0] ? past[0].type === 'message' : await isReady(worker)) return connectionOver(worker, past);
     worker.terminate();
     return null;
   } catch {
@@ -48,13 +48,13 @@ const isReady = (worker: WorkerLike): Promise<boolean> =>
     );
   });
 
-type Ready = Extract<FromWorker, { type: 'ready' }>;
+type ReadyMessage = Extract<FromWorker, { type: 'ready' }>;
 
-function remoteOver(worker: WorkerLike, past: readonly Event[]): Remote {
+function connectionOver(worker: WorkerLike, past: readonly Event[]): EngineConnection {
   return {
     place: 'worker',
     lock: new Promise((resolve) => {
-      const hear = ({ data }: Partial<MessageEvent<Ready>>) => data?.lock && resolve(data.lock);
+      const hear = ({ data }: Partial<MessageEvent<ReadyMessage>>) => data?.lock && resolve(data.lock);
       past.forEach(hear);
       worker.addEventListener('message', hear);
     }),
@@ -74,12 +74,12 @@ function remoteOver(worker: WorkerLike, past: readonly Event[]): Remote {
  * Returns a connection that can be used at once. It queues all calls until `starting` resolves, and then
  * makes them in order. The caller reports a failed start.
  */
-export function buffered(starting: Promise<Remote>): Remote {
-  let started: Remote | null = null;
-  const waiting: ((remote: Remote) => void)[] = [];
-  const whenStarted = (use: (remote: Remote) => void): void =>
+export function bufferedConnection(starting: Promise<EngineConnection>): EngineConnection {
+  let started: EngineConnection | null = null;
+  const waiting: ((remote: EngineConnection) => void)[] = [];
+  const whenStarted = (use: (remote: EngineConnection) => void): void =>
     started ? use(started) : void waiting.push(use);
-  const flush = (remote: Remote): void => {
+  const flush = (remote: EngineConnection): void => {
     started = remote;
     for (const use of waiting.splice(0)) use(remote);
   };

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
-import { createSleeper } from './sleep';
+import { createSuspendableClock } from './sleep';
 
 test('asleep, a clock does what is due at once, and its animation frames wait until it wakes', () => {
   const done: string[] = [];
-  const { clock, sleep } = createSleeper({
+  const { clock, sleep } = createSuspendableClock({
     now: () => 0,
     isHidden: () => false,
     requestFrame: (callback) => callback(),

@@ -1,14 +1,14 @@
 // Wraps the tick loop's clock so that its animation frames can be suspended, for example while an iframe is
 // scrolled out of view.
 // Boundary: urgent ticks still run, so a run that is opened meanwhile shows its first picture.
-import type { PumpClock } from './pump';
+import type { TickClock } from './pump';
 
-interface Sleeper {
-  readonly clock: PumpClock;
+interface SuspendableClock {
+  readonly clock: TickClock;
   sleep(on: boolean): void;
 }
 
-export function createSleeper(clock: PumpClock): Sleeper {
+export function createSuspendableClock(clock: TickClock): SuspendableClock {
   let isAsleep = false;
   let waiting: (() => void) | null = null;
   return {

@@ -1,7 +1,7 @@
 // Starts the engine for a page: in a Web Worker if possible, or else on the main thread. `?worker=off` in the
 // URL skips the worker, for browsers in which it starts but misbehaves.
 import { connectWorker } from './remote';
-import type { Remote } from './remote';
+import type { EngineConnection } from './remote';
 import EngineWorker from '../worker?worker';
 
 interface EarlyWorker {
@@ -14,7 +14,7 @@ interface EarlyWorker {
  * Connects to a new worker, or resolves to null if it cannot start. The first call reuses the worker that the
  * page's head has started (web/firstScreen/boot.ts), with its events so far.
  */
-function connect(): Promise<Remote | null> {
+function connect(): Promise<EngineConnection | null> {
   const page = globalThis as { earlyWorker?: EarlyWorker };
   const early = page.earlyWorker;
   page.earlyWorker = undefined; // the property tells the head not to start one now
@@ -22,7 +22,7 @@ function connect(): Promise<Remote | null> {
   return connectWorker(() => early?.worker ?? new EngineWorker(), early?.events);
 }
 
-export async function startEngine(): Promise<Remote> {
+export async function startEngine(): Promise<EngineConnection> {
   const isOff = new URLSearchParams(location.search).get('worker') === 'off';
-  return (isOff ? null : await connect()) ?? (await import('./onPage')).createOnPage();
+  return (isOff ? null : await connect()) ?? (await import('./onPage')).createMainThreadEngine();
 }

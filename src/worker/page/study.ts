@@ -1,9 +1,9 @@
 // Runs a study (many seeds of each transcript) for the page, on a small pool of engines.
 // Boundary: turns.ts picks the next batch of seeds.
 import type { Outcome } from '../../runs/study/outcome';
-import type { Remote } from './remote';
+import type { EngineConnection } from './remote';
 import { startEngine } from './start';
-import type { Turn, Turns } from './turns';
+import type { TrialBatch, TrialScheduler } from './turns';
 
 export interface Study {
   /** Stops all running trials. Outcomes that were already reported stay valid. */
@@ -12,28 +12,28 @@ export interface Study {
   readonly done: Promise<void>;
 }
 
-const MOST_ENGINES = 4; // a phone has little memory, and a desktop has other tabs
+const MAX_ENGINES = 4; // a phone has little memory, and a desktop has other tabs
 /** After this long, only transcripts that have had no run yet get one. */
-const WITHIN_MS = 60_000;
+const TIME_LIMIT_MS = 60_000;
 
 /** Returns how many engines to start. One core is left for the page, if there are several. */
 const engineCount = (): number =>
-  Math.min(MOST_ENGINES, Math.max(1, (navigator.hardwareConcurrency || 2) - 1));
+  Math.min(MAX_ENGINES, Math.max(1, (navigator.hardwareConcurrency || 2) - 1));
 
 export function startStudy(
-  scheduler: Turns,
+  scheduler: TrialScheduler,
   onOutcomes: (transcript: string, outcomes: readonly Outcome[]) => void,
 ): Study {
-  const engines = new Set<Remote>();
-  const end = performance.now() + WITHIN_MS;
+  const engines = new Set<EngineConnection>();
+  const end = performance.now() + TIME_LIMIT_MS;
   const state = { isStopped: false };
   let resolveStop = (): void => {};
   const stopped = new Promise<void>((resolve) => (resolveStop = resolve));
-  const next = (): Turn | null => (state.isStopped ? null : scheduler.next(performance.now() > end));
+  const next = (): TrialBatch | null => (state.isStopped ? null : scheduler.next(performance.now() > end));
   async function work(): Promise<void> {
     const engine = await startEngine();
     engines.add(engine);
-    const ask = asking(engine);
+    const ask = batchRunnerFor(engine);
     for (let batch = next(); batch; batch = next()) {
       const began = performance.now();
       const outcomes = await ask(batch);
@@ -53,7 +53,7 @@ export function startStudy(
 }
 
 /** Returns a function that runs a batch of seeds on `engine`. Call it for only one batch at a time. */
-function asking(engine: Remote): (batch: Turn) => Promise<readonly Outcome[]> {
+function batchRunnerFor(engine: EngineConnection): (batch: TrialBatch) => Promise<readonly Outcome[]> {
   let answer: ((outcomes: readonly Outcome[]) => void) | null = null;
   let fail: ((error: Error) => void) | null = null;
   engine.listen((message) => {

@@ -1,6 +1,6 @@
 // The order in which the transcripts of a study are run.
 import { expect, test } from 'vitest';
-import { turnsOf } from './turns';
+import { createTrialScheduler } from './turns';
 
 const wanted = new Map([
   ['quick', 200],
@@ -9,7 +9,7 @@ const wanted = new Map([
 const msEach: Readonly<Record<string, number>> = { quick: 10, slow: 1000 };
 
 test('every transcript has a first result before any has a second, even when time is up', () => {
-  const turns = turnsOf(wanted, () => []);
+  const turns = createTrialScheduler(wanted, () => []);
   expect([turns.next(true), turns.next(true), turns.next(true)]).toEqual([
     { transcript: 'quick', seeds: [1] },
     { transcript: 'slow', seeds: [1] },
@@ -18,7 +18,7 @@ test('every transcript has a first result before any has a second, even when tim
 });
 
 test('a slow transcript does not hold up a quick one, and no seed is run twice', () => {
-  const turns = turnsOf(wanted, (transcript) => (transcript === 'quick' ? [1, 3] : []));
+  const turns = createTrialScheduler(wanted, (transcript) => (transcript === 'quick' ? [1, 3] : []));
   const seeds: number[] = [];
   for (let spent = 0; spent < 6000;) {
     const turn = turns.next(false);

@@ -2,39 +2,39 @@
 // equal share of the time.
 // Boundary: has no clock or engine. The caller reports how long each batch took.
 
-export interface Turn {
+export interface TrialBatch {
   readonly transcript: string;
   readonly seeds: readonly number[];
 }
 
-export interface Turns {
+export interface TrialScheduler {
   /**
    * Returns the next batch, or null if none is left. With `isLate`, only transcripts that have had no run get
    * one.
    */
-  next(isLate: boolean): Turn | null;
-  took(turn: Turn, ms: number): void;
+  next(isLate: boolean): TrialBatch | null;
+  took(turn: TrialBatch, ms: number): void;
 }
 
 /**
  * The target duration of a batch: long enough to be worth a message, and short enough for the results to
  * update often.
  */
-const TURN_MS = 250;
+const BATCH_MS = 250;
 
 /**
  * Creates the scheduler for a study. `wanted` maps each transcript to its number of runs. The seeds are 1, 2,
  * 3 …, without those that `have` returns as already run.
  */
-export function turnsOf(
+export function createTrialScheduler(
   wanted: ReadonlyMap<string, number>,
   have: (transcript: string) => readonly number[],
-): Turns {
+): TrialScheduler {
   const all = new Map(
     [...wanted].map(([transcript, runs]) => {
       const done = new Set(have(transcript));
       const seeds = Array.from({ length: runs }, (_, i) => i + 1).filter((seed) => !done.has(seed));
-      return [transcript, { transcript, seeds, isBegun: done.size > 0, given: 0, msEach: TURN_MS }];
+      return [transcript, { transcript, seeds, isBegun: done.size > 0, given: 0, msEach: BATCH_MS }];
     }),
   );
   return {
@@ -44,7 +44,7 @@ export function turnsOf(
         open.find(({ isBegun }) => !isBegun) ??
         open.toSorted((a, b) => a.given * a.msEach - b.given * b.msEach)[0];
       if (!one) return null;
-      const seeds = one.seeds.splice(0, Math.max(1, Math.floor(TURN_MS / one.msEach)));
+      const seeds = one.seeds.splice(0, Math.max(1, Math.floor(BATCH_MS / one.msEach)));
       one.isBegun = true;
       one.given += seeds.length;
       return { transcript: one.transcript, seeds };

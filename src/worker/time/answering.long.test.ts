@@ -3,8 +3,8 @@ import { describe, expect, test } from 'vitest';
 import { create, parseConfig } from '../../engine';
 import type { Config } from '../../engine';
 import type { Note } from '../../engine/record';
-import { ageAnswering, answerPace, hearTerminal } from './answering';
-import type { Answering } from './answering';
+import { agePendingReplies, pendingReplyPace, trackPendingReplies } from './answering';
+import type { PendingReplies } from './answering';
 import { LAB_PACE } from '../director/directorState';
 import { createHost } from '../host';
 import type { Frame, FromWorker, ToWorker } from '../protocol';
@@ -12,23 +12,23 @@ import type { Frame, FromWorker, ToWorker } from '../protocol';
 const note = (type: string): Note => ({ type, process: 't1', n: 1, at: 0, causes: [] }) as unknown as Note;
 
 test('the pace is one at which an answer is seen and soon there, and the usual one when it has come or does not come', () => {
-  const answering: Answering = new Map();
-  expect(answerPace(answering, 1 / 2500)).toBe(1 / 2500);
-  hearTerminal(answering, note('typed'));
-  expect(answerPace(answering, 1 / 2500)).toBe(1 / 500);
-  expect(answerPace(answering, 10)).toBe(1 / 500);
-  ageAnswering(answering, 1000);
-  expect(answerPace(answering, 1 / 2500)).toBeGreaterThan(1 / 50);
-  expect(hearTerminal(answering, note('prompted'))).toBe(true);
-  expect(answerPace(answering, 1 / 2500)).toBe(1 / 2500);
-  hearTerminal(answering, note('typed'));
-  ageAnswering(answering, 3001);
-  expect(answerPace(answering, 10)).toBe(10);
+  const answering: PendingReplies = new Map();
+  expect(pendingReplyPace(answering, 1 / 2500)).toBe(1 / 2500);
+  trackPendingReplies(answering, note('typed'));
+  expect(pendingReplyPace(answering, 1 / 2500)).toBe(1 / 500);
+  expect(pendingReplyPace(answering, 10)).toBe(1 / 500);
+  agePendingReplies(answering, 1000);
+  expect(pendingReplyPace(answering, 1 / 2500)).toBeGreaterThan(1 / 50);
+  expect(trackPendingReplies(answering, note('prompted'))).toBe(true);
+  expect(pendingReplyPace(answering, 1 / 2500)).toBe(1 / 2500);
+  trackPendingReplies(answering, note('typed'));
+  agePendingReplies(answering, 3001);
+  expect(pendingReplyPace(answering, 10)).toBe(10);
 });
 
 test('a long command in the lab speeds up to real time', () => {
-  const answering: Answering = new Map([['t1', 2000]]);
-  expect(answerPace(answering, LAB_PACE, LAB_PACE)).toBe(LAB_PACE);
+  const answering: PendingReplies = new Map([['t1', 2000]]);
+  expect(pendingReplyPace(answering, LAB_PACE, LAB_PACE)).toBe(LAB_PACE);
 });
 
 function connect(from = 1_000_000) {

@@ -5,7 +5,7 @@ import { isClientName } from '../../engine/names';
 import type { Note } from '../../engine/record';
 
 /** Maps each terminal or client that awaits a reply to the wall ms since its line was typed. */
-export type Answering = Map<string, number>;
+export type PendingReplies = Map<string, number>;
 
 /**
  * The starting pace while a reply is awaited. A reply over a 200 µs link then comes within a quarter of a
@@ -14,7 +14,7 @@ export type Answering = Map<string, number>;
 const ANSWER_PACE = 1 / 500;
 const STEADY_MS = 400;
 const DOUBLING_MS = 150;
-const MOST_PACE = 1 / 4;
+const MAX_REPLY_PACE = 1 / 4;
 /** After this many wall ms without a reply, the usual pace applies again. */
 const PATIENCE_MS = 3000;
 /** The most virtual time that a typed line lets pass while the run is paused. */
@@ -26,7 +26,7 @@ export const ANSWER_WITHIN_US = 100_000;
 export const LINGER_US = 25_000;
 
 /** Updates the waiting terminals with a note. Returns whether a terminal is back at its prompt. */
-export function hearTerminal(pendingReplies: Answering, note: Note): boolean {
+export function trackPendingReplies(pendingReplies: PendingReplies, note: Note): boolean {
   const { type, process } = note;
   if (type === 'typed') pendingReplies.set(process, 0);
   if (endsCommand(note)) pendingReplies.delete(process);
@@ -43,14 +43,18 @@ export const endsCommand = (note: Note): boolean => isFinalReply(note) && isClie
  * Returns the playback speed while a terminal waits for a reply, which starts slow and grows up to `maxPace`.
  * Returns `usual` if none is waiting.
  */
-export function answerPace(pendingReplies: Answering, usual: number, maxPace = MOST_PACE): number {
+export function pendingReplyPace(
+  pendingReplies: PendingReplies,
+  usual: number,
+  maxPace = MAX_REPLY_PACE,
+): number {
   if (pendingReplies.size === 0) return usual;
   const age = Math.min(...pendingReplies.values());
   return Math.min(maxPace, ANSWER_PACE * 2 ** (Math.max(0, age - STEADY_MS) / DOUBLING_MS));
 }
 
 /** Adds `elapsedMs` of wall time to each wait for a reply, and drops the waits that have lasted too long. */
-export function ageAnswering(pendingReplies: Answering, elapsedMs: number): void {
+export function agePendingReplies(pendingReplies: PendingReplies, elapsedMs: number): void {
   for (const [name, age] of pendingReplies) {
     if (age + elapsedMs > PATIENCE_MS) pendingReplies.delete(name);
     else pendingReplies.set(name, age + elapsedMs);

@@ -4,26 +4,26 @@
 import type { Note } from '../../engine/record';
 import { jumpBefore, runUntil } from '../../runs/timeline';
 import { isFinalReply } from './answering';
-import { storySoFar } from '../frames/frames';
-import type { Side } from '../side';
-import { turnsOn } from '../frames/strip';
+import { shownNotesSoFar } from '../frames/frames';
+import type { OpenRun } from '../side';
+import { allMarksOf } from '../frames/strip';
 
 /** The target of a step: an instant in one of the runs, and the number of the note there, or 0. */
-export interface Found {
-  readonly side: Side;
+export interface StepTarget {
+  readonly side: OpenRun;
   readonly at: number;
   readonly n: number;
 }
 
-type Sides = readonly Side[];
+type Sides = readonly OpenRun[];
 
 /**
  * Returns the next turning point after `now`, or with `back` the last one before it. Returns null if none is
  * known.
  */
-export function turnBeside(sides: Sides, now: number, back: boolean): Found | null {
+export function findAdjacentTurningPoint(sides: Sides, now: number, back: boolean): StepTarget | null {
   const found = sides.flatMap((side) => {
-    const turns = turnsOn(side.framing.strip, side.served?.acted ?? side.player.actions);
+    const turns = allMarksOf(side.framing.strip, side.served?.acted ?? side.player.actions);
     const turn = back ? turns.findLast(({ at }) => at < now) : turns.find(({ at }) => at > now);
     return turn ? [{ side, at: turn.at, n: turn.n }] : [];
   });
@@ -34,9 +34,9 @@ export function turnBeside(sides: Sides, now: number, back: boolean): Found | nu
  * Returns where a step back stops: the last turning point before `now`, or a later reply in a scenario's
  * script, which ends at `scriptEnd`. Returns null if there is neither.
  */
-export function stopBefore(sides: Sides, now: number, scriptEnd: number): Found | null {
-  const turn = turnBeside(sides, now, true);
-  const reply = noteBefore(sides, Math.min(now, scriptEnd), isFinalReply);
+export function findStepBackTarget(sides: Sides, now: number, scriptEnd: number): StepTarget | null {
+  const turn = findAdjacentTurningPoint(sides, now, true);
+  const reply = findNoteBefore(sides, Math.min(now, scriptEnd), isFinalReply);
   return reply && reply.at > (turn?.at ?? 0) ? reply : turn;
 }
 
@@ -44,9 +44,11 @@ export function stopBefore(sides: Sides, now: number, scriptEnd: number): Found 
  * Returns the latest note before `now` that the page shows and `isWanted` accepts, or null. Of several notes
  * at one instant, it takes the last.
  */
-export function noteBefore(sides: Sides, now: number, isWanted = (_: Note) => true): Found | null {
+export function findNoteBefore(sides: Sides, now: number, isWanted = (_: Note) => true): StepTarget | null {
   const found = sides.flatMap((side) => {
-    const note = storySoFar(side.framing, side.player).findLast((each) => each.at < now && isWanted(each));
+    const note = shownNotesSoFar(side.framing, side.player).findLast(
+      (each) => each.at < now && isWanted(each),
+    );
     return note ? [{ side, at: note.at, n: note.n }] : [];
   });
   return found.sort((a, b) => b.at - a.at)[0] ?? null;
@@ -56,7 +58,7 @@ export function noteBefore(sides: Sides, now: number, isWanted = (_: Note) => tr
  * Returns when the latest message before `now` was sent, or 0 if there was none. It rewinds the player to
  * find out, so the caller must seek afterwards.
  */
-export function messageBefore(side: Side, now: number): number {
+export function findMessageTimeBefore(side: OpenRun, now: number): number {
   const { player } = side;
   for (let until = now - 1; until > 0;) {
     jumpBefore(player, until);

@@ -6,9 +6,9 @@ import type { Action, Note, TimedAction } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
 import { NEWS_US } from '../../runs/timeline/results';
 import type { Situation } from '../director/situation';
-import type { Side } from '../side';
+import type { OpenRun } from '../side';
 
-export interface Beat {
+export interface ClickerBeat {
   /** Whether more actions are scheduled, so that the beat would not end by itself. */
   readonly isScripted: boolean;
   /** The instant at which to pause. It is null until a turning point has come. */
@@ -29,7 +29,7 @@ export interface Beat {
   wallMs: number;
 }
 
-export const createBeat = (from: number, isScripted: boolean): Beat => ({
+export const createBeat = (from: number, isScripted: boolean): ClickerBeat => ({
   isScripted,
   pauseAt: null,
   pausesOn: 'other',
@@ -51,13 +51,13 @@ const AVERAGED_US = 2_000_000;
 /** The longest that a beat waits after an action. Some waits never end, such as a sync that keeps failing. */
 const PATIENCE_US = 30_000_000;
 
-const faults: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged', 'frozen', 'cut'] as const);
+const faultNoteTypes: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged', 'frozen', 'cut'] as const);
 
 /**
  * Returns the µs from a turning point until its result is visible, or null for any other note. `isStep` is
  * true if a failover is coming and this is the first such note.
  */
-function delayAfter(note: Note, isStep: boolean, { awaitsReply, isScripted }: Beat): number | null {
+function delayAfter(note: Note, isStep: boolean, { awaitsReply, isScripted }: ClickerBeat): number | null {
   switch (note.type) {
     case 'pfail':
     case 'fail':
@@ -85,7 +85,7 @@ function delayAfter(note: Note, isStep: boolean, { awaitsReply, isScripted }: Be
   }
 }
 
-const hopeful: ReadonlySet<string> = new Set([
+const failoverComingStates: ReadonlySet<string> = new Set([
   'unnoticed',
   'suspected',
   'waitingElection',
@@ -98,11 +98,11 @@ const hopeful: ReadonlySet<string> = new Set([
  * Whether the note is a step of a coming failover. Of many suspicions, only the first counts, which the
  * timeline marks.
  */
-function isFailoverStep(note: Note, { framing }: Side): boolean {
+function isFailoverStep(note: Note, { framing }: OpenRun): boolean {
   if (note.type !== 'voteCounted' && !framing.strip.marks.some(({ n }) => n === note.n)) return false;
   const { outlook = [], nodes = [] } = framing.survey ?? {};
   const masters = [
-    ...outlook.flatMap(({ master, state }) => (hopeful.has(state) ? master : [])),
+    ...outlook.flatMap(({ master, state }) => (failoverComingStates.has(state) ? master : [])),
     ...nodes.flatMap(({ name, sentinelOutlook }) => (sentinelOutlook?.obstacle === null ? name : [])),
   ];
   return note.type === 'pfail' || note.type === 'fail' ? masters.includes(note.about) : masters.length > 0;
@@ -112,11 +112,11 @@ function isFailoverStep(note: Note, { framing }: Side): boolean {
  * Updates a beat with a note that the story shows. Returns whether that has set a new instant at which to
  * pause.
  */
-export function hearInBeat(beat: Beat, note: Note, side: Side): boolean {
+export function onBeatNote(beat: ClickerBeat, note: Note, side: OpenRun): boolean {
   if (note.type === 'restarted' && note.at === beat.actedAt) beat.pauseAt = null;
   if (isAction(note)) beat.actedAt = note.at;
   if (note.type === 'command' && firstKey(note.argv) !== null) beat.awaitsReply = true;
-  const isFault = faults.has(note.type);
+  const isFault = faultNoteTypes.has(note.type);
   const delay = isFault ? FAULT_US : delayAfter(note, isFailoverStep(note, side), beat);
   if (delay === null) return false;
   const { pauseAt, pausesOn } = beat;
@@ -138,8 +138,8 @@ const beginsBeat = (action: Action): boolean => action.type !== 'command' || fir
  * Returns the instant at which the beat should pause, as far as is known now (Infinity if not yet), and
  * updates `settledAt`. It pauses on a result before the next scheduled action can change it.
  */
-export function restOf(
-  beat: Beat,
+export function beatEndOf(
+  beat: ClickerBeat,
   now: number,
   actions: readonly TimedAction[],
   wait: Situation['waiting'],
@@ -162,7 +162,7 @@ export function restOf(
  * Returns a beat's speed in virtual seconds per wall second. It starts at real time, and doubles every half
  * second up to 100.
  */
-export const paceIn = ({ wallMs }: Beat): number => Math.min(100, 2 ** (wallMs / 500));
+export const beatPace = ({ wallMs }: ClickerBeat): number => Math.min(100, 2 ** (wallMs / 500));
 
 /** Makes a beat play at top speed, after a second press of the clicker. */
-export const hurryBeat = (beat: Beat): void => void (beat.wallMs = Infinity);
+export const hurryBeat = (beat: ClickerBeat): void => void (beat.wallMs = Infinity);

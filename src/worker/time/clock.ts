@@ -5,47 +5,62 @@
 import type { Note } from '../../engine/record';
 import { nextAt, runUntil, stepUntil } from '../../runs/timeline';
 import type { CreateSimulation } from '../../runs/timeline';
-import { LINGER_US, ageAnswering, answerPace, endsCommand, hearTerminal } from './answering';
-import type { Answering } from './answering';
-import { followPool, hear, isStill, look, pace, reset, spend, willEnd } from '../director/director';
+import {
+  LINGER_US,
+  agePendingReplies,
+  pendingReplyPace,
+  endsCommand,
+  trackPendingReplies,
+} from './answering';
+import type { PendingReplies } from './answering';
+import {
+  setRealTimeForPool,
+  onDirectorNote,
+  isTimeStopped,
+  updateSituation,
+  directorPace,
+  resetDirector,
+  advanceDirector,
+  willWaitEnd,
+} from '../director/director';
 import { createDirector, LAB_PACE } from '../director/directorState';
-import { favourRedirect } from '../messages/exchanges';
-import { ageFraming, frame, paintStrip, surveySoon } from '../frames/frames';
+import { featureNextRedirect } from '../messages/exchanges';
+import { ageFraming, buildFrame, updateStrip, invalidateSurvey } from '../frames/frames';
 import type { Frame } from '../protocol';
-import { JUMP_US, SLACK_US } from '../served';
-import type { Served } from '../served';
-import { createSide, leave, waitOf } from '../side';
-import type { Ear, Opening, Side } from '../side';
-import type { Clock, Moving, Wall } from './clockState';
-import { isTurnComing, mostUrgent } from '../director/situation';
-import { weightOf } from '../director/weights';
-import { hearInBeat, paceIn, restOf, type Beat } from './beats';
+import { LIVE_JUMP_LAG_US, MAX_LIVE_LAG_US } from '../served';
+import type { ServedRun } from '../served';
+import { createOpenRun, prepareSeek, currentSituationOf } from '../side';
+import type { RunListener, OpenMessage, OpenRun } from '../side';
+import type { PlaybackClock, PlaybackState, WallTimeBudget } from './clockState';
+import { isTurningPointComing, mostUrgentSituation } from '../director/situation';
+import { noteWeightOf } from '../director/weights';
+import { onBeatNote, beatPace, beatEndOf, type ClickerBeat } from './beats';
 
-const EVENTS_BETWEEN_LOOKS = 64;
+const EVENTS_BETWEEN_TIME_CHECKS = 64;
 /**
  * The time budget in a worker for a seek within known time. It is long, so that the page draws no instants on
  * the way.
  */
 const JUMP_SLICE_MS = 150;
-const PAINT_EVERY_US = 200_000;
+const STRIP_UPDATE_EVERY_US = 200_000;
 /** How often a step checks whether a turning point is still to come. */
-export const LOOK_EVERY_US = 500_000;
+export const TURNING_POINT_CHECK_US = 500_000;
 
-interface Means {
+interface ClockOptions {
   readonly create: CreateSimulation;
-  readonly wall: Wall;
+  readonly wall: WallTimeBudget;
 }
 
-export function createClock(opening: Opening, { create, wall }: Means): Clock {
+export function createClock(opening: OpenMessage, { create, wall }: ClockOptions): PlaybackClock {
   const isRealTime = opening.config.connections > 0;
   const director = createDirector(
-    silenceOf(opening.config),
+    detectionTimeoutMsOf(opening.config),
     isRealTime || opening.config.lab ? LAB_PACE : undefined,
   );
   director.isRealTime = isRealTime;
   director.hasWorkload = opening.config.rate > 0;
   director.scriptEnd = opening.scriptEnd ?? 0;
-  const playback: Moving = {
+  const playback: PlaybackState = {
     playing: true,
     speed: 1,
     directed: true,
@@ -62,8 +77,8 @@ export function createClock(opening: Opening, { create, wall }: Means): Clock {
     running: null,
     fastForward: { until: opening.from, to: 'instant' },
   };
-  const pendingReplies: Answering = new Map();
-  const side = createSide(opening, create, earOf({ director, playback, pendingReplies }));
+  const pendingReplies: PendingReplies = new Map();
+  const side = createOpenRun(opening, create, runListenerOf({ director, playback, pendingReplies }));
   return { sides: [side], director, playback, pendingReplies, wall };
 }
 
@@ -71,16 +86,22 @@ export function createClock(opening: Opening, { create, wall }: Means): Clock {
  * Adds a second run to the clock for a comparison, replacing any earlier second run. It fast-forwards to the
  * first run's instant.
  */
-export function join(clock: Clock, opening: Opening, create: CreateSimulation): Side {
-  const side = createSide(opening, create, earOf(clock), clock.sides[0]);
+export function addComparedRun(
+  clock: PlaybackClock,
+  opening: OpenMessage,
+  create: CreateSimulation,
+): OpenRun {
+  const side = createOpenRun(opening, create, runListenerOf(clock), clock.sides[0]);
   clock.sides.splice(1, Infinity, side);
   clock.playback.fastForward ??= { until: nowOf(clock), to: 'instant' };
   return side;
 }
 
-export const nowOf = ({ sides: [{ player }] }: Clock): number => player.simulation.now;
+export const nowOf = ({ sides: [{ player }] }: PlaybackClock): number => player.simulation.now;
 
-const earOf = (clock: Pick<Clock, 'director' | 'playback' | 'pendingReplies'>): Ear => ({
+const runListenerOf = (
+  clock: Pick<PlaybackClock, 'director' | 'playback' | 'pendingReplies'>,
+): RunListener => ({
   note: (side, note, isInStory) => onNote(clock, side, note, isInStory),
   flight() {
     if (clock.playback.fastForward?.to === 'message') clock.playback.shouldStop = true;
@@ -88,13 +109,13 @@ const earOf = (clock: Pick<Clock, 'director' | 'playback' | 'pendingReplies'>): 
 });
 
 function onNote(
-  { director, playback, pendingReplies }: Pick<Clock, 'director' | 'playback' | 'pendingReplies'>,
-  side: Side,
+  { director, playback, pendingReplies }: Pick<PlaybackClock, 'director' | 'playback' | 'pendingReplies'>,
+  side: OpenRun,
   note: Note,
   isInStory: boolean,
 ): void {
   const { fastForward } = playback;
-  const isDone = hearTerminal(pendingReplies, note);
+  const isDone = trackPendingReplies(pendingReplies, note);
   // The terminal reads a line that was typed ahead at the same instant, and that line needs its reply too.
   if (fastForward?.to === 'answer' && (isDone || note.type === 'typed')) playback.shouldStop = isDone;
   if (fastForward?.replies && endsCommand(note)) {
@@ -102,11 +123,11 @@ function onNote(
     playback.shouldStop = fastForward.replies === 1;
   }
   if (playback.isLive || (fastForward && fastForward.to !== 'note' && fastForward.to !== 'event')) return;
-  const causesHold = hear(director, note);
+  const causesHold = onDirectorNote(director, note);
   if (director.holdNote === note.n) playback.holder = side;
-  if (causesHold && note.type === 'redirected') favourRedirect(side.framing.traffic.exchanges);
+  if (causesHold && note.type === 'redirected') featureNextRedirect(side.framing.traffic.exchanges);
   if (playback.beat) {
-    if (isInStory && hearInBeat(playback.beat, note, side)) playback.shouldStop = true;
+    if (isInStory && onBeatNote(playback.beat, note, side)) playback.shouldStop = true;
     return;
   }
   const isStop = side.framing.strip.marks.at(-1)?.n === note.n;
@@ -116,11 +137,11 @@ function onNote(
 }
 
 /** Returns how many ms it takes until a silent node is suspected. */
-const silenceOf = (config: Opening['config']): number =>
+const detectionTimeoutMsOf = (config: OpenMessage['config']): number =>
   config[config.deployment === 'sentinel' ? 'down-after-milliseconds' : 'cluster-node-timeout'];
 
-function stepTo(playback: Moving, side: Side, note: Note): void {
-  const { hold } = weightOf(note.type);
+function stepTo(playback: PlaybackState, side: OpenRun, note: Note): void {
+  const { hold } = noteWeightOf(note.type);
   if (hold <= playback.stepWeight) return;
   playback.steppedTo = note.n;
   playback.stepWeight = hold;
@@ -131,19 +152,19 @@ function stepTo(playback: Moving, side: Side, note: Note): void {
  * Advances the clock by `elapsedMs` of wall time, and returns one frame for each run. A page's first tick has
  * no elapsed time and does not advance, so the page can draw the initial world while the run fast-forwards.
  */
-export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
+export function tickClock(clock: PlaybackClock, elapsedMs: number): readonly Frame[] {
   const { sides, playback, director } = clock;
   for (const { framing } of sides) ageFraming(framing, elapsedMs);
-  if (playback.playing) ageAnswering(clock.pendingReplies, elapsedMs);
+  if (playback.playing) agePendingReplies(clock.pendingReplies, elapsedMs);
   const atStart = playback.isFirstTick && elapsedMs === 0;
   playback.isFirstTick = false;
-  const arrived = !atStart && move(clock, elapsedMs);
+  const arrived = !atStart && advanceForTick(clock, elapsedMs);
   const { playing, directed, fastForward, steppedTo, holder } = playback;
   const movement = fastForward?.to === 'instant' ? 'jumping' : fastForward || playing ? 'flowing' : 'paused';
   if (movement === 'paused') finishInstant(clock);
   const holding = steppedTo || (directed && !playback.beat ? director.holdNote : 0);
   return sides.map((side) => ({
-    ...frame(
+    ...buildFrame(
       side,
       {
         playing:
@@ -156,7 +177,7 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
       },
       movement,
     ),
-    isWaiting: playback.beat !== null || willEnd(director, waitOf(side), nowOf(clock)),
+    isWaiting: playback.beat !== null || willWaitEnd(director, currentSituationOf(side), nowOf(clock)),
   }));
 }
 
@@ -164,71 +185,72 @@ export function tick(clock: Clock, elapsedMs: number): readonly Frame[] {
  * Advances virtual time for one tick, by fast-forwarding or playing. Returns false if work is left for the
  * next tick.
  */
-function move(clock: Clock, elapsedMs: number): boolean {
+function advanceForTick(clock: PlaybackClock, elapsedMs: number): boolean {
   const { playback, sides } = clock;
   const [{ served }] = sides;
-  if (served && playback.isLive && !playback.fastForward && served.until - nowOf(clock) > JUMP_US) {
-    leave(sides[0], served.until);
+  if (served && playback.isLive && !playback.fastForward && served.until - nowOf(clock) > LIVE_JUMP_LAG_US) {
+    prepareSeek(sides[0], served.until);
     playback.fastForward = { until: served.until, to: 'instant' };
   }
-  if (playback.fastForward) return hurry(clock, elapsedMs);
+  if (playback.fastForward) return continueFastForward(clock, elapsedMs);
   if (!playback.playing) return true;
   const arrived = playback.beat
     ? playBeat(clock, playback.beat, elapsedMs)
     : served && playback.isLive
-      ? keepUp(clock, served, elapsedMs)
-      : flow(clock, elapsedMs);
+      ? followLive(clock, served, elapsedMs)
+      : playSlice(clock, elapsedMs);
   if (served && nowOf(clock) >= served.until) {
     playback.playing = playback.isLive = !served.isOver;
-    reset(clock.director, nowOf(clock));
+    resetDirector(clock.director, nowOf(clock));
   }
   return arrived;
 }
 
-const keepUp = (clock: Clock, { until }: Served, elapsedMs: number): boolean =>
-  advance(clock, Math.max(nowOf(clock) + Math.round(elapsedMs * 1000), until - SLACK_US), elapsedMs);
+const followLive = (clock: PlaybackClock, { until }: ServedRun, elapsedMs: number): boolean =>
+  advance(clock, Math.max(nowOf(clock) + Math.round(elapsedMs * 1000), until - MAX_LIVE_LAG_US), elapsedMs);
 
 /** Returns `at`, clamped to the latest instant that a served run's servers are known to have reached. */
-const withinReach = ({ sides: [{ served }] }: Clock, at: number): number =>
+const clampToServed = ({ sides: [{ served }] }: PlaybackClock, at: number): number =>
   Math.min(at, served?.until ?? Infinity);
 
 /**
  * Runs the remaining events of the current instant. A time slice or a step may end between two of them, but a
  * paused run must show them all, as a seek does.
  */
-function finishInstant({ sides, playback }: Clock): void {
+function finishInstant({ sides, playback }: PlaybackClock): void {
   for (const side of sides) {
     playback.running = side;
     runUntil(side.player, side.player.simulation.now);
   }
 }
 
-const paceOf = ({ playback, director, pendingReplies }: Clock): number =>
+const paceOf = ({ playback, director, pendingReplies }: PlaybackClock): number =>
   playback.isLive
     ? 1
     : playback.beat
-      ? paceIn(playback.beat)
+      ? beatPace(playback.beat)
       : playback.directed
-        ? answerPace(pendingReplies, pace(director), director.idlePace)
+        ? pendingReplyPace(pendingReplies, directorPace(director), director.idlePace)
         : playback.speed;
 
 /** Plays one time slice at the current speed. Returns false if the tick's time budget ran out first. */
-function flow(clock: Clock, elapsedMs: number): boolean {
+function playSlice(clock: PlaybackClock, elapsedMs: number): boolean {
   const { sides, director, playback } = clock;
   const now = nowOf(clock);
   const last = now > playback.pauseAt ? Infinity : playback.pauseAt;
   const config = sides[0]?.player.simulation.config;
-  followPool(director, (config?.connections ?? 0) > 0);
-  if (config?.atStart?.deployment) director.nodeTimeoutMs = silenceOf(config);
-  if (playback.directed) look(director, mostUrgent(sides.map(waitOf)), now, last);
-  if (playback.directed && isStill(director) && clock.pendingReplies.size === 0) {
-    spend(director, elapsedMs);
+  setRealTimeForPool(director, (config?.connections ?? 0) > 0);
+  if (config?.atStart?.deployment) director.nodeTimeoutMs = detectionTimeoutMsOf(config);
+  if (playback.directed)
+    updateSituation(director, mostUrgentSituation(sides.map(currentSituationOf)), now, last);
+  if (playback.directed && isTimeStopped(director) && clock.pendingReplies.size === 0) {
+    advanceDirector(director, elapsedMs);
     return true;
   }
   const dueUs = playback.carryUs + elapsedMs * 1000 * paceOf(clock);
   const until = Math.min(now + Math.floor(dueUs), last);
   playback.carryUs = dueUs - Math.floor(dueUs);
-  spend(director, elapsedMs);
+  advanceDirector(director, elapsedMs);
   const arrived = advance(clock, until, elapsedMs);
   if (arrived && until === last) [playback.playing, playback.pauseAt] = [false, Infinity];
   return arrived || playback.shouldStop;
@@ -238,17 +260,17 @@ function flow(clock: Clock, elapsedMs: number): boolean {
  * Plays one tick of a clicker's beat, and pauses at its end. The steps are short, since the beat ends as soon
  * as nothing more is to come.
  */
-function playBeat(clock: Clock, beat: Beat, elapsedMs: number): boolean {
+function playBeat(clock: PlaybackClock, beat: ClickerBeat, elapsedMs: number): boolean {
   const { sides, playback, director } = clock;
   const now = nowOf(clock);
-  const situation = mostUrgent(sides.map(waitOf));
-  const wait = willEnd(director, situation, now) ? situation.waiting : 'nothing';
-  const rest = withinReach(clock, restOf(beat, now, sides[0].player.actions, wait));
-  const step = Math.min(PAINT_EVERY_US, Math.ceil(elapsedMs * 1000 * paceIn(beat)));
+  const situation = mostUrgentSituation(sides.map(currentSituationOf));
+  const wait = willWaitEnd(director, situation, now) ? situation.waiting : 'nothing';
+  const rest = clampToServed(clock, beatEndOf(beat, now, sides[0].player.actions, wait));
+  const step = Math.min(STRIP_UPDATE_EVERY_US, Math.ceil(elapsedMs * 1000 * beatPace(beat)));
   beat.wallMs += elapsedMs;
   if (now < rest) advance(clock, Math.min(rest, now + step), elapsedMs);
   else [playback.beat, playback.playing, director.holdNote, director.holdLeftMs] = [null, false, 0, 0];
-  for (const { framing } of sides) if (step === PAINT_EVERY_US) surveySoon(framing);
+  for (const { framing } of sides) if (step === STRIP_UPDATE_EVERY_US) invalidateSurvey(framing);
   return true;
 }
 
@@ -256,21 +278,21 @@ function playBeat(clock: Clock, beat: Beat, elapsedMs: number): boolean {
  * Runs events up to `goal`, and returns whether it got there. A note or the time budget may stop it earlier.
  * The strip is updated on the way, since a fast slice may pass over a whole outage.
  */
-function advance(clock: Clock, goal: number, elapsedMs: number): boolean {
-  const until = withinReach(clock, goal);
+function advance(clock: PlaybackClock, goal: number, elapsedMs: number): boolean {
+  const until = clampToServed(clock, goal);
   const { sides, playback, wall } = clock;
   const end = wall.now() + Math.max(wall.sliceMs, wall.share * elapsedMs);
   let events = 0;
   playback.shouldStop = false;
   for (;;) {
-    const stop = Math.min(until, nowOf(clock) + PAINT_EVERY_US);
-    for (let side = next(clock); stepUntil(side.player, stop); side = next(clock)) {
-      if (playback.shouldStop) return meet(clock, side);
-      if (++events % EVENTS_BETWEEN_LOOKS === 0 && wall.now() >= end) return meet(clock, side);
+    const stop = Math.min(until, nowOf(clock) + STRIP_UPDATE_EVERY_US);
+    for (let side = runWithNextEvent(clock); stepUntil(side.player, stop); side = runWithNextEvent(clock)) {
+      if (playback.shouldStop) return alignRuns(clock, side);
+      if (++events % EVENTS_BETWEEN_TIME_CHECKS === 0 && wall.now() >= end) return alignRuns(clock, side);
     }
     for (const { player } of sides) while (stepUntil(player, stop));
     if (stop === until) return true;
-    for (const { framing, player } of sides) paintStrip(framing, player);
+    for (const { framing, player } of sides) updateStrip(framing, player);
   }
 }
 
@@ -278,19 +300,19 @@ function advance(clock: Clock, goal: number, elapsedMs: number): boolean {
  * Runs up to `goal` like `advance`, but no note stops it, and it takes longer strides. Returns false if the
  * time budget ran out first.
  */
-function rushTo(clock: Clock, goal: number, elapsedMs: number): boolean {
-  const until = withinReach(clock, goal);
+function seekTo(clock: PlaybackClock, goal: number, elapsedMs: number): boolean {
+  const until = clampToServed(clock, goal);
   const { sides, playback, wall } = clock;
   const isNear = wall.share > 0 && until <= sides[0].player.end;
   const end = wall.now() + Math.max(isNear ? JUMP_SLICE_MS : wall.sliceMs, wall.share * elapsedMs);
   playback.shouldStop = false;
   for (;;) {
     const from = Math.min(...sides.map(({ player }) => player.simulation.now));
-    const stop = Math.min(until, from + PAINT_EVERY_US);
+    const stop = Math.min(until, from + STRIP_UPDATE_EVERY_US);
     for (const side of sides) {
       playback.running = side;
       if (side.player.simulation.now <= stop) runUntil(side.player, stop);
-      paintStrip(side.framing, side.player);
+      updateStrip(side.framing, side.player);
     }
     if (stop >= until) return true;
     if (wall.now() >= end) return false;
@@ -298,7 +320,7 @@ function rushTo(clock: Clock, goal: number, elapsedMs: number): boolean {
 }
 
 /** Returns the run whose next event is earliest, and records it as the running one. */
-function next({ sides: [first, second], playback }: Clock): Side {
+function runWithNextEvent({ sides: [first, second], playback }: PlaybackClock): OpenRun {
   return (playback.running = second && nextAt(second.player) < nextAt(first.player) ? second : first);
 }
 
@@ -306,21 +328,21 @@ function next({ sides: [first, second], playback }: Clock): Side {
  * Brings the other run up to this run's instant when a slice ends early. Returns false, as `advance` does
  * then.
  */
-function meet({ sides }: Clock, { player }: Side): false {
+function alignRuns({ sides }: PlaybackClock, { player }: OpenRun): false {
   const { now } = player.simulation;
   for (const other of sides) if (other.player.simulation.now < now) while (stepUntil(other.player, now));
   return false;
 }
 
 /** Continues the current fast-forward for one tick. Returns false if work is left for the next tick. */
-function hurry(clock: Clock, elapsedMs: number): boolean {
+function continueFastForward(clock: PlaybackClock, elapsedMs: number): boolean {
   const { playback, director } = clock;
   const { fastForward } = playback;
   if (!fastForward) return true;
-  const arrived = (fastForward.to === 'instant' ? rushTo : advance)(clock, fastForward.until, elapsedMs);
+  const arrived = (fastForward.to === 'instant' ? seekTo : advance)(clock, fastForward.until, elapsedMs);
   if (!arrived && !playback.shouldStop) return false;
   if (arrived && fastForward.goesOn?.(fastForward.until)) {
-    playback.fastForward = { ...fastForward, until: fastForward.until + LOOK_EVERY_US };
+    playback.fastForward = { ...fastForward, until: fastForward.until + TURNING_POINT_CHECK_US };
     return false;
   }
   playback.fastForward = null;
@@ -331,16 +353,17 @@ function hurry(clock: Clock, elapsedMs: number): boolean {
   if (fastForward.to !== 'instant') playback.playing = false;
   if (fastForward.to === 'instant') clock.pendingReplies.clear(); // what was typed on the way has been answered long ago
   if (fastForward.hold) [playback.steppedTo, playback.holder] = [fastForward.hold.n, fastForward.hold.side];
-  reset(director, nowOf(clock));
+  resetDirector(director, nowOf(clock));
   return true;
 }
 
-export const isComing = ({ sides }: Clock): boolean => isTurnComing(mostUrgent(sides.map(waitOf)));
+export const expectsTurningPoint = ({ sides }: PlaybackClock): boolean =>
+  isTurningPointComing(mostUrgentSituation(sides.map(currentSituationOf)));
 
 /**
  * Completes a seek that is in progress, synchronously. An action must apply at the instant that the user
  * asked for.
  */
-export function settle(clock: Clock): void {
-  while (clock.playback.fastForward?.to === 'instant') hurry(clock, 0);
+export function finishSeek(clock: PlaybackClock): void {
+  while (clock.playback.fastForward?.to === 'instant') continueFastForward(clock, 0);
 }

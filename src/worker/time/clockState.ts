@@ -1,15 +1,15 @@
 // The state of the playback clock. Boundary: types only. clock.ts advances it, and steering.ts sets its goals.
 import type { Director } from '../director/directorState';
-import type { StepBy } from '../protocol';
-import type { Side } from '../side';
-import type { Answering } from './answering';
-import type { Found } from './backward';
-import type { Beat } from './beats';
+import type { StepUnit } from '../protocol';
+import type { OpenRun } from '../side';
+import type { PendingReplies } from './answering';
+import type { StepTarget } from './backward';
+import type { ClickerBeat } from './beats';
 
 /**
  * The real-time clock and the time budget of a tick. It is used only to limit how long a time slice blocks.
  */
-export interface Wall {
+export interface WallTimeBudget {
   now(): number;
   /** The longest that a tick may block. It is short if the engine shares its thread with the page. */
   readonly sliceMs: number;
@@ -24,29 +24,29 @@ export interface Wall {
  * A fast-forward in progress. Its goal is an instant, a terminal's reply, or the next turning point, note,
  * message or cron tick.
  */
-interface Rush {
+interface FastForward {
   readonly until: number;
   /** Called on reaching `until`. Returns whether to extend it and continue. */
   readonly goesOn?: (at: number) => boolean;
-  readonly to: 'instant' | 'answer' | StepBy;
+  readonly to: 'instant' | 'answer' | StepUnit;
   /** How many replies to a client are still to come. */
   readonly replies?: number;
   /** Whether to play on for `LINGER_US` after the last reply. */
   readonly lingers?: boolean;
   /** The note to hold at on arrival, and the run that it belongs to. */
-  readonly hold?: Pick<Found, 'n' | 'side'>;
+  readonly hold?: Pick<StepTarget, 'n' | 'side'>;
 }
 
-export interface Moving {
+export interface PlaybackState {
   playing: boolean;
   speed: number;
   directed: boolean;
   /** Whether the clock follows the present of a served run, at real speed. */
   isLive: boolean;
   /** The fast-forward in progress, if any. */
-  fastForward: Rush | null;
+  fastForward: FastForward | null;
   /** The beat of the current clicker press, and the instants at which earlier presses began. */
-  beat: Beat | null;
+  beat: ClickerBeat | null;
   beatStarts: number[];
   /** The instant at which play pauses once, or Infinity. */
   pauseAt: number;
@@ -63,16 +63,16 @@ export interface Moving {
   steppedTo: number;
   stepWeight: number;
   /** The run whose note playback is holding at. */
-  holder: Side | null;
+  holder: OpenRun | null;
   /** The run whose event is being executed, for the error report if it throws. */
-  running: Side | null;
+  running: OpenRun | null;
 }
 
-export interface Clock {
+export interface PlaybackClock {
   /** The runs on this clock. A second run follows the time of the first. */
-  readonly sides: [Side, ...Side[]];
+  readonly sides: [OpenRun, ...OpenRun[]];
   readonly director: Director;
-  readonly playback: Moving;
-  readonly pendingReplies: Answering;
-  readonly wall: Wall;
+  readonly playback: PlaybackState;
+  readonly pendingReplies: PendingReplies;
+  readonly wall: WallTimeBudget;
 }

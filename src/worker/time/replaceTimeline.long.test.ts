@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { create, parseConfig } from '../../engine';
 import type { Config, TimedAction } from '../../engine';
 import { createHost } from '../host';
-import type { Frame, FromWorker, Strip, ToWorker } from '../protocol';
+import type { Frame, FromWorker, TimelineStrip, ToWorker } from '../protocol';
 
 const config = parseConfig({ rate: 50, 'cluster-node-timeout': 1000 }) as Config;
 const kill = (id: string, at: number): TimedAction =>
@@ -14,7 +14,7 @@ const both = [...first, kill('n2', 6_000_000)];
 type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
 
 function openAt(from: number, timeline: readonly TimedAction[]) {
-  const page: { frame: Frame | null; hash: string; strip: Strip | null } = {
+  const page: { frame: Frame | null; hash: string; strip: TimelineStrip | null } = {
     frame: null,
     hash: '',
     strip: null,

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { create, parseConfig } from '../../engine';
 import type { Action, Config, Note, TimedAction } from '../../engine';
 import { createHost } from '../host';
-import type { BranchList, Frame, FromWorker, Strip, ToWorker } from '../protocol';
+import type { BranchList, Frame, FromWorker, TimelineStrip, ToWorker } from '../protocol';
 
 type Unnumbered<M> = M extends unknown ? Omit<M, 'run'> : never;
 
@@ -13,7 +13,7 @@ const kill = (id: string): Unnumbered<ToWorker> => ({ type: 'act', action: { typ
 /** A page that keeps what frames bring. */
 function connect() {
   const page = { frame: null as Frame | null, hash: '', notes: [] as readonly Note[] };
-  const kept: { strip: Strip | null; branches: BranchList | null } = { strip: null, branches: null };
+  const kept: { strip: TimelineStrip | null; branches: BranchList | null } = { strip: null, branches: null };
   const post = (message: FromWorker): void => {
     if (message.type === 'hash') page.hash = message.hash;
     if (message.type !== 'frame' || message.run !== 1) return;

@@ -4,9 +4,9 @@
 // scheduled actions, unless it is opened with `isScheduled`, like a figure's transcript.
 import type { Action, TimedAction } from '../../engine/record';
 import { presets } from '../../runs/share/presets';
-import type { Branches, Outlasts } from '../../runs/timeline';
+import type { Branches, OutlastTest } from '../../runs/timeline';
 
-const printed = (actions: readonly TimedAction[]): string =>
+const serializeActions = (actions: readonly TimedAction[]): string =>
   JSON.stringify(actions.map(({ at, action }) => [at, Object.entries(action).toSorted(byName)]));
 
 const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number => (a < b ? -1 : 1);
@@ -15,7 +15,7 @@ const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]
  * The user's action types that keep the scheduled actions: commands, terminal input and new servers. The
  * user's own fault replaces the preset's.
  */
-const keeping: ReadonlySet<Action['type']> = new Set([
+const keepingActionTypes: ReadonlySet<Action['type']> = new Set([
   'command',
   'operate',
   'type',
@@ -25,13 +25,13 @@ const keeping: ReadonlySet<Action['type']> = new Set([
   'add',
 ]);
 
-export const keepsScheduled = ({ type }: Action): boolean => keeping.has(type);
+export const keepsScheduledActions = ({ type }: Action): boolean => keepingActionTypes.has(type);
 
 /**
  * Whether `action` is a workload change that keeps the scheduled action `later`. It replaces a scheduled
  * workload change only if both set the same field, such as the rate.
  */
-const leavesAlone = (action: Action, later: Action): boolean =>
+const isIndependentWorkloadChange = (action: Action, later: Action): boolean =>
   action.type === 'workload' &&
   (later.type !== 'workload' || Object.keys(action).every((field) => field === 'type' || !(field in later)));
 
@@ -39,12 +39,13 @@ const leavesAlone = (action: Action, later: Action): boolean =>
  * Returns the predicate that says whether a scheduled action is kept when the user acts before it. Pass the
  * branches of the first run, since a run that is compared with it also begins with the user's actions so far.
  */
-export function outlastsIn({ all: [root], given }: Branches, isScheduled = false): Outlasts {
+export function scheduledActionFilter({ all: [root], given }: Branches, isScheduled = false): OutlastTest {
   const actions = root?.actions.slice(0, given) ?? [];
-  const opened = printed(actions);
-  const isPreset = presets.some(({ timeline }) => printed(timeline) === opened);
+  const opened = serializeActions(actions);
+  const isPreset = presets.some(({ timeline }) => serializeActions(timeline) === opened);
   const all = isScheduled ? actions : isPreset ? presets.flatMap(({ timeline }) => timeline) : [];
-  const scheduled = new Set(all.map((timed) => printed([timed])));
+  const scheduled = new Set(all.map((timed) => serializeActions([timed])));
   return (later, action) =>
-    (keepsScheduled(action) || leavesAlone(action, later.action)) && scheduled.has(printed([later]));
+    (keepsScheduledActions(action) || isIndependentWorkloadChange(action, later.action)) &&
+    scheduled.has(serializeActions([later]));
 }

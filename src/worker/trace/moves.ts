@@ -2,21 +2,22 @@
 // slot, so that the steps of different slots do not mix.
 import { keySlot } from '../../engine';
 import type { Note } from '../../engine';
-import type { Sent } from './types';
+import type { RecordedMessage } from './types';
 
-export interface Move {
+export interface TracedSlotMove {
   readonly slot: number;
   /** The SETSLOT commands to source and target, and the first MIGRATE. */
-  readonly requests: Sent[];
+  readonly requests: RecordedMessage[];
 }
 
-const argvOf = ({ message }: Sent): readonly string[] => (message.kind === 'request' ? message.argv : []);
+const argvOf = ({ message }: RecordedMessage): readonly string[] =>
+  message.kind === 'request' ? message.argv : [];
 
 /**
  * Returns the slot move that is in progress after a request of redis-cli, or null. SETSLOT IMPORTING starts a
  * new move, and its later steps are appended to `move`.
  */
-export function nextMove(move: Move | null, request: Sent): Move | null {
+export function trackSlotMove(move: TracedSlotMove | null, request: RecordedMessage): TracedSlotMove | null {
   const [command, subcommand, slot, how] = argvOf(request)
     .slice(0, 4)
     .map((word) => word.toLowerCase());
@@ -31,7 +32,7 @@ export function nextMove(move: Move | null, request: Sent): Move | null {
   return move;
 }
 
-export function isPartOf({ slot }: Move, note: Note): boolean {
+export function isNoteOfSlotMove({ slot }: TracedSlotMove, note: Note): boolean {
   if (note.type === 'keyMigrated') return keySlot(note.key) === slot;
   return (
     (note.type === 'slotOpened' && note.slot === slot) ||

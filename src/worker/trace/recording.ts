@@ -5,88 +5,88 @@
 // refers to it.
 import { processStateOf } from '../../engine';
 import type { Flight, Listener, Note, Simulation } from '../../engine';
-import { isShown } from '../frames/story';
-import { isPartOf, nextMove } from './moves';
-import type { Move } from './moves';
-import type { Change, Sent, Stamp } from './types';
-import { createWrites, onCopy, onWrite, writeOf } from './writes';
-import type { Writes } from './writes';
+import { shouldShowNote } from '../frames/story';
+import { isNoteOfSlotMove, trackSlotMove } from './moves';
+import type { TracedSlotMove } from './moves';
+import type { ProcessStateChange, RecordedMessage, EventStamp } from './types';
+import { createRecentWrites, linkStreamToWrites, recordWriteRequest, findLostWrite } from './writes';
+import type { RecentWrites } from './writes';
 
 /** A recorded note, linked to its causes and to the message that was being handled (`via`). */
-export interface Noted extends Stamp {
+export interface RecordedNote extends EventStamp {
   readonly note: Note;
   /** The index of the process that was running, or null for an action or an observer. */
   readonly by: number | null;
-  readonly via: Sent | null;
-  readonly causes: readonly Noted[];
+  readonly via: RecordedMessage | null;
+  readonly causes: readonly RecordedNote[];
   /** The messages that were sent in the same turn. */
-  readonly batch: readonly Sent[];
+  readonly batch: readonly RecordedMessage[];
   /** The message that the note is about: a lost write, a client's master lookup, or a full sync. */
-  readonly request: Sent | null;
+  readonly request: RecordedMessage | null;
   /** The slot move by redis-cli that the note is a step of, if any. */
-  readonly move: Move | null;
+  readonly move: TracedSlotMove | null;
 }
 
 export interface Recording {
   /** The followed keys, as byte strings. */
   readonly keys: readonly string[];
   /** The notes that the page shows, by number, and those about the followed key. */
-  readonly shown: Map<number, Noted>;
-  readonly aboutKey: Noted[];
+  readonly shown: Map<number, RecordedNote>;
+  readonly aboutKey: RecordedNote[];
   /** The user's commands, and the workload's writes to the followed key. */
-  readonly typed: Sent[];
-  readonly keyWrites: Sent[];
+  readonly typed: RecordedMessage[];
+  readonly keyWrites: RecordedMessage[];
   /** The first write whose replication each cut has held back, by the number of the cut's note. */
-  readonly heldWrites: Map<number, Sent>;
+  readonly heldWrites: Map<number, RecordedMessage>;
   /** The state changes of each process, by its index. */
-  readonly changes: Change[][];
+  readonly changes: ProcessStateChange[][];
 }
 
-interface Turn {
+interface HandlerTurn {
   readonly process: number | null;
-  readonly via: Sent | null;
-  batch: Sent[] | null;
+  readonly via: RecordedMessage | null;
+  batch: RecordedMessage[] | null;
 }
 
 interface Recorder extends Recording {
   readonly simulation: () => Simulation | null;
-  readonly onTheWay: WeakMap<object, Sent[]>;
-  readonly recent: Map<number, Noted>;
+  readonly onTheWay: WeakMap<object, RecordedMessage[]>;
+  readonly recent: Map<number, RecordedNote>;
   readonly counts: Map<string, number>;
-  readonly writes: Writes;
+  readonly writes: RecentWrites;
   /** The last answered master lookup of each client. */
-  readonly searches: Map<number, Sent>;
+  readonly searches: Map<number, RecordedMessage>;
   /** The messages that have arrived in this instant. */
-  arrivals: Sent[];
+  arrivals: RecordedMessage[];
   /** The number of the latest cut's note. */
   cut: number;
-  move: Move | null;
-  readonly postponed: Map<string, Sent>;
+  move: TracedSlotMove | null;
+  readonly postponed: Map<string, RecordedMessage>;
   /** The last message of each replica's latest full sync. */
-  readonly snapshots: Map<number, Sent>;
-  turn: Turn;
+  readonly snapshots: Map<number, RecordedMessage>;
+  turn: HandlerTurn;
   order: number;
 }
 
-const MOST = { shown: 4000, recent: 50_000, listed: 2000 } as const;
-const NONE: readonly Sent[] = [];
-const people: ReadonlySet<string> = new Set(['client', 'plain', 'terminal']);
+const MAX_KEPT = { shown: 4000, recent: 50_000, listed: 2000 } as const;
+const NONE: readonly RecordedMessage[] = [];
+const userProcessKinds: ReadonlySet<string> = new Set(['client', 'plain', 'terminal']);
 
 function append<T>(list: T[], item: T): void {
-  if (list.push(item) > MOST.listed) list.splice(0, MOST.listed / 4);
+  if (list.push(item) > MAX_KEPT.listed) list.splice(0, MAX_KEPT.listed / 4);
 }
 
-function keep(notes: Map<number, Noted>, noted: Noted, most: number): void {
+function keep(notes: Map<number, RecordedNote>, noted: RecordedNote, most: number): void {
   if (notes.set(noted.note.n, noted).size <= most) return;
   for (const n of notes.keys()) if (notes.size > 0.75 * most) notes.delete(n);
 }
 
-const stamp = (recorder: Recorder): Stamp => ({
+const stamp = (recorder: Recorder): EventStamp => ({
   at: recorder.simulation()?.now ?? 0,
   order: ++recorder.order,
 });
 
-const batchOf = ({ turn }: Recorder): Sent[] => (turn.process === null ? [] : (turn.batch ??= []));
+const batchOf = ({ turn }: Recorder): RecordedMessage[] => (turn.process === null ? [] : (turn.batch ??= []));
 
 function onFlight(recorder: Recorder, { from, to, message, sentAt, arrivesAt }: Flight): void {
   if (message.kind === 'newline') return;
@@ -94,12 +94,12 @@ function onFlight(recorder: Recorder, { from, to, message, sentAt, arrivesAt }: 
   // Skip a duplicate: TCP sends a message again after a cut, or the network has doubled it.
   if (others.some((other) => other.to === to && other.from === from && other.arrived === null)) return;
   const batch = batchOf(recorder);
-  const sent: Sent = {
+  const sent: RecordedMessage = {
     at: sentAt,
     order: ++recorder.order,
     from,
     to,
-    message: message as Sent['message'],
+    message: message as RecordedMessage['message'],
     dueAt: arrivesAt,
     arrived: null,
     batch,
@@ -108,54 +108,54 @@ function onFlight(recorder: Recorder, { from, to, message, sentAt, arrivesAt }: 
   batch.push(sent);
   others.push(sent);
   recorder.onTheWay.set(message, others);
-  link(recorder, sent);
+  linkMessage(recorder, sent);
 }
 
-export const isSearch = ({ message }: Sent): boolean =>
+export const isMasterLookup = ({ message }: RecordedMessage): boolean =>
   message.kind === 'request' &&
   message.aside.cause === 0 &&
   message.argv[1]?.toLowerCase() === 'get-master-addr-by-name';
 
-function keepIfHeld({ heldWrites, cut }: Recorder, write: Sent | null): void {
+function keepIfHeld({ heldWrites, cut }: Recorder, write: RecordedMessage | null): void {
   if (write?.copies?.some(({ dueAt }) => dueAt === null) && !heldWrites.has(cut)) heldWrites.set(cut, write);
 }
 
-const nameOfAsked = (from: number, to: number, exchange: number): string => `${from} ${to} ${exchange}`;
+const requestKey = (from: number, to: number, exchange: number): string => `${from} ${to} ${exchange}`;
 
 /**
  * Stores a request that got no reply in its own turn. A blocked or paused command, MIGRATE and PSYNC are
  * answered later.
  */
-function keepIfPostponed({ postponed }: Recorder, sent: Sent | null): void {
+function keepIfPostponed({ postponed }: Recorder, sent: RecordedMessage | null): void {
   if (sent?.message.kind !== 'request' || sent.answer) return;
-  if (postponed.size >= MOST.recent) postponed.clear();
-  postponed.set(nameOfAsked(sent.from, sent.to, sent.message.aside.exchange), sent);
+  if (postponed.size >= MAX_KEPT.recent) postponed.clear();
+  postponed.set(requestKey(sent.from, sent.to, sent.message.aside.exchange), sent);
 }
 
-const isPublished = ({ message: { kind } }: Sent): boolean =>
+const isPublished = ({ message: { kind } }: RecordedMessage): boolean =>
   kind === 'push' || kind === 'publish' || kind === 'publishShard';
 
-const isPublishing = (sent: Sent): boolean =>
+const isPublishing = (sent: RecordedMessage): boolean =>
   sent.message.kind === 'request' ? /^S?PUBLISH$/i.test(sent.message.argv[0] ?? '') : isPublished(sent);
 
-function link(recorder: Recorder, sent: Sent): void {
+function linkMessage(recorder: Recorder, sent: RecordedMessage): void {
   const { message, from, to } = sent;
   const after = recorder.turn.via;
   const { typed, writes, keys, keyWrites } = recorder;
   const kindOf = (process: number): string => recorder.simulation()?.state.processes[process]?.kind ?? '';
-  if (message.kind === 'stream') return keepIfHeld(recorder, onCopy(writes, sent, message));
+  if (message.kind === 'stream') return keepIfHeld(recorder, linkStreamToWrites(writes, sent, message));
   if (message.kind === 'snapshot') recorder.snapshots.set(to, sent);
   if (message.kind === 'authAck' && after) after.answer = sent;
   if (message.kind === 'pong' && after?.message.kind === 'meet') [after.answer, sent.request] = [sent, after];
   if (after && isPublished(sent) && isPublishing(after)) (after.relayed ??= []).push(sent);
-  if (message.kind === 'request' && people.has(kindOf(from))) {
+  if (message.kind === 'request' && userProcessKinds.has(kindOf(from))) {
     if (message.aside.cause !== 0) sent.lookup = recorder.searches.get(from);
     if (message.aside.cause !== 0 || /^(?:ASKING|MULTI)$/.test(message.argv[0] ?? '')) append(typed, sent);
   }
   if (message.kind === 'request' && kindOf(from) === 'operator')
-    recorder.move = nextMove(recorder.move, sent);
+    recorder.move = trackSlotMove(recorder.move, sent);
   if (message.kind !== 'reply') return;
-  const name = nameOfAsked(to, from, message.aside.exchange);
+  const name = requestKey(to, from, message.aside.exchange);
   const isAtOnce =
     after?.from === to &&
     after.answer === undefined &&
@@ -166,14 +166,14 @@ function link(recorder: Recorder, sent: Sent): void {
   if (!isAtOnce) recorder.postponed.delete(name);
   request.answer = sent;
   sent.request = request;
-  if (isSearch(request) && kindOf(from) === 'sentinel') recorder.searches.set(to, request);
+  if (isMasterLookup(request) && kindOf(from) === 'sentinel') recorder.searches.set(to, request);
   if (message.aside.write === null) return;
-  onWrite(writes, request, message.aside.write);
+  recordWriteRequest(writes, request, message.aside.write);
   keepIfHeld(recorder, request);
   if (keys.includes(message.aside.write.key) && kindOf(to) === 'workload') append(keyWrites, request);
 }
 
-function onArrival(recorder: Recorder, sent: Sent): void {
+function onArrival(recorder: Recorder, sent: RecordedMessage): void {
   const { at, order } = stamp(recorder);
   if (recorder.arrivals[0]?.arrived?.at !== at) recorder.arrivals = [];
   const rank = recorder.arrivals.filter(({ from, to }) => from === sent.from && to === sent.to).length;
@@ -181,20 +181,27 @@ function onArrival(recorder: Recorder, sent: Sent): void {
   recorder.arrivals.push(sent);
 }
 
-function requestOf({ simulation, writes, searches, snapshots, turn }: Recorder, note: Note): Sent | null {
+function requestOf(
+  { simulation, writes, searches, snapshots, turn }: Recorder,
+  note: Note,
+): RecordedMessage | null {
   if (note.type === 'replicaLinkUp') return snapshots.get(turn.process ?? -1) ?? null;
   if (note.type === 'foundMaster') return searches.get(turn.process ?? -1) ?? null;
   if (note.type !== 'writeLost') return null;
-  return writeOf(writes, simulation()?.state.processes.findIndex(({ name }) => name === note.by) ?? -1, note);
+  return findLostWrite(
+    writes,
+    simulation()?.state.processes.findIndex(({ name }) => name === note.by) ?? -1,
+    note,
+  );
 }
 
 function onNote(recorder: Recorder, note: Note): void {
   const { turn, recent, shown, counts, keys, aboutKey } = recorder;
-  const isInStory = isShown(note, counts);
+  const isInStory = shouldShowNote(note, counts);
   if (note.type === 'writeAcknowledged') return;
   if (note.type === 'cut') recorder.cut = note.n;
   if (note.type === 'tampered') onTampered(recorder);
-  const noted: Noted = {
+  const noted: RecordedNote = {
     at: note.at,
     order: ++recorder.order,
     note,
@@ -203,11 +210,11 @@ function onNote(recorder: Recorder, note: Note): void {
     causes: note.causes.flatMap((n) => recent.get(n) ?? shown.get(n) ?? []),
     batch: turn.process === null ? NONE : batchOf(recorder),
     request: requestOf(recorder, note),
-    move: recorder.move && isPartOf(recorder.move, note) ? recorder.move : null,
+    move: recorder.move && isNoteOfSlotMove(recorder.move, note) ? recorder.move : null,
   };
   if (turn.via) (turn.via.notes ??= []).push(note);
-  keep(recent, noted, MOST.recent);
-  if (isInStory) keep(shown, noted, MOST.shown);
+  keep(recent, noted, MAX_KEPT.recent);
+  if (isInStory) keep(shown, noted, MAX_KEPT.shown);
   if ('key' in note && keys.some((key) => key === note.key)) append(aboutKey, noted);
 }
 
@@ -219,7 +226,7 @@ function onTampered({ simulation, onTheWay }: Recorder): void {
   }
 }
 
-function lookAt(recorder: Recorder, index: number): void {
+function recordProcessState(recorder: Recorder, index: number): void {
   const process = recorder.simulation()?.state.processes[index];
   if (!process) return;
   const changes = (recorder.changes[index] ??= []);
@@ -227,7 +234,7 @@ function lookAt(recorder: Recorder, index: number): void {
   if (changes.at(-1)?.state !== state) changes.push({ ...stamp(recorder), state });
 }
 
-export interface Listening {
+export interface RecordingSession {
   readonly recording: Recording;
   readonly listener: Listener;
   /**
@@ -240,8 +247,11 @@ export interface Listening {
 /**
  * Creates an empty recording, and the listener that fills it from a simulation. `keys` are the followed keys.
  */
-export function record(simulation: () => Simulation | null, keys: readonly string[]): Listening {
-  const idle: Turn = { process: null, via: null, batch: null };
+export function startRecording(
+  simulation: () => Simulation | null,
+  keys: readonly string[],
+): RecordingSession {
+  const idle: HandlerTurn = { process: null, via: null, batch: null };
   const recorder: Recorder = {
     keys,
     shown: new Map(),
@@ -258,13 +268,13 @@ export function record(simulation: () => Simulation | null, keys: readonly strin
     onTheWay: new WeakMap(),
     recent: new Map(),
     counts: new Map(),
-    writes: createWrites(),
+    writes: createRecentWrites(),
     searches: new Map(),
     arrivals: [],
     turn: idle,
     order: 0,
   };
-  const find = (message: object, fits: (sent: Sent) => boolean): Sent | null =>
+  const find = (message: object, fits: (sent: RecordedMessage) => boolean): RecordedMessage | null =>
     recorder.onTheWay.get(message)?.findLast(fits) ?? null;
   const listener: Listener = {
     withContext: true,
@@ -275,13 +285,14 @@ export function record(simulation: () => Simulation | null, keys: readonly strin
       if (sent) onArrival(recorder, sent);
     },
     handling(process, input) {
-      const isRead = (each: Sent): boolean => each.to === process && each.arrived !== null;
+      const isRead = (each: RecordedMessage): boolean => each.to === process && each.arrived !== null;
       const via = input?.type === 'message' ? find(input.message, isRead) : null;
       if (input === null) keepIfPostponed(recorder, recorder.turn.via);
       recorder.turn = input === null ? idle : { process, via, batch: null };
-      if (input === null) lookAt(recorder, process);
+      if (input === null) recordProcessState(recorder, process);
     },
   };
-  const lookAtAll = (): void => simulation()?.state.processes.forEach((_, index) => lookAt(recorder, index));
+  const lookAtAll = (): void =>
+    simulation()?.state.processes.forEach((_, index) => recordProcessState(recorder, index));
   return { recording: recorder, listener, lookAtAll };
 }

@@ -2,12 +2,12 @@
 // sentinel's routine request gets its meaning from the receiver's notes.
 // Boundary: has no translated text. Commands and replies are as redis-cli prints them.
 import { redacted } from '../../engine';
-import type { Note, Opening, ServerMessage, SlotSync, SyncStep } from '../../engine';
-import { commandLine, replyLine } from '../messages/wording';
-import { isSearch } from './recording';
-import type { Says, Sent } from './types';
+import type { Note, OpeningRequest, ServerMessage, SlotSync, SyncStep } from '../../engine';
+import { formatCommandLine, formatReplyLine } from '../messages/wording';
+import { isMasterLookup } from './recording';
+import type { MessageMeaning, RecordedMessage } from './types';
 
-export interface Reading {
+export interface MeaningContext {
   readonly until: number;
   nameOf(process: number): string;
   /**
@@ -19,14 +19,18 @@ export interface Reading {
 }
 
 function noteOf<K extends Note['type']>(
-  sent: Sent | null | undefined,
+  sent: RecordedMessage | null | undefined,
   type: K,
-  { until }: Pick<Reading, 'until'>,
+  { until }: Pick<MeaningContext, 'until'>,
 ) {
   return sent?.notes?.find((note): note is Note & { type: K } => note.type === type && note.at <= until);
 }
 
-function heartbeat(sent: Sent, about: string | null, reading: Reading): Says {
+function heartbeatMeaning(
+  sent: RecordedMessage,
+  about: string | null,
+  reading: MeaningContext,
+): MessageMeaning {
   const reports = (sent.notes ?? []).filter(
     (note) => note.type === 'failureReported' && note.at <= reading.until,
   );
@@ -40,15 +44,19 @@ function heartbeat(sent: Sent, about: string | null, reading: Reading): Says {
     : { type: 'packet', text: sent.message.kind.toUpperCase() };
 }
 
-const asksIfDown = ({ message }: Sent): boolean =>
+const asksIfDown = ({ message }: RecordedMessage): boolean =>
   message.kind === 'request' && message.argv[1]?.toLowerCase() === 'is-master-down-by-addr';
 
-export const asksForVote = (sent: Sent): boolean =>
+export const asksForVote = (sent: RecordedMessage): boolean =>
   sent.message.kind === 'authRequest' ||
   (asksIfDown(sent) && sent.message.kind === 'request' && sent.message.argv[5] !== '*');
 
-function request(sent: Sent, argv: readonly string[], reading: Reading): Says {
-  if (isSearch(sent)) return { type: 'whereIsMaster' };
+function requestMeaning(
+  sent: RecordedMessage,
+  argv: readonly string[],
+  reading: MeaningContext,
+): MessageMeaning {
+  if (isMasterLookup(sent)) return { type: 'whereIsMaster' };
   if (reading.isSentinel(sent.from)) {
     if (asksForVote(sent)) return { type: 'voteRequest' };
     const report = asksIfDown(sent) ? noteOf(sent.answer, 'downReported', reading) : undefined;
@@ -67,15 +75,15 @@ function request(sent: Sent, argv: readonly string[], reading: Reading): Says {
         .slice(0, 6)
         .map((word) => reading.named(word))
         .join(' ')
-    : commandLine(shown);
+    : formatCommandLine(shown);
   return { type: 'command', text };
 }
 
-function reply(
-  sent: Sent,
+function replyMeaning(
+  sent: RecordedMessage,
   { reply: body }: Extract<ServerMessage, { kind: 'reply' | 'push' }>,
-  reading: Reading,
-): Says {
+  reading: MeaningContext,
+): MessageMeaning {
   const change = noteOf(sent, '+switch-master', reading);
   if (change) return { type: 'newMaster', node: change.to };
   const vote = noteOf(sent, 'leaderVoteReceived', reading);
@@ -87,7 +95,7 @@ function reply(
   if (redirect) return { type: 'redirect', how: redirect.how, node: redirect.to };
   const items = sent.message.kind === 'push' && 'items' in body ? (body.items ?? []) : [];
   const words = items.flatMap((item) => (item.type === 'bulk' ? (item.value ?? []) : []));
-  if (words[0]?.endsWith('message')) return { type: 'reply', text: commandLine(words) };
+  if (words[0]?.endsWith('message')) return { type: 'reply', text: formatCommandLine(words) };
   const argv = sent.request?.message.kind === 'request' ? sent.request.message.argv : [];
   if (argv[0] === 'PSYNC' && body.type === 'simple')
     return {
@@ -97,10 +105,10 @@ function reply(
         .map((word) => reading.named(word))
         .join(' '),
     };
-  return { type: body.type === 'error' ? 'error' : 'reply', text: replyLine(argv, body) };
+  return { type: body.type === 'error' ? 'error' : 'reply', text: formatReplyLine(argv, body) };
 }
 
-const syncSteps: Partial<Readonly<Record<SyncStep, Says>>> = {
+const syncSteps: Partial<Readonly<Record<SyncStep, MessageMeaning>>> = {
   begin: { type: 'slotSnapshot' },
   keys: { type: 'slotSnapshot' },
   lastKeys: { type: 'slotSnapshot' },
@@ -111,7 +119,7 @@ const syncSteps: Partial<Readonly<Record<SyncStep, Says>>> = {
 };
 
 /** Returns the meaning of a message of an atomic slot migration, or null for any other message. */
-const slotSync = (message: { readonly kind: string }): Says | null =>
+const slotSyncMeaning = (message: { readonly kind: string }): MessageMeaning | null =>
   message.kind === 'slotSync'
     ? (syncSteps[(message as SlotSync).step] ?? { type: 'packet', text: 'CLUSTER SYNCSLOTS' })
     : null;
@@ -121,23 +129,27 @@ const slotSync = (message: { readonly kind: string }): Says | null =>
  * the requests after it.
  */
 const asksForSlots = (message: { readonly kind: string }): boolean =>
-  'opens' in message && (message as Opening).opens.end === 'target';
+  'opens' in message && (message as OpeningRequest).opens.end === 'target';
 
 /**
  * Returns what a recorded message means, for its label. `about` is the node whose failure is being traced,
  * since one heartbeat may report several.
  */
-export function saysOf(sent: Sent, about: string | null, reading: Reading): Says {
+export function messageMeaningOf(
+  sent: RecordedMessage,
+  about: string | null,
+  reading: MeaningContext,
+): MessageMeaning {
   const { message } = sent;
   switch (message.kind) {
     case 'request':
-      return asksForSlots(message) ? { type: 'slotRequest' } : request(sent, message.argv, reading);
+      return asksForSlots(message) ? { type: 'slotRequest' } : requestMeaning(sent, message.argv, reading);
     case 'reply':
     case 'push':
-      return reply(sent, message, reading);
+      return replyMeaning(sent, message, reading);
     case 'ping':
     case 'pong':
-      return heartbeat(sent, about, reading);
+      return heartbeatMeaning(sent, about, reading);
     case 'stream':
       return { type: 'copy' };
     case 'snapshot':
@@ -152,7 +164,7 @@ export function saysOf(sent: Sent, about: string | null, reading: Reading): Says
       const update = noteOf(sent, 'slotsUpdated', reading);
       if (message.kind === 'fail' && fail) return { type: 'failed', node: fail.about };
       if (message.kind === 'update' && update) return { type: 'update', node: update.owner };
-      return slotSync(message) ?? { type: 'packet', text: message.kind.toUpperCase() };
+      return slotSyncMeaning(message) ?? { type: 'packet', text: message.kind.toUpperCase() };
     }
   }
 }

@@ -1,21 +1,21 @@
 // Builds a trace: the notes and messages that led to some notes of a run, found by following their causes, as
 // plain data.
 // Boundary: reads a recording up to an instant. scene/sequence chooses the notes, and makes the diagram.
-import type { Note, NoteType, ProcessState, Seen, SlotSync } from '../../engine';
-import type { Noted, Recording } from './recording';
-import { asksForVote, saysOf } from './says';
-import type { Reading } from './says';
-import type { Sent, Stamp, Trace, TraceWanted, TracedMessage, TracedNote } from './types';
+import type { Note, NoteType, ProcessState, ReadableRun, SlotSync } from '../../engine';
+import type { RecordedNote, Recording } from './recording';
+import { asksForVote, messageMeaningOf } from './says';
+import type { MeaningContext } from './says';
+import type { RecordedMessage, EventStamp, Trace, TraceQuery, TracedMessage, TracedNote } from './types';
 
-interface Search extends Reading {
+interface TraceSearch extends MeaningContext {
   readonly recording: Recording;
-  readonly notes: Set<Noted>;
+  readonly notes: Set<RecordedNote>;
   /** The messages found so far, each with the node whose failure it reports, if any. */
-  readonly messages: Map<Sent, string | null>;
+  readonly messages: Map<RecordedMessage, string | null>;
 }
 
 /** Note types that are not followed as causes, since they only say that there was trouble before. */
-const background: ReadonlySet<NoteType> = new Set([
+const backgroundNoteTypes: ReadonlySet<NoteType> = new Set([
   'clientError',
   'clientRefused',
   'clientTimeout',
@@ -29,20 +29,25 @@ const background: ReadonlySet<NoteType> = new Set([
 /** How many of a command's last tries are shown, in addition to its first. */
 const LAST_TRIES = 2;
 
-const isOrder = ({ message }: Sent): boolean => message.kind === 'request' && message.argv[0] === 'SLAVEOF';
+const isSlaveOf = ({ message }: RecordedMessage): boolean =>
+  message.kind === 'request' && message.argv[0] === 'SLAVEOF';
 
 const beginsSnapshot = ({ message }: { readonly message: { readonly kind: string } }): boolean =>
   message.kind === 'slotSync' && (message as SlotSync).step === 'begin';
 
-function add(search: Search, sent: Sent | null | undefined, about: string | null = null): void {
+function add(
+  search: TraceSearch,
+  sent: RecordedMessage | null | undefined,
+  about: string | null = null,
+): void {
   if (sent && sent.at <= search.until) search.messages.set(sent, search.messages.get(sent) ?? about);
 }
 
-function addExchange(search: Search, request: Sent): void {
+function addExchange(search: TraceSearch, request: RecordedMessage): void {
   for (const sent of [request, request.answer]) add(search, sent);
 }
 
-function addWrite(search: Search, request: Sent): void {
+function addWrite(search: TraceSearch, request: RecordedMessage): void {
   addExchange(search, request);
   if (request.lookup) addExchange(search, request.lookup);
   for (const copy of request.copies ?? []) add(search, copy);
@@ -64,22 +69,22 @@ function labelOf({ typed }: Recording, process: number, until: number): string |
  * Adds the message that led to a note, usually with its request or reply. For a sentinel's transaction, it
  * adds the SLAVEOF. For its INFO and hello, one direction is enough.
  */
-function addVia(search: Search, via: Sent, note: Note): void {
+function addVia(search: TraceSearch, via: RecordedMessage, note: Note): void {
   const request = via.message.kind === 'request' ? via : via.request;
   if (!request) return add(search, via, note.type === 'failureReported' ? note.about : null);
   if (!search.isSentinel(request.from) || note.type === 'downReported' || asksForVote(request))
     return addExchange(search, request);
-  add(search, (via === request && via.batch.find((sent) => sent.to === via.to && isOrder(sent))) || via);
+  add(search, (via === request && via.batch.find((sent) => sent.to === via.to && isSlaveOf(sent))) || via);
 }
 
-const roleAt = ({ changes }: Recording, process: number, { order }: Stamp): ProcessState | undefined =>
+const roleAt = ({ changes }: Recording, process: number, { order }: EventStamp): ProcessState | undefined =>
   changes[process]?.findLast((change) => change.order <= order && change.state !== 'frozen')?.state;
 
 /**
  * Adds an election's vote requests and their answers. Requests to replicas are left out, since replicas have
  * no vote.
  */
-function addBallot(search: Search, { batch }: Noted): void {
+function addElection(search: TraceSearch, { batch }: RecordedNote): void {
   for (const sent of batch.filter(asksForVote)) {
     if (roleAt(search.recording, sent.to, sent) === 'replica') continue;
     add(search, sent);
@@ -89,7 +94,7 @@ function addBallot(search: Search, { batch }: Noted): void {
   }
 }
 
-function addNote(search: Search, first: Noted): void {
+function addNote(search: TraceSearch, first: RecordedNote): void {
   const waiting = [first];
   for (let noted = waiting.pop(); noted; noted = waiting.pop()) {
     if (search.notes.has(noted) || noted.at > search.until) continue;
@@ -97,7 +102,7 @@ function addNote(search: Search, first: Noted): void {
     const { note, via, request, causes } = noted;
     if (request) addWrite(search, request);
     else if (via) addVia(search, via, note);
-    if (note.type === 'electionStarted' || note.type === '+try-failover') addBallot(search, noted);
+    if (note.type === 'electionStarted' || note.type === '+try-failover') addElection(search, noted);
     if (note.type === 'slotSnapshotBegun') add(search, noted.batch.find(beginsSnapshot));
     const next = note.type === 'redirected' && via ? via.sendings[via.sendings.indexOf(via) + 1] : undefined;
     if (next) addExchange(search, next);
@@ -106,14 +111,18 @@ function addNote(search: Search, first: Noted): void {
     if (held && (held.answer?.at ?? Infinity) <= search.until) addWrite(search, held);
     // A node in the minority suspects all others, which adds nothing to the cut.
     if (note.type === 'clusterDown' && note.why === 'minority') continue;
-    waiting.push(...causes.filter((cause) => !background.has(cause.note.type)));
+    waiting.push(...causes.filter((cause) => !backgroundNoteTypes.has(cause.note.type)));
   }
 }
 
-function addTyped(search: Search, { notes, since }: TraceWanted, processes: Seen['run']['processes']): void {
+function addTyped(
+  search: TraceSearch,
+  { notes, since }: TraceQuery,
+  processes: ReadableRun['run']['processes'],
+): void {
   const asked = new Set(notes);
-  const commands = new Map<string, Sent[]>();
-  let asking: Sent | null = null;
+  const commands = new Map<string, RecordedMessage[]>();
+  let asking: RecordedMessage | null = null;
   for (const sent of search.recording.typed) {
     if (sent.at > search.until || sent.message.kind !== 'request') continue;
     const { cause, exchange } = sent.message.aside;
@@ -134,7 +143,7 @@ function addTyped(search: Search, { notes, since }: TraceWanted, processes: Seen
  * Adds the latest write, migration and loss of the followed key. Earlier ones are left out, since a workload
  * may use the key all the time.
  */
-function addKey(search: Search): void {
+function addKey(search: TraceSearch): void {
   const { recording, until } = search;
   const write = recording.keyWrites.findLast(({ answer }) => (answer?.at ?? Infinity) <= until);
   if (write) addWrite(search, write);
@@ -144,9 +153,9 @@ function addKey(search: Search): void {
   }
 }
 
-const byOrder = (a: Stamp, b: Stamp): number => a.order - b.order;
+const byOrder = (a: EventStamp, b: EventStamp): number => a.order - b.order;
 
-export function traceOf(recording: Recording, run: Seen['run'], wanted: TraceWanted): Trace {
+export function traceOf(recording: Recording, run: ReadableRun['run'], wanted: TraceQuery): Trace {
   const { processes } = run;
   const until = wanted.triple.end;
   const nameOf = (process: number): string => processes[process]?.name ?? '';
@@ -156,7 +165,7 @@ export function traceOf(recording: Recording, run: Seen['run'], wanted: TraceWan
     const owner = run.claims.get(run.texts.indexOf(word));
     return owner === undefined ? `${word.slice(0, 8)}…` : `<${nameOf(owner)}>`;
   };
-  const search: Search = {
+  const search: TraceSearch = {
     recording,
     until,
     nameOf,
@@ -174,7 +183,7 @@ export function traceOf(recording: Recording, run: Seen['run'], wanted: TraceWan
   });
   const messages = [...search.messages].map(([sent, about]): TracedMessage => {
     const { at, order, from, to, arrived, dueAt } = sent;
-    const says = saysOf(sent, about, search);
+    const says = messageMeaningOf(sent, about, search);
     return {
       at,
       order,

@@ -5,20 +5,20 @@ import { create } from '../../engine';
 import type { Instant, Simulation } from '../../engine';
 import { followedKeys } from '../../runs/share/followedKeys';
 import type { Triple } from '../../runs/transcript';
-import { record } from './recording';
-import type { Listening } from './recording';
+import { startRecording } from './recording';
+import type { RecordingSession } from './recording';
 import { traceOf } from './trace';
-import type { Trace, TraceWanted } from './types';
+import type { Trace, TraceQuery } from './types';
 
-interface Replay extends Listening {
+interface Replay extends RecordingSession {
   readonly simulation: Simulation;
   readonly world: string;
   readonly done: string[];
 }
 
-function begin({ config, seed }: Triple, keys: readonly string[], world: string): Replay {
+function startReplay({ config, seed }: Triple, keys: readonly string[], world: string): Replay {
   let simulation: Simulation | null = null;
-  const listening = record(() => simulation, keys);
+  const listening = startRecording(() => simulation, keys);
   simulation = create(config, seed, { listener: listening.listener });
   listening.lookAtAll();
   return { ...listening, simulation, world, done: [] };
@@ -28,7 +28,7 @@ function begin({ config, seed }: Triple, keys: readonly string[], world: string)
  * Whether the replay can be continued for this triple: its actions so far match, and no new action lies in
  * its past.
  */
-function fits({ done, simulation }: Replay, { timeline, end }: Triple, goesOn = false): boolean {
+function canContinueReplay({ done, simulation }: Replay, { timeline, end }: Triple, goesOn = false): boolean {
   const next = timeline[done.length];
   const isKnown = (action: string, i: number): boolean => action === JSON.stringify(timeline[i]);
   return (goesOn || done.every(isKnown)) && (!next || next.at >= simulation.now || next.at > end);
@@ -50,7 +50,7 @@ function runUntil({ simulation, lookAtAll }: Replay, until: Instant): void {
   simulation.runUntil(until);
 }
 
-export function createTracer(): (wanted: TraceWanted) => Trace {
+export function createTracer(): (wanted: TraceQuery) => Trace {
   let replay: Replay | null = null;
   let timeline: Triple['timeline'] = [];
   return (asked) => {
@@ -59,7 +59,8 @@ export function createTracer(): (wanted: TraceWanted) => Trace {
     const triple = { ...asked.triple, timeline };
     const keys = followedKeys(key, timeline);
     const world = JSON.stringify([triple.config, triple.seed, keys]);
-    if (replay?.world !== world || !fits(replay, triple, goesOn)) replay = begin(triple, keys, world);
+    if (replay?.world !== world || !canContinueReplay(replay, triple, goesOn))
+      replay = startReplay(triple, keys, world);
     for (const timed of triple.timeline.slice(replay.done.length)) {
       if (timed.at > triple.end) break;
       runUntil(replay, timed.at);

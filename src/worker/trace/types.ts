@@ -7,18 +7,18 @@ import type { Triple } from '../../runs/transcript';
  * The instant of a send, an arrival or a note, and its sequence number. All three are numbered in one series,
  * since many share an instant.
  */
-export interface Stamp {
+export interface EventStamp {
   readonly at: number;
   readonly order: number;
 }
 
-export interface Arrival extends Stamp {
+export interface Arrival extends EventStamp {
   /** How many messages arrived before this one on the same link, in the same instant. */
   readonly rank: number;
 }
 
 /** A recorded message, linked to the messages and notes that belong to it. */
-export interface Sent extends Stamp {
+export interface RecordedMessage extends EventStamp {
   readonly from: number;
   readonly to: number;
   readonly message: BusMessage | ServerMessage;
@@ -26,27 +26,27 @@ export interface Sent extends Stamp {
   dueAt: number | null;
   arrived: Arrival | null;
   /** The receiver's answer to this message, and the notes that it made while handling it. */
-  answer?: Sent;
+  answer?: RecordedMessage;
   notes?: Note[];
   /** The messages that the sender sent while handling the same input, including this one. */
-  readonly batch: readonly Sent[];
+  readonly batch: readonly RecordedMessage[];
   /** The messages with which the receiver forwarded this one, if it is a published message. */
-  relayed?: Sent[];
+  relayed?: RecordedMessage[];
   /** The lookup with which the client found the master, if this is a command. */
-  lookup?: Sent | undefined;
+  lookup?: RecordedMessage | undefined;
   /** The request that this message answers, if it is a reply. */
-  request?: Sent;
+  request?: RecordedMessage;
   /** Every sending of this same message object: a broadcast, or the tries of one request. */
-  readonly sendings: readonly Sent[];
+  readonly sendings: readonly RecordedMessage[];
   /** The messages of the replication stream that carry this request, if it is a write. */
-  copies?: Sent[];
+  copies?: RecordedMessage[];
 }
 
-export interface Change extends Stamp {
+export interface ProcessStateChange extends EventStamp {
   readonly state: ProcessState;
 }
 
-type Plain =
+type PlainMeaningType =
   | 'copy'
   | 'snapshot'
   | 'slotRequest'
@@ -63,16 +63,16 @@ type Plain =
   | 'ownSlots'
   | 'mfstart'
   | 'paused';
-type AboutNode = 'suspects' | 'failed' | 'isDown' | 'votesFor' | 'newMaster' | 'update' | 'gossip';
+type NodeMeaningType = 'suspects' | 'failed' | 'isDown' | 'votesFor' | 'newMaster' | 'update' | 'gossip';
 
 /** What a traced message means. The sequence diagram turns it into a label. */
-export type Says =
-  | { readonly type: Plain }
-  | { readonly type: AboutNode; readonly node: string }
+export type MessageMeaning =
+  | { readonly type: PlainMeaningType }
+  | { readonly type: NodeMeaningType; readonly node: string }
   | { readonly type: 'command' | 'reply' | 'error' | 'packet'; readonly text: string }
   | { readonly type: 'redirect'; readonly how: 'MOVED' | 'ASK'; readonly node: string };
 
-export interface TraceWanted {
+export interface TraceQuery {
   /** The run to trace. Its `end` is the instant that is queried. */
   readonly triple: Triple;
   /**
@@ -88,17 +88,17 @@ export interface TraceWanted {
   readonly since: number;
 }
 
-export interface TracedMessage extends Stamp {
+export interface TracedMessage extends EventStamp {
   readonly from: string;
   readonly to: string;
-  readonly says: Says;
+  readonly says: MessageMeaning;
   /** The message's arrival, or null if it has not arrived. */
   readonly arrived: Arrival | null;
   /** When the message is or was due, or null if a cut held it back. */
   readonly dueAt: number | null;
 }
 
-export interface TracedNote extends Stamp {
+export interface TracedNote extends EventStamp {
   readonly note: Note;
   /**
    * The process that made the note. It differs from `note.process` for a client that is tied to one server.
@@ -111,7 +111,7 @@ export interface TracedProcess {
   readonly kind: string;
   /** The name from CLIENT SETNAME. */
   readonly label?: string | undefined;
-  readonly changes: readonly Change[];
+  readonly changes: readonly ProcessStateChange[];
 }
 
 export interface Trace {

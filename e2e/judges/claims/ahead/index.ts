@@ -1,8 +1,8 @@
 // The judge of the steps that are still to come, and of what the story rules out.
 import type { Note } from '../../../../src/engine';
-import type { Never } from '../../../../src/i18n/chapters';
-import { comingOf, isAtRest } from '../../../../src/story/chapters/ahead';
-import type { Coming } from '../../../../src/story/chapters/ahead';
+import type { BlockedStep } from '../../../../src/i18n/chapters';
+import { forecastSteps, isAtRest } from '../../../../src/story/chapters/ahead';
+import type { StepForecast } from '../../../../src/story/chapters/ahead';
 import type { RandomRun } from '../../randomRun';
 import type { Screen } from '../../screens';
 import { chaptersOn } from '../chapters';
@@ -24,14 +24,14 @@ function horizons({ run }: Screen): { readonly step: number; readonly never: num
 }
 
 /** The index of the first step that does not come, or -1. */
-function firstMissing(screen: Screen, { ahead, about }: Coming): number {
+function firstMissing(screen: Screen, { ahead, about }: StepForecast): number {
   const future = ahead.some((step) => byReader.has(step)) ? ownFuture(screen) : futureOf(screen);
   return ahead.findIndex(
     (step) => !stepClaims[step]({ screen, future, about: about ?? '', within: horizons(screen).step }),
   );
 }
 
-function ruledOut(screen: Screen, never: Never): Statement {
+function ruledOut(screen: Screen, never: BlockedStep): Statement {
   const hasNoLeader = ['belowQuorum', 'tooFewSentinels', 'sentinelsApart'].includes(never.why);
   const refutes = (note: Note): boolean =>
     replaces(screen, never.node, note) ||
@@ -51,7 +51,7 @@ function ruledOut(screen: Screen, never: Never): Statement {
 /** Since when the steps of a run have hidden the next actions, without a new chapter. */
 const waits = new WeakMap<RandomRun, number>();
 
-function hidesTooLong(screen: Screen, coming: Coming): boolean {
+function hidesTooLong(screen: Screen, coming: StepForecast): boolean {
   const { now, config } = screen.run.simulation;
   const since = isAtRest(coming)
     ? now
@@ -63,11 +63,11 @@ function hidesTooLong(screen: Screen, coming: Coming): boolean {
 }
 
 /** The election is neither a step to come nor a chapter. */
-const skipsElection = (screen: Screen, { ahead }: Coming): boolean =>
+const skipsElection = (screen: Screen, { ahead }: StepForecast): boolean =>
   !ahead.includes('elect') &&
   !chaptersOn(screen).some(({ summary }) => summary.type === 'election' && summary.step !== 'expired');
 
-export function statementsOf(screen: Screen, coming: Coming): Statement[] {
+export function statementsOf(screen: Screen, coming: StepForecast): Statement[] {
   let missing: number | undefined;
   const isStuck = hidesTooLong(screen, coming);
   const steps = coming.ahead.map((step, index): Statement => ({
@@ -83,9 +83,9 @@ export function statementsOf(screen: Screen, coming: Coming): Statement[] {
   return coming.never ? [...steps, ruledOut(screen, coming.never)] : steps;
 }
 
-export function comingOn(screen: Screen): Coming {
+export function comingOn(screen: Screen): StepForecast {
   const { look } = screen;
-  return comingOf(chaptersOn(screen), { ...look, nodes: [...look.nodes, ...look.sentinels] });
+  return forecastSteps(chaptersOn(screen), { ...look, nodes: [...look.nodes, ...look.sentinels] });
 }
 
 export const aheadJudge: ClaimJudge = {

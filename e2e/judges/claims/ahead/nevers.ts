@@ -1,7 +1,7 @@
 // The reasons why a master will not be replaced, checked against the engine's state. index.ts checks in a fork that it is not.
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { Master } from '../../../../src/engine/sentinel/state';
-import type { Never } from '../../../../src/i18n/chapters';
+import type { BlockedStep } from '../../../../src/i18n/chapters';
 import type { Screen } from '../../screens';
 import { clusterOf, nameAt, nameOfId, namesOfKind, notesOf, sentinelOf, stateOf } from '../chapters/evidence';
 import { hasReplica } from '../cluster/nodes';
@@ -50,83 +50,85 @@ const isMajority = (at: Screen, need: number): boolean =>
     (name) => need === (new Set(clusterOf(at, name).ownership.owners.filter(Boolean)).size >> 1) + 1,
   );
 
-export const neverClaims: Readonly<Record<Never['why'], (never: Never, at: Screen) => Clauses>> = {
-  nobodyLeft: (_, at) => ({ 'no node runs': running(at, 'node').length === 0 }),
-  noMajority: ({ node, have, need }, at) => ({
-    'so many other masters run': votersBesides(at, node).length === have,
-    'it takes more': have < need && isMajority(at, need),
-    'it has a replica to vote for': hasReplica(at, node),
-  }),
-  noAgreement: ({ node }, at) => ({
-    'it is cut from a master': running(at, 'node').some((other) => isParted(at, node, other)),
-  }),
-  newAddresses: (_, at) => ({
-    'nodes have moved': running(at, 'node').filter((name) => hasMoved(at, name)).length > 1,
-  }),
-  noReplica: ({ node }, at) => ({ 'no replica runs': replicasOf(at, node).length === 0 }),
-  replicaCutOff: ({ node, need }, at) => ({
-    'it takes so many votes': isMajority(at, need),
-    'no replica reaches them': replicasOf(at, node).every(
-      (replica) =>
-        votersBesides(at, node).filter(
-          (voter) => !isParted(at, replica, voter) && !(hasMoved(at, replica) && hasMoved(at, voter)),
-        ).length < need,
-    ),
-  }),
-  dataTooOld: ({ node }, at) => ({
-    'a replica has long been without it': replicasOf(at, node).some((name) => {
-      const { master, parameters } = serverOf(at, name);
-      const limit = parameters['cluster-replica-validity-factor'] * parameters['cluster-node-timeout'] * 1000;
-      return (
-        limit > 0 &&
-        master?.state !== 'connected' &&
-        stateOf(at).now - (master?.downSince ?? -Infinity) > limit
-      );
+export const neverClaims: Readonly<Record<BlockedStep['why'], (never: BlockedStep, at: Screen) => Clauses>> =
+  {
+    nobodyLeft: (_, at) => ({ 'no node runs': running(at, 'node').length === 0 }),
+    noMajority: ({ node, have, need }, at) => ({
+      'so many other masters run': votersBesides(at, node).length === have,
+      'it takes more': have < need && isMajority(at, need),
+      'it has a replica to vote for': hasReplica(at, node),
     }),
-  }),
-  forbidden: ({ node }, at) => ({
-    'a replica has that setting': replicasOf(at, node).some(
-      (name) => serverOf(at, name).parameters['cluster-replica-no-failover'],
-    ),
-  }),
-  belowQuorum: ({ need, differs }, at) => ({
-    'all have that quorum': differs === true || watching(at).every(([, { quorum }]) => quorum === need),
-    'that is the quorum': watching(at).some(([, { quorum }]) => quorum === need),
-  }),
-  tooFewSentinels: ({ have, need }, at) => ({
-    'so many watch': watching(at).length === have,
-    'it takes more': have < need && isLeadersNeed(at, need),
-  }),
-  sentinelsApart: ({ need }, at) => ({
-    'it takes so many': isLeadersNeed(at, need),
-    'enough would run': watching(at).length >= need,
-  }),
-  priorityZero: (_, at) => ({
-    'a replica has priority 0': running(at, 'server').some(
-      (name) => serverOf(at, name).parameters['replica-priority'] === 0,
-    ),
-  }),
-  replicaStale: ({ node }, at) => ({
-    'a replica has long been without a master': replicasOf(at, node).some((name) =>
-      watching(at).some(
-        ([, { downAfter }]) =>
-          stateOf(at).now - (serverOf(at, name).master?.downSince ?? Infinity) > 10_000 * Number(downAfter),
+    noAgreement: ({ node }, at) => ({
+      'it is cut from a master': running(at, 'node').some((other) => isParted(at, node, other)),
+    }),
+    newAddresses: (_, at) => ({
+      'nodes have moved': running(at, 'node').filter((name) => hasMoved(at, name)).length > 1,
+    }),
+    noReplica: ({ node }, at) => ({ 'no replica runs': replicasOf(at, node).length === 0 }),
+    replicaCutOff: ({ node, need }, at) => ({
+      'it takes so many votes': isMajority(at, need),
+      'no replica reaches them': replicasOf(at, node).every(
+        (replica) =>
+          votersBesides(at, node).filter(
+            (voter) => !isParted(at, replica, voter) && !(hasMoved(at, replica) && hasMoved(at, voter)),
+          ).length < need,
       ),
-    ),
-  }),
-  replicaUnknown: ({ node }, at) => ({
-    'a sentinel lacks the address of a replica': replicasOf(at, node).some((name) =>
-      watching(at).some(
-        ([, { replicas }]) => ![...replicas.values()].some(({ address }) => nameAt(at, address) === name),
+    }),
+    dataTooOld: ({ node }, at) => ({
+      'a replica has long been without it': replicasOf(at, node).some((name) => {
+        const { master, parameters } = serverOf(at, name);
+        const limit =
+          parameters['cluster-replica-validity-factor'] * parameters['cluster-node-timeout'] * 1000;
+        return (
+          limit > 0 &&
+          master?.state !== 'connected' &&
+          stateOf(at).now - (master?.downSince ?? -Infinity) > limit
+        );
+      }),
+    }),
+    forbidden: ({ node }, at) => ({
+      'a replica has that setting': replicasOf(at, node).some(
+        (name) => serverOf(at, name).parameters['cluster-replica-no-failover'],
       ),
-    ),
-  }),
-  replicaUnreachable: ({ node }, at) => ({
-    'a sentinel cannot talk to a replica': running(at, 'server').some(
-      (name) =>
-        name !== node &&
-        (serverOf(at, name).parameters.requirepass !== '' ||
-          watching(at).some(([sentinel]) => isParted(at, sentinel, name))),
-    ),
-  }),
-};
+    }),
+    belowQuorum: ({ need, differs }, at) => ({
+      'all have that quorum': differs === true || watching(at).every(([, { quorum }]) => quorum === need),
+      'that is the quorum': watching(at).some(([, { quorum }]) => quorum === need),
+    }),
+    tooFewSentinels: ({ have, need }, at) => ({
+      'so many watch': watching(at).length === have,
+      'it takes more': have < need && isLeadersNeed(at, need),
+    }),
+    sentinelsApart: ({ need }, at) => ({
+      'it takes so many': isLeadersNeed(at, need),
+      'enough would run': watching(at).length >= need,
+    }),
+    priorityZero: (_, at) => ({
+      'a replica has priority 0': running(at, 'server').some(
+        (name) => serverOf(at, name).parameters['replica-priority'] === 0,
+      ),
+    }),
+    replicaStale: ({ node }, at) => ({
+      'a replica has long been without a master': replicasOf(at, node).some((name) =>
+        watching(at).some(
+          ([, { downAfter }]) =>
+            stateOf(at).now - (serverOf(at, name).master?.downSince ?? Infinity) > 10_000 * Number(downAfter),
+        ),
+      ),
+    }),
+    replicaUnknown: ({ node }, at) => ({
+      'a sentinel lacks the address of a replica': replicasOf(at, node).some((name) =>
+        watching(at).some(
+          ([, { replicas }]) => ![...replicas.values()].some(({ address }) => nameAt(at, address) === name),
+        ),
+      ),
+    }),
+    replicaUnreachable: ({ node }, at) => ({
+      'a sentinel cannot talk to a replica': running(at, 'server').some(
+        (name) =>
+          name !== node &&
+          (serverOf(at, name).parameters.requirepass !== '' ||
+            watching(at).some(([sentinel]) => isParted(at, sentinel, name))),
+      ),
+    }),
+  };

@@ -2,7 +2,7 @@
 import type { Action, Instant, Note } from '../../../../src/engine';
 import type { ClientState } from '../../../../src/engine/client/state';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
-import type { Ahead } from '../../../../src/i18n/chapters';
+import type { UpcomingStep } from '../../../../src/i18n/chapters';
 import type { Screen } from '../../screens';
 import { clusterOf, nameAt, nameOfId, namesOfKind, rowsAbout } from '../chapters/evidence';
 import { processOf, serverOf } from '../headlines/truth';
@@ -17,7 +17,7 @@ export interface Case {
   readonly within: number;
 }
 
-export const byReader: ReadonlySet<Ahead> = new Set<Ahead>([
+export const byReader: ReadonlySet<UpcomingStep> = new Set<UpcomingStep>([
   'killMaster',
   'killReplica',
   'promoteByHand',
@@ -90,7 +90,7 @@ const isKnownToAll = (then: Screen, about: string): boolean =>
     (name) => clusterOf(then, name).table.members.ids.length === 1 || rowsAbout(then, name, about).length > 0,
   );
 
-export const stepClaims: Readonly<Record<Ahead, (of: Case) => boolean>> = {
+export const stepClaims: Readonly<Record<UpcomingStep, (of: Case) => boolean>> = {
   killMaster: (of) =>
     serverOf(of.screen, of.about).master === null && does(of, { type: 'kill', id: of.about }),
   killReplica: (of) =>

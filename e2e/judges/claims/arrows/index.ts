@@ -5,15 +5,15 @@ import { gossipFlags, gossipId } from '../../../../src/engine/cluster/messages';
 import { linkOf } from '../../../../src/engine/sentinel/links';
 import type { ArrowKind } from '../../../../src/i18n/stage';
 import { readFlights } from '../../../../src/scene/diagram/flights';
-import { messagesIn, wordingsOf } from '../../../../src/scene/diagram/messages';
-import type { Message } from '../../../../src/scene/diagram/messages';
+import { arrowMessagesIn, arrowWordings } from '../../../../src/scene/diagram/messages';
+import type { ArrowMessage } from '../../../../src/scene/diagram/messages';
 import type { RandomRun } from '../../randomRun';
 import type { Wire } from '../../wire';
 import type { ClaimJudge } from '../claim';
 import { truthOf } from '../labels/truth';
 import type { Truth } from '../labels/truth';
 
-type Claim = (message: BusMessage | ServerMessage, arrow: Message, truth: Truth) => boolean;
+type Claim = (message: BusMessage | ServerMessage, arrow: ArrowMessage, truth: Truth) => boolean;
 type Claims = Readonly<Partial<Record<ArrowKind, Claim>>>;
 
 /** The id in a message is that of the process, or was before a reset. */
@@ -49,7 +49,7 @@ const ofSentinels: Claims = {
   update: order,
 };
 
-function awaitsAnswer({ from, to }: Message, truth: Truth): boolean {
+function awaitsAnswer({ from, to }: ArrowMessage, truth: Truth): boolean {
   if (truth.slotted) return (truth.cluster(from).table.pingSent[truth.cluster(to).id] ?? 0) !== 0;
   const group = truth.group(from);
   const servers = group ? [group, ...group.replicas.values()] : [];
@@ -60,7 +60,7 @@ function awaitsAnswer({ from, to }: Message, truth: Truth): boolean {
 }
 
 /** Not on the wire: its connection is not open yet, has failed, or waits for an acknowledgement. The sender's notes have it. */
-function isAttempted({ kind, from, to }: Message, notes: readonly Note[]): boolean {
+function isAttempted({ kind, from, to }: ArrowMessage, notes: readonly Note[]): boolean {
   const askedAt = (candidate: string): number =>
     notes.findLastIndex(
       ({ type, process }) =>
@@ -74,7 +74,7 @@ function isAttempted({ kind, from, to }: Message, notes: readonly Note[]): boole
 }
 
 /** Why the arrow is false, or null. A vote of an earlier election does not count. */
-export function checkArrow(arrow: Message, run: RandomRun, wire: Wire): string | null {
+export function checkArrow(arrow: ArrowMessage, run: RandomRun, wire: Wire): string | null {
   const truth = truthOf(run.simulation);
   const { kind, from, to } = arrow;
   if (kind === 'noAnswer') return awaitsAnswer(arrow, truth) ? null : 'it waits for no answer';
@@ -107,12 +107,12 @@ export const arrows: ClaimJudge = {
       flights: wire.frame().flights,
     };
     const truth = truthOf(simulation);
-    return messagesIn(input, readFlights(input))
+    return arrowMessagesIn(input, readFlights(input))
       .filter(({ to }) => truth.seated.includes(to))
       .map((arrow) => ({
         kind: truth.slotted ? arrow.kind : `sentinel:${arrow.kind}`,
         text: (words) =>
-          `${arrow.from} → ${arrow.to}: ${wordingsOf(arrow, (truth.slotted ? words : words.slotless).stage)[0]}`,
+          `${arrow.from} → ${arrow.to}: ${arrowWordings(arrow, (truth.slotted ? words : words.slotless).stage)[0]}`,
         check: () => checkArrow(arrow, run, wire),
       }));
   },

@@ -5,8 +5,8 @@ import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { splitText } from '../../../../src/runs/transcript/words';
-import { answeredHop, clientIn, detailOf } from '../../../../src/scene/diagram/exchange';
-import type { DetailKind } from '../../../../src/scene/diagram/exchange';
+import { answeredHop, senderNameOf, requestDetailOf } from '../../../../src/scene/diagram/exchange';
+import type { RequestDetailKind } from '../../../../src/scene/diagram/exchange';
 import type { Exchange, Hop } from '../../../../src/story/state/run';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
@@ -90,7 +90,7 @@ const failedBy =
 /** Returns the key of a GET or SET. No other command in random runs has one. */
 const keyOf = ({ text }: Exchange): string | undefined => /^(?:GET|SET) (\S+)/.exec(text)?.[1];
 
-const lines: Readonly<Record<DetailKind, Claim>> = {
+const lines: Readonly<Record<RequestDetailKind, Claim>> = {
   timeout: failedBy('clientTimeout'),
   refused: failedBy('clientRefused', 'Could not connect'),
   disconnected: failedBy('clientDisconnected', 'Error: Server closed'),
@@ -141,7 +141,7 @@ function isAnswered(said: Exchange, hop: Hop, screen: Screen): boolean {
 function statementsOf(said: Exchange | null, screen: Screen): Statement[] {
   const { processes, config } = screen.run.simulation;
   const stage = (words: Catalogue) => (config.deployment === 'cluster' ? words : words.slotless).stage;
-  const client = clientIn(processes, said);
+  const client = senderNameOf(processes, said);
   const statement = (
     kind: string,
     text: Statement['text'],
@@ -161,7 +161,7 @@ function statementsOf(said: Exchange | null, screen: Screen): Statement[] {
         () => client === null || ['client', 'workload'].includes(processOf(screen, client).kind),
       ),
     ];
-  const { kind } = detailOf(said, en.stage);
+  const { kind } = requestDetailOf(said, en.stage);
   const answered = answeredHop(said);
   const last = said.hops.at(-1);
   return [
@@ -173,7 +173,7 @@ function statementsOf(said: Exchange | null, screen: Screen): Statement[] {
     ),
     statement(
       kind,
-      (words) => `${said.text}: ${detailOf(said, stage(words)).text}`,
+      (words) => `${said.text}: ${requestDetailOf(said, stage(words)).text}`,
       'that became of it',
       () => lines[kind](said, last, screen),
     ),

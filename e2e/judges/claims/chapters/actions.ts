@@ -5,7 +5,7 @@ import { isAction } from '../../../../src/engine/actions/notes';
 import type { ClientState } from '../../../../src/engine/client/state';
 import { ownerOf } from '../../../../src/engine/cluster/slots';
 import { keyCount } from '../../../../src/engine/server';
-import type { By } from '../../../../src/i18n/chapters';
+import type { ChapterActor } from '../../../../src/i18n/chapters';
 import type { Side } from '../../../../src/i18n/cut';
 import { commandText, replyText } from '../../../../src/i18n/wire';
 import { ownsSlot } from '../cluster/nodes';
@@ -30,7 +30,7 @@ import type { Claim, Claims, Evidence } from './evidence';
 import { isVersionOf } from '../labels/version';
 import { skippedClauses } from './valkeyRules';
 
-const isBy = (at: Evidence, by: By): boolean =>
+const isBy = (at: Evidence, by: ChapterActor): boolean =>
   by === 'chaos' ? stateOf(at).chaos !== null : actionsAt(at).length > 0;
 const clientsIn = (at: Evidence): string[] => namesOfKind(at, 'client', 'workload');
 

@@ -4,7 +4,7 @@ import { chapterText } from '../../../../src/story/chapters/text';
 import { clock } from '../../../../src/engine/cluster/cluster';
 import { SLOTS, ownerOf } from '../../../../src/engine/cluster/slots';
 import { FAIL, FAILING, MASTER, hasFlag } from '../../../../src/engine/cluster/table';
-import { MOST_NAMES } from '../../../../src/i18n/chapters';
+import { MAX_LISTED_NAMES } from '../../../../src/i18n/chapters';
 import { chaptersOf } from '../../../../src/story/chapters';
 import type { Screen } from '../../screens';
 import { allNodes, claims } from '../cluster/nodes';
@@ -312,7 +312,7 @@ export const clusterClaims = {
       [...clusterOf(at, name).forgotten.keys()].some((id) => nameOfId(at, id) === node),
     ),
     'the list is complete':
-      by.length > MOST_NAMES ||
+      by.length > MAX_LISTED_NAMES ||
       since(at, 'forgotten').every(({ about, process }) => about !== node || by.includes(process)),
   }),
   leftShard: ({ node }, at) => ({

@@ -2,7 +2,12 @@
 import { stillLost } from '../../../../src/engine/checkers/recovery';
 import { ledgerOf } from '../../../../src/engine/survey/observers';
 import type { ChapterSummary, SummaryType } from '../../../../src/i18n/chapters';
-import { chaptersOf, withConditions, withKeyLosses, withLosses } from '../../../../src/story/chapters';
+import {
+  chaptersOf,
+  withConditions,
+  withKeyLosses,
+  withLostWriteCounts,
+} from '../../../../src/story/chapters';
 import type { Chapter } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
 import type { RandomRun } from '../../randomRun';
@@ -179,7 +184,7 @@ export function chaptersOn({ look, run }: Screen): readonly Chapter[] {
   const last = look.notes.at(-1) ?? look;
   const chapters = noted.get(last) ?? chaptersOf(look.notes, look.run);
   noted.set(last, chapters);
-  const counted = withLosses(chapters, stillLost(ledgerOf(run.simulation.state)), look.nodes);
+  const counted = withLostWriteCounts(chapters, stillLost(ledgerOf(run.simulation.state)), look.nodes);
   return withConditions(withKeyLosses(counted, look.nodes), look.nodes, look.run.config);
 }
 

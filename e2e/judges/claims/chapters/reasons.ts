@@ -3,7 +3,7 @@ import { memoryOf } from '../../../../src/engine/checkers/copies';
 import { hasDeleted, holds } from '../../../../src/engine/checkers/histories';
 import type { Histories } from '../../../../src/engine/checkers/histories';
 import type { Ledger } from '../../../../src/engine/checkers/ledger';
-import type { Why } from '../../../../src/engine/checkers/row';
+import type { WriteLossReason } from '../../../../src/engine/checkers/row';
 import { rowAt } from '../../../../src/engine/checkers/rows';
 import { versionIn } from '../../../../src/engine/checkers/survival';
 import type { Write } from '../../../../src/engine/checkers/write';
@@ -52,7 +52,7 @@ const hasEnded = (loss: Loss): boolean =>
 const copied = ({ at, last, write }: Loss): string =>
   notesOf(at, 'fullResync').findLast(({ process }) => process === last)?.master ?? write.by;
 
-const claims: Readonly<Record<Why, (loss: Loss) => boolean>> = {
+const claims: Readonly<Record<WriteLossReason, (loss: Loss) => boolean>> = {
   unreplicated: (loss) => hasEnded(loss) && !loss.servers.some((name) => inMemory(loss, name)),
   minority: ({ at }) =>
     at.run.timeline.some(({ action }) => action.type === 'chaos') || notesOf(at, 'cut').length > 0,

@@ -1,6 +1,6 @@
 // The shape of a claim about a cluster's headline, and the clauses that many of them share.
 import type { Note } from '../../../../src/engine';
-import type { Refused, Situation, SituationOf } from '../../../../src/i18n/situation';
+import type { RefusedRequests, Situation, SituationOf } from '../../../../src/i18n/situation';
 import type { Screen } from '../../screens';
 import { isAllServed, serviceOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
@@ -16,7 +16,11 @@ export interface Claim<S> {
 
 export type Claims = { readonly [K in Situation['type']]: Claim<SituationOf<K>> };
 
-export function refusedClauses(refused: Refused, masters: readonly string[], screen: Screen): Clauses {
+export function refusedClauses(
+  refused: RefusedRequests,
+  masters: readonly string[],
+  screen: Screen,
+): Clauses {
   const ring = serviceOf(screen);
   const isDown =
     ring.every(({ blocker }) => blocker) &&

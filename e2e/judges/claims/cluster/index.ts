@@ -1,8 +1,8 @@
 // The judge of headlines and quiet lines in clusters.
 import { growthSituationOf } from '../../../../src/story/headline/growth';
 import { labSituationOf } from '../../../../src/story/headline/lab';
-import type { Said, Situation } from '../../../../src/i18n';
-import { situationOf } from '../../../../src/story/headline/situation';
+import type { HeadlineText, Situation } from '../../../../src/i18n';
+import { clusterSituationOf } from '../../../../src/story/headline/situation';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { rememberService } from '../headlines/otherOutages';
@@ -26,7 +26,7 @@ export function statementOf(said: Situation, screen: Screen): Statement {
   return {
     kind: said.type === 'outage' ? outageKind(said.cause) : said.type,
     text({ situations }) {
-      const { headline, line } = (situations[said.type] as (of: Situation) => Said)(said);
+      const { headline, line } = (situations[said.type] as (of: Situation) => HeadlineText)(said);
       return `${headline} / ${line}`;
     },
     check: () =>
@@ -45,6 +45,6 @@ export const clusterJudge: ClaimJudge = {
     rememberLoad(screen);
     return (labSituationOf(screen.look) ?? growthSituationOf(screen.look))
       ? []
-      : [statementOf(situationOf(screen.look), screen)];
+      : [statementOf(clusterSituationOf(screen.look), screen)];
   },
 };

@@ -6,11 +6,16 @@ import type { SeenServer } from '../../../../src/engine/checkers/world';
 import { eachEntry } from '../../../../src/engine/server/keyspace/dataset';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import { ledgerOf } from '../../../../src/engine/survey/observers';
-import type { DataView, HotKey, Unreplicated } from '../../../../src/engine/survey/view';
+import type { DataView, HotKey, UnreplicatedWrites } from '../../../../src/engine/survey/view';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { countHidden } from '../../../../src/engine/server/keyspace/imports';
 import { keyCountOf } from '../../../../src/scene/diagram/keyCounts';
-import { pileText, pilesIn, storeText, storesIn } from '../../../../src/scene/diagram/data';
+import {
+  pileText,
+  writePilesIn,
+  storageSummaryText,
+  storageSummariesIn,
+} from '../../../../src/scene/diagram/data';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
@@ -19,7 +24,7 @@ import type { Clauses } from '../headlines/truth';
 import { diskClauses, valuesIn } from './disk';
 
 const serversOn = ({ run }: Screen): readonly SeenServer[] => serversOf(run.simulation.state);
-const figureIn = (text: string): number => Number(text.replaceAll(/\D/g, ''));
+const numberIn = (text: string): number => Number(text.replaceAll(/\D/g, ''));
 
 /** As DBSIZE: the target of an atomic migration hides what it has got so far. */
 function keysOn(screen: Screen, name: string): number {
@@ -58,7 +63,7 @@ function hotClauses({ key, slot, share }: HotKey, screen: Screen): Clauses {
 /** A client waits so long before it sends a command again (C25), µs. */
 const RETRY_AFTER = 100_000;
 
-function pileClauses({ name, writes, isPartial }: Unreplicated, screen: Screen): Clauses {
+function pileClauses({ name, writes, isPartial }: UnreplicatedWrites, screen: Screen): Clauses {
   const simulation: Simulation = screen.run.simulation;
   const servers = serversOn(screen);
   const own = simulation
@@ -151,7 +156,7 @@ export function dataStatements(screen: Screen, data: DataView): Statement[] {
     ...nodes.flatMap((node) => {
       const count = keyCountOf(node, input());
       const clauses = () => ({
-        'it holds so many': figureIn(count?.text ?? '') === keysOn(screen, node.name),
+        'it holds so many': numberIn(count?.text ?? '') === keysOn(screen, node.name),
       });
       return count
         ? said('keys', (words) => `${node.name}: ${keyCountOf(node, input(words))?.text}`, clauses)
@@ -166,10 +171,10 @@ export function dataStatements(screen: Screen, data: DataView): Statement[] {
           ),
         ]
       : []),
-    ...pilesIn(data, en.stage).map(({ kind, name }, place) =>
+    ...writePilesIn(data, en.stage).map(({ kind, name }, place) =>
       said(
         kind,
-        (words) => pilesIn(data, words.stage).map(pileText)[place] ?? '',
+        (words) => writePilesIn(data, words.stage).map(pileText)[place] ?? '',
         () => {
           if (kind === 'atRisk') return riskClauses(name, data, screen);
           const pile = unreplicated.find((each) => each.name === name);
@@ -177,14 +182,14 @@ export function dataStatements(screen: Screen, data: DataView): Statement[] {
         },
       ),
     ),
-    ...storesIn(input()).map(({ kind, keys }, place) =>
+    ...storageSummariesIn(input()).map(({ kind, keys }, place) =>
       said(
         kind,
-        (words) => storesIn(input(words)).map(storeText)[place] ?? '',
+        (words) => storageSummariesIn(input(words)).map(storageSummaryText)[place] ?? '',
         () =>
           kind === 'disk' && disk
             ? diskClauses(disk, screen)
-            : { 'memory holds so many': figureIn(keys) === keysOn(screen, disk?.name ?? '') },
+            : { 'memory holds so many': numberIn(keys) === keysOn(screen, disk?.name ?? '') },
       ),
     ),
   ];

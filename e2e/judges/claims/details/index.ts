@@ -6,9 +6,14 @@ import type { AnswerTo, Question } from '../../../../src/engine/insight';
 import { databaseAt, slotEntries } from '../../../../src/engine/server/keyspace/dataset';
 import type { Blocker, ClientView } from '../../../../src/engine/survey/view';
 import type { Outage } from '../../../../src/i18n';
-import { readSlots, slotsName } from '../../../../src/story/state/picked';
-import { rangesText, slotTableOf, stretchOf, subjectOf } from '../../../../src/story/headline/details';
-import type { Stretch } from '../../../../src/story/headline/details';
+import { parseSlotSelection, slotsName } from '../../../../src/story/state/picked';
+import {
+  rangesText,
+  slotTableOf,
+  slotRangeInfoOf,
+  detailsTargetOf,
+} from '../../../../src/story/headline/details';
+import type { SlotRangeInfo } from '../../../../src/story/headline/details';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
 import { endingOf } from '../headlines/ending';
@@ -69,7 +74,7 @@ function isCause({ cause, node, isEnding }: Blocker, truth: Truth, screen: Scree
 }
 
 function ofStretch(
-  { slots, owner, blocker, readsFail, replicas, keys }: Stretch,
+  { slots, owner, blocker, readsFail, replicas, keys }: SlotRangeInfo,
   truth: Truth,
   screen: Screen,
 ): Statement {
@@ -135,10 +140,10 @@ export const details: ClaimJudge = {
       ...clients.flatMap((client) => ofClient(client, truth, screen)),
       ...one(look.ring)
         .filter(({ first, last }) =>
-          readSlots(subjectOf({ ...look, selection: slotsName(first, last) }) ?? ''),
+          parseSlotSelection(detailsTargetOf({ ...look, selection: slotsName(first, last) }) ?? ''),
         )
         .map(({ first, last }) =>
-          ofStretch(stretchOf([first, last], look, ask({ kind: 'slots' }, screen)), truth, screen),
+          ofStretch(slotRangeInfoOf([first, last], look, ask({ kind: 'slots' }, screen)), truth, screen),
         ),
     ];
   },

@@ -2,7 +2,7 @@
 import type { ServerMessage } from '../../../../src/engine';
 import type { SeenConnection, SeenEnd, SeenLink } from '../../../../src/engine/insight';
 import { eachCut } from '../../../../src/engine/kernel/paths';
-import { cutOf } from '../../../../src/story/headline/details';
+import { linkCutOf } from '../../../../src/story/headline/details';
 import type { LinkCut } from '../../../../src/story/headline/details';
 import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
@@ -42,7 +42,7 @@ const purposes: Readonly<
   client: ({ from }, truth) => !truth.seated.includes(from),
 };
 
-type Knows<K> = (said: Extract<SeenEnd, { as: K }>, truth: Truth, screen: Screen) => Clauses;
+type LinkEndClaim<K> = (said: Extract<SeenEnd, { as: K }>, truth: Truth, screen: Screen) => Clauses;
 
 const isPast = (...agos: (number | null)[]): Clauses => ({
   'its times are in the past': agos.every((ms) => ms === null || ms >= 0),
@@ -54,7 +54,7 @@ const wasHeard = (name: string, of: string, ago: number | null, { wire, run }: S
   ago * 1000 >= run.simulation.now - 1000 || // a world begins with its replicas in step
   (wire?.sent(of, name) ?? []).some(({ sentAt }) => sentAt <= run.simulation.now - ago * 1000);
 
-const knows: { readonly [K in SeenEnd['as']]: Knows<K> } = {
+const knows: { readonly [K in SeenEnd['as']]: LinkEndClaim<K> } = {
   peer: ({ name, of, flags, pingSent, pongReceived }, truth) => ({
     ...isPast(pingSent, pongReceived),
     'its table has that role':
@@ -85,7 +85,7 @@ export const linkKinds: readonly string[] = [
 ];
 
 export function ofLink(link: SeenLink, truth: Truth, screen: Screen): Statement[] {
-  const cut = cutOf(link);
+  const cut = linkCutOf(link);
   function countCuts(): number {
     const ends = link.ends.map((name) => indexOf(screen, name));
     let count = 0;
@@ -107,7 +107,7 @@ export function ofLink(link: SeenLink, truth: Truth, screen: Screen): Statement[
     ...link.known.map((said): Statement => ({
       kind: `knows:${said.as}`,
       text: ({ details }) => `${details.link.knows(said.name, said.of)}: ${JSON.stringify(said)}`,
-      check: () => firstFalse((knows[said.as] as Knows<SeenEnd['as']>)(said, truth, screen)),
+      check: () => firstFalse((knows[said.as] as LinkEndClaim<SeenEnd['as']>)(said, truth, screen)),
     })),
   ];
 }

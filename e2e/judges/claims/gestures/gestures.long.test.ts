@@ -3,11 +3,11 @@ import { expect, test } from 'vitest';
 import type { Action, Instant } from '../../../../src/engine';
 import { answer } from '../../../../src/engine/insight';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { boundariesOf, moveOf } from '../../../../src/story/offers/boundaries';
-import { isMovable, reshardOf, whyNoMove } from '../../../../src/story/offers/gestures';
-import { operate } from '../../../../src/story/offers/offer';
+import { slotBoundariesOf, moveOfBoundaryShift } from '../../../../src/story/offers/boundaries';
+import { isMovable, reshardActionFor, slotMoveRefusal } from '../../../../src/story/offers/gestures';
+import { operatorAction } from '../../../../src/story/offers/offer';
 import { reshardText } from '../../../../src/story/offers/progress';
-import { typedMove } from '../../../../src/story/offers/typed';
+import { moveShellLines } from '../../../../src/story/offers/typed';
 import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
 import { cluster, screenAfter, watched } from '../labels/screenAfter';
@@ -35,10 +35,12 @@ test.each([
 ])('exactly the dragged slots move (%#)', (lines, at, by, text, command) => {
   const screen = screenAfter(lines);
   const context = contextOf(screen.run.simulation);
-  const boundary = boundariesOf(context.ring).find((each) => each.at === at);
+  const boundary = slotBoundariesOf(context.ring).find((each) => each.at === at);
   if (!boundary) throw new Error('no boundary there');
   expect(said(boundaryDrag(screen, context, boundary, by))).toBe(text);
-  expect(reshardOf(moveOf(boundary, by), context)).toMatchObject({ argv: { 0: command } });
+  expect(reshardActionFor(moveOfBoundaryShift(boundary, by), context)).toMatchObject({
+    argv: { 0: command },
+  });
 });
 
 test.each([
@@ -83,7 +85,7 @@ const filled =
 function rebalancing(...actions: readonly Action[]): Screen {
   const screen = screenAfter(filled);
   const { simulation } = screen.run;
-  for (const action of [operate('rebalance', 'n1', '--cluster-use-empty-masters'), ...actions]) {
+  for (const action of [operatorAction('rebalance', 'n1', '--cluster-use-empty-masters'), ...actions]) {
     simulation.act(action);
     simulation.runUntil((simulation.now + 400_000) as Instant);
   }
@@ -93,7 +95,7 @@ function rebalancing(...actions: readonly Action[]): Screen {
 test('a rebalance tells its progress, and no other move can begin', () => {
   const screen = rebalancing();
   expect(reshardText(progressOn(screen), en.gestures)).toMatch(/^[1-9]\d+ of 4,096 slots, \d+ keys? moved$/);
-  expect(whyNoMove(['n1', 'n2'], contextOf(screen.run.simulation))?.why).toBe('busy');
+  expect(slotMoveRefusal(['n1', 'n2'], contextOf(screen.run.simulation))?.why).toBe('busy');
 });
 
 test('a stopped rebalance counts the slots and keys that the new master has', () => {
@@ -111,7 +113,7 @@ test('a move whose target dies has failed, and says why', () => {
 
 test('the lines that are shown for a move by hand move the slot when they are typed', () => {
   const { simulation } = screenAfter(cluster).run;
-  const { lines } = typedMove(
+  const { lines } = moveShellLines(
     { argv: byHand('5460', 'n1', 'n2').split(' ').slice(1), migrated: null },
     contextOf(simulation),
     en.gestures,
@@ -129,9 +131,11 @@ test('the MIGRATE that is shown has the keys that are sent, before and after', (
   const tagged = ['a', 'b', 'c', 'd', 'e f'].map((key) => `node n1 SET "{b}${key}" 1; run for=10ms`);
   const screen = screenAfter([cluster.replace('rate=10', 'rate=0'), ...tagged].join('; '));
   const { simulation, notes } = screen.run;
-  const shown = () => typedMove(progressOn(screen), contextOf(simulation), en.gestures).lines[3];
+  const shown = () => moveShellLines(progressOn(screen), contextOf(simulation), en.gestures).lines[3];
   const line = `redis-cli -p 7000 MIGRATE 127.0.0.1 7001 "" 0 60000 KEYS '{b}e f' '{b}d' '{b}c' # and 2 more`;
-  simulation.act(operate('move-slots', 'n1', '3298-3301', '--cluster-from', 'n1', '--cluster-to', 'n2'));
+  simulation.act(
+    operatorAction('move-slots', 'n1', '3298-3301', '--cluster-from', 'n1', '--cluster-to', 'n2'),
+  );
   expect(shown()).toBe(line);
   simulation.runUntil((simulation.now + 1_000_000) as Instant);
   expect(shown()).toBe(line);

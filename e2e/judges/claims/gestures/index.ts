@@ -3,26 +3,32 @@ import type { Instant } from '../../../../src/engine';
 import type { GestureRefusal } from '../../../../src/i18n/gestures';
 import { gestures as english } from '../../../../src/i18n/en/gestures';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
-import { boundariesOf, clamped, halfAt, moveOf, moveOfHalf } from '../../../../src/story/offers/boundaries';
-import type { Boundary, SlotMove } from '../../../../src/story/offers/boundaries';
+import {
+  slotBoundariesOf,
+  clampBoundaryShift,
+  halfSlotRunAt,
+  moveOfBoundaryShift,
+  moveOfHalf,
+} from '../../../../src/story/offers/boundaries';
+import type { SlotBoundary, SlotMove } from '../../../../src/story/offers/boundaries';
 import { offerContextOf } from '../../../../src/story/offers/context';
 import {
   emptyMastersIn,
-  isBareNow,
+  hasLostLastReplica,
   isMovable,
-  leftBare,
-  newMastersOf,
-  reshardOf,
-  takesAll,
-  undoingOf,
-  whyNoDrop,
-  whyNoFill,
-  whyNoMove,
+  masterLeftWithoutReplica,
+  newMasterOffers,
+  reshardActionFor,
+  takesAllSlots,
+  sentinelUndoRisk,
+  replicaDropRefusal,
+  slotDropRefusal,
+  slotMoveRefusal,
 } from '../../../../src/story/offers/gestures';
-import { placeOf } from '../../../../src/story/offers/offer';
+import { hostAndPortOf } from '../../../../src/story/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
 import { offerText } from '../../../../src/story/offers/offerText';
-import { replicaText } from '../../../../src/story/offers/progress';
+import { replicaMoveText } from '../../../../src/story/offers/progress';
 import type { NodeView, ServerView } from '../../../../src/story/state/run';
 import { oneOf } from '../../randomWorld';
 import { fork } from '../../screens';
@@ -69,11 +75,11 @@ const refused = ({ why, node, other }: GestureRefusal, { run }: Screen): Stateme
 });
 
 /** What the hand has shown, by the nodes' own tables. */
-type Meant = (owners: readonly string[]) => { readonly slots: readonly number[]; readonly to: string };
+type IntendedMove = (owners: readonly string[]) => { readonly slots: readonly number[]; readonly to: string };
 
 const upTo = (count: number): number[] => Array.from({ length: count }, (_, at) => at);
 
-function preview(screen: Screen, context: OfferContext, move: SlotMove, meant: Meant): Statement {
+function preview(screen: Screen, context: OfferContext, move: SlotMove, meant: IntendedMove): Statement {
   function check(): string | null {
     const owners = ownersIn(truthOf(screen.run.simulation));
     const { slots, to } = meant(owners);
@@ -85,7 +91,8 @@ function preview(screen: Screen, context: OfferContext, move: SlotMove, meant: M
       'these were dragged': shown.length === slots.length && shown.every((slot) => moving.has(slot)),
       'that master has them': slots.every((slot) => owners[slot] === move.from),
       'it knows whether any are left':
-        owners.some((owner, slot) => owner === move.from && !moving.has(slot)) !== takesAll(move, context),
+        owners.some((owner, slot) => owner === move.from && !moving.has(slot)) !==
+        takesAllSlots(move, context),
     });
   }
   function checkInFork(): string | null {
@@ -93,7 +100,7 @@ function preview(screen: Screen, context: OfferContext, move: SlotMove, meant: M
     const wanted = ownersIn(truthOf(copy.simulation));
     const { slots, to } = meant(wanted);
     for (const slot of slots) wanted[slot] = to;
-    copy.simulation.act(reshardOf(move, context));
+    copy.simulation.act(reshardActionFor(move, context));
     const end = copy.waitFor(isEnd, 120 * SECOND);
     if (end?.type !== 'operatorDone' || !end.ok) return 'the move fails';
     const wrong = ownersIn(truthOf(copy.simulation)).findIndex((owner, slot) => owner !== wanted[slot]);
@@ -110,13 +117,13 @@ function preview(screen: Screen, context: OfferContext, move: SlotMove, meant: M
 export function boundaryDrag(
   screen: Screen,
   context: OfferContext,
-  boundary: Boundary,
+  boundary: SlotBoundary,
   by: number,
 ): Statement {
-  const refusal = whyNoMove([boundary.before.owner, boundary.after.owner], context);
+  const refusal = slotMoveRefusal([boundary.before.owner, boundary.after.owner], context);
   if (refusal) return refused(refusal, screen);
   const swept = (step: number): number => (boundary.at + (by > 0 ? step : -1 - step) + SLOTS) % SLOTS;
-  return preview(screen, context, moveOf(boundary, by), (owners) => ({
+  return preview(screen, context, moveOfBoundaryShift(boundary, by), (owners) => ({
     slots: upTo(Math.abs(by)).map(swept),
     to: owners[swept(-1)] ?? '',
   }));
@@ -124,11 +131,11 @@ export function boundaryDrag(
 
 /** The ring is held at `slot`, and dropped on the master `to`. */
 export function halfDrag(screen: Screen, context: OfferContext, slot: number, to: string): Statement[] {
-  const half = halfAt(slot, context.ring);
+  const half = halfSlotRunAt(slot, context.ring);
   if (!half) return [];
-  const refusal = whyNoFill(half.from, to, context);
+  const refusal = slotDropRefusal(half.from, to, context);
   if (refusal) return [refused(refusal, screen)];
-  const meant: Meant = (owners) => {
+  const meant: IntendedMove = (owners) => {
     let first = slot;
     let end = slot;
     while (owners[first - 1] === owners[slot]) first--;
@@ -161,7 +168,7 @@ const dropped = (offer: Offer, node: ServerView, target: NodeView, context: Offe
     const master = context.servers.find(
       (each) =>
         [each.name, each.id].includes(last.argv.at(-1) ?? '') ||
-        placeOf(each).join() === last.argv.slice(-2).join(),
+        hostAndPortOf(each).join() === last.argv.slice(-2).join(),
     );
     if (master !== target) return `the command names ${master?.name}`;
     return (last.type === 'command' ? last.id : last.argv[1]) === node.name
@@ -177,14 +184,14 @@ export function replicaDrag(
   node: ServerView,
   target: NodeView,
 ): Statement[] {
-  const offer = newMastersOf(node, context).find(({ whom }) => whom === target.name);
-  if (!offer) return [refused(whyNoDrop(node, target, context), screen)];
-  const bare = leftBare(node, context);
+  const offer = newMasterOffers(node, context).find(({ whom }) => whom === target.name);
+  if (!offer) return [refused(replicaDropRefusal(node, target, context), screen)];
+  const bare = masterLeftWithoutReplica(node, context);
   const warnings = [
     ...(bare === null ? [] : [leavesBare(screen, node.name, bare)]),
     dropped(offer, node, target, context),
   ];
-  if (undoingOf(offer, context) !== 'will') return warnings;
+  if (sentinelUndoRisk(offer, context) !== 'will') return warnings;
   function checkInFork(): string | null {
     const { simulation, waitFor } = fork(screen);
     for (const action of offer?.actions ?? []) simulation.act(action);
@@ -202,24 +209,28 @@ export function replicaDrag(
 function replicaStatus({ run }: Screen, node: ServerView, wanted: string): Statement {
   function check(): string | null {
     const { masterOf, isUp } = truthOf(run.simulation);
-    const said = replicaText(node, wanted, true, english);
+    const said = replicaMoveText(node, wanted, true, english);
     if (said === english.replica.sent(node.name, wanted)) return null;
     return isUp(node.name) && said.includes(` ${masterOf(node.name)}`) ? null : 'it has another master';
   }
-  return { kind: 'replicaStatus', text: (words) => replicaText(node, wanted, true, words.gestures), check };
+  return {
+    kind: 'replicaStatus',
+    text: (words) => replicaMoveText(node, wanted, true, words.gestures),
+    check,
+  };
 }
 
 function drags(screen: Screen, context: OfferContext): readonly Statement[] {
   const { seed, now } = screen.run.simulation;
   const chance = chanceFrom(seed + Math.imul(now + 1, 2_246_822_519));
   if (chance(TRY_EVERY) > 0 || isCommandUnderWay(screen)) return [];
-  const boundaries = context.deployment === 'cluster' ? boundariesOf(context.ring) : [];
+  const boundaries = context.deployment === 'cluster' ? slotBoundariesOf(context.ring) : [];
   const movable = context.nodes.filter(isMovable);
   const statements: Statement[] = [];
   if (boundaries.length > 0) {
     const boundary = oneOf(chance, boundaries);
     statements.push(
-      boundaryDrag(screen, context, boundary, clamped(boundary, oneOf(chance, [-3, -1, 1, 3]))),
+      boundaryDrag(screen, context, boundary, clampBoundaryShift(boundary, oneOf(chance, [-3, -1, 1, 3]))),
     );
   }
   const empty = emptyMastersIn(context);
@@ -229,7 +240,7 @@ function drags(screen: Screen, context: OfferContext): readonly Statement[] {
   const node = oneOf(chance, movable);
   const target = oneOf(chance, context.nodes);
   if (target !== node) statements.push(...replicaDrag(screen, context, node, target));
-  if (isBareNow(target.name, context)) statements.push(leavesBare(screen, '', target.name));
+  if (hasLostLastReplica(target.name, context)) statements.push(leavesBare(screen, '', target.name));
   return [...statements, replicaStatus(screen, node, target.name)];
 }
 

@@ -3,10 +3,10 @@ import type { AnswerTo, Note } from '../../../../src/engine';
 import { answer } from '../../../../src/engine/insight';
 import { versionName } from '../../../../src/engine/versions';
 import { gestures as english } from '../../../../src/i18n/en/gestures';
-import { openSlotAt } from '../../../../src/story/offers/gestures';
-import { migratedIn } from '../../../../src/story/offers/migrated';
+import { findOpenSlot } from '../../../../src/story/offers/gestures';
+import { latestMigrationResult } from '../../../../src/story/offers/migrated';
 import type { OfferContext } from '../../../../src/story/offers/offer';
-import { pausedText, reshardNotes, reshardText } from '../../../../src/story/offers/progress';
+import { reshardPausedText, reshardRemarks, reshardText } from '../../../../src/story/offers/progress';
 import { countOpen } from '../../openMarks';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
@@ -37,9 +37,9 @@ const isStep = ({ type }: Note): boolean =>
 
 const paused = (screen: Screen, seen: Reshard): Statement => ({
   kind: 'paused',
-  text: (words) => pausedText(seen, words.gestures) ?? reshardText(seen, words.gestures),
+  text: (words) => reshardPausedText(seen, words.gestures) ?? reshardText(seen, words.gestures),
   check: () =>
-    pausedText(seen, english) === english.paused && effectsOf(screen, seen).some(isStep)
+    reshardPausedText(seen, english) === english.paused && effectsOf(screen, seen).some(isStep)
       ? 'it has begun'
       : null,
 });
@@ -133,18 +133,18 @@ function claimOf(
 
 /** A line without a claim of its own has to be one that the client has printed. */
 const noteClaims = (screen: Screen, seen: Reshard, context: OfferContext): readonly Statement[] =>
-  reshardNotes(seen, context, english).map((said, at) => {
+  reshardRemarks(seen, context, english).map((said, at) => {
     const [kind, whyFalse] = claimOf(screen, seen, said);
     return {
       kind,
-      text: (words) => reshardNotes(seen, context, words.gestures)[at] ?? '',
+      text: (words) => reshardRemarks(seen, context, words.gestures)[at] ?? '',
       check: () => whyFalse,
     };
   });
 
 /** The result of a migration without the operator. A target remembers its tasks until it restarts. */
 export function migrated({ run }: Screen): readonly Statement[] {
-  const said = migratedIn(run.notes);
+  const said = latestMigrationResult(run.notes);
   if (!said) return [];
   const { cluster, isUp } = truthOf(run.simulation);
   const isKept = (name: string): boolean =>
@@ -174,7 +174,7 @@ export function progress(screen: Screen, context: OfferContext): readonly Statem
   if (seen?.kind !== 'reshard') return [];
   const { state, slots, total } = seen;
   const truth = truthOf(simulation);
-  const open = state === 'running' ? null : openSlotAt(context);
+  const open = state === 'running' ? null : findOpenSlot(context);
   function check(): string | null {
     if (isAtWork(truth.process('op').state) !== (state === 'running')) return `it is not ${state}`;
     if (total !== null && slots > total) return 'more slots have moved than were to';

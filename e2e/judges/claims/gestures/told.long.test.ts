@@ -1,9 +1,9 @@
 // What the story and the picture tell while a deployment grows and shrinks.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { groupAngles } from '../../../../src/scene/ring/seating';
+import { slotlessAngles } from '../../../../src/scene/ring/seating';
 import { serverNamed } from '../../../../src/story/offers/offer';
-import { replicaText } from '../../../../src/story/offers/progress';
+import { replicaMoveText } from '../../../../src/story/offers/progress';
 import { situationOf } from '../../../../src/worker/director/situation';
 import { cluster, judged } from '../judged';
 import { labels } from '../labels';
@@ -33,7 +33,7 @@ test('a sentinel that takes a replica back is named, and the progress tells what
   const { story, screen } = judged(world, 'node n3 REPLICAOF 127.0.0.1 7001', 'run for=22s');
   expect(story).toMatch(/The sentinel s\d makes n3 a replica of n1/);
   const node = serverNamed(contextOf(screen.run.simulation), 'n3');
-  expect(node && replicaText(node, 'n2', true, en.gestures)).toBe(
+  expect(node && replicaMoveText(node, 'n2', true, en.gestures)).toBe(
     'n3 was told to copy n2, but its master is n1',
   );
 });
@@ -52,5 +52,5 @@ test.each([
 ])('%s sits beyond the replica at %i, so that no arrows run against each other', (name, port, order) => {
   const lines = `${watched}; add; node n4 REPLICAOF 127.0.0.1 7000; node ${name} REPLICAOF 127.0.0.1 ${port}`;
   const { nodes } = contextOf(screenAfter(lines).run.simulation);
-  expect([...groupAngles(nodes).keys()].filter((each) => each.startsWith('n')).join(' ')).toBe(order);
+  expect([...slotlessAngles(nodes).keys()].filter((each) => each.startsWith('n')).join(' ')).toBe(order);
 });

@@ -4,11 +4,11 @@ import type { Instant, Simulation } from '../../../../src/engine';
 import { answer } from '../../../../src/engine/insight';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { rankOffers } from '../../../../src/story/offers/ranking';
-import { operate } from '../../../../src/story/offers/offer';
+import { operatorAction } from '../../../../src/story/offers/offer';
 import {
-  pausedText,
+  reshardPausedText,
   reshardCommands,
-  reshardNotes,
+  reshardRemarks,
   reshardText,
 } from '../../../../src/story/offers/progress';
 import { restOfRebalance } from '../../../../src/story/offers/restOfMove';
@@ -32,7 +32,7 @@ function boxAfter(lines: string, more?: (run: Simulation) => void) {
     seen,
     judged: progress(screen, context).map(({ kind, check }) => check() ?? kind),
     typed: reshardCommands(seen, context, en.gestures),
-    said: () => [reshardText(seen, en.gestures), ...reshardNotes(seen, context, en.gestures)].join(' / '),
+    said: () => [reshardText(seen, en.gestures), ...reshardRemarks(seen, context, en.gestures)].join(' / '),
   };
 }
 
@@ -41,7 +41,7 @@ const move = 'operator move-slots n1 0-999 --cluster-from n1 --cluster-to n2';
 const valkey = `${world} version=valkey-9.1 rdb-key-save-delay=50000; run for=1s`;
 
 function moveAtomically(run: Simulation): void {
-  run.act(operate(...move.split(' ').slice(1), '--cluster-use-atomic-slot-migration'));
+  run.act(operatorAction(...move.split(' ').slice(1), '--cluster-use-atomic-slot-migration'));
   wait(run, 1);
 }
 
@@ -58,7 +58,7 @@ test('an atomic move shows the command that was sent', () => {
 
 test('the box does not say of a migration under way that it has yet to run', () => {
   const { seen, judged } = boxAfter(valkey, moveAtomically);
-  expect(pausedText(seen, en.gestures)).toBeNull();
+  expect(reshardPausedText(seen, en.gestures)).toBeNull();
   expect(judged).toEqual(['progress', 'paused']);
 });
 
@@ -83,7 +83,7 @@ test('a scale-out that goes key by key shows one slot', () => {
 });
 
 test.each([
-  [1, operate('scale-out', 'n7')],
+  [1, operatorAction('scale-out', 'n7')],
   [3, null],
 ])('a scale-out that is stopped in its migration %d is finished by %j', (count, rest) => {
   const begun = '; run until=slotMigrationStarted'.repeat(count);
@@ -106,7 +106,10 @@ test.each([
   ['n1', 'The source, n1,'],
   ['n2', 'The target, n2,'],
 ])('a move that fails says that %s went down, and not that a bystander did', (id, words) => {
-  const byKeys = (run: Simulation): void => (run.act(operate(...move.split(' ').slice(1))), wait(run, 0.5));
+  const byKeys = (run: Simulation): void => (
+    run.act(operatorAction(...move.split(' ').slice(1))),
+    wait(run, 0.5)
+  );
   for (const begin of [moveAtomically, byKeys]) {
     const { said, judged } = boxAfter(valkey, (run) => {
       begin(run);

@@ -1,9 +1,9 @@
 // What a server does between its `exited` note and the end of its process.
-import type { Ending } from '../../../../src/engine/survey/view';
+import type { ExitActivity } from '../../../../src/engine/survey/view';
 import type { Screen } from '../../screens';
 import { processOf, serverOf } from './truth';
 
-export function endingOf(screen: Screen, node: string): Ending | undefined {
+export function endingOf(screen: Screen, node: string): ExitActivity | undefined {
   const { status, busyUntil, fault } = processOf(screen, node);
   const note = screen.run.notes.findLast(({ n }) => n === fault);
   if (status === 'dead' || busyUntil !== Infinity || note?.type !== 'exited') return undefined;

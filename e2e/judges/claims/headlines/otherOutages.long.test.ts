@@ -1,7 +1,7 @@
 // A failover is not charged with another outage, and the claim refuses a headline that does so.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { situationOf } from '../../../../src/story/headline/situation';
+import { clusterSituationOf } from '../../../../src/story/headline/situation';
 import { slotlessSituationOf } from '../../../../src/story/headline/slotlessSituation';
 import { checkClaims } from '../../checkClaims';
 import type { Screen } from '../../screens';
@@ -19,7 +19,7 @@ function lastOf(lines: string) {
   let last = { text: '', objection: null as string | null };
   function statements(screen: Screen) {
     const found = judge.statements(screen);
-    const said = (isCluster ? situationOf : slotlessSituationOf)(screen.look);
+    const said = (isCluster ? clusterSituationOf : slotlessSituationOf)(screen.look);
     const charged = said.type === 'promoted' ? failoverClauses({ ...said, overlaps: false }, screen) : {};
     last = { text: found[0]?.text(en) ?? '', objection: firstFalse(charged) };
     return found;

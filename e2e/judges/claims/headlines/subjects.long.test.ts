@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import { authoredSubject } from '../../../../src/story/headline/subjects/authored';
-import { wholeWorld } from '../../../../src/story/headline/subject';
+import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/headline/subject';
 import { checkClaims } from '../../checkClaims';
 import { chapterJudge } from '../chapters';
 import { clusterJudge } from '../cluster';
@@ -16,7 +16,7 @@ const sentinel = 'sentinel replicas=2 down-after-milliseconds=1000 seed=7';
 const writing = 'rate=20 reads=0%';
 
 test.each([
-  [cluster, /^Three masters/, wholeWorld],
+  [cluster, /^Three masters/, WHOLE_WORLD_SUBJECT],
   [
     `${cluster}; kill n1; run until=electionStarted`,
     /^n4 asks/,
@@ -38,7 +38,11 @@ test.each([
 });
 
 test('an author’s words are about the servers that they name, and not about keys', () => {
-  const subject = authoredSubject('n3의 키: user:n2, n10, n1.', screenAfter(cluster).look, wholeWorld);
+  const subject = authoredSubject(
+    'n3의 키: user:n2, n10, n1.',
+    screenAfter(cluster).look,
+    WHOLE_WORLD_SUBJECT,
+  );
   expect(subject.nodes).toEqual(['n3', 'n1']);
 });
 

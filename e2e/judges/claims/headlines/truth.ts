@@ -4,7 +4,7 @@ import { isCut } from '../../../../src/engine/kernel/paths';
 import type { ProcessRecord } from '../../../../src/engine/kernel/state';
 import type { ServerProcess, ServerState } from '../../../../src/engine/server/state';
 import type { Segment } from '../../../../src/engine/survey/view';
-import type { Away } from '../../../../src/i18n';
+import type { AbsenceReason } from '../../../../src/i18n';
 import type { Screen } from '../../screens';
 
 /** What a sentence says, clause by clause, and whether each holds. */
@@ -37,7 +37,7 @@ export const isAllServed = (screen: Screen): boolean =>
   serviceOf(screen).every(({ blocker, readBlocker }) => !blocker && !readBlocker);
 
 /** For a process that does not run. */
-export function endedAs(screen: Screen, name: string, away: Away | null): boolean {
+export function endedAs(screen: Screen, name: string, away: AbsenceReason | null): boolean {
   const { status, fault } = processOf(screen, name);
   if (away === 'frozen') return status === 'frozen';
   return status === 'dead' && screen.run.notes.findLast(({ n }) => n === fault)?.type === away;

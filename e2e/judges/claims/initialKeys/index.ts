@@ -3,7 +3,7 @@
 import { totals } from '../../../../src/engine/survey/observers';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { pileText, pilesIn } from '../../../../src/scene/diagram/data';
+import { pileText, writePilesIn } from '../../../../src/scene/diagram/data';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import type { Screen } from '../../screens';
@@ -44,7 +44,7 @@ function statements(screen: Screen): readonly Statement[] {
       .map((chapter) => chapterText(chapter, words).title)
       .join('\n');
   const piles = (words: Catalogue): string =>
-    pilesIn(simulation.data(screen.look.nodes), words.stage)
+    writePilesIn(simulation.data(screen.look.nodes), words.stage)
       .filter(({ kind }) => kind === 'lost')
       .map(pileText)
       .join('\n');

@@ -1,7 +1,7 @@
 // The claims of the headline that tells a reply, checked against all notes of the run.
 import type { Answer } from '../../../../src/i18n/key';
 import { replyText } from '../../../../src/i18n/wire';
-import { answerOf, answerText } from '../../../../src/story/headline/key/answer';
+import { findReplyHeadline, replyHeadlineText } from '../../../../src/story/headline/key/answer';
 import type { KeyView } from '../../../../src/worker/key/keyView';
 import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
@@ -14,7 +14,7 @@ export const answerKinds = types.map((type) => `answer ${type}`);
 const keyless = /^(?:ping|flushall|dbsize|info|wait|cluster|config)$/i;
 
 export function answerStatements(view: KeyView, { look, run: { notes, simulation } }: Screen): Statement[] {
-  const answer = answerOf(view, look);
+  const answer = findReplyHeadline(view, look);
   if (!answer) return [];
   const { type, node, command, reply } = answer;
   const sent = notes.findLast((note) => note.type === 'command');
@@ -33,7 +33,7 @@ export function answerStatements(view: KeyView, { look, run: { notes, simulation
   return [
     {
       kind: `answer ${type}`,
-      text: (catalogue) => Object.values(answerText(answer, catalogue)).join(' / '),
+      text: (catalogue) => Object.values(replyHeadlineText(answer, catalogue)).join(' / '),
       check: () => firstFalse(clauses),
     },
   ];

@@ -3,12 +3,17 @@ import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { SetChapter } from '../../../../src/i18n/key';
-import { fateText, isOfScript, setChapterOf, setText } from '../../../../src/story/chapters/keyChapters';
+import {
+  keyEventText,
+  isScriptEvent,
+  setChapterOf,
+  setChapterText,
+} from '../../../../src/story/chapters/keyChapters';
 import { valueText } from '../../../../src/story/key/text';
 import { chaptersOf } from '../../../../src/story/chapters';
 import type { KeyView } from '../../../../src/worker/key/keyView';
-import type { Expiry, Move, ScriptEvent } from '../../../../src/worker/key/milestones';
-import type { Fate, KeyEvent } from '../../../../src/worker/key/record';
+import type { KeyExpiry, KeyMove, FailedScriptEvent } from '../../../../src/worker/key/milestones';
+import type { WriteFate, KeyEvent } from '../../../../src/worker/key/record';
 import type { KeyRun } from '../../keyRun';
 import type { Screen } from '../../screens';
 import { courseClauses } from '../chapters/course';
@@ -27,7 +32,7 @@ import {
 } from './evidence';
 import type { Checks, Truth } from './evidence';
 import { acknowledged, hasLastWrite, lastWritten, outlives } from './lastWrite';
-import type { Found } from './truth';
+import type { TrueKeyCopy } from './truth';
 
 const firstWords = new WeakMap<KeyRun, Map<string, string>>();
 
@@ -40,7 +45,7 @@ function settledChecks(run: KeyRun, id: string, text: object): Checks {
   return { [`it said before: ${first}`]: first === now };
 }
 
-const foundAt = ({ history }: KeyRun, node: string, at: number): Found | undefined =>
+const foundAt = ({ history }: KeyRun, node: string, at: number): TrueKeyCopy | undefined =>
   history.changes.findLast((change) => change.name === node && change.at <= at)?.found;
 
 /** Longer than a copy takes on any link of the runs, µs. */
@@ -71,14 +76,14 @@ function deliveryChecks({ node, value, sentTo, notSentTo }: SetChapter, n: numbe
   };
 }
 
-const moveChecks = ({ from, node, slot, at, isAtomic }: Move, run: KeyRun): Checks => ({
+const moveChecks = ({ from, node, slot, at, isAtomic }: KeyMove, run: KeyRun): Checks => ({
   'that is not its slot': slot === keySlot(run.key),
   'the source did not have it': foundAt(run, from, at - 1)?.text != null,
   'the source has kept it': isAtomic === true || foundAt(run, from, at)?.text == null,
   'the target did not have it': foundAt(run, node, at)?.text != null,
 });
 
-function expiryChecks({ value, at }: Expiry, run: KeyRun): Checks {
+function expiryChecks({ value, at }: KeyExpiry, run: KeyRun): Checks {
   const names = new Set(run.history.changes.map(({ name }) => name));
   const text = valueText(value);
   // A time to live may end before the reply arrives.
@@ -94,7 +99,7 @@ function expiryChecks({ value, at }: Expiry, run: KeyRun): Checks {
   };
 }
 
-function fateChecks({ type, node, value: short, ttl, at }: Fate, truth: Truth): Checks {
+function fateChecks({ type, node, value: short, ttl, at }: WriteFate, truth: Truth): Checks {
   if (!short) return { 'it never deleted it': type === 'lost' && deleted(truth, node) };
   const value = valueText(short);
   const { changes, replaced } = truth.run.history;
@@ -127,7 +132,7 @@ function fateChecks({ type, node, value: short, ttl, at }: Fate, truth: Truth): 
   };
 }
 
-function scriptChecks({ type, node, at }: ScriptEvent, truth: Truth): Checks {
+function scriptChecks({ type, node, at }: FailedScriptEvent, truth: Truth): Checks {
   if (type === 'failed')
     return { 'no script failed there': failedScripts(truth, node).some((reply) => reply.at === at) };
   const written = lastWritten(truth.run, at);
@@ -140,7 +145,7 @@ function scriptChecks({ type, node, at }: ScriptEvent, truth: Truth): Checks {
 }
 
 function eventChecks(event: KeyEvent, key: string, truth: Truth): Checks {
-  if (isOfScript(event)) return scriptChecks(event, truth);
+  if (isScriptEvent(event)) return scriptChecks(event, truth);
   if (event.type === 'moved') return moveChecks(event, truth.run);
   if (event.type === 'expired') return expiryChecks(event, truth.run);
   if (event.type === 'evicted')
@@ -150,7 +155,7 @@ function eventChecks(event: KeyEvent, key: string, truth: Truth): Checks {
       ),
     };
   const quoted =
-    event.value && quoteChecks(fateText(event, key, en), truth, event.node, valueText(event.value));
+    event.value && quoteChecks(keyEventText(event, key, en), truth, event.node, valueText(event.value));
   return { ...fateChecks(event, truth), ...quoted };
 }
 
@@ -167,14 +172,14 @@ export function chapterStatements(view: KeyView, look: Screen['look'], truth: Tr
     told(
       event.type,
       `${event.type} ${event.n}`,
-      (words) => fateText(event, view.key, words),
+      (words) => keyEventText(event, view.key, words),
       eventChecks(event, view.key, truth),
     ),
   );
   const sets = chaptersOf(look.notes, look.run).flatMap((chapter) => {
     const set = setChapterOf(chapter, view, look.notes);
     if (!set) return [];
-    return told('set', chapter.key, (words) => setText(set, words), {
+    return told('set', chapter.key, (words) => setChapterText(set, words), {
       'the person did not set it': sentSet(truth, set.value) && okToSet(truth, set.node, set.value),
       'that is not its slot': isSlot(truth, set.slot),
       ...courseClauses(set, chapter.notes[0]?.n ?? 0, truth.run.notes, true),

@@ -3,11 +3,11 @@ import type { Note } from '../../../../src/engine';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import type { KeyRun } from '../../keyRun';
 import { acknowledged } from './lastWrite';
-import type { Found } from './truth';
+import type { TrueKeyCopy } from './truth';
 
 export interface Truth {
   readonly run: KeyRun;
-  readonly now: ReadonlyMap<string, Found>;
+  readonly now: ReadonlyMap<string, TrueKeyCopy>;
 }
 
 /** What must hold, by what is said if it does not. */

@@ -1,6 +1,6 @@
 // The claims of the sentence under the field on the stage, checked against all notes of the run.
 import { catalogue as en } from '../../../../src/i18n/en';
-import { commandReply } from '../../../../src/story/key/reply';
+import { commandFeedback } from '../../../../src/story/key/reply';
 import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
@@ -10,7 +10,7 @@ export const fieldKinds = ['field waiting', 'field reply', 'field noReply', 'fie
 
 export function fieldStatements({ look, run: { notes } }: Screen): Statement[] {
   const command = notes.findLast((note) => note.type === 'command');
-  const said = command && command.process !== 'op' && commandReply(command.argv, look.notes, en, true);
+  const said = command && command.process !== 'op' && commandFeedback(command.argv, look.notes, en, true);
   if (!said) return [];
   const effects = notes.filter(({ causes }) => causes.includes(command.n));
   const reply = effects.find((note) => note.type === 'reply');
@@ -19,7 +19,7 @@ export function fieldStatements({ look, run: { notes } }: Screen): Statement[] {
   const say = (kind: string, clauses: Clauses): Statement[] => [
     {
       kind: `field ${kind}`,
-      text: (words) => commandReply(command.argv, look.notes, words, true)?.text ?? '',
+      text: (words) => commandFeedback(command.argv, look.notes, words, true)?.text ?? '',
       check: () => firstFalse(clauses),
     },
   ];

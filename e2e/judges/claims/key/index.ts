@@ -3,10 +3,16 @@ import type { Note } from '../../../../src/engine';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { Copy, KeyNews, KeyNewsFields, KeyNewsType, Spread } from '../../../../src/i18n/key';
-import { keyHeadlineOf, keyNewsOf, newsText } from '../../../../src/story/headline/key/news';
-import { FIRST_VALUE, keyKill, keyMove, maySet, replicaRead } from '../../../../src/story/offers/keyOffers';
+import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../../src/story/headline/key/news';
+import {
+  SUGGESTED_VALUE,
+  keyMasterKillOffer,
+  suggestKeyMove,
+  shouldSuggestSet,
+  suggestReplicaRead,
+} from '../../../../src/story/offers/keyOffers';
 import { stageKeyOf } from '../../../../src/scene/diagram/stageKey';
-import { showIn, valueText } from '../../../../src/story/key/text';
+import { valueFormatterFor, valueText } from '../../../../src/story/key/text';
 import { offerContextOf } from '../../../../src/story/offers/context';
 import type { OfferContext } from '../../../../src/story/offers/offer';
 import type { KeyView } from '../../../../src/worker/key/keyView';
@@ -194,7 +200,7 @@ function chipChecks(view: KeyView, truth: Truth): Checks {
 }
 
 function readStatements(view: KeyView, context: OfferContext, truth: Truth): Statement[] {
-  const read = replicaRead(view, context);
+  const read = suggestReplicaRead(view, context);
   if (!read) return [];
   const replica = truth.now.get(read.node);
   const master = truth.now.get(view.master ?? '');
@@ -224,16 +230,16 @@ function newsChecks(news: KeyNews, view: KeyView, look: Screen['look'], truth: T
   const by = 'by' in news ? news.by : news.master;
   return {
     ...(claims[news.type] as (of: typeof news, truth: Truth) => Checks)(news, truth),
-    ...('value' in news && news.value !== null && quoteChecks(newsText(news, en), truth, by, news.value)),
+    ...('value' in news && news.value !== null && quoteChecks(keyNewsText(news, en), truth, by, news.value)),
     'two values that differ read the same':
-      valuesIn(news).size === valuesIn(keyNewsOf(view, look.notes, showIn(en))).size,
+      valuesIn(news).size === valuesIn(keyNewsOf(view, look.notes, valueFormatterFor(en))).size,
     'an election has lost its headline': !isPending || !isHeadline,
     'an outage has lost its headline': !isHeadline || look.ring.every(({ blocker }) => !blocker),
   };
 }
 
 function moveStatements(view: KeyView, context: OfferContext, screen: Screen): Statement[] {
-  const move = keyMove(view, context);
+  const move = suggestKeyMove(view, context);
   if (!move) return [];
   const { slot, to, action } = move;
   function checkInFork(): string | null {
@@ -277,19 +283,21 @@ function statements(screen: Screen): readonly Statement[] {
     say(
       news.type,
       (words) =>
-        Object.values(newsText(keyNewsOf(view, look.notes, showIn(words)) ?? news, words)).join(' / '),
+        Object.values(keyNewsText(keyNewsOf(view, look.notes, valueFormatterFor(words)) ?? news, words)).join(
+          ' / ',
+        ),
       newsChecks(news, view, look, truth),
     );
   said.push(...chapterStatements(view, look, truth));
   const context = offerContextOf({ ...look, nodes: [...look.nodes, ...look.sentinels] });
-  const kill = keyKill(view, context);
+  const kill = keyMasterKillOffer(view, context);
   const victim = truth.now.get(kill?.who ?? '');
   if (kill)
     say('kill', () => `Kill ${kill.who}`, {
       'it is no master with the key': !!victim?.isMaster && victim.text !== null,
     });
-  if (maySet(view, context, look.notes))
-    say('offer set', (words) => words.key.offerSet(view.key, FIRST_VALUE), {
+  if (shouldSuggestSet(view, context, look.notes))
+    say('offer set', (words) => words.key.offerSet(view.key, SUGGESTED_VALUE), {
       'it exists': holders(truth, null).length === truth.now.size,
     });
   return [

@@ -1,8 +1,8 @@
 // Stories of one key, judged at every screen. `npm run judge -- claims --only key` draws random ones.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { keyHeadlineOf, withKey } from '../../../../src/story/headline/key/news';
-import { showIn } from '../../../../src/story/key/text';
+import { keyHeadlineOf, withKeyNews } from '../../../../src/story/headline/key/news';
+import { valueFormatterFor } from '../../../../src/story/key/text';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
@@ -15,9 +15,9 @@ function told(...lines: string[]): string {
   const run = following(runOf(lines.join('\n')), 'owner');
   let last = '';
   const statements: typeof keyJudge.statements = (screen) => {
-    const { headline, line } = withKey(
+    const { headline, line } = withKeyNews(
       headlineOf(screen.look, en),
-      keyHeadlineOf(run.view(), screen.look, showIn(en)),
+      keyHeadlineOf(run.view(), screen.look, valueFormatterFor(en)),
       en,
     );
     const said = keyJudge.statements(screen);

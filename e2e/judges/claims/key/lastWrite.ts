@@ -1,13 +1,13 @@
 // What a person's acknowledged commands left in the key, by the keyspace of the server that answered. It does not use the ledger.
 import type { KeyNewsFields } from '../../../../src/i18n/key';
 import type { KeyRun } from '../../keyRun';
-import type { Found } from './truth';
+import type { TrueKeyCopy } from './truth';
 
 const writes =
   /^(?:m?set|incr|p?expire|persist|getex|del|unlink|getdel|[lr]pop|rpush|sadd|hset|zadd|xadd|xtrim|setbit|eval)$/i;
 
 /** The key after the last such command that was answered until `at`. Undefined if that was not seen to change it. */
-export function lastWritten({ notes, key, history }: KeyRun, at: number): Found | undefined {
+export function lastWritten({ notes, key, history }: KeyRun, at: number): TrueKeyCopy | undefined {
   const commands = notes.filter(
     (note) => note.type === 'command' && writes.test(note.argv[0] ?? '') && note.argv.includes(key),
   );
@@ -24,7 +24,7 @@ export function lastWritten({ notes, key, history }: KeyRun, at: number): Found 
 }
 
 /** MIGRATE sends the time that is left, so a key that has moved expires a little later. */
-export function hasLastWrite(run: KeyRun, found: Found | undefined, at: number): boolean {
+export function hasLastWrite(run: KeyRun, found: TrueKeyCopy | undefined, at: number): boolean {
   const written = lastWritten(run, at);
   if (!written) return true;
   if (found?.text !== written.text) return false;
@@ -38,7 +38,7 @@ export function hasLastWrite(run: KeyRun, found: Found | undefined, at: number):
 export function acknowledged(
   { notes, history }: KeyRun,
   by: string,
-  isIt: (found: Found) => boolean,
+  isIt: (found: TrueKeyCopy) => boolean,
 ): boolean {
   const own = history.changes.filter(({ name }) => name === by);
   const since = own.slice(own.findIndex(({ found }) => found.text !== null)).find(({ found }) => isIt(found));
@@ -63,11 +63,11 @@ export const outlives = ({ history: { changes } }: KeyRun, value: string, at: nu
 export function ttlChecks(
   run: KeyRun,
   { by, value, master, ttl }: KeyNewsFields['lost'],
-  now: ReadonlyMap<string, Found>,
+  now: ReadonlyMap<string, TrueKeyCopy>,
   isLost: boolean,
 ): Record<string, boolean> {
   const expiresAt = now.get(master)?.expiresAt ?? null;
-  const isWritten = (found: Found): boolean =>
+  const isWritten = (found: TrueKeyCopy): boolean =>
     found.text === value && (found.expiresAt !== null) === ttl?.written && found.expiresAt !== expiresAt;
   const last = lastWritten(run, Infinity);
   return {

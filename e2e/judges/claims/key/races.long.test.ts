@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { keyNewsOf } from '../../../../src/story/headline/key/news';
-import { showIn } from '../../../../src/story/key/text';
+import { valueFormatterFor } from '../../../../src/story/key/text';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
 import { cluster, judged, runOf } from '../judged';
@@ -12,7 +12,10 @@ function followed(...lines: string[]) {
   const run = following(runOf(lines.join('\n')), 'owner');
   expect(checkClaims(run, [keyJudge])).toEqual([]);
   const view = run.view();
-  return { fates: view.fates.map(({ type }) => type), news: keyNewsOf(view, run.notes, showIn(en))?.type };
+  return {
+    fates: view.fates.map(({ type }) => type),
+    news: keyNewsOf(view, run.notes, valueFormatterFor(en))?.type,
+  };
 }
 
 const sent = (command: string): string => `client c1 ${command}\nrun for=0.2s`;

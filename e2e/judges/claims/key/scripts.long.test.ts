@@ -6,7 +6,7 @@ import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
 import { presetNamed } from '../../../../src/runs/share/presets';
-import { fateText, withFates } from '../../../../src/story/chapters/keyChapters';
+import { keyEventText, withKeyEvents } from '../../../../src/story/chapters/keyChapters';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { openPage } from '../../picture/page';
@@ -34,8 +34,8 @@ function open(name: string) {
     },
     story(words: Catalogue = en): string {
       const { notes, keyView } = page.picture();
-      return withFates(chaptersOf(notes, { preset: null }), keyView)
-        .map((each) => ('summary' in each ? chapterText(each, words) : fateText(each, 'orders', words)))
+      return withKeyEvents(chaptersOf(notes, { preset: null }), keyView)
+        .map((each) => ('summary' in each ? chapterText(each, words) : keyEventText(each, 'orders', words)))
         .map(({ title, line }) => `${title} / ${line}`)
         .join('\n');
     },

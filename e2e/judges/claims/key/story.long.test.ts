@@ -5,12 +5,12 @@ import { commandText } from '../../../../src/i18n/wire';
 import { parseConfig } from '../../../../src/engine';
 import type { Action, Config } from '../../../../src/engine';
 import { presetNamed } from '../../../../src/runs/share/presets';
-import { fateText, withFates } from '../../../../src/story/chapters/keyChapters';
-import { latestCommand } from '../../../../src/story/key/commands';
-import { senderOf } from '../../../../src/story/key/sender';
+import { keyEventText, withKeyEvents } from '../../../../src/story/chapters/keyChapters';
+import { latestCommandOnKey } from '../../../../src/story/key/commands';
+import { chooseFieldSender } from '../../../../src/story/key/sender';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
-import { entriesOf } from '../../../../src/story/chapters/entries';
+import { storyEntriesOf } from '../../../../src/story/chapters/entries';
 import { openPage } from '../../picture/page';
 
 function open(name: string, at: number) {
@@ -20,14 +20,14 @@ function open(name: string, at: number) {
   return {
     ...page,
     act: (action: Action) => page.press({ type: 'act', action }),
-    send(argv: readonly string[], id = senderOf(page.picture(), page.picture().clients)): void {
+    send(argv: readonly string[], id = chooseFieldSender(page.picture(), page.picture().clients)): void {
       page.press({ type: 'act', action: { type: 'command', id, argv } });
       page.press({ type: 'seek', at: page.picture().at + 100_000 });
     },
     titles() {
       const { notes, keyView } = page.picture();
-      return withFates(chaptersOf(notes, { preset: null }), keyView).map(
-        (each) => ('summary' in each ? chapterText(each, en) : fateText(each, 'Mina', en)).title,
+      return withKeyEvents(chaptersOf(notes, { preset: null }), keyView).map(
+        (each) => ('summary' in each ? chapterText(each, en) : keyEventText(each, 'Mina', en)).title,
       );
     },
   };
@@ -42,7 +42,7 @@ test('in a split brain, a person writes where the clients do, and loses that wri
   page.act({ type: 'heal' });
   page.press({ type: 'seek', at: 40_000_000 });
   expect(page.titles()).toContain('Your write to Mina is lost');
-  expect(senderOf(page.picture(), page.picture().clients)).toBe('c1');
+  expect(chooseFieldSender(page.picture(), page.picture().clients)).toBe('c1');
 });
 
 test('a SET is told alike from the key field and from the terminal', () => {
@@ -52,7 +52,9 @@ test('a SET is told alike from the key field and from the terminal', () => {
     page.act(action);
     page.press({ type: 'seek', at: 1_200_000 });
     const { notes, keyView } = page.picture();
-    return entriesOf(chaptersOf(notes, { preset: null }), keyView, notes).flatMap(({ set }) => set ?? []);
+    return storyEntriesOf(chaptersOf(notes, { preset: null }), keyView, notes).flatMap(
+      ({ set }) => set ?? [],
+    );
   }
   const field = told({ type: 'command', id: 'c1', argv: ['SET', 'Mina', 'one'] });
   expect(field).toMatchObject([{ slot: expect.any(Number) as number, sentTo: [expect.any(String)] }]);
@@ -63,7 +65,7 @@ test('the write of a script is followed like any other', () => {
   const page = open('split-brain', 12_100_000);
   page.send(['EVAL', "redis.call('set', KEYS[1], 'one') return 1", '1', 'Mina']);
   expect(page.picture().keyView?.write?.by).toBe('n1');
-  expect(latestCommand(page.picture().notes, 'Mina')?.argv[0]).toBe('EVAL');
+  expect(latestCommandOnKey(page.picture().notes, 'Mina')?.argv[0]).toBe('EVAL');
   page.act({ type: 'heal' });
   page.press({ type: 'seek', at: 40_000_000 });
   expect(page.titles()).toContain('Your write to Mina is lost');

@@ -9,7 +9,7 @@ import { idText } from '../../../../src/engine/server/keyspace/streamId';
 import type { Value } from '../../../../src/engine/server/keyspace/value';
 import { isHidden } from '../../../../src/engine/server/keyspace/imports';
 
-export interface Found {
+export interface TrueKeyCopy {
   /** As a chip would print it. The runs write strings, and collections from the words `1 v7`. */
   readonly text: string | null;
   /** The number of entries of a stream, whose text has the ids that the page does not show. */
@@ -48,8 +48,8 @@ function printed(value: Value): string {
 }
 
 /** By the name of each running server. */
-export function keyIn({ state, now }: Simulation, key: string): Map<string, Found> {
-  const found = new Map<string, Found>();
+export function keyIn({ state, now }: Simulation, key: string): Map<string, TrueKeyCopy> {
+  const found = new Map<string, TrueKeyCopy>();
   const slot = keySlot(key);
   for (const { name, kind, status, life, state: own } of state.processes) {
     if ((kind !== 'node' && kind !== 'server') || status === 'dead') continue;
@@ -82,12 +82,12 @@ export function keyIn({ state, now }: Simulation, key: string): Map<string, Foun
 
 export interface History {
   /** Each change of a server's value or role. */
-  readonly changes: { readonly at: number; readonly name: string; readonly found: Found }[];
+  readonly changes: { readonly at: number; readonly name: string; readonly found: TrueKeyCopy }[];
   /** Values that a running master gave up by itself: overwritten, deleted, flushed or expired. */
   readonly replaced: Map<string, number>;
   /** Values that a master gave up while its count of evicted keys rose. */
   readonly evicted: { readonly at: number; readonly name: string; readonly text: string }[];
-  last: ReadonlyMap<string, Found>;
+  last: ReadonlyMap<string, TrueKeyCopy>;
 }
 
 export const createHistory = (): History => ({

@@ -4,12 +4,12 @@ import { parseConfig } from '../../../../src/engine';
 import type { Config } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { presetNamed } from '../../../../src/runs/share/presets';
-import { fateText, setText } from '../../../../src/story/chapters/keyChapters';
-import { commandReply } from '../../../../src/story/key/reply';
-import { senderOf } from '../../../../src/story/key/sender';
+import { keyEventText, setChapterText } from '../../../../src/story/chapters/keyChapters';
+import { commandFeedback } from '../../../../src/story/key/reply';
+import { chooseFieldSender } from '../../../../src/story/key/sender';
 import { chaptersOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
-import { entriesOf } from '../../../../src/story/chapters/entries';
+import { storyEntriesOf } from '../../../../src/story/chapters/entries';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
 import { openPage } from '../../picture/page';
@@ -21,7 +21,7 @@ function open(name: string, key: string) {
   const world = { config: parseConfig({ ...config, rate: 5 }) as Config, seed: 7, timeline };
   const page = openPage(world, 1_000_000);
   page.press({ type: 'follow', key });
-  const sender = (): string => senderOf(page.picture(), page.picture().clients);
+  const sender = (): string => chooseFieldSender(page.picture(), page.picture().clients);
   const wait = (ms: number) => page.press({ type: 'seek', at: page.picture().at + ms * 1000 });
   return {
     ...page,
@@ -33,8 +33,8 @@ function open(name: string, key: string) {
     },
     story(): string {
       const { notes, keyView } = page.picture();
-      const texts = entriesOf(chaptersOf(notes, { preset: null }), keyView, notes).map(({ of, set }) =>
-        set ? setText(set, en) : 'summary' in of ? chapterText(of, en) : fateText(of, key, en),
+      const texts = storyEntriesOf(chaptersOf(notes, { preset: null }), keyView, notes).map(({ of, set }) =>
+        set ? setChapterText(set, en) : 'summary' in of ? chapterText(of, en) : keyEventText(of, key, en),
       );
       return texts.map(({ title, line }) => `${title} / ${line}`).join('\n');
     },
@@ -116,7 +116,7 @@ test('a paused run says that Play lets the client go on', () => {
   page.press({ type: 'act', action: { type: 'kill', id: 'n1' } });
   page.type('GET grade');
   const said = (isPaused: boolean) =>
-    commandReply(['GET', 'grade'], page.picture().notes, en, isPaused)?.text;
+    commandFeedback(['GET', 'grade'], page.picture().notes, en, isPaused)?.text;
   expect(said(true)).toBe('No reply yet. Press Play to let the client keep trying.');
   expect(said(false)).toBe('No reply yet');
 });

@@ -1,7 +1,7 @@
 // The judge of the countdown at a node. In a fork of the run, what it announces must not come before its end.
 import type { Note } from '../../../../src/engine';
 import type { Countdown, ServerView } from '../../../../src/engine/survey/view';
-import { noMetrics, statusContextOf, statusOf } from '../../../../src/scene/diagram/status';
+import { noMetrics, statusContextOf, serverStatusOf } from '../../../../src/scene/diagram/status';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import type { ClaimJudge } from '../claim';
@@ -73,7 +73,7 @@ export function delayOf({ name }: ServerView, countdown: Countdown, screen: Scre
 }
 
 /** A fork of a longer wait would take too long, µs. */
-const LONGEST = 20_000_000;
+const MAX_WAIT_US = 20_000_000;
 
 export const countdowns: ClaimJudge = {
   name: 'countdowns',
@@ -89,7 +89,7 @@ export const countdowns: ClaimJudge = {
       const { name, countdown } = node;
       if (!countdown) return [];
       const { kind, from, until } = countdown;
-      const status = statusOf(node, noMetrics, null, world);
+      const status = serverStatusOf(node, noMetrics, null, world);
       return {
         kind,
         text: (words) => `${name}: ${(world.slotted ? words : words.slotless).stage.state(node, status)[0]}`,
@@ -99,7 +99,7 @@ export const countdowns: ClaimJudge = {
             ...claims[kind].holds(node, until - from, truthOf(run.simulation), screen),
           }),
         checkInFork() {
-          if (until - look.at > LONGEST) return null;
+          if (until - look.at > MAX_WAIT_US) return null;
           const delay = delayOf(node, countdown, screen);
           return firstFalse({
             'it does not end earlier': delay === null || delay >= -slackOf(countdown),

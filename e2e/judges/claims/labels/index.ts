@@ -5,12 +5,12 @@ import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
 import {
-  doubtOf,
+  suspicionCountOf,
   noMetrics,
   standingOf,
   statusContextOf,
-  statusOf,
-  watchOf,
+  serverStatusOf,
+  sentinelStatusOf,
 } from '../../../../src/scene/diagram/status';
 import type { StatusContext } from '../../../../src/scene/diagram/status';
 import type { Screen } from '../../screens';
@@ -50,8 +50,8 @@ function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth:
   const stage = (words: Catalogue) => (world.slotted ? words.stage : words.slotless.stage);
   const usual = standingOf(node, world);
   const standing = usual === 'master' && isPromoted(node, [...world.nodes.values()]) ? 'promoted' : usual;
-  const status = statusOf(node, node, doubtOf(node, world), world);
-  const plain = statusOf(node, noMetrics, null, world);
+  const status = serverStatusOf(node, node, suspicionCountOf(node, world), world);
+  const plain = serverStatusOf(node, noMetrics, null, world);
   const said = { name, node, status, screen };
   const check = () => firstFalse(states[status.kind](said, truth));
   const wordings = [en, ko].map((words) => stage(words).state(node, status));
@@ -85,7 +85,7 @@ function ofServer(node: ServerView, screen: Screen, world: StatusContext, truth:
 }
 
 function ofSentinel(node: SentinelView, screen: Screen, world: StatusContext, truth: Truth): Statement {
-  const status = watchOf(node, world);
+  const status = sentinelStatusOf(node, world);
   const wordings = [en, ko].map(({ slotless }) => slotless.stage.sentinel?.state(node, status) ?? []);
   return {
     kind: `sentinel:${status.kind}`,

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { catalogue as ko } from '../../../../src/i18n/ko';
-import { statusContextOf, statusOf } from '../../../../src/scene/diagram/status';
+import { statusContextOf, serverStatusOf } from '../../../../src/scene/diagram/status';
 import type { Screen } from '../../screens';
 import { labels } from '.';
 import { allMoved, cluster, full, named, noReplicas, replicas, screenAfter, watched } from './screenAfter';
@@ -238,7 +238,7 @@ test('a new master that a client cannot reach is not said to refuse writes, even
   const world = statusContextOf({ ...look, nodes: [...look.nodes, ...look.sentinels] }, 'sentinel');
   const master = look.nodes.find(({ name, role }) => role === 'master' && name !== 'n1');
   if (!master) throw new Error('no new master');
-  const status = statusOf(master, master, null, world);
+  const status = serverStatusOf(master, master, null, world);
   expect(en.slotless.stage.state(master, status)).toEqual(['cut off from a client', 'client cut off']);
   expect(ko.slotless.stage.state(master, status)).toEqual(['클라이언트와 단절', '클라이언트 단절']);
 });

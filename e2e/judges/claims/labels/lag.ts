@@ -5,7 +5,7 @@ import { lagOf } from '../../../../src/i18n/en/stage';
 import { lagText } from '../../../../src/web/panels/details/metrics';
 import { METRIC_STRIDE } from '../../../../src/worker/protocol';
 import type { Clauses } from '../headlines/truth';
-import type { Said } from './shared';
+import type { LabelFacts } from './shared';
 import type { Truth } from './truth';
 
 /** The whole ledger is too slow to read at every screen, and a replica that lacks writes lacks the latest. */
@@ -14,14 +14,14 @@ const LATEST = 40;
 export const UNDER_WAY = 50_000;
 
 /** The master of its group. A replaced master that has kept slots from an interrupted move still leads its own replicas. */
-function ownerFor({ name, node, screen }: Said, truth: Truth): string | null {
+function ownerFor({ name, node, screen }: LabelFacts, truth: Truth): string | null {
   const head = headAbove(name, truth);
   const own = screen.look.ring.filter(({ shard }) => shard === node.shard);
   return (own.find(({ owner }) => owner === head) ?? own[0])?.owner ?? null;
 }
 
 /** The age of the oldest recent write that it lacks, and that the group's master has. Without a living master, any server counts. */
-export function lackedFor(said: Said, truth: Truth): number {
+export function lackedFor(said: LabelFacts, truth: Truth): number {
   const { name } = said;
   const { state } = truth;
   const owner = ownerFor(said, truth);
@@ -56,14 +56,14 @@ export function headAbove(name: string, truth: Truth): string {
 }
 
 /** What the details and the table of nodes say. */
-function detailsOf({ node, screen }: Said): string {
+function detailsOf({ node, screen }: LabelFacts): string {
   const metrics = new Float64Array((node.index + 1) * METRIC_STRIDE);
   metrics.set([node.offset, node.lag ?? NaN, node.keys, 0, node.behind ?? NaN], node.index * METRIC_STRIDE);
   return lagText(en, en.details.facts, { nodes: screen.look.nodes, metrics }, node);
 }
 
 /** What the label, the accessible name, the details and the table say of a lag. The link's mark has the label's figure. */
-export function lagClauses(said: Said, truth: Truth): Clauses {
+export function lagClauses(said: LabelFacts, truth: Truth): Clauses {
   const { name, node, status, screen } = said;
   if (node.role !== 'replica' || node.process === 'dead') return {};
   const { lag, behind, kind } = status;

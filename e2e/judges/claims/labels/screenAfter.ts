@@ -2,7 +2,7 @@
 import { create } from '../../../../src/engine';
 import type { Note, Simulation } from '../../../../src/engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../../src/runs/transcript';
-import { eyes } from '../../../../src/story/headline/eyes';
+import { createStateReader } from '../../../../src/story/headline/eyes';
 import { createStrip } from '../../../../src/worker/frames/strip';
 import type { Screen } from '../../screens';
 
@@ -25,7 +25,7 @@ export function screenAfter(lines: string): Screen {
   if (isMistake(done)) throw new Error(describeMistake(done));
   const simulation = made[0] as Simulation;
   return {
-    look: eyes(simulation, createStrip(), notes)(),
+    look: createStateReader(simulation, createStrip(), notes)(),
     run: { simulation, notes, timeline: [], step: () => false },
   };
 }

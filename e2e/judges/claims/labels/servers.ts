@@ -11,7 +11,7 @@ import type { StateKind } from '../../../../src/i18n/stage';
 import { firstCopyClauses, isQueued } from '../headlines/firstCopy';
 import { UNDER_WAY, headAbove, isFedByMaster, lackedFor } from './lag';
 import { hasLeft, segmentsOf, shared, unserved, wasReplaced } from './shared';
-import type { Claim, Said } from './shared';
+import type { Claim, LabelFacts } from './shared';
 import type { Truth } from './truth';
 import { isOnlyMaster, justWritten, steadyWriters } from './writes';
 import { waitingKeys } from '../load/truth';
@@ -80,7 +80,7 @@ const someWrites: Claim = ({ name, screen }, truth) => ({
     connections(truth).some((at) => at === null || at === name) || justWritten(screen, truth).includes(name),
 });
 
-function owns({ name, node }: Said, truth: Truth): boolean {
+function owns({ name, node }: LabelFacts, truth: Truth): boolean {
   const ranges = truth.named('node').flatMap((by) => truth.slots(by, name));
   return node.slots.flat().every((slot) => ranges.some(([first, last]) => first <= slot && slot <= last));
 }

@@ -1,19 +1,19 @@
 // The claims of what is said of servers and sentinels alike, and of a server's role.
 import { MASTER, hasFlag } from '../../../../src/engine/cluster/table';
 import type { NodeView, ServerView } from '../../../../src/engine/survey/view';
-import type { SharedKind, Standing, Status } from '../../../../src/i18n/stage';
+import type { SharedKind, ServerRoleLabel, Status } from '../../../../src/i18n/stage';
 import type { Screen } from '../../screens';
 import type { Clauses } from '../headlines/truth';
 import type { Truth } from './truth';
 
 /** `node` and `status` hold the names and numbers that the words are made of. */
-export interface Said<Node = ServerView, Told = Status> {
+export interface LabelFacts<Node = ServerView, Told = Status> {
   readonly name: string;
   readonly node: Node;
   readonly status: Told;
   readonly screen: Screen;
 }
-export type Claim<Node = ServerView, Told = Status> = (said: Said<Node, Told>, truth: Truth) => Clauses;
+export type Claim<Node = ServerView, Told = Status> = (said: LabelFacts<Node, Told>, truth: Truth) => Clauses;
 
 function sideOf(name: string, { seated, isApart }: Truth): Set<string> {
   const side = new Set([name]);
@@ -78,7 +78,7 @@ export const unserved: Claim = ({ name, screen }, truth) => ({
 const master: Claim = ({ name, screen }, truth) => ({ 'it is a master': isMaster(name, screen, truth) });
 
 /** Without a cluster: it is dead, and the keys belong to another server. */
-const diedAside = ({ name, screen }: Said, truth: Truth): boolean =>
+const diedAside = ({ name, screen }: LabelFacts, truth: Truth): boolean =>
   !truth.slotted &&
   truth.process(name).status === 'dead' &&
   screen.look.ring.some(({ owner }) => owner !== null && owner !== name);
@@ -96,7 +96,7 @@ export const hasLeft: Claim = ({ name, screen }, truth) => {
   };
 };
 
-export const standings: { readonly [Kind in Standing]: Claim } = {
+export const standings: { readonly [Kind in ServerRoleLabel]: Claim } = {
   master: (said, truth) => ({
     ...master(said, truth),
     'it is in charge, if it is dead': !diedAside(said, truth),

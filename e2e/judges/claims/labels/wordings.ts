@@ -7,14 +7,15 @@ import { accusers } from './servers';
 import { segmentsOf } from './shared';
 import type { Truth } from './truth';
 
-interface Worded {
+interface WordingValues {
   readonly name: string;
   /** The number in the wording. */
   readonly figure: number;
   readonly screen: Screen;
 }
 
-const failingOf = ({ name, screen }: Worded) => segmentsOf(name, screen).filter(({ blocker }) => blocker);
+const failingOf = ({ name, screen }: WordingValues) =>
+  segmentsOf(name, screen).filter(({ blocker }) => blocker);
 const heldDown = (name: string, truth: Truth): string[] =>
   truth.seated.filter((other) => accusers(other, truth, false).includes(name));
 
@@ -25,47 +26,49 @@ function countDown(name: string, truth: Truth): number {
   return watched.filter(({ sdown }) => sdown).length;
 }
 
-const claims: readonly (readonly [wording: RegExp, holds: (said: Worded, truth: Truth) => boolean])[] = [
+const claims: readonly (readonly [wording: RegExp, holds: (said: WordingValues, truth: Truth) => boolean])[] =
   [
-    /^(?:some writes|writes) fail$|^(?:일부 )?쓰기 실패$/,
-    (said) => failingOf(said).some((each) => !each.readBlocker),
-  ],
-  [
-    /^(?:reads and writes|(?:some )?requests) fail$|^(?:읽기·쓰기|(?:일부 )?요청) 실패$/,
-    (said) => failingOf(said).some((each) => each.readBlocker),
-  ],
-  [
-    /^awaits clients$|^클라이언트 대기$/,
-    (said) =>
-      failingOf(said).some(({ blocker }) => blocker?.cause === 'oldAddress' || blocker?.node !== said.name),
-  ],
-  [
-    /^[\d,]+ slots?$|^슬롯 [\d,]+개$/,
-    ({ name, figure, screen }) =>
-      figure === segmentsOf(name, screen).reduce((sum, { first, last }) => sum + last - first + 1, 0),
-  ],
-  [/^not a member$/, ({ name }, truth) => truth.cluster(name).table.members.ids.length === 1],
-  [/^no slots$|^슬롯 없음$/, ({ name }, truth) => truth.slots(name).length === 0],
-  [/^\d{1,3} down\?$|^\d{1,3}대 의심 중$/, ({ name, figure }, truth) => figure === countDown(name, truth)],
-  [/ \+\d{1,3} down\?$/, ({ name, figure }, truth) => figure + 1 === countDown(name, truth)],
-  [/^master down\?$|^마스터 의심 중$/, ({ name }, truth) => truth.group(name)?.sdown === true],
-  [
-    /^a link is cut$|^링크 단절$/,
-    ({ name }, truth) => truth.seated.some((other) => truth.isApart(name, other)),
-  ],
-  [
-    /^no master$|^마스터 없음$/,
-    ({ name }, truth) =>
-      truth.process(name).kind === 'sentinel' ? !truth.group(name) : truth.masterOf(name) === null,
-  ],
-  [/ · suspected$/, ({ name }, truth) => truth.seated.some((by) => heldDown(by, truth).includes(name))],
-  [/^loading$|^로딩 중$/, ({ name }, truth) => truth.server(name).persistence.loading !== null],
-  [/^unaware$|^페일오버 미감지$/, ({ name }, truth) => truth.slots(name).length > 0],
-  [
-    /^\d+ s behind$|^\d+초 뒤처짐$/,
-    ({ name }, truth) => keyCount(truth.server(name)) > 0 || truth.server(name).master?.state === 'connected',
-  ],
-];
+    [
+      /^(?:some writes|writes) fail$|^(?:일부 )?쓰기 실패$/,
+      (said) => failingOf(said).some((each) => !each.readBlocker),
+    ],
+    [
+      /^(?:reads and writes|(?:some )?requests) fail$|^(?:읽기·쓰기|(?:일부 )?요청) 실패$/,
+      (said) => failingOf(said).some((each) => each.readBlocker),
+    ],
+    [
+      /^awaits clients$|^클라이언트 대기$/,
+      (said) =>
+        failingOf(said).some(({ blocker }) => blocker?.cause === 'oldAddress' || blocker?.node !== said.name),
+    ],
+    [
+      /^[\d,]+ slots?$|^슬롯 [\d,]+개$/,
+      ({ name, figure, screen }) =>
+        figure === segmentsOf(name, screen).reduce((sum, { first, last }) => sum + last - first + 1, 0),
+    ],
+    [/^not a member$/, ({ name }, truth) => truth.cluster(name).table.members.ids.length === 1],
+    [/^no slots$|^슬롯 없음$/, ({ name }, truth) => truth.slots(name).length === 0],
+    [/^\d{1,3} down\?$|^\d{1,3}대 의심 중$/, ({ name, figure }, truth) => figure === countDown(name, truth)],
+    [/ \+\d{1,3} down\?$/, ({ name, figure }, truth) => figure + 1 === countDown(name, truth)],
+    [/^master down\?$|^마스터 의심 중$/, ({ name }, truth) => truth.group(name)?.sdown === true],
+    [
+      /^a link is cut$|^링크 단절$/,
+      ({ name }, truth) => truth.seated.some((other) => truth.isApart(name, other)),
+    ],
+    [
+      /^no master$|^마스터 없음$/,
+      ({ name }, truth) =>
+        truth.process(name).kind === 'sentinel' ? !truth.group(name) : truth.masterOf(name) === null,
+    ],
+    [/ · suspected$/, ({ name }, truth) => truth.seated.some((by) => heldDown(by, truth).includes(name))],
+    [/^loading$|^로딩 중$/, ({ name }, truth) => truth.server(name).persistence.loading !== null],
+    [/^unaware$|^페일오버 미감지$/, ({ name }, truth) => truth.slots(name).length > 0],
+    [
+      /^\d+ s behind$|^\d+초 뒤처짐$/,
+      ({ name }, truth) =>
+        keyCount(truth.server(name)) > 0 || truth.server(name).master?.state === 'connected',
+    ],
+  ];
 
 /** Other words for what the longest wording says. */
 const synonyms: ReadonlySet<string> = new Set(['gets no writes', 'candidate', 'TILT']);

@@ -8,7 +8,7 @@ import { processOf, serverOf } from '../headlines/truth';
 import type { Clauses } from '../headlines/truth';
 import { isWriteBound, lately, serverNames, shareOf } from './truth';
 
-type Of<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
+type LoadSituationOf<K extends LoadSituation['type']> = Extract<LoadSituation, { readonly type: K }>;
 
 export const isRemedy: Readonly<Record<Remedy, (action: Action) => boolean>> = {
   faster: ({ type }) => type === 'cpu',
@@ -25,7 +25,10 @@ export const triedFor: Readonly<Record<Futility, Remedy>> = {
   oneKey: 'master',
 };
 
-function strained({ kind, nodes, hotKey, remedy, futile, evicted }: Of<'strained'>, screen: Screen): Clauses {
+function strained(
+  { kind, nodes, hotKey, remedy, futile, evicted }: LoadSituationOf<'strained'>,
+  screen: Screen,
+): Clauses {
   const tried = futile ? triedFor[futile] : remedy;
   const queues = nodes.map((name) => lately(screen, name, 4).map(({ keys }) => keys));
   return {
@@ -46,7 +49,10 @@ function strained({ kind, nodes, hotKey, remedy, futile, evicted }: Of<'strained
   };
 }
 
-function balanced({ masters, readers, cured, isAboutMemory }: Of<'balanced'>, screen: Screen): Clauses {
+function balanced(
+  { masters, readers, cured, isAboutMemory }: LoadSituationOf<'balanced'>,
+  screen: Screen,
+): Clauses {
   const client = workloadIn(screen.run.simulation.state);
   const names = serverNames(screen);
   const fed = names.filter(

@@ -11,11 +11,11 @@ import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { storyOf } from '../../../../src/story/chapters';
 import { chapterText } from '../../../../src/story/chapters/text';
-import { eyes } from '../../../../src/story/headline/eyes';
+import { createStateReader } from '../../../../src/story/headline/eyes';
 import { headlineOf } from '../../../../src/story/headline/headline';
-import { createClock, nowOf, tick } from '../../../../src/worker/time/clock';
-import { actOn } from '../../../../src/worker/side';
-import { steer } from '../../../../src/worker/time/steering';
+import { createClock, nowOf, tickClock } from '../../../../src/worker/time/clock';
+import { applyUserAction } from '../../../../src/worker/side';
+import { handlePlaybackMessage } from '../../../../src/worker/time/steering';
 import { createStrip } from '../../../../src/worker/frames/strip';
 import { checkClaims } from '../../checkClaims';
 import { actionOf } from '../../randomRun';
@@ -33,13 +33,13 @@ function visit(name: string, settings: Partial<Config> = {}) {
   const notes = [] as Note[];
   const headlines = [] as string[];
   const look = () => {
-    const seen = eyes(side.player.simulation, createStrip(), notes)();
+    const seen = createStateReader(side.player.simulation, createStrip(), notes)();
     return { ...seen, run: { ...seen.run, preset: name } };
   };
   const state = { isWaiting: false };
   function wait(seconds: number): void {
     for (let ms = 0; ms < seconds * 1000; ms += FRAME_MS) {
-      const [frame] = tick(clock, FRAME_MS);
+      const [frame] = tickClock(clock, FRAME_MS);
       if (frame?.reset) notes.length = 0;
       notes.push(...(frame?.notes ?? []));
       state.isWaiting = frame?.isWaiting ?? false;
@@ -56,7 +56,7 @@ function visit(name: string, settings: Partial<Config> = {}) {
   }
   function press(text: string): void {
     const offer = offers().find((each) => each.text.includes(text)) ?? expect.unreachable(text);
-    for (const action of offer.actions) expect(actOn(side, action)).toBeNull();
+    for (const action of offer.actions) expect(applyUserAction(side, action)).toBeNull();
   }
   return {
     clock,
@@ -65,7 +65,7 @@ function visit(name: string, settings: Partial<Config> = {}) {
     look,
     wait,
     press,
-    act: (line: string) => actOn(side, actionOf(line)),
+    act: (line: string) => applyUserAction(side, actionOf(line)),
     suggested: () => offers().map(({ text }) => text),
     line: () => headlineOf(look(), en).line,
     story: () =>
@@ -91,7 +91,7 @@ describe.each(['too-busy', 'too-big', 'scale-out', 'hot-key'])('%s', (name) => {
   test('a skip after the rush ends where the trouble has begun', () => {
     const page = visit(name);
     page.wait(4.1);
-    steer(page.clock, { type: 'skip', run: 1 });
+    handlePlaybackMessage(page.clock, { type: 'skip', run: 1 });
     page.wait(5); // a beat is played
     expect(page.headlines.at(-1)).toMatch(/keep up|hot key|is full/);
     expect(page.state.isWaiting).toBe(false);

@@ -1,7 +1,7 @@
 // The judge of the timeline's marks, whose words are also the slider's spoken value. A mark is checked once, when it appears.
 import type { Note, NoteType } from '../../../../src/engine';
 import type { PastCondition } from '../../../../src/engine/survey/view';
-import type { Saying } from '../../../../src/worker/frames/marks';
+import type { MarkLabel } from '../../../../src/worker/frames/marks';
 import type { Screen } from '../../screens';
 import { replayed } from '../chapters/replayed';
 import { hasCondition } from '../chapters/servers';
@@ -54,9 +54,9 @@ const conditions: readonly Condition[] = [
   'writesPaused',
   'awaitsReplicas',
 ];
-const isCondition = (says: Saying): says is Condition => conditions.some((each) => each === says);
+const isCondition = (says: MarkLabel): says is Condition => conditions.some((each) => each === says);
 
-const claims: Readonly<Record<Exclude<Saying, Condition | 'evicting'>, Claim>> = {
+const claims: Readonly<Record<Exclude<MarkLabel, Condition | 'evicting'>, Claim>> = {
   died: (who, note, screen) => ({
     ...did('killed', 'unplugged', 'exited')(who, note, screen),
     'it did not shut down': !isShutdown(note),

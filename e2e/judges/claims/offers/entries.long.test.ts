@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { offersFor } from '../../../../src/story/offers/offers';
+import { offersForNode } from '../../../../src/story/offers/offers';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { allOffers, contextOf } from './press';
@@ -39,7 +39,7 @@ test.each<[what: string, lines: string, name: string, entry: string]>([
   const context = contextOf(screenAfter(lines).run.simulation);
   const offers = context.servers
     .filter((node) => node.name === name)
-    .flatMap((node) => offersFor(node, context));
+    .flatMap((node) => offersForNode(node, context));
   expect(offers.map((offer) => offerText(offer, context, words))).toContain(entry);
 });
 

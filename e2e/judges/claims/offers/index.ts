@@ -7,9 +7,9 @@ import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { offerContextOf } from '../../../../src/story/offers/context';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { rankOffers } from '../../../../src/story/offers/ranking';
-import { isAboutLoad, isIn } from '../../../../src/story/offers/offer';
+import { isLoadOffer, isInOfferGroup } from '../../../../src/story/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
-import { offersFor } from '../../../../src/story/offers/offers';
+import { offersForNode } from '../../../../src/story/offers/offers';
 import { openingKill } from '../../../../src/story/offers/guideProgress';
 import { isAtRest } from '../../../../src/story/chapters/ahead';
 import { oneOf } from '../../randomWorld';
@@ -39,7 +39,7 @@ function sample(screen: Screen, context: OfferContext, next: readonly Offer[]): 
   const some = oneOf(chance, [
     next,
     all,
-    all.filter((offer) => isIn('role', offer) || isIn('members', offer)),
+    all.filter((offer) => isInOfferGroup('role', offer) || isInOfferGroup('members', offer)),
   ]);
   if (some.length === 0) return [];
   const wanted = oneOf(chance, [...new Set(some.map(({ kind }) => kind))]);
@@ -73,7 +73,7 @@ const isAtStake = ({ look }: Screen): boolean => look.atRisk > 0 || look.ring.so
 /** The page shows the next acts only when the story has come to rest. */
 const lastCopies = (screen: Screen, context: OfferContext, next: readonly Offer[]): readonly Statement[] =>
   (!isCommandUnderWay(screen) && isAtRest(comingOn(screen)) ? next : [])
-    .filter((offer) => !isAboutLoad(offer) || isAtStake(screen))
+    .filter((offer) => !isLoadOffer(offer) || isAtStake(screen))
     .map((offer, at) => ({
       kind: 'lastCopy',
       text: (words) => `${offerText(offer, context, words.offers)} (keeps what can be kept)`,
@@ -98,7 +98,7 @@ function whyUnlikeMenu(context: OfferContext, next: readonly Offer[]): string | 
   const said = (offer: Offer): string => offerText(offer, context, english);
   const entries = context.nodes
     .filter(({ name }) => next.some(({ who }) => who === name))
-    .flatMap((node) => offersFor(node, context));
+    .flatMap((node) => offersForNode(node, context));
   const other = entries.find((entry) =>
     next.some((offer) => textOf(offer) === textOf(entry) && said(offer) !== said(entry)),
   );

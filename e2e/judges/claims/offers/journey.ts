@@ -4,7 +4,7 @@ import type { Instant } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { rankOffers } from '../../../../src/story/offers/ranking';
 import { offerText } from '../../../../src/story/offers/offerText';
-import { mostWanted } from '../../../../src/story/offers/offers';
+import { topOffersForNode } from '../../../../src/story/offers/offers';
 import { screenAfter } from '../labels/screenAfter';
 import { truthOf } from '../labels/truth';
 import { contextOf, textOf } from './press';
@@ -26,7 +26,7 @@ export function journey(lines: string, second = '') {
     if (masters.at(-1) !== owners) masters.push(owners);
     idle = offer?.kind === 'kill' ? idle + 1 : 0;
     if (offer && offer.kind !== 'kill') {
-      const menus = context.nodes.flatMap((node) => mostWanted(node, context, 2).map(textOf));
+      const menus = context.nodes.flatMap((node) => topOffersForNode(node, context, 2).map(textOf));
       expect(menus).toContain(textOf(offer));
       pressed.push(offerText(offer, context, words));
       for (const action of offer.actions) expect(simulation.act(action)).toBeFalsy();

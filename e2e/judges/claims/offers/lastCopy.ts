@@ -4,8 +4,8 @@
 import type { Instant, Simulation } from '../../../../src/engine';
 import { serversOf } from '../../../../src/engine/checkers/world';
 import { wholeLedger } from '../../../../src/engine/survey/observers';
-import { isSafe } from '../../../../src/story/offers/safety';
-import { isIn } from '../../../../src/story/offers/offer';
+import { isOfferSafe } from '../../../../src/story/offers/safety';
+import { isInOfferGroup } from '../../../../src/story/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
@@ -62,7 +62,7 @@ function lossAfter(screen: Screen, ...offers: readonly Offer[]): Loss | null {
  * keeps them only if sentinels happen to fail back before the cut heals.
  */
 const mayKeep = (offer: Offer, { isApart }: OfferContext): boolean =>
-  (isIn('role', offer) && !(offer.kind === 'follow' && isApart(offer.who, offer.whom))) ||
+  (isInOfferGroup('role', offer) && !(offer.kind === 'follow' && isApart(offer.who, offer.whom))) ||
   ['thaw', 'heal', 'healLink', 'healAll'].includes(offer.kind);
 
 /** In another shard the same button is another act: it would make the node the master of other slots. */
@@ -107,6 +107,6 @@ function whyAvoidable(screen: Screen, offer: Offer): string | null {
 export function whyDestructive(screen: Screen, offer: Offer, isFirst = true): string | null {
   if (offer.kind === 'kill') return null;
   const context = contextOf(screen.run.simulation);
-  if (isSafe(offer, context)) return whyWrongHeir(screen, offer) ?? whyUnsafe(screen, offer);
+  if (isOfferSafe(offer, context)) return whyWrongHeir(screen, offer) ?? whyUnsafe(screen, offer);
   return isFirst ? (whyWrongHeir(screen, offer) ?? whyAvoidable(screen, offer)) : null;
 }

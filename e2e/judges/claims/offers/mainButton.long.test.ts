@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { answer } from '../../../../src/engine';
 import type { Instant } from '../../../../src/engine';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { reshardOf } from '../../../../src/story/offers/gestures';
+import { reshardActionFor } from '../../../../src/story/offers/gestures';
 import { rankOffers } from '../../../../src/story/offers/ranking';
 import { restOfMove, restOfRebalance } from '../../../../src/story/offers/restOfMove';
 import { headlineOf } from '../../../../src/story/headline/headline';
@@ -45,7 +45,8 @@ test.each([
     const seen = simulation.read((read) => answer(question, { ...read, notes }));
     const rest = seen?.kind === 'reshard' ? restOfMove(seen, context) : null;
     const [next] = rankOffers(context, null).filter(({ kind }) => kind !== 'kill');
-    for (const action of rest ? [reshardOf(rest, context)] : (next?.actions ?? [])) simulation.act(action);
+    for (const action of rest ? [reshardActionFor(rest, context)] : (next?.actions ?? []))
+      simulation.act(action);
     simulation.runUntil((simulation.now + 10_000_000) as Instant);
   }
   expect(simulation.survey().nodes.map(({ slots }) => slots)).toContainEqual([range]);

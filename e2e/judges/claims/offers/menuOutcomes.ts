@@ -3,12 +3,12 @@ import { workloadIn } from '../../../../src/engine/client/observe';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
 import type { MenuOfferKind } from '../../../../src/i18n/offers';
 import type { Offer } from '../../../../src/story/offers/offer';
-import type { After, Outcome } from './outcomes';
+import type { TruthAfterOffer, Outcome } from './outcomes';
 
-const pathOf = ({ who, whom }: Offer, { simulation: { state, processes } }: After) =>
+const pathOf = ({ who, whom }: Offer, { simulation: { state, processes } }: TruthAfterOffer) =>
   pathBetween(state.paths, processes.indexOf(who), processes.indexOf(whom));
-const clientOf = ({ simulation }: After) => workloadIn(simulation.state);
-const serversOf = ({ simulation }: After) => simulation.survey().nodes;
+const clientOf = ({ simulation }: TruthAfterOffer) => workloadIn(simulation.state);
+const serversOf = ({ simulation }: TruthAfterOffer) => simulation.survey().nodes;
 const gainsSlots: Outcome = ({ whom }, { notes }) =>
   notes.some(
     ({ type, process }) => process === whom && (type === 'slotsAssigned' || type === 'slotsTakenOver'),

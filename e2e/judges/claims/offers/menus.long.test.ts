@@ -8,14 +8,19 @@ import { offers as words } from '../../../../src/i18n/en/offers';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { after } from '../../../../src/scene/flow/testdata/drawn';
 import { menuOffers } from '../../../../src/story/menus/entries';
-import { choicesOf, settingActions, settingsIn, withSetting } from '../../../../src/story/menus/settings';
+import {
+  settingChoices,
+  settingActions,
+  settingsIn,
+  withSetting,
+} from '../../../../src/story/menus/settings';
 import { rankOffers } from '../../../../src/story/offers/ranking';
 import { nodeMenuOffers } from '../../../../src/story/offers/nodeMenu';
 import type { Offer } from '../../../../src/story/offers/offer';
-import { offersFor } from '../../../../src/story/offers/offers';
+import { offersForNode } from '../../../../src/story/offers/offers';
 import { offerText } from '../../../../src/story/offers/offerText';
-import { isSafe } from '../../../../src/story/offers/safety';
-import { toAll, withStandingSettings } from '../../../../src/story/offers/standing';
+import { isOfferSafe } from '../../../../src/story/offers/safety';
+import { broadcastCommand, withBroadcastSettings } from '../../../../src/story/offers/standing';
 import { checkClaims } from '../../checkClaims';
 import { menuContextOf, menuWalk, menuWorlds, targetsIn, wait } from '../../menuWalk';
 import { oneOf } from '../../randomWorld';
@@ -41,7 +46,7 @@ describe.each(menuWorlds)('in a calm $deployment', (config) => {
 
   test('[N22] all accept each setting, and a second world can begin with it', () => {
     for (const name of settingsIn(context))
-      for (const values of choicesOf(name, context)) {
+      for (const values of settingChoices(name, context)) {
         const { simulation: copy, notes } = fork({ run: { simulation } });
         const actions = settingActions(name, values, context);
         expect(actions.flatMap((action) => copy.act(action) ?? [])).toEqual([]);
@@ -58,7 +63,7 @@ describe.each(menuWorlds)('in a calm $deployment', (config) => {
 test('a setting is one step of the story', () => {
   const context = contextOf(after('cluster'));
   for (const name of settingsIn(context)) {
-    const actions = settingActions(name, choicesOf(name, context).at(-1) ?? {}, context);
+    const actions = settingActions(name, settingChoices(name, context).at(-1) ?? {}, context);
     const simulation = create({}, 7);
     const { simulation: copy, notes } = fork({ run: { simulation } });
     for (const action of actions) copy.act(action);
@@ -73,12 +78,15 @@ test('a setting is one step of the story', () => {
 
 test('a setting reaches a server that was dead, and one that joins', () => {
   const simulation = after('cluster', 'kill n6', 'node * CONFIG SET cluster-node-timeout 1000');
-  const past = [{ type: 'kill', id: 'n6' } as const, toAll('CONFIG', 'SET', 'cluster-node-timeout', '1000')];
+  const past = [
+    { type: 'kill', id: 'n6' } as const,
+    broadcastCommand('CONFIG', 'SET', 'cluster-node-timeout', '1000'),
+  ];
   for (const [name, start] of [
     ['n6', { type: 'restart', id: 'n6' }],
     ['n7', { type: 'add' }],
   ] as const) {
-    for (const action of withStandingSettings(start, past, '')) simulation.act(action);
+    for (const action of withBroadcastSettings(start, past, '')) simulation.act(action);
     wait(simulation, 0.5);
     expect(truthOf(simulation).server(name).configFile.parameters['cluster-node-timeout']).toBe(1000);
   }
@@ -117,7 +125,7 @@ test("with two masters dead, a replica's menu begins as the story does, and its 
   expect(replica.flatMap((node) => nodeMenuOffers(node, context, null).map(said))[0]).toBe(
     rankOffers(context, null).map(said)[0],
   );
-  expect(replica.flatMap((node) => offersFor(node, context).map(said))).toContain(
+  expect(replica.flatMap((node) => offersForNode(node, context).map(said))).toContain(
     'Make n4 a replica of n3 (may lose data)',
   );
 });
@@ -153,7 +161,7 @@ test.each(sweep(60, 6))(
     const others = endsOutage(simulation, first)
       ? []
       : context.nodes.flatMap((node) => nodeMenuOffers(node, context, null));
-    const better = others.filter((offer) => isSafe(offer, context) && endsOutage(simulation, offer));
+    const better = others.filter((offer) => isOfferSafe(offer, context) && endsOutage(simulation, offer));
     expect(better.map(textOf), first && textOf(first)).toEqual([]);
   },
 );

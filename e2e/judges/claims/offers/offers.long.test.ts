@@ -1,12 +1,17 @@
 // Every offer does what it says, and the next acts bring service back.
 import { describe, expect, test } from 'vitest';
 import { hasSlots } from '../../../../src/story/state/servers';
-import { possible, readAllowed } from '../../../../src/story/offers/allowed';
+import { applicableAllowedActions, parseAllowedActions } from '../../../../src/story/offers/allowed';
 import { rankOffers } from '../../../../src/story/offers/ranking';
-import { isIn, offer as made, replicasOf, serverNamed } from '../../../../src/story/offers/offer';
+import {
+  isInOfferGroup,
+  createOffer as made,
+  replicasOf,
+  serverNamed,
+} from '../../../../src/story/offers/offer';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
-import { mostWanted } from '../../../../src/story/offers/offers';
-import { urgentRescues } from '../../../../src/story/offers/rescues';
+import { topOffersForNode } from '../../../../src/story/offers/offers';
+import { urgentRescueOffers } from '../../../../src/story/offers/rescues';
 import { actionOf } from '../../randomRun';
 import {
   allMoved,
@@ -114,7 +119,7 @@ describe('a menu', () => {
   const menu = (name: string, context: OfferContext): string[] =>
     context.nodes
       .filter((node) => node.name === name)
-      .flatMap((node) => mostWanted(node, context, 4).map(textOf));
+      .flatMap((node) => topOffersForNode(node, context, 4).map(textOf));
 
   test('heals a cut link from both of its ends', () => {
     const context = after(`${cluster}; cut n1 | n4`);
@@ -130,8 +135,9 @@ describe('a menu', () => {
 
 test('a figure shows an allowed heal while it would heal something', () => {
   const lines = ['heal', 'heal n1 | *', 'heal n2 | n1', 'heal n3 | *', 'kill n1', 'restart n1'];
-  const allowed = readAllowed(lines);
-  const shown = (run: string) => possible(allowed, after(run)).map((each) => lines[allowed.indexOf(each)]);
+  const allowed = parseAllowedActions(lines);
+  const shown = (run: string) =>
+    applicableAllowedActions(allowed, after(run)).map((each) => lines[allowed.indexOf(each)]);
   expect(shown(cluster)).toEqual(['kill n1']);
   expect(shown(`${cluster}; cut n1 | n2; kill n1`)).toEqual([
     'heal',
@@ -232,12 +238,13 @@ test('every offer is accepted, and does what it says', () => {
     const screen = screenAfter(lines);
     const context = contextOf(screen.run.simulation);
     const offers = moments.includes(lines)
-      ? [...distinct(context), ...urgentRescues(context)]
+      ? [...distinct(context), ...urgentRescueOffers(context)]
       : [...rankOffers(context, null), ...distinct(context).filter(({ kind }) => !carried.has(kind))];
     return offers.flatMap((offer) => {
       // The effect of a setting does not depend on the state of the world.
       const setting = `${context.deployment} ${offer.kind} ${offer.amount}`;
-      if ((isIn('promises', offer) || isIn('machine', offer)) && settings.has(setting)) return [];
+      if ((isInOfferGroup('promises', offer) || isInOfferGroup('machine', offer)) && settings.has(setting))
+        return [];
       settings.add(setting);
       carried.add(offer.kind);
       const why = press(screen, offer, isQuick(offer, context));

@@ -11,7 +11,7 @@ import type { Truth } from '../labels/truth';
 import { isVersionOf } from '../labels/version';
 import { openMarks } from '../../openMarks';
 
-export interface After extends Truth {
+export interface TruthAfterOffer extends Truth {
   readonly before: Truth;
   readonly simulation: Simulation;
   /** Since the press. */
@@ -19,11 +19,11 @@ export interface After extends Truth {
   /** Whether to wait until all slots have moved, or only for the first ones. */
   readonly toTheEnd: boolean;
 }
-export type Outcome = (offer: Offer, after: After) => boolean;
+export type Outcome = (offer: Offer, after: TruthAfterOffer) => boolean;
 
-const meant = (who: string, { seated, simulation }: After): string[] =>
+const meant = (who: string, { seated, simulation }: TruthAfterOffer): string[] =>
   seated.filter((name) => who === '*' || name === who || zoneOf(simulation.config, name) === who);
-const pairs = (who: string, after: After) =>
+const pairs = (who: string, after: TruthAfterOffer) =>
   meant(who, after).flatMap((a) =>
     [...after.seated, ...after.named('workload')]
       .filter((b) => !meant(who, after).includes(b))

@@ -5,8 +5,8 @@ import { offers as words } from '../../../../src/i18n/en/offers';
 import { offerContextOf } from '../../../../src/story/offers/context';
 import { rankOffers } from '../../../../src/story/offers/ranking';
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
-import { offersFor, offersForAll } from '../../../../src/story/offers/offers';
-import { trafficOf } from '../../../../src/story/state/facts';
+import { offersForNode, offersForWorld } from '../../../../src/story/offers/offers';
+import { workloadSettingsOf } from '../../../../src/story/state/facts';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { truthOf } from '../labels/truth';
@@ -25,13 +25,13 @@ export function contextOf(simulation: Simulation): OfferContext {
     ring,
     cuts,
     run: simulation,
-    ...trafficOf(clients),
+    ...workloadSettingsOf(clients),
   });
 }
 
 export const allOffers = (context: OfferContext): readonly Offer[] => [
-  ...offersForAll(context),
-  ...context.nodes.flatMap((node) => offersFor(node, context)),
+  ...offersForWorld(context),
+  ...context.nodes.flatMap((node) => offersForNode(node, context)),
 ];
 
 const wait = (simulation: Simulation, us: number): void =>
@@ -72,7 +72,7 @@ export function press(screen: Parameters<typeof fork>[0], offer: Offer, toTheEnd
 const READING = 3 * SECOND;
 const LOOKS = 25;
 /** No act shortens a load, so a person waits for it this long. */
-const LONGEST_LOAD = 120 * SECOND;
+const MAX_LOAD_US = 120 * SECOND;
 
 /** Presses the first next act while writes fail. Returns what was pressed, and why they still fail, if they do. */
 export function followNextActs(screen: Screen, preset: string | null = null) {
@@ -85,7 +85,7 @@ export function followNextActs(screen: Screen, preset: string | null = null) {
     wait(simulation, READING);
     if (simulation.service().blocker === null) break;
   }
-  const end = simulation.now + LONGEST_LOAD;
+  const end = simulation.now + MAX_LOAD_US;
   while (simulation.service().blocker?.cause === 'loading' && simulation.now < end) wait(simulation, READING);
   return { pressed, blocker: simulation.service().blocker };
 }

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { totals } from '../../../../src/engine/survey/observers';
-import { isSafe } from '../../../../src/story/offers/safety';
+import { isOfferSafe } from '../../../../src/story/offers/safety';
 import { actionOf } from '../../randomRun';
 import { screenAfter } from '../labels/screenAfter';
 import { allOffers, contextOf } from './press';
@@ -30,7 +30,7 @@ function pressed(lines: string, kind: string): { warns: boolean; costs: boolean 
   }
   wait(30_000_000);
   const { writesLost, writesAtRisk } = totals(simulation.state);
-  return { warns: !isSafe(offer, context), costs: writesLost + writesAtRisk > 0 };
+  return { warns: !isOfferSafe(offer, context), costs: writesLost + writesAtRisk > 0 };
 }
 
 test.each([

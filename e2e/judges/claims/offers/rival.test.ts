@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { offer as made } from '../../../../src/story/offers/offer';
-import { isSafe } from '../../../../src/story/offers/safety';
+import { createOffer as made } from '../../../../src/story/offers/offer';
+import { isOfferSafe } from '../../../../src/story/offers/safety';
 import { actionOf } from '../../randomRun';
 import { screenAfter } from '../labels/screenAfter';
 import { contextOf } from './press';
@@ -11,5 +11,5 @@ test('a promoted master that would return beside the one that it replaced has a 
   );
   const context = contextOf(run.simulation);
   const who = context.servers.find(({ name }) => name === 'n2');
-  expect(isSafe(made('restart', { who }, actionOf('restart n2')), context)).toBe(false);
+  expect(isOfferSafe(made('restart', { who }, actionOf('restart n2')), context)).toBe(false);
 });

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { offers as words } from '../../../../src/i18n/en/offers';
 import { rankOffers } from '../../../../src/story/offers/ranking';
-import { offer as made } from '../../../../src/story/offers/offer';
+import { createOffer as made } from '../../../../src/story/offers/offer';
 import { offerText } from '../../../../src/story/offers/offerText';
-import { isSafe } from '../../../../src/story/offers/safety';
+import { isOfferSafe } from '../../../../src/story/offers/safety';
 import { actionOf } from '../../randomRun';
 import { comingOn } from '../ahead';
 import { screenAfter } from '../labels/screenAfter';
@@ -131,14 +131,14 @@ test.each([
   const fixed = screenAfter(`${halfMoved}; operator fix n1; run for=5s`).run.simulation.survey();
   expect(fixed.nodes.find(({ name }) => name === 'n2')?.keys).toBe(3 - lost);
   expect(fixed.totals.writesLost).toBe(lost);
-  expect(isSafe(made('repair', {}), contextOf(screenAfter(halfMoved).run.simulation))).toBe(false);
+  expect(isOfferSafe(made('repair', {}), contextOf(screenAfter(halfMoved).run.simulation))).toBe(false);
 });
 
 test('a failed master that returns is replaced while it takes writes, once its restarted replica has a copy', () => {
   const stale =
     'cluster cluster-node-timeout=3000 rate=300 reads=0% appendonly=yes repl-diskless-sync-delay=0 cluster-require-full-coverage=no latency=10ms seed=7; run until=2s; kill n4; run for=1s; kill n1; restart n4; run for=5s';
   const restart = made('restart', { who: 'n1' }, actionOf('restart n1'));
-  const isSafeAfter = (lines: string) => isSafe(restart, contextOf(screenAfter(lines).run.simulation));
+  const isSafeAfter = (lines: string) => isOfferSafe(restart, contextOf(screenAfter(lines).run.simulation));
   const { notes } = screenAfter(`${stale}; restart n1; run for=5s`).run;
   expect(notes.some(({ type, process }) => type === 'demoted' && process === 'n1')).toBe(true);
   expect(isSafeAfter(stale)).toBe(false);
@@ -150,12 +150,12 @@ test('a node that returns still holds a master as failed, and can vote for its s
     'cluster cluster-node-timeout=2000 cluster-replica-validity-factor=0 appendonly=yes rate=20 seed=7; run until=2s; freeze n2; run until=fail; run for=0.1s; kill n1; kill n3; kill n4; kill n5; kill n6; kill n2; restart n2; restart n1; run for=1s';
   const context = contextOf(screenAfter(lines).run.simulation);
   expect(context.servers.find(({ name }) => name === 'n5')?.relations.heldFailed).toEqual(['n2']);
-  expect(isSafe(made('restart', { who: 'n5' }), context)).toBe(false);
+  expect(isOfferSafe(made('restart', { who: 'n5' }), context)).toBe(false);
 });
 
 test('a healing warns while a sentinel names the replaced master', () => {
   const isSafeAfter = (cut: string): boolean =>
-    isSafe(
+    isOfferSafe(
       made('healAll', {}),
       contextOf(
         screenAfter(`sentinel rate=0 down-after-milliseconds=3000; run until=3s; ${cut}; run for=12s`).run
@@ -174,7 +174,7 @@ test('a master that returns in the middle of a failover may take writes that are
   const { simulation } = screenAfter(
     `${watched} appendonly=yes; run until=3s; kill n1; run until=+odown`,
   ).run;
-  expect(isSafe(made('restart', { who: 'n1' }), contextOf(simulation))).toBe(false);
+  expect(isOfferSafe(made('restart', { who: 'n1' }), contextOf(simulation))).toBe(false);
 });
 
 test.each([

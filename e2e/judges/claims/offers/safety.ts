@@ -3,9 +3,9 @@
 import type { Instant, Simulation } from '../../../../src/engine';
 import { ledgerRows, totals } from '../../../../src/engine/survey/observers';
 import { rankOffers } from '../../../../src/story/offers/ranking';
-import { isIn } from '../../../../src/story/offers/offer';
+import { isInOfferGroup } from '../../../../src/story/offers/offer';
 import type { Offer } from '../../../../src/story/offers/offer';
-import { isSafe } from '../../../../src/story/offers/safety';
+import { isOfferSafe } from '../../../../src/story/offers/safety';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { allOffers, contextOf, textOf } from './press';
@@ -36,7 +36,7 @@ function endOf(
   for (let look = 0; look < FOLLOWED; look++) {
     const context = contextOf(simulation);
     const [first] = look < followed ? rankOffers(context, null) : [];
-    take(first && first.kind !== 'kill' && isSafe(first, context) ? first : null);
+    take(first && first.kind !== 'kill' && isOfferSafe(first, context) ? first : null);
   }
   wait(simulation, REST);
   return simulation;
@@ -57,7 +57,7 @@ function servedAfter(screen: Screen, act: Offer): number {
 }
 
 const isRepair = (offer: Offer): boolean =>
-  isIn('role', offer) || ['restart', 'thaw', 'heal', 'healLink', 'healAll'].includes(offer.kind);
+  isInOfferGroup('role', offer) || ['restart', 'thaw', 'heal', 'healLink', 'healAll'].includes(offer.kind);
 
 /** Why the offer needs a warning, or null. */
 export function whyUnsafe(screen: Screen, offer: Offer): string | null {

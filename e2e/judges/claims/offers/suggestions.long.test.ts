@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import type { Instant } from '../../../../src/engine';
 import { offers as words } from '../../../../src/i18n/en/offers';
-import { noMetrics, statusContextOf, statusOf } from '../../../../src/scene/diagram/status';
+import { noMetrics, statusContextOf, serverStatusOf } from '../../../../src/scene/diagram/status';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { rankOffers } from '../../../../src/story/offers/ranking';
-import { offer as made } from '../../../../src/story/offers/offer';
-import { changesIn, nothingSent } from '../../../../src/worker/frames/changes';
+import { createOffer as made } from '../../../../src/story/offers/offer';
+import { diffSurvey, createSentSurvey } from '../../../../src/worker/frames/changes';
 import { actionOf } from '../../randomRun';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { whyDestructive } from './lastCopy';
@@ -143,11 +143,11 @@ test('the judge rejects the promotion of a lagging replica, and the restart of a
 
 test('the page learns the offset that a replica reaches after its master has gone', () => {
   const { simulation } = screenAfter(`${replicas}; link n1 n3 latency=1s; run for=2s; freeze n1`).run;
-  const sent = nothingSent();
-  changesIn(sent, simulation.survey());
+  const sent = createSentSurvey();
+  diffSurvey(sent, simulation.survey());
   simulation.runUntil((simulation.now + 1_500_000) as Instant);
   const survey = simulation.survey();
-  changesIn(sent, survey);
+  diffSurvey(sent, survey);
   expect(sent.nodes.get(2)).toMatchObject({ name: 'n3', offset: survey.nodes[2]?.offset });
 });
 
@@ -155,7 +155,7 @@ test('a replica with writes that the new master lacks is not called behind', () 
   const context = contextOf(screenAfter(diverged).run.simulation);
   const world = statusContextOf(context, 'replication');
   const kinds = context.servers.map(
-    (node) => statusOf(node, { ...noMetrics, behind: node.behind }, null, world).kind,
+    (node) => serverStatusOf(node, { ...noMetrics, behind: node.behind }, null, world).kind,
   );
   expect(kinds).not.toContain('behind');
 });
@@ -164,7 +164,7 @@ function labelsAfter(lines: string): readonly string[] {
   const context = contextOf(screenAfter(lines).run.simulation);
   const world = statusContextOf(context, context.deployment);
   return context.servers.map(
-    (node) => statusOf(node, { ...noMetrics, behind: node.behind }, null, world).kind,
+    (node) => serverStatusOf(node, { ...noMetrics, behind: node.behind }, null, world).kind,
   );
 }
 

@@ -2,7 +2,7 @@
 import type { Note } from '../../../../src/engine';
 import type { StartKind } from '../../../../src/i18n/chapters';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { startOf, startText } from '../../../../src/story/chapters/opening';
+import { chooseOpening, openingParagraph } from '../../../../src/story/chapters/opening';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import { comingOn } from '../ahead';
@@ -70,13 +70,14 @@ export const opening: ClaimJudge = {
   kinds: Object.keys(claims),
   statements(screen) {
     const { look } = screen;
-    const start = startOf(chaptersOn(screen), comingOn(screen), {
+    const start = chooseOpening(chaptersOn(screen), comingOn(screen), {
       ...look,
       ...look.strip,
       nodes: [...look.nodes, ...look.sentinels],
     });
     const { kind, preset } = start;
-    const text = (words: typeof en): string => Object.values(startText(start, words) ?? {}).join(' / ');
+    const text = (words: typeof en): string =>
+      Object.values(openingParagraph(start, words) ?? {}).join(' / ');
     if (preset && en.scenarios[preset].opening) {
       const checkInFork = () =>
         firstFalse({ 'the preset does that': presetClaims[preset]?.(fork(screen), screen) ?? false });

@@ -2,7 +2,7 @@
 import { growthSituationOf } from '../../../../src/story/headline/growth';
 import { labSituationOf } from '../../../../src/story/headline/lab';
 import { catalogue as en } from '../../../../src/i18n/en';
-import type { Catalogue, Said, SlotlessSituation } from '../../../../src/i18n';
+import type { Catalogue, HeadlineText, SlotlessSituation } from '../../../../src/i18n';
 import { slotlessSituationOf } from '../../../../src/story/headline/slotlessSituation';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';
@@ -72,7 +72,9 @@ export function statementOf(said: SlotlessSituation, screen: Screen): Statement 
     ('wanted' in said && said.wanted) ||
     (said.type === 'promoted' && said.ongoing);
   function text({ slotless }: Catalogue): string {
-    const { headline, line } = (slotless.situations[said.type] as (of: SlotlessSituation) => Said)(said);
+    const { headline, line } = (slotless.situations[said.type] as (of: SlotlessSituation) => HeadlineText)(
+      said,
+    );
     return `${headline} / ${line}`;
   }
   return {

@@ -1,5 +1,5 @@
 // The claims of headlines about what sentinels do, or cannot do.
-import type { Unsuitable } from '../../../../src/engine/survey/view';
+import type { UnsuitableReplicaReason } from '../../../../src/engine/survey/view';
 import type { SentinelProcess } from '../../../../src/engine/sentinel';
 import type { SentinelSituation } from '../../../../src/i18n/slotlessSituation';
 import type { Fork, Screen } from '../../screens';
@@ -96,7 +96,9 @@ const knows = (screen: Screen, { replicas }: Sentinel, name: string): boolean =>
 const wasReset = (screen: Screen): boolean =>
   sentinelsIn(screen).some(({ by }) => lastNote(screen, by, '+reset-master') !== undefined);
 
-const reasons: Readonly<Record<Unsuitable, (screen: Screen, others: readonly string[]) => boolean>> = {
+const reasons: Readonly<
+  Record<UnsuitableReplicaReason, (screen: Screen, others: readonly string[]) => boolean>
+> = {
   priority: (screen, others) =>
     others.some((name) => serverOf(screen, name).parameters['replica-priority'] === 0),
   stale: (screen, others) =>

@@ -3,7 +3,7 @@
 // Source: POSIX sh, and the obstacles of audit/verdict/copying.ts.
 // Boundary: the checks only read, and print no password.
 
-export const ACCESS = `
+export const ACCESS_FUNCTIONS = `
 # log_in HOST:PORT: after a wrong password, the client goes on as the default user, so its warning is read too
 log_in() {
   reply=$(cli "$1" PING 2>&1 </dev/null) || deny "$1 does not answer\${reply:+: $reply}"
@@ -29,7 +29,7 @@ may() {
   esac
 }`;
 
-export const CHECKS = `
+export const PREFLIGHT_FUNCTIONS = `
 # try HOST:PORT COMMAND...: prints the reply, or nothing if the server refuses the command
 try() { (ask "$@") 2>/dev/null || true; }
 

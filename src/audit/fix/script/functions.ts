@@ -2,7 +2,7 @@
 // Source: POSIX sh, and the replies of Redis 7.0.15. Boundary: nothing here comes from pasted output.
 import type { Cli } from '../../verdict/step';
 
-export const HEAD = `#!/bin/sh
+export const SCRIPT_HEADER = `#!/bin/sh
 # Written by Hashslot. Read it before you run it: it changes a live deployment.
 # It changes nothing unless it may send all its commands, the deployment is still as pasted, and the
 # servers can copy their new masters. After an error it stops, and says how to undo its steps.
@@ -29,7 +29,7 @@ export function chooseCli(own: Cli): string {
 fi`;
 }
 
-export const COMMON = `
+export const COMMON_FUNCTIONS = `
 say() { printf '%s\\n' "$1"; }
 
 fail() {
@@ -163,7 +163,7 @@ is_linked() {
   fi
 }`.slice(1);
 
-export const CLUSTER = `
+export const CLUSTER_FUNCTIONS = `
 # node_id HOST:PORT PASTED_ID: prints the id, which must be the pasted one if the text had it
 node_id() {
   id=$(ask "$1" CLUSTER MYID) || exit 1
@@ -226,7 +226,7 @@ failover() {
   (WAIT_SECONDS=30 && wait_for "$1 to become a master" is_master "$1")
 }`;
 
-export const MIGRATION = `
+export const MIGRATION_FUNCTIONS = `
 # A spare replica moves by itself to a master that seems to have none, which could undo a step.
 # A high cluster-migration-barrier prevents that. Each node gets its own value back, also after an error.
 pause_migration() {
@@ -248,7 +248,7 @@ resume_migration() {
   barriers=
 }`;
 
-export const SENTINEL = `
+export const SENTINEL_FUNCTIONS = `
 # is_replica_of HOST:PORT MASTER_HOST:PORT: and it has finished its copy. Both have the same history then.
 is_replica_of() {
   is_linked "$1" || return 1

@@ -4,29 +4,37 @@
 // the fixed text.
 import type { Model } from '../../verdict';
 import { cliOf } from '../../verdict/cli';
-import { copiesOf } from '..';
+import { resyncsOf } from '..';
 import type { Fix, FixStep } from '..';
 import { directiveOf } from '../../verdict/layout';
 import { isSentinelName } from '../../../engine/names';
 import type { PlacedServer } from '../../../engine/servers';
-import { ACCESS, CHECKS } from './checks';
-import { CLUSTER, COMMON, HEAD, MIGRATION, SENTINEL, chooseCli } from './functions';
+import { ACCESS_FUNCTIONS, PREFLIGHT_FUNCTIONS } from './checks';
+import {
+  CLUSTER_FUNCTIONS,
+  COMMON_FUNCTIONS,
+  SCRIPT_HEADER,
+  MIGRATION_FUNCTIONS,
+  SENTINEL_FUNCTIONS,
+  chooseCli,
+} from './functions';
 
 /**
  * Quotes text for the shell. It replaces control characters, which could drive the terminal that shows the
  * script.
  */
-const quote = (text: string): string => `'${text.replace(/\p{C}/gu, '?').replaceAll("'", String.raw`'\''`)}'`;
+const shellQuote = (text: string): string =>
+  `'${text.replace(/\p{C}/gu, '?').replaceAll("'", String.raw`'\''`)}'`;
 
-interface Script {
+interface ScriptContext {
   readonly model: Model;
   /** The running processes that the script talks to. */
   readonly running: readonly PlacedServer[];
   readonly numbers: ReadonlyMap<string, number>;
 }
 
-const at = ({ numbers }: Script, name: string): string => `"$NODE_${numbers.get(name)}"`;
-const idOf = ({ numbers }: Script, name: string): string => `"$id_${numbers.get(name)}"`;
+const addressVariable = ({ numbers }: ScriptContext, name: string): string => `"$NODE_${numbers.get(name)}"`;
+const idVariable = ({ numbers }: ScriptContext, name: string): string => `"$id_${numbers.get(name)}"`;
 
 export function fixScript(model: Model, fix: Fix): string {
   if (fix.steps.length === 0) return `#!/bin/sh\necho 'This fix has no commands.'\n`;
@@ -34,32 +42,36 @@ export function fixScript(model: Model, fix: Fix): string {
   const script = { model, running, numbers: new Map(running.map(({ name }, index) => [name, index + 1])) };
   const isCluster = model.config.deployment === 'cluster';
   const sets = fix.steps.some(({ argv }) => argv[0] === 'CONFIG');
-  const copies = copiesOf(model, fix.steps);
-  const checks = preflight(script, fix);
+  const copies = resyncsOf(model, fix.steps);
+  const checks = preflightLines(script, fix);
   const blocks = [
-    [HEAD],
+    [SCRIPT_HEADER],
     [chooseCli(cliOf(model))],
     running.map(({ name }) => addressLine(script, name)),
     [isCluster ? allNodes(script) : masterName(model)],
     [
-      COMMON,
-      ACCESS,
-      isCluster ? CLUSTER : SENTINEL,
-      ...(fix.pausesMigration ? [MIGRATION] : []),
-      ...(checks.length > 0 ? [CHECKS] : []),
+      COMMON_FUNCTIONS,
+      ACCESS_FUNCTIONS,
+      isCluster ? CLUSTER_FUNCTIONS : SENTINEL_FUNCTIONS,
+      ...(fix.pausesMigration ? [MIGRATION_FUNCTIONS] : []),
+      ...(checks.length > 0 ? [PREFLIGHT_FUNCTIONS] : []),
     ],
-    ["echo 'Checking logins and permissions'", ...access(script, fix)],
-    ["echo 'Checking that the deployment is still as pasted'", ...identify(script), ...check(script, model)],
+    ["echo 'Checking logins and permissions'", ...accessLines(script, fix)],
+    [
+      "echo 'Checking that the deployment is still as pasted'",
+      ...nodeIdLines(script),
+      ...roleCheckLines(script, model),
+    ],
     checks.length > 0 ? ["echo 'Checking that the servers can take their new roles'", ...checks] : [],
     fix.pausesMigration ? ['pause_migration'] : [],
     ...fix.steps.map((step, index) => [
-      `step ${quote(`Step ${index + 1} of ${fix.steps.length}: ${step.on ?? 'sentinels'}: ${step.argv.join(' ')}`)} ${undoOf(script, step, copies[index]?.[0]?.before ?? null)}`,
+      `step ${shellQuote(`Step ${index + 1} of ${fix.steps.length}: ${step.on ?? 'sentinels'}: ${step.argv.join(' ')}`)} ${undoOf(script, step, copies[index]?.[0]?.before ?? null)}`,
       ...stepLines(script, fix, index),
     ]),
     [
       "echo 'Checking the result'",
       ...(isCluster ? ["wait_for 'all nodes to agree' nodes_agree"] : []),
-      ...check(script, fix.after),
+      ...roleCheckLines(script, fix.after),
       ...(fix.pausesMigration ? ['resume_migration'] : []),
       `echo 'Done.${sets ? ' CONFIG SET lasts until a restart: change redis.conf too, or send CONFIG REWRITE.' : ''}'`,
     ],
@@ -95,21 +107,21 @@ function addressOf({ topology }: Model, name: string): string | null {
   return /^\w[\w.:%-]*$|^::[\da-f.:]*$/i.test(host) && port > 0 ? `${host}:${port}` : null;
 }
 
-function addressLine(script: Script, name: string): string {
+function addressLine(script: ScriptContext, name: string): string {
   const variable = `NODE_${script.numbers.get(name)}`;
   const address = addressOf(script.model, name);
   const otherwise = address
-    ? `${variable}=${quote(address)} # ${quote(name)}`
-    : `{ echo ${quote(`Set ${variable} to the HOST:PORT of ${name}: the pasted text does not have it.`)} >&2; exit 1; }`;
+    ? `${variable}=${shellQuote(address)} # ${shellQuote(name)}`
+    : `{ echo ${shellQuote(`Set ${variable} to the HOST:PORT of ${name}: the pasted text does not have it.`)} >&2; exit 1; }`;
   return `[ -n "\${${variable}:-}" ] || ${otherwise}`;
 }
 
-const allNodes = ({ running }: Script): string =>
+const allNodes = ({ running }: ScriptContext): string =>
   `nodes="${running.map((_, index) => `$NODE_${index + 1}`).join(' ')}"`;
 
 const masterName = ({ topology: { watched } }: Model): string =>
   watched
-    ? `[ -n "\${MASTER_NAME:-}" ] || MASTER_NAME=${quote(watched.name)}`
+    ? `[ -n "\${MASTER_NAME:-}" ] || MASTER_NAME=${shellQuote(watched.name)}`
     : ': "${MASTER_NAME:?Set it to the name by which the sentinels know the master.}"';
 
 const INVALID = 'only-a-permission-check';
@@ -118,11 +130,11 @@ const INVALID = 'only-a-permission-check';
  * Returns the script lines that check the login on each process, and the permission for each command that it
  * will get.
  */
-function access(script: Script, { steps, pausesMigration }: Fix): readonly string[] {
+function accessLines(script: ScriptContext, { steps, pausesMigration }: Fix): readonly string[] {
   const { model, running } = script;
   const isCluster = model.config.deployment === 'cluster';
   return running.flatMap(({ name }) => {
-    const node = at(script, name);
+    const node = addressVariable(script, name);
     const changes = steps
       .filter(({ on }) => on === name || (on === null && isSentinelName(name)))
       .map((step) => `may ${node} ${invalidFormOf(step)}`);
@@ -153,13 +165,14 @@ function invalidFormOf({ type, argv }: FixStep): string {
   return [...argv.slice(0, argv[0] === 'CONFIG' ? 3 : 2), INVALID].join(' ');
 }
 
-function identify(script: Script): readonly string[] {
+function nodeIdLines(script: ScriptContext): readonly string[] {
   const { model, running } = script;
   if (model.config.deployment !== 'cluster') return [];
   const ids = new Map(model.topology.servers.map(({ name, id }) => [name, id]));
   return [
     ...running.map(
-      ({ name }, index) => `id_${index + 1}=$(node_id ${at(script, name)} ${quote(ids.get(name) ?? '')})`,
+      ({ name }, index) =>
+        `id_${index + 1}=$(node_id ${addressVariable(script, name)} ${shellQuote(ids.get(name) ?? '')})`,
     ),
     `ids="${running.map((_, index) => `$id_${index + 1}`).join(' ')}"`,
   ];
@@ -169,30 +182,32 @@ function identify(script: Script): readonly string[] {
  * Returns the script lines that check that roles, masters and links match a model. Replicas that were out of
  * sync, or whose master is dead, are not checked.
  */
-function check(script: Script, { config, unsynced, topology }: Model): readonly string[] {
+function roleCheckLines(script: ScriptContext, { config, unsynced, topology }: Model): readonly string[] {
   const { numbers } = script;
   const isCluster = config.deployment === 'cluster';
   const strays = new Set(topology.servers.filter(({ role }) => role === 'replica').map(({ name }) => name));
   const size = config.servers.filter(({ slots }) => slots.length > 0).length;
   return config.servers.flatMap(({ name, master, slots }) => {
     if (!numbers.has(name) || isSentinelName(name) || unsynced.includes(name)) return [];
-    const node = at(script, name);
+    const node = addressVariable(script, name);
     if (master === null) {
       if (strays.has(name)) return [];
       return [`expect is_master ${node}`, ...(slots.length > 0 ? [`expect is_serving ${node} ${size}`] : [])];
     }
     if (!numbers.has(master)) return [];
-    return [`expect is_replica_of ${node} ${isCluster ? idOf(script, master) : at(script, master)}`];
+    return [
+      `expect is_replica_of ${node} ${isCluster ? idVariable(script, master) : addressVariable(script, master)}`,
+    ];
   });
 }
 
-function preflight(script: Script, { steps }: Fix): readonly string[] {
+function preflightLines(script: ScriptContext, { steps }: Fix): readonly string[] {
   const call = (name: string, ...servers: readonly string[]): readonly string[] =>
     servers.every((server) => script.numbers.has(server))
-      ? [`${name} ${servers.map((server) => at(script, server)).join(' ')}`]
+      ? [`${name} ${servers.map((server) => addressVariable(script, server)).join(' ')}`]
       : [];
   return [
-    ...copiesOf(script.model, steps)
+    ...resyncsOf(script.model, steps)
       .flat()
       .flatMap(({ replica, master }) => call('can_copy', replica, master)),
     ...steps.flatMap((step) => {
@@ -207,13 +222,14 @@ function preflight(script: Script, { steps }: Fix): readonly string[] {
  * Returns the instruction for undoing a step, as one quoted shell word. `before` is the master that a moved
  * replica has left.
  */
-function undoOf(script: Script, step: FixStep, before: string | null): string {
+function undoOf(script: ScriptContext, step: FixStep, before: string | null): string {
   const { config, topology } = script.model;
-  const on = (name: string, text: string): string => `${at(script, name)}${quote(`: ${text}`)}`;
+  const on = (name: string, text: string): string =>
+    `${addressVariable(script, name)}${shellQuote(`: ${text}`)}`;
   switch (step.type) {
     case 'replicate':
       return before !== null && script.numbers.has(before)
-        ? `${on(step.on, 'CLUSTER REPLICATE ')}${idOf(script, before)}`
+        ? `${on(step.on, 'CLUSTER REPLICATE ')}${idVariable(script, before)}`
         : on(step.on, 'nothing, since it served no slots');
     case 'failover':
       return on(step.master, 'CLUSTER FAILOVER, if it is a replica now, once its master_link_status is up');
@@ -223,7 +239,7 @@ function undoOf(script: Script, step: FixStep, before: string | null): string {
         `SENTINEL FAILOVER, if ${step.master} is a replica now, once it is in sync and has the lowest replica-priority`,
       );
     case 'quorum':
-      return quote(
+      return shellQuote(
         `every sentinel: SENTINEL SET ${topology.watched?.name ?? 'NAME'} quorum ${config.quorum}`,
       );
     case 'allow':
@@ -235,40 +251,40 @@ function undoOf(script: Script, step: FixStep, before: string | null): string {
   }
 }
 
-function stepLines(script: Script, { steps }: Fix, index: number): readonly string[] {
+function stepLines(script: ScriptContext, { steps }: Fix, index: number): readonly string[] {
   const step = steps[index];
   switch (step?.type) {
     case undefined:
       return [];
     case 'allow':
     case 'prefer':
-      return [`send ${at(script, step.on)} ${step.argv.map(quote).join(' ')}`];
+      return [`send ${addressVariable(script, step.on)} ${step.argv.map(shellQuote).join(' ')}`];
     case 'quorum':
       return script.running
         .filter(({ name }) => isSentinelName(name))
         .map(
           ({ name }) =>
-            `as_sentinel send ${at(script, name)} SENTINEL SET "$MASTER_NAME" quorum ${step.quorum}`,
+            `as_sentinel send ${addressVariable(script, name)} SENTINEL SET "$MASTER_NAME" quorum ${step.quorum}`,
         );
     case 'replicate': {
       const first = steps.findLastIndex((one, place) => place < index && waits(one)) + 1;
       const copies = steps.slice(first, index + 1).flatMap((one) => (one.type === 'replicate' ? [one] : []));
       return [
-        `replicate ${at(script, step.on)} ${idOf(script, step.master)}`,
+        `replicate ${addressVariable(script, step.on)} ${idVariable(script, step.master)}`,
         ...(step.waits ? copies.map(({ on, master }) => waitForCopy(script, on, master)) : []),
       ];
     }
     case 'failover':
       return [
-        `failover ${at(script, step.on)}`,
-        ...followers(script, steps.slice(0, index + 1), step.on).map((name) =>
+        `failover ${addressVariable(script, step.on)}`,
+        ...replicasAfterFailover(script, steps.slice(0, index + 1), step.on).map((name) =>
           waitForCopy(script, name, step.on),
         ),
       ];
     case 'sentinelFailover':
       return [
-        `sentinel_failover ${at(script, step.on)} ${at(script, step.to)}`,
-        ...followers(script, steps.slice(0, index + 1), step.to).map((name) =>
+        `sentinel_failover ${addressVariable(script, step.on)} ${addressVariable(script, step.to)}`,
+        ...replicasAfterFailover(script, steps.slice(0, index + 1), step.to).map((name) =>
           waitForCopy(script, name, step.to),
         ),
       ];
@@ -277,17 +293,20 @@ function stepLines(script: Script, { steps }: Fix, index: number): readonly stri
 
 const waits = (step: FixStep): boolean => step.type !== 'replicate' || step.waits;
 
-function waitForCopy(script: Script, replica: string, master: string): string {
-  const of = script.model.config.deployment === 'cluster' ? idOf(script, master) : at(script, master);
-  return `wait_for ${quote(`${replica} to copy ${master}`)} is_replica_of ${at(script, replica)} ${of}`;
+function waitForCopy(script: ScriptContext, replica: string, master: string): string {
+  const of =
+    script.model.config.deployment === 'cluster'
+      ? idVariable(script, master)
+      : addressVariable(script, master);
+  return `wait_for ${shellQuote(`${replica} to copy ${master}`)} is_replica_of ${addressVariable(script, replica)} ${of}`;
 }
 
 /**
  * Returns the replicas of `promoted` after these steps, the last of which promotes it. It relies on no shard
  * having two failovers.
  */
-function followers(
-  { model, running }: Script,
+function replicasAfterFailover(
+  { model, running }: ScriptContext,
   steps: readonly FixStep[],
   promoted: string,
 ): readonly string[] {

@@ -2,8 +2,8 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import log from '../testdata/ends-at-win.log?raw';
-import { saidOf, storyIn, titlesOf } from '../testdata/told';
-import { eventOfEdited } from './edited';
+import { summaryTextOf, storyIn, titlesOf } from '../testdata/told';
+import { parseEditedMessage } from './edited';
 
 const told = (text: string) => storyIn([['a.log', text]]);
 const lines = log.trimEnd().split('\n');
@@ -29,7 +29,7 @@ test.for<[string, (line: string) => string]>([
   ['an ellipsis', (line) => line.replace(/ new master\.$/, ' n…')],
 ])('%s changes nothing, in one line or in all', ([, edit]) => {
   const texts = [lines.map(edit), ...lines.map((line, index) => lines.with(index, edit(line)))];
-  for (const text of texts) expect(saidOf(told(text.join('\n')))).toBe(saidOf(told(log)));
+  for (const text of texts) expect(summaryTextOf(told(text.join('\n')))).toBe(summaryTextOf(told(log)));
 });
 
 test.for([
@@ -37,14 +37,14 @@ test.for([
   'Connecting to MASTER 127.0.0.1:22…',
   '+switch-master shop 192.0.2.10 6379 192.0',
 ])('nothing is guessed for %s', (message) => {
-  expect(eventOfEdited(message)).toBeNull();
+  expect(parseEditedMessage(message)).toBeNull();
 });
 
 test('a clipped message is never read as another kind', () => {
   const messages = fc.constantFrom(...lines.map((line) => line.slice(34)));
   const property = fc.property(messages, fc.nat(140), (message, length) => {
-    expect([undefined, eventOfEdited(message)?.type]).toContain(
-      eventOfEdited(message.slice(0, length))?.type,
+    expect([undefined, parseEditedMessage(message)?.type]).toContain(
+      parseEditedMessage(message.slice(0, length))?.type,
     );
   });
   fc.assert(property, { seed: 7, numRuns: 500 });

@@ -5,7 +5,7 @@ import type { FieldValue } from '../../../engine/log/fields';
 import { patternsFor } from '../../../engine/log/read';
 import type { Pattern } from '../../../engine/log/read';
 import type { LogEvent } from '../../../engine/log/table';
-import { eventOf } from './older';
+import { parseMessageOfAnyVersion } from './older';
 
 /**
  * Matches the start of a remark that was added to a line, such as `<--`. Without such a marker, a remark
@@ -13,11 +13,11 @@ import { eventOf } from './older';
  */
 const REMARK = / (?:<-+(?![->])|<==|<<|←|⬅|\/\/ |# )/;
 const ELLIPSIS = / ?(?:…|\[?\.\.\.\]?|>)$/;
-const MOST_WORDS = 60;
+const MAX_WORDS = 60;
 /** A clipped message with fewer characters is not parsed. */
-const SHORTEST = 18;
+const MIN_CLIPPED_LENGTH = 18;
 /** The numeric fields that a clipped message may lack, since the story does not depend on them. */
-const OPTIONAL = new Set([
+const OPTIONAL_FIELDS = new Set([
   'configEpoch',
   'count',
   'quorum',
@@ -32,21 +32,23 @@ const OPTIONAL = new Set([
  * Parses a log message, and tolerates added remarks, extra spaces and a missing end. Returns null for an
  * unknown message.
  */
-export function eventOfEdited(message: string): LogEvent | null {
+export function parseEditedMessage(message: string): LogEvent | null {
   const [own = ''] = message.split(REMARK, 1);
-  const exact = /…$| {2}/.test(own) ? null : eventOf(own);
+  const exact = /…$| {2}/.test(own) ? null : parseMessageOfAnyVersion(own);
   if (exact) return exact;
   const text = own.trim().replaceAll(/\s+/g, ' ');
-  const whole = text.endsWith('…') ? null : (eventOf(text) ?? eventOf(message));
-  return whole ?? readClipped(text.replace(ELLIPSIS, '')) ?? readBeginning(text);
+  const whole = text.endsWith('…')
+    ? null
+    : (parseMessageOfAnyVersion(text) ?? parseMessageOfAnyVersion(message));
+  return whole ?? parseClippedMessage(text.replace(ELLIPSIS, '')) ?? parseLongestPrefix(text);
 }
 
 /** Parses the longest sequence of leading words that is a known message, and ignores the words after it. */
-function readBeginning(text: string): LogEvent | null {
+function parseLongestPrefix(text: string): LogEvent | null {
   if (!patternsFor(text).some(({ start }) => start !== '' && text.startsWith(start))) return null;
-  const words = text.split(' ', MOST_WORDS);
+  const words = text.split(' ', MAX_WORDS);
   for (let count = words.length - 1; count > 0; count--) {
-    const event = eventOf(words.slice(0, count).join(' '));
+    const event = parseMessageOfAnyVersion(words.slice(0, count).join(' '));
     if (event) return event;
   }
   return null;
@@ -56,10 +58,10 @@ function readBeginning(text: string): LogEvent | null {
  * Parses a message whose end was cut off. Returns null if it could be the start of two types of message, or
  * lacks a required field.
  */
-function readClipped(text: string): LogEvent | null {
-  if (text.length < SHORTEST) return null;
+function parseClippedMessage(text: string): LogEvent | null {
+  if (text.length < MIN_CLIPPED_LENGTH) return null;
   const matches = patternsFor(text).flatMap((pattern) => {
-    const values = pattern.start === '' ? null : wholeFieldsIn(text, pattern);
+    const values = pattern.start === '' ? null : completeFieldsIn(text, pattern);
     return values ? { ...pattern, values } : [];
   });
   const [first] = matches;
@@ -67,7 +69,7 @@ function readClipped(text: string): LogEvent | null {
   const best = matches.reduce((a, b) => (b.values.length > a.values.length ? b : a));
   const event: Record<string, FieldValue> = { type: best.type };
   for (const [index, { name, kind }] of best.fields.entries()) {
-    const value = best.values[index] ?? (kind === 'text' ? '' : OPTIONAL.has(name) ? NaN : null);
+    const value = best.values[index] ?? (kind === 'text' ? '' : OPTIONAL_FIELDS.has(name) ? NaN : null);
     if (value === null) return null;
     event[name] = value;
   }
@@ -78,7 +80,7 @@ function readClipped(text: string): LogEvent | null {
  * Returns the values of the fields that are complete before the text ends, or null if no message of this
  * pattern begins with the text.
  */
-function wholeFieldsIn(text: string, { start, fields }: Pattern): FieldValue[] | null {
+function completeFieldsIn(text: string, { start, fields }: Pattern): FieldValue[] | null {
   if (!text.startsWith(start)) return start.startsWith(text) ? [] : null;
   const values: FieldValue[] = [];
   let rest = text.slice(start.length);

@@ -1,16 +1,16 @@
 // Extracts the log lines from plain text, or from the CSV, JSON or logfmt that a log collector has wrapped
 // around them.
 // Boundary: lines keep the order of the text. Lines that are not from a log are passed on unchanged.
-import { hasStamp, stampIn } from '../../read';
-import { rowAt, tableIn } from './csv';
-import { lineOf, messageIn, pairsIn, writerIn } from './fields';
-import type { Field } from './fields';
+import { hasLogStamp, indexOfLogStamp } from '../../read';
+import { readCsvRow, detectCsvTable } from './csv';
+import { rebuildLogLine, findMessageIndex, parseKeyValuePairs, writerLabelOf } from './fields';
+import type { RecordField } from './fields';
 import { recordsInJson } from './json';
 import type { JsonRecord } from './json';
-import { headingIn, labelIn, labelOfFile } from './labels';
+import { labelOfHeading, labelOfPrefix, labelOfFile } from './labels';
 
 /** One line of input, without the CSV or JSON around it. */
-export interface Entry {
+export interface LogEntry {
   readonly text: string;
   /** The line number in the file. */
   readonly number: number;
@@ -22,44 +22,51 @@ export interface Entry {
   readonly progress: number;
 }
 
-interface Found {
+interface ExtractedLine {
   readonly text: string;
   readonly writer: string;
   readonly start: number;
 }
 
-const LONGEST_LINE = 10_000;
+const MAX_LINE_LENGTH = 10_000;
 /** How many nested records are unwrapped. One log collector may wrap the output of another. */
-const MOST_WRAPPERS = 3;
+const MAX_WRAPPER_DEPTH = 3;
 const JSON_START = /^\s*(?:\{\s*(?:"|$)|\[\s*(?:[[{"]|$))/;
 const VALKEY_JSON = /^\{"pid":\d+,"role":"[^"]*","timestamp":"[^"]*","level":"\w*","message":"(?!.*","\w+":)/;
 
 /** Yields each line of a file, taken out of any CSV or JSON around it. `name` is the name of the file. */
-export function* entriesIn(name: string, given: string): Generator<Entry> {
+export function* extractLogEntries(name: string, given: string): Generator<LogEntry> {
   const text = /\r(?!\n)/.test(given) ? given.replaceAll(/\r{1,2}\n|\r/g, '\n') : given;
-  const table = tableIn(text);
-  const lines = createLines(text);
-  const usual: Usual = { name: null, place: -1 };
+  const table = detectCsvTable(text);
+  const lines = createLineCounter(text);
+  const usual: LastMessageField = { name: null, place: -1 };
   let heading = labelOfFile(name);
   let plainUntil = 0;
-  const entry = (line: string, writer: string, start: number): Entry => {
+  const entry = (line: string, writer: string, start: number): LogEntry => {
     const number = lines.numberAt(start);
     const progress = start / text.length;
-    return { text: line.slice(0, LONGEST_LINE).trimEnd(), number, writer, heading, progress };
+    return { text: line.slice(0, MAX_LINE_LENGTH).trimEnd(), number, writer, heading, progress };
   };
   for (let start = 0, end = 0; start < text.length; start = end + 1) {
     end = lines.endAt(start);
-    const line = text.slice(start, Math.min(end, start + LONGEST_LINE)).trimEnd();
+    const line = text.slice(start, Math.min(end, start + MAX_LINE_LENGTH)).trimEnd();
     if (table && line === table.head?.trimEnd()) continue;
-    const row = (table && stampIn(line) !== 0) || table?.column === 0 ? rowAt(text, start, table) : null;
+    const row =
+      (table && indexOfLogStamp(line) !== 0) || table?.column === 0 ? readCsvRow(text, start, table) : null;
     if (row && table && row.fields.length > table.column) {
-      for (const one of foundIn(row.fields, messageIn(row.fields, table.column), '', start, 0))
+      for (const one of extractFromRecord(
+        row.fields,
+        findMessageIndex(row.fields, table.column),
+        '',
+        start,
+        0,
+      ))
         yield entry(one.text, one.writer, start);
       end = lines.endAt(row.end);
       continue;
     }
     if (start >= plainUntil && JSON_START.test(line) && !VALKEY_JSON.test(line)) {
-      const found = foundInJson(text, start + line.search(/\S/), usual, '', 0);
+      const found = extractFromJson(text, start + line.search(/\S/), usual, '', 0);
       let step = found.next();
       const hasLines = !step.done;
       for (; !step.done; step = found.next())
@@ -70,10 +77,10 @@ export function* entriesIn(name: string, given: string): Generator<Entry> {
         continue;
       }
     }
-    if (line !== '' && !/^\d+:[MSCX] /.test(line)) heading = headingIn(line) ?? heading;
+    if (line !== '' && !/^\d+:[MSCX] /.test(line)) heading = labelOfHeading(line) ?? heading;
     if (!line.includes('"')) yield entry(line, '', start);
     else
-      for (const one of unwrapped({ text: line, writer: '', start }, 0))
+      for (const one of unwrapLine({ text: line, writer: '', start }, 0))
         yield entry(one.text, one.writer, start);
   }
 }
@@ -82,7 +89,7 @@ export function* entriesIn(name: string, given: string): Generator<Entry> {
  * Creates a cursor that finds the line number and the line's end for an offset in the text. It only moves
  * forward.
  */
-function createLines(text: string) {
+function createLineCounter(text: string) {
   let number = 0;
   let end = -1;
   function endAt(place: number): number {
@@ -101,7 +108,7 @@ function createLines(text: string) {
 }
 
 /** The name and index of the field that held the message in the previous JSON record. */
-interface Usual {
+interface LastMessageField {
   name: string | null;
   place: number;
 }
@@ -109,50 +116,50 @@ interface Usual {
 /**
  * Yields the log lines in the JSON value at the offset `from`, and returns the offset where the value ends.
  */
-function* foundInJson(
+function* extractFromJson(
   text: string,
   from: number,
-  usual: Usual,
+  usual: LastMessageField,
   outerWriter: string,
   depth: number,
-): Generator<Found, number> {
+): Generator<ExtractedLine, number> {
   const records = recordsInJson(text, from);
   for (let step = records.next(); ; step = records.next()) {
     if (step.done) return step.value;
     const { fields, starts, outer } = step.value;
-    const place = messageIn(fields, fields[usual.place]?.[0] === usual.name ? usual.place : -1);
+    const place = findMessageIndex(fields, fields[usual.place]?.[0] === usual.name ? usual.place : -1);
     const [name] = fields[place] ?? [];
     if (name === undefined) continue;
     [usual.name, usual.place] = [name, place];
-    const writer = writerAround(outer) || outerWriter;
-    const isList = fields.some(([other, value], i) => i > place && other === name && hasStamp(value));
-    if (!isList) yield* foundIn(fields, place, writer, starts[place] ?? from, depth);
+    const writer = writerOfOuterRecords(outer) || outerWriter;
+    const isList = fields.some(([other, value], i) => i > place && other === name && hasLogStamp(value));
+    if (!isList) yield* extractFromRecord(fields, place, writer, starts[place] ?? from, depth);
     else {
-      const own = writerIn(fields.filter(([other]) => other !== name)) || writer;
+      const own = writerLabelOf(fields.filter(([other]) => other !== name)) || writer;
       for (const [i, field] of fields.entries())
-        if (field[0] === name) yield* foundIn([field], 0, own, starts[i] ?? from, depth);
+        if (field[0] === name) yield* extractFromRecord([field], 0, own, starts[i] ?? from, depth);
     }
   }
 }
 
-const MOST_OUTER_FIELDS = 50;
+const MAX_OUTER_FIELDS = 50;
 
-const writerAround = (record: JsonRecord | null): string =>
-  record ? writerIn(record.fields.slice(0, MOST_OUTER_FIELDS)) || writerAround(record.outer) : '';
+const writerOfOuterRecords = (record: JsonRecord | null): string =>
+  record ? writerLabelOf(record.fields.slice(0, MAX_OUTER_FIELDS)) || writerOfOuterRecords(record.outer) : '';
 
 /** Returns the log lines in one record. `place` is the index of the field with the message. */
-function foundIn(
-  fields: readonly Field[],
+function extractFromRecord(
+  fields: readonly RecordField[],
   place: number,
   outerWriter: string,
   start: number,
   depth: number,
-): Found[] {
+): ExtractedLine[] {
   const others = fields.filter((_, i) => i !== place);
-  const writer = writerIn(others) || outerWriter;
+  const writer = writerLabelOf(others) || outerWriter;
   const message = (fields[place]?.[1] ?? '').trimEnd();
-  const found = (line: string): Found[] =>
-    unwrapped({ text: lineOf(line, others), writer, start }, depth + 1);
+  const found = (line: string): ExtractedLine[] =>
+    unwrapLine({ text: rebuildLogLine(line, others), writer, start }, depth + 1);
   return message.includes('\n') ? message.split('\n').flatMap(found) : found(message);
 }
 
@@ -160,18 +167,25 @@ function foundIn(
  * Returns the log lines inside a line that is itself a record (JSON after a prefix, or logfmt). Any other
  * line is returned as it is.
  */
-function unwrapped(found: Found, depth: number): Found[] {
+function unwrapLine(found: ExtractedLine, depth: number): ExtractedLine[] {
   const { text, writer, start } = found;
-  const stamp = depth < MOST_WRAPPERS && text.includes('"') ? stampIn(text) : 0;
+  const stamp = depth < MAX_WRAPPER_DEPTH && text.includes('"') ? indexOfLogStamp(text) : 0;
   if (stamp === 0) return [found];
   const json = text.search(/\{\s*"/);
   if (json >= 0 && (stamp < 0 || json < stamp) && !VALKEY_JSON.test(text.slice(json))) {
     const inner = [
-      ...foundInJson(text, json, { name: null, place: -1 }, labelIn(text.slice(0, json)) || writer, depth),
+      ...extractFromJson(
+        text,
+        json,
+        { name: null, place: -1 },
+        labelOfPrefix(text.slice(0, json)) || writer,
+        depth,
+      ),
     ];
     return inner.length > 0 ? inner.map((one) => ({ ...one, start })) : [found];
   }
-  const fields = stamp > 0 && text.startsWith('="', stamp - 2) ? pairsIn(text.slice(0, LONGEST_LINE)) : [];
-  const place = messageIn(fields, -1);
-  return place < 0 ? [found] : foundIn(fields, place, writer, start, depth);
+  const fields =
+    stamp > 0 && text.startsWith('="', stamp - 2) ? parseKeyValuePairs(text.slice(0, MAX_LINE_LENGTH)) : [];
+  const place = findMessageIndex(fields, -1);
+  return place < 0 ? [found] : extractFromRecord(fields, place, writer, start, depth);
 }

@@ -2,16 +2,16 @@
 // labels.
 // Boundary: no log collector has a rule of its own. The message is recognised by its Redis timestamp, and the
 // writer by common field names.
-import { hasStamp } from '../../read';
+import { hasLogStamp } from '../../read';
 
 /** A name and value from an exported record. The name is a path with dots, or empty. */
-export type Field = readonly [name: string, value: string];
+export type RecordField = readonly [name: string, value: string];
 
 /**
  * The patterns that classify a field by its name. Each is tested on the name's letters in lower case, and the
  * first match wins.
  */
-const meanings = [
+const meaningPatterns = [
   ['message', /(?:message|msg|line|content|payload|logentry)$|^(?:source)?(?:log|raw|text|body)$/],
   ['pod', /pod(?:name)?$/],
   ['stream', /logstream(?:name)?$/],
@@ -27,28 +27,29 @@ const meanings = [
   ['noise', /id$|ptr|index|type|cursor|hash|time/],
 ] as const;
 
-type Meaning = (typeof meanings)[number][0] | 'other';
+type FieldMeaning = (typeof meaningPatterns)[number][0] | 'other';
 
-const MOST_NAMES = 2000;
-const known = new Map<string, Meaning>();
+const MAX_CACHED_NAMES = 2000;
+const meaningCache = new Map<string, FieldMeaning>();
 
 /** Classifies a field by its name, for example as the message, the pod or the time. Results are cached. */
-export function meaningOf(name: string): Meaning {
-  let meaning = known.get(name);
+export function meaningOfField(name: string): FieldMeaning {
+  let meaning = meaningCache.get(name);
   if (meaning) return meaning;
   const letters = name
     .slice(-60)
     .toLowerCase()
     .replaceAll(/[^a-z]/g, '');
-  meaning = meanings.find(([, pattern]) => pattern.test(letters))?.[0] ?? 'other';
-  if (known.size >= MOST_NAMES) known.clear();
-  known.set(name, meaning);
+  meaning = meaningPatterns.find(([, pattern]) => pattern.test(letters))?.[0] ?? 'other';
+  if (meaningCache.size >= MAX_CACHED_NAMES) meaningCache.clear();
+  meaningCache.set(name, meaning);
   return meaning;
 }
 
-function byMeaning(fields: readonly Field[]): Partial<Record<Meaning, string>> {
-  const values: Partial<Record<Meaning, string>> = {};
-  for (const [name, value] of fields) if (value !== '' && value !== '-') values[meaningOf(name)] ??= value;
+function valuesByMeaning(fields: readonly RecordField[]): Partial<Record<FieldMeaning, string>> {
+  const values: Partial<Record<FieldMeaning, string>> = {};
+  for (const [name, value] of fields)
+    if (value !== '' && value !== '-') values[meaningOfField(name)] ??= value;
   return values;
 }
 
@@ -56,43 +57,45 @@ function byMeaning(fields: readonly Field[]): Partial<Record<Meaning, string>> {
  * Returns the index of the field with the log message. If no field has a timestamp or is named like a
  * message, it returns `usual`, which may be -1.
  */
-export function messageIn(fields: readonly Field[], usual: number): number {
-  const named = fields.findIndex(([name]) => meaningOf(name) === 'message');
-  if (hasStamp(fields[named]?.[1] ?? '')) return named;
-  const stamped = fields.findIndex(([, value]) => hasStamp(value));
+export function findMessageIndex(fields: readonly RecordField[], usual: number): number {
+  const named = fields.findIndex(([name]) => meaningOfField(name) === 'message');
+  if (hasLogStamp(fields[named]?.[1] ?? '')) return named;
+  const stamped = fields.findIndex(([, value]) => hasLogStamp(value));
   return stamped >= 0 ? stamped : named >= 0 ? named : usual;
 }
 
 const NAME = /^(?:\p{L}[\p{L}\d_./:-]{0,100}|\d+\.\d+\.\d+\.\d+(?::\d+)?)$/u;
-const NO_NAME =
+const NOT_A_NAME =
   /^(?:std(?:out|err)|debug|info|notice|warn(?:ing)?|error|unknown|true|false|null|[FP]|[\da-f-]{16,})$/i;
 
 /** Whether a word may name a pod, host or file. Log levels, stream names and hashes do not. */
-export const isName = (word: string): boolean => !NO_NAME.test(word);
+export const canBeWriterName = (word: string): boolean => !NOT_A_NAME.test(word);
 
 /**
  * Unpacks a CSV cell that is itself JSON: an object of labels becomes several fields, and a quoted name loses
  * its quotes.
  */
-const unpacked = ([name, value]: Field): Field[] =>
+const unpackField = ([name, value]: RecordField): RecordField[] =>
   value.startsWith('{')
-    ? pairsIn(value.replaceAll(/"([\w.]+)": ?(?=")/g, '$1='))
+    ? parseKeyValuePairs(value.replaceAll(/"([\w.]+)": ?(?=")/g, '$1='))
     : [[name, value.replace(/^"(.*)"$/, '$1')]];
 
 /**
  * Returns a label that identifies the process that wrote a record, with its best name first. `given` are all
  * fields except the message.
  */
-export function writerIn(given: readonly Field[]): string {
-  const fields = given.some(([, value]) => /^[{"]/.test(value)) ? given.flatMap(unpacked) : given;
-  const { pod, stream, container, namespace, host, file, program } = byMeaning(fields);
+export function writerLabelOf(given: readonly RecordField[]): string {
+  const fields = given.some(([, value]) => /^[{"]/.test(value)) ? given.flatMap(unpackField) : given;
+  const { pod, stream, container, namespace, host, file, program } = valuesByMeaning(fields);
   // A pod keeps its name when it moves to another host, and gets a new file at each start. So its host and
   // file are left out.
   const parts = pod ? [pod, container, namespace] : stream ? [stream] : [host, container ?? file, program];
   const others =
     pod || stream || host
       ? []
-      : fields.filter(([name, value]) => meaningOf(name) === 'other' && NAME.test(value) && isName(value));
+      : fields.filter(
+          ([name, value]) => meaningOfField(name) === 'other' && NAME.test(value) && canBeWriterName(value),
+        );
   return [...others.slice(0, 2).map(([, value]) => value), ...parts]
     .filter((part) => part && !part.startsWith('stdout') && part !== 'stderr')
     .join(' ');
@@ -102,9 +105,9 @@ export function writerIn(given: readonly Field[]): string {
  * Rebuilds a log line that a collector has split into fields, as Valkey's JSON or as a syslog line. A
  * complete line is returned unchanged.
  */
-export function lineOf(message: string, fields: readonly Field[]): string {
-  if (hasStamp(message)) return message;
-  const { pid, role, level, time, host = '-', program } = byMeaning(fields);
+export function rebuildLogLine(message: string, fields: readonly RecordField[]): string {
+  if (hasLogStamp(message)) return message;
+  const { pid, role, level, time, host = '-', program } = valuesByMeaning(fields);
   if (!pid || !time) return message;
   if (role) return JSON.stringify({ pid: Number(pid), role, timestamp: time, level, message });
   const stamp = /^\d{10,19}$/.test(time)
@@ -114,7 +117,7 @@ export function lineOf(message: string, fields: readonly Field[]): string {
 }
 
 /** Parses the `name=value` pairs of logfmt, or of Loki's labels. */
-export const pairsIn = (text: string): Field[] =>
+export const parseKeyValuePairs = (text: string): RecordField[] =>
   [...text.matchAll(/(?<![\w.])([\w.]+)=(?:"((?:[^"\\]|\\.)*)"|([^\s,}]*))/g)].map(
     ([, name = '', quoted, bare = '']) => [name, quoted?.replaceAll(/\\n$|\\(["\\])/g, '$1') ?? bare],
   );

@@ -5,17 +5,17 @@ import type { Language } from '../../../i18n';
  * A problem with an input file: it has no log, cannot be read, has no years in its timestamps, or mixes
  * several servers.
  */
-export interface Flaw {
+export interface InputFlaw {
   readonly kind: 'noLog' | 'unreadable' | 'noYear' | 'mixed';
   /** The name of the file, or empty for pasted text. */
   readonly source: string;
 }
 
-interface Texts extends Readonly<Record<Flaw['kind'], (files: string) => string>> {
+interface FlawTexts extends Readonly<Record<InputFlaw['kind'], (files: string) => string>> {
   readonly unnamed: string;
 }
 
-const texts: Readonly<Record<Language, Texts>> = {
+const flawTexts: Readonly<Record<Language, FlawTexts>> = {
   en: {
     unnamed: 'one of the texts',
     noLog: (files) => `No usable log line was found in ${files}.`,
@@ -37,10 +37,10 @@ const texts: Readonly<Record<Language, Texts>> = {
 /** Returns a formatter that writes one sentence for each kind of flaw, with the files that have it. */
 export const flawSentences =
   (language: Language) =>
-  (flaws: readonly Flaw[]): string[] =>
+  (flaws: readonly InputFlaw[]): string[] =>
     [...new Set(flaws.map(({ kind }) => kind))].map((kind) => {
       const names = flaws
         .filter((one) => one.kind === kind)
-        .map(({ source }) => source || texts[language].unnamed);
-      return texts[language][kind]([...new Set(names)].join(', '));
+        .map(({ source }) => source || flawTexts[language].unnamed);
+      return flawTexts[language][kind]([...new Set(names)].join(', '));
     });

@@ -1,18 +1,18 @@
 // What the judge in e2e/redis/logs/sameStory.ts does not reach: years, old versions, and files that give nothing.
 import { expect, test } from 'vitest';
-import { dayOf } from '..';
+import { formatLogDay } from '..';
 import { lastIncidentLength } from '../lastIncident';
-import { pictureOf, withoutNames } from '../picture';
-import { pasted, saidOf, storyIn } from '../testdata/told';
+import { renderLogPicture, anonymiseStory } from '../picture';
+import { pasted, summaryTextOf, storyIn } from '../testdata/told';
 
 const outage = (day: string): string =>
   `7:M ${day} 08:00:00.000 # Cluster state changed: fail\n7:M ${day} 08:00:09.000 # Cluster state changed: ok\n`;
 
 test('a log without years goes on over New Year, and says that they are guessed', () => {
   const story = storyIn([['a.log', outage('31 Dec') + outage('01 Jan')]], Date.UTC(2027, 2, 1));
-  const days = story.events.flatMap(({ at, until }) => [dayOf(at), dayOf(until)]);
+  const days = story.events.flatMap(({ at, until }) => [formatLogDay(at), formatLogDay(until)]);
   expect([days[0], days.at(-1)]).toEqual(['2026-12-31', '2027-01-01']);
-  expect(saidOf(story)).toContain('The year is a guess');
+  expect(summaryTextOf(story)).toContain('The year is a guess');
 });
 
 test('a log without years takes that of the log beside it', () => {
@@ -20,7 +20,7 @@ test('a log without years takes that of the log beside it', () => {
     ['a.log', outage('03 Mar')],
     ['b.log', outage('03 Mar 2019')],
   ]);
-  expect(new Set(events.map(({ at }) => dayOf(at)))).toEqual(new Set(['2019-03-03']));
+  expect(new Set(events.map(({ at }) => formatLogDay(at)))).toEqual(new Set(['2019-03-03']));
 });
 
 test('the words of Redis 3 are known', () => {
@@ -40,12 +40,12 @@ test('a file that gives nothing is named, but not in a picture without names', (
     ['billing.log', ''],
     ['notes.txt', 'Look at it tomorrow'],
   ]);
-  expect(saidOf(story)).toContain('No usable log line was found in billing.log, notes.txt.');
-  expect(pictureOf(withoutNames(story), { language: 'en' })).not.toContain('billing');
+  expect(summaryTextOf(story)).toContain('No usable log line was found in billing.log, notes.txt.');
+  expect(renderLogPicture(anonymiseStory(story), { language: 'en' })).not.toContain('billing');
 });
 
 test('the last incident of a month is that of its last day', () => {
   const story = pasted(Array.from({ length: 20 }, (_, i) => outage(`${10 + i} Mar 2026`)).join(''));
   const shown = story.events.slice(-lastIncidentLength(story));
-  expect(shown.map(({ at }) => dayOf(at))).toEqual(['2026-03-29', '2026-03-29']);
+  expect(shown.map(({ at }) => formatLogDay(at))).toEqual(['2026-03-29', '2026-03-29']);
 });

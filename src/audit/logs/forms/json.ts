@@ -1,17 +1,17 @@
 // A streaming JSON parser that yields flat records: one for each element of an array, and one for the whole
 // value.
 // Boundary: unlike JSON.parse, it builds no tree, since an export may be very large or cut off.
-import type { Field } from './fields';
+import type { RecordField } from './fields';
 
 export interface JsonRecord {
-  readonly fields: Field[];
+  readonly fields: RecordField[];
   /** The offset in the text of each field's value. */
   readonly starts: number[];
   /** The enclosing record, with the fields that have been read so far. */
   readonly outer: JsonRecord | null;
 }
 
-interface Level {
+interface NestingLevel {
   readonly record: JsonRecord;
   readonly isList: boolean;
   readonly path: string;
@@ -19,28 +19,28 @@ interface Level {
   key: string | null;
 }
 
-const DEEPEST = 30;
+const MAX_DEPTH = 30;
 const LITERAL = /-?\d[\d.eE+-]*(?=[\s,\]}])|true|false|null/y;
 
-const pathOf = ({ path, key }: Level): string => (path && key ? `${path}.${key}` : (key ?? path));
+const pathOf = ({ path, key }: NestingLevel): string => (path && key ? `${path}.${key}` : (key ?? path));
 
 /**
  * Yields the flat records in the JSON value at the offset `from`. Returns the offset where the value ends, or
  * where it stops being JSON.
  */
 export function* recordsInJson(text: string, from: number): Generator<JsonRecord, number> {
-  const levels: Level[] = [];
+  const levels: NestingLevel[] = [];
   let at = from;
   do {
     const letter = text.charAt(at);
     const level = levels.at(-1);
     if (letter === '{' || letter === '[') {
-      if (levels.length > DEEPEST || (level?.isList === false && level.key === null)) break;
-      levels.push(levelIn(level, letter === '['));
+      if (levels.length > MAX_DEPTH || (level?.isList === false && level.key === null)) break;
+      levels.push(openLevel(level, letter === '['));
     } else if (!level) break;
     else if (letter === '}' || letter === ']') {
       levels.pop();
-      if (levels.at(-1)?.record !== level.record && !joinOuter(level.record)) yield level.record;
+      if (levels.at(-1)?.record !== level.record && !mergeIntoOuter(level.record)) yield level.record;
     } else if (letter > ' ' && letter !== ',' && letter !== ':') {
       const end = takeScalar(level, text, at);
       if (end < 0) break;
@@ -50,7 +50,7 @@ export function* recordsInJson(text: string, from: number): Generator<JsonRecord
   return at;
 }
 
-function levelIn(outer: Level | undefined, isList: boolean): Level {
+function openLevel(outer: NestingLevel | undefined, isList: boolean): NestingLevel {
   if (!outer || outer.isList)
     return { record: { fields: [], starts: [], outer: outer?.record ?? null }, isList, path: '', key: null };
   const path = pathOf(outer);
@@ -62,7 +62,7 @@ function levelIn(outer: Level | undefined, isList: boolean): Level {
  * Adds a record such as `{"name": …, "value": …}` to the enclosing record as one field, and returns whether
  * it did. Some tools export each field in this way.
  */
-function joinOuter({ fields, starts, outer }: JsonRecord): boolean {
+function mergeIntoOuter({ fields, starts, outer }: JsonRecord): boolean {
   const [name, value] = fields;
   if (!outer || fields.length !== 2 || !name || !value?.[0].startsWith('value')) return false;
   if (!['field', 'key', 'name'].includes(name[0])) return false;
@@ -75,11 +75,11 @@ function joinOuter({ fields, starts, outer }: JsonRecord): boolean {
  * Reads a string or literal into the level, as a key or as a value. Returns the offset after it, or -1 if it
  * is not valid.
  */
-function takeScalar(level: Level, text: string, start: number): number {
+function takeScalar(level: NestingLevel, text: string, start: number): number {
   const isString = text[start] === '"';
   LITERAL.lastIndex = start;
   const end = isString ? endOfString(text, start) : LITERAL.test(text) ? LITERAL.lastIndex : -1;
-  const value = end < 0 ? null : isString ? unquoted(text.slice(start, end)) : text.slice(start, end);
+  const value = end < 0 ? null : isString ? parseJsonString(text.slice(start, end)) : text.slice(start, end);
   if (value === null) return -1;
   if (!level.isList && level.key === null) level.key = value;
   else {
@@ -99,7 +99,7 @@ function endOfString(text: string, start: number): number {
   return -1;
 }
 
-function unquoted(quoted: string): string | null {
+function parseJsonString(quoted: string): string | null {
   if (!quoted.includes('\\')) return quoted.includes('\n') ? null : quoted.slice(1, -1);
   try {
     return JSON.parse(quoted) as string;

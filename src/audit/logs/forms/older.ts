@@ -3,7 +3,7 @@
 import { readMessage } from '../../../engine/log/read';
 import type { LogEvent, LogEventType } from '../../../engine/log/table';
 
-const wordings: readonly (readonly [RegExp, string])[] = [
+const oldWordings: readonly (readonly [RegExp, string])[] = [
   [
     /^Server started, Redis version (\S+)$/,
     'Redis version=$1, bits=64, commit=00000000, modified=0, pid=0, just started',
@@ -16,14 +16,14 @@ const wordings: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** Parses a log message, also in the wording of Redis 3 and 4. Returns null for an unknown message. */
-export function eventOf(message: string): LogEvent | null {
+export function parseMessageOfAnyVersion(message: string): LogEvent | null {
   const event = readMessage(message);
   if (event || !/slave|server/i.test(message)) return event;
-  return readMessage(wordings.reduce((text, [old, present]) => text.replace(old, present), message));
+  return readMessage(oldWordings.reduce((text, [old, present]) => text.replace(old, present), message));
 }
 
 /** The role letter (M, S or X) for each type of line that only a server with that role logs. */
-const letters: Partial<Record<LogEventType, string>> = {
+const roleLetters: Partial<Record<LogEventType, string>> = {
   sentinelId: 'X',
   madeMaster: 'M',
   handoverTaken: 'M',
@@ -43,20 +43,25 @@ const letters: Partial<Record<LogEventType, string>> = {
  * The role letters that apply only while no role is known. A server that starts as a replica says so in its
  * next line.
  */
-const firstLetters: typeof letters = { ready: 'M', syncAsked: 'M', replicaLost: 'M', masterLost: 'S' };
+const fallbackRoleLetters: typeof roleLetters = {
+  ready: 'M',
+  syncAsked: 'M',
+  replicaLost: 'M',
+  masterLost: 'S',
+};
 
 /**
  * Infers the role letter (M, S or X) for a line whose format has none. Returns an empty string if the event
  * does not imply a role.
  */
-export function letterOf(event: LogEvent | null, hasRole: boolean): string {
+export function inferRoleLetter(event: LogEvent | null, hasRole: boolean): string {
   if (!event) return '';
   if (/^[+-]/.test(event.type) || (event.type === 'running' && event.mode === 'sentinel')) return 'X';
-  return letters[event.type] ?? (hasRole ? '' : (firstLetters[event.type] ?? ''));
+  return roleLetters[event.type] ?? (hasRole ? '' : (fallbackRoleLetters[event.type] ?? ''));
 }
 
 /** Whether a message is typical of a child process that was forked to write a snapshot. */
-export const isOfChild = (message: string): boolean =>
+export const isChildProcessMessage = (message: string): boolean =>
   /^(?:DB saved|BGSAVE done|Child |Parent agreed|Concatenating|SYNC append|Write error|Failed opening)|CoW|copy-on-write|temp(?:orary)? (?:DB|AOF)/.test(
     message,
   );

@@ -3,33 +3,33 @@
 // Boundary: unnamed logs that were pasted one below the other stay apart, since only their position shows
 // which line is from which process.
 import type { LogEventType } from '../../../engine/log/table';
-import type { LogLine } from '../line';
-import type { Entry } from './entries';
-import { eventOf } from './older';
+import type { ParsedLogLine } from '../line';
+import type { LogEntry } from './entries';
+import { parseMessageOfAnyVersion } from './older';
 
 /**
  * The highest pid that is typical of a container's first processes. Such a pid is the same in many
  * containers, so it does not identify a process.
  */
-export const COMMON_PID = 100;
+export const MAX_CONTAINER_PID = 100;
 /** If time goes back by more than this, another log may have begun. */
-export const JUMP_MS = 1000;
+export const TIME_JUMP_MS = 1000;
 /**
  * Returns how many of these steps from line to line may go against the main direction before the text counts
  * as shuffled. A few short excerpts, one below the other, stay under this limit.
  */
-const mostTurns = (steps: number): number => Math.min(0.35 * steps, 0.15 * steps + 3);
+const maxReversedSteps = (steps: number): number => Math.min(0.35 * steps, 0.15 * steps + 3);
 /**
  * The limit for lines without a timestamp. Further ones are dropped, since very short lines would fill the
  * memory.
  */
-const MOST_UNSTAMPED = 2_000_000;
+const MAX_UNSTAMPED_LINES = 2_000_000;
 
 /**
  * Types of line that often share a millisecond, in the order in which Redis logs them. They break ties in the
  * sort.
  */
-const sequences: readonly (readonly LogEventType[])[] = [
+const sameTimeSequences: readonly (readonly LogEventType[])[] = [
   ['starting', 'started', 'configLoaded', 'clockChosen', 'nodeLoaded', 'running', 'initialized'],
   ['fullSyncBegins', 'receivesStream', 'loadsCopy', 'loadStep', 'fullSyncDone', 'loadedRdb', 'ready'],
   ['failMarked', 'failReceived', 'clusterDown', 'electionDelayed', 'electionStarted'],
@@ -45,15 +45,15 @@ const sequences: readonly (readonly LogEventType[])[] = [
 ];
 const UNRANKED = 255;
 const ranks = new Map<string | undefined, number>(
-  sequences.flatMap((types, row) => types.map((type, i) => [type, 10 * row + i] as const)),
+  sameTimeSequences.flatMap((types, row) => types.map((type, i) => [type, 10 * row + i] as const)),
 );
 
 /**
  * Creates a function that is called with each line in turn, and returns whether it is in order of time for
  * its writer. The line of a child process may be a little late.
  */
-export function createOrderCheck(): (line: LogLine) => boolean {
-  const latest = new Map<string, LogLine>();
+export function createOrderCheck(): (line: ParsedLogLine) => boolean {
+  const latest = new Map<string, ParsedLogLine>();
   return (line) => {
     const before = latest.get(line.label);
     if (line.at === null || (line.letter === 'C' && line.pid !== before?.pid)) return true;
@@ -62,7 +62,7 @@ export function createOrderCheck(): (line: LogLine) => boolean {
   };
 }
 
-type Origin = Pick<Entry, 'writer' | 'heading'> & { readonly label: string };
+type LineOrigin = Pick<LogEntry, 'writer' | 'heading'> & { readonly label: string };
 
 /**
  * Creates the storage for the lines, with one array for each field. An object for each of millions of lines
@@ -70,7 +70,7 @@ type Origin = Pick<Entry, 'writer' | 'heading'> & { readonly label: string };
  */
 const createColumns = () => ({
   texts: [] as string[],
-  origins: [] as Origin[],
+  origins: [] as LineOrigin[],
   numbers: new Uint32Array(1024),
   /** The time of each line, or NaN if it has no timestamp. */
   times: new Float64Array(1024),
@@ -80,7 +80,7 @@ const createColumns = () => ({
 
 type Columns = ReturnType<typeof createColumns>;
 
-function grow(columns: Columns): void {
+function growColumns(columns: Columns): void {
   const length = 2 * columns.times.length;
   const larger = {
     numbers: new Uint32Array(length),
@@ -96,11 +96,11 @@ function grow(columns: Columns): void {
  * Creates a buffer that takes all lines of a text with `add`, and yields them in their written order with
  * `sorted`.
  */
-export function createSorter() {
+export function createLineSorter() {
   const columns = createColumns();
-  const origins = new Map<string, Origin>();
+  const origins = new Map<string, LineOrigin>();
   let unstamped = 0;
-  function originOf({ writer, heading }: Entry, label: string): Origin {
+  function originOf({ writer, heading }: LogEntry, label: string): LineOrigin {
     const last = columns.origins.at(-1);
     if (last?.label === label && last.writer === writer && last.heading === heading) return last;
     const key = `${label}\n${writer}\n${heading}`;
@@ -108,21 +108,21 @@ export function createSorter() {
     origins.set(key, origin);
     return origin;
   }
-  function add(entry: Entry, line: LogLine | null): void {
-    if (!line && unstamped++ > MOST_UNSTAMPED) return;
+  function add(entry: LogEntry, line: ParsedLogLine | null): void {
+    if (!line && unstamped++ > MAX_UNSTAMPED_LINES) return;
     const i = columns.texts.push(entry.text) - 1;
-    if (i === columns.times.length) grow(columns);
+    if (i === columns.times.length) growColumns(columns);
     columns.origins.push(originOf(entry, line?.label ?? ''));
     columns.numbers[i] = entry.number;
     columns.times[i] = line?.at ?? NaN;
     columns.pids[i] = line?.pid ?? 0;
-    columns.ranks[i] = (line && ranks.get(eventOf(line.message)?.type)) ?? UNRANKED;
+    columns.ranks[i] = (line && ranks.get(parseMessageOfAnyVersion(line.message)?.type)) ?? UNRANKED;
   }
-  function* sorted(): Generator<Entry> {
+  function* sorted(): Generator<LogEntry> {
     const { texts, numbers } = columns;
     let done = 0;
-    for (const i of orderOf(columns)) {
-      const { writer, heading } = columns.origins[i] as Origin;
+    for (const i of sortedIndexesOf(columns)) {
+      const { writer, heading } = columns.origins[i] as LineOrigin;
       yield {
         text: texts[i] ?? '',
         number: numbers[i] ?? 0,
@@ -139,7 +139,7 @@ export function createSorter() {
  * Calls `visit` for each line that has a timestamp, with the index of the same writer's previous line and the
  * milliseconds between them.
  */
-function walk(
+function forEachStampedLine(
   { times, origins }: Columns,
   visit: (i: number, before: number | undefined, step: number) => void,
 ): void {
@@ -156,10 +156,10 @@ function walk(
  * Detects how the text is sorted: 1 is oldest first, -1 newest first, and 0 neither. `ofTies` is for lines
  * with the same time, which a sort by time may leave in either order.
  */
-function directionsOf(columns: Columns): { ofTime: number; ofTies: number } {
+function detectSortDirections(columns: Columns): { ofTime: number; ofTies: number } {
   const time = { sum: 0, count: 0 };
   const ties = { sum: 0, count: 0 };
-  walk(columns, (i, before = i, step) => {
+  forEachStampedLine(columns, (i, before = i, step) => {
     const distance = (columns.ranks[i] ?? 0) - (columns.ranks[before] ?? 0);
     if (step === 0 && Math.abs(distance) !== 1) return;
     const votes = step === 0 ? ties : time;
@@ -167,7 +167,7 @@ function directionsOf(columns: Columns): { ofTime: number; ofTies: number } {
     votes.count++;
   });
   const majority = ({ sum, count }: typeof time): number =>
-    Math.abs(sum) >= count - 2 * mostTurns(count) ? Math.sign(sum) : 0;
+    Math.abs(sum) >= count - 2 * maxReversedSteps(count) ? Math.sign(sum) : 0;
   const ofTime = majority(time);
   const isTold = ties.count > (ofTime === 0 ? time.count / 10 : 0);
   return { ofTime, ofTies: isTold ? majority(ties) : ofTime };
@@ -177,16 +177,17 @@ function directionsOf(columns: Columns): { ofTime: number; ofTies: number } {
  * Returns for each line the index of its log, where several logs with the same label follow each other. If no
  * two of the pieces overlap in time, they count as one log.
  */
-function logsOf(columns: Columns, direction: number): Int32Array {
+function logIndexesOf(columns: Columns, direction: number): Int32Array {
   const { times, pids, origins } = columns;
   const logs = new Int32Array(origins.length);
   const pieces = new Map<string | undefined, { from: number; to: number }[]>();
-  walk(columns, (i, before, step) => {
+  forEachStampedLine(columns, (i, before, step) => {
     const [at = 0, pid = 0, label] = [times[i], pids[i], origins[i]?.label];
     if (before === undefined) pieces.set(label, []);
     const own = pieces.get(label) ?? [];
     const isNew =
-      before === undefined || (step * direction < -JUMP_MS && (pid <= COMMON_PID || pid !== pids[before]));
+      before === undefined ||
+      (step * direction < -TIME_JUMP_MS && (pid <= MAX_CONTAINER_PID || pid !== pids[before]));
     const piece = isNew ? undefined : own.at(-1);
     if (piece) [piece.from, piece.to] = [Math.min(piece.from, at), Math.max(piece.to, at)];
     else own.push({ from: at, to: at });
@@ -199,10 +200,10 @@ function logsOf(columns: Columns, direction: number): Int32Array {
   return logs.map((log, i) => (pieces.has(origins[i]?.label) ? log : 0));
 }
 
-function orderOf(columns: Columns): number[] {
+function sortedIndexesOf(columns: Columns): number[] {
   const { times, texts } = columns;
-  const { ofTime, ofTies } = directionsOf(columns);
-  const logs = logsOf(columns, ofTime);
+  const { ofTime, ofTies } = detectSortDirections(columns);
+  const logs = logIndexesOf(columns, ofTime);
   const order = texts.map((_, i) => ((ofTies || ofTime) < 0 ? texts.length - 1 - i : i));
   // A line without a timestamp stays with the line that was written before it.
   let before = order.find((i) => !Number.isNaN(times[i])) ?? 0;

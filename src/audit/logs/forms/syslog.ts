@@ -1,13 +1,13 @@
 // Parses a line that Redis has sent to syslog. It has syslog's header, and no Redis timestamp.
 // Source: RFC 3164 and RFC 5424. Boundary: the lines of other programs are ignored.
-import { REDIS_PROGRAM, REDIS_WORDS } from '../../read';
+import { REDIS_PROGRAM, REDIS_MESSAGE_STARTS } from '../../read';
 
-const HEAD =
+const SYSLOG_HEADER =
   /(?:<(\d{1,3})>(?:1 )?|^|[: ])(\w{3} +\d\d? [\d:.]{8,15}|\d{4}-\d\d-\d\d[T ][\d:.]{8,18})(?:Z|[+-][\d:]{4,5})? (\S{1,255}) (?:\w+\.\w+ )?([\w.@/-]{1,48})(?:\[(\d{1,10})\]:| (\d{1,10}) \S+ (?:-|\[[^\]]*\]))(?: |$)/;
-const LONGEST_HEAD = 400;
+const MAX_HEADER_LENGTH = 400;
 const WARNING_SEVERITY = 4;
 /** Matches words that mark a message as a warning. Most syslog files do not record the level of a line. */
-const TROUBLE =
+const WARNING_WORDS =
   /error|fail|fatal|warning|critical|can't|cannot|could not|unable|wrong|invalid|abort|exiting|denied|corrupt|\b(?:bad|slow)\b/i;
 
 export interface SyslogLine {
@@ -24,18 +24,18 @@ export interface SyslogLine {
  * to syslog.
  */
 export function createSyslogReader(whole: string): (text: string) => SyslogLine | null {
-  let writers: ReturnType<typeof writersIn> | undefined;
+  let writers: ReturnType<typeof findRedisWriters> | undefined;
   return (text) => {
-    const head = HEAD.exec(text.slice(0, LONGEST_HEAD));
+    const head = SYSLOG_HEADER.exec(text.slice(0, MAX_HEADER_LENGTH));
     if (!head) return null;
     const [all, priority, time = '', host = '', program = '', bracketed, pid = bracketed ?? ''] = head;
-    writers ??= writersIn(whole);
+    writers ??= findRedisWriters(whole);
     if (writers.stamping.has(pid) || !(REDIS_PROGRAM.test(program) || writers.programs.has(program)))
       return null;
     const message = text
       .slice(head.index + all.length)
       .replace(/^message repeated \d+ times: \[ ?(.*)\]$/, '$1');
-    const isWarning = Number(priority) % 8 <= WARNING_SEVERITY || TROUBLE.test(message);
+    const isWarning = Number(priority) % 8 <= WARNING_SEVERITY || WARNING_WORDS.test(message);
     return { label: `${host} ${program}`, pid: Number(pid), time, isWarning, message };
   };
 }
@@ -45,10 +45,10 @@ export function createSyslogReader(whole: string): (text: string) => SyslogLine 
  * given to Redis. `stamping` are the pids whose standard output is in the text: their other lines are copies
  * of it, or parts of a bug report.
  */
-function writersIn(text: string) {
+function findRedisWriters(text: string) {
   const programs = new Set<string>();
   const stamping = new Set<string>();
-  const telling = new RegExp(` ([\\w.@/-]{1,48})(?:\\[\\d+\\]:| \\d+ - -) (?:${REDIS_WORDS})`, 'g');
+  const telling = new RegExp(` ([\\w.@/-]{1,48})(?:\\[\\d+\\]:| \\d+ - -) (?:${REDIS_MESSAGE_STARTS})`, 'g');
   for (const [, program = ''] of text.matchAll(telling)) programs.add(program);
   for (const [, outer = '', own = ''] of text.matchAll(/(?:\[(\d+)\]: |"|- )(\d+):[MSCX] \d/g))
     stamping.add(outer).add(own);

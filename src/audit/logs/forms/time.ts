@@ -4,7 +4,7 @@
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 const DAY_MS = 86_400_000;
 const HALF_YEAR_MS = 183 * DAY_MS;
-const LOOKED_AT = 100_000;
+const MAX_SEARCHED_LENGTH = 100_000;
 /**
  * Matches a date with its year: in a timestamp of Redis or of a log collector, or in a sentinel's "not
  * before".
@@ -16,15 +16,15 @@ const FULL_DATE =
  * Returns the latest time that a timestamp without a year can mean: half a year after a full date in these
  * texts, or else two days from now.
  */
-export function horizonOf(texts: readonly string[], now: number): number {
+export function latestPlausibleTime(texts: readonly string[], now: number): number {
   const dates = texts
-    .map((text) => FULL_DATE.exec(text.slice(0, LOOKED_AT))?.[0] ?? '')
+    .map((text) => FULL_DATE.exec(text.slice(0, MAX_SEARCHED_LENGTH))?.[0] ?? '')
     .map((date) => Date.parse(date.includes(' ') ? `${date} UTC` : date));
   const date = dates.find((one) => !Number.isNaN(one));
   return date === undefined ? now + 2 * DAY_MS : date + HALF_YEAR_MS;
 }
 
-export interface Calendar {
+export interface TimestampParser {
   /** Returns the time in milliseconds, or NaN if the timestamp is not valid. */
   readonly timeIn: (stamp: string) => number;
   /** Whether a year had to be guessed for any timestamp so far. */
@@ -35,7 +35,7 @@ export interface Calendar {
  * Creates a parser for the timestamps of one text. A date without a year gets the year that puts it nearest
  * to the previous date, and keeps it when it occurs again. The first such date is not later than `horizon`.
  */
-export function createCalendar(horizon: number): Calendar {
+export function createTimestampParser(horizon: number): TimestampParser {
   const days = new Map<string, number>();
   let latest: number | null = null;
   function dayIn(date: string): number {
@@ -50,7 +50,7 @@ export function createCalendar(horizon: number): Calendar {
   }
   function timeIn(stamp: string): number {
     const found = /^(\d\d? \w{3}(?: \d{4})?|\w{3} +\d\d?) (\d\d):(\d\d):(\d\d(?:\.\d{1,3})?)\d*$/.exec(stamp);
-    if (!found) return isoTimeIn(stamp);
+    if (!found) return parseIsoTime(stamp);
     const date = found[1] ?? '';
     let day = days.get(date);
     if (day === undefined) days.set(date, (day = dayIn(date)));
@@ -59,7 +59,7 @@ export function createCalendar(horizon: number): Calendar {
   return { timeIn, hasGuessed: () => latest !== null };
 }
 
-function isoTimeIn(stamp: string): number {
+function parseIsoTime(stamp: string): number {
   if (/^\d{13}$/.test(stamp)) return Number(stamp);
   const [, day, time, zone = 'Z'] = /^(\d{4}-\d\d-\d\d)[T ]([\d:.]+)(Z|[+-]\d\d:?\d\d)?$/.exec(stamp) ?? [];
   return day ? Date.parse(`${day}T${time}${zone.replace(/(\d\d)(\d\d)/, '$1:$2')}`) : NaN;

@@ -1,23 +1,32 @@
 // Test helpers that read logs synchronously and format their stories.
 import { readFileSync } from 'node:fs';
-import { logTexts, remarksOn, scan, separate, storyOf, textOf, titleOf } from '..';
-import type { Scanned, Story } from '..';
+import {
+  logTexts,
+  formatStoryCaveats,
+  scanLogs,
+  separateLogsFromOutput,
+  buildLogStory,
+  formatOutcomeText,
+  formatOutcomeTitle,
+} from '..';
+import type { ScannedLog, LogStory } from '..';
 
 type Texts = Iterable<readonly [name: string, text: string]>;
 
-function scanAll(texts: Texts, now = Date.UTC(2027, 0, 15)): Scanned[] {
-  const steps = scan(
+function scanAll(texts: Texts, now = Date.UTC(2027, 0, 15)): ScannedLog[] {
+  const steps = scanLogs(
     [...texts].map(([name, text]) => ({ name, text })),
     now,
   );
   for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
 }
 
-export const scanned = (name: string, text: string): Scanned => scanAll([[name, text]])[0] as Scanned;
+export const scanned = (name: string, text: string): ScannedLog => scanAll([[name, text]])[0] as ScannedLog;
 
-export const storyIn = (texts: Texts, now?: number): Story => storyOf(separate(scanAll(texts, now)).logs);
+export const storyIn = (texts: Texts, now?: number): LogStory =>
+  buildLogStory(separateLogsFromOutput(scanAll(texts, now)).logs);
 
-export const pasted = (text: string): Story => storyIn([['', text]]);
+export const pasted = (text: string): LogStory => storyIn([['', text]]);
 
 export const sampleLog = (name: string): string => readFileSync(`src/audit/logs/testdata/${name}`, 'utf8');
 
@@ -29,11 +38,14 @@ export function excerptsOf(log: string): string[] {
   );
 }
 
-export const titlesOf = ({ outcomes }: Story): string[] => outcomes.map((one) => titleOf(one, logTexts.en));
+export const titlesOf = ({ outcomes }: LogStory): string[] =>
+  outcomes.map((one) => formatOutcomeTitle(one, logTexts.en));
 
 /** All but the events. */
-export const saidOf = (story: Story): string =>
+export const summaryTextOf = (story: LogStory): string =>
   [
-    ...story.outcomes.map((one) => `${titleOf(one, logTexts.en)}. ${textOf(one, logTexts.en)}`),
-    ...remarksOn(story, logTexts.en),
+    ...story.outcomes.map(
+      (one) => `${formatOutcomeTitle(one, logTexts.en)}. ${formatOutcomeText(one, logTexts.en)}`,
+    ),
+    ...formatStoryCaveats(story, logTexts.en),
   ].join('\n');

@@ -1,6 +1,6 @@
 // The English texts of a log story.
 import { count, length, number } from '../../../i18n/en/format';
-import { few, they } from '../../texts/en/grammar';
+import { shortList, namesWithVerb } from '../../texts/en/grammar';
 import { flawSentences } from '../forms/flaws';
 import type { LogTexts } from './shape';
 
@@ -9,7 +9,7 @@ const REPLICA = 'a replica';
 const OTHER = 'another process';
 const FIND_DEAD = 'Look for dead ones with SENTINEL SENTINELS.';
 
-const names = (all: readonly string[]): string => few(all, 4);
+const names = (all: readonly string[]): string => shortList(all, 4);
 const voteCount = (votes: number): string => count(votes, 'vote', 'votes');
 const emptyCopy = (all: readonly string[], other = MASTER): string =>
   `${names(all)} got a copy with no keys from ${other}`;
@@ -116,7 +116,7 @@ export const english: LogTexts = {
     backEmpty: (all) => `The master ${names(all)} came back with no keys`,
     emptied: emptyCopy,
     copiedNothing: emptyCopy,
-    marked: (all) => `${they(all, 'is', 'are')} marked as failed at the end`,
+    marked: (all) => `${namesWithVerb(all, 'is', 'are')} marked as failed at the end`,
     ownReplica: (all) => `${names(all)} was told to replicate itself`,
     failovers: (_all, _other, outcome) => `The logs show ${number(outcome.count ?? 0)} failovers`,
     crashed: (all) => `${names(all)} crashed`,
@@ -147,16 +147,16 @@ export const english: LogTexts = {
     lostSlotsEmptied: (all, _other, outcome) => lostSlotsEmptied(names(all), outcome.count ?? 0),
     sentinelsOnCluster: (all) =>
       `Sentinels watch the cluster ${all.length === 1 ? 'node' : 'nodes'} ${names(all)}`,
-    ended: (all) => `${they(all, 'is', 'are')} not running at the end`,
+    ended: (all) => `${namesWithVerb(all, 'is', 'are')} not running at the end`,
     silent: (all) => `${names(all)} fell silent`,
     restarted: (all) => `${names(all)} restarted`,
     clusterBack: () => 'The cluster was down, and came up again',
     tiltOver: (all) => `${names(all)} was in TILT mode for a while`,
-    answersAgain: (all) => `${they(all, 'was', 'were')} reported as silent, then as back`,
+    answersAgain: (all) => `${namesWithVerb(all, 'was', 'were')} reported as silent, then as back`,
     replicaLost: (all, other = 'The master') => `${other} lost the connection to ${names(all)}`,
     newMaster: (all, other = 'another master') => `${names(all)} became a replica of ${other}`,
     resynced: (all, other = MASTER) => `${names(all)} synced with ${other} again`,
-    shutDown: (all) => `${they(all, 'was', 'were')} shut down`,
+    shutDown: (all) => `${namesWithVerb(all, 'was', 'were')} shut down`,
     unclear: () => 'The logs do not say how it ended',
     calm: (_all, _other, { count: events = 0, lineCount = 0 }) =>
       `Found ${events > 0 ? count(events, 'event', 'events') : 'no events'} in ${count(lineCount, 'line', 'lines')}`,
@@ -214,7 +214,7 @@ export const english: LogTexts = {
     emptyCopy: ({ name, from }) => `${name} got a copy with no keys at ${from}.`,
   },
   warning: (name, time, gist) => `${name} at ${time}: “${gist.replace(/\.$/, '')}”.`,
-  missing: (all) => `No log was found for ${few(all, 8)}.`,
+  missing: (all) => `No log was found for ${shortList(all, 8)}.`,
   unplaced: (all) =>
     `No line ties ${names(all)} to a port or id, so a process may appear twice: by name, and by port or id.`,
   skew: ({ ahead, behind, ms }) =>
@@ -232,7 +232,7 @@ export const english: LogTexts = {
     events: 'Events',
     legend:
       'A thick line is a master, a dotted one is down or marked as failed. A dashed name has no log. Click an event for its lines.',
-    sentinels: (all) => `Sentinels: ${few(all, 9)}.`,
+    sentinels: (all) => `Sentinels: ${shortList(all, 9)}.`,
     until: (time) => `Repeated until ${time}.`,
     scenario: 'See this in the simulation',
     state: (headline) => `The output of your servers says: ${headline}.`,

@@ -1,7 +1,7 @@
 // The Korean texts of a log story.
 import { josa } from '../../../i18n/josa';
 import { length, number } from '../../../i18n/ko/format';
-import { few, names } from '../../texts/ko/grammar';
+import { shortList, names } from '../../texts/ko/grammar';
 import { flawSentences } from '../forms/flaws';
 import type { LogTexts } from './shape';
 
@@ -215,7 +215,7 @@ export const korean: LogTexts = {
     emptyCopy: ({ name, from }) => `${who(name)} ${from}에 받은 스냅샷에는 키가 없었습니다.`,
   },
   warning: (name, time, gist) => `${name}의 경고(${time}): “${gist.replace(/\.$/, '')}”.`,
-  missing: (all) => `${few(all, 8)}의 로그는 찾지 못했습니다.`,
+  missing: (all) => `${shortList(all, 8)}의 로그는 찾지 못했습니다.`,
   unplaced: (all) => `${names(all)}의 주소나 ID가 로그에 없어, 같은 프로세스가 두 번 표시될 수 있습니다.`,
   skew: ({ ahead, behind, ms }) =>
     `${ahead}의 시계가 ${behind}보다 약 ${length(1000 * ms)} 이상 빠릅니다. 이벤트 순서와 결과가 실제와 다를 수 있습니다.`,

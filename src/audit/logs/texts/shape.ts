@@ -1,7 +1,7 @@
 // The interface that each language's texts for a log story implement.
-import type { Flaw } from '../forms/flaws';
-import type { Cause, Kind, OutcomeKind } from '../kinds';
-import type { Finding, FindingCounts, Outcome, Skew } from '../types';
+import type { InputFlaw } from '../forms/flaws';
+import type { EventCause, StoryEventKind, OutcomeKind } from '../kinds';
+import type { LogFinding, FindingCounts, LogOutcome, ClockSkew } from '../types';
 
 type Names = readonly string[];
 
@@ -9,7 +9,7 @@ type Names = readonly string[];
  * The values for the sentence of a finding. `from` and `to` are formatted times, and `ms` is the duration
  * between them.
  */
-interface Found extends FindingCounts {
+interface FindingParams extends FindingCounts {
   readonly name: string;
   readonly names: readonly string[];
   readonly from: string;
@@ -23,19 +23,21 @@ export interface LogTexts {
    * The clause for each kind of event, in the past tense and without a full stop. `about` is undefined if no
    * line names the other process.
    */
-  readonly events: Readonly<Record<Kind, (by: string, about: string | undefined, count: number) => string>>;
-  readonly causes: Readonly<Record<Cause, string>>;
+  readonly events: Readonly<
+    Record<StoryEventKind, (by: string, about: string | undefined, count: number) => string>
+  >;
+  readonly causes: Readonly<Record<EventCause, string>>;
   /** Makes a full sentence from an event's clause, its cause and detail, and its count. */
   readonly sentence: (event: string, reasons: readonly string[], count: number, isUneven: boolean) => string;
   readonly titles: Readonly<
-    Record<OutcomeKind, (names: Names, other: string | undefined, outcome: Outcome) => string>
+    Record<OutcomeKind, (names: Names, other: string | undefined, outcome: LogOutcome) => string>
   >;
-  readonly findings: Readonly<Record<Finding['kind'], (found: Found) => string>>;
+  readonly findings: Readonly<Record<LogFinding['kind'], (found: FindingParams) => string>>;
   readonly warning: (name: string, time: string, gist: string) => string;
   readonly missing: (names: Names) => string;
   readonly unplaced: (names: Names) => string;
-  readonly skew: (skew: Skew) => string;
-  readonly flaws: (flaws: readonly Flaw[]) => string[];
+  readonly skew: (skew: ClockSkew) => string;
+  readonly flaws: (flaws: readonly InputFlaw[]) => string[];
   readonly omitted: (count: number) => string;
   readonly unknown: (count: number, total: number) => string;
 

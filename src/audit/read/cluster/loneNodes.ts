@@ -2,13 +2,13 @@
 // lost their nodes.conf. Their cluster_state:fail and their counts are not about the cluster.
 // Boundary: verdict/symptoms.ts decides what that means for the verdict.
 import type { ClusterView } from './clusterViews';
-import type { Info } from '../sighting';
+import type { InfoReply } from '../sighting';
 import type { Symptom } from '../symptomTypes';
 import type { Server } from '../topology';
 
 const haveSlots = (servers: readonly Server[]): boolean => servers.some(({ slots }) => slots.length > 0);
 
-export const isOfLoneNode = ({ fields }: Info, servers: readonly Server[]): boolean =>
+export const isInfoOfLoneNode = ({ fields }: InfoReply, servers: readonly Server[]): boolean =>
   fields.get('cluster_known_nodes') === '1' &&
   fields.get('cluster_slots_assigned') === '0' &&
   haveSlots(servers);
@@ -17,9 +17,9 @@ export const isOfLoneNode = ({ fields }: Info, servers: readonly Server[]): bool
  * Returns a symptom for each lone node, found by its CLUSTER NODES. If there is only its CLUSTER INFO, it is
  * named after the prompt.
  */
-export function loneNodesIn(
+export function loneNodeSymptoms(
   views: readonly ClusterView[],
-  infos: readonly Info[],
+  infos: readonly InfoReply[],
   servers: readonly Server[],
 ): readonly Symptom[] {
   const met = new Set(views.flatMap(({ nodes }) => (nodes.length > 1 ? nodes.map(({ id }) => id) : [])));
@@ -31,7 +31,7 @@ export function loneNodesIn(
     name: servers.find(({ id }) => id === own.id)?.name ?? '',
   }));
   const counted = infos
-    .filter((info) => isOfLoneNode(info, servers))
+    .filter((info) => isInfoOfLoneNode(info, servers))
     .map(({ line, owner }) => ({
       line,
       name: owner ? [owner.host, owner.port].filter(Boolean).join(':') : '',

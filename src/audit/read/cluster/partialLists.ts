@@ -2,22 +2,25 @@
 // node among masters of Redis 7.0.
 // Boundary: it only names that output. verdict/model.ts then asks for CLUSTER NODES instead of judging.
 import { toCount } from '../sighting';
-import type { Info } from '../sighting';
-import { SLOTS } from './slotOwners';
+import type { InfoReply } from '../sighting';
+import { SLOT_COUNT } from './slotOwners';
 import type { Topology } from '../topology';
 
-type Known = Pick<Topology, 'servers' | 'read' | 'clusterState'>;
+type NodeListFacts = Pick<Topology, 'servers' | 'read' | 'clusterState'>;
 
 /**
  * Returns `{ partial }` with the name of the output if it seems to lack masters, and otherwise an empty
  * object.
  */
-export function partialIn({ servers, read, clusterState }: Known, infos: readonly Info[]) {
+export function detectPartialList(
+  { servers, read, clusterState }: NodeListFacts,
+  infos: readonly InfoReply[],
+) {
   const partial = (['CLUSTER NODES', 'CLUSTER SHARDS'] as const).find((source) => read.includes(source));
   const listed = servers
     .flatMap(({ slots }) => slots)
     .reduce((sum, [first, last]) => sum + last - first + 1, 0);
-  if (!partial || listed >= SLOTS || clusterState === 'fail') return {};
+  if (!partial || listed >= SLOT_COUNT || clusterState === 'fail') return {};
   const counts = (name: string) => infos.flatMap(({ fields }) => toCount(fields.get(name)) ?? []);
   const exceeds = (name: string, count: number): boolean =>
     counts(name).length > 0 && counts(name).every((one) => one > count);

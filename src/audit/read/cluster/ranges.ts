@@ -1,8 +1,8 @@
 // Helpers that build and merge ranges of hash slots.
-import type { Range } from '../topology';
+import type { SlotRange } from '../topology';
 
 /** Converts slot numbers to sorted ranges of consecutive slots. */
-export function rangesOf(slots: readonly number[]): readonly Range[] {
+export function slotsToRanges(slots: readonly number[]): readonly SlotRange[] {
   const ranges: [number, number][] = [];
   for (const slot of [...new Set(slots)].toSorted((a, b) => a - b)) {
     const last = ranges.at(-1);
@@ -16,7 +16,7 @@ export function rangesOf(slots: readonly number[]): readonly Range[] {
  * Sorts ranges and merges those that overlap. After a CLUSTER SHARDS, Valkey prints the ranges of a master
  * that it left out there twice.
  */
-export function withoutRepeats(all: readonly Range[]): readonly Range[] {
+export function mergeOverlappingRanges(all: readonly SlotRange[]): readonly SlotRange[] {
   const ranges: [number, number][] = [];
   for (const [first, last] of all.toSorted(([one], [other]) => one - other)) {
     const before = ranges.at(-1);

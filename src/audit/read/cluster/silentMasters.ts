@@ -1,16 +1,16 @@
 // Matches dead masters to their addresses. `redis-cli --cluster check` prints their ids and the addresses
 // that refused it, but not which belong together.
 // Boundary: it pairs them if a replica's INFO names its master, or if one of each is left. It never guesses.
-import { readAddress } from '../parsers/nodeLine';
-import { allOf } from '../sighting';
-import type { Scanned } from '../sighting';
+import { parseNodeAddress } from '../parsers/nodeLine';
+import { itemsOfType } from '../sighting';
+import type { ScanItem } from '../sighting';
 
-export function withSilentMasters(found: readonly Scanned[]): readonly Scanned[] {
+export function withDeadMasterAddresses(found: readonly ScanItem[]): readonly ScanItem[] {
   const free = new Set(
-    allOf(found, 'ignored').flatMap(({ fact }) => (fact.what === 'server' ? fact.name : [])),
+    itemsOfType(found, 'ignored').flatMap(({ fact }) => (fact.what === 'server' ? fact.name : [])),
   );
   if (free.size === 0) return found;
-  const servers = allOf(found, 'server').map(({ seen }) => seen);
+  const servers = itemsOfType(found, 'server').map(({ seen }) => seen);
   const silent = new Set(
     servers.flatMap(({ id, port, state }) => (port === 0 && state === 'unreachable' ? (id ?? []) : [])),
   );
@@ -23,17 +23,17 @@ export function withSilentMasters(found: readonly Scanned[]): readonly Scanned[]
     free.delete(address);
     addresses.set(id, address);
   };
-  for (const { owner, fields } of allOf(found, 'info').map(({ info }) => info)) {
+  for (const { owner, fields } of itemsOfType(found, 'info').map(({ info }) => info)) {
     const { master } =
       servers.find(({ host, port }) => host === owner?.host && port === (owner.port ?? 6379)) ?? {};
     if (master && 'id' in master)
       pair(master.id, `${fields.get('master_host')}:${fields.get('master_port')}`);
   }
   if (silent.size === 1 && free.size === 1) pair([...silent].join(), [...free].join());
-  return found.flatMap((one): readonly Scanned[] => {
+  return found.flatMap((one): readonly ScanItem[] => {
     if (one.type === 'ignored' && one.fact.what === 'server') return free.has(one.fact.name) ? [one] : [];
     if (one.type !== 'server') return [one];
-    const address = readAddress(addresses.get(one.seen.id ?? '') ?? '');
+    const address = parseNodeAddress(addresses.get(one.seen.id ?? '') ?? '');
     return [address ? { ...one, seen: { ...one.seen, ...address } } : one];
   });
 }

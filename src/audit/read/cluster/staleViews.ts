@@ -3,11 +3,11 @@
 // Source: clusterUpdateSlotsConfigWith, which skips a slot that the node imports, and clusterUpdateState, by
 // which each node decides from its own table whether it serves.
 // Boundary: verdict/symptoms.ts decides what that means for the verdict.
-import { viewsIn } from './clusterViews';
+import { clusterViewsIn } from './clusterViews';
 import type { ClusterView } from './clusterViews';
-import type { Line } from '../text/lines';
-import type { Scanned, Sighting } from '../sighting';
-import { NOBODY, SLOTS, slotsOf } from './slotOwners';
+import type { PastedLine } from '../text/lines';
+import type { ScanItem, ServerSighting } from '../sighting';
+import { NO_OWNER, SLOT_COUNT, rangesOwnedBy } from './slotOwners';
 import type { Symptom } from '../symptomTypes';
 import type { Server } from '../topology';
 
@@ -15,7 +15,7 @@ interface StaleSlot {
   readonly kind: Symptom['kind'];
   readonly slot: number;
   /** This view's line for the master that now owns the slot, if the view lists it. */
-  readonly heir?: Sighting;
+  readonly heir?: ServerSighting;
 }
 
 export interface StaleView {
@@ -24,27 +24,27 @@ export interface StaleView {
 }
 
 /** Returns for each slot the index of its owner in `nodes`, or -1. */
-function ownersIn(nodes: readonly Sighting[]): Int32Array {
-  const owners = new Int32Array(SLOTS).fill(NOBODY);
+function slotOwnersIn(nodes: readonly ServerSighting[]): Int32Array {
+  const owners = new Int32Array(SLOT_COUNT).fill(NO_OWNER);
   for (const [index, { slots }] of nodes.entries())
     for (const [first, last] of slots ?? []) owners.fill(index, first, last + 1);
   return owners;
 }
 
-const epochOf = (seen: Sighting | undefined): number => seen?.epoch ?? 0;
+const epochOf = (seen: ServerSighting | undefined): number => seen?.epoch ?? 0;
 
 /**
  * Returns for each slot the running master with the highest epoch that any view gives it to. If a master's
  * own view is there, only that counts for its slots.
  */
-function runningOwners(views: readonly ClusterView[]): readonly (Sighting | undefined)[] {
+function runningOwners(views: readonly ClusterView[]): readonly (ServerSighting | undefined)[] {
   const all = views.flatMap(({ nodes }) => nodes);
   const failed = new Set(all.flatMap(({ id, state }) => (state === 'fail' ? id : [])));
   const asked = new Set(views.map(({ own }) => own.id));
   const claims = all
     .filter(({ id, state, isOwn }) => state === 'ok' && !failed.has(id ?? '') && (isOwn || !asked.has(id)))
     .toSorted((a, b) => epochOf(a) - epochOf(b));
-  return Array.from(ownersIn(claims), (index) => claims[index]);
+  return Array.from(slotOwnersIn(claims), (index) => claims[index]);
 }
 
 /**
@@ -63,18 +63,18 @@ function guessedImports({ own, nodes }: ClusterView, owners: Int32Array): readon
     );
     const heir = slots
       .flatMap(([first, last]) => [first - 1, last + 1])
-      .map((slot) => nodes[owners[slot] ?? NOBODY])
+      .map((slot) => nodes[owners[slot] ?? NO_OWNER])
       .find((one) => one !== own && one?.state === 'ok' && epochOf(one) > (epoch ?? 0));
     if (!heir || isFollowed || !left.every((slot) => imported.has(slot))) return [];
     return left.map((slot) => ({ kind: 'likelyStaleImport', slot, heir }));
   });
 }
 
-function kindOf(
+function staleKindOf(
   { own }: ClusterView,
   slot: number,
-  owner: Sighting | undefined,
-  heir: Sighting,
+  owner: ServerSighting | undefined,
+  heir: ServerSighting,
 ): Symptom['kind'] | null {
   const isUnserved = !owner || owner.state === 'fail';
   // The view may be from before a failover.
@@ -92,31 +92,31 @@ function kindWithoutLine({ own, nodes }: ClusterView, isDown: boolean): readonly
   return [isDown ? 'forgottenMaster' : 'unlistedMaster'];
 }
 
-export function staleViewsIn(found: readonly Scanned[]): readonly StaleView[] {
-  const views = viewsIn(found);
+export function findStaleViews(found: readonly ScanItem[]): readonly StaleView[] {
+  const views = clusterViewsIn(found);
   if (views.length === 0) return [];
   const running = runningOwners(views);
   const isDown = views.some(({ infos }) =>
     infos.some(({ fields }) => fields.get('cluster_state') === 'fail'),
   );
-  const tables = views.map(({ nodes }) => ownersIn(nodes));
+  const tables = views.map(({ nodes }) => slotOwnersIn(nodes));
   // A node that does not import the slot would have learned of a failover.
   const isConfirmed = ({ slot }: StaleSlot): boolean =>
     views.some(
       ({ own, nodes }, i) =>
-        nodes[tables[i]?.[slot] ?? NOBODY]?.state === 'fail' &&
+        nodes[tables[i]?.[slot] ?? NO_OWNER]?.state === 'fail' &&
         own.importing.every((open) => open.slot !== slot),
     );
   return views.flatMap((view, i) => {
-    const owners = tables[i] ?? ownersIn([]);
+    const owners = tables[i] ?? slotOwnersIn([]);
     const listed = new Map(view.nodes.map((seen) => [seen.id, seen]));
     const slots = running.flatMap((latest, slot): readonly StaleSlot[] => {
-      const owner = view.nodes[owners[slot] ?? NOBODY];
+      const owner = view.nodes[owners[slot] ?? NO_OWNER];
       const heir = latest && listed.get(latest.id);
       if (latest && !heir && !owner) return kindWithoutLine(view, isDown).map((kind) => ({ kind, slot }));
       // A damaged line proves nothing.
       if (!heir?.slots || heir === owner || epochOf(owner) > epochOf(latest)) return [];
-      const kind = kindOf(view, slot, owner, heir);
+      const kind = staleKindOf(view, slot, owner, heir);
       return kind ? [{ kind, slot, heir }] : [];
     });
     const guessed = guessedImports(view, owners).filter((one) => !running[one.slot] && !isConfirmed(one));
@@ -128,20 +128,20 @@ export function staleViewsIn(found: readonly Scanned[]): readonly StaleView[] {
  * Whether some node missed a slot's new owner because it imports that slot. Only that node's view shows this,
  * so a later view from another node does not replace it.
  */
-export const hasStaleImport = (found: readonly Scanned[]): boolean =>
-  staleViewsIn(found).some(({ slots }) => slots.some(({ kind }) => kind === 'staleImport'));
+export const hasStaleImport = (found: readonly ScanItem[]): boolean =>
+  findStaleViews(found).some(({ slots }) => slots.some(({ kind }) => kind === 'staleImport'));
 
 /**
  * Corrects the stale views to what they would be after the repair, so that the order of the views does not
  * decide who owns a slot.
  */
 export function withRepairedViews(
-  found: readonly Scanned[],
+  found: readonly ScanItem[],
   stale: readonly StaleView[],
-): readonly Scanned[] {
-  const repaired = new Map<Sighting, Sighting>();
+): readonly ScanItem[] {
+  const repaired = new Map<ServerSighting, ServerSighting>();
   for (const { view, slots } of stale) {
-    const owners = ownersIn(view.nodes);
+    const owners = slotOwnersIn(view.nodes);
     const moved = slots.flatMap(({ kind, slot, heir }) =>
       heir && kind !== 'disagreement' ? { slot, heir } : [],
     );
@@ -149,7 +149,7 @@ export function withRepairedViews(
     for (const { slot, heir } of moved) owners[slot] = view.nodes.indexOf(heir);
     for (const [index, seen] of moved.length > 0 ? view.nodes.entries() : []) {
       const importing = seen.importing.filter(({ slot }) => !closed.has(slot));
-      repaired.set(seen, { ...seen, slots: seen.slots && slotsOf(index, owners), importing });
+      repaired.set(seen, { ...seen, slots: seen.slots && rangesOwnedBy(index, owners), importing });
     }
   }
   return found.map((one) =>
@@ -161,10 +161,10 @@ export function withRepairedViews(
  * Returns the symptoms for stale views, or for `Nodes don't agree` in a cluster check. The `sign` lists each
  * slot that must be closed, or else the first range that differs.
  */
-export function disagreementsIn(
+export function disagreementSymptoms(
   stale: readonly StaleView[],
   servers: readonly Server[],
-  lines: readonly Line[],
+  lines: readonly PastedLine[],
 ): readonly Symptom[] {
   const ofViews = stale.flatMap(({ view: { own }, slots }) =>
     [...new Set(slots.map(({ kind }) => kind))].map((kind): Symptom => {

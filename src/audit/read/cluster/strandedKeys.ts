@@ -3,18 +3,18 @@
 // Source: SPEC M3, and failovers of the source on Redis 7.0 and 8.8. Boundary: findings/moves.ts has the
 // repair.
 import { traitsOf, versionFor } from '../../../engine/versions';
-import { rangesOf } from './ranges';
-import type { Line } from '../text/lines';
+import { slotsToRanges } from './ranges';
+import type { PastedLine } from '../text/lines';
 import type { Symptom } from '../symptomTypes';
 import type { Server, Topology } from '../topology';
 
-export type OwnerOf = (slot: number) => Server | undefined;
+export type SlotOwnerLookup = (slot: number) => Server | undefined;
 
 /**
  * Creates a cached lookup of the running master that owns a slot. It gives undefined if none or two claim the
  * slot.
  */
-export function ownersAmong(servers: readonly Server[]): OwnerOf {
+export function createSlotOwnerLookup(servers: readonly Server[]): SlotOwnerLookup {
   const masters = servers.filter(({ role, state }) => role === 'master' && state === 'ok');
   const known = new Map<number, Server | undefined>();
   return (slot) => {
@@ -31,7 +31,7 @@ export function ownersAmong(servers: readonly Server[]): OwnerOf {
 /** Returns the slots that this master imports from another node than their current owner. */
 export function strandedSlotsOf(
   { name, role, state, importing }: Server,
-  ownerOf: OwnerOf,
+  ownerOf: SlotOwnerLookup,
 ): readonly number[] {
   if (role !== 'master' || state !== 'ok') return [];
   return importing.flatMap(({ slot, other }) => {
@@ -46,7 +46,11 @@ export function strandedSlotsOf(
  * owner (M9). In versions whose marks follow a failover, the target's mark names the source's successor. So a
  * move that has just begun looks like one that the successor has never heard of.
  */
-function unansweredSlotsOf(target: Server, ownerOf: OwnerOf, { versionSign }: Topology): readonly number[] {
+function unansweredSlotsOf(
+  target: Server,
+  ownerOf: SlotOwnerLookup,
+  { versionSign }: Topology,
+): readonly number[] {
   if (target.role !== 'master' || target.state !== 'ok') return [];
   return target.importing.flatMap(({ slot, other }) => {
     const owner = ownerOf(slot);
@@ -76,16 +80,16 @@ function inheritsMarks(owner: Server | undefined, { servers }: Topology): boolea
  * Returns the symptoms for slots whose keys are stranded, or may be. `heard` are the ids of the nodes whose
  * own line is in the text, since only that line shows a node's open slots.
  */
-export function strandedKeysIn(
+export function strandedKeySymptoms(
   topology: Topology,
-  lines: readonly Line[],
+  lines: readonly PastedLine[],
   heard: ReadonlySet<string | null>,
 ): readonly Symptom[] {
-  const ownerOf = ownersAmong(topology.servers);
+  const ownerOf = createSlotOwnerLookup(topology.servers);
   const isHeard = (slot: number): boolean =>
     topology.read.includes('cluster check') || heard.has(ownerOf(slot)?.id ?? '');
   const symptomOf = (kind: Symptom['kind'], name: string, slots: readonly number[]): readonly Symptom[] => {
-    const ranges = rangesOf(slots);
+    const ranges = slotsToRanges(slots);
     const sign = ranges.map((range) => [...new Set(range)].join('–')).join(', ');
     if (sign === '') return [];
     const line = lines.find(({ text }) => text.includes(`[${ranges[0]?.[0]}-<-`))?.number ?? 1;
@@ -104,7 +108,7 @@ export function strandedKeysIn(
 }
 
 /** Returns the slots that the topology's symptoms report as stranded on the master `target`. */
-export const reportedSlotsOf = ({ symptoms }: Topology, target: string): readonly number[] =>
+export const reportedStrandedSlots = ({ symptoms }: Topology, target: string): readonly number[] =>
   symptoms
     .filter(({ kind, name }) => kind === 'strandedKeys' && name === target)
     .flatMap(({ sign }) => sign.split(', '))

@@ -2,44 +2,51 @@
 // the only one left.
 // Boundary: it answers only if exactly one node fits. owners.ts reads titles first, and read/symptoms.ts
 // reports the remaining INFOs.
-import { replicasIn } from '../parsers/info';
-import { isOfMaster, linkIn } from '../parsers/infoFacts';
-import type { Merged } from '../servers/merge';
+import { replicasInInfo } from '../parsers/info';
+import { isMasterInfo, linkStateIn } from '../parsers/infoFacts';
+import type { MergedServers } from '../servers/merge';
 import { toPort } from '../sighting';
-import type { Info, HostAndPort, Sighting } from '../sighting';
+import type { InfoReply, HostAndPort, ServerSighting } from '../sighting';
 
 /** Returns the listed server that a replica's INFO names as its master. */
-export const namedMaster = ({ fields }: Info, { servers, find }: Merged): Sighting | undefined =>
+export const masterNamedByInfo = (
+  { fields }: InfoReply,
+  { servers, find }: MergedServers,
+): ServerSighting | undefined =>
   servers[find({ host: fields.get('master_host') ?? '', port: Number(fields.get('master_port')) }) ?? -1];
 
-export const listedMaster = (seen: Sighting | undefined, { servers, find }: Merged): Sighting | undefined =>
-  seen?.master ? servers[find(seen.master) ?? -1] : undefined;
+export const listedMasterOf = (
+  seen: ServerSighting | undefined,
+  { servers, find }: MergedServers,
+): ServerSighting | undefined => (seen?.master ? servers[find(seen.master) ?? -1] : undefined);
 
-const serverAt = ({ host, port }: HostAndPort, { servers, find }: Merged): Sighting | undefined =>
-  servers[find({ host, port }) ?? -1];
+const serverAt = (
+  { host, port }: HostAndPort,
+  { servers, find }: MergedServers,
+): ServerSighting | undefined => servers[find({ host, port }) ?? -1];
 
 /**
  * With more untitled INFOs, none is matched, since each is compared with each node and each other INFO. So
  * many usually come from a script, which writes titles.
  */
-const MOST_INFOS = 300;
+const MAX_UNTITLED_INFOS = 300;
 
 /**
  * Returns the address of the node for each untitled INFO that fits exactly one. `titled` has the addresses of
  * the INFOs that a title identifies.
  */
-export function placesOfUntitled(
-  infos: readonly Info[],
-  titled: ReadonlyMap<Info, HostAndPort>,
-  table: Merged,
-): ReadonlyMap<Info, HostAndPort> {
+export function locateUntitledInfos(
+  infos: readonly InfoReply[],
+  titled: ReadonlyMap<InfoReply, HostAndPort>,
+  table: MergedServers,
+): ReadonlyMap<InfoReply, HostAndPort> {
   const untitled = infos.filter((info) => !titled.has(info) && info.fields.get('cluster_enabled') !== '0');
-  if (untitled.length > MOST_INFOS) return new Map();
+  if (untitled.length > MAX_UNTITLED_INFOS) return new Map();
   const connected = new Set(
-    infos.flatMap(replicasIn).flatMap((one) => (one.link === 'up' ? (serverAt(one, table) ?? []) : [])),
+    infos.flatMap(replicasInInfo).flatMap((one) => (one.link === 'up' ? (serverAt(one, table) ?? []) : [])),
   );
-  const fitting = new Map(untitled.map((info) => [info, nodesFitting(info, table, connected)]));
-  const placed = new Map<Info, Sighting>();
+  const fitting = new Map(untitled.map((info) => [info, candidateNodesFor(info, table, connected)]));
+  const placed = new Map<InfoReply, ServerSighting>();
   const taken = new Set([...titled.values()].map((place) => serverAt(place, table)));
   for (let before = -1; before < placed.size;) {
     before = placed.size;
@@ -51,8 +58,8 @@ export function placesOfUntitled(
   }
   // Two run ids cannot be one node. In containers, every process may have the port that one of them
   // announces.
-  const runIdOf = ({ fields }: Info) => fields.get('run_id');
-  const hasRival = (info: Info, node: Sighting): boolean =>
+  const runIdOf = ({ fields }: InfoReply) => fields.get('run_id');
+  const hasRival = (info: InfoReply, node: ServerSighting): boolean =>
     [...placed].some(([other, its]) => its === node && runIdOf(other) && runIdOf(other) !== runIdOf(info));
   return new Map(
     [...placed].flatMap(([info, node]) =>
@@ -63,13 +70,17 @@ export function placesOfUntitled(
   );
 }
 
-function nodesFitting(info: Info, table: Merged, connected: ReadonlySet<Sighting>): readonly Sighting[] {
-  const role = isOfMaster(info) ? 'master' : 'replica';
+function candidateNodesFor(
+  info: InfoReply,
+  table: MergedServers,
+  connected: ReadonlySet<ServerSighting>,
+): readonly ServerSighting[] {
+  const role = isMasterInfo(info) ? 'master' : 'replica';
   const nodes = table.servers.filter(({ state }) => state !== 'noaddr' && state !== 'handshake');
-  const master = namedMaster(info, table);
-  const above = new Set(replicasIn(info).map((one) => listedMaster(serverAt(one, table), table)));
+  const master = masterNamedByInfo(info, table);
+  const above = new Set(replicasInInfo(info).map((one) => listedMasterOf(serverAt(one, table), table)));
   const related = nodes.filter((node) =>
-    role === 'master' ? above.has(node) : master && listedMaster(node, table) === master,
+    role === 'master' ? above.has(node) : master && listedMasterOf(node, table) === master,
   );
   const port = toPort(info.fields.get('tcp_port'));
   const atPort = nodes.filter((node) => node.port === port);
@@ -79,9 +90,9 @@ function nodesFitting(info: Info, table: Merged, connected: ReadonlySet<Sighting
   const isUnrelated = related.length === 0 && (role === 'replica' || above.size > 0);
   if (isUnrelated) return [];
   const all = related.length > 0 ? related : nodes.filter((node) => node.role === role);
-  const isUnlinked = role === 'replica' && linkIn(info) === 'down';
+  const isUnlinked = role === 'replica' && linkStateIn(info) === 'down';
   return [
-    (node: Sighting) => node.port === port && port !== 6379,
-    (node: Sighting) => (isUnlinked ? !connected.has(node) : node.state === 'ok'),
+    (node: ServerSighting) => node.port === port && port !== 6379,
+    (node: ServerSighting) => (isUnlinked ? !connected.has(node) : node.state === 'ok'),
   ].reduce((left, fits) => (left.some(fits) ? left.filter(fits) : left), all);
 }

@@ -1,13 +1,13 @@
 // Parses `kubectl get nodes`, with `-L topology.kubernetes.io/zone` or `--show-labels`, for the zone of each
 // node and whether it is ready.
 // Boundary: a node matters only through the pods on it.
-import type { Line } from '../text/lines';
-import type { KubeNode, Pod, Taken } from '../sighting';
+import type { PastedLine } from '../text/lines';
+import type { KubeNode, Pod, ParseResult } from '../sighting';
 
-const LONGEST = 20_000;
-const header = /^NAME +STATUS +ROLES +AGE +VERSION\b/;
+const MAX_LINE_LENGTH = 20_000;
+const headerPattern = /^NAME +STATUS +ROLES +AGE +VERSION\b/;
 /** Matches a row with the columns NAME, STATUS, ROLES, AGE and VERSION. */
-const row = /^(\S+) +(Ready|NotReady|Unknown)(?:,SchedulingDisabled)? +\S+ +\S+ +v\d\S*/;
+const rowPattern = /^(\S+) +(Ready|NotReady|Unknown)(?:,SchedulingDisabled)? +\S+ +\S+ +v\d\S*/;
 const zoneLabel = /[ ,](?:topology|failure-domain\.beta)\.kubernetes\.io\/zone=([\w.-]+)/;
 
 /**
@@ -24,15 +24,15 @@ function zoneCell(text: string, head: string): string | null {
 }
 
 function nodeIn(text: string, head: string): KubeNode | null {
-  const [, name, status] = (text.length > LONGEST ? null : row.exec(text)) ?? [];
+  const [, name, status] = (text.length > MAX_LINE_LENGTH ? null : rowPattern.exec(text)) ?? [];
   if (name === undefined) return null;
   const zone = zoneLabel.exec(text)?.[1] ?? zoneCell(text, head);
   return { name, zone: zone === '<none>' ? null : zone, isReady: status === 'Ready' };
 }
 
-export function readKubeNodes(lines: readonly Line[], at: number): Taken | null {
+export function readKubeNodes(lines: readonly PastedLine[], at: number): ParseResult | null {
   const first = lines[at]?.text ?? '';
-  const head = header.test(first) ? first : '';
+  const head = headerPattern.test(first) ? first : '';
   const nodes: KubeNode[] = [];
   let next = head === '' ? at : at + 1;
   for (let node = nodeIn(lines[next]?.text ?? '', head); node; node = nodeIn(lines[++next]?.text ?? '', head))
@@ -46,7 +46,7 @@ export function readKubeNodes(lines: readonly Line[], at: number): Taken | null 
  * Gives each pod the zone of its Kubernetes node, and marks it as stopped if that node is not ready. A pod
  * keeps the status Running for minutes after its node has fallen silent.
  */
-export function onNodes(pods: readonly Pod[], nodes: readonly KubeNode[]): readonly Pod[] {
+export function withNodeZoneAndHealth(pods: readonly Pod[], nodes: readonly KubeNode[]): readonly Pod[] {
   const zones = new Map(nodes.flatMap(({ name, zone }) => (zone ? [[name, zone]] : [])));
   const isReady = new Map(nodes.map((node) => [node.name, node.isReady]));
   return pods.map((pod) => ({

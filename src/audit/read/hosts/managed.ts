@@ -1,14 +1,14 @@
 // Detects a managed service such as ElastiCache, by its domain, its bus port or its INFO.
 // Boundary: it uses only evidence that self-hosted servers cannot have. The name of a virtual machine at the
 // same provider is no evidence.
-import { allOf } from '../sighting';
-import type { Scanned, Sighting } from '../sighting';
+import { itemsOfType } from '../sighting';
+import type { ScanItem, ServerSighting } from '../sighting';
 import type { ManagedService } from '../topology';
 
 /** The cluster bus port of both ElastiCache and MemoryDB. */
 const AMAZON_BUS_PORT = 1122;
 
-const signs: readonly (readonly [ManagedService, RegExp])[] = [
+const providerPatterns: readonly (readonly [ManagedService, RegExp])[] = [
   ['MemoryDB', /\.memorydb\.[\w-]+\.amazonaws\.com(?:\.cn)?$|^os Amazon MemoryDB/i],
   ['ElastiCache', /\.cache\.amazonaws\.com(?:\.cn)?$|^os Amazon ElastiCache/i],
   [
@@ -19,14 +19,18 @@ const signs: readonly (readonly [ManagedService, RegExp])[] = [
   ['Redis Enterprise', /\.(?:redislabs\.com|redis-cloud\.com|rlrcp\.com|db\.redis\.io)$|^rlec_version /i],
 ];
 
-export function managedBy(found: readonly Scanned[], servers: readonly Sighting[]): ManagedService | null {
+export function detectManagedService(
+  found: readonly ScanItem[],
+  servers: readonly ServerSighting[],
+): ManagedService | null {
   const evidence = [
     ...servers.flatMap(({ host, hostname }) => [host, hostname ?? '']),
-    ...allOf(found, 'named').map(({ host }) => host),
-    ...allOf(found, 'info').flatMap(({ info: { fields } }) =>
+    ...itemsOfType(found, 'named').map(({ host }) => host),
+    ...itemsOfType(found, 'info').flatMap(({ info: { fields } }) =>
       ['os', 'rlec_version'].flatMap((name) => (fields.has(name) ? `${name} ${fields.get(name)}` : [])),
     ),
   ];
-  const [service] = signs.find(([, sign]) => evidence.some((text) => sign.test(text.slice(0, 300)))) ?? [];
+  const [service] =
+    providerPatterns.find(([, sign]) => evidence.some((text) => sign.test(text.slice(0, 300)))) ?? [];
   return service ?? (servers.some(({ busPort }) => busPort === AMAZON_BUS_PORT) ? 'ElastiCache' : null);
 }

@@ -3,14 +3,14 @@
 // Boundary: it matches by address, or else by the first label of the host name. Unmatched pods are listed as
 // ignored.
 import { firstLabel, isMask } from '../sighting';
-import type { Pod, Sighting } from '../sighting';
+import type { Pod, ServerSighting } from '../sighting';
 import type { IgnoredFact, Sentinel } from '../topology';
 import type { ServerGroup } from '../sentinel/watched';
 
 /** Returns the pod for the first of these IP addresses or host names that has one. */
 export type FindPod = (...hosts: readonly (string | null)[]) => Pod | undefined;
 
-export function podFinder(pods: readonly Pod[]): FindPod {
+export function createPodFinder(pods: readonly Pod[]): FindPod {
   const byKey = new Map<string, Pod>();
   // A pod that has ended keeps its address, which a running one may have now.
   for (const pod of pods)
@@ -28,7 +28,7 @@ export function podFinder(pods: readonly Pod[]): FindPod {
  * Applies a pod's state to its server. A stopped pod makes it unreachable. A pod that is not ready still
  * runs, but a replica there counts as out of sync, since it usually loads or copies data.
  */
-export function inPod(server: Sighting, pod: Pod | undefined): Sighting {
+export function withPodState(server: ServerSighting, pod: Pod | undefined): ServerSighting {
   if (pod?.state === 'stopped' && server.state === 'ok') return { ...server, state: 'unreachable' };
   const isBehind = pod?.state === 'notReady' && server.role === 'replica';
   return isBehind ? { ...server, link: server.link ?? 'down' } : server;
@@ -38,11 +38,11 @@ export function inPod(server: Sighting, pod: Pod | undefined): Sighting {
  * Treats a pod with one crashed container as merely not ready if its server is seen as connected, since the
  * crashed container may be a sidecar.
  */
-export const withSidecar = (pod: Pod | undefined, isConnected: boolean): Pod | undefined =>
+export const allowForSidecar = (pod: Pod | undefined, isConnected: boolean): Pod | undefined =>
   pod?.isPartlyUp && isConnected ? { ...pod, state: 'notReady' } : pod;
 
 /** Returns a pod's name without its last part, which is the name of its StatefulSet or ReplicaSet. */
-export const setOf = ({ name }: Pod): string => name.replace(/-[^-]*$/, '');
+export const podSetNameOf = ({ name }: Pod): string => name.replace(/-[^-]*$/, '');
 
 /**
  * Returns the pod of each sentinel, where it is known. The sentinel that was asked has no address, but its
@@ -54,15 +54,17 @@ export function podsOfSentinels(
   pods: readonly Pod[],
   { watches }: ServerGroup,
 ): readonly (Pod | undefined)[] {
-  const find = podFinder(pods);
+  const find = createPodFinder(pods);
   const listed = sentinels.map(({ ip }) => find(ip));
   const named = [...new Set(watches.map(({ owner }) => find(owner?.host ?? null)))].filter(
     (pod) => pod && !listed.includes(pod),
   );
   const found = listed.map((pod, i) => pod ?? (sentinels[i]?.ip === '' ? named.shift() : undefined));
   const known = new Set(found.filter((pod) => pod !== undefined));
-  const sets = new Set([...known].map(setOf));
-  const left = pods.filter((pod) => sets.has(setOf(pod)) && !known.has(pod) && pod.state !== 'stopped');
+  const sets = new Set([...known].map(podSetNameOf));
+  const left = pods.filter(
+    (pod) => sets.has(podSetNameOf(pod)) && !known.has(pod) && pod.state !== 'stopped',
+  );
   const isCertain = sets.size === 1 && left.length === 1 && known.size === sentinels.length - 1;
   return found.map((pod, i) => pod ?? (isCertain && sentinels[i]?.ip === '' ? left[0] : undefined));
 }

@@ -1,14 +1,15 @@
 // Parses `kubectl get pods -o wide`, for each pod's address, its node and whether it runs.
 // Boundary: each row is recognised by its columns alone, since the header is often cut off.
 // hosts/placement.ts uses the pods.
-import type { Line } from '../text/lines';
+import type { PastedLine } from '../text/lines';
 import { isHost, isIp, isMask } from '../sighting';
-import type { Pod, Taken } from '../sighting';
+import type { Pod, ParseResult } from '../sighting';
 
-const LONGEST = 2000;
-const header = /^(?:NAMESPACE +)?NAME +(?:READY|STATUS|IP|NODE)\b/;
+const MAX_LINE_LENGTH = 2000;
+const headerPattern = /^(?:NAMESPACE +)?NAME +(?:READY|STATUS|IP|NODE)\b/;
 /** Matches a row of the form `[namespace] name ready status restarts [(3h ago)] age [ip node …]`. */
-const row = /^(?:\S+ +)?(\S+) +(\d+)\/(\d+) +([A-Z]\S*) +\d+(?: \([^)]*\))? +\S+(?: +(\S+)(?: +(\S+))?)?/;
+const rowPattern =
+  /^(?:\S+ +)?(\S+) +(\d+)\/(\d+) +([A-Z]\S*) +\d+(?: \([^)]*\))? +\S+(?: +(\S+)(?: +(\S+))?)?/;
 
 const valueOf = (cell = '<none>'): string | null => (/^<(?:none|unknown)>$/.test(cell) ? null : cell);
 
@@ -19,8 +20,8 @@ function podOf(name = '', ip: string | undefined, node: string | undefined): Omi
 }
 
 function podIn(text: string, columns: readonly string[]): Pod | null {
-  if (text.length > LONGEST) return null;
-  const [found, name, ready, containers, status, ip, node] = row.exec(text) ?? [];
+  if (text.length > MAX_LINE_LENGTH) return null;
+  const [found, name, ready, containers, status, ip, node] = rowPattern.exec(text) ?? [];
   if (found !== undefined) {
     const state = status === 'Running' ? (ready === containers ? 'ready' : 'notReady') : 'stopped';
     const isPartlyUp =
@@ -36,10 +37,10 @@ function podIn(text: string, columns: readonly string[]): Pod | null {
   return { ...podOf(cell('NAME'), cell('IP'), cell('NODE')), state };
 }
 
-export function readPods(lines: readonly Line[], at: number): Taken | null {
+export function readPods(lines: readonly PastedLine[], at: number): ParseResult | null {
   const first = lines[at]?.text ?? '';
-  const columns = header.test(first) ? first.split(/ +/) : [];
-  if (columns.length === 0 && !/ \d+\/\d+ /.test(first.slice(0, LONGEST))) return null;
+  const columns = headerPattern.test(first) ? first.split(/ +/) : [];
+  if (columns.length === 0 && !/ \d+\/\d+ /.test(first.slice(0, MAX_LINE_LENGTH))) return null;
   const pods: Pod[] = [];
   let next = columns.length > 0 ? at + 1 : at;
   for (

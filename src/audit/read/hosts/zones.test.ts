@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import { cluster, master, topology } from '../../testdata/findingsSample';
 import type { Topology } from '../topology';
-import { suggestPattern, withZone, zoneOf, zonesByPattern } from './zones';
+import { suggestZonePattern, withZone, zoneOf, zonesByPattern } from './zones';
 
 const hosts = (...names: readonly string[]): Topology =>
   cluster(...names.map((hostname, n) => master(`n${n}`, [], { hostname, ip: '10.0.0.1' })));
@@ -53,7 +53,7 @@ describe('a suggestion', () => {
     ['racks', hosts('rack3-redis0', 'rack4-redis0', 'rack3-redis1'), '3'],
     ['data centres', hosts('r0.dc2.x', 'r0.dc1.x', 'r1.dc2.x'), '2'],
   ])('for %s', (_, reported, zone) => {
-    const pattern = suggestPattern(reported);
+    const pattern = suggestZonePattern(reported);
     expect(zoneOf(zonesByPattern(reported, pattern ?? '') ?? {}, 'n0')).toBe(zone);
   });
   test.each([
@@ -64,7 +64,7 @@ describe('a suggestion', () => {
     ['subnets, which may be those of pods', ips('10.42.1.5', '10.42.1.6', '10.42.2.5', '10.42.2.6')],
     ['no servers', cluster()],
   ])('is not made from %s', (_, reported) => {
-    expect(suggestPattern(reported)).toBeNull();
+    expect(suggestZonePattern(reported)).toBeNull();
   });
 });
 

@@ -15,12 +15,12 @@ export function withZone(zones: Zones, server: string, zone: string | null): Zon
   return Object.fromEntries(zone === null ? others : [...others, [server, zone]]);
 }
 
-const longestPattern = 100;
-const longestText = 64;
+const MAX_PATTERN_LENGTH = 100;
+const MAX_TEXT_LENGTH = 64;
 /**
  * The limit for optional parts and alternatives in a pattern. Each one doubles the time of the worst case.
  */
-const mostChoices = 8;
+const MAX_PATTERN_CHOICES = 8;
 
 /**
  * Returns the zones that a pattern finds in each server's host name, name or address (the first that
@@ -29,11 +29,11 @@ const mostChoices = 8;
  * `cache-*-0` or `10.0.*.0`. Numbers in such a name match any number.
  */
 export function zonesByPattern(topology: Topology, pattern: string): Zones | null {
-  const expression = expressionOf(pattern.trim(), topology.servers.length);
+  const expression = compileZonePattern(pattern.trim(), topology.servers.length);
   if (!expression) return null;
   const zoneIn = (texts: readonly string[]): string | null => {
     for (const text of texts) {
-      const zone = expression.exec(text.slice(0, longestText))?.[1];
+      const zone = expression.exec(text.slice(0, MAX_TEXT_LENGTH))?.[1];
       if (zone) return zone;
     }
     return null;
@@ -47,25 +47,27 @@ export function zonesByPattern(topology: Topology, pattern: string): Zones | nul
   );
 }
 
-function expressionOf(pattern: string, servers: number): RegExp | null {
-  if (pattern === '' || pattern.length > longestPattern) return null;
-  if (!pattern.includes('(')) return wildcard(pattern);
-  return endsSoon(pattern, servers) && groups(pattern) === 1 ? compiled(pattern) : null;
+function compileZonePattern(pattern: string, servers: number): RegExp | null {
+  if (pattern === '' || pattern.length > MAX_PATTERN_LENGTH) return null;
+  if (!pattern.includes('(')) return compileWildcard(pattern);
+  return isSafeFromBacktracking(pattern, servers) && countCaptureGroups(pattern) === 1
+    ? tryCompile(pattern)
+    : null;
 }
 
 /**
  * Compiles a pattern with one `*` into a regular expression that matches whole words of a name or address:
  * `az-*` finds `a` in cache-0.az-a.example.
  */
-function wildcard(pattern: string): RegExp | null {
+function compileWildcard(pattern: string): RegExp | null {
   const [before = '', after, ...more] = pattern.split('*');
   if (after === undefined || more.length > 0) return null;
   const literal = (text: string): string =>
     text.replace(/[\\^$.*+?()[\]{}|/-]/g, String.raw`\$&`).replace(/\d+/g, String.raw`\d+`);
-  return compiled(`(?:^|[^a-z0-9])${literal(before)}([a-z0-9].*?)${literal(after)}(?=$|[^a-z0-9])`);
+  return tryCompile(`(?:^|[^a-z0-9])${literal(before)}([a-z0-9].*?)${literal(after)}(?=$|[^a-z0-9])`);
 }
 
-function compiled(source: string): RegExp | null {
+function tryCompile(source: string): RegExp | null {
   try {
     return new RegExp(source, 'i');
   } catch {
@@ -77,14 +79,15 @@ function compiled(source: string): RegExp | null {
  * Counts the capture groups of a regular expression. An added empty alternative always matches, so the result
  * has an element for each group.
  */
-const groups = (pattern: string): number => (compiled(`${pattern}|`)?.exec('')?.length ?? 0) - 1;
+const countCaptureGroups = (pattern: string): number =>
+  (tryCompile(`${pattern}|`)?.exec('')?.length ?? 0) - 1;
 
 /**
  * Whether a regular expression is simple enough to run quickly on this many servers. A repeated group can
  * take 2^n steps for n letters, so none is allowed. Each other repetition multiplies the worst case by n, and
  * so does a missing `^`. Within these limits, a thousand servers take less than a second.
  */
-function endsSoon(pattern: string, servers: number): boolean {
+function isSafeFromBacktracking(pattern: string, servers: number): boolean {
   const plain = pattern
     .replace(/\\./g, 'x')
     .replace(/\[[^\]]*\]/g, 'x')
@@ -92,14 +95,14 @@ function endsSoon(pattern: string, servers: number): boolean {
   const repeats = plain.replace(/\{\d+\}/g, '').match(/[*+}]/g)?.length ?? 0;
   const choices = plain.match(/(?<![*+}])\?|\|/g)?.length ?? 0;
   const factors = repeats + (/^\^[^|]*$/.test(plain) ? 0 : 1);
-  return !/\)[*+{]/.test(plain) && choices <= mostChoices && factors <= (servers > 100 ? 3 : 4);
+  return !/\)[*+{]/.test(plain) && choices <= MAX_PATTERN_CHOICES && factors <= (servers > 100 ? 3 : 4);
 }
 
 /**
  * Patterns for the usual ways to name a zone in a host name: eu-west-1a, europe-west1-b, az-a, zone-b, rack3,
  * dc2.
  */
-const known: readonly string[] = [
+const commonZonePatterns: readonly string[] = [
   String.raw`([a-z][a-z]-[a-z]+-\d[a-z])\b`,
   String.raw`([a-z]+-[a-z]+\d-[a-z])\b`,
   ...['az', 'zone', 'rack', 'dc'].flatMap((word) => [`${word}-*`, `${word}*`]),
@@ -110,7 +113,7 @@ const known: readonly string[] = [
  * output contradicts it. Subnets are not used: Kubernetes gives each node its own, and all may be in one
  * zone.
  */
-export function suggestPattern(topology: Topology): string | null {
+export function suggestZonePattern(topology: Topology): string | null {
   const { servers } = topology;
   if (servers.every(({ zone }) => zone !== null)) return null;
   const fits = (pattern: string): boolean => {
@@ -120,5 +123,5 @@ export function suggestPattern(topology: Topology): string | null {
     const agrees = servers.every(({ zone }, i) => zones[i] !== null && (zone ?? zones[i]) === zones[i]);
     return agrees && size > 1 && size < servers.length;
   };
-  return known.find(fits) ?? null;
+  return commonZonePatterns.find(fits) ?? null;
 }

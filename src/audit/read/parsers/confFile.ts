@@ -1,37 +1,37 @@
 // Parses redis.conf and sentinel.conf, which have one directive in each line, between comments.
 // Boundary: it finds where a file begins and ends, and reads the settings of a redis.conf. sentinelConf.ts
 // interprets a sentinel.conf.
-import { usualName } from './config';
-import type { Line } from '../text/lines';
-import { refusedLinesIn } from '../settings/refusedLines';
+import { normaliseParameterName } from './config';
+import type { PastedLine } from '../text/lines';
+import { invalidDirectiveSymptoms } from '../settings/refusedLines';
 import {
   hasSeveralValues,
-  isParameter,
-  isRecordName,
-  isRelevantParameter,
+  isKnownParameter,
+  isReplyFieldName,
+  isRedisOnlyParameter,
   mayBeParameter,
 } from './replyNames';
 import { isSentinelOption, readSentinelConf } from '../sentinel/sentinelConf';
-import type { Directive, Scanned, Taken } from '../sighting';
-import { ownerIn } from '../text/title';
+import type { ConfigDirective, ScanItem, ParseResult } from '../sighting';
+import { parseOutputOwner } from '../text/title';
 
 /**
  * A file is recognised only if one of its first so many directives is specific to Redis. `port` and `dir`
  * could belong to any program.
  */
-const FIRST_DIRECTIVES = 30;
+const MAX_GENERIC_DIRECTIVES = 30;
 
 /**
  * Whether this is an ACL `user` directive, in the masked form that secrets.ts leaves. A sentence may begin
  * with that word, too.
  */
-const isUser = ({ name, args }: Omit<Directive, 'line'>): boolean =>
+const isUserDirective = ({ name, args }: Omit<ConfigDirective, 'line'>): boolean =>
   name === 'user' && args.length > 1 && args.includes('***');
 
 /** The directives that may repeat. Each occurrence adds a line to the setting's value. */
-const lists: ReadonlySet<string> = new Set(['user', 'rename-command', 'loadmodule']);
+const listDirectives: ReadonlySet<string> = new Set(['user', 'rename-command', 'loadmodule']);
 
-function directiveIn({ number: line, text }: Line): Directive | null {
+function directiveIn({ number: line, text }: PastedLine): ConfigDirective | null {
   const [, word = '', rest = ''] = /^([a-zA-Z][\w.-]{0,80}) +([^\s:=].*)$/.exec(text) ?? [];
   const name = word.toLowerCase();
   if (name !== 'sentinel' && !mayBeParameter(name)) return null;
@@ -41,7 +41,7 @@ function directiveIn({ number: line, text }: Line): Directive | null {
   const first = name === 'rename-command' ? 2 : values[0] === 'rename-command' ? 4 : 1;
   const comment = words.findIndex((one, i) => i >= first && one.startsWith('#'));
   const args = comment < 0 ? values : values.slice(0, comment);
-  const hasSeveral = hasSeveralValues(name) || isUser({ name, args });
+  const hasSeveral = hasSeveralValues(name) || isUserDirective({ name, args });
   const fits = name === 'sentinel' ? isSentinelOption(args) : args.length === 1 || hasSeveral;
   return fits ? { line, name, args, ...(comment >= 0 && { hasComment: true }) } : null;
 }
@@ -50,68 +50,76 @@ function directiveIn({ number: line, text }: Line): Directive | null {
  * Reads a parameter's name alone as a directive with an empty value. `redis-cli -3 --raw` prints CONFIG GET
  * like a file, and empty values in this way.
  */
-function withoutValue({ number: line, text }: Line, next: Line | undefined): Directive | null {
+function emptyDirectiveIn(
+  { number: line, text }: PastedLine,
+  next: PastedLine | undefined,
+): ConfigDirective | null {
   const isValue =
     next && !directiveIn(next) && (!mayBeParameter(next.text) || /\.|^(?:allkeys|volatile)-/.test(next.text));
   const isEmpty = mayBeParameter(text) && !isValue;
   return isEmpty ? { line, name: text, args: [] } : null;
 }
 
-const isTelling = ({ name, args }: Directive): boolean =>
+const isRedisDirective = ({ name, args }: ConfigDirective): boolean =>
   name === 'sentinel' ||
   name === 'rename-command' ||
-  isUser({ name, args }) ||
+  isUserDirective({ name, args }) ||
   (name === 'save' && /^(?:$|\d+ \d)/.test(args.join(' '))) ||
-  isRelevantParameter(name);
+  isRedisOnlyParameter(name);
 const firstWord = (text = ''): string => /^[# ]*(\S*)/.exec(text)?.[1] ?? '';
 
 /**
  * Returns a key for a directive that a file has only once, and otherwise null. The next file begins where
  * such a key repeats.
  */
-function markOf({ name, args: [option, group] }: Directive): string | null {
+function oncePerFileKeyOf({ name, args: [option, group] }: ConfigDirective): string | null {
   if (name === 'sentinel' && option === 'monitor') return `monitor ${group}`;
   return name === 'port' ? name : option === 'myid' ? option : null;
 }
 
-export function readConfFile(lines: readonly Line[], at: number): Taken | null {
+export function readConfFile(lines: readonly PastedLine[], at: number): ParseResult | null {
   const first = lines[at];
   // Replies may also be pasted as names and values, such as `slave-priority 100`.
-  if (!first || !directiveIn(first) || isRecordName(firstWord(lines[at - 1]?.text))) return null;
-  const directives: Directive[] = [];
+  if (!first || !directiveIn(first) || isReplyFieldName(firstWord(lines[at - 1]?.text))) return null;
+  const directives: ConfigDirective[] = [];
   const marks = new Set<string | null>();
   let isRedis = false;
   let next = at;
   for (let i = at, line = lines[i]; line; line = lines[++i]) {
     const { text } = line;
-    const isComment = text.startsWith('#') && (isParameter(firstWord(text)) || !isTitle(text));
+    const isComment = text.startsWith('#') && (isKnownParameter(firstWord(text)) || !isTitle(text));
     if (text === '' || isComment) continue;
-    const directive = directiveIn(line) ?? withoutValue(line, lines[i + 1]);
-    const mark = directive && markOf(directive);
+    const directive = directiveIn(line) ?? emptyDirectiveIn(line, lines[i + 1]);
+    const mark = directive && oncePerFileKeyOf(directive);
     if (!directive || (mark !== null && marks.has(mark))) break;
-    isRedis ||= isTelling(directive);
-    if (!isRedis && directives.length >= FIRST_DIRECTIVES) break;
+    isRedis ||= isRedisDirective(directive);
+    if (!isRedis && directives.length >= MAX_GENERIC_DIRECTIVES) break;
     marks.add(mark);
     directives.push(directive);
     next = i + 1;
   }
   if (!isRedis) return null;
   const isSentinel = directives.some(({ name }) => name === 'sentinel');
-  const refused = refusedLinesIn(directives).map((symptom) => ({ type: 'symptom', symptom }) as const);
-  return { next, found: [...(isSentinel ? readSentinelConf(directives) : ofServer(directives)), ...refused] };
+  const refused = invalidDirectiveSymptoms(directives).map(
+    (symptom) => ({ type: 'symptom', symptom }) as const,
+  );
+  return {
+    next,
+    found: [...(isSentinel ? readSentinelConf(directives) : readServerConf(directives)), ...refused],
+  };
 }
 
 const isTitle = (comment: string): boolean =>
-  !/^[# ]*sentinel [a-z]/.test(comment) && ownerIn(comment) !== null;
+  !/^[# ]*sentinel [a-z]/.test(comment) && parseOutputOwner(comment) !== null;
 
-function ofServer(directives: readonly Directive[]): readonly Scanned[] {
+function readServerConf(directives: readonly ConfigDirective[]): readonly ScanItem[] {
   const settings = new Map<string, string>();
-  const found: Scanned[] = [{ type: 'source', source: 'redis.conf' }];
+  const found: ScanItem[] = [{ type: 'source', source: 'redis.conf' }];
   for (const directive of directives) {
-    const name = usualName(directive.name);
+    const name = normaliseParameterName(directive.name);
     const value = directive.args.join(' ');
     const earlier = settings.get(name);
-    if (lists.has(name)) {
+    if (listDirectives.has(name)) {
       settings.set(name, earlier === undefined ? value : `${earlier}\n${value}`);
       continue;
     }

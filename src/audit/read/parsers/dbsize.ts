@@ -2,19 +2,19 @@
 // of one database.
 // Boundary: headings.ts finds the server that it belongs to, and servers/lastCopy.ts compares the counts.
 import { isPrompt } from '../text/damage';
-import { isAside } from '../text/headings';
-import type { Line } from '../text/lines';
-import type { Taken } from '../sighting';
+import { isNoticeOrSection } from '../text/headings';
+import type { PastedLine } from '../text/lines';
+import type { ParseResult } from '../sighting';
 
 /** How many lines, such as notices of redis-cli and kubectl, may be between the command and its reply. */
-const MOST_BETWEEN = 3;
+const MAX_NOTICE_LINES = 3;
 
-export function readDbsize(lines: readonly Line[], at: number): Taken | null {
+export function readDbsize(lines: readonly PastedLine[], at: number): ParseResult | null {
   const { number: line = 0, text = '' } = lines[at] ?? {};
   const keys = /^(?:\(integer\) |:)?(\d{1,15})$/.exec(text)?.[1];
   if (keys === undefined) return null;
-  const above = lines.slice(Math.max(0, at - 1 - MOST_BETWEEN), at);
-  const prompt = above.findLast((one) => one.text !== '' && !isAside(one.text))?.text ?? '';
+  const above = lines.slice(Math.max(0, at - 1 - MAX_NOTICE_LINES), at);
+  const prompt = above.findLast((one) => one.text !== '' && !isNoticeOrSection(one.text))?.text ?? '';
   const command = prompt.slice(-1000);
   if (!/[ >]dbsize$/i.test(command) || !isPrompt(prompt)) return null;
   const [, selected, option, path] =

@@ -2,7 +2,7 @@
 // testdata/recorded holds what Redis 8.8.0 and Valkey 9.1.0 printed on loopback.
 import { readdirSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { isTopology, readTopology } from '..';
+import { looksLikeServerOutput, readTopology } from '..';
 import {
   file,
   id,
@@ -25,7 +25,7 @@ const samples = ['pasted', 'recorded']
 
 test.each(samples)('%s is read whole, and shows no password', (name) => {
   const topology = read(file(name));
-  expect([topology.unread, isTopology(file(name))]).toEqual([[], true]);
+  expect([topology.unread, looksLikeServerOutput(file(name))]).toEqual([[], true]);
   expect(JSON.stringify(topology)).not.toContain('example-secret');
 });
 
@@ -61,7 +61,9 @@ describe('redis-cli --cluster', () => {
   });
 
   test('a refused connection alone is no deployment', () => {
-    expect(isTopology('Could not connect to Redis at 10.0.0.1:6379: Connection refused')).toBe(false);
+    expect(looksLikeServerOutput('Could not connect to Redis at 10.0.0.1:6379: Connection refused')).toBe(
+      false,
+    );
   });
 });
 
@@ -103,7 +105,7 @@ describe('files', () => {
       'min-replicas-to-write': '1',
       dir: '/my data',
     });
-    expect(isTopology(text)).toBe(true);
+    expect(looksLikeServerOutput(text)).toBe(true);
     expect(read('appendonly no\nsave ""').settings['save']).toBe('');
   });
 
@@ -206,7 +208,7 @@ test('names that sound like secrets are kept', () => {
 test('a log is known as one', () => {
   const server = '1:S 25 Dec 2025 18:00:00.123 * Connecting to MASTER 10.0.0.1:6379';
   for (const log of [file('recorded/redis-8.8-sentinel-log.txt'), server, `cache-0 | ${server}`])
-    expect([readTopology(log), isTopology(log)]).toEqual([{ why: 'log' }, true]);
+    expect([readTopology(log), looksLikeServerOutput(log)]).toEqual([{ why: 'log' }, true]);
   expect(read(server, shard()).unread).toMatchObject([{ line: 1 }]);
 });
 

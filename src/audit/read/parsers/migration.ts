@@ -1,7 +1,7 @@
 // The type of an atomic slot migration, as the pasted outputs show it.
 // Boundary: read/parsers/migrations.ts finds them.
 
-export interface Migration {
+export interface SlotMigration {
   /** The ranges of slots that move. Empty if only a counter in INFO shows the migration. */
   readonly slots: readonly (readonly [first: number, last: number])[];
   /** The name of the source server, or null if no output names it. The same holds for `to`, the target. */
@@ -13,5 +13,5 @@ export interface Migration {
   readonly state: 'running' | 'retrying' | 'failed';
 }
 
-export const underWayIn = ({ migrations = [] }: { readonly migrations?: readonly Migration[] }) =>
+export const activeMigrationsIn = ({ migrations = [] }: { readonly migrations?: readonly SlotMigration[] }) =>
   migrations.filter(({ state }) => state !== 'failed');

@@ -2,13 +2,13 @@
 // slots.
 // Source: the lines that Redis 3 to 8 print. Boundary: it needs a whole line. parsers/nodes.ts joins wrapped
 // ones.
-import { withoutRepeats } from '../cluster/ranges';
-import { isHost, isId, isIp, isMask, sighting, toCount, toPort, toRange } from '../sighting';
-import type { SeenOpenSlot, Sighting } from '../sighting';
-import type { Range, Server, UnreadReason } from '../topology';
+import { mergeOverlappingRanges } from '../cluster/ranges';
+import { isHost, isNodeId, isIp, isMask, createSighting, toCount, toPort, toRange } from '../sighting';
+import type { OpenSlotSighting, ServerSighting } from '../sighting';
+import type { SlotRange, Server, UnreadReason } from '../topology';
 
 /** The number of words before the slots. */
-const HEAD = 8;
+const FIELDS_BEFORE_SLOTS = 8;
 
 const flagNames: ReadonlySet<string> = new Set(
   'myself master slave replica primary fail? fail handshake noaddr nofailover noflags'.split(' '),
@@ -17,11 +17,11 @@ const isFlags = (word: string): boolean => word.split(',').every((flag) => flagN
 const isLink = (word: string): boolean => word === 'connected' || word === 'disconnected';
 const isTime = (word: string): boolean => toCount(word) !== null;
 
-const fields: readonly ((word: string) => boolean)[] = [
-  isId,
-  (word) => readAddress(word) !== null,
+const fieldValidators: readonly ((word: string) => boolean)[] = [
+  isNodeId,
+  (word) => parseNodeAddress(word) !== null,
   isFlags,
-  (word) => word === '-' || isId(word),
+  (word) => word === '-' || isNodeId(word),
   isTime,
   isTime,
   isTime,
@@ -29,10 +29,10 @@ const fields: readonly ((word: string) => boolean)[] = [
 ];
 
 /** Whether a word is valid at this position of a CLUSTER NODES line, counted from 0. */
-export const fitsAt = (place: number, word: string): boolean =>
-  fields[place]?.(word) ?? (readSlots(word) !== null || readOpenSlot(word) !== null);
+export const isValidNodeField = (place: number, word: string): boolean =>
+  fieldValidators[place]?.(word) ?? (parseSlotRange(word) !== null || readOpenSlot(word) !== null);
 
-const begins: readonly RegExp[] = [
+const fieldPrefixPatterns: readonly RegExp[] = [
   /^[\da-f]{1,40}$/,
   /^[\w.:@,=[\]%*<>-]{1,600}$/,
   /^[a-z?,]{1,60}$/,
@@ -45,12 +45,13 @@ const begins: readonly RegExp[] = [
 /**
  * Whether a word may be the start of the field at this position, with the rest wrapped into the next line.
  */
-export function mayBeginAt(place: number, word: string): boolean {
-  if (place === HEAD - 1) return ['connected', 'disconnected'].some((link) => link.startsWith(word));
-  return (begins[place] ?? /^(?:\d{1,5}-?\d{0,5}|\[[\d<>a-f-]{0,60}\]?)$/).test(word);
+export function mayBeginNodeField(place: number, word: string): boolean {
+  if (place === FIELDS_BEFORE_SLOTS - 1)
+    return ['connected', 'disconnected'].some((link) => link.startsWith(word));
+  return (fieldPrefixPatterns[place] ?? /^(?:\d{1,5}-?\d{0,5}|\[[\d<>a-f-]{0,60}\]?)$/).test(word);
 }
 
-interface Address {
+interface ParsedAddress {
   readonly host: string;
   readonly port: number;
   readonly busPort: number | null;
@@ -62,14 +63,14 @@ interface Address {
  * Parses an address of the form `ip:port@busPort,hostname,name=value…`, or returns null. Redis 3 has no bus
  * port. In an IPv6 address, the last colon begins the port.
  */
-export function readAddress(word: string): Address | null {
+export function parseNodeAddress(word: string): ParsedAddress | null {
   const [place = '', hostname = '', ...others] = word.split(',');
   const [address = '', bus] = place.split('@');
   const colon = address.lastIndexOf(':');
   const host = address.slice(0, colon).replace(/^\[(.*)\]$/, '$1');
   const port = toPort(address.slice(colon + 1));
   const busPort = bus === undefined ? null : toPort(bus);
-  if (colon < 0 || port === null || (bus !== undefined && busPort === null)) return maskedAddress(place);
+  if (colon < 0 || port === null || (bus !== undefined && busPort === null)) return parseMaskedAddress(place);
   if (host !== '' && !isHost(host)) return null;
   const field = (name: string) =>
     [hostname, ...others].find((one) => one.startsWith(`${name}=`))?.slice(name.length + 1);
@@ -88,19 +89,19 @@ export function readAddress(word: string): Address | null {
 /**
  * Parses an address in which the port is masked, too, such as `<redacted>` or `x.x.x.x:xxxx`. Its port is 0.
  */
-function maskedAddress(word: string): Address | null {
+function parseMaskedAddress(word: string): ParsedAddress | null {
   const [host = ''] = word.split(':', 1);
   const isMasked = isHost(host) && isMask(host) && /[x*>\]]$/i.test(word);
   return isMasked ? { host, port: 0, busPort: null, hostname: null, zone: null } : null;
 }
 
-function readSlots(word: string): Range | null {
+function parseSlotRange(word: string): SlotRange | null {
   const [, first, last = first] = /^(\d{1,5})(?:-(\d{1,5}))?$/.exec(word) ?? [];
   return toRange(first, last);
 }
 
 /** Parses an open slot: `[93->-id]` is migrating to that node, and `[93-<-id]` is being imported from it. */
-function readOpenSlot(word: string): (SeenOpenSlot & { readonly isLeaving: boolean }) | null {
+function readOpenSlot(word: string): (OpenSlotSighting & { readonly isLeaving: boolean }) | null {
   const [, number, arrow, id = ''] = /^\[(\d{1,5})-([<>])-([0-9a-f]{40})\]$/.exec(word) ?? [];
   const range = toRange(number, number);
   return range && { slot: range[0], id, isLeaving: arrow === '>' };
@@ -110,29 +111,31 @@ function readOpenSlot(word: string): (SeenOpenSlot & { readonly isLeaving: boole
  * The server that a line describes, and why the line could not be fully read. Both are set if only its slots
  * are unreadable.
  */
-export interface ReadNode {
-  readonly seen: Sighting | null;
+export interface ParsedNodeLine {
+  readonly seen: ServerSighting | null;
   readonly why: UnreadReason | null;
 }
 
-export function readNodeLine(line: number, words: readonly string[]): ReadNode {
-  const address = readAddress(words[1] ?? '');
-  const wrong = fields.findIndex((fits, place) => (place === 1 ? !address : !fits(words[place] ?? '')));
-  if (wrong >= 0 || !address) return { seen: null, why: reasonAt(wrong, words) };
+export function readNodeLine(line: number, words: readonly string[]): ParsedNodeLine {
+  const address = parseNodeAddress(words[1] ?? '');
+  const wrong = fieldValidators.findIndex((fits, place) =>
+    place === 1 ? !address : !fits(words[place] ?? ''),
+  );
+  if (wrong >= 0 || !address) return { seen: null, why: unreadReasonAt(wrong, words) };
   const [id = '', , flagWord = '', masterId = '', ping, pong, epoch, link] = words;
   const flags = flagWord.split(',');
-  const slots = words.slice(HEAD);
-  const ranges = slots.map(readSlots).filter((range) => range !== null);
+  const slots = words.slice(FIELDS_BEFORE_SLOTS);
+  const ranges = slots.map(parseSlotRange).filter((range) => range !== null);
   const open = ranges.length < slots.length ? slots.map(readOpenSlot).filter((slot) => slot !== null) : [];
   const isReplica = flags.includes('slave') || flags.includes('replica');
   // Without slots, it no longer matters whether the node had failed before it lost its address.
   const isGhost = slots.length === 0 && !flags.includes('handshake');
-  const seen = sighting(line, {
+  const seen = createSighting(line, {
     ...address,
     id,
     role: isReplica ? 'replica' : 'master',
-    master: isId(masterId) ? { id: masterId } : null,
-    slots: withoutRepeats(ranges),
+    master: isNodeId(masterId) ? { id: masterId } : null,
+    slots: mergeOverlappingRanges(ranges),
     epoch: toCount(epoch),
     state: flags.includes('noaddr') && isGhost ? 'noaddr' : stateOf(flags, link === 'connected'),
     ...(flags.includes('noaddr') && { hasNoAddress: true }),
@@ -152,7 +155,7 @@ function stateOf(flags: readonly string[], isConnected: boolean): Server['state'
 }
 
 /** Returns why a line is unreadable, from the position of its first invalid word. */
-function reasonAt(place: number, words: readonly string[]): UnreadReason {
+function unreadReasonAt(place: number, words: readonly string[]): UnreadReason {
   if (place === 0) return 'id';
   if (place >= words.length - 1) return 'cut';
   return place === 1 ? 'address' : place === 3 ? 'id' : 'unknown';

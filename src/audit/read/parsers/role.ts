@@ -1,16 +1,16 @@
 // Parses the short replies to ROLE and SENTINEL get-master-addr-by-name. Their values have no names, so they
 // are recognised by the command above.
 // Boundary: ROLE is converted to the fields that INFO has for the same facts.
-import { unknownWatch } from './info';
-import { sighting, toCount, toPort } from '../sighting';
-import type { Taken } from '../sighting';
-import type { Word } from '../text/words';
+import { emptyWatchedMaster } from './info';
+import { createSighting, toCount, toPort } from '../sighting';
+import type { ParseResult } from '../sighting';
+import type { ReplyWord } from '../text/words';
 
-const textAt = (words: readonly Word[], at: number): string => words[at]?.text ?? '';
-const isAddress = (words: readonly Word[], at: number): boolean =>
+const textAt = (words: readonly ReplyWord[], at: number): string => words[at]?.text ?? '';
+const isAddress = (words: readonly ReplyWord[], at: number): boolean =>
   /^[\w.:-]{1,255}$/.test(textAt(words, at)) && toPort(textAt(words, at + 1)) !== null;
 
-function ofMaster(words: readonly Word[], at: number) {
+function parseMasterRole(words: readonly ReplyWord[], at: number) {
   if (toCount(textAt(words, at + 1)) === null) return null;
   const fields = new Map([['role', 'master']]).set('master_repl_offset', textAt(words, at + 1));
   let next = at + 2;
@@ -22,7 +22,7 @@ function ofMaster(words: readonly Word[], at: number) {
   return { next, fields: fields.set('connected_slaves', String(fields.size - 2)) };
 }
 
-function ofReplica(words: readonly Word[], at: number) {
+function parseReplicaRole(words: readonly ReplyWord[], at: number) {
   const state = textAt(words, at + 3);
   if (!isAddress(words, at + 1) || !/^(?:connect(?:ed|ing)?|handshake|sync|none|unknown)$/.test(state))
     return null;
@@ -37,11 +37,11 @@ function ofReplica(words: readonly Word[], at: number) {
   return { next: at + 5, fields };
 }
 
-export function readRole(words: readonly Word[], at: number, prompt: string): Taken | null {
+export function readRole(words: readonly ReplyWord[], at: number, prompt: string): ParseResult | null {
   const word = words[at];
   if (word?.text !== 'master' && word?.text !== 'slave') return null;
   if (!/\brole$/i.test(prompt) && !word.source.text.startsWith('1) ')) return null;
-  const read = word.text === 'master' ? ofMaster(words, at) : ofReplica(words, at);
+  const read = word.text === 'master' ? parseMasterRole(words, at) : parseReplicaRole(words, at);
   if (!read) return null;
   const info = { line: word.line, owner: null, fields: read.fields };
   return {
@@ -53,18 +53,25 @@ export function readRole(words: readonly Word[], at: number, prompt: string): Ta
   };
 }
 
-export function readMasterAddress(words: readonly Word[], at: number, prompt: string): Taken | null {
+export function readMasterAddress(
+  words: readonly ReplyWord[],
+  at: number,
+  prompt: string,
+): ParseResult | null {
   if (at > 0 || !isAddress(words, at)) return null;
   const name = /\bget-(?:master|primary)-addr-by-name ["']?([^\s"']+)/i.exec(prompt)?.[1];
   if (name === undefined) return null;
   const master = { host: textAt(words, at), port: Number(textAt(words, at + 1)) };
-  const watched = { ...unknownWatch, name };
+  const watched = { ...emptyWatchedMaster, name };
   return {
     next: at + 2,
     found: [
       { type: 'source', source: 'SENTINEL get-master-addr-by-name' },
       { type: 'watched', watched, master, sentinels: null, epoch: null, owner: null, self: null },
-      { type: 'server', seen: sighting(words[at]?.line ?? 0, { ...master, role: 'master', group: name }) },
+      {
+        type: 'server',
+        seen: createSighting(words[at]?.line ?? 0, { ...master, role: 'master', group: name }),
+      },
     ],
   };
 }

@@ -1,36 +1,36 @@
 // Parses the replies to CLUSTER SHARDS and CLUSTER SLOTS: ranges of slots, each with its servers.
 // Boundary: it works on the words of a reply, which words.ts makes.
-import { afterGaps, readPairs } from '../text/pairs';
-import { withoutRepeats } from '../cluster/ranges';
-import { isRecordName, isRelevantParameter } from './replyNames';
-import { isHost, isId, sighting, toCount, toPort, toRange } from '../sighting';
-import type { Scanned, Sighting, Taken } from '../sighting';
-import type { Range, Server } from '../topology';
-import type { Word } from '../text/words';
+import { skipGaps, readNameValuePairs } from '../text/pairs';
+import { mergeOverlappingRanges } from '../cluster/ranges';
+import { isReplyFieldName, isRedisOnlyParameter } from './replyNames';
+import { isHost, isNodeId, createSighting, toCount, toPort, toRange } from '../sighting';
+import type { ScanItem, ServerSighting, ParseResult } from '../sighting';
+import type { SlotRange, Server } from '../topology';
+import type { ReplyWord } from '../text/words';
 
-const ofNode: ReadonlySet<string> = new Set(
+const nodeFields: ReadonlySet<string> = new Set(
   'id port tls-port ip endpoint hostname role replication-offset health availability-zone'.split(' '),
 );
-const isNodeName = (word: string): boolean => ofNode.has(word);
+const isNodeName = (word: string): boolean => nodeFields.has(word);
 
 /**
  * Parses one shard of CLUSTER SHARDS at the word `at`, or returns null. If the text begins in the middle of a
  * shard, its slots are unknown.
  */
-export function readShard(words: readonly Word[], at: number): Taken | null {
+export function readShard(words: readonly ReplyWord[], at: number): ParseResult | null {
   const hasSlots = words[at]?.text === 'slots';
   const numbers = hasSlots ? numbersFrom(words, at + 1) : { next: at, values: [] };
-  const title = afterGaps(words, numbers.next);
+  const title = skipGaps(words, numbers.next);
   if (hasSlots && words[title]?.text !== 'nodes') return null;
   const line = words[at]?.line ?? 0;
   const { next, nodes } = nodesFrom(words, hasSlots ? title + 1 : at);
   if (!hasSlots && nodes.length === 0) return null;
-  const ranges = rangesOf(numbers.values);
+  const ranges = pairsToRanges(numbers.values);
   const masters = nodes.filter(({ role }) => role === 'master');
   // A replaced master stays online until it is marked as failed. Its successor's offset is at least as high.
   const online = masters.filter(({ state }) => state === 'ok');
   const owner = online.toSorted((a, b) => (b.offset ?? 0) - (a.offset ?? 0))[0] ?? masters[0];
-  const found: Scanned[] = nodes.map((node) => {
+  const found: ScanItem[] = nodes.map((node) => {
     const master = node.role === 'replica' && owner?.id ? { id: owner.id } : null;
     const slots = hasSlots ? (node === owner ? (ranges ?? []) : []) : null;
     // A replica with offset 0 is reported as loading, even if its master has never written anything.
@@ -43,30 +43,33 @@ export function readShard(words: readonly Word[], at: number): Taken | null {
   return { next, found: [{ type: 'source', source: 'CLUSTER SHARDS' }, { type: 'cluster' }, ...found] };
 }
 
-function numbersFrom(words: readonly Word[], at: number): { next: number; values: readonly string[] } {
+function numbersFrom(words: readonly ReplyWord[], at: number): { next: number; values: readonly string[] } {
   const values: string[] = [];
-  let next = afterGaps(words, at);
+  let next = skipGaps(words, at);
   for (let word = words[next]; word && toCount(word.text) !== null; word = words[next]) {
     values.push(word.text);
-    next = afterGaps(words, next + 1);
+    next = skipGaps(words, next + 1);
   }
   return { next, values };
 }
 
 /** Converts a flat list of first and last slots to ranges. Returns null if a pair is not a valid range. */
-function rangesOf(numbers: readonly string[]): readonly Range[] | null {
+function pairsToRanges(numbers: readonly string[]): readonly SlotRange[] | null {
   const firsts = numbers.filter((_, i) => i % 2 === 0);
   const ranges = firsts
     .map((first, i) => toRange(first, numbers[2 * i + 1]))
     .filter((range) => range !== null);
-  return ranges.length === firsts.length ? withoutRepeats(ranges) : null;
+  return ranges.length === firsts.length ? mergeOverlappingRanges(ranges) : null;
 }
 
-function nodesFrom(words: readonly Word[], at: number): { next: number; nodes: readonly Sighting[] } {
-  const nodes: Sighting[] = [];
+function nodesFrom(
+  words: readonly ReplyWord[],
+  at: number,
+): { next: number; nodes: readonly ServerSighting[] } {
+  const nodes: ServerSighting[] = [];
   let next = at;
-  for (let start = afterGaps(words, at); words[start]?.text === 'id'; start = afterGaps(words, next)) {
-    const { fields, line, next: end } = readPairs(words, start, isNodeName);
+  for (let start = skipGaps(words, at); words[start]?.text === 'id'; start = skipGaps(words, next)) {
+    const { fields, line, next: end } = readNameValuePairs(words, start, isNodeName);
     next = end;
     // Valkey 9 ends a shard with the id of the shard.
     if (fields.size < 2) break;
@@ -75,7 +78,7 @@ function nodesFrom(words: readonly Word[], at: number): { next: number; nodes: r
   return { next, nodes };
 }
 
-function nodeOf(line: number, fields: ReadonlyMap<string, string>): Sighting {
+function nodeOf(line: number, fields: ReadonlyMap<string, string>): ServerSighting {
   const id = fields.get('id') ?? '';
   const health = fields.get('health');
   // A node that is flagged `noaddr` has an empty ip and no port, and its health is `online`, or on Valkey `fail`.
@@ -84,8 +87,8 @@ function nodeOf(line: number, fields: ReadonlyMap<string, string>): Sighting {
   const state: Server['state'] =
     health === 'fail' || health === 'failed' ? 'fail' : isNowhere ? 'noaddr' : 'ok';
   const endpoint = fields.get('endpoint') ?? '';
-  return sighting(line, {
-    id: isId(id) ? id : null,
+  return createSighting(line, {
+    id: isNodeId(id) ? id : null,
     host: fields.get('ip') || (isHost(endpoint) ? endpoint : ''),
     port: toPort(fields.get('port')) || (toPort(fields.get('tls-port')) ?? 0),
     hostname: fields.get('hostname') || null,
@@ -102,10 +105,10 @@ function nodeOf(line: number, fields: ReadonlyMap<string, string>): Sighting {
  * Parses a CLUSTER SLOTS reply at the word `at`, or returns null. The reply has an entry for each range, so
  * the entries of one master are merged.
  */
-export function readSlots(words: readonly Word[], at: number): Taken | null {
-  const servers = new Map<string, { readonly seen: Sighting; readonly slots: Range[] }>();
+export function readClusterSlots(words: readonly ReplyWord[], at: number): ParseResult | null {
+  const servers = new Map<string, { readonly seen: ServerSighting; readonly slots: SlotRange[] }>();
   let next = at;
-  for (let entry = slotsEntry(words, at); entry; entry = slotsEntry(words, afterValues(words, next))) {
+  for (let entry = slotsEntry(words, at); entry; entry = slotsEntry(words, skipEmptyValues(words, next))) {
     const { range, master, replicas } = entry;
     // A second entry for slot 0 begins another copy of the reply.
     if (range[0] === 0 && [...servers.values()].some(({ slots }) => slots.some(([first]) => first === 0)))
@@ -122,7 +125,7 @@ export function readSlots(words: readonly Word[], at: number): Taken | null {
     next = entry.next;
   }
   if (servers.size === 0) return null;
-  const found = [...servers.values()].map(({ seen, slots }): Scanned => {
+  const found = [...servers.values()].map(({ seen, slots }): ScanItem => {
     return { type: 'server', seen: { ...seen, slots: slots.toSorted(([one], [other]) => one - other) } };
   });
   return { next, found: [{ type: 'source', source: 'CLUSTER SLOTS' }, { type: 'cluster' }, ...found] };
@@ -132,10 +135,10 @@ export function readSlots(words: readonly Word[], at: number): Taken | null {
  * Parses one entry of CLUSTER SLOTS: `first last (host port id [name value…])…`. Redis 3 has no id, and a
  * host may be nil.
  */
-function slotsEntry(words: readonly Word[], at: number) {
-  const second = afterGaps(words, at + 1);
+function slotsEntry(words: readonly ReplyWord[], at: number) {
+  const second = skipGaps(words, at + 1);
   const range = toRange(words[at]?.text, words[second]?.text);
-  const nodes: Sighting[] = [];
+  const nodes: ServerSighting[] = [];
   let next = second + 1;
   for (let node = range && slotsNode(words, next); node; node = slotsNode(words, next)) {
     nodes.push(node.seen);
@@ -145,36 +148,36 @@ function slotsEntry(words: readonly Word[], at: number) {
   return range && master ? { range, master, replicas, next } : null;
 }
 
-function slotsNode(words: readonly Word[], at: number): { seen: Sighting; next: number } | null {
-  const start = afterValues(words, at);
+function slotsNode(words: readonly ReplyWord[], at: number): { seen: ServerSighting; next: number } | null {
+  const start = skipEmptyValues(words, at);
   const first = words[start];
-  const second = words[afterGaps(words, start + 1)];
+  const second = words[skipGaps(words, start + 1)];
   // Without a host the port comes first. A range would be followed by another number.
   const hasHost = toCount(first?.text) === null;
   const port = toPort(hasHost ? second?.text : first?.text);
   const host = hasHost ? (first?.text ?? '') : '';
   // The name of another reply may follow: slots 0, cluster-port 0.
-  const isPlace = hasHost ? isHost(host) || host === '?' : isId(second?.text ?? '');
+  const isPlace = hasHost ? isHost(host) || host === '?' : isNodeId(second?.text ?? '');
   const isNowhere = first?.text === '0' && isPlace; // flagged `noaddr`
-  if (!first || (!port && !isNowhere) || !isPlace || isRecordName(host) || isRelevantParameter(host))
+  if (!first || (!port && !isNowhere) || !isPlace || isReplyFieldName(host) || isRedisOnlyParameter(host))
     return null;
-  let next = hasHost ? afterGaps(words, start + 1) + 1 : start + 1;
-  const idAt = afterGaps(words, next);
-  const id = isId(words[idAt]?.text ?? '') ? (words[idAt]?.text ?? null) : null;
+  let next = hasHost ? skipGaps(words, start + 1) + 1 : start + 1;
+  const idAt = skipGaps(words, next);
+  const id = isNodeId(words[idAt]?.text ?? '') ? (words[idAt]?.text ?? null) : null;
   if (id !== null) next = idAt + 1;
-  const about = readPairs(words, next, (word) => /^(?:hostname|ip|availability-zone)$/.test(word));
+  const about = readNameValuePairs(words, next, (word) => /^(?:hostname|ip|availability-zone)$/.test(word));
   const ip = about.fields.get('ip') ?? (host === '?' ? '' : host);
   const hostname = about.fields.get('hostname') || null;
   const zone = about.fields.get('availability-zone') || null;
   const state = isNowhere ? 'noaddr' : 'ok';
   return {
-    seen: sighting(first.line, { id, host: ip, port: port ?? 0, hostname, zone, state }),
+    seen: createSighting(first.line, { id, host: ip, port: port ?? 0, hostname, zone, state }),
     next: about.next,
   };
 }
 
 /** Returns the index of the next word that is not empty. Empty lists and nil hosts are empty words here. */
-function afterValues(words: readonly Word[], at: number): number {
+function skipEmptyValues(words: readonly ReplyWord[], at: number): number {
   let next = at;
   while (words[next]?.text === '') next++;
   return next;

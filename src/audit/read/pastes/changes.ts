@@ -1,28 +1,28 @@
 // Detects where a later paste contradicts an earlier one about roles, masters, health or addresses.
 // Boundary: it compares only what both state outright. supersede.ts decides what is removed.
-import { withHeadings } from '../text/headings';
-import { merge } from '../servers/merge';
-import type { Merged } from '../servers/merge';
-import { withInfos } from '../servers/owners';
-import { podFinder } from '../hosts/placement';
-import { allOf, isIp } from '../sighting';
-import type { Scanned, Sighting } from '../sighting';
+import { applyHeadings } from '../text/headings';
+import { mergeSightings } from '../servers/merge';
+import type { MergedServers } from '../servers/merge';
+import { collectSightings } from '../servers/owners';
+import { createPodFinder } from '../hosts/placement';
+import { itemsOfType, isIp } from '../sighting';
+import type { ScanItem, ServerSighting } from '../sighting';
 
-export interface Changes {
+export interface PasteChanges {
   readonly hasChanged: boolean;
   /** The numbers of the earlier paste's lines that give a server another role or master. */
   readonly otherRoles: readonly number[];
 }
 
 /** Compares two pastes. `items` were scanned from both, and the later one begins at the line `firstLine`. */
-export function changesIn(items: readonly Scanned[], firstLine: number): Changes {
-  const found = withHeadings(items);
-  const findPod = podFinder(allOf(found, 'pod').map(({ pod }) => pod));
-  const { sightings, find } = merge(withInfos(found, findPod).sightings);
+export function detectChanges(items: readonly ScanItem[], firstLine: number): PasteChanges {
+  const found = applyHeadings(items);
+  const findPod = createPodFinder(itemsOfType(found, 'pod').map(({ pod }) => pod));
+  const { sightings, find } = mergeSightings(collectSightings(found, findPod).sightings);
   const stated = sightings.filter(({ seen }) => seen.role !== null);
   const old = stated.filter(({ seen }) => seen.line < firstLine);
   const now = new Map(stated.flatMap(({ seen, index }) => (seen.line < firstLine ? [] : [[index, seen]])));
-  const masterOf = ({ master }: Sighting): number | undefined => (master ? find(master) : undefined);
+  const masterOf = ({ master }: ServerSighting): number | undefined => (master ? find(master) : undefined);
   // Sentinels watch a master's successor under the same name.
   const watched = new Map(
     [...now].flatMap(([index, { group, role }]) => (group && role === 'master' ? [[group, index]] : [])),
@@ -67,11 +67,11 @@ export function changesIn(items: readonly Scanned[], firstLine: number): Changes
  * have died since.
  */
 function hasOtherMaster(
-  old: Merged['sightings'],
-  now: ReadonlyMap<number, Sighting>,
-  masterOf: (seen: Sighting) => number | undefined,
+  old: MergedServers['sightings'],
+  now: ReadonlyMap<number, ServerSighting>,
+  masterOf: (seen: ServerSighting) => number | undefined,
 ): boolean {
-  const headOf = (seen: Sighting, index: number) => (seen.role === 'master' ? index : masterOf(seen));
+  const headOf = (seen: ServerSighting, index: number) => (seen.role === 'master' ? index : masterOf(seen));
   const masters = new Set(old.flatMap(({ seen, index }) => headOf(seen, index) ?? []));
   const failing = new Set(
     old.flatMap(({ seen, index }) => (seen.state !== 'ok' || seen.link === 'down' ? index : [])),
@@ -85,14 +85,18 @@ function hasOtherMaster(
 }
 
 /** Whether the pastes differ in whether CLUSTER INFO has failed slots, or in whether a pod has stopped. */
-function hasOtherSummary(found: readonly Scanned[], firstLine: number, hasFailedOwner: boolean): boolean {
+function hasOtherSummary(found: readonly ScanItem[], firstLine: number, hasFailedOwner: boolean): boolean {
   const states = [
-    ...allOf(found, 'info').map(({ info: { line, fields } }) => ({
+    ...itemsOfType(found, 'info').map(({ info: { line, fields } }) => ({
       line,
       key: 'failed slots',
       value: fields.has('cluster_slots_fail') ? fields.get('cluster_slots_fail') !== '0' : null,
     })),
-    ...allOf(found, 'pod').map(({ line, pod }) => ({ line, key: pod.name, value: pod.state === 'stopped' })),
+    ...itemsOfType(found, 'pod').map(({ line, pod }) => ({
+      line,
+      key: pod.name,
+      value: pod.state === 'stopped',
+    })),
   ].filter(({ value }) => value !== null);
   const before = new Map(states.filter(({ line }) => line < firstLine).map(({ key, value }) => [key, value]));
   if (hasFailedOwner) before.set('failed slots', true);

@@ -1,36 +1,36 @@
 // Finds a second deployment in a text, which must not be merged with the first.
 // Boundary: it reports only servers that nothing links to the first. A lone second master may be a former
 // one, and is left for the verdict.
-import { replicasIn } from '../parsers/info';
-import type { Merged } from '../servers/merge';
-import { markOf } from '../servers/owners';
-import { allOf } from '../sighting';
-import type { Scanned, Info, Sighting } from '../sighting';
-import type { Locate } from '../servers/directory';
-import { SLOTS } from '../cluster/slotOwners';
+import { replicasInInfo } from '../parsers/info';
+import type { MergedServers } from '../servers/merge';
+import { processKeyOf } from '../servers/owners';
+import { itemsOfType } from '../sighting';
+import type { ScanItem, InfoReply, ServerSighting } from '../sighting';
+import type { LocateServer } from '../servers/directory';
+import { SLOT_COUNT } from '../cluster/slotOwners';
 import type { NoTopology } from '../noTopology';
 
-type Second = Extract<NoTopology, { why: 'twoDeployments' }>;
+type TwoDeployments = Extract<NoTopology, { why: 'twoDeployments' }>;
 
-const second = (pair: Second['pair'], line: number | undefined): Second | null =>
+const twoDeploymentsAt = (pair: TwoDeployments['pair'], line: number | undefined): TwoDeployments | null =>
   line === undefined ? null : { why: 'twoDeployments', pair, line };
 
-export const secondDeploymentIn = (
-  found: readonly Scanned[],
-  merged: Merged,
-  locate: Locate,
-): Second | null =>
+export const findSecondDeployment = (
+  found: readonly ScanItem[],
+  merged: MergedServers,
+  locate: LocateServer,
+): TwoDeployments | null =>
   found.some(({ type }) => type === 'cluster')
-    ? (second('sentinel', sentinelLine(found)) ??
-      second('standalone', standaloneLine(found, locate)) ??
-      second('clusters', secondClusterLine(found)))
-    : second('groups', secondGroupLine(found, merged));
+    ? (twoDeploymentsAt('sentinel', sentinelLine(found)) ??
+      twoDeploymentsAt('standalone', standaloneLine(found, locate)) ??
+      twoDeploymentsAt('clusters', secondClusterLine(found)))
+    : twoDeploymentsAt('groups', secondGroupLine(found, merged));
 
 /**
  * Returns the first line of sentinel output beside a cluster. Sentinels that watch one of its nodes have been
  * removed before.
  */
-function sentinelLine(found: readonly Scanned[]): number | undefined {
+function sentinelLine(found: readonly ScanItem[]): number | undefined {
   const first = found.findIndex(
     (one) => one.type === 'watched' || (one.type === 'source' && /^sentinel/i.test(one.source)),
   );
@@ -43,33 +43,35 @@ function sentinelLine(found: readonly Scanned[]): number | undefined {
  * Returns the line of an INFO with cluster_enabled:0 from a server outside the cluster. A listed node may
  * just have been started without cluster-enabled, and providers that hide their shards print 0, too.
  */
-function standaloneLine(found: readonly Scanned[], locate: Locate): number | undefined {
-  const owners = allOf(found, 'server').filter(({ seen }) => seen.slots?.length);
+function standaloneLine(found: readonly ScanItem[], locate: LocateServer): number | undefined {
+  const owners = itemsOfType(found, 'server').filter(({ seen }) => seen.slots?.length);
   if (new Set(owners.map(({ seen }) => seen.id)).size < 2) return undefined;
-  return allOf(found, 'info').find(
+  return itemsOfType(found, 'info').find(
     ({ info }) => info.fields.get('cluster_enabled') === '0' && locate(info.owner) === undefined,
   )?.info.line;
 }
 
-const slotsIn = ({ slots }: Sighting): number =>
+const slotCountOf = ({ slots }: ServerSighting): number =>
   (slots ?? []).reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 /**
  * Returns the line where a second cluster begins, in any format and even without a line between the two. Each
  * cluster assigns all slots, and they have no node in common.
  */
-function secondClusterLine(found: readonly Scanned[]): number | undefined {
-  const nodes = allOf(found, 'server').flatMap(({ seen }) => (seen.id === null ? [] : seen));
+function secondClusterLine(found: readonly ScanItem[]): number | undefined {
+  const nodes = itemsOfType(found, 'server').flatMap(({ seen }) => (seen.id === null ? [] : seen));
   const ids = new Set(nodes.map(({ id }) => id));
   const addresses = new Set(nodes.map(({ host, port }) => `${host} ${port}`));
   // Views of one cluster repeat their nodes. If there are only `myself` lines, two may claim the same slots.
   if (ids.size < nodes.length || addresses.size < nodes.length || nodes.every(({ isOwn }) => isOwn))
     return undefined;
-  const owners = nodes.filter((seen) => seen.state === 'ok' && slotsIn(seen) > 0);
+  const owners = nodes.filter((seen) => seen.state === 'ok' && slotCountOf(seen) > 0);
   let sum = 0;
-  const sums = owners.map((seen) => (sum += slotsIn(seen)));
-  const outputs = Math.max(nodes.filter(({ isOwn }) => isOwn).length, allOf(found, 'source').length);
-  return outputs > 1 && sum >= 2 * SLOTS ? owners[sums.findIndex((each) => each > SLOTS)]?.line : undefined;
+  const sums = owners.map((seen) => (sum += slotCountOf(seen)));
+  const outputs = Math.max(nodes.filter(({ isOwn }) => isOwn).length, itemsOfType(found, 'source').length);
+  return outputs > 1 && sum >= 2 * SLOT_COUNT
+    ? owners[sums.findIndex((each) => each > SLOT_COUNT)]?.line
+    : undefined;
 }
 
 /**
@@ -77,8 +79,8 @@ function secondClusterLine(found: readonly Scanned[]): number | undefined {
  * or a replication id.
  */
 function secondGroupLine(
-  found: readonly Scanned[],
-  { servers, sightings, find }: Merged,
+  found: readonly ScanItem[],
+  { servers, sightings, find }: MergedServers,
 ): number | undefined {
   const above = servers.map((_, index) => index);
   const topOf = (index: number): number => {
@@ -96,8 +98,8 @@ function secondGroupLine(
   };
   // The name under which sentinels watch a master links nothing: most are called mymaster.
   for (const { seen, index } of sightings) if (seen.master) join(index, find(seen.master));
-  for (const { info } of allOf(found, 'info'))
-    for (const id of historiesOf(info)) share(id, serverOf(info, find));
+  for (const { info } of itemsOfType(found, 'info'))
+    for (const id of replicationIdsOf(info)) share(id, serverOf(info, find));
   const followed = new Set(servers.map(({ master }) => master && find(master)));
   const heads = [...servers.entries()].filter(
     ([index, { role, state }]) => role !== 'replica' && state === 'ok' && followed.has(index),
@@ -109,17 +111,17 @@ function secondGroupLine(
 /**
  * Returns the replication ids in an INFO. A promoted replica keeps that of its old master as the second one.
  */
-const historiesOf = ({ fields }: Info): readonly string[] =>
+const replicationIdsOf = ({ fields }: InfoReply): readonly string[] =>
   ['master_replid', 'master_replid2']
     .flatMap((name) => fields.get(name) ?? [])
     .filter((id) => /[^0]/.test(id));
 
 /** Returns the index of the server that printed the INFO, or else of its master or one of its replicas. */
-const serverOf = (info: Info, find: Merged['find']): number | undefined =>
+const serverOf = (info: InfoReply, find: MergedServers['find']): number | undefined =>
   [
-    { runId: markOf(info) },
+    { runId: processKeyOf(info) },
     { host: info.fields.get('master_host') ?? '', port: Number(info.fields.get('master_port')) },
-    ...replicasIn(info),
+    ...replicasInInfo(info),
   ]
     .map(find)
     .find((index) => index !== undefined);

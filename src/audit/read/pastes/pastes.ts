@@ -1,24 +1,29 @@
 // Handles a text that was pasted in several steps. What is above a separator line may no longer be true.
 // Boundary: supersede.ts writes these lines, and verdict/earlier.ts states what is assumed.
-import { CHANGED, isBreak } from './breaks';
-import type { Line } from '../text/lines';
-import { podFinder } from '../hosts/placement';
-import { blocksIn } from '../text/scan';
-import { allOf, isIp } from '../sighting';
-import type { Scanned, Pod, Sighting } from '../sighting';
-import type { Earlier, SourceName } from '../topology';
+import { CHANGED_PASTE_LINE, isPasteSeparator } from './breaks';
+import type { PastedLine } from '../text/lines';
+import { createPodFinder } from '../hosts/placement';
+import { scanBlocks } from '../text/scan';
+import { itemsOfType, isIp } from '../sighting';
+import type { ScanItem, Pod, ServerSighting } from '../sighting';
+import type { EarlierPastes, SourceName } from '../topology';
 
 /** Whether this kind of output is still true after a failover. That holds for settings and placement. */
-export const isLasting = (source: SourceName): boolean =>
+export const outlastsFailover = (source: SourceName): boolean =>
   source === 'CONFIG GET' || /^kubectl|\.conf$/.test(source);
 
 /**
  * Creates a lookup that returns, for a line number, what the pastes after that line's own say about servers.
  */
-function seenAfter(found: readonly Scanned[], lines: readonly Line[]): (line: number) => readonly Sighting[] {
-  const breaks = lines.filter(({ text }) => isBreak(text)).map(({ number }) => number);
-  const all = allOf(found, 'server').flatMap(({ seen }) => (seen.role === null || seen.isSaved ? [] : seen));
-  const after = new Map<number, readonly Sighting[]>();
+function createLaterSightingsLookup(
+  found: readonly ScanItem[],
+  lines: readonly PastedLine[],
+): (line: number) => readonly ServerSighting[] {
+  const breaks = lines.filter(({ text }) => isPasteSeparator(text)).map(({ number }) => number);
+  const all = itemsOfType(found, 'server').flatMap(({ seen }) =>
+    seen.role === null || seen.isSaved ? [] : seen,
+  );
+  const after = new Map<number, readonly ServerSighting[]>();
   return (line) => {
     const next = breaks.find((number) => number > line) ?? Infinity;
     const later = after.get(next) ?? all.filter((seen) => seen.line > next);
@@ -31,13 +36,17 @@ function seenAfter(found: readonly Scanned[], lines: readonly Line[]): (line: nu
  * Marks pods and Kubernetes nodes as ready if a table shows them down, but a later paste shows their servers
  * running. Their placement stays.
  */
-export function withLaterHealth(found: readonly Scanned[], lines: readonly Line[]): readonly Scanned[] {
-  if (!lines.some(({ text }) => isBreak(text))) return found;
-  const findPod = podFinder(allOf(found, 'pod').map(({ pod }) => pod));
-  const later = seenAfter(found, lines);
-  const answered = allOf(found, 'info').map(({ info }) => info);
+export function withLaterHealth(
+  found: readonly ScanItem[],
+  lines: readonly PastedLine[],
+): readonly ScanItem[] {
+  if (!lines.some(({ text }) => isPasteSeparator(text))) return found;
+  const findPod = createPodFinder(itemsOfType(found, 'pod').map(({ pod }) => pod));
+  const later = createLaterSightingsLookup(found, lines);
+  const answered = itemsOfType(found, 'info').map(({ info }) => info);
   const runningAfter = (line: number): readonly (Pod | undefined)[] => {
-    const next = lines.find(({ number, text }) => number > line && isBreak(text))?.number ?? Infinity;
+    const next =
+      lines.find(({ number, text }) => number > line && isPasteSeparator(text))?.number ?? Infinity;
     return [
       ...later(line).flatMap(({ state, host, hostname }) => (state === 'ok' ? findPod(host, hostname) : [])),
       ...answered.flatMap((info) => (info.line > next ? findPod(info.owner?.host ?? null) : [])),
@@ -58,29 +67,33 @@ export function withLaterHealth(found: readonly Scanned[], lines: readonly Line[
  * Describes the outputs from earlier pastes that still count. The result is empty if the text was pasted at
  * once. `recalled` are outputs that were removed, but whose replicas still count.
  */
-export function earlierIn(
-  found: readonly Scanned[],
-  lines: readonly Line[],
+export function describeEarlierPastes(
+  found: readonly ScanItem[],
+  lines: readonly PastedLine[],
   recalled: readonly SourceName[],
-): { readonly earlier?: Earlier } {
-  const last = lines.findLast(({ text }) => isBreak(text));
+): { readonly earlier?: EarlierPastes } {
+  const last = lines.findLast(({ text }) => isPasteSeparator(text));
   if (!last) return {};
-  const blocks = blocksIn(lines);
+  const blocks = scanBlocks(lines);
   const between = (first: number, end: number): readonly SourceName[] => {
     const some = blocks.filter(({ lines: [line] }) => line && line.number > first && line.number < end);
-    return [...new Set(some.flatMap((block) => allOf(block.found, 'source').map(({ source }) => source)))];
+    return [
+      ...new Set(some.flatMap((block) => itemsOfType(block.found, 'source').map(({ source }) => source))),
+    ];
   };
-  const pods = allOf(found, 'pod');
-  const findPod = podFinder(pods.map(({ pod }) => pod));
-  const later = seenAfter(found, lines);
+  const pods = itemsOfType(found, 'pod');
+  const findPod = createPodFinder(pods.map(({ pod }) => pod));
+  const later = createLaterSightingsLookup(found, lines);
   const hasMovedPods = [...new Set(pods.map(({ line }) => line))].some((line) =>
     later(line).some(({ host, hostname }) => {
       const named = findPod(hostname);
       return isIp(host) && pods.some((one) => one.line === line && one.pod === named && named.ip !== host);
     }),
   );
-  const change = lines.findLast(({ text }) => text === CHANGED)?.number ?? 0;
-  const doubted = [...new Set([...between(0, change), ...recalled])].filter((source) => !isLasting(source));
+  const change = lines.findLast(({ text }) => text === CHANGED_PASTE_LINE)?.number ?? 0;
+  const doubted = [...new Set([...between(0, change), ...recalled])].filter(
+    (source) => !outlastsFailover(source),
+  );
   const sources = [...new Set([...between(0, last.number), ...recalled])];
   const renewed = between(change, Infinity).filter((source) => doubted.includes(source));
   const hasRecalledReplicas = recalled.length > 0;
@@ -92,13 +105,13 @@ export function earlierIn(
 /**
  * Removes separator lines that have no output before them or between them. Of several in a row, one stays.
  */
-export function withoutEmptyParts(lines: readonly string[]): readonly string[] {
+export function withoutEmptyPastes(lines: readonly string[]): readonly string[] {
   const kept: string[] = [];
   for (const line of lines) {
-    const at = isBreak(line) ? kept.findLastIndex((text) => text.trim() !== '') : null;
+    const at = isPasteSeparator(line) ? kept.findLastIndex((text) => text.trim() !== '') : null;
     if (at === -1) kept.length = 0;
-    else if (at === null || !isBreak(kept[at] ?? '')) kept.push(line);
-    else if (line === CHANGED) kept[at] = line;
+    else if (at === null || !isPasteSeparator(kept[at] ?? '')) kept.push(line);
+    else if (line === CHANGED_PASTE_LINE) kept[at] = line;
   }
   return kept;
 }

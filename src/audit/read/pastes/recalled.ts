@@ -2,15 +2,15 @@
 // they outlast a change of roles.
 // Boundary: it writes and reads these lines. servers/facts.ts lets any output of a running server override
 // them.
-import type { Line } from '../text/lines';
-import { merge } from '../servers/merge';
-import { allOf, sighting } from '../sighting';
-import type { Scanned, HostAndPort } from '../sighting';
+import type { PastedLine } from '../text/lines';
+import { mergeSightings } from '../servers/merge';
+import { itemsOfType, createSighting } from '../sighting';
+import type { ScanItem, HostAndPort } from '../sighting';
 import type { ServerGroup } from '../sentinel/watched';
 import type { Server, Settings, SourceName } from '../topology';
 
 /** A server's settings from an output that was removed, as a `# Known from an older …` line keeps them. */
-export interface Recalled {
+export interface RecalledSettings {
   readonly line: number;
   readonly source: SourceName;
   /** The server's address, or null if no output had it. */
@@ -22,7 +22,7 @@ export interface Recalled {
  * The settings to keep, which INFO and SENTINEL replicas show. `nofailover` is not among them, since a newer
  * CLUSTER NODES has it again.
  */
-const lasting = ['replica-priority', 'maxmemory', 'maxmemory-policy', 'appendonly'];
+const lastingSettings = ['replica-priority', 'maxmemory', 'maxmemory-policy', 'appendonly'];
 const recalledLine = /^# Known from an older (INFO|SENTINEL replicas): (?:\?|(\S+):(\d{1,5})) (.+)$/;
 
 const addressOf = ({ ip, hostname, port }: Server): string =>
@@ -32,7 +32,7 @@ const addressOf = ({ ip, hostname, port }: Server): string =>
  * Returns the comment lines that keep the settings which would be lost: those in `before` that differ in what
  * is `left` of the old text, and that the `later` paste does not have.
  */
-export function recalledLines(
+export function formatRecalledSettings(
   source: SourceName,
   { before, left, later }: Readonly<Record<'before' | 'left' | 'later', readonly Server[]>>,
 ): readonly string[] {
@@ -45,7 +45,7 @@ export function recalledLines(
     const { settings } = server;
     // A server without an address may be the new master, unless it cannot be promoted.
     if (address === '?' && settings['replica-priority'] !== '0') return [];
-    const lost = lasting.filter(
+    const lost = lastingSettings.filter(
       (name) =>
         name in settings && settings[name] !== kept.get(address)?.[name] && !renewed.get(address)?.[name],
     );
@@ -54,13 +54,13 @@ export function recalledLines(
   });
 }
 
-export const recalledIn = (lines: readonly Line[]): readonly Recalled[] =>
-  lines.flatMap(({ number: line, text }): readonly Recalled[] => {
+export const parseRecalledSettings = (lines: readonly PastedLine[]): readonly RecalledSettings[] =>
+  lines.flatMap(({ number: line, text }): readonly RecalledSettings[] => {
     const [, source, host, port, pairs = ''] = recalledLine.exec(text) ?? [];
     if (source !== 'INFO' && source !== 'SENTINEL replicas') return [];
     const words = pairs.split(' ');
     const entries = words.flatMap((name, at) =>
-      lasting.includes(name) ? [[name, words[at + 1] ?? ''] as const] : [],
+      lastingSettings.includes(name) ? [[name, words[at + 1] ?? ''] as const] : [],
     );
     const place = host === undefined ? null : { host, port: Number(port) };
     return [{ line, source, place, settings: Object.fromEntries(entries) }];
@@ -71,22 +71,28 @@ export const recalledIn = (lines: readonly Line[]): readonly Recalled[] =>
  * servers. Sentinels keep their replicas through a failover.
  */
 export function recalledReplicas(
-  recalled: readonly Recalled[],
-  found: readonly Scanned[],
+  recalled: readonly RecalledSettings[],
+  found: readonly ScanItem[],
   { watched, master, sightings }: ServerGroup,
 ) {
-  const isListed = allOf(found, 'source').some(({ source }) => source === 'SENTINEL replicas');
+  const isListed = itemsOfType(found, 'source').some(({ source }) => source === 'SENTINEL replicas');
   if (recalled.length === 0 || isListed || !master) return { sightings: [], sources: [] };
-  const { servers, find } = merge(sightings);
+  const { servers, find } = mergeSightings(sightings);
   const unlisted = recalled.filter(({ place }) => !place || find(place) === undefined);
   const latest = new Map(unlisted.map((one) => [JSON.stringify(one.place ?? one.line), one]));
-  const isBarred = ({ settings }: Recalled): number => Number(settings['replica-priority'] === '0');
+  const isBarred = ({ settings }: RecalledSettings): number => Number(settings['replica-priority'] === '0');
   const taken = [...latest.values()]
     .toSorted((a, b) => isBarred(b) - isBarred(a))
     .slice(0, Math.max(0, (watched?.replicas ?? 0) - (servers.length - 1)));
   return {
     sightings: taken.map(({ line, place, settings }) =>
-      sighting(line, { ...place, role: 'replica', master, settings: place ? {} : settings, isSaved: true }),
+      createSighting(line, {
+        ...place,
+        role: 'replica',
+        master,
+        settings: place ? {} : settings,
+        isSaved: true,
+      }),
     ),
     sources: [...new Set(taken.map(({ source }) => source))],
   };

@@ -72,7 +72,7 @@ export function isSameDeployment(earlier: Topology, later: Topology): boolean {
  * Maps each server's name in the earlier topology to its name in the later one. A table of pods, for example,
  * changes the names.
  */
-export function laterNames(earlier: Topology, later: Topology): ReadonlyMap<string, string> {
+export function mapServerNames(earlier: Topology, later: Topology): ReadonlyMap<string, string> {
   const keysOf = (server: Server) => [...(server.id ? [server.id] : []), ...addressesOf(server)];
   const names = new Map(later.servers.flatMap((one) => keysOf(one).map((key) => [key, one.name] as const)));
   return new Map(

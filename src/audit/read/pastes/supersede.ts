@@ -2,26 +2,26 @@
 // supersedes.
 // Boundary: it takes and returns text. The order of outputs within one paste says little, but that of two
 // pastes is known.
-import { changesIn } from './changes';
-import { viewsIn } from '../cluster/clusterViews';
+import { detectChanges } from './changes';
+import { clusterViewsIn } from '../cluster/clusterViews';
 import type { ClusterView } from '../cluster/clusterViews';
-import { isAside } from '../text/headings';
+import { isNoticeOrSection } from '../text/headings';
 import { cleanLines } from '../text/lines';
-import type { Line } from '../text/lines';
-import { outdatedRows, rowsIn } from './outdatedRows';
-import { CHANGED, isBreak, LATER } from './breaks';
-import { isLasting, withoutEmptyParts } from './pastes';
-import { recalledLines } from './recalled';
-import { blocksIn } from '../text/scan';
+import type { PastedLine } from '../text/lines';
+import { outdatedKubectlRows, kubectlRowNames } from './outdatedRows';
+import { CHANGED_PASTE_LINE, isPasteSeparator, LATER_PASTE_LINE } from './breaks';
+import { outlastsFailover, withoutEmptyPastes } from './pastes';
+import { formatRecalledSettings } from './recalled';
+import { scanBlocks } from '../text/scan';
 import type { LineBlock } from '../text/scan';
-import { allOf, isLocal } from '../sighting';
-import type { Scanned, Info } from '../sighting';
+import { itemsOfType, isLocal } from '../sighting';
+import type { ScanItem, InfoReply } from '../sighting';
 import { hasStaleImport } from '../cluster/staleViews';
-import { ownerIn } from '../text/title';
+import { parseOutputOwner } from '../text/title';
 import { readTopology } from '../readTopology';
 import type { Server, SourceName } from '../topology';
 
-interface Output extends LineBlock {
+interface PastedOutput extends LineBlock {
   readonly sources: readonly SourceName[];
   /** The prompt or title above the output. */
   readonly heading: LineBlock | null;
@@ -41,22 +41,22 @@ const clusterLists: ReadonlySet<SourceName> = new Set([
 ]);
 
 function addressIn(heading: LineBlock | null): string {
-  const owner = heading && ownerIn(heading.lines[0]?.text ?? '');
+  const owner = heading && parseOutputOwner(heading.lines[0]?.text ?? '');
   if (!owner || (isLocal(owner.host) && [null, 6379, 26_379].includes(owner.port))) return '';
   return `${owner.host} ${owner.port ?? 6379}`;
 }
 
-function outputsIn(text: string): readonly Output[] {
-  const outputs: Output[] = [];
+function outputsIn(text: string): readonly PastedOutput[] {
+  const outputs: PastedOutput[] = [];
   let heading: LineBlock | null = null;
-  let asides: readonly Line[] = [];
-  for (const block of blocksIn(cleanLines(text) ?? [])) {
+  let asides: readonly PastedLine[] = [];
+  for (const block of scanBlocks(cleanLines(text) ?? [])) {
     const { found, lines } = block;
     if (found[0]?.type === 'heading') {
-      if (isAside(found[0].text)) asides = [...asides, ...lines];
+      if (isNoticeOrSection(found[0].text)) asides = [...asides, ...lines];
       else [heading, asides] = [block, []];
     }
-    const sources = allOf(found, 'source').map(({ source }) => source);
+    const sources = itemsOfType(found, 'source').map(({ source }) => source);
     if (sources.length === 0) continue;
     // A second output below one heading may be from any server.
     const owner = outputs.at(-1)?.heading === heading ? '' : addressIn(heading);
@@ -66,15 +66,15 @@ function outputsIn(text: string): readonly Output[] {
   return outputs;
 }
 
-const foundIn = (outputs: readonly LineBlock[]): readonly Scanned[] => outputs.flatMap(({ found }) => found);
+const itemsIn = (outputs: readonly LineBlock[]): readonly ScanItem[] => outputs.flatMap(({ found }) => found);
 
-const textOf = (outputs: readonly Output[]): string =>
+const textOf = (outputs: readonly PastedOutput[]): string =>
   outputs
     .flatMap(({ heading, lines }) => [...(heading?.lines ?? []), ...lines].map(({ text }) => text))
     .join('\n');
 
-const slotsIn = (found: readonly Scanned[]): number =>
-  [...new Map(allOf(found, 'server').flatMap(({ seen }) => seen.slots ?? []))].reduce(
+const slotCountIn = (found: readonly ScanItem[]): number =>
+  [...new Map(itemsOfType(found, 'server').flatMap(({ seen }) => seen.slots ?? []))].reduce(
     (sum, [first, last]) => sum + last - first + 1,
     0,
   );
@@ -85,7 +85,7 @@ const slotsIn = (found: readonly Scanned[]): number =>
  */
 const SAME_INSTANT_MS = 3000;
 
-const clockOf = (views: readonly ClusterView[]): number =>
+const latestPingTimeOf = (views: readonly ClusterView[]): number =>
   views.flatMap(({ nodes }) => nodes).reduce((most, { heardAtMs = 0 }) => Math.max(most, heardAtMs), 0);
 
 /**
@@ -93,11 +93,15 @@ const clockOf = (views: readonly ClusterView[]): number =>
  * node's view at the same instant, shows a stale import, or if one node suspects the other: both are then
  * needed to tell a partition from a death.
  */
-function isSecondOpinion(earlier: readonly Scanned[], later: readonly Scanned[]): boolean {
-  const before = viewsIn(earlier);
-  const after = viewsIn(later);
+function isSecondOpinion(earlier: readonly ScanItem[], later: readonly ScanItem[]): boolean {
+  const before = clusterViewsIn(earlier);
+  const after = clusterViewsIn(later);
   if (before.some(({ own }) => after.some((view) => view.own.id === own.id))) return false;
-  if (clockOf(before) > 0 && Math.abs(clockOf(after) - clockOf(before)) < SAME_INSTANT_MS) return true;
+  if (
+    latestPingTimeOf(before) > 0 &&
+    Math.abs(latestPingTimeOf(after) - latestPingTimeOf(before)) < SAME_INSTANT_MS
+  )
+    return true;
   if (hasStaleImport([...earlier, ...later])) return true;
   const views = [...before, ...after];
   const asked = new Set(views.map(({ own }) => own.id));
@@ -105,22 +109,26 @@ function isSecondOpinion(earlier: readonly Scanned[], later: readonly Scanned[])
 }
 
 /** Matches the INFO fields that appear and disappear with the role and the link. */
-const ofReplication = /^(?:master_|slave|repl|second_|min_slaves)/;
+const replicationField = /^(?:master_|slave|repl|second_|min_slaves)/;
 
-function outdatesInfo({ fields: later }: Info, { fields: earlier }: Info, isSameOwner: boolean): boolean {
+function outdatesInfo(
+  { fields: later }: InfoReply,
+  { fields: earlier }: InfoReply,
+  isSameOwner: boolean,
+): boolean {
   const isEqual = (name: string): boolean => earlier.has(name) && earlier.get(name) === later.get(name);
   const isSameMaster = later.get('role') === 'master' && isEqual('role') && isEqual('master_replid');
   return (
     (isSameOwner || isSameMaster || isEqual('run_id')) &&
-    [...earlier.keys()].every((name) => later.has(name) || (later.has('role') && ofReplication.test(name)))
+    [...earlier.keys()].every((name) => later.has(name) || (later.has('role') && replicationField.test(name)))
   );
 }
 
 /**
  * Returns the names of the masters that a sentinel's reply lists, or else of the one that it was asked about.
  */
-function mastersIn({ found, heading }: Output): readonly string[] {
-  const listed = allOf(found, 'watched').map(({ watched }) => watched.name);
+function mastersIn({ found, heading }: PastedOutput): readonly string[] {
+  const listed = itemsOfType(found, 'watched').map(({ watched }) => watched.name);
   const asked = /sentinel (?:replicas|slaves|sentinels) "?([^\s"]+)/i.exec(heading?.lines[0]?.text ?? '');
   return listed.length > 0 ? listed : (asked?.slice(1) ?? []);
 }
@@ -129,7 +137,7 @@ function mastersIn({ found, heading }: Output): readonly string[] {
  * Whether a later SENTINEL reply replaces an earlier one. It does not if it is from another sentinel, which
  * may differ, or about another master.
  */
-function outdatesReply(later: Output, earlier: Output): boolean {
+function outdatesReply(later: PastedOutput, earlier: PastedOutput): boolean {
   const masters = mastersIn(later);
   return (
     (later.owner === earlier.owner || later.owner === '' || earlier.owner === '') &&
@@ -137,27 +145,29 @@ function outdatesReply(later: Output, earlier: Output): boolean {
   );
 }
 
-function isOutdated(old: Output, source: SourceName, later: readonly Output[]): boolean {
+function isOutdated(old: PastedOutput, source: SourceName, later: readonly PastedOutput[]): boolean {
   const alike = later.filter(({ sources }) => sources.includes(source));
   if (clusterLists.has(source)) {
-    const found = foundIn(alike);
+    const found = itemsIn(alike);
     const isWhole =
-      alike.length > 0 && allOf(found, 'server').length !== 1 && slotsIn(found) >= slotsIn(old.found);
+      alike.length > 0 &&
+      itemsOfType(found, 'server').length !== 1 &&
+      slotCountIn(found) >= slotCountIn(old.found);
     return isWhole && !isSecondOpinion(old.found, found);
   }
   if (source.startsWith('SENTINEL')) return alike.some((one) => outdatesReply(one, old));
   const own = alike.filter(({ owner }) => owner === old.owner);
   if (source === 'CONFIG GET') {
-    const namesIn = (found: readonly Scanned[]) =>
-      allOf(found, 'settings').flatMap(({ settings }) => Object.keys(settings));
-    const names = new Set(namesIn(foundIn(own)));
+    const namesIn = (found: readonly ScanItem[]) =>
+      itemsOfType(found, 'settings').flatMap(({ settings }) => Object.keys(settings));
+    const names = new Set(namesIn(itemsIn(own)));
     return names.size > 0 && namesIn(old.found).every((name) => names.has(name));
   }
-  const infos = allOf(old.found, 'info');
+  const infos = itemsOfType(old.found, 'info');
   if (infos.length === 0) return !source.startsWith('kubectl') && old.owner !== '' && own.length > 0;
   return infos.every(({ info }) =>
     alike.some((one) =>
-      allOf(one.found, 'info').some((next) =>
+      itemsOfType(one.found, 'info').some((next) =>
         outdatesInfo(
           next.info,
           info,
@@ -191,36 +201,36 @@ function statesIn(text: string): ReadonlyMap<string, string> {
  * Returns those of the `others` that contradict the later paste, if that shows a change. After a failover or
  * a repair, what servers said before would otherwise outweigh the later list.
  */
-function contradicted(
-  outdated: readonly Output[],
-  others: readonly Output[],
+function contradictedOutputs(
+  outdated: readonly PastedOutput[],
+  others: readonly PastedOutput[],
   later: string,
-): readonly Output[] {
+): readonly PastedOutput[] {
   const now = statesIn(later);
   const differs = (states: ReadonlyMap<string, string>): boolean =>
     [...now].some(([address, state]) => (states.get(address) ?? state) !== state);
   if (outdated.length === 0 || !differs(statesIn(textOf(outdated)))) return [];
   return others.filter((one) => {
-    if (one.sources.some(isLasting)) return false;
+    if (one.sources.some(outlastsFailover)) return false;
     const isSummary = one.sources.every((source) => source === 'CLUSTER INFO');
     return isSummary || differs(statesIn(`${textOf([one])}\n\n${later}`));
   });
 }
 
-const isList = ({ sources }: Output): boolean =>
+const isList = ({ sources }: PastedOutput): boolean =>
   sources.some((source) => clusterLists.has(source) || source.startsWith('SENTINEL'));
 
 /**
  * Whether a first SENTINEL masters reply shows a failover: it names a former replica, which answers as a
  * master. If there is an earlier reply, the new one may just be a second opinion.
  */
-function showsFailover(old: readonly Output[], added: readonly Output[]): boolean {
-  const found = foundIn(added.filter(({ sources }) => sources.includes('SENTINEL masters')));
-  const watches = allOf(found, 'watched');
+function showsFailover(old: readonly PastedOutput[], added: readonly PastedOutput[]): boolean {
+  const found = itemsIn(added.filter(({ sources }) => sources.includes('SENTINEL masters')));
+  const watches = itemsOfType(found, 'watched');
   if (watches.length === 0 || watches.some(({ reportsReplica }) => reportsReplica)) return false;
   if (old.some(({ sources }) => sources.includes('SENTINEL masters'))) return false;
   const replicas = serversIn(textOf(old)).filter(({ role }) => role === 'replica');
-  return allOf(found, 'server').some(
+  return itemsOfType(found, 'server').some(
     ({ seen: { role, state, host, port } }) =>
       role === 'master' &&
       state === 'ok' &&
@@ -232,7 +242,7 @@ function showsFailover(old: readonly Output[], added: readonly Output[]): boolea
  * Whether a new SENTINEL replicas reply shows a failover: it lists the former master as a replica, and a
  * former replica is now the master.
  */
-function listsFormerMaster(old: readonly Output[], added: readonly Output[]): boolean {
+function listsFormerMaster(old: readonly PastedOutput[], added: readonly PastedOutput[]): boolean {
   const now = serversIn(textOf(added.filter(({ sources }) => sources.includes('SENTINEL replicas'))));
   if (now.length === 0) return false;
   const before = serversIn(textOf(old));
@@ -247,56 +257,68 @@ function listsFormerMaster(old: readonly Output[], added: readonly Output[]): bo
  * Returns the old outputs to remove: those that a later output of the same kind replaces, and those that
  * contradict it.
  */
-function goneOf(old: readonly Output[], later: string, otherRoles: ReadonlySet<number>): ReadonlySet<Output> {
+function supersededOutputs(
+  old: readonly PastedOutput[],
+  later: string,
+  otherRoles: ReadonlySet<number>,
+): ReadonlySet<PastedOutput> {
   const added = outputsIn(later);
   const outdated = old.filter((one) => one.sources.every((source) => isOutdated(one, source, added)));
   // The INFO of one server cannot replace a list of all.
   const others = old.filter((one) => !outdated.includes(one) && (!isList(one) || added.some(isList)));
-  const hasOtherRoles = ({ lines }: Output): boolean => lines.some(({ number }) => otherRoles.has(number));
+  const hasOtherRoles = ({ lines }: PastedOutput): boolean =>
+    lines.some(({ number }) => otherRoles.has(number));
   const isOvertaken =
     outdated.some(hasOtherRoles) || showsFailover(old, added) || listsFormerMaster(old, added);
-  const overtaken = others.filter((one) => isOvertaken && hasOtherRoles(one) && !one.sources.some(isLasting));
-  return new Set([...outdated, ...overtaken, ...contradicted(outdated, others, later)]);
+  const overtaken = others.filter(
+    (one) => isOvertaken && hasOtherRoles(one) && !one.sources.some(outlastsFailover),
+  );
+  return new Set([...outdated, ...overtaken, ...contradictedOutputs(outdated, others, later)]);
 }
 
 /**
  * Appends a later paste to the earlier text, below a separator line, and removes what it supersedes.
  * `hasSuperseded` says whether anything was removed.
  */
-export function withLaterText(
+export function appendLaterPaste(
   earlier: string,
   later: string,
 ): { readonly text: string; readonly hasSuperseded: boolean } {
   const all = earlier.split(earlier.includes('\n') ? '\n' : '\r');
-  const both = blocksIn(cleanLines([...all, '', LATER, later].join('\n')) ?? []);
-  const { hasChanged, otherRoles } = changesIn(foundIn(both), all.length + 1);
+  const both = scanBlocks(cleanLines([...all, '', LATER_PASTE_LINE, later].join('\n')) ?? []);
+  const { hasChanged, otherRoles } = detectChanges(itemsIn(both), all.length + 1);
   const old = outputsIn(earlier);
-  const added = foundIn(outputsIn(later));
-  const gone = goneOf(old, later, new Set(otherRoles));
+  const added = itemsIn(outputsIn(later));
+  const gone = supersededOutputs(old, later, new Set(otherRoles));
   const numbers = new Set([
     ...[...gone].flatMap(({ lines }) => lines.map(({ number }) => number)),
-    ...old.flatMap((one) => outdatedRows(one, added)),
+    ...old.flatMap((one) => outdatedKubectlRows(one, added)),
   ]);
   const staying = old.filter(({ lines }) => lines.some(({ number }) => !numbers.has(number)));
   const headings = new Set(staying.map(({ heading }) => heading));
   for (const { heading } of old)
     if (!headings.has(heading))
-      for (const { number, text } of heading?.lines ?? []) if (!isBreak(text)) numbers.add(number);
+      for (const { number, text } of heading?.lines ?? []) if (!isPasteSeparator(text)) numbers.add(number);
   // One line may hold several outputs.
   for (const one of old)
-    if (!gone.has(one) && rowsIn(one.found).length === 0)
+    if (!gone.has(one) && kubectlRowNames(one.found).length === 0)
       for (const { number } of one.lines) numbers.delete(number);
   const kept = all.filter((_, at) => !numbers.has(at + 1));
   const isOfSentinels = [...gone].some(({ sources }) => sources.includes('SENTINEL replicas'));
   const recalled =
     gone.size > 0 && hasChanged
-      ? recalledLines(isOfSentinels ? 'SENTINEL replicas' : 'INFO', {
+      ? formatRecalledSettings(isOfSentinels ? 'SENTINEL replicas' : 'INFO', {
           before: serversIn(earlier),
           left: serversIn(kept.join('\n')),
           later: serversIn(later),
         })
       : [];
-  const rest = withoutEmptyParts([...kept, '', ...recalled, hasChanged ? CHANGED : LATER])
+  const rest = withoutEmptyPastes([
+    ...kept,
+    '',
+    ...recalled,
+    hasChanged ? CHANGED_PASTE_LINE : LATER_PASTE_LINE,
+  ])
     .join('\n')
     .trimEnd();
   return { text: rest === '' ? later : `${rest}\n${later}`, hasSuperseded: numbers.size > 0 };

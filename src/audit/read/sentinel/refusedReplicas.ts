@@ -1,27 +1,30 @@
 // Matches replicas that the sentinels count but do not list to addresses that have refused a connection.
 // Boundary: it only adds sightings. verdict/members.ts lists the match as a guess.
-import { directoryOf } from '../servers/directory';
-import type { Line } from '../text/lines';
-import { merge } from '../servers/merge';
-import type { Merged } from '../servers/merge';
+import { createServerLocator } from '../servers/directory';
+import type { PastedLine } from '../text/lines';
+import { mergeSightings } from '../servers/merge';
+import type { MergedServers } from '../servers/merge';
 import type { FindPod } from '../hosts/placement';
-import { isIp, isLocal, sighting } from '../sighting';
-import type { HostAndPort, Sighting } from '../sighting';
+import { isIp, isLocal, createSighting } from '../sighting';
+import type { HostAndPort, ServerSighting } from '../sighting';
 import { failedConnections } from '../symptoms';
 import type { Sentinel } from '../topology';
 import type { ServerGroup } from './watched';
 
-interface Known {
+interface SentinelContext {
   readonly group: ServerGroup;
-  readonly lines: readonly Line[];
+  readonly lines: readonly PastedLine[];
   readonly sentinels: readonly Sentinel[];
   readonly findPod: FindPod;
 }
 
-export function mergeWithRefused(sightings: readonly Sighting[], known: Known): Merged {
-  const merged = merge(sightings);
+export function mergeWithRefusedReplicas(
+  sightings: readonly ServerSighting[],
+  known: SentinelContext,
+): MergedServers {
+  const merged = mergeSightings(sightings);
   const refused = refusedReplicas(known, merged);
-  return refused.length > 0 ? merge([...sightings, ...refused]) : merged;
+  return refused.length > 0 ? mergeSightings([...sightings, ...refused]) : merged;
 }
 
 /**
@@ -30,13 +33,13 @@ export function mergeWithRefused(sightings: readonly Sighting[], known: Known): 
  * another name.
  */
 function refusedReplicas(
-  { lines, group, sentinels, findPod }: Known,
-  { servers }: Merged,
-): readonly Sighting[] {
+  { lines, group, sentinels, findPod }: SentinelContext,
+  { servers }: MergedServers,
+): readonly ServerSighting[] {
   const { watched, master, ignored } = group;
   if (!watched?.replicas || !master || ignored.length > 0) return [];
   if (!servers.every(({ host }) => isIp(host))) return [];
-  const locate = directoryOf(servers, findPod);
+  const locate = createServerLocator(servers, findPod);
   const isSentinel = ({ host, port }: HostAndPort): boolean =>
     sentinels.some((one) => one.ip === host && one.port === port);
   const strange = failedConnections(lines).filter(
@@ -49,7 +52,7 @@ function refusedReplicas(
     (sentinels.every(({ ip }) => ip !== '') || servers.some((one) => one.port === port));
   if (places.length > watched.replicas + 1 - servers.length || !places.every(fits)) return [];
   return places.map(({ line, host, port }) =>
-    sighting(line, {
+    createSighting(line, {
       host,
       port,
       role: 'replica',

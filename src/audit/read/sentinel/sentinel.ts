@@ -1,12 +1,12 @@
 // Parses the replies to SENTINEL masters, master, replicas, slaves and sentinels: records of names and values
 // that begin with `name`.
 // Boundary: it works on the words of a reply. watched.ts chooses among several masters.
-import { readPairs } from '../text/pairs';
-import { isDashed, isSentinelName, isRelevantParameter } from '../parsers/replyNames';
-import { isHost, sighting, toCount, toPort } from '../sighting';
-import type { Scanned, Sighting, Taken } from '../sighting';
+import { readNameValuePairs } from '../text/pairs';
+import { isDashedName, isSentinelFieldName, isRedisOnlyParameter } from '../parsers/replyNames';
+import { isHost, createSighting, toCount, toPort } from '../sighting';
+import type { ScanItem, ServerSighting, ParseResult } from '../sighting';
 import type { Server, Settings } from '../topology';
-import type { Word } from '../text/words';
+import type { ReplyWord } from '../text/words';
 
 /**
  * The age up to which a hello message counts as recent. A sentinel sends one every 2 s, and is pinged every
@@ -15,22 +15,22 @@ import type { Word } from '../text/words';
 const RECENT_HELLO_MS = 4000;
 const PING_GAP_MS = 1500;
 
-const isName = (word: string): boolean =>
-  isSentinelName(word) || (isDashed(word) && !isRelevantParameter(word));
+const mayBeFieldName = (word: string): boolean =>
+  isSentinelFieldName(word) || (isDashedName(word) && !isRedisOnlyParameter(word));
 
-export function readSentinel(words: readonly Word[], at: number): Taken | null {
+export function readSentinelRecord(words: readonly ReplyWord[], at: number): ParseResult | null {
   if (words[at]?.text !== 'name') return null;
-  const { next, line, fields } = readPairs(words, at, isName, isSentinelName);
+  const { next, line, fields } = readNameValuePairs(words, at, mayBeFieldName, isSentinelFieldName);
   const host = fields.get('ip') ?? '';
   const port = toPort(fields.get('port'));
   if (!fields.has('ip') || !fields.has('port')) return null;
   if (!isHost(host) || port === null) return { next, found: [{ type: 'unread', line, why: 'address' }] };
   const flags = fields.get('flags')?.split(',');
   if (!flags) return { next, found: [{ type: 'unread', line, why: 'cut' }] };
-  return { next, found: findingsOf({ line, fields, flags, host, port }) };
+  return { next, found: itemsOfRecord({ line, fields, flags, host, port }) };
 }
 
-interface Record {
+interface SentinelRecord {
   readonly line: number;
   readonly fields: ReadonlyMap<string, string>;
   readonly flags: readonly string[];
@@ -38,7 +38,7 @@ interface Record {
   readonly port: number;
 }
 
-function findingsOf({ line, fields, flags, host, port }: Record): readonly Scanned[] {
+function itemsOfRecord({ line, fields, flags, host, port }: SentinelRecord): readonly ScanItem[] {
   const runId = fields.get('runid') || null;
   if (flags.includes('sentinel')) {
     const isDown = flags.includes('s_down') || flags.includes('o_down');
@@ -50,10 +50,10 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Scann
       { type: 'sentinel', line, host, port, runId, isDown, helloMs, isHeard, group: null },
     ];
   }
-  const known = { host, port, runId, state: stateOf(flags), ...errorsIn(fields) };
+  const known = { host, port, runId, state: stateOf(flags), ...detectErrorReplies(fields) };
   if (flags.includes('master') || flags.includes('primary')) {
     const others = toCount(fields.get('num-other-sentinels'));
-    const watched = watchedOf(fields);
+    const watched = watchedMasterOf(fields);
     const epoch = toCount(fields.get('config-epoch'));
     const downForMs = toCount(fields.get('s-down-time'));
     const silentMs = toCount(fields.get('last-ok-ping-reply')) ?? 0;
@@ -74,7 +74,7 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Scann
         ...(flags.includes('failover_in_progress') && { failoverState: fields.get('failover-state') ?? '' }),
         reportsReplica: answers && /^(?:slave|replica)$/.test(fields.get('role-reported') ?? ''),
       },
-      { type: 'server', seen: sighting(line, { ...known, role: 'master', group: watched.name }) },
+      { type: 'server', seen: createSighting(line, { ...known, role: 'master', group: watched.name }) },
     ];
   }
   const masterHost = fields.get('master-host') ?? '';
@@ -90,24 +90,27 @@ function findingsOf({ line, fields, flags, host, port }: Record): readonly Scann
   // -1000 is the -1 of a replica whose link has never been up.
   const linkDownMs = link !== 'down' ? null : downTime === '-1000' ? -1000 : toCount(downTime);
   const own = { master, offset, link, settings, ...(linkDownMs ? { linkDownMs } : {}) } as const;
-  const found: Scanned[] = [
+  const found: ScanItem[] = [
     { type: 'source', source: 'SENTINEL replicas' },
-    { type: 'server', seen: sighting(line, { ...known, role: 'replica', ...own, ...failoverFlagOf(flags) }) },
+    {
+      type: 'server',
+      seen: createSighting(line, { ...known, role: 'replica', ...own, ...failoverFlagOf(flags) }),
+    },
   ];
-  return master ? [...found, { type: 'server', seen: sighting(line, master) }] : found;
+  return master ? [...found, { type: 'server', seen: createSighting(line, master) }] : found;
 }
 
 /**
  * Sets `answersErrors` if the server answers the sentinel's pings, but with errors. A sentinel pings once a
  * second, and reports the age of the last reply and of the last valid one.
  */
-function errorsIn(fields: Record['fields']): Pick<Sighting, 'answersErrors'> {
+function detectErrorReplies(fields: SentinelRecord['fields']): Pick<ServerSighting, 'answersErrors'> {
   const anyMs = toCount(fields.get('last-ping-reply')) ?? Infinity;
   const validMs = toCount(fields.get('last-ok-ping-reply')) ?? 0;
   return anyMs < 2000 && validMs > anyMs ? { answersErrors: true } : {};
 }
 
-function failoverFlagOf(flags: readonly string[]): Pick<Sighting, 'failoverFlag'> {
+function failoverFlagOf(flags: readonly string[]): Pick<ServerSighting, 'failoverFlag'> {
   if (flags.includes('promoted')) return { failoverFlag: 'promoted' };
   return flags.includes('reconf_sent') || flags.includes('reconf_inprog')
     ? { failoverFlag: 'attaching' }
@@ -120,7 +123,7 @@ function stateOf(flags: readonly string[]): Server['state'] {
   return flags.includes('disconnected') ? 'unreachable' : 'ok';
 }
 
-const watchedOf = (fields: ReadonlyMap<string, string>) => ({
+const watchedMasterOf = (fields: ReadonlyMap<string, string>) => ({
   name: fields.get('name') ?? '',
   master: null,
   replicas: toCount(fields.get('num-slaves') ?? fields.get('num-replicas')),

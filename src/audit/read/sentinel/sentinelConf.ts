@@ -1,10 +1,10 @@
 // Interprets sentinel.conf: the masters that it watches and, once the sentinel has rewritten it, the replicas
 // and sentinels that it knows.
 // Source: sentinel.conf of Redis 2.8 to 8 and Valkey. Boundary: the file does not say which servers are down.
-import { unknownWatch } from '../parsers/info';
-import { isDashed } from '../parsers/replyNames';
-import { isHost, sighting, toCount, toPort } from '../sighting';
-import type { Directive, Scanned, HostAndPort } from '../sighting';
+import { emptyWatchedMaster } from '../parsers/info';
+import { isDashedName } from '../parsers/replyNames';
+import { isHost, createSighting, toCount, toPort } from '../sighting';
+import type { ConfigDirective, ScanItem, HostAndPort } from '../sighting';
 
 const SENTINEL_PORT = 26_379;
 
@@ -15,26 +15,26 @@ const SENTINEL_PORT = 26_379;
 export const isSentinelOption = ([option = '', ...values]: readonly string[]): boolean =>
   option === 'monitor'
     ? values.length === 4
-    : values.length > 0 && (option === 'myid' || isDashed(option)) && !/^(?:get|is)-/.test(option);
+    : values.length > 0 && (option === 'myid' || isDashedName(option)) && !/^(?:get|is)-/.test(option);
 
-const ofGroup =
+const perMasterOption =
   /^(?:monitor|known-(?:replica|slave|sentinel)|down-after-milliseconds|failover-timeout|parallel-syncs|config-epoch)$/;
-const ofSentinel = /^(?:port|myid|announce-(?:ip|port))$/;
+const identityOption = /^(?:port|myid|announce-(?:ip|port))$/;
 
-export function readSentinelConf(directives: readonly Directive[]): readonly Scanned[] {
-  const groups = new Map<string, Directive[]>();
+export function readSentinelConf(directives: readonly ConfigDirective[]): readonly ScanItem[] {
+  const groups = new Map<string, ConfigDirective[]>();
   const own = new Map<string, string>();
-  const ignored: Scanned[] = [];
+  const ignored: ScanItem[] = [];
   for (const { line, name, args } of directives) {
     const [option = '', first = '', ...values] = name === 'sentinel' ? args : [name, ...args];
-    if (ofGroup.test(option)) {
+    if (perMasterOption.test(option)) {
       const group = groups.get(first) ?? [];
       group.push({ line, name: option.replace('slave', 'replica'), args: values });
       groups.set(first, group);
-    } else if (ofSentinel.test(option)) own.set(option, first);
+    } else if (identityOption.test(option)) own.set(option, first);
     else ignored.push({ type: 'ignored', fact: { what: 'setting', name: option } });
   }
-  const watched = [...groups].flatMap(([name, group]) => findingsOf(name, group, own));
+  const watched = [...groups].flatMap(([name, group]) => itemsOfMaster(name, group, own));
   const options = directives.map(({ line, name, args }) =>
     name === 'sentinel' ? { line, name: args[0] ?? '', args: args.slice(1) } : { line, name, args },
   );
@@ -42,24 +42,24 @@ export function readSentinelConf(directives: readonly Directive[]): readonly Sca
   return [{ type: 'source', source: 'sentinel.conf' }, ...watched, ...ignored, file];
 }
 
-function placeIn({ args: [host = '', port] }: Directive): HostAndPort | null {
+function addressIn({ args: [host = '', port] }: ConfigDirective): HostAndPort | null {
   const number = toPort(port);
   return isHost(host) && number !== null ? { host, port: number } : null;
 }
 
-function findingsOf(
+function itemsOfMaster(
   group: string,
-  lines: readonly Directive[],
+  lines: readonly ConfigDirective[],
   own: ReadonlyMap<string, string>,
-): readonly Scanned[] {
+): readonly ScanItem[] {
   const all = (option: string) => lines.filter(({ name }) => name === option);
   const count = (option: string, at = 0) => toCount(all(option).at(-1)?.args[at]);
   const [monitor] = all('monitor');
-  const master = monitor ? placeIn(monitor) : null;
+  const master = monitor ? addressIn(monitor) : null;
   // A file that the sentinel has not rewritten says nothing about replicas and other sentinels.
   const isRewritten = lines.some(({ name }) => name.startsWith('known-') || name === 'config-epoch');
   const watched = {
-    ...unknownWatch,
+    ...emptyWatchedMaster,
     name: group,
     replicas: isRewritten ? all('known-replica').length : null,
     quorum: count('monitor', 2),
@@ -74,15 +74,15 @@ function findingsOf(
     port: toPort(own.get('announce-port')) || (toPort(own.get('port')) ?? SENTINEL_PORT),
   };
   const epoch = count('config-epoch');
-  const listed = lines.flatMap((directive): readonly Scanned[] => {
+  const listed = lines.flatMap((directive): readonly ScanItem[] => {
     const { line, name, args } = directive;
     if (name !== 'monitor' && !name.startsWith('known-')) return [];
-    const place = placeIn(directive);
+    const place = addressIn(directive);
     if (!place) return [{ type: 'unread', line, why: 'address' }];
     if (name === 'known-sentinel')
       return [{ type: 'sentinel', line, ...place, runId: args[2] ?? null, isDown: false, group }];
     const role = name === 'monitor' ? { role: 'master' as const } : { role: 'replica' as const, master };
-    return [{ type: 'server', seen: sighting(line, { ...place, ...role, group, isSaved: true }) }];
+    return [{ type: 'server', seen: createSighting(line, { ...place, ...role, group, isSaved: true }) }];
   });
   return [{ type: 'watched', watched, master, sentinels, epoch, owner: null, self }, ...listed];
 }

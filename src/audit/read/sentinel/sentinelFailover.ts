@@ -1,35 +1,35 @@
 // Handles replies from the middle of a Sentinel failover. The leader lists the old master until all replicas
 // are reconfigured, but already gives clients the new one.
 // Source: sentinelGetCurrentMasterAddress in sentinel.c 7.0.15.
-import { allOf } from '../sighting';
-import type { Scanned, HostAndPort, Sighting } from '../sighting';
+import { itemsOfType } from '../sighting';
+import type { ScanItem, HostAndPort, ServerSighting } from '../sighting';
 import type { Symptom } from '../symptomTypes';
 
-type Watch = Extract<Scanned, { type: 'watched' }>;
+type WatchItem = Extract<ScanItem, { type: 'watched' }>;
 
-const isAt = (one: Sighting['master'], place: HostAndPort | null): boolean =>
+const isAt = (one: ServerSighting['master'], place: HostAndPort | null): boolean =>
   one !== null && 'host' in one && one.host === place?.host && one.port === place.port;
 
-const isOf = (seen: Sighting, { watched, master }: Watch): boolean =>
+const belongsToWatch = (seen: ServerSighting, { watched, master }: WatchItem): boolean =>
   seen.group === null ? isAt(seen.master, master) : seen.group === watched.name;
 
 /**
  * Rewrites the sentinels' replies to what they will be after +switch-master, if a running replica has been
  * promoted already.
  */
-export function withPromotedMasters(found: readonly Scanned[]): readonly Scanned[] {
+export function withPromotedMasters(found: readonly ScanItem[]): readonly ScanItem[] {
   let all = found;
-  for (const watch of allOf(found, 'watched')) {
+  for (const watch of itemsOfType(found, 'watched')) {
     if (watch.failoverState !== 'reconf_slaves' && watch.failoverState !== 'update_config') continue;
-    const promoted = allOf(all, 'server').find(
-      ({ seen }) => seen.failoverFlag === 'promoted' && seen.state === 'ok' && isOf(seen, watch),
+    const promoted = itemsOfType(all, 'server').find(
+      ({ seen }) => seen.failoverFlag === 'promoted' && seen.state === 'ok' && belongsToWatch(seen, watch),
     );
-    if (promoted) all = all.map((one) => switched(one, watch, promoted.seen));
+    if (promoted) all = all.map((one) => afterSwitchMaster(one, watch, promoted.seen));
   }
   return all;
 }
 
-function switched(one: Scanned, leader: Watch, { host, port }: HostAndPort): Scanned {
+function afterSwitchMaster(one: ScanItem, leader: WatchItem, { host, port }: HostAndPort): ScanItem {
   const master = { host, port };
   if (one.type === 'watched') {
     const isOld = one.watched.name === leader.watched.name && isAt(one.master, leader.master);
@@ -50,7 +50,7 @@ function switched(one: Scanned, leader: Watch, { host, port }: HostAndPort): Sca
     return { ...one, seen: { ...seen, role: 'master', master: null, link: null, linkDownMs: undefined } };
   const isAttaching =
     seen.failoverFlag === 'attaching'
-      ? isOf(seen, leader) || isAt(seen.master, master)
+      ? belongsToWatch(seen, leader) || isAt(seen.master, master)
       : isAt(seen, leader.master) || isAt(seen.master, leader.master);
   return isAttaching ? { ...one, seen: { ...seen, role: 'replica', master, link: 'down' } } : one;
 }
@@ -59,12 +59,12 @@ function switched(one: Scanned, leader: Watch, { host, port }: HostAndPort): Sca
  * Returns a symptom if a failover is in progress and the text does not show its outcome. `wait_start` does
  * not count: the sentinel only asks for votes there, and may never get them.
  */
-export function failoverIn({
+export function failoverInProgressSymptoms({
   watches,
   sightings,
 }: {
-  readonly watches: readonly Watch[];
-  readonly sightings: readonly Sighting[];
+  readonly watches: readonly WatchItem[];
+  readonly sightings: readonly ServerSighting[];
 }): readonly Symptom[] {
   const isUnderWay =
     watches.some(({ failoverState }) => failoverState !== undefined && failoverState !== 'wait_start') ||

@@ -1,37 +1,40 @@
 // Builds the list of the sentinels that watch the chosen master: those that an output lists, and those that
 // it only counts.
 // Boundary: a sentinel never lists itself, so its address comes from its prompt or its file, or is unknown.
-import { usableIn } from '../parsers/errors';
-import type { Line } from '../text/lines';
-import { sharingIn } from './sharedIds';
-import { allOf, firstLabel, isIp, isLocal, isMask, keyOf } from '../sighting';
-import type { Scanned, HostAndPort } from '../sighting';
+import { usableSentinelCount } from '../parsers/errors';
+import type { PastedLine } from '../text/lines';
+import { findFilesWithSharedId } from './sharedIds';
+import { itemsOfType, firstLabel, isIp, isLocal, isMask, addressKeyOf } from '../sighting';
+import type { ScanItem, HostAndPort } from '../sighting';
 import { failedConnections } from '../symptoms';
 import type { Symptom } from '../symptomTypes';
 import type { Sentinel, Topology } from '../topology';
 import type { ServerGroup } from './watched';
 
-const MOST_UNLISTED = 99;
+const MAX_UNLISTED_SENTINELS = 99;
 
-export function sentinelsOf(
-  found: readonly Scanned[],
+export function listSentinels(
+  found: readonly ScanItem[],
   group: ServerGroup,
-  lines: readonly Line[],
+  lines: readonly PastedLine[],
 ): readonly Sentinel[] {
   const { watched, watches } = group;
-  const all = allOf(found, 'sentinel').filter(
+  const all = itemsOfType(found, 'sentinel').filter(
     (one) => !watched || (one.group ?? watched.name) === watched.name,
   );
-  const listed = eachOnce(all);
+  const listed = uniqueSentinels(all);
   // Without a count, a list with no repeats is from one sentinel, which is not in it.
   const atLeast = listed.size > 0 && listed.size === all.length ? listed.size + 1 : 0;
-  const sharing = sharingIn(found, lines).length;
+  const sharing = findFilesWithSharedId(found, lines).length;
   const printed = watches.find(({ sentinels }) => sentinels !== null)?.sentinels ?? atLeast;
   const count =
-    loneIn(group).length > 0
-      ? Math.max(askedIn(group).length, ...askedIn(group).map((one) => one.sentinels ?? 0))
+    loneSentinelReplies(group).length > 0
+      ? Math.max(
+          oneReplyPerSentinel(group).length,
+          ...oneReplyPerSentinel(group).map((one) => one.sentinels ?? 0),
+        )
       : Math.max(sharing, printed);
-  const missing = count > MOST_UNLISTED ? 0 : Math.max(0, count - listed.size);
+  const missing = count > MAX_UNLISTED_SENTINELS ? 0 : Math.max(0, count - listed.size);
   const isAllLocal = [...listed.values(), ...watches.flatMap(({ master }) => master ?? [])].every(
     ({ host }) => isLocal(host),
   );
@@ -49,14 +52,15 @@ export function sentinelsOf(
           place.port > 0 &&
           (isIp(place.host) || [...listed.values()].some(({ host }) => host === place.host)) &&
           (isAllLocal || !isLocal(place.host)) &&
-          !listed.has(keyOf(place)),
+          !listed.has(addressKeyOf(place)),
       )
-      .map((place) => [keyOf(place), place]),
+      .map((place) => [addressKeyOf(place), place]),
   );
   const places = [...asked.values()];
   // The sentinel that a list leaves out has printed that list, and so runs.
-  const silent = listed.size > 0 ? 0 : missing - Math.max(1, places.length, askedIn(group).length);
-  const dead = refusingIn(lines, group)
+  const silent =
+    listed.size > 0 ? 0 : missing - Math.max(1, places.length, oneReplyPerSentinel(group).length);
+  const dead = refusingSentinelsIn(lines, group)
     .filter(({ host }) => isAllLocal || !isLocal(host))
     .slice(0, Math.max(0, silent));
   const unlisted = [
@@ -76,10 +80,10 @@ export function sentinelsOf(
   });
 }
 
-function eachOnce(all: readonly Extract<Scanned, { type: 'sentinel' }>[]) {
+function uniqueSentinels(all: readonly Extract<ScanItem, { type: 'sentinel' }>[]) {
   const listed = new Map<string, HostAndPort & Pick<Sentinel, 'isDown' | 'abstains'>>();
   for (const { host, port, runId, line, isDown, isHeard } of all) {
-    const key = isMask(host) ? (runId ?? `line ${line}`) : keyOf({ host, port });
+    const key = isMask(host) ? (runId ?? `line ${line}`) : addressKeyOf({ host, port });
     const before = listed.get(key) ?? { host, port, isDown: false };
     listed.set(key, { ...before, ...(isDown && (isHeard ? { abstains: 'unreached' } : { isDown })) });
   }
@@ -87,27 +91,27 @@ function eachOnce(all: readonly Extract<Scanned, { type: 'sentinel' }>[]) {
 }
 
 /** Returns a symptom if sentinels share a myid in a way whose effect the model does not cover. */
-export function sharedIds(
-  found: readonly Scanned[],
-  lines: readonly Line[],
+export function sharedIdSymptoms(
+  found: readonly ScanItem[],
+  lines: readonly PastedLine[],
   sentinels: readonly Sentinel[],
 ): readonly Symptom[] {
-  const [, line] = sharingIn(found, lines);
+  const [, line] = findFilesWithSharedId(found, lines);
   const isModelled = sentinels.some(({ abstains }) => abstains === 'sharedId');
   return line === undefined || isModelled ? [] : [{ kind: 'sharedId', line, sign: '', name: '' }];
 }
 
 const sentinelCommand = /-cli\b.*\s(?:sentinel [a-z]|info sentinel)/i;
-const LOOKED_AT = 500;
+const MAX_SEARCHED_LENGTH = 500;
 
 /** Returns the addresses that a sentinel command could not connect to, and that have given no other reply. */
-function refusingIn(lines: readonly Line[], { watches }: ServerGroup): readonly HostAndPort[] {
+function refusingSentinelsIn(lines: readonly PastedLine[], { watches }: ServerGroup): readonly HostAndPort[] {
   const hasAnswered = ({ host, port }: HostAndPort): boolean =>
     watches.some(({ owner }) => owner?.host === host && (owner.port ?? port) === port);
   const replies = lines.filter((_, at) =>
-    sentinelCommand.test(lines[at - 1]?.text.slice(0, LOOKED_AT) ?? ''),
+    sentinelCommand.test(lines[at - 1]?.text.slice(0, MAX_SEARCHED_LENGTH) ?? ''),
   );
-  const places = new Map(failedConnections(replies).map((place) => [keyOf(place), place]));
+  const places = new Map(failedConnections(replies).map((place) => [addressKeyOf(place), place]));
   return [...places.values()].filter((place) => !hasAnswered(place));
 }
 
@@ -117,7 +121,7 @@ type Watches = ServerGroup['watches'];
  * Returns one reply for each sentinel that its prompt distinguishes from the others. Only prompts of one kind
  * are used, since a name, an IP address and 127.0.0.1 may be the same sentinel.
  */
-function askedIn({ watches }: ServerGroup): Watches {
+function oneReplyPerSentinel({ watches }: ServerGroup): Watches {
   const kinds = new Map<string, Map<string, Watches[number]>>();
   for (const watch of watches) {
     const { owner, self, sentinels } = watch;
@@ -125,17 +129,17 @@ function askedIn({ watches }: ServerGroup): Watches {
     const host = owner.host === 'localhost' ? '127.0.0.1' : firstLabel(owner.host);
     const kind = `${isIp(host)} ${isLocal(host)}`;
     const asked = kinds.get(kind) ?? new Map<string, Watches[number]>();
-    kinds.set(kind, asked.set(keyOf({ host, port: owner.port ?? 26_379 }), watch));
+    kinds.set(kind, asked.set(addressKeyOf({ host, port: owner.port ?? 26_379 }), watch));
   }
   return [...([...kinds.values()].toSorted((a, b) => b.size - a.size)[0]?.values() ?? [])].slice(
     0,
-    MOST_UNLISTED,
+    MAX_UNLISTED_SENTINELS,
   );
 }
 
 /** Returns the replies of sentinels that know no other sentinel, although another one has answered. */
-export function loneIn(group: ServerGroup): Watches {
-  const asked = askedIn(group);
+export function loneSentinelReplies(group: ServerGroup): Watches {
+  const asked = oneReplyPerSentinel(group);
   return asked.length > 1 ? asked.filter(({ sentinels }) => sentinels === 1) : [];
 }
 
@@ -143,8 +147,8 @@ export function loneIn(group: ServerGroup): Watches {
  * Returns a symptom if sentinels that do not know each other have a quorum of 1. Each is then its own
  * majority, and may promote a different replica.
  */
-export const loneLeaders = (group: ServerGroup): readonly Symptom[] =>
-  group.watched?.quorum === 1 && loneIn(group).length > 0
+export const loneSentinelSymptoms = (group: ServerGroup): readonly Symptom[] =>
+  group.watched?.quorum === 1 && loneSentinelReplies(group).length > 0
     ? [{ kind: 'loneSentinels', line: 1, sign: '', name: '' }]
     : [];
 
@@ -152,15 +156,18 @@ export const loneLeaders = (group: ServerGroup): readonly Symptom[] =>
  * Sets `areSentinelsHeard`: true if the outputs prove that all sentinels run, and false if their lists of
  * sentinels are empty. A count alone proves nothing, since a sentinel keeps counting dead ones.
  */
-export function whetherHeard(
-  { lines, found }: { readonly lines: readonly Line[]; readonly found: readonly Scanned[] },
+export function checkSentinelsHeard(
+  { lines, found }: { readonly lines: readonly PastedLine[]; readonly found: readonly ScanItem[] },
   group: ServerGroup,
   sentinels: readonly Sentinel[],
 ): Pick<Topology, 'areSentinelsHeard'> {
   const count = sentinels.filter(({ isDown }) => !isDown).length;
-  const replies = Math.max(askedIn(group).length, Number(group.watches.some(({ self }) => !self)));
-  if (count > 0 && (replies >= count || usableIn(lines, group.watched) >= count))
+  const replies = Math.max(
+    oneReplyPerSentinel(group).length,
+    Number(group.watches.some(({ self }) => !self)),
+  );
+  if (count > 0 && (replies >= count || usableSentinelCount(lines, group.watched) >= count))
     return { areSentinelsHeard: true };
-  const hasList = allOf(found, 'source').some(({ source }) => source === 'SENTINEL sentinels');
-  return hasList && allOf(found, 'sentinel').length === 0 ? { areSentinelsHeard: false } : {};
+  const hasList = itemsOfType(found, 'source').some(({ source }) => source === 'SENTINEL sentinels');
+  return hasList && itemsOfType(found, 'sentinel').length === 0 ? { areSentinelsHeard: false } : {};
 }

@@ -2,40 +2,40 @@
 // vote.
 // Source: sentinel.c 7.0.15. Boundary: sentinelList.ts says which sentinels there are, and audit/verdict what
 // follows.
-import { isOfSentinel } from '../parsers/infoFacts';
-import type { Line } from '../text/lines';
-import type { Merged } from '../servers/merge';
-import { loneIn } from './sentinelList';
-import { allOf, isIp, isLocal, toCount } from '../sighting';
-import type { Scanned, Info, Owner, Taken } from '../sighting';
+import { isSentinelInfo } from '../parsers/infoFacts';
+import type { PastedLine } from '../text/lines';
+import type { MergedServers } from '../servers/merge';
+import { loneSentinelReplies } from './sentinelList';
+import { itemsOfType, isIp, isLocal, toCount } from '../sighting';
+import type { ScanItem, InfoReply, OutputOwner, ParseResult } from '../sighting';
 import type { Abstention, Sentinel, Server, Topology } from '../topology';
 import type { ServerGroup } from './watched';
 
-type Views = Pick<Topology, 'servers' | 'sentinels' | 'watched'>;
-type Watch = ServerGroup['watches'][number];
+type SentinelGroupState = Pick<Topology, 'servers' | 'sentinels' | 'watched'>;
+type WatchItem = ServerGroup['watches'][number];
 
 /**
  * A sentinel whose last hello message is older counts as silent. That is five of the messages that it sends
  * every 2 s for each master.
  */
-const SILENT_MS = 10_000;
+const MAX_HELLO_AGE_MS = 10_000;
 
 /**
  * Parses an empty reply to SENTINEL masters, which means sentinel_masters:0, or to SENTINEL sentinels, which
  * means num-other-sentinels 0.
  */
-export function readEmptyList(lines: readonly Line[], at: number): Taken | null {
+export function readEmptySentinelReply(lines: readonly PastedLine[], at: number): ParseResult | null {
   const line = lines[at];
   if (!line || !/^\(empty (?:array|list or set)\)$/.test(line.text)) return null;
   const asked = lines[at - 1]?.text ?? '';
   const name = /sentinel sentinels "?([^\s"]+)"?$/i.exec(asked)?.[1];
-  if (name !== undefined) return { next: at + 1, found: knowsNoOther(name) };
+  if (name !== undefined) return { next: at + 1, found: loneSentinelItems(name) };
   if (!/sentinel (?:masters|primaries)$/i.test(asked)) return null;
   const info = { line: line.number, owner: null, fields: new Map([['sentinel_masters', '0']]) };
   return { next: at + 1, found: [{ type: 'info', info }] };
 }
 
-function knowsNoOther(name: string): readonly Scanned[] {
+function loneSentinelItems(name: string): readonly ScanItem[] {
   const settings = { quorum: null, downAfterMs: null, failoverTimeoutMs: null, parallelSyncs: null };
   const watched = { name, master: null, replicas: null, ...settings };
   return [
@@ -48,16 +48,21 @@ function knowsNoOther(name: string): readonly Scanned[] {
  * Adds each sentinel's own quorum, timeout and reason not to vote. A master that the sentinels flag, but that
  * is known to run, gets the state `ok`.
  */
-export function withViews(read: Views, found: readonly Scanned[], group: ServerGroup, merged: Merged): Views {
+export function withSentinelViews(
+  read: SentinelGroupState,
+  found: readonly ScanItem[],
+  group: ServerGroup,
+  merged: MergedServers,
+): SentinelGroupState {
   const { servers, sentinels, watched } = read;
   if (!watched) return read;
-  const whose = ({ self, owner }: Watch): number => indexOf(sentinels, self?.host ? self : owner);
-  const masterIn = ({ master, self }: Watch): string | null =>
+  const whose = ({ self, owner }: WatchItem): number => sentinelIndexOf(sentinels, self?.host ? self : owner);
+  const masterIn = ({ master, self }: WatchItem): string | null =>
     master && !self ? (servers[merged.find(master) ?? -1]?.name ?? null) : null;
-  const quorums = valuesOf(group.watches, whose, (one) => one.watched.quorum);
-  const timeouts = valuesOf(group.watches, whose, (one) => one.watched.downAfterMs);
-  const masters = valuesOf(group.watches, whose, masterIn);
-  const counts = valuesOf(group.watches, whose, (one) => one.sentinels);
+  const quorums = valuesBySentinel(group.watches, whose, (one) => one.watched.quorum);
+  const timeouts = valuesBySentinel(group.watches, whose, (one) => one.watched.downAfterMs);
+  const masters = valuesBySentinel(group.watches, whose, masterIn);
+  const counts = valuesBySentinel(group.watches, whose, (one) => one.sentinels);
   const differing = {
     quorums: quorums.all.toSorted((a, b) => a - b),
     downAfterMs: timeouts.all.toSorted((a, b) => a - b),
@@ -65,7 +70,7 @@ export function withViews(read: Views, found: readonly Scanned[], group: ServerG
   };
   const abstentions = abstentionsIn(found, sentinels, watched.name, new Set(group.watches.map(whose)));
   for (const [index, name] of masters.own) if (name !== watched.master) abstentions.set(index, 'otherMaster');
-  for (const own of watched.quorum === 1 ? [] : loneIn(group).map(whose)) {
+  for (const own of watched.quorum === 1 ? [] : loneSentinelReplies(group).map(whose)) {
     const index = own >= 0 ? own : sentinels.findIndex(({ ip }, i) => !isIp(ip) && !abstentions.has(i));
     abstentions.set(index, 'alone');
   }
@@ -103,7 +108,7 @@ export function withViews(read: Views, found: readonly Scanned[], group: ServerG
 }
 
 /** Returns the index of the sentinel at this address, or -1 unless exactly one fits. */
-function indexOf(sentinels: readonly Sentinel[], owner: Owner | null): number {
+function sentinelIndexOf(sentinels: readonly Sentinel[], owner: OutputOwner | null): number {
   const fitting = sentinels.flatMap(({ ip, port }, index) =>
     owner && ip !== '' && ip === owner.host && (owner.port ?? port) === port ? index : [],
   );
@@ -114,10 +119,10 @@ function indexOf(sentinels: readonly Sentinel[], owner: Owner | null): number {
  * Collects one value from the sentinels' replies: `own` by the index of the sentinel, and `all` distinct
  * values. Only the latest reply of each sentinel counts.
  */
-function valuesOf<Value>(
-  watches: readonly Watch[],
-  whose: (watch: Watch) => number,
-  valueIn: (watch: Watch) => Value | null,
+function valuesBySentinel<Value>(
+  watches: readonly WatchItem[],
+  whose: (watch: WatchItem) => number,
+  valueIn: (watch: WatchItem) => Value | null,
 ) {
   const own = new Map<number, Value>();
   const all = new Set<Value>();
@@ -131,7 +136,7 @@ function valuesOf<Value>(
   return { own, all: [...all] };
 }
 
-function abstentionIn({ fields }: Info, name: string): Abstention | null {
+function abstentionIn({ fields }: InfoReply, name: string): Abstention | null {
   const listed = [...fields].filter(([field]) => /^master\d+$/.test(field));
   const isWhole = toCount(fields.get('sentinel_masters')) === listed.length;
   if (isWhole && !listed.some(([, value]) => value.startsWith(`name=${name},`))) return 'unaware';
@@ -143,24 +148,25 @@ function abstentionIn({ fields }: Info, name: string): Abstention | null {
  * the indexes of those whose output has this master.
  */
 function abstentionsIn(
-  found: readonly Scanned[],
+  found: readonly ScanItem[],
   sentinels: readonly Sentinel[],
   name: string,
   watching: ReadonlySet<number>,
 ): Map<number, Abstention> {
   const all = new Map<number, Abstention>();
-  for (const one of allOf(found, 'sentinel'))
-    if ((one.group ?? name) === name && (one.helloMs ?? 0) > SILENT_MS && !one.isDown)
-      all.set(indexOf(sentinels, one), 'silent');
-  for (const { owner, isOfAll } of allOf(found, 'watched'))
-    if (isOfAll) all.set(indexOf(sentinels, owner), all.get(indexOf(sentinels, owner)) ?? 'unaware');
+  for (const one of itemsOfType(found, 'sentinel'))
+    if ((one.group ?? name) === name && (one.helloMs ?? 0) > MAX_HELLO_AGE_MS && !one.isDown)
+      all.set(sentinelIndexOf(sentinels, one), 'silent');
+  for (const { owner, isOfAll } of itemsOfType(found, 'watched'))
+    if (isOfAll)
+      all.set(sentinelIndexOf(sentinels, owner), all.get(sentinelIndexOf(sentinels, owner)) ?? 'unaware');
   for (const index of [-1, ...watching]) all.delete(index);
   const indexes = sentinels.flatMap(({ isDown }, index) => (isDown ? [] : index));
-  for (const { info } of allOf(found, 'info')) {
-    const why = isOfSentinel(info) ? abstentionIn(info, name) : null;
+  for (const { info } of itemsOfType(found, 'info')) {
+    const why = isSentinelInfo(info) ? abstentionIn(info, name) : null;
     if (why === null) continue;
     const { owner } = info;
-    const own = indexOf(sentinels, owner);
+    const own = sentinelIndexOf(sentinels, owner);
     const isStranger = owner && isIp(owner.host) && !isLocal(owner.host) && why === 'unaware';
     // An unidentified sentinel is still one vote fewer. The sentinel that was asked for the lists comes last.
     const likely =
@@ -179,7 +185,7 @@ function abstentionsIn(
  * runs. The INFO does not count if all replicas have lost the master, too: it is then from before the
  * master's end, or the master is cut off and will be replaced.
  */
-function isMasterUnreached({ servers, watched }: Views, { sightings }: Merged): boolean {
+function isMasterUnreached({ servers, watched }: SentinelGroupState, { sightings }: MergedServers): boolean {
   const about = sightings.filter(({ index }) => servers[index]?.name === watched?.master);
   const views = about.flatMap(({ seen }) =>
     seen.role === 'master' && seen.group !== null && !seen.isSaved && !seen.isOwn ? seen.state : [],

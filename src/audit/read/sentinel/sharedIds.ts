@@ -2,19 +2,22 @@
 // and ignores them.
 // Source: sentinelReceiveHelloMessages of 7.0.15. Boundary: two versions of one sentinel's file are not two
 // sentinels.
-import type { Line } from '../text/lines';
-import { isBreak } from '../pastes/breaks';
-import { allOf } from '../sighting';
-import type { Scanned } from '../sighting';
+import type { PastedLine } from '../text/lines';
+import { isPasteSeparator } from '../pastes/breaks';
+import { itemsOfType } from '../sighting';
+import type { ScanItem } from '../sighting';
 
 /**
  * Returns the first line number of each sentinel.conf that has the most common myid. Empty if no two share
  * one.
  */
-export function sharingIn(found: readonly Scanned[], lines: readonly Line[]): readonly number[] {
-  const hasLaterText = lines.some(({ text }) => isBreak(text));
+export function findFilesWithSharedId(
+  found: readonly ScanItem[],
+  lines: readonly PastedLine[],
+): readonly number[] {
+  const hasLaterText = lines.some(({ text }) => isPasteSeparator(text));
   const ids = new Map<string, Map<string, number>>();
-  for (const { directives, owner } of allOf(found, 'sentinelFile')) {
+  for (const { directives, owner } of itemsOfType(found, 'sentinelFile')) {
     const valueOf = (wanted: string) => directives.find(({ name }) => name === wanted)?.args[0];
     const id = valueOf('myid') ?? '';
     // A masked id may be the same in all files.

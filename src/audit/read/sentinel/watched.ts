@@ -1,15 +1,15 @@
 // Chooses the master to audit. Sentinels may watch many, so it takes the one that the outputs say most about,
 // and lists the others as ignored.
 // Boundary: sentinelList.ts counts the sentinels.
-import { merge } from '../servers/merge';
-import type { Merged } from '../servers/merge';
-import { failoverIn } from './sentinelFailover';
-import { allOf } from '../sighting';
-import type { Scanned, HostAndPort, Sighting } from '../sighting';
+import { mergeSightings } from '../servers/merge';
+import type { MergedServers } from '../servers/merge';
+import { failoverInProgressSymptoms } from './sentinelFailover';
+import { itemsOfType } from '../sighting';
+import type { ScanItem, HostAndPort, ServerSighting } from '../sighting';
 import type { Symptom } from '../symptomTypes';
-import type { IgnoredFact, Topology, Watched } from '../topology';
+import type { IgnoredFact, Topology, WatchedMaster } from '../topology';
 
-type Watch = Extract<Scanned, { type: 'watched' }>;
+type WatchItem = Extract<ScanItem, { type: 'watched' }>;
 
 /**
  * The master that is audited, with all sightings of it and its replicas, and what the sentinels say about it.
@@ -19,23 +19,23 @@ export interface ServerGroup {
    * The sentinels' settings for this master. Its field `master` is still null, since the servers have no
    * names yet.
    */
-  readonly watched: Watched | null;
+  readonly watched: WatchedMaster | null;
   readonly master: HostAndPort | null;
   /** What the sentinels say about this master, the latest first. */
-  readonly watches: readonly Watch[];
-  readonly sightings: readonly Sighting[];
+  readonly watches: readonly WatchItem[];
+  readonly sightings: readonly ServerSighting[];
   /** Set if the watched master reports that it is a replica. */
   readonly isReplica?: true;
   readonly ignored: readonly IgnoredFact[];
 }
 
 /** Sorts the newest first: a reply before a file, and then the higher epoch. */
-const latestFirst = (one: Watch, other: Watch): number =>
+const latestFirst = (one: WatchItem, other: WatchItem): number =>
   Number(one.self !== null) - Number(other.self !== null) || (other.epoch ?? 0) - (one.epoch ?? 0);
 
-export function chooseGroup(found: readonly Scanned[], all: readonly Sighting[]): ServerGroup {
-  const byName = new Map<string, Watch[]>();
-  for (const watch of allOf(found, 'watched').toSorted(latestFirst)) {
+export function chooseGroup(found: readonly ScanItem[], all: readonly ServerSighting[]): ServerGroup {
+  const byName = new Map<string, WatchItem[]>();
+  for (const watch of itemsOfType(found, 'watched').toSorted(latestFirst)) {
     const watches = byName.get(watch.watched.name) ?? [];
     byName.set(watch.watched.name, watches);
     watches.push(watch);
@@ -55,10 +55,10 @@ export function chooseGroup(found: readonly Scanned[], all: readonly Sighting[])
     all.filter(({ role, state }) => role === 'master' && state !== 'ok').map(({ group }) => group),
   );
   const weights = new Map([...masters.keys()].map((name) => [name, down.has(name) ? 0.5 : 0]));
-  for (const name of [...groups, ...allOf(found, 'sentinel').map(({ group }) => group)])
+  for (const name of [...groups, ...itemsOfType(found, 'sentinel').map(({ group }) => group)])
     if (name !== null && weights.has(name)) weights.set(name, (weights.get(name) ?? 0) + 1);
   const [chosen = ''] = [...weights].toSorted(([, many], [, more]) => more - many)[0] ?? [];
-  const isForeign = (_: Sighting, i: number): boolean => (groups[i] ?? chosen) !== chosen;
+  const isForeign = (_: ServerSighting, i: number): boolean => (groups[i] ?? chosen) !== chosen;
   const watches = byName.get(chosen) ?? [];
   return {
     watched: watches.length > 0 ? joinWatches(chosen, watches) : null,
@@ -76,25 +76,25 @@ export function chooseGroup(found: readonly Scanned[], all: readonly Sighting[])
   };
 }
 
-const LONGEST_CHAIN = 10;
+const MAX_REPLICA_CHAIN = 10;
 
 /** Returns for each sighting the name under which the sentinels watch its server, or that server's master. */
 function groupsOf(
-  all: readonly Sighting[],
+  all: readonly ServerSighting[],
   masters: ReadonlyMap<string, HostAndPort | null>,
 ): readonly (string | null)[] {
-  const { servers, sightings, find } = merge(all);
+  const { servers, sightings, find } = mergeSightings(all);
   const named = new Map([...masters].map(([name, place]) => [place ? find(place) : undefined, name]));
   named.delete(undefined);
   const groupAt = (index: number | undefined, depth: number): string | null => {
     const server = servers[index ?? -1];
-    if (!server || depth > LONGEST_CHAIN) return null;
+    if (!server || depth > MAX_REPLICA_CHAIN) return null;
     return named.get(index) ?? server.group ?? (server.master && groupAt(find(server.master), depth + 1));
   };
   return sightings.map(({ index }) => groupAt(index, 0));
 }
 
-function joinWatches(name: string, watches: readonly Watch[]): Watched {
+function joinWatches(name: string, watches: readonly WatchItem[]): WatchedMaster {
   const first = (
     key: 'replicas' | 'quorum' | 'downAfterMs' | 'failoverTimeoutMs' | 'parallelSyncs',
   ): number | null => watches.find(({ watched }) => watched[key] !== null)?.watched[key] ?? null;
@@ -114,22 +114,22 @@ function joinWatches(name: string, watches: readonly Watch[]): Watched {
  * Returns the symptom of a failover in progress, or else those of replicas that have become masters. During a
  * failover, the sentinels have made such a promotion.
  */
-export function failoverOrPromotion(
+export function failoverOrPromotionSymptoms(
   group: ServerGroup,
   known: Pick<Topology, 'servers' | 'watched'>,
-  merged: Merged,
+  merged: MergedServers,
 ): readonly Symptom[] {
-  const failover = failoverIn(group);
-  return failover.length > 0 ? failover : promotedIn(known, merged);
+  const failover = failoverInProgressSymptoms(group);
+  return failover.length > 0 ? failover : promotionSymptoms(known, merged);
 }
 
 /**
  * If the sentinels' master is dead, returns a symptom for each server that reports itself as master, and was
  * a replica or has replicas.
  */
-function promotedIn(
+function promotionSymptoms(
   { servers, watched }: Pick<Topology, 'servers' | 'watched'>,
-  { sightings }: Merged,
+  { sightings }: MergedServers,
 ): readonly Symptom[] {
   const old = servers.find(({ name }) => name === watched?.master);
   if (!old || old.state === 'ok') return [];

@@ -2,14 +2,14 @@
 // judged.
 // Boundary: only the same address or run id ties a watched master to a node. pastes/foreign.ts refuses other
 // sentinels beside a cluster.
-import { isOfSentinel } from '../parsers/infoFacts';
-import { allOf } from '../sighting';
-import type { HostAndPort, Owner, Scanned } from '../sighting';
+import { isSentinelInfo } from '../parsers/infoFacts';
+import { itemsOfType } from '../sighting';
+import type { HostAndPort, OutputOwner, ScanItem } from '../sighting';
 import type { Server } from '../topology';
 
 const DEFAULT_PORT = 6379;
 
-const addressKey = ({ host, port }: Owner): string =>
+const addressKey = ({ host, port }: OutputOwner): string =>
   `${host.toLowerCase().replace(/^localhost$/, '127.0.0.1')} ${port ?? DEFAULT_PORT}`;
 
 export const listensAt = ({ ip, hostname, port }: Server, address: HostAndPort): boolean =>
@@ -19,13 +19,15 @@ export interface WatchedNodes {
   /** The addresses under which sentinels watch cluster nodes. */
   readonly addresses: readonly HostAndPort[];
   /** All scanned items. If there are such addresses, the sentinels' output is removed. */
-  readonly found: readonly Scanned[];
+  readonly found: readonly ScanItem[];
 }
 
-export function separateWatchedNodes(found: readonly Scanned[]): WatchedNodes {
-  const { ofSentinels, ofServers } = splitByAuthor(found);
+export function separateWatchedNodes(found: readonly ScanItem[]): WatchedNodes {
+  const { ofSentinels, ofServers } = splitSentinelOutput(found);
   const clusterKeys = new Set(clusterKeysIn(ofServers));
-  const masters = allOf(ofSentinels, 'server').flatMap(({ seen }) => (seen.role === 'master' ? seen : []));
+  const masters = itemsOfType(ofSentinels, 'server').flatMap(({ seen }) =>
+    seen.role === 'master' ? seen : [],
+  );
   const nodes = masters.filter(
     (seen) => clusterKeys.has(addressKey(seen)) || clusterKeys.has(seen.runId ?? ''),
   );
@@ -33,28 +35,28 @@ export function separateWatchedNodes(found: readonly Scanned[]): WatchedNodes {
   const nodeKeys = new Set(nodes.map(addressKey));
   const otherMasters = masters
     .filter((seen) => !nodeKeys.has(addressKey(seen)))
-    .map(({ host, port }): Scanned => ({
+    .map(({ host, port }): ScanItem => ({
       type: 'ignored',
       fact: { what: 'server', name: `${host}:${port}` },
     }));
   return { addresses: nodes, found: [...ofServers, ...otherMasters] };
 }
 
-function splitByAuthor(found: readonly Scanned[]) {
-  const ofSentinels: Scanned[] = [];
-  const ofServers: Scanned[] = [];
+function splitSentinelOutput(found: readonly ScanItem[]) {
+  const ofSentinels: ScanItem[] = [];
+  const ofServers: ScanItem[] = [];
   // A sentinel's output begins with its source or, in INFO, with the watched master.
   let isSentinelOutput = false;
   for (const item of found) {
     if (item.type === 'source') isSentinelOutput = /^sentinel/i.test(item.source);
-    if (item.type === 'info') isSentinelOutput = isOfSentinel(item.info);
+    if (item.type === 'info') isSentinelOutput = isSentinelInfo(item.info);
     if (item.type === 'watched') isSentinelOutput = true;
     (isSentinelOutput && sentinelItems.has(item.type) ? ofSentinels : ofServers).push(item);
   }
   return { ofSentinels, ofServers };
 }
 
-const sentinelItems: ReadonlySet<Scanned['type']> = new Set([
+const sentinelItems: ReadonlySet<ScanItem['type']> = new Set([
   'source',
   'server',
   'info',
@@ -64,12 +66,16 @@ const sentinelItems: ReadonlySet<Scanned['type']> = new Set([
 ]);
 
 /** Returns the addresses and run ids of the servers that some output shows to be cluster nodes. */
-function clusterKeysIn(found: readonly Scanned[]): string[] {
-  const listed = allOf(found, 'server').flatMap(({ seen: { id, host, hostname, port } }) =>
+function clusterKeysIn(found: readonly ScanItem[]): string[] {
+  const listed = itemsOfType(found, 'server').flatMap(({ seen: { id, host, hostname, port } }) =>
     id === null ? [] : [host, hostname].flatMap((name) => (name ? { host: name, port } : [])),
   );
-  const infos = allOf(found, 'info').flatMap(({ info }) => (isOfClusterNode(info.fields) ? info : []));
-  const configs = allOf(found, 'settings').filter(({ settings }) => settings['cluster-enabled'] === 'yes');
+  const infos = itemsOfType(found, 'info').flatMap(({ info }) =>
+    isClusterNodeInfo(info.fields) ? info : [],
+  );
+  const configs = itemsOfType(found, 'settings').filter(
+    ({ settings }) => settings['cluster-enabled'] === 'yes',
+  );
   const owners = [...infos, ...configs].flatMap(({ owner }) => owner ?? []);
   return [
     ...[...listed, ...owners].map(addressKey),
@@ -77,7 +83,7 @@ function clusterKeysIn(found: readonly Scanned[]): string[] {
   ];
 }
 
-const isOfClusterNode = (fields: ReadonlyMap<string, string>): boolean =>
+const isClusterNodeInfo = (fields: ReadonlyMap<string, string>): boolean =>
   fields.get('cluster_enabled') === '1' ||
   fields.has('cluster_state') ||
   (fields.get('redis_mode') ?? fields.get('server_mode')) === 'cluster';

@@ -2,7 +2,7 @@
 // answers READONLY.
 // Source: sentinelCheckSubjectivelyDown in sentinel.c 7.0.15. Boundary: this applies only if all replies name
 // that server.
-import { merge } from '../servers/merge';
+import { mergeSightings } from '../servers/merge';
 import type { Topology } from '../topology';
 import type { ServerGroup } from './watched';
 
@@ -13,7 +13,7 @@ import type { ServerGroup } from './watched';
 export function withReportedRole(group: ServerGroup): ServerGroup {
   const replies = group.watches.filter(({ self }) => self === null);
   if (!group.master || replies.length === 0) return group;
-  const { sightings, find } = merge(group.sightings);
+  const { sightings, find } = mergeSightings(group.sightings);
   const watched = find(group.master);
   if (replies.some(({ master }) => master && find(master) !== watched)) return group;
   const own = sightings.find(({ seen, index }) => index === watched && seen.isOwn && !seen.isSaved)?.seen;
@@ -31,7 +31,7 @@ export function withReportedRole(group: ServerGroup): ServerGroup {
  * Marks the server `name` as refusing writes if the sentinels watch it although it is a replica. A master in
  * a FAILOVER is exempt, since it is a replica only until that ends.
  */
-export const withReadOnly = (
+export const withWatchedReplicaRefusal = (
   servers: Topology['servers'],
   name: string | null,
   { isReplica }: ServerGroup,

@@ -3,15 +3,15 @@
 // Boundary: it answers only if exactly one server fits.
 import type { FindPod } from '../hosts/placement';
 import { firstLabel, isLocal, isMask } from '../sighting';
-import type { Owner, Sighting } from '../sighting';
+import type { OutputOwner, ServerSighting } from '../sighting';
 
 /** Returns the index of the server that a prompt or title refers to, or undefined unless exactly one fits. */
-export type Locate = (owner: Owner | null) => number | undefined;
+export type LocateServer = (owner: OutputOwner | null) => number | undefined;
 
-const keyOf = (host: string): string =>
+const hostKeyOf = (host: string): string =>
   isLocal(host) && !/^127\.\d+\.\d+\.(?!1$)/.test(host) ? 'localhost' : host.toLowerCase();
 
-export function directoryOf(servers: readonly Sighting[], findPod: FindPod): Locate {
+export function createServerLocator(servers: readonly ServerSighting[], findPod: FindPod): LocateServer {
   const byKey = new Map<string, Set<number>>();
   const add = (key: string, index: number) =>
     byKey.set(key, (byKey.get(key) ?? new Set<number>()).add(index));
@@ -20,7 +20,7 @@ export function directoryOf(servers: readonly Sighting[], findPod: FindPod): Loc
     const names = [host, hostname, pod?.name, pod?.ip].flatMap((name) =>
       name ? [name, firstLabel(name)] : [],
     );
-    for (const name of names) for (const end of ['', port]) add(`${keyOf(name)} ${end}`, index);
+    for (const name of names) for (const end of ['', port]) add(`${hostKeyOf(name)} ${end}`, index);
     add(`port ${port}`, index);
   }
   const only = (key: string): number | undefined => {
@@ -32,7 +32,8 @@ export function directoryOf(servers: readonly Sighting[], findPod: FindPod): Loc
   return (owner) => {
     if (!owner || isMask(owner.host)) return undefined;
     const { host, port } = owner;
-    const named = only(`${keyOf(host)} ${port ?? ''}`) ?? only(`${keyOf(firstLabel(host))} ${port ?? ''}`);
+    const named =
+      only(`${hostKeyOf(host)} ${port ?? ''}`) ?? only(`${hostKeyOf(firstLabel(host))} ${port ?? ''}`);
     // A prompt such as 127.0.0.1:7003> means the only server with that port.
     const isByPort = isLocal(host) && port !== 6379 && servers.length > 1;
     return named ?? (isByPort ? only(`port ${port}`) : undefined);

@@ -2,62 +2,62 @@
 // belong to.
 // Boundary: it adds no server. Settings whose server is unknown apply to all servers, and other such facts
 // are ignored.
-import type { Locate } from './directory';
-import { factsIn, isOfMaster, isOfSentinel, unusedFields } from '../parsers/infoFacts';
-import type { OwnFacts } from '../parsers/infoFacts';
-import type { Merged } from './merge';
-import { markOf } from './owners';
-import type { Recalled } from '../pastes/recalled';
-import { allOf, toPort } from '../sighting';
-import type { Scanned, Info, Owner, Sighting } from '../sighting';
+import type { LocateServer } from './directory';
+import { factsInInfo, isMasterInfo, isSentinelInfo, unusedInfoFields } from '../parsers/infoFacts';
+import type { InfoFacts } from '../parsers/infoFacts';
+import type { MergedServers } from './merge';
+import { processKeyOf } from './owners';
+import type { RecalledSettings } from '../pastes/recalled';
+import { itemsOfType, toPort } from '../sighting';
+import type { ScanItem, InfoReply, OutputOwner, ServerSighting } from '../sighting';
 import type { IgnoredFact, Settings } from '../topology';
-import { listedMaster, namedMaster } from '../cluster/untitled';
+import { listedMasterOf, masterNamedByInfo } from '../cluster/untitled';
 
 export interface ServerFacts {
   /** Finds the server of a prompt, also where only the other outputs under the same prompt identify it. */
-  readonly ofOwner: Locate;
+  readonly ofOwner: LocateServer;
   /** The facts about each server, in the order of the servers. */
-  readonly own: readonly OwnFacts[];
+  readonly own: readonly InfoFacts[];
   /** The settings whose server is unknown, which apply to all. */
   readonly shared: Settings;
   /** The index of the server that printed each INFO, where that is known. */
-  readonly infos: ReadonlyMap<Info, number>;
+  readonly infos: ReadonlyMap<InfoReply, number>;
   readonly ignored: readonly IgnoredFact[];
   /** The numbers of the lines that give a setting another value than an earlier line. */
   readonly contrary: readonly number[];
 }
 
-export function serverFactsOf(
-  found: readonly Scanned[],
-  merged: Merged,
-  locate: Locate,
-  recalled: readonly Recalled[],
+export function collectServerFacts(
+  found: readonly ScanItem[],
+  merged: MergedServers,
+  locate: LocateServer,
+  recalled: readonly RecalledSettings[],
 ): ServerFacts {
-  const infos = allOf(found, 'info').map(({ info }) => info);
-  const { ofInfo, ofOwner } = serversOf(infos, merged, locate);
+  const infos = itemsOfType(found, 'info').map(({ info }) => info);
+  const { ofInfo, ofOwner } = matchInfosToServers(infos, merged, locate);
   const downFor = new Map(
     merged.sightings.flatMap(({ seen, index }) => (seen.linkDownMs ? [[index, seen.linkDownMs / 1000]] : [])),
   );
-  const own = merged.servers.map(({ settings, zone, link }, index): OwnFacts => {
+  const own = merged.servers.map(({ settings, zone, link }, index): InfoFacts => {
     return { settings, zone, link, linkDownSeconds: downFor.get(index) ?? null, version: null };
   });
   const shared = new Map<string, string>();
   const ignored = new Set<string>();
   let version: string | null = null;
-  for (const name of infos.filter(isOfSentinel).flatMap((info) => unusedFields(info, 'sentinel')))
+  for (const name of infos.filter(isSentinelInfo).flatMap((info) => unusedInfoFields(info, 'sentinel')))
     ignored.add(name);
-  for (const info of infos.filter((one) => !isOfSentinel(one))) {
-    const facts = factsIn(info);
+  for (const info of infos.filter((one) => !isSentinelInfo(one))) {
+    const facts = factsInInfo(info);
     const index = ofInfo.get(info) ?? -1;
     const known = own[index];
-    for (const name of unusedFields(info, known ? 'server' : 'unknown')) ignored.add(name);
+    for (const name of unusedInfoFields(info, known ? 'server' : 'unknown')) ignored.add(name);
     version ??= facts.version;
     if (known) own[index] = joinFacts(known, facts);
     else
       for (const [name, value] of Object.entries(facts.settings))
         if (name !== 'replica-priority') shared.set(name, value);
   }
-  const { printed, contrary } = printedSettings(found, ofOwner);
+  const { printed, contrary } = groupSettingsByServer(found, ofOwner);
   const older = new Map<number | undefined, Settings>();
   for (const { place, settings } of recalled)
     older.set(locate(place), { ...older.get(locate(place)), ...settings });
@@ -81,7 +81,7 @@ export function serverFactsOf(
   };
 }
 
-const joinFacts = (known: OwnFacts, seen: OwnFacts): OwnFacts => ({
+const joinFacts = (known: InfoFacts, seen: InfoFacts): InfoFacts => ({
   settings: { ...known.settings, ...seen.settings },
   version: seen.version ?? known.version,
   zone: seen.zone ?? known.zone,
@@ -93,10 +93,10 @@ const joinFacts = (known: OwnFacts, seen: OwnFacts): OwnFacts => ({
  * Groups the pasted settings under keys such as `file 2` or `reply all`: their origin, and the index of their
  * server if it is known. Also returns the lines that contradict earlier ones.
  */
-function printedSettings(found: readonly Scanned[], locate: Locate) {
+function groupSettingsByServer(found: readonly ScanItem[], locate: LocateServer) {
   const printed = new Map<string, Record<string, string>>();
   const contrary: number[] = [];
-  for (const { line, owner, settings, isFile } of allOf(found, 'settings')) {
+  for (const { line, owner, settings, isFile } of itemsOfType(found, 'settings')) {
     const key = `${isFile ? 'file' : 'reply'} ${locate(owner) ?? 'all'}`;
     const known = printed.get(key) ?? {};
     const differs = ([name, value]: readonly [string, string]) =>
@@ -107,70 +107,77 @@ function printedSettings(found: readonly Scanned[], locate: Locate) {
   return { printed, contrary };
 }
 
-const promptOf = (owner: Owner | null): string => (owner ? `${owner.host} ${owner.port}` : '');
+const promptKeyOf = (owner: OutputOwner | null): string => (owner ? `${owner.host} ${owner.port}` : '');
 
-function serversOf(infos: readonly Info[], merged: Merged, locate: Locate) {
-  const ofInfo = new Map<Info, number>();
+function matchInfosToServers(infos: readonly InfoReply[], merged: MergedServers, locate: LocateServer) {
+  const ofInfo = new Map<InfoReply, number>();
   // A `myself` line or an INFO shows which server a prompt such as 127.0.0.1:6379> belongs to. It is null if
   // several do.
   const behind = new Map<string, number | null>();
-  const note = (owner: Owner | null, index: number | null): void => {
-    const earlier = behind.get(promptOf(owner));
-    behind.set(promptOf(owner), earlier === undefined || earlier === index ? index : null);
+  const note = (owner: OutputOwner | null, index: number | null): void => {
+    const earlier = behind.get(promptKeyOf(owner));
+    behind.set(promptKeyOf(owner), earlier === undefined || earlier === index ? index : null);
   };
   for (const { seen, index } of merged.sightings)
     if (seen.isOwn && seen.id !== null) note(seen.askedAs, index);
-  const ofServers = infos.filter((info) => !isOfSentinel(info));
+  const ofServers = infos.filter((info) => !isSentinelInfo(info));
   for (const info of ofServers) {
-    const asked = behind.get(promptOf(info.owner)) ?? -1;
+    const asked = behind.get(promptKeyOf(info.owner)) ?? -1;
     const isAsked = ofServers.length === 1 || !info.fields.has('role');
     const index =
-      merged.find({ runId: markOf(info) }) ??
-      locate(info.owner ?? portIn(info)) ??
-      (isAsked && info.fields.has('role') && fits(info, merged.servers[asked], merged) ? asked : undefined);
+      merged.find({ runId: processKeyOf(info) }) ??
+      locate(info.owner ?? ownerByPort(info)) ??
+      (isAsked && info.fields.has('role') && infoFitsServer(info, merged.servers[asked], merged)
+        ? asked
+        : undefined);
     if (index !== undefined) ofInfo.set(info, index);
     if (info.fields.has('role')) note(info.owner, index ?? null);
   }
   for (const info of ofServers) {
-    const asked = behind.get(promptOf(info.owner)) ?? null;
+    const asked = behind.get(promptKeyOf(info.owner)) ?? null;
     if (!ofInfo.has(info) && !info.fields.has('role') && asked !== null) ofInfo.set(info, asked);
   }
-  for (const [info, index] of alikeReplicas(ofServers, ofInfo, merged.servers)) ofInfo.set(info, index);
-  const ofOwner: Locate = (owner) =>
-    locate(owner) ?? (owner ? (behind.get(promptOf(owner)) ?? undefined) : undefined);
+  for (const [info, index] of matchIdenticalReplicas(ofServers, ofInfo, merged.servers))
+    ofInfo.set(info, index);
+  const ofOwner: LocateServer = (owner) =>
+    locate(owner) ?? (owner ? (behind.get(promptKeyOf(owner)) ?? undefined) : undefined);
   return { ofInfo, ofOwner };
 }
 
 /** Returns the port as the only clue to the server of an INFO that has no role, such as INFO server. */
-function portIn({ fields }: Info): Owner | null {
+function ownerByPort({ fields }: InfoReply): OutputOwner | null {
   const port = fields.has('role') ? null : toPort(fields.get('tcp_port'));
   return port === null ? null : { host: 'localhost', port };
 }
 
-function hasOtherMaster(info: Info, server: Sighting | undefined, merged: Merged): boolean {
-  const named = namedMaster(info, merged);
-  const listed = listedMaster(server, merged);
+function hasOtherMaster(info: InfoReply, server: ServerSighting | undefined, merged: MergedServers): boolean {
+  const named = masterNamedByInfo(info, merged);
+  const listed = listedMasterOf(server, merged);
   return named !== undefined && listed !== undefined && named !== listed;
 }
 
-const fits = (info: Info, server: Sighting | undefined, merged: Merged): boolean =>
+const infoFitsServer = (
+  info: InfoReply,
+  server: ServerSighting | undefined,
+  merged: MergedServers,
+): boolean =>
   server !== undefined &&
   !hasOtherMaster(info, server, merged) &&
-  isOfMaster(info) === (server.role === 'master') &&
+  isMasterInfo(info) === (server.role === 'master') &&
   (info.fields.get('tcp_port') ?? String(server.port)) === String(server.port);
 
 /**
  * Pairs the remaining untitled INFOs with the remaining replicas in any order, if there are equally many and
  * all INFOs say the same.
  */
-function alikeReplicas(
-  infos: readonly Info[],
-  placed: ReadonlyMap<Info, number>,
-  servers: readonly Sighting[],
+function matchIdenticalReplicas(
+  infos: readonly InfoReply[],
+  placed: ReadonlyMap<InfoReply, number>,
+  servers: readonly ServerSighting[],
 ) {
   const taken = new Set(placed.values());
-  const left = infos.filter((info) => !placed.has(info) && info.fields.has('role') && !isOfMaster(info));
+  const left = infos.filter((info) => !placed.has(info) && info.fields.has('role') && !isMasterInfo(info));
   const free = servers.flatMap(({ role }, index) => (role === 'replica' && !taken.has(index) ? [index] : []));
-  const isAlike = new Set(left.map((info) => JSON.stringify(factsIn(info)))).size === 1;
+  const isAlike = new Set(left.map((info) => JSON.stringify(factsInInfo(info)))).size === 1;
   return isAlike && left.length === free.length ? left.map((info, i) => [info, free[i] ?? -1] as const) : [];
 }

@@ -2,9 +2,9 @@
 // data. A full sync would delete it.
 // Boundary: it judges only by the key counts of both servers, from INFO keyspace or DBSIZE.
 import type { ServerFacts } from './facts';
-import { keysIn } from '../settings/memory';
-import { allOf, toCount } from '../sighting';
-import type { Scanned, Info } from '../sighting';
+import { keyCountsInInfo } from '../settings/memory';
+import { itemsOfType, toCount } from '../sighting';
+import type { ScanItem, InfoReply } from '../sighting';
 import type { Symptom } from '../symptomTypes';
 import type { Server, Topology } from '../topology';
 
@@ -12,36 +12,36 @@ import type { Server, Topology } from '../topology';
  * The tolerance when a master's uptime is compared with its replica's downtime. The master may have been
  * asked this much later.
  */
-const SLACK_SECONDS = 60;
+const UPTIME_SLACK_SECONDS = 60;
 
-const promotions = {
+const promotionCommands = {
   sentinel: 'SENTINEL FAILOVER',
   cluster: 'CLUSTER FAILOVER FORCE',
   replication: 'REPLICAOF NO ONE',
 } as const;
 
 /** What a server's INFO and DBSIZE replies say about its data. */
-interface Data {
+interface DatasetReport {
   readonly line: number;
-  readonly fields: Info['fields'];
+  readonly fields: InfoReply['fields'];
   /** The number of keys in each database. */
   readonly keys: ReadonlyMap<number, number>;
   /** Whether all other databases are known to be empty. INFO shows that, and DBSIZE does not. */
   readonly isWhole: boolean;
 }
 
-type Placed = Pick<ServerFacts, 'infos' | 'ofOwner'>;
+type ServerLookups = Pick<ServerFacts, 'infos' | 'ofOwner'>;
 
 /**
  * Returns one symptom that names all replicas with the last copy of the data, or none. Its `sign` is the
  * command that promotes one.
  */
-export function lastCopiesIn(
+export function lastCopySymptoms(
   { deployment, servers, watched }: Pick<Topology, 'deployment' | 'servers' | 'watched'>,
-  placed: Placed,
-  found: readonly Scanned[],
+  placed: ServerLookups,
+  found: readonly ScanItem[],
 ): readonly Symptom[] {
-  const data = dataIn(placed, found);
+  const data = datasetReportsIn(placed, found);
   const own = new Map(servers.map(({ name }, index) => [name, data.get(index)]));
   // A master that has answered may be unreachable only for its replicas.
   const runs = ({ state, role }: Server): boolean =>
@@ -55,7 +55,7 @@ export function lastCopiesIn(
   if (holders.length === 0) return [];
   const line = own.get(holders[0]?.name ?? '')?.line ?? 1;
   const name = holders.map((one) => one.name).join(', ');
-  return [{ kind: 'lastCopy', line, sign: promotions[deployment], name }];
+  return [{ kind: 'lastCopy', line, sign: promotionCommands[deployment], name }];
 }
 
 /**
@@ -64,10 +64,10 @@ export function lastCopiesIn(
  */
 export function withKeyCounts(
   { deployment, servers }: Pick<Topology, 'deployment' | 'servers'>,
-  placed: Placed,
-  found: readonly Scanned[],
+  placed: ServerLookups,
+  found: readonly ScanItem[],
 ): readonly Server[] {
-  const data = dataIn(placed, found);
+  const data = datasetReportsIn(placed, found);
   const hasRivals = servers.filter(({ role }) => role === 'master').length > 1;
   return servers.map((server, index) => {
     const own = data.get(index);
@@ -83,16 +83,24 @@ export function withKeyCounts(
  * Returns what each server reports about its data, by the server's index. Of two counts, the later one is
  * kept.
  */
-function dataIn({ infos, ofOwner }: Placed, found: readonly Scanned[]): ReadonlyMap<number, Data> {
-  const data = new Map<number, Data>();
-  const outputs = [...allOf(found, 'info').map(({ info }) => info), ...allOf(found, 'keyCount')];
+function datasetReportsIn(
+  { infos, ofOwner }: ServerLookups,
+  found: readonly ScanItem[],
+): ReadonlyMap<number, DatasetReport> {
+  const data = new Map<number, DatasetReport>();
+  const outputs = [...itemsOfType(found, 'info').map(({ info }) => info), ...itemsOfType(found, 'keyCount')];
   for (const output of outputs.toSorted((a, b) => a.line - b.line)) {
     const { line } = output;
     const index = 'fields' in output ? infos.get(output) : ofOwner(output.owner);
     if (index === undefined) continue;
-    const known: Data = data.get(index) ?? { line, fields: new Map(), keys: new Map(), isWhole: false };
+    const known: DatasetReport = data.get(index) ?? {
+      line,
+      fields: new Map(),
+      keys: new Map(),
+      isWhole: false,
+    };
     if ('fields' in output) {
-      const keys = keysIn(output);
+      const keys = keyCountsInInfo(output);
       const fields = new Map([...known.fields, ...output.fields]);
       data.set(index, { ...known, line, fields, ...(keys && { keys, isWhole: true }) });
     } else data.set(index, { ...known, keys: new Map(known.keys).set(output.database, output.keys) });
@@ -100,10 +108,10 @@ function dataIn({ infos, ofOwner }: Placed, found: readonly Scanned[]): Readonly
   return data;
 }
 
-function hasLostData(master: Data, replica: Data, { linkDownSeconds }: Server): boolean {
+function hasLostData(master: DatasetReport, replica: DatasetReport, { linkDownSeconds }: Server): boolean {
   const isCounted = (database: number): boolean =>
     [master, replica].every(({ keys, isWhole }) => isWhole || keys.has(database));
-  const sumOf = ({ keys }: Data): number =>
+  const sumOf = ({ keys }: DatasetReport): number =>
     [...keys].reduce((sum, [database, count]) => sum + (isCounted(database) ? count : 0), 0);
   const left = sumOf(master);
   const held = sumOf(replica);
@@ -112,7 +120,7 @@ function hasLostData(master: Data, replica: Data, { linkDownSeconds }: Server): 
   // INFO replication has no uptime. Then another replication id alone shows the restart.
   const uptime = toCount(master.fields.get('uptime_in_seconds')) ?? 0;
   const downFor = linkDownSeconds ?? -1;
-  const hasRestarted = downFor >= 0 && uptime <= downFor + SLACK_SECONDS;
+  const hasRestarted = downFor >= 0 && uptime <= downFor + UPTIME_SLACK_SECONDS;
   const history = replica.fields.get('master_replid');
   const known = ['master_replid', 'master_replid2'].map((name) => master.fields.get(name));
   const isForeign = history !== undefined && known[0] !== undefined && !known.includes(history);

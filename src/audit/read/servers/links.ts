@@ -1,10 +1,10 @@
 // Finds broken replication links from a master's INFO. It lists every connected replica, so a replica that is
 // missing there is not connected.
 // Boundary: replicas may be listed under other addresses, so their count decides whether any is missing.
-import { replicasIn } from '../parsers/info';
-import { isOfMaster } from '../parsers/infoFacts';
+import { replicasInInfo } from '../parsers/info';
+import { isMasterInfo } from '../parsers/infoFacts';
 import { toCount } from '../sighting';
-import type { Info } from '../sighting';
+import type { InfoReply } from '../sighting';
 import type { Server } from '../topology';
 
 /**
@@ -13,14 +13,14 @@ import type { Server } from '../topology';
  */
 export function withMissingLinks(
   servers: readonly Server[],
-  infos: ReadonlyMap<Info, number>,
+  infos: ReadonlyMap<InfoReply, number>,
 ): readonly Server[] {
   const missing = new Set<Server>();
   for (const [info, index] of infos) {
     const name = servers[index]?.name;
     const connected = toCount(info.fields.get('connected_slaves') ?? info.fields.get('connected_replicas'));
-    if (connected === null || !isOfMaster(info)) continue;
-    const listed = replicasIn(info);
+    if (connected === null || !isMasterInfo(info)) continue;
+    const listed = replicasInInfo(info);
     const replicas = servers.filter(({ master, state }) => master === name && state === 'ok');
     const isListed = ({ ip, hostname, port }: Server, among = listed): boolean =>
       among.some((one) => one.port === port && (one.host === ip || one.host === hostname));

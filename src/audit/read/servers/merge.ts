@@ -3,33 +3,33 @@
 // Boundary: servers have no names yet, and their masters are still references. readTopology.ts makes the
 // final servers.
 import { isIp } from '../sighting';
-import type { Reference, SeenOpenSlot, Sighting } from '../sighting';
-import { settleSlots } from '../cluster/slotOwners';
+import type { ServerReference, OpenSlotSighting, ServerSighting } from '../sighting';
+import { resolveSlotConflicts } from '../cluster/slotOwners';
 import type { Server } from '../topology';
 
 /** The result of merging sightings: one combined sighting for each server. */
-export interface Merged {
-  readonly servers: readonly Sighting[];
+export interface MergedServers {
+  readonly servers: readonly ServerSighting[];
   /** The original sightings, each with the index of its server. */
-  readonly sightings: readonly { readonly seen: Sighting; readonly index: number }[];
+  readonly sightings: readonly { readonly seen: ServerSighting; readonly index: number }[];
   /** The numbers of the lines that contradict an earlier one. */
   readonly contrary: readonly number[];
   /** Returns the index of the server with this id, run id or address. */
-  readonly find: (reference: Reference) => number | undefined;
+  readonly find: (reference: ServerReference) => number | undefined;
 }
 
-export function merge(sightings: readonly Sighting[]): Merged {
-  const servers: Sighting[] = [];
+export function mergeSightings(sightings: readonly ServerSighting[]): MergedServers {
+  const servers: ServerSighting[] = [];
   const contrary = new Set<number>();
   const indexes = new Map<string, number>();
-  const find = (reference: Reference) => indexes.get(keyOf(reference));
+  const find = (reference: ServerReference) => indexes.get(referenceKeyOf(reference));
   const placed = sightings.map((seen) => {
-    const index = indexOf(seen, servers, find) ?? servers.length;
+    const index = findKnownServer(seen, servers, find) ?? servers.length;
     const known = servers[index];
-    if (known && isContrary(known, seen)) contrary.add(seen.line);
-    servers[index] = known ? join(known, seen) : seen;
+    if (known && contradicts(known, seen)) contrary.add(seen.line);
+    servers[index] = known ? joinSightings(known, seen) : seen;
     for (const reference of referencesTo(seen)) {
-      const key = keyOf(reference);
+      const key = referenceKeyOf(reference);
       // A new server may have the address of one that failed. The address then refers to the one that runs.
       const other = servers[indexes.get(key) ?? index];
       if (!indexes.has(key) || (other && seen.id !== null && isGone(other) && !isGone(seen)))
@@ -38,22 +38,22 @@ export function merge(sightings: readonly Sighting[]): Merged {
     return { seen, index };
   });
   return {
-    servers: contrary.size > 0 ? settleSlots(servers) : servers,
+    servers: contrary.size > 0 ? resolveSlotConflicts(servers) : servers,
     sightings: placed,
     contrary: [...contrary],
     find,
   };
 }
 
-const isGone = ({ state }: Sighting): boolean => state !== 'ok';
+const isGone = ({ state }: ServerSighting): boolean => state !== 'ok';
 
-function keyOf(reference: Reference): string {
+function referenceKeyOf(reference: ServerReference): string {
   if ('id' in reference) return `id ${reference.id}`;
   if ('runId' in reference) return `run ${reference.runId}`;
   return `at ${reference.host.toLowerCase()} ${reference.port}`;
 }
 
-function referencesTo({ id, runId, host, hostname, port }: Sighting): readonly Reference[] {
+function referencesTo({ id, runId, host, hostname, port }: ServerSighting): readonly ServerReference[] {
   const hosts = port > 0 ? [host, hostname ?? ''].filter((one) => one !== '') : [];
   return [
     ...(id === null ? [] : [{ id }]),
@@ -62,7 +62,11 @@ function referencesTo({ id, runId, host, hostname, port }: Sighting): readonly R
   ];
 }
 
-function indexOf(seen: Sighting, servers: readonly Sighting[], find: Merged['find']): number | undefined {
+function findKnownServer(
+  seen: ServerSighting,
+  servers: readonly ServerSighting[],
+  find: MergedServers['find'],
+): number | undefined {
   const isOther = (index: number): boolean => {
     const id = servers[index]?.id ?? null;
     return id !== null && seen.id !== null && id !== seen.id;
@@ -72,12 +76,20 @@ function indexOf(seen: Sighting, servers: readonly Sighting[], find: Merged['fin
     .find((index) => index !== undefined && !isOther(index));
 }
 
-const severity: readonly Server['state'][] = ['ok', 'unreachable', 'fail?', 'handshake', 'noaddr', 'fail'];
+const statesBySeverity: readonly Server['state'][] = [
+  'ok',
+  'unreachable',
+  'fail?',
+  'handshake',
+  'noaddr',
+  'fail',
+];
 
-function join(known: Sighting, seen: Sighting): Sighting {
+function joinSightings(known: ServerSighting, seen: ServerSighting): ServerSighting {
   const isBetter = outweighs(seen, known);
   const [first, second] = isBetter ? [seen, known] : [known, seen];
-  const worse = severity.indexOf(seen.state) > severity.indexOf(known.state) ? seen.state : known.state;
+  const worse =
+    statesBySeverity.indexOf(seen.state) > statesBySeverity.indexOf(known.state) ? seen.state : known.state;
   const hasAnswered = [known, seen].some(({ isOwn, isSaved }) => isOwn && !isSaved);
   return {
     line: known.line,
@@ -96,8 +108,8 @@ function join(known: Sighting, seen: Sighting): Sighting {
     state: hasAnswered && (worse === 'unreachable' || worse === 'fail?') ? 'ok' : worse,
     ...((known.hasNoAddress ?? seen.hasNoAddress) && { hasNoAddress: true }),
     ...((known.isMasterForgotten ?? seen.isMasterForgotten) && { isMasterForgotten: true }),
-    migrating: union(known.migrating, seen.migrating),
-    importing: union(known.importing, seen.importing),
+    migrating: mergeOpenSlots(known.migrating, seen.migrating),
+    importing: mergeOpenSlots(known.importing, seen.importing),
     offset: known.offset ?? seen.offset,
     isOwn: first.isOwn,
     isSaved: first.isSaved,
@@ -113,21 +125,24 @@ function join(known: Sighting, seen: Sighting): Sighting {
  * Whether a new sighting overrides the known one. A reply overrides a file, and a server's report about
  * itself overrides those of others. Otherwise the higher epoch wins.
  */
-function outweighs(seen: Sighting, known: Sighting): boolean {
+function outweighs(seen: ServerSighting, known: ServerSighting): boolean {
   if (seen.isSaved !== known.isSaved) return known.isSaved;
   if (seen.isOwn === known.isOwn && seen.isOwnerGuessed !== known.isOwnerGuessed) return !seen.isOwnerGuessed;
   return seen.isOwn === known.isOwn ? (seen.epoch ?? 0) > (known.epoch ?? Infinity) : seen.isOwn;
 }
 
 /** Merges two lists of open slots. For the same slot, a master's own mark overrides that of its replica. */
-function union(known: readonly SeenOpenSlot[], seen: readonly SeenOpenSlot[]): readonly SeenOpenSlot[] {
+function mergeOpenSlots(
+  known: readonly OpenSlotSighting[],
+  seen: readonly OpenSlotSighting[],
+): readonly OpenSlotSighting[] {
   if (seen.length === 0) return known;
   const all = [...seen, ...known];
   const own = all.filter(({ isAtReplica }) => !isAtReplica);
   return [...new Map([...all, ...own].map((open) => [open.slot, open])).values()];
 }
 
-function isContrary(known: Sighting, seen: Sighting): boolean {
+function contradicts(known: ServerSighting, seen: ServerSighting): boolean {
   const isOtherRole = known.role !== null && seen.role !== null && known.role !== seen.role;
   if (known.isOwnerGuessed ?? seen.isOwnerGuessed) return isOtherRole;
   const isOtherRange =

@@ -1,41 +1,53 @@
 // Turns each INFO into sightings: of its own server, of the replicas that it lists, and of the master that it
 // names.
 // Boundary: an INFO's server gets an address only if a title or the other outputs give one.
-import { directoryOf } from './directory';
-import { replicasIn } from '../parsers/info';
-import { isOfMaster, linkIn } from '../parsers/infoFacts';
-import { merge } from './merge';
+import { createServerLocator } from './directory';
+import { replicasInInfo } from '../parsers/info';
+import { isMasterInfo, linkStateIn } from '../parsers/infoFacts';
+import { mergeSightings } from './merge';
 import type { FindPod } from '../hosts/placement';
-import { allOf, isIp, isLocal, isSame, keyOf, sighting, toCount, toPort } from '../sighting';
-import type { Scanned, Info, HostAndPort, Reference, Sighting } from '../sighting';
+import {
+  itemsOfType,
+  isIp,
+  isLocal,
+  isSameAddress,
+  addressKeyOf,
+  createSighting,
+  toCount,
+  toPort,
+} from '../sighting';
+import type { ScanItem, InfoReply, HostAndPort, ServerReference, ServerSighting } from '../sighting';
 import type { IgnoredFact } from '../topology';
-import { placesOfUntitled } from '../cluster/untitled';
+import { locateUntitledInfos } from '../cluster/untitled';
 
 /**
  * Returns all sightings in the scanned items, including those from INFO. `strangers` are addresses in an INFO
  * that the node list of its cluster does not have.
  */
-export function withInfos(
-  found: readonly Scanned[],
+export function collectSightings(
+  found: readonly ScanItem[],
   findPod: FindPod,
-): { readonly sightings: readonly Sighting[]; readonly strangers: readonly IgnoredFact[] } {
-  const others = allOf(found, 'server').map(({ seen }) => seen);
-  const infos = allOf(found, 'info').flatMap(({ info }) => (info.fields.has('role') ? [info] : []));
+): { readonly sightings: readonly ServerSighting[]; readonly strangers: readonly IgnoredFact[] } {
+  const others = itemsOfType(found, 'server').map(({ seen }) => seen);
+  const infos = itemsOfType(found, 'info').flatMap(({ info }) => (info.fields.has('role') ? [info] : []));
   if (infos.length === 0) return { sightings: others, strangers: [] };
-  const known = knownOf(infos, others, findPod);
+  const known = buildInfoContext(infos, others, findPod);
   if (!known.hasIds)
-    return { sightings: [...others, ...infos.flatMap((info) => ofServer(info, known))], strangers: [] };
-  const table = merge(others);
+    return {
+      sightings: [...others, ...infos.flatMap((info) => sightingsOfInfo(info, known))],
+      strangers: [],
+    };
+  const table = mergeSightings(others);
   const { find, servers } = table;
-  const inferred = placesOfUntitled(infos, titledIn(infos, known), table);
-  const placeOf = (info: Info) => known.placeOf(info) ?? inferred.get(info) ?? null;
-  const seen = infos.flatMap((info) => ofServer(info, { ...known, placeOf }));
+  const inferred = locateUntitledInfos(infos, addressesOfTitledInfos(infos, known), table);
+  const placeOf = (info: InfoReply) => known.placeOf(info) ?? inferred.get(info) ?? null;
+  const seen = infos.flatMap((info) => sightingsOfInfo(info, { ...known, placeOf }));
   // The INFO of a replica still has the address that its master has lost.
-  const withListedMaster = (one: Sighting): Sighting => {
+  const withListedMaster = (one: ServerSighting): ServerSighting => {
     const master = servers[find({ host: one.host, port: one.port }) ?? -1]?.master;
     return master && servers[find(master) ?? -1]?.state === 'noaddr' ? { ...one, master: null } : one;
   };
-  const isMember = (one: Sighting): boolean => find({ host: one.host, port: one.port }) !== undefined;
+  const isMember = (one: ServerSighting): boolean => find({ host: one.host, port: one.port }) !== undefined;
   return {
     sightings: [...others, ...seen.filter(isMember).map(withListedMaster)],
     strangers: seen.flatMap((one) =>
@@ -48,19 +60,29 @@ export function withInfos(
  * Returns the address of each INFO that its title identifies. A title with a remote IP address counts even if
  * no node has that address.
  */
-const titledIn = (infos: readonly Info[], known: Known): ReadonlyMap<Info, HostAndPort> =>
+const addressesOfTitledInfos = (
+  infos: readonly InfoReply[],
+  known: InfoContext,
+): ReadonlyMap<InfoReply, HostAndPort> =>
   new Map(
     infos.flatMap((info) => {
-      const title = titleOf(info, known);
+      const title = titleAddressOf(info, known);
       const place = known.placeOf(info) ?? (title && isIp(title.host) && !isLocal(title.host) ? title : null);
       return place ? [[info, place] as const] : [];
     }),
   );
 
-function knownOf(infos: readonly Info[], others: readonly Sighting[], findPod: FindPod): Known {
-  const named = infos.flatMap((info) => [...replicasIn(info), ...masterOf(info)]);
-  const { servers } = merge([...others, ...named.map(({ host, port }) => sighting(0, { host, port }))]);
-  const locate = directoryOf(servers, findPod);
+function buildInfoContext(
+  infos: readonly InfoReply[],
+  others: readonly ServerSighting[],
+  findPod: FindPod,
+): InfoContext {
+  const named = infos.flatMap((info) => [...replicasInInfo(info), ...masterOf(info)]);
+  const { servers } = mergeSightings([
+    ...others,
+    ...named.map(({ host, port }) => createSighting(0, { host, port })),
+  ]);
+  const locate = createServerLocator(servers, findPod);
   const masters = others.filter(
     ({ role, state, isSaved }) => role === 'master' && state === 'ok' && !isSaved,
   );
@@ -69,11 +91,15 @@ function knownOf(infos: readonly Info[], others: readonly Sighting[], findPod: F
   return {
     histories: historiesOf(infos),
     mastersOf: new Map(
-      others.flatMap((seen) => (seen.master && 'host' in seen.master ? [[keyOf(seen), seen.master]] : [])),
+      others.flatMap((seen) =>
+        seen.master && 'host' in seen.master ? [[addressKeyOf(seen), seen.master]] : [],
+      ),
     ),
     onlyMaster:
-      first && masters.every((other) => isSame(first, other)) ? { host: first.host, port: first.port } : null,
-    running: new Set([...masters, ...serving].map(keyOf)),
+      first && masters.every((other) => isSameAddress(first, other))
+        ? { host: first.host, port: first.port }
+        : null,
+    running: new Set([...masters, ...serving].map(addressKeyOf)),
     links: new Set(others.filter(({ role }) => role === 'replica').map(({ link }) => link)),
     hasSyncedIp: others.some(({ link, host }) => link === 'up' && isIp(host)),
     hasIds: others.some(({ id }) => id !== null),
@@ -89,43 +115,43 @@ function knownOf(infos: readonly Info[], others: readonly Sighting[], findPod: F
 }
 
 /** The addresses that the INFOs with one master_replid name. A master and its replicas share that id. */
-interface History {
+interface ReplicationHistory {
   readonly masters: HostAndPort[];
   replicas: readonly HostAndPort[];
 }
 
-function historiesOf(infos: readonly Info[]): ReadonlyMap<string, History> {
-  const histories = new Map<string, History>();
+function historiesOf(infos: readonly InfoReply[]): ReadonlyMap<string, ReplicationHistory> {
+  const histories = new Map<string, ReplicationHistory>();
   // Redis 3 has no such id, and it is often cut off. If there is one master, the INFOs without it belong
   // together.
-  const hasOneMaster = infos.filter(isOfMaster).length === 1;
+  const hasOneMaster = infos.filter(isMasterInfo).length === 1;
   for (const info of infos) {
     const id = info.fields.get('master_replid') ?? '';
     if (id === '' && !hasOneMaster) continue;
     const history = histories.get(id) ?? { masters: [], replicas: [] };
-    if (history.masters.length < MOST_MASTERS) history.masters.push(...masterOf(info));
-    if (history.replicas.length === 0) history.replicas = replicasIn(info);
+    if (history.masters.length < MAX_MASTERS_PER_HISTORY) history.masters.push(...masterOf(info));
+    if (history.replicas.length === 0) history.replicas = replicasInInfo(info);
     histories.set(id, history);
   }
   return histories;
 }
 
-const MOST_MASTERS = 10;
+const MAX_MASTERS_PER_HISTORY = 10;
 
 /** What all outputs together reveal, as far as it helps to find the server of an INFO. */
-interface Known {
-  readonly histories: ReadonlyMap<string, History>;
+interface InfoContext {
+  readonly histories: ReadonlyMap<string, ReplicationHistory>;
   /** The master of each replica that another output lists, by the replica's address. */
   readonly mastersOf: ReadonlyMap<string, HostAndPort>;
   readonly onlyMaster: HostAndPort | null;
   /** The addresses of the masters that a sentinel or a replica reaches. */
   readonly running: ReadonlySet<string>;
   /** The link states of the replicas that other outputs list. */
-  readonly links: ReadonlySet<Sighting['link']>;
+  readonly links: ReadonlySet<ServerSighting['link']>;
   readonly hasSyncedIp: boolean;
   readonly hasIds: boolean;
   /** Returns the address under which other outputs know the server in an INFO's title. */
-  readonly placeOf: (info: Info) => HostAndPort | null;
+  readonly placeOf: (info: InfoReply) => HostAndPort | null;
   /**
    * Whether every address is a loopback address. If not, a prompt such as 127.0.0.1:6379> may be on any
    * machine.
@@ -133,16 +159,16 @@ interface Known {
   readonly isAllLocal: boolean;
 }
 
-function ofServer(info: Info, known: Known): readonly Sighting[] {
+function sightingsOfInfo(info: InfoReply, known: InfoContext): readonly ServerSighting[] {
   const { line, fields } = info;
-  const isReplica = !isOfMaster(info);
+  const isReplica = !isMasterInfo(info);
   const [master] = masterOf(info);
-  const title = titleOf(info, known);
-  const found = isReplica ? placeOfReplica(info, known) : placeOfMaster(info, known);
+  const title = titleAddressOf(info, known);
+  const found = isReplica ? inferReplicaAddress(info, known) : inferMasterAddress(info, known);
   const located = known.placeOf(info);
   const place = located ?? (title && isIp(title.host) ? title : (found ?? title));
-  const runId = markOf(info);
-  const own = sighting(line, {
+  const runId = processKeyOf(info);
+  const own = createSighting(line, {
     host: place?.host ?? '',
     port: place?.port ?? toPort(fields.get('tcp_port')) ?? 0,
     hostname: title && !located && !isIp(title.host) ? title.host : null,
@@ -150,18 +176,18 @@ function ofServer(info: Info, known: Known): readonly Sighting[] {
     role: isReplica ? 'replica' : 'master',
     master: master ?? null,
     offset: toCount(fields.get(isReplica ? 'slave_repl_offset' : 'master_repl_offset')),
-    link: linkIn(info),
+    link: linkStateIn(info),
     isOwn: true,
   });
   const isLost = fields.get('master_link_status') === 'down' && fields.get('master_sync_in_progress') !== '1';
-  const state = isLost && master && !known.running.has(keyOf(master)) ? 'unreachable' : 'ok';
+  const state = isLost && master && !known.running.has(addressKeyOf(master)) ? 'unreachable' : 'ok';
   const isListed = !located && !isIp(place?.host ?? '') && isKnownElsewhere(info, known);
-  const reference: Reference | null = isListed ? null : (place ?? { runId });
+  const reference: ServerReference | null = isListed ? null : (place ?? { runId });
   return [
     ...(isListed ? [] : [own]),
-    ...(master ? [sighting(line, { ...master, state })] : []),
-    ...replicasIn(info).map(({ host, port, offset, link }) =>
-      sighting(line, { host, port, offset, link, role: 'replica', master: reference }),
+    ...(master ? [createSighting(line, { ...master, state })] : []),
+    ...replicasInInfo(info).map(({ host, port, offset, link }) =>
+      createSighting(line, { host, port, offset, link, role: 'replica', master: reference }),
     ),
   ];
 }
@@ -170,21 +196,21 @@ function ofServer(info: Info, known: Known): readonly Sighting[] {
  * Returns a key that identifies the process of an INFO: its run_id, or else a master's replication id, which
  * no two masters share. Without either, the key is made from the line number.
  */
-export function markOf(info: Info): string {
+export function processKeyOf(info: InfoReply): string {
   const { line, fields } = info;
   const runId = fields.get('run_id');
   if (runId) return runId;
-  const history = isOfMaster(info) ? fields.get('master_replid') : undefined;
+  const history = isMasterInfo(info) ? fields.get('master_replid') : undefined;
   return history === undefined ? `line ${line}` : `history ${history}`;
 }
 
-function masterOf({ fields }: Info): readonly HostAndPort[] {
+function masterOf({ fields }: InfoReply): readonly HostAndPort[] {
   const port = toPort(fields.get('master_port'));
   const host = fields.get('master_host') ?? '';
   return port !== null && host !== '' ? [{ host, port }] : [];
 }
 
-function titleOf({ owner, fields }: Info, { isAllLocal }: Known): HostAndPort | null {
+function titleAddressOf({ owner, fields }: InfoReply, { isAllLocal }: InfoContext): HostAndPort | null {
   if (!owner || (isLocal(owner.host) && !isAllLocal)) return null;
   return { host: owner.host, port: owner.port ?? toPort(fields.get('tcp_port')) ?? 6379 };
 }
@@ -193,14 +219,14 @@ function titleOf({ owner, fields }: Info, { isAllLocal }: Known): HostAndPort | 
  * Infers the address of the master that printed an INFO from its replicas: from an INFO with the same
  * replication id, or from another output about a replica that it lists.
  */
-function placeOfMaster(
-  info: Info,
-  { histories, mastersOf, onlyMaster, hasSyncedIp }: Known,
+function inferMasterAddress(
+  info: InfoReply,
+  { histories, mastersOf, onlyMaster, hasSyncedIp }: InfoContext,
 ): HostAndPort | null {
   const history = histories.get(info.fields.get('master_replid') ?? '');
-  const listed = replicasIn(info);
-  const named = history?.masters.find((place) => !listed.some((replica) => isSame(replica, place)));
-  const [told] = listed.flatMap((replica) => mastersOf.get(keyOf(replica)) ?? []);
+  const listed = replicasInInfo(info);
+  const named = history?.masters.find((place) => !listed.some((replica) => isSameAddress(replica, place)));
+  const [told] = listed.flatMap((replica) => mastersOf.get(addressKeyOf(replica)) ?? []);
   // The sentinels' only master has replicas, so one without any may be a second master. So may one that lists
   // other addresses than those of the replicas in sync.
   const isForeign = hasSyncedIp && listed.every(({ host }) => isIp(host));
@@ -211,7 +237,7 @@ function placeOfMaster(
  * Infers the address of the replica that printed an INFO, if the master with the same replication id lists
  * only one replica, or only one with its port.
  */
-function placeOfReplica({ fields }: Info, { histories }: Known): HostAndPort | null {
+function inferReplicaAddress({ fields }: InfoReply, { histories }: InfoContext): HostAndPort | null {
   const all = histories.get(fields.get('master_replid') ?? '')?.replicas ?? [];
   const listed = all.length > 1 ? all.filter(({ port }) => port === toPort(fields.get('tcp_port'))) : all;
   const [only] = listed.length === 1 && fields.get('master_link_status') !== 'down' ? listed : [];
@@ -222,9 +248,9 @@ function placeOfReplica({ fields }: Info, { histories }: Known): HostAndPort | n
  * Whether another output already lists this INFO's server by its address, so that a sighting without an
  * address would count it twice.
  */
-function isKnownElsewhere(info: Info, { histories, links, hasIds }: Known): boolean {
+function isKnownElsewhere(info: InfoReply, { histories, links, hasIds }: InfoContext): boolean {
   if (hasIds) return true;
-  if (isOfMaster(info)) return false;
+  if (isMasterInfo(info)) return false;
   if (info.fields.get('master_link_status') === 'down') return links.has('down') || links.has(null);
   const history = histories.get(info.fields.get('master_replid') ?? '');
   return (history?.replicas.length ?? 0) > 0 || links.size > 0;

@@ -2,18 +2,18 @@
 // cluster. Counted twice, a replica would look like a spare copy.
 // Boundary: unless the outputs prove two servers, it assumes one and reports the guess. identity.ts does this
 // for masters.
-import { replicasIn } from '../parsers/info';
-import { merge } from './merge';
-import type { Merged } from './merge';
+import { replicasInInfo } from '../parsers/info';
+import { mergeSightings } from './merge';
+import type { MergedServers } from './merge';
 import type { FindPod } from '../hosts/placement';
-import { allOf, firstLabel, isIp, isMask } from '../sighting';
-import type { Scanned, Sighting } from '../sighting';
+import { itemsOfType, firstLabel, isIp, isMask } from '../sighting';
+import type { ScanItem, ServerSighting } from '../sighting';
 import type { Symptom } from '../symptomTypes';
 import type { ServerGroup } from '../sentinel/watched';
 
-interface Replica {
+interface ReplicaCandidate {
   readonly index: number;
-  readonly server: Sighting;
+  readonly server: ServerSighting;
   readonly master: number | undefined;
   /** The replica's own IP, or that of its pod. */
   readonly ip: string | undefined;
@@ -25,30 +25,32 @@ interface Replica {
   readonly lists: readonly (number | 'sentinels')[];
 }
 
-type Pair = readonly [alias: Replica, other: Replica];
+type AliasPair = readonly [alias: ReplicaCandidate, other: ReplicaCandidate];
 
 /** Further replicas are not compared, since each is compared with all others. */
-const MOST_REPLICAS = 100;
+const MAX_COMPARED_REPLICAS = 100;
 
 /** Returns the group with each replica's aliases merged, and a symptom if that involved a guess. */
-export function withReplicasOnce(
-  found: readonly Scanned[],
+export function mergeReplicaAliases(
+  found: readonly ScanItem[],
   group: ServerGroup,
   findPod: FindPod,
 ): { readonly group: ServerGroup; readonly guesses: readonly Symptom[] } {
   if (found.some(({ type }) => type === 'cluster')) return { group, guesses: [] };
-  const merged = merge(group.sightings);
+  const merged = mergeSightings(group.sightings);
   const replicas = replicasOf(merged, findPod);
   const pairs = replicas
     .filter(({ server: { host } }) => !isIp(host))
     .flatMap((alias) =>
-      replicas.flatMap((other) => (mayBeOne(alias, other) ? [[alias, other] as const] : [])),
+      replicas.flatMap((other) => (mayBeSameReplica(alias, other) ? [[alias, other] as const] : [])),
     );
-  const proven = disjoint(pairs.filter(isProven));
-  const open = pairs.filter((pair) => isOpen(pair) && pair.every((one) => !proven.flat().includes(one)));
-  const counted = countIn(found, group);
+  const proven = disjointPairs(pairs.filter(isProvenAlias));
+  const open = pairs.filter(
+    (pair) => isPlausibleAlias(pair) && pair.every((one) => !proven.flat().includes(one)),
+  );
+  const counted = replicaCountIn(found, group);
   const surplus = Math.max(0, replicas.length - proven.length - (counted ?? 0));
-  const likely = disjoint(open).slice(0, surplus);
+  const likely = disjointPairs(open).slice(0, surplus);
   const isGuess = counted === null || open.length > likely.length;
   const others = new Map([...proven, ...likely].map(([alias, other]) => [alias.index, other.server]));
   if (others.size === 0) return { group, guesses: [] };
@@ -68,9 +70,12 @@ export function withReplicasOnce(
   };
 }
 
-function replicasOf({ servers, sightings, find }: Merged, findPod: FindPod): readonly Replica[] {
+function replicasOf(
+  { servers, sightings, find }: MergedServers,
+  findPod: FindPod,
+): readonly ReplicaCandidate[] {
   const all = [...servers.entries()].filter(([, { role }]) => role === 'replica');
-  return all.slice(0, MOST_REPLICAS).map(([index, server]) => {
+  return all.slice(0, MAX_COMPARED_REPLICAS).map(([index, server]) => {
     const about = sightings.flatMap((one) => (one.index === index ? one.seen : []));
     return {
       index,
@@ -86,7 +91,7 @@ function replicasOf({ servers, sightings, find }: Merged, findPod: FindPod): rea
 const differ = (one: string | undefined, other: string | undefined): boolean =>
   one !== undefined && other !== undefined && one !== other;
 
-const mayBeOne = (alias: Replica, other: Replica): boolean =>
+const mayBeSameReplica = (alias: ReplicaCandidate, other: ReplicaCandidate): boolean =>
   alias !== other &&
   [alias, other].every(({ server: { host } }) => host !== '' && !isMask(host)) &&
   alias.server.port === other.server.port &&
@@ -95,28 +100,29 @@ const mayBeOne = (alias: Replica, other: Replica): boolean =>
   !differ(alias.runId, other.runId);
 
 /** Whether the two are certainly one server: by its pod, or as the short and the long form of a name. */
-const isProven = ([alias, other]: Pair): boolean =>
+const isProvenAlias = ([alias, other]: AliasPair): boolean =>
   isIp(other.server.host) ? alias.ip === other.ip : alias.server.host === firstLabel(other.server.host);
 
-const isFit = ({ server: { state, link } }: Replica): boolean => state === 'ok' && link !== 'down';
+const isHealthy = ({ server: { state, link } }: ReplicaCandidate): boolean =>
+  state === 'ok' && link !== 'down';
 
 /**
  * Whether a name and an IP address may be guessed to be one replica. One that is down and one that runs are
  * left as two, which adds no working copy.
  */
-const isOpen = ([alias, other]: Pair): boolean =>
+const isPlausibleAlias = ([alias, other]: AliasPair): boolean =>
   isIp(other.server.host) &&
   other.server.hostname === null &&
-  isFit(alias) === isFit(other) &&
+  isHealthy(alias) === isHealthy(other) &&
   !alias.lists.some((list) => other.lists.includes(list));
 
-function disjoint(pairs: readonly Pair[]): readonly Pair[] {
-  const taken = new Set<Replica>();
+function disjointPairs(pairs: readonly AliasPair[]): readonly AliasPair[] {
+  const taken = new Set<ReplicaCandidate>();
   return pairs.filter(([one, other]) => !taken.has(one) && !taken.has(other) && taken.add(one).add(other));
 }
 
 /** Returns the highest number of replicas that one output counts, or null if none counts any. */
-function countIn(found: readonly Scanned[], { watched }: ServerGroup): number | null {
-  const listed = allOf(found, 'info').map(({ info }) => replicasIn(info).length);
+function replicaCountIn(found: readonly ScanItem[], { watched }: ServerGroup): number | null {
+  const listed = itemsOfType(found, 'info').map(({ info }) => replicasInInfo(info).length);
   return listed.reduce((most, count) => Math.max(most, count), watched?.replicas ?? 0) || null;
 }

@@ -3,18 +3,18 @@
 // Boundary: a name is unique, has at most 40 characters of [A-Za-z0-9._-], and is not one that the simulation
 // uses for something else.
 import { isIp } from '../sighting';
-import type { Pod, Sighting } from '../sighting';
+import type { Pod, ServerSighting } from '../sighting';
 
-const LONGEST = 40;
+const MAX_NAME_LENGTH = 40;
 const USUAL_PORT = 6379;
-const isTaken = (name: string): boolean => /^(?:[cpswz]\d+|op|clients|outside)$/.test(name);
+const isReservedName = (name: string): boolean => /^(?:[cpswz]\d+|op|clients|outside)$/.test(name);
 
 /**
  * Returns a short unique name for each server, in their order. `pods` has each server's pod, where it is
  * known.
  */
 export function nameServers(
-  servers: readonly Sighting[],
+  servers: readonly ServerSighting[],
   pods: readonly (Pod | undefined)[],
 ): readonly string[] {
   const byHost = hostNamesOf(servers);
@@ -29,30 +29,30 @@ export function nameServers(
   );
   for (const [i, server] of inOrder) {
     const name = byPod[i] || byHost[i] || byAddress[i] || server.id?.slice(0, 8) || (server.role ?? 'master');
-    const unique = uniqueName(legal(name), used);
+    const unique = uniqueName(toLegalName(name), used);
     used.add(unique);
     names[i] = unique;
   }
   return names;
 }
 
-function legal(name: string): string {
+function toLegalName(name: string): string {
   const plain = name
     .replace(/[^\w.-]/g, '-')
-    .slice(-LONGEST)
+    .slice(-MAX_NAME_LENGTH)
     .replace(/^[._-]+/, '');
-  return isTaken(plain) || plain === '' ? `node-${plain}` : plain;
+  return isReservedName(plain) || plain === '' ? `node-${plain}` : plain;
 }
 
 function uniqueName(name: string, used: ReadonlySet<string>): string {
   for (let number = 1; ; number++) {
     const end = number === 1 ? '' : `-${number}`;
-    const tried = name.slice(0, LONGEST - end.length) + end;
+    const tried = name.slice(0, MAX_NAME_LENGTH - end.length) + end;
     if (!used.has(tried)) return tried;
   }
 }
 
-const isSame = (values: readonly unknown[]): boolean => new Set(values).size <= 1;
+const areAllEqual = (values: readonly unknown[]): boolean => new Set(values).size <= 1;
 const isUnique = (values: readonly unknown[]): boolean => new Set(values).size === values.length;
 
 /**
@@ -60,11 +60,11 @@ const isUnique = (values: readonly unknown[]): boolean => new Set(values).size =
  * cache-0.cache-headless.shop.svc, and otherwise all labels that differ. It is empty for a server without a
  * host name.
  */
-function hostNamesOf(servers: readonly Sighting[]): readonly string[] {
+function hostNamesOf(servers: readonly ServerSighting[]): readonly string[] {
   const names = servers.map(({ host, hostname }) => hostname ?? (isIp(host) ? '' : host));
   const labels = names.filter((name) => name !== '').map((name) => name.split('.'));
   const shortest = labels.reduce((least, { length }) => Math.min(least, length), labels[0]?.length ?? 0);
-  const isShared = (at: number): boolean => isSame(labels.map((label) => label.at(at)));
+  const isShared = (at: number): boolean => areAllEqual(labels.map((label) => label.at(at)));
   let first = 0;
   while (first < shortest - 1 && isShared(first)) first++;
   let last = 0;
@@ -78,7 +78,7 @@ function hostNamesOf(servers: readonly Sighting[]): readonly string[] {
       .join('.'),
   );
   // These servers are on one machine, so their ports distinguish them.
-  if (isSame(names)) return names.map((name) => (names.length === 1 ? (name.split('.')[0] ?? '') : ''));
+  if (areAllEqual(names)) return names.map((name) => (names.length === 1 ? (name.split('.')[0] ?? '') : ''));
   return short.map((name, i) => {
     const isAlone = short.filter((other) => other === name).length === 1;
     return name === '' || isAlone ? name : `${name}-${servers[i]?.port ?? 0}`;
@@ -86,13 +86,13 @@ function hostNamesOf(servers: readonly Sighting[]): readonly string[] {
 }
 
 /** Returns a name for each server from its IP address and port. It is empty where neither is known. */
-function addressNamesOf(servers: readonly Sighting[]): readonly string[] {
+function addressNamesOf(servers: readonly ServerSighting[]): readonly string[] {
   const placed = servers.filter(({ host }) => isIp(host));
   const hosts = [...new Set(placed.map(({ host }) => host))];
   const isOneMachine =
     hosts.length === 0 ? isUnique(servers.map(({ port }) => port)) : hosts.length === 1 && placed.length > 1;
-  const needsPort = !isUnique(placed.map(({ host }) => host)) && !isSame(placed.map(({ port }) => port));
-  const ends = shortEnds(hosts);
+  const needsPort = !isUnique(placed.map(({ host }) => host)) && !areAllEqual(placed.map(({ port }) => port));
+  const ends = shortestUniqueSuffixes(hosts);
   return servers.map(({ id, host, port }) => {
     if (!isIp(host) && ((id === null && host === '') || !isOneMachine)) return '';
     if (isOneMachine) return port > 0 ? `${port}` : '';
@@ -108,15 +108,17 @@ function addressNamesOf(servers: readonly Sighting[]): readonly string[] {
  * Returns the suffixes of an IP address, the shortest first: 1, 0.1, 0.0.1 and 10.0.0.1. The colons of IPv6
  * become dashes.
  */
-function endsOf(host: string): readonly string[] {
+function addressSuffixesOf(host: string): readonly string[] {
   const parts = host.split(/[:.]/).filter((part) => part !== '');
   const sign = host.includes(':') ? '-' : '.';
   return parts.map((_, i) => parts.slice(-1 - i).join(sign));
 }
 
 /** Maps each IP address to its shortest suffix that no other address has. */
-function shortEnds(hosts: readonly string[]): ReadonlyMap<string, string> {
+function shortestUniqueSuffixes(hosts: readonly string[]): ReadonlyMap<string, string> {
   const uses = new Map<string, number>();
-  for (const end of hosts.flatMap(endsOf)) uses.set(end, (uses.get(end) ?? 0) + 1);
-  return new Map(hosts.map((host) => [host, endsOf(host).find((end) => uses.get(end) === 1) ?? host]));
+  for (const end of hosts.flatMap(addressSuffixesOf)) uses.set(end, (uses.get(end) ?? 0) + 1);
+  return new Map(
+    hosts.map((host) => [host, addressSuffixesOf(host).find((end) => uses.get(end) === 1) ?? host]),
+  );
 }

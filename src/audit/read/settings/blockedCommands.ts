@@ -1,9 +1,9 @@
 // Finds commands that replication or a failover needs, and that rename-command or an ACL blocks.
 // Source: sentinelSendSlaveOf and syncWithMaster of Redis 7.0.15. Boundary: a symptom never contains a
 // command's new name, which may be a secret.
-import { allows, HELLO_CHANNEL, isEnabled } from './acl';
-import type { Configured } from './ownSettings';
-import type { Directive } from '../sighting';
+import { aclAllows, HELLO_CHANNEL, isAclUserEnabled } from './acl';
+import type { ConfiguredServer } from './ownSettings';
+import type { ConfigDirective } from '../sighting';
 import type { Symptom } from '../symptomTypes';
 import type { Topology } from '../topology';
 
@@ -11,9 +11,9 @@ import type { Topology } from '../topology';
  * The commands with which a sentinel promotes a replica. It sends them in one MULTI, so one that is refused
  * aborts all. Without MULTI they run one by one.
  */
-const promotion = ['slaveof', 'config|rewrite', 'client|kill', 'exec'];
-const watching = ['ping', 'info', 'publish', 'subscribe', HELLO_CHANNEL];
-const copying = ['psync', 'replconf'];
+const promotionCommands = ['slaveof', 'config|rewrite', 'client|kill', 'exec'];
+const monitoringCommands = ['ping', 'info', 'publish', 'subscribe', HELLO_CHANNEL];
+const replicationCommands = ['psync', 'replconf'];
 
 /**
  * How certain it is that a command is blocked: `sure` by the text, `likely` unless a missing file makes up
@@ -21,17 +21,17 @@ const copying = ['psync', 'replconf'];
  */
 type Certainty = 'sure' | 'likely' | 'possible';
 
-interface Block {
+interface CommandBlock {
   readonly certainty: Certainty;
   readonly sign: string;
 }
 
-export interface Access extends Configured {
+export interface ServerAccess extends ConfiguredServer {
   /** The commands that the server has rejected as unknown, in lower case. */
   readonly unknown: readonly string[];
 }
 
-type Files = readonly (readonly Directive[])[];
+type SentinelFiles = readonly (readonly ConfigDirective[])[];
 
 const linesOf = (value = ''): readonly (readonly string[])[] =>
   value.split('\n').flatMap((line) => (line === '' ? [] : [line.split(' ')]));
@@ -41,7 +41,11 @@ const linesOf = (value = ''): readonly (readonly string[])[] =>
  * which may give them the new name. It is null if the sender is not a sentinel, and so cannot learn that
  * name.
  */
-function byName({ settings, unknown }: Access, command: string, files: Files | null): Block | null {
+function blockByRename(
+  { settings, unknown }: ServerAccess,
+  command: string,
+  files: SentinelFiles | null,
+): CommandBlock | null {
   const [name = ''] = command.split('|');
   const isAbout = ([first]: readonly string[]): boolean => first?.toLowerCase() === name;
   const renamed = linesOf(settings['rename-command']).find(isAbout);
@@ -61,54 +65,67 @@ function byName({ settings, unknown }: Access, command: string, files: Files | n
  * Returns how the server's ACL blocks a command for this login, or null. User names are hidden, so any user
  * except `default` may be the one that logs in.
  */
-function byUser({ settings }: Access, command: string, login: 'default' | 'other' | 'unknown'): Block | null {
+function blockByAcl(
+  { settings }: ServerAccess,
+  command: string,
+  login: 'default' | 'other' | 'unknown',
+): CommandBlock | null {
   const users = linesOf(settings['user']);
   const usual = users.find(([name]) => name === 'default');
-  const others = users.filter((rules) => rules !== usual && isEnabled(rules));
+  const others = users.filter((rules) => rules !== usual && isAclUserEnabled(rules));
   const sign = `user -${command === HELLO_CHANNEL ? `&${command}` : command}`;
-  const isUsualBlocked = usual !== undefined && !allows(usual, command);
+  const isUsualBlocked = usual !== undefined && !aclAllows(usual, command);
   if (login === 'default') return isUsualBlocked ? { certainty: 'sure', sign } : null;
   if (login === 'unknown' && !isUsualBlocked) return null;
-  if (others.some((rules) => allows(rules, command)))
-    return login === 'unknown' && usual && isEnabled(usual) ? { certainty: 'possible', sign } : null;
+  if (others.some((rules) => aclAllows(rules, command)))
+    return login === 'unknown' && usual && isAclUserEnabled(usual) ? { certainty: 'possible', sign } : null;
   if (others.length > 0) return { certainty: 'sure', sign };
   if (!isUsualBlocked) return null;
   return { certainty: login === 'other' || settings['aclfile'] ? 'likely' : 'sure', sign };
 }
 
-function loginOf(files: Files): 'default' | 'other' | 'unknown' {
+function loginOf(files: SentinelFiles): 'default' | 'other' | 'unknown' {
   const named = files.map((file) =>
     file.some(({ name, args }) => name === 'auth-user' && args[0] !== 'default'),
   );
   return new Set(named).size !== 1 ? 'unknown' : named[0] ? 'other' : 'default';
 }
 
-const forSentinels = (one: Access, commands: readonly string[], files: Files): readonly Block[] =>
-  commands.flatMap((command) => byName(one, command, files) ?? byUser(one, command, loginOf(files)) ?? []);
+const blocksForSentinels = (
+  one: ServerAccess,
+  commands: readonly string[],
+  files: SentinelFiles,
+): readonly CommandBlock[] =>
+  commands.flatMap(
+    (command) => blockByRename(one, command, files) ?? blockByAcl(one, command, loginOf(files)) ?? [],
+  );
 
-function againstPromotion(one: Access, files: Files): readonly Block[] {
-  const hasMulti = forSentinels(one, ['multi'], files).length === 0;
-  return forSentinels(one, hasMulti ? promotion : ['slaveof'], files);
+function blocksOfPromotion(one: ServerAccess, files: SentinelFiles): readonly CommandBlock[] {
+  const hasMulti = blocksForSentinels(one, ['multi'], files).length === 0;
+  return blocksForSentinels(one, hasMulti ? promotionCommands : ['slaveof'], files);
 }
 
 /**
  * Whether this server is a replica that certainly refuses the commands with which sentinels would promote it.
  */
-export const isUnpromotable = (one: Access, files: Files): boolean =>
-  one.server.role === 'replica' && againstPromotion(one, files).some(({ certainty }) => certainty === 'sure');
+export const isUnpromotable = (one: ServerAccess, files: SentinelFiles): boolean =>
+  one.server.role === 'replica' &&
+  blocksOfPromotion(one, files).some(({ certainty }) => certainty === 'sure');
 
-export function blockedCommands(
+export function blockedCommandSymptoms(
   deployment: Topology['deployment'],
-  all: readonly Access[],
-  files: Files,
+  all: readonly ServerAccess[],
+  files: SentinelFiles,
 ): readonly Symptom[] {
   const hasMasterUser = all.some(({ settings }) => settings['masteruser']);
   const isUsualLogin = all.every(({ settings }) => settings['masteruser'] === '');
-  const isSilent = ({ server, hasFile }: Access): boolean => server.role === 'replica' && !hasFile;
+  const isSilent = ({ server, hasFile }: ServerAccess): boolean => server.role === 'replica' && !hasFile;
   return all.flatMap((one) => {
     const blocked = (commands: readonly string[], login: 'default' | 'other' | 'unknown' = 'unknown') =>
-      commands.flatMap((command) => byName(one, command, null) ?? byUser(one, command, login) ?? []);
-    const as = (kind: Symptom['kind'], blocks: readonly Block[]): readonly Symptom[] =>
+      commands.flatMap(
+        (command) => blockByRename(one, command, null) ?? blockByAcl(one, command, login) ?? [],
+      );
+    const as = (kind: Symptom['kind'], blocks: readonly CommandBlock[]): readonly Symptom[] =>
       blocks.map(({ certainty, sign }) => ({
         kind: certainty === 'possible' && kind === 'blockedCommand' ? 'riskySetting' : kind,
         line: one.line,
@@ -122,12 +139,12 @@ export function blockedCommands(
     return [
       ...(deployment === 'sentinel'
         ? [
-            ...as(mayDecide ? 'blockedCommand' : 'riskySetting', againstPromotion(one, files)),
-            ...as('blockedCommand', forSentinels(one, watching, files)),
-            ...as('riskySetting', forSentinels(one, ['multi'], files)),
+            ...as(mayDecide ? 'blockedCommand' : 'riskySetting', blocksOfPromotion(one, files)),
+            ...as('blockedCommand', blocksForSentinels(one, monitoringCommands, files)),
+            ...as('riskySetting', blocksForSentinels(one, ['multi'], files)),
           ]
         : []),
-      ...as('blockedCommand', all.length > 1 ? blocked(copying, login) : []),
+      ...as('blockedCommand', all.length > 1 ? blocked(replicationCommands, login) : []),
       ...as('blockedCommand', deployment === 'cluster' ? blocked(['cluster|slots']) : []),
       ...as(
         'blockedFix',

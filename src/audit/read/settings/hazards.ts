@@ -2,44 +2,44 @@
 // promoted, and adds symptoms.
 // Boundary: it combines blockedCommands.ts and riskySettings.ts. verdict/symptoms.ts decides what each kind
 // means for the verdict.
-import { blockedCommands, isUnpromotable } from './blockedCommands';
-import type { Access } from './blockedCommands';
-import type { Locate } from '../servers/directory';
-import type { Line } from '../text/lines';
-import { configuredIn, isOfSentinelPort, sentinelFilesIn } from './ownSettings';
-import { riskySentinelSettings, riskyServerSettings } from './riskySettings';
-import { allOf } from '../sighting';
-import type { Scanned, Info } from '../sighting';
+import { blockedCommandSymptoms, isUnpromotable } from './blockedCommands';
+import type { ServerAccess } from './blockedCommands';
+import type { LocateServer } from '../servers/directory';
+import type { PastedLine } from '../text/lines';
+import { configuredServersIn, hasSentinelPort, sentinelFilesIn } from './ownSettings';
+import { riskySentinelSymptoms, riskyServerSymptoms } from './riskySettings';
+import { itemsOfType } from '../sighting';
+import type { ScanItem, InfoReply } from '../sighting';
 import type { Symptom } from '../symptomTypes';
 import type { Topology } from '../topology';
 
-interface Evidence {
-  readonly lines: readonly Line[];
-  readonly found: readonly Scanned[];
-  readonly locate: Locate;
+interface HazardEvidence {
+  readonly lines: readonly PastedLine[];
+  readonly found: readonly ScanItem[];
+  readonly locate: LocateServer;
   /** The index of the server that printed each INFO. */
-  readonly infos: ReadonlyMap<Info, number>;
+  readonly infos: ReadonlyMap<InfoReply, number>;
 }
 
-export function withHazards(topology: Topology, evidence: Evidence): Topology {
+export function withSettingHazards(topology: Topology, evidence: HazardEvidence): Topology {
   const { deployment, managed } = topology;
   const { found, locate } = evidence;
   // Managed services rename commands, and do not need them for a failover.
   if (managed) return topology;
-  const refused = allOf(found, 'unknownCommand').map((one) => ({ ...one, index: locate(one.owner) }));
-  const all = configuredIn(topology, found, locate).map((one, index): Access => {
+  const refused = itemsOfType(found, 'unknownCommand').map((one) => ({ ...one, index: locate(one.owner) }));
+  const all = configuredServersIn(topology, found, locate).map((one, index): ServerAccess => {
     const own = refused.filter((reply) => reply.index === index);
     return { ...one, unknown: own.map(({ command }) => command), line: own[0]?.line ?? one.line };
   });
   const files = sentinelFilesIn(topology, found);
   const isWatched = deployment === 'sentinel';
   const barred = new Set(all.flatMap((one) => (isWatched && isUnpromotable(one, files) ? one.server : [])));
-  const isProven = firstChoices(all).some(({ server }) => barred.has(server));
+  const isProven = preferredReplicas(all).some(({ server }) => barred.has(server));
   // A sentinel has no CONFIG either, so the reply of an unknown process proves nothing.
   const unplaced = refused
     .filter(
       ({ index, owner, command }) =>
-        index === undefined && command === 'config' && !isOfSentinelPort(topology, owner),
+        index === undefined && command === 'config' && !hasSentinelPort(topology, owner),
     )
     .map(({ line }): Symptom => ({
       kind: 'riskySetting',
@@ -48,12 +48,14 @@ export function withHazards(topology: Topology, evidence: Evidence): Topology {
       name: '',
     }));
   const symptoms = [
-    ...endpoints(topology, all, evidence.lines),
+    ...endpointSymptoms(topology, all, evidence.lines),
     // A mere doubt would replace the proven failure in the headline.
-    ...blockedCommands(deployment, all, files).filter(({ kind }) => !isProven || kind !== 'blockedCommand'),
-    ...riskyServerSettings(deployment, all),
-    ...files.flatMap((file) => riskySentinelSettings(file, all)),
-    ...(isWatched && !isProven ? [...unplaced, ...abortedTransactions(topology, evidence)] : []),
+    ...blockedCommandSymptoms(deployment, all, files).filter(
+      ({ kind }) => !isProven || kind !== 'blockedCommand',
+    ),
+    ...riskyServerSymptoms(deployment, all),
+    ...files.flatMap((file) => riskySentinelSymptoms(file, all)),
+    ...(isWatched && !isProven ? [...unplaced, ...abortedTransactionSymptoms(topology, evidence)] : []),
   ];
   const once = new Map(symptoms.toReversed().map((one) => [`${one.kind} ${one.sign}`, one]));
   return {
@@ -69,8 +71,8 @@ export function withHazards(topology: Topology, evidence: Evidence): Topology {
 /**
  * Returns the replicas that sentinels would choose first: the healthy ones with the lowest priority above 0.
  */
-function firstChoices(all: readonly Access[]): readonly Access[] {
-  const rankOf = ({ settings }: Access): number => Number(settings['replica-priority'] ?? 100);
+function preferredReplicas(all: readonly ServerAccess[]): readonly ServerAccess[] {
+  const rankOf = ({ settings }: ServerAccess): number => Number(settings['replica-priority'] ?? 100);
   const able = all.filter(
     (one) =>
       one.server.role === 'replica' &&
@@ -86,7 +88,7 @@ function firstChoices(all: readonly Access[]): readonly Access[] {
  * Returns a symptom for each replica whose INFO counts EXECABORT errors, which may be refused promotions. A
  * client that writes to a replica in a MULTI causes them, too.
  */
-const abortedTransactions = ({ servers }: Topology, { infos }: Evidence): readonly Symptom[] =>
+const abortedTransactionSymptoms = ({ servers }: Topology, { infos }: HazardEvidence): readonly Symptom[] =>
   [...infos].flatMap(([{ line, fields }, index]): readonly Symptom[] =>
     servers[index]?.role === 'replica' && fields.has('errorstat_EXECABORT')
       ? [{ kind: 'riskySetting', line, sign: 'errorstat_EXECABORT', name: servers[index].name }]
@@ -99,10 +101,10 @@ const ENDPOINT = 'cluster-preferred-endpoint-type';
  * Returns a symptom if clients are sent to the address `?`, or could be. A node that prefers host names gives
  * that address for each node that announces none.
  */
-function endpoints(
+function endpointSymptoms(
   { deployment, read }: Topology,
-  all: readonly Access[],
-  lines: readonly Line[],
+  all: readonly ServerAccess[],
+  lines: readonly PastedLine[],
 ): readonly Symptom[] {
   if (deployment !== 'cluster') return [];
   const lineWith = (pattern: RegExp) => lines.find(({ text }) => pattern.test(text.slice(0, 500)))?.number;

@@ -2,12 +2,12 @@
 // sentinels.
 // Boundary: servers/facts.ts gives the model its settings. Unlike there, a file without a title is also
 // matched by its `port` and `bind`.
-import type { Locate } from '../servers/directory';
-import { allOf, toPort } from '../sighting';
-import type { Directive, Scanned, Owner } from '../sighting';
+import type { LocateServer } from '../servers/directory';
+import { itemsOfType, toPort } from '../sighting';
+import type { ConfigDirective, ScanItem, OutputOwner } from '../sighting';
 import type { Server, Settings, Topology } from '../topology';
 
-export interface Configured {
+export interface ConfiguredServer {
   readonly server: Server;
   /** The server's own settings, on top of those whose server is unknown. */
   readonly settings: Settings;
@@ -20,24 +20,24 @@ export interface Configured {
 
 type Members = Pick<Topology, 'servers' | 'sentinels' | 'watched'>;
 
-export const isOfSentinelPort = ({ sentinels }: Members, owner: Owner | null): boolean =>
+export const hasSentinelPort = ({ sentinels }: Members, owner: OutputOwner | null): boolean =>
   owner?.port === 26_379 || sentinels.some(({ port }) => port === owner?.port);
 
-function byAddress({ servers }: Members, { port, bind = '' }: Settings): number | undefined {
+function findServerBySettings({ servers }: Members, { port, bind = '' }: Settings): number | undefined {
   const onPort = servers.filter((server) => server.port === toPort(port));
   const bound = servers.filter(({ ip }) => ip !== '' && bind.split(' ').includes(ip));
   const [only, second] = onPort.length === 1 ? onPort : bound.filter((one) => !port || onPort.includes(one));
   return only && !second ? servers.indexOf(only) : undefined;
 }
 
-export function configuredIn(
+export function configuredServersIn(
   known: Members,
-  found: readonly Scanned[],
-  locate: Locate,
-): readonly Configured[] {
-  const texts = allOf(found, 'settings').flatMap((text) => {
-    const index = locate(text.owner) ?? byAddress(known, text.settings);
-    return index === undefined && isOfSentinelPort(known, text.owner) ? [] : { ...text, index };
+  found: readonly ScanItem[],
+  locate: LocateServer,
+): readonly ConfiguredServer[] {
+  const texts = itemsOfType(found, 'settings').flatMap((text) => {
+    const index = locate(text.owner) ?? findServerBySettings(known, text.settings);
+    return index === undefined && hasSentinelPort(known, text.owner) ? [] : { ...text, index };
   });
   // A file may be older than what the running server says.
   const placed = new Map<number | undefined, typeof texts>();
@@ -57,19 +57,20 @@ export function configuredIn(
   });
 }
 
-const ofOneMaster = /^(?:monitor|auth-|rename-command|client-reconfig-script|master-reboot|primary-reboot)/;
+const perMasterOption =
+  /^(?:monitor|auth-|rename-command|client-reconfig-script|master-reboot|primary-reboot)/;
 
 /**
  * Whether a sentinel.conf has an auth-pass for the audited master. The master's name is hidden with the
  * password, so this is assumed if every master has one, or if the sentinels reach it.
  */
 function hasOwnPassword(
-  file: readonly Directive[],
+  file: readonly ConfigDirective[],
   watched: Members['watched'],
-  found: readonly Scanned[],
+  found: readonly ScanItem[],
 ): boolean {
   const count = (option: string): number => file.filter(({ name }) => name === option).length;
-  const replies = allOf(found, 'watched').filter(
+  const replies = itemsOfType(found, 'watched').filter(
     (one) => one.self === null && one.watched.name === watched?.name,
   );
   const isReached =
@@ -81,10 +82,10 @@ function hasOwnPassword(
  * Returns the directives of each sentinel.conf, without those about other masters, and with the master's name
  * removed from the arguments.
  */
-export const sentinelFilesIn = ({ watched }: Members, found: readonly Scanned[]) =>
-  allOf(found, 'sentinelFile').map(({ directives }) =>
-    directives.flatMap(({ line, name, args }): readonly Directive[] => {
-      if (!ofOneMaster.test(name)) return [{ line, name, args }];
+export const sentinelFilesIn = ({ watched }: Members, found: readonly ScanItem[]) =>
+  itemsOfType(found, 'sentinelFile').map(({ directives }) =>
+    directives.flatMap(({ line, name, args }): readonly ConfigDirective[] => {
+      if (!perMasterOption.test(name)) return [{ line, name, args }];
       if (name === 'auth-pass')
         return hasOwnPassword(directives, watched, found) ? [{ line, name, args }] : [];
       return !watched || args[0] === watched.name ? [{ line, name, args: args.slice(1) }] : [];

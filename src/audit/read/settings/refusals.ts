@@ -3,31 +3,31 @@
 // Boundary: infoFacts.ts reads one INFO. This file combines that with the settings of the server and of its
 // master.
 import type { ServerFacts } from '../servers/facts';
-import { refusalIn, usageIn } from '../parsers/infoFacts';
-import { keyspaceJoiner } from './memory';
+import { writeRefusalIn, usageInInfo } from '../parsers/infoFacts';
+import { createKeyspaceJoiner } from './memory';
 import { isLocal, toCount } from '../sighting';
-import type { Info } from '../sighting';
-import type { Refusal, Server, Settings } from '../topology';
+import type { InfoReply } from '../sighting';
+import type { WriteRefusal, Server, Settings } from '../topology';
 
-export function withRefusals(
+export function withWriteRefusals(
   servers: readonly Server[],
   { infos, shared }: ServerFacts,
-  allInfos: readonly Info[],
+  allInfos: readonly InfoReply[],
 ): readonly Server[] {
-  const withKeyspace = keyspaceJoiner(allInfos);
+  const withKeyspace = createKeyspaceJoiner(allInfos);
   const all = [...servers];
   for (const [info, index] of infos) {
     const server = all[index];
     if (!server) continue;
-    const refusal = server.refusal ?? refusalIn(withKeyspace(info), { ...shared, ...server.settings });
-    all[index] = { ...server, refusal, usage: { ...server.usage, ...usageIn(info) } };
+    const refusal = server.refusal ?? writeRefusalIn(withKeyspace(info), { ...shared, ...server.settings });
+    all[index] = { ...server, refusal, usage: { ...server.usage, ...usageInInfo(info) } };
   }
   const byName = new Map(all.map((server) => [server.name, server]));
   return all.map((server) => {
     const master = byName.get(server.master ?? '');
     // A failed save may be only a guess, so another reason overrides it.
     const isOpen = master && (server.refusal === null || server.refusal === 'saveFailed');
-    return isOpen ? { ...server, refusal: asHeir(server, master) ?? server.refusal } : server;
+    return isOpen ? { ...server, refusal: refusalAfterPromotion(server, master) ?? server.refusal } : server;
   });
 }
 
@@ -35,7 +35,7 @@ export function withRefusals(
  * Returns why a replica would refuse its master's clients after a promotion, or null. Only its own settings
  * are used, since shared ones cannot differ from its master's.
  */
-function asHeir({ settings, usage, ip }: Server, master: Server): Refusal | null {
+function refusalAfterPromotion({ settings, usage, ip }: Server, master: Server): WriteRefusal | null {
   const limit = (name: string): number => toCount(settings[name]) || Infinity;
   const memory = usage?.memory ?? master.usage?.memory ?? 0;
   if (settings['maxmemory-policy'] === 'noeviction' && memory > limit('maxmemory')) return 'outOfMemory';

@@ -1,39 +1,39 @@
 // Checks the settings that the simulation does not model, but that can affect service or a failover.
 // Source: CONFIG GET * of Redis 7.0, Redis 8.8 and Valkey 9.1, and sentinel.conf. Boundary: a symptom has a
 // setting's name, and never its value.
-import type { Configured } from './ownSettings';
+import type { ConfiguredServer } from './ownSettings';
 import { isIp, isLocal, isMask } from '../sighting';
-import type { Directive } from '../sighting';
+import type { ConfigDirective } from '../sighting';
 import type { Symptom } from '../symptomTypes';
 import type { Server, Topology } from '../topology';
 
-interface Context extends Configured {
-  readonly master: Configured | undefined;
+interface SettingContext extends ConfiguredServer {
+  readonly master: ConfiguredServer | undefined;
   /** The servers that the value may belong to: this one, or all if its server is unknown. */
   readonly among: readonly Server[];
 }
 
-type Test = (value: string, context: Context) => boolean;
+type SettingTest = (value: string, context: SettingContext) => boolean;
 type Scope = Topology['deployment'] | 'any';
 
 const units: Readonly<Record<string, number>> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30 };
 const amountOf = (text = ''): number =>
   Number.parseInt(text, 10) * (units[/[kmg]/i.exec(text)?.[0].toLowerCase() ?? ''] ?? 1);
 
-const is = (pattern: RegExp) => (value: string) => pattern.test(value);
+const matches = (pattern: RegExp) => (value: string) => pattern.test(value);
 const isSet = (value: string): boolean => value !== '' && value !== '0';
 const isTiny = (value = ''): boolean => amountOf(value) > 0 && amountOf(value) < 2 ** 20;
 const isRemote = ({ ip, hostname }: Server): boolean => !isLocal(ip || (hostname ?? 'localhost'));
 const isLoopbackOnly = (bind: string): boolean =>
   bind !== '' && bind.split(' ').every((address) => isLocal(address.replace(/^-/, '')));
-const isName = (host: string): boolean => host !== '' && !isIp(host) && !isMask(host);
+const isHostName = (host: string): boolean => host !== '' && !isIp(host) && !isMask(host);
 
-const isOtherIp: Test = (value, { among }) =>
+const isOtherIp: SettingTest = (value, { among }) =>
   isIp(value) && among.every(({ ip }) => ip !== '' && ip !== value);
-const isOtherPort: Test = (value, { among, settings }) =>
+const isOtherPort: SettingTest = (value, { among, settings }) =>
   isSet(value) && !isSet(settings['tls-port'] ?? '') && among.every(({ port }) => port !== Number(value));
 const isBelowMaster =
-  (name: string): Test =>
+  (name: string): SettingTest =>
   (value, { master }) =>
     amountOf(value) < amountOf(master?.settings[name]);
 
@@ -41,7 +41,7 @@ const isBelowMaster =
  * Whether the output buffer limit for replicas is below 8 MB. A full sync fails again and again if the writes
  * during it do not fit. The default is 256 MB, or 64 MB for a minute.
  */
-const hasSmallReplicaBuffer: Test = (value) =>
+const hasSmallReplicaBuffer: SettingTest = (value) =>
   (/(?:replica|slave) (\S+) (\S+)/.exec(value) ?? [])
     .slice(1)
     .some((limit) => amountOf(limit) > 0 && amountOf(limit) < 8 * 2 ** 20);
@@ -54,7 +54,7 @@ const modulesOf = (value = ''): readonly string[] =>
  * it is known to be this server's. A `riskySetting` only may do harm.
  */
 // prettier-ignore
-const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetting' | 'riskySetting', test: Test])[] = [
+const serverSettingChecks: readonly (readonly [name: string, scope: Scope, kind: 'badSetting' | 'riskySetting', test: SettingTest])[] = [
   // Settings that decide which clients can connect.
   ['bind', 'any', 'badSetting', (value, { among }) => isLoopbackOnly(value) && among.every(isRemote)],
   ['port', 'any', 'badSetting', (value, { settings }) => value === '0' && settings['tls-port'] === '0'],
@@ -63,10 +63,10 @@ const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetti
     value === 'yes' && settings['requirepass'] === '' && !settings['aclfile'] && !settings['user'] && among.every(isRemote)],
   ['aclfile', 'sentinel', 'riskySetting', (value, { settings }) => value !== '' && !settings['user']],
   ['include', 'sentinel', 'riskySetting', isSet],
-  ['cluster-enabled', 'cluster', 'riskySetting', is(/^no$/)],
+  ['cluster-enabled', 'cluster', 'riskySetting', matches(/^no$/)],
   ['tls-cluster', 'cluster', 'badSetting', (value, { master }) => value !== (master?.settings['tls-cluster'] ?? value)],
   // Settings that decide which address is announced.
-  ['replica-announced', 'sentinel', 'riskySetting', is(/^no$/)],
+  ['replica-announced', 'sentinel', 'riskySetting', matches(/^no$/)],
   ['replica-announce-ip', 'sentinel', 'riskySetting', isOtherIp],
   ['replica-announce-port', 'sentinel', 'riskySetting', isOtherPort],
   ['bind-source-addr', 'sentinel', 'riskySetting', isOtherIp],
@@ -76,7 +76,7 @@ const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetti
     isSet(value) && among.every(({ port, busPort }) => (busPort ?? port + 10_000) !== Number(value))],
   ['cluster-announce-client-ipv4', 'cluster', 'riskySetting', (value, { among }) => isLocal(value) && among.every(isRemote)],
   ['cluster-announce-client-ipv6', 'cluster', 'riskySetting', (value, { among }) => isLocal(value) && among.every(isRemote)],
-  ['cluster-preferred-endpoint-type', 'cluster', 'riskySetting', is(/^unknown-endpoint$/)],
+  ['cluster-preferred-endpoint-type', 'cluster', 'riskySetting', matches(/^unknown-endpoint$/)],
   // Settings that decide whether a replica stays in sync, and has its master's data.
   ['repl-timeout', 'any', 'riskySetting', (value, { settings, master }) =>
     Number(value) <= Number((master?.settings ?? settings)['repl-ping-replica-period'] ?? 10)],
@@ -87,15 +87,15 @@ const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetti
   ['cluster-databases', 'cluster', 'riskySetting', isBelowMaster('cluster-databases')],
   ['proto-max-bulk-len', 'any', 'riskySetting', isBelowMaster('proto-max-bulk-len')],
   ['client-query-buffer-limit', 'any', 'riskySetting', isBelowMaster('client-query-buffer-limit')],
-  ['replica-read-only', 'any', 'riskySetting', is(/^no$/)],
-  ['replica-ignore-maxmemory', 'any', 'riskySetting', is(/^no$/)],
-  ['propagation-error-behavior', 'any', 'riskySetting', is(/^panic/)],
-  ['import-mode', 'any', 'riskySetting', is(/^yes$/)],
+  ['replica-read-only', 'any', 'riskySetting', matches(/^no$/)],
+  ['replica-ignore-maxmemory', 'any', 'riskySetting', matches(/^no$/)],
+  ['propagation-error-behavior', 'any', 'riskySetting', matches(/^panic/)],
+  ['import-mode', 'any', 'riskySetting', matches(/^yes$/)],
   // Settings that decide whether connections last, and whether a server restarts.
   ['maxmemory-clients', 'any', 'riskySetting', (value) => !value.endsWith('%') && isTiny(value)],
   ['cluster-link-sendbuf-limit', 'cluster', 'riskySetting', (value) => isTiny(value)],
-  ['cluster-config-save-behavior', 'cluster', 'riskySetting', is(/^best-effort$/)],
-  ['shutdown-on-sigterm', 'any', 'riskySetting', is(/nosave|now/)],
+  ['cluster-config-save-behavior', 'cluster', 'riskySetting', matches(/^best-effort$/)],
+  ['shutdown-on-sigterm', 'any', 'riskySetting', matches(/nosave|now/)],
   ['aof-load-truncated', 'any', 'riskySetting', (value, { settings }) => value === 'no' && settings['appendonly'] === 'yes'],
 ];
 
@@ -103,17 +103,17 @@ const ofServers: readonly (readonly [name: string, scope: Scope, kind: 'badSetti
  * Whether a replica's file lacks a module that its master loads. It then cannot load a snapshot with that
  * module's types.
  */
-const lacksModule = ({ hasFile, own }: Configured, master: Configured | undefined): boolean =>
+const lacksModule = ({ hasFile, own }: ConfiguredServer, master: ConfiguredServer | undefined): boolean =>
   hasFile &&
   modulesOf(master?.own['loadmodule']).some((name) => !modulesOf(own['loadmodule']).includes(name));
 
-export function riskyServerSettings(
+export function riskyServerSymptoms(
   deployment: Topology['deployment'],
-  all: readonly Configured[],
+  all: readonly ConfiguredServer[],
 ): readonly Symptom[] {
   const servers = all.map(({ server }) => server);
   const byName = new Map(all.map((one) => [one.server.name, one]));
-  const rows = ofServers.filter(([, scope]) => scope === 'any' || scope === deployment);
+  const rows = serverSettingChecks.filter(([, scope]) => scope === 'any' || scope === deployment);
   return all.flatMap((one) => {
     const { server, settings, own, line } = one;
     const master = byName.get(server.master ?? '');
@@ -128,9 +128,9 @@ export function riskyServerSettings(
   });
 }
 
-export function riskySentinelSettings(
-  file: readonly Directive[],
-  all: readonly Configured[],
+export function riskySentinelSymptoms(
+  file: readonly ConfigDirective[],
+  all: readonly ConfiguredServer[],
 ): readonly Symptom[] {
   const valueOf = (wanted: string): string =>
     file.findLast(({ name }) => name === wanted)?.args.join(' ') ?? '';
@@ -140,7 +140,7 @@ export function riskySentinelSettings(
   const tests: Readonly<Record<string, boolean>> = {
     bind: isLoopbackOnly(valueOf('bind')) && all.some(({ server }) => isRemote(server)),
     port: valueOf('port') === '0' && !isSet(valueOf('tls-port')),
-    'resolve-hostnames': valueOf('resolve-hostnames') !== 'yes' && hosts.some(isName),
+    'resolve-hostnames': valueOf('resolve-hostnames') !== 'yes' && hosts.some(isHostName),
     'auth-pass': master !== '' && wantsPassword && !file.some(({ name }) => name === 'auth-pass'),
     'client-reconfig-script': isSet(valueOf('client-reconfig-script')),
     'master-reboot-down-after-period': isSet(valueOf('master-reboot-down-after-period')),

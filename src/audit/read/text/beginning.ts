@@ -7,20 +7,20 @@ import { readTopology } from '../readTopology';
  * How many characters are examined to detect the kind of a text. The redis.conf that comes with Redis has a
  * hundred lines of comments before its first directive.
  */
-export const BEGINNING = 50_000;
-const world = /^(?:cluster|sentinel|replication|standalone|lab)(?: +[\w-]+=\S+)*$/;
+export const DETECTION_LENGTH = 50_000;
+const worldLine = /^(?:cluster|sentinel|replication|standalone|lab)(?: +[\w-]+=\S+)*$/;
 
 export function isTranscript(beginning: string): boolean {
   const lines = beginning.split(/[\r\n]/).map((line) => line.trim());
-  return world.test(lines.find((line) => line !== '' && !line.startsWith('#')) ?? '');
+  return worldLine.test(lines.find((line) => line !== '' && !line.startsWith('#')) ?? '');
 }
 
 /**
  * Whether a text is something that the audit can answer: output of real servers, a log, or a format that it
  * recognises and refuses.
  */
-export function isTopology(text: string): boolean {
-  const beginning = text.slice(0, BEGINNING);
+export function looksLikeServerOutput(text: string): boolean {
+  const beginning = text.slice(0, DETECTION_LENGTH);
   if (isTranscript(beginning)) return false;
   const read = readTopology(beginning);
   return 'read' in read || read.why !== 'nothing';

@@ -3,15 +3,15 @@
 // Boundary: it looks at one line at a time.
 import type { UnreadReason } from '../topology';
 
-const LOOKED_AT = 1000;
+const MAX_SEARCHED_LENGTH = 1000;
 
 /**
  * Returns what is wrong with a line that looks like one of CLUSTER NODES, or one of sentinel.conf with an
  * address. Null if it looks like neither.
  */
-export function damageIn(text: string): UnreadReason | null {
+export function detectDamagedLine(text: string): UnreadReason | null {
   if (/^sentinel (?:monitor|known-)/.test(text)) return 'unknown';
-  const words = text.slice(0, LOOKED_AT).split(' ');
+  const words = text.slice(0, MAX_SEARCHED_LENGTH).split(' ');
   const has = (pattern: RegExp): boolean => words.some((word) => pattern.test(word));
   const hasId = has(/^[\da-f]{40}$/);
   const hasAddress = has(/^[\w.:[\]-]*:\d{1,5}(?:@\d{1,5})?(?:,|$)/);
@@ -29,7 +29,7 @@ export function damageIn(text: string): UnreadReason | null {
  * comment.
  */
 export function isProse(text: string): boolean {
-  const shown = text.slice(0, LOOKED_AT);
+  const shown = text.slice(0, MAX_SEARCHED_LENGTH);
   if (shown === '' || /^(?:#|\/\/|--|==|\*|<)/.test(shown) || isPrompt(shown)) return true;
   if (/^\d+[)#] ?(?:["'(]|\d+[)#]|\S+$)|^["[{]|^\(integer\)/.test(shown)) return false;
   // This is a path as a title, or the time that redis-cli prints below a slow reply.
@@ -46,7 +46,7 @@ export function isProse(text: string): boolean {
 export const isPrompt = (text: string): boolean =>
   /^(?:[\w.:[\]-]{1,255}:\d{1,5}(?:\[\d+\])?(?:\(TX\))?>|redis>|valkey>)/.test(text) ||
   /^(?:[$%#]|\[[^\]]{1,100}\][$#%]|[\w.-]{1,64}@[\w.:~/-]{1,200} ?[$#%]) \S/.test(text) ||
-  /\b(?:redis|valkey)-cli\b/.test(text.slice(0, LOOKED_AT));
+  /\b(?:redis|valkey)-cli\b/.test(text.slice(0, MAX_SEARCHED_LENGTH));
 
 /**
  * Whether a line is from a log: `1:M 25 Dec 2026 18:00:00.123 * …`, the formats of Redis 2.8 and Valkey, or

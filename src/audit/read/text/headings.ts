@@ -3,40 +3,42 @@
 // Boundary: it relies on the order of the items. title.ts parses one such line, and directory.ts finds the
 // server that it names.
 import { isPrompt } from './damage';
-import { isSection } from '../parsers/info';
-import { isOfSentinel } from '../parsers/infoFacts';
+import { isInfoSectionHeading } from '../parsers/info';
+import { isSentinelInfo } from '../parsers/infoFacts';
 import { isLocal } from '../sighting';
-import type { Scanned, Owner } from '../sighting';
-import { ownerIn } from './title';
+import type { ScanItem, OutputOwner } from '../sighting';
+import { parseOutputOwner } from './title';
 
 interface Heading {
   /**
    * The server that a title names, or a command line that opens a session. It stays in force across prompts
    * that name no server.
    */
-  readonly title: Owner | null;
-  readonly owner: Owner | null;
+  readonly title: OutputOwner | null;
+  readonly owner: OutputOwner | null;
   /** The command that was typed. Empty below a title. */
   readonly command: string;
 }
 
-const none: Heading = { title: null, owner: null, command: '' };
-const LOOKED_AT = 1000;
-const commands = /\b(?:(?:cluster|config|sentinel) [a-z].*|info\b.*|dbsize$|cat .*)/i;
+const noHeading: Heading = { title: null, owner: null, command: '' };
+const MAX_SEARCHED_LENGTH = 1000;
+const commandPattern = /\b(?:(?:cluster|config|sentinel) [a-z].*|info\b.*|dbsize$|cat .*)/i;
 
 /** Matches what redis-cli and kubectl print between a command line and its output. */
-const notice = /^(?:Warning:|Default(?:ed|ing) container|Use 'kubectl describe|(?:Warning: )?AUTH failed)/;
+const toolNotice =
+  /^(?:Warning:|Default(?:ed|ing) container|Use 'kubectl describe|(?:Warning: )?AUTH failed)/;
 
 /**
  * Whether a line is a tool's notice or an INFO section heading. Either may come between a prompt or title and
  * its output.
  */
-export const isAside = (text: string): boolean => isSection(text) || notice.test(text);
+export const isNoticeOrSection = (text: string): boolean =>
+  isInfoSectionHeading(text) || toolNotice.test(text);
 
 function headingOf(text: string, above: Heading): Heading {
-  if (isAside(text)) return above;
-  const owner = ownerIn(text);
-  const command = commands.exec(text.slice(0, LOOKED_AT))?.[0] ?? '';
+  if (isNoticeOrSection(text)) return above;
+  const owner = parseOutputOwner(text);
+  const command = commandPattern.exec(text.slice(0, MAX_SEARCHED_LENGTH))?.[0] ?? '';
   const isTitle = !isPrompt(text) || (text.startsWith('#') && !/-cli\b/.test(text));
   if (isTitle && (owner || command === '')) return { title: owner, owner, command };
   if (owner && !isLocal(owner.host)) return { title: command === '' ? owner : null, owner, command };
@@ -49,12 +51,12 @@ function headingOf(text: string, above: Heading): Heading {
  * Gives each item the server and the watched master that the heading above it names, and removes the
  * headings.
  */
-export function withHeadings(items: readonly Scanned[]): readonly Scanned[] {
-  let heading = none;
+export function applyHeadings(items: readonly ScanItem[]): readonly ScanItem[] {
+  let heading = noHeading;
   let hasRole = false;
-  const ownerOf = (wanted: RegExp): Owner | null =>
+  const ownerOf = (wanted: RegExp): OutputOwner | null =>
     heading.command === '' || wanted.test(heading.command) ? heading.owner : null;
-  return items.flatMap((item): readonly Scanned[] => {
+  return items.flatMap((item): readonly ScanItem[] => {
     if (item.type === 'heading') {
       const before = heading;
       heading = headingOf(item.text, heading);
@@ -72,12 +74,12 @@ export function withHeadings(items: readonly Scanned[]): readonly Scanned[] {
       return [{ ...item, owner: heading.owner }];
     if (item.type === 'info') {
       // A second server's INFO follows without a title of its own.
-      if (hasRole && item.info.fields.has('role')) heading = none;
+      if (hasRole && item.info.fields.has('role')) heading = noHeading;
       hasRole ||= item.info.fields.has('role');
       return [
         {
           type: 'info',
-          info: { ...item.info, owner: ownerOf(isOfSentinel(item.info) ? /info|sentinel/i : /info/i) },
+          info: { ...item.info, owner: ownerOf(isSentinelInfo(item.info) ? /info|sentinel/i : /info/i) },
         },
       ];
     }

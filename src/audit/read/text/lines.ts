@@ -2,9 +2,9 @@
 // around them.
 // Boundary: it does not interpret the lines, and each keeps its original number.
 
-const LOOKED_AT = 10_000;
+const BINARY_CHECK_LENGTH = 10_000;
 
-export interface Line {
+export interface PastedLine {
   readonly number: number;
   readonly text: string;
 }
@@ -13,22 +13,24 @@ export interface Line {
  * The most lines that are read. CLUSTER SHARDS of a thousand servers has 25,000, and CONFIG GET * of one
  * server 800.
  */
-export const MOST_LINES = 500_000;
+export const MAX_PASTED_LINES = 500_000;
 
 /**
  * Splits a text into numbered lines without quote marks, markup or prefixes. Returns null if there are too
  * many lines, and none for binary data.
  */
-export function cleanLines(text: string): readonly Line[] | null {
-  if (isBinary(text.slice(0, LOOKED_AT))) return [];
-  const lines = split(text);
-  if (lines.length > MOST_LINES) return null;
-  const clean = withPrompts(
+export function cleanLines(text: string): readonly PastedLine[] | null {
+  if (isBinary(text.slice(0, BINARY_CHECK_LENGTH))) return [];
+  const lines = splitLines(text);
+  if (lines.length > MAX_PASTED_LINES) return null;
+  const clean = withClusterCallPrompts(
     withoutHostPrefixes(
-      lines.flatMap(({ number, text }) => unjoin(strip(text)).map((part) => ({ number, text: part }))),
+      lines.flatMap(({ number, text }) =>
+        restoreLineBreaks(stripMarkup(text)).map((part) => ({ number, text: part })),
+      ),
     ),
   );
-  if (clean.length > MOST_LINES) return null;
+  if (clean.length > MAX_PASTED_LINES) return null;
   return isDoubleSpaced(clean) ? clean.filter(({ text }) => text !== '') : clean;
 }
 
@@ -40,17 +42,17 @@ const joinedInfo = /^(?:# \w+ )?(?:role|[a-z]+_\w+):\S+ [a-z]+_\w+:\S/;
  * Splits a line that holds a whole INFO, or several lines of CLUSTER NODES. Web forms and chats turn line
  * breaks into spaces, or drop them.
  */
-function unjoin(text: string): readonly string[] {
-  if (joinedInfo.test(text)) return text.split(/ (?=# |[a-z]\w{0,80}:)/, MOST_LINES + 1);
+function restoreLineBreaks(text: string): readonly string[] {
+  if (joinedInfo.test(text)) return text.split(/ (?=# |[a-z]\w{0,80}:)/, MAX_PASTED_LINES + 1);
   const hasSeveralNodes = text.indexOf('connected') !== text.lastIndexOf('connected');
-  return hasSeveralNodes ? text.split(nodeStart, MOST_LINES + 1) : [text];
+  return hasSeveralNodes ? text.split(nodeStart, MAX_PASTED_LINES + 1) : [text];
 }
 
 /**
  * Turns the address that `redis-cli --cluster call` prints before each server's reply into a prompt line of
  * its own.
  */
-function withPrompts(lines: readonly Line[]): readonly Line[] {
+function withClusterCallPrompts(lines: readonly PastedLine[]): readonly PastedLine[] {
   let command: string | null = null;
   return lines.flatMap((line) => {
     const { number, text } = line;
@@ -74,12 +76,12 @@ const knownOutput =
  * Regroups the output of pdsh and clush, which prefix each line with its host and mix the hosts. Each host
  * gets a prompt, followed by its lines.
  */
-function withoutHostPrefixes(lines: readonly Line[]): readonly Line[] {
+function withoutHostPrefixes(lines: readonly PastedLine[]): readonly PastedLine[] {
   const parts = lines.map(({ text }) => prefixed.exec(text));
   const hosts = new Set(parts.flatMap((part) => (part && knownOutput.test(part[2] ?? '') ? part[1] : [])));
   if (hosts.size === 0) return lines;
-  const blocks: Line[][] = [];
-  const open = new Map<string, Line[]>();
+  const blocks: PastedLine[][] = [];
+  const open = new Map<string, PastedLine[]>();
   for (const [at, line] of lines.entries()) {
     const { number } = line;
     const [, host = '', text = ''] = parts[at] ?? [];
@@ -106,16 +108,16 @@ const isBinary = (beginning: string): boolean => beginning.split('\0', 10).lengt
  * Splits a text into numbered lines at LF, or at CR if it has no LF, as on old Macs. Escaped line breaks also
  * split a line.
  */
-function split(text: string): readonly Line[] {
+function splitLines(text: string): readonly PastedLine[] {
   const end = text.includes('\n') ? '\n' : '\r';
-  const lines: Line[] = [];
+  const lines: PastedLine[] = [];
   let number = 1;
-  for (let from = 0; from <= text.length && lines.length <= MOST_LINES; number++) {
+  for (let from = 0; from <= text.length && lines.length <= MAX_PASTED_LINES; number++) {
     const found = text.indexOf(end, from);
     const to = found < 0 ? text.length : found;
     const line = text.slice(from, to);
     const isSeveral = line.includes(String.raw`\n`);
-    for (const part of isSeveral ? unescapeLines(line, MOST_LINES + 1) : [line])
+    for (const part of isSeveral ? unescapeLines(line, MAX_PASTED_LINES + 1) : [line])
       lines.push({ number, text: part });
     from = to + 1;
   }
@@ -138,10 +140,10 @@ const entities: ReadonlyMap<string, string> = new Map([
 ]);
 
 /** Matches common HTML tags. Other words in angle brackets are masked addresses, or kubectl's `<none>`. */
-const tag =
+const htmlTag =
   /<\/?(?:a|b|i|p|br|hr|em|tt|td|th|tr|li|ul|ol|div|pre|code|span|font|html|head|body|table|tbody|thead|strong|blockquote|h\d)(?: [^<>]{0,200}|\/)?>(?!:\d)/gi;
 const withoutTags = (text: string): string =>
-  text.replace(tag, ' ').replace(/<[\w -]{1,40}>(?=:\d)/g, (mask) => mask.replaceAll(' ', '-'));
+  text.replace(htmlTag, ' ').replace(/<[\w -]{1,40}>(?=:\d)/g, (mask) => mask.replaceAll(' ', '-'));
 
 /**
  * Undoes the links that chats make of addresses: `<mailto:ip:port@bus|ip:port@bus>`, `<http://host|host>` and
@@ -152,8 +154,8 @@ const withoutLinks = (text: string): string =>
     .replace(/<(?:mailto:|tel:|https?:\/\/)(?:[^<>|\s]{1,600}\|)?([^<>|]{1,600})>/g, '$1')
     .replace(/\[([^[\]\s]{1,600})\]\((?:mailto:|https?:\/\/)[^()\s]{1,600}\)/g, '$1');
 
-function strip(text: string): string {
-  const plain = /[^ -~]/.test(text) ? toPlain(text) : text;
+function stripMarkup(text: string): string {
+  const plain = /[^ -~]/.test(text) ? toPlainCharacters(text) : text;
   const unlinked = /mailto:|tel:|https?:/.test(plain) ? withoutLinks(plain) : plain;
   const untagged = unlinked.includes('<') ? withoutTags(unlinked) : unlinked;
   const decoded = untagged.includes('&')
@@ -162,14 +164,14 @@ function strip(text: string): string {
   // A line that begins with >- is the rest of an open slot such as [93->-id].
   const isQuoted = /^\s{0,9}>(?!-)/.test(decoded);
   const unquoted = isQuoted ? decoded.replace(/^[\s>]+/, '') : decoded;
-  return withoutFrame(withoutCodeMarks(unquoted.trim()));
+  return withoutTableBorders(withoutCodeMarks(unquoted.trim()));
 }
 
 /**
  * Replaces the spaces, quotes and dashes of word processors with ASCII ones, and removes ANSI colours and
  * invisible characters.
  */
-const toPlain = (text: string): string =>
+const toPlainCharacters = (text: string): string =>
   text
     .replace(/\p{Cc}(?:\[[\d;?]{0,20}[A-Za-z]|\(B)/gu, '')
     .replace(/[\u200b-\u200f\u2060\ufeff\u00ad]/g, '')
@@ -199,7 +201,7 @@ const bar = /[|\u2502\u2503\u2551]/;
  * Turns a table row with bars between its cells into words. The table's horizontal rules and code fences
  * become empty lines.
  */
-function withoutFrame(text: string): string {
+function withoutTableBorders(text: string): string {
   if (fence.test(text) || /^[-+|=: \u2500-\u257f]*$/.test(text)) return '';
   if (!bar.test(text[0] ?? '') && !text.includes(' | ')) return text;
   const cells = text.split(bar).map((cell) => cell.trim());
@@ -210,12 +212,12 @@ function withoutFrame(text: string): string {
 export const EMPTY_CELL = '""';
 
 /** Whether every line is followed by an empty one, as some programs paste text. */
-function isDoubleSpaced(lines: readonly Line[]): boolean {
-  const isFull = ({ text }: Line): boolean => text !== '';
+function isDoubleSpaced(lines: readonly PastedLine[]): boolean {
+  const isFull = ({ text }: PastedLine): boolean => text !== '';
   return (
     lines.filter(isFull).length > 3 &&
-    lines.every((line, i) => !isFull(line) || !isFull(lines[i + 1] ?? empty))
+    lines.every((line, i) => !isFull(line) || !isFull(lines[i + 1] ?? emptyLine))
   );
 }
 
-const empty: Line = { number: 0, text: '' };
+const emptyLine: PastedLine = { number: 0, text: '' };

@@ -1,41 +1,41 @@
 // Detects whether a text is a log, and decodes a file that may be one.
 // Boundary: audit/logs parses the log, and is loaded on demand.
 import { readText, unfenced } from '../../../runs/transcript';
-import { BEGINNING, isTranscript } from './beginning';
+import { DETECTION_LENGTH, isTranscript } from './beginning';
 
-export const MOST_LOG_BYTES = 200 * 1024 * 1024;
+export const MAX_LOG_BYTES = 200 * 1024 * 1024;
 
 /**
  * Matches the stamp that begins a Redis log line. Its groups are: pid, role, the pid on Windows and in Redis
  * 2, time, level mark, and the pid of a signal handler.
  */
-export const STAMP =
+export const LOG_STAMP =
   /(?:(?:(\d{1,10}):([MSCX])|\[(\d{1,10})\]) (\d\d? \w{3} (?:\d{4} )?[\d:.]{8,12}|\d{4}-[\d:.T+Z-]{18,25}|\d{13}) ([.*#-])|\[?(\d{1,10})(?::signal-handler| \| signal handler\]) \(\d{1,12}\))(?: |$)/;
 const ANY_STAMP = new RegExp(
-  `${STAMP.source}|\\{[\\\\"]{1,4}pid[\\\\"]{1,4}:\\d+,[\\\\"]{1,4}role|pid=\\d+ role=\\S{1,10} timestamp=`,
+  `${LOG_STAMP.source}|\\{[\\\\"]{1,4}pid[\\\\"]{1,4}:\\d+,[\\\\"]{1,4}role|pid=\\d+ role=\\S{1,10} timestamp=`,
 );
 
 /** Returns the index at which Redis's or Valkey's own log line begins in the text, or -1. */
-export const stampIn = (text: string): number => text.search(ANY_STAMP);
-export const hasStamp = (text: string): boolean => ANY_STAMP.test(text);
+export const indexOfLogStamp = (text: string): number => text.search(ANY_STAMP);
+export const hasLogStamp = (text: string): boolean => ANY_STAMP.test(text);
 
 /** Matches the program names under which Redis writes to syslog. */
 export const REDIS_PROGRAM =
   /^(?!.*(?:export|cli|insight|commander|proxy|operator|agent|backup))(?:.*(?:redis|valkey)|sentinel\b)/i;
 /** The source of a regular expression for the beginnings of messages that only Redis logs. */
-export const REDIS_WORDS =
+export const REDIS_MESSAGE_STARTS =
   'oO0OoO0OoO0Oo|(?:MASTER|PRIMARY) <-> |Connection with (?:master|primary|replica|slave) |Cluster state changed|Background saving |[+-](?:sdown|switch-master|tilt) ';
 const WITHOUT_STAMP = new RegExp(
-  `(?:redis|valkey)[\\w.@-]{0,40}(?:\\[\\d+\\]:| \\d+ - -) |(?:\\d\\]: | - - |["\\t,;])(?:${REDIS_WORDS})|"SYSLOG_IDENTIFIER" ?: ?"(?:redis|valkey)|\\*\\*\\* FATAL CONFIG FILE ERROR`,
+  `(?:redis|valkey)[\\w.@-]{0,40}(?:\\[\\d+\\]:| \\d+ - -) |(?:\\d\\]: | - - |["\\t,;])(?:${REDIS_MESSAGE_STARTS})|"SYSLOG_IDENTIFIER" ?: ?"(?:redis|valkey)|\\*\\*\\* FATAL CONFIG FILE ERROR`,
 );
 const SAVED_RUN = /^\s*\{[^]*"format": ?"hashslot /;
 
 /** Whether a text seems to contain a log, so that audit/logs is worth loading. */
-export function isLog(text: string): boolean {
-  const beginning = text.slice(0, BEGINNING);
+export function looksLikeLog(text: string): boolean {
+  const beginning = text.slice(0, DETECTION_LENGTH);
   if (SAVED_RUN.test(beginning) || isTranscript(unfenced(beginning))) return false;
   return [beginning.replaceAll(/[ \u00a0]+/g, ' '), text].some(
-    (part) => hasStamp(part) || WITHOUT_STAMP.test(part),
+    (part) => hasLogStamp(part) || WITHOUT_STAMP.test(part),
   );
 }
 
@@ -48,13 +48,13 @@ const ARCHIVE = /^(?:[^]{257}ustar[\0 ]|BZh\d1AY|\xfd7zXZ|\(\xb5\/\xfd)/;
  * A larger file is read as UTF-8. Guessing its encoding would take too much memory, and only a log may be so
  * large.
  */
-const MOST_GUESSED = 16 * 1024 * 1024;
+const MAX_ENCODING_GUESS_BYTES = 16 * 1024 * 1024;
 
 /**
  * Decodes a file as text, or returns why it cannot. A log is decoded even if some of its bytes are not UTF-8,
  * as after a crash.
  */
-export function readLogOrText(
+export function decodeLogOrText(
   bytes: Uint8Array,
   encoding: string | null = null,
 ): ReturnType<typeof readText> {
@@ -72,5 +72,5 @@ export function readLogOrText(
   const isWide = bytes.subarray(start, start + 100).includes(0);
   if (isWide) return readText(bytes);
   const text = new TextDecoder().decode(bytes.subarray(start));
-  return bytes.length > MOST_GUESSED || isLog(text) ? text : readText(bytes);
+  return bytes.length > MAX_ENCODING_GUESS_BYTES || looksLikeLog(text) ? text : readText(bytes);
 }

@@ -2,18 +2,18 @@
 // machines, and become host names.
 // Boundary: where several servers share one mask, each gets a mask of its own. No topology shows a mask.
 import { isMask } from '../sighting';
-import type { Scanned, Info, HostAndPort, Sighting } from '../sighting';
+import type { ScanItem, InfoReply, HostAndPort, ServerSighting } from '../sighting';
 
 const listedHost = /(?<=^ip=|^(?!ip=))[^,]*/;
-const isListing = (name: string): boolean => /^slave\d+$/.test(name);
+const isReplicaField = (name: string): boolean => /^slave\d+$/.test(name);
 
 /**
  * An attribute of the server at an address, such as its id or role. Two different values show that several
  * servers share a mask.
  */
-type Claim = readonly [place: HostAndPort, kind: string, value: string | null];
+type AddressClaim = readonly [place: HostAndPort, kind: string, value: string | null];
 
-function claimsIn(item: Scanned): readonly Claim[] {
+function claimsIn(item: ScanItem): readonly AddressClaim[] {
   if (item.type === 'sentinel') return [[item, 'sentinel', item.runId]];
   if (item.type === 'server') {
     const { seen } = item;
@@ -27,8 +27,8 @@ function claimsIn(item: Scanned): readonly Claim[] {
   if (item.type !== 'info') return [];
   const { fields } = item.info;
   const master = { host: fields.get('master_host') ?? '', port: Number(fields.get('master_port')) };
-  const listed = [...fields].flatMap(([name, value]): readonly Claim[] => {
-    if (!isListing(name)) return [];
+  const listed = [...fields].flatMap(([name, value]): readonly AddressClaim[] => {
+    if (!isReplicaField(name)) return [];
     const place = {
       host: listedHost.exec(value)?.[0] ?? '',
       port: Number(/,(?:port=)?(\d+)/.exec(value)?.[1]),
@@ -45,9 +45,9 @@ function claimsIn(item: Scanned): readonly Claim[] {
  * Returns the host to use for a mask. `who` distinguishes its server from the others, in case the mask does
  * not.
  */
-type Rename = (host: string, who: string) => string;
+type MaskRenamer = (host: string, who: string) => string;
 
-function renamerOf(claims: readonly Claim[]): Rename {
+function createMaskRenamer(claims: readonly AddressClaim[]): MaskRenamer {
   const values = new Map<string, string>();
   const shared = new Set<string>();
   for (const [{ host, port }, kind, value] of claims) {
@@ -66,14 +66,14 @@ function renamerOf(claims: readonly Claim[]): Rename {
   };
 }
 
-export function withoutMasks(found: readonly Scanned[]): readonly Scanned[] {
+export function resolveMasks(found: readonly ScanItem[]): readonly ScanItem[] {
   const claims = found.flatMap(claimsIn).filter(([{ host }]) => isMask(host));
   if (claims.length === 0) return found;
-  const rename = renamerOf(claims);
+  const rename = createMaskRenamer(claims);
   const first = found.find((item) => item.type === 'watched')?.watched.name;
   const masterOf = (group: string | null): string => (group === null || group === first ? 'master' : group);
   const numbers = new Map<string, number>();
-  const whoIs = ({ id, role, runId, line, group }: Sighting): string => {
+  const whoIs = ({ id, role, runId, line, group }: ServerSighting): string => {
     if (id !== null || role !== 'replica') return id ?? masterOf(group);
     const key = runId ?? String(line);
     numbers.set(key, numbers.get(key) ?? numbers.size);
@@ -83,8 +83,8 @@ export function withoutMasks(found: readonly Scanned[]): readonly Scanned[] {
     ...place,
     host: rename(place.host, who),
   });
-  return found.map((item): Scanned => {
-    if (item.type === 'info') return { type: 'info', info: infoWithout(item.info, rename) };
+  return found.map((item): ScanItem => {
+    if (item.type === 'info') return { type: 'info', info: resolveMasksInInfo(item.info, rename) };
     if (item.type === 'sentinel') return moved(item, 'sentinel');
     if (item.type === 'pod') return { ...item, pod: { ...item.pod, ip: rename(item.pod.ip, 'pod') } };
     if (item.type === 'watched')
@@ -98,10 +98,10 @@ export function withoutMasks(found: readonly Scanned[]): readonly Scanned[] {
   });
 }
 
-function infoWithout(info: Info, rename: Rename): Info {
+function resolveMasksInInfo(info: InfoReply, rename: MaskRenamer): InfoReply {
   const fields = [...info.fields].map(([name, value]): [string, string] => {
     if (name === 'master_host') return [name, rename(value, 'master')];
-    return [name, isListing(name) ? value.replace(listedHost, (host) => rename(host, name)) : value];
+    return [name, isReplicaField(name) ? value.replace(listedHost, (host) => rename(host, name)) : value];
   });
   const owner = info.owner && { ...info.owner, host: rename(info.owner.host, '') };
   return { ...info, owner: owner && !isMask(owner.host) ? owner : null, fields: new Map(fields) };

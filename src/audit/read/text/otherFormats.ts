@@ -2,16 +2,16 @@
 // manifests and stack traces.
 // Boundary: it names the format, and the command that gets the right output there. Nothing in these texts is
 // judged.
-import type { Line } from './lines';
-import { allOf } from '../sighting';
-import type { Scanned } from '../sighting';
+import type { PastedLine } from './lines';
+import { itemsOfType } from '../sighting';
+import type { ScanItem } from '../sighting';
 import type { OtherFormat } from '../noTopology';
 import type { SourceName } from '../topology';
 
-const MOST_LINES = 5000;
-const LOOKED_AT = 300;
+const MAX_SEARCHED_LINES = 5000;
+const MAX_SEARCHED_LENGTH = 300;
 
-const signs: readonly (readonly [OtherFormat['format'], RegExp])[] = [
+const formatPatterns: readonly (readonly [OtherFormat['format'], RegExp])[] = [
   ['kubernetes', /^(?:- )?"?apiVersion"?: "?[\w./-]+"?,?$/m],
   ['compose', /^services:(?: #.*)?$[^]*?^(?:image|build|extends|<<):/m],
   ['compose', /^image: \S+$[^]*?^(?:container_name|depends_on|ports|command|environment):/m],
@@ -31,26 +31,31 @@ const signs: readonly (readonly [OtherFormat['format'], RegExp])[] = [
  * The kinds of output that lines of YAML can be mistaken for. A real INFO differs in that it has no space
  * after its colons.
  */
-const lookalikes: ReadonlySet<SourceName> = new Set(['INFO', 'CONFIG GET', 'redis.conf', 'sentinel.conf']);
+const yamlLookalikes: ReadonlySet<SourceName> = new Set([
+  'INFO',
+  'CONFIG GET',
+  'redis.conf',
+  'sentinel.conf',
+]);
 const infoField = /^(?:role|redis_version|used_memory|sentinel_masters|master0):\S/;
 
 /**
  * Returns the format of such a text, and the command to run instead. Null if it is none of them, or also has
  * real output of a server.
  */
-export function otherFormatIn(
+export function detectOtherFormat(
   text: string,
-  lines: readonly Line[],
-  found: readonly Scanned[],
+  lines: readonly PastedLine[],
+  found: readonly ScanItem[],
 ): OtherFormat | null {
-  const sources = allOf(found, 'source').map(({ source }) => source);
-  if (sources.some((one) => !lookalikes.has(one)) || lines.some((one) => infoField.test(one.text)))
+  const sources = itemsOfType(found, 'source').map(({ source }) => source);
+  if (sources.some((one) => !yamlLookalikes.has(one)) || lines.some((one) => infoField.test(one.text)))
     return null;
   const beginning = lines
-    .slice(0, MOST_LINES)
-    .map((line) => line.text.slice(0, LOOKED_AT))
+    .slice(0, MAX_SEARCHED_LINES)
+    .map((line) => line.text.slice(0, MAX_SEARCHED_LENGTH))
     .join('\n');
-  const [format] = signs.find(([, sign]) => sign.test(beginning)) ?? [];
+  const [format] = formatPatterns.find(([, sign]) => sign.test(beginning)) ?? [];
   if (!format || found.some(({ type }) => type === 'log')) return null;
   // A configuration file is still read beside a stack trace, and so is a ConfigMap that only holds a
   // sentinel.conf.
@@ -86,7 +91,7 @@ function commandFor(format: OtherFormat['format'], beginning: string, text: stri
  * Returns the lines of the first Compose service that runs a sentinel if `isSentinel`, or otherwise a server.
  */
 function serviceIn(text: string, isSentinel: boolean): string | undefined {
-  const lines = text.split(/\r\n?|\n/, MOST_LINES).filter((line) => !/^\s*(?:#|$)/.test(line));
+  const lines = text.split(/\r\n?|\n/, MAX_SEARCHED_LINES).filter((line) => !/^\s*(?:#|$)/.test(line));
   const first = lines.findIndex((line) => /^\s*services:/.test(line));
   const depthOf = (line = ''): number => line.search(/\S/);
   const depth = depthOf(lines[first + 1]);
@@ -94,7 +99,7 @@ function serviceIn(text: string, isSentinel: boolean): string | undefined {
   for (const line of first < 0 ? [] : lines.slice(first + 1)) {
     if (depthOf(line) < depth) break;
     if (depthOf(line) === depth) services.push([]);
-    services.at(-1)?.push(line.trim().slice(0, LOOKED_AT));
+    services.at(-1)?.push(line.trim().slice(0, MAX_SEARCHED_LENGTH));
   }
   const runs = isSentinel
     ? /^[\w.-]*sentinel[\w.-]*:$|^image:.*sentinel|--sentinel|(?:redis|valkey)-sentinel /m

@@ -1,8 +1,8 @@
 // Parses alternating names and values in a reply, where an empty value may be an empty line or missing.
 // Boundary: it finds where a record ends, and does not interpret its names.
-import type { Word } from './words';
+import type { ReplyWord } from './words';
 
-export interface Pairs {
+export interface ParsedPairs {
   readonly next: number;
   readonly line: number;
   readonly fields: ReadonlyMap<string, string>;
@@ -14,11 +14,16 @@ type IsName = (word: string, isSure: boolean) => boolean;
  * Reads names and values from the word `at` until a name repeats, or a word is not a name. An unquoted word
  * that passes `isKnown` is taken as the next name, and never as a value.
  */
-export function readPairs(words: readonly Word[], at: number, isName: IsName, isKnown = isName): Pairs {
+export function readNameValuePairs(
+  words: readonly ReplyWord[],
+  at: number,
+  isName: IsName,
+  isKnown = isName,
+): ParsedPairs {
   const fields = new Map<string, string>();
   let next = at;
   for (;;) {
-    const start = afterGaps(words, next);
+    const start = skipGaps(words, next);
     const name = words[start]?.text ?? '';
     if (!isName(name, words[start]?.isSure ?? false) || fields.has(name)) break;
     const value = valueAfter(words, start, isKnown);
@@ -28,7 +33,7 @@ export function readPairs(words: readonly Word[], at: number, isName: IsName, is
   return { next, line: words[at]?.line ?? 0, fields };
 }
 
-export function afterGaps(words: readonly Word[], at: number): number {
+export function skipGaps(words: readonly ReplyWord[], at: number): number {
   let next = at;
   while (words[next]?.isGap) next++;
   return next;
@@ -39,11 +44,11 @@ export function afterGaps(words: readonly Word[], at: number): number {
  * follows at once, or an empty line and then no plain value.
  */
 function valueAfter(
-  words: readonly Word[],
+  words: readonly ReplyWord[],
   at: number,
   isKnown: IsName,
 ): { readonly text: string; readonly next: number } {
-  const next = afterGaps(words, at + 1);
+  const next = skipGaps(words, at + 1);
   const word = words[next];
   const isApart = next > at + 1 && !/^(?:[\d.]+|[a-z\d,]+)$/.test(word?.text ?? '');
   const isEmpty = !word || isApart || (!word.isSure && isKnown(word.text, false));

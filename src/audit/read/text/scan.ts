@@ -1,42 +1,42 @@
 // Scans the pasted lines once, and lets each parser take the output that it recognises.
 // Boundary: items keep the order of the text. readTopology.ts combines them.
-import { readCheck } from '../parsers/check';
+import { readClusterCheck } from '../parsers/check';
 import { withLatestViews } from '../cluster/clusterViews';
 import { readConfFile } from '../parsers/confFile';
 import { isLogLine, isPrompt } from './damage';
 import { readDbsize } from '../parsers/dbsize';
-import { withHeadings } from './headings';
+import { applyHeadings } from './headings';
 import { readInfo } from '../parsers/info';
 import { readKubeNodes } from '../hosts/kubeNodes';
-import type { Line } from './lines';
-import { withoutMasks } from './masks';
+import type { PastedLine } from './lines';
+import { resolveMasks } from './masks';
 import { readMigrations } from '../parsers/migrations';
-import { readNodes } from '../parsers/nodes';
+import { readClusterNodes } from '../parsers/nodes';
 import { readPods } from '../hosts/pods';
 import { readReplies } from '../parsers/replies';
 import { withPromotedMasters } from '../sentinel/sentinelFailover';
-import { readEmptyList } from '../sentinel/sentinelViews';
-import type { Scanned, Taken } from '../sighting';
-import { withSilentMasters } from '../cluster/silentMasters';
+import { readEmptySentinelReply } from '../sentinel/sentinelViews';
+import type { ScanItem, ParseResult } from '../sighting';
+import { withDeadMasterAddresses } from '../cluster/silentMasters';
 
 /** Consecutive lines that one parser has read, with the items that it found. */
 export interface LineBlock {
-  readonly lines: readonly Line[];
-  readonly found: readonly Scanned[];
+  readonly lines: readonly PastedLine[];
+  readonly found: readonly ScanItem[];
 }
 
 /**
  * Parses all lines into items, applies their headings, and resolves masks, outdated views and failovers in
  * progress.
  */
-export function scanLines(lines: readonly Line[]): readonly Scanned[] {
-  const found = blocksIn(lines).flatMap((block) => block.found);
-  return withPromotedMasters(withoutMasks(withLatestViews(withSilentMasters(withHeadings(found)))));
+export function scanLines(lines: readonly PastedLine[]): readonly ScanItem[] {
+  const found = scanBlocks(lines).flatMap((block) => block.found);
+  return withPromotedMasters(resolveMasks(withLatestViews(withDeadMasterAddresses(applyHeadings(found)))));
 }
 
-export function blocksIn(lines: readonly Line[]): readonly LineBlock[] {
+export function scanBlocks(lines: readonly PastedLine[]): readonly LineBlock[] {
   const blocks: LineBlock[] = [];
-  let others: Line[] = [];
+  let others: PastedLine[] = [];
   let prompt = '';
   const endList = (): void => {
     if (others.length > 0) blocks.push({ lines: others, found: readReplies(others, prompt) });
@@ -55,15 +55,15 @@ export function blocksIn(lines: readonly Line[]): readonly LineBlock[] {
   return blocks;
 }
 
-function readAt(lines: readonly Line[], at: number, { number, text }: Line): Taken | null {
+function readAt(lines: readonly PastedLine[], at: number, { number, text }: PastedLine): ParseResult | null {
   const taken =
     readDbsize(lines, at) ??
     readMigrations(lines, at) ??
-    readNodes(lines, at) ??
-    readCheck(lines, at) ??
+    readClusterNodes(lines, at) ??
+    readClusterCheck(lines, at) ??
     readInfo(lines, at) ??
     readKubeNodes(lines, at) ??
-    readEmptyList(lines, at) ??
+    readEmptySentinelReply(lines, at) ??
     readPods(lines, at) ??
     readConfFile(lines, at);
   if (taken) return taken;

@@ -3,21 +3,21 @@
 // Boundary: it looks at one line. A sentence that mentions a server is a title only if it ends with a colon.
 import { isPrompt } from './damage';
 import { isHost, isIp, isLocal, toPort } from '../sighting';
-import type { Owner } from '../sighting';
+import type { OutputOwner } from '../sighting';
 
-const LONGEST = 400;
-const MOST_WORDS = 6;
-const option = (text: string, name: string): string | undefined =>
+const MAX_TITLE_LENGTH = 400;
+const MAX_TITLE_WORDS = 6;
+const optionValueIn = (text: string, name: string): string | undefined =>
   new RegExp(`\\s-${name} ?([^\\s]{1,255})`).exec(text)?.[1];
 
-export function ownerIn(text: string): Owner | null {
-  if (text.length > LONGEST || /^\d+\) "/.test(text)) return null;
+export function parseOutputOwner(text: string): OutputOwner | null {
+  if (text.length > MAX_TITLE_LENGTH || /^\d+\) "/.test(text)) return null;
   if (/\b(?:(?:redis|valkey)-cli|kubectl .*exec)\b/.test(text)) return ownerOfCommand(text);
   const address = addressIn(text);
   if (isPrompt(text) && !text.startsWith('#')) return address;
   const words = text.split(' ').map((word) => word.replace(/^[^\p{L}\d]+|[^\p{L}\d]+$/gu, ''));
   const named = words.filter((word) => word !== '');
-  if (named.length > MOST_WORDS) return text.endsWith(':') ? address : null;
+  if (named.length > MAX_TITLE_WORDS) return text.endsWith(':') ? address : null;
   if (address) return address;
   const ip = named.find((word) => isIp(word) && isHost(word));
   if (ip !== undefined) return { host: ip, port: null };
@@ -31,8 +31,8 @@ export function ownerIn(text: string): Owner | null {
  * Returns the server that a command line connects to, as in `redis-cli -h 10.0.0.1 -p 7000 info` or `kubectl
  * exec -it cache-0 -- redis-cli info`.
  */
-function ownerOfCommand(text: string): Owner | null {
-  const port = toPort(option(text, 'p'));
+function ownerOfCommand(text: string): OutputOwner | null {
+  const port = toPort(optionValueIn(text, 'p'));
   const url = /:\/\/(?:\S*@)?([\w.-]+)(?::(\d+))?/.exec(text);
   if (url?.[1]) return { host: url[1], port: toPort(url[2]) };
   const pod =
@@ -41,14 +41,14 @@ function ownerOfCommand(text: string): Owner | null {
     )?.[1];
   // Without -h, it is the machine in the shell's prompt: [root@cache-0 ~]# redis-cli info
   const machine = /^\[?[\w.-]{1,64}@([\w.-]{1,100})/.exec(text)?.[1];
-  const named = option(text, 'h');
+  const named = optionValueIn(text, 'h');
   const host = named === undefined || isLocal(named) ? (pod ?? named ?? machine) : named;
   if (host !== undefined && isHost(host)) return { host, port };
   return port === null ? addressIn(text) : { host: '127.0.0.1', port };
 }
 
 /** Returns the host:port in a line, or null if it has none or several different ones. */
-function addressIn(text: string): Owner | null {
+function addressIn(text: string): OutputOwner | null {
   const found = (text.replace(/[[\]](?=[\da-f]*:)/gi, '').match(/[\w.:-]+/g) ?? []).flatMap(
     (word) => /^.*\w:\d{1,5}(?!\w)/.exec(word)?.[0] ?? [],
   );

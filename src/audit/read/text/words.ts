@@ -1,28 +1,28 @@
 // A tokeniser that flattens a nested reply into its values, in any format: numbered, raw, JSON, CSV or a
 // table.
 // Boundary: the nesting is dropped, since `--raw` has none. Parsers find the records by their field names.
-import type { Line } from './lines';
-import { hasSeveralValues, isParameter, isRecordName } from '../parsers/replyNames';
+import type { PastedLine } from './lines';
+import { hasSeveralValues, isKnownParameter, isReplyFieldName } from '../parsers/replyNames';
 
 /** One value of a reply, such as a field's name or its value. It may contain spaces. */
-export interface Word {
+export interface ReplyWord {
   readonly text: string;
   readonly line: number;
   /** The line that it comes from. */
-  readonly source: Line;
+  readonly source: PastedLine;
   /** Whether it comes from an empty line, which may be an empty value or just spacing. */
   readonly isGap: boolean;
   /** Whether it was quoted or numbered, and so is exactly what the server sent. */
   readonly isSure: boolean;
 }
 
-export function wordsIn(lines: readonly Line[]): readonly Word[] {
-  const words: Word[] = [];
+export function tokeniseReply(lines: readonly PastedLine[]): readonly ReplyWord[] {
+  const words: ReplyWord[] = [];
   let columns: readonly string[] = [];
   for (const source of lines) {
     const { number: line, text } = source;
-    const cells = text.length < LONGEST_ROW ? text.split(' ') : [];
-    if (cells.length > 2 && cells.every(isRecordName)) {
+    const cells = text.length < MAX_ROW_LENGTH ? text.split(' ') : [];
+    if (cells.length > 2 && cells.every(isReplyFieldName)) {
       columns = cells;
       continue;
     }
@@ -35,7 +35,7 @@ export function wordsIn(lines: readonly Line[]): readonly Word[] {
   return words;
 }
 
-const LONGEST_ROW = 4000;
+const MAX_ROW_LENGTH = 4000;
 
 const valuesIn = (text: string, isSure: boolean): readonly string[] =>
   isSure ? markedValuesIn(text) : bareValuesIn(text);
@@ -48,7 +48,7 @@ function bareValuesIn(text: string): readonly string[] {
   const [, name = '', value = ''] = /^([\w-]{1,80})(?: ?[:=]>? ?| )(.*)$/.exec(text) ?? [];
   if (name === 'nodes' && value.startsWith('id ')) return [name, 'id', value.slice(3)];
   const isPair =
-    (isRecordName(name) || isParameter(name)) && (!value.includes(' ') || hasSeveralValues(name));
+    (isReplyFieldName(name) || isKnownParameter(name)) && (!value.includes(' ') || hasSeveralValues(name));
   return isPair ? [name, unquote(value)] : [text];
 }
 

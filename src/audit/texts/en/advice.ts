@@ -1,12 +1,12 @@
 // English: the steps of advice about single servers, settings and placement, and all steps as text. audit/advice chooses them.
-import type { RowsOf } from '../../advice/steps';
+import type { AdviceTexts } from '../../advice/steps';
 import { count, list } from '../../../i18n/en/format';
-import { sayWith } from '../findings';
+import { adviceFormatter } from '../findings';
 import { lossSteps, lostMasterSteps } from './adviceMasters';
 import { slotSteps } from './adviceSlots';
 import { at, names, startIfStopped, them } from './grammar';
 
-export const advice: RowsOf = {
+export const advice: AdviceTexts = {
   ...lostMasterSteps,
   ...lossSteps,
   ...slotSteps,
@@ -141,4 +141,4 @@ export const advice: RowsOf = {
     `The script needs commands that are renamed or forbidden (${signs}). Run it as a user that has them, or send them by hand under their new names.`,
 };
 
-export const say = sayWith(advice);
+export const say = adviceFormatter(advice);

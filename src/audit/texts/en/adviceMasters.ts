@@ -1,8 +1,8 @@
 // English: the steps of advice about a lost master. audit/advice chooses them.
-import type { LossSteps, LostMasterSteps, PromotionSteps, RowsOf } from '../../advice/steps';
+import type { LossSteps, LostMasterSteps, PromotionSteps, AdviceTexts } from '../../advice/steps';
 import type { Names } from '../../read/topology';
 import { inSafeOrder } from './adviceSlots';
-import { few, has, names, startIfStopped } from './grammar';
+import { shortList, has, names, startIfStopped } from './grammar';
 import { refusals } from './refusals';
 
 const copyDump = (replicas: string): string =>
@@ -19,7 +19,7 @@ const best = (replicas: Names): string =>
     ? names(replicas)
     : 'the one with the highest slave_repl_offset (or the most keys, if one has restarted from its AOF)';
 
-export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
+export const lostMasterSteps: AdviceTexts<LostMasterSteps & PromotionSteps> = {
   keepStopped: (master = 'a lost master') =>
     `Do not start ${master} yet, and do not let it restart by itself:`,
   keepStoppedToo: (master = 'a lost master') => `Keep ${master} stopped as well, for the same reason.`,
@@ -125,7 +125,7 @@ export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
   resetPriority: 'Set replica-priority back once a replica is in sync.',
 };
 
-export const lossSteps: RowsOf<LossSteps> = {
+export const lossSteps: AdviceTexts<LossSteps> = {
   startLost: 'Start the lost servers again if they have stopped.',
   startForNextLoss: 'Start the lost servers again, to be ready for the next loss.',
   startAfterFailover: 'Start the lost servers again only after the failover, to be ready for the next loss.',
@@ -142,10 +142,11 @@ export const lossSteps: RowsOf<LossSteps> = {
   promoteAndPointReplicas: 'REPLICAOF NO ONE on it. Point the other replicas at it.',
   thenPromoteAndPoint: 'REPLICAOF NO ONE on it. Then point the other replicas and the clients at it.',
   promoteBarredIfNotBack: `If a master does not come back, ${checkReplicas} by hand. It may lack recent writes.`,
-  skipNeverSynced: (empty) => `Do not promote ${few(empty)}: a replica that has never synced may be empty.`,
+  skipNeverSynced: (empty) =>
+    `Do not promote ${shortList(empty)}: a replica that has never synced may be empty.`,
   checkWhyNeverSynced:
     'Check masterauth, the network, and whether the master runs. Do not promote a replica that has never synced: it may be empty.',
-  countKeysOfSuch: (replicas) => countKeys(replicas ? few(replicas) : 'such a replica'),
+  countKeysOfSuch: (replicas) => countKeys(replicas ? shortList(replicas) : 'such a replica'),
   otherwiseBringBack: 'Otherwise bring back the lost servers with their data.',
   promoteSyncedFirst:
     'Promote a replica that has synced first, where there is one. Only then bring back the lost servers with their data.',
@@ -154,9 +155,9 @@ export const lossSteps: RowsOf<LossSteps> = {
   onlyDiskIsLeft: 'Only what they saved to disk is left.',
   othersHaveOnlyDisk: 'A master without a running replica has only what it saved to disk.',
   barEmptyInCluster: (heirs) =>
-    `Set cluster-replica-no-failover yes on ${few(heirs)} until a full copy has succeeded, and upgrade a replica that is older than its master. After such a failover, do not start the old master: copy its files, which may have the only copy.`,
+    `Set cluster-replica-no-failover yes on ${shortList(heirs)} until a full copy has succeeded, and upgrade a replica that is older than its master. After such a failover, do not start the old master: copy its files, which may have the only copy.`,
   barEmptyForSentinels: (heirs) =>
-    `Set replica-priority 0 on ${few(heirs)} until a full copy has succeeded, and check masterauth, the network and the versions. After such a failover, copy the old master’s files before you start it again.`,
+    `Set replica-priority 0 on ${shortList(heirs)} until a full copy has succeeded, and check masterauth, the network and the versions. After such a failover, copy the old master’s files before you start it again.`,
   raiseMigrationBarrier:
     'Raise cluster-migration-barrier to min-replicas-to-write on the replicas of that shard. Then send the one that has left back with CLUSTER REPLICATE.',
   bringBackReplicas: 'Bring the replicas back, add one, or lower min-replicas-to-write.',

@@ -1,5 +1,5 @@
 // English: the steps of advice about slots that have lost their owner, or are half moved. audit/advice chooses them.
-import type { RowsOf, SlotSteps } from '../../advice/steps';
+import type { AdviceTexts, SlotSteps } from '../../advice/steps';
 import { list } from '../../../i18n/en/format';
 import { has, names, them } from './grammar';
 
@@ -8,7 +8,7 @@ export const inSafeOrder =
 const migrate =
   'repeat both until it lists none. If there is a password, put AUTH and the password before KEYS.';
 
-export const slotSteps: RowsOf<SlotSteps> = {
+export const slotSteps: AdviceTexts<SlotSteps> = {
   saveBeforeFix: (cli) =>
     `${cli} --cluster fix can wipe the keys of these slots, also on nodes of the cluster. First run DBSIZE on every server that may hold them, replicas too, and on each that has keys, run SAVE and copy the file.`,
   saveOnlyCopy: (servers, cli) =>

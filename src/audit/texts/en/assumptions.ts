@@ -1,14 +1,14 @@
 // English: what is assumed about a pasted deployment, and which of its facts are not used.
-import { namesIn } from '../../verdict';
-import type { Assumption, NoModel } from '../../verdict';
+import { splitNames } from '../../verdict';
+import type { Assumption, ModelRefusal } from '../../verdict';
 import type { IgnoredFact } from '../../read';
-import { byKind } from '../verdict';
+import { groupIgnoredByKind } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
 import { list, number } from '../../../i18n/en/format';
-import { openNamesOf } from '../../advice/caveats';
+import { assumedNamesOf } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { assumedVersion, nearestRules } from './assumedVersion';
-import { counted, few, they } from './grammar';
+import { counted, shortList, namesWithVerb } from './grammar';
 import { symptomText } from './symptoms';
 import { clusterCounts } from './unmodelled';
 
@@ -18,14 +18,14 @@ type Verbs = readonly [one: string, many: string];
  * Describes an assumption about servers, with the `listed` verb for those in its value and the `others` verb
  * for the rest.
  */
-function split(one: Assumption, listed: Verbs, others: Verbs): string {
-  const open = openNamesOf(one);
-  if (open.length === 0) return `${they(one.names, ...listed)}, as the text shows.`;
-  const chosen = namesIn(one.value).filter((name) => open.includes(name));
+function describeServerChoice(one: Assumption, listed: Verbs, others: Verbs): string {
+  const open = assumedNamesOf(one);
+  if (open.length === 0) return `${namesWithVerb(one.names, ...listed)}, as the text shows.`;
+  const chosen = splitNames(one.value).filter((name) => open.includes(name));
   const rest = open.filter((name) => !chosen.includes(name));
   return sentences(
-    chosen.length > 0 && `${they(chosen, ...listed)}.`,
-    rest.length > 0 && `${they(rest, ...others)}.`,
+    chosen.length > 0 && `${namesWithVerb(chosen, ...listed)}.`,
+    rest.length > 0 && `${namesWithVerb(rest, ...others)}.`,
   );
 }
 
@@ -61,7 +61,7 @@ const states: Partial<Record<Assumption['key'], readonly [listed: Verbs, others:
 };
 
 /** The general sentences for common assumptions, which are shorter than a list of servers. */
-const usual: Partial<Record<Assumption['key'], string>> = {
+const generalSentences: Partial<Record<Assumption['key'], string>> = {
   down: 'No server is down unless the text says so.',
   unsynced: 'Running replicas are in sync.',
   'no-failover': 'Replicas may be promoted unless the text says otherwise.',
@@ -78,14 +78,14 @@ function leftOpen(one: Assumption): string | null {
       ? 'The sentinels run. This output counts dead ones, too.'
       : 'The servers run. This output can look the same while the cluster is down.';
   if (one.isUntold && !one.isAnswered)
-    return `${few(namesIn(value))} cannot take over. INFO does not tell why: the link has not been down for long enough, so a setting or the network may be the cause.`;
+    return `${shortList(splitNames(value))} cannot take over. INFO does not tell why: the link has not been down for long enough, so a setting or the network may be the cause.`;
   switch (key) {
     case 'earlier':
       return one.isGuess
         ? `The older output of ${value} still holds, although a later text shows a change.`
         : `What you pasted earlier (${value}) still holds, unless a later text says otherwise.`;
     case 'refused':
-      return `${few(one.names)} refused the connection, and ${one.names.length === 1 ? 'is' : 'are'} among the replicas that the sentinels count.`;
+      return `${shortList(one.names)} refused the connection, and ${one.names.length === 1 ? 'is' : 'are'} among the replicas that the sentinels count.`;
     case 'master-version':
       return assumedVersion(one);
     case 'stand-in':
@@ -102,7 +102,8 @@ function assumption(one: Assumption): string {
   const open = leftOpen(one);
   if (open !== null) return open;
   const verbs = states[key];
-  if (verbs) return (value === '' && names.length > 2 && usual[key]) || split(one, ...verbs);
+  if (verbs)
+    return (value === '' && names.length > 2 && generalSentences[key]) || describeServerChoice(one, ...verbs);
   switch (key) {
     case 'persistence':
       return `A server that restarts ${value === 'yes' ? 'loads its data from disk' : 'comes back empty'}.`;
@@ -117,20 +118,20 @@ function assumption(one: Assumption): string {
     case 'restart-ms':
       return `A restart takes ${number(Number(value))} ms.`;
     case 'hosts':
-      return `Each IP address is a host of its own (${few(names)}).`;
+      return `Each IP address is a host of its own (${shortList(names)}).`;
     case 'zones':
       return sentences(
         value !== '' && `Zones follow the pattern ${value}.`,
-        names.length > 0 && `${they(names, 'is', 'are')} in no known zone.`,
+        names.length > 0 && `${namesWithVerb(names, 'is', 'are')} in no known zone.`,
       );
     case 'same-settings':
-      return `${they(names, 'has', 'have')} the same settings as in the text.`;
+      return `${namesWithVerb(names, 'has', 'have')} the same settings as in the text.`;
     case 'same-sentinels':
       return 'Each sentinel has its own quorum and down-after-milliseconds. Where no prompt says whose they are, it has the highest.';
     case 'unlisted':
       return sentences(
         'The text leaves out servers that are down. There are no others than those shown here.',
-        names.length > 0 && `The slots of ${few(names)} are inferred.`,
+        names.length > 0 && `The slots of ${shortList(names)} are inferred.`,
       );
     case 'complete':
       return assumedComplete(value);
@@ -178,7 +179,7 @@ const partialLists = {
     'The output of CLUSTER SHARDS is incomplete: it lacks the masters of some slots. During an upgrade, Valkey can leave out masters that still run Redis 7.0. Add the output of CLUSTER NODES.',
 };
 
-function noModel(refusal: NoModel, place?: string): string {
+function noModel(refusal: ModelRefusal, place?: string): string {
   switch (refusal.why) {
     case 'incomplete':
       if (refusal.isAlone)
@@ -201,6 +202,6 @@ function noModel(refusal: NoModel, place?: string): string {
 
 export const assumptions: AssumptionTexts = {
   assumption,
-  ignored: (facts) => byKind(facts).map(([what, names]) => `${kinds[what]}: ${names.join(', ')}`),
+  ignored: (facts) => groupIgnoredByKind(facts).map(([what, names]) => `${kinds[what]}: ${names.join(', ')}`),
   noModel,
 };

@@ -3,18 +3,18 @@
 import { promptOf } from '../../advice/findings';
 import type { FindingTexts } from '../findings';
 import { rangesText } from '../../../i18n/format';
-import type { Range } from '../../read/topology';
+import type { SlotRange } from '../../read/topology';
 import { placementFindings } from './findingsPlacement';
 import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix } from './fix';
 import { count, list } from '../../../i18n/en/format';
 import { sentences } from '../../../i18n/sentences';
-import { usualCli } from '../../verdict/cli';
+import { defaultCli } from '../../verdict/cli';
 import { say } from './advice';
 import { has, names, them } from './grammar';
 
-const slotsOf = (ranges: readonly Range[]): string => {
+const slotsOf = (ranges: readonly SlotRange[]): string => {
   const [first] = ranges;
   if (!first) return 'its slots';
   const isOne = ranges.length === 1 && first?.[0] === first?.[1];
@@ -22,7 +22,7 @@ const slotsOf = (ranges: readonly Range[]): string => {
 };
 const does = (all: readonly string[]): string => (all.length === 1 ? 'does' : 'do');
 
-const notServed = (slots: readonly Range[]): string =>
+const notServed = (slots: readonly SlotRange[]): string =>
   `The keys of ${slotsOf(slots)} are refused, and by default all others are, too.`;
 
 const places = {
@@ -56,7 +56,7 @@ export const findings: FindingTexts = {
     ...placementFindings,
     ...sentinelFindings,
     ...settingFindings,
-    failedMaster: ({ master, slots, why, addresses, cli = usualCli }) => ({
+    failedMaster: ({ master, slots, why, addresses, cli = defaultCli }) => ({
       title: {
         noReplica: `${master} has failed, and no replica can replace it`,
         noMajority: `${master} does not answer, and too few masters do to replace it`,
@@ -141,7 +141,7 @@ export const findings: FindingTexts = {
       cost: 'If it is down for the clients, too, no write is possible until it is back or a replica has replaced it.',
       rule: 'A replica becomes the master only when sentinels or a person promote it.',
     }),
-    fewMasters: ({ masters, cli = usualCli }) => ({
+    fewMasters: ({ masters, cli = defaultCli }) => ({
       title:
         masters.length === 1
           ? `Only ${names(masters)} has slots`
@@ -183,7 +183,7 @@ export const findings: FindingTexts = {
       rule: 'A server has failed when a majority of the masters suspects it. One alone may only have a broken link.',
       todo: 'Look again after the node timeout. If nothing has changed, check the bus port (the port + 10,000) between them.',
     }),
-    unconnected: ({ servers, cli = usualCli }) => ({
+    unconnected: ({ servers, cli = defaultCli }) => ({
       title: `${cli} could not connect to ${names(servers)}`,
       cost: 'The text does not tell the role or the slots of such a server.',
       rule: `${cli} --cluster check lists only the servers that it reaches.`,

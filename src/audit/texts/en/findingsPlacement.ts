@@ -1,13 +1,13 @@
 // English: the findings about hosts and zones.
 // The data of each finding is described in src/audit/findings/types.ts.
 import type { Finding } from '../../findings/findings';
-import type { Description, FindingRows } from '../findings';
+import type { FindingDescription, FindingRows } from '../findings';
 import { count } from '../../../i18n/en/format';
 import { at, names } from './grammar';
 
 type Of = 'host' | 'zone';
 
-function samePlace(of: Of, { shards }: Finding<'sameHost' | 'sameZone'>): Description {
+function samePlace(of: Of, { shards }: Finding<'sameHost' | 'sameZone'>): FindingDescription {
   const [first] = shards;
   return {
     title:
@@ -22,7 +22,7 @@ function samePlace(of: Of, { shards }: Finding<'sameHost' | 'sameZone'>): Descri
 const majority = (
   of: Of,
   { place, masters, left, needed }: Finding<'hostMajority' | 'zoneMajority'>,
-): Description => ({
+): FindingDescription => ({
   title: `${masters.length} of ${masters.length + left} masters are ${at[of]} ${of} ${place}`,
   cost: `If this ${of} fails, the whole cluster stops, even if all masters have replicas elsewhere.`,
   rule: `Failed masters are replaced with the votes of at least ${needed} masters, and the other ${of}s have ${left === 0 ? 'none' : `only ${left}`}.`,

@@ -1,6 +1,6 @@
 // English: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
 // The data is described in src/audit/fix/fix.ts.
-import type { Domain, Missing } from '../../fix';
+import type { Domain, FixShortage } from '../../fix';
 import type { FixTexts } from '../findings';
 import { number } from '../../../i18n/en/format';
 import { adviceOnFix } from '../../advice/fix';
@@ -19,7 +19,7 @@ const obstacles = {
   memory: 'Raise its maxmemory first: the data does not fit.',
 };
 
-function missing(what: Missing): string {
+function missing(what: FixShortage): string {
   switch (what.type) {
     case 'replica':
       return what.masters.length > 0

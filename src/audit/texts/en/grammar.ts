@@ -4,14 +4,14 @@ import { list, number } from '../../../i18n/en/format';
 
 export const counted = (count: number, one: string, many = `${one}s`): string =>
   `${number(count)} ${count === 1 ? one : many}`;
-export const few = (all: Names, most = 3): string =>
+export const shortList = (all: Names, most = 3): string =>
   all.length > most
     ? `${all.slice(0, most - 1).join(', ')} and ${number(all.length - most + 1)} more`
     : list(all);
-export const names = (all: Names): string => few(all, 4);
+export const names = (all: Names): string => shortList(all, 4);
 /** Returns a list of names, followed by the singular or plural verb that agrees with it. */
-export const they = (all: Names, one: string, many: string): string =>
-  `${few(all)} ${all.length === 1 ? one : many}`;
+export const namesWithVerb = (all: Names, one: string, many: string): string =>
+  `${shortList(all)} ${all.length === 1 ? one : many}`;
 export const has = (all: Names): string => (all.length === 1 ? 'has' : 'have');
 export const them = (all: Names): string => (all.length === 1 ? 'it' : 'them');
 export const at = { host: 'on', zone: 'in' };

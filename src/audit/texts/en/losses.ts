@@ -1,7 +1,7 @@
 // English: the rows of the audit's table, one for each loss and each rolling restart.
-import { applies, partitionOf, rulesOf, stops } from '../../verdict';
+import { rulingApplies, partitionMsOf, ruleVersionsOf, isFatalRuling } from '../../verdict';
 import type { Audit, Fault, Loss, Model, Ruling } from '../../verdict';
-import { extentOf, lastsUntilHealed, losesData } from '../../trials/result';
+import { outageExtentOf, lastsUntilHealed, restartLosesData } from '../../trials/result';
 import type { LossResult, RestartResult } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import { differsByRoles, isNamedLikeHost, namesakesOf, roundedSeconds as seconds } from '../verdict';
@@ -11,8 +11,8 @@ import { sentences } from '../../../i18n/sentences';
 import { mayLoseAll } from '../../advice/caveats';
 import { adviceOnLoss } from '../../advice/losses';
 import { say } from './advice';
-import { counted, few, they } from './grammar';
-import { whyOf } from './rulings';
+import { counted, shortList, namesWithVerb } from './grammar';
+import { reasonForLoss } from './rulings';
 import { verdict } from './verdict';
 
 function plainName(loss: Loss, fault: Fault): string {
@@ -73,7 +73,9 @@ function served(audit: Audit, { bare, isGuarded }: Ruling & { rule: 'served' }, 
   if (bare.length === 0) return 'No interruption.';
   if (of === 'replica' && cases.length > 1) return 'No interruption. Its master has no replica meanwhile.';
   const who =
-    cases.length > 1 ? counted(bare.length, 'master has', 'masters have') : they(bare, 'has', 'have');
+    cases.length > 1
+      ? counted(bare.length, 'master has', 'masters have')
+      : namesWithVerb(bare, 'has', 'have');
   return `No interruption. ${who} no replica meanwhile.`;
 }
 
@@ -82,7 +84,7 @@ function stopping(audit: Audit, { ruling, cases }: Loss, until: string): string 
     return 'A replica with older data may take over, and newer data is then lost.';
   if (ruling.rule === 'emptyHeir')
     return `A replica that may be empty can take over, and all data${audit.model.config.deployment === 'cluster' ? ' of its shard' : ''} is then lost.`;
-  const extent = extentOf(audit.layout, ruling);
+  const extent = outageExtentOf(audit.layout, ruling);
   if (extent === 'all') return `Down ${until}.`;
   if (extent === 'someKeys') return `Some keys are down ${until}.`;
   if (extent !== 'slots')
@@ -123,11 +125,11 @@ function partitioned(audit: Audit, { loss, summary, inside }: LossResult): strin
 function result(audit: Audit, outcome: LossResult): string {
   const { loss, fault, summary, canLoseWrites } = outcome;
   const { ruling } = loss;
-  if (!applies(audit.model, ruling))
+  if (!rulingApplies(audit.model, ruling))
     return `Cannot be judged: ${audit.model.topology.managed} has its own failover.`;
   if (fault === 'partition') return partitioned(audit, outcome);
   if (ruling.rule === 'served') return served(audit, ruling, loss);
-  if (stops(ruling)) return stopping(audit, loss, untilOf(loss));
+  if (isFatalRuling(ruling)) return stopping(audit, loss, untilOf(loss));
   if (!summary) return 'Should recover by itself. Not measured yet.';
   return sentences(
     measured(summary),
@@ -138,11 +140,11 @@ function result(audit: Audit, outcome: LossResult): string {
 function restartResult(restart: RestartResult): string {
   const { summary, canLoseWrites, shards, allShards } = restart;
   const emptied =
-    losesData(restart) && 'A master comes back empty: all its data is lost, on its replicas too.';
+    restartLosesData(restart) && 'A master comes back empty: all its data is lost, on its replicas too.';
   const { stranded: servers, needCopies } = restart;
   const stranded =
     servers.length > 0 &&
-    `${they(servers, 'cannot read the full copy of a newer master, and stays', 'cannot read the full copy of a newer master, and stay')} empty${needCopies ? '' : ' if one is needed'}. Upgrade ${servers.length === 1 ? 'it' : 'them'} in the restart.`;
+    `${namesWithVerb(servers, 'cannot read the full copy of a newer master, and stays', 'cannot read the full copy of a newer master, and stay')} empty${needCopies ? '' : ' if one is needed'}. Upgrade ${servers.length === 1 ? 'it' : 'them'} in the restart.`;
   if (!summary) return sentences(emptied, stranded) || 'Not measured yet.';
   const outage = summary.outage.worst === 0 ? 'No interruption.' : `Down for ${timeOf(summary)} in all.`;
   return sentences(
@@ -157,12 +159,12 @@ function restartResult(restart: RestartResult): string {
 }
 
 function basis({ config, rate, lagMs, restartMs }: Model, outcome: LossResult | RestartResult): string {
-  if (!outcome.summary) return verdict.rules(rulesOf({ config }));
+  if (!outcome.summary) return verdict.rules(ruleVersionsOf({ config }));
   const fault = 'fault' in outcome ? outcome.fault : null;
   const lag = fault === 'power' ? `, and replicas that are ${number(lagMs)} ms behind` : '';
   return sentences(
-    `From ${counted(outcome.summary.runs, 'run')}, by the rules of ${rulesOf({ config })}.`,
-    fault === 'partition' && `The partition lasts ${seconds(partitionOf(config) * 1000)} s.`,
+    `From ${counted(outcome.summary.runs, 'run')}, by the rules of ${ruleVersionsOf({ config })}.`,
+    fault === 'partition' && `The partition lasts ${seconds(partitionMsOf(config) * 1000)} s.`,
     fault === null && `Each server is away for ${seconds(restartMs * 1000)} s.`,
     outcome.canLoseWrites && `Lost writes assume ${counted(rate / 2, 'write')} a second${lag}.`,
   );
@@ -172,11 +174,15 @@ export const losses: LossTexts = {
   lossName,
   result,
   reason(audit, loss) {
-    if (!applies(audit.model, loss.ruling))
+    if (!rulingApplies(audit.model, loss.ruling))
       return 'The provider replaces masters, and the votes of Redis do not decide that.';
     const { of, cases } = loss;
-    const held = (of === 'zone' || of === 'host') && `It holds ${few(cases[0].names, 6)}.`;
-    return sentences(cases.length > 1 && `For example, ${verdict.lost(loss)}.`, held, whyOf(audit, loss));
+    const held = (of === 'zone' || of === 'host') && `It holds ${shortList(cases[0].names, 6)}.`;
+    return sentences(
+      cases.length > 1 && `For example, ${verdict.lost(loss)}.`,
+      held,
+      reasonForLoss(audit, loss),
+    );
   },
   remedy: (audit, { loss, fault, summary }) => say(adviceOnLoss(audit, loss, fault, summary)),
   restartName: ({ failoverFirst }) =>

@@ -1,5 +1,5 @@
 // English: why a server refuses writes.
-import type { Refusal } from '../../read';
+import type { WriteRefusal } from '../../read';
 
 interface RefusalTexts {
   /** The phrase that follows the servers' names, in singular and plural. */
@@ -10,7 +10,7 @@ interface RefusalTexts {
   readonly todo: string;
 }
 
-export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
+export const refusals: Readonly<Record<WriteRefusal, RefusalTexts>> = {
   outOfMemory: {
     state: ['is over maxmemory and may evict nothing', 'are over maxmemory and may evict nothing'],
     error: 'OOM',

@@ -1,14 +1,20 @@
 // English: the reason for each ruling about a pasted deployment.
-import type { Audit, Barrier, Loss, Ruling } from '../../verdict';
-import { failsOldIds } from '../../verdict/keyHolders';
+import type { Audit, PromotionBarrier, Loss, Ruling } from '../../verdict';
+import { versionThatFailsOldIds } from '../../verdict/keyHolders';
 import { versionName } from '../../../engine/versions';
 import { number } from '../../../i18n/en/format';
-import { abstainersOf, deadInLoss, lostTarget, mayLoseAll, missingMaster } from '../../advice/caveats';
+import {
+  abstainersOf,
+  deadInLoss,
+  realMoveTargetOf,
+  mayLoseAll,
+  sentinelsMissingMaster,
+} from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
-import { counted, few, they } from './grammar';
+import { counted, shortList, namesWithVerb } from './grammar';
 import { refusals } from './refusals';
 
-const barriers: Readonly<Record<Barrier, readonly [string, string]>> = {
+const barriers: Readonly<Record<PromotionBarrier, readonly [string, string]>> = {
   noFailover: ['is set not to fail over', 'are set not to fail over'],
   priority: ['has replica-priority 0', 'have replica-priority 0'],
   unsynced: ['is not in sync', 'are not in sync'],
@@ -34,84 +40,84 @@ function noMajority({ layout }: Audit, { voters, have, need }: Ruling & { rule: 
 }
 
 function noReplica({ masters, barred }: Ruling & { rule: 'noReplica' }): string {
-  if (barred.length === 0) return `No replica is left to replace ${few(masters)}.`;
+  if (barred.length === 0) return `No replica is left to replace ${shortList(masters)}.`;
   const why = [...new Set(barred.map((one) => one.why))].map((barrier) =>
-    they(
+    namesWithVerb(
       barred.filter((one) => one.why === barrier).map(({ name }) => name),
       ...barriers[barrier],
     ),
   );
-  return `No replica can replace ${few(masters)}: ${why.join('; ')}.`;
+  return `No replica can replace ${shortList(masters)}: ${why.join('; ')}.`;
 }
 
 function refusing({ masters, cause, heirs, isChance }: Ruling & { rule: 'refusing' }): string {
   const { state, error } = refusals[cause];
-  const why = `${they(heirs ?? masters, ...state)}${error ? ` (${error})` : ''}.`;
+  const why = `${namesWithVerb(heirs ?? masters, ...state)}${error ? ` (${error})` : ''}.`;
   if (!heirs) return why;
   if (cause === 'noPromotion')
-    return `The sentinels ${isChance ? 'may choose' : 'choose'} a replica that cannot replace ${few(masters)}: ${why}`;
-  return `A replica that refuses writes ${isChance ? 'may be the one to replace' : 'replaces'} ${few(masters)}: ${why}`;
+    return `The sentinels ${isChance ? 'may choose' : 'choose'} a replica that cannot replace ${shortList(masters)}: ${why}`;
+  return `A replica that refuses writes ${isChance ? 'may be the one to replace' : 'replaces'} ${shortList(masters)}: ${why}`;
 }
 
 function abstaining(audit: Audit): string {
   const { sharedId, unreached, other } = abstainersOf(audit);
   return sentences(
-    sharedId.length > 0 && `${few(sharedId)} share one myid, and ignore each other.`,
+    sharedId.length > 0 && `${shortList(sharedId)} share one myid, and ignore each other.`,
     unreached.length > 0 &&
-      `${they(unreached, 'runs', 'run')}, but cannot be reached at the announced address.`,
-    other.length > 0 && `${they(other, 'runs, but does', 'run, but do')} not vote.`,
+      `${namesWithVerb(unreached, 'runs', 'run')}, but cannot be reached at the announced address.`,
+    other.length > 0 && `${namesWithVerb(other, 'runs, but does', 'run, but do')} not vote.`,
   );
 }
 
 function withoutAddress({ model }: Audit): string {
-  const version = failsOldIds(model);
+  const version = versionThatFailsOldIds(model);
   return version
     ? `no replica has taken over. ${versionName(version)} marks such a master as failed at once, so a fit replica should win within seconds. Paste the cluster again to see, and check the version: earlier releases may never do so.`
     : 'such a master is never marked as failed or replaced.';
 }
 
 function openSlot(audit: Audit, ruling: Ruling & { rule: 'openSlot' }): string {
-  const target = lostTarget(audit, ruling);
+  const target = realMoveTargetOf(audit, ruling);
   if (!target)
-    return `Slot ${ruling.slot} is being moved, and ${ruling.other} goes on waiting for ${few(ruling.masters)}, even after a failover.`;
+    return `Slot ${ruling.slot} is being moved, and ${ruling.other} goes on waiting for ${shortList(ruling.masters)}, even after a failover.`;
   const to = target.name
     ? `${target.name}, which is no master any more`
     : 'a node that the text does not list';
   return `${ruling.other} is still moving slot ${ruling.slot} to ${to}.`;
 }
 
-export function because(audit: Audit, ruling: Ruling): string {
+export function reasonForRuling(audit: Audit, ruling: Ruling): string {
   switch (ruling.rule) {
     case 'served':
       return 'No master that serves keys is lost.';
     case 'open':
       return ruling.masters.length === 0
         ? 'min-replicas-to-write asks for a replica, and a spare one may move over from another master.'
-        : `Enough votes are left for ${ruling.masters.length === 1 ? 'a replica' : 'replicas'} to replace ${few(ruling.masters)}.`;
+        : `Enough votes are left for ${ruling.masters.length === 1 ? 'a replica' : 'replicas'} to replace ${shortList(ruling.masters)}.`;
     case 'noMajority':
       return sentences(noMajority(audit, ruling), abstaining(audit));
     case 'noReplica':
       return noReplica(ruling);
     case 'emptyHeir':
       if (audit.model.config.deployment === 'cluster')
-        return `${they(ruling.heirs, ...barriers.empty)}, and can be elected all the same. The old master then returns as a replica, and deletes its keys.`;
+        return `${namesWithVerb(ruling.heirs, ...barriers.empty)}, and can be elected all the same. The old master then returns as a replica, and deletes its keys.`;
       if (ruling.heirs.every((name) => audit.model.emptyReplicas.includes(name)))
-        return `${they(ruling.heirs, ...barriers.empty)}. Sentinels promote such a replica all the same, and the other servers then copy it.`;
-      return `${mayLoseAll(audit, ruling) ? `${they(ruling.heirs, ...barriers.neverSynced)}, and may be empty or have old data` : they(ruling.heirs, ...barriers.ownData)}. Sentinels promote such a replica all the same, and the other servers then copy it.`;
+        return `${namesWithVerb(ruling.heirs, ...barriers.empty)}. Sentinels promote such a replica all the same, and the other servers then copy it.`;
+      return `${mayLoseAll(audit, ruling) ? `${namesWithVerb(ruling.heirs, ...barriers.neverSynced)}, and may be empty or have old data` : namesWithVerb(ruling.heirs, ...barriers.ownData)}. Sentinels promote such a replica all the same, and the other servers then copy it.`;
     case 'minReplicas':
       if (ruling.byMigration)
-        return `${they(ruling.masters, 'has', 'have')} min-replicas-to-write ${ruling.need}. Replica migration ${ruling.isChance || ruling.masters.length > 1 ? 'may take' : 'takes'} a replica from there for a master that has none, and too few are left to take writes (NOREPLICAS).`;
+        return `${namesWithVerb(ruling.masters, 'has', 'have')} min-replicas-to-write ${ruling.need}. Replica migration ${ruling.isChance || ruling.masters.length > 1 ? 'may take' : 'takes'} a replica from there for a master that has none, and too few are left to take writes (NOREPLICAS).`;
       if (ruling.heirs)
-        return `${they(ruling.heirs, 'has', 'have')} min-replicas-to-write ${ruling.need} and ${ruling.isChance ? 'may' : 'would'} be promoted, with too few replicas left to take writes (NOREPLICAS).`;
-      return `min-replicas-to-write asks for ${counted(ruling.need, 'replica')} in sync, and the ${ruling.masters.length === 1 ? 'shard' : 'shards'} of ${they(ruling.masters, 'is', 'are')} left with ${ruling.need === 1 ? 'none' : 'fewer'}.`;
+        return `${namesWithVerb(ruling.heirs, 'has', 'have')} min-replicas-to-write ${ruling.need} and ${ruling.isChance ? 'may' : 'would'} be promoted, with too few replicas left to take writes (NOREPLICAS).`;
+      return `min-replicas-to-write asks for ${counted(ruling.need, 'replica')} in sync, and the ${ruling.masters.length === 1 ? 'shard' : 'shards'} of ${namesWithVerb(ruling.masters, 'is', 'are')} left with ${ruling.need === 1 ? 'none' : 'fewer'}.`;
     case 'overdue':
-      return `The sentinels have flagged ${few(ruling.masters)} as down for ${number(Math.round(ruling.ms / 1000))} s. A failover takes seconds, so this one is stuck.`;
+      return `The sentinels have flagged ${shortList(ruling.masters)} as down for ${number(Math.round(ruling.ms / 1000))} s. A failover takes seconds, so this one is stuck.`;
     case 'unreached':
-      return `It runs and answers, but ${missingMaster(audit).length > 0 ? they(missingMaster(audit), 'flags', 'flag') : 'they flag'} it as down. Clients that ask them may find no master, and no failover can be relied on.`;
+      return `It runs and answers, but ${sentinelsMissingMaster(audit).length > 0 ? namesWithVerb(sentinelsMissingMaster(audit), 'flags', 'flag') : 'they flag'} it as down. Clients that ask them may find no master, and no failover can be relied on.`;
     case 'cutOff':
-      return `${they(ruling.masters, 'reaches no majority of the masters and refuses', 'reach no majority of the masters and refuse')} requests. ${audit.layout.partition?.addresses.length ? 'The nodes run, but seem to look for each other at old addresses.' : 'Nodes that run do not reach each other.'}`;
+      return `${namesWithVerb(ruling.masters, 'reaches no majority of the masters and refuses', 'reach no majority of the masters and refuse')} requests. ${audit.layout.partition?.addresses.length ? 'The nodes run, but seem to look for each other at old addresses.' : 'Nodes that run do not reach each other.'}`;
     case 'noAddress':
-      return `${they(ruling.masters, 'has', 'have')} no address, and ${withoutAddress(audit)}`;
+      return `${namesWithVerb(ruling.masters, 'has', 'have')} no address, and ${withoutAddress(audit)}`;
     case 'unowned':
       return `${counted(ruling.slots, 'slot has', 'slots have')} no owner${ruling.all ? ', and full coverage is required' : ''}.`;
     case 'openSlot':
@@ -121,10 +127,10 @@ export function because(audit: Audit, ruling: Ruling): string {
   }
 }
 
-export function whyOf(audit: Audit, loss: Loss): string {
+export function reasonForLoss(audit: Audit, loss: Loss): string {
   const dead = deadInLoss(audit, loss);
   return sentences(
-    because(audit, loss.ruling),
-    dead.length > 0 && `${they(dead, 'does', 'do')} not answer now.`,
+    reasonForRuling(audit, loss.ruling),
+    dead.length > 0 && `${namesWithVerb(dead, 'does', 'do')} not answer now.`,
   );
 }

@@ -1,5 +1,5 @@
 // English: what pasted output shows when it is not enough for a verdict.
-import { bareMasters, failsNow } from '../../read';
+import { minMastersWithoutReplica, isClusterFailing } from '../../read';
 import type { ClusterCounts, OtherFormat } from '../../read';
 import { sentences } from '../../../i18n/sentences';
 import { counted } from './grammar';
@@ -16,10 +16,10 @@ export const otherFormat = ({ format, command }: OtherFormat): string =>
 
 export function clusterCounts(counts: ClusterCounts): string {
   const { isDown, failed, unowned, nodes, masters } = counts;
-  const bare = bareMasters(counts);
+  const bare = minMastersWithoutReplica(counts);
   const now = isDown ? 'Your cluster reports that it is down now.' : 'Some slots are down now.';
   return sentences(
-    failsNow(counts) ? now : 'If a master without a replica fails, its slots stay down.',
+    isClusterFailing(counts) ? now : 'If a master without a replica fails, its slots stay down.',
     failed > 0 && `${counted(failed, 'slot has', 'slots have')} a master that is flagged as failed.`,
     unowned > 0 && `${counted(unowned, 'slot has', 'slots have')} no owner.`,
     bare > 0 &&

@@ -1,21 +1,21 @@
 // English: what a simulated run leaves out of a pasted deployment.
-import type { Unsimulated } from '../../verdict';
+import type { UnsimulatedFact } from '../../verdict';
 import { list } from '../../../i18n/en/format';
-import { few } from './grammar';
+import { shortList } from './grammar';
 import { refusals } from './refusals';
 
-function named(fact: Unsimulated): string {
+function named(fact: UnsimulatedFact): string {
   switch (fact.what) {
     case 'refusal':
-      return `the ${refusals[fact.cause].error} errors of ${few(fact.names)}`;
+      return `the ${refusals[fact.cause].error} errors of ${shortList(fact.names)}`;
     case 'abstention':
-      return `the real reason why ${few(fact.names)} cannot vote`;
+      return `the real reason why ${shortList(fact.names)} cannot vote`;
     case 'unsynced':
-      return `the real reason why ${few(fact.names)} cannot sync (a cut stands in for it)`;
+      return `the real reason why ${shortList(fact.names)} cannot sync (a cut stands in for it)`;
     case 'barred':
-      return `the real reason why ${few(fact.names)} did not take over (old data stands in for it)`;
+      return `the real reason why ${shortList(fact.names)} did not take over (old data stands in for it)`;
     case 'unfailed':
-      return `whatever has kept a replica from replacing ${few(fact.names)}`;
+      return `whatever has kept a replica from replacing ${shortList(fact.names)}`;
     case 'unreached':
       return 'the real reason why the sentinels miss the master (a cut stands in for it)';
     case 'addresses':
@@ -31,5 +31,5 @@ function named(fact: Unsimulated): string {
   }
 }
 
-export const unsimulated = (facts: readonly Unsimulated[]): string =>
+export const unsimulated = (facts: readonly UnsimulatedFact[]): string =>
   `The simulation leaves out ${list(facts.map(named))}, so your servers may do worse than these.`;

@@ -1,7 +1,7 @@
 // English: the verdict on a pasted deployment.
-import { stops } from '../../verdict';
+import { isFatalRuling } from '../../verdict';
 import type { Audit, Loss, Ruling, AuditVerdict } from '../../verdict';
-import { extentOf } from '../../trials/result';
+import { outageExtentOf } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
 import { isStaleView } from '../../read/symptomTypes';
@@ -9,22 +9,22 @@ import { areNumbers, withDataLoss, withTroubleFirst } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from '../../../i18n/en/format';
 import {
-  fatalPairs,
+  countFatalPairs,
   promotesEmpty,
   lossesOmitVerdict,
   mayLoseAll,
   mayRefuseNow,
-  otherPairs,
+  countOtherFatalPairs,
   restsOnGuess,
-  unsyncedBefore,
+  unsyncedReplicasToMention,
 } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { capital } from '../../../i18n/en/said';
 import { cliOf } from '../../verdict/cli';
-import { adviceNow } from '../../advice/losses';
+import { adviceOnCurrentState } from '../../advice/losses';
 import { say } from './advice';
-import { counted, few, they } from './grammar';
-import { because, whyOf } from './rulings';
+import { counted, shortList, namesWithVerb } from './grammar';
+import { reasonForRuling, reasonForLoss } from './rulings';
 import { effects, lastCopy, slots, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
@@ -37,8 +37,8 @@ function allData(audit: Audit, ruling: Ruling): string {
 }
 
 /** Returns the words for what a ruling stops: the subject, whether it is plural, and "down" or "refused". */
-function stopped(audit: Audit, ruling: Ruling): readonly [what: string, isMany: boolean, state: string] {
-  const extent = extentOf(audit.layout, ruling);
+function whatStops(audit: Audit, ruling: Ruling): readonly [what: string, isMany: boolean, state: string] {
+  const extent = outageExtentOf(audit.layout, ruling);
   if (extent === 'all') return [subjectOf(audit), false, 'down'];
   if (extent === 'slots' && 'slots' in ruling)
     return [counted(ruling.slots, 'slot'), ruling.slots !== 1, 'down'];
@@ -48,7 +48,7 @@ function stopped(audit: Audit, ruling: Ruling): readonly [what: string, isMany: 
 
 function lost({ of, cases: [{ domain, names }] }: Loss): string {
   if (of === 'zone' || of === 'host') return `${of} ${domain}`;
-  return `${areNumbers(names) ? (names.length === 1 ? 'server ' : 'servers ') : ''}${few(names)}`;
+  return `${areNumbers(names) ? (names.length === 1 ? 'server ' : 'servers ') : ''}${shortList(names)}`;
 }
 
 function conditionOf(loss: Loss): string {
@@ -59,7 +59,7 @@ function conditionOf(loss: Loss): string {
 function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSentences {
   const { of, cases, ruling } = loss;
   const when = conditionOf(loss);
-  if (!stops(ruling)) {
+  if (!isFatalRuling(ruling)) {
     const runs = summary ? `in ${number(summary.stuck)} of ${counted(summary.runs, 'run')}` : 'in the runs';
     return {
       title: `${when}, ${subjectOf(audit)} may not recover`,
@@ -67,16 +67,16 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
     };
   }
   if (ruling.rule === 'emptyHeir')
-    return { title: `${when}, ${allData(audit, ruling)} can be lost`, line: whyOf(audit, loss) };
-  const [what, isMany, state] = stopped(audit, ruling);
+    return { title: `${when}, ${allData(audit, ruling)} can be lost`, line: reasonForLoss(audit, loss) };
+  const [what, isMany, state] = whatStops(audit, ruling);
   const verb = 'isChance' in ruling ? 'may be' : state === 'refused' ? 'are' : isMany ? 'stay' : 'stays';
   const others = cases.length > 1 && `The same goes for ${counted(cases.length - 1, `other ${of}`)}.`;
-  return { title: `${when}, ${what} ${verb} ${state}`, line: sentences(whyOf(audit, loss), others) };
+  return { title: `${when}, ${what} ${verb} ${state}`, line: sentences(reasonForLoss(audit, loss), others) };
 }
 
 function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
-  const pairs = fatalPairs(audit, loss);
-  const others = otherPairs(audit, loss);
+  const pairs = countFatalPairs(audit, loss);
+  const others = countOtherFatalPairs(audit, loss);
   const two = `two ${audit.layout.dead.length > 0 ? 'more ' : ''}servers`;
   if (promotesEmpty(loss))
     return {
@@ -85,11 +85,11 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
         pairs === 1
           ? `One pair can cause that: ${lost(loss)}.`
           : `${number(pairs)} pairs can cause that, such as ${lost(loss)}.`,
-        whyOf(audit, loss),
+        reasonForLoss(audit, loss),
         others > 0 && `${counted(others, 'other pair')} can stop ${subjectOf(audit)}.`,
       ),
     };
-  const extent = extentOf(audit.layout, loss.ruling);
+  const extent = outageExtentOf(audit.layout, loss.ruling);
   const what =
     extent === 'all'
       ? subjectOf(audit)
@@ -100,7 +100,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
     title: `It takes ${two} at once to stop ${what}`,
     line: sentences(
       pairs === 1 ? `One pair does: ${lost(loss)}.` : `${number(pairs)} pairs do, such as ${lost(loss)}.`,
-      whyOf(audit, loss),
+      reasonForLoss(audit, loss),
       others > 0 &&
         `With ${counted(others, 'other pair')}, a replica that is not in sync can take over, and data can be lost.`,
     ),
@@ -110,15 +110,18 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   if (ruling.rule === 'emptyHeir')
     return {
-      title: `${they(ruling.masters, 'does', 'do')} not answer, and the failover can lose ${allData(audit, ruling)}`,
-      line: because(audit, ruling),
+      title: `${namesWithVerb(ruling.masters, 'does', 'do')} not answer, and the failover can lose ${allData(audit, ruling)}`,
+      line: reasonForRuling(audit, ruling),
     };
-  const [what, isMany, state] = stopped(audit, ruling);
+  const [what, isMany, state] = whatStops(audit, ruling);
   const verb = restsOnGuess(audit) ? `${isMany ? 'seem' : 'seems'} to be` : isMany ? 'are' : 'is';
   const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
   return {
     title: capital(`${what} ${verb} ${state} now`),
-    line: sentences(isLost && `${they(ruling.masters, 'does', 'do')} not answer.`, because(audit, ruling)),
+    line: sentences(
+      isLost && `${namesWithVerb(ruling.masters, 'does', 'do')} not answer.`,
+      reasonForRuling(audit, ruling),
+    ),
   };
 }
 
@@ -140,7 +143,7 @@ function survives(audit: Audit): VerdictSentences {
 
 const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
   emptied.length > 0 && {
-    title: `A rolling restart can lose all data of ${few(emptied)}`,
+    title: `A rolling restart can lose all data of ${shortList(emptied)}`,
     line: `${emptied.length === 1 ? 'It has' : 'They have'} no persistence.`,
   };
 
@@ -179,14 +182,17 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
       return downNow(audit, verdict.ruling);
     case 'failingOver': {
       const masters = 'masters' in verdict.ruling ? verdict.ruling.masters : [];
-      const line = because(audit, verdict.ruling);
+      const line = reasonForRuling(audit, verdict.ruling);
       if (masters.length === 0) return { title: 'Some writes are refused for now', line };
-      return { title: `${they(masters, 'does', 'do')} not answer, and a failover should follow`, line };
+      return {
+        title: `${namesWithVerb(masters, 'does', 'do')} not answer, and a failover should follow`,
+        line,
+      };
     }
     case 'unreached':
       return {
         title: 'The sentinels cannot reach the master, or cannot log in to it',
-        line: because(audit, verdict.ruling),
+        line: reasonForRuling(audit, verdict.ruling),
       };
     case 'reportedDown':
       return reportedDown(audit, verdict.symptom);
@@ -197,7 +203,7 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
       };
     case 'twoMasters':
       return {
-        title: `${few(verdict.masters)} are masters of the same keys`,
+        title: `${shortList(verdict.masters)} are masters of the same keys`,
         line: 'Writes to one are missing on another, and are lost when that one steps down.',
       };
     case 'managed':
@@ -206,7 +212,7 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
         line: 'What the loss of a master does cannot be judged here. See the provider’s documentation.',
       };
     case 'fatal':
-      return fatalPairs(audit, verdict.loss) > 0
+      return countFatalPairs(audit, verdict.loss) > 0
         ? onlyPairs(audit, verdict.loss)
         : fatal(audit, verdict.loss, summary);
     case 'survives':
@@ -216,11 +222,11 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
 
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
-    const unsynced = unsyncedBefore(audit, given);
+    const unsynced = unsyncedReplicasToMention(audit, given);
     const { title, line } = withTroubleFirst(
       withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit)),
       unsynced.length > 0 &&
-        `${areNumbers(unsynced) ? (unsynced.length === 1 ? 'Replica ' : 'Replicas ') : ''}${they(unsynced, 'is', 'are')} not in sync now`,
+        `${areNumbers(unsynced) ? (unsynced.length === 1 ? 'Replica ' : 'Replicas ') : ''}${namesWithVerb(unsynced, 'is', 'are')} not in sync now`,
     );
     return {
       title,
@@ -232,14 +238,14 @@ export const verdict: VerdictTexts = {
     };
   },
   ifLost(audit, loss, summary = null) {
-    if (stops(loss.ruling) || summary?.stuck) return fatal(audit, loss, summary).title;
+    if (isFatalRuling(loss.ruling) || summary?.stuck) return fatal(audit, loss, summary).title;
     return `${conditionOf(loss)}, ${subjectOf(audit)} ${loss.ruling.rule === 'served' ? 'goes on' : 'recovers by itself'}`;
   },
   unplaced({ isPlaced: { hosts, zones } }) {
     const unknown = [!hosts && 'hosts', !zones && 'zones'].filter(Boolean).join(' and ');
     return unknown && `Not all ${unknown} are known, and one failure may take several servers along.`;
   },
-  remedyNow: (audit) => say(adviceNow(audit)),
+  remedyNow: (audit) => say(adviceOnCurrentState(audit)),
   lossesCaveat: (audit) =>
     lossesOmitVerdict(audit)
       ? 'The losses below leave out the trouble that the verdict names. They hold only once it is repaired.'

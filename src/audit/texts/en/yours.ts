@@ -1,12 +1,12 @@
 // English: the audit's panel, in which users paste their own cluster.
-import { rulesOf } from '../../verdict';
+import { ruleVersionsOf } from '../../verdict';
 import type { Loss } from '../../verdict';
-import type { YoursTexts } from '../yours';
+import type { AuditPanelTexts } from '../yours';
 import { assumptions } from './assumptions';
 import { list, number } from '../../../i18n/en/format';
-import { judgedAmong, strangersIn } from '../../advice/caveats';
+import { auditedMasterAmongOthers, unlistedAddressesIn } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
-import { counted, few } from './grammar';
+import { counted, shortList } from './grammar';
 import { losses } from './losses';
 import { twoDeployments } from './twoDeployments';
 import { otherFormat } from './unmodelled';
@@ -16,10 +16,10 @@ const isOne = ({ of, roles }: Loss): boolean => of === 'zone' || of === 'host' |
 /**
  * Names a loss briefly. Several servers are only counted, since a list of names does not fit into the ring.
  */
-const shortly = (loss: Loss): string =>
+const shortLossName = (loss: Loss): string =>
   isOne(loss) ? verdict.lost(loss) : counted(loss.roles.length, 'server');
 
-export const yours: YoursTexts = {
+export const yours: AuditPanelTexts = {
   ...verdict,
   ...losses,
   ...assumptions,
@@ -50,12 +50,12 @@ export const yours: YoursTexts = {
       : nothing;
   },
   from(servers, { config, topology }) {
-    const judged = judgedAmong(topology);
-    const strangers = strangersIn(topology);
+    const judged = auditedMasterAmongOthers(topology);
+    const strangers = unlistedAddressesIn(topology);
     return sentences(
-      strangers.length > 0 && `Left out, since the cluster does not list them: ${few(strangers)}.`,
-      judged !== null && `Only the master ${judged.name} is judged, not ${few(judged.others)}.`,
-      `${counted(servers, 'server')} from your ${list(topology.read)}, judged by the rules of ${rulesOf({ config })}.`,
+      strangers.length > 0 && `Left out, since the cluster does not list them: ${shortList(strangers)}.`,
+      judged !== null && `Only the master ${judged.name} is judged, not ${shortList(judged.others)}.`,
+      `${counted(servers, 'server')} from your ${list(topology.read)}, judged by the rules of ${ruleVersionsOf({ config })}.`,
     );
   },
   whichVersion: 'Which version do you run?',
@@ -83,7 +83,7 @@ export const yours: YoursTexts = {
   },
   centre: (loss, fault) => ({
     title: 'what if',
-    line: `${shortly(loss)} ${isOne(loss) ? 'is' : 'are'} ${fault === 'partition' ? 'cut off' : 'lost'}`,
+    line: `${shortLossName(loss)} ${isOne(loss) ? 'is' : 'are'} ${fault === 'partition' ? 'cut off' : 'lost'}`,
   }),
   present: { title: 'now', line: 'as pasted' },
   symptoms: { silent: 'no answer', unlinked: 'no link' },
@@ -100,7 +100,8 @@ export const yours: YoursTexts = {
   cases: (count) => `and ${number(count)} more`,
   restartHelp: (failoverFirst) =>
     `One server after the other is shut down and started again, replicas first.${failoverFirst ? ' Each master hands over to a replica before, if it has one.' : ''}`,
-  watchLoss: (loss) => (shortly(loss).length <= 7 ? `Watch ${shortly(loss)} fail` : 'Watch that loss'),
+  watchLoss: (loss) =>
+    shortLossName(loss).length <= 7 ? `Watch ${shortLossName(loss)} fail` : 'Watch that loss',
   inside: 'Watch from inside',
   preparing: 'Preparing the run …',
   failed: (error) => `A run failed, so some results are missing: ${error}`,

@@ -1,13 +1,13 @@
 // Korean: the steps of advice about single servers, settings and placement, and all steps as text. audit/advice chooses them.
-import type { RowsOf } from '../../advice/steps';
+import type { AdviceTexts } from '../../advice/steps';
 import { josa } from '../../../i18n/josa';
 import { number } from '../../../i18n/ko/format';
-import { sayWith } from '../findings';
+import { adviceFormatter } from '../findings';
 import { lossSteps, lostMasterSteps } from './adviceMasters';
 import { slotSteps } from './adviceSlots';
 import { domainWords, names } from './grammar';
 
-export const advice: RowsOf = {
+export const advice: AdviceTexts = {
   ...lostMasterSteps,
   ...lossSteps,
   ...slotSteps,
@@ -141,4 +141,4 @@ export const advice: RowsOf = {
     `스크립트에 필요한 명령이 차단되거나 이름이 바뀌었습니다(${signs}). 권한이 있는 사용자로 실행하거나 바뀐 이름으로 직접 실행하세요.`,
 };
 
-export const say = sayWith(advice);
+export const say = adviceFormatter(advice);

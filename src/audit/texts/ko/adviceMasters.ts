@@ -1,9 +1,9 @@
 // Korean: the steps of advice about a lost master. audit/advice chooses them.
-import type { LossSteps, LostMasterSteps, PromotionSteps, RowsOf } from '../../advice/steps';
+import type { LossSteps, LostMasterSteps, PromotionSteps, AdviceTexts } from '../../advice/steps';
 import type { Names } from '../../read/topology';
 import { josa } from '../../../i18n/josa';
 import { inSafeOrder } from './adviceSlots';
-import { few, names } from './grammar';
+import { shortList, names } from './grammar';
 import { refusals } from './refusals';
 
 const copyDump = (replicas: string): string =>
@@ -20,7 +20,7 @@ const best = (replicas: Names): string =>
 const byKeys = (replicas: Names): string =>
   replicas.length === 1 ? '' : ' AOF로 재시작한 레플리카는 오프셋이 없으므로, 그때는 DBSIZE로 비교하세요.';
 
-export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
+export const lostMasterSteps: AdviceTexts<LostMasterSteps & PromotionSteps> = {
   keepStopped: (master = '종료된 마스터') =>
     `${josa(master, '을/를')} 아직 시작하지 말고 자동 재시작도 막으세요.`,
   keepStoppedToo: (master = '종료된 마스터') => `같은 이유로 ${master}도 아직 시작하지 마세요.`,
@@ -124,7 +124,7 @@ export const lostMasterSteps: RowsOf<LostMasterSteps & PromotionSteps> = {
   resetPriority: '레플리카가 동기화되면 replica-priority 값을 되돌리세요.',
 };
 
-export const lossSteps: RowsOf<LossSteps> = {
+export const lossSteps: AdviceTexts<LossSteps> = {
   startLost: '종료된 서버가 있다면 다시 시작하세요.',
   startForNextLoss: '다음 장애에 대비해 종료된 서버를 다시 시작하세요.',
   startAfterFailover: '페일오버가 끝난 뒤에 다음 장애에 대비해 종료된 서버를 다시 시작하세요.',
@@ -145,10 +145,10 @@ export const lossSteps: RowsOf<LossSteps> = {
     '그 레플리카에서 REPLICAOF NO ONE을 실행하고, 나머지 레플리카와 클라이언트가 그 서버에 접속하게 하세요.',
   promoteBarredIfNotBack: `복구할 수 없다면 ${checkReplicas} 레플리카에는 최근 쓰기가 없을 수 있습니다.`,
   skipNeverSynced: (empty) =>
-    `${josa(few(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`,
+    `${josa(shortList(empty), '은/는')} 한 번도 동기화되지 않아 비어 있을 수 있으니 승격하지 마세요.`,
   checkWhyNeverSynced:
     'masterauth 설정과 네트워크, 마스터 실행 여부를 확인하세요. 한 번도 동기화되지 않은 레플리카는 비어 있을 수 있으니 승격하지 마세요.',
-  countKeysOfSuch: (replicas) => countKeys(replicas ? few(replicas) : '그런 레플리카'),
+  countKeysOfSuch: (replicas) => countKeys(replicas ? shortList(replicas) : '그런 레플리카'),
   otherwiseBringBack: '키가 없다면 종료된 서버를 기존 데이터로 복구하세요.',
   promoteSyncedFirst:
     '동기화된 레플리카가 있는 마스터는 그 레플리카부터 승격한 뒤, 종료된 서버를 기존 데이터로 복구하세요.',
@@ -157,9 +157,9 @@ export const lossSteps: RowsOf<LossSteps> = {
   onlyDiskIsLeft: '데이터는 디스크에 저장된 만큼만 남아 있습니다.',
   othersHaveOnlyDisk: '실행 중인 레플리카가 없는 마스터의 데이터는 디스크에 저장된 만큼만 남아 있습니다.',
   barEmptyInCluster: (heirs) =>
-    `전체 동기화에 성공할 때까지 ${few(heirs)}에 cluster-replica-no-failover yes 설정을 적용하고, 마스터보다 버전이 낮은 레플리카는 업그레이드하세요. 이미 페일오버되었다면 이전 마스터를 시작하지 말고 데이터 파일부터 복사하세요. 데이터가 그 파일에만 남아 있을 수 있습니다.`,
+    `전체 동기화에 성공할 때까지 ${shortList(heirs)}에 cluster-replica-no-failover yes 설정을 적용하고, 마스터보다 버전이 낮은 레플리카는 업그레이드하세요. 이미 페일오버되었다면 이전 마스터를 시작하지 말고 데이터 파일부터 복사하세요. 데이터가 그 파일에만 남아 있을 수 있습니다.`,
   barEmptyForSentinels: (heirs) =>
-    `전체 동기화에 성공할 때까지 ${few(heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크, 버전을 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`,
+    `전체 동기화에 성공할 때까지 ${shortList(heirs)}의 replica-priority를 0으로 두고, masterauth 설정과 네트워크, 버전을 확인하세요. 이미 페일오버되었다면 이전 마스터를 다시 시작하기 전에 데이터 파일을 복사해 두세요.`,
   raiseMigrationBarrier:
     '그 샤드의 레플리카에서 cluster-migration-barrier 값을 min-replicas-to-write 값만큼 올린 뒤, 옮겨 간 레플리카를 CLUSTER REPLICATE 명령으로 되돌리세요.',
   bringBackReplicas: '레플리카를 복구하거나 추가하세요. min-replicas-to-write를 낮춰도 됩니다.',

@@ -1,5 +1,5 @@
 // Korean: the steps of advice about slots that have lost their owner, or are half moved. audit/advice chooses them.
-import type { RowsOf, SlotSteps } from '../../advice/steps';
+import type { AdviceTexts, SlotSteps } from '../../advice/steps';
 import { josa } from '../../../i18n/josa';
 import { list } from '../../../i18n/ko/format';
 import { names } from './grammar';
@@ -9,7 +9,7 @@ export const inSafeOrder =
 const migrate =
   'GETKEYSINSLOT 결과에 나온 키를 MIGRATE 명령에 넣고, 결과가 빌 때까지 두 명령을 반복하세요. 비밀번호가 있다면 KEYS 앞에 AUTH 옵션과 비밀번호를 넣으세요.';
 
-export const slotSteps: RowsOf<SlotSteps> = {
+export const slotSteps: AdviceTexts<SlotSteps> = {
   saveBeforeFix: (cli) =>
     `${cli} --cluster fix는 클러스터 안의 노드에 남은 이 슬롯의 키까지 삭제할 수 있습니다. 먼저 레플리카를 포함해 키가 있을 만한 모든 서버에서 DBSIZE를 확인하고, 키가 있는 서버는 SAVE를 실행해 파일을 복사해 두세요.`,
   saveOnlyCopy: (servers, cli) =>

@@ -1,30 +1,30 @@
 // Korean: what is assumed about a pasted deployment, and which of its facts are not used.
-import { namesIn } from '../../verdict';
-import type { Assumption, NoModel } from '../../verdict';
+import { splitNames } from '../../verdict';
+import type { Assumption, ModelRefusal } from '../../verdict';
 import type { IgnoredFact } from '../../read';
 import { josa } from '../../../i18n/josa';
-import { byKind } from '../verdict';
+import { groupIgnoredByKind } from '../verdict';
 import type { AssumptionTexts } from '../verdict';
 import { list, number } from '../../../i18n/ko/format';
 import { allowedInKorean } from '../../../i18n/ko/trouble';
-import { openNamesOf } from '../../advice/caveats';
+import { assumedNamesOf } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { assumedVersion, nearestRules } from './assumedVersion';
-import { few } from './grammar';
+import { shortList } from './grammar';
 import { symptomText } from './symptoms';
 import { clusterCounts } from './unmodelled';
 
 const about = (names: readonly string[], state: string): string | false =>
-  names.length > 0 && `${josa(few(names), '은/는')} ${state}.`;
+  names.length > 0 && `${josa(shortList(names), '은/는')} ${state}.`;
 
 /**
  * Describes an assumption about servers, with the `listed` phrase for those in its value and the `others`
  * phrase for the rest.
  */
-function split(one: Assumption, listed: string, others: string): string {
-  const names = openNamesOf(one);
+function describeServerChoice(one: Assumption, listed: string, others: string): string {
+  const names = assumedNamesOf(one);
   if (names.length === 0) return `텍스트에 나온 대로 ${about(one.names, listed)}`;
-  const chosen = namesIn(one.value).filter((name) => names.includes(name));
+  const chosen = splitNames(one.value).filter((name) => names.includes(name));
   return sentences(
     about(chosen, listed),
     about(
@@ -48,7 +48,7 @@ const states: Partial<Record<Assumption['key'], readonly [listed: string, others
 };
 
 /** The general sentences for common assumptions, which are shorter than a list of servers. */
-const usual: Partial<Record<Assumption['key'], string>> = {
+const generalSentences: Partial<Record<Assumption['key'], string>> = {
   down: '장애 표시가 없는 서버는 실행 중입니다.',
   unsynced: '실행 중인 레플리카는 동기화돼 있습니다.',
   'no-failover': '따로 표시가 없는 레플리카는 승격 대상입니다.',
@@ -65,14 +65,14 @@ function leftOpen(one: Assumption): string | null {
       ? '센티널은 실행 중입니다. 이 출력의 센티널 수에는 종료된 센티널도 포함됩니다.'
       : '서버는 실행 중입니다. 이 출력은 클러스터가 중단돼도 똑같이 보일 수 있습니다.';
   if (one.isUntold && !one.isAnswered)
-    return `${about(namesIn(value), '승격할 수 없습니다')} 연결이 끊긴 시간이 짧아 INFO로는 이유를 알 수 없습니다. 설정이나 네트워크가 원인일 수 있습니다.`;
+    return `${about(splitNames(value), '승격할 수 없습니다')} 연결이 끊긴 시간이 짧아 INFO로는 이유를 알 수 없습니다. 설정이나 네트워크가 원인일 수 있습니다.`;
   switch (key) {
     case 'earlier':
       return one.isGuess
         ? `나중에 붙여 넣은 내용에서 상태가 바뀌었지만 이전 ${value} 출력도 아직 유효하다고 봅니다.`
         : `앞서 붙여 넣은 ${value} 출력은 나중 내용과 어긋나지 않는 한 아직 유효합니다.`;
     case 'refused':
-      return `연결을 거부한 ${few(one.names)} 서버는 센티널이 집계한 레플리카에 속한다고 봅니다.`;
+      return `연결을 거부한 ${shortList(one.names)} 서버는 센티널이 집계한 레플리카에 속한다고 봅니다.`;
     case 'master-version':
       return assumedVersion(one);
     case 'stand-in':
@@ -88,10 +88,10 @@ function assumption(one: Assumption): string {
   const { key, value, names } = one;
   const open = leftOpen(one);
   if (open !== null) return open;
-  const forAll = value === '' && names.length > 2 && usual[key];
+  const forAll = value === '' && names.length > 2 && generalSentences[key];
   if (forAll) return forAll;
   const state = states[key];
-  if (state) return split(one, ...state);
+  if (state) return describeServerChoice(one, ...state);
   switch (key) {
     case 'same-sentinels':
       return '쿼럼과 down-after-milliseconds 값은 센티널별로 적용합니다. 어느 센티널의 값인지 프롬프트로 알 수 없으면 가장 큰 값을 씁니다.';
@@ -110,15 +110,15 @@ function assumption(one: Assumption): string {
     case 'restart-ms':
       return `재시작에 ${number(Number(value))}ms가 걸립니다.`;
     case 'hosts':
-      return `IP 주소마다 호스트가 다릅니다(${few(names)}).`;
+      return `IP 주소마다 호스트가 다릅니다(${shortList(names)}).`;
     case 'zones':
       return sentences(value !== '' && `존은 ${value} 패턴을 따릅니다.`, about(names, '존을 알 수 없습니다'));
     case 'same-settings':
-      return `${few(names)}의 설정도 붙여 넣은 설정과 같습니다.`;
+      return `${shortList(names)}의 설정도 붙여 넣은 설정과 같습니다.`;
     case 'unlisted':
       return sentences(
         '붙여 넣은 내용에는 중단된 서버가 나오지 않습니다. 여기에 표시된 것 외에 다른 서버는 없습니다.',
-        names.length > 0 && `${few(names)}의 슬롯은 추정한 값입니다.`,
+        names.length > 0 && `${shortList(names)}의 슬롯은 추정한 값입니다.`,
       );
     case 'complete':
       return assumedComplete(value);
@@ -166,7 +166,7 @@ const partialLists = {
     'CLUSTER SHARDS 출력이 불완전합니다. 일부 슬롯의 마스터가 빠져 있습니다. 업그레이드 중에는 Valkey 출력에서 Redis 7.0 마스터가 빠질 수 있습니다. CLUSTER NODES 출력을 추가하세요.',
 };
 
-function noModel(refusal: NoModel, place?: string): string {
+function noModel(refusal: ModelRefusal, place?: string): string {
   switch (refusal.why) {
     case 'incomplete':
       if (refusal.isAlone)
@@ -189,6 +189,6 @@ function noModel(refusal: NoModel, place?: string): string {
 
 export const assumptions: AssumptionTexts = {
   assumption,
-  ignored: (facts) => byKind(facts).map(([what, names]) => `${kinds[what]}: ${names.join(', ')}`),
+  ignored: (facts) => groupIgnoredByKind(facts).map(([what, names]) => `${kinds[what]}: ${names.join(', ')}`),
   noModel,
 };

@@ -4,21 +4,21 @@ import { promptOf } from '../../advice/findings';
 import type { FindingTexts } from '../findings';
 import { rangesText } from '../../../i18n/format';
 import { josa } from '../../../i18n/josa';
-import type { Range } from '../../read/topology';
+import type { SlotRange } from '../../read/topology';
 import { placementFindings } from './findingsPlacement';
 import { sentinelFindings } from './findingsSentinels';
 import { settingFindings } from './findingsSettings';
 import { fix } from './fix';
 import { list, number } from '../../../i18n/ko/format';
 import { sentences } from '../../../i18n/sentences';
-import { usualCli } from '../../verdict/cli';
+import { defaultCli } from '../../verdict/cli';
 import { say } from './advice';
 import { names } from './grammar';
 
-const slotsOf = (ranges: readonly Range[]): string =>
+const slotsOf = (ranges: readonly SlotRange[]): string =>
   ranges.length === 0 ? '담당 슬롯' : `슬롯 ${rangesText(ranges, (more) => `외 ${number(more)}개 구간`)}`;
 
-const notServed = (slots: readonly Range[]): string =>
+const notServed = (slots: readonly SlotRange[]): string =>
   `${slotsOf(slots)}의 키를 읽거나 쓸 수 없고, 기본 설정에서는 클러스터 전체가 요청을 거부합니다.`;
 
 const places = {
@@ -47,7 +47,7 @@ export const findings: FindingTexts = {
     ...placementFindings,
     ...sentinelFindings,
     ...settingFindings,
-    failedMaster: ({ master, slots, why, addresses, cli = usualCli }) => ({
+    failedMaster: ({ master, slots, why, addresses, cli = defaultCli }) => ({
       title: {
         noReplica: `${master} 장애, 승격할 레플리카 없음`,
         noMajority: `${master} 응답 없음, 마스터 과반수가 없어 페일오버 불가`,
@@ -129,7 +129,7 @@ export const findings: FindingTexts = {
       cost: '클라이언트에서도 연결되지 않는다면, 복구되거나 레플리카가 승격될 때까지 쓰기가 불가능합니다.',
       rule: '레플리카는 센티널이나 운영자가 승격해야만 마스터가 됩니다.',
     }),
-    fewMasters: ({ masters, cli = usualCli }) => ({
+    fewMasters: ({ masters, cli = defaultCli }) => ({
       title: `슬롯을 가진 마스터 ${masters.length}대뿐(${names(masters)})`,
       cost: `${masters.length === 1 ? '이 마스터에' : '한 대라도'} 장애가 나면 레플리카가 자동으로 승격되지 못합니다.`,
       rule: '승격에는 슬롯을 가진 마스터 과반수의 표가 필요한데, 장애가 난 마스터는 전체 수에 포함되지만 투표할 수 없습니다.',
@@ -168,7 +168,7 @@ export const findings: FindingTexts = {
       rule: '의심하는 노드가 1대뿐이면 그 노드의 연결만 끊겼을 수 있습니다.',
       todo: 'cluster-node-timeout 시간이 지난 뒤 다시 확인하세요. 그대로라면 포트 번호에 10000을 더한 버스 포트가 두 노드 사이에 열려 있는지 확인하세요.',
     }),
-    unconnected: ({ servers, cli = usualCli }) => ({
+    unconnected: ({ servers, cli = defaultCli }) => ({
       title: `${names(servers)} 접속 실패`,
       cost: '이 출력으로는 해당 서버의 역할과 슬롯을 알 수 없습니다.',
       rule: `${cli} --cluster check 명령은 접속한 서버만 표시합니다.`,

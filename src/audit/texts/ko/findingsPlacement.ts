@@ -1,11 +1,11 @@
 // Korean: the findings about hosts and zones.
 // The data of each finding is described in src/audit/findings/types.ts.
 import type { Finding } from '../../findings/findings';
-import type { Description, FindingRows } from '../findings';
+import type { FindingDescription, FindingRows } from '../findings';
 import { josa } from '../../../i18n/josa';
 import { domainWords, names } from './grammar';
 
-function samePlace(word: string, { shards }: Finding<'sameHost' | 'sameZone'>): Description {
+function samePlace(word: string, { shards }: Finding<'sameHost' | 'sameZone'>): FindingDescription {
   const [first] = shards;
   return {
     title:
@@ -20,7 +20,7 @@ function samePlace(word: string, { shards }: Finding<'sameHost' | 'sameZone'>): 
 const majority = (
   word: string,
   { place, masters, left, needed }: Finding<'hostMajority' | 'zoneMajority'>,
-): Description => ({
+): FindingDescription => ({
   title: `마스터 ${masters.length + left}대 중 ${masters.length}대가 ${word} ${place}에 있음`,
   cost: `이 ${word}에 장애가 나면 다른 곳에 레플리카가 있어도 클러스터 전체가 중단됩니다.`,
   rule: `페일오버에는 마스터 ${needed}대의 표가 필요한데 다른 ${word}에는 ${left === 0 ? '마스터가 없습니다' : `${left}대뿐입니다`}.`,

@@ -1,6 +1,6 @@
 // Korean: the commands after which no single server, host or zone stops a deployment, and the servers that are missing for that.
 // The data is described in src/audit/fix/fix.ts.
-import type { Domain, Missing } from '../../fix';
+import type { Domain, FixShortage } from '../../fix';
 import type { FixTexts } from '../findings';
 import { josa } from '../../../i18n/josa';
 import { list, number } from '../../../i18n/ko/format';
@@ -21,7 +21,7 @@ const obstacles = {
   memory: '데이터가 다 들어가지 않으니 먼저 maxmemory 값을 늘리세요.',
 };
 
-function missing(what: Missing): string {
+function missing(what: FixShortage): string {
   switch (what.type) {
     case 'replica':
       return what.masters.length > 0

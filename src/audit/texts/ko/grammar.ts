@@ -2,7 +2,7 @@
 import type { Names } from '../../read/topology';
 import { list, number } from '../../../i18n/ko/format';
 
-export const few = (all: Names, most = 3): string =>
+export const shortList = (all: Names, most = 3): string =>
   all.length > most ? `${list(all.slice(0, most - 1))} 외 ${number(all.length - most + 1)}대` : list(all);
-export const names = (all: Names): string => few(all, 4);
+export const names = (all: Names): string => shortList(all, 4);
 export const domainWords = { server: '서버', host: '호스트', zone: '존' };

@@ -1,7 +1,7 @@
 // Korean: the rows of the audit's table, one for each loss and each rolling restart.
-import { applies, partitionOf, rulesOf, stops } from '../../verdict';
+import { rulingApplies, partitionMsOf, ruleVersionsOf, isFatalRuling } from '../../verdict';
 import type { Audit, Fault, Loss, Model, Ruling } from '../../verdict';
-import { extentOf, lastsUntilHealed, losesData } from '../../trials/result';
+import { outageExtentOf, lastsUntilHealed, restartLosesData } from '../../trials/result';
 import type { LossResult, RestartResult } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import { josa } from '../../../i18n/josa';
@@ -12,9 +12,9 @@ import { sentences } from '../../../i18n/sentences';
 import { mayLoseAll } from '../../advice/caveats';
 import { adviceOnLoss } from '../../advice/losses';
 import { say } from './advice';
-import { few } from './grammar';
-import { kinds, whyOf } from './rulings';
-import { stopped, verdict } from './verdict';
+import { shortList } from './grammar';
+import { kinds, reasonForLoss } from './rulings';
+import { whatStops, verdict } from './verdict';
 
 function plainName(loss: Loss, fault: Fault): string {
   const { of, cases, roles } = loss;
@@ -65,7 +65,7 @@ function served(audit: Audit, { bare, isGuarded }: Ruling & { rule: 'served' }, 
   const { config, topology } = audit.model;
   if (!isGuarded && config.deployment !== 'replication' && !topology.managed)
     return '서비스 영향은 없지만, 그동안 마스터에 장애가 나면 페일오버할 수 없습니다.';
-  const who = cases.length > 1 ? `마스터 ${bare.length}대` : few(bare);
+  const who = cases.length > 1 ? `마스터 ${bare.length}대` : shortList(bare);
   return sentences('서비스 영향이 없습니다.', bare.length > 0 && `그동안 ${who}에는 레플리카가 없습니다.`);
 }
 
@@ -73,8 +73,8 @@ const stopping = (audit: Audit, { ruling, cases }: Loss, until: string): string 
   ruling.rule === 'emptyHeir'
     ? `동기화되지 않은 레플리카가 승격되어 ${audit.model.config.deployment === 'cluster' ? '그 샤드의 ' : ''}${mayLoseAll(audit, ruling) ? '데이터가 모두' : '최근 데이터가'} 유실될 수 있습니다.`
     : sentences(
-        `${until} ${stopped(audit, ruling, cases.length === 1)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}.`,
-        extentOf(audit.layout, ruling) === 'slots' && '나머지는 계속 동작합니다.',
+        `${until} ${whatStops(audit, ruling, cases.length === 1)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}.`,
+        outageExtentOf(audit.layout, ruling) === 'slots' && '나머지는 계속 동작합니다.',
       );
 
 function untilOf({ ruling: { rule } }: Loss): string {
@@ -102,11 +102,11 @@ function partitioned(audit: Audit, { loss, summary, inside }: LossResult): strin
 function result(audit: Audit, outcome: LossResult): string {
   const { loss, fault, summary, canLoseWrites } = outcome;
   const { ruling } = loss;
-  if (!applies(audit.model, ruling))
+  if (!rulingApplies(audit.model, ruling))
     return `${audit.model.topology.managed} 자체 페일오버를 쓰므로 판단할 수 없습니다.`;
   if (fault === 'partition') return partitioned(audit, outcome);
   if (ruling.rule === 'served') return served(audit, ruling, loss);
-  if (stops(ruling)) return stopping(audit, loss, untilOf(loss));
+  if (isFatalRuling(ruling)) return stopping(audit, loss, untilOf(loss));
   if (!summary) return '자동 복구가 예상됩니다. 아직 측정하지 않았습니다.';
   return sentences(
     measured(summary),
@@ -117,12 +117,12 @@ function result(audit: Audit, outcome: LossResult): string {
 function restartResult(restart: RestartResult): string {
   const { summary, canLoseWrites, shards, allShards } = restart;
   const emptied =
-    losesData(restart) &&
+    restartLosesData(restart) &&
     '마스터가 빈 상태로 다시 시작해 그 마스터의 데이터가 레플리카에서도 모두 유실됩니다.';
   const { stranded: servers, needCopies } = restart;
   const stranded =
     servers.length > 0 &&
-    `${josa(few(servers), '은/는')} 버전이 더 높은 마스터의 전체 복사본을 읽지 못해${needCopies ? '' : ', 전체 동기화가 필요해지면'} 빈 상태로 남습니다. 재시작할 때 업그레이드하세요.`;
+    `${josa(shortList(servers), '은/는')} 버전이 더 높은 마스터의 전체 복사본을 읽지 못해${needCopies ? '' : ', 전체 동기화가 필요해지면'} 빈 상태로 남습니다. 재시작할 때 업그레이드하세요.`;
   if (!summary) return sentences(emptied, stranded) || '아직 측정하지 않았습니다.';
   const outage =
     summary.outage.worst === 0 ? '서비스 영향이 없습니다.' : `서비스 중단 합계 ${timeOf(summary)}.`;
@@ -137,12 +137,12 @@ function restartResult(restart: RestartResult): string {
 }
 
 function basis({ config, rate, lagMs, restartMs }: Model, outcome: LossResult | RestartResult): string {
-  if (!outcome.summary) return verdict.rules(rulesOf({ config }));
+  if (!outcome.summary) return verdict.rules(ruleVersionsOf({ config }));
   const fault = 'fault' in outcome ? outcome.fault : null;
   const lag = fault === 'power' ? `, 복제 지연 ${number(lagMs)}ms` : '';
   return sentences(
-    `${rulesOf({ config })}의 규칙으로 ${number(outcome.summary.runs)}번 실행한 결과입니다.`,
-    fault === 'partition' && `단절은 ${seconds(partitionOf(config) * 1000)}초 동안 이어집니다.`,
+    `${ruleVersionsOf({ config })}의 규칙으로 ${number(outcome.summary.runs)}번 실행한 결과입니다.`,
+    fault === 'partition' && `단절은 ${seconds(partitionMsOf(config) * 1000)}초 동안 이어집니다.`,
     fault === null && `서버마다 ${seconds(restartMs * 1000)}초 동안 내려갑니다.`,
     outcome.canLoseWrites && `유실된 쓰기는 초당 쓰기 ${number(rate / 2)}개${lag} 기준입니다.`,
   );
@@ -152,12 +152,16 @@ export const losses: LossTexts = {
   lossName,
   result,
   reason(audit, loss) {
-    if (!applies(audit.model, loss.ruling))
+    if (!rulingApplies(audit.model, loss.ruling))
       return '마스터 승격은 Redis의 투표가 아니라 제공 업체가 결정합니다.';
     const { of, cases } = loss;
     const held =
-      (of === 'zone' || of === 'host') && `여기에 ${josa(few(cases[0].names, 6), '이/가')} 있습니다.`;
-    return sentences(cases.length > 1 && `${verdict.lost(loss)}의 경우입니다.`, held, whyOf(audit, loss));
+      (of === 'zone' || of === 'host') && `여기에 ${josa(shortList(cases[0].names, 6), '이/가')} 있습니다.`;
+    return sentences(
+      cases.length > 1 && `${verdict.lost(loss)}의 경우입니다.`,
+      held,
+      reasonForLoss(audit, loss),
+    );
   },
   remedy: (audit, { loss, fault, summary }) => say(adviceOnLoss(audit, loss, fault, summary)),
   restartName: ({ failoverFirst }) => (failoverFirst ? '페일오버 후 롤링 재시작' : '롤링 재시작'),

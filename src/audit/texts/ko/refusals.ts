@@ -1,5 +1,5 @@
 // Korean: why a server refuses writes.
-import type { Refusal } from '../../read';
+import type { WriteRefusal } from '../../read';
 
 interface RefusalTexts {
   /** The phrase that follows the servers' names as the subject of a sentence. */
@@ -12,7 +12,7 @@ interface RefusalTexts {
   readonly todo: string;
 }
 
-export const refusals: Readonly<Record<Refusal, RefusalTexts>> = {
+export const refusals: Readonly<Record<WriteRefusal, RefusalTexts>> = {
   outOfMemory: {
     state: 'maxmemory를 넘었고 키를 축출할 수 없습니다',
     title: '메모리 한도(maxmemory) 도달',

@@ -1,9 +1,9 @@
 // Korean: the signs of trouble that a model does not explain.
 import type { Symptom } from '../../read';
-import { usualCli } from '../../verdict/cli';
+import { defaultCli } from '../../verdict/cli';
 import type { Cli } from '../../verdict/step';
 import type { SymptomRows } from '../findings';
-import { caseOf, rescueLastCopy } from '../../advice/symptoms';
+import { symptomCaseOf, rescueLastCopy } from '../../advice/symptoms';
 import { say } from './advice';
 import { inSafeOrder } from './adviceSlots';
 
@@ -236,4 +236,5 @@ const rows: SymptomRows = {
 };
 
 /** Returns what the pasted output shows for a symptom, as a noun phrase, and how to learn more. */
-export const symptomText = (symptom: Symptom, cli: Cli = usualCli) => rows[caseOf(symptom)](symptom, cli);
+export const symptomText = (symptom: Symptom, cli: Cli = defaultCli) =>
+  rows[symptomCaseOf(symptom)](symptom, cli);

@@ -1,5 +1,5 @@
 // Korean: what pasted output shows when it is not enough for a verdict.
-import { bareMasters, failsNow } from '../../read';
+import { minMastersWithoutReplica, isClusterFailing } from '../../read';
 import type { ClusterCounts, OtherFormat } from '../../read';
 import { number } from '../../../i18n/ko/format';
 import { sentences } from '../../../i18n/sentences';
@@ -16,10 +16,10 @@ export const otherFormat = ({ format, command }: OtherFormat): string =>
 
 export function clusterCounts(counts: ClusterCounts): string {
   const { isDown, failed, unowned, nodes, masters } = counts;
-  const bare = bareMasters(counts);
+  const bare = minMastersWithoutReplica(counts);
   const now = isDown ? '클러스터가 지금 중단 상태라고 응답했습니다.' : '지금 일부 슬롯이 중단된 상태입니다.';
   return sentences(
-    failsNow(counts) ? now : '레플리카가 없는 마스터에 장애가 나면 그 슬롯이 중단됩니다.',
+    isClusterFailing(counts) ? now : '레플리카가 없는 마스터에 장애가 나면 그 슬롯이 중단됩니다.',
     failed > 0 && `슬롯 ${number(failed)}개의 마스터가 FAIL 상태입니다.`,
     unowned > 0 && `슬롯 ${number(unowned)}개에 담당 마스터가 없습니다.`,
     bare > 0 &&

@@ -1,21 +1,21 @@
 // Korean: what a simulated run leaves out of a pasted deployment.
-import type { Unsimulated } from '../../verdict';
+import type { UnsimulatedFact } from '../../verdict';
 import { josa } from '../../../i18n/josa';
-import { few } from './grammar';
+import { shortList } from './grammar';
 import { refusals } from './refusals';
 
-function named(fact: Unsimulated): string {
+function named(fact: UnsimulatedFact): string {
   switch (fact.what) {
     case 'refusal':
-      return `${few(fact.names)}의 ${refusals[fact.cause].error} 오류`;
+      return `${shortList(fact.names)}의 ${refusals[fact.cause].error} 오류`;
     case 'abstention':
-      return `${few(fact.names)} 센티널이 투표하지 못하는 실제 원인`;
+      return `${shortList(fact.names)} 센티널이 투표하지 못하는 실제 원인`;
     case 'unsynced':
-      return `네트워크 차단으로 대신한 ${few(fact.names)} 동기화 실패의 실제 원인`;
+      return `네트워크 차단으로 대신한 ${shortList(fact.names)} 동기화 실패의 실제 원인`;
     case 'barred':
-      return `오래된 데이터로 대신한 ${few(fact.names)} 승격 실패의 실제 원인`;
+      return `오래된 데이터로 대신한 ${shortList(fact.names)} 승격 실패의 실제 원인`;
     case 'unfailed':
-      return `${few(fact.names)}의 페일오버가 일어나지 않은 원인`;
+      return `${shortList(fact.names)}의 페일오버가 일어나지 않은 원인`;
     case 'unreached':
       return '네트워크 차단으로 대신한 센티널과 마스터 간 연결 실패의 실제 원인';
     case 'addresses':
@@ -31,5 +31,5 @@ function named(fact: Unsimulated): string {
   }
 }
 
-export const unsimulated = (facts: readonly Unsimulated[]): string =>
+export const unsimulated = (facts: readonly UnsimulatedFact[]): string =>
   `시뮬레이션에는 ${josa(facts.map(named).join(', '), '이/가')} 반영되지 않아 실제 서버의 상태는 이보다 나쁠 수 있습니다.`;

@@ -1,7 +1,7 @@
 // Korean: the verdict on a pasted deployment.
-import { stops } from '../../verdict';
+import { isFatalRuling } from '../../verdict';
 import type { Audit, Loss, Ruling, AuditVerdict } from '../../verdict';
-import { extentOf } from '../../trials/result';
+import { outageExtentOf } from '../../trials/result';
 import type { Summary } from '../../../runs/study/summary';
 import type { Symptom } from '../../read';
 import { isStaleView } from '../../read/symptomTypes';
@@ -10,21 +10,21 @@ import { areNumbers, withDataLoss, withTroubleFirst } from '../verdict';
 import type { VerdictSentences, VerdictTexts } from '../verdict';
 import { number } from '../../../i18n/ko/format';
 import {
-  fatalPairs,
+  countFatalPairs,
   promotesEmpty,
   lossesOmitVerdict,
   mayLoseAll,
   mayRefuseNow,
-  otherPairs,
+  countOtherFatalPairs,
   restsOnGuess,
-  unsyncedBefore,
+  unsyncedReplicasToMention,
 } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
 import { cliOf } from '../../verdict/cli';
-import { adviceNow } from '../../advice/losses';
+import { adviceOnCurrentState } from '../../advice/losses';
 import { say } from './advice';
-import { few } from './grammar';
-import { because, kinds, whyOf } from './rulings';
+import { shortList } from './grammar';
+import { reasonForRuling, kinds, reasonForLoss } from './rulings';
 import { effects, lastCopy, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
@@ -32,8 +32,8 @@ const subjectOf = ({ model }: Audit): string =>
   model.config.deployment === 'cluster' ? '클러스터' : 'Redis';
 
 /** Returns the phrase for what a ruling stops, with its particle and the stem of the verb. */
-export function stopped(audit: Audit, ruling: Ruling, isCounted = true): string {
-  const extent = extentOf(audit.layout, ruling);
+export function whatStops(audit: Audit, ruling: Ruling, isCounted = true): string {
+  const extent = outageExtentOf(audit.layout, ruling);
   if (extent === 'all') return `${subjectOf(audit)}가 중단`;
   if (extent === 'slots')
     return isCounted && 'slots' in ruling ? `슬롯 ${number(ruling.slots)}개가 중단` : '일부 슬롯이 중단';
@@ -44,7 +44,7 @@ export function stopped(audit: Audit, ruling: Ruling, isCounted = true): string 
 function lost({ of, cases: [{ domain, names }] }: Loss): string {
   return of === 'zone' || of === 'host'
     ? `${kinds[of]} ${domain}`
-    : `${areNumbers(names) ? '서버 ' : ''}${few(names)}`;
+    : `${areNumbers(names) ? '서버 ' : ''}${shortList(names)}`;
 }
 
 function conditionOf(loss: Loss): string {
@@ -55,7 +55,7 @@ function conditionOf(loss: Loss): string {
 function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSentences {
   const { of, cases, ruling } = loss;
   const when = `${conditionOf(loss)} 나면`;
-  if (!stops(ruling)) {
+  if (!isFatalRuling(ruling)) {
     const runs = summary ? `${number(summary.runs)}번 중 ${number(summary.stuck)}번은` : '실행해 보니';
     return {
       title: `${when} 복구되지 않을 수 있습니다`,
@@ -63,17 +63,17 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
     };
   }
   if (ruling.rule === 'emptyHeir')
-    return { title: `${when} ${dataOf(audit, ruling)} 유실될 수 있습니다`, line: whyOf(audit, loss) };
+    return { title: `${when} ${dataOf(audit, ruling)} 유실될 수 있습니다`, line: reasonForLoss(audit, loss) };
   const others = `다른 ${kinds[of]} ${number(cases.length - 1)}${of === 'pair' || of === 'zone' ? '개' : '대'}도 마찬가지입니다.`;
   return {
-    title: `${when} ${stopped(audit, ruling)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}`,
-    line: sentences(whyOf(audit, loss), cases.length > 1 && others),
+    title: `${when} ${whatStops(audit, ruling)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}`,
+    line: sentences(reasonForLoss(audit, loss), cases.length > 1 && others),
   };
 }
 
 function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
-  const pairs = fatalPairs(audit, loss);
-  const others = otherPairs(audit, loss);
+  const pairs = countFatalPairs(audit, loss);
+  const others = countOtherFatalPairs(audit, loss);
   const two = `서버 2대에 동시에 ${audit.layout.dead.length > 0 ? '추가 ' : ''}장애가`;
   const otherwise = promotesEmpty(loss)
     ? `${subjectOf(audit)}가 중단`
@@ -81,10 +81,10 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   return {
     title: promotesEmpty(loss)
       ? `${two} 나면 ${dataOf(audit, loss.ruling)} 유실될 수 있습니다`
-      : `${two} 나야 ${stopped(audit, loss.ruling, false)}됩니다`,
+      : `${two} 나야 ${whatStops(audit, loss.ruling, false)}됩니다`,
     line: sentences(
       `그런 조합은 ${number(pairs)}개입니다(${pairs === 1 ? '' : '예: '}${lost(loss)}).`,
-      whyOf(audit, loss),
+      reasonForLoss(audit, loss),
       others > 0 && `다른 조합 ${number(others)}개에서는 ${otherwise}될 수 있습니다.`,
     ),
   };
@@ -98,15 +98,15 @@ function dataOf(audit: Audit, ruling: Ruling): string {
 function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   if (ruling.rule === 'emptyHeir')
     return {
-      title: `${josa(few(ruling.masters), '이/가')} 응답하지 않고, 페일오버로 ${dataOf(audit, ruling)} 유실될 수 있습니다`,
-      line: because(audit, ruling),
+      title: `${josa(shortList(ruling.masters), '이/가')} 응답하지 않고, 페일오버로 ${dataOf(audit, ruling)} 유실될 수 있습니다`,
+      line: reasonForRuling(audit, ruling),
     };
   const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
   return {
-    title: `지금 ${stopped(audit, ruling)}된 ${restsOnGuess(audit) ? '것으로 보입니다' : '상태입니다'}`,
+    title: `지금 ${whatStops(audit, ruling)}된 ${restsOnGuess(audit) ? '것으로 보입니다' : '상태입니다'}`,
     line: sentences(
-      isLost && `${josa(few(ruling.masters), '이/가')} 응답하지 않습니다.`,
-      because(audit, ruling),
+      isLost && `${josa(shortList(ruling.masters), '이/가')} 응답하지 않습니다.`,
+      reasonForRuling(audit, ruling),
     ),
   };
 }
@@ -134,7 +134,7 @@ const reports: Partial<Record<Symptom['kind'], string>> = {
 
 const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
   emptied.length > 0 && {
-    title: `롤링 재시작 중에 ${few(emptied)}의 데이터가 모두 유실될 수 있습니다`,
+    title: `롤링 재시작 중에 ${shortList(emptied)}의 데이터가 모두 유실될 수 있습니다`,
     line: '데이터를 디스크에 저장하지 않도록 설정되어 있습니다.',
   };
 
@@ -171,14 +171,14 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
       return downNow(audit, verdict.ruling);
     case 'failingOver': {
       const masters = 'masters' in verdict.ruling ? verdict.ruling.masters : [];
-      const line = because(audit, verdict.ruling);
+      const line = reasonForRuling(audit, verdict.ruling);
       if (masters.length === 0) return { title: '지금은 일부 쓰기가 거부됩니다', line };
-      return { title: `${josa(few(masters), '이/가')} 응답하지 않아 페일오버가 예상됩니다`, line };
+      return { title: `${josa(shortList(masters), '이/가')} 응답하지 않아 페일오버가 예상됩니다`, line };
     }
     case 'unreached':
       return {
         title: '센티널이 마스터에 연결하거나 인증하지 못합니다',
-        line: because(audit, verdict.ruling),
+        line: reasonForRuling(audit, verdict.ruling),
       };
     case 'reportedDown':
       return reportedDown(audit, verdict.symptom);
@@ -189,7 +189,7 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
       };
     case 'twoMasters':
       return {
-        title: `${josa(few(verdict.masters), '이/가')} 같은 키의 마스터입니다`,
+        title: `${josa(shortList(verdict.masters), '이/가')} 같은 키의 마스터입니다`,
         line: '한쪽에 쓴 데이터는 다른 쪽에 없으며, 그 마스터가 강등되면 유실됩니다.',
       };
     case 'managed':
@@ -198,7 +198,7 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
         line: '마스터 장애의 결과는 여기서 판단할 수 없습니다. 제공 업체의 문서를 확인하세요.',
       };
     case 'fatal':
-      return fatalPairs(audit, verdict.loss) > 0
+      return countFatalPairs(audit, verdict.loss) > 0
         ? onlyPairs(audit, verdict.loss)
         : fatal(audit, verdict.loss, summary);
     case 'survives':
@@ -208,10 +208,10 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
 
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
-    const unsynced = unsyncedBefore(audit, given);
+    const unsynced = unsyncedReplicasToMention(audit, given);
     const { title, line } = withTroubleFirst(
       withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit)),
-      unsynced.length > 0 && `지금 레플리카 ${josa(few(unsynced), '이/가')} 동기화되지 않은 상태입니다`,
+      unsynced.length > 0 && `지금 레플리카 ${josa(shortList(unsynced), '이/가')} 동기화되지 않은 상태입니다`,
     );
     return {
       title,
@@ -223,7 +223,7 @@ export const verdict: VerdictTexts = {
     };
   },
   ifLost(audit, loss, summary = null) {
-    if (stops(loss.ruling) || summary?.stuck) return fatal(audit, loss, summary).title;
+    if (isFatalRuling(loss.ruling) || summary?.stuck) return fatal(audit, loss, summary).title;
     return `${conditionOf(loss)} 나도 ${loss.ruling.rule === 'served' ? '계속 동작합니다' : '자동으로 복구됩니다'}`;
   },
   unplaced(audit) {
@@ -233,7 +233,7 @@ export const verdict: VerdictTexts = {
       `${josa(unknown, '을/를')} 알 수 없는 서버가 있습니다. 장애 한 번에 여러 대가 함께 중단될 수 있습니다.`
     );
   },
-  remedyNow: (audit) => say(adviceNow(audit)),
+  remedyNow: (audit) => say(adviceOnCurrentState(audit)),
   lossesCaveat: (audit) =>
     lossesOmitVerdict(audit)
       ? '아래 장애별 결과는 판정에 나온 문제를 반영하지 않으므로, 문제를 해결한 뒤에만 유효합니다.'

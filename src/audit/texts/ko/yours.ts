@@ -1,12 +1,12 @@
 // Korean: the audit's panel, in which users paste their own cluster.
-import { rulesOf } from '../../verdict';
+import { ruleVersionsOf } from '../../verdict';
 import type { Loss } from '../../verdict';
-import type { YoursTexts } from '../yours';
+import type { AuditPanelTexts } from '../yours';
 import { assumptions } from './assumptions';
 import { number } from '../../../i18n/ko/format';
-import { judgedAmong, strangersIn } from '../../advice/caveats';
+import { auditedMasterAmongOthers, unlistedAddressesIn } from '../../advice/caveats';
 import { sentences } from '../../../i18n/sentences';
-import { few } from './grammar';
+import { shortList } from './grammar';
 import { losses } from './losses';
 import { twoDeployments } from './twoDeployments';
 import { otherFormat } from './unmodelled';
@@ -15,12 +15,12 @@ import { verdict } from './verdict';
 /**
  * Names a loss briefly. Several servers are only counted, since a list of names does not fit into the ring.
  */
-const shortly = (loss: Loss): string =>
+const shortLossName = (loss: Loss): string =>
   loss.of === 'zone' || loss.of === 'host' || loss.roles.length === 1
     ? verdict.lost(loss)
     : `서버 ${loss.roles.length}대`;
 
-export const yours: YoursTexts = {
+export const yours: AuditPanelTexts = {
   ...verdict,
   ...losses,
   ...assumptions,
@@ -51,12 +51,12 @@ export const yours: YoursTexts = {
       : nothing;
   },
   from(servers, { config, topology }) {
-    const judged = judgedAmong(topology);
-    const strangers = strangersIn(topology);
+    const judged = auditedMasterAmongOthers(topology);
+    const strangers = unlistedAddressesIn(topology);
     return sentences(
-      strangers.length > 0 && `클러스터의 노드 목록에 없는 서버는 제외했습니다(${few(strangers)}).`,
-      judged !== null && `마스터 ${judged.name}만 판단했습니다(${few(judged.others)} 제외).`,
-      `${topology.read.join(', ')}에서 읽은 서버 ${number(servers)}대를 ${rulesOf({ config })}의 규칙으로 판단했습니다.`,
+      strangers.length > 0 && `클러스터의 노드 목록에 없는 서버는 제외했습니다(${shortList(strangers)}).`,
+      judged !== null && `마스터 ${judged.name}만 판단했습니다(${shortList(judged.others)} 제외).`,
+      `${topology.read.join(', ')}에서 읽은 서버 ${number(servers)}대를 ${ruleVersionsOf({ config })}의 규칙으로 판단했습니다.`,
     );
   },
   whichVersion: '사용 중인 버전',
@@ -84,7 +84,7 @@ export const yours: YoursTexts = {
   },
   centre: (loss, fault) => ({
     title: '만약',
-    line: `${shortly(loss)} ${fault === 'partition' ? '단절' : '장애'}`,
+    line: `${shortLossName(loss)} ${fault === 'partition' ? '단절' : '장애'}`,
   }),
   present: { title: '현재', line: '붙여 넣은 상태' },
   symptoms: { silent: '응답 없음', unlinked: '연결 없음' },
@@ -101,7 +101,8 @@ export const yours: YoursTexts = {
   cases: (count) => `외 ${number(count)}개`,
   restartHelp: (failoverFirst) =>
     `레플리카부터 한 대씩 종료하고 다시 시작합니다.${failoverFirst ? ' 레플리카가 있는 마스터는 먼저 페일오버합니다.' : ''}`,
-  watchLoss: (loss) => (shortly(loss).length <= 7 ? `${shortly(loss)} 장애 재생` : '이 장애 재생'),
+  watchLoss: (loss) =>
+    shortLossName(loss).length <= 7 ? `${shortLossName(loss)} 장애 재생` : '이 장애 재생',
   inside: '안쪽에서 보기',
   preparing: '재생을 준비하는 중…',
   failed: (error) => `실행에 실패해 일부 결과가 없습니다. 오류: ${error}`,

@@ -19,7 +19,7 @@ import { traitsOf } from '../../versions';
 import { pathOf, rdbText, store } from './dataFiles';
 
 /** What an incremental file holds. */
-interface Appended {
+interface IncrFileContent {
   readonly immutable: true;
   /** The snapshot that its commands continue. */
   readonly base: object | null;
@@ -137,7 +137,7 @@ function changeOpenFile(files: Files, { pid }: Instance, change: (file: File) =>
 }
 
 function writeAppended(files: Files, instance: Instance, result: AppendOnlyFile): void {
-  const holds: Appended = { immutable: true, base: instance.aof.base, result };
+  const holds: IncrFileContent = { immutable: true, base: instance.aof.base, result };
   instance.aof.flushedBytes = result.appendedBytes;
   changeOpenFile(files, instance, (file) => ({ ...file, holds }));
 }
@@ -204,7 +204,7 @@ export function readAof(files: Files, settings: Settings, launch: Pick<Launch, '
     };
     const edited = lines.find((line) => !isIntact(line));
     if (edited) return `# Bad file format reading the append only file ${edited.name}`;
-    const appended = partOf(lastOf('i'))?.holds as Appended | undefined;
+    const appended = partOf(lastOf('i'))?.holds as IncrFileContent | undefined;
     if (appended?.base === base) return appended.result;
     return base && !appended?.result.appendedBytes
       ? fileOf(base as RdbFile)

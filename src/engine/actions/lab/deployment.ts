@@ -8,9 +8,9 @@ import type { SentinelProcess } from '../../sentinel';
 import { conditions } from '../conditions';
 import type { Context } from '../context';
 
-type Followed = Partial<Config>;
+type LabConfigFields = Partial<Config>;
 
-function ofSentinels(run: RunState): Followed | null {
+function ofSentinels(run: RunState): LabConfigFields | null {
   const states = run.processes.flatMap(({ kind, state }) =>
     kind === 'sentinel' ? [state as SentinelProcess] : [],
   );
@@ -25,7 +25,7 @@ function ofSentinels(run: RunState): Followed | null {
   return { deployment: 'sentinel', sentinels: states.length, ...watched };
 }
 
-function followedIn(run: RunState, before: Config): Followed {
+function followedIn(run: RunState, before: Config): LabConfigFields {
   const servers = serversOf(run);
   const [first] = servers;
   if (first?.cluster) {

@@ -91,7 +91,7 @@ function rewriteConf(files: Files, { confPath, version }: Settings, parameters: 
   );
 }
 
-export interface Saved {
+export interface SavedData {
   readonly disk: Disk;
   readonly nodes: NodesConf | null;
   readonly aofFiles: AofFiles;
@@ -105,7 +105,7 @@ export function readSaved(
   files: Files,
   settings: Settings,
   launch: Pick<Launch, 'shellRules'>,
-): Saved | string {
+): SavedData | string {
   const held = (path: string, field: string): object | 'unreadable' | null => {
     const entry = files.get(path);
     if (entry === undefined || (entry.kind === 'file' && entry.text === '')) return null;
@@ -136,7 +136,10 @@ export function readSaved(
 }
 
 /** T15. The snapshot whose keys a server with these settings does not load, if it starts empty. */
-export function ignoredSnapshotOf(settings: Settings, { disk: { rdb, aof } }: Saved): IgnoredSnapshot | null {
+export function ignoredSnapshotOf(
+  settings: Settings,
+  { disk: { rdb, aof } }: SavedData,
+): IgnoredSnapshot | null {
   const startsEmpty = settings.parameters.appendonly && (aof === null || countKeys(aof.dataset) === 0);
   return startsEmpty && rdb !== null && rdb.keys > 0
     ? { port: settings.port, file: valueIn(settings, 'dbfilename') }

@@ -22,7 +22,7 @@ import { logLine } from '../../machine/log';
 import type { LogRole } from '../../machine/log';
 import { MAX_PROCESSES, MAX_SERVERS } from '../../machine/state';
 import type { Instance, Machine } from '../../machine/state';
-import type { Launch, Launched } from '../../machine/system';
+import type { Launch, LaunchResult } from '../../machine/system';
 import type { SentinelProcess } from '../../sentinel';
 import { readConf } from '../../sentinel/readConf';
 import { createSentinel } from '../../sentinel/state';
@@ -36,7 +36,7 @@ import { beginDeployment, followServers } from './deployment';
 import { flushAofs } from './aofFiles';
 import { pathOf } from './dataFiles';
 import { ignoredSnapshotOf, readSaved, writeSaved } from './disks';
-import type { Saved } from './disks';
+import type { SavedData } from './disks';
 import { entriesOf, isDaemon, log, printLog, unixMs, usageOf, versionLine } from './output';
 import { canShareCluster, traitsOf } from '../../versions';
 import type { Version } from '../../versions';
@@ -47,9 +47,9 @@ const IP = '127.0.0.1';
  * The result of a start. `why` is the last message of a start that failed, also if a daemon has not printed
  * it.
  */
-export type Started = Launched & { readonly why?: string };
+export type StartResult = LaunchResult & { readonly why?: string };
 
-const failed = (lines: readonly string[]): Started => ({
+const failed = (lines: readonly string[]): StartResult => ({
   type: 'exited',
   status: 1,
   lines,
@@ -61,7 +61,7 @@ const failed = (lines: readonly string[]): Started => ({
  */
 export type Starter = number | 'action' | 'wipingAction';
 
-export function start(context: Context, machine: Machine, launch: Launch, by: Starter): Started {
+export function start(context: Context, machine: Machine, launch: Launch, by: Starter): StartResult {
   const { run } = context;
   const [first = ''] = launch.argv;
   if (launch.version !== context.config.version) installStockFiles(machine.files, launch.version);
@@ -70,7 +70,7 @@ export function start(context: Context, machine: Machine, launch: Launch, by: St
   if (first === '-h' || first === '--help') return failed(usageOf(launch));
   const pid = machine.nextPid++;
   const { firstLogRole } = traitsOf(launch);
-  const failWith = (failure: Failure, role: LogRole = firstLogRole): Started => ({
+  const failWith = (failure: Failure, role: LogRole = firstLogRole): StartResult => ({
     ...failed(
       'lines' in failure
         ? failure.lines
@@ -206,7 +206,12 @@ const addressesOf = ({ port, busPort }: Settings): Record<Port, Address> => ({
  * Creates the state of a server that is about to start, as it is after a crash: its master is the one in its
  * settings.
  */
-function serverFor(run: RunState, machine: Machine, settings: Settings, saved: Saved | null): ServerState {
+function serverFor(
+  run: RunState,
+  machine: Machine,
+  settings: Settings,
+  saved: SavedData | null,
+): ServerState {
   const { config } = machine.followed;
   const fresh = freshServer({
     version: settings.version,
@@ -238,7 +243,7 @@ function stateFor(
   machine: Machine,
   index: number,
   settings: Settings,
-  saved: Saved,
+  saved: SavedData,
 ): ServerProcess {
   const server = serverFor(run, machine, settings, saved);
   if (settings.kind === 'sentinel') return sentinelFor(machine, settings, server);
@@ -268,7 +273,7 @@ function placeFor(
   context: Context,
   machine: Machine,
   settings: Settings,
-  saved: Saved | null,
+  saved: SavedData | null,
 ): number | null {
   const { run } = context;
   const index = indexOf(run, nameOf(settings));
@@ -295,7 +300,7 @@ function startNote(
   return { type: 'added', ...(machine.instances.length === 1 && { deployment: 'new' as const }), ...other };
 }
 
-function boot(context: Context, machine: Machine, life: Life, saved: Saved, by: Starter): Instance {
+function boot(context: Context, machine: Machine, life: Life, saved: SavedData, by: Starter): Instance {
   const { run, loop } = context;
   const { pid, launch, settings } = life;
   const { kind, confPath } = settings;

@@ -11,7 +11,7 @@ import { remove } from '../../machine/files';
 import { machineOf } from '../../machine/state';
 import type { Instance, Machine } from '../../machine/state';
 import { signals } from '../../machine/system';
-import type { ChildNotice, Listed, PlainServer, Signal, System } from '../../machine/system';
+import type { ChildNotice, ProcessInfo, PlainServer, Signal, System } from '../../machine/system';
 import type { ServerProcess } from '../../server';
 import { defaultsOf } from '../../server/config/parameters';
 import { keysIn } from '../../server/keyspace/dataset';
@@ -117,7 +117,7 @@ function follow(run: RunState, machine: Machine, instance: Instance): boolean {
   return true;
 }
 
-function listed(run: RunState, instance: Instance): Listed {
+function listed(run: RunState, instance: Instance): ProcessInfo {
   const { index, pid, launch, settings, startedAt } = instance;
   const { program } = launch;
   const { state, status } = processAtIndex(run, index);
@@ -166,7 +166,7 @@ function plainServerOf(run: RunState, machine: Machine, port: number): PlainServ
   return { version, dir, fileSettings, usedDatabases };
 }
 
-interface Sent {
+interface SentSignal {
   readonly pid: number;
   readonly signal: Signal;
   readonly cause: NoteNumber;
@@ -175,7 +175,7 @@ interface Sent {
 const verbs = { KILL: 'kill', STOP: 'freeze', CONT: 'thaw' } as const;
 
 /** L5. Sends a signal to a running server. Returns false if none has that pid. */
-function send(context: Context, machine: Machine, { pid, signal, cause }: Sent): boolean {
+function send(context: Context, machine: Machine, { pid, signal, cause }: SentSignal): boolean {
   const { run, loop } = context;
   const instance = running(run, machine).find((each) => each.pid === pid);
   if (!instance) return false;

@@ -16,16 +16,16 @@ interface Simulation {
   runUntil(until: Instant): void;
 }
 
-type Create = (
+type CreateCheckedSimulation = (
   config: Readonly<Record<string, unknown>>,
   seed: number,
   options: { readonly listener: Listener; readonly checkers: PromiseChecks },
 ) => Simulation;
 
 /** A note of one type; some types share a shape. */
-type Said<T extends Note['type']> = Note & { readonly type: T };
+type NoteOfType<T extends Note['type']> = Note & { readonly type: T };
 
-export interface Watched {
+export interface CheckedRun {
   readonly run: RunState;
   readonly checkers: CheckerState;
   node(name: string): NodeState;
@@ -35,11 +35,15 @@ export interface Watched {
   until(seconds: number): void;
   forAnother(seconds: number): void;
   /** Runs until a note of that type has been made. */
-  untilNote<T extends Note['type']>(type: T, limitSeconds: number): Said<T>;
-  said<T extends Note['type']>(type: T): Said<T>[];
+  untilNote<T extends Note['type']>(type: T, limitSeconds: number): NoteOfType<T>;
+  said<T extends Note['type']>(type: T): NoteOfType<T>[];
 }
 
-export function watched(create: Create, given: Readonly<Record<string, unknown>>, seed: number): Watched {
+export function watched(
+  create: CreateCheckedSimulation,
+  given: Readonly<Record<string, unknown>>,
+  seed: number,
+): CheckedRun {
   const notes: Note[] = [];
   const config = { 'cluster-node-timeout': 2000, ...given };
   const simulation = create(config, seed, {
@@ -47,8 +51,8 @@ export function watched(create: Create, given: Readonly<Record<string, unknown>>
     checkers: promises,
   });
   const run = simulation.state;
-  const said = <T extends Note['type']>(type: T): Said<T>[] =>
-    notes.filter((note): note is Said<T> => note.type === type);
+  const said = <T extends Note['type']>(type: T): NoteOfType<T>[] =>
+    notes.filter((note): note is NoteOfType<T> => note.type === type);
   const until = (seconds: number): void => simulation.runUntil((seconds * 1_000_000) as Instant);
   return {
     run,

@@ -25,7 +25,7 @@ export type Script = (
   | { readonly reply: Reply; readonly push: Reply }
   | null;
 
-export interface Scripted {
+export interface ScriptedRun {
   readonly run: RunState;
   readonly loop: Loop;
   /** "n1 GET foo", in the order of arrival; with its time in milliseconds in `askedAt`. */
@@ -69,11 +69,11 @@ function nodeBehaviour(script: Script, asked: string[], askedAt: number[]): Beha
 }
 
 /** n1, n2 … that reply by script, and one client. */
-export function scripted(nodes: number, clientState: ClientState, script: Script): Scripted {
+export function scripted(nodes: number, clientState: ClientState, script: Script): ScriptedRun {
   const held = { run: createRunState(7, { latency: 200, jitter: 0, loss: 0, duplicate: 0 }) };
   const asked: string[] = [];
   const askedAt: number[] = [];
-  const notes: Scripted['notes'] = [];
+  const notes: ScriptedRun['notes'] = [];
   const node = nodeBehaviour(script, asked, askedAt);
   const watch: Watch = {
     note: (_, __, process, body) => void notes.push({ process, ...body }),

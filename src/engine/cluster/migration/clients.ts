@@ -3,7 +3,7 @@
 import type { Outbox } from '../../kernel/process';
 import type { ServerState } from '../../server';
 import { createClient } from '../../server/clients/client';
-import type { Connected, MigrationClient } from '../../server/state';
+import type { ConnectedClient, MigrationClient } from '../../server/state';
 import { traitsOf } from '../../versions';
 import type { NodeState } from '../cluster';
 import { peerAddress } from '../links';
@@ -24,11 +24,11 @@ const kinds: Readonly<Record<Task['end'], Readonly<Record<Task['end'], Kind>>>> 
   },
 };
 
-export const clientOf = ({ clients }: ServerState, { connection }: Task): Connected | undefined =>
+export const clientOf = ({ clients }: ServerState, { connection }: Task): ConnectedClient | undefined =>
   connection === null ? undefined : clients.get(connection);
 
 /** A12. Marks a client as the migration's connection, which the other end has opened. */
-export function listAccepted(server: ServerState, task: Task, client: Connected): void {
+export function listAccepted(server: ServerState, task: Task, client: ConnectedClient): void {
   const secondId = task.end === 'source' ? server.nextClientId++ : null;
   mark(server, task, client, secondId);
   client.lastCommand = 'cluster|syncslots';
@@ -46,7 +46,7 @@ export function listOwn({ cluster, server }: NodeState, task: Task, out: Outbox)
   mark(server, task, client, null);
 }
 
-function mark(server: ServerState, task: Task, client: Connected, secondId: number | null): void {
+function mark(server: ServerState, task: Task, client: ConnectedClient, secondId: number | null): void {
   const starter = traitsOf(server).migrationStarter ?? task.end;
   const output = { obl: 0, oll: 0, omem: 0 };
   client.migration = { ...kinds[starter][task.end], isOwn: starter === task.end, secondId, output };

@@ -15,7 +15,7 @@ import { enter } from './task';
 import type { Task } from './shapes';
 
 /** The first request. A server that knows no such migration reads only `argv`, and answers with an error. */
-export interface Opening extends Request {
+export interface OpeningRequest extends Request {
   readonly opens: {
     readonly id: string;
     /** The sender, and which end it is. */
@@ -100,7 +100,7 @@ export function open(node: NodeState, task: Task, to: ConnectionId, out: Outbox)
   const words = ['SOURCE', out.textOf(cluster.id), 'NAME', id, 'SLOTSRANGE', ...ranges.flat().map(String)];
   const argv =
     end === 'target' ? ['AUTH', 'internal connection', id] : ['CLUSTER', 'SYNCSLOTS', 'ESTABLISH', ...words];
-  const opening: Opening = {
+  const opening: OpeningRequest = {
     ...createRequest(argv, { exchange: 0, cause: why }),
     opens: {
       id,

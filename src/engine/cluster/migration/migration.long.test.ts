@@ -4,14 +4,14 @@ import { create } from '../..';
 import { violationsOf } from '../../checkers';
 import { atRest } from '../../checkers/rest';
 import { watched } from '../../checkers/testdata/watched';
-import type { Watched } from '../../checkers/testdata/watched';
+import type { CheckedRun } from '../../checkers/testdata/watched';
 import { keyCount, keysInSlot } from '../../server';
 import { countHidden } from '../../server/keyspace/imports';
 import { migrationOrder, traitsOf } from '../../versions';
 import type { Version } from '../../versions';
 
 /** With `upgraded`, only that node has the version. */
-function begun(version: Version, upgraded?: string, more = {}): Watched {
+function begun(version: Version, upgraded?: string, more = {}): CheckedRun {
   const parameters = { 'rdb-key-save-delay': '5000', 'repl-diskless-sync-delay': '0', ...more };
   const world = { ...(!upgraded && { version }), rate: 200, keys: 3000, preload: 3000, reads: 0, parameters };
   const run = watched(create, world, 7);
@@ -26,7 +26,7 @@ function begun(version: Version, upgraded?: string, more = {}): Watched {
   return run;
 }
 
-function expectSound({ run, checkers }: Watched): void {
+function expectSound({ run, checkers }: CheckedRun): void {
   expect(violationsOf(checkers)).toEqual([]);
   expect(atRest(run, checkers.ledger, [])).toBe(true);
 }

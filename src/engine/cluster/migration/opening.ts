@@ -2,7 +2,7 @@
 // Source: SPEC A1, A7; validateImportSlotRanges, clusterSyncSlotsCommand, clusterCommandSyncSlotsEstablish.
 import type { NoteNumber, Outbox } from '../../kernel/process';
 import { randomId } from '../../server';
-import type { Connected, ServerState } from '../../server';
+import type { ConnectedClient, ServerState } from '../../server';
 import { answerPlainly } from '../../server/clients/answer';
 import { pausedNow } from '../../server/clients/pause';
 import type { Range } from '../../server/keyspace/dataset';
@@ -20,7 +20,7 @@ import { about, fail } from './ending';
 import { announce, filledAmong, trim } from './imports';
 import { createFlow } from './limits';
 import { connect, tell } from './link';
-import type { Opening } from './link';
+import type { OpeningRequest } from './link';
 import { addTask, enter, ownersOf, tasksOf } from './task';
 import type { Task } from './shapes';
 
@@ -97,7 +97,12 @@ export function onAccepted(task: Task, out: Outbox): void {
 }
 
 /** A1. Handles the other end's request to take part in a migration: joins it, or answers with an error. */
-export function onOpening(node: NodeState, client: Connected, opening: Opening, out: Outbox): void {
+export function onOpening(
+  node: NodeState,
+  client: ConnectedClient,
+  opening: OpeningRequest,
+  out: Outbox,
+): void {
   const { opens, aside } = opening;
   const isLoading = node.server.persistence.loading !== null;
   const join = opens.end === 'target' ? joinAsSource : joinAsTarget;
@@ -123,7 +128,7 @@ function beginExport(server: ServerState, task: Task, room: number, out: Outbox)
   server.noReplicasSince = out.now;
 }
 
-function joinAsSource(node: NodeState, { opens, aside }: Opening, out: Outbox): Task | string {
+function joinAsSource(node: NodeState, { opens, aside }: OpeningRequest, out: Outbox): Task | string {
   const { cluster } = node;
   const { id, ranges, node: peer } = opens;
   const source = sourceOf(cluster, ranges);
@@ -143,7 +148,11 @@ function joinAsSource(node: NodeState, { opens, aside }: Opening, out: Outbox): 
   return addTask(cluster, { id, end: 'source', ranges, peer, phase: 'waiting', why: aside.cause }, out.now);
 }
 
-function joinAsTarget({ cluster, server }: NodeState, { opens, aside }: Opening, out: Outbox): Task | string {
+function joinAsTarget(
+  { cluster, server }: NodeState,
+  { opens, aside }: OpeningRequest,
+  out: Outbox,
+): Task | string {
   const { id, ranges, node: peer, password } = opens;
   const { requirepass } = server.parameters;
   if (requirepass !== '' && password !== requirepass) return 'NOAUTH Authentication required.';

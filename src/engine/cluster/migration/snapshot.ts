@@ -17,7 +17,7 @@ import { commandsFor, preamble, slotHeader } from './rewrite';
 import type { Snapshot, Task } from './shapes';
 
 export const SNAPSHOT_TIMER = 'slotSnapshot';
-const PART = microseconds(100_000); // this much time of the transfer is one message
+const CHUNK_US = microseconds(100_000); // this much time of the transfer is one message
 const FORK = 500; // µs until a child has begun to write (ours)
 
 /** A2. Starts the child that writes the keys of a task's slots. Returns the number of keys. */
@@ -62,7 +62,7 @@ export function beginSnapshot(server: ServerState, task: Task, out: Outbox): num
 }
 
 const setTimer = (end: Instant, out: Outbox): void =>
-  out.setTimer(SNAPSHOT_TIMER, 0, Math.min(end, after(out.now, PART)) as Instant);
+  out.setTimer(SNAPSHOT_TIMER, 0, Math.min(end, after(out.now, CHUNK_US)) as Instant);
 
 /** How many keys the child has written by now. It rests after each one. */
 export const keysWritten = ({ entries, startedAt, endsAt }: Snapshot, now: number): number =>

@@ -20,7 +20,7 @@ import { beginSnapshot, sendKeys } from './snapshot';
 import { enter, tasksOf } from './task';
 import type { Task } from './shapes';
 
-const LEAST_GRANTED = milliseconds(2000); // the target gets this long to announce the slots: CLUSTER_OPERATION_TIMEOUT
+const MIN_TAKEOVER_TIME_US = milliseconds(2000); // the target gets this long to announce the slots: CLUSTER_OPERATION_TIMEOUT
 
 /** A2. Begins a task's snapshot, unless another child is running. */
 export function snapshotIfPossible(node: NodeState, task: Task, out: Outbox): void {
@@ -99,7 +99,7 @@ export function onTargetsWord(node: NodeState, task: Task, { step, offset }: Slo
   if (step === 'caughtUp' && task.phase === 'stream') flow.caughtUpAt ??= out.now;
   if (task.phase === 'stream' && flow.caughtUpAt !== null) pauseIfClose(node, task, out);
   else if (step === 'ready' && task.phase === 'paused' && task.pause !== null) {
-    task.pause.until = Math.max(task.pause.until, after(out.now, LEAST_GRANTED)) as Instant;
+    task.pause.until = Math.max(task.pause.until, after(out.now, MIN_TAKEOVER_TIME_US)) as Instant;
     pauseClients(node.server, 'slotMigration', { until: task.pause.until, what: 'write' });
     handOver(node, task, out);
   }

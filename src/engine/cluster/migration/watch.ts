@@ -14,7 +14,7 @@ import { complete, fail } from './ending';
 import { followImports, isHiding, stopFollowing, trimExported, trimPast } from './imports';
 import { lagsForTooLong } from './limits';
 import { hangUp, open, tell } from './link';
-import type { Opening, SlotSync } from './link';
+import type { OpeningRequest, SlotSync } from './link';
 import { attempt, onAccepted, onOpening } from './opening';
 import { forwardWrites, onTargetsWord, pauseIfClose, snapshotIfPossible } from './source';
 import { onSourcesWord } from './target';
@@ -28,7 +28,7 @@ const EVERY_SECOND = 10; // ticks
 export function takeInput(node: NodeState, input: Input, out: Outbox): boolean {
   const { cluster, server } = node;
   if (input.type === 'message' && 'opens' in input.message) {
-    const opening = input.message as Opening;
+    const opening = input.message as OpeningRequest;
     const client = server.clients.get(input.connection);
     if (client === undefined || traitsOf(server).migrationStarter !== opening.opens.end) return false;
     onOpening(node, client, opening, out);

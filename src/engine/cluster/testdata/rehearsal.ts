@@ -17,7 +17,7 @@ import { endPing, factsOf, toSeconds } from '../table';
 import type { Version } from '../../versions';
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
-type Said<T extends ClusterNote['type']> = Extract<ClusterNote, { type: T }>;
+type ClusterNoteOf<T extends ClusterNote['type']> = Extract<ClusterNote, { type: T }>;
 
 export interface Rehearsal {
   readonly nodes: readonly NodeState[];
@@ -30,7 +30,7 @@ export interface Rehearsal {
   readonly draws: number[];
   node(name: string): NodeState;
   id(name: string): number;
-  said<T extends ClusterNote['type']>(type: T): Said<T>[];
+  said<T extends ClusterNote['type']>(type: T): ClusterNoteOf<T>[];
   /** Lets time pass without any event. */
   wait(ms: number): void;
   /** Sets the pong times of all peers to the present, so that no ping is due. */
@@ -129,8 +129,8 @@ function outbox(
     blame: () => NO_NOTE,
     system: () => null,
   };
-  const said = <T extends ClusterNote['type']>(type: T): Said<T>[] =>
-    (notes as ClusterNote[]).filter((body): body is Said<T> => body.type === type);
+  const said = <T extends ClusterNote['type']>(type: T): ClusterNoteOf<T>[] =>
+    (notes as ClusterNote[]).filter((body): body is ClusterNoteOf<T> => body.type === type);
   return { out, sent, connects, closed, timers, draws, said, names };
 }
 

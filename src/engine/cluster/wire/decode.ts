@@ -35,37 +35,37 @@ import { readBans, readSaid } from './extensions';
 import type { Extension } from './extensions';
 
 /** What is wrong with a packet; a wrong `frame` (signature or length) ends the connection, all else only loses the packet. */
-interface Unreadable {
+interface DecodeError {
   readonly wrong: Exclude<BusRefusal, 'sender' | 'flood'>;
 }
 
-export interface Received extends Wire {
+export interface DecodeContext extends Wire {
   /** Where the connection comes from or goes to: a packet that announces no address means this one. */
   readonly ip: string;
   /** The cause of everything that follows from the packet. */
   readonly cause: NoteNumber;
 }
 
-export const isUnreadable = (read: BusMessage | Unreadable): read is Unreadable => 'wrong' in read;
+export const isUnreadable = (read: BusMessage | DecodeError): read is DecodeError => 'wrong' in read;
 
 /**
  * Decodes a packet of the bus, or says what is wrong with it. `packet` is a byte string, from the signature
  * on and as long as it says.
  */
-export function decode(packet: string, received: Received): BusMessage | Unreadable {
+export function decode(packet: string, received: DecodeContext): BusMessage | DecodeError {
   const view = viewOf(packet);
-  const wrong = wrongFrame(view, packet) ?? wrongLength(view);
+  const wrong = checkEnvelope(view, packet) ?? wrongLength(view);
   if (wrong) return { wrong };
-  const found: Found = { view, received, wrong: null };
+  const found: PacketReader = { view, received, wrong: null };
   const message = readMessage(found);
   return found.wrong === null && message ? message : { wrong: found.wrong ?? 'type' };
 }
 
 /** A packet that is being read. `wrong` keeps the first thing that is wrong with it. */
-interface Found {
+interface PacketReader {
   readonly view: DataView;
-  readonly received: Received;
-  wrong: Unreadable['wrong'] | null;
+  readonly received: DecodeContext;
+  wrong: DecodeError['wrong'] | null;
 }
 
 function viewOf(packet: string): DataView {
@@ -79,7 +79,7 @@ function viewOf(packet: string): DataView {
 /**
  * G14. Checks a packet's signature and the length that it gives for itself. Returns null if both are right.
  */
-const wrongFrame = (view: DataView, packet: string): 'frame' | null =>
+const checkEnvelope = (view: DataView, packet: string): 'frame' | null =>
   view.byteLength < HEADER_BYTES ||
   !packet.startsWith(SIGNATURE) ||
   view.getUint32(AT.length) !== view.byteLength
@@ -133,7 +133,7 @@ function heartbeatLength(view: DataView): number {
 
 // ── What it says ───────────────────────────────────────────────────────────────────────────────────────────────
 
-function readMessage(found: Found): BusMessage | null {
+function readMessage(found: PacketReader): BusMessage | null {
   const { view, received } = found;
   const { cause } = received;
   const packet = { immutable: true, bytes: view.byteLength, header: readHeader(found) } as const;
@@ -174,7 +174,7 @@ function readMessage(found: Found): BusMessage | null {
   }
 }
 
-function readHeader(found: Found): Header {
+function readHeader(found: PacketReader): Header {
   const { view, received } = found;
   return {
     immutable: true,
@@ -214,7 +214,7 @@ export const showsExtensions = (packet: string): boolean => (packet.charCodeAt(A
 /**
  * G7. Reads the gossip section. Times are whole seconds since 1970 on the wire, and of the node's clock here.
  */
-function readGossip(found: Found): Pick<Heartbeat, 'gossip' | 'addresses' | 'bans' | 'aside'> {
+function readGossip(found: PacketReader): Pick<Heartbeat, 'gossip' | 'addresses' | 'bans' | 'aside'> {
   const { view, received } = found;
   const gossip: number[] = [];
   const addresses: [id: number, address: number][] = [];
@@ -234,7 +234,7 @@ function readGossip(found: Found): Pick<Heartbeat, 'gossip' | 'addresses' | 'ban
   return { gossip, addresses: { immutable: true, of }, bans, aside: { failing } };
 }
 
-function readPublished({ view, received }: Found) {
+function readPublished({ view, received }: PacketReader) {
   const length = view.getUint32(HEADER_BYTES);
   return {
     channel: readText(view, PUBLISH_BYTES, length),
@@ -253,17 +253,17 @@ function readText(view: DataView, at: number, length: number): string {
  * Checks an id or an address against a pattern, and interns it. Returns NOBODY if anything in the packet is
  * wrong.
  */
-function named(found: Found, text: string, fits: RegExp, wrong: 'id' | 'address'): number {
+function named(found: PacketReader, text: string, fits: RegExp, wrong: 'id' | 'address'): number {
   if (!fits.test(text)) found.wrong ??= wrong;
   return found.wrong === null ? found.received.names.intern(text) : NOBODY;
 }
 
-const readId = (found: Found, at: number): number =>
+const readId = (found: PacketReader, at: number): number =>
   named(found, readText(found.view, at, ID_BYTES), /^[0-9a-f]{40}$/, 'id');
 
 /** Reads and interns an address. An ip that is all zeros is replaced by `otherwise`. */
 function readAddress(
-  found: Found,
+  found: PacketReader,
   at: { readonly ip: number; readonly port: number; readonly cport: number },
   otherwise: string,
 ): number {
@@ -276,12 +276,12 @@ function readAddress(
   return named(found, text, /^[0-9A-Fa-f.:]{0,45}:\d+@\d+$/, 'address');
 }
 
-function readNumber(found: Found, at: number, most: number): number {
+function readNumber(found: PacketReader, at: number, most: number): number {
   const number = Number(found.view.getBigUint64(at));
   if (number <= most) return number;
   found.wrong ??= 'number';
   return 0;
 }
 
-const readSlots = ({ view }: Found, at: number): SlotSet =>
+const readSlots = ({ view }: PacketReader, at: number): SlotSet =>
   slotsWhere((slot) => ((view.getUint8(at + (slot >> 3)) >> (slot & 7)) & 1) === 1);

@@ -20,14 +20,14 @@ import {
 import { SLOTS, slotRange, slotsText, slotsWhere, union } from '../slots';
 import { WIRE_FLAGS, factsOf } from '../table';
 import { decode, isUnreadable } from './decode';
-import type { Received } from './decode';
+import type { DecodeContext } from './decode';
 import { encode } from './encode';
 import { MAX_EPOCH } from './layout';
 import packets from './testdata/packets.json';
 import { NO_PROFILE } from '../profiles';
 
 /** A table of names of its own, and what is known of a received packet. */
-function received(): Received {
+function received(): DecodeContext {
   const texts = [''];
   const names = {
     intern: (text: string) => (texts.indexOf(text) === -1 ? texts.push(text) - 1 : texts.indexOf(text)),
@@ -101,12 +101,15 @@ const body = fc.oneof(
     message: bytes,
   }),
 );
-type Drawn = { readonly header: typeof header extends fc.Arbitrary<infer T> ? T : never } & {
+type RandomPacket = { readonly header: typeof header extends fc.Arbitrary<infer T> ? T : never } & {
   readonly body: typeof body extends fc.Arbitrary<infer T> ? T : never;
 };
-const drawn: fc.Arbitrary<Drawn> = fc.record({ header, body });
+const drawn: fc.Arbitrary<RandomPacket> = fc.record({ header, body });
 
-function build({ header: { newer, ...said }, body: of }: Drawn, { names, cause }: Received): BusMessage {
+function build(
+  { header: { newer, ...said }, body: of }: RandomPacket,
+  { names, cause }: DecodeContext,
+): BusMessage {
   const extended = 'entries' in of ? newer : null;
   const bans = (extended?.bans ?? []).map((ban) => ({ ...ban, id: names.intern(ban.id), why: cause }));
   const head: Header = {
@@ -209,7 +212,7 @@ test('[G14] any bytes are a message or an error', () => {
   const part = fc.uint8Array({ maxLength: 3000 }).map((codes) => String.fromCharCode(...codes));
   fc.assert(
     fc.property(part, fc.boolean(), (rest, signed) => {
-      const packet = signed ? framed(rest) : rest;
+      const packet = signed ? withEnvelope(rest) : rest;
       const read = decode(packet, received());
       expect(isUnreadable(read) || read.bytes === packet.length).toBe(true);
     }),
@@ -217,7 +220,7 @@ test('[G14] any bytes are a message or an error', () => {
 });
 
 /** Any bytes in a valid frame. */
-function framed(rest: string): string {
+function withEnvelope(rest: string): string {
   const length = rest.length + 8;
   const word = [24, 16, 8, 0].map((shift) => String.fromCharCode((length >> shift) & 255)).join('');
   return `RCmb${word}${rest}`;

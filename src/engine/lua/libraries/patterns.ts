@@ -1,13 +1,13 @@
 // Lua's patterns: a backtracking matcher whose steps and depth are counted.
 import type { Arguments } from '../arguments';
-import { mostLevels } from '../limits';
+import { MAX_LEVELS } from '../limits';
 import type { Value } from '../values';
 
 export const none = -1;
 /** The special lengths of a capture that is still open, and of a position capture. */
 const unfinished = -1;
 const position = -2;
-const mostCaptures = 32;
+const MAX_CAPTURES = 32;
 
 const classes: ReadonlyMap<string, RegExp> = new Map([
   ['a', /[A-Za-z]/],
@@ -64,7 +64,7 @@ export class Matcher {
   }
 
   private match(at: number, p: number): number {
-    if (++this.depth > 5 * mostLevels) this.args.fail('pattern too complex');
+    if (++this.depth > 5 * MAX_LEVELS) this.args.fail('pattern too complex');
     const end = this.sequence(at, p);
     this.depth--;
     return end;
@@ -151,7 +151,7 @@ export class Matcher {
   }
 
   private open(at: number, p: number): number {
-    if (this.captures.length >= mostCaptures) this.args.fail('too many captures');
+    if (this.captures.length >= MAX_CAPTURES) this.args.fail('too many captures');
     const isPosition = this.pattern[p] === ')';
     this.captures.push({ from: at, length: isPosition ? position : unfinished });
     const found = this.match(at, isPosition ? p + 1 : p);

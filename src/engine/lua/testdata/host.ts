@@ -1,6 +1,6 @@
 // A host like EVAL's, without commands: it gives a script's result in the form of the recorded replies.
 import { Lua, Table, compile, toLong } from '../index';
-import type { Lasting, Limits, Outcome, Value } from '../index';
+import type { PersistentLuaState, Limits, Outcome, Value } from '../index';
 
 export type Reply = null | number | string | Reply[] | { err: string };
 
@@ -16,7 +16,7 @@ function replyOf(value: Value): Reply {
 interface Options {
   argv?: readonly string[];
   limits?: Partial<Limits>;
-  lasting?: Lasting;
+  lasting?: PersistentLuaState;
 }
 
 export function outcomeOf(script: string, { argv, limits, lasting }: Options = {}): Outcome<Reply> | string {

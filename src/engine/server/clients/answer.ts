@@ -6,9 +6,9 @@ import type { ReplyMessage } from '../messages';
 import { inResp2, inResp3 } from '../reply';
 import type { Reply } from '../reply';
 import { createPush, createReply } from '../resp';
-import type { Connected } from '../state';
+import type { ConnectedClient } from '../state';
 
-export const inProtocol = ({ protocol }: Connected, reply: Reply): Reply =>
+export const inProtocol = ({ protocol }: ConnectedClient, reply: Reply): Reply =>
   protocol === 2 ? inResp2(reply) : inResp3(reply);
 
 /**
@@ -16,7 +16,7 @@ export const inProtocol = ({ protocol }: Connected, reply: Reply): Reply =>
  * to.
  */
 export function answer(
-  client: Connected,
+  client: ConnectedClient,
   reply: Reply,
   aside: ReplyMessage['aside'],
   out: Outbox,
@@ -32,7 +32,7 @@ export function answer(
 
 const PEAK_LASTS = 5_000_000; // µs
 
-function send(client: Connected, message: Message, out: Outbox): void {
+function send(client: ConnectedClient, message: Message, out: Outbox): void {
   const isOver = out.now - client.peakSince > PEAK_LASTS;
   if (isOver) client.peakSince = out.now;
   client.peak = Math.max(isOver ? 0 : client.peak, message.bytes);
@@ -42,11 +42,16 @@ function send(client: Connected, message: Message, out: Outbox): void {
 }
 
 /** Sends an answer without a cause and without a write. */
-export function answerPlainly(client: Connected, reply: Reply, exchange: number, out: Outbox): void {
+export function answerPlainly(client: ConnectedClient, reply: Reply, exchange: number, out: Outbox): void {
   answer(client, reply, { exchange, cause: NO_NOTE, write: null }, out);
 }
 
 /** Sends a message that answers no request. CLIENT REPLY does not hold it back. */
-export function pushTo(client: Connected, reply: Reply, out: Outbox, cause: NoteNumber = NO_NOTE): void {
+export function pushTo(
+  client: ConnectedClient,
+  reply: Reply,
+  out: Outbox,
+  cause: NoteNumber = NO_NOTE,
+): void {
   send(client, createPush(inProtocol(client, reply), { cause }), out);
 }

@@ -12,9 +12,9 @@ import { note } from '../notes';
 import { createRequest } from '../resp';
 import { NULL_ARRAY, error, integer } from '../reply';
 import type { Reply } from '../reply';
-import type { Connected, ServerProcess, ServerState } from '../state';
+import type { ConnectedClient, ServerProcess, ServerState } from '../state';
 import { answer } from './answer';
-import type { AwaitedType, Blocked } from './shapes';
+import type { AwaitedType, BlockReason } from './shapes';
 import { countError } from './statistics';
 import { join, leave, placeOf } from './touch';
 import { tellReplicas } from '../replication/stream';
@@ -136,13 +136,13 @@ export const requestOf = ({ argv, exchange, cause }: Call<ServerProcess>) =>
 export const deadline = (timeout: number, out: Outbox): Instant | null =>
   timeout === 0 ? null : after(out.now, milliseconds(timeout));
 
-export function block({ client, out }: Call<ServerProcess>, blocked: Blocked): void {
+export function block({ client, out }: Call<ServerProcess>, blocked: BlockReason): void {
   client.blocked = blocked;
   if (blocked.until !== null) out.setTimer(TIMER, client.connection, blocked.until);
 }
 
 /** Ends the waiting. Requests that the client has sent meanwhile are read at the end of the turn. Source: unblockClient. */
-export function unblock(server: ServerState, client: Connected, out: Outbox): void {
+export function unblock(server: ServerState, client: ConnectedClient, out: Outbox): void {
   const { blocked, connection } = client;
   const { blocking } = server;
   if (blocked === null) return;
@@ -159,7 +159,7 @@ export function unblock(server: ServerState, client: Connected, out: Outbox): vo
  * C49. Ends a client's waiting at its timeout or for CLIENT UNBLOCK. It gets the answer for the case that
  * nothing came.
  */
-export function endWaiting(server: ServerState, client: Connected, out: Outbox): void {
+export function endWaiting(server: ServerState, client: ConnectedClient, out: Outbox): void {
   const { blocked } = client;
   if (blocked?.type !== 'keys' && blocked?.type !== 'replicas') return;
   if (blocked.type === 'replicas' && blocked.resumes)
@@ -173,7 +173,7 @@ export function endWaiting(server: ServerState, client: Connected, out: Outbox):
 /** C49, C50. Ends the waiting with this answer. */
 export function endWaitingWith(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   reply: Reply,
   out: Outbox,
   cause: NoteNumber = NO_NOTE,
@@ -217,18 +217,22 @@ export function answerThoseWhoWaitForReplicas(server: ServerState, out: Outbox):
 /**
  * M7, R37. Whether a client has sent READONLY and waits in XREAD: only that command waits without writing.
  */
-export const waitsToRead = ({ readonly, blocked }: Connected): boolean =>
+export const waitsToRead = ({ readonly, blocked }: ConnectedClient): boolean =>
   readonly && blocked?.type === 'keys' && blocked.awaited === 'stream';
 
 /**
  * C50. Unblocks these clients with an error, because the role has changed, and returns them. The caller
  * closes their connections. Source: disconnectAllBlockedClients.
  */
-export function endAllWaiting(server: ServerState, clients: readonly Connected[], out: Outbox): Connected[] {
+export function endAllWaiting(
+  server: ServerState,
+  clients: readonly ConnectedClient[],
+  out: Outbox,
+): ConnectedClient[] {
   const reply = error(
     'UNBLOCKED force unblock from blocking operation, instance state changed (master -> replica?)',
   );
-  const ended: Connected[] = [];
+  const ended: ConnectedClient[] = [];
   for (const client of clients) {
     const { blocked } = client;
     if (blocked === null || blocked.type === 'pause') continue;
@@ -239,7 +243,11 @@ export function endAllWaiting(server: ServerState, clients: readonly Connected[]
 }
 
 /** Carries a command out again for a client. False if it has found nothing once more. */
-type Retry = (client: Connected, blocked: Extract<Blocked, { type: 'keys' }>, key: string) => boolean;
+type Retry = (
+  client: ConnectedClient,
+  blocked: Extract<BlockReason, { type: 'keys' }>,
+  key: string,
+) => boolean;
 
 /**
  * C48. At the end of a command or transaction: serves the clients that wait for each key that has become

@@ -1,13 +1,13 @@
 // A client as the server keeps it, from its connection on. Source: createClient, linkClient in networking.c.
 import type { Address, ConnectionId } from '../../kernel/process';
 import type { Instant } from '../../kernel/time';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 
 export function createClient(
   connection: ConnectionId,
   from: Address,
   { id, now, isMaster = false }: { readonly id: number; readonly now: Instant; readonly isMaster?: boolean },
-): Connected {
+): ConnectedClient {
   return {
     connection,
     from,
@@ -57,7 +57,7 @@ export const countClients = ({ clients, master }: ServerState): number =>
   clients.size + (master?.state === 'connected' ? 1 : 0);
 
 /** A12. All clients but the master, with the second connection of a migration. */
-export const listedClients = ({ clients }: ServerState): Connected[] =>
+export const listedClients = ({ clients }: ServerState): ConnectedClient[] =>
   [...clients.values()].flatMap((client) => {
     const { migration, from } = client;
     if (migration?.secondId == null) return client;
@@ -69,18 +69,18 @@ export const listedClients = ({ clients }: ServerState): Connected[] =>
   });
 
 /** A12. The connections of a migration that count as replicas. */
-export const countExports = (clients: Iterable<Connected>): number =>
+export const countExports = (clients: Iterable<ConnectedClient>): number =>
   [...clients].filter(({ migration }) => migration?.type === 'replica').length;
 
 /** Whether the server has opened this connection itself. */
-export const isOwn = ({ isMaster, migration }: Connected): boolean => migration?.isOwn ?? isMaster;
-export const isSuperuser = ({ isMaster, migration }: Connected): boolean =>
+export const isOwn = ({ isMaster, migration }: ConnectedClient): boolean => migration?.isOwn ?? isMaster;
+export const isSuperuser = ({ isMaster, migration }: ConnectedClient): boolean =>
   migration?.isSuperuser ?? isMaster;
 
 export type ClientType = 'normal' | 'master' | 'replica' | 'pubsub' | 'migration';
 
 /** Returns a client's type, as CLIENT LIST and CLIENT KILL name it. Source: getClientType. */
-export function typeOfClient({ isMaster, replica, subscriptions, migration }: Connected): ClientType {
+export function typeOfClient({ isMaster, replica, subscriptions, migration }: ConnectedClient): ClientType {
   if (migration) return migration.type;
   if (isMaster) return 'master';
   if (replica !== null && replica.state !== 'handshake') return 'replica';

@@ -12,7 +12,7 @@ import { recordUnblocked } from '../diagnosis/recording';
 import { refusal } from '../render';
 import { OK, bulk, error, integer, verbatim } from '../reply';
 import type { Reply } from '../reply';
-import type { Connected, ServerProcess } from '../state';
+import type { ConnectedClient, ServerProcess } from '../state';
 import { endWaiting, endWaitingWith } from './blocking';
 import { listedClients, typeOfClient } from './client';
 import { kill } from './close';
@@ -57,7 +57,7 @@ function listByFilter(call: ServerCall): Reply {
 
 function listByIds(call: ServerCall, words: readonly string[]): Reply {
   const { server } = call.process;
-  const chosen: Connected[] = [];
+  const chosen: ConnectedClient[] = [];
   let master = false;
   for (const word of words) {
     const id = readRange(word, -(2n ** 63n), 2n ** 63n - 1n, 'ERR Invalid client ID');
@@ -68,14 +68,14 @@ function listByIds(call: ServerCall, words: readonly string[]): Reply {
   return lines(call, chosen, master);
 }
 
-function lines(call: ServerCall, clients: readonly Connected[], withMaster: boolean): Reply {
+function lines(call: ServerCall, clients: readonly ConnectedClient[], withMaster: boolean): Reply {
   call.work += clients.length;
   const master = withMaster ? describeMaster(call.process.server, call.out.now) : null;
   const all = [...(master === null ? [] : [master]), ...clients.map((client) => describe(call, client))];
   return verbatim(all.map((line) => `${line}\n`).join(''));
 }
 
-const describe = ({ process, client: caller, argv, out }: ServerCall, client: Connected): string =>
+const describe = ({ process, client: caller, argv, out }: ServerCall, client: ConnectedClient): string =>
   describeClient(process.server, client, {
     now: out.now,
     argv: client === caller ? argv : [],

@@ -1,11 +1,11 @@
 // How a transaction ends without being carried out. Source: SPEC C41, C43; discardTransaction, execCommandAbort in multi.c.
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { unwatch } from './touch';
 
 export const EXECABORT = 'EXECABORT Transaction discarded because of';
 
 /** C41. Ends a client's transaction, as if MULTI and WATCH had not been sent. */
-export function discardTransaction(server: ServerState, client: Connected): void {
+export function discardTransaction(server: ServerState, client: ConnectedClient): void {
   client.transaction = null;
   client.overtaken = false;
   unwatch(server, client);

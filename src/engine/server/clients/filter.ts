@@ -8,13 +8,13 @@ import { SYNTAX_ERROR, refusal } from '../render';
 import { error } from '../reply';
 import type { Reply } from '../reply';
 import { secondsAgo } from '../reports/figures';
-import type { Connected, ServerProcess } from '../state';
+import type { ConnectedClient, ServerProcess } from '../state';
 import { isOwn, isSuperuser, typeOfClient } from './client';
 import { flagsOf, typeNamed } from './list';
 
 type ServerCall = Call<ServerProcess>;
 
-export type Filter = (client: Connected) => boolean;
+export type Filter = (client: ConnectedClient) => boolean;
 type Reader = (value: string, call: ServerCall) => Filter | Reply;
 
 const BAD_ID = error('ERR client-id should be greater than 0');
@@ -37,7 +37,7 @@ const text =
     value !== '' && client[field] === value;
 
 const letters =
-  (name: string, known: RegExp, of: (client: Connected) => string): Reader =>
+  (name: string, known: RegExp, of: (client: ConnectedClient) => string): Reader =>
   (value) =>
     known.test(value)
       ? (client) => value.split('').every((letter) => of(client).includes(letter))

@@ -3,7 +3,7 @@ import type { ConnectionId, Outbox } from '../../kernel/process';
 import { killSave } from '../persistence/child';
 import { hasSavePoints } from '../persistence/savePoints';
 import { countGoodReplicas, isAttached, replicasOf } from '../replication/attached';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { unblock } from './blocking';
 import { unsubscribeAll } from './pubsub';
 import { stopMonitoring } from './monitor';
@@ -25,7 +25,7 @@ export function forgetClient(server: ServerState, connection: ConnectionId, out:
 }
 
 /** Closes a client's connection from the server's side. */
-export function closeClient(server: ServerState, { connection }: Connected, out: Outbox): void {
+export function closeClient(server: ServerState, { connection }: ConnectedClient, out: Outbox): void {
   forgetClient(server, connection, out);
   out.close(connection);
 }
@@ -38,7 +38,7 @@ export function closeReplicas(server: ServerState, out: Outbox): void {
   for (const client of replicasOf(server)) closeClient(server, client, out);
 }
 
-function forgetReplica(server: ServerState, client: Connected, out: Outbox): void {
+function forgetReplica(server: ServerState, client: ConnectedClient, out: Outbox): void {
   if (!isAttached(client)) return;
   const { replica, connection } = client;
   if (replica.state === 'sendBulk') out.cancelTimer('bulk', connection);

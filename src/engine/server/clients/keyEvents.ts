@@ -2,7 +2,7 @@
 // Boundary: only the subscribers of this server, also in a cluster.
 import { NO_NOTE } from '../../kernel/process';
 import type { Outbox } from '../../kernel/process';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { deliver } from './pubsub';
 import { tellReaders } from './tracking';
 
@@ -12,7 +12,7 @@ const withLength = (text: string): string => `${text.length}:${text}`;
  * K22, C64. In their order: publishes each event on the channels of the key, the event and the fields, if the configuration wants
  * them, and tells clients that their copy of a key is old.
  */
-export function tellKeyEvents(server: ServerState, changer: Connected | null, out: Outbox): void {
+export function tellKeyEvents(server: ServerState, changer: ConnectedClient | null, out: Outbox): void {
   const events = server.keyEvents;
   const wanted = server.parameters['notify-keyspace-events'];
   server.keyEvents = [];

@@ -9,7 +9,7 @@ import { secondsAgo } from '../reports/figures';
 import { respBytes } from '../resp';
 import { createClient, isOwn, isSuperuser, typeOfClient } from './client';
 import type { ClientType } from './client';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import type { Instant } from '../../kernel/time';
 
 /** The type that a word names. There are two words for a replica. */
@@ -23,7 +23,7 @@ export function typeNamed(word: string): ClientType | null {
  * C39. Returns the link to our master as a client, which is listed as a connection that we have opened
  * ourselves. Null while it is down.
  */
-export function masterAsClient({ master }: ServerState): Connected | null {
+export function masterAsClient({ master }: ServerState): ConnectedClient | null {
   if (master?.state !== 'connected') return null;
   const client = createClient(-1 as ConnectionId, master.at, {
     id: master.clientId,
@@ -43,7 +43,7 @@ export function describeMaster(server: ServerState, now: Instant): string | null
 const OWN_PORTS = 32_768; // ephemeral ports begin there
 
 /** C39. Returns a client's flags for CLIENT LIST: one letter for each that is set. */
-export function flagsOf(client: Connected): string {
+export function flagsOf(client: ConnectedClient): string {
   if (client.migration) return client.migration.flags;
   const isReplica = typeOfClient(client) === 'replica';
   const letters = [
@@ -67,7 +67,7 @@ export function flagsOf(client: Connected): string {
 
 const READ_BUFFER = 20_474; // bytes that are reserved for reading from a client: PROTO_IOBUF_LEN and what the allocator adds
 const REPLY_BUFFER = 16_384; // PROTO_REPLY_CHUNK_BYTES
-const LEAST_BUFFER = 1024; // PROTO_REPLY_MIN_BYTES
+const MIN_REPLY_BUFFER_BYTES = 1024; // PROTO_REPLY_MIN_BYTES
 const STRUCT = 768; // struct client
 const POINTER = 8;
 
@@ -79,7 +79,7 @@ const lengthOf = (words: readonly string[]): number => words.reduce((sum, word) 
  */
 function buffersOf(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   argv: readonly string[],
   now: Instant,
 ): Readonly<Record<string, number>> {
@@ -92,7 +92,9 @@ function buffersOf(
   const queued = queue.reduce((sum, { argv: all }) => sum + lengthOf(all) + POINTER * all.length, 0);
   const isNew = now - since < 200_000; // the cron has not looked at it twice
   const written = now - client.peakSince > 5_000_000 ? 0 : Math.min(peak, REPLY_BUFFER);
-  const replies = isNew ? REPLY_BUFFER : Math.min(REPLY_BUFFER, Math.max(LEAST_BUFFER, written + 1));
+  const replies = isNew
+    ? REPLY_BUFFER
+    : Math.min(REPLY_BUFFER, Math.max(MIN_REPLY_BUFFER_BYTES, written + 1));
   const channels = (subscriptions?.channels.size ?? 0) + (subscriptions?.shardChannels.size ?? 0);
   const listening = 3 * POINTER * (channels + (subscriptions?.patterns.size ?? 0)) + (channels > 0 ? 32 : 0);
   const prefixes = tracking?.broadcast === true ? 32 * (tracking.prefixes.length + 1) : 0;
@@ -119,7 +121,7 @@ function buffersOf(
   };
 }
 
-function queuedCount(server: ServerState, { hasTransacted, transaction }: Connected): number {
+function queuedCount(server: ServerState, { hasTransacted, transaction }: ConnectedClient): number {
   if (!traitsOf(server).keepsEmptyQueue || !hasTransacted) return transaction?.queue.length ?? -1;
   return transaction === null || transaction.spoilt ? 0 : transaction.queue.length;
 }
@@ -130,7 +132,7 @@ function queuedCount(server: ServerState, { hasTransacted, transaction }: Connec
  */
 export function describeClient(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   { now, argv = [] }: { readonly now: Instant; readonly argv?: readonly string[] },
 ): string {
   const { address } = server;
@@ -166,9 +168,9 @@ export function describeClient(
 }
 
 type Field = readonly [name: string, value: string | number];
-type Added = readonly [after: string, ...fields: Field[]];
+type AddedFields = readonly [after: string, ...fields: Field[]];
 
-const traffic = ({ bytesIn, bytesOut, requests }: Connected): Field[] => [
+const traffic = ({ bytesIn, bytesOut, requests }: ConnectedClient): Field[] => [
   ['tot-net-in', bytesIn],
   ['tot-net-out', bytesOut],
   ['tot-cmds', requests],
@@ -176,7 +178,7 @@ const traffic = ({ bytesIn, bytesOut, requests }: Connected): Field[] => [
 
 /** U7. The fields of CLIENT LIST that newer versions add, each with the field that it follows. */
 const newerFields: Readonly<
-  Record<ChangeList, (client: Connected, fields: readonly Field[]) => readonly Added[]>
+  Record<ChangeList, (client: ConnectedClient, fields: readonly Field[]) => readonly AddedFields[]>
 > = {
   both: ({ watching, libraryName, libraryVersion }) => [
     ['multi', ['watch', watching.length]],

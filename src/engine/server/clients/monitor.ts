@@ -6,7 +6,7 @@ import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
 import { OK, error, simple } from '../reply';
 import type { Reply } from '../reply';
-import type { Connected, ServerProcess, ServerState } from '../state';
+import type { ConnectedClient, ServerProcess, ServerState } from '../state';
 import { pushTo } from './answer';
 import { redacted } from './redacted';
 
@@ -18,7 +18,7 @@ function monitor({ client, process: { server }, denyBlocking }: Call<ServerProce
   return OK;
 }
 
-export function stopMonitoring(server: ServerState, client: Connected): void {
+export function stopMonitoring(server: ServerState, client: ConnectedClient): void {
   if (!client.monitor) return;
   client.monitor = false;
   server.monitors = server.monitors.filter((connection) => connection !== client.connection);

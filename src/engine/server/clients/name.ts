@@ -1,12 +1,12 @@
 // A connection's name. Source: clientSetNameOrReply in networking.c.
 import { error } from '../reply';
 import type { Reply } from '../reply';
-import type { Connected } from '../state';
+import type { ConnectedClient } from '../state';
 
 export const isPlainWord = (text: string): boolean => /^[!-~]*$/.test(text);
 
 /** Sets a client's name, and removes it if the new one is empty. Returns null or the error. */
-export function setName(client: Pick<Connected, 'name'>, name: string): Reply | null {
+export function setName(client: Pick<ConnectedClient, 'name'>, name: string): Reply | null {
   if (!isPlainWord(name))
     return error('ERR Client names cannot contain spaces, newlines or special characters.');
   client.name = name;

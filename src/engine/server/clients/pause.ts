@@ -4,7 +4,7 @@ import type { Outbox } from '../../kernel/process';
 import { put } from '../../kernel/rare';
 import type { Instant } from '../../kernel/time';
 import type { Request } from '../messages';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { unblock } from './blocking';
 import type { Pause, PausePurpose } from './shapes';
 
@@ -34,12 +34,12 @@ export function pausedNow({ pauses }: ServerState): Pause['what'] | null {
 }
 
 /** C53. Holds a request back during a pause, and with it all later ones of the client. */
-export function postpone({ blocking }: ServerState, client: Connected, request: Request): void {
+export function postpone({ blocking }: ServerState, client: ConnectedClient, request: Request): void {
   blocking.postponed += 1;
   client.blocked = { type: 'pause', request, until: null, turn: blocking.postponed };
 }
 
-export const isPostponed = ({ blocked }: Connected): boolean => blocked?.type === 'pause';
+export const isPostponed = ({ blocked }: ConnectedClient): boolean => blocked?.type === 'pause';
 
 /**
  * C53. Ends the pauses whose time is up. It is called at the end of every turn, also after a cron: nothing
@@ -49,7 +49,7 @@ export function endPauses(server: ServerState, out: Outbox): void {
   for (const [purpose, { until }] of server.pauses) if (until < out.now) unpauseClients(server, purpose, out);
 }
 
-const turnOf = ({ blocked }: Connected): number => (blocked?.type === 'pause' ? blocked.turn : 0);
+const turnOf = ({ blocked }: ConnectedClient): number => (blocked?.type === 'pause' ? blocked.turn : 0);
 
 /**
  * Lets every postponed client try again, in the order of waiting. A pause of writes may postpone it once

@@ -5,7 +5,7 @@ import { matchesGlob } from '../keyspace/glob';
 import { keySlot } from '../keyspace/slot';
 import { bulk, integer, push } from '../reply';
 import type { Reply } from '../reply';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { pushTo } from './answer';
 import type { PubSub, Subscriptions } from './shapes';
 import { join, leave } from './touch';
@@ -21,20 +21,24 @@ const prefixes: Readonly<Record<SubscriptionKind, string>> = {
 };
 
 /** C44. The number that a confirmation shows: channels and patterns count together, shard channels alone. */
-function countFor({ subscriptions }: Connected, kind: SubscriptionKind): number {
+function countFor({ subscriptions }: ConnectedClient, kind: SubscriptionKind): number {
   if (subscriptions === null) return 0;
   return kind === 'shardChannels'
     ? subscriptions.shardChannels.size
     : subscriptions.channels.size + subscriptions.patterns.size;
 }
 
-const confirmation = (client: Connected, word: string, kind: SubscriptionKind, name: string | null): Reply =>
-  push([bulk(`${prefixes[kind]}${word}`), bulk(name), integer(countFor(client, kind))]);
+const confirmation = (
+  client: ConnectedClient,
+  word: string,
+  kind: SubscriptionKind,
+  name: string | null,
+): Reply => push([bulk(`${prefixes[kind]}${word}`), bulk(name), integer(countFor(client, kind))]);
 
 /** C44. Subscribes a client and returns the confirmation, also if it has subscribed already. */
 export function subscribe(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   kind: SubscriptionKind,
   name: string,
 ): Reply {
@@ -52,7 +56,7 @@ export function subscribe(
  */
 export function unsubscribe(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   kind: SubscriptionKind,
   name: string | null,
 ): Reply {
@@ -66,7 +70,7 @@ export function unsubscribe(
 }
 
 /** Ends all subscriptions of a client that leaves or has sent RESET, without confirmations. */
-export function unsubscribeAll(server: ServerState, client: Connected): void {
+export function unsubscribeAll(server: ServerState, client: ConnectedClient): void {
   const { subscriptions, connection } = client;
   if (subscriptions === null) return;
   for (const kind of ['channels', 'patterns', 'shardChannels'] as const)
@@ -74,7 +78,7 @@ export function unsubscribeAll(server: ServerState, client: Connected): void {
   client.subscriptions = null;
 }
 
-export interface Published {
+export interface PublishedMessage {
   readonly channel: string;
   readonly message: string;
   /** SPUBLISH: only to subscribers of the shard channel. */
@@ -89,7 +93,7 @@ export interface Published {
  */
 export function deliver(
   server: ServerState,
-  { channel, message, sharded, cause }: Published,
+  { channel, message, sharded, cause }: PublishedMessage,
   out: Outbox,
 ): number {
   const { pubsub } = server;
@@ -127,7 +131,7 @@ function send(
 }
 
 /** U12. Sends a client the messages that its own command has published to it. Called after the answer. */
-export function sendOwnMessages({ pubsub }: ServerState, client: Connected, out: Outbox): void {
+export function sendOwnMessages({ pubsub }: ServerState, client: ConnectedClient, out: Outbox): void {
   for (const { reply, cause } of pubsub.own.splice(0)) pushTo(client, reply, out, cause);
 }
 

@@ -26,7 +26,7 @@ export interface WatchedKey {
 export type AwaitedType = 'list' | 'zset' | 'stream' | 'group';
 
 /** What a blocked client waits for. Source: blockingState. */
-export type Blocked =
+export type BlockReason =
   | {
       readonly type: 'keys';
       readonly keys: readonly string[];
@@ -66,7 +66,7 @@ export interface Pause {
 }
 
 /** CLIENT TRACKING is on. Source: the CLIENT_TRACKING flags and client_tracking_redirection. */
-export interface Tracking {
+export interface TrackingState {
   /** Id of the connection that gets the messages, or 0 for the client's own. */
   readonly redirect: number;
   readonly broadcast: boolean;
@@ -116,7 +116,7 @@ export interface Subscriptions {
  * The clients that wait for each key, in the order in which they began to
  * wait, and the keys that have become ready in this turn.
  */
-export interface Blocking {
+export interface BlockingState {
   /** By database and key: placeOf in touch.ts. */
   readonly byKey: Map<string, ConnectionId[]>;
   ready: { readonly db: number; readonly key: string }[];
@@ -186,7 +186,7 @@ export interface Statistics {
   slow: SlowCount;
 }
 
-export const createBlocking = (): Blocking => ({
+export const createBlocking = (): BlockingState => ({
   byKey: new Map(),
   ready: [],
   forReplicas: [],

@@ -14,13 +14,13 @@ import { askForAcknowledgements } from '../replication/stream';
 import { createRequest } from '../resp';
 import { OK, error } from '../reply';
 import type { Reply } from '../reply';
-import type { Connected, ServerProcess, ServerState } from '../state';
+import type { ConnectedClient, ServerProcess, ServerState } from '../state';
 import type { Shutdown } from './shapes';
 import { endWaitingWith } from './blocking';
 import { pauseClients, pausedNow, unpauseClients } from './pause';
 
 type ServerCall = Call<ServerProcess>;
-type Ending<P extends ServerProcess> = Pick<Call<P>, 'process' | 'reports' | 'out'>;
+type ShutdownContext<P extends ServerProcess> = Pick<Call<P>, 'process' | 'reports' | 'out'>;
 
 const EVER = Number.MAX_SAFE_INTEGER as Instant;
 const SYNTAX_ERROR = error('ERR syntax error');
@@ -71,7 +71,7 @@ export interface SignalOrder {
  * sigsegvHandler.
  */
 export function onSignal<P extends ServerProcess>(
-  ending: Ending<P>,
+  ending: ShutdownContext<P>,
   { signal }: SignalOrder,
   cause: NoteNumber,
 ): void {
@@ -88,9 +88,9 @@ export function onSignal<P extends ServerProcess>(
 }
 
 function prepare<P extends ServerProcess>(
-  ending: Ending<P>,
+  ending: ShutdownContext<P>,
   { save, now, ...rest }: Order & { readonly cause: NoteNumber },
-  client: Connected | null,
+  client: ConnectedClient | null,
 ): void {
   const {
     out,
@@ -120,7 +120,7 @@ function haveCaughtUp(server: ServerState): boolean {
 }
 
 /** C59. Called by the cron: ends the process when the replicas have caught up, or after ten seconds. */
-export function cronForShutdown<P extends ServerProcess>(ending: Ending<P>, begun: Shutdown): void {
+export function cronForShutdown<P extends ServerProcess>(ending: ShutdownContext<P>, begun: Shutdown): void {
   if (ending.out.now >= begun.deadline || haveCaughtUp(ending.process.server)) finishShutdown(ending, begun);
 }
 
@@ -130,9 +130,9 @@ export function cronForShutdown<P extends ServerProcess>(ending: Ending<P>, begu
  * ends the server then. E15. The same holds with SAFE for a master with slots.
  */
 function finishShutdown<P extends ServerProcess>(
-  { process, reports, out }: Ending<P>,
+  { process, reports, out }: ShutdownContext<P>,
   { save, force, safe, failover, cause }: Shutdown,
-  asker: Connected | null = null,
+  asker: ConnectedClient | null = null,
 ): void {
   const { server } = process;
   if (safe && !force && reports.hasVote?.(process)) return cancel(server, out, asker);
@@ -156,7 +156,7 @@ function abort({ process: { server }, out }: ServerCall): Reply {
  * C59, C86. Cancels a shutdown, and answers the clients that wait for it with an error. Source:
  * cancelShutdown.
  */
-function cancel(server: ServerState, out: Outbox, asker: Connected | null = null): void {
+function cancel(server: ServerState, out: Outbox, asker: ConnectedClient | null = null): void {
   server.shutdown = null;
   for (const client of server.clients.values()) {
     if (client.blocked?.type !== 'shutdown') continue;

@@ -21,7 +21,7 @@ export function countError(statistics: Statistics, reply: Reply | null): void {
 
 const codeOf = (text: string): string => /^(\S{1,30}) /.exec(text)?.[1] ?? 'ERR';
 
-const MOST_CODES = 128;
+const MAX_ERROR_CODES = 128;
 const DISABLED = 'ERRORSTATS_DISABLED';
 
 function countCode(statistics: Statistics, code: string): void {
@@ -35,7 +35,7 @@ export function countOwnError(server: ServerState, reply: Reply): void {
   if (reply.type !== 'error') return;
   const { statistics } = server;
   const code = codeOf(reply.text);
-  const isBeyond = statistics.errors.size >= MOST_CODES && !statistics.errors.has(code);
+  const isBeyond = statistics.errors.size >= MAX_ERROR_CODES && !statistics.errors.has(code);
   const then = isBeyond ? traitsOf(server).tooManyErrorCodes : null;
   if (then === 'disables') statistics.errors = new Map([[DISABLED, 1]]);
   countCode(statistics, then === 'overflows' ? 'ERRORSTATS_OVERFLOW' : code);

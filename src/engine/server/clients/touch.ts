@@ -4,7 +4,7 @@
 import type { ConnectionId } from '../../kernel/process';
 import { databaseAt, findEntry } from '../keyspace/dataset';
 import type { Entry } from '../keyspace/dataset';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import type { WatchedKey } from './shapes';
 
 /** Database number and key as one text, under which the clients that watch or await the key are listed. */
@@ -101,13 +101,13 @@ function overtake(server: ServerState, { db, key }: Pick<WatchedKey, 'db' | 'key
   }
 }
 
-function overtakeClient(server: ServerState, client: Connected): void {
+function overtakeClient(server: ServerState, client: ConnectedClient): void {
   client.overtaken = true;
   unwatch(server, client);
 }
 
 /** Ends all watching of a client. `overtaken` stays as it is until EXEC. */
-export function unwatch(server: ServerState, client: Connected): void {
+export function unwatch(server: ServerState, client: ConnectedClient): void {
   for (const { db, key } of client.watching) leave(server.watched, placeOf(db, key), client.connection);
   client.watching = [];
 }

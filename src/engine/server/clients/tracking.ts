@@ -3,11 +3,11 @@
 import type { Outbox } from '../../kernel/process';
 import { array, bulk, integer, push } from '../reply';
 import type { Reply } from '../reply';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { pushTo } from './answer';
 import { join } from './touch';
 
-export function stopTracking(server: ServerState, client: Connected): void {
+export function stopTracking(server: ServerState, client: ConnectedClient): void {
   if (client.tracking === null) return;
   client.tracking = null;
   server.caches.clients -= 1;
@@ -16,7 +16,7 @@ export function stopTracking(server: ServerState, client: Connected): void {
 /** C64. Remembers the keys that a command has read for a client. */
 export function rememberKeys(
   { caches }: ServerState,
-  { connection, tracking }: Connected,
+  { connection, tracking }: ConnectedClient,
   keys: readonly string[],
 ): void {
   if (tracking === null || tracking.broadcast) return;
@@ -33,7 +33,7 @@ export function rememberKeys(
 export function tellReaders(
   server: ServerState,
   key: string | null,
-  changer: Connected | null,
+  changer: ConnectedClient | null,
   out: Outbox,
 ): void {
   const { caches, clients } = server;
@@ -75,7 +75,7 @@ const old = (key: string | null): Reply => (key === null ? bulk(null) : array([b
  * C64. Tells a client, after its answer, of the keys that it has read and changed itself. Source:
  * trackingHandlePendingKeyInvalidations.
  */
-export function tellOwnChanges(server: ServerState, client: Connected, out: Outbox): void {
+export function tellOwnChanges(server: ServerState, client: ConnectedClient, out: Outbox): void {
   for (const key of server.caches.own.splice(0)) tell(server, client, old(key), out);
 }
 
@@ -102,7 +102,7 @@ export function broadcastChanges(server: ServerState, out: Outbox): void {
  * Sends an invalidation. On the client's own connection that needs RESP3. On another one it needs RESP3 as
  * well, or a RESP2 subscriber.
  */
-function tell(server: ServerState, client: Connected, keys: Reply, out: Outbox): void {
+function tell(server: ServerState, client: ConnectedClient, keys: Reply, out: Outbox): void {
   const { tracking } = client;
   if (tracking === null) return;
   if (tracking.redirect === 0) {

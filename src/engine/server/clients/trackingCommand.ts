@@ -5,7 +5,7 @@ import { refusal } from '../render';
 import { OK, array, bulk, error, integer, map, set } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
-import type { Tracking } from './shapes';
+import type { TrackingState } from './shapes';
 import { stopTracking } from './tracking';
 
 type ServerCall = Call<ServerProcess>;
@@ -53,7 +53,7 @@ function readOptions({ argv, process: { server } }: ServerCall): Options | Reply
 }
 
 /** C64. Returns the error for options that exclude each other or do not fit the current setting, or null. */
-function objection(options: Options, before: Tracking | null): Reply | null {
+function objection(options: Options, before: TrackingState | null): Reply | null {
   const { broadcast, optIn, optOut, prefixes } = options;
   if (!broadcast && prefixes.length > 0) return error('ERR PREFIX option requires BCAST mode to be enabled');
   if (before !== null && before.broadcast !== broadcast)

@@ -6,7 +6,7 @@ import { hasRunOut, unixTimeMs } from '../keyspace/expiry';
 import { databaseAt, findEntry } from '../keyspace/dataset';
 import { NULL_ARRAY, OK, error } from '../reply';
 import type { Reply } from '../reply';
-import type { Connected, ServerProcess } from '../state';
+import type { ConnectedClient, ServerProcess } from '../state';
 import { inProtocol } from './answer';
 import { EXECABORT, discardTransaction } from './discard';
 import { join, placeOf, unwatch } from './touch';
@@ -50,7 +50,10 @@ function exec(call: ServerCall): Reply {
 }
 
 /** C40. Whether the key has expired since it was watched. Source: isWatchedKeyExpired. */
-function isOver({ process: { server }, out }: ServerCall, watched: Connected['watching'][number]): boolean {
+function isOver(
+  { process: { server }, out }: ServerCall,
+  watched: ConnectedClient['watching'][number],
+): boolean {
   if (watched.gone) return false;
   const entry = findEntry(databaseAt(server.dataset, watched.db), watched.key);
   return entry !== null && hasRunOut(entry, unixTimeMs(server, out.now));

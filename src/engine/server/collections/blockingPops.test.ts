@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { createSpeaker, plain } from '../testdata/dialogue';
-import type { Plain } from '../testdata/dialogue';
+import type { PlainReply } from '../testdata/dialogue';
 
 const WRONGTYPE = '(error) WRONGTYPE Operation against a key holding the wrong kind of value';
 
@@ -9,7 +9,7 @@ function createWaiters() {
   const speaker = createSpeaker();
   return {
     ...speaker,
-    waiter(line: string): () => readonly Plain[] {
+    waiter(line: string): () => readonly PlainReply[] {
       const { leave, heard } = speaker.another(line);
       leave(...line.split(' '));
       return () => {

@@ -9,7 +9,7 @@ import { bulk } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import { moveElement, popFirst, popPicked, readMove, readPicking, readSide, rotation } from './listPops';
-import type { Move, Picking, Side } from './listPops';
+import type { Move, MultiPopArguments, Side } from './listPops';
 import { popFirstScored, popPickedScored, readEnd } from './zpops';
 import type { End } from './zpops';
 
@@ -33,8 +33,8 @@ function popOne(
 function popSeveral<Where extends string>(
   call: ServerCall,
   awaited: 'list' | 'zset',
-  picking: Picking<Where> | Reply,
-  take: (picking: Picking<Where>) => Reply | null,
+  picking: MultiPopArguments<Where> | Reply,
+  take: (picking: MultiPopArguments<Where>) => Reply | null,
 ): Reply | null {
   if ('type' in picking) return picking;
   const timeout = readTimeoutSeconds(call, call.argv[1] ?? '');

@@ -26,12 +26,12 @@ function strtod(text: string): number | null {
 }
 
 const BITS = 53; // of a double's fraction
-const LEAST = -1074; // the exponent of the smallest positive double
+const MIN_EXPONENT = -1074; // the exponent of the smallest positive double
 
 /** digits × 2^exponent, rounded once: to the nearest double, and from the middle to the even one. */
 function scaled(digits: bigint, exponent: number): number {
   const length = digits.toString(2).length;
-  const dropped = Math.max(length - BITS, LEAST - exponent, 0);
+  const dropped = Math.max(length - BITS, MIN_EXPONENT - exponent, 0);
   if (dropped > length + 1) return 0;
   const unit = 1n << BigInt(dropped);
   const kept = digits / unit;

@@ -19,13 +19,13 @@ export type Side = 'LEFT' | 'RIGHT';
 
 const NIL = bulk(null);
 
-interface Taken {
+interface PopResult {
   /** The outermost element comes first. */
   readonly elements: readonly string[];
   readonly rest: List;
 }
 
-function take(list: List, side: Side, wanted: number): Taken {
+function take(list: List, side: Side, wanted: number): PopResult {
   const length = lengthOf(list);
   const count = Math.min(wanted, length);
   const from = side === 'LEFT' ? 0 : length - count;
@@ -107,7 +107,7 @@ function lmove(call: ServerCall): Reply {
 const rpoplpush = (call: ServerCall): Reply => moveElement(call, rotation(call.argv), call.argv) ?? NIL;
 
 /** `numkeys key … LEFT|RIGHT [COUNT n]`, read from argument `at` on. */
-export interface Picking<Where extends string> {
+export interface MultiPopArguments<Where extends string> {
   readonly keys: readonly string[];
   readonly where: Where;
   readonly count: number;
@@ -118,7 +118,7 @@ export function readPicking<Where extends string>(
   argv: readonly string[],
   at: number,
   readWhere: (text: string) => Where | null,
-): Picking<Where> | Reply {
+): MultiPopArguments<Where> | Reply {
   const numkeys = readCount(argv[at] ?? '', 1, 'ERR numkeys should be greater than 0');
   if (typeof numkeys !== 'number') return numkeys;
   const behind = at + 1 + numkeys;
@@ -133,7 +133,7 @@ export function readPicking<Where extends string>(
 }
 
 /** K45. Pops from the first key that holds a list. Null if none does. */
-export function popPicked(call: ServerCall, { keys, where, count }: Picking<Side>): Reply | null {
+export function popPicked(call: ServerCall, { keys, where, count }: MultiPopArguments<Side>): Reply | null {
   for (const key of keys) {
     const list = writeTyped(call, key, 'list');
     if (list === 'wrongtype') return WRONGTYPE;

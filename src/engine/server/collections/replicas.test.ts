@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { copy } from '../../kernel/copy';
 import { entriesIn } from '../keyspace/dataset';
 import { createSpeaker, plain } from '../testdata/dialogue';
-import type { Plain } from '../testdata/dialogue';
+import type { PlainReply } from '../testdata/dialogue';
 
 const key = fc.constantFrom('a', 'b', 'c');
 const member = fc.constantFrom('x', 'y', 'z', '1', '2', '3');
@@ -42,7 +42,7 @@ describe('the stream to the replicas', () => {
         const servers = createSpeaker();
         for (const words of commands) servers.ask(...words.flat());
         servers.run(2);
-        const heldBy = (n: number): Plain[] =>
+        const heldBy = (n: number): PlainReply[] =>
           ['a', 'b', 'c'].map((name) => {
             const held = plain(servers.exchange(n, ...read.replace('*', name).split(' '))?.reply);
             return read.startsWith('smembers') ? (held as string[]).toSorted() : held;

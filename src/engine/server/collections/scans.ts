@@ -1,5 +1,5 @@
 // SSCAN and ZSCAN: part of a set at a time. Source: scanGenericCommand; SPEC K7, K40.
-import { readCursor, readScanOptions, isRefusal, scanPart, scanReply } from '../commands/scan';
+import { readCursor, readScanOptions, isRefusal, scanPage, scanReply } from '../commands/scan';
 import type { ScanOptions } from '../commands/scan';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
@@ -28,13 +28,13 @@ function scan(call: ServerCall, type: 'set' | 'zset'): Reply {
 
 /** K7. Returns the next page of SSCAN. A set that is not a hash table is returned at once. */
 function scanSet(set: StringSet, cursor: number, options: ScanOptions): Reply {
-  if (set.encoding === 'hashtable') return scanPart(set.members, cursor, options, (member) => [member]);
+  if (set.encoding === 'hashtable') return scanPage(set.members, cursor, options, (member) => [member]);
   return scanReply(0, membersOf(set).filter(options.matches));
 }
 
 function scanSorted(zset: SortedSet, cursor: number, options: ScanOptions): Reply {
   if (zset.encoding === 'skiplist')
-    return scanPart(zset.scores, cursor, options, (member, score) => [member, formatDouble(score)]);
+    return scanPage(zset.scores, cursor, options, (member, score) => [member, formatDouble(score)]);
   const found = scoredBetween(zset, 0, cardinality(zset)).filter(([member]) => options.matches(member));
   return scanReply(
     0,

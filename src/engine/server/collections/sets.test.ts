@@ -2,16 +2,17 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { databaseAt, findEntry } from '../keyspace/dataset';
 import { createSpeaker } from '../testdata/dialogue';
-import type { Plain } from '../testdata/dialogue';
+import type { PlainReply } from '../testdata/dialogue';
 
 const WRONGTYPE = '(error) WRONGTYPE Operation against a key holding the wrong kind of value';
-const sorted = (answer: Plain): Plain => (Array.isArray(answer) ? answer.map(String).toSorted() : answer);
+const sorted = (answer: PlainReply): PlainReply =>
+  Array.isArray(answer) ? answer.map(String).toSorted() : answer;
 
 function createSets() {
   const speaker = createSpeaker();
   return {
     ...speaker,
-    members: (key: string): Plain => sorted(speaker.say(`smembers ${key}`)),
+    members: (key: string): PlainReply => sorted(speaker.say(`smembers ${key}`)),
     encoding(key: string): string {
       const value = findEntry(databaseAt(speaker.server(1).dataset, 0), key)?.value;
       return typeof value === 'object' && value.type === 'set' ? value.encoding : 'no set';

@@ -1,7 +1,7 @@
 // Union, intersection and difference of sorted sets (and sets), which are returned, stored or counted. Source: SPEC K53;
 // zunionInterDiffGenericCommand.
 import { lookupKeyRead } from '../keyspace/lookup';
-import type { Scored } from '../keyspace/sortedSet';
+import type { ScoredMember } from '../keyspace/sortedSet';
 import { cardinality, scoreOf, scoredBetween } from '../keyspace/sortedSet';
 import { hasMember, membersOf } from '../keyspace/stringSet';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
@@ -32,10 +32,10 @@ interface Options {
   readonly withScores: boolean;
 }
 
-type Operation = (sources: readonly Source[], options: Options) => Scored[];
+type Operation = (sources: readonly Source[], options: Options) => ScoredMember[];
 
 /** Returns the members of a source with their scores. A member of a plain set has the score 1. */
-const scoredOf = (source: Source): readonly Scored[] => {
+const scoredOf = (source: Source): readonly ScoredMember[] => {
   if (source === null) return [];
   return source.type === 'zset'
     ? scoredBetween(source, 0, cardinality(source))
@@ -80,7 +80,7 @@ const unite: Operation = (sources, options) => {
 const intersect: Operation = (sources, options) => {
   const [smallest, ...others] = bySize(sources, options);
   if (smallest === undefined) return [];
-  return scoredOf(smallest.source).flatMap(([member, given]): Scored[] => {
+  return scoredOf(smallest.source).flatMap(([member, given]): ScoredMember[] => {
     let score = orZero(given * smallest.weight);
     for (const { source, weight } of others) {
       const held = scoreIn(source, member);
@@ -152,7 +152,8 @@ function show(call: ServerCall, operation: Operation, allowed: readonly string[]
   return options.withScores ? scoredReply(call, found) : array(found.map(([member]) => bulk(member)));
 }
 
-const byScore = ([a, x]: Scored, [b, y]: Scored): number => (x < y || (x === y && a < b) ? -1 : 1);
+const byScore = ([a, x]: ScoredMember, [b, y]: ScoredMember): number =>
+  x < y || (x === y && a < b) ? -1 : 1;
 
 function store(call: ServerCall, operation: Operation, allowed: readonly string[]): Reply {
   const input = readInput(call, 2);

@@ -1,6 +1,6 @@
 // Commands that take members off an end of a sorted set. Source: SPEC K45, K52; genericZpopCommand.
 import { cardinality, removeBetween, scoredBetween } from '../keyspace/sortedSet';
-import type { Scored } from '../keyspace/sortedSet';
+import type { ScoredMember } from '../keyspace/sortedSet';
 import type { SortedSet } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { NULL_ARRAY, array, bulk } from '../reply';
@@ -9,7 +9,7 @@ import { propagateChange } from '../replication/stream';
 import type { ServerProcess } from '../state';
 import { readCount } from '../commands/integers';
 import { readPicking } from './listPops';
-import type { Picking } from './listPops';
+import type { MultiPopArguments } from './listPops';
 import { command } from '../commands/table';
 import type { Call, Command } from '../commands/table';
 import { storeTyped, writeTyped } from '../commands/typed';
@@ -30,7 +30,7 @@ function take(
   key: string,
   zset: SortedSet,
   { end, wanted }: { end: End; wanted: number },
-): Scored[] {
+): ScoredMember[] {
   const length = cardinality(zset);
   const count = Math.min(wanted, length);
   const from = end === 'MIN' ? 0 : length - count;
@@ -53,10 +53,13 @@ function zpop(call: ServerCall, end: End): Reply {
   return count === undefined ? array(taken.flatMap(shown)) : scoredReply(call, taken);
 }
 
-const shown = ([member, score]: Scored): Reply[] => [bulk(member), scoreReply(score)];
+const shown = ([member, score]: ScoredMember): Reply[] => [bulk(member), scoreReply(score)];
 
 /** K45. Pops from the first key that holds a sorted set. Null if none does. */
-export function popPickedScored(call: ServerCall, { keys, where, count }: Picking<End>): Reply | null {
+export function popPickedScored(
+  call: ServerCall,
+  { keys, where, count }: MultiPopArguments<End>,
+): Reply | null {
   for (const key of keys) {
     const zset = writeTyped(call, key, 'zset');
     if (zset === 'wrongtype') return WRONGTYPE;

@@ -1,6 +1,6 @@
 // ZRANDMEMBER: random members of a sorted set. Source: zrandmemberCommand; SPEC K47, K52.
 import { cardinality, scoredAt } from '../keyspace/sortedSet';
-import type { Scored } from '../keyspace/sortedSet';
+import type { ScoredMember } from '../keyspace/sortedSet';
 import type { SortedSet } from '../keyspace/value';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error } from '../reply';
@@ -36,7 +36,7 @@ function zrandmember(call: ServerCall): Reply {
   return withScores ? scoredReply(call, shown) : array(shown.map(([member]) => bulk(member)));
 }
 
-const anyScored = ({ out }: ServerCall, zset: SortedSet): Scored =>
+const anyScored = ({ out }: ServerCall, zset: SortedSet): ScoredMember =>
   scoredAt(zset, out.random('members', cardinality(zset)));
 
 export const zrandmemberCommands: readonly Command<ServerProcess>[] = [command('zrandmember', zrandmember)];

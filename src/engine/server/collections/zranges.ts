@@ -1,7 +1,7 @@
 // ZRANGE and its older relatives. Source: SPEC K51, K52; zrangeGenericCommand.
 import { workToSearch } from '../clients/serviceTime';
 import { scoredBetween, sortedSetOf } from '../keyspace/sortedSet';
-import type { Scored } from '../keyspace/sortedSet';
+import type { ScoredMember } from '../keyspace/sortedSet';
 import { SYNTAX_ERROR, WRONGTYPE } from '../render';
 import { array, bulk, error, integer } from '../reply';
 import type { Reply } from '../reply';
@@ -36,7 +36,7 @@ interface Options {
 }
 
 /** K52. Returns members and scores as a reply: in pairs with RESP3, one after the other with RESP2. */
-export function scoredReply({ client }: ServerCall, scored: readonly Scored[]): Reply {
+export function scoredReply({ client }: ServerCall, scored: readonly ScoredMember[]): Reply {
   const pairs = scored.map(([member, score]) => [bulk(member), scoreReply(score)]);
   return client.protocol === 3 ? array(pairs.map(array)) : array(pairs.flat());
 }
@@ -109,7 +109,7 @@ function limited(size: number, { by, offset, limit }: Options): readonly [skippe
 }
 
 /** K48. Stores members with scores under a key, for ZRANGESTORE, ZUNIONSTORE and their relatives. */
-export function storeScored(call: ServerCall, target: string, scored: readonly Scored[]): Reply {
+export function storeScored(call: ServerCall, target: string, scored: readonly ScoredMember[]): Reply {
   const zset = sortedSetOf(scored, listpackLimits(call));
   if (storeResult(call, target, zset)) propagateChange(call);
   return integer(scored.length);

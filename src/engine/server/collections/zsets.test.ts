@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { databaseAt, findEntry } from '../keyspace/dataset';
 import { createSpeaker } from '../testdata/dialogue';
-import type { Plain } from '../testdata/dialogue';
+import type { PlainReply } from '../testdata/dialogue';
 
 const WRONGTYPE = '(error) WRONGTYPE Operation against a key holding the wrong kind of value';
 
@@ -10,7 +10,7 @@ function createSorted() {
   const speaker = createSpeaker();
   return {
     ...speaker,
-    all: (key: string): Plain => speaker.say(`zrange ${key} 0 -1 withscores`),
+    all: (key: string): PlainReply => speaker.say(`zrange ${key} 0 -1 withscores`),
     encoding(key: string): string {
       const value = findEntry(databaseAt(speaker.server(1).dataset, 0), key)?.value;
       return typeof value === 'object' && value.type === 'zset' ? value.encoding : 'no sorted set';

@@ -9,10 +9,10 @@ function noScript(): never {
   throw new Error('only the request of a client can run a script');
 }
 
-type Needed = 'process' | 'reports' | 'argv' | 'client' | 'out';
+type RequiredCallField = 'process' | 'reports' | 'argv' | 'client' | 'out';
 
 export const createCall = <P extends ServerProcess>(
-  given: Pick<Call<P>, Needed> & Partial<Call<P>>,
+  given: Pick<Call<P>, RequiredCallField> & Partial<Call<P>>,
 ): Call<P> => ({
   process: given.process,
   reports: given.reports,

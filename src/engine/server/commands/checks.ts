@@ -17,14 +17,14 @@ import { incomingBytes, isOutOfMemory } from '../reports/memory';
 import { error } from '../reply';
 import type { Reply } from '../reply';
 import { asDeclared } from '../scripts/cache';
-import type { Connected, ServerProcess } from '../state';
+import type { ConnectedClient, ServerProcess } from '../state';
 import { findCommand, hasFlag, isReply, keysOf } from './lookup';
-import type { Found } from './lookup';
+import type { FoundCommand } from './lookup';
 import type { CommandFlag } from '../specs/parse';
 import type { Call } from './table';
 import { isRedirectable, redirectTo } from '../replication/redirect';
 
-export interface Refused {
+export interface CommandRefusal {
   readonly reply: Reply;
   readonly cause: NoteNumber;
   /** The reply redirects the client. EXEC then answers with it instead of EXECABORT. */
@@ -32,21 +32,21 @@ export interface Refused {
 }
 
 /** A command that is about to be carried out. `queued` has the commands that EXEC would carry out. */
-export interface Asked<P extends ServerProcess> {
+export interface CheckContext<P extends ServerProcess> {
   readonly call: Call<P>;
-  readonly found: Found<P>;
-  readonly queued: readonly Found<P>[];
+  readonly found: FoundCommand<P>;
+  readonly queued: readonly FoundCommand<P>[];
   readonly deployment: Deployment<P>;
 }
 
-type Check = <P extends ServerProcess>(asked: Asked<P>) => Reply | Refused | null;
+type Check = <P extends ServerProcess>(asked: CheckContext<P>) => Reply | CommandRefusal | null;
 
 /** C31. The commands of the transaction if this is EXEC, else none. */
 export function queuedOf<P extends ServerProcess>(
-  { name }: Found<P>,
+  { name }: FoundCommand<P>,
   { client, process }: Call<P>,
   deployment: Deployment<P>,
-): readonly Found<P>[] {
+): readonly FoundCommand<P>[] {
   if (name !== 'exec' || client.transaction === null) return NONE;
   return client.transaction.queue.flatMap(({ argv }) => {
     const found = findCommand(deployment, process.server, argv);
@@ -57,11 +57,11 @@ export function queuedOf<P extends ServerProcess>(
 const NONE: readonly never[] = [];
 
 /** C31. Whether the command, or one that EXEC would carry out, has the flag. */
-const does = <P extends ServerProcess>({ found, queued }: Asked<P>, flag: CommandFlag): boolean =>
+const does = <P extends ServerProcess>({ found, queued }: CheckContext<P>, flag: CommandFlag): boolean =>
   hasFlag(found, flag) || (queued !== NONE && queued.some((other) => hasFlag(other, flag)));
 
 /** C31. Whether the command, or one that EXEC would carry out, lacks the flag. */
-const lacks = <P extends ServerProcess>({ found, queued }: Asked<P>, flag: CommandFlag): boolean =>
+const lacks = <P extends ServerProcess>({ found, queued }: CheckContext<P>, flag: CommandFlag): boolean =>
   !hasFlag(found, flag) || queued.some((other) => !hasFlag(other, flag));
 
 const LOOPBACK = '127.0.0.1';
@@ -80,7 +80,7 @@ const protectedCommand: Check = ({ found: { name }, call: { process, client } })
 };
 
 /** C33. Whether the client has authenticated, or the server asks for no password. */
-export const isKnown = ({ server }: ServerProcess, { authenticated }: Connected): boolean =>
+export const isKnown = ({ server }: ServerProcess, { authenticated }: ConnectedClient): boolean =>
   server.parameters.requirepass === '' || authenticated;
 
 export const NOAUTH = error('NOAUTH Authentication required.');
@@ -100,7 +100,7 @@ const shardCommands: ReadonlySet<string> = new Set(['ssubscribe', 'sunsubscribe'
 const namesOtherDatabase = (argv: readonly string[]): boolean =>
   argv.some((word, i) => i >= 3 && word.toLowerCase() === 'db' && (argv[i + 1] ?? '0') !== '0');
 
-export function queryOf<P extends ServerProcess>(asked: Asked<P>, keys: readonly string[]): Query {
+export function queryOf<P extends ServerProcess>(asked: CheckContext<P>, keys: readonly string[]): Query {
   const { call, found, queued } = asked;
   const routed = traitsOf(call.process.server).routesQueuedChannels ? queued : NONE;
   return {
@@ -116,7 +116,7 @@ export function queryOf<P extends ServerProcess>(asked: Asked<P>, keys: readonly
 }
 
 /** S11. Asks the deployment about commands with keys. For EXEC these are the keys of all queued commands. */
-const redirection = <P extends ServerProcess>(asked: Asked<P>): Refused | null => {
+const redirection = <P extends ServerProcess>(asked: CheckContext<P>): CommandRefusal | null => {
   const { call, found, queued, deployment } = asked;
   const keys =
     found.name === 'exec'
@@ -145,7 +145,7 @@ export function noteRedirection(verdict: RouteVerdict, cause: NoteNumber, out: O
 }
 
 /** R37. The master to which this command belongs, or null. */
-function masterFor<P extends ServerProcess>(asked: Asked<P>): Address | null {
+function masterFor<P extends ServerProcess>(asked: CheckContext<P>): Address | null {
   const {
     client,
     process: { server },
@@ -158,7 +158,7 @@ function masterFor<P extends ServerProcess>(asked: Asked<P>): Address | null {
  * R37. Whether a command has to wait for the end of a FAILOVER. While both servers are replicas, each would
  * redirect to the other.
  */
-export const awaitsNewMaster = <P extends ServerProcess>(asked: Asked<P>): boolean =>
+export const awaitsNewMaster = <P extends ServerProcess>(asked: CheckContext<P>): boolean =>
   asked.call.process.server.failover !== null && masterFor(asked) !== null;
 
 const toMaster: Check = (asked) => {
@@ -247,25 +247,25 @@ const replicating: ReadonlySet<string> = new Set([
   'fcall',
 ]);
 
-export const mayReplicate = <P extends ServerProcess>({ name, isDeclared }: Found<P>): boolean =>
+export const mayReplicate = <P extends ServerProcess>({ name, isDeclared }: FoundCommand<P>): boolean =>
   replicating.has(name) && !isDeclared;
 
 /**
  * C53. Whether a pause postpones this command. Replicas are never paused. EXEC is paused if one of its
  * commands would be.
  */
-export function isPaused<P extends ServerProcess>(asked: Asked<P>): boolean {
+export function isPaused<P extends ServerProcess>(asked: CheckContext<P>): boolean {
   const { call, found, queued } = asked;
   const paused = pausedNow(call.process.server);
   if (paused === null || typeOfClient(call.client) === 'replica') return false;
   const { replicatesOpenSlots } = traitsOf(call.process.server);
-  const travels = (each: Found<P>): boolean =>
+  const travels = (each: FoundCommand<P>): boolean =>
     mayReplicate(each) || (replicatesOpenSlots && each.name === 'cluster|setslot'); // M8
   return paused === 'all' || does(asked, 'write') || [found, ...queued].some(travels);
 }
 
 /** C2. The first refusal in Redis's order, or null. */
-export function refuse<P extends ServerProcess>(asked: Asked<P>): Refused | null {
+export function refuse<P extends ServerProcess>(asked: CheckContext<P>): CommandRefusal | null {
   const objection =
     protectedCommand(asked) ??
     authentication(asked) ??

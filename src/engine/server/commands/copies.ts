@@ -6,7 +6,7 @@ import { takeOver } from '../replication/failover';
 import { onReplconf, tellAboutItself } from '../replication/master';
 import { refusal } from '../render';
 import type { Reply } from '../reply';
-import type { Connected, ServerProcess, ServerState } from '../state';
+import type { ConnectedClient, ServerProcess, ServerState } from '../state';
 import { readRange } from './integers';
 import { replicaCommands, sync } from './replica';
 import { command } from './table';
@@ -15,12 +15,12 @@ import type { Call, Command } from './table';
 /** C84. Handles one option of REPLCONF, including those with which a program asks for an RDB file only. */
 function tellWhatItWants(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   option = '',
   value: string,
   out: Outbox,
 ): Reply | 'unknown' | null {
-  const replica = (): NonNullable<Connected['replica']> =>
+  const replica = (): NonNullable<ConnectedClient['replica']> =>
     (client.replica ??= createAttachedReplica(out.now));
   if (option === 'rdb-only') {
     const only = readRange(value, 0n, 1n);

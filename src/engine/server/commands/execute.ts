@@ -32,14 +32,14 @@ import type { Reply } from '../reply';
 import { isOutOfMemory } from '../reports/memory';
 import { asDeclared, runsScript } from '../scripts/cache';
 import { commandsOfScripts } from '../scripts/inner';
-import type { Connected, ServerProcess, ServerState } from '../state';
+import type { ConnectedClient, ServerProcess, ServerState } from '../state';
 import { waitForDisk } from '../persistence/stall';
 import { commitCall } from '../replication/stream';
 import { adopt, createCall } from './call';
 import { NOAUTH, awaitsNewMaster, isKnown, isPaused, queuedOf, refuse } from './checks';
-import type { Refused } from './checks';
+import type { CommandRefusal } from './checks';
 import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from './lookup';
-import type { Found } from './lookup';
+import type { FoundCommand } from './lookup';
 import type { Call } from './table';
 import { traitsOf } from '../../versions';
 import { measureSlot } from '../diagnosis/slotUsage';
@@ -47,7 +47,7 @@ import { measureSlot } from '../diagnosis/slotUsage';
 /** Carries a request out and answers it. A request of a waiting client is kept until its waiting ends. */
 export function execute<P extends ServerProcess>(
   process: P,
-  client: Connected,
+  client: ConnectedClient,
   request: Request,
   out: Outbox,
   deployment: Deployment<P>,
@@ -113,7 +113,7 @@ export function readUnread<P extends ServerProcess>(
 
 function processCommand<P extends ServerProcess>(
   process: P,
-  client: Connected,
+  client: ConnectedClient,
   request: Request,
   out: Outbox,
   deployment: Deployment<P>,
@@ -159,22 +159,22 @@ const atOnce: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch'
  * C41. Queues a command for EXEC, and answers QUEUED. A transaction that will fail anyway keeps no more
  * commands.
  */
-function queue(client: Connected, { queue, spoilt }: Transaction, request: Request, out: Outbox): void {
+function queue(client: ConnectedClient, { queue, spoilt }: Transaction, request: Request, out: Outbox): void {
   if (!spoilt && !client.overtaken) queue.push(request);
   answerPlainly(client, simple('QUEUED'), request.aside.exchange, out);
 }
 
-interface Rejection extends Partial<Refused> {
+interface Rejection extends Partial<CommandRefusal> {
   readonly reply: Reply;
   readonly exchange: number;
-  readonly found?: Found<never>;
+  readonly found?: FoundCommand<never>;
 }
 
 /**
  * C43. Answers a refused command, which spoils an open transaction. If EXEC itself is refused, the
  * transaction ends: with EXECABORT, or with the redirect.
  */
-function reject(server: ServerState, client: Connected, rejection: Rejection, out: Outbox): void {
+function reject(server: ServerState, client: ConnectedClient, rejection: Rejection, out: Outbox): void {
   const { reply, exchange, found, cause = NO_NOTE, redirected = false } = rejection;
   const { transaction } = client;
   let said = reply;
@@ -192,7 +192,7 @@ const asRequested = ({ argv, aside: { exchange, cause } }: Request) => ({ argv, 
 /** C7, C60. Runs a command, spends the time that it takes, and answers. False if there is no answer yet. */
 function carryOut<P extends ServerProcess>(
   call: Call<P>,
-  found: Found<P>,
+  found: FoundCommand<P>,
   deployment: Deployment<P>,
 ): boolean {
   const { client, out, process, exchange } = call;
@@ -253,7 +253,7 @@ function runQueued<P extends ServerProcess>(
   return reply;
 }
 
-function run<P extends ServerProcess>(call: Call<P>, found: Found<P>): Reply | null {
+function run<P extends ServerProcess>(call: Call<P>, found: FoundCommand<P>): Reply | null {
   const { argv, client, out } = call;
   const { server } = call.process;
   const { serviceTime, statistics } = server;
@@ -294,7 +294,7 @@ const writtenKey = ({ client, process }: Call<ServerProcess>, keys: readonly str
 /** C58, C64. Shows the command to monitors, and remembers which keys a client with CLIENT TRACKING has read. */
 function observe<P extends ServerProcess>(
   { argv, client, out, process, script }: Call<P>,
-  found: Found<P>,
+  found: FoundCommand<P>,
 ): void {
   const { server } = process;
   if (server.monitors.length > 0 && !hasFlag(found, 'admin') && !hasFlag(found, 'skip_monitor'))

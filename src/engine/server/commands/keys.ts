@@ -72,7 +72,7 @@ function keys(call: ServerCall): Reply {
   return array(found);
 }
 
-const MOST_TRIES = 100; // then all keys seem to have expired, and none may be deleted
+const MAX_TRIES = 100; // then all keys seem to have expired, and none may be deleted
 
 /**
  * K6. RANDOMKEY. Every key has the same chance. If the drawn one has expired, it draws again. Source:
@@ -85,7 +85,7 @@ function randomkey(call: ServerCall): Reply {
   for (let tries = 0; keysIn(database) > hidden; tries++) {
     const key = keyAt(database, call.out.random('keys', keysIn(database)));
     if (isHidden(dataset, key)) continue;
-    if (tries < MOST_TRIES && present(call, key) === null) continue;
+    if (tries < MAX_TRIES && present(call, key) === null) continue;
     commitFound(call);
     return bulk(key);
   }

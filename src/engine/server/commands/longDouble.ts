@@ -8,8 +8,8 @@ export interface LongDouble {
 }
 
 const BITS = 64;
-const LEAST = -16_445; // the exponent of the smallest positive number
-const GREATEST = 16_384; // 2 to this power is infinite
+const MIN_EXPONENT = -16_445; // the exponent of the smallest positive number
+const MAX_EXPONENT = 16_384; // 2 to this power is infinite
 const DIGITS = 17; // after the point
 const LONGEST = 5120; // characters that are read
 
@@ -65,12 +65,12 @@ function rounded(numerator: bigint, denominator: bigint, exponent: number): Long
   let power = bits(numerator) - bits(denominator) - BITS; // exponent of the last bit that is kept, perhaps one too small
   if (numerator >> BigInt(Math.max(0, power + BITS)) >= denominator << BigInt(Math.max(0, -power - BITS)))
     power += 1;
-  power = Math.max(power, LEAST - exponent);
+  power = Math.max(power, MIN_EXPONENT - exponent);
   const fraction =
     power >= 0
       ? divided(numerator, denominator << BigInt(power))
       : divided(numerator << BigInt(-power), denominator);
-  return bits(fraction) + power + exponent > GREATEST ? null : { fraction, exponent: power + exponent };
+  return bits(fraction) + power + exponent > MAX_EXPONENT ? null : { fraction, exponent: power + exponent };
 }
 
 const bits = (value: bigint): number => value.toString(2).length;

@@ -11,7 +11,7 @@ import { commandOf } from './table';
 import type { Command } from './table';
 
 /** A command under its full name: `get`, `client|list`. */
-export interface Found<P extends ServerProcess> {
+export interface FoundCommand<P extends ServerProcess> {
   readonly command: Command<P>;
   readonly name: string;
   /** J5. Its flags are those of a script's shebang. */
@@ -32,7 +32,7 @@ export function findCommand<P extends ServerProcess>(
   known: Commands<P>,
   { version }: { readonly version: Version },
   argv: readonly string[],
-): Found<P> | Reply {
+): FoundCommand<P> | Reply {
   const name = known.mode === undefined ? usual.get(argv[0] ?? '') : undefined;
   const command = name === undefined ? undefined : known.library.get(name);
   return name === undefined || command === undefined ? search(known, version, argv) : { command, name };
@@ -42,7 +42,7 @@ function search<P extends ServerProcess>(
   { commands, library, mode }: Commands<P>,
   version: Version,
   argv: readonly string[],
-): Found<P> | Reply {
+): FoundCommand<P> | Reply {
   const name = (argv[0] ?? '').toLowerCase();
   const spec = specsOf(version, mode).get(name);
   if (spec === undefined) return unknownCommand(argv, traitsOf({ version }).omitsNoArguments);
@@ -54,7 +54,7 @@ function search<P extends ServerProcess>(
   return subSpec ? foundAs(subSpec, own(command?.subcommands ?? {}, sub)) : unknownSubcommand(argv);
 }
 
-const foundAs = <P extends ServerProcess>(spec: CommandSpec, command?: Command<P>): Found<P> => ({
+const foundAs = <P extends ServerProcess>(spec: CommandSpec, command?: Command<P>): FoundCommand<P> => ({
   command: commandOf(spec, command?.run ?? (() => standIn(spec))),
   name: spec.name,
 });
@@ -70,7 +70,7 @@ function standIn({ name }: CommandSpec): Reply {
 
 /** C3. Returns the error if a command does not take this number of arguments, or else null. */
 export function wrongNumber<P extends ServerProcess>(
-  { command: { arity }, name }: Found<P>,
+  { command: { arity }, name }: FoundCommand<P>,
   argv: readonly string[],
 ): Reply | null {
   const fits = arity < 0 ? argv.length >= -arity : argv.length === arity;
@@ -80,9 +80,10 @@ export function wrongNumber<P extends ServerProcess>(
 const own = <T>(record: Readonly<Record<string, T>>, key: string): T | undefined =>
   Object.hasOwn(record, key) ? record[key] : undefined;
 
-export const isReply = <P extends ServerProcess>(found: Found<P> | Reply): found is Reply => 'type' in found;
+export const isReply = <P extends ServerProcess>(found: FoundCommand<P> | Reply): found is Reply =>
+  'type' in found;
 
-export const hasFlag = <P extends ServerProcess>({ command }: Found<P>, flag: CommandFlag): boolean =>
+export const hasFlag = <P extends ServerProcess>({ command }: FoundCommand<P>, flag: CommandFlag): boolean =>
   command.flags.includes(flag);
 
 /** The arguments that are keys, found by the command's own function or by its positions. */

@@ -51,7 +51,7 @@ function stats({ process: { server } }: ServerCall): Reply {
     keysIn(database) === 0 ? [] : [[`db.${db}`, tablesReply(use.tables[db])] as const],
   );
   const peak = Math.max(use.total, server.peakMemory);
-  const metrics: readonly Figure[] = [
+  const metrics: readonly MemoryMetric[] = [
     ['peak.allocated', integer(peak)],
     ['total.allocated', integer(use.total)],
     ['startup.allocated', integer(use.startup)],
@@ -76,11 +76,11 @@ function stats({ process: { server } }: ServerCall): Reply {
   return map(metrics.map(([name, reply]) => [bulk(name), reply]));
 }
 
-type Figure = readonly [string, Reply];
+type MemoryMetric = readonly [string, Reply];
 
 const percentage = (part: number, whole: number): Reply => double(String((part * 100) / whole));
-const zeros = (...names: readonly string[]): Figure[] => names.map((name) => [name, integer(0)]);
-const lost = (name: string): Figure[] => [[`${name}.ratio`, double('1')], ...zeros(`${name}.bytes`)];
+const zeros = (...names: readonly string[]): MemoryMetric[] => names.map((name) => [name, integer(0)]);
+const lost = (name: string): MemoryMetric[] => [[`${name}.ratio`, double('1')], ...zeros(`${name}.bytes`)];
 
 const tablesReply = (tables = { main: 0, expires: 0 }): Reply =>
   map([

@@ -74,7 +74,7 @@ export const scanReply = (cursor: number, items: readonly string[]): Reply =>
   array([bulk(String(cursor)), array(items.map(bulk))]);
 
 /** K7. The next part of a hash table, filtered. The cursor 0 in the answer means that this was the last part. */
-export function scanPart<V>(
+export function scanPage<V>(
   table: Table<V>,
   cursor: number,
   options: ScanOptions,
@@ -93,7 +93,7 @@ function scan(call: ServerCall): Reply {
   if (typeof cursor !== 'number') return cursor;
   const options = readScanOptions(call, 2, { withType: true });
   if (isRefusal(options)) return options;
-  const reply = scanPart(databaseOf(call).index, cursor, options, (key) => {
+  const reply = scanPage(databaseOf(call).index, cursor, options, (key) => {
     if (isHidden(call.process.server.dataset, key)) return [];
     const entry = (options.type === null ? present : lookupKeyQuietly)(call, key);
     const fits = entry !== null && (options.type === null || typeOf(entry.value) === options.type);
@@ -122,7 +122,7 @@ function hscan(call: ServerCall): Reply {
   const options = readScanOptions(call, 3);
   if (isRefusal(options)) return options;
   if (hash.encoding === 'hashtable')
-    return scanPart(hash.fields, cursor, options, (field, value) => [field, value]);
+    return scanPage(hash.fields, cursor, options, (field, value) => [field, value]);
   const found = hashPairs(hash).filter(([field]) => options.matches(field));
   return scanReply(0, found.flat());
 }

@@ -2,15 +2,15 @@
 // Boundary: arity, flags and keys are in server/specs.
 import type { Change } from '../persistence/shapes';
 import type { NoteNumber, Outbox } from '../../kernel/process';
-import type { Published } from '../clients/pubsub';
+import type { PublishedMessage } from '../clients/pubsub';
 import type { ParameterName } from '../config/definitions';
 import type { Request } from '../messages';
 import type { Reply } from '../reply';
-import type { Running } from '../scripts/running';
+import type { RunningScript } from '../scripts/running';
 import { findKeys } from '../specs/keys';
 import { readAnySpec } from '../specs/parse';
 import type { CommandFlag, CommandSpec, KeyRange } from '../specs/parse';
-import type { Connected, ServerProcess } from '../state';
+import type { ConnectedClient, ServerProcess } from '../state';
 
 /** What a command may need from the deployment. */
 export interface Reports<P extends ServerProcess> {
@@ -25,7 +25,7 @@ export interface Reports<P extends ServerProcess> {
   /** CONFIG SET has changed these parameters. Does what must follow immediately. */
   parametersSet(process: P, names: readonly ParameterName[], out: Outbox): void;
   /** C45. A client has published something here. Sends it to the other nodes of a cluster. */
-  publish(process: P, published: Published, out: Outbox): void;
+  publish(process: P, published: PublishedMessage, out: Outbox): void;
   /** E15. Only in a cluster: whether this is a master with slots, and its last deed if it is to hand over as it shuts down. */
   hasVote?(process: P): boolean;
   handOver?(process: P, cause: NoteNumber, out: Outbox): void;
@@ -38,14 +38,14 @@ export interface Call<P extends ServerProcess> {
   readonly process: P;
   readonly reports: Reports<P>;
   readonly argv: readonly string[];
-  readonly client: Connected;
+  readonly client: ConnectedClient;
   readonly out: Outbox;
   /** Carries out a queued command of the transaction (EXEC). */
   readonly carryOut: (queued: Request) => Reply | null;
   /** Checks and carries out a command of the script that `outer` runs (EVAL). */
-  inScript(this: void, outer: Call<P>, running: Running, argv: readonly string[]): Reply;
+  inScript(this: void, outer: Call<P>, running: RunningScript, argv: readonly string[]): Reply;
   /** The script whose command this is, or null. */
-  readonly script: Running | null;
+  readonly script: RunningScript | null;
   /** The note that led to the request, or 0. */
   readonly cause: NoteNumber;
   /** The client's exchange that it belongs to. A later answer repeats this number. */
@@ -93,7 +93,7 @@ export interface Command<P extends ServerProcess> {
 }
 
 /** What a report may read, and not change. */
-export interface Reported {
+export interface ReportContext {
   readonly process: ServerProcess;
   readonly reports: Pick<Reports<ServerProcess>, 'infoCluster' | 'clusterInfo' | 'busConnections'>;
   readonly out: Pick<Outbox, 'now'>;

@@ -16,15 +16,21 @@ type Collection = Exclude<TypeName, 'string'>;
  * The result of a typed lookup: the value, null without a key, or 'wrongtype' if the command answers
  * WRONGTYPE.
  */
-type Held<T extends Collection> = Extract<Value, { readonly type: T }> | null | 'wrongtype';
+type TypedLookup<T extends Collection> = Extract<Value, { readonly type: T }> | null | 'wrongtype';
 
-export const readTyped = <T extends Collection>(call: Call<ServerProcess>, key: string, type: T): Held<T> =>
-  held(lookupKeyRead(call, key), type);
+export const readTyped = <T extends Collection>(
+  call: Call<ServerProcess>,
+  key: string,
+  type: T,
+): TypedLookup<T> => held(lookupKeyRead(call, key), type);
 
-export const writeTyped = <T extends Collection>(call: Call<ServerProcess>, key: string, type: T): Held<T> =>
-  held(lookupKeyWrite(call, key), type);
+export const writeTyped = <T extends Collection>(
+  call: Call<ServerProcess>,
+  key: string,
+  type: T,
+): TypedLookup<T> => held(lookupKeyWrite(call, key), type);
 
-function held<T extends Collection>(entry: Entry | null, type: T): Held<T> {
+function held<T extends Collection>(entry: Entry | null, type: T): TypedLookup<T> {
   if (entry === null) return null;
   const { value } = entry;
   const fits = typeof value !== 'string' && value.type === type;
@@ -69,11 +75,11 @@ export function clampRange(start: number, end: number, length: number): [from: n
   return from < to ? [from, to] : [0, 0];
 }
 
-const MOST_DRAWN = 1_000_000;
+const MAX_DRAWN_ELEMENTS = 1_000_000;
 
 /**
  * K47. Returns an error if a command would draw too many elements, or null. The limit is our own: a longer
  * answer would fill the memory of the machine that runs the simulation.
  */
 export const tooManyDrawn = (count: number, name: string): Reply | null =>
-  count < -MOST_DRAWN ? notSimulated(name, `with more than ${MOST_DRAWN} elements`) : null;
+  count < -MAX_DRAWN_ELEMENTS ? notSimulated(name, `with more than ${MAX_DRAWN_ELEMENTS} elements`) : null;

@@ -3,7 +3,7 @@
 // Boundary: a parameter's effect is explained where it is read. A parameter without an effect does not belong here.
 import type { ChangeList } from '../../versions';
 
-interface Common {
+interface DefinitionBase {
   /** A second name that Redis has for it. */
   readonly alias?: string;
   /** CONFIG REWRITE writes the second name. */
@@ -16,7 +16,7 @@ interface Common {
   readonly since?: ChangeList;
 }
 
-export type Definition = Common &
+export type Definition = DefinitionBase &
   (
     | {
         readonly kind: 'integer' | 'memory';
@@ -46,13 +46,13 @@ const INT_MIN = -2_147_483_648n;
 const INT_MAX = 2_147_483_647n;
 const LONG_MAX = 9_223_372_036_854_775_807n;
 
-const integer = (preset: number, min: bigint, max: bigint, common: Common = {}) =>
+const integer = (preset: number, min: bigint, max: bigint, common: DefinitionBase = {}) =>
   ({ kind: 'integer', preset, min, max, ...common }) as const;
-const memory = (preset: number, min: bigint, max: bigint, common: Common = {}) =>
+const memory = (preset: number, min: bigint, max: bigint, common: DefinitionBase = {}) =>
   ({ kind: 'memory', preset, min, max, ...common }) as const;
-const flag = (preset: boolean, common: Common = {}) => ({ kind: 'flag', preset, ...common }) as const;
+const flag = (preset: boolean, common: DefinitionBase = {}) => ({ kind: 'flag', preset, ...common }) as const;
 const choice = (preset: string, words: readonly string[]) => ({ kind: 'choice', preset, words }) as const;
-const text = (preset: string, common: Common = {}) => ({ kind: 'text', preset, ...common }) as const;
+const text = (preset: string, common: DefinitionBase = {}) => ({ kind: 'text', preset, ...common }) as const;
 
 const duties = (...more: readonly string[]) =>
   ({

@@ -39,7 +39,7 @@ export function rewrittenFile(parameters: Readonly<Parameters>, version: Version
   return { ...parameters, named: [...simulated, ...kept] };
 }
 
-interface Written {
+interface ConfigFileSource {
   readonly version: Version;
   readonly configFile: { readonly parameters: Readonly<Parameters>; readonly hasDatabaseRule?: true };
 }
@@ -73,7 +73,7 @@ export function badLineOf(lines: Readonly<Record<string, string>>, version: Vers
  * at each start.
  */
 export function whyUnreadable(
-  { version, configFile }: Written,
+  { version, configFile }: ConfigFileSource,
   next: Version,
   isSentinel: boolean,
 ): string | null {
@@ -91,7 +91,7 @@ export function whyUnreadable(
 }
 
 /** U5. What `next` reads from a server's file. A parameter without a line has the default of `next`. */
-export function readAs({ version, configFile: { parameters } }: Written, next: Version): Parameters {
+export function readAs({ version, configFile: { parameters } }: ConfigFileSource, next: Version): Parameters {
   const before = defaultsOf(version);
   const after = defaultsOf(next);
   const named = new Set(parameters.named.map((given) => parameterNamed(given, version)));

@@ -44,10 +44,10 @@ export function statistics(text: string): string | Objection {
 export const ipv6: Reader = (text) =>
   /^(?:[\da-f]*:[\da-f]*:[\da-f:.]*)?$/i.test(text) ? text : object('Invalid IPv6 address');
 
-const MOST_ADDRESSES = 16; // CONFIG_BINDADDR_MAX
+const MAX_ADDRESSES = 16; // CONFIG_BINDADDR_MAX
 
 export const addresses = (text: string): string | Objection =>
-  text.split(' ').length > MOST_ADDRESSES ? object('Too many bind addresses specified.') : text;
+  text.split(' ').length > MAX_ADDRESSES ? object('Too many bind addresses specified.') : text;
 
 export function octal(text: string): string | Objection {
   if (!/^[0-7]+$/.test(text)) return object("argument couldn't be parsed as an octal number");

@@ -9,7 +9,7 @@ import { addresses, choice, ipv6, nameReader, octal, scores, share, statistics, 
 import type { Reader } from './texts';
 import { changedTables, unsimulatedTable } from './unsimulatedTable';
 
-interface Unsimulated {
+interface UnsimulatedParameter {
   readonly name: string;
   readonly alias: string;
   readonly read: Reader;
@@ -60,8 +60,8 @@ function readerOf(kind: string, words: readonly string[]): Reader {
   return readers[kind] as Reader;
 }
 
-function readTable(table: string): ReadonlyMap<string, Unsimulated> {
-  const found = new Map<string, Unsimulated>();
+function readTable(table: string): ReadonlyMap<string, UnsimulatedParameter> {
+  const found = new Map<string, UnsimulatedParameter>();
   let read: Reader = flag;
   for (const line of table.split('\n').filter((each) => each !== '')) {
     const [first = '', ...words] = line.split(' ');
@@ -81,7 +81,7 @@ const parametersOf = perVersion((version) =>
   ),
 );
 
-const find = (name: string, version: Version): Unsimulated | undefined =>
+const find = (name: string, version: Version): UnsimulatedParameter | undefined =>
   parametersOf(version).get(name.toLowerCase());
 const hasMark = (name: string, mark: string, version: Version): boolean =>
   find(name, version)?.marks.includes(mark) === true;

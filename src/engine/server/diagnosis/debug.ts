@@ -96,7 +96,7 @@ function setActiveExpire({ argv, process: { server } }: ServerCall): Reply {
 }
 
 const NO_SUCH_KEY = error('ERR no such key');
-const PAYLOAD_FRAME = 11; // a type in front, version and checksum at the end
+const PAYLOAD_OVERHEAD_BYTES = 11; // a type in front, version and checksum at the end
 const ANY_ADDRESS = '0x7f0000000000';
 
 function describeObject(call: ServerCall): Reply {
@@ -110,7 +110,7 @@ function describeObject(call: ServerCall): Reply {
       `Value at:${ANY_ADDRESS}`,
       `refcount:${referencesTo(entry)}`,
       `encoding:${encodingOf(entry)}`,
-      `serializedlength:${writePayload(entry, server).length - PAYLOAD_FRAME}`,
+      `serializedlength:${writePayload(entry, server).length - PAYLOAD_OVERHEAD_BYTES}`,
       `lru:${accessed % 0x1_00_0000}`,
       `lru_seconds_idle:${idle}`,
     ].join(' '),

@@ -5,15 +5,15 @@ import type { Instant } from '../../kernel/time';
 import type { CommandCount, SlowCount } from '../clients/shapes';
 import { bucketOf, countOf } from '../clients/statistics';
 import type { CommandFlag } from '../specs/parse';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { logIfSlow, sampleIfSlow } from './slow';
 
 /** A command that was carried out. */
-export interface Done {
+export interface FinishedCall {
   readonly name: string;
   readonly flags: readonly CommandFlag[];
   readonly argv: readonly string[];
-  readonly client: Connected;
+  readonly client: ConnectedClient;
   readonly usec: number;
 }
 
@@ -21,7 +21,7 @@ export interface Done {
  * C61, C63. Records a call. It has failed if there are more errors than before it. If its client has to wait, its time is
  * recorded when the waiting is over.
  */
-export function recordCall(server: ServerState, done: Done, now: Instant): void {
+export function recordCall(server: ServerState, done: FinishedCall, now: Instant): void {
   const { client, flags, name, usec } = done;
   const { statistics } = server;
   const count = countOf(statistics, name);
@@ -39,7 +39,7 @@ export function recordCall(server: ServerState, done: Done, now: Instant): void 
  * M6. Records the time of a MIGRATE whose transfer has ended. `usec` is its whole time, of which the call has
  * counted the beginning.
  */
-export function recordMigrate(server: ServerState, done: Done, now: Instant): void {
+export function recordMigrate(server: ServerState, done: FinishedCall, now: Instant): void {
   const count = countOf(server.statistics, done.name);
   count.usec += done.usec - done.client.duration;
   recordTime(server, count, done, now);
@@ -50,7 +50,12 @@ export function recordMigrate(server: ServerState, done: Done, now: Instant): vo
  * C61, C63. Records the call of a client that has been answered after it had to wait. `usec` is what the
  * answer took.
  */
-export function recordUnblocked(server: ServerState, done: Done, failed: boolean, now: Instant): void {
+export function recordUnblocked(
+  server: ServerState,
+  done: FinishedCall,
+  failed: boolean,
+  now: Instant,
+): void {
   const count = countOf(server.statistics, done.name);
   const usec = done.client.duration + done.usec;
   count.usec += usec;
@@ -60,7 +65,7 @@ export function recordUnblocked(server: ServerState, done: Done, failed: boolean
   sampleIfSlow(server, { event: 'command-unblocking', usec: done.usec, now });
 }
 
-function recordTime(server: ServerState, count: CommandCount, done: Done, now: Instant): void {
+function recordTime(server: ServerState, count: CommandCount, done: FinishedCall, now: Instant): void {
   const { histogram } = count;
   const bucket = bucketOf(done.usec);
   if (server.parameters['latency-tracking']) {
@@ -78,13 +83,18 @@ const withSlow = (before: SlowCount | undefined, usec: number): SlowCount => ({
   longest: Math.max(before?.longest ?? 0, usec),
 });
 
-const isCountedLater = (server: ServerState, { blocked }: Connected): boolean =>
+const isCountedLater = (server: ServerState, { blocked }: ConnectedClient): boolean =>
   traitsOf(server).countsWaitedError !== null && blocked?.type !== 'shutdown' && blocked?.type !== 'pause';
 
 /**
  * U10. Records the call of a client whose waiting is about to end without the data that it has waited for.
  */
-export function recordWaited(server: ServerState, client: Connected, isError: boolean, now: Instant): void {
+export function recordWaited(
+  server: ServerState,
+  client: ConnectedClient,
+  isError: boolean,
+  now: Instant,
+): void {
   const { countsWaitedError } = traitsOf(server);
   if (countsWaitedError === null || !isCountedLater(server, client)) return;
   const done = {

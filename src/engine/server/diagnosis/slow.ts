@@ -6,10 +6,10 @@ import { traitsOf } from '../../versions';
 import { redacted } from '../clients/redacted';
 import { unixTime } from '../persistence/clock';
 import type { CommandFlag } from '../specs/parse';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import type { SlowCommand } from './shapes';
 
-const MOST_ARGUMENTS = 32;
+const MAX_ARGUMENTS = 32;
 const LONGEST_ARGUMENT = 128;
 
 /**
@@ -18,7 +18,7 @@ const LONGEST_ARGUMENT = 128;
  */
 function shortened(argv: readonly string[]): readonly string[] {
   const shown = redacted(argv);
-  const kept = shown.length > MOST_ARGUMENTS ? shown.slice(0, MOST_ARGUMENTS - 1) : shown;
+  const kept = shown.length > MAX_ARGUMENTS ? shown.slice(0, MAX_ARGUMENTS - 1) : shown;
   const words = kept.map((word) =>
     word.length <= LONGEST_ARGUMENT
       ? word
@@ -27,15 +27,19 @@ function shortened(argv: readonly string[]): readonly string[] {
   return kept === shown ? words : [...words, `... (${argv.length - kept.length} more arguments)`];
 }
 
-interface Timed {
+interface TimedCommand {
   readonly argv: readonly string[];
-  readonly client: Connected;
+  readonly client: ConnectedClient;
   readonly flags: readonly CommandFlag[];
   readonly usec: number;
 }
 
 /** C63. Logs a command if it was slow, and says whether it did. A fast one only cuts the log to its maximum length. */
-export function logIfSlow(server: ServerState, { argv, client, flags, usec }: Timed, now: Instant): boolean {
+export function logIfSlow(
+  server: ServerState,
+  { argv, client, flags, usec }: TimedCommand,
+  now: Instant,
+): boolean {
   const { slowlog } = server;
   const threshold = server.parameters['slowlog-log-slower-than'];
   if (threshold < 0) return false;
@@ -62,7 +66,7 @@ export function logIfSlow(server: ServerState, { argv, client, flags, usec }: Ti
   return true;
 }
 
-const MOST_SAMPLES = 160; // LATENCY_TS_LEN
+const MAX_SAMPLES = 160; // LATENCY_TS_LEN
 
 /**
  * C63. Records a sample for LATENCY if an event has reached the threshold. Of several in one second only the
@@ -80,7 +84,7 @@ export function sampleIfSlow(
   const last = known.samples.at(-1);
   const before = last?.at === at ? known.samples.slice(0, -1) : known.samples;
   const worst = last?.at === at ? Math.max(last.ms, ms) : ms;
-  const samples = [...before, { at, ms: worst }].slice(-MOST_SAMPLES);
+  const samples = [...before, { at, ms: worst }].slice(-MAX_SAMPLES);
   server.latency.set(event, {
     max: Math.max(known.max, ms),
     sum: known.sum + ms,

@@ -5,7 +5,7 @@ import type { ServerState } from '../state';
 import type { Database } from './dataset';
 
 const FRESH = 5; // the frequency of a new key: LFU_INIT_VAL
-const MOST = 255;
+const MAX_FREQUENCY = 255;
 
 export const countsUses = ({ parameters }: ServerState): boolean =>
   parameters['maxmemory-policy'].endsWith('lfu');
@@ -17,7 +17,7 @@ export const idleSeconds = (server: ServerState, { accessed }: Database, row: nu
 export function frequencyOf(server: ServerState, { accessed, uses }: Database, row: number): number {
   const period = server.parameters['lfu-decay-time'];
   const minutes = Math.max(0, Math.floor(server.lruClock / 60) - Math.floor((accessed[row] ?? 0) / 60));
-  const counted = ((uses?.[row] ?? 0) + FRESH) & MOST;
+  const counted = ((uses?.[row] ?? 0) + FRESH) & MAX_FREQUENCY;
   return Math.max(0, counted - (period === 0 ? 0 : Math.floor(minutes / period)));
 }
 
@@ -27,7 +27,7 @@ export function setFrequency(database: Database, row: number, frequency: number)
     uses.set(database.uses ?? []);
     database.uses = uses;
   }
-  database.uses[row] = (frequency - FRESH) & MOST;
+  database.uses[row] = (frequency - FRESH) & MAX_FREQUENCY;
 }
 
 /**
@@ -46,6 +46,7 @@ export function noteAccess(server: ServerState, database: Database, row: number,
 function countUse(server: ServerState, database: Database, row: number, out: Outbox): void {
   const frequency = frequencyOf(server, database, row);
   const odds = Math.max(0, frequency - FRESH) * server.parameters['lfu-log-factor'] + 1;
-  const rises = frequency < MOST && (odds === 1 || out.random('uses', Math.min(odds, 2 ** 32)) === 0);
+  const rises =
+    frequency < MAX_FREQUENCY && (odds === 1 || out.random('uses', Math.min(odds, 2 ** 32)) === 0);
   setFrequency(database, row, rises ? frequency + 1 : frequency);
 }

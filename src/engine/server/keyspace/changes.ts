@@ -6,7 +6,7 @@ import type { Change } from '../persistence/shapes';
 import type { ServerState } from '../state';
 import { countsUses, frequencyOf, setFrequency } from './access';
 import { createDatabase, databaseAt, entriesIn, findEntry, keysIn, putEntry, removeEntry } from './dataset';
-import type { Database, Dataset, Entry, StringEncoding, Written } from './dataset';
+import type { Database, Dataset, Entry, StringEncoding, KeyWrite } from './dataset';
 import { notify, notifyReplaced } from './events';
 import type { Scope } from './scope';
 import type { Value } from './value';
@@ -41,7 +41,7 @@ export function replaceValue(scope: Scope, key: string, value: Value): void {
 export function putKey(
   scope: Scope,
   key: string,
-  { value, expiresAt, encoding }: Omit<Written, 'key'>,
+  { value, expiresAt, encoding }: Omit<KeyWrite, 'key'>,
 ): void {
   write(scope, { key, value, expiresAt, encoding });
 }
@@ -119,7 +119,7 @@ export function swapsOf({ dataset }: ServerState, a: number, b: number): Change[
   return [...keys].flatMap((key) => [changeOf(key, a, b), changeOf(key, b, a)]);
 }
 
-function write(scope: Scope, written: Written, what: 'whole' | 'part' = 'whole'): void {
+function write(scope: Scope, written: KeyWrite, what: 'whole' | 'part' = 'whole'): void {
   const { server } = scope.process;
   if (what === 'whole' && server.parameters['notify-keyspace-events'] !== '')
     notifyReplaced(scope, written.key, findEntry(databaseOf(scope), written.key)?.value, written.value);

@@ -228,7 +228,7 @@ function joined(slot: Slot): Slot {
 }
 
 /** What to write. An expiry of 'keep' leaves the old one. */
-export interface Written {
+export interface KeyWrite {
   readonly key: string;
   readonly value: Value;
   readonly expiresAt: number | null | 'keep';
@@ -236,7 +236,7 @@ export interface Written {
 }
 
 /** Creates or replaces a key, and returns whether it is new. `second` is the current time. */
-export function putEntry(database: Database, written: Written, second: number): boolean {
+export function putEntry(database: Database, written: KeyWrite, second: number): boolean {
   const { key, value, encoding } = written;
   const number = keySlot(key);
   const slot = slotOf(database, number);

@@ -51,7 +51,7 @@ export function itemAt<T>(sequence: Sequence<T>, index: number): T | undefined {
   let node = sequence;
   let rest = index;
   while (!isLeaf(node)) {
-    const [at, before] = partAt(node, rest);
+    const [at, before] = childAt(node, rest);
     node = node.parts[at] as Sequence<T>;
     rest -= before;
   }
@@ -139,20 +139,25 @@ export function splice<T>(
   return rootOf(replaced(sequence, index, end, { items: added, growsAt }));
 }
 
-interface Added<T> {
+interface Insertion<T> {
   readonly items: readonly T[];
   /** At an end of the sequence more is likely to follow, so nodes are filled there. In the middle each gets some room. */
   readonly growsAt: 'start' | 'middle' | 'end';
 }
 
 /** What takes the place of a node when elements `from` to `to` are replaced: nodes of the same height, or none. */
-function replaced<T>(node: Sequence<T>, from: number, to: number, added: Added<T>): readonly Sequence<T>[] {
+function replaced<T>(
+  node: Sequence<T>,
+  from: number,
+  to: number,
+  added: Insertion<T>,
+): readonly Sequence<T>[] {
   if (isLeaf(node)) {
     const { items } = node;
     return divided([...items.slice(0, from), ...added.items, ...items.slice(to)], added).map(leaf);
   }
   const { parts } = node;
-  const [first, before] = partAt(node, from);
+  const [first, before] = childAt(node, from);
   const own = parts[first] as Sequence<T>;
   const changed = [...replaced(own, from - before, Math.min(to - before, own.length), added)];
   let last = first + 1;
@@ -167,10 +172,10 @@ function replaced<T>(node: Sequence<T>, from: number, to: number, added: Added<T
   return divided(parts.toSpliced(first, last - first, ...changed), added).map(above);
 }
 
-const NOTHING: Added<never> = { items: [], growsAt: 'middle' };
+const NOTHING: Insertion<never> = { items: [], growsAt: 'middle' };
 
 /** What a node holds, divided among as many nodes as it needs. */
-function divided<P>(held: readonly P[], { growsAt }: Added<unknown>): readonly (readonly P[])[] {
+function divided<P>(held: readonly P[], { growsAt }: Insertion<unknown>): readonly (readonly P[])[] {
   if (held.length === 0) return [];
   if (held.length <= FULL) return [held];
   if (growsAt !== 'middle') return cut(held, FULL, growsAt === 'start');
@@ -187,7 +192,7 @@ function rootOf<T>(nodes: readonly Sequence<T>[]): Sequence<T> {
 }
 
 /** The part with the element at `index`, and how many elements come before it. The end belongs to the last part. */
-function partAt<T>({ parts }: Sequence<T>, index: number): readonly [at: number, before: number] {
+function childAt<T>({ parts }: Sequence<T>, index: number): readonly [at: number, before: number] {
   let before = 0;
   let at = 0;
   for (; at < parts.length - 1; at++) {

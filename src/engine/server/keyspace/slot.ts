@@ -34,10 +34,10 @@ export function keySlot(key: string): number {
 }
 
 /** C1. The part between the first { and the next }, unless it is empty. */
-export function hashedPart(key: string): readonly [number, number] {
+export function hashedRange(key: string): readonly [number, number] {
   const open = key.indexOf('{');
   const close = open < 0 ? -1 : key.indexOf('}', open + 1);
   return close > open + 1 ? [open + 1, close] : [0, key.length];
 }
 
-export const hasTag = (key: string): boolean => hashedPart(key)[0] > 0;
+export const hasTag = (key: string): boolean => hashedRange(key)[0] > 0;

@@ -11,7 +11,7 @@ export interface ListpackLimits {
   readonly value: number;
 }
 
-export type Scored = readonly [member: string, score: number];
+export type ScoredMember = readonly [member: string, score: number];
 
 export const EMPTY_SORTED_SET: SortedSet = {
   immutable: true,
@@ -79,10 +79,10 @@ const without = (order: Sequence<TableEntry<number>>, { key, value }: TableEntry
   splice(order, placeIn(order, value, key), 1);
 
 /** The members from one rank to another (exclusive), in order. */
-export const scoredBetween = ({ order }: SortedSet, from: number, to: number): Scored[] =>
+export const scoredBetween = ({ order }: SortedSet, from: number, to: number): ScoredMember[] =>
   slice(order, from, to).map(({ key, value }) => [key, value]);
 
-export const scoredAt = ({ order }: SortedSet, rank: number): Scored => {
+export const scoredAt = ({ order }: SortedSet, rank: number): ScoredMember => {
   const entry = itemAt(order, rank);
   return entry === undefined ? ['', 0] : [entry.key, entry.value];
 };
@@ -105,7 +105,7 @@ export const membersBefore = (
 ): number => countBefore(order, ({ key, value }) => isBefore(key, value));
 
 /** Builds a sorted set from many members at once. No member may come twice. */
-export function sortedSetOf(scored: readonly Scored[], limits: ListpackLimits): SortedSet {
+export function sortedSetOf(scored: readonly ScoredMember[], limits: ListpackLimits): SortedSet {
   const isSmall =
     scored.length <= limits.entries && scored.every(([member]) => member.length <= limits.value);
   const entries = scored.map(([key, score]) => ({

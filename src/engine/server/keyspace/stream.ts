@@ -26,30 +26,30 @@ export interface StreamNode {
 }
 
 /** Groups and consumers are sorted by their names, pending entries by their ids. */
-export interface Keyed {
+export interface KeyedItem {
   readonly key: string;
 }
 
 /** An entry that was delivered and is not yet acknowledged. */
-export interface Pending extends Keyed {
+export interface PendingEntry extends KeyedItem {
   readonly consumer: string;
   readonly deliveredAt: number;
   readonly deliveries: number;
 }
 
-interface Consumer extends Keyed {
+interface Consumer extends KeyedItem {
   readonly seenAt: number;
   /** K69. When it last got an entry, or -1. */
   readonly activeAt: number;
-  readonly pending: Sequence<Pending>;
+  readonly pending: Sequence<PendingEntry>;
 }
 
-export interface ConsumerGroup extends Keyed {
+export interface ConsumerGroup extends KeyedItem {
   readonly lastId: StreamId;
   /** Null if it is not known. */
   readonly entriesRead: number | null;
   /** Those of all its consumers. */
-  readonly pending: Sequence<Pending>;
+  readonly pending: Sequence<PendingEntry>;
   readonly consumers: Sequence<Consumer>;
 }
 
@@ -202,7 +202,7 @@ export function deleteEntry(stream: Stream, id: StreamId): Stream {
   return id > stream.maxDeletedId ? { ...rest, maxDeletedId: id } : rest;
 }
 
-export interface Trimming {
+export interface TrimOptions {
   /** MAXLEN or MINID. */
   readonly keep: number | StreamId;
   readonly isApproximate: boolean;
@@ -211,7 +211,7 @@ export interface Trimming {
 }
 
 /** K61. Returns the stream trimmed by MAXLEN or MINID. */
-export function trim(stream: Stream, { keep, isApproximate, limit }: Trimming): Stream {
+export function trim(stream: Stream, { keep, isApproximate, limit }: TrimOptions): Stream {
   let rest = stream;
   for (let node = itemAt(rest.nodes, 0); node !== undefined; node = itemAt(rest.nodes, 0)) {
     const isByLength = typeof keep === 'number';

@@ -4,22 +4,22 @@ import type { Traits } from '../../versions';
 import { EMPTY, countBefore, itemAt, put, splice } from './sequence';
 import type { Sequence } from './sequence';
 import { firstIdOf } from './stream';
-import type { ConsumerGroup, Keyed, Pending, Stream } from './stream';
+import type { ConsumerGroup, KeyedItem, PendingEntry, Stream } from './stream';
 import { MIN_ID } from './streamId';
 import type { StreamId } from './streamId';
 
-export const indexOfKey = <T extends Keyed>(sorted: Sequence<T>, key: string): number =>
+export const indexOfKey = <T extends KeyedItem>(sorted: Sequence<T>, key: string): number =>
   countBefore(sorted, (item) => item.key < key);
 
-export function findKeyed<T extends Keyed>(sorted: Sequence<T>, key: string): T | null {
+export function findKeyed<T extends KeyedItem>(sorted: Sequence<T>, key: string): T | null {
   const item = itemAt(sorted, indexOfKey(sorted, key));
   return item?.key === key ? item : null;
 }
 
-const withKeyed = <T extends Keyed>(sorted: Sequence<T>, item: T): Sequence<T> =>
+const withKeyed = <T extends KeyedItem>(sorted: Sequence<T>, item: T): Sequence<T> =>
   put(sorted, item, { isBefore: ({ key }) => key < item.key, isSame: ({ key }) => key === item.key });
 
-export const withoutKey = <T extends Keyed>(sorted: Sequence<T>, key: string): Sequence<T> =>
+export const withoutKey = <T extends KeyedItem>(sorted: Sequence<T>, key: string): Sequence<T> =>
   findKeyed(sorted, key) === null ? sorted : splice(sorted, indexOfKey(sorted, key), 1);
 
 export const createGroup = (key: string, lastId: StreamId, entriesRead: number | null): ConsumerGroup => ({
@@ -55,7 +55,7 @@ export function withConsumerSeen(
 function changePending(
   group: ConsumerGroup,
   name: string,
-  change: (pending: Sequence<Pending>) => Sequence<Pending>,
+  change: (pending: Sequence<PendingEntry>) => Sequence<PendingEntry>,
 ): ConsumerGroup {
   const consumer = findKeyed(group.consumers, name);
   if (consumer === null) return group;
@@ -71,7 +71,7 @@ export function withoutPending(group: ConsumerGroup, id: StreamId): ConsumerGrou
 /**
  * Returns the group with a pending entry given to its consumer, who must exist. An earlier consumer loses it.
  */
-export const withPending = (group: ConsumerGroup, given: Pending): ConsumerGroup =>
+export const withPending = (group: ConsumerGroup, given: PendingEntry): ConsumerGroup =>
   changePending(withoutPending(group, given.key), given.consumer, (pending) => withKeyed(pending, given));
 
 type LagRules = Pick<Traits, 'lagSeesDeletions' | 'lagSeesTrimming'>;

@@ -3,7 +3,7 @@
 /** The id of a stream's entry, as 32 hexadecimal digits, so that ids compare as texts do. */
 export type StreamId = string;
 
-export const MAX_PART = 2n ** 64n - 1n;
+export const MAX_ID_NUMBER = 2n ** 64n - 1n;
 export const MIN_ID: StreamId = '0'.repeat(32);
 export const MAX_ID: StreamId = 'f'.repeat(32);
 
@@ -29,5 +29,5 @@ export function parseId(text: string, missingSeq = 0n): StreamId | null {
   if (first === undefined) return null;
   const ms = BigInt(first);
   const seq = second === undefined ? missingSeq : BigInt(second);
-  return ms > MAX_PART || seq > MAX_PART ? null : idOf(ms, seq);
+  return ms > MAX_ID_NUMBER || seq > MAX_ID_NUMBER ? null : idOf(ms, seq);
 }

@@ -23,12 +23,12 @@ export const setOf = (members: Iterable<string>, limit: Limit): StringSet =>
  * those in it.
  */
 const MANY = 1000;
-const PART = 8;
+const BULK_INSERT_DIVISOR = 8;
 
 export function addMembers(set: StringSet, members: readonly string[], limit: Limit): StringSet {
   let grown = set;
   let next = 0;
-  const isMany = (): boolean => members.length - next >= Math.max(MANY, sizeOf(grown) / PART);
+  const isMany = (): boolean => members.length - next >= Math.max(MANY, sizeOf(grown) / BULK_INSERT_DIVISOR);
   while (next < members.length && (grown.encoding === 'intset' || !isMany()))
     grown = addMember(grown, members[next++] ?? '', limit);
   if (next === members.length || grown.encoding === 'intset') return grown;

@@ -6,7 +6,7 @@ import type { ServerState } from '../state';
 import type { Order, Socket } from './shapes';
 
 const KEPT_FOR = seconds(10); // MIGRATE_SOCKET_CACHE_TTL
-const MOST = 64; // MIGRATE_SOCKET_CACHE_ITEMS
+const MAX_CACHED_SOCKETS = 64; // MIGRATE_SOCKET_CACHE_ITEMS
 
 const nameOf = ({ host, port }: Order): string => `${host}:${port}`;
 
@@ -20,7 +20,7 @@ export const socketTo = ({ migrations }: ServerState, order: Order): Socket | nu
 
 export function openSocket({ migrations }: ServerState, order: Order, out: Outbox): Socket {
   const { sockets } = migrations;
-  if (sockets.size >= MOST) {
+  if (sockets.size >= MAX_CACHED_SOCKETS) {
     const [name = ''] = [...sockets.keys()].slice(out.random('migrate', sockets.size));
     close(sockets, name, out);
   }

@@ -63,13 +63,13 @@ export function readListpack(text: string): string[] | null {
   return at === text.length - 1 && (counted === UNCOUNTED || counted === elements.length) ? elements : null;
 }
 
-interface Found {
+interface ListpackElement {
   readonly element: string;
   /** Without the length at its end. */
   readonly length: number;
 }
 
-function readElement(text: string, at: number): Found | null {
+function readElement(text: string, at: number): ListpackElement | null {
   const first = text.charCodeAt(at);
   if (first < 0x80) return { element: String(first), length: 1 };
   if (first < 0xc0) return readText(text, at + 1, first & 0x3f, 1);
@@ -85,7 +85,7 @@ function readElement(text: string, at: number): Found | null {
   return { element: String(readSigned(text.slice(at + 1, at + 1 + bytes))), length: 1 + bytes };
 }
 
-const readText = (text: string, from: number, length: number, prefix: number): Found => ({
+const readText = (text: string, from: number, length: number, prefix: number): ListpackElement => ({
   element: text.slice(from, from + length),
   length: prefix + length,
 });

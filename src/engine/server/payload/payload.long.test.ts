@@ -4,7 +4,7 @@ import { defaultParameters } from '../config/parameters';
 import { EMPTY_HASH, hashPairs, setFields } from '../keyspace/hash';
 import { elementsOf, listOf } from '../keyspace/list';
 import { cardinality, scoredBetween, sortedSetOf } from '../keyspace/sortedSet';
-import type { Scored } from '../keyspace/sortedSet';
+import type { ScoredMember } from '../keyspace/sortedSet';
 import { membersOf, setOf } from '../keyspace/stringSet';
 import type { Value } from '../keyspace/value';
 import { crc64 } from './crc64';
@@ -19,7 +19,7 @@ const write = (value: Value): string => writePayload({ value, encoding: null }, 
 const bytes = (text: string): string =>
   text.replaceAll(/[^ -~]/g, (character) => `\\x${character.charCodeAt(0).toString(16).padStart(2, '0')}`);
 const limit = defaultParameters['set-max-intset-entries'];
-const zsetOf = (scored: readonly Scored[]) =>
+const zsetOf = (scored: readonly ScoredMember[]) =>
   sortedSetOf(scored, {
     entries: defaultParameters['zset-max-listpack-entries'],
     value: defaultParameters['zset-max-listpack-value'],

@@ -5,7 +5,7 @@ import type { Parameters } from '../config/parameters';
 import { EMPTY_HASH, setFields } from '../keyspace/hash';
 import { listOf } from '../keyspace/list';
 import { sortedSetOf } from '../keyspace/sortedSet';
-import type { Scored } from '../keyspace/sortedSet';
+import type { ScoredMember } from '../keyspace/sortedSet';
 import { setOf } from '../keyspace/stringSet';
 import type { Value } from '../keyspace/value';
 import { readFooter } from './footer';
@@ -20,13 +20,13 @@ import { readsFormat } from '../../versions';
 import { readZiplist } from './ziplist';
 
 /** The value, or what is wrong: the payload itself, or its content. */
-export type Read = { readonly value: Value } | { readonly wrong: 'checksum' | 'format' };
+export type PayloadResult = { readonly value: Value } | { readonly wrong: 'checksum' | 'format' };
 
 /** The first format that has a type. */
 const formatWith = (type: number): number =>
   type < TYPES.setListpack ? 0 : type < TYPES.streamOf88 ? 11 : 14;
 
-export function readPayload(payload: string, reader: Reader): Read {
+export function readPayload(payload: string, reader: Reader): PayloadResult {
   const text = readFooter(payload, reader);
   if (text === null) return { wrong: 'checksum' };
   if (!readsFormat(reader, formatWith(text.charCodeAt(0)))) return { wrong: 'format' };
@@ -41,12 +41,12 @@ export function readPayload(payload: string, reader: Reader): Read {
 /** Thrown within this file only, for a text that ends too early, an empty collection, or an unknown format. */
 const BAD = Symbol('bad data');
 
-interface Reading {
+interface PayloadCursor {
   readonly text: string;
   at: number;
 }
 
-export function readValue(reading: Reading, parameters: Parameters): Value {
+export function readValue(reading: PayloadCursor, parameters: Parameters): Value {
   const type = byte(reading);
   switch (type) {
     case TYPES.string:
@@ -85,7 +85,7 @@ export function readValue(reading: Reading, parameters: Parameters): Value {
   }
 }
 
-const sourceOf = (reading: Reading): Source => ({
+const sourceOf = (reading: PayloadCursor): Source => ({
   length: () => {
     const first = byte(reading);
     return first === 0x81 ? readUnsigned(bytes(reading, 8), false) : BigInt(readLength(reading, first));
@@ -97,7 +97,7 @@ const sourceOf = (reading: Reading): Source => ({
   },
 });
 
-function zsetOf(scored: readonly Scored[], parameters: Parameters): Value {
+function zsetOf(scored: readonly ScoredMember[], parameters: Parameters): Value {
   const members = new Set(scored.map(([member]) => member));
   if (members.size !== scored.length || scored.some(([, score]) => Number.isNaN(score))) throw BAD;
   return sortedSetOf(some(scored), {
@@ -106,11 +106,11 @@ function zsetOf(scored: readonly Scored[], parameters: Parameters): Value {
   });
 }
 
-const paired = (texts: readonly string[]): Scored[] =>
+const paired = (texts: readonly string[]): ScoredMember[] =>
   texts.flatMap((member, i) => (i % 2 === 0 ? [[member, parseDouble(texts[i + 1] ?? '') ?? NaN]] : []));
 
-function readScored(reading: Reading): Scored[] {
-  const scored: Scored[] = [];
+function readScored(reading: PayloadCursor): ScoredMember[] {
+  const scored: ScoredMember[] = [];
   for (let left = readLength(reading); left > 0; left--)
     scored.push([readString(reading), readDouble(bytes(reading, 8))]);
   return scored;
@@ -129,23 +129,23 @@ function some<T>(elements: readonly T[]): readonly T[] {
   return elements;
 }
 
-function bytes(reading: Reading, length: number): string {
+function bytes(reading: PayloadCursor, length: number): string {
   const { text, at } = reading;
   if (!(at + length <= text.length)) throw BAD;
   reading.at += length;
   return text.slice(at, at + length);
 }
 
-const byte = (reading: Reading): number => bytes(reading, 1).charCodeAt(0);
+const byte = (reading: PayloadCursor): number => bytes(reading, 1).charCodeAt(0);
 
-function readLength(reading: Reading, first = byte(reading)): number {
+function readLength(reading: PayloadCursor, first = byte(reading)): number {
   if (first < 0x40) return first;
   if (first < 0x80) return ((first & 0x3f) << 8) | byte(reading);
   if (first !== 0x80 && first !== 0x81) throw BAD;
   return Number(readUnsigned(bytes(reading, first === 0x80 ? 4 : 8), false));
 }
 
-function readString(reading: Reading): string {
+function readString(reading: PayloadCursor): string {
   const first = byte(reading);
   switch (first) {
     case 0xc0:
@@ -164,7 +164,7 @@ function readString(reading: Reading): string {
   }
 }
 
-function readTexts(reading: Reading, each: number): string[] {
+function readTexts(reading: PayloadCursor, each: number): string[] {
   const count = readLength(reading) * each;
   const texts: string[] = [];
   while (texts.length < count) texts.push(readString(reading));
@@ -173,7 +173,7 @@ function readTexts(reading: Reading, each: number): string[] {
 
 const PLAIN = 1;
 
-function readNodes(reading: Reading): string[] {
+function readNodes(reading: PayloadCursor): string[] {
   let nodes = readLength(reading);
   const elements: string[] = [];
   for (; nodes > 0; nodes--) {

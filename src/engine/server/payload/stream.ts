@@ -22,7 +22,7 @@ import {
   withGroup,
   withPending,
 } from '../keyspace/streamGroups';
-import { MAX_PART, idOf, idOfNumber, msOf, seqOf } from '../keyspace/streamId';
+import { MAX_ID_NUMBER, idOf, idOfNumber, msOf, seqOf } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
 import { readListpack, writeListpack } from './listpack';
 import { bigEndian, littleEndian, readSigned, readUnsigned } from './numbers';
@@ -48,7 +48,7 @@ export function writeStream(stream: Stream, { length, text }: Writer): string {
   const writeGroup = (group: ConsumerGroup): string =>
     text(group.key) +
     id(group.lastId) +
-    length(group.entriesRead ?? MAX_PART) +
+    length(group.entriesRead ?? MAX_ID_NUMBER) +
     all(
       group.pending,
       (held) => rawId(held.key) + littleEndian(held.deliveredAt, TIME_BYTES) + length(held.deliveries),
@@ -79,7 +79,7 @@ const idFromRaw = (raw: string): StreamId => idOfNumber(readUnsigned(raw, false)
 const readId = ({ length }: Source): StreamId => idOf(length(), length());
 const readTime = ({ bytes }: Source): number => Number(readSigned(bytes(TIME_BYTES)));
 const counter = (value: bigint): number => Math.min(Number(value), Number.MAX_SAFE_INTEGER);
-const counterOrNull = (value: bigint): number | null => (value === MAX_PART ? null : counter(value));
+const counterOrNull = (value: bigint): number | null => (value === MAX_ID_NUMBER ? null : counter(value));
 
 /**
  * K67. Reads a stream value. What newer types have added is read and dropped. The counters that the oldest

@@ -5,7 +5,7 @@
 import type { Outbox } from '../../kernel/process';
 import { note } from '../notes';
 import { respBytes } from '../resp';
-import type { Propagated, ServerState } from '../state';
+import type { PropagatedChange, ServerState } from '../state';
 import { fork, hasChild, killRewrite } from './child';
 import { isPostponed, stallLeft } from './stall';
 import { unixTime } from './clock';
@@ -37,7 +37,7 @@ const withCommand = ({ total, rewritten, latest }: AofTail, argv: readonly strin
 /** D6. Appends the changes of one command in the form that replicas get. Several changes become a transaction. */
 export function appendToFile(
   { persistence: { aof } }: ServerState,
-  changes: readonly Propagated[],
+  changes: readonly PropagatedChange[],
   together: boolean,
 ): void {
   if (together && changes.length > 1) aof.buffered += TRANSACTION;

@@ -5,7 +5,7 @@ import { after } from '../../kernel/time';
 import type { Duration } from '../../kernel/time';
 import type { ServerState } from '../state';
 import { readingTime } from './disk';
-import type { AppendOnlyFile, Loading, RdbFile } from './shapes';
+import type { AppendOnlyFile, LoadingState, RdbFile } from './shapes';
 
 export const LOADING_TIMER = 'loading';
 
@@ -25,7 +25,7 @@ const sizeOf = (file: RdbFile | AppendOnlyFile): { readonly bytes: number; reado
 /** D9. Begins to read. Each time that a certain number of bytes has been read, clients are answered that they have to wait. */
 export function startLoading(
   server: ServerState,
-  { source, file }: Pick<Loading, 'source' | 'file'>,
+  { source, file }: Pick<LoadingState, 'source' | 'file'>,
   out: Outbox,
 ): void {
   const size = sizeOf(file);
@@ -57,14 +57,14 @@ export function readOn(server: ServerState, out: Outbox): void {
 }
 
 /** D9. Whether everything has been read. */
-export const isRead = ({ loaded, bytes, readUntil, socket }: Loading, out: Outbox): boolean =>
+export const isRead = ({ loaded, bytes, readUntil, socket }: LoadingState, out: Outbox): boolean =>
   !socket?.isArriving && loaded === bytes && out.now >= readUntil;
 
 /**
  * D10. Keeps input that has to wait: all timers, the bus while the node
  * starts, and the stream of a master that is being copied.
  */
-export function holdBack(loading: Loading, input: Input, isMasterLink: boolean): boolean {
+export function holdBack(loading: LoadingState, input: Input, isMasterLink: boolean): boolean {
   if (input.type === 'timer') {
     const { timer, key } = input;
     if (!loading.overdue.some((other) => other.timer === timer && other.key === key))
@@ -80,6 +80,6 @@ export function holdBack(loading: Loading, input: Input, isMasterLink: boolean):
 }
 
 /** Drops the held input of a closed connection, because its number may soon belong to another one. */
-function dropHeld(loading: Loading, closed: ConnectionId): void {
+function dropHeld(loading: LoadingState, closed: ConnectionId): void {
   loading.held = loading.held.filter((other) => !('connection' in other) || other.connection !== closed);
 }

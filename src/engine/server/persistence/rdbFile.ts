@@ -67,10 +67,10 @@ export const countKeys = ({ databases }: Dataset): number =>
   databases.reduce((sum, database) => sum + keysIn(database), 0);
 
 // Header, bits, creation time, memory, kind of file, end and checksum.
-const FRAME_BYTES = 9 + 14 + 12 + 15 + 12 + 9;
+const OVERHEAD_BYTES = 9 + 14 + 12 + 15 + 12 + 9;
 
 function rdbBytes({ product, release }: Traits, dataset: Dataset, history: SavedHistory | null): number {
-  let bytes = FRAME_BYTES + `${product}-ver`.length + release.length + 3;
+  let bytes = OVERHEAD_BYTES + `${product}-ver`.length + release.length + 3;
   if (history !== null) bytes += 18 + 50 + 13 + stringBytes(String(history.offset));
   for (const database of dataset.databases) {
     const keys = keysIn(database);

@@ -180,7 +180,7 @@ interface Aof {
 }
 
 /** A data set that is being read. Source: startLoading, rdbLoadProgressCallback. */
-export interface Loading {
+export interface LoadingState {
   readonly source: 'rdb' | 'aof' | 'master';
   readonly file: RdbFile | AppendOnlyFile;
   readonly bytes: number;
@@ -209,7 +209,7 @@ export interface Persistence {
   disk: Disk;
   child: Child | null;
   aof: Aof;
-  loading: Loading | null;
+  loading: LoadingState | null;
   /** As they were read last: every server asks for them ten times a second. */
   savePoints: SavePoints;
   /** In whole seconds since 1970. */

@@ -12,12 +12,12 @@ import type { Command, Reports } from '../commands/table';
 import { recordCall } from '../diagnosis/recording';
 import { respBytes } from '../resp';
 import type { CommandFlag } from '../specs/parse';
-import type { Connected, ServerProcess, ServerState } from '../state';
+import type { ConnectedClient, ServerProcess, ServerState } from '../state';
 import { commitCall } from './stream';
 import { findCommand, isReply } from '../commands/lookup';
 import type { Commands } from '../commands/lookup';
 
-const ourMaster: Connected = createClient(
+const ourMaster: ConnectedClient = createClient(
   -1 as ConnectionId,
   { ip: '', port: 0 },
   { id: 0, now: ZERO, isMaster: true },

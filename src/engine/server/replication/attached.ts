@@ -1,9 +1,9 @@
 // Our replicas: the clients that have asked for the stream. Source: server.slaves; replstateToString, replicationGetSlaveName.
 import type { Instant } from '../../kernel/time';
 import { unixTime } from '../persistence/clock';
-import type { AttachedReplica, Connected, ServerState } from '../state';
+import type { AttachedReplica, ConnectedClient, ServerState } from '../state';
 
-export interface AttachedClient extends Connected {
+export interface AttachedClient extends ConnectedClient {
   readonly replica: AttachedReplica;
 }
 
@@ -29,7 +29,7 @@ export function createAttachedReplica(now: Instant): AttachedReplica {
   };
 }
 
-export const isAttached = (client: Connected): client is AttachedClient =>
+export const isAttached = (client: ConnectedClient): client is AttachedClient =>
   client.replica !== null && client.replica.state !== 'handshake';
 
 /** Returns a server's attached replicas, in the order in which they connected. */

@@ -5,7 +5,7 @@ import { traitsOf } from '../../versions';
 import { readLong, readRange } from '../commands/integers';
 import { error } from '../reply';
 import type { Reply } from '../reply';
-import type { AttachedReplica, Connected, ServerState } from '../state';
+import type { AttachedReplica, ConnectedClient, ServerState } from '../state';
 import { createAttachedReplica, replicasOf } from './attached';
 import type { AttachedClient } from './attached';
 import { channelCapability } from './rdbChannel';
@@ -32,7 +32,7 @@ export const mainChannelOf = (
 /** Handles the options of REPLCONF that are about the two connections. */
 export function tellAboutChannel(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   option: string | undefined,
   value: string,
   out: Outbox,
@@ -63,11 +63,11 @@ function whyNoPartner(server: ServerState, id: number): Reply | null {
   return isWaiting ? null : error(`ERR Unrecognized RDB client id: ${id}`);
 }
 
-const MOST_UNPAIRED = 64; // a real server forgets them after a minute
+const MAX_UNPAIRED = 64; // a real server forgets them after a minute
 
 /** R34. Remembers a second connection that has been told where its copy ends, until its first one asks. */
-export function awaitPartner(server: ServerState, { id }: Connected): void {
-  server.unpaired = [...(server.unpaired ?? []), id].slice(-MOST_UNPAIRED);
+export function awaitPartner(server: ServerState, { id }: ConnectedClient): void {
+  server.unpaired = [...(server.unpaired ?? []), id].slice(-MAX_UNPAIRED);
 }
 
 export function pair(server: ServerState, replica: AttachedReplica): void {

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Parameters } from '../config/definitions';
 import type { Request, SnapshotMessage } from '../messages';
-import type { Sent } from '../testdata/servers';
+import type { SentMessage } from '../testdata/servers';
 import { createServers } from '../testdata/servers';
 
 type Servers = ReturnType<typeof createServers>;
@@ -19,7 +19,7 @@ function info(servers: Servers, n: number, field: string): string | undefined {
   return new RegExp(`^${field}:(.*)\r$`, 'm').exec(text)?.[1];
 }
 
-const parts = (sent: readonly Sent[], to: string): SnapshotMessage[] =>
+const snapshotChunks = (sent: readonly SentMessage[], to: string): SnapshotMessage[] =>
   sent.flatMap(({ to: receiver, message }) =>
     receiver === to && message.kind === 'snapshot' ? [message as SnapshotMessage] : [],
   );
@@ -45,7 +45,7 @@ describe('a copy from memory to the sockets', () => {
   test('[R15] comes in parts, which the replica counts', () => {
     const servers = copying();
     servers.run(250);
-    expect(parts(servers.sent, 'n2').map(({ file }) => file)).toEqual([null, null]);
+    expect(snapshotChunks(servers.sent, 'n2').map(({ file }) => file)).toEqual([null, null]);
     expect(info(servers, 2, 'master_sync_in_progress')).toBe('1');
     expect(info(servers, 2, 'master_sync_total_bytes')).toBe('0');
     expect(Number(info(servers, 2, 'master_sync_read_bytes'))).toBeGreaterThan(4000);
@@ -55,8 +55,8 @@ describe('a copy from memory to the sockets', () => {
     servers.run(500);
     expect(said(servers, 2, 'GET own')).toBeNull();
     expect(info(servers, 1, 'slave0')).toMatch(/state=online/);
-    const sum = parts(servers.sent, 'n2').reduce((bytes, { part }) => bytes + part, 0);
-    expect(parts(servers.sent, 'n2').at(-1)?.file?.bytes).toBe(sum);
+    const sum = snapshotChunks(servers.sent, 'n2').reduce((bytes, { part }) => bytes + part, 0);
+    expect(snapshotChunks(servers.sent, 'n2').at(-1)?.file?.bytes).toBe(sum);
   });
 
   test('[R15] that breaks off leaves the replica its old data, and begins anew', () => {
@@ -113,10 +113,10 @@ describe('a copy through the disk', () => {
   test('[R16] is a BGSAVE first, and then a file that begins with its size', () => {
     const servers = copying({ 'repl-diskless-sync': false });
     servers.run(250);
-    expect(parts(servers.sent, 'n2')).toEqual([]);
+    expect(snapshotChunks(servers.sent, 'n2')).toEqual([]);
     expect(info(servers, 2, 'master_sync_total_bytes')).toBe('-1');
     servers.run(500);
-    const [file] = parts(servers.sent, 'n2');
+    const [file] = snapshotChunks(servers.sent, 'n2');
     expect(file?.size).toBe(file?.part);
     expect(said(servers, 1, 'SET after 1')).toBe('OK');
     expect(info(servers, 1, 'rdb_saves')).toBe('1');
@@ -143,7 +143,7 @@ describe('a copy through the disk', () => {
     said(servers, 3, 'SET own 1');
     servers.follow(3, 1);
     servers.run(1000);
-    const [one, other] = ['n2', 'n3'].map((name) => parts(servers.sent, name).at(-1)?.file);
+    const [one, other] = ['n2', 'n3'].map((name) => snapshotChunks(servers.sent, name).at(-1)?.file);
     expect(one).toBe(other);
     expect([said(servers, 2, 'GET meanwhile'), said(servers, 3, 'GET meanwhile')]).toEqual(['1', '1']);
   });
@@ -154,7 +154,7 @@ describe('a copy through the disk', () => {
     said(servers, 3, 'SET own 1');
     servers.follow(3, 1);
     servers.run(400);
-    expect(parts(servers.sent, 'n3')).toEqual([]);
+    expect(snapshotChunks(servers.sent, 'n3')).toEqual([]);
     servers.run(1000);
     expect(said(servers, 3, 'DBSIZE')).toBe(10);
   });

@@ -2,9 +2,12 @@
 import { expect, test } from 'vitest';
 import type { Request } from '../messages';
 import { createServers } from '../testdata/servers';
-import type { Sent } from '../testdata/servers';
+import type { SentMessage } from '../testdata/servers';
 
-const asked = (sent: readonly Sent[], name: string): { readonly at: number; readonly text: string }[] =>
+const asked = (
+  sent: readonly SentMessage[],
+  name: string,
+): { readonly at: number; readonly text: string }[] =>
   sent
     .filter(({ from, message }) => from === name && message.kind === 'request')
     .map(({ at, message }) => ({ at, text: (message as Request).argv.join(' ') }));

@@ -6,7 +6,7 @@ import type { Change, Mark } from '../persistence/shapes';
 import type { ServerState } from '../state';
 
 /** W2. The most deletions on a replica that are remembered. Older ones are forgotten. */
-const MOST_ERASURES = 200;
+const MAX_ERASURES = 200;
 
 export const isLocalMark = ({ replid }: Mark): boolean => replid.includes('@');
 
@@ -48,7 +48,7 @@ function markErasure(server: ServerState, changes: readonly Change[]): void {
     changes.map(({ db, key, leaves }) => (leaves === 'noKeys' ? `${db}` : `${db} ${key}`)),
   );
   const erasure = { immutable: true, upTo: markOf(server), slots: [], deleted } as const;
-  const erased = [...server.erased, erasure].slice(-MOST_ERASURES);
+  const erased = [...server.erased, erasure].slice(-MAX_ERASURES);
   server.erased = erased;
   const { disk } = server.persistence;
   if (disk.rdb?.keys === 0 && disk.rdb.aside.offset === server.offset)

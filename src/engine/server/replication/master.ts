@@ -8,7 +8,7 @@ import { unixTime } from '../persistence/clock';
 import { SYNTAX_ERROR, refusal } from '../render';
 import { OK, error } from '../reply';
 import type { Reply } from '../reply';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { countGoodReplicas, createAttachedReplica, replicasOf } from './attached';
 import type { AttachedClient } from './attached';
 import { checkChild } from './children';
@@ -24,7 +24,7 @@ import { offersChannel, pairsAtOnce, tellAboutChannel } from './channels';
  */
 export function onReplconf(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   argv: readonly string[],
   out: Outbox,
   { tell = tellAboutItself, room = 0 } = {},
@@ -55,7 +55,7 @@ const isRelease = (text: string): boolean =>
 
 export function tellAboutItself(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   option: string | undefined,
   value: string,
   out: Outbox,
@@ -91,7 +91,7 @@ export function tellAboutItself(
 }
 
 /** R9, R10. Records a replica's acknowledgement. After a full copy, the first one starts the stream. */
-function onAck(server: ServerState, client: Connected, text: string, out: Outbox): void {
+function onAck(server: ServerState, client: ConnectedClient, text: string, out: Outbox): void {
   const { connection, replica } = client;
   const offset = parseLong(text);
   if (replica === null || replica.state === 'handshake' || offset === null) return;
@@ -104,14 +104,14 @@ function onAck(server: ServerState, client: Connected, text: string, out: Outbox
 }
 
 /** R36. Records the offset up to which a replica has synced its append-only file. */
-function onSynced({ replica }: Connected, text: string): void {
+function onSynced({ replica }: ConnectedClient, text: string): void {
   const offset = parseLong(text);
   if (replica !== null && offset !== null)
     replica.syncedOffset = Math.max(replica.syncedOffset ?? 0, Number(offset));
 }
 
 /** R9. Handles a replica's empty line, which shows that it is alive. */
-export function onNewline({ replica }: Connected, out: Outbox): void {
+export function onNewline({ replica }: ConnectedClient, out: Outbox): void {
   if (replica !== null) replica.ackAt = out.now;
 }
 

@@ -8,7 +8,7 @@ import { closeClient } from '../clients/forget';
 import { outputLimitOf } from '../config/parameters';
 import { note } from '../notes';
 import { unixTime } from '../persistence/clock';
-import type { AttachedReplica, Connected, ServerState } from '../state';
+import type { AttachedReplica, ConnectedClient, ServerState } from '../state';
 import { addressOf, replicasOf } from './attached';
 import type { AttachedClient } from './attached';
 import { BLOCK_BYTES } from './backlog';
@@ -16,7 +16,7 @@ import { BLOCK_BYTES } from './backlog';
 export const IN_SOCKETS = 3_900_000; // what the kernels of both sides keep of a stream that is not read (measured on Linux)
 export const SILENT = seconds(2); // a replica that reads has acknowledged something by then
 const LITTLE = 1_000_000;
-const BLOCK_FRAME = 64; // what the server keeps beside each block
+const BLOCK_OVERHEAD_BYTES = 64; // what the server keeps beside each block
 
 /**
  * R23. Closes the replicas whose output buffer is beyond its limit. Called by the cron, and whenever the
@@ -49,13 +49,13 @@ export function hardLimitOf({ parameters }: ServerState): number {
 export const isOver = (server: ServerState, since: Instant | null, most: number, now: Instant): boolean =>
   since !== null && unixTime(server, now) - unixTime(server, since) > most;
 
-interface Reached {
+interface ReachedLimit {
   readonly waiting: number;
   readonly limit: number;
   readonly seconds: number;
 }
 
-function drop(server: ServerState, client: AttachedClient, reached: Reached, out: Outbox): void {
+function drop(server: ServerState, client: AttachedClient, reached: ReachedLimit, out: Outbox): void {
   const address = client.replica.listeningPort === 0 ? client.from : addressOf(client);
   note(out, { type: 'outputLimitReached', replica: out.peerName(address), ...reached });
   server.statistics.overfull += 1;
@@ -78,7 +78,7 @@ function holdBack(replica: AttachedReplica): void {
  */
 export function outputBufferOf(
   server: ServerState,
-  { replica }: Connected,
+  { replica }: ConnectedClient,
   isTrusted = replica?.isOld === true,
 ): { readonly blocks: number; readonly bytes: number } {
   const { backlog, offset } = server;
@@ -92,7 +92,7 @@ export function outputBufferOf(
     blocks += 1;
     start -= backlog.sizes.at(-blocks) ?? BLOCK_BYTES;
   }
-  return { blocks, bytes: end - start + blocks * BLOCK_FRAME };
+  return { blocks, bytes: end - start + blocks * BLOCK_OVERHEAD_BYTES };
 }
 
 /** Whether the stream is kept for a replica in this state. Source: canFeedReplicaReplBuffer. */

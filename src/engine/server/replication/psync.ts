@@ -7,7 +7,7 @@ import { hasChild } from '../persistence/child';
 import { error, simple } from '../reply';
 import type { Reply } from '../reply';
 import { createReply } from '../resp';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { countGoodReplicas, createAttachedReplica, isAttached } from './attached';
 import type { AttachedClient } from './attached';
 import { backlogFrom } from './backlog';
@@ -31,7 +31,7 @@ interface SyncRequest {
 /** R5. Handles SYNC and PSYNC, and sends their answers itself. Returns an error, or null. */
 export function onSync(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   asked: SyncRequest | null,
   out: Outbox,
 ): Reply | null {
@@ -57,7 +57,7 @@ export function onSync(
  * R33, R34. Tells a replica to open a second connection for its copy. Redis 8 counts the first one as a
  * replica from now on, Valkey only when it asks again.
  */
-function askForChannel(server: ServerState, client: Connected, out: Outbox): null {
+function askForChannel(server: ServerState, client: ConnectedClient, out: Outbox): null {
   if (pairsAtOnce(server)) {
     attach(server, client, out).replica.state = 'waitChannel';
     if (server.backlog === null) startHistory(server, out);
@@ -68,7 +68,7 @@ function askForChannel(server: ServerState, client: Connected, out: Outbox): nul
 }
 
 /** Makes the client one of our replicas. */
-function attach(server: ServerState, client: Connected, out: Outbox): AttachedClient {
+function attach(server: ServerState, client: ConnectedClient, out: Outbox): AttachedClient {
   const replica = (client.replica ??= createAttachedReplica(out.now));
   server.replicas += 1;
   replica.ackAt = out.now;
@@ -81,7 +81,7 @@ function attach(server: ServerState, client: Connected, out: Outbox): AttachedCl
  */
 function continueStream(
   server: ServerState,
-  client: Connected,
+  client: ConnectedClient,
   replid: string,
   from: number,
   out: Outbox,

@@ -13,7 +13,7 @@ import { unixTime } from '../persistence/clock';
 import { replaceRdb } from '../persistence/disk';
 import { startLoading } from '../persistence/loading';
 import { countKeys } from '../persistence/rdbFile';
-import type { Loading, RdbFile } from '../persistence/shapes';
+import type { LoadingState, RdbFile } from '../persistence/shapes';
 import type { ServerState } from '../state';
 import { forgetSecondHistory } from './history';
 import { acknowledge, countAsClient, known, linkOf, loseMaster, masterName, onLinkUp } from './replica';
@@ -55,7 +55,7 @@ function beginFromSocket(
   how: 'swap' | 'flush',
   { format }: SnapshotMessage,
   out: Outbox,
-): Loading | null {
+): LoadingState | null {
   stopWriting(server, out);
   if (how === 'flush') leaveHistory(server, out);
   if (!readsFormat(server, format)) {
@@ -75,7 +75,7 @@ function beginFromSocket(
  */
 function endFromSocket(
   server: ServerState,
-  { held, overdue, socket }: Required<Loading>,
+  { held, overdue, socket }: Required<LoadingState>,
   file: RdbFile,
   out: Outbox,
 ): void {

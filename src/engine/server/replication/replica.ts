@@ -271,9 +271,9 @@ function onPsyncAnswer(
   awaitCopy(link, { replid, offset: Number(offset), bytes: aside.snapshotBytes ?? 0 }, out);
 }
 
-type Announced = Pick<NonNullable<MasterLink['transfer']>, 'replid' | 'offset' | 'bytes'>;
+type AnnouncedCopy = Pick<NonNullable<MasterLink['transfer']>, 'replid' | 'offset' | 'bytes'>;
 
-function awaitCopy(link: MasterLink, { replid, offset, bytes }: Announced, out: Outbox): void {
+function awaitCopy(link: MasterLink, { replid, offset, bytes }: AnnouncedCopy, out: Outbox): void {
   link.state = 'transfer';
   link.transfer = { replid, offset, bytes, size: -1, read: 0 };
   const causes = known(link.cause);

@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import type { Request, SnapshotMessage, StreamMessage } from '../messages';
 import { keyCount } from '..';
 import { createServers } from '../testdata/servers';
-import type { Sent } from '../testdata/servers';
+import type { SentMessage } from '../testdata/servers';
 
-const from = (sent: readonly Sent[], name: string, kind: string) =>
+const from = (sent: readonly SentMessage[], name: string, kind: string) =>
   sent.filter((flight) => flight.from === name && flight.message.kind === kind);
-const streams = (sent: readonly Sent[]) =>
+const streams = (sent: readonly SentMessage[]) =>
   from(sent, 'n1', 'stream').map(({ message }) => (message as StreamMessage).commands);
-const asked = (sent: readonly Sent[], name: string) =>
+const asked = (sent: readonly SentMessage[], name: string) =>
   from(sent, name, 'request').map(({ message }) => (message as Request).argv.join(' '));
 
 describe('the stream', () => {
@@ -18,7 +18,7 @@ describe('the stream', () => {
     expect([server(1).offset, server(2).offset]).toEqual([150, 100]);
     const [answer] = from(sent, 'n1', 'reply');
     const [write] = from(sent, 'n1', 'stream');
-    expect(sent.indexOf(answer as Sent)).toBeLessThan(sent.indexOf(write as Sent));
+    expect(sent.indexOf(answer as SentMessage)).toBeLessThan(sent.indexOf(write as SentMessage));
     expect(write?.message.bytes).toBe(23 + 27); // SELECT 0 comes before the first write of a history
     run(1);
     expect(server(2).offset).toBe(150);
@@ -202,7 +202,7 @@ describe('a new replica', () => {
     });
     expect(up).toMatchObject({ type: 'replicaLinkUp', causes: [2] });
     const [snapshot] = from(sent, 'n1', 'snapshot');
-    const { part } = (snapshot as Sent).message as SnapshotMessage;
+    const { part } = (snapshot as SentMessage).message as SnapshotMessage;
     expect(part).toBeGreaterThan(100_000);
     const read = part / 100 + 2 * keyCount(server(2)); // D11
     expect((up?.at ?? 0) - (copied?.at ?? 0)).toBeCloseTo(part / 100 + read, -1);

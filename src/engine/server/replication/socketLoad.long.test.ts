@@ -4,11 +4,11 @@ import { create } from '../..';
 import { violationsOf } from '../../checkers';
 import { atRest } from '../../checkers/rest';
 import { watched } from '../../checkers/testdata/watched';
-import type { Watched } from '../../checkers/testdata/watched';
+import type { CheckedRun } from '../../checkers/testdata/watched';
 import { keyCount } from '../keyspace/slots';
 
 /** n4 has fallen behind n1's backlog, and is in the middle of a copy. */
-function copying(version: string, how: string): Watched {
+function copying(version: string, how: string): CheckedRun {
   const parameters = {
     'repl-diskless-load': how,
     'repl-diskless-sync-delay': '0',

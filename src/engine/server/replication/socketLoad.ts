@@ -6,7 +6,7 @@ import type { Duration } from '../../kernel/time';
 import { keyCount } from '../keyspace/slots';
 import { LOADING_TIMER, holdBack } from '../persistence/loading';
 import { takeRdb } from '../persistence/rdbFile';
-import type { Loading } from '../persistence/shapes';
+import type { LoadingState } from '../persistence/shapes';
 import type { ServerState } from '../state';
 import { isMasterLink, linkOf, loseMaster, showLife } from './replica';
 
@@ -21,7 +21,7 @@ export function socketLoadOf(server: ServerState): 'swap' | 'flush' | null {
  * R39. Begins the state of loading a copy from the socket. Until the last byte has come, memory has only what
  * the server has kept.
  */
-export function startSocketLoad(server: ServerState, how: 'swap' | 'flush', out: Outbox): Loading {
+export function startSocketLoad(server: ServerState, how: 'swap' | 'flush', out: Outbox): LoadingState {
   const { transfer } = linkOf(server);
   const isAsync = how === 'swap' && transfer?.replid === server.replid;
   server.persistence.loading = {
@@ -51,7 +51,7 @@ export function awaitMore({ parameters }: ServerState, out: Outbox): void {
  */
 export function handleWhileArriving(
   server: ServerState,
-  loading: Loading,
+  loading: LoadingState,
   input: Input,
   out: Outbox,
   handle: (input: Input) => void,

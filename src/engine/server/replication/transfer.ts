@@ -23,7 +23,7 @@ import { sendToReplica } from '../diagnosis/usage';
 
 /** R10. 100 MB/s, a copy between two machines of one rack; Redis sets no limit (ours). */
 export const BYTES_PER_US = 100;
-const PART = microseconds(100_000); // this much time of the transfer is one message
+const CHUNK_US = microseconds(100_000); // this much time of the transfer is one message
 export const SOCKETS_TIMER = 'copy';
 export const FILE_TIMER = 'bulk';
 const EOF_MARK_BYTES = 40;
@@ -85,7 +85,7 @@ export function startCopy(server: ServerState, out: Outbox): void {
     file.bytes / BYTES_PER_US + file.keys * Math.max(0, server.parameters['rdb-key-save-delay']),
   );
   fork(server, { type: 'rdb', target: 'replicas', file, takes }, out);
-  setPartTimer(SOCKETS_TIMER, 0, after(out.now, takes), out);
+  setChunkTimer(SOCKETS_TIMER, 0, after(out.now, takes), out);
 }
 
 /** R16. Lets a late replica join a copy that goes to the disk, if another one waits for the same file. */
@@ -130,8 +130,8 @@ function beginCopy(server: ServerState, client: AttachedClient, file: RdbFile, o
   out.send(connection, reply);
 }
 
-const setPartTimer = (timer: string, key: number, end: Instant, out: Outbox): void => {
-  const next = after(out.now, PART);
+const setChunkTimer = (timer: string, key: number, end: Instant, out: Outbox): void => {
+  const next = after(out.now, CHUNK_US);
   out.setTimer(timer, key, next < end ? next : end);
 };
 
@@ -148,10 +148,10 @@ export function onSocketsTimer(server: ServerState, out: Outbox): void {
   // Nobody is left to write to. The child learns it when it writes, which it does piece by piece.
   if (readers.length === 0 && written >= PIECE) return killSave(server);
   for (const { connection, replica } of readers) {
-    sendToReplica(server, connection, createPart(replica, file, { upTo: written, isLast, size: null }), out);
+    sendToReplica(server, connection, createChunk(replica, file, { upTo: written, isLast, size: null }), out);
     replica.sent = written;
   }
-  if (!isLast) setPartTimer(SOCKETS_TIMER, 0, endsAt, out);
+  if (!isLast) setChunkTimer(SOCKETS_TIMER, 0, endsAt, out);
 }
 
 /** R16. Sends the next piece of dump.rdb to one replica, which is online after the last byte. */
@@ -160,11 +160,11 @@ export function onFileTimer(server: ServerState, key: number, out: Outbox): void
   if (client === undefined || !isAttached(client) || client.replica.file === null) return;
   const { replica, connection } = client;
   const file = client.replica.file;
-  const upTo = Math.min(file.bytes, replica.sent + PART * BYTES_PER_US);
+  const upTo = Math.min(file.bytes, replica.sent + CHUNK_US * BYTES_PER_US);
   const isLast = upTo === file.bytes;
-  sendToReplica(server, connection, createPart(replica, file, { upTo, isLast, size: file.bytes }), out);
+  sendToReplica(server, connection, createChunk(replica, file, { upTo, isLast, size: file.bytes }), out);
   replica.sent = upTo;
-  if (!isLast) return setPartTimer(FILE_TIMER, key, fileEnd(file, upTo, out), out);
+  if (!isLast) return setChunkTimer(FILE_TIMER, key, fileEnd(file, upTo, out), out);
   putOnline(server, client, out);
   sendHeldStream(server, connection, replica, out);
 }
@@ -172,17 +172,17 @@ export function onFileTimer(server: ServerState, key: number, out: Outbox): void
 const fileEnd = ({ bytes }: RdbFile, sent: number, out: Outbox): Instant =>
   after(out.now, microseconds((bytes - sent) / BYTES_PER_US));
 
-interface Part {
+interface SnapshotChunk {
   readonly upTo: number;
   readonly isLast: boolean;
   /** The size as announced before the first byte. Null if an end mark follows instead. */
   readonly size: number | null;
 }
 
-function createPart(
+function createChunk(
   { sent, withoutKeys }: AttachedReplica,
   file: RdbFile,
-  { upTo, isLast, size }: Part,
+  { upTo, isLast, size }: SnapshotChunk,
 ): SnapshotMessage {
   const part = upTo - sent;
   const frame = (sent === 0 ? 8 : 0) + (isLast && size === null ? EOF_MARK_BYTES : 0);
@@ -222,12 +222,12 @@ export function onCopyDone(server: ServerState, child: Child, out: Outbox): void
       // On a busy server, the cron can come before the overdue timer of the last part.
       const rest = { upTo: child.file.bytes, isLast: true, size: null };
       if (!isMain && replica.sent < rest.upTo)
-        sendToReplica(server, connection, createPart(replica, child.file, rest), out);
+        sendToReplica(server, connection, createChunk(replica, child.file, rest), out);
       putOnline(server, client, out);
       replica.startsOnAck = !isMain;
     } else {
       replica.state = 'sendBulk';
-      setPartTimer(FILE_TIMER, connection, fileEnd(child.file, 0, out), out);
+      setChunkTimer(FILE_TIMER, connection, fileEnd(child.file, 0, out), out);
     }
   }
 }

@@ -3,7 +3,7 @@
 import { traitsOf } from '../../versions';
 import type { ChangeList } from '../../versions';
 import { command } from '../commands/table';
-import type { Call, Command, Reported } from '../commands/table';
+import type { Call, Command, ReportContext } from '../commands/table';
 import { verbatim } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
@@ -25,7 +25,7 @@ interface Section {
   readonly usual: boolean;
   /** Only the versions with this list have it. */
   readonly since?: ChangeList;
-  lines(reported: Reported): readonly string[];
+  lines(reported: ReportContext): readonly string[];
 }
 
 const section = (title: string, lines: Section['lines'], usual = true): Section => ({
@@ -85,7 +85,7 @@ function info(call: ServerCall): Reply {
   return verbatim(text);
 }
 
-export const infoText = (reported: Reported, words: readonly string[]): string =>
+export const infoText = (reported: ReportContext, words: readonly string[]): string =>
   sections
     .filter(
       ({ since }) => since === undefined || traitsOf(reported.process.server).changeLists.includes(since),

@@ -1,10 +1,10 @@
 // # Memory of INFO. Source: SPEC C10, K25; genRedisInfoString. Boundary: memory.ts estimates.
-import type { Reported } from '../commands/table';
+import type { ReportContext } from '../commands/table';
 import { humanBytes } from './figures';
 import { memoryUse } from './memory';
 import { longestOutputBuffer } from '../replication/outputLimits';
 
-export function memoryLines({ process: { server } }: Reported): readonly string[] {
+export function memoryLines({ process: { server } }: ReportContext): readonly string[] {
   const { maxmemory } = server.parameters;
   const { total: counted, startup, backlog, clients, dataset } = memoryUse(server);
   const forReplicas = Math.max(0, longestOutputBuffer(server) - server.parameters['repl-backlog-size']);

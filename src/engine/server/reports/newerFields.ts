@@ -5,28 +5,28 @@ import { traitsOf } from '../../versions';
 import type { ChangeList } from '../../versions';
 import { pausedNow } from '../clients/pause';
 import type { SlowCount } from '../clients/shapes';
-import type { Reported } from '../commands/table';
+import type { ReportContext } from '../commands/table';
 import { identityOf } from '../identity';
 import { unixTime } from '../persistence/clock';
-import type { Connected, ServerState } from '../state';
+import type { ConnectedClient, ServerState } from '../state';
 import { inSeconds } from './usage';
 
 /** By the name of a field: the lines that take its place, given its value. */
-type Changes = Readonly<Record<string, (line: string, reported: Reported) => readonly string[]>>;
+type Changes = Readonly<Record<string, (line: string, reported: ReportContext) => readonly string[]>>;
 type Change = Changes[string];
 
 const followedBy =
-  (lines: (server: ServerState, now: Reported['out']['now']) => readonly string[]): Change =>
+  (lines: (server: ServerState, now: ReportContext['out']['now']) => readonly string[]): Change =>
   (line, { process, out }) => [line, ...lines(process.server, out.now)];
 
 const zeros = (names: string): string[] => names.split(' ').map((name) => `${name}:0`);
 const followedByZeros = (names: string): Change => followedBy(() => zeros(names));
 
-const countOf = ({ clients }: ServerState, holds: (client: Connected) => boolean): number =>
+const countOf = ({ clients }: ServerState, holds: (client: ConnectedClient) => boolean): number =>
   [...clients.values()].filter(holds).length;
 
 /** Whether a client waits in XREADGROUP, which also ends when its key goes. */
-const awaitsGroup = (client: Connected | undefined): boolean =>
+const awaitsGroup = (client: ConnectedClient | undefined): boolean =>
   client?.blocked?.type === 'keys' && client.blocked.awaited === 'group';
 
 const keyLines = ({ watched, blocking, clients }: ServerState): string[] => [
@@ -175,7 +175,7 @@ const changes: Readonly<Record<ChangeList, Changes>> = { both, redis, valkey };
 const nameOf = (line: string): string => /^(?:db(?=\d+:)|cmdstat(?=_)|[^:]*)/.exec(line)?.[0] ?? '';
 
 /** U6. The lines of a section of 7.0, as the server's own version prints them. */
-export const inOwnVersion = (lines: readonly string[], reported: Reported): readonly string[] =>
+export const inOwnVersion = (lines: readonly string[], reported: ReportContext): readonly string[] =>
   traitsOf(reported.process.server).changeLists.reduce(
     (before, list) => before.flatMap((line) => changes[list][nameOf(line)]?.(line, reported) ?? [line]),
     lines,

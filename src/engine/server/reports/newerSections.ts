@@ -1,12 +1,12 @@
 // The sections of INFO that 7.0 lacks or leaves empty. Source: SPEC U6; real servers. Boundary: info.ts says who has which.
 import { traitsOf } from '../../versions';
 import { countClients } from '../clients/client';
-import type { Reported } from '../commands/table';
+import type { ReportContext } from '../commands/table';
 import { entriesIn } from '../keyspace/dataset';
 import { collectionLength, typeOf } from '../keyspace/value';
 import type { TypeName } from '../keyspace/value';
 
-type Lines = (reported: Reported) => readonly string[];
+type Lines = (reported: ReportContext) => readonly string[];
 
 export const moduleLines: Lines = ({ process }) =>
   [traitsOf(process.server).builtInModule ?? []]

@@ -5,7 +5,7 @@ import { secondsInChild } from '../persistence/child';
 import { unixTime } from '../persistence/clock';
 import { KEYS_PER_REPORT } from '../persistence/disk';
 import { isLoadingAside } from '../persistence/loading';
-import type { Child, Loading, Persistence } from '../persistence/shapes';
+import type { Child, LoadingState, Persistence } from '../persistence/shapes';
 import type { ServerState } from '../state';
 
 export function persistenceLines(server: ServerState, now: Instant): string[] {
@@ -74,7 +74,11 @@ const appendOnlyLines = ({ aof, rewriteScheduled }: Persistence): string[] => [
   `aof_delayed_fsync:${aof.delayedSyncs}`,
 ];
 
-function loadingLines({ bytes, loaded, startedAt }: Loading, server: ServerState, now: Instant): string[] {
+function loadingLines(
+  { bytes, loaded, startedAt }: LoadingState,
+  server: ServerState,
+  now: Instant,
+): string[] {
   const elapsed = unixTime(server, now) - unixTime(server, startedAt);
   const eta = elapsed === 0 ? 1 : Math.floor((elapsed * (bytes === 0 ? 1 : bytes - loaded)) / (loaded + 1));
   return [

@@ -65,8 +65,9 @@ function channelWords(
  * Returns the memory of a buffer with so many bytes. It grows by blocks, which hold a little less than they
  * take.
  */
-const inBlocks = (bytes: number, block: number): number => Math.ceil(bytes / (block - BLOCK_FRAME)) * block;
-const BLOCK_FRAME = 24;
+const inBlocks = (bytes: number, block: number): number =>
+  Math.ceil(bytes / (block - BLOCK_OVERHEAD_BYTES)) * block;
+const BLOCK_OVERHEAD_BYTES = 24;
 
 /** R35. The stream that a replica keeps during a copy. */
 function bufferLines(server: ServerState, { earlyBytes, attempts, allAttempts }: MasterLink): string[] {

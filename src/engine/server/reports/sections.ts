@@ -4,12 +4,12 @@ import { traitsOf } from '../../versions';
 import { toMs } from '../../kernel/time';
 import { countClients, countExports } from '../clients/client';
 import { keysIn } from '../keyspace/dataset';
-import type { Reported } from '../commands/table';
+import type { ReportContext } from '../commands/table';
 import type { ServerState } from '../state';
 import { secondsAgo } from './figures';
 import { countHidden } from '../keyspace/imports';
 
-type Lines = (reported: Reported) => readonly string[];
+type Lines = (reported: ReportContext) => readonly string[];
 
 /**
  * C10. Returns a server's pid. Outside the lab it is new at every start, and beyond every real one: Linux

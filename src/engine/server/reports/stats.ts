@@ -1,11 +1,11 @@
 // The counters of INFO: # Stats, # Commandstats, # Errorstats, # Latencystats. Source: SPEC C10, C61; genRedisInfoString.
 // Counters of things that are not simulated (defragmentation, eviction of clients, several threads) stay 0.
-import type { Reported } from '../commands/table';
+import type { ReportContext } from '../commands/table';
 import { reachOf } from '../clients/statistics';
 import type { ServerState } from '../state';
 import { trafficLines } from './usage';
 
-type Lines = (reported: Reported) => readonly string[];
+type Lines = (reported: ReportContext) => readonly string[];
 
 export const statsLines: Lines = (reported) => [
   `total_connections_received:${reported.process.server.connectionsReceived}`,

@@ -10,13 +10,13 @@ import type { ServerState } from '../state';
 import { record, untilZero, valueOf, withoutLineEnds } from './convert';
 import { costs, stepsPerMicrosecond } from './limits';
 import { sha1 } from './sha1';
-import type { Running } from './running';
+import type { RunningScript } from './running';
 import { formatShortest } from '../collections/doubles';
 
 interface Host {
   readonly lua: Lua;
   readonly server: ServerState;
-  readonly running: Running;
+  readonly running: RunningScript;
   /** Microseconds of the run. */
   readonly now: number;
   readonly carryOut: (argv: readonly string[]) => Reply;

@@ -2,7 +2,7 @@
 // Boundary: the state has the texts. What is compiled from them is kept beside it, and can always be made again.
 import { compile, createLasting } from '../../lua';
 import type { Program } from '../../lua';
-import type { Found } from '../commands/lookup';
+import type { FoundCommand } from '../commands/lookup';
 import { splitArguments } from '../quoting';
 import { refusal } from '../render';
 import { error } from '../reply';
@@ -100,10 +100,10 @@ export const runsScript = (name: string): boolean => name.startsWith('eval');
 
 /** J5. The command as the checks see it: a shebang says whether it writes, needs memory, and accepts stale data. */
 export function asDeclared<P extends ServerProcess>(
-  found: Found<P>,
+  found: FoundCommand<P>,
   server: ServerState,
   argv: readonly string[],
-): Found<P> {
+): FoundCommand<P> {
   if (!runsScript(found.name)) return found;
   const [, given = ''] = argv;
   const declared = found.name.startsWith('evalsha')

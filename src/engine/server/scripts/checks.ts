@@ -2,7 +2,7 @@
 // Boundary: EVAL itself has passed commands/checks.ts. Nothing is evicted here.
 import { mayReplicate, queryOf } from '../commands/checks';
 import { findCommand, hasFlag, isReply, keysOf, wrongNumber } from '../commands/lookup';
-import type { Found } from '../commands/lookup';
+import type { FoundCommand } from '../commands/lookup';
 import type { Call } from '../commands/table';
 import type { Deployment } from '../deployment';
 import { keySlot } from '../keyspace/slot';
@@ -11,7 +11,7 @@ import { lacksReplicas } from '../replication/attached';
 import { error } from '../reply';
 import type { Reply } from '../reply';
 import type { ServerProcess, ServerState } from '../state';
-import type { Running } from './running';
+import type { RunningScript } from './running';
 import type { Script } from './shapes';
 import { traitsOf } from '../../versions';
 import { identityOf } from '../identity';
@@ -44,10 +44,10 @@ export interface Setting<P extends ServerProcess> {
   slot?: number;
 }
 
-interface Asked<P extends ServerProcess> {
+interface ScriptCheckContext<P extends ServerProcess> {
   readonly call: Call<P>;
-  readonly found: Found<P>;
-  readonly running: Running;
+  readonly found: FoundCommand<P>;
+  readonly running: RunningScript;
   readonly setting: Setting<P>;
 }
 
@@ -59,7 +59,7 @@ export function unknownInScript(server: ServerState, said: Reply): Reply {
 }
 
 /** J4. The first refusal in Redis's order, or null. */
-export function refuseInScript<P extends ServerProcess>(asked: Asked<P>): Reply | null {
+export function refuseInScript<P extends ServerProcess>(asked: ScriptCheckContext<P>): Reply | null {
   const { call, found, running } = asked;
   const { server } = call.process;
   if (wrongNumber(found, call.argv)) return error(traitsOf(server).scriptErrors.wrongArity);
@@ -84,7 +84,7 @@ function refuseFirstWrite<P extends ServerProcess>({
   found,
   running,
   setting,
-}: Asked<P>): Reply | null {
+}: ScriptCheckContext<P>): Reply | null {
   const { server } = call.process;
   if (hasFlag(found, 'write')) {
     if (server.master !== null && server.parameters['replica-read-only']) return READONLY_REPLICA;
@@ -98,7 +98,7 @@ function refuseFirstWrite<P extends ServerProcess>({
  * J4. Returns an error if a script's command has keys that are not served here. A script cannot be
  * redirected, since it may have written already.
  */
-function refuseKeys<P extends ServerProcess>(asked: Asked<P>): Reply | null {
+function refuseKeys<P extends ServerProcess>(asked: ScriptCheckContext<P>): Reply | null {
   const { call, found, running, setting } = asked;
   const { deployment } = setting;
   const { scriptErrors } = traitsOf(call.process.server);
@@ -119,7 +119,11 @@ function refuseKeys<P extends ServerProcess>(asked: Asked<P>): Reply | null {
 }
 
 /** The keys of the script, or of the whole transaction that it is part of. */
-const declaredKeys = <P extends ServerProcess>({ call, running, setting }: Asked<P>): readonly string[] =>
+const declaredKeys = <P extends ServerProcess>({
+  call,
+  running,
+  setting,
+}: ScriptCheckContext<P>): readonly string[] =>
   running.caller.transaction?.queue.flatMap(({ argv }) => {
     const found = findCommand(setting.deployment, call.process.server, argv);
     return isReply(found) ? [] : keysOf(found.command, argv);

@@ -5,7 +5,7 @@ import { Halt } from '../../lua';
 import { countRefusal } from '../clients/statistics';
 import { adopt, createCall } from '../commands/call';
 import { findCommand, hasFlag, isReply, keysOf } from '../commands/lookup';
-import type { Found } from '../commands/lookup';
+import type { FoundCommand } from '../commands/lookup';
 import type { Call } from '../commands/table';
 import { NULL } from '../reply';
 import type { Reply } from '../reply';
@@ -13,9 +13,9 @@ import type { ServerProcess, ServerState } from '../state';
 import { refuseInScript, unknownInScript } from './checks';
 import type { Setting } from './checks';
 import { costs, stepsAhead, storedBytes } from './limits';
-import type { Running } from './running';
+import type { RunningScript } from './running';
 
-type Run<P extends ServerProcess> = (call: Call<P>, found: Found<P>) => Reply | null;
+type Run<P extends ServerProcess> = (call: Call<P>, found: FoundCommand<P>) => Reply | null;
 
 const NOT_SIMULATED = /^ERR .{1,80} is not simulated/;
 
@@ -52,7 +52,7 @@ export const commandsOfScripts =
   };
 
 /** J6. Keeps the latest changes from the replicas. The deletions of expired keys come before them, and are still sent. */
-function withhold({ propagating }: ServerState, from: number, { toFile }: Running): void {
+function withhold({ propagating }: ServerState, from: number, { toFile }: RunningScript): void {
   for (const change of propagating.splice(from))
     if (toFile && !change.only) propagating.push({ ...change, only: 'file' });
 }

@@ -13,7 +13,7 @@ import { programOf, scriptsOf } from './cache';
 import { Answer, failureOf, untilZero } from './convert';
 import type { Failure } from './convert';
 import { longestError, stepsPerMicrosecond } from './limits';
-import type { Running } from './running';
+import type { RunningScript } from './running';
 import type { Script } from './shapes';
 import { traitsOf } from '../../versions';
 import { formatDouble, formatShortest } from '../collections/doubles';
@@ -42,7 +42,7 @@ export function runScript(call: ServerCall, { name, script, keys, args }: Order)
   if (waitsForCallersWrite) client.writeOffset = caller.writeOffset;
   const isReadOnly = name.endsWith('_ro') || script.flags?.includes('no-writes') === true;
   const lua = new Lua(scriptsOf(server).lasting);
-  const running: Running = {
+  const running: RunningScript = {
     meter: lua.meter,
     script,
     caller,

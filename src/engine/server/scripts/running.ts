@@ -1,17 +1,17 @@
 // The script that runs. Source: scriptRunCtx. Boundary: types only.
 import type { Meter } from '../../lua';
-import type { Connected } from '../state';
+import type { ConnectedClient } from '../state';
 import type { Script } from './shapes';
 
 /**
  * The state of the script that is running. A script runs within one event, so this is never part of the run's
  * state.
  */
-export interface Running {
+export interface RunningScript {
   readonly script: Script;
   /** The client that has sent the script, and the one in whose name its commands run. */
-  readonly caller: Connected;
-  readonly client: Connected;
+  readonly caller: ConnectedClient;
+  readonly client: ConnectedClient;
   readonly meter: Meter;
   readonly keys: readonly string[];
   readonly isReadOnly: boolean;

@@ -1,5 +1,5 @@
 // What a server keeps of scripts. Source: luaCtx, luaScript. Boundary: types only.
-import type { Lasting } from '../../lua';
+import type { PersistentLuaState } from '../../lua';
 
 export type ScriptFlag = 'no-writes' | 'allow-oom' | 'allow-stale' | 'no-cluster' | 'allow-cross-slot-keys';
 
@@ -18,5 +18,5 @@ export interface Scripts {
   readonly bySha: Map<string, Script>;
   /** J9. Those that may be evicted, the least recently used first. */
   readonly evictable: Set<string>;
-  readonly lasting: Lasting;
+  readonly lasting: PersistentLuaState;
 }

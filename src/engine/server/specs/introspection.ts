@@ -46,26 +46,26 @@ function shownKeySpec({ flags, begin, find, notes }: KeySpec): Reply {
 function shownBegin(begin: KeySpec['begin']): Reply {
   switch (begin.type) {
     case 'index':
-      return shownPart('index', { index: begin.index });
+      return keySpecStepReply('index', { index: begin.index });
     case 'keyword':
-      return shownPart('keyword', { keyword: begin.keyword, startfrom: begin.startFrom });
+      return keySpecStepReply('keyword', { keyword: begin.keyword, startfrom: begin.startFrom });
     case 'unknown':
-      return shownPart('unknown', {});
+      return keySpecStepReply('unknown', {});
   }
 }
 
 function shownFind(find: KeySpec['find']): Reply {
   switch (find.type) {
     case 'range':
-      return shownPart('range', { lastkey: find.last, keystep: find.step, limit: find.limit });
+      return keySpecStepReply('range', { lastkey: find.last, keystep: find.step, limit: find.limit });
     case 'keynum':
-      return shownPart('keynum', { keynumidx: 0, firstkey: 1, keystep: find.step });
+      return keySpecStepReply('keynum', { keynumidx: 0, firstkey: 1, keystep: find.step });
     case 'unknown':
-      return shownPart('unknown', {});
+      return keySpecStepReply('unknown', {});
   }
 }
 
-function shownPart(type: string, spec: Readonly<Record<string, number | string>>): Reply {
+function keySpecStepReply(type: string, spec: Readonly<Record<string, number | string>>): Reply {
   const values = Object.entries(spec).map(
     ([name, value]) => [bulk(name), typeof value === 'string' ? bulk(value) : integer(value)] as const,
   );

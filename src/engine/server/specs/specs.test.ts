@@ -6,16 +6,16 @@ import { readSpec } from './parse';
 import type { CommandSpec, KeySpec } from './parse';
 
 /** What 7.0.15 answered to COMMAND: name, arity, flags, first key, last key, step, categories, tips, keys, subcommands. */
-type Recorded = readonly [
+type RecordedCommandInfo = readonly [
   ...(readonly [name: string, arity: number, flags: readonly string[]]),
   ...(readonly [first: number, last: number, step: number]),
   ...(readonly [categories: readonly string[], tips: readonly string[], keySpecs: readonly unknown[]]),
-  subcommands: readonly Recorded[],
+  subcommands: readonly RecordedCommandInfo[],
 ];
 const recorded = readFileSync(new URL('testdata/command.txt', import.meta.url), 'utf8')
   .trim()
   .split('\n')
-  .map((line) => JSON.parse(line) as Recorded);
+  .map((line) => JSON.parse(line) as RecordedCommandInfo);
 
 const shown = (spec: CommandSpec): unknown => [
   spec.name,

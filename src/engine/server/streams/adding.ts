@@ -7,7 +7,7 @@ import { storeValue } from '../keyspace/changes';
 import { notify } from '../keyspace/events';
 import { itemAt } from '../keyspace/sequence';
 import { EMPTY_STREAM, append, trim } from '../keyspace/stream';
-import type { NodeLimits, Stream, Trimming } from '../keyspace/stream';
+import type { NodeLimits, Stream, TrimOptions } from '../keyspace/stream';
 import { MAX_ID, MIN_ID, idAfter, idOf, idText, msOf, parseId } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
 import { SYNTAX_ERROR, WRONGTYPE, notSimulated, wrongArity } from '../render';
@@ -38,7 +38,7 @@ function nodeLimits({ process: { server } }: ServerCall): NodeLimits {
 }
 
 interface Options {
-  keep: Trimming['keep'] | null;
+  keep: TrimOptions['keep'] | null;
   /** Where that stands among the arguments. */
   keepAt: number;
   isApproximate: boolean;

@@ -5,7 +5,7 @@ import type { Command } from '../commands/table';
 import { itemAt } from '../keyspace/sequence';
 import { entryOf } from '../keyspace/stream';
 import { findKeyed, indexOfKey, withPending, withoutPending } from '../keyspace/streamGroups';
-import type { Pending } from '../keyspace/stream';
+import type { PendingEntry } from '../keyspace/stream';
 import { MIN_ID, parseId } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
 import { SYNTAX_ERROR, refusal } from '../render';
@@ -36,12 +36,12 @@ const claimOf = (call: ServerCall): Claim => ({
   onlyIds: false,
 });
 
-const hasWaited = ({ call }: OpenGroup, { deliveredAt }: Pending, idle: number): boolean =>
+const hasWaited = ({ call }: OpenGroup, { deliveredAt }: PendingEntry, idle: number): boolean =>
   idle <= 0 || nowOf(call) - deliveredAt >= idle;
 
 function take(
   open: OpenGroup,
-  held: Pending,
+  held: PendingEntry,
   { consumer, deliveredAt, deliveries: given, onlyIds }: Claim,
 ): void {
   const deliveries = given >= 0 ? given : held.deliveries + (onlyIds ? 0 : 1);
@@ -53,7 +53,7 @@ function take(
 }
 
 /** Drops a pending entry that has been deleted from the stream meanwhile. */
-function drop(open: OpenGroup, held: Pending): void {
+function drop(open: OpenGroup, held: PendingEntry): void {
   tellClaim(open, held);
   open.group = withoutPending(open.group, held.key);
   open.call.process.server.dirty += 1;

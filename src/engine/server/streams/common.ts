@@ -5,7 +5,7 @@ import { databaseOf } from '../keyspace/changes';
 import { putEntry } from '../keyspace/dataset';
 import { unixTimeMs } from '../keyspace/expiry';
 import type { IdRange, Stream, StreamEntry } from '../keyspace/stream';
-import { MAX_ID, MAX_PART, MIN_ID, idAfter, idBefore, idText, parseId } from '../keyspace/streamId';
+import { MAX_ID, MAX_ID_NUMBER, MIN_ID, idAfter, idBefore, idText, parseId } from '../keyspace/streamId';
 import type { StreamId } from '../keyspace/streamId';
 import { refusal } from '../render';
 import { array, bulk, error } from '../reply';
@@ -41,7 +41,7 @@ export const parseBound = (text: string, missingSeq = 0n): StreamId | null =>
 
 /** Parses one end of a range. `(` leaves the id itself out. */
 export function readEnd(text: string, end: 'start' | 'end'): StreamId | Reply {
-  const missingSeq = end === 'start' ? 0n : MAX_PART;
+  const missingSeq = end === 'start' ? 0n : MAX_ID_NUMBER;
   if (!text.startsWith('(')) return parseBound(text, missingSeq) ?? INVALID_ID;
   const id = parseId(text.slice(1), missingSeq);
   if (id === null) return INVALID_ID;

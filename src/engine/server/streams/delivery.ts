@@ -2,7 +2,7 @@
 // Source: SPEC K63, K66; streamPropagateXCLAIM, streamPropagateGroupID, streamCreateConsumer.
 import { readTyped } from '../commands/typed';
 import { notify } from '../keyspace/events';
-import type { ConsumerGroup, Pending, Stream } from '../keyspace/stream';
+import type { ConsumerGroup, PendingEntry, Stream } from '../keyspace/stream';
 import { findKeyed, withConsumerSeen, withGroup } from '../keyspace/streamGroups';
 import { idText } from '../keyspace/streamId';
 import { WRONGTYPE, refusal } from '../render';
@@ -51,7 +51,10 @@ export const tell = ({ call }: OpenGroup, argv: readonly string[]): void =>
  * K66. Propagates a pending entry as XCLAIM. If the entry is deleted, the replica drops it from the pending
  * ones.
  */
-export function tellClaim(open: OpenGroup, { key: id, consumer, deliveredAt, deliveries }: Pending): void {
+export function tellClaim(
+  open: OpenGroup,
+  { key: id, consumer, deliveredAt, deliveries }: PendingEntry,
+): void {
   const { key, group } = open;
   const delivery = ['TIME', String(deliveredAt), 'RETRYCOUNT', String(deliveries)];
   tell(open, [

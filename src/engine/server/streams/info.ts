@@ -6,7 +6,7 @@ import { readTyped } from '../commands/typed';
 import { itemsOf, slice } from '../keyspace/sequence';
 import type { Sequence } from '../keyspace/sequence';
 import { EVERY_ID, entriesBetween, firstEntry, firstIdOf, lastEntry, radixNodes } from '../keyspace/stream';
-import type { ConsumerGroup, Pending, Stream } from '../keyspace/stream';
+import type { ConsumerGroup, PendingEntry, Stream } from '../keyspace/stream';
 import { findKeyed, lagOf } from '../keyspace/streamGroups';
 import { WRONGTYPE } from '../render';
 import { array, bulk, integer, map } from '../reply';
@@ -43,7 +43,7 @@ const idempotenceOf = ({ parameters: { kept } }: ServerState): Fields => ({
   'iids-duplicates': 0,
 });
 
-const figuresOf = (stream: Stream, { process: { server } }: ServerCall): Fields => ({
+const summaryFieldsOf = (stream: Stream, { process: { server } }: ServerCall): Fields => ({
   length: stream.length,
   'radix-tree-keys': stream.nodes.length,
   'radix-tree-nodes': radixNodes(stream),
@@ -56,7 +56,7 @@ const figuresOf = (stream: Stream, { process: { server } }: ServerCall): Fields 
 
 function fullGroup(stream: Stream, group: ConsumerGroup, most: number, call: ServerCall): Reply {
   const { seesIdleConsumers, hasRedis8Streams } = traitsOf(call.process.server);
-  const pendingOf = (pending: Sequence<Pending>, namesConsumer: boolean): Fields => ({
+  const pendingOf = (pending: Sequence<PendingEntry>, namesConsumer: boolean): Fields => ({
     'pel-count': pending.length,
     ...(namesConsumer && hasRedis8Streams && { 'nacked-count': 0 }),
     pending: array(
@@ -93,7 +93,7 @@ function describe(stream: Stream, call: ServerCall): Reply {
   if (full === undefined) {
     const [first, last] = [firstEntry(stream), lastEntry(stream)].map((entry) => entry && entryReply(entry));
     return report({
-      ...figuresOf(stream, call),
+      ...summaryFieldsOf(stream, call),
       groups: stream.groups.length,
       'first-entry': first ?? null,
       'last-entry': last ?? null,
@@ -105,7 +105,7 @@ function describe(stream: Stream, call: ServerCall): Reply {
   if (typeof count !== 'number') return count;
   const most = count < 0 ? USUAL_COUNT : count || Infinity;
   return report({
-    ...figuresOf(stream, call),
+    ...summaryFieldsOf(stream, call),
     entries: array(entriesBetween(stream, EVERY_ID, most).map(entryReply)),
     groups: array(itemsOf(stream.groups).map((group) => fullGroup(stream, group, most, call))),
   });

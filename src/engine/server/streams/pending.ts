@@ -27,14 +27,14 @@ function xack(call: ServerCall): Reply {
   return integer(acknowledged);
 }
 
-interface Asked extends IdRange {
+interface PendingQuery extends IdRange {
   readonly idle: number;
   readonly most: number;
   readonly consumer: string | undefined;
 }
 
 /** Parses the arguments of XPENDING: `[IDLE ms] start end count [consumer]`. */
-function readAsked(words: readonly string[]): Asked | Reply {
+function readAsked(words: readonly string[]): PendingQuery | Reply {
   if (words.length < 3 || words.length > 6) return SYNTAX_ERROR;
   const hasIdle = words[0]?.toUpperCase() === 'IDLE';
   const idle = hasIdle ? readLong(words[1] ?? '') : 0;
@@ -61,7 +61,11 @@ function summaryOf({ pending, consumers }: ConsumerGroup): Reply {
   ]);
 }
 
-function listOf(call: ServerCall, group: ConsumerGroup, { from, to, idle, most, consumer }: Asked): Reply {
+function listOf(
+  call: ServerCall,
+  group: ConsumerGroup,
+  { from, to, idle, most, consumer }: PendingQuery,
+): Reply {
   const now = nowOf(call);
   const pending =
     consumer === undefined ? group.pending : (findKeyed(group.consumers, consumer)?.pending ?? EMPTY);

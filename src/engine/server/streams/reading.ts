@@ -45,7 +45,7 @@ const GROUP_GONE = error('NOGROUP the consumer group this client was blocked on 
 /** What a client that has waited gets at most, if it has given no COUNT. */
 const COUNT_AFTER_WAITING = 1000;
 
-interface Reading {
+interface ReadOptions {
   timeout: number | null;
   most: number;
   group: string | null;
@@ -55,9 +55,9 @@ interface Reading {
   ids: readonly string[];
 }
 
-function readOptions(call: ServerCall, inGroup: boolean): Reading | Reply {
+function readOptions(call: ServerCall, inGroup: boolean): ReadOptions | Reply {
   const { argv } = call;
-  const reading: Reading = {
+  const reading: ReadOptions = {
     timeout: null,
     most: Infinity,
     group: null,
@@ -98,7 +98,7 @@ function readOptions(call: ServerCall, inGroup: boolean): Reading | Reply {
 }
 
 /** The id after which a stream is read. For a group, the greatest id stands for `>`. */
-function readStart(call: ServerCall, { group }: Reading, key: string, text: string): StreamId | Reply {
+function readStart(call: ServerCall, { group }: ReadOptions, key: string, text: string): StreamId | Reply {
   const stream = readTyped(call, key, 'stream');
   if (stream === 'wrongtype') return WRONGTYPE;
   if (group !== null && findKeyed(stream?.groups ?? EMPTY, group) === null)
@@ -120,7 +120,7 @@ function entriesAfter(stream: Stream, id: StreamId, most: number): StreamEntry[]
 }
 
 /** K64. Delivers again what this consumer was given and has not acknowledged. */
-function deliverAgain(open: OpenGroup, { consumer, most }: Reading, after: StreamId): Reply[] {
+function deliverAgain(open: OpenGroup, { consumer, most }: ReadOptions, after: StreamId): Reply[] {
   const pending = findKeyed(open.group.consumers, consumer)?.pending ?? EMPTY;
   const from = indexOfKey(pending, idAfter(after) ?? MAX_ID);
   return slice(pending, from, Math.min(pending.length, from + most)).map((held) => {
@@ -137,7 +137,7 @@ function deliverAgain(open: OpenGroup, { consumer, most }: Reading, after: Strea
 
 function deliver(
   open: OpenGroup,
-  { consumer, acknowledges }: Reading,
+  { consumer, acknowledges }: ReadOptions,
   entries: readonly StreamEntry[],
 ): Reply[] {
   const traits = traitsOf(open.call.process.server);
@@ -155,7 +155,7 @@ function deliver(
 /** What one stream adds to the reply, or null. */
 function readStream(
   call: ServerCall,
-  reading: Reading,
+  reading: ReadOptions,
   key: string,
   stream: Stream,
   after: StreamId,
@@ -184,16 +184,16 @@ function readStream(
   return replies;
 }
 
-type Found = readonly [key: Reply, entries: Reply];
+type StreamResult = readonly [key: Reply, entries: Reply];
 
-const foundReply = ({ client }: ServerCall, found: readonly Found[]): Reply =>
+const foundReply = ({ client }: ServerCall, found: readonly StreamResult[]): Reply =>
   client.protocol === 3 ? map(found) : array(found.map((pair) => array(pair)));
 
 /**
  * K62. Answers a waiting client on 7.0 when this key has changed. Returns null if there is nothing for it
  * yet.
  */
-function readReady(call: ServerCall, reading: Reading, key: string): Reply | null {
+function readReady(call: ServerCall, reading: ReadOptions, key: string): Reply | null {
   const stream = writeTyped(call, key, 'stream');
   if (stream === null || stream === 'wrongtype') return reading.group === null ? null : KEY_GONE;
   if (reading.group !== null && findKeyed(stream.groups, reading.group) === null) return GROUP_GONE;
@@ -219,7 +219,7 @@ function xread(call: ServerCall, inGroup: boolean): Reply | null {
     starts.push(start);
   }
   const added = keys.map(() => 0);
-  const found = keys.flatMap((key, i): Found[] => {
+  const found = keys.flatMap((key, i): StreamResult[] => {
     const stream = readTyped(call, key, 'stream');
     if (stream === null || stream === 'wrongtype') return [];
     added[i] = stream.entriesAdded;

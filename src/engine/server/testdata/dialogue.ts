@@ -79,10 +79,10 @@ function told(servers: Servers): string[] {
   return commands.filter(([name]) => name !== 'SELECT' && name !== 'ping').map((argv) => argv.join(' '));
 }
 
-export type Plain = string | number | null | readonly Plain[];
+export type PlainReply = string | number | null | readonly PlainReply[];
 
 /** A reply as a plain value: lists as arrays, maps as arrays of pairs, errors as `(error) …`. */
-export function plain(reply: Reply | undefined): Plain {
+export function plain(reply: Reply | undefined): PlainReply {
   switch (reply?.type) {
     case undefined:
       return '(no answer)';
@@ -117,11 +117,11 @@ export function plain(reply: Reply | undefined): Plain {
 /** A master with a replica, whose answers are plain values. */
 export function createSpeaker(options: Options = { replicas: 1 }) {
   const servers: Servers = createServers(options);
-  const ask = (...argv: string[]): Plain => plain(servers.ask(1, ...argv));
+  const ask = (...argv: string[]): PlainReply => plain(servers.ask(1, ...argv));
   return {
     ...servers,
     ask,
-    say: (line: string): Plain => ask(...words(line)),
+    say: (line: string): PlainReply => ask(...words(line)),
     /** What the replica has got since the last call. */
     told(): string[] {
       const commands = told(servers);

@@ -102,7 +102,7 @@ const asker: Behaviour<unknown> = {
   },
 };
 
-export interface Sent {
+export interface SentMessage {
   readonly at: number;
   readonly from: string;
   readonly to: string;
@@ -119,7 +119,7 @@ export function createServers(options: {
     run: createRunState(7, { latency: 200, jitter: 0, loss: 0, duplicate: 0 }),
   };
   const notes: (NoteBody & { readonly at: number; readonly process: string })[] = [];
-  const sent: Sent[] = [];
+  const sent: SentMessage[] = [];
   const nameOf = (index: number): string => processAtIndex(held.run, index).name;
   const watch: Watch = {
     note: (_, at, process, body) => notes.push({ ...body, at, process }),

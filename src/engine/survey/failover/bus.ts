@@ -21,7 +21,7 @@ export const nodeTimeoutUs = ({ server }: SeenNode): number =>
 /** The share of lost packets from which retransmissions may take longer than a node waits. */
 const HEAVY_LOSS = 0.2;
 
-const MOST_CUTS = 31;
+const MAX_CUTS = 31;
 
 /**
  * Returns a test of whether a cut separates two nodes. It uses a bit for each cut, so a partition of 1,000
@@ -31,7 +31,7 @@ function severedIn(run: RunState): (a: SeenNode, b: SeenNode) => boolean {
   const { paths, processes } = run;
   const cuts = cutsOf(run);
   if (cuts.length === 0) return () => false;
-  if (cuts.length > MOST_CUTS)
+  if (cuts.length > MAX_CUTS)
     return (a, b) => isCut(paths, a.index, b.index) || isCut(paths, b.index, a.index);
   const bitsOf = (side: 'from' | 'to'): number[] => {
     const sides = cuts.map((cut) => new Set(cut[side]));

@@ -3,19 +3,19 @@ import { watchersIn } from '../../checkers/sentinelReach';
 import { nodesOf } from '../../checkers/world';
 import { knows } from '../../cluster/table';
 import type { RunState } from '../../kernel/state';
-import { MOST_WITH_MESSAGES } from '../../config';
+import { MAX_NODES_WITH_MESSAGES } from '../../config';
 import type { NodeView, Survey, VoteRefusal } from '../view';
 import { openElections, suspicionsOf, votesIn } from './clusterMessages';
 import type { Message } from './clusterMessages';
 import { nameAt, sentinelMessages } from './sentinelMessages';
 
-interface Found {
+interface FailoverMessages {
   readonly messages: readonly Message[];
   readonly peers: ReadonlyMap<string, readonly string[]>;
   readonly refusals?: ReadonlyMap<string, VoteRefusal>;
 }
 
-function inCluster(run: RunState, survey: Survey): Found {
+function inCluster(run: RunState, survey: Survey): FailoverMessages {
   const nodes = nodesOf(run);
   const elections = openElections(run, nodes, survey);
   const owners = new Set(survey.ring.map(({ owner }) => owner));
@@ -37,7 +37,7 @@ function inCluster(run: RunState, survey: Survey): Found {
   };
 }
 
-function amongSentinels(run: RunState, { sentinels }: Survey): Found {
+function amongSentinels(run: RunState, { sentinels }: Survey): FailoverMessages {
   const watchers = watchersIn(run);
   const peersOf = ({ group }: (typeof watchers)[number]) =>
     [group, ...group.replicas.values(), ...group.sentinels.values()].map((peer) => nameAt(run, peer));
@@ -49,7 +49,7 @@ function amongSentinels(run: RunState, { sentinels }: Survey): Found {
 
 export function withMessages(run: RunState, survey: Survey, isCluster: boolean): Survey {
   const { nodes, sentinels } = survey;
-  if (nodes.length + sentinels.length > MOST_WITH_MESSAGES || (!isCluster && sentinels.length === 0))
+  if (nodes.length + sentinels.length > MAX_NODES_WITH_MESSAGES || (!isCluster && sentinels.length === 0))
     return survey;
   const found = isCluster ? inCluster(run, survey) : amongSentinels(run, survey);
   function extended<View extends NodeView>(view: View): View {

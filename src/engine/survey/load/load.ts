@@ -13,7 +13,7 @@ const EVERY_US = 250_000;
 const SAMPLES = 9;
 const SECOND = 1_000_000;
 /** After a change, the load is an average of at least so many samples. */
-const FEWEST_SAMPLES = 3;
+const MIN_LOAD_SAMPLES = 3;
 
 /** The places of a process's counters in a sample. */
 const BUSY = 0;
@@ -103,7 +103,7 @@ export function loadOf({ samples, changedAt }: Meter, run: RunState, index: numb
     );
   const waiting = waitingFor(workloadIn(run), process.addresses.client);
   if (waiting === 0 && process.busyTime === 0) return idle;
-  const since = samples.find(({ at }, i) => at >= changedAt || i === samples.length - FEWEST_SAMPLES);
+  const since = samples.find(({ at }, i) => at >= changedAt || i === samples.length - MIN_LOAD_SAMPLES);
   const from = since && since !== last ? since : first;
   return {
     share: Math.min(1, growth(BUSY, from) / (last.at - from.at)),

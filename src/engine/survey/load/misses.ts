@@ -10,7 +10,7 @@ export interface Lookups {
 }
 
 /** The fewest reads that the miss ratio spans. A share of fewer would be mostly chance. */
-const LEAST_READS = 60;
+const MIN_READS = 60;
 
 function lookupsIn({ processes }: RunState): Lookups {
   const servers = processes.filter(({ kind }) => isServer(kind)).map(serverOf);
@@ -25,7 +25,7 @@ export function sampleLookups(samples: readonly Lookups[], run: RunState): reado
   if (!last || now.misses < last.misses || now.all - now.misses < last.all - last.misses)
     return [{ misses: 0, all: 0 }, now];
   if (now.all === last.all) return samples;
-  const first = samples.findLastIndex(({ all }) => now.all - all >= LEAST_READS);
+  const first = samples.findLastIndex(({ all }) => now.all - all >= MIN_READS);
   return [...samples.slice(Math.max(0, first)), now];
 }
 

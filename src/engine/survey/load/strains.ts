@@ -15,7 +15,7 @@ import type { Lookups } from './misses';
 import type { Strain } from '../view';
 
 const SECOND = 1_000_000;
-const MOST_STRAINS = 20;
+const MAX_STRAINS = 20;
 /** An overload begins with so many waiting requests, or with fewer beside another overload. */
 const QUEUE = { long: 30, beside: 8 } as const;
 /** How long a shorter queue must last to begin an overload, and how long the queue must be gone to end it. */
@@ -28,7 +28,7 @@ const MASS_EVICTION_US = 10 * SECOND;
 /** The time in which a change shows its effect: in a calm world, on a queue, and on a full server. */
 const SETTLES = { calm: 5 * SECOND, queue: 3 * SECOND, memory: 2 * SECOND } as const;
 
-interface Watched {
+interface StrainTracker {
   /** The server's latest strains. The array is replaced when it changes, since surveys share it. */
   strains: readonly Strain[];
   /** The last samples with a queue and without one, and the last in which the queue fitted the overload's `hotKey`. */
@@ -41,7 +41,7 @@ interface Watched {
 
 export interface Strains {
   /** The strains by process index, only for servers that have had a queue or an eviction. */
-  readonly servers: Map<number, Watched>;
+  readonly servers: Map<number, StrainTracker>;
   changedAt: number;
   /** The instant until which the effect of the last change is awaited. */
   settlesAt: number;
@@ -55,21 +55,26 @@ export const createStrains = (): Strains => ({
   lookups: [],
 });
 
-const openIn = ({ strains }: Watched, kind?: Strain['kind']): Strain | undefined =>
+const openIn = ({ strains }: StrainTracker, kind?: Strain['kind']): Strain | undefined =>
   strains.findLast((strain) => strain.to === null && (kind ?? strain.kind) === strain.kind);
 
 export const openStrains = ({ servers }: Strains, kind?: Strain['kind']): Strain[] =>
   [...servers.values()].flatMap((watched) => openIn(watched, kind) ?? []);
 
-function begin(watched: Watched, kind: Strain['kind'], from: number, hotKey: string | null = null): void {
+function begin(
+  watched: StrainTracker,
+  kind: Strain['kind'],
+  from: number,
+  hotKey: string | null = null,
+): void {
   watched.strains = [
-    ...watched.strains.slice(-MOST_STRAINS),
+    ...watched.strains.slice(-MAX_STRAINS),
     { kind, from, to: null, isCured: false, hotKey },
   ];
   if (kind === 'overload') watched.sameKeyAt = from;
 }
 
-function end(watched: Watched, open: Strain, to: number, isCured: boolean): void {
+function end(watched: StrainTracker, open: Strain, to: number, isCured: boolean): void {
   watched.strains = watched.strains.map((strain) => (strain === open ? { ...open, to, isCured } : strain));
 }
 
@@ -78,7 +83,7 @@ export function isNearlyFull(server: ServerState): boolean {
   return maxmemory > 0 && memoryUse(server).total >= FULL * maxmemory;
 }
 
-function followEviction(watched: Watched, process: ProcessRecord, now: number): void {
+function followEviction(watched: StrainTracker, process: ProcessRecord, now: number): void {
   const server = serverOf(process);
   const evicted = server.statistics.evictedKeys - watched.evicted;
   watched.evicted = server.statistics.evictedKeys;
@@ -95,7 +100,7 @@ function followEviction(watched: Watched, process: ProcessRecord, now: number): 
  * Marks the open eviction as a mass eviction while more keys went than stayed. The mark is removed once
  * evictions go on as usual.
  */
-function followMassEviction(watched: Watched, sample: NonNullable<Strain['massEviction']>): void {
+function followMassEviction(watched: StrainTracker, sample: NonNullable<Strain['massEviction']>): void {
   const open = openIn(watched, 'eviction');
   if (!open || sample.evicted <= 0) return;
   const { massEviction: last, ...plain } = open;

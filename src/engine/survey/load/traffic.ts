@@ -3,7 +3,7 @@ import { serverOf } from '../../availability/condition';
 import { isServer } from '../../checkers/world';
 import { workloadIn } from '../../client/observe';
 import type { Link } from '../../client/state';
-import { ENTRY, MOST_RATE, TRACED_US, isGet, sampleRank } from '../../client/trace';
+import { ENTRY, MAX_TRACED_RATE, TRACED_US, isGet, sampleRank } from '../../client/trace';
 import { listenerAt } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
 import type { EvictedKey, TracedRequest } from '../view';
@@ -30,7 +30,7 @@ export function requestsIn(run: RunState): TracedRequest[] {
   if (!client?.workload) return [];
   const { trace, nodes, exchanges } = client;
   const { rate } = client.workload;
-  const weight = Math.max(1, rate / MOST_RATE);
+  const weight = Math.max(1, rate / MAX_TRACED_RATE);
   const resumedAt = monitorOf(run).writes.ended.at(-1)?.[1] ?? -1;
   const servers = new Map<number, number>();
   const serverAt = (node: number): number => {
@@ -47,7 +47,7 @@ export function requestsIn(run: RunState): TracedRequest[] {
     isRead: boolean,
   ): void => {
     const rank = sampleRank(number, rate);
-    if (rank < MOST_RATE && run.now - Math.max(dueAt, failedAt) < TRACED_US)
+    if (rank < MAX_TRACED_RATE && run.now - Math.max(dueAt, failedAt) < TRACED_US)
       requests.push({
         dueAt,
         failedAt,

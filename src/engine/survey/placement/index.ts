@@ -14,14 +14,14 @@ import { movedByModulo } from './modulo';
 import { FEW_KEYS } from './sample';
 import { underWayIn } from './underWay';
 
-interface Reading extends PlacementWanted {
+interface PlacementOptions extends PlacementWanted {
   readonly config?: Config;
   readonly followed?: readonly string[];
   /** Wall time since the last reading, while the run plays. Without it, the result depends only on the run. */
   readonly elapsedMs?: number;
 }
 
-export type PlacementReader = (run: RunState, reading: Reading) => PlacementView;
+export type PlacementReader = (run: RunState, reading: PlacementOptions) => PlacementView;
 
 /**
  * How long the chosen keys of a migration stay, so that they can be read. Hundreds of keys may cross in a

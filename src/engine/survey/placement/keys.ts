@@ -8,9 +8,9 @@ import { keySlot } from '../../server/keyspace/slot';
 import type { PlacedKey, ServerKeys } from '../view';
 import type { Migrant } from './migrants';
 import { FEW_KEYS, hasKey } from './sample';
-import type { UnderWay } from './underWay';
+import type { MigrationsInProgress } from './underWay';
 
-export interface Chosen {
+export interface ChosenKeys {
   readonly followed: readonly string[];
   /** The keys that a person has typed, the latest first. */
   readonly typed: readonly string[];
@@ -18,13 +18,13 @@ export interface Chosen {
 }
 
 /** How many keys a server with many keys shows. */
-const MOST_KEYS = 12;
-const MOST_TYPED = 8;
+const MAX_SHOWN_KEYS = 12;
+const MAX_TYPED_KEYS = 8;
 
 export function keysOn(
   seen: SeenServer,
-  { followed, typed, migrants }: Chosen,
-  underWay: UnderWay,
+  { followed, typed, migrants }: ChosenKeys,
+  underWay: MigrationsInProgress,
 ): ServerKeys {
   const { name, server, cluster } = seen;
   const count = keyCount(server);
@@ -39,10 +39,10 @@ export function keysOn(
     }
   }
   place(followed, followed.length, 'followed');
-  place(typed, placed.size + MOST_TYPED, 'typed');
+  place(typed, placed.size + MAX_TYPED_KEYS, 'typed');
   place(
     migrants.map(({ key }) => key),
-    count <= FEW_KEYS ? FEW_KEYS : MOST_KEYS,
+    count <= FEW_KEYS ? FEW_KEYS : MAX_SHOWN_KEYS,
     'migration',
   );
   if (count <= FEW_KEYS)
@@ -68,7 +68,7 @@ function stateOf(
   { name, server }: SeenServer,
   key: string,
   migrants: readonly Migrant[],
-  { servers, open, atomic, sending }: UnderWay,
+  { servers, open, atomic, sending }: MigrationsInProgress,
 ): Pick<PlacedKey, 'state' | 'to' | 'from'> | null {
   const isHere = hasKey(server, key);
   const isCopy = isHidden(server.dataset, key);

@@ -7,7 +7,7 @@ import type { MovingSlot } from '../view';
 import { FEW_KEYS, SAMPLED, firstInSlot, sampleOf } from './sample';
 import { recentKeys } from './trails';
 import type { Trails } from './trails';
-import type { UnderWay } from './underWay';
+import type { MigrationsInProgress } from './underWay';
 
 export interface Migrant {
   readonly key: string;
@@ -16,7 +16,7 @@ export interface Migrant {
   readonly to: string;
 }
 
-interface Crossed extends Migrant {
+interface MovedKey extends Migrant {
   /** Whether the key is shown: it is one of the last of its migration, or its source had few keys. */
   readonly isChosen: boolean;
 }
@@ -27,7 +27,11 @@ const KEYS_OF_OPEN_SLOT = 10;
 const OPEN_SLOTS_READ = 32;
 
 /** The keys that have crossed recently, the latest first. */
-export const crossedIn = (run: RunState, { migrations }: Trails, { servers }: UnderWay): Crossed[] =>
+export const crossedIn = (
+  run: RunState,
+  { migrations }: Trails,
+  { servers }: MigrationsInProgress,
+): MovedKey[] =>
   migrations.toReversed().flatMap((trail) => {
     const { from, to, slot } = trail;
     const keys = recentKeys(run, trail);
@@ -44,7 +48,7 @@ export const crossedIn = (run: RunState, { migrations }: Trails, { servers }: Un
 function halvesOf(
   { slot, from, to }: MovingSlot,
   crossed: readonly Migrant[],
-  { servers }: UnderWay,
+  { servers }: MigrationsInProgress,
 ): Migrant[] {
   const [waiting = [], arrived = []] = [servers.get(from), servers.get(to)].map(
     (seen) => seen && firstInSlot(seen.server, slot, KEYS_OF_OPEN_SLOT),
@@ -59,7 +63,7 @@ function halvesOf(
 /**
  * Returns the keys that represent the migrations, the most important first. A key may occur several times.
  */
-export function chooseMigrants(crossed: readonly Crossed[], underWay: UnderWay): Migrant[] {
+export function chooseMigrants(crossed: readonly MovedKey[], underWay: MigrationsInProgress): Migrant[] {
   const { servers, open, atomic, sending } = underWay;
   const recent = crossed.filter(({ isChosen }) => isChosen);
   return [

@@ -8,7 +8,7 @@ import { listenerAt } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
 import type { MovingSlot } from '../view';
 
-export interface UnderWay {
+export interface MigrationsInProgress {
   /** The servers that are not dead, by name. */
   readonly servers: ReadonlyMap<string, SeenServer>;
   readonly open: readonly MovingSlot[];
@@ -17,11 +17,11 @@ export interface UnderWay {
   readonly sending: ReadonlyMap<string, { readonly keys: readonly string[]; readonly to: string }>;
 }
 
-export function underWayIn(run: RunState): UnderWay {
+export function underWayIn(run: RunState): MigrationsInProgress {
   const servers = serversOf(run).filter(({ status }) => status !== 'dead');
   const nameOf = (id: number): string => run.processes[run.claims.get(id) ?? -1]?.name ?? '';
   const open = new Map<string, MovingSlot>();
-  const atomic = new Map<string, UnderWay['atomic'][number]>();
+  const atomic = new Map<string, MigrationsInProgress['atomic'][number]>();
   const sending = new Map<string, { keys: readonly string[]; to: string }>();
   function mark(slot: number, from: string, to: string): void {
     if (from && to && from !== to) open.set(`${slot} ${from} ${to}`, { slot, from, to });

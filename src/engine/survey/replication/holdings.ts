@@ -19,9 +19,9 @@ import type { NodeView, ServerView, Survey } from '../view';
  * The writes that have outlived their last copy and are still on their way to a replica, by its process
  * index.
  */
-export type Awaited = ReadonlyMap<number, readonly Write[]>;
+export type AwaitedWrites = ReadonlyMap<number, readonly Write[]>;
 
-export function awaitedWritesIn(run: RunState): Awaited {
+export function awaitedWritesIn(run: RunState): AwaitedWrites {
   const ledger = ledgerOf(run);
   const awaited = new Map<number, readonly Write[]>();
   if (ledger.adrift.size === 0) return awaited;
@@ -57,7 +57,7 @@ export function rewritesLastCopy(run: RunState, index: number): boolean {
 export function lackedWritesIn(
   run: RunState,
   { nodes }: Survey,
-  awaited: Awaited,
+  awaited: AwaitedWrites,
 ): (view: NodeView) => readonly string[] {
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const stateOf = ({ index }: ServerView) => serverOf(processAtIndex(run, index));

@@ -6,7 +6,7 @@ import { lookup, rowAt, rowCount } from '../../checkers/rows';
 import type { SeenServer } from '../../checkers/world';
 import type { RunState } from '../../kernel/state';
 import { ledgerOf } from '../observers';
-import type { ServerView, Unreplicated } from '../view';
+import type { ServerView, UnreplicatedWrites } from '../view';
 
 /** A write takes up to this long to reach a replica, µs. */
 const USUAL_LAG_US = 50_000;
@@ -40,7 +40,7 @@ export function unreplicatedWrites(
   run: RunState,
   servers: readonly SeenServer[],
   views: readonly ServerView[],
-): Unreplicated[] {
+): UnreplicatedWrites[] {
   const exposed = new Set(exposedMasters(views).map(({ name }) => name));
   if (exposed.size === 0) return [];
   const ledger = ledgerOf(run);

@@ -33,7 +33,7 @@ import { endangeredByFix } from './fixRisk';
 import type { NodeView, Relations, Range, ServerView } from '../view';
 import { traitsOf } from '../../versions';
 
-const MOST_NAMED = 16;
+const MAX_NAMED_NODES = 16;
 type Coverage = Pick<Relations, 'freeSlots' | 'agrees'>;
 
 function once<Key, Value>(known: Map<Key, Value>, key: Key, read: () => Value): Value {
@@ -173,7 +173,7 @@ function verdictsOf(
       for (const entry of packet.gossip) if (gossipFlags(entry) & FAILING) suspect.add(gossipId(entry));
   }
   const named = (ids: ReadonlySet<number>): string[] =>
-    [...ids].slice(0, MOST_NAMED).flatMap((id) => members.get(id)?.name ?? []);
+    [...ids].slice(0, MAX_NAMED_NODES).flatMap((id) => members.get(id)?.name ?? []);
   return { heldFailed: named(failed), heldSuspect: named(suspect) };
 }
 
@@ -191,7 +191,7 @@ const spreadBans = (nodes: readonly SeenNode[], nowMs: number): ReadonlySet<numb
 const unknownMemberNames = (members: readonly SeenNode[], { cluster }: SeenNode): string[] =>
   members
     .filter((other) => !knows(cluster.table, other.cluster.id))
-    .slice(0, MOST_NAMED)
+    .slice(0, MAX_NAMED_NODES)
     .map(({ name }) => name);
 
 export function membershipIn(
@@ -218,7 +218,7 @@ export function membershipIn(
     const { node, cluster } = seen;
     const { id, table, ownership, election } = cluster;
     const lacks = (): string[] => unknownMemberNames(members, seen);
-    const unaware = movedFrom === null ? [] : members.filter(hasOldAddressOf(seen)).slice(0, MOST_NAMED);
+    const unaware = movedFrom === null ? [] : members.filter(hasOldAddressOf(seen)).slice(0, MAX_NAMED_NODES);
     const master = myMaster(cluster);
     const lostIds = once(lost, table.members, () => [...table.members.ids].filter((one) => !slots.has(one)));
     const isAlone = table.members.ids.length === 1;

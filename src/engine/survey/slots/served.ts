@@ -7,7 +7,7 @@ import type { Blocker, Segment } from '../view';
 const isSame = (a: Blocker | undefined, b: Blocker | undefined): boolean =>
   a?.cause === b?.cause && a?.node === b?.node;
 
-type Part = { -readonly [Field in keyof Segment]: Segment[Field] };
+type MutableSegment = { -readonly [Field in keyof Segment]: Segment[Field] };
 
 /**
  * Returns the blocker, or `noOwner` if the ring shows no owner. A node that the others have forgotten may
@@ -28,7 +28,7 @@ export function withService(run: RunState, ring: readonly Omit<Segment, 'served'
       const writes = writesFrom(first);
       const reads = writes.blocker || mayDiffer ? readsFrom(first) : writes;
       const last = Math.min(end, writes.last, reads.last);
-      const part: Part = { first, last, owner, shard, served: writes.blocker === null };
+      const part: MutableSegment = { first, last, owner, shard, served: writes.blocker === null };
       if (writes.blocker) part.blocker = named(writes.blocker, owner);
       if (reads.blocker) part.readBlocker = named(reads.blocker, owner);
       const before = first > begin ? parts.at(-1) : undefined;

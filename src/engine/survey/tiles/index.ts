@@ -10,7 +10,7 @@ import { columnsOf } from './columns';
 import { holdersOf } from './holders';
 import { migratedIn } from './migrated';
 import { sequencesOf, writesIn } from './places';
-import type { Unpacked } from './places';
+import type { UnpackedBlockCache } from './places';
 import { shardOf } from './shard';
 import type { Troubles } from './shard';
 import { stripOf } from './strip';
@@ -48,7 +48,7 @@ function troublesIn(run: RunState): Troubles {
 }
 
 export function createTileReader(): TileReader {
-  const unpacked: Unpacked = new WeakMap();
+  const unpacked: UnpackedBlockCache = new WeakMap();
   return (run, views, { servers, keys }, config) => {
     const ledger = ledgerOf(run);
     const isCluster = run.processes.some(({ kind }) => kind === 'node');

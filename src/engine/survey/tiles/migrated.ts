@@ -8,7 +8,7 @@ import type { RunState } from '../../kernel/state';
 import { databaseAt, findEntry } from '../../server/keyspace/dataset';
 import type { ServerView } from '../view';
 
-export interface Migrated {
+export interface MigratedWrites {
   /** Writes that MIGRATE has taken along, with their marks in the target's history. */
   readonly arrivals: readonly Write[];
   /** The one shard whose master has the key now, by the number of a write that may have left its shard. */
@@ -20,7 +20,7 @@ export function migratedIn(
   { pending, last, histories }: Ledger,
   views: readonly ServerView[],
   writes: readonly Write[],
-): Migrated {
+): MigratedWrites {
   const unsettled = new Map(pending.map((write) => [placeOf(write), write]));
   const masters = views.filter(({ role, process }) => role === 'master' && process !== 'dead');
   const shardOf = new Map(views.map(({ name, shard }) => [name, shard]));

@@ -17,10 +17,10 @@ export interface History {
 }
 
 /** A cache of each block's writes. Blocks never change, so each is unpacked once. */
-export type Unpacked = WeakMap<Block, readonly Write[]>;
+export type UnpackedBlockCache = WeakMap<Block, readonly Write[]>;
 
 /** Returns all remembered writes, in the order of acknowledgement. */
-export function writesIn({ blocks, open }: Rows, unpacked: Unpacked): Write[] {
+export function writesIn({ blocks, open }: Rows, unpacked: UnpackedBlockCache): Write[] {
   const writesOf = (block: Block): readonly Write[] => {
     const writes = unpacked.get(block) ?? block.keys.map((_, i) => unpackWrite(block, i));
     unpacked.set(block, writes);

@@ -8,7 +8,7 @@ import type { Extent } from '../../server/persistence/shapes';
 import type { Tile, WriteState } from '../view';
 import { heldBy } from './holders';
 import type { Holder } from './holders';
-import type { Migrated } from './migrated';
+import type { MigratedWrites } from './migrated';
 import type { HeldHistory, Shard, Troubles } from './shard';
 
 /** The states of tiles, in their order within a column. */
@@ -22,14 +22,14 @@ const states: readonly WriteState[] = [
   'missing',
 ];
 
-type Counted = { -readonly [Field in keyof Tile]: Tile[Field] } & { readonly keys: string[] };
-type TileAt = (column: number, state: WriteState) => Counted;
+type MutableTile = { -readonly [Field in keyof Tile]: Tile[Field] } & { readonly keys: string[] };
+type TileAt = (column: number, state: WriteState) => MutableTile;
 
-interface Reading {
+interface TileStripContext {
   readonly ledger: Ledger;
   readonly troubles: Troubles;
   readonly shard: Shard;
-  readonly homes: Migrated['homes'];
+  readonly homes: MigratedWrites['homes'];
   /** The first place of each column after that of the initial keys. */
   readonly starts: readonly number[];
   /** How many keys a tile names. */
@@ -40,7 +40,7 @@ interface Reading {
  * Adds the writes of one history to a holder's tiles. It goes from the newest back, so that a tile names its
  * latest keys.
  */
-function countWrites(reading: Reading, holder: Holder, history: HeldHistory, tileAt: TileAt): void {
+function countWrites(reading: TileStripContext, holder: Holder, history: HeldHistory, tileAt: TileAt): void {
   const { ledger, shard, starts, keys, homes } = reading;
   const { writes, start, copies, lostOn, atRiskOn } = history;
   const held = history.held[shard.holders.indexOf(holder)] as Uint8Array;
@@ -58,7 +58,7 @@ function countWrites(reading: Reading, holder: Holder, history: HeldHistory, til
     if (held[i]) return copies[i] === 1 ? 'only-here' : 'copied';
     return expected[i] && copies[i] ? 'missing' : null;
   }
-  let tile: Counted | undefined;
+  let tile: MutableTile | undefined;
   for (let i = writes.length - 1, column = starts.length; i >= 0; i--) {
     while (column > 0 && start + i < (starts[column - 1] as number)) column--;
     const state = stateAt(i);
@@ -71,7 +71,7 @@ function countWrites(reading: Reading, holder: Holder, history: HeldHistory, til
 }
 
 /** W12. Adds the initial keys to the tiles of a holder's first column. */
-function countInitialKeys({ ledger, shard }: Reading, holder: Holder, tileAt: TileAt): void {
+function countInitialKeys({ ledger, shard }: TileStripContext, holder: Holder, tileAt: TileAt): void {
   const { shares, losses } = ledger.preloaded;
   const lost = holder.isDisk ? 0 : keysIn(losses.filter(({ index }) => index === holder.index));
   for (const { mark, dataset } of shares) {
@@ -85,10 +85,10 @@ function countInitialKeys({ ledger, shard }: Reading, holder: Holder, tileAt: Ti
   if (lost > 0) tileAt(0, 'lost').initialKeys += lost;
 }
 
-export function stripOf(reading: Reading, holder: Holder): Tile[] {
+export function stripOf(reading: TileStripContext, holder: Holder): Tile[] {
   const { ledger, troubles, shard, starts } = reading;
   const { name, isDisk } = holder;
-  const cells: Counted[] = [];
+  const cells: MutableTile[] = [];
   const tileAt: TileAt = (column, state) =>
     (cells[column * states.length + states.indexOf(state)] ??= {
       place: starts[column - 1] ?? -1,

@@ -13,7 +13,7 @@ export interface DataWanted {
 
 export interface DataView {
   readonly hot: HotKey | null;
-  readonly unreplicated: readonly Unreplicated[];
+  readonly unreplicated: readonly UnreplicatedWrites[];
   /**
    * The writes at risk, by a server that has them, if possible the one that acknowledged them. They add up to
    * all writes at risk.
@@ -57,7 +57,7 @@ export interface Writes {
 }
 
 /** Writes that this master has acknowledged, and that no other server has. */
-export interface Unreplicated extends Writes {
+export interface UnreplicatedWrites extends Writes {
   /** There may be older ones, whose rows the ledger has dropped. */
   readonly isPartial: boolean;
 }

@@ -112,7 +112,7 @@ export interface Relations {
    */
   readonly hasLeftKeys: boolean;
   /** The keys that this running master has of another's slot, and that no client finds. */
-  readonly stranded: Stranded | null;
+  readonly stranded: StrandedSlotKeys | null;
   /**
    * Whether this master has keys of an open or unowned slot, which `--cluster fix` may delete or leave
    * behind.
@@ -154,7 +154,7 @@ export interface MigrationView {
   readonly share: number;
 }
 
-interface Stranded {
+interface StrandedSlotKeys {
   readonly slot: number;
   readonly owner: string;
   /** How many of the keys the owner lacks. */

@@ -11,7 +11,7 @@ export type ServerCondition =
   | 'noReplicas'; // min-replicas-to-write
 
 /** N8. A server's last work: SHUTDOWN with or without a save, or a crash. */
-export type Ending = 'saves' | 'exits' | 'crashes';
+export type ExitActivity = 'saves' | 'exits' | 'crashes';
 
 export interface PastCondition {
   /**

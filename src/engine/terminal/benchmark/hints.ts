@@ -1,14 +1,14 @@
 // The lab's hints after an error that has ended redis-benchmark. Source: SPEC T15, T21 (ours).
 // Boundary: i18n/ko/shellMessages.ts knows them by their words.
 import { isBefore } from '../sh/job';
-import type { Typed } from '../sh/job';
+import type { LineRules } from '../sh/job';
 import { TAG } from './options';
 import type { BenchmarkOptions } from './options';
 
 /**
  * Returns a hint for a server's error that has ended the benchmark, or null. `error` is the server's reply.
  */
-export function hintOnServerError(options: BenchmarkOptions, line: Typed, error: string): string | null {
+export function hintOnServerError(options: BenchmarkOptions, line: LineRules, error: string): string | null {
   const port = /^MOVED \d+ \S*:(\d+)$/.exec(error)?.[1];
   const hasTag = options.tests.some(({ argv }) => argv.some((word) => word.includes(TAG)));
   if (options.isCluster && hasTag)

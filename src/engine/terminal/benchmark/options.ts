@@ -3,7 +3,7 @@ import type { Address } from '../../kernel/process';
 import { traitsOf } from '../../versions';
 import type { Version } from '../../versions';
 import { isBefore } from '../sh/job';
-import type { Typed } from '../sh/job';
+import type { LineRules } from '../sh/job';
 import { checkBytes, refuse } from '../sh/limits';
 import { findSlotTags } from './slotTags';
 
@@ -36,7 +36,7 @@ export interface BenchmarkOptions {
   readonly hasMorePlaceholders: boolean;
 }
 
-interface CommandLine extends Typed {
+interface CommandLine extends LineRules {
   readonly name: string;
   readonly args: readonly string[];
   readonly version: Version;
@@ -155,7 +155,7 @@ export function readBenchmarkOptions(line: CommandLine): BenchmarkOptions {
 /**
  * The most random placeholders in a command on the line. One event builds a whole pipeline of such commands.
  */
-const MAX_RANDOM_PARTS = 10;
+const MAX_RANDOM_PLACEHOLDERS = 10;
 const MAX_WORDS = 10;
 
 function checkSize(name: string, options: BenchmarkOptions): void {
@@ -168,7 +168,7 @@ function checkSize(name: string, options: BenchmarkOptions): void {
     if (sent * text.length > MAX_MEGABYTES * 1_000_000)
       refuse(`${name}: too large for the simulation. Keep -n times -d within ${MAX_MEGABYTES} MB.`);
     const randomParts = text.split(hasMorePlaceholders ? ANY_RANDOM : RANDOM).length - 1;
-    if (argv.length > MAX_WORDS || randomParts > MAX_RANDOM_PARTS)
-      refuse(`${name}: a command may have ${MAX_WORDS} words and ${MAX_RANDOM_PARTS} random numbers.`);
+    if (argv.length > MAX_WORDS || randomParts > MAX_RANDOM_PLACEHOLDERS)
+      refuse(`${name}: a command may have ${MAX_WORDS} words and ${MAX_RANDOM_PLACEHOLDERS} random numbers.`);
   }
 }

@@ -5,7 +5,7 @@ import { timeText } from '../../machine/log';
 import { evaluate } from '../sh/arithmetic';
 import { assign, systemFor } from '../sh/context';
 import { variablesOf } from '../sh/expand';
-import { framesOfShell, leave, scriptOf } from '../sh/frames';
+import { stackOfShell, leave, scriptOf } from '../sh/frames';
 import { checkBytes, refuse, spend } from '../sh/limits';
 import { complain, countOf, print, readOptions } from './call';
 import type { Call } from './call';
@@ -14,7 +14,7 @@ import { sh } from './scripts';
 
 /** T17. Runs `break` or `continue`, for one loop or several. */
 export function breakOrContinue(call: Call): number {
-  const frames = framesOfShell(call.job);
+  const frames = stackOfShell(call.job);
   const loops = frames.filter(({ node }) => node.type === 'for' || node.type === 'while');
   const count = countOf(call, call.args[0] ?? '1');
   const loop = loops.at(-count) ?? loops[0];
@@ -33,8 +33,7 @@ export function shift(call: Call): number {
   if (count > script.args.length) return 1;
   spend(call.job, script.args.length);
   const shifted = { ...script, args: script.args.slice(count) };
-  for (const frame of framesOfShell(call.job))
-    if (frame.script.depth === script.depth) frame.script = shifted;
+  for (const frame of stackOfShell(call.job)) if (frame.script.depth === script.depth) frame.script = shifted;
   return 0;
 }
 

@@ -13,10 +13,10 @@ interface Reader {
 }
 
 /** The error for words that are no condition. */
-class Malformed extends Error {}
+class MalformedConditionError extends Error {}
 
 function fail(message: string): never {
-  throw new Malformed(message);
+  throw new MalformedConditionError(message);
 }
 
 const integer = (text: string): bigint =>
@@ -45,7 +45,7 @@ export function test(call: Call): number {
     if (name === '[' && args.at(-1) !== ']') fail("missing `]'");
     return Number(!decide(call, name === '[' ? args.slice(0, -1) : args));
   } catch (error) {
-    if (!(error instanceof Malformed)) throw error;
+    if (!(error instanceof MalformedConditionError)) throw error;
     return 2 * complain({ ...call, name: `sh: ${name}` }, error.message);
   }
 }

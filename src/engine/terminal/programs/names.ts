@@ -1,7 +1,7 @@
 // The names of the shell's programs. Boundary: no code of theirs, since the page reads pasted text with these.
 import { baseName } from '../../machine/files';
 import { isBefore } from '../sh/job';
-import type { Typed } from '../sh/job';
+import type { LineRules } from '../sh/job';
 
 /** The programs that in pasted text are more likely output or redis-cli's words than commands. */
 const ofScripts = [
@@ -77,7 +77,7 @@ const names = [
 
 export type ProgramName = (typeof names)[number];
 
-export const isProgramName = (word: string, line: Typed): word is ProgramName =>
+export const isProgramName = (word: string, line: LineRules): word is ProgramName =>
   (names as readonly string[]).includes(word) &&
   !(isBefore(7, line) && sinceRules7.some((name) => name === word));
 
@@ -95,7 +95,7 @@ export function programCompletions(line: string): string[] {
  */
 export const isPrefix = (word: string): boolean => word === 'sudo' || word === 'nohup';
 
-export const isProgram = (word: string, line: Typed = {}): boolean =>
+export const isProgram = (word: string, line: LineRules = {}): boolean =>
   isPrefix(word) ||
   word.startsWith('./') ||
   (!(ofScripts as readonly string[]).includes(baseName(word)) && isProgramName(baseName(word), line));

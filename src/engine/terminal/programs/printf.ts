@@ -9,10 +9,10 @@ import { unescaped } from './text';
 const PIECE = /[^%]+|%([-+ 0]*)(\*|\d*)(?:\.(\*|\d*))?l{0,2}([^]?)/g;
 const ESCAPE_IN_FORMAT = /\\(?:x[\da-fA-F]{1,2}|[0-7]{1,3}|[abefnrtv\\"'?uUE])/g;
 const ESCAPE_IN_VALUE = /\\(?:x[\da-fA-F]{1,2}|0?[0-7]{1,3}|[abefnrtv\\cuUE])/g;
-const MOST_PLACES = 100;
+const MAX_DECIMAL_PLACES = 100;
 const STEPS_PER_FRACTION = 200;
 
-interface Printing {
+interface PrintfState {
   readonly call: Call;
   readonly values: readonly string[];
   used: number;
@@ -26,7 +26,7 @@ interface Conversion {
 }
 
 /** A converted value, as its sign and the rest. Zeros that pad a number go between the two. */
-type Converted = readonly [sign: string, body: string];
+type ConvertedValue = readonly [sign: string, body: string];
 
 export function printf(call: Call): number {
   const { given, operands } = readLeadingOptions(call, 'v:');
@@ -34,7 +34,7 @@ export function printf(call: Call): number {
   const variable = given.get('v')?.at(-1);
   if (format === undefined || !/^[A-Za-z_]\w*$/.test(variable ?? '_'))
     refuse('printf: only this form is supported: printf [-v NAME] FORMAT [VALUE...]');
-  const printing: Printing = { call, values, used: 0, status: 0 };
+  const printing: PrintfState = { call, values, used: 0, status: 0 };
   let text = '';
   do {
     for (const piece of format.matchAll(PIECE)) {
@@ -48,10 +48,10 @@ export function printf(call: Call): number {
   return printing.status;
 }
 
-const nextValue = (printing: Printing): string => printing.values[printing.used++] ?? '';
+const nextValue = (printing: PrintfState): string => printing.values[printing.used++] ?? '';
 
 function filled(
-  printing: Printing,
+  printing: PrintfState,
   [whole, flags = '', widthText = '', precisionText, letter]: RegExpExecArray,
 ): string {
   if (letter === undefined) return unescaped(printing.call, whole, ESCAPE_IN_FORMAT);
@@ -60,7 +60,7 @@ function filled(
   const signedWidth = sizeOf(widthText);
   const width = Math.abs(signedWidth);
   const precision = precisionText === undefined ? -1 : sizeOf(precisionText);
-  if (!/[sbcdiuoxXf]/.test(letter) || (letter === 'f' && precision > MOST_PLACES))
+  if (!/[sbcdiuoxXf]/.test(letter) || (letter === 'f' && precision > MAX_DECIMAL_PLACES))
     refuse(
       `printf: ${whole.slice(0, 40).trim()} is not supported. Its formats here: %s %b %c %d %u %o %x %f`,
     );
@@ -73,7 +73,7 @@ function filled(
   return hasZeros ? sign + body.padStart(width - sign.length, '0') : (sign + body).padStart(width);
 }
 
-function asText(printing: Printing, { letter, precision }: Conversion): Converted {
+function asText(printing: PrintfState, { letter, precision }: Conversion): ConvertedValue {
   const value = nextValue(printing);
   if (letter === 'c') return ['', value.charAt(0) || '\0'];
   const text = letter === 'b' ? unescaped(printing.call, value, ESCAPE_IN_VALUE) : value;
@@ -84,13 +84,13 @@ const signOf = (isNegative: boolean, flags: string): string =>
   isNegative ? '-' : (['+', ' '].find((sign) => flags.includes(sign)) ?? '');
 
 /** The groups of the pattern at the start of the value. Anything after them is an error. */
-function readNumber(printing: Printing, value: string, pattern: RegExp): readonly (string | undefined)[] {
+function readNumber(printing: PrintfState, value: string, pattern: RegExp): readonly (string | undefined)[] {
   const [taken = '', ...groups] = pattern.exec(value) ?? [];
   if (taken !== value) printing.status = complain(printing.call, `${value}: invalid number`);
   return groups;
 }
 
-function nextInteger(printing: Printing): bigint {
+function nextInteger(printing: PrintfState): bigint {
   const value = nextValue(printing);
   if (/^["']/.test(value)) return BigInt(value.charCodeAt(1) || 0);
   const [sign, digits = '0'] = readNumber(
@@ -101,7 +101,7 @@ function nextInteger(printing: Printing): bigint {
   return BigInt(digits.replace(/^0(?=\d)/, '0o')) * (sign === '-' ? -1n : 1n);
 }
 
-function asInteger(printing: Printing, { flags, letter, precision }: Conversion): Converted {
+function asInteger(printing: PrintfState, { flags, letter, precision }: Conversion): ConvertedValue {
   const value = nextInteger(printing);
   const isSigned = 'di'.includes(letter);
   const size = isSigned && value < 0n ? -value : BigInt.asUintN(64, value);
@@ -112,7 +112,7 @@ function asInteger(printing: Printing, { flags, letter, precision }: Conversion)
   ];
 }
 
-function asFraction(printing: Printing, { flags, precision }: Conversion): Converted {
+function asFraction(printing: PrintfState, { flags, precision }: Conversion): ConvertedValue {
   spend(printing.call.job, STEPS_PER_FRACTION);
   const pattern = /^\s*([-+]?)(?=\.?\d)(\d{0,99})(?:\.(\d{0,99}))?(?:e([-+]?\d\d?))?/i;
   const [sign, whole = '', fraction = '', exponent = '0'] = readNumber(

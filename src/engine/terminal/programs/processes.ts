@@ -5,7 +5,7 @@ import type { Duration } from '../../kernel/time';
 import { versionOfProgram } from '../../machine/programs';
 import type { Program } from '../../machine/programs';
 import { signals } from '../../machine/system';
-import type { Listed, Signal } from '../../machine/system';
+import type { ProcessInfo, Signal } from '../../machine/system';
 import { stopJob } from '../cli';
 import { hintOnComment, hintOnDaemon, hintOnIgnoredSnapshot, hintOnPeer } from '../hints';
 import { adviseOnImport } from '../importAdvice';
@@ -95,7 +95,7 @@ export function ps(call: Call): number {
   const form = call.args.join('').replaceAll(/[-w]/g, '').split('').toSorted().join('');
   const table = (
     head: string,
-    row: (process: Listed, pid: string, tty: string) => string,
+    row: (process: ProcessInfo, pid: string, tty: string) => string,
     shown = all,
   ): number =>
     print(

@@ -12,7 +12,7 @@ interface Key {
 }
 
 /** A sort key, compared by `rank`, which is the unit of -h, and then by `value`. */
-interface Sortable {
+interface SortValue {
   readonly rank: number;
   readonly value: string | number | bigint;
 }
@@ -26,7 +26,7 @@ function keyOf(text: string, common: string): Key {
 
 const folded = (text: string): string => text.replaceAll(/[a-z]+/g, (letters) => letters.toUpperCase());
 
-function sortableOf(line: string, { first, last, flags }: Key, separator: string | undefined): Sortable {
+function sortableOf(line: string, { first, last, flags }: Key, separator: string | undefined): SortValue {
   const fields = line.split(separator ?? /(?<=[^ \t])(?=[ \t])/); // a field begins with its blanks
   const whole = fields.slice(first - 1, last).join(separator ?? '');
   const text = /[bhn]/.test(flags) ? whole.replace(/^[ \t]+/, '') : whole;
@@ -56,7 +56,7 @@ export function sort(call: Call): number {
   const stepsPerLine = 4 * (STEPS_PER_NUMBER + lines.length.toString(2).length);
   spend(call.job, keys.length * lines.reduce((sum, { length }) => sum + length + stepsPerLine, 0));
   const rows = lines.map((line) => ({ line, cells: keys.map((key) => sortableOf(line, key, separator)) }));
-  const byKeys = (a: readonly Sortable[], b: readonly Sortable[]): number => {
+  const byKeys = (a: readonly SortValue[], b: readonly SortValue[]): number => {
     for (const [i, { flags }] of keys.entries()) {
       const result = order(a[i]?.rank, b[i]?.rank) || order(a[i]?.value, b[i]?.value);
       if (result !== 0) return flags.includes('r') ? -result : result;

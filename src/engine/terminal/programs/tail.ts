@@ -4,7 +4,7 @@ import type { Duration } from '../../kernel/time';
 import { readFile } from '../../machine/files';
 import { filesFor, write } from '../sh/context';
 import type { Context } from '../sh/context';
-import type { Followed, Wait } from '../sh/job';
+import type { FollowedFile, Wait } from '../sh/job';
 import { refuse } from '../sh/limits';
 import { ENDED_BY_SIGPIPE } from './builtins';
 import { countOf, eachText, pathOf, print, readOptions } from './call';
@@ -40,7 +40,7 @@ export function headOrTail(call: Call, units = 'n:c:'): number | Wait {
   const status = eachText(call, operands, show, firstBytes);
   const names = given.has('F') ? operands : [...lengths.keys()];
   if (!follows || names.length === 0) return status;
-  const files = names.map((name): Followed => ({
+  const files = names.map((name): FollowedFile => ({
     name,
     path: pathOf(call, name),
     length: lengths.get(name) ?? 0,

@@ -2,8 +2,8 @@
 // Boundary: only for lines of stored runs, so it never changes.
 import { evaluate } from '../sh/arithmetic';
 import type { Variables } from '../sh/arithmetic';
-import { Refused, refuse } from '../sh/limits';
-import { Incomplete, take, unexpected, unsupported } from '../sh/scan';
+import { ShellRefusal, refuse } from '../sh/limits';
+import { IncompleteInput, take, unexpected, unsupported } from '../sh/scan';
 import type { Scanner } from '../sh/scan';
 
 /** The functions of the parser with which a refused construct is skipped. */
@@ -32,7 +32,7 @@ export function skipConstruct(scanner: Scanner, keyword: string, skip: Skipper):
     while (skip.past('then', 'elif', 'else', 'fi') !== 'fi');
   } else if (keyword === 'case') {
     refuseKeyword(CHAIN);
-    if (!take(scanner, /[^]*?\besac\b/y)) throw new Incomplete();
+    if (!take(scanner, /[^]*?\besac\b/y)) throw new IncompleteInput();
   } else if (keyword === '!') {
     refuseKeyword(CHAIN);
     skip.command();
@@ -62,7 +62,7 @@ export function evaluateSums(text: string, variables: Variables): string {
       variables,
     );
   } catch (error) {
-    if (error instanceof Refused) refuse(error.message.replace(', comparisons', ''), error.status);
+    if (error instanceof ShellRefusal) refuse(error.message.replace(', comparisons', ''), error.status);
     throw error;
   }
 }

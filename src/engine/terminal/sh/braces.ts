@@ -2,10 +2,10 @@
 import { checkWords, limits, refuse, spend } from './limits';
 import type { Meter } from './limits';
 import { plain } from './syntax';
-import type { Part, Word } from './syntax';
+import type { WordSegment, Word } from './syntax';
 
 /** An unquoted brace or comma, the unquoted text between them, or any other part. */
-type Token = string | Part;
+type Token = string | WordSegment;
 
 export function expandBraces(word: Word, meter: Meter): readonly Word[] {
   if (!word.some((part) => part.type === 'text' && !part.quoted && part.text.includes('{'))) return [word];

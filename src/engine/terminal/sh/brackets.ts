@@ -1,9 +1,9 @@
 // Reads [[ … ]] and (( … )) as the commands that they stand for. Source: "Conditional Constructs" of bash.
 // Boundary: text in, tree out. programs/conditions.ts has `test`, which decides.
-import { Incomplete, nested, readArithmetic, readWord, take, unexpected, unsupported } from './scan';
+import { IncompleteInput, nested, readArithmetic, readWord, take, unexpected, unsupported } from './scan';
 import type { Scanner } from './scan';
 import { BARE, listOf, literal, plain, simple } from './syntax';
-import type { Item, Node, Part, Word } from './syntax';
+import type { Item, Node, WordSegment, Word } from './syntax';
 
 const TRUE = simple([[literal('true')]]);
 const FALSE = simple([[literal('false')]]);
@@ -16,7 +16,7 @@ export const isNotZero = (parts: Word): Node => test(computed(parts), [literal('
 
 /** Parses the rest of `for ((`. The first round is decided by `first`, and each later one by `condition`. */
 export function readCounter(scanner: Scanner): { readonly first: Node; readonly condition: Node } {
-  const pieces: Part[][] = [[]];
+  const pieces: WordSegment[][] = [[]];
   for (const part of readArithmetic(scanner))
     for (const [i, each] of (part.type === 'text' ? part.text.split(';').map(literal) : [part]).entries()) {
       if (i > 0) pieces.push([]);
@@ -46,7 +46,7 @@ export function readCondition(scanner: Scanner): Node {
 
 function sign(scanner: Scanner, pattern: RegExp): string | null {
   take(scanner, /(?:[ \t\n]|\\\n)+/y);
-  if (scanner.at >= scanner.text.length) throw new Incomplete();
+  if (scanner.at >= scanner.text.length) throw new IncompleteInput();
   return take(scanner, pattern);
 }
 

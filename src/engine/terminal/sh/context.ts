@@ -8,7 +8,7 @@ import { note } from '../notes';
 import type { TerminalState } from '../state';
 import { TERMINAL, isBefore } from './job';
 import type { Scope, ShellJob, Sink } from './job';
-import { Refused, checkBytes, limits, refuse, spend } from './limits';
+import { ShellRefusal, checkBytes, limits, refuse, spend } from './limits';
 
 export interface Context {
   readonly terminal: TerminalState;
@@ -67,7 +67,7 @@ export function guarded(context: Context, work: () => void): boolean {
     work();
     return true;
   } catch (error) {
-    if (!(error instanceof Refused)) throw error;
+    if (!(error instanceof ShellRefusal)) throw error;
     say(context, error.message);
     abandon(context, error.status);
     return false;

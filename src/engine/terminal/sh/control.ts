@@ -4,9 +4,9 @@ import { assign, scopeOf } from './context';
 import type { Context } from './context';
 import { matcherOf } from './expand';
 import { enter, leave } from './frames';
-import type { Frame } from './job';
+import type { ShellStackFrame } from './job';
 import { STEPS_PER_COMMAND, spend } from './limits';
-import type { Compound, Node } from './syntax';
+import type { CompoundCommand, Node } from './syntax';
 
 /**
  * T18. How many rounds a loop runs without a pause. Commands take no time, so a loop without `sleep` would
@@ -16,7 +16,12 @@ const ROUNDS_AT_ONCE = 500;
 const PAUSE_S = 0.1;
 
 /** T17. Takes a compound command, such as `if`, `for` or `while`, one step on. */
-export function goOn(context: Context, frame: Frame, command: Compound, values: readonly string[]): void {
+export function goOn(
+  context: Context,
+  frame: ShellStackFrame,
+  command: CompoundCommand,
+  values: readonly string[],
+): void {
   const at = frame.at++;
   const { status } = scopeOf(context);
   const run = (node: Node | undefined): void =>

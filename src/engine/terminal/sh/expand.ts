@@ -11,7 +11,7 @@ import { scriptOf } from './frames';
 import { checkBytes, checkWords, refuse, spend } from './limits';
 import { compile, search } from './regex';
 import { literal, plain } from './syntax';
-import type { Default, Node, Part, Word } from './syntax';
+import type { DefaultValue, Node, WordSegment, Word } from './syntax';
 
 export interface Expander extends Context {
   /** What the substitutions have printed, in the order of `substitutionsIn`. Each is taken once. */
@@ -47,7 +47,7 @@ export const variablesOf = (context: Context): Variables => ({
   set: (name, value) => assign(context, name, value),
 });
 
-function variableOr(expander: Expander, name: string, { how, word }: Default): string {
+function variableOr(expander: Expander, name: string, { how, word }: DefaultValue): string {
   const value = lookUp(expander, name);
   if (value !== undefined && (value !== '' || !how.startsWith(':'))) {
     for (let unused = substitutionsIn(word).length; unused > 0; unused--) expander.outputs.next();
@@ -58,7 +58,7 @@ function variableOr(expander: Expander, name: string, { how, word }: Default): s
   return text;
 }
 
-function valueOf(expander: Expander, part: Part): string {
+function valueOf(expander: Expander, part: WordSegment): string {
   switch (part.type) {
     case 'text':
       return part.text;
@@ -100,7 +100,8 @@ const escaped = (text: string): string => text.replaceAll(/[*?[]/g, '[$&]');
 
 /** The word as one pattern of `case`. */
 export function patternOf(expander: Expander, word: Word): string {
-  const pattern = (part: Part): Part => (part.quoted ? literal(escaped(joined(expander, [part]))) : part);
+  const pattern = (part: WordSegment): WordSegment =>
+    part.quoted ? literal(escaped(joined(expander, [part]))) : part;
   let text = '';
   for (const part of word) checkBytes((text += joined(expander, [pattern(part)])).length);
   return text;
@@ -113,7 +114,7 @@ interface Field {
   isPattern: boolean;
 }
 
-function piecesOf({ job }: Context, part: Part, value: string): readonly string[] {
+function piecesOf({ job }: Context, part: WordSegment, value: string): readonly string[] {
   if (part.quoted && part.type === 'variable' && part.name === '@') return scriptOf(job).args;
   return part.quoted || part.type === 'text' ? [value] : value.split(/[ \t\n]+/);
 }

@@ -2,7 +2,7 @@
 import { abandon, scopeOf } from './context';
 import type { Context } from './context';
 import { copyScope } from './job';
-import type { Frame, Script, ShellJob, Streams } from './job';
+import type { ShellStackFrame, Script, ShellJob, Streams } from './job';
 import { spend } from './limits';
 import type { Node } from './syntax';
 
@@ -32,7 +32,7 @@ export function enterSubshell(context: Context, node: Node, streams: Streams, sc
   context.job.scopes.push(copyScope(scope));
 }
 
-export function leave(context: Context, frame: Frame, status = scopeOf(context).status): void {
+export function leave(context: Context, frame: ShellStackFrame, status = scopeOf(context).status): void {
   const { job } = context;
   job.frames.length = job.frames.lastIndexOf(frame);
   job.buffers.length = frame.buffers;
@@ -41,7 +41,7 @@ export function leave(context: Context, frame: Frame, status = scopeOf(context).
 }
 
 /** The frames of the innermost script or subshell. */
-export function framesOfShell({ frames, scopes }: ShellJob): readonly Frame[] {
+export function stackOfShell({ frames, scopes }: ShellJob): readonly ShellStackFrame[] {
   return frames.slice(
     Math.max(
       0,

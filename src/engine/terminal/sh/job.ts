@@ -56,7 +56,7 @@ export interface Script {
 }
 
 /** A node that has begun. When it ends, the job's buffers and scopes are cut back to these lengths. */
-export interface Frame {
+export interface ShellStackFrame {
   readonly node: Node;
   streams: Streams;
   script: Script;
@@ -83,7 +83,7 @@ export interface Expansion {
 }
 
 /** A file of `tail -f`, and how much of it has been printed. */
-export interface Followed {
+export interface FollowedFile {
   readonly name: string;
   readonly path: string;
   length: number;
@@ -97,7 +97,7 @@ export type Wait =
   | { readonly for: 'shutdown'; readonly name: string; readonly args: readonly string[] }
   | { readonly for: 'server'; readonly program: string; readonly pid: number }
   /** `shown` is the name in the latest heading. */
-  | { readonly for: 'tail'; readonly files: readonly Followed[]; shown: string }
+  | { readonly for: 'tail'; readonly files: readonly FollowedFile[]; shown: string }
   | { readonly for: 'editor'; readonly path: string; readonly text: string };
 
 export interface ShellJob {
@@ -106,7 +106,7 @@ export interface ShellJob {
   /** Its number, as in `kill %1`, and its pid once that is known; null in the foreground. */
   background: { readonly number: number; pid: number | null } | null;
   /** The innermost is last. */
-  frames: Frame[];
+  frames: ShellStackFrame[];
   /** The scopes of the subshells that it is in. Without one, it uses the terminal's scope. */
   readonly scopes: Scope[];
   /** The text of pipes, substitutions and here-documents. */
@@ -122,10 +122,10 @@ export interface ShellJob {
 }
 
 /** A typed line, or what runs for it. */
-export interface Typed {
+export interface LineRules {
   readonly shellRules?: number | undefined;
 }
 
 /** T19. Whether the line was typed in a release before those rules. */
-export const isBefore = (rules: number, { shellRules }: Typed): boolean =>
+export const isBefore = (rules: number, { shellRules }: LineRules): boolean =>
   shellRules !== undefined && shellRules < rules;

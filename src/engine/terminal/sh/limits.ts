@@ -31,7 +31,7 @@ export const STEPS_PER_SECOND = 400_000;
 export const STEPS_PER_NUMBER = 12;
 
 /** The error for something that this shell does not do, although bash would. */
-export class Refused extends Error {
+export class ShellRefusal extends Error {
   readonly status: number;
   constructor(message: string, status: number) {
     super(message);
@@ -40,7 +40,7 @@ export class Refused extends Error {
 }
 
 export function refuse(message: string, status = 2): never {
-  throw new Refused(message, status);
+  throw new ShellRefusal(message, status);
 }
 
 /** The steps that a command line has taken so far. */

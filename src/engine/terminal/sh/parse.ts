@@ -4,9 +4,9 @@ import { skipConstruct } from '../rules4/grammar';
 import type { Skipper } from '../rules4/grammar';
 import { isNotZero, readCondition, readCounter } from './brackets';
 import { isBefore } from './job';
-import { Refused, limits, refuse } from './limits';
+import { ShellRefusal, limits, refuse } from './limits';
 import {
-  Incomplete,
+  IncompleteInput,
   nested,
   readArithmetic,
   readQuoted,
@@ -17,9 +17,9 @@ import {
 } from './scan';
 import type { Scanner } from './scan';
 import { BARE, assignmentIn, listOf, literal, plain } from './syntax';
-import type { Assignment, Command, Item, Node, Part, Redirect, Word } from './syntax';
+import type { Assignment, Command, Item, Node, WordSegment, Redirect, Word } from './syntax';
 
-export type Parsed =
+export type ParseResult =
   | { readonly type: 'parsed'; readonly node: Node }
   | { readonly type: 'incomplete'; readonly delimiter: string | null }
   | { readonly type: 'refused'; readonly message: string };
@@ -29,7 +29,7 @@ interface HereDocument {
   readonly quoted: boolean;
   readonly stripsTabs: boolean;
   /** Filled in at the end of the line. */
-  readonly parts: Part[];
+  readonly parts: WordSegment[];
 }
 
 interface Parser extends Scanner {
@@ -40,7 +40,7 @@ const NOTHING: Node = listOf([]);
 const ENDS: ReadonlySet<string> = new Set(['do', 'done', 'then', 'elif', 'else', 'fi', 'esac', '}', ')']);
 
 /** Parses a command line. `text` has no line end after its last line. */
-export function parse(text: string, shellRules?: number): Parsed {
+export function parse(text: string, shellRules?: number): ParseResult {
   try {
     if (text.length > limits.text) refuse('sh: stopped. A command may be 256 KiB long.');
     const parser = parserOf(`${text}\n`, {
@@ -51,8 +51,8 @@ export function parse(text: string, shellRules?: number): Parsed {
     const node = readList(parser, []);
     return parser.refusal === null ? { type: 'parsed', node } : { type: 'refused', message: parser.refusal };
   } catch (error) {
-    if (error instanceof Incomplete) return { type: 'incomplete', delimiter: error.delimiter };
-    if (error instanceof Refused) return { type: 'refused', message: error.message };
+    if (error instanceof IncompleteInput) return { type: 'incomplete', delimiter: error.delimiter };
+    if (error instanceof ShellRefusal) return { type: 'refused', message: error.message };
     throw error;
   }
 }
@@ -84,7 +84,7 @@ function readApart<T>(outer: Scanner, text: string, read: (inner: Parser) => T):
     outer.refusal ??= inner.refusal;
     return result;
   } catch (error) {
-    if (error instanceof Incomplete) refuse('sh: syntax error: a quote or a bracket is not closed');
+    if (error instanceof IncompleteInput) refuse('sh: syntax error: a quote or a bracket is not closed');
     throw error;
   }
 }
@@ -92,7 +92,7 @@ function readApart<T>(outer: Scanner, text: string, read: (inner: Parser) => T):
 /** Skips blanks, escaped line ends and a comment. The text ends here only if its last line end was escaped. */
 function skipBlanks(parser: Parser): void {
   while (take(parser, /[ \t]+|\\\n|#[^\n]*/y));
-  if (parser.at >= parser.text.length) throw new Incomplete();
+  if (parser.at >= parser.text.length) throw new IncompleteInput();
 }
 
 /** Skips empty lines. Returns false at the end of the text. */
@@ -106,7 +106,7 @@ function skipLines(parser: Parser): boolean {
 }
 
 function expectMore(parser: Parser): void {
-  if (!skipLines(parser)) throw new Incomplete();
+  if (!skipLines(parser)) throw new IncompleteInput();
 }
 
 /** The next word if it could be a keyword, a closing bracket, or ;; */
@@ -137,7 +137,7 @@ function readList(parser: Parser, ends: readonly string[]): Node {
     if (!isBackground && take(parser, /;(?!;)|(?=\n)/y) === null && !ends.includes(peek(parser)))
       unexpected(parser);
   }
-  if (ends.length > 0) throw new Incomplete();
+  if (ends.length > 0) throw new IncompleteInput();
   return listOf(items);
 }
 
@@ -354,7 +354,7 @@ function redirectsOf(parser: Parser, sign: string, word: Word, written: string):
     unsupported(parser, sign + written, 'Use <, >, >>, 2> or 2>&1.');
   if (how === '<<<') return [{ fd, how: '<<', word: [...word, literal('\n')] }];
   if (how.startsWith('<<')) {
-    const parts: Part[] = [];
+    const parts: WordSegment[] = [];
     const delimiter = written.replaceAll(/^[ \t]+|["'\\]/g, '');
     parser.documents.push({ delimiter, quoted: /["'\\]/.test(written), stripsTabs: how === '<<-', parts });
     return [{ fd, how: '<<', word: parts }];
@@ -368,7 +368,7 @@ function readDocument(parser: Parser, { delimiter, quoted, stripsTabs, parts }: 
   for (;;) {
     if (stripsTabs) take(parser, /\t+/y);
     const line = take(parser, /[^\n]*\n/y);
-    if (line === null) throw new Incomplete(delimiter);
+    if (line === null) throw new IncompleteInput(delimiter);
     if (line === `${delimiter}\n`) break;
     text += line;
   }

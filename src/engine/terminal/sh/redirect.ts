@@ -27,9 +27,13 @@ export function redirected(
   return streams;
 }
 
-type Opened = Sink | { readonly device: string } | { readonly text: string } | { readonly error: string };
+type RedirectTarget =
+  | Sink
+  | { readonly device: string }
+  | { readonly text: string }
+  | { readonly error: string };
 
-function open(expander: Expander, { how, word }: Redirect, streams: Streams): Opened {
+function open(expander: Expander, { how, word }: Redirect, streams: Streams): RedirectTarget {
   if (how === '<<') return { text: joined(expander, word) };
   const names: string[] = [];
   addFields(expander, word, names);

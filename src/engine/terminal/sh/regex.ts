@@ -27,7 +27,7 @@ interface Reader {
   readonly flags: string;
 }
 
-const MOST_INSTRUCTIONS = 2000;
+const MAX_INSTRUCTIONS = 2000;
 const STEPS_PER_STATE = 6;
 const STEPS_PER_PATTERN = 1000;
 const tooBig = (): never => refuse('sh: this regular expression is too long.');
@@ -56,7 +56,7 @@ const classes: ReadonlyMap<string, string> = new Map(
 );
 
 export function compile(pattern: string, { syntax, ignoresCase, whole }: RegexOptions, meter: Meter): Regex {
-  if (pattern.length > MOST_INSTRUCTIONS) tooBig();
+  if (pattern.length > MAX_INSTRUCTIONS) tooBig();
   const tokens = syntax === 'fixed' ? pattern.split('').map(asByte) : tokensOf(pattern, syntax);
   const reader = { tokens, at: 0, groups: 0, flags: ignoresCase ? 'i' : '' };
   const code = alternatives(reader, 0);
@@ -122,7 +122,7 @@ function alternatives(reader: Reader, depth: number): Instruction[] {
     reader.at += 1;
     const other = sequence(reader, depth);
     code = [jump(1, code.length + 2), ...code, jump(other.length + 1), ...other];
-    if (code.length > MOST_INSTRUCTIONS) tooBig();
+    if (code.length > MAX_INSTRUCTIONS) tooBig();
   }
   return code;
 }
@@ -133,7 +133,7 @@ function sequence(reader: Reader, depth: number): Instruction[] {
     let piece = atom(reader, depth);
     while (/^[*+?{]/.test(reader.tokens[reader.at] ?? ''))
       piece = repeated(piece, reader.tokens[reader.at++] ?? '');
-    if (code.push(...piece) > MOST_INSTRUCTIONS) tooBig();
+    if (code.push(...piece) > MAX_INSTRUCTIONS) tooBig();
   }
   return code;
 }
@@ -154,7 +154,7 @@ function repeated(piece: Instruction[], sign: string): Instruction[] {
   const least = Number(from);
   const optional = to === '' ? 1 : Number(to) - least;
   if (optional < 0) invalid(sign);
-  if (!((least + optional) * (piece.length + 2) <= MOST_INSTRUCTIONS)) tooBig();
+  if (!((least + optional) * (piece.length + 2) <= MAX_INSTRUCTIONS)) tooBig();
   const rest =
     to === ''
       ? [jump(1, piece.length + 2), ...piece, jump(-piece.length - 1)]

@@ -9,7 +9,7 @@ import { addFields, joined, patternOf, substitutionsIn } from './expand';
 import type { Expander } from './expand';
 import { enter, enterSubshell, isTested, leave, leaveShell, scriptOf } from './frames';
 import { copyScope, isBefore } from './job';
-import type { Expansion, Frame, Scope, ShellJob, Streams } from './job';
+import type { Expansion, ShellStackFrame, Scope, ShellJob, Streams } from './job';
 import { STEPS_PER_COMMAND, checkBytes, checkWords, limits, refuse, spend } from './limits';
 import { redirected } from './redirect';
 import { assignmentIn } from './syntax';
@@ -28,7 +28,7 @@ export function advance(context: Context): void {
   if (job.waits === null) terminal.jobs = terminal.jobs.filter((other) => other !== job);
 }
 
-function step(context: Context, frame: Frame): void {
+function step(context: Context, frame: ShellStackFrame): void {
   const { job } = context;
   const { node, streams } = frame;
   switch (node.type) {
@@ -76,7 +76,7 @@ function timesOf(elapsedUs: number, isPortable: boolean): string {
 }
 
 /** Ends a command with its status. After `set -e`, a failure ends the script. */
-function finish(context: Context, frame: Frame, status = scopeOf(context).status): void {
+function finish(context: Context, frame: ShellStackFrame, status = scopeOf(context).status): void {
   const { job } = context;
   const isWholeSubshell = frame.scopes < job.scopes.length;
   leave(context, frame, status);
@@ -85,7 +85,7 @@ function finish(context: Context, frame: Frame, status = scopeOf(context).status
 }
 
 /** Runs the next substitution, and after the last one the command. */
-function expand(context: Context, frame: Frame, command: Command): void {
+function expand(context: Context, frame: ShellStackFrame, command: Command): void {
   const { job } = context;
   const { words, substitutions } = (frame.expansion ??= expansionOf(job, command));
   const next = substitutions[frame.at];
@@ -122,7 +122,7 @@ function expand(context: Context, frame: Frame, command: Command): void {
 /** Yields the outputs of a command's substitutions. $? follows them as they are used, from left to right. */
 function* outputsOf(
   context: Context,
-  { statuses, streams }: Frame,
+  { statuses, streams }: ShellStackFrame,
   texts: readonly string[],
 ): Generator<string, undefined> {
   for (const [i, text] of texts.entries()) {

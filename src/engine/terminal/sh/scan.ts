@@ -2,7 +2,7 @@
 // Boundary: byte strings. parse.ts reads what stands between words, and passes in how to read a substitution.
 import { limits, refuse } from './limits';
 import { literal, plain } from './syntax';
-import type { Default, Node, Part, Word } from './syntax';
+import type { DefaultValue, Node, WordSegment, Word } from './syntax';
 
 export interface Scanner {
   readonly text: string;
@@ -21,7 +21,7 @@ export interface Scanner {
  * The error for a command that goes on in the next line. `delimiter` is the line that an open here-document
  * waits for.
  */
-export class Incomplete extends Error {
+export class IncompleteInput extends Error {
   readonly delimiter: string | null;
   constructor(delimiter: string | null = null) {
     super('incomplete');
@@ -56,7 +56,7 @@ export function nested<T>(scanner: Scanner, read: () => T): T {
 
 /** Reads one word. An empty one means that none begins here. */
 export function readWord(scanner: Scanner): Word {
-  const parts: Part[] = [];
+  const parts: WordSegment[] = [];
   for (;;) {
     const next = scanner.text.charAt(scanner.at);
     if (next === '' || ' \t\n|&;<>()'.includes(next)) return parts;
@@ -74,7 +74,7 @@ export function readWord(scanner: Scanner): Word {
   }
 }
 
-function append(parts: Part[], part: Part): void {
+function append(parts: WordSegment[], part: WordSegment): void {
   const last = parts.at(-1);
   if (last?.type === 'text' && part.type === 'text' && last.quoted === part.quoted)
     parts[parts.length - 1] = { ...last, text: last.text + part.text };
@@ -83,20 +83,20 @@ function append(parts: Part[], part: Part): void {
 
 function closed(scanner: Scanner, pattern: RegExp): string {
   const found = take(scanner, pattern);
-  if (found === null) throw new Incomplete();
+  if (found === null) throw new IncompleteInput();
   return found;
 }
 
 /** The inside of double quotes, or with an empty `end` the text of a here-document. */
 export function readQuoted(scanner: Scanner, end: '"' | ''): Word {
-  const parts: Part[] = [];
+  const parts: WordSegment[] = [];
   for (;;) {
     const next = scanner.text.charAt(scanner.at);
     if (next === end) {
       scanner.at += end.length;
       return parts;
     }
-    if (next === '') throw new Incomplete();
+    if (next === '') throw new IncompleteInput();
     const escaped = take(scanner, end === '"' ? /\\[$`"\\\n]/y : /\\[$`\\\n]/y);
     if (escaped !== null) append(parts, literal(escaped === '\\\n' ? '' : escaped.slice(1)));
     else append(parts, readExpansion(scanner, true) ?? literal(take(scanner, /[^][^"\\$`]*/y) ?? ''));
@@ -104,7 +104,7 @@ export function readQuoted(scanner: Scanner, end: '"' | ''): Word {
 }
 
 /** What begins with $ or `, or null. */
-function readExpansion(scanner: Scanner, quoted: boolean): Part | null {
+function readExpansion(scanner: Scanner, quoted: boolean): WordSegment | null {
   if (take(scanner, /\$\(\(/y))
     return { type: 'arithmetic', parts: nested(scanner, () => readArithmetic(scanner)), quoted };
   if (take(scanner, /\$\(/y)) return { type: 'output', body: scanner.readInner(scanner), quoted };
@@ -119,7 +119,7 @@ function readExpansion(scanner: Scanner, quoted: boolean): Part | null {
   if (start !== null) {
     const at = start.search(/[-:=]/);
     const word = nested(scanner, () => readDefault(scanner, quoted));
-    const otherwise = { how: start.slice(at) as Default['how'], word };
+    const otherwise = { how: start.slice(at) as DefaultValue['how'], word };
     return { type: 'variable', name: start.slice(2, at), otherwise, quoted };
   }
   const other = take(
@@ -133,7 +133,7 @@ function readExpansion(scanner: Scanner, quoted: boolean): Part | null {
 
 /** The rest of ${NAME:-…}. */
 function readDefault(scanner: Scanner, quoted: boolean): Word {
-  const parts: Part[] = [];
+  const parts: WordSegment[] = [];
   while (!take(scanner, /\}/y)) {
     if (take(scanner, /"/y)) for (const part of readQuoted(scanner, '"')) parts.push(part);
     else if (!quoted && scanner.text[scanner.at] === "'")
@@ -154,7 +154,7 @@ function readBackticks(scanner: Scanner, quoted: boolean): Node {
 }
 
 export function readArithmetic(scanner: Scanner): Word {
-  const parts: Part[] = [];
+  const parts: WordSegment[] = [];
   for (let open = 0; open > 0 || !take(scanner, /\)\)/y);) {
     const part = readExpansion(scanner, true) ?? literal(closed(scanner, /[()]|[^][^()$`]*/y));
     if (part.type === 'text') open += Number(part.text === '(') - Number(part.text === ')');

@@ -2,18 +2,18 @@
 // Boundary: nodes never change, so checkpoints share them.
 
 /** A piece of a word. A quoted one is not split into words, and has no patterns or braces. */
-export type Part = { readonly quoted: boolean } & (
+export type WordSegment = { readonly quoted: boolean } & (
   | { readonly type: 'text'; readonly text: string }
   /** `otherwise` is what follows in ${NAME:-…}. */
-  | { readonly type: 'variable'; readonly name: string; readonly otherwise?: Default }
+  | { readonly type: 'variable'; readonly name: string; readonly otherwise?: DefaultValue }
   /** $(…) and `…` */
   | { readonly type: 'output'; readonly body: Node }
   | { readonly type: 'arithmetic'; readonly parts: Word }
 );
 
-export type Word = readonly Part[];
+export type Word = readonly WordSegment[];
 
-export interface Default {
+export interface DefaultValue {
   /** With the colon, an empty value counts as none. With =, the variable is set. */
   readonly how: '-' | ':-' | '=' | ':=';
   readonly word: Word;
@@ -55,7 +55,7 @@ export type Command = {
   | { readonly type: 'case'; readonly bodies: readonly Node[] }
 );
 
-export type Compound = Exclude<Command, { readonly type: 'simple' | 'subshell' }>;
+export type CompoundCommand = Exclude<Command, { readonly type: 'simple' | 'subshell' }>;
 
 /** A command in a list. With `after`, it runs only if the status so far is this, as after && and ||. */
 export interface Item {
@@ -83,8 +83,8 @@ export const simple = (words: readonly Word[], assignments: readonly Assignment[
   assignments,
 });
 
-export const plain = (text: string): Part => ({ type: 'text', text, quoted: false });
-export const literal = (text: string): Part => ({ type: 'text', text, quoted: true });
+export const plain = (text: string): WordSegment => ({ type: 'text', text, quoted: false });
+export const literal = (text: string): WordSegment => ({ type: 'text', text, quoted: true });
 
 /** NAME=value, or null if the word is no assignment. */
 export function assignmentIn([first, ...rest]: Word): Assignment | null {

@@ -5,8 +5,8 @@ import { catalogue as en } from '../../../i18n/en';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { Scene } from '../../../scene/diagram/shapes';
-import { createStaging, updateStaging } from '../../../scene/stage/staging';
-import { roughly } from '../../../scene/diagram/type';
+import { createStageState, updateStageState } from '../../../scene/stage/staging';
+import { estimateTextWidth } from '../../../scene/diagram/type';
 import type { StageView } from '../../../scene/stage/view';
 import { inputFrom, saidAt } from '../moment';
 import { watch } from '../watch';
@@ -31,12 +31,14 @@ export function pausedIn<L extends Layout, S extends Scene<L>>(
 ) {
   const done = ran(lines);
   const watcher = watch(done.triple, null);
-  const staging = createStaging({ width: 1060, height: 670 }, roughly, view);
+  const staging = createStageState({ width: 1060, height: 670 }, estimateTextWidth, view);
   function* look() {
     const moment = yield* watcher.momentAt(done.instants.at(-1) ?? 0);
     const input = { ...inputFrom(moment, en), selection };
-    const data = yield* watcher.dataWith(view.wants?.(updateStaging(staging, input, 0).scene.layout) ?? {});
-    const { scene } = updateStaging(staging, { ...input, data }, 0);
+    const data = yield* watcher.dataWith(
+      view.wants?.(updateStageState(staging, input, 0).scene.layout) ?? {},
+    );
+    const { scene } = updateStageState(staging, { ...input, data }, 0);
     return { ...staging, scene, done, said: saidAt(moment, en, false) };
   }
   return carryOut(look());

@@ -1,6 +1,6 @@
 // The story's words about atomic slot migration, in plain English.
 import type { MigrationSituation, MigrationSummary } from '../../migration';
-import type { Said } from '../../situation';
+import type { HeadlineText } from '../../situation';
 import { migrationFailures } from './notes';
 import { count, namedSlots } from '../format';
 
@@ -25,7 +25,7 @@ export const migration = {
   },
 };
 
-export const migrating = ({ from, to, isRetrying }: MigrationSituation): Said =>
+export const migrating = ({ from, to, isRetrying }: MigrationSituation): HeadlineText =>
   isRetrying
     ? {
         headline: `${to} tries again to get slots from ${from}`,

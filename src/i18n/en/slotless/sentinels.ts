@@ -1,10 +1,10 @@
 // What sentinels do or cannot do, in English: a short sentence, and a quieter line below it.
-import type { Unsuitable } from '../../../engine/survey/view';
+import type { UnsuitableReplicaReason } from '../../../engine/survey/view';
 import { minutesAndSeconds } from '../../format';
 import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
 import { atRisk, capital, does, few, isAway, names, some, waiting } from '../said';
 
-const unsuitability: Readonly<Record<Unsuitable, string>> = {
+const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
   priority: 'A replica with replica-priority 0 is never promoted.',
   stale: 'A replica that lost its link long ago is too far behind.',
   unknown: 'A replica runs, but the sentinels do not know its address.',

@@ -1,7 +1,7 @@
 // What is going on in a world without slots, in English: a short sentence, and a quieter line below it.
 import { hasLoss } from '../../loss';
 import type { Cost } from '../../situation';
-import type { SlotlessSituationTexts, Keeps } from '../../slotlessSituation';
+import type { SlotlessSituationTexts, KeptData } from '../../slotlessSituation';
 import { count } from '../format';
 import { loadSituations } from '../load';
 import { outage } from '../outages';
@@ -31,7 +31,7 @@ const wiping = (node: string, keepers: readonly string[]): string | null =>
     ? `${does(keepers, 'has', 'have', 'replicas')} data that ${node} lacks, and will lose it by copying ${node}.`
     : null;
 
-const keeping: Readonly<Record<Keeps, string>> = {
+const keeping: Readonly<Record<KeptData, string>> = {
   nothing: 'It keeps nothing on disk: a crash loses everything.',
   rdb: 'A crash loses all writes after the last RDB file.',
   aof: 'Its append-only file survives a crash; a power cut can take the last second.',

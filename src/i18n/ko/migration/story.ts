@@ -1,6 +1,6 @@
 // The story's words about atomic slot migration, in plain Korean.
 import type { MigrationSituation, MigrationSummary } from '../../migration';
-import type { Said } from '../../situation';
+import type { HeadlineText } from '../../situation';
 import { migrationFailures } from './notes';
 import { slotsText } from '../../format';
 import { josa } from '../../josa';
@@ -27,7 +27,7 @@ export const migration = {
   },
 };
 
-export const migrating = ({ from, to, isRetrying }: MigrationSituation): Said =>
+export const migrating = ({ from, to, isRetrying }: MigrationSituation): HeadlineText =>
   isRetrying
     ? {
         headline: `${josa(to, '이/가')} ${from}의 슬롯 가져오기를 재시도합니다`,

@@ -1,12 +1,12 @@
 // What sentinels do or cannot do, in Korean: a short sentence, and a quieter line below it.
-import type { Unsuitable } from '../../../engine/survey/view';
+import type { UnsuitableReplicaReason } from '../../../engine/survey/view';
 import { minutesAndSeconds } from '../../format';
 import { josa } from '../../josa';
 import type { SentinelSituation, Shortage, TextsOf } from '../../slotlessSituation';
 import { number } from '../format';
 import { atRisk, isAway, names, waiting } from '../said';
 
-const unsuitability: Readonly<Record<Unsuitable, string>> = {
+const unsuitability: Readonly<Record<UnsuitableReplicaReason, string>> = {
   priority: 'replica-priority 값이 0인 레플리카는 승격되지 않습니다.',
   stale: '복제가 끊긴 지 오래된 레플리카는 승격되지 않습니다.',
   unknown: '실행 중인 레플리카가 센티널 목록에 없습니다.',

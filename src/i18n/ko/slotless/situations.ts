@@ -1,7 +1,7 @@
 // What is going on in a world without slots, in Korean: a short sentence, and a quieter line below it.
 import { hasLoss } from '../../loss';
 import type { Cost } from '../../situation';
-import type { SlotlessSituationTexts, Keeps } from '../../slotlessSituation';
+import type { SlotlessSituationTexts, KeptData } from '../../slotlessSituation';
 import { josa } from '../../josa';
 import { number } from '../format';
 import { loadSituations } from '../load';
@@ -32,7 +32,7 @@ const wiping = (keepers: readonly string[]): string | null =>
 const failing = (served: boolean, readable: boolean): string =>
   served ? '' : readable ? '쓰기가 실패합니다. ' : '읽기와 쓰기가 실패합니다. ';
 
-const keeping: Readonly<Record<Keeps, string>> = {
+const keeping: Readonly<Record<KeptData, string>> = {
   nothing: '디스크에 저장하지 않아, 비정상 종료되면 모든 데이터가 유실됩니다.',
   rdb: '비정상 종료되면 마지막 RDB 저장 이후의 쓰기가 유실됩니다.',
   aof: '비정상 종료돼도 모든 쓰기가 AOF에 남습니다. 전원이 끊기면 마지막 1초의 쓰기가 유실될 수 있습니다.',

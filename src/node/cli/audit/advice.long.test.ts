@@ -4,9 +4,9 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { auditOf } from '../../../audit/verdict';
 import type { Answers } from '../../../audit/verdict/assumptions';
-import { damageOf } from '../../../audit/verdict/damage';
+import { faultLinesOf } from '../../../audit/verdict/damage';
 import { planFix } from '../../../audit/fix';
-import { judge } from '../../../audit/verdict/judge';
+import { judgeLoss } from '../../../audit/verdict/judge';
 import { findingsOf } from '../../../audit/findings/findings';
 import { findings as words } from '../../../audit/texts/en/findings';
 import { yours } from '../../../audit/texts/en/yours';
@@ -22,10 +22,10 @@ function audit(name: string, answers: Answers = {}) {
 
 test('two new sentinels that never knew the dead ones elect a leader without the old one', () => {
   const { layout, model } = audit('sentinel-counts');
-  expect(judge(layout, ['127.0.0.11', 's5']).rule).toBe('open');
-  expect(judge(layout, ['127.0.0.11', 's2']).rule).toBe('open');
-  expect(judge(layout, ['127.0.0.11', 's2', 's5'])).toMatchObject({ rule: 'noMajority', need: 2 });
-  expect(damageOf(model)).toContain('node s2 SENTINEL RESET mymaster');
+  expect(judgeLoss(layout, ['127.0.0.11', 's5']).rule).toBe('open');
+  expect(judgeLoss(layout, ['127.0.0.11', 's2']).rule).toBe('open');
+  expect(judgeLoss(layout, ['127.0.0.11', 's2', 's5'])).toMatchObject({ rule: 'noMajority', need: 2 });
+  expect(faultLinesOf(model)).toContain('node s2 SENTINEL RESET mymaster');
 });
 
 test('that the other sentinels count the dead ones too is a guess, which their own replies settle', () => {
@@ -33,7 +33,7 @@ test('that the other sentinels count the dead ones too is a guess, which their o
   expect(yours.verdict(made).line).toContain('This rests on a guess.');
   expect(made.asks).toContainEqual(expect.objectContaining({ on: 's2', argv: ['SENTINEL', 'masters'] }));
   const { layout } = audit('old-sentinel-view', { 'not-counting': 's2,s4' });
-  expect(judge(layout, ['127.0.0.11', 's5']).rule).toBe('open');
+  expect(judgeLoss(layout, ['127.0.0.11', 's5']).rule).toBe('open');
 });
 
 test('a replica that is started without its master must be promoted by hand', () => {

@@ -4,8 +4,8 @@ import { resolve } from 'node:path';
 import { auditOf } from '../../../audit/verdict';
 import { planFix } from '../../../audit/fix';
 import { fixScript } from '../../../audit/fix/script/script';
-import { storyBesideOutput } from '../../../audit/logs';
-import type { Story } from '../../../audit/logs';
+import { addWatchedNodesToStory } from '../../../audit/logs';
+import type { LogStory } from '../../../audit/logs';
 import type { Topology } from '../../../audit/read';
 import { logsIn } from '../logs';
 import { parseCount, UsageError } from '../options';
@@ -13,7 +13,7 @@ import type { Arguments } from '../options';
 import { mustBeWritable, printable, save, warn, warnIgnored } from '../output';
 import { answersIn } from '../reported/answers';
 import { NoModelError, readInputs, reportedIn } from '../reported/read';
-import type { Reported } from '../reported/read';
+import type { ReportedDeployment } from '../reported/read';
 import { howToApply } from './apply';
 import { gateOf, thresholdIn } from './gate';
 import { besideLogs, logsOf, printLogs } from './logs';
@@ -44,7 +44,7 @@ export async function audit(args: Arguments): Promise<number> {
   const { story, state } = logsIn(inputs);
   const output = { story, isJson: flags.has('json') };
   if (story && state.length === 0) return auditLogs(story, args, output);
-  let reported: Reported;
+  let reported: ReportedDeployment;
   try {
     reported = { ...reportedIn(state, answers), refused };
   } catch (error) {
@@ -67,12 +67,12 @@ export async function audit(args: Arguments): Promise<number> {
 }
 
 interface Output {
-  readonly story: Story | null;
+  readonly story: LogStory | null;
   readonly isJson: boolean;
 }
 
 const besideOutput = ({ story, isJson }: Output, topology: Topology): Output => ({
-  story: story && storyBesideOutput(story, topology),
+  story: story && addWatchedNodesToStory(story, topology),
   isJson,
 });
 
@@ -91,7 +91,7 @@ function print(report: Report, text: string, { story, isJson }: Output): number 
   return report.exitCode;
 }
 
-function auditLogs(story: Story, args: Arguments, output: Output, gap?: string): number {
+function auditLogs(story: LogStory, args: Arguments, output: Output, gap?: string): number {
   warnIgnored(args, ['fail-on', ...modelOptions], NEEDS_STATE);
   return print(reportOfLogs(story, gap), '', output);
 }

@@ -4,7 +4,7 @@ import { auditOf, modelOf } from '../../../audit/verdict';
 import type { Model } from '../../../audit/verdict';
 import { read, watchedMaster, watchedReplica } from '../../../audit/testdata/reading';
 import { yours } from '../../../audit/texts/en/yours';
-import { rowsOf, resultOf, usualQuestion } from '../../../audit/trials/rows';
+import { buildLossRows, lossResultOf, defaultLossQuestion } from '../../../audit/trials/rows';
 import { reportedIn } from '../reported/read';
 import { gateOf } from './gate';
 
@@ -44,6 +44,8 @@ test('such a loss fails the gate', () => {
   const text = `${watchedMaster('cache', '10.0.0.1', { 'num-slaves': 1 })}\n\n${empty()}`;
   const reported = reportedIn([{ name: 'paste.txt', text }], {});
   const audit = auditOf(reported.model);
-  const results = rowsOf(audit, usualQuestion).crashes.map((row) => resultOf(row, new Map()));
+  const results = buildLossRows(audit, defaultLossQuestion).crashes.map((row) =>
+    lossResultOf(row, new Map()),
+  );
   expect(gateOf(reported, audit, results, { level: 'server', isStrict: false }).exitCode).toBe(1);
 });

@@ -1,13 +1,20 @@
 // The exit code of `hashslot audit`, with its reasons. Source: audit/SPEC.md V6.
 // Boundary: whatever could not be judged is named, also if the code is 0.
-import { applies, judge, layoutOf, lossesOf, modelOf, stops } from '../../../audit/verdict';
+import {
+  rulingApplies,
+  judgeLoss,
+  deploymentLayoutOf,
+  lossesOf,
+  modelOf,
+  isFatalRuling,
+} from '../../../audit/verdict';
 import type { Assumption, Audit, Loss } from '../../../audit/verdict';
-import { endOf } from '../../../audit/trials/result';
+import { endOfLoss } from '../../../audit/trials/result';
 import type { LossResult } from '../../../audit/trials/result';
 import { yours } from '../../../audit/texts/en/yours';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
-import type { Reported } from '../reported/read';
+import type { ReportedDeployment } from '../reported/read';
 import { isTroubledNow } from '../reported/remarks';
 
 /** The levels of --fail-on. Each includes those before it. */
@@ -39,7 +46,7 @@ const reaches = ({ level }: Threshold, wanted: Level): boolean =>
   levels.indexOf(level ?? 'zone') >= levels.indexOf(wanted);
 const levelOf = ({ of }: Loss): Level => (of === 'host' || of === 'zone' || of === 'pair' ? of : 'server');
 
-const LONGEST_VALUE = 60;
+const MAX_VALUE_LENGTH = 60;
 
 /** Something that could not be judged. If it `isGrave`, a pass would mean nothing. */
 interface Gap {
@@ -48,7 +55,7 @@ interface Gap {
 }
 
 export function gateOf(
-  reported: Reported,
+  reported: ReportedDeployment,
   audit: Audit,
   all: readonly LossResult[],
   threshold: Threshold,
@@ -71,7 +78,7 @@ export function gateOf(
 function failuresIn(audit: Audit, results: readonly LossResult[]): readonly string[] {
   if (isTroubledNow(audit.verdict)) return [yours.verdict(audit).title];
   return results
-    .filter((result) => ['down', 'lost'].includes(endOf(audit.model, result)))
+    .filter((result) => ['down', 'lost'].includes(endOfLoss(audit.model, result)))
     .map(({ loss, summary }) => yours.ifLost(audit, loss, summary));
 }
 
@@ -91,7 +98,7 @@ function gapsInEvidence(audit: Audit): readonly Gap[] {
 
 function gapsInRules(audit: Audit, results: readonly LossResult[]): readonly Gap[] {
   const { model } = audit;
-  if (results.some((result) => endOf(model, result) === 'unknown'))
+  if (results.some((result) => endOfLoss(model, result) === 'unknown'))
     return [{ text: `${model.topology.managed} fails over by rules of its own.`, isGrave: true }];
   return results
     .filter(({ loss: { ruling }, summary }) => ruling.rule === 'open' && ruling.isUncertain && !summary)
@@ -105,13 +112,13 @@ function gapsInAssumptions({ model }: Audit, threshold: Threshold): readonly Gap
   const failsWith = ({ key }: Assumption, value: string): boolean => {
     const other = modelOf(model.topology, { ...model.answers, [key]: value });
     if ('why' in other) return false;
-    const layout = layoutOf(other);
+    const layout = deploymentLayoutOf(other);
     const isFatal = (loss: Loss): boolean =>
-      reaches(threshold, levelOf(loss)) && stops(loss.ruling) && applies(other, loss.ruling);
-    return judge(layout).rule !== 'served' || lossesOf(layout).some(isFatal);
+      reaches(threshold, levelOf(loss)) && isFatalRuling(loss.ruling) && rulingApplies(other, loss.ruling);
+    return judgeLoss(layout).rule !== 'served' || lossesOf(layout).some(isFatal);
   };
   // A quorum above the number of sentinels is too rare to warn of.
-  const { size } = layoutOf(model).voters;
+  const { size } = deploymentLayoutOf(model).voters;
   const likely = ({ key, alternatives }: Assumption): readonly string[] =>
     key === 'quorum' ? alternatives.map((value) => String(Math.min(size, Number(value)))) : alternatives;
   return model.assumptions
@@ -120,7 +127,7 @@ function gapsInAssumptions({ model }: Audit, threshold: Threshold): readonly Gap
       const value = likely(one).find((other) => failsWith(one, other));
       if (value === undefined) return [];
       const other =
-        value.length > LONGEST_VALUE ? `another --assume ${one.key}` : `--assume ${one.key}=${value}`;
+        value.length > MAX_VALUE_LENGTH ? `another --assume ${one.key}` : `--assume ${one.key}=${value}`;
       const text = `${yours.assumption(one)} That is ${one.isGuess ? 'a guess' : 'assumed'}. With ${other} it fails.`;
       return [{ text, isGrave: one.isGuess }];
     });
@@ -147,7 +154,7 @@ function gapsInPlacement({ isPlaced, model, layout }: Audit, threshold: Threshol
  * Returns the gaps from unread lines and refused commands. A damaged line of a known output is grave, since
  * it may be a whole server.
  */
-function gapsInText(reported: Reported): readonly Gap[] {
+function gapsInText(reported: ReportedDeployment): readonly Gap[] {
   const { unread } = reported.model.topology;
   const damaged = unread.find(({ why }) => !['unknown', 'log', 'error'].includes(why));
   const first = damaged ?? unread[0];

@@ -1,14 +1,14 @@
 // The result of an audit as plain data: what `--json` prints, and what text.ts lays out. docs/reference/audit.md describes every field.
 // Boundary: programs read this, so each field is named here and none is passed through.
-import { rulesOf, verdictOf } from '../../../audit/verdict';
+import { ruleVersionsOf, verdictOf } from '../../../audit/verdict';
 import type { Assumption, Audit, Model } from '../../../audit/verdict';
 import type { Fix } from '../../../audit/fix';
-import { endOf } from '../../../audit/trials/result';
+import { endOfLoss } from '../../../audit/trials/result';
 import type { LossResult } from '../../../audit/trials/result';
 import { findingsOf } from '../../../audit/findings/findings';
 import type { Finding, CommandStep } from '../../../audit/findings/findings';
-import { logTexts, modelBesideLogs, withLoggedReasons } from '../../../audit/logs';
-import type { Story } from '../../../audit/logs';
+import { logTexts, addWatchedNodesToModel, withLoggedReasons } from '../../../audit/logs';
+import type { LogStory } from '../../../audit/logs';
 import type { FindingTexts } from '../../../audit/texts/findings';
 import { logsOf } from './logs';
 import { isSentinelName } from '../../../engine/names';
@@ -17,25 +17,25 @@ import { yours } from '../../../audit/texts/en/yours';
 import { findingParts, findingText } from '../../../audit/texts/findings';
 import { allowedFor } from '../reported/answers';
 import { processesOf } from '../reported/lost';
-import type { Reported } from '../reported/read';
+import type { ReportedDeployment } from '../reported/read';
 import { maker } from '../study/plan';
 import { urgencyOf } from '../../../audit/advice/findings';
 import { restsOnGuess } from '../../../audit/advice/caveats';
 import type { Gate } from './gate';
 import { unaskedOf, versionCommands } from './versions';
 
-interface Parts {
-  readonly reported: Reported;
+interface AuditReportInput {
+  readonly reported: ReportedDeployment;
   readonly audit: Audit;
   readonly results: readonly LossResult[];
   readonly fix: Fix;
   readonly gate: Gate;
-  readonly story?: Story | null;
+  readonly story?: LogStory | null;
 }
 
 export type Report = ReturnType<typeof reportOf>;
 
-export function reportOf({ reported, audit, results, fix, gate, story }: Parts) {
+export function reportOf({ reported, audit, results, fix, gate, story }: AuditReportInput) {
   const { model, isPlaced } = audit;
   const { topology } = model;
   const texts = story ? withLoggedReasons(words, { story, servers: topology.servers }, logTexts.en) : words;
@@ -43,7 +43,7 @@ export function reportOf({ reported, audit, results, fix, gate, story }: Parts) 
     format: 'hashslot audit',
     version: 1,
     by: maker,
-    rules: rulesOf(model),
+    rules: ruleVersionsOf(model),
     deployment: model.config.deployment,
     managed: topology.managed,
     exitCode: gate.exitCode,
@@ -53,7 +53,9 @@ export function reportOf({ reported, audit, results, fix, gate, story }: Parts) 
     placed: { hosts: isPlaced.hosts, zones: isPlaced.zones },
     servers: serversOf(model),
     losses: results.map((result) => lossOf(audit, result)),
-    findings: findingsOf(story ? modelBesideLogs(model, story) : model).map((one) => findingOf(one, texts)),
+    findings: findingsOf(story ? addWatchedNodesToModel(model, story) : model).map((one) =>
+      findingOf(one, texts),
+    ),
     fix: fixOf(
       fix,
       results.some((one) => one.loss.of !== 'pair' && isFatal(model, one)),
@@ -91,7 +93,7 @@ export function withAdviceOnce(report: Report, audit: Audit): Report {
 }
 
 const isFatal = (model: Model, result: LossResult): boolean =>
-  ['down', 'lost'].includes(endOf(model, result));
+  ['down', 'lost'].includes(endOfLoss(model, result));
 
 function verdictIn(audit: Audit, results: readonly LossResult[]) {
   const { model, now, losses } = audit;
@@ -123,7 +125,7 @@ const serversOf = (model: Model) =>
 
 function lossOf(audit: Audit, result: LossResult) {
   const { loss, summary } = result;
-  const end = endOf(audit.model, result);
+  const end = endOfLoss(audit.model, result);
   const { median = null, low = null, high = null, worst = null } = summary?.outage ?? {};
   return {
     of: loss.of,

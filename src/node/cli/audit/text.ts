@@ -9,7 +9,7 @@ import { VERSIONS_FILE } from './versions';
 
 type Lines = readonly string[];
 
-const MOST_UNREAD = 20;
+const MAX_UNREAD_LINES = 20;
 const CONTRADICTION =
   'Some lines contradict earlier ones, and were not used. If the texts are of different times, give only the newest.';
 
@@ -36,8 +36,10 @@ export function printReport(report: Report, howToApply: Lines | undefined): stri
     ...section(
       'Not read',
       [
-        ...unread.slice(0, MOST_UNREAD).map(({ place, why }) => `${place}: ${yours.why[why]}`),
-        unread.length > MOST_UNREAD ? `${unread.length - MOST_UNREAD} more lines; --json lists them` : '',
+        ...unread.slice(0, MAX_UNREAD_LINES).map(({ place, why }) => `${place}: ${yours.why[why]}`),
+        unread.length > MAX_UNREAD_LINES
+          ? `${unread.length - MAX_UNREAD_LINES} more lines; --json lists them`
+          : '',
         ...refused.map((refusal) => `The server refused ${refusal}`),
       ].filter(Boolean),
     ),

@@ -1,14 +1,14 @@
 // Measures the losses that the rules leave open, as crashes under the first few seeds. Boundary: study/threads.ts runs them.
 import { availableParallelism } from 'node:os';
 import type { Audit, Model } from '../../../audit/verdict';
-import { trialsOf } from '../../../audit/trials/result';
+import { trialScenariosOf } from '../../../audit/trials/result';
 import type { LossResult } from '../../../audit/trials/result';
 import { summarise } from '../../../runs/study/summary';
 import { yours } from '../../../audit/texts/en/yours';
 import { printScenario } from '../../../audit/trials/printScenario';
 import { warn } from '../output';
 import { maker, tasksOf, WHOLE } from '../study/plan';
-import type { Done } from '../study/plan';
+import type { FinishedStudyRun } from '../study/plan';
 import { showProgress } from '../study/progress';
 import { runAll } from '../study/threads';
 
@@ -24,7 +24,7 @@ export function usualRuns({ config: { servers } }: Model): number {
 export async function measure(audit: Audit, runs: number): Promise<readonly LossResult[]> {
   const { model, losses } = audit;
   const trials = losses.flatMap((loss) => {
-    const { outside } = trialsOf(model, loss, 'crash');
+    const { outside } = trialScenariosOf(model, loss, 'crash');
     return outside ? [{ loss, setting: '', transcript: printScenario(outside) }] : [];
   });
   const blocks = trials.map(({ setting, transcript }) => ({ setting, transcript }));
@@ -32,8 +32,8 @@ export async function measure(audit: Audit, runs: number): Promise<readonly Loss
   const tasks = tasksOf(study, WHOLE);
   if (process.stderr.isTTY && tasks.length > 0) warn([`by rule: ${yours.verdict(audit).title}. Measuring …`]);
   const progress = showProgress({ all: tasks.length, left: tasks });
-  const done: Done[] = [];
-  const onDone = (one: Done): void => {
+  const done: FinishedStudyRun[] = [];
+  const onDone = (one: FinishedStudyRun): void => {
     done.push(one);
     progress.step();
   };

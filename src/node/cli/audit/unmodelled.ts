@@ -1,8 +1,8 @@
 // The audit of a text that shows a failure, but not which servers there are: CLUSTER INFO alone, or a file with which no server starts, or logs.
 // Boundary: the same fields as every report, with empty lists.
-import { logTexts, textOf, titleOf } from '../../../audit/logs';
-import type { Story } from '../../../audit/logs';
-import { bareMasters, failsNow } from '../../../audit/read';
+import { logTexts, formatOutcomeText, formatOutcomeTitle } from '../../../audit/logs';
+import type { LogStory } from '../../../audit/logs';
+import { minMastersWithoutReplica, isClusterFailing } from '../../../audit/read';
 import { yours } from '../../../audit/texts/en/yours';
 import type { NoModelError } from '../reported/read';
 import { maker } from '../study/plan';
@@ -12,8 +12,8 @@ import type { Report } from './report';
 function typeOf({ refusal }: NoModelError, { level }: Threshold): Report['verdict']['type'] | null {
   if (refusal.why === 'noStart') return 'unexplained';
   if (refusal.why !== 'incomplete' || !refusal.counts) return null;
-  if (failsNow(refusal.counts)) return 'reportedDown';
-  return level !== 'now' && bareMasters(refusal.counts) > 0 ? 'fatal' : null;
+  if (isClusterFailing(refusal.counts)) return 'reportedDown';
+  return level !== 'now' && minMastersWithoutReplica(refusal.counts) > 0 ? 'fatal' : null;
 }
 
 /** Returns the report for a text that gives no model. Null if it shows no failure that counts. */
@@ -29,9 +29,9 @@ export function reportWithoutModel(error: NoModelError, threshold: Threshold): R
  * Returns the report for logs alone, which never show that all is well now. `gap` says why the other texts
  * did not help.
  */
-export function reportOfLogs({ outcomes: [first], deployment, isOpen }: Story, gap?: string): Report {
-  const title = titleOf(first, logTexts.en);
-  const text = textOf(first, logTexts.en);
+export function reportOfLogs({ outcomes: [first], deployment, isOpen }: LogStory, gap?: string): Report {
+  const title = formatOutcomeTitle(first, logTexts.en);
+  const text = formatOutcomeText(first, logTexts.en);
   const report = bare({ type: 'unexplained', title, text, guess: false }, deployment);
   if (isOpen) return { ...report, notJudged: gap === undefined ? [] : [gap] };
   return { ...report, exitCode: 3, failures: [], notJudged: [gap ?? logTexts.en.page.onlyLogs] };

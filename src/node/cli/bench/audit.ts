@@ -3,7 +3,7 @@
 import { auditOf, modelOf } from '../../../audit/verdict';
 import type { Audit } from '../../../audit/verdict';
 import { readTopology } from '../../../audit/read';
-import { rowsOf, wantedRuns } from '../../../audit/trials/rows';
+import { buildLossRows, requiredRunCounts } from '../../../audit/trials/rows';
 import { runnerOf } from '../../../runs/study/runner';
 import { elapsedMs } from './measure';
 import type { Report } from './measure';
@@ -32,7 +32,7 @@ function audited(text: string): Audit {
 }
 
 function runEachOnce(audit: Audit): void {
-  for (const transcript of wantedRuns(rowsOf(audit)).keys()) {
+  for (const transcript of requiredRunCounts(buildLossRows(audit)).keys()) {
     const runner = runnerOf(transcript);
     const outcome = typeof runner === 'function' ? runner(1) : runner;
     if ('message' in outcome) throw new Error(outcome.message);

@@ -7,7 +7,7 @@ import { createHost } from '../../../worker/host';
 import type { Frame, FromWorker } from '../../../worker/protocol';
 
 const FRAMES_PER_SECOND = 60;
-const LONGEST_SECONDS = 60;
+const MAX_SECONDS = 60;
 const RUN = 1;
 
 /** Returns the wall seconds that the page takes to show a failover; Infinity when no replica takes over. */
@@ -29,7 +29,7 @@ export function storySeconds(seed: number): number {
   let promoted = '';
   let isServed = true;
   let isSent = false;
-  for (let frames = 1; frames < FRAMES_PER_SECOND * LONGEST_SECONDS; frames++) {
+  for (let frames = 1; frames < FRAMES_PER_SECOND * MAX_SECONDS; frames++) {
     const frame = tick();
     if (!frame) continue;
     promoted = frame.notes.find(({ type }) => type === 'promoted')?.process ?? promoted;

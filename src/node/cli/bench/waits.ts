@@ -12,12 +12,12 @@ import { scriptEndOf } from '../../../story/state/guide';
 import { matchesStep, rankOffers } from '../../../story/offers/ranking';
 import { openingKill } from '../../../story/offers/guideProgress';
 import type { NodeView } from '../../../story/state/run';
-import { figuresOf, justFrom, recentFrom } from '../../../story/state/facts';
-import type { Known } from '../../../story/state/facts';
-import { sentenceOf } from '../../../story/headline/sentence';
+import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../story/state/facts';
+import type { RunFacts } from '../../../story/state/facts';
+import { chooseSentence } from '../../../story/headline/sentence';
 import { createHost } from '../../../worker/host';
 import type { Frame, FromWorker } from '../../../worker/protocol';
-import { weightOf } from '../../../worker/director/weights';
+import { noteWeightOf } from '../../../worker/director/weights';
 
 interface Wait {
   readonly headline: string;
@@ -40,7 +40,7 @@ const CALM_TICK_MS = 1000;
 /** The visitor takes the next step after so many wall seconds without news. */
 const PATIENCE = 45;
 /** The most wall seconds between two steps, for runs in which the same events repeat for ever. */
-const LONGEST_STEP = 70;
+const MAX_STEP_SECONDS = 70;
 /** A headline that changes later than this after an event has only grown old, wall seconds. */
 const AFTER_EVENT = 1.5;
 
@@ -53,7 +53,7 @@ function open({ name, config: given, seed, timeline, from }: Preset) {
   const post = (message: FromWorker): void => void (message.type === 'frame' && frames.push(message.frame));
   const host = createHost({ post, create, wall: { now: () => 0, sliceMs: Infinity, share: 0 } });
   host.receive({ type: 'open', run: RUN, config, seed, timeline, from, scriptEnd });
-  let kept: Pick<Known, 'ring' | 'outlook' | 'cuts' | 'notes'> = {
+  let kept: Pick<RunFacts, 'ring' | 'outlook' | 'cuts' | 'notes'> = {
     ring: [],
     outlook: [],
     cuts: [],
@@ -71,14 +71,14 @@ function open({ name, config: given, seed, timeline, from }: Preset) {
       notes,
     };
     const all = [...nodes.values()];
-    const known: Known = {
+    const known: RunFacts = {
       ...kept,
-      ...figuresOf(frame.totals, frame.clients),
+      ...runMetricsOf(frame.totals, frame.clients),
       run,
       nodes: all.filter(isServer),
       sentinels: all.filter(isSentinel),
-      justFrom: justFrom(notes, frame.at),
-      recentFrom: recentFrom(notes, frame.at),
+      justFrom: firstBriefNoteNumber(notes, frame.at),
+      recentFrom: firstRecentNoteNumber(notes, frame.at),
     };
     return { frame, known };
   }
@@ -101,9 +101,9 @@ export function visit(preset: Preset): Visit {
     wall += elapsed / 1000;
     elapsed =
       frame.isWaiting || frame.holding > 0 || frame.at < scriptEndOf(preset.name) ? TICK_MS : CALM_TICK_MS;
-    if (!frame.reset && frame.notes.some(({ type }) => weightOf(type).hold > 0)) eventAt = wall;
+    if (!frame.reset && frame.notes.some(({ type }) => noteWeightOf(type).hold > 0)) eventAt = wall;
     if (frame.totals.writesLost > 0 && untilLoss === Infinity) untilLoss = wall - stepAt;
-    const next = sentenceOf(known, catalogue, { keyView: null, ofStep: null }).headline.replaceAll(
+    const next = chooseSentence(known, catalogue, { keyView: null, ofStep: null }).headline.replaceAll(
       /\b\d[\d.,]*/g,
       '#',
     );
@@ -111,7 +111,7 @@ export function visit(preset: Preset): Visit {
       if (wall - eventAt <= AFTER_EVENT) waits.push({ headline, seconds: wall - since });
       [headline, since] = [next, wall];
     }
-    if (wall - Math.max(stepAt, eventAt) < PATIENCE && wall - stepAt < LONGEST_STEP) continue;
+    if (wall - Math.max(stepAt, eventAt) < PATIENCE && wall - stepAt < MAX_STEP_SECONDS) continue;
     const step = steps.shift();
     const context = offerContextOf({ ...known, nodes: [...known.nodes, ...known.sentinels] });
     const prompt = openingKill(context, { notes: known.notes, preset: preset.name });

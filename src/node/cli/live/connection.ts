@@ -7,10 +7,10 @@ import type { Reply } from '../../../runs/rediscli';
 import { codeOf, UsageError } from '../options';
 import type { ConnectionTarget } from './place';
 import { encode, readReply } from './resp';
-import type { Read } from './resp';
+import type { ParsedReply } from './resp';
 
 const PATIENCE_MS = 10_000;
-const LONGEST_REPLY = 16 * 1024 * 1024;
+const MAX_REPLY_BYTES = 16 * 1024 * 1024;
 
 export interface Connection {
   /** host:port, as messages name it. */
@@ -80,7 +80,7 @@ function reasonOf(error: Error): string {
     : reason;
 }
 
-interface Waiting {
+interface PendingReply {
   readonly done: (reply: Reply) => void;
   readonly failed: (error: Error) => void;
 }
@@ -90,7 +90,7 @@ interface Waiting {
  * connection before it is asked, what it said then is the reply.
  */
 function asking(socket: Socket, name: string, isSecure: boolean): Connection['ask'] {
-  const held: { heard: string; waiting: Waiting | null; over: string | null } = {
+  const held: { heard: string; waiting: PendingReply | null; over: string | null } = {
     heard: '',
     waiting: null,
     over: null,
@@ -112,7 +112,7 @@ function asking(socket: Socket, name: string, isSecure: boolean): Connection['as
   };
   socket.on('data', (bytes: Buffer) => {
     held.heard += bytes.toString('latin1');
-    if (held.heard.length > LONGEST_REPLY) socket.destroy(new Error('the reply is longer than 16 MiB'));
+    if (held.heard.length > MAX_REPLY_BYTES) socket.destroy(new Error('the reply is longer than 16 MiB'));
     else look();
   });
   const closed = (): string => {
@@ -132,7 +132,7 @@ function asking(socket: Socket, name: string, isSecure: boolean): Connection['as
 }
 
 /** Parses the first reply. Returns null while it is incomplete, and 'none' if it cannot become one. */
-function readWhole(heard: string): Read | 'none' | null {
+function readWhole(heard: string): ParsedReply | 'none' | null {
   try {
     return readReply(heard, 0);
   } catch {

@@ -8,7 +8,7 @@ import type { Connection } from './connection';
 import { clusterParameters, serverParameters } from './parameters';
 import type { ConnectionTarget } from './place';
 
-export interface Printed {
+export interface ServerPrintout {
   readonly name: string;
   readonly text: string;
   /** Each command that the server has refused, with its reason. */
@@ -23,7 +23,7 @@ interface Dialogue {
   readonly refused: string[];
 }
 
-export async function readLive(place: ConnectionTarget): Promise<Printed> {
+export async function readLive(place: ConnectionTarget): Promise<ServerPrintout> {
   const connection = await connectTo(place);
   try {
     const dialogue: Dialogue = { connection, hasPassword: place.password !== null, texts: [], refused: [] };

@@ -10,7 +10,7 @@ export function encode(argv: readonly string[]): Buffer {
   ]);
 }
 
-export interface Read {
+export interface ParsedReply {
   readonly reply: Reply;
   /** Where the next reply begins. */
   readonly end: number;
@@ -20,7 +20,7 @@ export interface Read {
  * Parses the reply that begins at `start`. Returns null while it is incomplete, and throws a RangeError if it
  * is invalid.
  */
-export function readReply(text: string, start: number): Read | null {
+export function readReply(text: string, start: number): ParsedReply | null {
   const lineEnd = text.indexOf('\r\n', start);
   if (lineEnd === -1) return null;
   const rest = text.slice(start + 1, lineEnd);
@@ -46,13 +46,13 @@ function lengthIn(text: string): number {
   return Number(text);
 }
 
-function readBulk(text: string, start: number, length: number): Read | null {
+function readBulk(text: string, start: number, length: number): ParsedReply | null {
   if (length === -1) return { reply: { type: 'bulk', value: null }, end: start };
   const end = start + length + 2;
   return text.length < end ? null : { reply: { type: 'bulk', value: text.slice(start, end - 2) }, end };
 }
 
-function readArray(text: string, start: number, count: number): Read | null {
+function readArray(text: string, start: number, count: number): ParsedReply | null {
   const items: Reply[] = [];
   let end = start;
   while (items.length < count) {

@@ -2,7 +2,7 @@
 // Boundary: audit/ reads the texts and builds the model; whatever prevents that is a UsageError here.
 import { existsSync } from 'node:fs';
 import { modelOf } from '../../../audit/verdict';
-import type { Model, NoModel } from '../../../audit/verdict';
+import type { Model, ModelRefusal } from '../../../audit/verdict';
 import { readTopology } from '../../../audit/read';
 import type { NoTopology, Topology } from '../../../audit/read';
 import { yours } from '../../../audit/texts/en/yours';
@@ -15,7 +15,7 @@ import type { Arguments } from '../options';
 import { warnIgnored } from '../output';
 import { answersIn, checkAnswers } from './answers';
 
-export interface Reported {
+export interface ReportedDeployment {
   /** The names of the inputs, for messages. */
   readonly name: string;
   readonly model: Model;
@@ -33,11 +33,11 @@ export interface Reported {
  * refusal is about.
  */
 export class NoModelError extends UsageError {
-  readonly refusal: NoModel;
+  readonly refusal: ModelRefusal;
   readonly topology: Topology;
   readonly place: string | undefined;
 
-  constructor(name: string, refusal: NoModel, topology: Topology, place: string | undefined) {
+  constructor(name: string, refusal: ModelRefusal, topology: Topology, place: string | undefined) {
     super(`${name}: ${yours.noModel(refusal, place)}`);
     this.refusal = refusal;
     this.topology = topology;
@@ -46,7 +46,7 @@ export class NoModelError extends UsageError {
 }
 
 /** Reads a user's deployment, and builds its model. Each source is a file, `-` or the address of a server. */
-export async function readReported(sources: readonly string[], args: Arguments): Promise<Reported> {
+export async function readReported(sources: readonly string[], args: Arguments): Promise<ReportedDeployment> {
   const answers = answersIn(args);
   const { inputs, refused } = await readInputs(sources, args);
   return { ...reportedIn(inputs, answers), refused };
@@ -77,7 +77,7 @@ export async function readInputs(sources: readonly string[], args: Arguments) {
   return { inputs, refused };
 }
 
-export function reportedIn(inputs: readonly Input[], answers: Model['answers']): Reported {
+export function reportedIn(inputs: readonly Input[], answers: Model['answers']): ReportedDeployment {
   const name = inputs.map((input) => input.name).join(', ');
   const texts = inputs.map(({ text }) => text.replace(/\r\n?/g, '\n'));
   // A bare prompt ends a reply, so that the next file is not taken for its rest.

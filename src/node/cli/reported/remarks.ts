@@ -1,15 +1,15 @@
 // What a person must know beside any result about their deployment: how it is now, what was guessed, and what was left out.
 // Boundary: lines of text. The sentences are those of the page.
-import { rulesOf, unsimulatedIn } from '../../../audit/verdict';
+import { ruleVersionsOf, unsimulatedIn } from '../../../audit/verdict';
 import type { Assumption, Audit, AuditVerdict } from '../../../audit/verdict';
 import type { IgnoredFact } from '../../../audit/read';
 import type { CommandStep } from '../../../audit/findings/types';
 import { yours } from '../../../audit/texts/en/yours';
 import { allowedFor } from './answers';
-import type { Reported } from './read';
+import type { ReportedDeployment } from './read';
 
-const MOST_LINES = 5;
-const MOST_NAMES = 6;
+const MAX_LISTED_LINES = 5;
+const MAX_LISTED_NAMES = 6;
 
 export const isTroubledNow = ({ type }: AuditVerdict): boolean =>
   type === 'downNow' ||
@@ -22,7 +22,11 @@ export const isTroubledNow = ({ type }: AuditVerdict): boolean =>
  * Returns the remarks to print beside a result: present trouble, guesses and unread lines. `isVersionSet`
  * means that an option gives the run a version, so the text's own is not named.
  */
-export function remarksOn(reported: Reported, audit: Audit, isVersionSet = false): readonly string[] {
+export function remarksOn(
+  reported: ReportedDeployment,
+  audit: Audit,
+  isVersionSet = false,
+): readonly string[] {
   const { model, verdict, deciding } = audit;
   const { title, line } = yours.verdict(audit);
   const unread = unreadLines(reported);
@@ -39,7 +43,7 @@ export function remarksOn(reported: Reported, audit: Audit, isVersionSet = false
   const { stopped } = model;
   const missing = unsimulatedIn(audit).filter(({ what }) => what !== 'managed');
   const rules = [
-    ...(isVersionSet ? [] : [yours.rules(rulesOf(model))]),
+    ...(isVersionSet ? [] : [yours.rules(ruleVersionsOf(model))]),
     ...model.assumptions.flatMap(aboutRules),
   ];
   return [
@@ -51,8 +55,10 @@ export function remarksOn(reported: Reported, audit: Audit, isVersionSet = false
       (one) => `${one.isGuess ? 'Guessed' : 'Assumed'}: ${yours.assumption(one)} ${howToSettle(one)}`,
     ),
     ...reported.refused.map((refusal) => `The server refused ${refusal}`),
-    ...unread.slice(0, MOST_LINES),
-    ...(unread.length > MOST_LINES ? [`${unread.length - MOST_LINES} more lines are left out`] : []),
+    ...unread.slice(0, MAX_LISTED_LINES),
+    ...(unread.length > MAX_LISTED_LINES
+      ? [`${unread.length - MAX_LISTED_LINES} more lines are left out`]
+      : []),
     ...ignoredInShort(model.ignored).map((facts) => `Ignored. ${facts}`),
     ...(rules.length > 0 ? [rules.join(' ')] : []),
   ];
@@ -77,7 +83,7 @@ function howToSettle(assumption: Assumption): string {
   return ways.length > 0 ? `To settle it, ${ways.join(', or ')}` : '';
 }
 
-const unreadLines = (reported: Reported): readonly string[] =>
+const unreadLines = (reported: ReportedDeployment): readonly string[] =>
   reported.model.topology.unread.map(
     ({ line, why }) => `${reported.placeOf(line)} is left out: ${yours.why[why]}`,
   );
@@ -86,7 +92,7 @@ const unreadLines = (reported: Reported): readonly string[] =>
 export function ignoredInShort(ignored: readonly IgnoredFact[]): readonly string[] {
   return [...new Set(ignored.map(({ what }) => what))].flatMap((kind) => {
     const facts = ignored.filter(({ what }) => what === kind);
-    const more = facts.length > MOST_NAMES ? ` and ${facts.length - MOST_NAMES} more` : '';
-    return yours.ignored(facts.slice(0, MOST_NAMES)).map((line) => line + more);
+    const more = facts.length > MAX_LISTED_NAMES ? ` and ${facts.length - MAX_LISTED_NAMES} more` : '';
+    return yours.ignored(facts.slice(0, MAX_LISTED_NAMES)).map((line) => line + more);
   });
 }

@@ -5,9 +5,9 @@ import { warn } from '../output';
 import type { Likeness } from './earlier';
 import { append, headLine, readSaved, runLine, setAside } from './file';
 import { wantedIn } from './merge';
-import type { Merged } from './merge';
+import type { MergedStudy } from './merge';
 import { differenceOf, inOrder, keyOf, otherSettings, tasksOf, hasSameRules } from './plan';
-import type { Done, Shard, Study, Task } from './plan';
+import type { FinishedStudyRun, Shard, Study, Task } from './plan';
 
 export interface Book {
   /** The study. It is that of another version if that one has finished all runs. */
@@ -16,11 +16,11 @@ export interface Book {
   readonly left: readonly Task[];
   /** How many runs there are, those of an earlier command included. */
   readonly all: number;
-  add(done: Done): void;
-  done(): readonly Done[];
+  add(done: FinishedStudyRun): void;
+  done(): readonly FinishedStudyRun[];
 }
 
-export interface Keeping {
+export interface BookOptions {
   /** The file of --keep, or null. */
   readonly file: string | null;
   readonly isPrinted: boolean;
@@ -33,7 +33,7 @@ export interface Keeping {
   readonly likeness?: (earlier: Study) => Likeness;
 }
 
-export function openBook(wanted: Study, shard: Shard, keeping: Keeping): Book {
+export function openBook(wanted: Study, shard: Shard, keeping: BookOptions): Book {
   const { file, isPrinted, hasHead } = keeping;
   const tasks = tasksOf(wanted, shard);
   const { study, done: before } =
@@ -50,7 +50,7 @@ export function openBook(wanted: Study, shard: Shard, keeping: Keeping): Book {
       printed++;
     }
   };
-  const nextOf = (): Done | undefined => {
+  const nextOf = (): FinishedStudyRun | undefined => {
     const task = tasks[printed];
     return task && done.get(keyOf(task));
   };
@@ -76,7 +76,7 @@ const namesVersion = ({ blocks }: Study): boolean =>
   blocks.some(({ transcript }) => / version=/.test(transcript));
 
 /** The runs that an earlier command has left in the file. It may have been asked for fewer seeds, or for more. */
-function resume(file: string, study: Study, shard: Shard, { likeness }: Keeping): Merged {
+function resume(file: string, study: Study, shard: Shard, { likeness }: BookOptions): MergedStudy {
   const saved = readSaved(file, { isAppendedTo: true });
   const begin = (before: string): void => append(file, before + headLine(study, shard));
   if (!saved) {

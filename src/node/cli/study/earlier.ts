@@ -30,7 +30,7 @@ export function likenessOf({ blocks: [first] }: Study, model: Model, { fault, lo
     fault === 'crash' &&
     before === today &&
     Object.keys(model.answers).every((key) => key === 'zones') &&
-    isPartOf(config, model.config, names) &&
+    isSubsetOf(config, model.config, names) &&
     (timeoutOf(config) === timeoutOf(model.config) || vary.some((one) => /timeout=|^down-after/.test(one)));
   return isSame ? 'same' : 'changed';
 }
@@ -57,7 +57,7 @@ function namesToday(before: Config, today: Config): ReadonlyMap<string, string> 
  * Whether today's deployment contains the earlier one. More servers may now be read from the same text, and
  * leftover nodes without slots are left out.
  */
-function isPartOf(before: Config, today: Config, names: ReadonlyMap<string, string>): boolean {
+function isSubsetOf(before: Config, today: Config, names: ReadonlyMap<string, string>): boolean {
   const servers = new Map(today.servers.map((server) => [server.name, server]));
   const isThere = ({ name, master, slots }: PlacedServer): boolean => {
     const found = servers.get(names.get(name) ?? '');

@@ -6,18 +6,18 @@ import { codeOf, UsageError } from '../options';
 import { wrongInHead, wrongInRun } from './fileSchema';
 import type { Head, Run } from './fileSchema';
 import { differenceOf, hasSameRules } from './plan';
-import type { Done, Shard, Study } from './plan';
+import type { FinishedStudyRun, Shard, Study } from './plan';
 
-export interface Saved {
+export interface SavedStudy {
   readonly file: string;
   readonly study: Study;
   readonly shard: Shard;
-  readonly done: readonly Done[];
+  readonly done: readonly FinishedStudyRun[];
 }
 
 export const headLine = (study: Study, shard: Shard): string => `${JSON.stringify({ study, shard })}\n`;
 
-export const runLine = ({ blocks }: Study, done: Done): string => {
+export const runLine = ({ blocks }: Study, done: FinishedStudyRun): string => {
   const setting = blocks[done.block]?.setting ?? '';
   const { block, seed, outage, readOutage, writesLost: lost, keysLost, agreement, elected } = done;
   return `${JSON.stringify({ ...(setting !== '' && { setting }), block, seed, outage, readOutage, lost, keysLost, agreement, elected })}\n`;
@@ -28,13 +28,13 @@ const HEAD = '{"study"';
 /**
  * Reads a study's file, or returns null if it is missing or empty. A file that is appended to must be UTF-8.
  */
-export function readSaved(file: string, { isAppendedTo = false } = {}): Saved | null {
+export function readSaved(file: string, { isAppendedTo = false } = {}): SavedStudy | null {
   if (!existsSync(file)) return null;
   const all = contentOf(file, isAppendedTo).split(/\r\n?|\n/);
   // npm and the like may have printed lines of their own.
   const lines = all.flatMap((text, i) => (/^\s*\{/.test(text) ? { text: text.trim(), number: i + 1 } : []));
-  let head: Pick<Saved, 'study' | 'shard'> | null = null;
-  const done: Done[] = [];
+  let head: Pick<SavedStudy, 'study' | 'shard'> | null = null;
+  const done: FinishedStudyRun[] = [];
   for (const [i, { text, number }] of lines.entries()) {
     const refuse = (cause: string | null): void => {
       if (cause !== null) throw new UsageError(`${file}: line ${number}: ${cause}`);
@@ -68,7 +68,16 @@ export function readSaved(file: string, { isAppendedTo = false } = {}): Saved | 
   throw new UsageError(`${file}: ${cause}`);
 }
 
-function doneOf({ block, seed, outage, readOutage, lost, keysLost, agreement, elected }: Run): Done {
+function doneOf({
+  block,
+  seed,
+  outage,
+  readOutage,
+  lost,
+  keysLost,
+  agreement,
+  elected,
+}: Run): FinishedStudyRun {
   const reads = readOutage !== undefined && { readOutage };
   const keys = keysLost !== undefined && { keysLost };
   return { block, seed, outage, ...reads, writesLost: lost, ...keys, agreement, elected };

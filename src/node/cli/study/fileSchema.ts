@@ -1,6 +1,6 @@
 // What the lines of a study file must contain. Boundary: names the first wrong field; file.ts knows the line.
 import { MAX_SEED } from '../../../engine/config';
-import { MOST_RUNS, MOST_SHARDS } from './plan';
+import { MAX_STUDY_RUNS, MAX_STUDY_SHARDS } from './plan';
 import type { Shard, Study } from './plan';
 
 export interface Head {
@@ -55,8 +55,8 @@ export function wrongInHead(head: object): string | null {
       ],
       remarks: ['a list of sentences', (all) => all === undefined || areTexts(all)],
       firstSeed: within(0, MAX_SEED),
-      runs: within(1, MOST_RUNS),
-    }) ?? wrongIn(shard, { count: within(1, MOST_SHARDS), index: within(1, Number(shard['count'])) })
+      runs: within(1, MAX_STUDY_RUNS),
+    }) ?? wrongIn(shard, { count: within(1, MAX_STUDY_SHARDS), index: within(1, Number(shard['count'])) })
   );
 }
 

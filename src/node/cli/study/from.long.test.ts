@@ -1,7 +1,7 @@
 // `study --from`: what --lose, --assume and --fault mean in a reported deployment, and what is said beside the result.
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { auditOf, crashOf } from '../../../audit/verdict';
+import { auditOf, crashScenario } from '../../../audit/verdict';
 import { printScenario } from '../../../audit/trials/printScenario';
 import { runnerOf } from '../../../runs/study/runner';
 import { argumentsOf } from '../command';
@@ -90,7 +90,7 @@ test.each([
 
 test('a crash is the trial of the page, with the assumed values', () => {
   const { model, blocks } = study(NODES, '--lose cache-0 --assume cluster-node-timeout=2000');
-  expect(blocks[0]?.transcript).toBe(printScenario(crashOf(model, ['cache-0'])));
+  expect(blocks[0]?.transcript).toBe(printScenario(crashScenario(model, ['cache-0'])));
   expect(blocks[0]?.transcript).toContain('cluster-node-timeout=2000');
 });
 

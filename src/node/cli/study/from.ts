@@ -1,7 +1,13 @@
 // `--from nodes.txt --lose cache-0`: the transcripts in which a reported deployment has that loss.
 // Boundary: a model in, blocks out. audit/verdict/scenarios.ts says what happens when, as for the page.
-import { crashOf, faults, partitionOf, partitionsOf, rollingRestartOf } from '../../../audit/verdict';
-import type { Audit, Model, Scenario } from '../../../audit/verdict';
+import {
+  crashScenario,
+  faults,
+  partitionMsOf,
+  partitionScenarios,
+  rollingRestartScenario,
+} from '../../../audit/verdict';
+import type { Audit, Model, TrialScenario } from '../../../audit/verdict';
 import type { Config } from '../../../engine/config';
 import { isDefaultDirective, versionsWith } from '../../../engine/directives';
 import { isVersion } from '../../../engine/versions';
@@ -81,16 +87,20 @@ export function blocksFrom(name: string, given: Model, { fault, lost, vary }: Tr
   });
 }
 
-function scenariosOf(model: Model, fault: FaultKind, lost: readonly string[]): readonly [string, Scenario][] {
-  if (fault === 'crash' || fault === 'power') return [['', crashOf(model, lost, fault)]];
+function scenariosOf(
+  model: Model,
+  fault: FaultKind,
+  lost: readonly string[],
+): readonly [string, TrialScenario][] {
+  if (fault === 'crash' || fault === 'power') return [['', crashScenario(model, lost, fault)]];
   if (fault === 'partition') {
-    const { inside, outside } = partitionsOf(model, lost);
+    const { inside, outside } = partitionScenarios(model, lost);
     return [
       ['clients=outside', outside],
       ['clients=inside', inside],
     ];
   }
-  const restart = rollingRestartOf(model, fault === 'rolling-failover');
+  const restart = rollingRestartScenario(model, fault === 'rolling-failover');
   if (restart) return [['', restart]];
   throw new UsageError('--fault rolling-failover: no master can hand over to a replica; try rolling-restart');
 }
@@ -99,6 +109,6 @@ function loadOf({ config, rate, lagMs, restartMs }: Model, fault: FaultKind): st
   const writes = `${Math.round(10 * rate * (1 - config.reads)) / 10} writes a second`;
   if (fault === 'crash') return writes;
   if (fault === 'power') return `${writes}, replicas ${lagMs} ms behind`;
-  if (fault === 'partition') return `${writes}, a partition of ${partitionOf(config) / 1000} s`;
+  if (fault === 'partition') return `${writes}, a partition of ${partitionMsOf(config) / 1000} s`;
   return `${writes}, each server away for ${restartMs / 1000} s`;
 }

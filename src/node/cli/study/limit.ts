@@ -6,7 +6,7 @@ import { parseInteger, parseTime } from '../../../runs/transcript';
 import { withSeed } from '../../../runs/transcript/world';
 import { UsageError } from '../options';
 import { showFailover } from './plan';
-import type { Done, Limit, Study } from './plan';
+import type { FinishedStudyRun, Limit, Study } from './plan';
 
 const quantities: readonly string[] = ['lost', 'outage', 'promoted', 'agreement', 'stuck', 'keys-lost'];
 const comparisons: readonly string[] = ['=', '!=', '<', '>', '<=', '>='];
@@ -37,7 +37,7 @@ export function unitWarning({ text, quantity, number }: Limit): string | null {
  * Warns if initial keys were lost but the limits count only writes. A limit on `lost` is usually meant to
  * catch any loss of data.
  */
-export function keysWarning(limits: readonly Limit[], done: readonly Done[]): readonly string[] {
+export function keysWarning(limits: readonly Limit[], done: readonly FinishedStudyRun[]): readonly string[] {
   const has = (word: Limit['quantity']): boolean => limits.some(({ quantity }) => quantity === word);
   return has('lost') && !has('keys-lost') && done.some(({ keysLost = 0 }) => keysLost > 0)
     ? ['initial keys were lost, but "lost" counts only acknowledged writes; add --fail "keys-lost > 0"']
@@ -45,7 +45,7 @@ export function keysWarning(limits: readonly Limit[], done: readonly Done[]): re
 }
 
 /** Returns a run's value for a limit's quantity. A time that never ended is Infinity. */
-function numberOf({ quantity }: Limit, done: Done): number {
+function numberOf({ quantity }: Limit, done: FinishedStudyRun): number {
   switch (quantity) {
     case 'lost':
       return done.writesLost;
@@ -62,19 +62,23 @@ function numberOf({ quantity }: Limit, done: Done): number {
   }
 }
 
-const holds = (limit: Limit, done: Done): boolean => compare(numberOf(limit, done), limit);
+const holds = (limit: Limit, done: FinishedStudyRun): boolean => compare(numberOf(limit, done), limit);
 
 export interface Failure {
   readonly limit: string;
   /** How many runs match it. */
   readonly runs: number;
-  readonly worst: Done;
+  readonly worst: FinishedStudyRun;
   /** The worst run, ready for `hashslot run`. */
   readonly transcript: string;
 }
 
 /** The first limit that some run matches, with the worst of these runs. */
-export function failureIn(study: Study, limits: readonly Limit[], done: readonly Done[]): Failure | null {
+export function failureIn(
+  study: Study,
+  limits: readonly Limit[],
+  done: readonly FinishedStudyRun[],
+): Failure | null {
   for (const limit of limits) {
     const matches = done.filter((one) => holds(limit, one));
     const [first, ...others] = matches;
@@ -87,7 +91,7 @@ export function failureIn(study: Study, limits: readonly Limit[], done: readonly
 }
 
 /** Whether a run is worse than another by a limit. In a tie, the lower seed counts as worse. */
-function isWorse(limit: Limit, sign: number, one: Done, before: Done): boolean {
+function isWorse(limit: Limit, sign: number, one: FinishedStudyRun, before: FinishedStudyRun): boolean {
   const a = sign * numberOf(limit, one);
   const b = sign * numberOf(limit, before);
   return (
@@ -99,7 +103,7 @@ function isWorse(limit: Limit, sign: number, one: Done, before: Done): boolean {
  * Returns a run's transcript with its seed. It adds a show=… if there is none, since `hashslot run` would
  * print no results.
  */
-function transcriptOf({ blocks }: Study, { block, seed }: Done): string {
+function transcriptOf({ blocks }: Study, { block, seed }: FinishedStudyRun): string {
   const text = blocks[block]?.transcript ?? '';
   const lines = text.split('\n');
   const world = lines.findIndex((line) => line.trim() !== '' && !line.trimStart().startsWith('#'));

@@ -7,7 +7,7 @@ import { openBook } from './book';
 import { headLine, runLine } from './file';
 import { merge } from './merge';
 import { maker, tasksOf } from './plan';
-import type { Done, Shard, Study } from './plan';
+import type { FinishedStudyRun, Shard, Study } from './plan';
 
 const folder = mkdtempSync(join(tmpdir(), 'hashslot-study-'));
 afterAll(() => rmSync(folder, { recursive: true }));
@@ -19,7 +19,7 @@ const study: Study = {
   runs: 6,
 };
 
-const doneIn = (of: Study, shard: Shard): readonly Done[] =>
+const doneIn = (of: Study, shard: Shard): readonly FinishedStudyRun[] =>
   tasksOf(of, shard).map((task) => ({
     ...task,
     outage: task.seed,

@@ -4,16 +4,16 @@ import { existsSync, readdirSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { UsageError } from '../options';
 import { readSaved } from './file';
-import type { Saved } from './file';
+import type { SavedStudy } from './file';
 import { differenceOf, inOrder, keyOf, tasksOf, hasSameRules } from './plan';
-import type { Done, Study } from './plan';
+import type { FinishedStudyRun, Study } from './plan';
 
-export interface Merged {
+export interface MergedStudy {
   readonly study: Study;
-  readonly done: readonly Done[];
+  readonly done: readonly FinishedStudyRun[];
 }
 
-export function merge(files: readonly string[]): Merged {
+export function merge(files: readonly string[]): MergedStudy {
   const saved = files.flatMap(expand).map(savedIn);
   const [first, ...others] = saved;
   if (!first) throw new UsageError('--merge needs the files of all shards, such as *.jsonl');
@@ -44,7 +44,7 @@ function expand(file: string): readonly string[] {
   return names.length > 0 ? names.map((name) => join(folder, name)) : [file];
 }
 
-function savedIn(file: string): Saved {
+function savedIn(file: string): SavedStudy {
   const saved = readSaved(file);
   if (saved) return saved;
   throw new UsageError(`${file}: the file is missing or empty; expected what hashslot study --shard prints`);
@@ -57,16 +57,16 @@ function rangeOf(one: Study, other: Study): string | null {
     : `its first seed is ${other.firstSeed}, not ${one.firstSeed}`;
 }
 
-const nameOf = ({ shard }: Saved): string => `shard ${shard.index}/${shard.count}`;
+const nameOf = ({ shard }: SavedStudy): string => `shard ${shard.index}/${shard.count}`;
 
-function doubled(saved: readonly Saved[]): readonly string[] {
+function doubled(saved: readonly SavedStudy[]): readonly string[] {
   return saved.flatMap((one, i) => {
     const before = saved.slice(0, i).find(({ shard }) => shard.index === one.shard.index);
     return before ? [`${nameOf(one)} is there twice: ${before.file} and ${one.file}`] : [];
   });
 }
 
-function missing(saved: readonly Saved[], count: number): readonly string[] {
+function missing(saved: readonly SavedStudy[], count: number): readonly string[] {
   const there = new Set(saved.map(({ shard }) => shard.index));
   const indexes = Array.from({ length: count }, (_, i) => i + 1).filter((index) => !there.has(index));
   if (indexes.length === 0) return [];
@@ -74,7 +74,7 @@ function missing(saved: readonly Saved[], count: number): readonly string[] {
   return [indexes.length === 1 ? `shard ${names} is missing` : `shards ${names} are missing`];
 }
 
-function unfinished(saved: Saved): readonly string[] {
+function unfinished(saved: SavedStudy): readonly string[] {
   const wanted = tasksOf(saved.study, saved.shard).length;
   const lacking = wanted - wantedIn(saved).length;
   const advice = hasSameRules(saved.study.by)
@@ -89,7 +89,7 @@ function unfinished(saved: Saved): readonly string[] {
  * Returns a shard's finished runs in order, each once. A run may be there twice, with the same result, if its
  * shard was started again.
  */
-export function wantedIn({ study, shard, done }: Omit<Saved, 'file'>): readonly Done[] {
+export function wantedIn({ study, shard, done }: Omit<SavedStudy, 'file'>): readonly FinishedStudyRun[] {
   const byKey = new Map(done.map((one) => [keyOf(one), one]));
   return tasksOf(study, shard).flatMap((task) => byKey.get(keyOf(task)) ?? []);
 }

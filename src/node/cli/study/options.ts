@@ -6,7 +6,7 @@ import { connectionOptions, isAddress } from '../live/place';
 import { expectFiles, isGiven, parseCount, UsageError } from '../options';
 import type { Arguments } from '../options';
 import { parseLimit } from './limit';
-import { MOST_RUNS, MOST_SHARDS } from './plan';
+import { MAX_STUDY_RUNS, MAX_STUDY_SHARDS } from './plan';
 import type { Limit, Shard } from './plan';
 
 export interface StudyOptions {
@@ -24,7 +24,7 @@ const RUNS = 1000;
 export function readOptions(args: Arguments): StudyOptions {
   const count = (name: string, usual: number, range: { min: number; max: number }): number =>
     parseCount(name, args.values.get(name) ?? String(usual), range);
-  const runs = count('runs', RUNS, { min: 1, max: MOST_RUNS });
+  const runs = count('runs', RUNS, { min: 1, max: MAX_STUDY_RUNS });
   const firstSeed = count('from-seed', 1, { min: 0, max: MAX_SEED - runs + 1 });
   refuseTogether(args);
   return {
@@ -68,7 +68,7 @@ function shardOf(text: string | null): Shard | null {
   if (
     index === '' ||
     shard.count < 1 ||
-    shard.count > MOST_SHARDS ||
+    shard.count > MAX_STUDY_SHARDS ||
     shard.index < 1 ||
     shard.index > shard.count
   )

@@ -33,8 +33,8 @@ export interface Shard {
   readonly count: number;
 }
 
-export const MOST_RUNS = 1_000_000;
-export const MOST_SHARDS = 10_000;
+export const MAX_STUDY_RUNS = 1_000_000;
+export const MAX_STUDY_SHARDS = 10_000;
 
 export const WHOLE: Shard = { index: 1, count: 1 };
 
@@ -52,7 +52,7 @@ export interface Task {
   readonly seed: number;
 }
 
-export interface Done extends Outcome {
+export interface FinishedStudyRun extends Outcome {
   readonly block: number;
 }
 
@@ -78,7 +78,7 @@ export function tasksOf({ blocks, firstSeed, runs }: Study, { index, count }: Sh
 export const keyOf = ({ block, seed }: Task): string => `${block} ${seed}`;
 
 /** Sorts runs by seed and block, the order in which one machine would run them. */
-export const inOrder = (done: readonly Done[]): readonly Done[] =>
+export const inOrder = (done: readonly FinishedStudyRun[]): readonly FinishedStudyRun[] =>
   done.toSorted((a, b) => a.seed - b.seed || a.block - b.block);
 
 export function otherSettings(one: Study, other: Study): string | null {

@@ -11,7 +11,7 @@ import { SERVICE_BY_CLIENTS_SINCE } from '../../../runs/share/rules';
 import { isDefault, namesOf, versionsOfScript } from '../versions';
 import type { Failure } from './limit';
 import { maker, hasSameRules } from './plan';
-import type { Block, Done, Study } from './plan';
+import type { Block, FinishedStudyRun, Study } from './plan';
 
 interface Row extends Pick<Block, 'setting' | 'load'> {
   readonly summary: Summary;
@@ -41,7 +41,7 @@ const disagreements: Readonly<Record<Config['deployment'], string>> = {
   standalone: "the clients' master was not running",
 };
 
-function unagreedIn(transcript: string, done: readonly Done[]): string | null {
+function unagreedIn(transcript: string, done: readonly FinishedStudyRun[]): string | null {
   const times = done.filter(({ agreement }) => agreement === null).length;
   const script = times === 0 ? null : parseTranscript(transcript);
   if (script === null || isMistake(script)) return null;
@@ -53,7 +53,7 @@ function unagreedIn(transcript: string, done: readonly Done[]): string | null {
 
 const isBeforeVersions = (by: string): boolean => /\brules [1-3]$/.test(by);
 
-export const rowsOf = ({ blocks, by }: Study, done: readonly Done[]): readonly Row[] =>
+export const rowsOf = ({ blocks, by }: Study, done: readonly FinishedStudyRun[]): readonly Row[] =>
   blocks.flatMap(({ setting, load, transcript }, block): readonly Row[] => {
     const own = done.filter((one) => one.block === block);
     const summary = summarise(own);
@@ -73,7 +73,7 @@ const FIRST = 28;
 const OTHERS = 11;
 
 /** How many runs there are, under which seeds. */
-export function sizeOf(study: Study, done: readonly Done[]): string {
+export function sizeOf(study: Study, done: readonly FinishedStudyRun[]): string {
   const last = study.firstSeed + study.runs - 1;
   const each = study.blocks.length > 1 ? ' for each setting' : '';
   const wanted = study.runs * study.blocks.length;
@@ -109,7 +109,7 @@ export function loadLabel({ blocks }: Study): readonly string[] {
   return [...new Set(lines)];
 }
 
-export function printTable(study: Study, done: readonly Done[]): string {
+export function printTable(study: Study, done: readonly FinishedStudyRun[]): string {
   const rows = rowsOf(study, done);
   return [
     sizeOf(study, done),
@@ -171,7 +171,7 @@ function electedText({ elected, nobody }: Summary): string {
 
 const COLUMNS = 'setting,figure,unit,median,10 %,90 %,worst,seed,runs';
 
-export function printCsv(study: Study, done: readonly Done[]): string {
+export function printCsv(study: Study, done: readonly FinishedStudyRun[]): string {
   const rows = rowsOf(study, done);
   const namesVersions = rows.some(({ versions }) => !isDefault(versions));
   const lines = rows.flatMap(({ setting, summary, versions }) => {
@@ -199,7 +199,7 @@ export function printCsv(study: Study, done: readonly Done[]): string {
 }
 
 /** The last line of --json. Times are in microseconds; null stands for never. */
-export function printEnd(study: Study, done: readonly Done[], failure: Failure | null): string {
+export function printEnd(study: Study, done: readonly FinishedStudyRun[], failure: Failure | null): string {
   const { firstSeed, runs: wanted } = study;
   const blocks = rowsOf(study, done).map(({ setting, summary: { typical: _, ...summary } }) => ({
     ...(setting !== '' && { setting }),

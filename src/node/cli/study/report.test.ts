@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { formOf, saveReport } from './report';
-import type { Done, Study } from './plan';
+import type { FinishedStudyRun, Study } from './plan';
 
 const folder = mkdtempSync(join(tmpdir(), 'hashslot-report-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -16,7 +16,7 @@ const study: Study = {
   firstSeed: 5,
   runs: 2,
 };
-const done: readonly Done[] = [7_000_000, 9_000_000].map((outage, i) => ({
+const done: readonly FinishedStudyRun[] = [7_000_000, 9_000_000].map((outage, i) => ({
   block: 0,
   seed: 5 + i,
   outage,

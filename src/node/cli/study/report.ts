@@ -6,7 +6,7 @@ import { htmlOf } from '../../../export/html';
 import { markdownOf } from '../../../export/markdown';
 import { UsageError } from '../options';
 import { save } from '../output';
-import type { Done, Study } from './plan';
+import type { FinishedStudyRun, Study } from './plan';
 import { cellsOf, columns, endingsOf, rowsOf, sizeOf, versionLabel } from './print';
 
 const forms: Readonly<Record<string, (document: Document) => string>> = {
@@ -30,7 +30,7 @@ const heading = (level: 2 | 3, words: string): Block => ({ kind: 'heading', leve
 const text = (label: string, words: string): Block => ({ kind: 'text', label, text: words });
 const capital = (words: string): string => words.charAt(0).toUpperCase() + words.slice(1);
 
-export function saveReport(file: string, study: Study, done: readonly Done[]): void {
+export function saveReport(file: string, study: Study, done: readonly FinishedStudyRun[]): void {
   const { by, blocks, firstSeed, runs } = study;
   const svg = histogramOf(
     blocks.map(({ setting }, block) => ({

@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { hashslot, hasSignals, tempFolder } from '../testdata/program';
-import type { Ended, Options } from '../testdata/program';
+import type { ProgramResult, Options } from '../testdata/program';
 
 const folder = tempFolder();
 const inFolder = (name: string): string => join(folder, name);
@@ -42,7 +42,7 @@ const SHARDS = 4;
 
 test('four shards, one of them ended in the middle, come to the same as one machine', async () => {
   const words = ['story.txt', '--runs', '24', '--from-seed', '50', '--vary', 'cluster-node-timeout=400,500'];
-  const shard = (i: number, onOut?: Options['onOut']): Promise<Ended> =>
+  const shard = (i: number, onOut?: Options['onOut']): Promise<ProgramResult> =>
     study([...words, '--shard', `${i}/${SHARDS}`, '--threads', '1', '--keep', `${i}.jsonl`], onOut);
   expect((await shard(3, endedBy('SIGKILL'))).code).toBeNull();
   const indexes = Array.from({ length: SHARDS }, (_, i) => i + 1);

@@ -11,7 +11,7 @@ import { remarksOn } from '../reported/remarks';
 import { runInputOf } from '../runInput';
 import { checkSavedHash } from '../savedRun';
 import { openBook } from './book';
-import type { Book, Keeping } from './book';
+import type { Book, BookOptions } from './book';
 import { likenessOf } from './earlier';
 import { runLine } from './file';
 import { blocksFrom, chooseLost, parseFault } from './from';
@@ -20,11 +20,11 @@ import { merge } from './merge';
 import { readOptions } from './options';
 import type { StudyOptions } from './options';
 import { maker, WHOLE } from './plan';
-import type { Done, Study } from './plan';
+import type { FinishedStudyRun, Study } from './plan';
 import { loadLabel, printCsv, printEnd, printFailure, printTable, versionLabel } from './print';
 import { showProgress } from './progress';
 import { formOf, saveReport } from './report';
-import { Refused, runAll } from './threads';
+import { RefusedActionError, runAll } from './threads';
 import { blocksOf } from './vary';
 
 const INTERRUPTED = 130;
@@ -64,7 +64,7 @@ export async function study(args: Arguments): Promise<number> {
   return isWhole ? code : INTERRUPTED;
 }
 
-type Subject = Pick<Study, 'blocks' | 'remarks'> & Pick<Keeping, 'likeness'>;
+type Subject = Pick<Study, 'blocks' | 'remarks'> & Pick<BookOptions, 'likeness'>;
 
 async function readTranscript({ args }: StudyOptions): Promise<Subject> {
   const { name, text, saved } = await runInputOf(args.files[0] ?? '-', args.values.get('encoding'));
@@ -101,14 +101,14 @@ async function carryOut(wanted: Study, book: Book, threads: number): Promise<boo
   const stop = (): void => interrupt.abort();
   process.once('SIGINT', stop).once('SIGTERM', stop);
   const progress = showProgress(book);
-  const onDone = (one: Done): void => {
+  const onDone = (one: FinishedStudyRun): void => {
     book.add(one);
     progress.step();
   };
   try {
     await runAll({ study: wanted, tasks: book.left, threads, onDone }, interrupt.signal);
   } catch (error) {
-    throw error instanceof Refused ? new UsageError(error.message) : error;
+    throw error instanceof RefusedActionError ? new UsageError(error.message) : error;
   } finally {
     progress.clear();
     process.off('SIGINT', stop).off('SIGTERM', stop);
@@ -117,7 +117,11 @@ async function carryOut(wanted: Study, book: Book, threads: number): Promise<boo
 }
 
 /** Prints the result, and returns the exit code. */
-function conclude(wanted: Study, done: readonly Done[], { args, limits, print }: StudyOptions): number {
+function conclude(
+  wanted: Study,
+  done: readonly FinishedStudyRun[],
+  { args, limits, print }: StudyOptions,
+): number {
   const failure = failureIn(wanted, limits, done);
   if (print === 'json') process.stdout.write(printEnd(wanted, done, failure));
   else process.stdout.write(print === 'csv' ? printCsv(wanted, done) : printTable(wanted, done));

@@ -1,7 +1,7 @@
 // Shares the runs of a study among threads of this program. Boundary: order and number of threads change no result.
 import { Worker, parentPort, workerData } from 'node:worker_threads';
 import { describeMistake, isMistake } from '../../../runs/transcript';
-import type { Done, Study, Task } from './plan';
+import type { FinishedStudyRun, Study, Task } from './plan';
 import { runnerOf } from '../../../runs/study/runner';
 import type { Runner } from '../../../runs/study/runner';
 
@@ -12,15 +12,15 @@ export interface Work {
   readonly study: Study;
   readonly tasks: readonly Task[];
   readonly threads: number;
-  readonly onDone: (done: Done) => void;
+  readonly onDone: (done: FinishedStudyRun) => void;
 }
 
-interface Wrong {
+interface ThreadFailure {
   readonly wrong: string;
 }
 
 /**
- * Runs the tasks in worker threads, until all are done or the signal aborts. Rejects with a `Refused` if a
+ * Runs the tasks in worker threads, until all are done or the signal aborts. Rejects with a `RefusedActionError` if a
  * run cannot be carried out.
  */
 export async function runAll({ study, tasks, threads, onDone }: Work, signal: AbortSignal): Promise<void> {
@@ -35,9 +35,9 @@ export async function runAll({ study, tasks, threads, onDone }: Work, signal: Ab
         waiting++;
         worker.postMessage(task);
       };
-      worker.on('message', (answer: Done | Wrong) => {
+      worker.on('message', (answer: FinishedStudyRun | ThreadFailure) => {
         if (signal.aborted) return;
-        if ('wrong' in answer) return failed(new Refused(answer.wrong));
+        if ('wrong' in answer) return failed(new RefusedActionError(answer.wrong));
         waiting--;
         try {
           onDone(answer);
@@ -62,7 +62,7 @@ export async function runAll({ study, tasks, threads, onDone }: Work, signal: Ab
 }
 
 /** The error for a transcript with an action that is refused under some seed. */
-export class Refused extends Error {}
+export class RefusedActionError extends Error {}
 
 /**
  * Starts a worker thread. It runs the built file that contains this module, and begins at the module's last
@@ -76,7 +76,11 @@ function answerTasks(study: Study): void {
   parentPort?.on('message', (task: Task) => parentPort?.postMessage(carryOut(study, task, runners)));
 }
 
-function carryOut(study: Study, { block, seed }: Task, runners: Map<number, Runner>): Done | Wrong {
+function carryOut(
+  study: Study,
+  { block, seed }: Task,
+  runners: Map<number, Runner>,
+): FinishedStudyRun | ThreadFailure {
   const run = runners.get(block) ?? runnerOf(study.blocks[block]?.transcript ?? '');
   if (isMistake(run)) return { wrong: describeMistake(run) };
   runners.set(block, run);

@@ -9,7 +9,7 @@ import { UsageError } from '../options';
 import { versionsOfScript } from '../versions';
 import type { Block } from './plan';
 
-interface Varied {
+interface VariedSetting {
   readonly name: string;
   readonly values: readonly string[];
 }
@@ -35,7 +35,7 @@ export function blocksOf(name: string, text: string, vary: readonly string[]): r
   return blocks;
 }
 
-function parseVaried(text: string): Varied {
+function parseVaried(text: string): VariedSetting {
   const [, name = '', list = ''] = /^([\w-]+)=(.+)$/.exec(text) ?? [];
   const values = list.split(',').map((value) => value.trim());
   if (name === '' || values.includes('') || values.some((value) => /\s/.test(value)))

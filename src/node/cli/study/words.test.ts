@@ -5,7 +5,7 @@ import { argumentsOf } from '../command';
 import { commands } from '../commands';
 import { failureIn, parseLimit } from './limit';
 import { readOptions } from './options';
-import type { Done, Study } from './plan';
+import type { FinishedStudyRun, Study } from './plan';
 import { blocksOf } from './vary';
 
 const STORY = '# a story\ncluster masters=3 cluster-node-timeout=5000 seed=4\nkill n1\nrun for=9s';
@@ -41,7 +41,7 @@ test.each([
   expect(() => worlds([vary])).toThrow(why);
 });
 
-const done = (seed: number, outage: number | null, writesLost: number): Done => ({
+const done = (seed: number, outage: number | null, writesLost: number): FinishedStudyRun => ({
   block: 0,
   seed,
   outage,

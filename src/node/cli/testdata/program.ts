@@ -19,7 +19,7 @@ export function tempFolder(): string {
   return folder;
 }
 
-export interface Ended {
+export interface ProgramResult {
   readonly code: number | null;
   readonly out: string;
   readonly err: string;
@@ -36,7 +36,7 @@ export interface Options {
 export async function hashslot(
   argv: readonly string[],
   { input = '', cwd, onOut }: Options = {},
-): Promise<Ended> {
+): Promise<ProgramResult> {
   const program = await (bundling ??= bundled('src/node/cli/main.ts'));
   const child = spawn(process.execPath, [program, ...argv], { cwd });
   onTestFinished(() => void child.kill());

@@ -8,7 +8,7 @@ import type { PresetName } from '../presets';
 import { parseTimed } from '../../transcript/timed';
 import { isMistake } from '../../transcript/script';
 
-interface Golden {
+interface GoldenRun {
   readonly preset: PresetName;
   readonly seed: number;
   readonly lines: readonly string[];
@@ -16,7 +16,7 @@ interface Golden {
   readonly at: number;
 }
 
-const golden: Readonly<Record<string, Golden>> = {
+const golden: Readonly<Record<string, GoldenRun>> = {
   failover: {
     preset: 'three-masters',
     seed: 7,
@@ -91,7 +91,7 @@ const golden: Readonly<Record<string, Golden>> = {
 export const goldenRuns = (rules: number): Readonly<Record<string, SharedRun>> =>
   Object.fromEntries(Object.entries(golden).map(([name, each]) => [name, runOf(each, rules)]));
 
-function runOf({ preset: name, seed, lines, at }: Golden, rules: number): SharedRun {
+function runOf({ preset: name, seed, lines, at }: GoldenRun, rules: number): SharedRun {
   const preset = presetNamed(name);
   const actions = lines.map((line) => {
     const timed = parseTimed(line);

@@ -1,11 +1,11 @@
 // A stand-in for the engine in tests: an event every 50 ms, each mixed into a hash with all actions, so that playing in
 // another order, or from a wrong place, shows. `kill boom` breaks it, `kill n9` is refused.
-import type { Seen } from '../../../engine';
+import type { ReadableRun } from '../../../engine';
 import type { ActionRefusal } from '../../../engine/actions/refusals';
 import type { Config } from '../../../engine/config';
 import type { Flight, Instant, Listener, Note } from '../../../engine/record';
 import type { Survey } from '../../../engine/survey/view';
-import type { Played } from '../player';
+import type { PlayedSimulation } from '../player';
 
 interface FakeState {
   now: number;
@@ -54,7 +54,11 @@ const survey: Survey = {
   operating: false,
 };
 
-export function createFake(config: Config, seed: number, options: { listener: Listener | null }): Played {
+export function createFake(
+  config: Config,
+  seed: number,
+  options: { listener: Listener | null },
+): PlayedSimulation {
   let state: FakeState = { now: 0, events: 0, notes: 0, mix: mixed(1, seed) };
   let { listener } = options;
 
@@ -136,7 +140,8 @@ export function createFake(config: Config, seed: number, options: { listener: Li
       throw new Error('the fake has no ledger');
     },
     ledgerRows: () => [],
-    read: (reader) => reader({ config, run: { now: state.now, processes: [], observed } } as unknown as Seen),
+    read: (reader) =>
+      reader({ config, run: { now: state.now, processes: [], observed } } as unknown as ReadableRun),
     hash: () => state.mix.toString(16),
     listen(next) {
       listener = next;

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { create, promises } from '../../../engine';
 import type { Note } from '../../../engine/record';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '..';
-import type { Finished } from '..';
+import type { FinishedTranscript } from '..';
 
 const folder = join(import.meta.dirname, '../../../engine/testdata');
 export const stories = readdirSync(folder)
@@ -12,11 +12,11 @@ export const stories = readdirSync(folder)
   .map((file) => ({ file: join(folder, file), text: readFileSync(join(folder, file), 'utf8') }))
   .map((story) => [story.text.split('\n', 1)[0]?.replace(/^#\s*/, '') ?? story.file, story] as const);
 
-interface Told extends Finished {
+interface CheckedTranscript extends FinishedTranscript {
   readonly violations: readonly Note[];
 }
 
-export function run(text: string): Told {
+export function run(text: string): CheckedTranscript {
   const script = parseTranscript(text);
   if (isMistake(script)) throw new Error(describeMistake(script));
   const violations: Note[] = [];

@@ -1,13 +1,13 @@
 // Draws a single server's memory, files and keys as SVG.
 // Boundary: only draws the given shapes.
-import { filePath } from '../../diagram/geometry';
+import { fileIconPath } from '../../diagram/geometry';
 import { hueClass } from '../../diagram/hues';
-import { rectOf, setAll, setAttribute, write } from '../../draw/brush';
-import type { Brush, Layer } from '../../draw/brush';
+import { rectAttributes, setAttributes, setAttribute, setTextContent } from '../../draw/brush';
+import type { DrawOptions, Layer } from '../../draw/brush';
 import { wholeKeyText } from '../../../story/key/text';
 import type { FlowScene, StorageBox } from '../shapes';
 
-export function drawStorage(layer: Layer, { storage, nodes }: FlowScene, { type }: Brush): void {
+export function drawStorage(layer: Layer, { storage, nodes }: FlowScene, { type }: DrawOptions): void {
   layer
     .selectAll<SVGGElement, StorageBox>('g')
     .data(storage, ({ kind }, at) => `${kind} ${at}`)
@@ -24,15 +24,17 @@ export function drawStorage(layer: Layer, { storage, nodes }: FlowScene, { type 
     .each(function place({ kind, box, text = '', held }) {
       const y = (box.top + box.bottom) / 2;
       const strike = `M${box.left.toFixed(1)},${y.toFixed(1)}H${box.right.toFixed(1)}`;
-      setAll(this, { class: `hs-storage ${hueClass(nodes[0]?.shard ?? 0)}`, 'data-storage': kind });
+      setAttributes(this, { class: `hs-storage ${hueClass(nodes[0]?.shard ?? 0)}`, 'data-storage': kind });
       setAttribute(this, 'data-key', held ? wholeKeyText(held.key) : null);
       setAttribute(this, 'data-on', held?.on ?? null);
-      setAll(
+      setAttributes(
         this.querySelector('rect'),
-        rectOf(box, type.mono * (['memory', 'used', 'disk'].includes(kind) ? 0.8 : 0.3)),
+        rectAttributes(box, type.mono * (['memory', 'used', 'disk'].includes(kind) ? 0.8 : 0.3)),
       );
-      setAll(this.querySelector('path'), { d: kind === 'rdb' ? filePath(box, type.mono * 1.1) : strike });
-      setAll(this.querySelector('text'), { x: (box.left + box.right) / 2, y, 'font-size': type.mono });
-      write(this.querySelector('text'), text);
+      setAttributes(this.querySelector('path'), {
+        d: kind === 'rdb' ? fileIconPath(box, type.mono * 1.1) : strike,
+      });
+      setAttributes(this.querySelector('text'), { x: (box.left + box.right) / 2, y, 'font-size': type.mono });
+      setTextContent(this.querySelector('text'), text);
     });
 }

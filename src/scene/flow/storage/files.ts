@@ -1,18 +1,22 @@
 // Lays out the contents of a single server's two files. The RDB snapshot shows keys and an age. The
 // append-only log shows commands, of which the last may be unsynced. Pure.
 import type { AofView, StorageView } from '../../../engine/survey/view';
-import { commandLine } from '../../../worker/messages/wording';
+import { formatCommandLine } from '../../../worker/messages/wording';
 import type { Box } from '../../diagram/geometry';
 import type { Tone } from '../../diagram/shapes';
-import { shortened } from '../../diagram/type';
-import type { FlowRequest } from '../clients';
-import { entryText, keyChips, lineAt } from './parts';
-import type { Parts } from './parts';
+import { truncateToWidth } from '../../diagram/type';
+import type { FlowSceneRequest } from '../clients';
+import { keyValueText, keyChips, fittedLine } from './parts';
+import type { BoxesAndTexts } from './parts';
 
-export function snapshotParts(rdb: NonNullable<StorageView['rdb']>, room: Box, request: FlowRequest): Parts {
+export function rdbShapes(
+  rdb: NonNullable<StorageView['rdb']>,
+  room: Box,
+  request: FlowSceneRequest,
+): BoxesAndTexts {
   const { input, type } = request;
   const age = input.texts.flow.storage.age(Math.floor(rdb.age / 1e6));
-  const named = rdb.keys.map((entry) => ({ kind: 'saved' as const, text: entryText(entry) }));
+  const named = rdb.keys.map((entry) => ({ kind: 'saved' as const, text: keyValueText(entry) }));
   const boxes = keyChips(
     { kind: 'saved', named, count: rdb.count },
     { ...room, top: room.top + type.line + 2 },
@@ -21,14 +25,14 @@ export function snapshotParts(rdb: NonNullable<StorageView['rdb']>, room: Box, r
   const wordings = boxes.length > 0 ? [age] : [`${age}, ${input.texts.data.keys(rdb.count)}`, age];
   return {
     boxes,
-    texts: lineAt('rdb age', wordings, 'quiet', { ...room, y: room.top + type.line / 2 }, request),
+    texts: fittedLine('rdb age', wordings, 'quiet', { ...room, y: room.top + type.line / 2 }, request),
   };
 }
 
 const lastOf = <T>(all: readonly T[], count: number): readonly T[] =>
   all.slice(Math.max(0, all.length - count));
 
-export function logParts(aof: AofView, room: Box, request: FlowRequest): Parts {
+export function aofShapes(aof: AofView, room: Box, request: FlowSceneRequest): BoxesAndTexts {
   const { input, type, measure } = request;
   const { storage } = input.texts.flow;
   const lines = Math.max(1, Math.floor((room.bottom - room.top) / type.line));
@@ -50,9 +54,9 @@ export function logParts(aof: AofView, room: Box, request: FlowRequest): Parts {
   const command = (tone: Tone) => (argv: readonly string[]) => ({
     tone,
     wordings: [
-      commandLine(argv),
-      commandLine(argv.slice(0, 2)),
-      shortened(commandLine(argv), room.right - room.left, 'mono', type.mono, measure),
+      formatCommandLine(argv),
+      formatCommandLine(argv.slice(0, 2)),
+      truncateToWidth(formatCommandLine(argv), room.right - room.left, 'mono', type.mono, measure),
     ],
     face: 'mono' as const,
   });
@@ -78,7 +82,7 @@ export function logParts(aof: AofView, room: Box, request: FlowRequest): Parts {
   return {
     boxes: unsyncedLines.length > 0 ? [{ kind: 'unsynced', box }] : [],
     texts: all.flatMap(({ tone, wordings, face }, at) =>
-      lineAt(`aof ${at}`, wordings, tone, { ...room, y: yOf(at + 0.5), face }, request),
+      fittedLine(`aof ${at}`, wordings, tone, { ...room, y: yOf(at + 0.5), face }, request),
     ),
   };
 }

@@ -1,21 +1,21 @@
 // Lays out a single server's storage in Flow: its memory with keys, and below it the disk with the RDB
 // snapshot and the append-only log. Pure.
-import { memoryOf } from '../../diagram/metrics';
+import { memoryShareOf } from '../../diagram/metrics';
 import { isServer } from '../../../story/state/servers';
 import type { StorageView } from '../../../engine/survey/view';
-import { pilesIn, storesIn } from '../../diagram/data';
-import { rounded } from '../../diagram/geometry';
+import { writePilesIn, storageSummariesIn } from '../../diagram/data';
+import { roundToTenth } from '../../diagram/geometry';
 import type { Box } from '../../diagram/geometry';
 import { keyTextWithin } from '../../../story/key/text';
-import type { FlowRequest } from '../clients';
+import type { FlowSceneRequest } from '../clients';
 import type { StrokeShape } from '../shapes';
-import { logParts, snapshotParts } from './files';
-import { entryText, keyChips, lineAt } from './parts';
-import type { Parts } from './parts';
+import { aofShapes, rdbShapes } from './files';
+import { keyValueText, keyChips, fittedLine } from './parts';
+import type { BoxesAndTexts } from './parts';
 
-type File = 'rdb' | 'aof';
+type StorageFile = 'rdb' | 'aof';
 
-export interface StorageShapes extends Parts {
+export interface StorageShapes extends BoxesAndTexts {
   readonly strokes: readonly StrokeShape[];
   /** The descriptions for screen readers: one for the memory, and one for each file. */
   readonly spoken: readonly string[];
@@ -25,7 +25,7 @@ export interface StorageShapes extends Parts {
  * Returns the keys that lost writes had created. They can be identified only while every key in memory is listed by
  * name; otherwise the list is empty.
  */
-function lostKeys({ memory }: StorageView, { input: { data } }: FlowRequest): string[] {
+function lostKeys({ memory }: StorageView, { input: { data } }: FlowSceneRequest): string[] {
   if (data?.tiles?.pace !== 'few' || data.lost.length === 0 || memory.count > memory.keys.length) return [];
   const tiles = data.tiles.rows.flatMap((row) => row.tiles.filter(({ state }) => state === 'lost'));
   return [...new Set(tiles.flatMap(({ keys }) => keys))].filter((key) =>
@@ -37,18 +37,28 @@ function lostKeys({ memory }: StorageView, { input: { data } }: FlowRequest): st
  * Returns the box that fills the memory from the left by the share that is used. There is none without a
  * memory limit.
  */
-function usedPart(serverName: string, box: Box, { input: { nodes, metrics } }: FlowRequest): Parts['boxes'] {
+function usedMemoryBox(
+  serverName: string,
+  box: Box,
+  { input: { nodes, metrics } }: FlowSceneRequest,
+): BoxesAndTexts['boxes'] {
   const server = nodes
     .filter(isServer)
     .find(({ name, process }) => name === serverName && process !== 'dead');
-  const share = server && memoryOf(server, metrics);
+  const share = server && memoryShareOf(server, metrics);
   return share ? [{ kind: 'used', box: { ...box, right: box.left + share * (box.right - box.left) } }] : [];
 }
 
 /**
  * Returns the shapes of the memory: its box, its keys, and above it the title with what is lost or not saved.
  */
-function memoryParts(view: StorageView, server: string, strip: Box, box: Box, request: FlowRequest): Parts {
+function memoryShapes(
+  view: StorageView,
+  server: string,
+  strip: Box,
+  box: Box,
+  request: FlowSceneRequest,
+): BoxesAndTexts {
   const { input, layout, type, measure } = request;
   const { data, texts } = input;
   const half = Math.min(type.mono * 0.85, (strip.bottom - strip.top) / 2);
@@ -61,7 +71,7 @@ function memoryParts(view: StorageView, server: string, strip: Box, box: Box, re
   };
   const named = view.memory.keys.map((entry) => ({
     kind: 'key' as const,
-    text: entryText(entry),
+    text: keyValueText(entry),
     held: { key: entry.key, on: server },
   }));
   const lost = lostKeys(view, request).map((key) => ({
@@ -69,7 +79,7 @@ function memoryParts(view: StorageView, server: string, strip: Box, box: Box, re
     text: keyTextWithin(key, 14),
   }));
   const chips = keyChips({ kind: 'key', named, count: view.memory.count, lost }, room, request);
-  const pile = data && pilesIn(data, texts).find(({ kind }) => kind !== 'unreplicated');
+  const pile = data && writePilesIn(data, texts).find(({ kind }) => kind !== 'unreplicated');
   const line = {
     left: box.left + 4,
     right: box.right - 4,
@@ -83,31 +93,36 @@ function memoryParts(view: StorageView, server: string, strip: Box, box: Box, re
     anchor: 'end',
   } as const;
   const state = pile
-    ? lineAt(
+    ? fittedLine(
         'memory state',
         pile.wordings.map((lines) => lines.join(' ')),
         pile.kind === 'lost' ? 'failed' : 'suspected',
         rest,
         request,
       ).map((text) => ({ ...text, pile: pile.kind }))
-    : lineAt(
+    : fittedLine(
         'memory state',
-        [storesIn(input)[0]?.pending ?? ''],
+        [storageSummariesIn(input)[0]?.pending ?? ''],
         'suspected',
         { ...rest, face: 'plain' },
         request,
       );
   const empty =
     chips.length + view.memory.count === 0
-      ? lineAt('memory empty', [texts.data.empty], 'quiet', { ...room, y: top + half }, request)
+      ? fittedLine('memory empty', [texts.data.empty], 'quiet', { ...room, y: top + half }, request)
       : [];
   return {
-    boxes: [{ kind: 'memory', box }, ...usedPart(server, box, request), ...chips],
-    texts: [...lineAt('memory', [title], 'quiet', line, request), ...state, ...empty],
+    boxes: [{ kind: 'memory', box }, ...usedMemoryBox(server, box, request), ...chips],
+    texts: [...fittedLine('memory', [title], 'quiet', line, request), ...state, ...empty],
   };
 }
 
-function fileParts(file: File, view: StorageView, box: Box, request: FlowRequest): Parts {
+function fileShapes(
+  file: StorageFile,
+  view: StorageView,
+  box: Box,
+  request: FlowSceneRequest,
+): BoxesAndTexts {
   const { input, type } = request;
   const { titles, noFile } = input.texts.flow.storage;
   const pad = Math.min(type.facts * 0.7, (box.bottom - box.top) / 20);
@@ -119,9 +134,9 @@ function fileParts(file: File, view: StorageView, box: Box, request: FlowRequest
   };
   const contents =
     file === 'rdb'
-      ? view.rdb && snapshotParts(view.rdb, room, request)
-      : view.aof && logParts(view.aof, room, request);
-  const title = lineAt(
+      ? view.rdb && rdbShapes(view.rdb, room, request)
+      : view.aof && aofShapes(view.aof, room, request);
+  const title = fittedLine(
     file,
     titles[file],
     contents ? 'ink' : 'quiet',
@@ -130,7 +145,7 @@ function fileParts(file: File, view: StorageView, box: Box, request: FlowRequest
   );
   const texts =
     contents?.texts ??
-    lineAt(`no ${file}`, [noFile], 'quiet', { ...room, y: room.top + type.line / 2 }, request);
+    fittedLine(`no ${file}`, [noFile], 'quiet', { ...room, y: room.top + type.line / 2 }, request);
   return {
     boxes: [{ kind: contents ? file : 'absent', box }, ...(contents?.boxes ?? [])],
     texts: [...title, ...texts],
@@ -141,7 +156,12 @@ function fileParts(file: File, view: StorageView, box: Box, request: FlowRequest
  * Returns the arrow between memory and a file, with its text: down to a file that is being written, or up
  * from the one that a restart has loaded.
  */
-function arrowAt(file: File, view: StorageView, { left, right, top, bottom }: Box, request: FlowRequest) {
+function fileArrow(
+  file: StorageFile,
+  view: StorageView,
+  { left, right, top, bottom }: Box,
+  request: FlowSceneRequest,
+) {
   const { loaded, written } = request.input.texts.flow.storage;
   const isLoaded = view.loadedFrom === file;
   if (!isLoaded && !(file === 'rdb' ? view.hasSavePoints : view.isAppending))
@@ -149,8 +169,8 @@ function arrowAt(file: File, view: StorageView, { left, right, top, bottom }: Bo
   const x = left + request.type.facts;
   const tone = isLoaded ? 'agreed' : 'quiet';
   const path = isLoaded
-    ? `M${rounded(x)},${rounded(bottom)}V${rounded(top + 2)}m-5,6l5,-6l5,6`
-    : `M${rounded(x)},${rounded(top)}V${rounded(bottom - 2)}m-5,-6l5,6l5,-6`;
+    ? `M${roundToTenth(x)},${roundToTenth(bottom)}V${roundToTenth(top + 2)}m-5,6l5,-6l5,6`
+    : `M${roundToTenth(x)},${roundToTenth(top)}V${roundToTenth(bottom - 2)}m-5,-6l5,6l5,-6`;
   const place = {
     left: x + 9,
     right,
@@ -158,17 +178,17 @@ function arrowAt(file: File, view: StorageView, { left, right, top, bottom }: Bo
     face: isLoaded ? 'strong' : 'plain',
   } as const;
   return {
-    texts: lineAt(`to ${file}`, isLoaded ? loaded : [written[file]], tone, place, request),
+    texts: fittedLine(`to ${file}`, isLoaded ? loaded : [written[file]], tone, place, request),
     strokes: [{ kind: 'disk', path, tone } as const],
   };
 }
 
-function spokenOf({ texts, boxes }: Parts): string {
+function spokenOf({ texts, boxes }: BoxesAndTexts): string {
   const keys = boxes.flatMap(({ kind, text }) => (kind === 'lost' ? [] : (text ?? [])));
   return [...texts.map(({ text }) => text), ...keys].join(', ');
 }
 
-export function storageShapes(request: FlowRequest): StorageShapes {
+export function storageShapes(request: FlowSceneRequest): StorageShapes {
   const { input, layout, type, measure } = request;
   const { disk, sizes } = layout;
   const view = input.data?.storage;
@@ -196,9 +216,9 @@ export function storageShapes(request: FlowRequest): StorageShapes {
       top: memory.bottom,
       bottom: box.top,
     };
-    return { ...fileParts(file, view, box, request), arrow: arrowAt(file, view, above, request) };
+    return { ...fileShapes(file, view, box, request), arrow: fileArrow(file, view, above, request) };
   });
-  const parts = [memoryParts(view, row.names[0] ?? '', row.strip, memory, request), ...files];
+  const parts = [memoryShapes(view, row.names[0] ?? '', row.strip, memory, request), ...files];
   const title = {
     left: disk.left + pad,
     right: left,
@@ -209,7 +229,7 @@ export function storageShapes(request: FlowRequest): StorageShapes {
     boxes: [{ kind: 'disk', box: diskBox }, ...parts.flatMap(({ boxes }) => boxes)],
     texts: [
       ...[...parts, ...files.map(({ arrow }) => arrow)].flatMap(({ texts }) => texts),
-      ...lineAt('disk', [word], 'ink', title, request),
+      ...fittedLine('disk', [word], 'ink', title, request),
     ],
     strokes: files.flatMap(({ arrow }) => arrow.strokes),
     spoken: parts.map(spokenOf),

@@ -4,29 +4,29 @@ import type { KeySample } from '../../../engine/survey/view';
 import { quotable } from '../../../runs/rediscli/printable';
 import type { Box } from '../../diagram/geometry';
 import type { TextShape, Tone } from '../../diagram/shapes';
-import type { Face, Letters } from '../../diagram/type';
-import { cutTo, keyTextWithin } from '../../../story/key/text';
-import type { FlowRequest } from '../clients';
+import type { TextFace, Typography } from '../../diagram/type';
+import { truncateWithEllipsis, keyTextWithin } from '../../../story/key/text';
+import type { FlowSceneRequest } from '../clients';
 import type { StorageBox } from '../shapes';
 
-export interface Parts {
+export interface BoxesAndTexts {
   readonly boxes: readonly StorageBox[];
   readonly texts: readonly TextShape[];
 }
 
 export interface LinePlace extends Pick<Box, 'left' | 'right'> {
   readonly y: number;
-  readonly face?: Face;
+  readonly face?: TextFace;
   readonly anchor?: 'start' | 'end';
 }
 
 /** Returns a text shape with the first wording that fits the place, or an empty list if none does. */
-export function lineAt(
+export function fittedLine(
   key: string,
   wordings: readonly string[],
   tone: Tone,
   place: LinePlace,
-  { type, measure }: Letters,
+  { type, measure }: Typography,
 ): TextShape[] {
   const { left, right, y, face = 'plain', anchor = 'start' } = place;
   const size = face === 'mono' ? type.mono : type.facts;
@@ -37,13 +37,13 @@ export function lineAt(
     : [];
 }
 
-export const entryText = ({ key, value }: KeySample['keys'][number]): string =>
-  keyTextWithin(key, 14) + (value === null ? '' : ` ${cutTo(quotable(value), 10)}`);
+export const keyValueText = ({ key, value }: KeySample['keys'][number]): string =>
+  keyTextWithin(key, 14) + (value === null ? '' : ` ${truncateWithEllipsis(quotable(value), 10)}`);
 
-type Chip = Omit<StorageBox, 'box'> & { readonly text: string };
+type KeyChip = Omit<StorageBox, 'box'> & { readonly text: string };
 
 /** Lays chips out in wrapping rows, and returns as many as fit. */
-function inRows(chips: readonly Chip[], room: Box, { type, measure }: Letters): StorageBox[] {
+function wrapChips(chips: readonly KeyChip[], room: Box, { type, measure }: Typography): StorageBox[] {
   const height = Math.min(type.mono * 1.7, room.bottom - room.top);
   const gap = type.mono * 0.35;
   const placed: StorageBox[] = [];
@@ -71,14 +71,14 @@ export function keyChips(
     named,
     count,
     lost = [],
-  }: Pick<Chip, 'kind'> & { named: readonly Chip[]; count: number; lost?: readonly Chip[] },
+  }: Pick<KeyChip, 'kind'> & { named: readonly KeyChip[]; count: number; lost?: readonly KeyChip[] },
   room: Box,
-  request: FlowRequest,
+  request: FlowSceneRequest,
 ): StorageBox[] {
   for (let shown = named.length; shown >= 0; shown--) {
     const text = shown > 0 ? `+${count - shown}` : request.input.texts.data.keys(count);
     const chips = [...named.slice(0, shown), ...(count > shown ? [{ kind, text }] : [])];
-    const placed = inRows([...chips, ...lost], room, request);
+    const placed = wrapChips([...chips, ...lost], room, request);
     if (placed.length >= chips.length) return placed;
   }
   return [];

@@ -3,9 +3,9 @@ import { create, createTileReader } from '../../../engine';
 import type { Simulation } from '../../../engine';
 import { catalogue as en } from '../../../i18n/en';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
-import { createStaging, updateStaging } from '../../stage/staging';
+import { createStageState, updateStageState } from '../../stage/staging';
 import { inputOf } from '../../testdata/played';
-import { roughly } from '../../diagram/type';
+import { estimateTextWidth } from '../../diagram/type';
 import { flow } from '..';
 import type { FlowScene } from '../shapes';
 
@@ -24,9 +24,9 @@ export function after(...lines: readonly string[]): Simulation {
 export function flowOf(simulation: Simulation, size = { width: 1060, height: 670 }, words = en): FlowScene {
   const texts = simulation.config.deployment === 'cluster' ? words.stage : words.slotless.stage;
   const input = { ...inputOf(simulation), texts, playing: false, processes: simulation.processes };
-  const staging = createStaging(size, roughly, flow);
-  const wanted = updateStaging(staging, input, 0).scene.layout.tiles;
+  const staging = createStageState(size, estimateTextWidth, flow);
+  const wanted = updateStageState(staging, input, 0).scene.layout.tiles;
   const { nodes } = simulation.survey();
   const tiles = simulation.read(({ run }) => createTileReader()(run, nodes, wanted, simulation.config));
-  return updateStaging(staging, { ...input, data: input.data && { ...input.data, tiles } }, 0).scene;
+  return updateStageState(staging, { ...input, data: input.data && { ...input.data, tiles } }, 0).scene;
 }

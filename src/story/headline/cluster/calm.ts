@@ -5,57 +5,74 @@ import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
 import { isUp, namesOf } from '../../state/run';
 import type { ServerView } from '../../state/run';
-import { awaitedCopyOf } from '../firstCopy';
-import { clusterKinds } from '../kinds';
-import { newLoss } from '../lossFirst';
-import { copyingOf, resyncedOf } from '../resync';
-import { awayOf, costOf, cutLine, isSlow, latest } from '../../state/facts';
-import type { Known } from '../../state/facts';
-import { claimsSlots, isIsolated, isOwner, named, newsIn, reachesMaster } from './nodes';
-import { redirected } from './operations';
+import { findAwaitedFirstSync } from '../firstCopy';
+import { clusterHeadlineTraits } from '../kinds';
+import { lossSinceLastFault } from '../lossFirst';
+import { describeFullResync, findFinishedResync } from '../resync';
+import {
+  absenceReasonOf,
+  incidentCostOf,
+  findWidestCut,
+  hasSlowLink,
+  latestNoteOfType,
+} from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
+import {
+  claimsSlots,
+  isIsolated,
+  isSlotOwner,
+  findServerByName,
+  notesSinceLastFault,
+  reachesMaster,
+} from './nodes';
+import { describeRedirect } from './operations';
 
 /**
  * Whether the latest fault has lost data, and was a cut or hit a server that runs again. That loss matters
  * more than a server that stopped earlier.
  */
-function isOutdone(facts: Known): boolean {
+function hasNewerDataLoss(facts: RunFacts): boolean {
   const fault = facts.notes.findLast(isLoss);
-  const node = named(facts, fault?.process);
-  return (fault?.type === 'cut' || (node !== undefined && isUp(node))) && newLoss(facts) !== null;
+  const node = findServerByName(facts, fault?.process);
+  return (fault?.type === 'cut' || (node !== undefined && isUp(node))) && lossSinceLastFault(facts) !== null;
 }
 
 /**
  * Finds trouble that does not affect clients, such as a stopped replica or a cut. A cut comes first if it is
  * the latest fault.
  */
-export function trouble(facts: Known): Situation | null {
-  const isCutLatest = newsIn(facts)[0]?.type === 'cut';
+export function findMinorTrouble(facts: RunFacts): Situation | null {
+  const isCutLatest = notesSinceLastFault(facts)[0]?.type === 'cut';
   const stopped = (): Situation | null =>
-    isOutdone(facts) ? null : (orphaned(facts) ?? away((node) => !isUp(node), facts));
+    hasNewerDataLoss(facts)
+      ? null
+      : (findOrphanedMaster(facts) ?? findAbsentReplicas((node) => !isUp(node), facts));
   const network = (): Situation | null =>
-    away((node) => isUp(node) && node.failed && isIsolated(facts, node.name), facts) ??
-    unfed(facts) ??
-    cutLine(facts);
+    findAbsentReplicas((node) => isUp(node) && node.failed && isIsolated(facts, node.name), facts) ??
+    findCutOffReplica(facts) ??
+    findWidestCut(facts);
   return (
-    twoMasters(facts) ??
+    findTwoMasters(facts) ??
     (isCutLatest ? (network() ?? stopped()) : (stopped() ?? network())) ??
-    unsettled(facts) ??
-    separate(facts)
+    findSuspectedOrUnsynced(facts) ??
+    findSeparateNode(facts)
   );
 }
 
-function separate({ nodes, notes }: Known): Situation | null {
+function findSeparateNode({ nodes, notes }: RunFacts): Situation | null {
   const candidates = nodes.filter(({ relations }) => relations.isSeparate);
   const node = candidates.find(isUp) ?? candidates[0];
-  return node ? { type: 'separate', node: node.name, away: isUp(node) ? null : awayOf(node, notes) } : null;
+  return node
+    ? { type: 'separate', node: node.name, away: isUp(node) ? null : absenceReasonOf(node, notes) }
+    : null;
 }
 
 /**
  * Finds a running node that still claims slots which another master owns (split brain). Only owners in
  * `among` are considered.
  */
-export function twoMasters({ nodes, atRisk }: Known, among = nodes): Situation | null {
-  for (const old of nodes.filter((node) => isUp(node) && !isOwner(node) && claimsSlots(node))) {
+export function findTwoMasters({ nodes, atRisk }: RunFacts, among = nodes): Situation | null {
+  for (const old of nodes.filter((node) => isUp(node) && !isSlotOwner(node) && claimsSlots(node))) {
     const slot = old.claims?.[0]?.[0] ?? -1;
     const owner = among.find(
       (node) => node.claims === null && node.slots.some(([first, last]) => first <= slot && slot <= last),
@@ -77,11 +94,11 @@ export function twoMasters({ nodes, atRisk }: Known, among = nodes): Situation |
  * Finds a master whose last replica is the only stopped server and is already suspected, while another master
  * has several replicas.
  */
-function orphaned({ nodes }: Known): Situation | null {
+function findOrphanedMaster({ nodes }: RunFacts): Situation | null {
   const [stopped, another] = nodes.filter((one) => !isUp(one));
   if (!stopped || another || (!stopped.failed && stopped.suspicions === 0)) return null;
   const replicasOf = ({ name }: ServerView) => nodes.filter((one) => isUp(one) && one.master === name);
-  const owners = nodes.filter(isOwner);
+  const owners = nodes.filter(isSlotOwner);
   const node = owners.find((one) => one.name === stopped.master && replicasOf(one).length === 0)?.name;
   if (!node) return null;
   const [largestReplicaSet = []] = owners.map(replicasOf).toSorted((a, b) => b.length - a.length);
@@ -94,16 +111,18 @@ function orphaned({ nodes }: Known): Situation | null {
  * Finds the nodes without slots that match `isGone`, and are unavailable in the same way as the most recent
  * one.
  */
-function away(isGone: (node: ServerView) => boolean, facts: Known): Situation | null {
+function findAbsentReplicas(isGone: (node: ServerView) => boolean, facts: RunFacts): Situation | null {
   const { nodes, notes } = facts;
-  const gone = nodes.filter((node) => !isOwner(node) && !node.relations.isSeparate && isGone(node));
-  const last = newsIn(facts)[0]?.process;
+  const gone = nodes.filter((node) => !isSlotOwner(node) && !node.relations.isSeparate && isGone(node));
+  const last = notesSinceLastFault(facts)[0]?.process;
   const first = gone.find(({ name }) => name === last) ?? gone[0];
   if (!first) return null;
-  const owners = new Set(namesOf(nodes.filter((node) => isOwner(node) && isUp(node))));
+  const owners = new Set(namesOf(nodes.filter((node) => isSlotOwner(node) && isUp(node))));
   const isReplica = ({ master }: ServerView): boolean => owners.has(master ?? '');
-  const reason = awayOf(first, notes);
-  const alike = gone.filter((node) => awayOf(node, notes) === reason && isReplica(node) === isReplica(first));
+  const reason = absenceReasonOf(first, notes);
+  const alike = gone.filter(
+    (node) => absenceReasonOf(node, notes) === reason && isReplica(node) === isReplica(first),
+  );
   const masters = [...new Set(alike.filter(isReplica).flatMap(({ master }) => master ?? []))];
   const alone = !nodes.some(
     (node) => isUp(node) && !alike.includes(node) && masters.includes(node.master ?? ''),
@@ -112,26 +131,27 @@ function away(isGone: (node: ServerView) => boolean, facts: Known): Situation | 
 }
 
 /** How far a cut-off replica must lag before the headline mentions it. */
-const UNFED_US = 1_000_000;
+const MIN_CUT_REPLICA_LAG_US = 1_000_000;
 
 /** Finds a replica that lacks writes because of a cut from its master, if that is the only cut. */
-function unfed(facts: Known): Situation | null {
-  const cut = cutLine(facts);
+function findCutOffReplica(facts: RunFacts): Situation | null {
+  const cut = findWidestCut(facts);
   if (!cut || cut.more || cut.oneWay || cut.from.length !== 1 || cut.to.length !== 1) return null;
   const ends = facts.nodes.filter((node) => isUp(node) && [...cut.from, ...cut.to].includes(node.name));
-  const master = ends.find(isOwner)?.name;
-  const node = ends.find((one) => one.master === master && (one.behind ?? 0) >= UNFED_US);
+  const master = ends.find(isSlotOwner)?.name;
+  const node = ends.find((one) => one.master === master && (one.behind ?? 0) >= MIN_CUT_REPLICA_LAG_US);
   return node && master ? { type: 'unfed', node: node.name, master } : null;
 }
 
 /** Whether redis-cli has created the cluster, and no fault or repair has followed. */
-const isCreated = (facts: Known): boolean => newsIn(facts).some(({ context }) => context?.isCreating);
+const isJustCreated = (facts: RunFacts): boolean =>
+  notesSinceLastFault(facts).some(({ context }) => context?.isCreating);
 
 const SECOND = 1_000_000;
 
-function lagging({ nodes, notes }: Known): SituationOf<'lagging'> | null {
-  const slow = latest(notes, 'linkChanged')
-    ? nodes.filter(({ name, master }) => isSlow(name, notes, master))
+function findLaggingReplicas({ nodes, notes }: RunFacts): SituationOf<'lagging'> | null {
+  const slow = latestNoteOfType(notes, 'linkChanged')
+    ? nodes.filter(({ name, master }) => hasSlowLink(name, notes, master))
     : [];
   const seconds = ({ behind, unmeasured }: ServerView): number =>
     unmeasured ? 0 : Math.floor((behind ?? 0) / SECOND);
@@ -146,8 +166,8 @@ function lagging({ nodes, notes }: Known): SituationOf<'lagging'> | null {
  * Returns the situation for running nodes that are suspected. If only the ends of slow links suspect each
  * other, it describes those links instead.
  */
-function doubted(suspects: readonly ServerView[], facts: Known): Situation {
-  const slow = lagging(facts);
+function describeSuspects(suspects: readonly ServerView[], facts: RunFacts): Situation {
+  const slow = findLaggingReplicas(facts);
   const isEnd = (name: string) => slow?.replicas.includes(name) || slow?.masters.includes(name);
   return slow &&
     suspects.every(({ name, failed, suspectedBy }) => !failed && [name, ...suspectedBy].every(isEnd))
@@ -155,19 +175,21 @@ function doubted(suspects: readonly ServerView[], facts: Known): Situation {
     : { type: 'doubted', nodes: namesOf(suspects) };
 }
 
-function unsettled(facts: Known): Situation | null {
+function findSuspectedOrUnsynced(facts: RunFacts): Situation | null {
   const { nodes } = facts;
   const suspects = nodes.filter((node) => isUp(node) && node.state !== 'up');
-  if (suspects.length > 0) return doubted(suspects, facts);
+  if (suspects.length > 0) return describeSuspects(suspects, facts);
   // What an incident has cost matters more than the resync that follows it.
   if (facts.lost + facts.keysLost + facts.atRisk > 0) return null;
   const unlinked = nodes.filter((one) => one.role === 'replica' && !one.linkUp && reachesMaster(facts, one));
-  if (isCreated(facts) && unlinked.every((one) => one.awaitsCopy || one.copying !== null)) return null;
+  if (isJustCreated(facts) && unlinked.every((one) => one.awaitsCopy || one.copying !== null)) return null;
   const node = unlinked.find(({ awaitsCopy }) => !awaitsCopy);
-  if (!node) return awaitedCopyOf(unlinked);
+  if (!node) return findAwaitedFirstSync(unlinked);
   const { name, master, copying } = node;
   if (!master) return null;
-  return copying === null ? { type: 'unsynced', node: name, master } : copyingOf(name, master, facts);
+  return copying === null
+    ? { type: 'unsynced', node: name, master }
+    : describeFullResync(name, master, facts);
 }
 
 /**
@@ -176,63 +198,65 @@ function unsettled(facts: Known): Situation | null {
  */
 const OPENING_US = 3_000_000;
 
-function isJustRepaired({ notes, recentFrom }: Known): boolean {
-  return (latest(notes, 'restarted', 'thawed', 'healed')?.n ?? -1) >= recentFrom;
+function isJustRepaired({ notes, recentFrom }: RunFacts): boolean {
+  return (latestNoteOfType(notes, 'restarted', 'thawed', 'healed')?.n ?? -1) >= recentFrom;
 }
 
 /**
  * Finds a redirect that the workload has just received. That is routine, so it yields to the run's first
  * sentence, a recent repair and writes at risk.
  */
-export function passing(facts: Known): Situation | null {
+export function findWorkloadRedirect(facts: RunFacts): Situation | null {
   const { notes, justFrom, atRisk } = facts;
   if (atRisk > 0 || isJustRepaired(facts)) return null;
-  const note = latest(notes, 'redirected');
+  const note = latestNoteOfType(notes, 'redirected');
   if (!note || note.n < justFrom || note.at < OPENING_US || note.context?.isRetry) return null;
   const isByPerson = notes.some(
     ({ n, type }) => (type === 'typed' || type === 'command') && note.causes.includes(n),
   );
-  return isByPerson ? null : redirected(facts, note, true);
+  return isByPerson ? null : describeRedirect(facts, note, true);
 }
 
 /**
  * Replaces the situation with `astray` if writes are at risk, or were lost with a moved slot. That matters
  * more than a cluster that works.
  */
-export function unlessAstray(situation: Situation, facts: Known): Situation {
+export function preferWritesAtRisk(situation: Situation, facts: RunFacts): Situation {
   const { notes, lost, atRisk } = facts;
-  const last = latest(notes, 'writeLost', 'slotOpened');
+  const last = latestNoteOfType(notes, 'writeLost', 'slotOpened');
   const wentWithSlot =
     situation.type === 'openSlot' && lost > 0 && last?.type === 'writeLost' && last.why === 'slotGone';
-  return wentWithSlot || (atRisk > 0 && clusterKinds[situation.type].yieldsToRisk)
-    ? { type: 'astray', ...costOf(facts) }
+  return wentWithSlot || (atRisk > 0 && clusterHeadlineTraits[situation.type].yieldsToRisk)
+    ? { type: 'astray', ...incidentCostOf(facts) }
     : situation;
 }
 
 /** Returns the situation of a healthy cluster: lagging, resynced, recovered, just created, or quiet. */
-export function calm(facts: Known): Situation {
+export function describeHealthyCluster(facts: RunFacts): Situation {
   const { nodes, notes, unserved, lost, keysLost, atRisk } = facts;
   // After slots have moved, an earlier outage would read as the cost of the move.
-  const move = newsIn(facts).find(({ type }) => type === 'slotOpened' || type === 'slotSnapshotBegun');
+  const move = notesSinceLastFault(facts).find(
+    ({ type }) => type === 'slotOpened' || type === 'slotSnapshotBegun',
+  );
   const hasMovedOn = move !== undefined && move.at > (facts.lastOutageFrom ?? Infinity);
   const hasRecovered =
     facts.earlierLoss ||
     lost + keysLost + atRisk > 0 ||
     (!hasMovedOn && (notes.some(isLoss) || (unserved > 0 && facts.run.config.formed)));
-  const slow = lagging(facts);
-  if (slow && (!hasRecovered || newsIn(facts)[0]?.type === 'linkChanged')) return slow;
-  const resynced = resyncedOf(facts);
+  const slow = findLaggingReplicas(facts);
+  if (slow && (!hasRecovered || notesSinceLastFault(facts)[0]?.type === 'linkChanged')) return slow;
+  const resynced = findFinishedResync(facts);
   if (resynced) return resynced;
-  if (hasRecovered) return { type: 'recovered', ...costOf(facts) };
-  const counts = new Map(nodes.filter(isOwner).map(({ name }) => [name, 0]));
+  if (hasRecovered) return { type: 'recovered', ...incidentCostOf(facts) };
+  const counts = new Map(nodes.filter(isSlotOwner).map(({ name }) => [name, 0]));
   const mastersOfReplicas = nodes.flatMap(({ master }) =>
     master !== null && counts.has(master) ? master : [],
   );
   for (const master of mastersOfReplicas) counts.set(master, (counts.get(master) ?? 0) + 1);
   const each = new Set(counts.values()).size === 1 ? mastersOfReplicas.length / counts.size : null;
   const size = { masters: counts.size, replicas: mastersOfReplicas.length };
-  if (!isCreated(facts) || mastersOfReplicas.length === 0)
-    return { type: 'quiet', ...size, each, stops: stopsAmong(nodes.filter(isOwner)) };
+  if (!isJustCreated(facts) || mastersOfReplicas.length === 0)
+    return { type: 'quiet', ...size, each, stops: outageScopeOf(nodes.filter(isSlotOwner)) };
   const waiting = nodes.filter(({ master, linkUp }) => counts.has(master ?? '') && !linkUp).length;
   return { type: 'ready', ...size, waiting };
 }
@@ -241,7 +265,7 @@ export function calm(facts: Known): Situation {
  * S7 to S10. Returns which masters stop serving if one shard fails: `all`, `some`, or only that shard
  * (`own`). The others stop if they require full coverage, or are no longer a majority.
  */
-function stopsAmong(owners: readonly ServerView[]): SituationOf<'quiet'>['stops'] {
+function outageScopeOf(owners: readonly ServerView[]): SituationOf<'quiet'>['stops'] {
   const strict = owners.filter(({ needsCoverage }) => needsCoverage).length;
   return owners.length < 3 || strict === owners.length ? 'all' : strict === 0 ? 'own' : 'some';
 }

@@ -4,18 +4,18 @@ import { wasNever } from '../../../i18n';
 import type { Situation } from '../../../i18n';
 import { isAllServed, isUp, namesOf } from '../../state/run';
 import type { Outlook, ServerView } from '../../state/run';
-import { awayOf } from '../../state/facts';
-import type { Known } from '../../state/facts';
-import { twoMasters } from './calm';
-import { claimsSlots, isIsolated, isOwner, named } from './nodes';
-import { heirOf } from './outcome';
-import { refusedBy } from './service';
+import { absenceReasonOf } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
+import { findTwoMasters } from './calm';
+import { claimsSlots, isIsolated, isSlotOwner, findServerByName } from './nodes';
+import { findSuccessor } from './outcome';
+import { failingRequestsOf } from './service';
 
 /**
  * Finds the situations in which no running node is part of a cluster: all have stopped, or it was never
  * formed.
  */
-export function withoutCluster({ nodes, run }: Known): Situation | null {
+export function findMissingCluster({ nodes, run }: RunFacts): Situation | null {
   const isMember = (node: ServerView): boolean => node.knows > 1 || claimsSlots(node);
   if (nodes.some((node) => isUp(node) && isMember(node))) return null;
   const hasStopped = nodes.some((node) => !isUp(node) && (run.config.formed || isMember(node)));
@@ -27,7 +27,7 @@ export function withoutCluster({ nodes, run }: Known): Situation | null {
  * The order in which failovers are shown, lowest first: the most advanced, then those that cannot happen,
  * then those that may.
  */
-const urgency: Readonly<Record<Outlook['state'], number>> = {
+const FAILOVER_PRIORITY: Readonly<Record<Outlook['state'], number>> = {
   waitingVotes: 0,
   waitingElection: 1,
   nobodyLeft: 2,
@@ -48,26 +48,31 @@ const urgency: Readonly<Record<Outlook['state'], number>> = {
  * Whether the headline should describe this failover. A busy master recovers by itself, so its long command
  * is shown instead until a failover is under way.
  */
-const isTold = ({ silence, state }: Outlook): boolean =>
-  silence !== 'busy' || state === 'suspected' || urgency[state] <= urgency.waitingElection;
+const isFailoverShown = ({ silence, state }: Outlook): boolean =>
+  silence !== 'busy' ||
+  state === 'suspected' ||
+  FAILOVER_PRIORITY[state] <= FAILOVER_PRIORITY.waitingElection;
 
 /** Finds the most urgent failover that is under way or is prevented. */
-export function failover(facts: Known): Situation | null {
-  const outlooks = facts.outlook.filter(isTold).toSorted((a, b) => urgency[a.state] - urgency[b.state]);
+export function findClusterFailover(facts: RunFacts): Situation | null {
+  const outlooks = facts.outlook
+    .filter(isFailoverShown)
+    .toSorted((a, b) => FAILOVER_PRIORITY[a.state] - FAILOVER_PRIORITY[b.state]);
   for (const first of outlooks) {
-    const master = named(facts, first.master);
+    const master = findServerByName(facts, first.master);
     // The replica has taken over behind a cut. To the other nodes a replica is missing, and the master is
     // unchanged.
-    const splitBrain = master && isUp(master) && first.state === 'uncertain' && twoMasters(facts, [master]);
+    const splitBrain =
+      master && isUp(master) && first.state === 'uncertain' && findTwoMasters(facts, [master]);
     if (splitBrain && isAllServed(facts)) return splitBrain;
     if (splitBrain) continue;
     const alike = outlooks.filter(({ state }) => state === first.state);
     const found =
       master &&
-      (stranded(first, master, facts) ??
-        forgotten(first, master, facts) ??
-        underWay(first, master, alike, facts) ??
-        ruledOut(first, alike, facts));
+      (findStrandedSlots(first, master, facts) ??
+        findForgottenMaster(first, master, facts) ??
+        describeFailoverStep(first, master, alike, facts) ??
+        describeFailoverObstacle(first, alike, facts));
     if (found) return found;
   }
   return null;
@@ -77,17 +82,17 @@ export function failover(facts: Known): Situation | null {
  * Finds slots that are left with a failed master, because its replica took over only those that it had heard
  * of. No election for the rest is in sight.
  */
-function stranded({ state }: Outlook, master: ServerView, facts: Known): Situation | null {
-  if (!master.failed || !isOwner(master) || (state !== 'uncertain' && state !== 'noReplica')) return null;
-  const successor = heirOf(master, facts);
-  if (!successor || !isOwner(successor)) return null;
+function findStrandedSlots({ state }: Outlook, master: ServerView, facts: RunFacts): Situation | null {
+  if (!master.failed || !isSlotOwner(master) || (state !== 'uncertain' && state !== 'noReplica')) return null;
+  const successor = findSuccessor(master, facts);
+  if (!successor || !isSlotOwner(successor)) return null;
   const count = master.slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
   return {
     type: 'stranded',
     node: master.name,
     heir: successor.name,
     count,
-    refused: refusedBy([master.name], facts),
+    refused: failingRequestsOf([master.name], facts),
   };
 }
 
@@ -95,18 +100,24 @@ function stranded({ state }: Outlook, master: ServerView, facts: Known): Situati
  * E6. Finds a stopped master that cannot be replaced, because too many masters have forgotten it. They give
  * no vote to the replica of a node that they do not know.
  */
-function forgotten({ state }: Outlook, master: ServerView, facts: Known): Situation | null {
+function findForgottenMaster({ state }: Outlook, master: ServerView, facts: RunFacts): Situation | null {
   const { nodes, notes } = facts;
   const { name: node, needed } = master;
   // Votes that were given earlier may still be in flight.
-  if (isUp(master) || !isOwner(master) || state === 'waitingVotes' || state === 'noReplica') return null;
-  const voters = nodes.filter((one) => isUp(one) && isOwner(one));
+  if (isUp(master) || !isSlotOwner(master) || state === 'waitingVotes' || state === 'noReplica') return null;
+  const voters = nodes.filter((one) => isUp(one) && isSlotOwner(one));
   const unaware = namesOf(voters.filter(({ relations }) => relations.lacks.includes(node)));
   const by = unaware.filter((name) =>
     notes.some((note) => note.type === 'forgotten' && note.process === name && note.about === node),
   );
   if (voters.length < needed || voters.length - by.length >= needed) return null;
-  return { type: 'forgotten', node, away: awayOf(master, notes), by, refused: refusedBy([node], facts) };
+  return {
+    type: 'forgotten',
+    node,
+    away: absenceReasonOf(master, notes),
+    by,
+    refused: failingRequestsOf([node], facts),
+  };
 }
 
 const mastersIn = (some: readonly Outlook[]): readonly string[] => some.map(({ master }) => master);
@@ -115,11 +126,11 @@ const mastersIn = (some: readonly Outlook[]): readonly string[] => some.map(({ m
  * Describes the current step of a failover that is making progress, or returns null. `alike` are the outlooks
  * of all masters in the same state.
  */
-function underWay(
+function describeFailoverStep(
   first: Outlook,
   master: ServerView,
   alike: readonly Outlook[],
-  facts: Known,
+  facts: RunFacts,
 ): Situation | null {
   const { master: node, replica, have, need, state, silence } = first;
   switch (state) {
@@ -128,8 +139,12 @@ function underWay(
     case 'uncertain':
       if (!first.willFail) return null;
       if (master.failed)
-        return heirOf(master, facts) ? null : { type: 'undecided', node, refused: refusedBy([node], facts) };
-      return master.state === 'suspected' ? suspected(first, master, facts) : unnoticed(first, master, facts);
+        return findSuccessor(master, facts)
+          ? null
+          : { type: 'undecided', node, refused: failingRequestsOf([node], facts) };
+      return master.state === 'suspected'
+        ? describeSuspectedMaster(first, master, facts)
+        : describeUnnoticedMaster(first, master, facts);
     case 'waitingElection': {
       const rivals = facts.nodes.filter((one) => one.master === node && isUp(one));
       const candidate = alike.length === 1 && rivals.length === 1 ? replica : null;
@@ -145,8 +160,8 @@ function underWay(
     case 'waitingVotes': {
       const nodes = alike.flatMap((one) => one.replica ?? []);
       const masters = mastersIn(alike);
-      const yes = named(facts, replica)?.election?.voters ?? [];
-      return { type: 'asksVotes', nodes, masters, need, yes, refused: refusedBy(masters, facts) };
+      const yes = findServerByName(facts, replica)?.election?.voters ?? [];
+      return { type: 'asksVotes', nodes, masters, need, yes, refused: failingRequestsOf(masters, facts) };
     }
     case 'retry':
       return replica !== null && have < need ? { type: 'retry', node, replica, have, need } : null;
@@ -156,18 +171,24 @@ function underWay(
 }
 
 /** Describes why a failover cannot happen, or returns null if nothing rules it out. */
-function ruledOut(first: Outlook, alike: readonly Outlook[], facts: Known): Situation | null {
+function describeFailoverObstacle(
+  first: Outlook,
+  alike: readonly Outlook[],
+  facts: RunFacts,
+): Situation | null {
   const { master: node, have, need, state } = first;
   const replica = first.replica ?? '';
   const group = (some: readonly Outlook[]) => ({
     nodes: mastersIn(some),
-    refused: refusedBy(mastersIn(some), facts),
+    refused: failingRequestsOf(mastersIn(some), facts),
   });
   const { refused } = group([first]);
   switch (state) {
     case 'newAddresses': {
       const moved = facts.nodes.filter((one) => isUp(one) && one.relations.addressUnknown);
-      return moved.length > 1 ? { type: state, nodes: namesOf(moved), refused: refusedBy([], facts) } : null;
+      return moved.length > 1
+        ? { type: state, nodes: namesOf(moved), refused: failingRequestsOf([], facts) }
+        : null;
     }
     case 'noQuorum':
       return { type: state, ...group(alike.filter((one) => one.have === have)), have, need };
@@ -188,19 +209,24 @@ function ruledOut(first: Outlook, alike: readonly Outlook[], facts: Known): Situ
 /**
  * Describes a master that is gone but not suspected yet, together with all others that went in the same way.
  */
-function unnoticed({ silence }: Outlook, master: ServerView, facts: Known): Situation | null {
+function describeUnnoticedMaster(
+  { silence }: Outlook,
+  master: ServerView,
+  facts: RunFacts,
+): Situation | null {
   const { nodes, notes, atRisk } = facts;
   if (isUp(master) && silence !== 'cut') return null;
-  const away = awayOf(master, notes);
+  const away = absenceReasonOf(master, notes);
   const others = nodes.filter(
-    (one) => one !== master && !isUp(one) && one.process === one.state && awayOf(one, notes) === away,
+    (one) =>
+      one !== master && !isUp(one) && one.process === one.state && absenceReasonOf(one, notes) === away,
   );
   const timeouts = new Set(
     nodes.filter((one) => isUp(one) && one !== master).map(({ nodeTimeout }) => nodeTimeout),
   );
   return {
     type: 'unnoticed',
-    nodes: namesOf([master, ...others.filter(isOwner)]),
+    nodes: namesOf([master, ...others.filter(isSlotOwner)]),
     away,
     partly: isUp(master) && !isIsolated(facts, master.name),
     scripted: master.relations.scripted,
@@ -209,10 +235,10 @@ function unnoticed({ silence }: Outlook, master: ServerView, facts: Known): Situ
   };
 }
 
-function suspected({ silence, need }: Outlook, master: ServerView, facts: Known): Situation {
+function describeSuspectedMaster({ silence, need }: Outlook, master: ServerView, facts: RunFacts): Situation {
   const { name: node, suspicions: have, busyWith: command } = master;
   const network = isIsolated(facts, node) ? 'isolated' : 'partly';
   const how = isUp(master) ? (silence === 'busy' ? 'busy' : network) : 'stopped';
-  const isReached = isOwner(master) && isUp(master) && isAllServed(facts);
+  const isReached = isSlotOwner(master) && isUp(master) && isAllServed(facts);
   return { type: 'suspected', node, how, command, have, need, atRisk: isReached ? facts.atRisk : 0 };
 }

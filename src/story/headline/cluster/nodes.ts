@@ -2,41 +2,46 @@
 import { isFault } from '../../../engine/actions/notes';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
-import type { Known } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
 
-export const isOwner = ({ slots }: ServerView): boolean => slots.length > 0;
+export const isSlotOwner = ({ slots }: ServerView): boolean => slots.length > 0;
 /** Whether the node owns slots according to its own slot table. */
 export const claimsSlots = ({ slots, claims }: ServerView): boolean => (claims ?? slots).length > 0;
 
-export const named = ({ nodes }: Known, name: string | null | undefined): ServerView | undefined =>
-  nodes.find((node) => node.name === name);
+export const findServerByName = (
+  { nodes }: RunFacts,
+  name: string | null | undefined,
+): ServerView | undefined => nodes.find((node) => node.name === name);
 
 /** Returns the processes that a cut separates from this node, in either direction. */
-export const cutFrom = ({ cuts }: Known, name: string): ReadonlySet<string> =>
+export const processesCutFrom = ({ cuts }: RunFacts, name: string): ReadonlySet<string> =>
   new Set(cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : [])));
 
 /** Whether cuts separate the node from every other running server. */
-export function isIsolated(facts: Known, name: string): boolean {
-  const apart = cutFrom(facts, name);
+export function isIsolated(facts: RunFacts, name: string): boolean {
+  const apart = processesCutFrom(facts, name);
   return (
     apart.size > 0 && facts.nodes.every((node) => node.name === name || !isUp(node) || apart.has(node.name))
   );
 }
 
 /** Whether the node and its master are both running, with no cut between them. */
-export function reachesMaster(facts: Known, node: ServerView): boolean {
-  const master = named(facts, node.master);
-  return master !== undefined && isUp(node) && isUp(master) && !cutFrom(facts, node.name).has(master.name);
+export function reachesMaster(facts: RunFacts, node: ServerView): boolean {
+  const master = findServerByName(facts, node.master);
+  return (
+    master !== undefined && isUp(node) && isUp(master) && !processesCutFrom(facts, node.name).has(master.name)
+  );
 }
 
-const isTurn = (note: Note): boolean => isFault(note) || note.type === 'exited' || note.type === 'nodeReset';
+const isFaultOrRepair = (note: Note): boolean =>
+  isFault(note) || note.type === 'exited' || note.type === 'nodeReset';
 
 /**
  * Returns the notes from the last fault or repair on, including that note. Returns all notes if there was
  * none.
  */
-export const newsIn = ({ notes }: Known): readonly Note[] =>
-  notes.slice(Math.max(0, notes.findLastIndex(isTurn)));
+export const notesSinceLastFault = ({ notes }: RunFacts): readonly Note[] =>
+  notes.slice(Math.max(0, notes.findLastIndex(isFaultOrRepair)));
 
-export const owns = (node: ServerView | undefined, slot: number): boolean =>
+export const serverOwnsSlot = (node: ServerView | undefined, slot: number): boolean =>
   node?.slots.some(([first, last]) => first <= slot && slot <= last) === true;

@@ -6,17 +6,17 @@ import type { Situation } from '../../../i18n';
 import { keyText } from '../../key/text';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
-import { latest } from '../../state/facts';
-import type { Known } from '../../state/facts';
-import { claimsSlots, isOwner, named, newsIn, owns } from './nodes';
-import { refusedBy } from './service';
+import { latestNoteOfType } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
+import { claimsSlots, isSlotOwner, findServerByName, notesSinceLastFault, serverOwnsSlot } from './nodes';
+import { failingRequestsOf } from './service';
 
 type Redirect = Extract<Note, { readonly type: 'redirected' }>;
 
 /** Finds a CLUSTER FAILOVER that has neither finished nor timed out. */
-export function manualFailover(facts: Known): Situation | null {
+export function findManualFailover(facts: RunFacts): Situation | null {
   const node = facts.nodes.find((one) => isUp(one) && one.role === 'replica' && one.relations.manualFailover);
-  const master = named(facts, node?.master);
+  const master = findServerByName(facts, node?.master);
   if (!node || !master) return null;
   const start = facts.notes.findLast(
     ({ type, process }) => type === 'manualFailoverStarted' && process === node.name,
@@ -29,33 +29,36 @@ export function manualFailover(facts: Known): Situation | null {
     node: node.name,
     master: master.name,
     step,
-    refused: refusedBy([master.name], facts),
+    refused: failingRequestsOf([master.name], facts),
   };
 }
 
 /** Finds the redirect that the user's latest command has just received. */
-export function asked(facts: Known): Situation | null {
+export function findUserRedirect(facts: RunFacts): Situation | null {
   const action = facts.notes.findLast((note) => isAction(note) || note.type === 'promoted');
   if (action?.type !== 'command' && action?.type !== 'typed') return null;
   const note = facts.notes.findLast(
     (one): one is Redirect => one.type === 'redirected' && one.causes.includes(action.n),
   );
-  return note && note.n >= facts.recentFrom ? redirected(facts, note, isClientName(action.process)) : null;
+  return note && note.n >= facts.recentFrom
+    ? describeRedirect(facts, note, isClientName(action.process))
+    : null;
 }
 
 /**
  * Describes a MOVED or ASK redirect, or returns null if its target no longer has the slot. `learns` says
  * whether the client keeps a slot table.
  */
-export function redirected(
-  facts: Known,
+export function describeRedirect(
+  facts: RunFacts,
   { process: by, to, how, slot, context }: Redirect,
   learns: boolean,
 ): Situation | null {
-  const target = named(facts, to);
-  const isStillTrue = how === 'ASK' ? target?.relations.importing.includes(slot) : owns(target, slot);
+  const target = findServerByName(facts, to);
+  const isStillTrue =
+    how === 'ASK' ? target?.relations.importing.includes(slot) : serverOwnsSlot(target, slot);
   const client = context?.isFollowed ? 'follows' : learns ? 'learns' : 'stops';
-  const [key] = (owns(named(facts, by), slot) && context?.keys?.map(keyText)) || [];
+  const [key] = (serverOwnsSlot(findServerByName(facts, by), slot) && context?.keys?.map(keyText)) || [];
   return isStillTrue ? { type: 'redirected', by, to, how, slot, client, ...(key && { key }) } : null;
 }
 
@@ -63,7 +66,7 @@ export function redirected(
  * Finds slots that are open for migration. They count as `moving` only while redis-cli moves them; otherwise
  * they are an `openSlot` that waits for the user.
  */
-export function moving({ nodes }: Known): Situation | null {
+export function findOpenSlots({ nodes }: RunFacts): Situation | null {
   const sources = nodes.filter(({ name, movesSlotsTo }) => movesSlotsTo !== null && movesSlotsTo !== name);
   const resharded = sources.filter(({ isResharded }) => isResharded);
   const type = resharded.length > 0 ? 'moving' : 'openSlot';
@@ -73,7 +76,7 @@ export function moving({ nodes }: Known): Situation | null {
 }
 
 /** Finds an atomic slot migration that is being retried, or whose source still owns the slots. */
-export function migrating(facts: Known): Situation | null {
+export function findAtomicMigration(facts: RunFacts): Situation | null {
   for (const node of facts.nodes.filter(isUp))
     for (const { end, peer, step, slots } of node.migrations ?? []) {
       if (step === 'retrying') return { type: 'migrating', from: peer, to: node.name, isRetrying: true };
@@ -84,16 +87,22 @@ export function migrating(facts: Known): Situation | null {
   return null;
 }
 
-const isStranger = (node: ServerView): boolean => isUp(node) && node.knows === 1 && !claimsSlots(node);
+const isBlankNode = (node: ServerView): boolean => isUp(node) && node.knows === 1 && !claimsSlots(node);
 
 /**
  * Finds a master that has lost its node table, by CLUSTER RESET or with its disk, while the other nodes still
  * count on it.
  */
-export function reset(facts: Known): Situation | null {
+export function findResetMaster(facts: RunFacts): Situation | null {
   const { nodes, notes, ring } = facts;
-  const soft = nodes.find((node) => isStranger(node) && isOwner(node));
-  if (soft) return { type: 'reset', node: soft.name, how: 'soft', heir: heirOf(soft, soft.name, facts) };
+  const soft = nodes.find((node) => isBlankNode(node) && isSlotOwner(node));
+  if (soft)
+    return {
+      type: 'reset',
+      node: soft.name,
+      how: 'soft',
+      heir: forcedFailoverCandidate(soft, soft.name, facts),
+    };
   if (
     ring.every(({ owner }) => owner !== null) ||
     !nodes.some((node) => isUp(node) && node.knows > 1 && node.relations.freeSlots.length === 0)
@@ -105,8 +114,8 @@ export function reset(facts: Known): Situation | null {
       (note.type === 'restarted' && note.disk === 'empty'),
   );
   const [hard, another] = nodes.filter(({ name }) => resets.some(({ process }) => process === name));
-  return hard && !another && isStranger(hard)
-    ? { type: 'reset', node: hard.name, how: 'hard', heir: heirOf(hard, null, facts) }
+  return hard && !another && isBlankNode(hard)
+    ? { type: 'reset', node: hard.name, how: 'hard', heir: forcedFailoverCandidate(hard, null, facts) }
     : null;
 }
 
@@ -114,8 +123,12 @@ export function reset(facts: Known): Situation | null {
  * Returns the replica that a forced failover would promote in place of a reset master. Null if the cluster
  * has any other trouble.
  */
-function heirOf(old: ServerView, follows: string | null, { nodes, cuts }: Known): string | null {
-  const others = nodes.filter((node) => node !== old && (isOwner(node) || node.role === 'replica'));
+function forcedFailoverCandidate(
+  old: ServerView,
+  follows: string | null,
+  { nodes, cuts }: RunFacts,
+): string | null {
+  const others = nodes.filter((node) => node !== old && (isSlotOwner(node) || node.role === 'replica'));
   const isHealthy = ({
     relations: { takesCommands, slowTo, lacks, addressUnknown, mustWait, freeSlots },
     knows,
@@ -125,12 +138,12 @@ function heirOf(old: ServerView, follows: string | null, { nodes, cuts }: Known)
     !addressUnknown &&
     !mustWait &&
     slowTo.length + lacks.length + freeSlots.length === 0;
-  if (cuts.length > 0 || !others.every(isHealthy) || others.filter(isOwner).length < 2) return null;
+  if (cuts.length > 0 || !others.every(isHealthy) || others.filter(isSlotOwner).length < 2) return null;
   return others.find(({ role, master }) => role === 'replica' && master === follows)?.name ?? null;
 }
 
 /** Whether the node was reset, and the others have forgotten it. */
-const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: Known): boolean =>
+const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: RunFacts): boolean =>
   scaling?.hasLeft === true &&
   !relations.stillListed &&
   notes.some((note) => note.type === 'forgotten' && note.about === name);
@@ -139,8 +152,8 @@ const hasLeft = ({ name, scaling, relations }: ServerView, { notes }: Known): bo
  * Returns the empty master whose joining is the latest change to the cluster, however long ago it was
  * started.
  */
-function lastJoined(recentNotes: readonly Note[], facts: Known): ServerView | undefined {
-  const last = latest(
+function lastJoinedMaster(recentNotes: readonly Note[], facts: RunFacts): ServerView | undefined {
+  const last = latestNoteOfType(
     recentNotes,
     'met',
     'promoted',
@@ -149,7 +162,7 @@ function lastJoined(recentNotes: readonly Note[], facts: Known): ServerView | un
     'replicaMigrated',
     'slotOpened',
   );
-  if (last?.type !== 'met' || latest(recentNotes, 'demoted') === undefined) return undefined;
+  if (last?.type !== 'met' || latestNoteOfType(recentNotes, 'demoted') === undefined) return undefined;
   return facts.nodes.find(
     (node) =>
       [last.process, last.with].includes(node.name) &&
@@ -161,14 +174,14 @@ function lastJoined(recentNotes: readonly Note[], facts: Known): ServerView | un
 }
 
 /** Finds a server without slots that was just added, or has just left. */
-export function newcomer(facts: Known): Situation | null {
-  const recentNotes = newsIn(facts);
-  const joined = lastJoined(recentNotes, facts);
+export function findJoiningOrLeavingNode(facts: RunFacts): Situation | null {
+  const recentNotes = notesSinceLastFault(facts);
+  const joined = lastJoinedMaster(recentNotes, facts);
   if (joined) return { type: 'newcomer', node: joined.name, step: 'joined' };
   const [lastFault] = recentNotes;
   if (lastFault?.type !== 'added' && lastFault?.type !== 'nodeReset' && lastFault?.type !== 'restarted')
     return null;
-  const node = named(facts, lastFault.process);
+  const node = findServerByName(facts, lastFault.process);
   if (!node || !isUp(node) || node.role !== 'master' || claimsSlots(node)) return null;
   if (recentNotes.some(({ type }) => type === 'promoted')) return null;
   if (node.knows === 1)
@@ -181,7 +194,7 @@ export function newcomer(facts: Known): Situation | null {
 }
 
 /** Finds slots that have no owner. */
-export function unowned(facts: Known): Situation | null {
+export function findUnownedSlots(facts: RunFacts): Situation | null {
   const free = facts.ring.filter(({ blocker }) => blocker?.cause === 'noOwner');
   if (free.length === 0) return null;
   const count = free.reduce((sum, { first, last }) => sum + last - first + 1, 0);
@@ -190,5 +203,5 @@ export function unowned(facts: Known): Situation | null {
   const refusing = facts.ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
   const down = [...new Set(refusing.flatMap(({ blocker }) => blocker?.node ?? []))];
   const reads = refusing.every(({ readBlocker }) => readBlocker?.cause === 'clusterDown');
-  return { type: 'unowned', count, range, down, reads, refused: refusedBy([], facts) };
+  return { type: 'unowned', count, range, down, reads, refused: failingRequestsOf([], facts) };
 }

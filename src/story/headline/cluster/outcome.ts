@@ -5,32 +5,40 @@ import type { Situation } from '../../../i18n';
 import type { LongCommand } from '../../../i18n/situation';
 import { isUp, namesOf } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
-import { costOf, failoverCostOf, latest, smallerSide, wasShutOff } from '../../state/facts';
-import type { Known } from '../../state/facts';
-import { claimsSlots, isOwner, named, newsIn, reachesMaster } from './nodes';
-import { refusedBy } from './service';
+import {
+  incidentCostOf,
+  failoverCostOf,
+  latestNoteOfType,
+  smallerSide,
+  wasIsolated,
+} from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
+import { claimsSlots, isSlotOwner, findServerByName, notesSinceLastFault, reachesMaster } from './nodes';
+import { failingRequestsOf } from './service';
 
 /** Returns the nodes that were promoted since the last fault and are still masters. */
-function newMasters(facts: Known): ServerView[] {
-  const names = new Set(newsIn(facts).flatMap(({ type, process }) => (type === 'promoted' ? process : [])));
+function newlyPromotedMasters(facts: RunFacts): ServerView[] {
+  const names = new Set(
+    notesSinceLastFault(facts).flatMap(({ type, process }) => (type === 'promoted' ? process : [])),
+  );
   return facts.nodes.filter(
-    (node) => names.has(node.name) && isUp(node) && isOwner(node) && claimsSlots(node),
+    (node) => names.has(node.name) && isUp(node) && isSlotOwner(node) && claimsSlots(node),
   );
 }
 
 /** Finds a promotion after which requests fail only because other nodes have not learned of it yet. */
-export function switchover(facts: Known): Situation | null {
-  const masters = newMasters(facts);
+export function findSwitchover(facts: RunFacts): Situation | null {
+  const masters = newlyPromotedMasters(facts);
   if (masters.length === 0) return null;
   const nodes = namesOf(masters);
   const blockingNodes = [
     ...new Set(facts.ring.flatMap(({ blocker }) => (blocker ? [blocker.node] : []))),
-  ].map((name) => named(facts, name));
-  const old = blockingNodes.find((node) => node && node.relations.replaced && !isOwner(node));
+  ].map((name) => findServerByName(facts, name));
+  const old = blockingNodes.find((node) => node && node.relations.replaced && !isSlotOwner(node));
   const isUnaware = (node: ServerView | undefined): boolean =>
     node?.downBecause === 'uncovered' && !node.relations.agrees && node.relations.freeSlots.length === 0;
   if (!blockingNodes.every((node) => (node === old && old !== undefined) || isUnaware(node))) return null;
-  const isFresh = (latest(facts.notes, 'promoted')?.n ?? 0) >= facts.justFrom;
+  const isFresh = (latestNoteOfType(facts.notes, 'promoted')?.n ?? 0) >= facts.justFrom;
   if (blockingNodes.some((node) => node !== old))
     return isFresh ? { type: 'switchover', nodes, old: null } : null;
   return old ? { type: 'switchover', nodes, old: old.name } : null;
@@ -40,26 +48,28 @@ export function switchover(facts: Known): Situation | null {
  * Returns the note number of the action that last moved or repaired slots, or 0. Earlier notes have had their
  * headline, and do not get it again.
  */
-function lastOrderIn(recentNotes: readonly Note[]): number {
-  const move = latest(recentNotes, 'slotOpened', 'slotClosed', 'slotSnapshotBegun');
+function lastSlotActionNumber(recentNotes: readonly Note[]): number {
+  const move = latestNoteOfType(recentNotes, 'slotOpened', 'slotClosed', 'slotSnapshotBegun');
   return recentNotes.findLast((note) => note.n < (move?.n ?? 0) && isAction(note))?.n ?? 0;
 }
 
 /** Finds the latest promotion or change of master since the last fault that is still in effect. */
-export function outcome(facts: Known): Situation | null {
-  const recentNotes = newsIn(facts);
-  const masters = newMasters(facts);
-  const from = lastOrderIn(recentNotes);
+export function findFaultOutcome(facts: RunFacts): Situation | null {
+  const recentNotes = notesSinceLastFault(facts);
+  const masters = newlyPromotedMasters(facts);
+  const from = lastSlotActionNumber(recentNotes);
   for (const note of recentNotes.filter(({ n }) => n > from).toReversed()) {
     const found =
-      note.type === 'promoted' ? promotion(note, masters, facts) : changeOfMaster(note, masters, facts);
+      note.type === 'promoted'
+        ? describePromotion(note, masters, facts)
+        : describeMasterChange(note, masters, facts);
     if (found) return found;
   }
   return null;
 }
 
 /** Returns the note with which the node's last promotion began: a TAKEOVER, or the start of an election. */
-function originOf(name: string, { notes }: Known): Note | undefined {
+function promotionOrigin(name: string, { notes }: RunFacts): Note | undefined {
   const promoted = notes.findLast(({ type, process }) => type === 'promoted' && process === name)?.n ?? 0;
   return notes.findLast(
     (note) =>
@@ -70,31 +80,35 @@ function originOf(name: string, { notes }: Known): Note | undefined {
 }
 
 /** Returns the name of the master that the node replaced in its last promotion. */
-export function predecessorOf(name: string, facts: Known): string | null | undefined {
-  const origin = originOf(name, facts);
+export function replacedMasterOf(name: string, facts: RunFacts): string | null | undefined {
+  const origin = promotionOrigin(name, facts);
   return origin?.type === 'manualFailoverStarted' ? origin.master : origin?.context?.master;
 }
 
 /** Returns the running replica that has taken over since this master was marked FAIL. */
-export function heirOf({ name }: ServerView, facts: Known): ServerView | undefined {
+export function findSuccessor({ name }: ServerView, facts: RunFacts): ServerView | undefined {
   const { notes } = facts;
   const cleared = notes.findLast((note) => note.type === 'failCleared' && note.about === name)?.n ?? 0;
   const failure = notes.find((note) => note.n > cleared && note.type === 'fail' && note.about === name);
   const promoted = notes.filter(({ type, n }) => type === 'promoted' && n > (failure?.n ?? Infinity));
   return promoted
-    .flatMap(({ process }) => named(facts, process) ?? [])
-    .findLast((node) => predecessorOf(node.name, facts) === name && isUp(node) && claimsSlots(node));
+    .flatMap(({ process }) => findServerByName(facts, process) ?? [])
+    .findLast((node) => replacedMasterOf(node.name, facts) === name && isUp(node) && claimsSlots(node));
 }
 
-function promotion({ process: node }: Note, masters: readonly ServerView[], facts: Known): Situation | null {
+function describePromotion(
+  { process: node }: Note,
+  masters: readonly ServerView[],
+  facts: RunFacts,
+): Situation | null {
   if (!namesOf(masters).includes(node)) return null;
-  const origin = originOf(node, facts);
-  const master = predecessorOf(node, facts);
-  const bystanders = facts.nodes.filter((one) => isOwner(one) && !masters.includes(one));
+  const origin = promotionOrigin(node, facts);
+  const master = replacedMasterOf(node, facts);
+  const bystanders = facts.nodes.filter((one) => isSlotOwner(one) && !masters.includes(one));
   const cost = failoverCostOf(facts, bystanders);
   if (master && (origin?.type === 'manualFailoverStarted' || origin?.context?.isManual))
     return { type: 'handedOver', node, master, ...cost };
-  const busy = longCommandOf(named(facts, master), origin?.n ?? 0, facts);
+  const busy = longCommandOf(findServerByName(facts, master), origin?.n ?? 0, facts);
   return { type: 'promoted', nodes: busy ? [node] : namesOf(masters), busy, ...cost };
 }
 
@@ -102,7 +116,11 @@ function promotion({ process: node }: Note, masters: readonly ServerView[], fact
  * Returns the long command that kept the master busy when it was last marked FAIL before the note number
  * `before`. Null if it was not busy.
  */
-function longCommandOf(master: ServerView | undefined, before: number, { notes }: Known): LongCommand | null {
+function longCommandOf(
+  master: ServerView | undefined,
+  before: number,
+  { notes }: RunFacts,
+): LongCommand | null {
   if (!master || !isUp(master) || master.cutOff) return null;
   const failedAt =
     notes.findLast((note) => note.n < before && note.type === 'fail' && note.about === master.name)?.at ?? -1;
@@ -118,7 +136,11 @@ function longCommandOf(master: ServerView | undefined, before: number, { notes }
   return hasRestarted ? null : { node: master.name, command: period.command };
 }
 
-function changeOfMaster(note: Note, promoted: readonly ServerView[], facts: Known): Situation | null {
+function describeMasterChange(
+  note: Note,
+  promoted: readonly ServerView[],
+  facts: RunFacts,
+): Situation | null {
   const { type, process: node } = note;
   if (
     type !== 'demoted' &&
@@ -127,7 +149,7 @@ function changeOfMaster(note: Note, promoted: readonly ServerView[], facts: Know
     type !== 'manualFailoverTimedOut'
   )
     return null;
-  const view = named(facts, node);
+  const view = findServerByName(facts, node);
   if (!view?.master || !isUp(view)) return null;
   const { master } = view;
   if (type === 'manualFailoverTimedOut') return { type: 'notHandedOver', node, master };
@@ -138,27 +160,27 @@ function changeOfMaster(note: Note, promoted: readonly ServerView[], facts: Know
       ? { type: 'follows', node, master, left: null }
       : null;
   if (note.context?.isDrained) return { type: 'drained', node, master };
-  if (namesOf(promoted).includes(master) || !originOf(master, facts)) return null;
+  if (namesOf(promoted).includes(master) || !promotionOrigin(master, facts)) return null;
   if (facts.notes.some(({ type: later, n }) => later === 'slotOpened' && n > note.n)) return null;
-  return { type: 'rejoined', node, master, ...costOf(facts) };
+  return { type: 'rejoined', node, master, ...incidentCostOf(facts) };
 }
 
 /** Returns the nodes that came back with the last restart, thaw or heal. */
-function returned(facts: Known): readonly string[] {
-  const [lastFault] = newsIn(facts);
+function returnedNodeNames(facts: RunFacts): readonly string[] {
+  const [lastFault] = notesSinceLastFault(facts);
   if (lastFault?.type === 'restarted' || lastFault?.type === 'thawed') return [lastFault.process];
-  const cut = latest(facts.notes, 'cut');
+  const cut = latestNoteOfType(facts.notes, 'cut');
   return lastFault?.type === 'healed' && cut
-    ? smallerSide(cut).filter((name) => wasShutOff(name, lastFault.n, facts))
+    ? smallerSide(cut).filter((name) => wasIsolated(name, lastFault.n, facts))
     : [];
 }
 
 /** F6. Whether a master with slots has come back before the other nodes are allowed to clear its FAIL. */
-function isKeptFailed(node: ServerView, facts: Known): boolean {
-  const backAt = newsIn(facts)[0]?.at ?? Infinity;
+function isKeptFailed(node: ServerView, facts: RunFacts): boolean {
+  const backAt = notesSinceLastFault(facts)[0]?.at ?? Infinity;
   return (
     node.failed &&
-    isOwner(node) &&
+    isSlotOwner(node) &&
     facts.notes.some(
       (note) => note.type === 'fail' && note.about === node.name && (note.context?.keptUntil ?? 0) > backAt,
     )
@@ -169,14 +191,14 @@ function isKeptFailed(node: ServerView, facts: Known): boolean {
  * Finds a node that is reachable again, but still claims old slots, is still flagged, or waits before it
  * serves.
  */
-export function returning(facts: Known): Situation | null {
-  const names = new Set(returned(facts));
+export function findReturningNode(facts: RunFacts): Situation | null {
+  const names = new Set(returnedNodeNames(facts));
   for (const node of facts.nodes) {
     if (!names.has(node.name) || !isUp(node) || node.cutOff || node.condition !== null) continue;
-    const refused = refusedBy([], facts);
+    const refused = failingRequestsOf([], facts);
     const waits = node.downBecause === 'waiting' ? 'waits' : null;
     const doubt = isKeptFailed(node, facts) ? 'kept' : 'doubted';
-    const how = claimsSlots(node) && !isOwner(node) ? 'claims' : node.state === 'up' ? waits : doubt;
+    const how = claimsSlots(node) && !isSlotOwner(node) ? 'claims' : node.state === 'up' ? waits : doubt;
     if (how && (refused === 'none' || claimsSlots(node)))
       return { type: 'returning', node: node.name, how, refused };
   }

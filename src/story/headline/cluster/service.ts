@@ -1,11 +1,11 @@
 // Describes which requests a cluster refuses, for its headlines. Pure.
-import type { Refused, Situation } from '../../../i18n';
+import type { RefusedRequests, Situation } from '../../../i18n';
 import { isAllServed, isUp, namesOf } from '../../state/run';
-import type { Known } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
 import { claimsSlots } from './nodes';
 
 /** Returns which requests fail now. `masters` are the masters that the headline is about. */
-export function refusedBy(masters: readonly string[], facts: Known): Refused {
+export function failingRequestsOf(masters: readonly string[], facts: RunFacts): RefusedRequests {
   const { ring, nodes } = facts;
   const down = ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
   const isDown = nodes.every(
@@ -30,7 +30,7 @@ export function refusedBy(masters: readonly string[], facts: Known): Refused {
 }
 
 /** Finds nodes that answer clients with CLUSTERDOWN, and why they do. */
-export function clusterDown(facts: Known): Situation | null {
+export function findClusterDown(facts: RunFacts): Situation | null {
   const { nodes, ring } = facts;
   const why = (['minority', 'uncovered', 'openImport', 'waiting'] as const).find((one) =>
     nodes.some(({ downBecause }) => downBecause === one),

@@ -1,28 +1,28 @@
 // The headline that shows the reply to a client's command which got an error or names no key. The followed
 // key cannot describe those. Pure.
 import { isClientName } from '../../../engine/names';
-import type { Catalogue, Said } from '../../../i18n';
+import type { Catalogue, HeadlineText } from '../../../i18n';
 import type { Answer } from '../../../i18n/key';
 import { printable, replyText } from '../../../i18n/wire';
 import type { KeyView } from '../../../worker/key/keyView';
-import { endOf, latestDeed } from '../../key/commands';
+import { findCommandEnd, latestActionOrPromotion } from '../../key/commands';
 import { isAllServed } from '../../state/run';
-import type { Known } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
 import { headlineKindOf } from '../headline';
-import { commandName, cutTo } from '../../key/text';
+import { commandName, truncateWithEllipsis } from '../../key/text';
 
-const REPLY_LETTERS = 90;
+const MAX_REPLY_CHARS = 90;
 
 /**
  * Returns the reply to show as the headline, or null. It never replaces the headline of an outage, or of a
  * state that the command may have caused, such as an open slot.
  */
-export function answerOf(view: KeyView | null, facts: Known): Answer | null {
-  const sent = latestDeed(facts.notes);
+export function findReplyHeadline(view: KeyView | null, facts: RunFacts): Answer | null {
+  const sent = latestActionOrPromotion(facts.notes);
   if (sent?.type !== 'command' || !isClientName(sent.process)) return null;
   const isKeyless = sent.context?.isKeyless === true;
   if (!isKeyless && !(view && sent.argv.includes(view.key, 1))) return null;
-  const end = endOf(sent, facts.notes);
+  const end = findCommandEnd(sent, facts.notes);
   if (end?.type !== 'reply' || !facts.nodes.some(({ name }) => name === end.from)) return null;
   const phase = isAllServed(facts) && headlineKindOf(facts).phase;
   if (!phase) return null;
@@ -31,14 +31,15 @@ export function answerOf(view: KeyView | null, facts: Known): Answer | null {
   if (reply.type === 'error') {
     const hasWritten = view?.write?.hasFailed && view.write.causes.includes(sent.n);
     const type = hasWritten ? 'wrote' : 'error';
-    return { type, node, command, reply: cutTo(printable(reply.text), REPLY_LETTERS) };
+    return { type, node, command, reply: truncateWithEllipsis(printable(reply.text), MAX_REPLY_CHARS) };
   }
   if (command === 'CLIENT' && /^setname$/i.test(sent.argv[1] ?? '')) return null; // the card shows it
   const isKeyNews = phase === 'calm' && view?.write?.causes.includes(sent.n); // a flush has deleted the key
   if (!isKeyless || isKeyNews || (phase !== 'calm' && phase !== 'outcome')) return null;
   const inCluster = command === 'PUBLISH' ? 'published' : 'anyNode';
   const type = facts.run.config.deployment === 'cluster' ? inCluster : 'keyless';
-  return { type, node, command, reply: cutTo(replyText(reply), REPLY_LETTERS) };
+  return { type, node, command, reply: truncateWithEllipsis(replyText(reply), MAX_REPLY_CHARS) };
 }
 
-export const answerText = (answer: Answer, { key }: Catalogue): Said => key.answers[answer.type](answer);
+export const replyHeadlineText = (answer: Answer, { key }: Catalogue): HeadlineText =>
+  key.answers[answer.type](answer);

@@ -3,16 +3,20 @@
 import { isLoss } from '../../../engine/actions/notes';
 import type { Catalogue } from '../../../i18n';
 import type { KeyView } from '../../../worker/key/keyView';
-import type { Known } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
 import { headlineKindOf } from '../headline';
-import type { Told } from '../subjects/shared';
+import type { SentenceWithSubject } from '../subjects/shared';
 import { keyText } from '../../key/text';
 
 /**
  * Returns the headline that lists the user's lost keys. Null while requests fail, after the next fault or
  * command, and if only the followed key is lost.
  */
-export function lostKeysHeadline({ own, key }: KeyView, facts: Known, words: Catalogue): Told | null {
+export function lostKeysHeadline(
+  { own, key }: KeyView,
+  facts: RunFacts,
+  words: Catalogue,
+): SentenceWithSubject | null {
   if (!own || own.lost.every((lost) => lost.key === key) || !headlineKindOf(facts).phase) return null;
   // A command during the outage does not count, since the outcome had not been shown yet.
   const repair = facts.notes.findLast(({ type }) => type === 'restarted' || type === 'promoted')?.n ?? 0;

@@ -1,18 +1,18 @@
 // The headline that explains the outcome of a cluster command by the slots of its keys, such as CROSSSLOT or
 // a hash tag. Pure; i18n has the words.
 import { isClientName } from '../../../engine/names';
-import { hashedPart, keySlot } from '../../../engine/server/keyspace/slot';
-import type { Routing } from '../../../i18n/key';
-import { endOf, latestDeed } from '../../key/commands';
+import { hashedRange, keySlot } from '../../../engine/server/keyspace/slot';
+import type { CommandRouting } from '../../../i18n/key';
+import { findCommandEnd, latestActionOrPromotion } from '../../key/commands';
 import { isAllServed } from '../../state/run';
 import type { Note } from '../../state/run';
-import { named, owns } from '../cluster/nodes';
-import type { Known } from '../../state/facts';
+import { findServerByName, serverOwnsSlot } from '../cluster/nodes';
+import type { RunFacts } from '../../state/facts';
 import { headlineKindOf } from '../headline';
 import { withTerminalCommands } from '../../key/terminalCommands';
 import { commandName, keyText } from '../../key/text';
 
-const tagOf = (key: string): string => key.slice(...hashedPart(key));
+const tagOf = (key: string): string => key.slice(...hashedRange(key));
 
 type Reply = Extract<Note, { readonly type: 'reply' | 'clientError' }>;
 
@@ -23,17 +23,17 @@ const errorIn = (note: Reply): string =>
  * Explains how the latest command was routed, or returns null. An outage keeps its own headline.
  * `followed` is the followed key. A command on that key alone is left to the key's own news.
  */
-export function routingOf(facts: Known, followed: string | null): Routing | null {
+export function findRoutingHeadline(facts: RunFacts, followed: string | null): CommandRouting | null {
   const { notes, nodes, run, recentFrom } = facts;
-  const sent = latestDeed(notes);
+  const sent = latestActionOrPromotion(notes);
   if (sent?.type !== 'command' || !isAllServed(facts)) return null;
   const { keys = [], slot = -1 } = sent.context ?? {};
   const [key] = keys;
-  const owner = nodes.find((node) => owns(node, slot));
+  const owner = nodes.find((node) => serverOwnsSlot(node, slot));
   const { phase, isNoNews } = headlineKindOf(facts);
   if (key === undefined || !owner || !phase) return null;
   const other = keys.find((each) => keySlot(each) !== slot);
-  const routing = (type: Routing['type'], node = owner.name): Routing => ({
+  const routing = (type: CommandRouting['type'], node = owner.name): CommandRouting => ({
     type,
     node,
     command: commandName(sent.argv),
@@ -48,7 +48,7 @@ export function routingOf(facts: Known, followed: string | null): Routing | null
   );
   const isOpen = owner.relations.migrating.includes(slot);
   if (reply && errorIn(reply)) {
-    if (!named(facts, reply.from)) return null;
+    if (!findServerByName(facts, reply.from)) return null;
     if (errorIn(reply).startsWith('CROSSSLOT ') && other !== undefined)
       return routing('crossSlot', reply.from);
     return errorIn(reply).startsWith('TRYAGAIN ') && isOpen ? routing('tryAgain', reply.from) : null;
@@ -60,7 +60,7 @@ export function routingOf(facts: Known, followed: string | null): Routing | null
     return followed === null && sent.n >= recentFrom
       ? routing(tagOf(key) === key ? 'placed' : 'tagged')
       : null;
-  if (!endOf(sent, notes)) return routing('several');
+  if (!findCommandEnd(sent, notes)) return routing('several');
   return reply?.from === owner.name && keys.every((each) => tagOf(each) === tagOf(key))
     ? routing('together')
     : null;

@@ -1,94 +1,106 @@
 // The subject of each headline of a cluster. The nodes that the headline names come first. Pure.
 import type { Situation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
-import { wholeWorld } from '../subject';
+import { WHOLE_WORLD_SUBJECT } from '../subject';
 import type { Subject } from '../subject';
-import { isOwner, named } from '../cluster/nodes';
-import { predecessorOf } from '../cluster/outcome';
-import type { Known } from '../../state/facts';
-import { about, atRisk, link, links, request, sharedSubjects, sync, vote } from './shared';
-import type { Subjects } from './shared';
+import { isSlotOwner, findServerByName } from '../cluster/nodes';
+import { replacedMasterOf } from '../cluster/outcome';
+import type { RunFacts } from '../../state/facts';
+import {
+  nodesSubject,
+  writesAtRiskSubject,
+  replicationLinkSubject,
+  replicasSubject,
+  requestSubject,
+  sharedSubjects,
+  resyncSubject,
+  voteSubject,
+} from './shared';
+import type { SubjectTable } from './shared';
 
-const voters = ({ nodes }: Known) => namesOf(nodes.filter((node) => isUp(node) && isOwner(node)));
+const voters = ({ nodes }: RunFacts) => namesOf(nodes.filter((node) => isUp(node) && isSlotOwner(node)));
 
-const replicasOf = (masters: readonly string[], { nodes }: Known) =>
+const replicasOf = (masters: readonly string[], { nodes }: RunFacts) =>
   namesOf(nodes.filter(({ master }) => masters.includes(master ?? '')));
 
-const promotion = (nodes: readonly string[], facts: Known): Subject => ({
-  ...about(nodes, ...nodes.map((name) => predecessorOf(name, facts))),
+const promotionSubject = (nodes: readonly string[], facts: RunFacts): Subject => ({
+  ...nodesSubject(nodes, ...nodes.map((name) => replacedMasterOf(name, facts))),
   message: 'redirect',
 });
 
-const gossip: typeof about = (...names) => ({ ...about(...names), message: 'gossip' });
+const gossipSubject: typeof nodesSubject = (...names) => ({ ...nodesSubject(...names), message: 'gossip' });
 
-function move({ from, to }: { from: string | null; to: string | null }, { nodes }: Known): Subject {
+function slotMoveSubject(
+  { from, to }: { from: string | null; to: string | null },
+  { nodes }: RunFacts,
+): Subject {
   const all = nodes.flatMap(({ name, movesSlotsTo }) => (movesSlotsTo ? [name, movesSlotsTo] : []));
-  return { ...about(from, to, all), message: 'migration' };
+  return { ...nodesSubject(from, to, all), message: 'migration' };
 }
 
-const transfer: typeof move = ({ from, to }, facts) => ({
-  ...move({ from, to }, facts),
+const slotTransferSubject: typeof slotMoveSubject = ({ from, to }, facts) => ({
+  ...slotMoveSubject({ from, to }, facts),
   ...(from && to && { link: [from, to] }),
 });
 
-export const clusterSubjects: Subjects<Situation> = {
+export const clusterSubjects: SubjectTable<Situation> = {
   ...sharedSubjects,
-  quiet: () => wholeWorld,
-  ready: () => wholeWorld,
-  unformed: () => gossip(),
-  unowned: () => wholeWorld,
-  recovered: () => wholeWorld,
-  nobodyLeft: () => wholeWorld,
+  quiet: () => WHOLE_WORLD_SUBJECT,
+  ready: () => WHOLE_WORLD_SUBJECT,
+  unformed: () => gossipSubject(),
+  unowned: () => WHOLE_WORLD_SUBJECT,
+  recovered: () => WHOLE_WORLD_SUBJECT,
+  nobodyLeft: () => WHOLE_WORLD_SUBJECT,
   lagging: ({ replicas, masters, node, master, behind }, facts) =>
     behind > 0
-      ? { ...link({ node, master }), ...about(node, master, replicas) }
-      : links(replicas, masters, facts),
-  unfed: link,
-  unnoticed: ({ nodes }) => about(nodes),
+      ? { ...replicationLinkSubject({ node, master }), ...nodesSubject(node, master, replicas) }
+      : replicasSubject(replicas, masters, facts),
+  unfed: replicationLinkSubject,
+  unnoticed: ({ nodes }) => nodesSubject(nodes),
   suspected: ({ node }, facts) =>
-    about(
+    nodesSubject(
       node,
-      voters(facts).filter((name) => named(facts, node)?.suspectedBy.includes(name)),
+      voters(facts).filter((name) => findServerByName(facts, node)?.suspectedBy.includes(name)),
     ),
-  failed: ({ nodes }, facts) => about(nodes, replicasOf(nodes, facts)),
-  undecided: ({ node }) => about(node),
-  stranded: ({ heir, node }) => about(heir, node),
-  asksVotes: ({ nodes, masters }, facts) => vote(nodes, masters, voters(facts)),
-  retry: ({ replica, node }, facts) => vote(replica, node, voters(facts)),
-  newAddresses: ({ nodes }) => about(nodes),
-  noQuorum: ({ nodes }, facts) => about(nodes, voters(facts)),
-  minority: ({ nodes }) => about(nodes),
-  noReplica: ({ nodes }, facts) => about(nodes, replicasOf(nodes, facts)),
-  replicaCutOff: ({ replica, node }) => about(replica, node),
-  dataTooOld: ({ replica, node }) => about(replica, node),
-  forbidden: ({ replica, node }) => about(replica, node),
-  forgotten: ({ node, by }) => gossip(node, by),
-  switchover: ({ nodes }, facts) => promotion(nodes, facts),
-  promoted: ({ nodes }, facts) => promotion(nodes, facts),
-  returning: ({ node }) => about(node),
-  twoMasters: ({ node, master }) => about(node, master),
-  rejoined: link,
-  manualFailover: link,
-  handedOver: ({ node, master }) => about(node, master),
-  notHandedOver: link,
-  moving: transfer,
-  migrating: transfer,
-  openSlot: move,
-  astray: atRisk,
-  drained: link,
-  reset: ({ node, heir }) => about(node, heir),
-  separate: ({ node }) => about(node),
-  newcomer: ({ node }) => gossip(node),
-  follows: link,
-  redirected: ({ by, to }) => request(by, to),
-  doubted: ({ nodes }) => about(nodes),
-  unsynced: sync,
-  replicaAway: ({ nodes, masters }) => about(nodes, masters),
+  failed: ({ nodes }, facts) => nodesSubject(nodes, replicasOf(nodes, facts)),
+  undecided: ({ node }) => nodesSubject(node),
+  stranded: ({ heir, node }) => nodesSubject(heir, node),
+  asksVotes: ({ nodes, masters }, facts) => voteSubject(nodes, masters, voters(facts)),
+  retry: ({ replica, node }, facts) => voteSubject(replica, node, voters(facts)),
+  newAddresses: ({ nodes }) => nodesSubject(nodes),
+  noQuorum: ({ nodes }, facts) => nodesSubject(nodes, voters(facts)),
+  minority: ({ nodes }) => nodesSubject(nodes),
+  noReplica: ({ nodes }, facts) => nodesSubject(nodes, replicasOf(nodes, facts)),
+  replicaCutOff: ({ replica, node }) => nodesSubject(replica, node),
+  dataTooOld: ({ replica, node }) => nodesSubject(replica, node),
+  forbidden: ({ replica, node }) => nodesSubject(replica, node),
+  forgotten: ({ node, by }) => gossipSubject(node, by),
+  switchover: ({ nodes }, facts) => promotionSubject(nodes, facts),
+  promoted: ({ nodes }, facts) => promotionSubject(nodes, facts),
+  returning: ({ node }) => nodesSubject(node),
+  twoMasters: ({ node, master }) => nodesSubject(node, master),
+  rejoined: replicationLinkSubject,
+  manualFailover: replicationLinkSubject,
+  handedOver: ({ node, master }) => nodesSubject(node, master),
+  notHandedOver: replicationLinkSubject,
+  moving: slotTransferSubject,
+  migrating: slotTransferSubject,
+  openSlot: slotMoveSubject,
+  astray: writesAtRiskSubject,
+  drained: replicationLinkSubject,
+  reset: ({ node, heir }) => nodesSubject(node, heir),
+  separate: ({ node }) => nodesSubject(node),
+  newcomer: ({ node }) => gossipSubject(node),
+  follows: replicationLinkSubject,
+  redirected: ({ by, to }) => requestSubject(by, to),
+  doubted: ({ nodes }) => nodesSubject(nodes),
+  unsynced: resyncSubject,
+  replicaAway: ({ nodes, masters }) => nodesSubject(nodes, masters),
   orphaned: ({ node, master }, { nodes }) =>
-    about(
+    nodesSubject(
       node,
       master,
       nodes.flatMap((one) => (one.master === master ? one.name : [])),
     ),
-  clusterDown: ({ nodes }) => request(nodes),
+  clusterDown: ({ nodes }) => requestSubject(nodes),
 };

@@ -1,41 +1,41 @@
 // The subject of each kind of news about the followed key, apart from the key itself. Pure.
 import { keySlot } from '../../../engine/server/keyspace/slot';
-import type { KeyNews, Routing, Spread } from '../../../i18n/key';
-import { latestDeed } from '../../key/commands';
-import { owns } from '../cluster/nodes';
-import type { Known } from '../../state/facts';
-import { about, link, request } from './shared';
-import type { Subjects } from './shared';
+import type { KeyNews, CommandRouting, Spread } from '../../../i18n/key';
+import { latestActionOrPromotion } from '../../key/commands';
+import { serverOwnsSlot } from '../cluster/nodes';
+import type { RunFacts } from '../../state/facts';
+import { nodesSubject, replicationLinkSubject, requestSubject } from './shared';
+import type { SubjectTable } from './shared';
 import type { Subject } from '../subject';
 
-const copies = ({ master, odd, others }: Spread) => request(master, odd?.node, others);
+const copies = ({ master, odd, others }: Spread) => requestSubject(master, odd?.node, others);
 
-export const keySubjects: Subjects<KeyNews> = {
+export const keySubjects: SubjectTable<KeyNews> = {
   set: copies,
   holds: copies,
-  behind: link,
-  stale: (news) => ({ ...link(news), message: 'request' }),
-  rivals: ({ master, node }) => about(master, node),
-  promoted: ({ master }) => about(master),
-  loaded: ({ master }) => about(master),
-  lost: ({ master, by }) => about(master, by),
-  missed: ({ master, by }) => about(master, by),
-  undone: ({ master }) => about(master),
-  expired: ({ master }) => about(master),
-  evicted: ({ node, master }) => about(node, master),
-  absent: ({ master, odd }) => request(master, odd?.node),
+  behind: replicationLinkSubject,
+  stale: (news) => ({ ...replicationLinkSubject(news), message: 'request' }),
+  rivals: ({ master, node }) => nodesSubject(master, node),
+  promoted: ({ master }) => nodesSubject(master),
+  loaded: ({ master }) => nodesSubject(master),
+  lost: ({ master, by }) => nodesSubject(master, by),
+  missed: ({ master, by }) => nodesSubject(master, by),
+  undone: ({ master }) => nodesSubject(master),
+  expired: ({ master }) => nodesSubject(master),
+  evicted: ({ node, master }) => nodesSubject(node, master),
+  absent: ({ master, odd }) => requestSubject(master, odd?.node),
 };
 
 /**
  * Returns the subject of a routing headline: its node, and the servers that own or import the slots of the
  * command's keys.
  */
-export function routingSubject({ node }: Routing, { nodes, notes }: Known): Subject {
-  const slots = latestDeed(notes)?.context?.keys?.map(keySlot) ?? [];
+export function routingSubject({ node }: CommandRouting, { nodes, notes }: RunFacts): Subject {
+  const slots = latestActionOrPromotion(notes)?.context?.keys?.map(keySlot) ?? [];
   const holders = nodes.filter((one) =>
-    slots.some((slot) => owns(one, slot) || one.relations.importing.includes(slot)),
+    slots.some((slot) => serverOwnsSlot(one, slot) || one.relations.importing.includes(slot)),
   );
-  return request(
+  return requestSubject(
     node,
     holders.map(({ name }) => name),
   );

@@ -2,60 +2,71 @@
 // names come first. Pure.
 import type { SlotlessSituation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
-import { wholeWorld } from '../subject';
-import type { Known } from '../../state/facts';
-import { about, atRisk, link, links, request, sharedSubjects, sync, vote } from './shared';
-import type { Subjects } from './shared';
+import { WHOLE_WORLD_SUBJECT } from '../subject';
+import type { RunFacts } from '../../state/facts';
+import {
+  nodesSubject,
+  writesAtRiskSubject,
+  replicationLinkSubject,
+  replicasSubject,
+  requestSubject,
+  sharedSubjects,
+  resyncSubject,
+  voteSubject,
+} from './shared';
+import type { SubjectTable } from './shared';
 
-const watchers = ({ sentinels }: Known) => namesOf(sentinels.filter(isUp));
-const replicas = ({ nodes }: Known) => namesOf(nodes.filter(({ role }) => role === 'replica'));
-const watchedBy = (sentinel: string, { sentinels }: Known) =>
+const runningSentinelNames = ({ sentinels }: RunFacts) => namesOf(sentinels.filter(isUp));
+const replicas = ({ nodes }: RunFacts) => namesOf(nodes.filter(({ role }) => role === 'replica'));
+const masterWatchedBy = (sentinel: string, { sentinels }: RunFacts) =>
   sentinels.find(({ name }) => name === sentinel)?.follows;
-const accusers = (node: string, { nodes }: Known) => nodes.find(({ name }) => name === node)?.suspectedBy;
+const sentinelsSuspecting = (node: string, { nodes }: RunFacts) =>
+  nodes.find(({ name }) => name === node)?.suspectedBy;
 
-export const slotlessSubjects: Subjects<SlotlessSituation> = {
+export const slotlessSubjects: SubjectTable<SlotlessSituation> = {
   ...sharedSubjects,
-  watched: () => wholeWorld,
-  well: () => wholeWorld,
+  watched: () => WHOLE_WORLD_SUBJECT,
+  well: () => WHOLE_WORLD_SUBJECT,
   // A server by itself has nothing to show but its requests.
-  alone: ({ node }) => request(node),
-  copied: ({ node, replicas: count }) => (count === 0 ? request(node) : wholeWorld),
-  unwatched: ({ node }) => about(node),
-  noPassword: ({ node, by }) => about(node, by),
-  unnoticed: ({ node, by }) => about(node, by),
-  sdown: ({ node, by }, facts) => about(node, by, accusers(node, facts)),
-  noQuorum: ({ node, by }) => about(node, by),
-  doubted: ({ node, by }) => about(node, by),
-  odown: ({ node, alone }, facts) => about(node, alone, accusers(node, facts)),
-  leader: ({ sentinel, node, alone }, facts) => vote(sentinel, node, alone, watchers(facts)),
-  leads: ({ sentinel, replica }, facts) => about(sentinel, replica, watchedBy(sentinel, facts)),
+  alone: ({ node }) => requestSubject(node),
+  copied: ({ node, replicas: count }) => (count === 0 ? requestSubject(node) : WHOLE_WORLD_SUBJECT),
+  unwatched: ({ node }) => nodesSubject(node),
+  noPassword: ({ node, by }) => nodesSubject(node, by),
+  unnoticed: ({ node, by }) => nodesSubject(node, by),
+  sdown: ({ node, by }, facts) => nodesSubject(node, by, sentinelsSuspecting(node, facts)),
+  noQuorum: ({ node, by }) => nodesSubject(node, by),
+  doubted: ({ node, by }) => nodesSubject(node, by),
+  odown: ({ node, alone }, facts) => nodesSubject(node, alone, sentinelsSuspecting(node, facts)),
+  leader: ({ sentinel, node, alone }, facts) =>
+    voteSubject(sentinel, node, alone, runningSentinelNames(facts)),
+  leads: ({ sentinel, replica }, facts) => nodesSubject(sentinel, replica, masterWatchedBy(sentinel, facts)),
   coordinated: ({ sentinel, replica, ballot }, facts) =>
     ballot
-      ? vote(sentinel, watchedBy(sentinel, facts), watchers(facts))
-      : about(sentinel, replica, watchedBy(sentinel, facts)),
-  tooFew: ({ node }, { sentinels }) => about(node, namesOf(sentinels)),
-  noReplica: ({ node }, facts) => about(node, replicas(facts)),
-  delayed: ({ node }, facts) => about(node, watchers(facts)),
-  misdirected: ({ node }, facts) => about(node, watchers(facts)),
-  sentinelAway: ({ nodes }) => about(nodes),
-  ignored: ({ node, master }) => request(node, master),
-  tilt: ({ sentinel }) => about(sentinel),
-  returning: ({ node, master }) => about(node, master),
-  silent: ({ node, all, awaited }) => about(awaited?.node, node, all),
-  oldAddress: ({ node, master }) => request(node, master),
-  noMaster: ({ node }) => about(node),
-  awaitsHeir: ({ node, heir }) => about(node, heir),
-  twoMasters: ({ nodes }) => about(nodes),
-  starting: ({ node, keepers }) => about(node, keepers),
-  back: ({ node, keepers }) => about(node, keepers),
+      ? voteSubject(sentinel, masterWatchedBy(sentinel, facts), runningSentinelNames(facts))
+      : nodesSubject(sentinel, replica, masterWatchedBy(sentinel, facts)),
+  tooFew: ({ node }, { sentinels }) => nodesSubject(node, namesOf(sentinels)),
+  noReplica: ({ node }, facts) => nodesSubject(node, replicas(facts)),
+  delayed: ({ node }, facts) => nodesSubject(node, runningSentinelNames(facts)),
+  misdirected: ({ node }, facts) => nodesSubject(node, runningSentinelNames(facts)),
+  sentinelAway: ({ nodes }) => nodesSubject(nodes),
+  ignored: ({ node, master }) => requestSubject(node, master),
+  tilt: ({ sentinel }) => nodesSubject(sentinel),
+  returning: ({ node, master }) => nodesSubject(node, master),
+  silent: ({ node, all, awaited }) => nodesSubject(awaited?.node, node, all),
+  oldAddress: ({ node, master }) => requestSubject(node, master),
+  noMaster: ({ node }) => nodesSubject(node),
+  awaitsHeir: ({ node, heir }) => nodesSubject(node, heir),
+  twoMasters: ({ nodes }) => nodesSubject(nodes),
+  starting: ({ node, keepers }) => nodesSubject(node, keepers),
+  back: ({ node, keepers }) => nodesSubject(node, keepers),
   promoted: ({ node, others }, { nodes }) =>
-    about(node, namesOf(nodes.filter(({ role, spare }) => role === 'master' && !spare)), others),
-  follows: link,
-  staleRead: ({ node }, facts) => ({ ...links([node], [], facts), message: 'request' }),
-  lagging: ({ nodes }, facts) => links(nodes, [], facts),
-  connecting: sync,
-  unfed: ({ nodes, master }, facts) => links(nodes, [master], facts),
-  serverAway: ({ nodes, master, behind }) => about(nodes, master, behind),
-  endangered: atRisk,
-  spare: ({ node }) => about(node),
+    nodesSubject(node, namesOf(nodes.filter(({ role, spare }) => role === 'master' && !spare)), others),
+  follows: replicationLinkSubject,
+  staleRead: ({ node }, facts) => ({ ...replicasSubject([node], [], facts), message: 'request' }),
+  lagging: ({ nodes }, facts) => replicasSubject(nodes, [], facts),
+  connecting: resyncSubject,
+  unfed: ({ nodes, master }, facts) => replicasSubject(nodes, [master], facts),
+  serverAway: ({ nodes, master, behind }) => nodesSubject(nodes, master, behind),
+  endangered: writesAtRiskSubject,
+  spare: ({ node }) => nodesSubject(node),
 };

@@ -1,32 +1,32 @@
 // The script of the manual, built as docs/manual.js. It runs in <head>, so that the first paint has the right
 // theme. The style sheet loads before it, so that its measurements see the final layout.
-import { copy } from '../../ui/clipboard';
-import { create, dialogAt, language, one } from '../../site/browser/dom';
-import { texts } from '../texts';
-import { followTheme, startThemeButton } from './theme';
+import { copyToClipboard } from '../../ui/clipboard';
+import { createElement, setUpDialog, language, requireElement } from '../../site/browser/dom';
+import { manualTexts } from '../texts';
+import { followTheme, setUpThemeButton } from './theme';
 import '../../articles/prose.css';
 import './layout.css';
 import './text.css';
 
-const words = texts[language];
-const COPIED_MS = 2000;
+const words = manualTexts[language];
+const COPIED_NOTICE_MS = 2000;
 
 followTheme();
 document.addEventListener('DOMContentLoaded', () => {
-  startThemeButton();
-  startNavigation();
-  followScroll();
+  setUpThemeButton();
+  setUpNavigation();
+  setUpScrollSpy();
   document.querySelectorAll('.code').forEach(addCopyButton);
 });
 
-function startNavigation(): void {
-  const pages = one('.pages');
-  const drawer = dialogAt('.drawer');
+function setUpNavigation(): void {
+  const pages = requireElement('.pages');
+  const drawer = setUpDialog('.drawer');
   const copied = drawer.appendChild(pages.cloneNode(true) as HTMLElement);
-  reveal(pages);
-  one('header .menu').onclick = () => {
+  scrollToCurrentLink(pages);
+  requireElement('header .menu').onclick = () => {
     drawer.showModal();
-    reveal(copied);
+    scrollToCurrentLink(copied);
   };
 }
 
@@ -34,14 +34,14 @@ function startNavigation(): void {
  * Scrolls a navigation list to its current link. `scrollIntoView` would also scroll the page, and move the
  * starting point of Tab.
  */
-function reveal(list: HTMLElement): void {
+function scrollToCurrentLink(list: HTMLElement): void {
   const link = list.querySelector('[aria-current]')?.getBoundingClientRect();
   const { top, bottom, height } = list.getBoundingClientRect();
   if (link && (link.top < top || link.bottom > bottom)) list.scrollTop += link.top - top - height / 2;
 }
 
 /** A scroll spy: highlights the section that is being read in the page's table of contents. */
-function followScroll(): void {
+function setUpScrollSpy(): void {
   const outline = document.querySelector<HTMLElement>('nav.outline');
   if (!outline) return;
   const links = [...outline.querySelectorAll('a')];
@@ -55,7 +55,7 @@ function followScroll(): void {
     for (const link of links)
       if (link === current) link.setAttribute('aria-current', 'location');
       else link.removeAttribute('aria-current');
-    reveal(outline);
+    scrollToCurrentLink(outline);
   };
   for (const type of ['scroll', 'hashchange']) addEventListener(type, mark);
   mark();
@@ -63,12 +63,12 @@ function followScroll(): void {
 
 function addCopyButton(block: Element): void {
   const code = block.querySelector('code') as HTMLElement;
-  const button = block.appendChild(create('button', words.copy));
+  const button = block.appendChild(createElement('button', words.copy));
   button.setAttribute('aria-live', 'polite');
   button.onclick = async () => {
-    const isCopied = await copy(code.textContent.trimEnd()); // a shell would run a line with its line end
+    const isCopied = await copyToClipboard(code.textContent.trimEnd()); // a shell would run a line with its line end
     if (!isCopied) getSelection()?.selectAllChildren(code);
     button.textContent = isCopied ? words.copied : words.selected;
-    setTimeout(() => (button.textContent = words.copy), COPIED_MS);
+    setTimeout(() => (button.textContent = words.copy), COPIED_NOTICE_MS);
   };
 }

@@ -5,9 +5,9 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { actionText } from '../time/actionText';
-import { possible, readAllowed } from '../../../story/offers/allowed';
-import { Beside } from './Beside';
-import { carryOut } from './carryOut';
+import { applicableAllowedActions, parseAllowedActions } from '../../../story/offers/allowed';
+import { BesideNode } from './Beside';
+import { performOffer } from './carryOut';
 import { useOfferContext } from './useOfferContext';
 
 interface Props {
@@ -22,7 +22,7 @@ export function AllowedActions({ layout, lines, pressed }: Props) {
   const nodes = useRunState((state) => state.nodes);
   const allowed = useMemo(
     () =>
-      readAllowed(
+      parseAllowedActions(
         lines,
         config?.servers.map(({ name }) => name),
         config && { nodes, deployment: config.deployment },
@@ -31,7 +31,7 @@ export function AllowedActions({ layout, lines, pressed }: Props) {
   );
   const words = useWords();
   const context = useOfferContext();
-  const available = possible(allowed, context).filter(({ action }) => action.type !== 'add'); // the "+" button does that
+  const available = applicableAllowedActions(allowed, context).filter(({ action }) => action.type !== 'add'); // the "+" button does that
   const atPressed = available.filter(({ node }) => pressed !== null && node === pressed);
   // An action without a node cannot be reached by a click on one, so it is always shown.
   const shown =
@@ -39,17 +39,17 @@ export function AllowedActions({ layout, lines, pressed }: Props) {
   const place = shown[0]?.node ?? context.nodes[0]?.name;
   if (shown.length === 0 || place === undefined) return null;
   return (
-    <Beside layout={layout} node={place} className="prompt">
+    <BesideNode layout={layout} node={place} className="prompt">
       {shown.map(({ action }) => (
         <button
           key={JSON.stringify(action)}
           type="button"
           className={`primary${action.type === 'kill' || action.type === 'unplug' ? ' danger' : ''}`}
-          onClick={() => carryOut({ actions: [action] })}
+          onClick={() => performOffer({ actions: [action] })}
         >
           {actionText(words, action)}
         </button>
       ))}
-    </Beside>
+    </BesideNode>
   );
 }

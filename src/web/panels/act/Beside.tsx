@@ -3,16 +3,16 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { HTMLAttributes } from 'react';
 import type { Layout } from '../../../scene/diagram/layout';
-import type { promptSpot } from '../../../scene/diagram/promptSpot';
-import { spot } from '../../../scene/diagram/spot';
+import type { placePrompt } from '../../../scene/diagram/promptSpot';
+import { placeBesideNode } from '../../../scene/diagram/spot';
 
 interface Props extends HTMLAttributes<HTMLDivElement> {
   readonly layout: Layout;
   readonly node: string;
-  readonly place?: typeof promptSpot;
+  readonly place?: typeof placePrompt;
 }
 
-export function Beside({ layout, node, place = spot, ...rest }: Props) {
+export function BesideNode({ layout, node, place = placeBesideNode, ...rest }: Props) {
   const box = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
     const element = box.current;

@@ -2,48 +2,50 @@
 // button.
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
-import { homeOf, nodeByName, useStore } from '../../store';
+import { defaultPanelOf, nodeByName, useStore } from '../../store';
 import type { Layout } from '../../../scene/diagram/layout';
-import { offLabels, promptSpot } from '../../../scene/diagram/promptSpot';
+import { nudgeOffLabels, placePrompt } from '../../../scene/diagram/promptSpot';
 import { boxAt } from '../../../scene/diagram/spot';
-import type { Places } from '../../../scene/diagram/spot';
+import type { PlacementLayout } from '../../../scene/diagram/spot';
 import { setPromptBox } from '../../store/promptBox';
-import { firstSpot } from '../../firstScreen/take';
+import { prerenderedButtonPosition } from '../../firstScreen/take';
 import { useIsFirstRun } from '../../store/firstRun';
 import { useWords } from '../../ui/words';
-import { Beside } from './Beside';
-import { carryOut } from './carryOut';
+import { BesideNode } from './Beside';
+import { performOffer } from './carryOut';
 import { NodeMenu } from './NodeMenu';
 import { nextActions } from '../../../story/offers/nextActions';
-import { isAboutLoad } from '../../../story/offers/offer';
+import { isLoadOffer } from '../../../story/offers/offer';
 import { offerText } from '../../../story/offers/offerText';
 import { useNextActionState } from './useNextActionState';
 
-interface AtNodeProps {
+interface SuggestionBoxProps {
   readonly layout: Layout;
   readonly node: string;
   readonly children: ReactNode;
 }
 
 /** Positions the suggested button. Until the first action, it prefers the prerendered button's place. */
-function AtNode(props: AtNodeProps) {
+function SuggestionBox(props: SuggestionBoxProps) {
   const isFirstRun = useIsFirstRun();
   const isUntouched = useStore(({ strip }) => strip.actions.length === 0);
   useEffect(() => () => setPromptBox(null), []);
-  const place: typeof promptSpot = (layout, node, size) => {
-    const first = isFirstRun && isUntouched ? firstSpot(layout) : null;
-    const at = (first && offLabels(layout, first, size)) ?? promptSpot(layout, node, size);
+  const place: typeof placePrompt = (layout, node, size) => {
+    const first = isFirstRun && isUntouched ? prerenderedButtonPosition(layout) : null;
+    const at = (first && nudgeOffLabels(layout, first, size)) ?? placePrompt(layout, node, size);
     setPromptBox(at && boxAt(at, size));
     return at;
   };
-  return <Beside {...props} place={place} className="prompt" />;
+  return <BesideNode {...props} place={place} className="prompt" />;
 }
 
 /**
  * Returns the layout with every card marked as occupied. A card under load has no room for a button, since
  * evicted keys leave at its bottom.
  */
-const withFullCards = (layout: Layout & Pick<Places, 'shown'>): Layout & Pick<Places, 'shown'> => ({
+const withFullCards = (
+  layout: Layout & Pick<PlacementLayout, 'shown'>,
+): Layout & Pick<PlacementLayout, 'shown'> => ({
   ...layout,
   shown: [
     ...(layout.shown ?? []),
@@ -52,26 +54,37 @@ const withFullCards = (layout: Layout & Pick<Places, 'shown'>): Layout & Pick<Pl
 });
 
 /** Shows the suggested button on the stage. The sequence diagram has no layout, so there the button is in a corner. */
-export function Prompt({ layout, hasStory }: { readonly layout: Layout | null; readonly hasStory: boolean }) {
+export function SuggestedActionButton({
+  layout,
+  hasStory,
+}: {
+  readonly layout: Layout | null;
+  readonly hasStory: boolean;
+}) {
   const { offers: texts } = useWords();
   const state = useNextActionState();
   const hasOtherGuide = useStore(
-    ({ opened, verdict, presenting }) => homeOf(opened?.world) === 'lesson' || verdict !== null || presenting,
+    ({ opened, verdict, presenting }) =>
+      defaultPanelOf(opened?.world) === 'lesson' || verdict !== null || presenting,
   );
   const suggestion = nextActions(state, { place: 'stage', hasStory, hasOtherGuide });
   if (!suggestion) return null;
   const { offer, node, isKill } = suggestion;
   const { context } = state;
   const button = (
-    <button type="button" className={isKill ? 'primary danger' : 'primary'} onClick={() => carryOut(offer)}>
+    <button
+      type="button"
+      className={isKill ? 'primary danger' : 'primary'}
+      onClick={() => performOffer(offer)}
+    >
       {offerText(offer, context, texts)}
     </button>
   );
   if (!layout) return <div className="sequence-prompt">{button}</div>;
   return (
-    <AtNode layout={isAboutLoad(offer) ? withFullCards(layout) : layout} node={node}>
+    <SuggestionBox layout={isLoadOffer(offer) ? withFullCards(layout) : layout} node={node}>
       {button}
-    </AtNode>
+    </SuggestionBox>
   );
 }
 
@@ -92,6 +105,6 @@ export function NodeActions({ layout, hasStory, pressed, close }: Props) {
   return node ? (
     <NodeMenu key={node.name} layout={layout} node={node} close={close} hasStory={hasStory} />
   ) : (
-    <Prompt layout={layout} hasStory={hasStory} />
+    <SuggestedActionButton layout={layout} hasStory={hasStory} />
   );
 }

@@ -1,54 +1,62 @@
 // The context menu of a server or sentinel: its name, its state, and its most useful actions. The Details tab
 // has the other actions.
-import { MENU_ENTRIES, nodeMenuOffers } from '../../../story/offers/nodeMenu';
+import { USUAL_NODE_MENU_ENTRIES, nodeMenuOffers } from '../../../story/offers/nodeMenu';
 import { useState } from 'react';
 import type { StageTexts } from '../../../i18n';
-import { controls, panelOf, useStore } from '../../store';
+import { controls, openPanelOf, useStore } from '../../store';
 import type { NodeView } from '../../store';
-import { setDrawer } from '../../store/drawer';
+import { setDrawerOpen } from '../../store/drawer';
 import type { Layout } from '../../../scene/diagram/layout';
 import { isSentinel } from '../../../story/state/servers';
-import { doubtOf, isUsual, noMetrics, standingOf, statusOf, watchOf } from '../../../scene/diagram/status';
+import {
+  suspicionCountOf,
+  isUsualStatus,
+  noMetrics,
+  standingOf,
+  serverStatusOf,
+  sentinelStatusOf,
+} from '../../../scene/diagram/status';
 import type { StatusContext } from '../../../scene/diagram/status';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { useStatusContext } from '../../ui/useStatusContext';
 import { useWords } from '../../ui/words';
-import { carryOut } from './carryOut';
+import { performOffer } from './carryOut';
 import { NodePopover } from './StagePopover';
-import { isGrave } from '../../../story/offers/offer';
+import { isDestructiveOffer } from '../../../story/offers/offer';
 import type { Offer } from '../../../story/offers/offer';
-import { newMastersOf } from '../../../story/offers/gestures';
+import { newMasterOffers } from '../../../story/offers/gestures';
 import { moveReplica } from './gesturing';
-import { useHeld } from './useHeld';
-import { mostWanted, offersFor } from '../../../story/offers/offers';
+import { useFrozenOnHover } from './useHeld';
+import { topOffersForNode, offersForNode } from '../../../story/offers/offers';
 import { offerText } from '../../../story/offers/offerText';
 import { useOfferContext } from './useOfferContext';
 
 /** On a stage narrower than this, the menu is a row at the bottom, and has fewer entries. */
-const narrow = 560;
+const ROW_MENU_BELOW_PX = 560;
 const ROW_MARGIN_PX = 6;
 /** Returns how many offers a node's menu lists on a stage of this width, in px. */
-export const entriesFor = (width: number): number => (width < 350 ? 2 : width < narrow ? 3 : MENU_ENTRIES);
+export const menuEntryCount = (width: number): number =>
+  width < 350 ? 2 : width < ROW_MENU_BELOW_PX ? 3 : USUAL_NODE_MENU_ENTRIES;
 
 /**
  * Returns the node's state or role in the stage's words, such as "master", "dead" or "copies everything: 40
  * %".
  */
-function lineAbout(node: NodeView, world: StatusContext, texts: StageTexts): string {
+function describeNodeState(node: NodeView, world: StatusContext, texts: StageTexts): string {
   if (isSentinel(node))
-    return texts.sentinel?.state(node, watchOf(node, world))[0] ?? texts.sentinel?.role(node) ?? '';
-  const status = statusOf(node, noMetrics, doubtOf(node, world), world);
-  const [state] = isUsual(status) ? [] : texts.state(node, status);
+    return texts.sentinel?.state(node, sentinelStatusOf(node, world))[0] ?? texts.sentinel?.role(node) ?? '';
+  const status = serverStatusOf(node, noMetrics, suspicionCountOf(node, world), world);
+  const [state] = isUsualStatus(status) ? [] : texts.state(node, status);
   return state ?? texts.role(node, standingOf(node, world));
 }
 
 /** Carries out an offer with `send`, then deselects the node unless the Details tab shows it. */
-function act(offer: Offer, send: (offer: Offer) => void): void {
+function sendAndDeselect(offer: Offer, send: (offer: Offer) => void): void {
   send(offer);
-  if (panelOf(useStore.getState().settings) !== 'details') controls.select(null);
+  if (openPanelOf(useStore.getState().settings) !== 'details') controls.select(null);
 }
 
-interface EntryProps {
+interface OfferEntryProps {
   readonly offer: Offer;
   readonly node: NodeView;
   /** The offers that the menu would list now, were it not frozen under the pointer. */
@@ -60,15 +68,15 @@ interface EntryProps {
  * The menu entry for one offer. If the offer no longer applies, the entry is disabled and keeps its place
  * under the pointer.
  */
-function Entry({ offer, node, valid, onPress }: EntryProps) {
+function OfferEntry({ offer, node, valid, onPress }: OfferEntryProps) {
   const { offers: texts } = useWords();
   const context = useOfferContext();
   const isSame = ({ kind, who, whom }: Offer) =>
     kind === offer.kind && who === offer.who && whom === offer.whom;
-  const current = valid.find(isSame) ?? offersFor(node, context).find(isSame);
+  const current = valid.find(isSame) ?? offersForNode(node, context).find(isSame);
   return (
     <MenuItem
-      className={isGrave(offer) ? 'danger' : undefined}
+      className={isDestructiveOffer(offer) ? 'danger' : undefined}
       onChoose={current ? () => onPress(current) : null}
     >
       {current ? offerText(current, context, texts) : texts.names[offer.kind](offer)}
@@ -84,31 +92,31 @@ interface Props {
   readonly hasStory?: boolean;
 }
 
-function useWanted({ layout, node, hasStory }: Props): readonly Offer[] {
+function useListedOffers({ layout, node, hasStory }: Props): readonly Offer[] {
   const context = useOfferContext();
   const preset = useStore(({ run }) => run?.preset ?? null);
-  const count = entriesFor(layout.width);
-  return hasStory ? nodeMenuOffers(node, context, preset, count) : mostWanted(node, context, count);
+  const count = menuEntryCount(layout.width);
+  return hasStory ? nodeMenuOffers(node, context, preset, count) : topOffersForNode(node, context, count);
 }
 
 export function NodeMenu({ layout, node, close, hasStory }: Props) {
   const { offers: texts, gestures, stage, slotless } = useWords();
   const context = useOfferContext();
   const stageTexts = context.deployment === 'cluster' ? stage : slotless.stage;
-  const line = lineAbout(node, useStatusContext(), stageTexts);
+  const line = describeNodeState(node, useStatusContext(), stageTexts);
   const hasDetails = useStore((state) => !state.presenting);
-  const isRow = layout.width < narrow;
+  const isRow = layout.width < ROW_MENU_BELOW_PX;
   const [isChoosingMaster, choose] = useState(false);
-  const masters = newMastersOf(node, context);
-  const wanted = useWanted({ layout, node, close, hasStory });
-  const send = isChoosingMaster ? (offer: Offer) => moveReplica(offer, context) : carryOut;
+  const masters = newMasterOffers(node, context);
+  const wanted = useListedOffers({ layout, node, close, hasStory });
+  const send = isChoosingMaster ? (offer: Offer) => moveReplica(offer, context) : performOffer;
   const hasChoice = masters.some(
     ({ kind, whom }) => !wanted.some((one) => one.kind === kind && one.whom === whom),
   );
-  const { shown, pointer } = useHeld({ wanted, masters, hasChoice });
+  const { shown, pointer } = useFrozenOnHover({ wanted, masters, hasChoice });
   const showAll = () => {
-    controls.show('details');
-    setDrawer(true);
+    controls.showPanel('details');
+    setDrawerOpen(true);
   };
   return (
     <NodePopover
@@ -127,12 +135,12 @@ export function NodeMenu({ layout, node, close, hasStory }: Props) {
       </p>
       <Menu key={`${isChoosingMaster}`}>
         {(isChoosingMaster ? shown.masters : shown.wanted).map((offer) => (
-          <Entry
+          <OfferEntry
             key={isChoosingMaster ? offer.whom : `${offer.kind} ${offer.who}`}
             offer={offer}
             node={node}
             valid={isChoosingMaster ? masters : wanted}
-            onPress={(current) => act(current, send)}
+            onPress={(current) => sendAndDeselect(current, send)}
           />
         ))}
         {!isChoosingMaster && shown.hasChoice && (

@@ -10,21 +10,21 @@ import { echoed } from '../../../runs/rediscli/echo';
 import { withLetters } from '../../../runs/transcript/words';
 import { controls } from '../../store';
 import type { SaidLine } from '../../store';
-import { copy } from '../../ui/clipboard';
-import { useLook } from '../../ui/look';
+import { copyToClipboard } from '../../ui/clipboard';
+import { useQuery } from '../../ui/look';
 import { useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { answererOf, linesAt, shortened } from './saidLines';
+import { replySenderLabel, linesAboutServer, truncateLogLine } from './saidLines';
 
 type Texts = SlotlessLabels['said'];
 
-const SHOWN = 200;
-const ALL = 1_000_000;
-const LOOK_EVERY_MS = 200;
+const MAX_SHOWN_LOG_LINES = 200;
+const MAX_COPIED_LOG_LINES = 1_000_000;
+const LOG_POLL_INTERVAL_MS = 200;
 const COPIED_MS = 2000;
 
 /** Formats a line of the command log as a terminal would show it. */
-function textOf(line: SaidLine, { ended }: Texts): string {
+function formatCommandLogLine(line: SaidLine, { ended }: Texts): string {
   switch (line.type) {
     case 'sent':
       return line.to === OPERATOR
@@ -43,11 +43,11 @@ function CopyButton({ texts, server }: { readonly texts: Texts; readonly server:
   const stores = useRunStores();
   const [copied, setCopied] = useState<boolean | null>(null);
   const press = async () => {
-    const page = await controls.look(stores, { kind: 'said', count: ALL });
+    const page = await controls.query(stores, { kind: 'said', count: MAX_COPIED_LOG_LINES });
     setCopied(
-      await copy(
-        linesAt(server, page?.lines ?? [])
-          .map((line) => textOf(line, texts))
+      await copyToClipboard(
+        linesAboutServer(server, page?.lines ?? [])
+          .map((line) => formatCommandLogLine(line, texts))
           .join('\n'),
       ),
     );
@@ -64,7 +64,7 @@ function CopyButton({ texts, server }: { readonly texts: Texts; readonly server:
  * Keeps a log scrolled to its newest line, unless the user has scrolled up. Returns the ref and the scroll
  * handler for its element.
  */
-function useNewest(lines: readonly SaidLine[]) {
+function useScrollToNewest(lines: readonly SaidLine[]) {
   const logRef = useRef<HTMLDivElement>(null);
   const isAtBottom = useRef(true);
   const last = lines.at(-1)?.n;
@@ -79,20 +79,20 @@ function useNewest(lines: readonly SaidLine[]) {
   return { logRef, onScroll };
 }
 
-interface LineProps {
+interface CommandLogLineProps {
   readonly line: SaidLine;
   readonly before: SaidLine | undefined;
   readonly texts: Texts;
 }
 
-function Line({ line, before, texts }: LineProps) {
-  const shown = shortened(line);
-  const answeredBy = answererOf(line, before);
+function CommandLogLine({ line, before, texts }: CommandLogLineProps) {
+  const shown = truncateLogLine(line);
+  const answeredBy = replySenderLabel(line, before);
   return (
     <p data-line={line.type} data-ok={line.type === 'ended' ? line.ok : null}>
       {line.type === 'sent' && <time>{stamp(line.at)}</time>}
       {answeredBy !== null && <small>{texts.answeredBy(answeredBy)}</small>}
-      <code>{textOf(shown, texts) || ' '}</code>
+      <code>{formatCommandLogLine(shown, texts) || ' '}</code>
       {shown !== line && <small>{texts.shortened}</small>}
     </p>
   );
@@ -101,11 +101,11 @@ function Line({ line, before, texts }: LineProps) {
 /**
  * Shows the command log, or only the lines that concern `server`. Renders nothing before the first command.
  */
-export function Said({ server = null }: { readonly server?: string | null }) {
+export function CommandLog({ server = null }: { readonly server?: string | null }) {
   const { slotless } = useWords();
-  const page = useLook({ kind: 'said', count: SHOWN }, LOOK_EVERY_MS);
-  const lines = linesAt(server, page?.lines ?? []);
-  const { logRef, onScroll } = useNewest(lines);
+  const page = useQuery({ kind: 'said', count: MAX_SHOWN_LOG_LINES }, LOG_POLL_INTERVAL_MS);
+  const lines = linesAboutServer(server, page?.lines ?? []);
+  const { logRef, onScroll } = useScrollToNewest(lines);
   if (!page || lines.length === 0) return null;
   const texts = slotless.labels.said;
   return (
@@ -128,9 +128,9 @@ export function Said({ server = null }: { readonly server?: string | null }) {
         ref={logRef}
         onScroll={onScroll}
       >
-        {page.all > SHOWN && <p className="muted">{texts.older}</p>}
+        {page.all > MAX_SHOWN_LOG_LINES && <p className="muted">{texts.older}</p>}
         {lines.map((line, index) => (
-          <Line key={`${line.n} ${index}`} line={line} before={lines[index - 1]} texts={texts} />
+          <CommandLogLine key={`${line.n} ${index}`} line={line} before={lines[index - 1]} texts={texts} />
         ))}
       </div>
     </section>

@@ -1,7 +1,7 @@
 // The popover of a context menu on the stage. It converts the stage's coordinates to those of the viewport.
 import type { Box } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
-import { boxAt, spot } from '../../../scene/diagram/spot';
+import { boxAt, placeBesideNode } from '../../../scene/diagram/spot';
 import { focusNode } from '../../ui/focus';
 import { Popover } from '../../ui/menu/Popover';
 import type { Opener, PopoverProps } from '../../ui/menu/Popover';
@@ -37,7 +37,7 @@ interface Props extends Omit<PopoverProps, 'anchor' | 'opener' | 'side'> {
 export function NodePopover({ layout, node, ...props }: Props) {
   function freeRoom(popover: HTMLElement): Box {
     const size = { width: popover.offsetWidth, height: popover.offsetHeight };
-    return stageToViewport(boxAt(spot(layout, node, size), size), popover);
+    return stageToViewport(boxAt(placeBesideNode(layout, node, size), size), popover);
   }
   return <Popover {...props} anchor={freeRoom} side="over" opener={diagramOpener(() => focusNode(node))} />;
 }

@@ -2,18 +2,18 @@
 import { useState } from 'react';
 import type { ServerView } from '../../store';
 import { useWords } from '../../ui/words';
-import { carryOut } from './carryOut';
-import { Lines } from './Lines';
-import { waitFor } from '../../../story/offers/promiseOffers';
-import { typedNumber } from '../../ui/typedNumber';
+import { performOffer } from './carryOut';
+import { OfferCommands } from './Lines';
+import { writeAndWaitActions } from '../../../story/offers/promiseOffers';
+import { parseTypedNumber } from '../../ui/typedNumber';
 
 const ranges = { replicas: [0, 99], timeout: [0, 60_000] } as const;
 type Field = keyof typeof ranges;
 const fields: readonly Field[] = ['replicas', 'timeout'];
 
-function isRight(field: Field, text: string): boolean {
+function isValidField(field: Field, text: string): boolean {
   const [min, max] = ranges[field];
-  const number = typedNumber(text);
+  const number = parseTypedNumber(text);
   return Number.isInteger(number) && number >= min && number <= max;
 }
 
@@ -21,11 +21,15 @@ export function WaitForm({ node }: { readonly node: ServerView }) {
   const { offers: texts } = useWords();
   const [values, setValues] = useState<Readonly<Record<Field, string>>>({ replicas: '1', timeout: '1000' });
   const [invalidField, setInvalidField] = useState<Field | null>(null);
-  const actions = waitFor(node, String(typedNumber(values.replicas)), String(typedNumber(values.timeout)));
+  const actions = writeAndWaitActions(
+    node,
+    String(parseTypedNumber(values.replicas)),
+    String(parseTypedNumber(values.timeout)),
+  );
   const send = () => {
-    const firstInvalid = fields.find((field) => !isRight(field, values[field])) ?? null;
+    const firstInvalid = fields.find((field) => !isValidField(field, values[field])) ?? null;
     setInvalidField(firstInvalid);
-    if (firstInvalid === null) carryOut({ actions });
+    if (firstInvalid === null) performOffer({ actions });
   };
   return (
     <form
@@ -55,7 +59,7 @@ export function WaitForm({ node }: { readonly node: ServerView }) {
           {texts.wait.range(ranges[invalidField][0], ranges[invalidField][1])}
         </p>
       )}
-      <Lines of={{ actions }} />
+      <OfferCommands of={{ actions }} />
     </form>
   );
 }

@@ -3,22 +3,27 @@ import type { Action } from '../../../engine/record';
 import { quoteArgument } from '../../../runs/rediscli';
 import { isOwnProgram, makesCluster } from '../../../runs/timeline/growth';
 import { controls, useStore } from '../../store';
-import { focusNextSteps, focusNode, focusStage, isByKeyboard } from '../../ui/focus';
-import { isAboutLoad, isIn } from '../../../story/offers/offer';
+import { focusNextSteps, focusNode, focusStage, isKeyboardFocus } from '../../ui/focus';
+import { isLoadOffer, isInOfferGroup } from '../../../story/offers/offer';
 import type { Offer } from '../../../story/offers/offer';
 
 /** The kinds of offer that take several steps in virtual time, and so start playback. */
-const takesTime: readonly Offer['kind'][] = ['newReplica', 'newSentinels', 'makeCluster', 'scaleIn'];
+const multiStepOfferKinds: readonly Offer['kind'][] = [
+  'newReplica',
+  'newSentinels',
+  'makeCluster',
+  'scaleIn',
+];
 
 /**
  * Performs an offer's actions, then focuses its node or the stage. After a change of load or membership, the
  * keyboard goes on to the story's next suggestions instead.
  */
-export function carryOut(offer: Offer | Pick<Offer, 'actions'>): void {
-  if ('kind' in offer && (isAboutLoad(offer) || takesTime.includes(offer.kind)))
-    return changeLoad(offer, focusNextSteps);
-  if ('kind' in offer && (isIn('members', offer) || offer.kind === 'follow'))
-    return takeStep(offer.actions, () => focusNextSteps() || focusNode(offer.who));
+export function performOffer(offer: Offer | Pick<Offer, 'actions'>): void {
+  if ('kind' in offer && (isLoadOffer(offer) || multiStepOfferKinds.includes(offer.kind)))
+    return performOfferAndPlay(offer, focusNextSteps);
+  if ('kind' in offer && (isInOfferGroup('members', offer) || offer.kind === 'follow'))
+    return performAndFocus(offer.actions, () => focusNextSteps() || focusNode(offer.who));
   for (const action of offer.actions) controls.perform(action);
   if (useStore.getState().presenting && !useStore.getState().playing) controls.skip();
   focusStage('who' in offer ? offer.who : undefined);
@@ -28,9 +33,9 @@ export function carryOut(offer: Offer | Pick<Offer, 'actions'>): void {
  * Performs an offer and starts playback, because its effect shows only while time passes. An offer that makes
  * a cluster also opens the Shards view.
  */
-export function changeLoad({ actions }: Offer, focusNext?: () => void): void {
+export function performOfferAndPlay({ actions }: Offer, focusNext?: () => void): void {
   if (actions.some(makesCluster)) controls.showView('shards');
-  takeStep(actions, focusNext);
+  performAndFocus(actions, focusNext);
   controls.play();
 }
 
@@ -38,8 +43,8 @@ export function changeLoad({ actions }: Offer, focusNext?: () => void): void {
  * Performs actions, and moves the focus. After a click it goes to the stage. After a key press it stays,
  * unless `focusNext` moves it.
  */
-export function takeStep(actions: readonly Action[], focusNext?: () => void): void {
-  const byKeyboard = isByKeyboard();
+export function performAndFocus(actions: readonly Action[], focusNext?: () => void): void {
+  const byKeyboard = isKeyboardFocus();
   for (const action of actions) controls.perform(action);
   if (byKeyboard) focusNext?.();
   else focusStage();
@@ -49,7 +54,7 @@ export function takeStep(actions: readonly Action[], focusNext?: () => void): vo
  * Formats an action as the command line that a server or redis-cli gets. Returns null for actions that are no
  * commands, such as a kill.
  */
-export function lineOf(action: Action, cli: string): string | null {
+export function commandLineOfAction(action: Action, cli: string): string | null {
   if (action.type === 'command') return `${action.id}> ${action.argv.map(quoteArgument).join(' ')}`;
   if (action.type !== 'operate') return null;
   const program = isOwnProgram(action.argv) ? 'operator' : `${cli} --cluster`;

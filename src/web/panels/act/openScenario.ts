@@ -1,11 +1,11 @@
 // Opens a scenario of the catalogue and plays it. In Present it stays paused until the first press.
 import type { PresetName } from '../../../i18n';
-import { controls, panelOf, useStore } from '../../store';
+import { controls, openPanelOf, useStore } from '../../store';
 
 export function openScenario(name: PresetName): void {
   const { settings, presenting } = useStore.getState();
   controls.followKey(null); // the new world does not have that key
-  if (panelOf(settings) !== 'terminal') controls.show('story');
+  if (openPanelOf(settings) !== 'terminal') controls.showPanel('story');
   controls.openPreset(name);
   if (presenting) controls.pause();
   else controls.play();

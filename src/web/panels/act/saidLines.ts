@@ -9,7 +9,7 @@ import type { SaidLine } from '../../store';
  * Keeps the commands that `server` was sent or has answered, with their output, and those of redis-cli
  * --cluster, which talks to all servers. Null keeps every line.
  */
-export function linesAt(server: string | null, lines: readonly SaidLine[]): readonly SaidLine[] {
+export function linesAboutServer(server: string | null, lines: readonly SaidLine[]): readonly SaidLine[] {
   if (server === null) return lines;
   const commands: SaidLine[][] = [];
   for (const line of lines) {
@@ -27,29 +27,29 @@ export function linesAt(server: string | null, lines: readonly SaidLine[]): read
  * Returns the server to name beside a reply. Returns null if the line is no reply, or if the previous line
  * already names that server.
  */
-export const answererOf = (line: SaidLine, before: SaidLine | undefined): string | null =>
+export const replySenderLabel = (line: SaidLine, before: SaidLine | undefined): string | null =>
   line.type === 'answered' && !(before?.type === 'sent' && before.to === line.by) ? line.by : null;
 
 /** Commands and replies above this size are shortened. The reply to INFO ALL fits. */
-const MOST_BYTES = 20_000;
+const MAX_LOG_LINE_BYTES = 20_000;
 
 const sum = (sizes: readonly number[]): number => sizes.reduce((all, size) => all + size, 0);
 
-function sizeOf(reply: Reply): number {
+function replySize(reply: Reply): number {
   if (reply.type === 'bulk') return reply.value?.length ?? 0;
   if ('text' in reply) return reply.text.length;
   const parts = 'items' in reply ? (reply.items ?? []) : 'pairs' in reply ? reply.pairs.flat() : [];
-  return parts.length + sum(parts.map(sizeOf));
+  return parts.length + sum(parts.map(replySize));
 }
 
 /**
  * Cuts a command or reply that is so large that rendering it would freeze the page. Returns any other line
  * itself.
  */
-export function shortened(line: SaidLine): SaidLine {
-  if (line.type === 'sent' && sum(line.argv.map(({ length }) => length)) > MOST_BYTES)
+export function truncateLogLine(line: SaidLine): SaidLine {
+  if (line.type === 'sent' && sum(line.argv.map(({ length }) => length)) > MAX_LOG_LINE_BYTES)
     return { ...line, argv: headOfCommand(line.argv) };
-  if (line.type === 'answered' && sizeOf(line.reply) > MOST_BYTES)
+  if (line.type === 'answered' && replySize(line.reply) > MAX_LOG_LINE_BYTES)
     return { ...line, reply: headOfReply(line.reply) };
   return line;
 }

@@ -2,7 +2,7 @@
 import { useState } from 'react';
 
 /** Returns the value to show, and the pointer handlers to spread on the element that freezes it. */
-export function useHeld<T>(current: T) {
+export function useFrozenOnHover<T>(current: T) {
   const [frozen, setFrozen] = useState<T | null>(null);
   return {
     shown: frozen ?? current,

@@ -1,7 +1,7 @@
 // Reads from the store the state of the run that `nextActions` needs.
 import type { NextActionState } from '../../../story/offers/nextActions';
 import { useRunState } from '../../ui/runStores';
-import { useIsOver, useIsServed } from '../../ui/served';
+import { useIsServedRunOver, useIsServed } from '../../ui/served';
 import { useOfferContext } from './useOfferContext';
 
 export function useNextActionState(): NextActionState {
@@ -12,6 +12,6 @@ export function useNextActionState(): NextActionState {
     keyView: useRunState(({ keyView }) => keyView),
     isWaiting: useRunState(({ isWaiting }) => isWaiting),
     isServed: useIsServed(),
-    isOver: useIsOver(),
+    isOver: useIsServedRunOver(),
   };
 }

@@ -2,7 +2,7 @@
 // memoized until something changes on which offers depend.
 import { useMemo } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { trafficOf } from '../../../story/state/facts';
+import { workloadSettingsOf } from '../../../story/state/facts';
 import { beside, controls, front, useLiveOf, useStateOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { useRunStores } from '../../ui/runStores';
@@ -16,7 +16,7 @@ function useContextOf(stores: RunStores): OfferContext {
   const cuts = useStateOf(stores, (state) => state.cuts);
   const traffic = useLiveOf(
     stores,
-    useShallow(({ clients }) => trafficOf(clients)),
+    useShallow(({ clients }) => workloadSettingsOf(clients)),
   );
   return useMemo(
     () => offerContextOf({ nodes, ring, cuts, run, ...traffic }),

@@ -3,12 +3,12 @@
 import type { Sign } from '../../../i18n/topics';
 import { useStore } from '../../store';
 import { shownView } from '../../store/views';
-import { DialogFrame } from '../../ui/DialogFrame';
+import { ModalDialog } from '../../ui/DialogFrame';
 import { useWords } from '../../ui/words';
-import { signs, size, usePictures } from './usePictures';
+import { signs, size, useThumbnailUrl } from './usePictures';
 
 /** The signs that the ring, Shards and Flow all have. */
-const stage = [
+const commonSigns = [
   'master',
   'replica',
   'dead',
@@ -19,10 +19,10 @@ const stage = [
   'cut',
 ] as const;
 
-const signsIn: Readonly<Record<ReturnType<typeof shownView>, readonly Sign[]>> = {
-  ring: [...stage, 'arc', 'unserved'],
-  shards: [...stage, 'bar', 'key', 'squares', 'load', 'queue'],
-  flow: [...stage, 'copied', 'onlyHere', 'missing', 'atRisk', 'lost'],
+const signsByView: Readonly<Record<ReturnType<typeof shownView>, readonly Sign[]>> = {
+  ring: [...commonSigns, 'arc', 'unserved'],
+  shards: [...commonSigns, 'bar', 'key', 'squares', 'load', 'queue'],
+  flow: [...commonSigns, 'copied', 'onlyHere', 'missing', 'atRisk', 'lost'],
   sequence: [],
 };
 
@@ -50,15 +50,15 @@ function SequenceSigns() {
 export function LegendDialog() {
   const { labels, topics } = useWords();
   const view = useStore(shownView);
-  const pictureOf = usePictures();
+  const pictureOf = useThumbnailUrl();
   const deployment = useStore(({ run }) => run?.config.deployment);
   const occursInWorld = (sign: Sign): boolean =>
     sign === 'sentinel' ? deployment === 'sentinel' : sign !== 'bar' || deployment === 'cluster';
   return (
-    <DialogFrame title={labels.page.legend}>
+    <ModalDialog title={labels.page.legend}>
       <ul className="legend">
         {view === 'sequence' && <SequenceSigns />}
-        {signsIn[view].filter(occursInWorld).map((sign) => {
+        {signsByView[view].filter(occursInWorld).map((sign) => {
           const { topic, viewBox } = signs[sign];
           const [x, y, width, height] = viewBox.split(' ');
           return (
@@ -73,6 +73,6 @@ export function LegendDialog() {
           );
         })}
       </ul>
-    </DialogFrame>
+    </ModalDialog>
   );
 }

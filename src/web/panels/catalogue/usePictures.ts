@@ -6,7 +6,7 @@ import { useStore } from '../../store';
 export const { size, signs } = thumbnails;
 
 /** Returns a function that gives the data URL of a topic's thumbnail, light or dark like the page. */
-export function usePictures(): (topic: TopicName) => string {
+export function useThumbnailUrl(): (topic: TopicName) => string {
   const theme = useStore(({ settings }) => settings.theme);
   const isDark = theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
   return (topic) =>

@@ -5,33 +5,33 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import type { ChartTexts } from '../../../i18n';
 import { controls, useLive, useStore } from '../../store';
 import type { Sample } from '../../../runs/study/series';
-import { drawLine } from '../../view/lines';
-import { samplesOf } from '../../../worker/page/background';
+import { drawAreaChart } from '../../view/lines';
+import { computeChartSamples } from '../../../worker/page/background';
 import { useWords } from '../../ui/words';
 
-const kinds = ['requests', 'errors', 'responseTime', 'load', 'behind'] as const;
-type Kind = (typeof kinds)[number];
-const HEIGHT = 64;
+const chartKinds = ['requests', 'errors', 'responseTime', 'load', 'behind'] as const;
+type ChartKind = (typeof chartKinds)[number];
+const CHART_HEIGHT_PX = 64;
 /** The load chart is shown only if the load (0 to 1) reaches this value. */
-const NOTABLE_LOAD = 0.1;
+const MIN_CHARTED_LOAD = 0.1;
 /** While the run plays, it is sampled again once its length has grown by this factor, plus one second. */
-const GROWTH = 1.2;
+const RESAMPLE_GROWTH_FACTOR = 1.2;
 /**
  * The debounce delay after an action. Sampling starts an engine, so it waits until a drag of the Traffic
  * slider ends.
  */
-const SETTLE_MS = 500;
+const RESAMPLE_DEBOUNCE_MS = 500;
 
-async function countAgain(): Promise<readonly Sample[]> {
-  const record = await controls.record();
+async function sampleCurrentRun(): Promise<readonly Sample[]> {
+  const record = await controls.fetchRunRecord();
   if (!record) return [];
-  return samplesOf(record.triple);
+  return computeChartSamples(record.triple);
 }
 
-function useSettled(value: number): number {
+function useDebounced(value: number): number {
   const [settled, settle] = useState(value);
   useEffect(() => {
-    const timer = setTimeout(settle, SETTLE_MS, value);
+    const timer = setTimeout(settle, RESAMPLE_DEBOUNCE_MS, value);
     return () => clearTimeout(timer);
   }, [value]);
   return settled;
@@ -39,18 +39,18 @@ function useSettled(value: number): number {
 
 /** Returns the samples of the current run, and keeps them up to date. Null until the first ones arrive. */
 function useSamples(): readonly Sample[] | null {
-  const actionCount = useSettled(useStore(({ strip }) => strip.actions.length));
+  const actionCount = useDebounced(useStore(({ strip }) => strip.actions.length));
   const run = useStore((state) => state.run?.number);
   const [samples, setSamples] = useState<readonly Sample[] | null>(null);
   const sampledUntil = samples?.at(-1)?.at ?? 0;
   const playing = useStore((state) => state.playing);
-  const freshUntil = playing ? sampledUntil * GROWTH + 1_000_000 : sampledUntil;
+  const freshUntil = playing ? sampledUntil * RESAMPLE_GROWTH_FACTOR + 1_000_000 : sampledUntil;
   // This is an instant, not a boolean: samples may already be stale when they arrive, and the effect must
   // then run again.
   const staleAfter = useLive(({ at }) => (at > freshUntil ? sampledUntil : null));
   useEffect(() => {
     let isCurrent = true;
-    void countAgain().then((found) => isCurrent && setSamples(found));
+    void sampleCurrentRun().then((found) => isCurrent && setSamples(found));
     return () => {
       isCurrent = false;
     };
@@ -60,19 +60,19 @@ function useSamples(): readonly Sample[] | null {
 
 interface ChartProps {
   readonly texts: ChartTexts;
-  readonly kind: Kind;
+  readonly kind: ChartKind;
   readonly samples: readonly Sample[];
 }
 
 /** Describes a chart's highest value, for its caption. */
-function peakText(texts: ChartTexts, kind: Kind, peakValue: number): string {
+function peakText(texts: ChartTexts, kind: ChartKind, peakValue: number): string {
   if (kind === 'responseTime') return texts.longest(peakValue);
   if (kind === 'load') return texts.highest(Math.round(peakValue * 100));
   return kind === 'behind' ? texts.about(peakValue) : texts.most(peakValue);
 }
 
-const isWorthDrawing = (sample: Sample, kind: Kind): boolean =>
-  kind === 'load' ? sample.load >= NOTABLE_LOAD : sample[kind] !== null;
+const isWorthDrawing = (sample: Sample, kind: ChartKind): boolean =>
+  kind === 'load' ? sample.load >= MIN_CHARTED_LOAD : sample[kind] !== null;
 
 function Chart({ texts, kind, samples }: ChartProps) {
   const drawing = useRef<SVGSVGElement>(null);
@@ -84,7 +84,8 @@ function Chart({ texts, kind, samples }: ChartProps) {
     const element = drawing.current;
     const width = Math.round(element?.parentElement?.clientWidth ?? 0);
     const points = samples.map((sample) => ({ at: sample.at, value: sample[kind] }));
-    if (element && width > 0) drawLine(element, { points, width, height: HEIGHT, now, onPick: pick });
+    if (element && width > 0)
+      drawAreaChart(element, { points, width, height: CHART_HEIGHT_PX, now, onPick: pick });
   }, [samples, kind, now, pick]);
   return (
     <figure data-chart={kind}>
@@ -100,7 +101,7 @@ export function ChartsTool() {
   const texts = useWords().charts;
   const samples = useSamples();
   const hasTerminal = useStore(({ strip }) => strip.actions.some(({ action }) => action.type === 'type'));
-  const shown = kinds.filter((kind) => samples?.some((sample) => isWorthDrawing(sample, kind)));
+  const shown = chartKinds.filter((kind) => samples?.some((sample) => isWorthDrawing(sample, kind)));
   return (
     <div className="column charts">
       <p className="muted">{samples ? (samples.length > 1 ? texts.lead : texts.early) : texts.counting}</p>

@@ -6,15 +6,15 @@ import type { CompareTexts } from '../../../i18n';
 import { failoverTime } from '../../../story/headline/failoverTime';
 import { toWholeMs } from '../../../story/state/facts';
 import { beside, controls, front, useLiveOf, useStateOf } from '../../store';
-import type { Live, RunStores } from '../../store';
+import type { LiveValues, RunStores } from '../../store';
 import { LiveText } from '../../ui/live';
 import { RunStoresContext } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { metricText } from '../story/Counters';
 import type { Metric as MetricName } from '../story/Counters';
-import { differenceText, usePair } from '../time/compared';
-import { standAt } from '../time/moves';
-import { Letter, useWorldName } from './names';
+import { differenceText, useBranchPair } from '../time/compared';
+import { pauseAt } from '../time/moves';
+import { WorldLetter, useComparedWorldName } from './names';
 import { WhyDifferent } from './WhyDifferent';
 
 const bothStores = [front, beside] as const;
@@ -23,14 +23,14 @@ const bothStores = [front, beside] as const;
  * The metrics that show what a fault has cost. They come first, because a phone's closed drawer has room for
  * only two rows.
  */
-const costs = ['unserved', 'errors', 'lost', 'atRisk'] as const;
-const others = ['unreadable', 'requests', 'redirects', 'acknowledged'] as const;
+const costMetrics = ['unserved', 'errors', 'lost', 'atRisk'] as const;
+const otherMetrics = ['unreadable', 'requests', 'redirects', 'acknowledged'] as const;
 
 /** A table cell with the live value of one metric in one of the two runs. */
-export function Metric({ of, stores }: { readonly of: MetricName; readonly stores: RunStores }) {
+export function ComparedMetricCell({ of, stores }: { readonly of: MetricName; readonly stores: RunStores }) {
   const words = useWords();
   const read = useCallback(
-    ({ totals }: Live) =>
+    ({ totals }: LiveValues) =>
       of === 'unserved' || of === 'unreadable'
         ? words.compare.seconds(toWholeMs(totals[of]))
         : metricText(words, totals, of),
@@ -49,18 +49,18 @@ export function Metric({ of, stores }: { readonly of: MetricName; readonly store
  * Returns the metrics that show what a fault has cost. Lost initial keys are added once either world has lost
  * some.
  */
-export function useCosts(): readonly MetricName[] {
+export function useCostMetrics(): readonly MetricName[] {
   const lost = [useLiveOf(front, hasLostKeys), useLiveOf(beside, hasLostKeys)];
-  return lost.includes(true) ? [...costs, 'keysLost'] : costs;
+  return lost.includes(true) ? [...costMetrics, 'keysLost'] : costMetrics;
 }
 
-const hasLostKeys = ({ totals }: Live): boolean => totals.keysLost > 0;
+const hasLostKeys = ({ totals }: LiveValues): boolean => totals.keysLost > 0;
 
 /**
  * A table cell with the duration of the first failover after `from`, the instant at which two branches
  * diverge.
  */
-function Failover({ stores, from }: { readonly stores: RunStores; readonly from: number }) {
+function FailoverTimeCell({ stores, from }: { readonly stores: RunStores; readonly from: number }) {
   const words = useWords();
   const texts = words.time;
   const time = useStateOf(stores, ({ notes }) => failoverTime(notes, from));
@@ -71,28 +71,28 @@ function Failover({ stores, from }: { readonly stores: RunStores; readonly from:
 function FirstDifference() {
   const words = useWords();
   const texts = words.time;
-  const pair = usePair();
+  const pair = useBranchPair();
   if (!pair) return null;
   return (
-    <button type="button" className="compare-parting" onClick={() => standAt(pair.parting)}>
+    <button type="button" className="compare-parting" onClick={() => pauseAt(pair.parting)}>
       {differenceText(words, texts, pair, `${stamp(pair.parting)} s`)}
     </button>
   );
 }
 
-export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
+export function ComparisonMetrics({ texts }: { readonly texts: CompareTexts }) {
   const { counters } = useWords().labels;
   const time = useWords().time;
-  const divergesAt = usePair()?.parting ?? 0;
-  const metrics = [...useCosts(), ...others];
-  const names = [useWorldName(front), useWorldName(beside)];
+  const divergesAt = useBranchPair()?.parting ?? 0;
+  const metrics = [...useCostMetrics(), ...otherMetrics];
+  const names = [useComparedWorldName(front), useComparedWorldName(beside)];
   return (
     <>
       <p className="muted compare-lead">{texts.running}</p>
       <ul className="compare-worlds">
         {bothStores.map((stores, at) => (
           <li key={at}>
-            <Letter of={stores} /> {names[at]}
+            <WorldLetter of={stores} /> {names[at]}
           </li>
         ))}
       </ul>
@@ -105,7 +105,7 @@ export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
             </th>
             {bothStores.map((stores, at) => (
               <th key={at} scope="col" className="figure">
-                <Letter of={stores} />
+                <WorldLetter of={stores} />
               </th>
             ))}
           </tr>
@@ -114,14 +114,14 @@ export function AllMetrics({ texts }: { readonly texts: CompareTexts }) {
           <tr data-figure="failover">
             <th scope="row">{time.failover}</th>
             {bothStores.map((stores, at) => (
-              <Failover key={at} stores={stores} from={divergesAt} />
+              <FailoverTimeCell key={at} stores={stores} from={divergesAt} />
             ))}
           </tr>
           {metrics.map((of) => (
             <tr key={of} data-figure={of}>
               <th scope="row">{counters[of]}</th>
               {bothStores.map((stores, at) => (
-                <Metric key={at} of={of} stores={stores} />
+                <ComparedMetricCell key={at} of={of} stores={stores} />
               ))}
             </tr>
           ))}

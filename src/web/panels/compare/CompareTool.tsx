@@ -14,16 +14,16 @@ import { varied, variantsOf } from '../../../runs/share/variants';
 import type { Variant } from '../../../runs/share/variants';
 import { controls, useStore } from '../../store';
 import type { RunInfo } from '../../store';
-import { Fold } from '../../ui/Fold';
+import { FoldableSection } from '../../ui/Fold';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { AllMetrics } from './AllMetrics';
+import { ComparisonMetrics } from './AllMetrics';
 import { openBeside } from './openBeside';
 
 const pairNames = Object.keys(pairs) as PairName[];
 
 /** Opens both presets of a suggested pair, with the current seed and version. */
-function openPair(pair: PairName, { seed, config }: RunInfo): void {
+function compareSuggestedPair(pair: PairName, { seed, config }: RunInfo): void {
   const [name, choice] = pairs[pair];
   const preset = presetNamed(name);
   const first = preset && {
@@ -32,21 +32,21 @@ function openPair(pair: PairName, { seed, config }: RunInfo): void {
     preset: name,
   };
   const other = first && otherWorld(choice, first);
-  if (first && other) controls.compare(first, { ...other, from: first.from });
+  if (first && other) controls.compareWorlds(first, { ...other, from: first.from });
 }
 
-function openVariant({ config, seed }: RunInfo, variant: Variant): void {
-  const opened = controls.opened();
+function compareWithVariant({ config, seed }: RunInfo, variant: Variant): void {
+  const opened = controls.currentOpening();
   if (opened) openBeside({ ...opened, config: varied(configAtStart(config), variant), seed, preset: null });
 }
 
-function openVersion({ config, seed }: RunInfo, version: Version): void {
-  const opened = controls.opened();
+function compareWithVersion({ config, seed }: RunInfo, version: Version): void {
+  const opened = controls.currentOpening();
   if (opened) openBeside(onVersion({ ...opened, config: configAtStart(config), seed }, version));
 }
 
-function openPreset(run: RunInfo, name: PresetName): void {
-  const opened = controls.opened();
+function compareWithPreset(run: RunInfo, name: PresetName): void {
+  const opened = controls.currentOpening();
   const other = opened && otherWorld(name, { ...opened, ...run, config: configAtStart(run.config) });
   if (other) openBeside(other);
 }
@@ -56,13 +56,13 @@ interface Props {
   readonly run: RunInfo;
 }
 
-function AnyOther({ texts, run }: Props) {
+function OtherPresetForm({ texts, run }: Props) {
   const { scenarios } = useWords();
   const names: readonly PresetName[] = presetNames.filter((name) => name !== run.preset);
   const [choice, setChoice] = useState(names[0]);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
-    if (choice) openPreset(run, choice);
+    if (choice) compareWithPreset(run, choice);
   };
   return (
     <form className="compare-other" onSubmit={submit}>
@@ -95,7 +95,7 @@ function OtherVersions({ texts, run }: Props) {
       <h3>{texts.version}</h3>
       <div className="compare-variants">
         {others.map((version) => (
-          <button key={version} type="button" onClick={() => openVersion(run, version)}>
+          <button key={version} type="button" onClick={() => compareWithVersion(run, version)}>
             {versionName(version)}
           </button>
         ))}
@@ -104,7 +104,7 @@ function OtherVersions({ texts, run }: Props) {
   );
 }
 
-function Changed({ texts, run }: Props) {
+function VariantChoices({ texts, run }: Props) {
   return (
     <>
       <section>
@@ -112,15 +112,15 @@ function Changed({ texts, run }: Props) {
         <p className="muted">{texts.settingHelp}</p>
         <div className="compare-variants">
           {variantsOf(configAtStart(run.config)).map((variant) => (
-            <button key={variant} type="button" onClick={() => openVariant(run, variant)}>
+            <button key={variant} type="button" onClick={() => compareWithVariant(run, variant)}>
               {texts.variants[variant]}
             </button>
           ))}
         </div>
       </section>
-      <Fold id="compare others" name={texts.others}>
-        {() => <AnyOther texts={texts} run={run} />}
-      </Fold>
+      <FoldableSection id="compare others" name={texts.others}>
+        {() => <OtherPresetForm texts={texts} run={run} />}
+      </FoldableSection>
     </>
   );
 }
@@ -129,7 +129,7 @@ function Changed({ texts, run }: Props) {
  * Lists the worlds that can be compared. The lab gets only the suggested pairs, because it has no settings to
  * change and its shell commands run nowhere else.
  */
-function Choice({ texts, run }: Props) {
+function ComparisonChoices({ texts, run }: Props) {
   const isServed = useIsServed();
   return (
     <>
@@ -138,20 +138,20 @@ function Choice({ texts, run }: Props) {
       <ul className="compare-pairs">
         {pairNames.map((pair) => (
           <li key={pair}>
-            <button type="button" onClick={() => openPair(pair, run)}>
+            <button type="button" onClick={() => compareSuggestedPair(pair, run)}>
               <strong>{texts.pairs[pair].title}</strong>
               <span>{texts.pairs[pair].text}</span>
             </button>
           </li>
         ))}
       </ul>
-      {!run.config.lab && <Changed texts={texts} run={run} />}
+      {!run.config.lab && <VariantChoices texts={texts} run={run} />}
     </>
   );
 }
 
 /** Scrolls the panel to the top when the tool switches between the choices and the metrics. */
-const toTop = (tool: HTMLElement | null): void => tool?.closest('.panel')?.scrollTo(0, 0);
+const scrollPanelToTop = (tool: HTMLElement | null): void => tool?.closest('.panel')?.scrollTo(0, 0);
 
 export function CompareTool() {
   const texts = useWords().compare;
@@ -159,8 +159,8 @@ export function CompareTool() {
   const comparing = useStore((state) => state.comparing);
   if (!run) return null;
   return (
-    <div key={String(comparing)} ref={toTop} className="column compare-tool">
-      {comparing ? <AllMetrics texts={texts} /> : <Choice texts={texts} run={run} />}
+    <div key={String(comparing)} ref={scrollPanelToTop} className="column compare-tool">
+      {comparing ? <ComparisonMetrics texts={texts} /> : <ComparisonChoices texts={texts} run={run} />}
     </div>
   );
 }

@@ -6,41 +6,41 @@ import { chooseRun, useChosenRun } from '../../store/chosenRun';
 import { RunStoresContext } from '../../ui/runStores';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
-import { Metric, useCosts } from './AllMetrics';
-import { Letter, useWorldName } from './names';
+import { ComparedMetricCell, useCostMetrics } from './AllMetrics';
+import { WorldLetter, useComparedWorldName } from './names';
 import { WhyDifferent } from './WhyDifferent';
 
 const bothStores = [front, beside] as const;
 
 /** The heading with the name of world A, the page's main world. It is shown only during a comparison. */
-export function FrontName() {
-  return <WorldName stores={front} />;
+export function MainWorldHeading() {
+  return <WorldHeading stores={front} />;
 }
 
-function WorldName({ stores }: { readonly stores: RunStores }) {
+function WorldHeading({ stores }: { readonly stores: RunStores }) {
   return (
     <h2 className="world-name">
-      <Letter of={stores} /> {useWorldName(stores)}
+      <WorldLetter of={stores} /> {useComparedWorldName(stores)}
     </h2>
   );
 }
 
 /** The scene of world B. It offers no actions. */
-export function OtherScene() {
+export function ComparedScene() {
   return (
     <RunStoresContext value={beside}>
-      <section className="other-pane" aria-label={useWorldName(beside)}>
-        <Scene fallen={[]} name={<WorldName stores={beside} />} acts={false} />
+      <section className="other-pane" aria-label={useComparedWorldName(beside)}>
+        <Scene fallen={[]} name={<WorldHeading stores={beside} />} acts={false} />
       </section>
     </RunStoresContext>
   );
 }
 
 /** A short table of the main metrics of both worlds. It replaces the counters of a single world. */
-export function MetricsOfBoth() {
+export function ComparisonSummary() {
   const { counters } = useWords().labels;
   const texts = useWords().compare;
-  const shown = useCosts();
+  const shown = useCostMetrics();
   return (
     <div className="both">
       <table aria-label={texts.metrics}>
@@ -60,10 +60,10 @@ export function MetricsOfBoth() {
           {bothStores.map((stores, at) => (
             <tr key={at}>
               <th scope="row">
-                <Letter of={stores} />
+                <WorldLetter of={stores} />
               </th>
               {shown.map((of) => (
-                <Metric key={of} of={of} stores={stores} />
+                <ComparedMetricCell key={of} of={of} stores={stores} />
               ))}
             </tr>
           ))}
@@ -81,17 +81,17 @@ export function MetricsOfBoth() {
  * Radio buttons that choose which of the two worlds the story shows. With `isTerminal`, they choose whose
  * replies the terminal shows.
  */
-export function WhoseStory({ isTerminal = false }: { readonly isTerminal?: boolean }) {
+export function ComparedRunSwitch({ isTerminal = false }: { readonly isTerminal?: boolean }) {
   const stores = useChosenRun();
   const { compare: texts, terminal } = useWords();
-  const names = [useWorldName(front), useWorldName(beside)];
+  const names = [useComparedWorldName(front), useComparedWorldName(beside)];
   return (
     <fieldset className="whose">
       {isTerminal ? <legend>{terminal.whose}</legend> : <legend className="unseen">{texts.whose}</legend>}
       {bothStores.map((each, at) => (
         <label key={at} data-chosen={each === stores}>
           <input type="radio" name="whose" checked={each === stores} onChange={() => chooseRun(each)} />
-          <Letter of={each} /> <span className="whose-name">{names[at]}</span>
+          <WorldLetter of={each} /> <span className="whose-name">{names[at]}</span>
         </label>
       ))}
     </fieldset>

@@ -14,13 +14,13 @@ import { actionText } from '../time/actionText';
 import { useBranchName } from '../time/compared';
 import { worldName } from '../worlds/world';
 
-const timeouts = ['cluster-node-timeout', 'down-after-milliseconds'] as const;
+const timeoutSettings = ['cluster-node-timeout', 'down-after-milliseconds'] as const;
 
 /**
  * Returns the display name of one of the two compared worlds. If their versions differ, the name starts with
  * the version. If only their planned upgrades differ, it starts with "current → target".
  */
-export function useWorldName(stores: RunStores): string {
+export function useComparedWorldName(stores: RunStores): string {
   const versionsA = useStateOf(front, versionsOfRun);
   const versionsB = useStateOf(beside, versionsOfRun);
   const name = useNameWithoutVersion(stores);
@@ -64,7 +64,7 @@ function useNameByAction(stores: RunStores): string | null {
  * Returns the one or two settings in which the second configuration differs, written as in redis.conf. Null
  * if it differs in more, or in anything that the Settings tab does not have.
  */
-function settingBetween(first: Config, second: Config): string | null {
+function describeChangedSettings(first: Config, second: Config): string | null {
   const flat = ({ parameters, connections: _, ...fields }: Config): Record<string, unknown> => ({
     ...fields,
     ...parameters,
@@ -91,7 +91,7 @@ function useNameWithoutVersion(stores: RunStores): string {
   const variant = stores === beside && runA && runB ? variantBetween(runA.config, runB.config) : null;
   // A pasted deployment can have any timeout, so each side is named by its own.
   const isPasted = runA && runB && runA.config.servers.length > 0 && runB.config.servers.length > 0;
-  const timeout = isPasted && timeouts.find((name) => runA.config[name] !== runB.config[name]);
+  const timeout = isPasted && timeoutSettings.find((name) => runA.config[name] !== runB.config[name]);
   if (timeout)
     return (
       branch ??
@@ -100,12 +100,14 @@ function useNameWithoutVersion(stores: RunStores): string {
   const haveSameName = worldName(words, runA) === worldName(words, runB);
   const name =
     (haveSameName ? byAction : null) ??
-    (stores === beside && runA && runB?.preset === null ? settingBetween(runA.config, runB.config) : null) ??
+    (stores === beside && runA && runB?.preset === null
+      ? describeChangedSettings(runA.config, runB.config)
+      : null) ??
     worldName(words, stores === front ? runA : runB);
   return branch ?? (variant ? texts.variants[variant] : name);
 }
 
 /** The badge "A" for the main world, or "B" for the compared one. */
-export const Letter = ({ of }: { readonly of: RunStores }) => (
+export const WorldLetter = ({ of }: { readonly of: RunStores }) => (
   <span className="world-letter">{of === front ? 'A' : 'B'}</span>
 );

@@ -1,10 +1,10 @@
 // Opens a second world with the same actions as the first.
 import type { Action } from '../../../engine/record';
 import { versionOfWorld } from '../../../runs/share/compared';
-import { translated } from '../../../story/offers/translation';
+import { translateAction } from '../../../story/offers/translation';
 import { controls, front, useStore } from '../../store';
 import type { Opening } from '../../store';
-import { ownActions } from '../time/actionText';
+import { filterUserActions } from '../time/actionText';
 
 /**
  * Starts a comparison with `other`, and repeats the user's actions in it, translated to its version.
@@ -14,14 +14,14 @@ export function openBeside(other: Opening, isRepeated: (action: Action) => boole
   const { strip, branches } = useStore.getState();
   const mainCluster = controls.clusterIn(front);
   const version = versionOfWorld(other);
-  const repeated = ownActions(branches, strip.actions)
+  const repeated = filterUserActions(branches, strip.actions)
     .filter(({ action }) => isRepeated(action))
     .map((timed) => {
       if (!mainCluster || mainCluster.version === version) return timed;
       const servers = mainCluster.servers.map((node) => ({ ...node, version }));
       return {
         ...timed,
-        action: translated(timed.action, mainCluster, { version, servers, notes: [] }, timed.at),
+        action: translateAction(timed.action, mainCluster, { version, servers, notes: [] }, timed.at),
       };
     });
   const timeline = [...other.timeline, ...repeated].toSorted((a, b) => a.at - b.at);

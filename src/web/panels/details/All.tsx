@@ -1,22 +1,22 @@
 // The Details panel when nothing is selected: tables of all nodes and clients, and the actions for the whole
 // world.
-import { WorldForms } from '../network/forms';
+import { WorldFormSections } from '../network/forms';
 import { isClientName, isWorkloadName } from '../../../engine/names';
 import { controls } from '../../store';
-import { Offers } from '../act/OfferList';
-import { Said } from '../act/Said';
+import { OfferList } from '../act/OfferList';
+import { CommandLog } from '../act/Said';
 import { useRunState, useRunLive } from '../../ui/runStores';
-import { useHasPrograms } from '../../ui/served';
-import { Programs } from '../served/Programs';
+import { useHasRealClients } from '../../ui/served';
+import { ProgramList } from '../served/Programs';
 import { useWords } from '../../ui/words';
-import { BeliefsPart } from './Beliefs';
+import { BeliefsSection } from './Beliefs';
 import { NodeTable } from './NodeTable';
-import { Section } from './Section';
-import { WirePart } from './WireSection';
+import { FoldedDetailsSection } from './Section';
+import { WireSection } from './WireSection';
 
-function Clients() {
+function ClientTable() {
   const { details: texts, number, labels } = useWords();
-  const hasPrograms = useHasPrograms();
+  const hasPrograms = useHasRealClients();
   // When real programs are connected, the page's own connections are hidden, because they would look like the
   // programs'.
   const clients = useRunLive((live) => live.clients).filter(
@@ -53,25 +53,25 @@ function Clients() {
   );
 }
 
-export function All() {
+export function WorldDetails() {
   const deployment = useRunState((state) => state.run?.config.deployment);
-  const hasPrograms = useHasPrograms();
+  const hasPrograms = useHasRealClients();
   const hasBeliefs = deployment === 'cluster' || deployment === 'sentinel';
   return (
     <>
       <NodeTable />
-      {hasPrograms && <Programs />}
-      <Clients />
+      {hasPrograms && <ProgramList />}
+      <ClientTable />
       <div className="details-acting">
-        <Said />
-        <Section name="offers" open>
-          {() => <Offers />}
-        </Section>
+        <CommandLog />
+        <FoldedDetailsSection name="offers" open>
+          {() => <OfferList />}
+        </FoldedDetailsSection>
       </div>
       <div>
-        <WorldForms />
-        {hasBeliefs && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
-        <Section name="wire">{() => <WirePart of={[]} />}</Section>
+        <WorldFormSections />
+        {hasBeliefs && <FoldedDetailsSection name="beliefs">{() => <BeliefsSection />}</FoldedDetailsSection>}
+        <FoldedDetailsSection name="wire">{() => <WireSection of={[]} />}</FoldedDetailsSection>
       </div>
     </>
   );

@@ -1,27 +1,33 @@
 // The Beliefs section of the Details panel: a matrix of which process suspects which, and the facts on which
 // running processes disagree.
 import { slotsText } from '../../../i18n';
-import type { Dispute, Held } from '../../store';
+import type { Dispute, HealthOpinion } from '../../store';
 import { useWords } from '../../ui/words';
 import { useDisputes } from './disputes';
-import { Scrolling } from './Scrolling';
+import { ScrollRegion } from './Scrolling';
 
 /** The most columns that fit in the matrix. With more nodes, only the suspected ones get a column. */
-const MOST_COLUMNS = 8;
+const MAX_MATRIX_COLUMNS = 8;
 /** The most processes that are listed for one opinion. The rest are counted. */
-const MOST_NAMES = 8;
+const MAX_LISTED_NAMES = 8;
 
-const isCalm = (held: Held): boolean => held === 'ok' || held === 'myself';
+const isUnsuspected = (held: HealthOpinion): boolean => held === 'ok' || held === 'myself';
 
-function Matrix({ about, rows }: { readonly about: readonly string[]; readonly rows: Rows }) {
+function SuspicionMatrix({
+  about,
+  rows,
+}: {
+  readonly about: readonly string[];
+  readonly rows: SuspicionRows;
+}) {
   const { beliefs: texts } = useWords().details;
-  const suspected = about.map((_, at) => rows.some(({ holds }) => !isCalm(holds[at] ?? 'ok')));
+  const suspected = about.map((_, at) => rows.some(({ holds }) => !isUnsuspected(holds[at] ?? 'ok')));
   if (!suspected.includes(true)) return <p className="muted">{texts.nobodySuspects}</p>;
   const columns = about.flatMap((name, at) =>
-    about.length <= MOST_COLUMNS || suspected[at] ? [[name, at] as const] : [],
+    about.length <= MAX_MATRIX_COLUMNS || suspected[at] ? [[name, at] as const] : [],
   );
   return (
-    <Scrolling className="details-table details-matrix" label={texts.matrix}>
+    <ScrollRegion className="details-table details-matrix" label={texts.matrix}>
       <table>
         <thead>
           <tr>
@@ -46,17 +52,17 @@ function Matrix({ about, rows }: { readonly about: readonly string[]; readonly r
           ))}
         </tbody>
       </table>
-    </Scrolling>
+    </ScrollRegion>
   );
 }
-type Rows = readonly { readonly by: string; readonly holds: readonly Held[] }[];
+type SuspicionRows = readonly { readonly by: string; readonly holds: readonly HealthOpinion[] }[];
 
 /** One disputed fact, with each opinion and the processes that hold it. */
-function Differing({ dispute: { topic, about, says } }: { readonly dispute: Dispute }) {
+function DisputeItem({ dispute: { topic, about, says } }: { readonly dispute: Dispute }) {
   const words = useWords();
   const { beliefs: texts } = words.details;
   const describeOpinion = (what: string): string => {
-    if (topic === 'state') return texts.states[what as Held] ?? what;
+    if (topic === 'state') return texts.states[what as HealthOpinion] ?? what;
     if (topic === 'slots') return what || texts.nobody;
     if (topic !== 'role') return what;
     const [role = '', master = ''] = what.split(' ');
@@ -67,8 +73,8 @@ function Differing({ dispute: { topic, about, says } }: { readonly dispute: Disp
         : what;
   };
   const listNames = (by: readonly string[]): string =>
-    by.length > MOST_NAMES
-      ? `${by.slice(0, MOST_NAMES).join(', ')} +${by.length - MOST_NAMES}`
+    by.length > MAX_LISTED_NAMES
+      ? `${by.slice(0, MAX_LISTED_NAMES).join(', ')} +${by.length - MAX_LISTED_NAMES}`
       : by.join(', ');
   return (
     <li data-topic={topic} data-about={about}>
@@ -84,19 +90,19 @@ function Differing({ dispute: { topic, about, says } }: { readonly dispute: Disp
   );
 }
 
-export function BeliefsPart() {
+export function BeliefsSection() {
   const { beliefs: texts } = useWords().details;
   const answer = useDisputes();
   if (!answer) return null;
   const { about, suspicions, disputes } = answer;
   return (
     <>
-      <Matrix about={about} rows={suspicions} />
+      <SuspicionMatrix about={about} rows={suspicions} />
       <h4>{texts.disputes}</h4>
       {disputes.length === 0 && <p className="muted">{texts.agree}</p>}
       <ul className="details-disputes">
         {disputes.map((dispute) => (
-          <Differing key={`${dispute.topic} ${dispute.about}`} dispute={dispute} />
+          <DisputeItem key={`${dispute.topic} ${dispute.about}`} dispute={dispute} />
         ))}
       </ul>
     </>

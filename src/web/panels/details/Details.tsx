@@ -2,38 +2,38 @@
 // is selected.
 import type { ReactNode } from 'react';
 import { nodeByName } from '../../store';
-import { readPicked, readSlots } from '../../../story/state/picked';
-import { subjectOf } from '../../../story/headline/details';
+import { parseLinkOrMessage, parseSlotSelection } from '../../../story/state/picked';
+import { detailsTargetOf } from '../../../story/headline/details';
 import { useRunState } from '../../ui/runStores';
-import { All } from './All';
-import { Back } from './Back';
-import { OneClient } from './OneClient';
-import { OneLink } from './OneLink';
-import { OneMessage } from './OneMessage';
-import { OneNode } from './OneNode';
-import { OneStretch } from './OneStretch';
+import { WorldDetails } from './All';
+import { DetailsBackButton } from './Back';
+import { SelectedClientDetails } from './OneClient';
+import { LinkDetails } from './OneLink';
+import { MessageDetails } from './OneMessage';
+import { NodeDetails } from './OneNode';
+import { SlotRangeDetails } from './OneStretch';
 
 export function Details() {
-  const node = useRunState((state) => nodeByName(state, subjectOf(state)));
+  const node = useRunState((state) => nodeByName(state, detailsTargetOf(state)));
   const run = useRunState((state) => state.run?.number);
-  const selection = useRunState(subjectOf) ?? '';
+  const selection = useRunState(detailsTargetOf) ?? '';
   const isClient = useRunState(
     (state) => /^[cw]\d/.test(selection) && state.run?.processes.includes(selection),
   );
-  const linkOrMessage = readPicked(selection);
-  const slots = readSlots(selection);
+  const linkOrMessage = parseLinkOrMessage(selection);
+  const slots = parseSlotSelection(selection);
   const key = `${run} ${selection}`;
   const renderSelection = (): ReactNode => {
-    if (node) return <OneNode key={key} node={node} />;
-    if (slots) return <OneStretch key={key} slots={slots} />;
+    if (node) return <NodeDetails key={key} node={node} />;
+    if (slots) return <SlotRangeDetails key={key} slots={slots} />;
     if (linkOrMessage && linkOrMessage.arrivesAt !== null)
-      return <OneMessage key={key} {...linkOrMessage} arrivesAt={linkOrMessage.arrivesAt} />;
-    if (linkOrMessage) return <OneLink key={key} ends={[linkOrMessage.from, linkOrMessage.to]} />;
-    return isClient ? <OneClient key={key} name={selection} /> : <All />;
+      return <MessageDetails key={key} {...linkOrMessage} arrivesAt={linkOrMessage.arrivesAt} />;
+    if (linkOrMessage) return <LinkDetails key={key} ends={[linkOrMessage.from, linkOrMessage.to]} />;
+    return isClient ? <SelectedClientDetails key={key} name={selection} /> : <WorldDetails />;
   };
   return (
     <div className="column details">
-      <Back selection={selection} />
+      <DetailsBackButton selection={selection} />
       {renderSelection()}
     </div>
   );

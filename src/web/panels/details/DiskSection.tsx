@@ -1,15 +1,15 @@
 // The Disk section of a server's details: its RDB and AOF files, and how many keys would survive a kill or a
 // power loss now.
 import { stamp } from '../../../i18n';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useWords } from '../../ui/words';
-import { Changing } from './changed';
+import { ChangeHighlight } from './changed';
 import { ReportLines } from './ReportSection';
 
-export function Disk({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
+export function DiskSection({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
   const { number } = useWords();
   const { disk: texts } = useWords().details;
-  const disk = useLook({ kind: 'disk', name });
+  const disk = useQuery({ kind: 'disk', name });
   if (!disk) return null;
   const { rdb, aof, child, inMemory, afterKill, afterOutage } = disk;
   const pairs: readonly (readonly [string, string])[] = [
@@ -34,7 +34,7 @@ export function Disk({ name, slotted }: { readonly name: string; readonly slotte
           <div key={term}>
             <dt>{term}</dt>
             <dd>
-              <Changing value={value} />
+              <ChangeHighlight value={value} />
             </dd>
           </div>
         ))}

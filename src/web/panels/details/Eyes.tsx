@@ -4,17 +4,17 @@
 import { useEffect, useRef } from 'react';
 import { controls } from '../../store';
 import type { RunStores } from '../../store';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useRunState, useRunStores } from '../../ui/runStores';
-import { asBelieved } from './believed';
+import { toBelievedFrame } from './believed';
 import { useDisputes } from './disputes';
 import { useWords } from '../../ui/words';
 
-const LOOK_EVERY_MS = 200;
+const BELIEFS_POLL_MS = 200;
 
 /** Polls the beliefs of the process `as`, and puts them into the store whenever they change. */
-function useBelief(as: string, stores: RunStores): void {
-  const beliefs = useLook({ kind: 'beliefs', as }, LOOK_EVERY_MS);
+function useBeliefsInStore(as: string, stores: RunStores): void {
+  const beliefs = useQuery({ kind: 'beliefs', as }, BELIEFS_POLL_MS);
   const run = useRunState((state) => state.run);
   const storedJson = useRef('');
   useEffect(() => {
@@ -23,15 +23,15 @@ function useBelief(as: string, stores: RunStores): void {
     const json = JSON.stringify(withoutTime);
     if (json === storedJson.current && stores.state.getState().belief) return;
     storedJson.current = json;
-    controls.believe({ belief: asBelieved(beliefs, run.processes.length) }, stores);
+    controls.setBeliefs({ belief: toBelievedFrame(beliefs, run.processes.length) }, stores);
   }, [beliefs, stores, run]);
-  useEffect(() => () => controls.believe({ belief: null }, stores), [stores]);
+  useEffect(() => () => controls.setBeliefs({ belief: null }, stores), [stores]);
 }
 
-function Chip({ as }: { readonly as: string }) {
+function BannerContent({ as }: { readonly as: string }) {
   const stores = useRunStores();
   const texts = useWords().details.beliefs;
-  useBelief(as, stores);
+  useBeliefsInStore(as, stores);
   const disputes = useDisputes();
   return (
     <div className="eyes" data-as={as}>
@@ -39,14 +39,14 @@ function Chip({ as }: { readonly as: string }) {
         <strong>{texts.asSeen(as)}</strong>
         {disputes && disputes.disputes.length > 0 && <span> · {texts.differ(disputes.disputes.length)}</span>}
       </p>
-      <button type="button" onClick={() => controls.seeAs(null, stores)}>
+      <button type="button" onClick={() => controls.showBeliefsOf(null, stores)}>
         {texts.leave} <kbd>Esc</kbd>
       </button>
     </div>
   );
 }
 
-export function Eyes() {
+export function BeliefsBanner() {
   const as = useRunState((state) => state.as);
-  return as === null ? null : <Chip key={as} as={as} />;
+  return as === null ? null : <BannerContent key={as} as={as} />;
 }

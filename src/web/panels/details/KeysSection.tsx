@@ -4,9 +4,9 @@ import { useState } from 'react';
 import { printable, quotable } from '../../../runs/rediscli/printable';
 import type { KeysPage, SeenKey } from '../../store';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useWords } from '../../ui/words';
-import { Scrolling } from './Scrolling';
+import { ScrollRegion } from './Scrolling';
 
 interface TableProps {
   readonly rows: readonly SeenKey[];
@@ -14,7 +14,7 @@ interface TableProps {
   readonly label: string;
 }
 
-function Row({ row, slotted }: { readonly row: SeenKey; readonly slotted: boolean }) {
+function KeyRow({ row, slotted }: { readonly row: SeenKey; readonly slotted: boolean }) {
   const words = useWords();
   const { keys: texts, facts } = words.details;
   const size = words.number(row.length);
@@ -39,11 +39,11 @@ function Row({ row, slotted }: { readonly row: SeenKey; readonly slotted: boolea
   );
 }
 
-function Table({ rows, slotted, label }: TableProps) {
+function KeyTable({ rows, slotted, label }: TableProps) {
   const { keys: texts } = useWords().details;
   const columns = (['key', 'type', 'slot', 'ttl'] as const).filter((column) => slotted || column !== 'slot');
   return (
-    <Scrolling className="details-table" label={label}>
+    <ScrollRegion className="details-table" label={label}>
       <table>
         <thead>
           <tr>
@@ -55,19 +55,19 @@ function Table({ rows, slotted, label }: TableProps) {
           </tr>
         </thead>
         {rows.map((row) => (
-          <Row key={row.key} row={row} slotted={slotted} />
+          <KeyRow key={row.key} row={row} slotted={slotted} />
         ))}
       </table>
-    </Scrolling>
+    </ScrollRegion>
   );
 }
 
-interface TurningProps {
+interface PaginationProps {
   readonly keysPage: KeysPage;
   readonly onPage: (page: number) => void;
 }
 
-function Turning({ keysPage: { page, pages }, onPage }: TurningProps) {
+function Pagination({ keysPage: { page, pages }, onPage }: PaginationProps) {
   const { keys: texts } = useWords().details;
   return (
     <div className="details-tools">
@@ -87,13 +87,13 @@ function Turning({ keysPage: { page, pages }, onPage }: TurningProps) {
   );
 }
 
-export function Keys({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
+export function KeysSection({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
   const words = useWords();
   const { keys: texts } = words.details;
   const [match, setMatch] = useState('*');
   const [page, setPage] = useState(0);
   const [db, setDb] = useState(0);
-  const keysPage = useLook({ kind: 'keys', name, db, match: toBytes(match), page });
+  const keysPage = useQuery({ kind: 'keys', name, db, match: toBytes(match), page });
   const databases = [...new Set([0, db, ...(keysPage?.databases ?? [])])].sort((a, b) => a - b);
   const changePattern = (pattern: string) => {
     setMatch(pattern);
@@ -120,9 +120,9 @@ export function Keys({ name, slotted }: { readonly name: string; readonly slotte
       </div>
       {keysPage?.count === 0 && <p className="muted">{texts.none}</p>}
       {keysPage && keysPage.count > 0 && (
-        <Table rows={keysPage.rows} slotted={slotted} label={`${name} ${texts.match} ${match}`} />
+        <KeyTable rows={keysPage.rows} slotted={slotted} label={`${name} ${texts.match} ${match}`} />
       )}
-      {keysPage && keysPage.pages > 1 && <Turning keysPage={keysPage} onPage={setPage} />}
+      {keysPage && keysPage.pages > 1 && <Pagination keysPage={keysPage} onPage={setPage} />}
     </>
   );
 }

@@ -1,12 +1,12 @@
 // The Log section of a node's details: the log lines of a server or sentinel, as Redis writes them. It stays
 // scrolled to the newest line.
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useWords } from '../../ui/words';
-import { Scrolling } from './Scrolling';
+import { ScrollRegion } from './Scrolling';
 
-export function Log({ name }: { readonly name: string }) {
+export function LogSection({ name }: { readonly name: string }) {
   const { log: texts, sections } = useWords().details;
-  const log = useLook({ kind: 'log', name });
+  const log = useQuery({ kind: 'log', name });
   if (!log) return null;
   const { lines, total } = log;
   if (total === 0) return <p className="muted">{texts.empty}</p>;
@@ -14,13 +14,13 @@ export function Log({ name }: { readonly name: string }) {
   return (
     <>
       {dropped > 0 && <p className="muted">{texts.newest(lines.length)}</p>}
-      <Scrolling className="details-report details-log" label={`${name} ${sections.log}`}>
+      <ScrollRegion className="details-report details-log" label={`${name} ${sections.log}`}>
         <div>
           {lines.map((line, at) => (
             <span key={`${dropped + at} ${line}`}>{line}</span>
           ))}
         </div>
-      </Scrolling>
+      </ScrollRegion>
     </>
   );
 }

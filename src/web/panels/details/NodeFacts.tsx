@@ -6,14 +6,14 @@ import type { ReactNode } from 'react';
 import { versionName } from '../../../engine/versions';
 import { percentOf, slotsText, stamp } from '../../../i18n';
 import type { TermId } from '../../../i18n';
-import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
+import type { NodeView, LatestFrame, SentinelView, ServerView } from '../../store';
 import { isServer } from '../../../story/state/servers';
-import { keysIn, lagText, memoryIn, offsetIn } from './metrics';
-import { LatestText } from '../../ui/live';
+import { keyCountInFrame, lagText, memoryInFrame, offsetInFrame } from './metrics';
+import { PerFrameText } from '../../ui/live';
 import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
-import { Changing } from './changed';
+import { ChangeHighlight } from './changed';
 
 interface FactProps {
   readonly name: string;
@@ -22,10 +22,10 @@ interface FactProps {
 }
 
 /** Returns the children as plain text, so that changes can be detected. Null if they contain an element. */
-function textOf(children: ReactNode): string | null {
+function plainTextOf(children: ReactNode): string | null {
   if (typeof children === 'string' || typeof children === 'number') return String(children);
   if (!Array.isArray(children)) return null;
-  const parts = children.map((part: ReactNode) => (part === null || part === false ? '' : textOf(part)));
+  const parts = children.map((part: ReactNode) => (part === null || part === false ? '' : plainTextOf(part)));
   return parts.includes(null) ? null : parts.join('');
 }
 
@@ -34,17 +34,17 @@ function Fact({ name, term, children }: FactProps) {
     <div>
       <dt>{term ? <TermButton id={term}>{name}</TermButton> : name}</dt>
       <dd>
-        {textOf(children) === null ? (
+        {plainTextOf(children) === null ? (
           children
         ) : (
-          <Changing value={textOf(children) ?? ''}>{children}</Changing>
+          <ChangeHighlight value={plainTextOf(children) ?? ''}>{children}</ChangeHighlight>
         )}
       </dd>
     </div>
   );
 }
 
-function WatchFacts({ watch }: { readonly watch: SentinelView }) {
+function SentinelFacts({ watch }: { readonly watch: SentinelView }) {
   const { slotless } = useWords();
   const { labels } = slotless;
   const { verdicts, vote, failover, follows, currentEpoch, tilt, quorum } = watch;
@@ -78,20 +78,23 @@ function WatchFacts({ watch }: { readonly watch: SentinelView }) {
 const MB = 1024 * 1024;
 
 /** Returns functions that format a server's offset, key count, lag and memory from the latest frame. */
-function useMetrics(node: ServerView) {
+function useMetricFormatters(node: ServerView) {
   const words = useWords();
   const { facts } = words.details;
   return {
-    offset: useCallback((latest: Latest) => words.number(offsetIn(latest, node)), [node, words]),
-    keys: useCallback((latest: Latest) => words.number(keysIn(latest, node)), [node, words]),
-    lag: useCallback((latest: Latest) => lagText(words, facts, latest, node), [facts, node, words]),
-    memory: useCallback((latest: Latest) => `${words.number(memoryIn(latest, node) / MB)} MB`, [node, words]),
+    offset: useCallback((latest: LatestFrame) => words.number(offsetInFrame(latest, node)), [node, words]),
+    keys: useCallback((latest: LatestFrame) => words.number(keyCountInFrame(latest, node)), [node, words]),
+    lag: useCallback((latest: LatestFrame) => lagText(words, facts, latest, node), [facts, node, words]),
+    memory: useCallback(
+      (latest: LatestFrame) => `${words.number(memoryInFrame(latest, node) / MB)} MB`,
+      [node, words],
+    ),
   };
 }
 
 function ServerFacts({ node }: { readonly node: ServerView }) {
   const { facts: labels, slots } = useWords().details;
-  const { keys, lag } = useMetrics(node);
+  const { keys, lag } = useMetricFormatters(node);
   const nodes = useRunState((state) => state.nodes);
   const replicas = nodes.flatMap((other) =>
     other.role === 'replica' && other.master === node.name ? other.name : [],
@@ -100,7 +103,7 @@ function ServerFacts({ node }: { readonly node: ServerView }) {
     <>
       {node.master !== null && (
         <Fact name={labels.lag} term="lag">
-          <LatestText read={lag} />
+          <PerFrameText read={lag} />
         </Fact>
       )}
       {node.role === 'master' && replicas.length > 0 && (
@@ -109,7 +112,7 @@ function ServerFacts({ node }: { readonly node: ServerView }) {
         </Fact>
       )}
       <Fact name={labels.keys}>
-        <LatestText read={keys} />
+        <PerFrameText read={keys} />
       </Fact>
     </>
   );
@@ -124,7 +127,7 @@ export function NodeFacts({ node }: { readonly node: NodeView }) {
     <dl className="facts">
       {state !== 'up' && state !== 'dead' && (
         <Fact name={labels.state}>
-          <Changing value={words.stateOf(node)} />
+          <ChangeHighlight value={words.stateOf(node)} />
         </Fact>
       )}
       {suspectedBy.length > 0 && (
@@ -176,13 +179,13 @@ function ClusterFacts({ node }: { readonly node: ServerView }) {
 function ReplicationFacts({ node }: { readonly node: ServerView }) {
   const words = useWords();
   const { facts: labels } = words.details;
-  const { offset, memory } = useMetrics(node);
+  const { offset, memory } = useMetricFormatters(node);
   const slotted = useRunState((state) => state.run?.config.deployment === 'cluster');
   const link = node.linkUp ? labels.linkUp : labels.linkDown;
   return (
     <>
       <Fact name={labels.offset} term="offset">
-        <LatestText read={offset} />
+        <PerFrameText read={offset} />
       </Fact>
       {node.master !== null && (
         <>
@@ -198,7 +201,7 @@ function ReplicationFacts({ node }: { readonly node: ServerView }) {
         <ClusterFacts node={node} />
       ) : (
         <Fact name={words.slotless.labels.memory}>
-          <LatestText read={memory} />
+          <PerFrameText read={memory} />
         </Fact>
       )}
     </>
@@ -206,7 +209,7 @@ function ReplicationFacts({ node }: { readonly node: ServerView }) {
 }
 
 /** The remaining facts of a node, for the collapsed section. */
-export function MoreFacts({ node }: { readonly node: NodeView }) {
+export function MoreNodeFacts({ node }: { readonly node: NodeView }) {
   const words = useWords();
   const { facts: labels } = words.details;
   return (
@@ -221,7 +224,7 @@ export function MoreFacts({ node }: { readonly node: NodeView }) {
       {isServer(node) ? (
         <ReplicationFacts node={node} />
       ) : (
-        node.process !== 'dead' && <WatchFacts watch={node} />
+        node.process !== 'dead' && <SentinelFacts watch={node} />
       )}
       <Fact name={labels.id}>
         <code className="node-id">{node.id}</code>

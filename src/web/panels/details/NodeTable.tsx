@@ -1,35 +1,38 @@
 // The table of all nodes, with the same facts as the stage. A wider panel shows more columns.
 import { memo, useCallback } from 'react';
 import { controls } from '../../store';
-import type { NodeView, Latest, SentinelView, ServerView } from '../../store';
+import type { NodeView, LatestFrame, SentinelView, ServerView } from '../../store';
 import { hasSlots, isSentinel, isServer } from '../../../story/state/servers';
-import { LatestText } from '../../ui/live';
+import { PerFrameText } from '../../ui/live';
 import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
-import { lagText, offsetIn } from './metrics';
+import { lagText, offsetInFrame } from './metrics';
 
-const useSlotted = (): boolean => useRunState((state) => state.run?.config.deployment === 'cluster');
+const useIsCluster = (): boolean => useRunState((state) => state.run?.config.deployment === 'cluster');
 
 /** Lists the servers that a sentinel considers down, and TILT if it is in that mode. */
-const heldBy = ({ verdicts, tilt }: SentinelView): string =>
+const formatVerdicts = ({ verdicts, tilt }: SentinelView): string =>
   [
     ...verdicts.map(({ about, odown }) => `${about} ${odown ? 'odown' : 'sdown'}`),
     ...(tilt ? ['TILT'] : []),
   ].join(', ') || '–';
 
-function Metrics({ node }: { readonly node: ServerView }) {
+function OffsetAndLagCells({ node }: { readonly node: ServerView }) {
   const words = useWords();
   const { facts } = words.details;
-  const offset = useCallback((latest: Latest) => words.number(offsetIn(latest, node)), [words, node]);
-  const lag = useCallback((latest: Latest) => lagText(words, facts, latest, node), [words, facts, node]);
+  const offset = useCallback(
+    (latest: LatestFrame) => words.number(offsetInFrame(latest, node)),
+    [words, node],
+  );
+  const lag = useCallback((latest: LatestFrame) => lagText(words, facts, latest, node), [words, facts, node]);
   return (
     <>
       <td className="details-wide figure">
-        <LatestText read={offset} />
+        <PerFrameText read={offset} />
       </td>
       <td className="details-wide figure">
-        <LatestText read={lag} />
+        <PerFrameText read={lag} />
       </td>
     </>
   );
@@ -37,7 +40,7 @@ function Metrics({ node }: { readonly node: ServerView }) {
 
 const Row = memo(function Row({ node }: { readonly node: NodeView }) {
   const words = useWords();
-  const slotted = useSlotted();
+  const slotted = useIsCluster();
   return (
     <tr className="details-row" data-table-node={node.name} data-role={node.role} data-state={node.state}>
       <th scope="row">
@@ -50,11 +53,13 @@ const Row = memo(function Row({ node }: { readonly node: NodeView }) {
         {node.role === 'replica' && node.master !== null && <span className="muted"> ({node.master})</span>}
       </td>
       <td data-state={node.state}>{words.state[node.state]}</td>
-      <td>{isSentinel(node) ? heldBy(node) : hasSlots(node) && slotted ? words.slotsOf(node) : '–'}</td>
+      <td>
+        {isSentinel(node) ? formatVerdicts(node) : hasSlots(node) && slotted ? words.slotsOf(node) : '–'}
+      </td>
       <td className="details-widest">{node.address}</td>
       {isServer(node) && slotted && <td className="details-wide figure">{node.configEpoch}</td>}
       {isServer(node) ? (
-        <Metrics node={node} />
+        <OffsetAndLagCells node={node} />
       ) : (
         <>
           <td className="details-wide figure">–</td>
@@ -68,7 +73,7 @@ const Row = memo(function Row({ node }: { readonly node: NodeView }) {
 export function NodeTable() {
   const { slotless } = useWords();
   const { facts: names, table } = useWords().details;
-  const slotted = useSlotted();
+  const slotted = useIsCluster();
   const nodes = useRunState((state) => state.nodes);
   return (
     <table aria-label={table.caption}>

@@ -1,17 +1,17 @@
 // The details of a client: its counts of requests, redirects and errors, and its own slot table.
-import { WorkloadForm } from '../network/forms';
+import { WorkloadFormSection } from '../network/forms';
 import { rangesText, slotTableOf } from '../../../story/headline/details';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { LinksPart } from './OneLink';
-import { Section } from './Section';
-import { SeeAs } from './SeeAs';
-import { WirePart } from './WireSection';
+import { LinksSection } from './OneLink';
+import { FoldedDetailsSection } from './Section';
+import { SeeAsButton } from './SeeAs';
+import { WireSection } from './WireSection';
 
 function SlotTable({ name }: { readonly name: string }) {
   const { client: texts } = useWords().details;
-  const ring = useLook({ kind: 'beliefs', as: name })?.ring ?? [];
+  const ring = useQuery({ kind: 'beliefs', as: name })?.ring ?? [];
   return (
     <section>
       <h3>{texts.slotTable}</h3>
@@ -27,7 +27,7 @@ function SlotTable({ name }: { readonly name: string }) {
   );
 }
 
-export function OneClient({ name }: { readonly name: string }) {
+export function SelectedClientDetails({ name }: { readonly name: string }) {
   const words = useWords();
   const { says, client: texts } = words.details;
   const slotted = useRunState((state) => state.run?.config.deployment === 'cluster');
@@ -52,11 +52,11 @@ export function OneClient({ name }: { readonly name: string }) {
         ))}
       </dl>
       {slotted && <SlotTable name={name} />}
-      {slotted && <SeeAs name={name} />}
+      {slotted && <SeeAsButton name={name} />}
       <div>
-        <WorkloadForm />
-        <Section name="links">{() => <LinksPart name={name} />}</Section>
-        <Section name="wire">{() => <WirePart of={[name]} />}</Section>
+        <WorkloadFormSection />
+        <FoldedDetailsSection name="links">{() => <LinksSection name={name} />}</FoldedDetailsSection>
+        <FoldedDetailsSection name="wire">{() => <WireSection of={[name]} />}</FoldedDetailsSection>
       </div>
     </>
   );

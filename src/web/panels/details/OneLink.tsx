@@ -1,21 +1,21 @@
 // The details of the link between two processes: its connections, latency and loss, what each end knows about
 // the other, and the messages in flight.
-import { LinkForm } from '../network/forms';
+import { LinkFormSection } from '../network/forms';
 import { controls } from '../../store';
 import type { SeenEnd, SeenLink } from '../../store';
 import { linkName } from '../../../story/state/picked';
-import { cutOf } from '../../../story/headline/details';
-import { Fold } from '../../ui/Fold';
-import { useLook } from '../../ui/look';
+import { linkCutOf } from '../../../story/headline/details';
+import { FoldableSection } from '../../ui/Fold';
+import { useQuery } from '../../ui/look';
 import { useOpenDrawer } from '../../ui/openDrawer';
 import { useWords } from '../../ui/words';
-import { WirePart } from './WireSection';
+import { WireSection } from './WireSection';
 
-type Ends = readonly [string, string];
+type LinkEnds = readonly [string, string];
 const isCutNow = ({ ways }: SeenLink): boolean => ways.some(({ cut }) => cut);
 
 /** A table of the link's network conditions, with a column for each direction. */
-function Ways({ link: { ways } }: { readonly link: SeenLink }) {
+function DirectionsTable({ link: { ways } }: { readonly link: SeenLink }) {
   const words = useWords();
   const { link: texts } = words.details;
   const percent = (share: number) => `${words.number(share * 100)} %`;
@@ -59,7 +59,7 @@ function Ways({ link: { ways } }: { readonly link: SeenLink }) {
 /**
  * Returns a function that lists what one end of a link knows about the other, as pairs of label and value.
  */
-function useFacts(): (end: SeenEnd) => readonly (readonly [string, string])[] {
+function useEndFacts(): (end: SeenEnd) => readonly (readonly [string, string])[] {
   const words = useWords();
   const { link: texts } = words.details;
   const ago = (ms: number | null, fallback: string) =>
@@ -93,9 +93,9 @@ function useFacts(): (end: SeenEnd) => readonly (readonly [string, string])[] {
   };
 }
 
-function Known({ link }: { readonly link: SeenLink }) {
+function EndKnowledge({ link }: { readonly link: SeenLink }) {
   const { link: texts } = useWords().details;
-  const factsOf = useFacts();
+  const factsOf = useEndFacts();
   return link.ends.map((name) => {
     const facts = link.known.filter((end) => end.name === name).flatMap(factsOf);
     const [peer = ''] = link.ends.filter((other) => other !== name);
@@ -117,7 +117,7 @@ function Known({ link }: { readonly link: SeenLink }) {
   });
 }
 
-function Actions({ ends: [a, b], link }: { readonly ends: Ends; readonly link: SeenLink }) {
+function LinkActions({ ends: [a, b], link }: { readonly ends: LinkEnds; readonly link: SeenLink }) {
   const { link: texts } = useWords().details;
   return (
     <div className="details-actions">
@@ -153,38 +153,38 @@ function Connections({ link: { connections } }: { readonly link: SeenLink }) {
   );
 }
 
-export function OneLink({ ends }: { readonly ends: Ends }) {
+export function LinkDetails({ ends }: { readonly ends: LinkEnds }) {
   const { says, link: texts, sections } = useWords().details;
-  const link = useLook({ kind: 'links', of: ends })?.links[0];
+  const link = useQuery({ kind: 'links', of: ends })?.links[0];
   useOpenDrawer();
   if (!link) return <h2>{ends.join(' ↔ ')}</h2>;
   return (
     <>
-      <h2>{says.link(...ends, cutOf(link))}</h2>
-      <Actions ends={ends} link={link} />
+      <h2>{says.link(...ends, linkCutOf(link))}</h2>
+      <LinkActions ends={ends} link={link} />
       <Connections link={link} />
       <div>
-        <LinkForm names={ends} />
-        <Fold id="link ways" name={texts.ways}>
-          {() => <Ways link={link} />}
-        </Fold>
+        <LinkFormSection names={ends} />
+        <FoldableSection id="link ways" name={texts.ways}>
+          {() => <DirectionsTable link={link} />}
+        </FoldableSection>
         {link.known.length > 0 && (
-          <Fold id="link known" name={texts.known}>
-            {() => <Known link={link} />}
-          </Fold>
+          <FoldableSection id="link known" name={texts.known}>
+            {() => <EndKnowledge link={link} />}
+          </FoldableSection>
         )}
-        <Fold id="inspect wire" name={sections.wire}>
-          {() => <WirePart of={ends} />}
-        </Fold>
+        <FoldableSection id="inspect wire" name={sections.wire}>
+          {() => <WireSection of={ends} />}
+        </FoldableSection>
       </div>
     </>
   );
 }
 
 /** The Links section of a process's details: a button for each of its links. */
-export function LinksPart({ name }: { readonly name: string }) {
+export function LinksSection({ name }: { readonly name: string }) {
   const { link: texts } = useWords().details;
-  const answer = useLook({ kind: 'links', of: [name] });
+  const answer = useQuery({ kind: 'links', of: [name] });
   if (!answer) return null;
   if (answer.links.length === 0) return <p className="muted">{texts.nobody}</p>;
   return (

@@ -6,13 +6,13 @@ import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
 import { linkName, messageName } from '../../../story/state/picked';
 import { readable } from '../../../i18n/wire';
-import { Fold } from '../../ui/Fold';
-import { useLook } from '../../ui/look';
+import { FoldableSection } from '../../ui/Fold';
+import { useQuery } from '../../ui/look';
 import { useRunLive } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { Fields, Tampering } from './Packet';
+import { MessageFields, TamperControls } from './Packet';
 
-const MOST = 200;
+const MAX_QUERIED_MESSAGES = 200;
 
 interface Props {
   readonly from: string;
@@ -22,7 +22,7 @@ interface Props {
   readonly rank?: number;
 }
 
-interface Kept {
+interface MessageSnapshot {
   readonly message: SeenMessage;
   readonly at: number;
 }
@@ -31,9 +31,9 @@ interface Kept {
  * Finds the selected message among those in flight. Once it is no longer there, its last known state is
  * returned, with the instant of that as `lastAt`.
  */
-function useMessage({ from, to, arrivesAt, rank = 0 }: Props) {
-  const wire = useLook({ kind: 'wire', of: [from, to], count: MOST });
-  const [snapshot, setSnapshot] = useState<Kept | null>(null);
+function useSelectedMessage({ from, to, arrivesAt, rank = 0 }: Props) {
+  const wire = useQuery({ kind: 'wire', of: [from, to], count: MAX_QUERIED_MESSAGES });
+  const [snapshot, setSnapshot] = useState<MessageSnapshot | null>(null);
   const found = wire?.messages.filter((each) => each.from === from && each.arrivesAt === arrivesAt)[rank];
   if (wire && found && wire.at !== snapshot?.at) setSnapshot({ message: found, at: wire.at });
   return {
@@ -45,14 +45,14 @@ function useMessage({ from, to, arrivesAt, rank = 0 }: Props) {
 }
 
 /** Returns the node or command that a message is about, or '' if its fields name none. */
-const aboutOf = ({ says }: SeenMessage): string =>
+const messageSubject = ({ says }: SeenMessage): string =>
   readable(says.find(([name]) => ['about', 'owner', 'command'].includes(name))?.[1] ?? '');
 
-export function OneMessage(props: Props) {
+export function MessageDetails(props: Props) {
   const { from, to, arrivesAt } = props;
   const words = useWords();
   const { says, raw, change, wire: texts, link: linkTexts } = words.details;
-  const { message, isThere, at, lastAt } = useMessage(props);
+  const { message, isThere, at, lastAt } = useSelectedMessage(props);
   const now = useRunLive((live) => live.at);
   const isNotSentYet = now < (lastAt ?? arrivesAt); // otherwise it has arrived or was dropped
   const arrivalText = isThere
@@ -67,7 +67,7 @@ export function OneMessage(props: Props) {
   };
   return (
     <>
-      <h2>{message ? says.message({ ...message, about: aboutOf(message) }) : `${from} → ${to}`}</h2>
+      <h2>{message ? says.message({ ...message, about: messageSubject(message) }) : `${from} → ${to}`}</h2>
       {suspects.length > 0 && <p>{texts.suspects(suspects)}</p>}
       <p className="muted" role="status">
         {arrivalText}
@@ -84,18 +84,18 @@ export function OneMessage(props: Props) {
       </div>
       {message && (
         <div>
-          <Fold id="message fields" name={raw}>
-            {() => <Fields message={message} />}
-          </Fold>
+          <FoldableSection id="message fields" name={raw}>
+            {() => <MessageFields message={message} />}
+          </FoldableSection>
           {isThere && (
-            <Fold id="message change" name={change}>
+            <FoldableSection id="message change" name={change}>
               {() => (
-                <Tampering
+                <TamperControls
                   message={message}
                   onDelay={(later) => controls.select(messageName({ from, to, arrivesAt: later }))}
                 />
               )}
-            </Fold>
+            </FoldableSection>
           )}
         </div>
       )}

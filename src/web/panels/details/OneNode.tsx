@@ -1,33 +1,35 @@
 // The details of a node: a sentence about its state, its main facts and its actions. Everything else is in
 // collapsed sections.
 import type { NodeView } from '../../store';
-import { Offers } from '../act/OfferList';
-import { Said } from '../act/Said';
-import { part } from '../../ui/part';
+import { OfferList } from '../act/OfferList';
+import { CommandLog } from '../act/Said';
+import { lazyComponent } from '../../ui/part';
 import { useStatusContext } from '../../ui/useStatusContext';
-import { noMetrics, statusOf, watchOf } from '../../../scene/diagram/status';
-import { BeliefsPart } from './Beliefs';
-import { Disk } from './DiskSection';
-import { Keys } from './KeysSection';
-import { Log } from './LogSection';
-import { MoreFacts, NodeFacts } from './NodeFacts';
-import { LinksPart } from './OneLink';
+import { noMetrics, serverStatusOf, sentinelStatusOf } from '../../../scene/diagram/status';
+import { BeliefsSection } from './Beliefs';
+import { DiskSection } from './DiskSection';
+import { KeysSection } from './KeysSection';
+import { LogSection } from './LogSection';
+import { MoreNodeFacts, NodeFacts } from './NodeFacts';
+import { LinksSection } from './OneLink';
 import { ReportLines } from './ReportSection';
-import { Section } from './Section';
-import { SeeAs } from './SeeAs';
-import { Settings } from './SettingsSection';
-import { Stream } from './StreamSection';
-import { Watched } from './WatchedSection';
-import { WirePart } from './WireSection';
+import { FoldedDetailsSection } from './Section';
+import { SeeAsButton } from './SeeAs';
+import { SettingsSection } from './SettingsSection';
+import { StreamSection } from './StreamSection';
+import { WatchedSection } from './WatchedSection';
+import { WireSection } from './WireSection';
 import { useWords } from '../../ui/words';
 
-const ReplicaWhyNot = part(() => import('../story/why').then((parts) => parts.ReplicaWhyNot));
+const ReplicaWhyNot = lazyComponent(() => import('../story/why').then((parts) => parts.ReplicaWhyNot));
 
 function SentinelSections({ name }: { readonly name: string }) {
   return (
     <>
-      <Section name="watched">{() => <Watched name={name} />}</Section>
-      <Section name="conf">{() => <ReportLines name={name} which="sentinel.conf" />}</Section>
+      <FoldedDetailsSection name="watched">{() => <WatchedSection name={name} />}</FoldedDetailsSection>
+      <FoldedDetailsSection name="conf">
+        {() => <ReportLines name={name} which="sentinel.conf" />}
+      </FoldedDetailsSection>
     </>
   );
 }
@@ -35,17 +37,27 @@ function SentinelSections({ name }: { readonly name: string }) {
 function ServerSections({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
   return (
     <>
-      <Section name="keys">{() => <Keys name={name} slotted={slotted} />}</Section>
-      <Section name="disk">{() => <Disk name={name} slotted={slotted} />}</Section>
-      <Section name="stream">{() => <Stream name={name} />}</Section>
-      <Section name="settings">{() => <Settings name={name} />}</Section>
-      {slotted && <Section name="nodes">{() => <ReportLines name={name} which="nodes" />}</Section>}
-      <Section name="info">{() => <ReportLines name={name} which="info" />}</Section>
+      <FoldedDetailsSection name="keys">
+        {() => <KeysSection name={name} slotted={slotted} />}
+      </FoldedDetailsSection>
+      <FoldedDetailsSection name="disk">
+        {() => <DiskSection name={name} slotted={slotted} />}
+      </FoldedDetailsSection>
+      <FoldedDetailsSection name="stream">{() => <StreamSection name={name} />}</FoldedDetailsSection>
+      <FoldedDetailsSection name="settings">{() => <SettingsSection name={name} />}</FoldedDetailsSection>
+      {slotted && (
+        <FoldedDetailsSection name="nodes">
+          {() => <ReportLines name={name} which="nodes" />}
+        </FoldedDetailsSection>
+      )}
+      <FoldedDetailsSection name="info">
+        {() => <ReportLines name={name} which="info" />}
+      </FoldedDetailsSection>
     </>
   );
 }
 
-export function OneNode({ node }: { readonly node: NodeView }) {
+export function NodeDetails({ node }: { readonly node: NodeView }) {
   const { says } = useWords().details;
   const world = useStatusContext();
   const { slotted } = world;
@@ -56,25 +68,25 @@ export function OneNode({ node }: { readonly node: NodeView }) {
     <>
       <h2>
         {node.role === 'sentinel'
-          ? says.sentinel(node, watchOf(node, world))
-          : says.server(node, statusOf(node, noMetrics, null, world))}
+          ? says.sentinel(node, sentinelStatusOf(node, world))
+          : says.server(node, serverStatusOf(node, noMetrics, null, world))}
       </h2>
       <NodeFacts node={node} />
       <div className="details-acting">
-        <Said server={name} />
+        <CommandLog server={name} />
         {slotted && role === 'replica' && <ReplicaWhyNot name={name} />}
-        {hasBeliefs && <SeeAs name={name} />}
-        <Section name="offers" open>
-          {() => <Offers node={node} />}
-        </Section>
+        {hasBeliefs && <SeeAsButton name={name} />}
+        <FoldedDetailsSection name="offers" open>
+          {() => <OfferList node={node} />}
+        </FoldedDetailsSection>
       </div>
       <div>
-        <Section name="facts">{() => <MoreFacts node={node} />}</Section>
-        <Section name="log">{() => <Log name={name} />}</Section>
+        <FoldedDetailsSection name="facts">{() => <MoreNodeFacts node={node} />}</FoldedDetailsSection>
+        <FoldedDetailsSection name="log">{() => <LogSection name={name} />}</FoldedDetailsSection>
         {isSentinel ? <SentinelSections name={name} /> : <ServerSections name={name} slotted={slotted} />}
-        <Section name="links">{() => <LinksPart name={name} />}</Section>
-        {hasBeliefs && <Section name="beliefs">{() => <BeliefsPart />}</Section>}
-        <Section name="wire">{() => <WirePart of={[name]} />}</Section>
+        <FoldedDetailsSection name="links">{() => <LinksSection name={name} />}</FoldedDetailsSection>
+        {hasBeliefs && <FoldedDetailsSection name="beliefs">{() => <BeliefsSection />}</FoldedDetailsSection>}
+        <FoldedDetailsSection name="wire">{() => <WireSection of={[name]} />}</FoldedDetailsSection>
       </div>
     </>
   );

@@ -1,20 +1,27 @@
 // The details of a slot range: its master, replicas and key count, and the form that moves slots.
-import { SlotsForm } from '../network/forms';
-import { rangesText, stretchOf } from '../../../story/headline/details';
+import { SlotsFormSection } from '../network/forms';
+import { rangesText, slotRangeInfoOf } from '../../../story/headline/details';
 import { controls } from '../../store';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
 const SLOTS = 16_384;
 
-export function OneStretch({ slots }: { readonly slots: readonly [first: number, last: number] }) {
+export function SlotRangeDetails({ slots }: { readonly slots: readonly [first: number, last: number] }) {
   const { says, slots: texts } = useWords().details;
   const { number } = useWords();
   const ring = useRunState((state) => state.ring);
   const nodes = useRunState((state) => state.nodes);
-  const map = useLook({ kind: 'slots' });
-  const { slots: range, owner, blocker, readsFail, replicas, keys } = stretchOf(slots, { ring, nodes }, map);
+  const map = useQuery({ kind: 'slots' });
+  const {
+    slots: range,
+    owner,
+    blocker,
+    readsFail,
+    replicas,
+    keys,
+  } = slotRangeInfoOf(slots, { ring, nodes }, map);
   const [first, last] = range;
   return (
     <>
@@ -40,7 +47,7 @@ export function OneStretch({ slots }: { readonly slots: readonly [first: number,
           <dd>{number(((last - first + 1) / SLOTS) * 100)} %</dd>
         </div>
       </dl>
-      <SlotsForm />
+      <SlotsFormSection />
     </>
   );
 }

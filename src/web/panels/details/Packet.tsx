@@ -4,13 +4,13 @@ import type { FormEvent } from 'react';
 import { readable } from '../../../i18n/wire';
 import { controls } from '../../store';
 import type { SeenMessage } from '../../store';
-import { typedNumber } from '../../ui/typedNumber';
+import { parseTypedNumber } from '../../ui/typedNumber';
 import { useWords } from '../../ui/words';
 
-const US = 1000;
+const US_PER_MS = 1000;
 /** The range of delays that the engine accepts. */
-const SHORTEST = 0.001;
-const LONGEST = 600_000;
+const MIN_DELAY_MS = 0.001;
+const MAX_DELAY_MS = 600_000;
 
 interface Props {
   readonly message: SeenMessage;
@@ -18,19 +18,19 @@ interface Props {
   readonly onDelay?: (arrivesAt: number) => void;
 }
 
-function Delay({ message: { number, arrivesAt }, onDelay }: Props) {
+function DelayForm({ message: { number, arrivesAt }, onDelay }: Props) {
   const { wire: texts } = useWords().details;
   const [typed, setTyped] = useState('1000');
   const [isInvalid, setInvalid] = useState(false);
   const id = useId();
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    const ms = typedNumber(typed);
-    const isValid = ms >= SHORTEST && ms <= LONGEST;
+    const ms = parseTypedNumber(typed);
+    const isValid = ms >= MIN_DELAY_MS && ms <= MAX_DELAY_MS;
     setInvalid(!isValid);
     if (!isValid) return;
-    const delayUs = Math.round(ms * US);
-    controls.tamper(number, 'delay', delayUs);
+    const delayUs = Math.round(ms * US_PER_MS);
+    controls.tamperWithPacket(number, 'delay', delayUs);
     onDelay?.(arrivesAt + delayUs);
   };
   return (
@@ -48,7 +48,7 @@ function Delay({ message: { number, arrivesAt }, onDelay }: Props) {
       <button type="submit">{texts.delay}</button>
       {isInvalid && (
         <p id={`${id}-says`} className="refused" role="alert">
-          {texts.wrongDelay(String(SHORTEST), String(LONGEST))}
+          {texts.wrongDelay(String(MIN_DELAY_MS), String(MAX_DELAY_MS))}
         </p>
       )}
     </form>
@@ -59,12 +59,12 @@ function Delay({ message: { number, arrivesAt }, onDelay }: Props) {
  * The controls that delay a message, or drop or duplicate one of the cluster bus. On a real network, TCP
  * hides loss from both ends; here it is allowed on the bus so that the user can see the effect.
  */
-export function Tampering({ message, onDelay }: Props) {
+export function TamperControls({ message, onDelay }: Props) {
   const { wire: texts } = useWords().details;
   const { number, bus } = message;
   return (
     <div className="details-tamper">
-      <Delay message={message} {...(onDelay && { onDelay })} />
+      <DelayForm message={message} {...(onDelay && { onDelay })} />
       {bus && (
         <div className="details-actions">
           {(['drop', 'duplicate'] as const).map((how) => (
@@ -72,7 +72,7 @@ export function Tampering({ message, onDelay }: Props) {
               key={how}
               type="button"
               className={how === 'drop' ? 'danger' : undefined}
-              onClick={() => controls.tamper(number, how, 0)}
+              onClick={() => controls.tamperWithPacket(number, how, 0)}
             >
               {texts.ways[how]}
             </button>
@@ -85,7 +85,7 @@ export function Tampering({ message, onDelay }: Props) {
 }
 
 /** A message's fields, and its gossip entries if it has any. */
-export function Fields({ message: { says, gossip } }: Props) {
+export function MessageFields({ message: { says, gossip } }: Props) {
   const { wire: texts } = useWords().details;
   return (
     <>

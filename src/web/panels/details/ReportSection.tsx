@@ -2,13 +2,13 @@
 // lines. A line that starts with a node ID also gets the node's name.
 import { useMemo } from 'react';
 import type { Question } from '../../store';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useRunState } from '../../ui/runStores';
-import { useBefore } from './changed';
-import { Scrolling } from './Scrolling';
+import { useValueBeforeNote } from './changed';
+import { ScrollRegion } from './Scrolling';
 import { useWords } from '../../ui/words';
 
-type Which = Extract<Question, { readonly kind: 'report' }>['which'];
+type ReportKind = Extract<Question, { readonly kind: 'report' }>['which'];
 
 const linesOf = (text: string): readonly string[] => text.split(/\r?\n/).filter((line) => line !== '');
 
@@ -16,7 +16,7 @@ const linesOf = (text: string): readonly string[] => text.split(/\r?\n/).filter(
  * Splits a line into its name and the rest, so that it can be compared with its earlier version. The ping and
  * pong times of CLUSTER NODES are left out, because they change all the time.
  */
-function parted(line: string, which: Which): readonly [name: string, rest: string] {
+function splitReportLine(line: string, which: ReportKind): readonly [name: string, rest: string] {
   if (which === 'info') {
     const colon = line.indexOf(':');
     return colon < 0 ? [line, ''] : [line.slice(0, colon), line.slice(colon + 1)];
@@ -28,22 +28,22 @@ function parted(line: string, which: Which): readonly [name: string, rest: strin
   ];
 }
 
-export function ReportLines({ name, which }: { readonly name: string; readonly which: Which }) {
+export function ReportLines({ name, which }: { readonly name: string; readonly which: ReportKind }) {
   const texts = useWords().details;
-  const text = useLook({ kind: 'report', name, which })?.text;
-  const before = useBefore(text);
+  const text = useQuery({ kind: 'report', name, which })?.text;
+  const before = useValueBeforeNote(text);
   const nodes = useRunState((state) => state.nodes);
   const names = useMemo(() => new Map(nodes.map((node) => [node.id, node.name])), [nodes]);
   const earlierLines = useMemo(
-    () => new Map(linesOf(before ?? '').map((line) => parted(line, which))),
+    () => new Map(linesOf(before ?? '').map((line) => splitReportLine(line, which))),
     [before, which],
   );
   if (text === undefined) return null;
   if (text === null) return <p className="muted">{texts.notRunning(name)}</p>;
   return (
-    <Scrolling className="details-report" label={`${name} ${which}`}>
+    <ScrollRegion className="details-report" label={`${name} ${which}`}>
       {linesOf(text).map((line, at) => {
-        const [lineName, rest] = parted(line, which);
+        const [lineName, rest] = splitReportLine(line, which);
         const hasChanged = earlierLines.size > 0 && earlierLines.get(lineName) !== rest;
         return (
           <span
@@ -56,6 +56,6 @@ export function ReportLines({ name, which }: { readonly name: string; readonly w
           </span>
         );
       })}
-    </Scrolling>
+    </ScrollRegion>
   );
 }

@@ -1,7 +1,7 @@
 // A collapsible section of the Details panel.
 import type { ReactNode } from 'react';
 import type { DetailsSection } from '../../../i18n';
-import { Fold } from '../../ui/Fold';
+import { FoldableSection } from '../../ui/Fold';
 import { useWords } from '../../ui/words';
 
 interface Props {
@@ -14,8 +14,8 @@ interface Props {
  * A collapsible section with a translated title. Shared runs store open sections by their `id`, so it must
  * not change.
  */
-export const Section = ({ name, open = false, children }: Props) => (
-  <Fold id={`inspect ${name}`} name={useWords().details.sections[name]} open={open}>
+export const FoldedDetailsSection = ({ name, open = false, children }: Props) => (
+  <FoldableSection id={`inspect ${name}`} name={useWords().details.sections[name]} open={open}>
     {children}
-  </Fold>
+  </FoldableSection>
 );

@@ -3,12 +3,16 @@ import { controls } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
-export function SeeAs({ name }: { readonly name: string }) {
+export function SeeAsButton({ name }: { readonly name: string }) {
   const stores = useRunStores();
   const { beliefs } = useWords().details;
   const isOn = useRunState((state) => state.as === name);
   return (
-    <button type="button" aria-pressed={isOn} onClick={() => controls.seeAs(isOn ? null : name, stores)}>
+    <button
+      type="button"
+      aria-pressed={isOn}
+      onClick={() => controls.showBeliefsOf(isOn ? null : name, stores)}
+    >
       {beliefs.see(name)}
     </button>
   );

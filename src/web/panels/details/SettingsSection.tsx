@@ -8,9 +8,9 @@ import { controls } from '../../store';
 import type { SeenSetting } from '../../store';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { quoteText } from '../../../runs/transcript/words';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useRunStores } from '../../ui/runStores';
-import { useBefore } from './changed';
+import { useValueBeforeNote } from './changed';
 import { useWords } from '../../ui/words';
 
 interface FieldProps {
@@ -25,7 +25,7 @@ interface FieldProps {
  * The input for one parameter: a select if it has a fixed list of valid `words`, otherwise a text field that
  * commits on Enter.
  */
-function Field({ id, value, words, commit, invalid }: FieldProps) {
+function SettingInput({ id, value, words, commit, invalid }: FieldProps) {
   const [typed, setTyped] = useState<string | null>(null);
   const common = { id, 'aria-invalid': invalid, 'aria-describedby': `${id}-says` };
   if (words)
@@ -62,18 +62,23 @@ interface RowProps {
   readonly isRunning: boolean;
 }
 
-function Row({ node, row, isRunning }: RowProps) {
+function SettingRow({ node, row, isRunning }: RowProps) {
   const stores = useRunStores();
   const { settings: texts, was } = useWords().details;
   const { parameter, usual, inFile, fixed, words } = row;
   const value = readable(row.value);
-  const before = useBefore(value);
+  const before = useValueBeforeNote(value);
   const [error, setError] = useState<string | null>(null);
   const [sent, setSent] = useState<string | null>(null);
   const id = `setting-${parameter}`;
   const commit = async (typed: string) => {
     const bytes = toBytes(typed);
-    const objection = await controls.look(stores, { kind: 'objection', name: node, parameter, value: bytes });
+    const objection = await controls.query(stores, {
+      kind: 'objection',
+      name: node,
+      parameter,
+      value: bytes,
+    });
     setError(objection?.error ?? null);
     if (!objection || objection.error !== null) return;
     controls.command(node, ['CONFIG', 'SET', parameter, bytes]);
@@ -86,7 +91,7 @@ function Row({ node, row, isRunning }: RowProps) {
       {fixed || !isRunning ? (
         <output id={id}>{value || texts.empty}</output>
       ) : (
-        <Field
+        <SettingInput
           id={id}
           value={value}
           words={words}
@@ -112,9 +117,9 @@ function Row({ node, row, isRunning }: RowProps) {
   );
 }
 
-export function Settings({ name }: { readonly name: string }) {
+export function SettingsSection({ name }: { readonly name: string }) {
   const { settings: texts, notRunning } = useWords().details;
-  const settings = useLook({ kind: 'settings', name });
+  const settings = useQuery({ kind: 'settings', name });
   const [filter, setFilter] = useState('');
   const [onlyChanged, setOnlyChanged] = useState(false);
   if (!settings) return null;
@@ -142,7 +147,7 @@ export function Settings({ name }: { readonly name: string }) {
       {rows.length === 0 && <p className="muted">{texts.none}</p>}
       <div className="details-settings">
         {rows.map((row) => (
-          <Row key={row.parameter} node={name} row={row} isRunning={settings.runs} />
+          <SettingRow key={row.parameter} node={name} row={row} isRunning={settings.runs} />
         ))}
       </div>
     </>

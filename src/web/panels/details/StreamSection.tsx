@@ -1,16 +1,16 @@
 // The Stream section of a server's details: the latest commands of its replication stream, and each replica's
 // offset.
 import { commandText } from '../../../i18n/wire';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useWords } from '../../ui/words';
-import { Scrolling } from './Scrolling';
+import { ScrollRegion } from './Scrolling';
 
-const SHOWN = 20;
+const MAX_STREAM_COMMANDS = 20;
 
-export function Stream({ name }: { readonly name: string }) {
+export function StreamSection({ name }: { readonly name: string }) {
   const words = useWords();
   const { stream: texts } = words.details;
-  const stream = useLook({ kind: 'stream', name, count: SHOWN });
+  const stream = useQuery({ kind: 'stream', name, count: MAX_STREAM_COMMANDS });
   if (!stream) return null;
   const { replid, offset, firstByte, commands, replicas } = stream;
   return (
@@ -34,7 +34,7 @@ export function Stream({ name }: { readonly name: string }) {
         ))}
       </ul>
       {commands.length > 0 && (
-        <Scrolling className="details-table" label={texts.caption}>
+        <ScrollRegion className="details-table" label={texts.caption}>
           <table>
             <thead>
               <tr>
@@ -55,7 +55,7 @@ export function Stream({ name }: { readonly name: string }) {
               ))}
             </tbody>
           </table>
-        </Scrolling>
+        </ScrollRegion>
       )}
     </>
   );

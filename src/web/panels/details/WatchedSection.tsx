@@ -1,17 +1,17 @@
 // The section of a sentinel's details that lists the instances it monitors, and what it believes about each.
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useWords } from '../../ui/words';
-import { Changing } from './changed';
-import { Scrolling } from './Scrolling';
+import { ChangeHighlight } from './changed';
+import { ScrollRegion } from './Scrolling';
 
-export function Watched({ name }: { readonly name: string }) {
+export function WatchedSection({ name }: { readonly name: string }) {
   const words = useWords();
   const { watched: texts, notRunning, link } = words.details;
-  const answer = useLook({ kind: 'watched', name });
+  const answer = useQuery({ kind: 'watched', name });
   if (!answer) return null;
   if (answer.rows === null) return <p className="muted">{notRunning(name)}</p>;
   return (
-    <Scrolling className="details-table" label={texts.caption(name)}>
+    <ScrollRegion className="details-table" label={texts.caption(name)}>
       <table>
         <thead>
           <tr>
@@ -32,7 +32,7 @@ export function Watched({ name }: { readonly name: string }) {
                   {instance} <span className="muted">{role}</span>
                 </th>
                 <td>
-                  <Changing value={flags === '' ? texts.well : flags} />
+                  <ChangeHighlight value={flags === '' ? texts.well : flags} />
                   {detailLines.map((line) => line && <small key={line}>{line}</small>)}
                 </td>
               </tr>
@@ -40,6 +40,6 @@ export function Watched({ name }: { readonly name: string }) {
           })}
         </tbody>
       </table>
-    </Scrolling>
+    </ScrollRegion>
   );
 }

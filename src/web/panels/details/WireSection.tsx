@@ -1,11 +1,11 @@
 // The section of the Details panel that lists the messages in flight. Each one can be expanded.
 import { useState } from 'react';
 import type { SeenMessage } from '../../store';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useWords } from '../../ui/words';
-import { Fields, Tampering } from './Packet';
+import { MessageFields, TamperControls } from './Packet';
 
-const SHOWN = 30;
+const MAX_LISTED_MESSAGES = 30;
 
 interface RowProps {
   readonly message: SeenMessage;
@@ -14,7 +14,7 @@ interface RowProps {
   readonly toggle: () => void;
 }
 
-function Row({ message, now, isOpen, toggle }: RowProps) {
+function MessageRow({ message, now, isOpen, toggle }: RowProps) {
   const words = useWords();
   const { wire: texts } = words.details;
   const { from, to, what, arrivesAt, number } = message;
@@ -26,8 +26,8 @@ function Row({ message, now, isOpen, toggle }: RowProps) {
       </button>
       {isOpen && (
         <>
-          <Tampering message={message} />
-          <Fields message={message} />
+          <TamperControls message={message} />
+          <MessageFields message={message} />
         </>
       )}
     </li>
@@ -37,11 +37,11 @@ function Row({ message, now, isOpen, toggle }: RowProps) {
 /**
  * Lists the messages in flight. `of` is empty for all processes, or names one process or both ends of a link.
  */
-export function WirePart({ of }: { readonly of: readonly string[] }) {
+export function WireSection({ of }: { readonly of: readonly string[] }) {
   const words = useWords();
   const { wire: texts } = words.details;
   const [expanded, setExpanded] = useState<number | null>(null);
-  const wire = useLook({ kind: 'wire', of, count: SHOWN });
+  const wire = useQuery({ kind: 'wire', of, count: MAX_LISTED_MESSAGES });
   if (!wire) return null;
   const { messages, all, at } = wire;
   const hasExpandedArrived = expanded !== null && !messages.some(({ number }) => number === expanded);
@@ -52,7 +52,7 @@ export function WirePart({ of }: { readonly of: readonly string[] }) {
       </p>
       <ul className="details-wire">
         {messages.map((message) => (
-          <Row
+          <MessageRow
             key={message.number}
             message={message}
             now={at}

@@ -8,7 +8,7 @@ const noCuts: State['cuts'] = [];
  * Returns a function that turns a frame into what one process believes: its own view of nodes and slots, and
  * only the messages that it sends or receives. Cuts are left out, because no process can see them.
  */
-export function asBelieved(beliefs: Beliefs, processCount: number): Belief {
+export function toBelievedFrame(beliefs: Beliefs, processCount: number): Belief {
   const { as, index, nodes: servers, sentinels, ring } = beliefs;
   const nodes = [...servers, ...sentinels].sort((a, b) => a.index - b.index);
   const metrics = new Float64Array(processCount * METRIC_STRIDE).fill(NaN);

@@ -4,7 +4,7 @@ import type { ReactNode } from 'react';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
-interface Kept<T> {
+interface ValueHistory<T> {
   readonly note: number;
   readonly before: T;
   readonly now: T;
@@ -13,19 +13,27 @@ interface Kept<T> {
 }
 
 /** How long a change stays highlighted even if another note arrives. Several notes may come at once. */
-const YOUNG_MS = 1500;
+const RECENT_CHANGE_MS = 1500;
 
 /**
  * Returns what `value` was before the story's latest note, or `value` itself if it has not changed since.
  * Values are compared by identity.
  */
-export function useBefore<T>(value: T): T {
+export function useValueBeforeNote<T>(value: T): T {
   const note = useRunState(({ notes }) => notes.at(-1)?.n ?? 0);
-  const [tracked, setTracked] = useState<Kept<T>>({ note, before: value, now: value, isRecent: false });
+  const [tracked, setTracked] = useState<ValueHistory<T>>({
+    note,
+    before: value,
+    now: value,
+    isRecent: false,
+  });
   const { isRecent } = tracked;
   useEffect(() => {
     if (!isRecent) return;
-    const timer = setTimeout(() => setTracked((latest) => ({ ...latest, isRecent: false })), YOUNG_MS);
+    const timer = setTimeout(
+      () => setTracked((latest) => ({ ...latest, isRecent: false })),
+      RECENT_CHANGE_MS,
+    );
     return () => clearTimeout(timer);
   }, [isRecent]);
   if (tracked.note === note && tracked.now === value) return tracked.before;
@@ -45,9 +53,9 @@ interface Props {
  * Renders a value. If it has changed since the latest note, it is highlighted and followed by its previous
  * value.
  */
-export function Changing({ value, children }: Props) {
+export function ChangeHighlight({ value, children }: Props) {
   const texts = useWords().details;
-  const before = useBefore(value);
+  const before = useValueBeforeNote(value);
   const hasChanged = before !== value;
   return (
     <span data-changed={hasChanged}>

@@ -2,13 +2,13 @@
 import { useEffect } from 'react';
 import { controls } from '../../store';
 import type { AnswerTo } from '../../store';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useRunStores } from '../../ui/runStores';
 import { hasSeat } from '../../../engine/names';
 
 type Disputes = AnswerTo<{ readonly kind: 'disputes' }>;
 
-const LOOK_EVERY_MS = 300;
+const DISPUTES_POLL_MS = 300;
 
 /**
  * Returns the facts on which running processes disagree, or null until the first answer. While the calling
@@ -16,12 +16,12 @@ const LOOK_EVERY_MS = 300;
  */
 export function useDisputes(): Disputes | null {
   const stores = useRunStores();
-  const answer = useLook({ kind: 'disputes' }, LOOK_EVERY_MS);
+  const answer = useQuery({ kind: 'disputes' }, DISPUTES_POLL_MS);
   const names = [...new Set(answer?.disputes.map(({ about }) => about))].filter(hasSeat);
   const disputed = names.join(' ');
   useEffect(() => {
-    controls.believe({ disputed: disputed === '' ? [] : disputed.split(' ') }, stores);
-    return () => controls.believe({ disputed: [] }, stores);
+    controls.setBeliefs({ disputed: disputed === '' ? [] : disputed.split(' ') }, stores);
+    return () => controls.setBeliefs({ disputed: [] }, stores);
   }, [disputed, stores]);
   return answer;
 }

@@ -2,12 +2,12 @@
 // packed array.
 import { tenths } from '../../../i18n';
 import type { Catalogue, DetailsTexts } from '../../../i18n';
-import { statedLag } from '../../../scene/diagram/lag';
+import { lagToReport } from '../../../scene/diagram/lag';
 import { metricsOf } from '../../../scene/diagram/metrics';
-import type { NodeView, Latest, ServerView } from '../../store';
+import type { NodeView, LatestFrame, ServerView } from '../../store';
 import { METRIC_STRIDE } from '../../../worker/protocol';
 
-export const offsetIn = ({ metrics }: Latest, { index, offset }: ServerView): number =>
+export const offsetInFrame = ({ metrics }: LatestFrame, { index, offset }: ServerView): number =>
   metrics[index * METRIC_STRIDE] ?? offset;
 
 /**
@@ -17,12 +17,12 @@ export const offsetIn = ({ metrics }: Latest, { index, offset }: ServerView): nu
 export function lagText(
   { number }: Catalogue,
   facts: DetailsTexts['facts'],
-  { nodes, metrics }: Pick<Latest, 'nodes' | 'metrics'>,
+  { nodes, metrics }: Pick<LatestFrame, 'nodes' | 'metrics'>,
   node: NodeView,
 ): string {
   if (node.role !== 'replica') return '–';
   const named = (name: string) => nodes.find((each) => each.name === name);
-  const { lag, behind, lagNote } = statedLag(node, metricsOf(node, metrics), named);
+  const { lag, behind, lagNote } = lagToReport(node, metricsOf(node, metrics), named);
   if (lagNote) return facts[lagNote];
   const parts = [
     ...(lag === null ? [] : [facts.bytes(number(lag))]),
@@ -31,11 +31,11 @@ export function lagText(
   return parts.join(' · ') || '–';
 }
 
-export const keysIn = ({ metrics }: Latest, { index }: NodeView): number =>
+export const keyCountInFrame = ({ metrics }: LatestFrame, { index }: NodeView): number =>
   metrics[index * METRIC_STRIDE + 2] ?? Number.NaN;
 
 /** Returns the memory of the server `only` in bytes, or the sum of all servers. */
-export const memoryIn = ({ metrics, nodes }: Latest, only?: NodeView): number =>
+export const memoryInFrame = ({ metrics, nodes }: LatestFrame, only?: NodeView): number =>
   (only ? [only] : nodes).reduce((sum, { index }) => {
     const bytes = metrics[index * METRIC_STRIDE + 3] ?? Number.NaN;
     return Number.isNaN(bytes) ? sum : sum + bytes;

@@ -5,17 +5,17 @@ import { languageCodes, languages } from '../../../runs/share/languages';
 import { NO_HEADLINE } from '../../../runs/share/query';
 import { PopoverButton } from '../../ui/menu/PopoverButton';
 import { useWords } from '../../ui/words';
-import { Check, Field, Select } from './fields';
-import { serversOf, widths } from './options';
-import type { Change, Design } from './options';
+import { Checkbox, OptionField, Select } from './fields';
+import { serverNamesOf, figureWidths } from './options';
+import type { OptionsChange, FigureDesign } from './options';
 import { useFigureTexts } from './texts';
 
 export interface ChoiceProps {
-  readonly design: Design;
-  readonly onChange: (change: Change) => void;
+  readonly design: FigureDesign;
+  readonly onChange: (change: OptionsChange) => void;
 }
 
-function Views({ design, onChange }: ChoiceProps) {
+function ViewPicker({ design, onChange }: ChoiceProps) {
   const { views } = useWords().sequence;
   const name = useId();
   return (
@@ -35,9 +35,9 @@ function Views({ design, onChange }: ChoiceProps) {
   );
 }
 
-function Servers({ design: { run, options, choices }, onChange }: ChoiceProps) {
+function ServersMenu({ design: { run, options, choices }, onChange }: ChoiceProps) {
   const texts = useFigureTexts().choices;
-  const all = serversOf(run);
+  const all = serverNamesOf(run);
   const shown = choices.only ?? all;
   function toggle(name: string, isOn: boolean): void {
     const only = all.filter((each) => (each === name ? isOn : shown.includes(each)));
@@ -49,7 +49,7 @@ function Servers({ design: { run, options, choices }, onChange }: ChoiceProps) {
         <fieldset className="figure-servers">
           <legend>{choices.view === 'ring' ? texts.serversInRing : texts.servers}</legend>
           {all.map((name) => (
-            <Check
+            <Checkbox
               key={name}
               label={name}
               isOn={shown.includes(name)}
@@ -59,7 +59,7 @@ function Servers({ design: { run, options, choices }, onChange }: ChoiceProps) {
           ))}
         </fieldset>
       )}
-      <Field
+      <OptionField
         label={texts.keys}
         hint={texts.keysHint}
         value={options['follow'] ?? ''}
@@ -69,29 +69,29 @@ function Servers({ design: { run, options, choices }, onChange }: ChoiceProps) {
   );
 }
 
-function Words({ design: { options, choices }, onChange }: ChoiceProps) {
+function TextOptionsMenu({ design: { options, choices }, onChange }: ChoiceProps) {
   const texts = useFigureTexts().choices;
   const isHidden = choices.headline === NO_HEADLINE;
   return (
     <PopoverButton label={texts.words} className="figure-menu" isDialog>
-      <Field
+      <OptionField
         label={texts.headline}
         hint={texts.headlineHint}
         value={options['headline'] ?? ''}
         onChange={(headline) => onChange({ headline: headline || null })}
       />
-      <Check
+      <Checkbox
         label={texts.noHeadline}
         isOn={isHidden}
         onChange={(isOn) => onChange({ headline: isOn ? NO_HEADLINE : null })}
       />
-      <Check
+      <Checkbox
         label={texts.bare}
         isOn={choices.bare}
         onChange={(isOn) => onChange({ bare: isOn ? 'yes' : null })}
       />
       {choices.view === 'ring' && (
-        <Check
+        <Checkbox
           label={texts.mesh}
           isOn={choices.mesh}
           onChange={(isOn) => onChange({ mesh: isOn ? 'yes' : null })}
@@ -112,13 +112,13 @@ function Words({ design: { options, choices }, onChange }: ChoiceProps) {
 export function ChoiceBar(props: ChoiceProps) {
   const texts = useFigureTexts().choices;
   const { width, theme } = props.design.choices;
-  const allWidths = [...new Set([...widths, width])].toSorted((a, b) => a - b);
+  const allWidths = [...new Set([...figureWidths, width])].toSorted((a, b) => a - b);
   return (
     <div className="figure-bar">
-      <Views {...props} />
+      <ViewPicker {...props} />
       <div className="figure-group">
-        <Servers {...props} />
-        <Words {...props} />
+        <ServersMenu {...props} />
+        <TextOptionsMenu {...props} />
         <Select
           name={texts.width}
           options={allWidths.map((each) => [String(each), `${each} px`])}

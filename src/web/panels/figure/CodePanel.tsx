@@ -4,16 +4,16 @@ import { useEffect, useState } from 'react';
 import { parseQuery } from '../../../runs/share/query';
 import { isLocal } from '../../../runs/share/snippet';
 import { figureMistakes } from '../../../scene/figureMistakes';
-import type { Copying } from '../../ui/copying';
+import type { CopyState } from '../../ui/copying';
 import { useWords } from '../../ui/words';
 import type { ChoiceProps } from './ChoiceBar';
-import { codeForms, codeOf, isAnimated } from './codes';
+import { codeForms, embedCodeOf, isAnimated } from './codes';
 import type { CodeForm } from './codes';
-import { Check, Field } from './fields';
-import { serversOf } from './options';
+import { Checkbox, OptionField } from './fields';
+import { serverNamesOf } from './options';
 import { useFigureTexts } from './texts';
-import { abortable } from './useEngine';
-import type { Drawn } from './useStill';
+import { startAbortable } from './useEngine';
+import type { DrawnStill } from './useStill';
 
 /**
  * Whether this is the single-file build, which has no hashslot.js beside it for the element's code to load.
@@ -43,7 +43,7 @@ export function CodeButtons({ open, onPress }: ButtonsProps) {
 function LiveChoices({ form, design, onChange }: ChoiceProps & { readonly form: CodeForm }) {
   const { run, options } = design;
   const moves = form === 'block' ? isAnimated(design) : null;
-  const [server = 'n1'] = serversOf(run);
+  const [server = 'n1'] = serverNamesOf(run);
   const texts = useFigureTexts().codes;
   const values = new URLSearchParams(options);
   const { autoplay, loop } = parseQuery(values.toString());
@@ -51,24 +51,24 @@ function LiveChoices({ form, design, onChange }: ChoiceProps & { readonly form: 
   const wrong = figureMistakes(values, world).find(({ field }) => field === 'actions');
   return (
     <div className="figure-group figure-live">
-      <Check
+      <Checkbox
         label={texts.plays}
         isOn={autoplay !== false}
         onChange={(isOn) => onChange({ autoplay: isOn ? null : 'no' })}
       />
-      <Check
+      <Checkbox
         label={texts.loops}
         isOn={loop === true}
         onChange={(isOn) => onChange({ loop: isOn ? 'yes' : null })}
       />
       {moves !== null && (
-        <Check
+        <Checkbox
           label={texts.animates}
           isOn={moves}
           onChange={(isOn) => onChange({ animate: isOn ? null : 'no' })}
         />
       )}
-      <Field
+      <OptionField
         label={texts.actions}
         value={options['actions'] ?? ''}
         placeholder={`kill ${server}; restart ${server}`}
@@ -81,10 +81,10 @@ function LiveChoices({ form, design, onChange }: ChoiceProps & { readonly form: 
 
 interface Props extends ChoiceProps {
   readonly form: CodeForm;
-  readonly drawn: Drawn;
+  readonly drawn: DrawnStill;
   /** The URL of the playground. */
   readonly site: string;
-  readonly copying: Copying;
+  readonly copying: CopyState;
 }
 
 export function CodePanel({ form, drawn, site, copying, ...choice }: Props) {
@@ -94,8 +94,8 @@ export function CodePanel({ form, drawn, site, copying, ...choice }: Props) {
   const { attempt } = copying;
   useEffect(
     () =>
-      abortable(attempt, async (signal) => {
-        const made = await codeOf(form, drawn, site);
+      startAbortable(attempt, async (signal) => {
+        const made = await embedCodeOf(form, drawn, site);
         if (!signal.aborted) setCode(made);
       }),
     [form, drawn, site, attempt],

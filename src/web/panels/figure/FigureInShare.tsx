@@ -1,22 +1,23 @@
 // The figure maker in the Share dialog. It works on a run, without the editor's text field.
 import { useState } from 'react';
 import { FigureMaker } from './FigureMaker';
-import { withChange } from './options';
-import type { Change, Options, Source } from './options';
+import { withOptionsChange } from './options';
+import type { OptionsChange, Options, FigureInput } from './options';
 
 /** Scrolls the figure maker into view when it mounts, since it makes its section grow. */
-const reveal = (element: Element | null): void => element?.scrollIntoView({ block: 'nearest' });
+const scrollIntoViewOnMount = (element: Element | null): void =>
+  element?.scrollIntoView({ block: 'nearest' });
 
-export function FigureInShare({ source, first }: { readonly source: Source; readonly first: Options }) {
+export function FigureInShare({ source, first }: { readonly source: FigureInput; readonly first: Options }) {
   const [options, setOptions] = useState(first);
   const [at, setAt] = useState<number | null>(null);
   const site = new URL(location.pathname, location.href).href;
-  function change(changed: Change): void {
-    setOptions(withChange(options, changed));
+  function change(changed: OptionsChange): void {
+    setOptions(withOptionsChange(options, changed));
     if ('until' in changed) setAt(null);
   }
   return (
-    <div ref={reveal}>
+    <div ref={scrollIntoViewOnMount}>
       <FigureMaker source={source} options={options} at={at} site={site} onChange={change} onSeek={setAt} />
     </div>
   );

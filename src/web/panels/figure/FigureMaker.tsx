@@ -6,26 +6,26 @@ import { flushSync } from 'react-dom';
 import { movingLimits } from '../../../export/figure';
 import type { Mark } from '../../../runs/transcript';
 import { useStore } from '../../store';
-import { Outcome, useCopying } from '../../ui/copying';
+import { CopyFeedback, useCopyState } from '../../ui/copying';
 import { useWords } from '../../ui/words';
 import { ChoiceBar } from './ChoiceBar';
 import { CodeButtons, CodePanel } from './CodePanel';
-import { codeOf } from './codes';
+import { embedCodeOf } from './codes';
 import type { CodeForm } from './codes';
-import { designOf } from './options';
-import type { Change, Design, Options, Source } from './options';
+import { createDesign } from './options';
+import type { OptionsChange, FigureDesign, Options, FigureInput } from './options';
 import { PictureButtons } from './PictureButtons';
-import { paperOf } from './pictures';
-import { sourceOf } from './raster';
+import { backgroundColourOf } from './pictures';
+import { svgDataUrl } from './raster';
 import { useFigureTexts } from './texts';
 import { TimeBar } from './TimeBar';
-import { useFilm } from './useFilm';
-import type { Film } from './useFilm';
+import { useAnimation } from './useFilm';
+import type { FigureAnimation } from './useFilm';
 import { useStill } from './useStill';
-import type { Drawn } from './useStill';
+import type { DrawnStill } from './useStill';
 
 interface Props {
-  readonly source: Source;
+  readonly source: FigureInput;
   readonly options: Options;
   /** The instant of the still, in µs, or null for the end of the figure. */
   readonly at: number | null;
@@ -35,33 +35,40 @@ interface Props {
   readonly outdated?: string | null;
   /** The URL of the playground. */
   readonly site: string;
-  readonly onChange: (change: Change) => void;
+  readonly onChange: (change: OptionsChange) => void;
   readonly onSeek: (at: number, mark?: Mark) => void;
 }
 
-function useDesign(source: Source, options: Options): Design {
+function useDesign(source: FigureInput, options: Options): FigureDesign {
   const { language } = useWords();
   const pageTheme = useStore(({ settings }) => settings.theme);
   const isDark =
     pageTheme === 'dark' || (pageTheme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
   const theme = isDark ? 'dark' : 'light';
-  return useMemo(() => designOf(source, options, { language, theme }), [source, options, language, theme]);
+  return useMemo(
+    () => createDesign(source, options, { language, theme }),
+    [source, options, language, theme],
+  );
 }
 
 interface PreviewProps {
-  readonly drawn: Drawn | null;
-  readonly animation: Film;
+  readonly drawn: DrawnStill | null;
+  readonly animation: FigureAnimation;
   readonly isBusy: boolean;
   readonly outdated: Props['outdated'];
 }
 
 function Preview({ drawn, animation: { frame, tooMuch }, isBusy, outdated }: PreviewProps) {
   const texts = useFigureTexts();
-  const source = useMemo(() => drawn && sourceOf(frame?.svg() ?? drawn.figure.svg), [drawn, frame]);
+  const source = useMemo(() => drawn && svgDataUrl(frame?.svg() ?? drawn.figure.svg), [drawn, frame]);
   return (
     <div className="figure-preview" role="group" aria-label={texts.preview} aria-busy={isBusy}>
       {drawn && source && (
-        <img src={source} alt={drawn.figure.alt} style={{ backgroundColor: paperOf(drawn.design.choices) }} />
+        <img
+          src={source}
+          alt={drawn.figure.alt}
+          style={{ backgroundColor: backgroundColourOf(drawn.design.choices) }}
+        />
       )}
       {outdated && <p className="figure-outdated">{outdated}</p>}
       {drawn?.figure.isEmpty && !outdated && !isBusy && (
@@ -81,11 +88,11 @@ function Preview({ drawn, animation: { frame, tooMuch }, isBusy, outdated }: Pre
 
 export function FigureMaker({ source, options, isPending = false, site, onChange, onSeek, ...props }: Props) {
   const texts = useFigureTexts();
-  const copying = useCopying();
+  const copying = useCopyState();
   const design = useDesign(source, options);
   const at = props.at ?? design.choices.until;
   const { drawn, isCurrent, settled } = useStill(design, at, isPending, copying.attempt);
-  const animation = useFilm(design, at);
+  const animation = useAnimation(design, at);
   const [form, setForm] = useState<CodeForm | null>(null);
 
   const { say } = copying;
@@ -96,7 +103,7 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
     onSeek(instant, mark);
   }
   const pause = (): void => seek(animation.frame?.at ?? at);
-  function still(): Promise<Drawn> {
+  function still(): Promise<DrawnStill> {
     if (animation.isOn) flushSync(pause); // so that `settled` waits for the new still
     return settled();
   }
@@ -104,7 +111,7 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
     setForm(chosen === form ? null : chosen);
     copying.say(null);
     if (chosen === form) return;
-    const code = settled().then((ready) => codeOf(chosen, ready, site));
+    const code = settled().then((ready) => embedCodeOf(chosen, ready, site));
     await copying.copyText(code, texts.codes.copied[chosen]);
   }
 
@@ -139,7 +146,7 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
         <CodePanel key={form} form={form} drawn={drawn} site={site} copying={copying} {...choice} />
       )}
       <div className="figure-foot">
-        <Outcome copying={copying} />
+        <CopyFeedback copying={copying} />
         {!form && <p className="muted">{texts.exports.which}</p>}
       </div>
     </section>

@@ -1,36 +1,36 @@
 // The buttons that export a figure as a picture: the still as PNG, SVG or Mermaid, and the animation as GIF
 // or SVG.
 import { useEffect, useState } from 'react';
-import { later } from '../../store';
-import type { Copying } from '../../ui/copying';
-import { Missing } from '../../ui/Missing';
+import { lazyImport } from '../../store';
+import type { CopyState } from '../../ui/copying';
+import { LoadError } from '../../ui/Missing';
 import { saveBlob } from '../../ui/saveFile';
-import { copyPng, fileNameOf, paperOf, svgFile } from './pictures';
-import { pngOf } from './raster';
+import { copyPng, figureFileName, backgroundColourOf, svgFile } from './pictures';
+import { renderPng } from './raster';
 import { useFigureTexts } from './texts';
-import type { Film } from './useFilm';
-import type { Drawn } from './useStill';
-import type { Design } from './options';
+import type { FigureAnimation } from './useFilm';
+import type { DrawnStill } from './useStill';
+import type { FigureDesign } from './options';
 
 interface Props {
-  readonly design: Design;
+  readonly design: FigureDesign;
   /** Pauses the animation, and resolves with the still that the preview then shows. */
-  readonly still: () => Promise<Drawn>;
-  readonly settled: () => Promise<Drawn>;
-  readonly animation: Film;
-  readonly copying: Copying;
+  readonly still: () => Promise<DrawnStill>;
+  readonly settled: () => Promise<DrawnStill>;
+  readonly animation: FigureAnimation;
+  readonly copying: CopyState;
 }
 
 /**
  * The button that exports a GIF, with its progress. The same button cancels, so that it keeps the focus. A
  * change of the figure cancels too.
  */
-function Gif({ settled, animation, design, copying: { attempt, say } }: Props) {
+function GifButton({ settled, animation, design, copying: { attempt, say } }: Props) {
   const texts = useFigureTexts().exports;
   const [control, setControl] = useState<AbortController | null>(null);
   const [share, onProgress] = useState<number>();
   const [isMissing, setMissing] = useState(false);
-  const [exportedDesign, setExportedDesign] = useState<Design | null>(null);
+  const [exportedDesign, setExportedDesign] = useState<FigureDesign | null>(null);
   const isOutdated = exportedDesign !== null && exportedDesign !== design;
   useEffect(() => () => control?.abort(), [control]);
   useEffect(() => void (isOutdated && control?.abort()), [isOutdated, control]);
@@ -44,12 +44,12 @@ function Gif({ settled, animation, design, copying: { attempt, say } }: Props) {
       setMissing(true);
       return !signal.aborted;
     };
-    const { gifOf } = await later(() => import('./gif'), onLoadFailure);
+    const { encodeGif: gifOf } = await lazyImport(() => import('./gif'), onLoadFailure);
     setMissing(false);
-    const gif = await gifOf(figure, { paper: paperOf(drawn.design.choices), signal, onProgress });
+    const gif = await gifOf(figure, { paper: backgroundColourOf(drawn.design.choices), signal, onProgress });
     if (!gif) return;
-    saveBlob(fileNameOf(figure, '.gif'), gif);
-    say(texts.saved(fileNameOf(figure, '.gif')));
+    saveBlob(figureFileName(figure, '.gif'), gif);
+    say(texts.saved(figureFileName(figure, '.gif')));
   }
 
   function start(): Promise<void> {
@@ -69,7 +69,7 @@ function Gif({ settled, animation, design, copying: { attempt, say } }: Props) {
         {control ? texts.cancel : 'GIF'}
       </button>
       {control &&
-        (isMissing ? <Missing piece="gif" /> : <progress value={share} aria-label={texts.making} />)}
+        (isMissing ? <LoadError piece="gif" /> : <progress value={share} aria-label={texts.making} />)}
     </>
   );
 }
@@ -78,7 +78,8 @@ export function PictureButtons(props: Props) {
   const { design, still, settled, animation, copying } = props;
   const { attempt, say } = copying;
   const texts = useFigureTexts().exports;
-  const png = ({ figure, design: { choices } }: Drawn): Promise<Blob> => pngOf(figure, paperOf(choices));
+  const png = ({ figure, design: { choices } }: DrawnStill): Promise<Blob> =>
+    renderPng(figure, backgroundColourOf(choices));
 
   function save(name: string, file: Blob): void {
     saveBlob(name, file);
@@ -86,11 +87,11 @@ export function PictureButtons(props: Props) {
   }
   const saveStill = (ending: '.png' | '.svg') => async () => {
     const drawn = await still();
-    save(fileNameOf(drawn.figure, ending), ending === '.png' ? await png(drawn) : svgFile(drawn.figure));
+    save(figureFileName(drawn.figure, ending), ending === '.png' ? await png(drawn) : svgFile(drawn.figure));
   };
   async function saveMoving(): Promise<void> {
     const figure = await animation.play((await settled()).design);
-    if (figure) save(fileNameOf(figure, '-animated.svg'), svgFile(figure));
+    if (figure) save(figureFileName(figure, '-animated.svg'), svgFile(figure));
   }
   const copyPicture = async (): Promise<void> =>
     say((await copyPng(still().then(png))) ? texts.pictureCopied : texts.pictureRefused);
@@ -117,7 +118,7 @@ export function PictureButtons(props: Props) {
         </button>
       ) : (
         <>
-          <Gif {...props} />
+          <GifButton {...props} />
           <button type="button" onClick={() => attempt(saveMoving)}>
             {texts.movingSvg}
           </button>

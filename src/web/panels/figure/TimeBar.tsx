@@ -4,14 +4,14 @@ import { printTime } from '../../../runs/transcript';
 import type { Mark } from '../../../runs/transcript';
 import { PopoverButton } from '../../ui/menu/PopoverButton';
 import type { ChoiceProps } from './ChoiceBar';
-import { Field } from './fields';
-import { instantOf, startOption } from './options';
+import { OptionField } from './fields';
+import { parseOptionInstant, startOption } from './options';
 import { useFigureTexts } from './texts';
 
 /** The number of steps of the slider. It is small enough for an arrow key to make a visible move. */
-const STEPS = 200;
+const SLIDER_STEPS = 200;
 
-function Span({ design: { run, options, choices }, onChange }: ChoiceProps) {
+function SpanMenu({ design: { run, options, choices }, onChange }: ChoiceProps) {
   const texts = useFigureTexts().time;
   const names = (run.marks ?? []).map(({ name }) => name);
   const { view, from, until } = choices;
@@ -22,12 +22,14 @@ function Span({ design: { run, options, choices }, onChange }: ChoiceProps) {
   return (
     <PopoverButton label={texts.span} className="figure-menu" isDialog>
       {fields.map(({ name, label, instant }) => (
-        <Field
+        <OptionField
           key={name}
           label={label}
           value={options[name] ?? ''}
           placeholder={printTime(instant)}
-          mistake={name in options && instantOf(options[name], run) === null ? texts.expected(names) : null}
+          mistake={
+            name in options && parseOptionInstant(options[name], run) === null ? texts.expected(names) : null
+          }
           onChange={(value) => onChange({ [name]: value.trim() || null })}
         />
       ))}
@@ -76,14 +78,14 @@ export function TimeBar({ at, isPlaying, onPlay, onSeek, ...props }: Props) {
       )}
       <input
         type="range"
-        max={STEPS}
-        value={end > 0 ? Math.round((STEPS * at) / end) : STEPS}
+        max={SLIDER_STEPS}
+        value={end > 0 ? Math.round((SLIDER_STEPS * at) / end) : SLIDER_STEPS}
         aria-label={texts.instant}
         aria-valuetext={clock(at)}
-        onChange={({ target }) => onSeek(Math.round((target.valueAsNumber * end) / STEPS))}
+        onChange={({ target }) => onSeek(Math.round((target.valueAsNumber * end) / SLIDER_STEPS))}
       />
       <span className="muted figure-clock">{clock(at)}</span>
-      <Span {...props} />
+      <SpanMenu {...props} />
     </div>
   );
 }

@@ -4,12 +4,12 @@ import { isOn } from '../../../export/codeBlock/info';
 import { withRulesLine, withRulesLineIfNeeded } from '../../../runs/share/blockRules';
 import { printLink } from '../../../runs/share/codec';
 import { parseQuery } from '../../../runs/share/query';
-import { frameAddress, frameCode, playerCode } from '../../../runs/share/snippet';
+import { iframeAddress, iframeCode, playerCode } from '../../../runs/share/snippet';
 import { printTranscriptLink } from '../../../runs/share/transcriptLink';
 import { isMistake, markNamed, parseTranscript, printTime } from '../../../runs/transcript';
-import { instantOf, withChange } from './options';
-import type { Design, Options } from './options';
-import type { Drawn } from './useStill';
+import { parseOptionInstant, withOptionsChange } from './options';
+import type { FigureDesign, Options } from './options';
+import type { DrawnStill } from './useStill';
 
 export const codeForms = ['block', 'element', 'frame', 'link'] as const;
 export type CodeForm = (typeof codeForms)[number];
@@ -18,7 +18,7 @@ export type CodeForm = (typeof codeForms)[number];
  * Returns the options with which a live figure looks like the preview. Options that the preview does not use
  * are passed through.
  */
-export function liveOptions({ design: { options, choices, run, transcript }, at }: Drawn): Options {
+export function liveOptions({ design: { options, choices, run, transcript }, at }: DrawnStill): Options {
   const { view, only, headline, bare, width, theme, language, from, until } = choices;
   const hasActions = run.timeline.length > 0;
   const marks = run.marks ?? [];
@@ -31,7 +31,7 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
       ? given
       : (marks.findLast((mark) => mark.at === instant)?.name ?? printTime(instant));
   const shown = formatInstant(at);
-  const hasEnd = instantOf(options['until'], run) !== null || (transcript === null && hasActions);
+  const hasEnd = parseOptionInstant(options['until'], run) !== null || (transcript === null && hasActions);
   const span =
     view === 'sequence'
       ? { from: from > 0 ? formatInstant(Math.min(from, at), options['from']) : null, t: shown, until: shown }
@@ -40,7 +40,7 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
           t: formatInstant(from, options['t']),
           until: hasEnd ? formatInstant(until, options['until']) : null,
         };
-  return withChange(
+  return withOptionsChange(
     { view, ...options },
     {
       view,
@@ -64,7 +64,7 @@ export function liveOptions({ design: { options, choices, run, transcript }, at 
  * Whether a code block's picture is animated, which it is unless the author has turned that off. Returns null
  * if it cannot be animated.
  */
-export function isAnimated({ options, choices, run }: Design): boolean | null {
+export function isAnimated({ options, choices, run }: FigureDesign): boolean | null {
   const { autoplay } = parseQuery(new URLSearchParams(options).toString());
   const canMove = choices.view !== 'sequence' && run.timeline.length > 0 && autoplay !== false;
   return canMove ? isOn(options['animate'] ?? 'yes') : null;
@@ -74,14 +74,14 @@ export function isAnimated({ options, choices, run }: Design): boolean | null {
  * Quotes an option's value for a code block's info string, if needed. That has no escapes, so a value with
  * both kinds of quotes gets typographic apostrophes.
  */
-function quoted(value: string): string {
+function quoteOptionValue(value: string): string {
   if (/^[^\s"'“”„‘]+$/.test(value)) return value;
   if (!value.includes('"')) return `"${value}"`;
   return `'${value.replaceAll("'", '’')}'`;
 }
 
 export function codeBlock(transcript: string, options: Options): string {
-  const info = Object.entries(options).map(([name, value]) => `${name}=${quoted(value)}`);
+  const info = Object.entries(options).map(([name, value]) => `${name}=${quoteOptionValue(value)}`);
   const sign = info.join('').includes('`') ? '~' : '`'; // Markdown allows no backtick after backticks
   const fences = transcript.match(new RegExp(`^ *${sign}+`, 'gm')) ?? [];
   const fence = sign.repeat(Math.max(3, ...fences.map(({ length }) => length + 1)));
@@ -109,13 +109,15 @@ function statementsOf(transcript: string): readonly string[] {
  * Returns a figure's embed code in one form, or null if the run is too large for that form. `site` is the URL
  * of the playground.
  */
-export async function codeOf(form: CodeForm, drawn: Drawn, site: string): Promise<string | null> {
+export async function embedCodeOf(form: CodeForm, drawn: DrawnStill, site: string): Promise<string | null> {
   const { run, transcript } = drawn.design;
   const options = liveOptions(drawn);
   if (form === 'block') {
     const moves = isAnimated(drawn.design);
     const animate = moves === null ? null : moves ? 'yes' : 'no';
-    return transcript && codeBlock(withRulesLineIfNeeded(transcript), withChange(options, { animate }));
+    return (
+      transcript && codeBlock(withRulesLineIfNeeded(transcript), withOptionsChange(options, { animate }))
+    );
   }
   const { title = drawn.figure.title, ...rest } = options;
   const snippet = { page: site, title, query: new URLSearchParams(rest) };
@@ -125,5 +127,5 @@ export async function codeOf(form: CodeForm, drawn: Drawn, site: string): Promis
     ? printTranscriptLink(transcript)
     : printLink({ ...run, beside: undefined }));
   if (link === null) return null;
-  return { element: playerCode, frame: frameCode, link: frameAddress }[form]({ ...snippet, link });
+  return { element: playerCode, frame: iframeCode, link: iframeAddress }[form]({ ...snippet, link });
 }

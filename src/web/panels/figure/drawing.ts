@@ -1,12 +1,12 @@
 // Draws a figure as a still or as an animation, with the same code as the command line.
 import { carryOutOn, movingView, views } from '../../../export/figure';
-import type { Figure, FigureOptions, MovingFigure, TooMuch } from '../../../export/figure';
+import type { Figure, FigureOptions, MovingFigure, ExceededLimit } from '../../../export/figure';
 import { loadCatalogue } from '../../../i18n';
 import { withProgramsOf } from '../../../i18n/programs';
 import type { EngineQueue } from './engineQueue';
-import type { Design } from './options';
+import type { FigureDesign } from './options';
 
-async function optionsOf({ run, choices }: Design, at: number): Promise<FigureOptions> {
+async function drawingOptionsOf({ run, choices }: FigureDesign, at: number): Promise<FigureOptions> {
   const { language, only, follow, headline, bare, mesh, width, theme, from } = choices;
   const words = withProgramsOf(run.config.version, await loadCatalogue(language));
   return {
@@ -25,22 +25,22 @@ async function optionsOf({ run, choices }: Design, at: number): Promise<FigureOp
 }
 
 export async function drawStill(
-  design: Design,
+  design: FigureDesign,
   at: number,
   queue: EngineQueue,
   signal: AbortSignal,
 ): Promise<Figure> {
-  const work = views[design.choices.view].still(design.run, await optionsOf(design, at));
+  const work = views[design.choices.view].still(design.run, await drawingOptionsOf(design, at));
   return queue.run((engine) => carryOutOn(engine, work, signal), signal);
 }
 
-export async function drawMoving(
-  design: Design,
+export async function drawAnimation(
+  design: FigureDesign,
   queue: EngineQueue,
   signal: AbortSignal,
-): Promise<MovingFigure | TooMuch> {
+): Promise<MovingFigure | ExceededLimit> {
   const { run, choices } = design;
-  const options = await optionsOf(design, choices.until);
+  const options = await drawingOptionsOf(design, choices.until);
   const work = movingView(choices.view).moving(
     run,
     choices.until === run.at ? { ...options, at: undefined } : options,

@@ -1,13 +1,13 @@
 // Small jobs share one engine, and a long one that is no longer wanted holds nothing up.
 import { afterEach, expect, test, vi } from 'vitest';
-import type { Remote } from '../../../worker/page/remote';
+import type { EngineConnection } from '../../../worker/page/remote';
 import { createEngineQueue } from './engineQueue';
 
 afterEach(() => vi.useRealTimers());
 
 function setUp() {
   const engines: { isClosed: boolean }[] = [];
-  const queue = createEngineQueue(async (): Promise<Remote> => {
+  const queue = createEngineQueue(async (): Promise<EngineConnection> => {
     const state = { isClosed: false };
     engines.push(state);
     return {

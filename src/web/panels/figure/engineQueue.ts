@@ -1,11 +1,11 @@
 // A job queue that reuses one engine worker, so that a small job does not wait for a worker to start.
 // Boundary: if an aborted job does not end soon, its worker is terminated.
 import type { FromWorker } from '../../../worker/protocol';
-import type { Remote } from '../../../worker/page/remote';
+import type { EngineConnection } from '../../../worker/page/remote';
 
 export interface EngineQueue {
   /** Runs a job after all earlier ones. Rejects with the signal's reason if it is aborted. */
-  run<T>(job: (engine: Remote) => Promise<T>, signal: AbortSignal): Promise<T>;
+  run<T>(job: (engine: EngineConnection) => Promise<T>, signal: AbortSignal): Promise<T>;
   /** Terminates the engine. The next job starts a new one. */
   close(): void;
 }
@@ -14,17 +14,17 @@ export interface EngineQueue {
  * How long an aborted job may go on before its worker is terminated: about as long as a new worker needs to
  * start.
  */
-const PATIENCE_MS = 300;
+const ABORT_GRACE_MS = 300;
 
 /** Wraps an engine so that each call of `listen` replaces the previous listener. */
-function withOneListener(engine: Remote): Remote {
+function withOneListener(engine: EngineConnection): EngineConnection {
   let currentListener = (_: FromWorker): void => undefined;
   engine.listen((message) => currentListener(message));
   return { ...engine, listen: (listener) => void (currentListener = listener) };
 }
 
-export function createEngineQueue(start: () => Promise<Remote>): EngineQueue {
-  let starting: Promise<Remote> | null = null;
+export function createEngineQueue(start: () => Promise<EngineConnection>): EngineQueue {
+  let starting: Promise<EngineConnection> | null = null;
   let last: Promise<unknown> = Promise.resolve();
 
   function close(): void {
@@ -32,7 +32,7 @@ export function createEngineQueue(start: () => Promise<Remote>): EngineQueue {
     starting = null;
   }
 
-  async function carryOut<T>(job: (engine: Remote) => Promise<T>, signal: AbortSignal): Promise<T> {
+  async function carryOut<T>(job: (engine: EngineConnection) => Promise<T>, signal: AbortSignal): Promise<T> {
     signal.throwIfAborted();
     const engine = await (starting ??= start().then(withOneListener)).catch((error: unknown) => {
       starting = null;
@@ -46,7 +46,9 @@ export function createEngineQueue(start: () => Promise<Remote>): EngineQueue {
         close();
         reject(signal.reason);
       };
-      signal.addEventListener('abort', () => setTimeout(abandon, PATIENCE_MS), { signal: finished.signal });
+      signal.addEventListener('abort', () => setTimeout(abandon, ABORT_GRACE_MS), {
+        signal: finished.signal,
+      });
     });
     const result = await Promise.race([job(engine), abandoned]).finally(() => finished.abort());
     signal.throwIfAborted();

@@ -1,14 +1,14 @@
 // The form controls for a figure's options: a checkbox, a text field and a select.
 import { useId } from 'react';
 
-interface CheckProps {
+interface CheckboxProps {
   readonly label: string;
   readonly isOn: boolean;
   readonly isFixed?: boolean;
   readonly onChange: (isOn: boolean) => void;
 }
 
-export function Check({ label, isOn, isFixed = false, onChange }: CheckProps) {
+export function Checkbox({ label, isOn, isFixed = false, onChange }: CheckboxProps) {
   return (
     <label className="figure-check">
       <input
@@ -22,7 +22,7 @@ export function Check({ label, isOn, isFixed = false, onChange }: CheckProps) {
   );
 }
 
-interface FieldProps {
+interface OptionFieldProps {
   readonly label: string;
   readonly value: string;
   readonly placeholder?: string;
@@ -32,7 +32,7 @@ interface FieldProps {
   readonly onChange: (value: string) => void;
 }
 
-export function Field({ label, value, placeholder, hint, mistake = null, onChange }: FieldProps) {
+export function OptionField({ label, value, placeholder, hint, mistake = null, onChange }: OptionFieldProps) {
   const id = useId();
   return (
     <div className="figure-field">

@@ -3,24 +3,27 @@
 // Boundary: lazy loaded on the first export. It yields between two images, so that the page can repaint.
 import { GIFEncoder, nearestColorIndex, quantize } from 'gifenc';
 import type { Color } from 'gifenc';
-import type { FigureFrame, MovingFigure } from '../../../export/figure';
-import { paint, penFor } from './raster';
+import type { AnimationStill, MovingFigure } from '../../../export/figure';
+import { paintSvg, createCanvasContext } from './raster';
 
-const UNCHANGED = 255;
+const TRANSPARENT_INDEX = 255;
 /** The GIF disposal method that leaves an image in place under the next one. */
-const KEEP = 1;
+const DISPOSE_KEEP = 1;
 /** About how many images are sampled for the palette. */
-const SAMPLES = 8;
+const PALETTE_SAMPLES = 8;
 
-type Pixels = (frame: FigureFrame) => Promise<Uint32Array>;
+type PixelReader = (frame: AnimationStill) => Promise<Uint32Array>;
 
 const colorOf = (pixel = 0): Color => [pixel & 0xff, (pixel >> 8) & 0xff, (pixel >> 16) & 0xff];
 
 /**
  * Computes the shared palette from a sample of the images. The background colour comes first, and is exact.
  */
-async function paletteOf(frames: readonly FigureFrame[], pixelsOf: Pixels): Promise<readonly Color[]> {
-  const every = Math.ceil(frames.length / SAMPLES);
+async function paletteOf(
+  frames: readonly AnimationStill[],
+  pixelsOf: PixelReader,
+): Promise<readonly Color[]> {
+  const every = Math.ceil(frames.length / PALETTE_SAMPLES);
   const foreground: number[] = [];
   let paper = 0;
   for (const frame of frames.filter((_, i) => i % every === 0 || i === frames.length - 1)) {
@@ -30,9 +33,9 @@ async function paletteOf(frames: readonly FigureFrame[], pixelsOf: Pixels): Prom
   }
   const palette = [
     colorOf(paper),
-    ...quantize(new Uint8Array(Uint32Array.from(foreground).buffer), UNCHANGED - 1),
+    ...quantize(new Uint8Array(Uint32Array.from(foreground).buffer), TRANSPARENT_INDEX - 1),
   ];
-  return palette.slice(0, UNCHANGED);
+  return palette.slice(0, TRANSPARENT_INDEX);
 }
 
 interface GifOptions {
@@ -44,13 +47,13 @@ interface GifOptions {
 }
 
 /** Encodes an animated figure as a GIF. Resolves with null if the signal aborts it. */
-export async function gifOf(
+export async function encodeGif(
   { frames, width, height }: MovingFigure,
   { paper, signal, onProgress }: GifOptions,
 ): Promise<Blob | null> {
-  const context = penFor({ width, height });
-  const pixelsOf: Pixels = async ({ svg }) => {
-    await paint(context, svg(), paper);
+  const context = createCanvasContext({ width, height });
+  const pixelsOf: PixelReader = async ({ svg }) => {
+    await paintSvg(context, svg(), paper);
     return new Uint32Array(context.getImageData(0, 0, width, height).data.buffer);
   };
   const palette = await paletteOf(frames, pixelsOf);
@@ -65,7 +68,7 @@ export async function gifOf(
   for (const [number, frame] of frames.entries()) {
     const pixels = await pixelsOf(frame);
     if (signal.aborted) return null;
-    const indexes = new Uint8Array(pixels.length).fill(UNCHANGED);
+    const indexes = new Uint8Array(pixels.length).fill(TRANSPARENT_INDEX);
     for (let i = 0; i < pixels.length; i++)
       if (before === null || pixels[i] !== before[i]) indexes[i] = indexOf(pixels[i]);
     const first = before === null && { palette };
@@ -73,8 +76,8 @@ export async function gifOf(
       ...first,
       delay: frame.ms,
       transparent: !first,
-      transparentIndex: UNCHANGED,
-      dispose: KEEP,
+      transparentIndex: TRANSPARENT_INDEX,
+      dispose: DISPOSE_KEEP,
     });
     before = pixels;
     onProgress((number + 1) / frames.length);

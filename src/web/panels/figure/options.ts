@@ -15,16 +15,16 @@ import { defaultView } from '../../../runs/share/defaultView';
 export type { Options };
 
 /** New values for some of a figure's options. `null` removes an option. */
-export type Change = Readonly<Record<string, string | null>>;
+export type OptionsChange = Readonly<Record<string, string | null>>;
 
 /** Returns a copy of the options with a change applied. */
-export const withChange = (options: Options, change: Change): Options =>
+export const withOptionsChange = (options: Options, change: OptionsChange): Options =>
   Object.fromEntries(
     Object.entries({ ...options, ...change }).filter((pair): pair is [string, string] => pair[1] !== null),
   );
 
 /** The run and the transcript that a figure is made from. */
-export interface Source {
+export interface FigureInput {
   /** The run, which ends at its `at`. */
   readonly run: SharedRun;
   /** The run's transcript, or null if it exceeds the limits of a figure's transcript. */
@@ -32,13 +32,13 @@ export interface Source {
 }
 
 /** The values to use where an option is not set. */
-export interface Defaults {
+export interface OptionDefaults {
   readonly language: Language;
   readonly theme: FigureTheme;
 }
 
 /** A figure's options, parsed and resolved against its run. */
-export interface Choices {
+export interface ResolvedOptions {
   readonly view: ViewName;
   readonly only: readonly string[] | null;
   /** The keys to follow, as a byte string. */
@@ -54,8 +54,8 @@ export interface Choices {
   readonly until: number;
 }
 
-export const widths = [360, 560, 760, 960, 1280] as const;
-const USUAL_WIDTH = 760;
+export const figureWidths = [360, 560, 760, 960, 1280] as const;
+const DEFAULT_WIDTH_PX = 760;
 
 /**
  * Returns the name of the option that sets where a view starts: `from` for a sequence diagram, and `t` for
@@ -67,7 +67,7 @@ export const startOption = (view: ViewName): string => (view === 'sequence' ? 'f
  * Converts a mark's name or a time to an instant in µs. Returns null if it is neither, or later than a figure
  * may last.
  */
-export function instantOf(value: string | undefined, { marks = [], at }: SharedRun): number | null {
+export function parseOptionInstant(value: string | undefined, { marks = [], at }: SharedRun): number | null {
   const instant = markNamed(marks, value ?? '')?.at ?? parseTime(value ?? '');
   return instant !== null && instant <= Math.max(at, MAX_START_US) ? instant : null;
 }
@@ -79,7 +79,10 @@ const numbered = (letter: string, count: number): string[] =>
  * Returns the names of all servers and sentinels that a run will have. In the lab they are not known in
  * advance, so the list is empty.
  */
-export function serversOf({ config, timeline }: Pick<SharedRun, 'config' | 'timeline'>): readonly string[] {
+export function serverNamesOf({
+  config,
+  timeline,
+}: Pick<SharedRun, 'config' | 'timeline'>): readonly string[] {
   const { servers, lab }: Config = config;
   if (lab) return [];
   const listed = servers.map(({ name }) => name).filter((name) => !isSentinelName(name));
@@ -92,27 +95,28 @@ export function serversOf({ config, timeline }: Pick<SharedRun, 'config' | 'time
 }
 
 /** The longest time that commands may take and still count as a figure's setup. */
-const SET_UP_US = 100_000;
+const MAX_SETUP_US = 100_000;
 
 /**
  * Returns the instant at which a figure starts by default. That is its first mark, if only setup commands
  * come before it.
  */
-function usualStart(run: SharedRun, until: number): number {
+function defaultStart(run: SharedRun, until: number): number {
   const start = startOf(run, until);
   const first = run.marks?.[0]?.at ?? Infinity;
-  return first > start && first - start <= SET_UP_US ? first : start;
+  return first > start && first - start <= MAX_SETUP_US ? first : start;
 }
 
-function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choices {
+function resolveOptions(options: Options, run: SharedRun, defaults: OptionDefaults): ResolvedOptions {
   const query = parseQuery(new URLSearchParams(options).toString());
   const follow = parseKey(options['follow']?.trim() ?? null);
   const usual = defaultView({ ...run, follow });
   const view = viewNames.find((name) => name === query.view) ?? usual;
-  const only = serversOf(run).filter((name) => query.only?.includes(name));
-  const until = instantOf(options['until'], run) ?? run.at;
+  const only = serverNamesOf(run).filter((name) => query.only?.includes(name));
+  const until = parseOptionInstant(options['until'], run) ?? run.at;
   const from =
-    instantOf(options[startOption(view)], run) ?? (view === 'sequence' ? 0 : usualStart(run, until));
+    parseOptionInstant(options[startOption(view)], run) ??
+    (view === 'sequence' ? 0 : defaultStart(run, until));
   return {
     view,
     only: only.length > 0 ? only : null,
@@ -120,7 +124,7 @@ function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choice
     headline: query.headline,
     mesh: query.mesh === true,
     bare: query.bare === true,
-    width: query.width ?? USUAL_WIDTH,
+    width: query.width ?? DEFAULT_WIDTH_PX,
     theme: figureThemes.find((name) => name === query.theme) ?? defaults.theme,
     language: query.lang ?? defaults.language,
     from: Math.min(from, until),
@@ -129,17 +133,21 @@ function choicesOf(options: Options, run: SharedRun, defaults: Defaults): Choice
 }
 
 /** Everything that determines a figure, apart from the instant of its still. */
-export interface Design extends Source {
+export interface FigureDesign extends FigureInput {
   readonly options: Options;
-  readonly choices: Choices;
+  readonly choices: ResolvedOptions;
 }
 
 /**
  * Resolves a figure's options against its source. A `headline` option must be the only headline in every
  * export. A live figure would prefer those of the marks, so they are removed.
  */
-export function designOf({ run, transcript }: Source, options: Options, defaults: Defaults): Design {
-  const choices = choicesOf(options, run, defaults);
+export function createDesign(
+  { run, transcript }: FigureInput,
+  options: Options,
+  defaults: OptionDefaults,
+): FigureDesign {
+  const choices = resolveOptions(options, run, defaults);
   if (choices.headline === null || choices.headline === NO_HEADLINE)
     return { run, transcript, options, choices };
   return {

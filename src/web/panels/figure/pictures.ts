@@ -1,19 +1,20 @@
 // Helpers for exporting a drawn figure: its background colour, its file name, and copying it to the
 // clipboard.
 import type { Figure } from '../../../export/figure';
-import type { Choices } from './options';
+import type { ResolvedOptions } from './options';
 
 /**
  * Returns the background colour of a figure's theme. A bare SVG is transparent, so its preview, PNG and GIF
  * get this colour.
  */
-export const paperOf = ({ theme }: Choices): string => (isDark(theme) ? '#0f1318' : '#ffffff');
+export const backgroundColourOf = ({ theme }: ResolvedOptions): string =>
+  isDark(theme) ? '#0f1318' : '#ffffff';
 
-const isDark = (theme: Choices['theme']): boolean =>
+const isDark = (theme: ResolvedOptions['theme']): boolean =>
   theme === 'dark' || (theme === 'auto' && matchMedia('(prefers-color-scheme: dark)').matches);
 
 /** Returns a file name made of the first words of a figure's title. */
-export function fileNameOf({ title }: Pick<Figure, 'title'>, ending: string): string {
+export function figureFileName({ title }: Pick<Figure, 'title'>, ending: string): string {
   const words = title.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
   return `${words.slice(0, 6).join('-').slice(0, 60) || 'figure'}${ending}`;
 }

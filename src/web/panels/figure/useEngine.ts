@@ -15,7 +15,7 @@ export function useEngine(): EngineQueue {
  * Starts asynchronous work in an effect, and returns the cleanup function that aborts it. A failure reaches
  * `attempt` only if the work was not aborted.
  */
-export function abortable(
+export function startAbortable(
   attempt: (work: () => unknown) => void,
   work: (signal: AbortSignal) => Promise<unknown>,
 ): () => void {

@@ -2,45 +2,45 @@
 // its GIF will be.
 import { useEffect, useRef, useState } from 'react';
 import { isTooMuch } from '../../../export/figure';
-import type { FigureFrame, MovingFigure, TooMuch } from '../../../export/figure';
-import { drawMoving } from './drawing';
+import type { AnimationStill, MovingFigure, ExceededLimit } from '../../../export/figure';
+import { drawAnimation } from './drawing';
 import { useEngine } from './useEngine';
-import type { Design } from './options';
+import type { FigureDesign } from './options';
 
-export interface Film {
+export interface FigureAnimation {
   /** Whether the animation is playing, or being drawn in order to play. */
   readonly isOn: boolean;
   /** The image that is shown now, or null unless the animation is playing. */
-  readonly frame: FigureFrame | null;
-  readonly tooMuch: TooMuch | null;
+  readonly frame: AnimationStill | null;
+  readonly tooMuch: ExceededLimit | null;
   /**
    * Draws the animation if needed, and plays it. Resolves with it, or with null if the design changes first
    * or exceeds the limits.
    */
-  play(design: Design): Promise<MovingFigure | null>;
+  play(design: FigureDesign): Promise<MovingFigure | null>;
   stop(): void;
 }
 
-interface Making {
-  readonly design: Design;
+interface AnimationJob {
+  readonly design: FigureDesign;
   readonly control: AbortController;
-  readonly figure: Promise<MovingFigure | TooMuch>;
+  readonly figure: Promise<MovingFigure | ExceededLimit>;
 }
 
-interface Playing {
-  readonly design: Design;
+interface PlaybackState {
+  readonly design: FigureDesign;
   /** The still's instant when playback began. A change of that instant stops playback. */
   readonly at: number;
-  readonly figure: MovingFigure | TooMuch | null;
+  readonly figure: MovingFigure | ExceededLimit | null;
   readonly index: number;
 }
 
 /** Returns the state and the controls of a design's animation. `at` is the instant of the still, in µs. */
-export function useFilm(design: Design, at: number): Film {
+export function useAnimation(design: FigureDesign, at: number): FigureAnimation {
   const engine = useEngine();
-  const job = useRef<Making | null>(null);
+  const job = useRef<AnimationJob | null>(null);
   const instant = useRef(at);
-  const [state, setState] = useState<Playing | null>(null);
+  const [state, setState] = useState<PlaybackState | null>(null);
   if (state && (state.design !== design || state.at !== at)) setState(null);
   useEffect(() => void (instant.current = at), [at]);
   useEffect(
@@ -59,17 +59,17 @@ export function useFilm(design: Design, at: number): Film {
     return () => clearTimeout(timer);
   }, [frame, frames]);
 
-  function make(requested: Design): Making {
+  function make(requested: FigureDesign): AnimationJob {
     if (job.current?.design === requested) return job.current;
     const control = new AbortController();
     return (job.current = {
       design: requested,
       control,
-      figure: drawMoving(requested, engine, control.signal),
+      figure: drawAnimation(requested, engine, control.signal),
     });
   }
 
-  async function play(requested: Design): Promise<MovingFigure | null> {
+  async function play(requested: FigureDesign): Promise<MovingFigure | null> {
     setState({ design: requested, at: instant.current, figure: null, index: 0 });
     const { control, figure: drawing } = make(requested);
     try {

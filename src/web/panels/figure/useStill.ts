@@ -1,25 +1,25 @@
 // A hook that draws a figure's still picture at an instant. The previous one stays until the next is ready.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Figure } from '../../../export/figure';
-import type { Attempts } from '../../ui/Failed';
+import type { RetryControls } from '../../ui/Failed';
 import { drawStill } from './drawing';
-import { abortable, useEngine } from './useEngine';
-import type { Design } from './options';
+import { startAbortable, useEngine } from './useEngine';
+import type { FigureDesign } from './options';
 
-export interface Drawn {
-  readonly design: Design;
+export interface DrawnStill {
+  readonly design: FigureDesign;
   /** The instant that the still shows, in µs. */
   readonly at: number;
   readonly figure: Figure;
 }
 
-interface Still {
-  readonly drawn: Drawn | null;
+interface StillState {
+  readonly drawn: DrawnStill | null;
   readonly isCurrent: boolean;
   /**
    * Resolves with the still once the preview has caught up with all changes. The export buttons wait for it.
    */
-  readonly settled: () => Promise<Drawn>;
+  readonly settled: () => Promise<DrawnStill>;
 }
 
 /**
@@ -27,30 +27,30 @@ interface Still {
  * computed, so that no still counts as current.
  */
 export function useStill(
-  design: Design,
+  design: FigureDesign,
   at: number,
   isPending: boolean,
-  attempt: Attempts['attempt'],
-): Still {
+  attempt: RetryControls['attempt'],
+): StillState {
   const engine = useEngine();
-  const [drawn, setDrawn] = useState<Drawn | null>(null);
+  const [drawn, setDrawn] = useState<DrawnStill | null>(null);
   useEffect(
     () =>
-      abortable(attempt, async (signal) =>
+      startAbortable(attempt, async (signal) =>
         setDrawn({ design, at, figure: await drawStill(design, at, engine, signal) }),
       ),
     [design, at, engine, attempt],
   );
   const current = !isPending && drawn?.design === design && drawn.at === at ? drawn : null;
   const latest = useRef(current);
-  const waiting = useRef<((drawn: Drawn) => void)[]>([]);
+  const waiting = useRef<((drawn: DrawnStill) => void)[]>([]);
   useEffect(() => {
     latest.current = current;
     if (current) for (const resolve of waiting.current.splice(0)) resolve(current);
   }, [current]);
   const settled = useCallback(
     () =>
-      new Promise<Drawn>((resolve) =>
+      new Promise<DrawnStill>((resolve) =>
         latest.current ? resolve(latest.current) : waiting.current.push(resolve),
       ),
     [],

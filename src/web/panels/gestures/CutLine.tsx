@@ -8,28 +8,34 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { useStore } from '../../store';
 import { closeMenu, openMenu, useMenu } from '../../store/menu';
 import { listenToDrags } from '../../view/dragging';
-import type { Grab } from '../../view/dragging';
-import { behind, placesOn } from '../../view/picking';
-import type { Placed } from '../../view/picking';
+import type { DragHandlers } from '../../view/dragging';
+import { processesCutOffBy, processPositionsOn } from '../../view/picking';
+import type { ProcessPosition } from '../../view/picking';
 
-interface Drawn {
+interface CutLineState {
   readonly ends: readonly [Point, Point];
-  readonly side: readonly Placed[];
+  readonly side: readonly ProcessPosition[];
   readonly isDropped: boolean;
 }
 
 /** A line shorter than this is taken for an accident, and cuts nothing. */
-const SHORTEST = 40;
+const MIN_CUT_LINE_PX = 40;
 /** A drag that starts this close to a node moves that node instead of drawing a line. */
-const REACH = 12;
+const NODE_HIT_RADIUS_PX = 12;
 
-function grabLine(stage: HTMLElement, from: Point, setLine: (line: Drawn | null) => void): Grab | null {
+function startCutLineDrag(
+  stage: HTMLElement,
+  from: Point,
+  setLine: (line: CutLineState | null) => void,
+): DragHandlers | null {
   const clients = (useStore.getState().run?.processes ?? []).filter(
     (name) => isClientName(name) || isTrafficName(name),
   );
-  const places = placesOn(stage, clients);
-  if (places.some((each) => !each.isClient && distance(each, from) <= Math.max(each.r, REACH))) return null;
-  const sideOf = (to: Point): Placed[] => (distance(from, to) < SHORTEST ? [] : behind([from, to], places));
+  const places = processPositionsOn(stage, clients);
+  if (places.some((each) => !each.isClient && distance(each, from) <= Math.max(each.r, NODE_HIT_RADIUS_PX)))
+    return null;
+  const sideOf = (to: Point): ProcessPosition[] =>
+    distance(from, to) < MIN_CUT_LINE_PX ? [] : processesCutOffBy([from, to], places);
   return {
     move(to) {
       closeMenu();
@@ -46,7 +52,7 @@ function grabLine(stage: HTMLElement, from: Point, setLine: (line: Drawn | null)
 
 export function CutLine({ layout }: { readonly layout: Layout }) {
   const layer = useRef<SVGSVGElement>(null);
-  const [line, setLine] = useState<Drawn | null>(null);
+  const [line, setLine] = useState<CutLineState | null>(null);
   const isMenuOpen = useMenu((menu) => menu?.target.kind === 'cut');
   const [stage, setStage] = useState<HTMLElement | null>();
   // Each view has its own stage element, so look it up again when the layout changes.
@@ -57,7 +63,7 @@ export function CutLine({ layout }: { readonly layout: Layout }) {
       grab: (at, isFinger, target) =>
         isFinger || stage.hasAttribute('data-grab') || target.closest('[role="button"]')
           ? null
-          : grabLine(stage, at, setLine),
+          : startCutLineDrag(stage, at, setLine),
       hover: () => undefined,
     });
   }, [stage]);

@@ -4,13 +4,13 @@ import { CutLine } from './CutLine';
 import { toggleAddMenu } from '../../store/menu';
 import { addButtonOn } from '../../../scene/diagram/layout';
 import type { Layout } from '../../../scene/diagram/layout';
-import { homeOf, useStore } from '../../store';
+import { defaultPanelOf, useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { focusNextSteps } from '../../ui/focus';
-import { takeStep } from '../act/carryOut';
-import { Gestures } from './Gestures';
+import { performAndFocus } from '../act/carryOut';
+import { DragOverlay } from './Gestures';
 
-function AddServer({ layout, hasMenus }: Omit<Props, 'acts'>) {
+function AddServerButton({ layout, hasMenus }: Omit<Props, 'acts'>) {
   const { add } = useWords().gestures;
   const { x, y } = addButtonOn(layout);
   return (
@@ -21,7 +21,7 @@ function AddServer({ layout, hasMenus }: Omit<Props, 'acts'>) {
       aria-label={add}
       title={add}
       aria-haspopup={hasMenus ? 'menu' : undefined}
-      onClick={hasMenus ? toggleAddMenu : () => takeStep([{ type: 'add' }], focusNextSteps)}
+      onClick={hasMenus ? toggleAddMenu : () => performAndFocus([{ type: 'add' }], focusNextSteps)}
     >
       <svg viewBox="0 0 32 32" aria-hidden="true">
         <circle cx="16" cy="16" r="15.5" />
@@ -39,17 +39,17 @@ interface Props {
   readonly acts: boolean | readonly string[];
 }
 
-export function Growing({ layout, acts, hasMenus = false }: Props) {
+export function StageEditControls({ layout, acts, hasMenus = false }: Props) {
   const presenting = useStore((state) => state.presenting);
-  const isInLesson = useStore(({ opened }) => homeOf(opened?.world) === 'lesson'); // its steps name their servers
+  const isInLesson = useStore(({ opened }) => defaultPanelOf(opened?.world) === 'lesson'); // its steps name their servers
   if (acts === false) return null;
   if (presenting) return hasMenus && <CutLine layout={layout} />;
-  if (acts !== true) return acts.some((line) => line.trim() === 'add') && <AddServer layout={layout} />;
+  if (acts !== true) return acts.some((line) => line.trim() === 'add') && <AddServerButton layout={layout} />;
   return (
     <>
-      <Gestures layout={layout} />
+      <DragOverlay layout={layout} />
       {hasMenus && <CutLine layout={layout} />}
-      {!isInLesson && <AddServer layout={layout} hasMenus={hasMenus} />}
+      {!isInLesson && <AddServerButton layout={layout} hasMenus={hasMenus} />}
     </>
   );
 }

@@ -1,8 +1,8 @@
 // The keyboard handle of the boundary between two masters' slots. It is an ARIA slider whose value is the
 // number of slots by which the boundary has moved towards higher slots.
 import type { KeyboardEvent } from 'react';
-import { clamped, moveOf } from '../../../story/offers/boundaries';
-import type { Boundary } from '../../../story/offers/boundaries';
+import { clampBoundaryShift, moveOfBoundaryShift } from '../../../story/offers/boundaries';
+import type { SlotBoundary } from '../../../story/offers/boundaries';
 import { SLOTS } from '../../../scene/diagram/geometry';
 import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { useWords } from '../../ui/words';
@@ -11,21 +11,21 @@ import { useWords } from '../../ui/words';
  * On the slot bar, a boundary shows a permanent grip if the ranges on both sides are at least this wide. It
  * would cover a narrower one.
  */
-const GRIP_FROM_PX = 20;
-const PAGE = 256;
-const steps: Readonly<Record<string, number>> = {
+const MIN_RANGE_FOR_GRIP_PX = 20;
+const SLOTS_PER_PAGE_KEY = 256;
+const slotStepsByKey: Readonly<Record<string, number>> = {
   ArrowRight: 1,
   ArrowUp: 1,
   ArrowLeft: -1,
   ArrowDown: -1,
-  PageUp: PAGE,
-  PageDown: -PAGE,
+  PageUp: SLOTS_PER_PAGE_KEY,
+  PageDown: -SLOTS_PER_PAGE_KEY,
   End: SLOTS,
   Home: -SLOTS,
 };
 
 interface Props {
-  readonly boundary: Boundary;
+  readonly boundary: SlotBoundary;
   readonly band: SlotBand;
   /** The number of slots by which the boundary is moved, or null while it is not being moved. */
   readonly by: number | null;
@@ -36,16 +36,16 @@ interface Props {
   readonly onEnd: (isConfirmed: boolean) => void;
 }
 
-export function Handle({ boundary, band, by, isShown, help, onMove, onEnd }: Props) {
+export function BoundaryHandle({ boundary, band, by, isShown, help, onMove, onEnd }: Props) {
   const texts = useWords().gestures;
   const { at, before, after } = boundary;
   const value = by ?? 0;
   const { x, y, angle } = band.placeOf(at + value);
-  const { count, from, to } = moveOf(boundary, value);
+  const { count, from, to } = moveOfBoundaryShift(boundary, value);
   const onKeyDown = (event: KeyboardEvent) => {
-    const step = steps[event.key];
+    const step = slotStepsByKey[event.key];
     if (event.altKey || event.ctrlKey || event.metaKey) return;
-    if (step !== undefined) onMove(clamped(boundary, value + step));
+    if (step !== undefined) onMove(clampBoundaryShift(boundary, value + step));
     else if (by !== null && (event.key === 'Enter' || event.key === 'Escape')) onEnd(event.key === 'Enter');
     else return;
     event.preventDefault();
@@ -61,7 +61,9 @@ export function Handle({ boundary, band, by, isShown, help, onMove, onEnd }: Pro
       aria-valuemax={after.length}
       aria-valuenow={value}
       aria-valuetext={value === 0 ? texts.boundaryAt(at) : texts.preview(count, from, to)}
-      data-grip={!band.isClosed && Math.min(before.length, after.length) * band.slotWidth >= GRIP_FROM_PX}
+      data-grip={
+        !band.isClosed && Math.min(before.length, after.length) * band.slotWidth >= MIN_RANGE_FOR_GRIP_PX
+      }
       data-shown={isShown || by !== null}
       style={{ translate: `${x}px ${y}px` }}
       onKeyDown={onKeyDown}

@@ -3,19 +3,19 @@
 import { useMemo } from 'react';
 import type { ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
-import { moveOf, moveOfHalf } from '../../../story/offers/boundaries';
+import { moveOfBoundaryShift, moveOfHalf } from '../../../story/offers/boundaries';
 import type { SlotMove } from '../../../story/offers/boundaries';
 import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { bandHue, hueClass } from '../../../scene/diagram/hues';
 import type { Layout } from '../../../scene/diagram/layout';
 import {
   emptyMastersIn,
-  leftBare,
-  newMastersOf,
-  takesAll,
-  undoingOf,
-  whyNoDrop,
-  whyNoFill,
+  masterLeftWithoutReplica,
+  newMasterOffers,
+  takesAllSlots,
+  sentinelUndoRisk,
+  replicaDropRefusal,
+  slotDropRefusal,
 } from '../../../story/offers/gestures';
 import { serverNamed } from '../../../story/offers/offer';
 import type { OfferContext } from '../../../story/offers/offer';
@@ -23,8 +23,8 @@ import { offerText } from '../../../story/offers/offerText';
 import { pinnedSlot } from '../../../scene/ring/pin';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
-import { whyFixed } from '../act/gesturing';
-import type { BoundaryDrag, HalfDrag, ReplicaDrag } from './useDrag';
+import { whyBoundaryIsFixed } from '../act/gesturing';
+import type { BoundaryDrag, HalfRangeDrag, ReplicaDrag } from './useDrag';
 
 interface Props<D> {
   readonly drag: D;
@@ -34,7 +34,7 @@ interface Props<D> {
 }
 
 /** The caption of a drag: below the slot bar if the view has one, or else in the centre of the ring. */
-export function Centre({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
+export function DragCaption({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
   const { x = layout.width * 0.7, y = layout.height / 2, ringInner = 0, client = 0 } = layout.geometry ?? {};
   const { bar } = layout;
   if (bar)
@@ -56,7 +56,7 @@ export function Centre({ layout, children }: { readonly layout: Layout; readonly
 }
 
 /** Redraws the followed key's pin above the preview, so that the user sees whether the key will move. */
-export function Pin({ band }: { readonly band: SlotBand }) {
+export function FollowedKeyPin({ band }: { readonly band: SlotBand }) {
   const slot = useStore(({ draftKeys, keyView }) => pinnedSlot({ draftKeys, key: keyView }));
   if (slot === null) return null;
   return (
@@ -69,23 +69,25 @@ export function Pin({ band }: { readonly band: SlotBand }) {
 const hueOf = (shard: number, { detail }: Layout): string =>
   hueClass(detail === 'bands' ? bandHue(shard) : shard);
 
-function MoveWords({ move, context }: { readonly move: SlotMove; readonly context: OfferContext }) {
+function SlotMoveCaption({ move, context }: { readonly move: SlotMove; readonly context: OfferContext }) {
   const texts = useWords().gestures;
   const ranges = move.ranges.map(([first, last]) => (first === last ? first : `${first}-${last}`));
   return (
     <>
       <strong>{texts.preview(move.count, move.from, move.to)}</strong>
       <span>{slotsText(ranges.join())}</span>
-      {takesAll(move, context) && <span>{texts.takesAll(move.from)}</span>}
+      {takesAllSlots(move, context) && <span>{texts.takesAll(move.from)}</span>}
     </>
   );
 }
 
 export function BoundaryPreview({ drag: { boundary, by }, layout, band, context }: Props<BoundaryDrag>) {
   const texts = useWords().gestures;
-  const refusal = useMemo(() => whyFixed(boundary, context), [boundary, context]);
+  const refusal = useMemo(() => whyBoundaryIsFixed(boundary, context), [boundary, context]);
   if (refusal)
-    return <Centre layout={layout}>{texts.refusals[refusal.why](refusal.node, refusal.other)}</Centre>;
+    return (
+      <DragCaption layout={layout}>{texts.refusals[refusal.why](refusal.node, refusal.other)}</DragCaption>
+    );
   if (by === 0) return null;
   const { shard } = by > 0 ? boundary.before : boundary.after;
   return (
@@ -96,9 +98,9 @@ export function BoundaryPreview({ drag: { boundary, by }, layout, band, context 
           {...band.slice(boundary.at + Math.min(0, by), boundary.at + Math.max(0, by))}
         />
       </svg>
-      <Centre layout={layout}>
-        <MoveWords move={moveOf(boundary, by)} context={context} />
-      </Centre>
+      <DragCaption layout={layout}>
+        <SlotMoveCaption move={moveOfBoundaryShift(boundary, by)} context={context} />
+      </DragCaption>
     </>
   );
 }
@@ -115,9 +117,9 @@ const ringsAround = (names: readonly string[], { seats }: Layout): string =>
     })
     .join('');
 
-export function HalfPreview({ drag: { half, at, over }, layout, band, context }: Props<HalfDrag>) {
+export function HalfRangePreview({ drag: { half, at, over }, layout, band, context }: Props<HalfRangeDrag>) {
   const texts = useWords().gestures;
-  const refusal = whyNoFill(half.from, over, context);
+  const refusal = slotDropRefusal(half.from, over, context);
   const to = refusal ? null : over;
   const { seats } = layout;
   const [first, last] = half.range;
@@ -133,10 +135,10 @@ export function HalfPreview({ drag: { half, at, over }, layout, band, context }:
         />
         <line className="drag-line" x1={start.x} y1={start.y} x2={at.x} y2={at.y} />
       </svg>
-      <Centre layout={layout}>
+      <DragCaption layout={layout}>
         {refusal && texts.refusals[refusal.why](refusal.node, refusal.other)}
-        {to !== null && <MoveWords move={moveOfHalf(half, to)} context={context} />}
-      </Centre>
+        {to !== null && <SlotMoveCaption move={moveOfHalf(half, to)} context={context} />}
+      </DragCaption>
     </>
   );
 }
@@ -148,7 +150,7 @@ export function ReplicaPreview({
 }: Omit<Props<ReplicaDrag>, 'band'>) {
   const words = useWords();
   const node = serverNamed(context, name);
-  const offers = useMemo(() => (node ? newMastersOf(node, context) : []), [node, context]);
+  const offers = useMemo(() => (node ? newMasterOffers(node, context) : []), [node, context]);
   const targets = useMemo(
     () =>
       ringsAround(
@@ -161,9 +163,9 @@ export function ReplicaPreview({
   if (!node || !seat) return null;
   const offer = offers.find(({ whom }) => whom === over);
   const target = context.nodes.find((each) => each.name === over && each !== node);
-  const { why, node: about, other } = whyNoDrop(node, target, context);
-  const masterWithoutReplica = offer && leftBare(node, context);
-  const undoing = offer && undoingOf(offer, context);
+  const { why, node: about, other } = replicaDropRefusal(node, target, context);
+  const masterWithoutReplica = offer && masterLeftWithoutReplica(node, context);
+  const undoing = offer && sentinelUndoRisk(offer, context);
   return (
     <>
       <svg aria-hidden="true" className={hueClass(seat.shard)}>
@@ -172,7 +174,7 @@ export function ReplicaPreview({
         <line className="drag-line" x1={seat.x} y1={seat.y} x2={at.x} y2={at.y} />
         <circle className="drag-node" cx={at.x} cy={at.y} r={Math.max(6, seat.r * 0.6)} />
       </svg>
-      <Centre layout={layout}>
+      <DragCaption layout={layout}>
         {offer ? (
           <strong>{offerText(offer, context, words.offers)}</strong>
         ) : (
@@ -180,7 +182,7 @@ export function ReplicaPreview({
         )}
         {masterWithoutReplica && <span>{words.gestures.leavesBare(masterWithoutReplica)}</span>}
         {undoing && <span>{words.gestures.undoing[undoing]}</span>}
-      </Centre>
+      </DragCaption>
     </>
   );
 }

@@ -7,33 +7,33 @@ import type { ReactNode } from 'react';
 import { useStore as useZustand } from 'zustand';
 import { formatReply } from '../../../runs/rediscli';
 import type { Layout } from '../../../scene/diagram/layout';
-import { isBareNow, reshardOf } from '../../../story/offers/gestures';
-import { migratedIn, migrationLines } from '../../../story/offers/migrated';
-import type { Migrated } from '../../../story/offers/migrated';
+import { hasLostLastReplica, reshardActionFor } from '../../../story/offers/gestures';
+import { latestMigrationResult, migrationLines } from '../../../story/offers/migrated';
+import type { AtomicMigrationResult } from '../../../story/offers/migrated';
 import { serverNamed } from '../../../story/offers/offer';
 import {
-  pausedText,
-  replicaText,
+  reshardPausedText,
+  replicaMoveText,
   reshardCommands,
-  reshardNotes,
+  reshardRemarks,
   reshardText,
 } from '../../../story/offers/progress';
-import { isInterrupted, restOfMove, restOfRebalance } from '../../../story/offers/restOfMove';
+import { isResumableMove, restOfMove, restOfRebalance } from '../../../story/offers/restOfMove';
 import { controls, front, useStore } from '../../store';
 import type { AnswerTo } from '../../store';
-import { focusNextSteps, focusStage, isByKeyboard } from '../../ui/focus';
-import { useLook } from '../../ui/look';
+import { focusNextSteps, focusStage, isKeyboardFocus } from '../../ui/focus';
+import { useQuery } from '../../ui/look';
 import { useRunLive, useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { takeStep } from '../act/carryOut';
+import { performAndFocus } from '../act/carryOut';
 import { useOfferContext } from '../act/useOfferContext';
-import { outcome, tell } from '../act/gesturing';
+import { gestureResultStore, setGestureResult } from '../act/gesturing';
 import type { MovedReplica } from '../act/gesturing';
-import { usePlace } from './usePlace';
+import { useProgressPlacement } from './usePlace';
 
 const OPERATOR = 'op';
 
-interface BoxProps {
+interface ProgressBoxProps {
   readonly layout: Layout;
   readonly text: string;
   /** The text that a screen reader announces. It changes less often than `text`. */
@@ -46,24 +46,24 @@ interface BoxProps {
 }
 
 /** Renders a command line that wraps only between words, never at the hyphen of an option. */
-const Command = ({ line }: { readonly line: string }) => (
+const WrappingCommand = ({ line }: { readonly line: string }) => (
   <code>{line.split(/(\s+)/).map((word, at) => (at % 2 === 0 ? <span key={at}>{word}</span> : word))}</code>
 );
 
-function Box({ layout, text, spoken, notes, commands, onStop, onClose, children }: BoxProps) {
+function ProgressBox({ layout, text, spoken, notes, commands, onStop, onClose, children }: ProgressBoxProps) {
   const { gestures: texts, labels } = useWords();
   const [announced, announce] = useState('');
   const [isOpen, open] = useState(false);
   const shownNotes = notes.filter((note) => typeof note === 'string');
   const announcement = [spoken, ...shownNotes].join(' ');
-  const box = usePlace(layout, onStop && !layout.hasFooter ? '' : shownNotes.join());
+  const box = useProgressPlacement(layout, onStop && !layout.hasFooter ? '' : shownNotes.join());
   useEffect(() => {
     const timer = setTimeout(announce, 100, announcement); // a live region announces only changes
     return () => clearTimeout(timer);
   }, [announcement]);
   const press = () => {
     (onStop ?? onClose)();
-    if (!isByKeyboard() || !focusNextSteps()) focusStage();
+    if (!isKeyboardFocus() || !focusNextSteps()) focusStage();
   };
   return (
     <section ref={box} className="progress" aria-label={texts.progress}>
@@ -98,11 +98,11 @@ function Box({ layout, text, spoken, notes, commands, onStop, onClose, children 
   );
 }
 
-type Reshard = AnswerTo<{ readonly kind: 'reshard' }>;
+type ReshardAnswer = AnswerTo<{ readonly kind: 'reshard' }>;
 
 interface ReshardProps {
   readonly layout: Layout;
-  readonly reshard: Reshard;
+  readonly reshard: ReshardAnswer;
   readonly isLatest: boolean;
   readonly isOwnRun: boolean;
 }
@@ -113,7 +113,9 @@ function ReshardBox({ layout, reshard, isLatest, isOwnRun }: ReshardProps) {
   const playing = useStore((state) => state.playing);
   const [isClosed, close] = useState(false);
   const rest = isOwnRun && !isClosed ? restOfMove(reshard, context) : null;
-  const finish = rest ? reshardOf(rest, context) : isOwnRun && !isClosed && restOfRebalance(reshard, context);
+  const finish = rest
+    ? reshardActionFor(rest, context)
+    : isOwnRun && !isClosed && restOfRebalance(reshard, context);
   const { state, slots, total } = reshard;
   const isRunning = state === 'running';
   if ((isClosed && !isRunning) || (!isLatest && !finish)) return null;
@@ -122,43 +124,56 @@ function ReshardBox({ layout, reshard, isLatest, isOwnRun }: ReshardProps) {
     <>
       {slot !== null && <p>{texts.byHand(slot)}</p>}
       {lines.map((line, at) => (
-        <Command key={at} line={line} />
+        <WrappingCommand key={at} line={line} />
       ))}
     </>
   );
   return (
-    <Box
+    <ProgressBox
       layout={layout}
       text={reshardText(reshard, texts)}
       spoken={isRunning ? reshardText({ ...reshard, slots: 0, keys: 0 }, texts) : reshardText(reshard, texts)}
-      notes={[isRunning && !playing && pausedText(reshard, texts), ...reshardNotes(reshard, context, texts)]}
+      notes={[
+        isRunning && !playing && reshardPausedText(reshard, texts),
+        ...reshardRemarks(reshard, context, texts),
+      ]}
       commands={commands}
       onStop={isRunning ? () => controls.kill(OPERATOR) : null}
       onClose={() => close(true)}
     >
       {isRunning && <progress aria-label={texts.progress} value={slots} max={total ?? 1} />}
       {finish && (
-        <button type="button" className="progress-finish" onClick={() => takeStep([finish], focusStage)}>
+        <button
+          type="button"
+          className="progress-finish"
+          onClick={() => performAndFocus([finish], focusStage)}
+        >
           {rest ? texts.finish(rest.count, rest.to) : texts.finishRebalance}
         </button>
       )}
-    </Box>
+    </ProgressBox>
   );
 }
 
-function MigratedBox({ layout, migrated }: { readonly layout: Layout; readonly migrated: Migrated }) {
+function AtomicMigrationBox({
+  layout,
+  migrated,
+}: {
+  readonly layout: Layout;
+  readonly migrated: AtomicMigrationResult;
+}) {
   const text = useWords().gestures.ended[migrated.state](migrated.slots, migrated.keys);
   const context = useOfferContext();
   const [isClosed, close] = useState(false);
   if (isClosed) return null;
   return (
-    <Box
+    <ProgressBox
       layout={layout}
       text={text}
       spoken={text}
       notes={[]}
       commands={migrationLines(migrated, context).map((line) => (
-        <Command key={line} line={line} />
+        <WrappingCommand key={line} line={line} />
       ))}
       onStop={null}
       onClose={() => close(true)}
@@ -172,29 +187,29 @@ function ReplicaBox({ layout, moved }: { readonly layout: Layout; readonly moved
   const context = useOfferContext();
   const node = serverNamed(context, offer.who);
   const playing = useStore((state) => state.playing);
-  const last = useLook({ kind: 'said', count: 1 })?.lines[0];
+  const last = useQuery({ kind: 'said', count: 1 })?.lines[0];
   const end = last && last.at >= at && (last.type === 'answered' || last.type === 'ended') ? last : null;
   if (!node) return null;
-  const text = replicaText(node, offer.whom, end !== null, texts);
+  const text = replicaMoveText(node, offer.whom, end !== null, texts);
   const isUndone = end !== null && node.master !== offer.whom;
   const error =
     end?.type === 'answered'
       ? end.reply.type === 'error' && formatReply(end.reply, end.argv)
       : end?.ok === false && slotless.labels.said.ended(false);
   return (
-    <Box
+    <ProgressBox
       layout={layout}
       text={text}
       spoken={node.copying === null ? text : texts.replica.sent(offer.who, offer.whom)}
       notes={[
         !end && !playing && texts.paused,
         error,
-        former !== null && isBareNow(former, context) && texts.leavesBare(former),
+        former !== null && hasLostLastReplica(former, context) && texts.leavesBare(former),
         !isUndone && undoing && texts.undoing[undoing],
       ]}
-      commands={<Command line={line} />}
+      commands={<WrappingCommand line={line} />}
       onStop={!end && offer.kind === 'joinAsReplica' ? () => controls.kill(OPERATOR) : null}
-      onClose={() => tell()}
+      onClose={() => setGestureResult()}
     />
   );
 }
@@ -203,10 +218,10 @@ function ReplicaBox({ layout, moved }: { readonly layout: Layout; readonly moved
  * Shows the progress box of the latest move of slots or of a replica, if any. A compared run takes no
  * commands, so it shows only how a move has ended.
  */
-export function Progress({ layout }: { readonly layout: Layout }) {
+export function MoveProgress({ layout }: { readonly layout: Layout }) {
   const isOwnRun = useRunStores() === front;
   const presenting = useStore((state) => state.presenting);
-  const replica = useZustand(outcome, (state) => state.replica);
+  const replica = useZustand(gestureResultStore, (state) => state.replica);
   const run = useRunState((state) => state.run?.number);
   const actions = useRunState(({ strip }) => strip.actions);
   const notes = useRunState((state) => state.notes);
@@ -215,16 +230,16 @@ export function Progress({ layout }: { readonly layout: Layout }) {
     actions.findLast((each) => each.at <= at && each.action.type !== 'workload'),
   );
   const hasRunOperator = actions.some(({ action }) => action.type === 'operate');
-  const reshard = useLook(hasRunOperator ? { kind: 'reshard', withFixes: true } : null);
-  const migrated = useMemo(() => migratedIn(notes), [notes]);
+  const reshard = useQuery(hasRunOperator ? { kind: 'reshard', withFixes: true } : null);
+  const migrated = useMemo(() => latestMigrationResult(notes), [notes]);
   const isLast = (moved: MovedReplica): boolean =>
     moved.run === run && JSON.stringify(last?.action) === JSON.stringify(moved.offer.actions.at(-1));
-  const isLatest = ({ endedAt }: Reshard | Migrated): boolean =>
+  const isLatest = ({ endedAt }: ReshardAnswer | AtomicMigrationResult): boolean =>
     endedAt === null ? isOwnRun : !last || last.at <= endedAt;
   if (presenting) return null;
   if (isOwnRun && replica && isLast(replica))
     return <ReplicaBox key={replica.line} layout={layout} moved={replica} />;
-  const awaitsFinish = reshard && isInterrupted(reshard) && (!migrated || migrated.n < reshard.n);
+  const awaitsFinish = reshard && isResumableMove(reshard) && (!migrated || migrated.n < reshard.n);
   if (reshard && (isLatest(reshard) || awaitsFinish))
     return (
       <ReshardBox
@@ -236,5 +251,5 @@ export function Progress({ layout }: { readonly layout: Layout }) {
       />
     );
   if (!migrated || !isLatest(migrated)) return null;
-  return <MigratedBox key={`${run} ${migrated.n}`} layout={layout} migrated={migrated} />;
+  return <AtomicMigrationBox key={`${run} ${migrated.n}`} layout={layout} migrated={migrated} />;
 }

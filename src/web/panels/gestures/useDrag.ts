@@ -2,23 +2,28 @@
 // of a slot range, or a replica.
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { RefObject } from 'react';
-import { clamped, halfAt, isSameBoundary } from '../../../story/offers/boundaries';
-import type { Boundary, Half } from '../../../story/offers/boundaries';
+import { clampBoundaryShift, halfSlotRunAt, isSameBoundary } from '../../../story/offers/boundaries';
+import type { SlotBoundary, HalfSlotRun } from '../../../story/offers/boundaries';
 import { distance, touchesCircle } from '../../../scene/diagram/geometry';
 import type { Point } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
 import { boundaryNear, slotNear } from '../../../scene/diagram/slotBand';
 import type { SlotBand } from '../../../scene/diagram/slotBand';
-import { emptyMastersIn, isMovable, newMastersOf, whyNoDrop } from '../../../story/offers/gestures';
+import {
+  emptyMastersIn,
+  isMovable,
+  newMasterOffers,
+  replicaDropRefusal,
+} from '../../../story/offers/gestures';
 import { serverNamed } from '../../../story/offers/offer';
 import type { OfferContext } from '../../../story/offers/offer';
 import { listenToDrags } from '../../view/dragging';
-import type { DragListener, Grab } from '../../view/dragging';
-import { moveBoundary, moveHalf, moveReplica, tell } from '../act/gesturing';
+import type { DragListener, DragHandlers } from '../../view/dragging';
+import { moveBoundary, moveHalfRange, moveReplica, setGestureResult } from '../act/gesturing';
 
 export interface BoundaryDrag {
   readonly kind: 'boundary';
-  readonly boundary: Boundary;
+  readonly boundary: SlotBoundary;
   /** The distance moved, in slots. It is positive towards higher slots. */
   readonly by: number;
   readonly isTyped?: boolean;
@@ -31,32 +36,32 @@ export interface ReplicaDrag {
   readonly over: string | null;
 }
 
-export interface HalfDrag {
+export interface HalfRangeDrag {
   readonly kind: 'half';
-  readonly half: Half;
+  readonly half: HalfSlotRun;
   readonly at: Point;
   readonly over: string | null;
 }
 
-export type Drag = BoundaryDrag | HalfDrag | ReplicaDrag;
+export type Drag = BoundaryDrag | HalfRangeDrag | ReplicaDrag;
 
 /** What a drag needs to know about the stage. It is read anew on each pointer move. */
-interface Seen {
+interface DragInput {
   readonly layout: Layout;
   readonly band: SlotBand | null;
   readonly context: OfferContext;
-  readonly boundaries: readonly Boundary[];
+  readonly boundaries: readonly SlotBoundary[];
   /**
    * The boundaries that have a handle. A finger can grab only these, or every touch on a crowded ring would
    * start a drag.
    */
-  readonly handles: readonly Boundary[];
+  readonly handles: readonly SlotBoundary[];
 }
 
 /** The hit radius around a boundary or a small node, for each kind of pointer. */
-const reach = { mouse: 12, finger: 22 };
+const HIT_RADIUS_PX = { mouse: 12, finger: 22 };
 /** A boundary that is dragged less than this snaps back to where it was. */
-const snap = 2;
+const SNAP_BACK_PX = 2;
 
 function seatNear(at: Point, { seats }: Layout, minRadius: number): string | null {
   const near = [...seats.values()].filter((seat) => distance(at, seat) <= Math.max(seat.r, minRadius));
@@ -64,17 +69,21 @@ function seatNear(at: Point, { seats }: Layout, minRadius: number): string | nul
 }
 
 /** Returns the name of the node at a drop point, or null. A drop anywhere on a node's card counts. */
-const targetAt = (at: Point, layout: Layout): string | null =>
+const dropTargetAt = (at: Point, layout: Layout): string | null =>
   layout.nodeTargets?.find(({ box }) => touchesCircle(box, { ...at, r: 1 }))?.name ??
-  seatNear(at, layout, reach.finger);
+  seatNear(at, layout, HIT_RADIUS_PX.finger);
 
-function grabBoundary(boundary: Boundary, getInput: () => Seen, show: (drag: Drag | null) => void): Grab {
+function startBoundaryDrag(
+  boundary: SlotBoundary,
+  getInput: () => DragInput,
+  show: (drag: Drag | null) => void,
+): DragHandlers {
   let by = 0;
   function slotsTo(point: Point): number {
     const { band } = getInput();
     if (!band) return 0;
     by += band.slotsTo(point, boundary.at + by);
-    return Math.abs(by) * band.slotWidth < snap ? 0 : clamped(boundary, by);
+    return Math.abs(by) * band.slotWidth < SNAP_BACK_PX ? 0 : clampBoundaryShift(boundary, by);
   }
   return {
     move: (to) => show({ kind: 'boundary', boundary, by: slotsTo(to) }),
@@ -83,58 +92,66 @@ function grabBoundary(boundary: Boundary, getInput: () => Seen, show: (drag: Dra
       show(null);
       moveBoundary(boundary, slotsTo(at), boundaries, context);
     },
-    cancel: () => cancel(show),
+    cancel: () => cancelDrag(show),
   };
 }
 
 /** Starts dragging half of a slot range towards a master without slots. */
-function grabHalf(half: Half, getInput: () => Seen, show: (drag: Drag | null) => void): Grab {
-  const overAt = (at: Point) => targetAt(at, getInput().layout);
+function startHalfRangeDrag(
+  half: HalfSlotRun,
+  getInput: () => DragInput,
+  show: (drag: Drag | null) => void,
+): DragHandlers {
+  const overAt = (at: Point) => dropTargetAt(at, getInput().layout);
   return {
     move: (at) => show({ kind: 'half', half, at, over: overAt(at) }),
     drop(at) {
       show(null);
-      moveHalf(half, overAt(at), getInput().context);
+      moveHalfRange(half, overAt(at), getInput().context);
     },
-    cancel: () => cancel(show),
+    cancel: () => cancelDrag(show),
   };
 }
 
-function halfNear(at: Point, { band, context }: Seen, near: number): Half | null {
+function halfRangeNear(at: Point, { band, context }: DragInput, near: number): HalfSlotRun | null {
   const slot = band ? slotNear(at, band, near) : null;
-  return slot === null || emptyMastersIn(context).length === 0 ? null : halfAt(slot, context.ring);
+  return slot === null || emptyMastersIn(context).length === 0 ? null : halfSlotRunAt(slot, context.ring);
 }
 
-function grabReplica(name: string, getInput: () => Seen, show: (drag: Drag | null) => void): Grab {
-  const overAt = (at: Point) => targetAt(at, getInput().layout);
+function startReplicaDrag(
+  name: string,
+  getInput: () => DragInput,
+  show: (drag: Drag | null) => void,
+): DragHandlers {
+  const overAt = (at: Point) => dropTargetAt(at, getInput().layout);
   return {
     move: (at) => show({ kind: 'replica', node: name, at, over: overAt(at) }),
     drop(at) {
       const { context } = getInput();
       const over = overAt(at);
       const node = serverNamed(context, name);
-      if (!node || over === name) return cancel(show);
+      if (!node || over === name) return cancelDrag(show);
       show(null);
-      const offer = newMastersOf(node, context).find(({ whom }) => whom === over);
+      const offer = newMasterOffers(node, context).find(({ whom }) => whom === over);
       const target = context.nodes.find((each) => each.name === over);
       if (offer) moveReplica(offer, context);
-      else tell({ refusal: whyNoDrop(node, target, context) });
+      else setGestureResult({ refusal: replicaDropRefusal(node, target, context) });
     },
-    cancel: () => cancel(show),
+    cancel: () => cancelDrag(show),
   };
 }
 
 /** Ends a drag without effect, and announces that. */
-export function cancel(show: (drag: null) => void): void {
+export function cancelDrag(show: (drag: null) => void): void {
   show(null);
-  tell({ isCancelled: true });
+  setGestureResult({ isCancelled: true });
 }
 
 /**
  * Listens for drags on the stage, of which `overlay` must be a sibling. Returns the current drag, its setter,
  * and the slot of the hovered boundary.
  */
-export function useDrag(overlay: RefObject<Element | null>, input: Seen) {
+export function useDrag(overlay: RefObject<Element | null>, input: DragInput) {
   const [drag, show] = useState<Drag | null>(null);
   const [hovered, setHovered] = useState<number | null>(null);
   const latest = useRef(input);
@@ -146,20 +163,20 @@ export function useDrag(overlay: RefObject<Element | null>, input: Seen) {
     const listener: DragListener = {
       grab(at, isFinger) {
         const { layout, band, context, boundaries, handles } = getInput();
-        const near = reach[isFinger ? 'finger' : 'mouse'];
+        const near = HIT_RADIUS_PX[isFinger ? 'finger' : 'mouse'];
         const boundary = band ? boundaryNear(at, isFinger ? handles : boundaries, band, near) : null;
-        if (boundary) return grabBoundary(boundary, getInput, show);
-        const half = halfNear(at, getInput(), near);
-        if (half) return grabHalf(half, getInput, show);
+        if (boundary) return startBoundaryDrag(boundary, getInput, show);
+        const half = halfRangeNear(at, getInput(), near);
+        if (half) return startHalfRangeDrag(half, getInput, show);
         const node = serverNamed(context, seatNear(at, layout, near));
-        return node && isMovable(node) ? grabReplica(node.name, getInput, show) : null;
+        return node && isMovable(node) ? startReplicaDrag(node.name, getInput, show) : null;
       },
       hover(at) {
         const { band, boundaries } = getInput();
-        const boundary = at && band ? boundaryNear(at, boundaries, band, reach.mouse) : null;
+        const boundary = at && band ? boundaryNear(at, boundaries, band, HIT_RADIUS_PX.mouse) : null;
         stage.toggleAttribute(
           'data-grab',
-          boundary !== null || (at !== null && halfNear(at, getInput(), reach.mouse) !== null),
+          boundary !== null || (at !== null && halfRangeNear(at, getInput(), HIT_RADIUS_PX.mouse) !== null),
         );
         setHovered(boundary?.at ?? null);
       },

@@ -2,13 +2,13 @@
 import { fidelity as en } from '../../../i18n/en/fidelity';
 import type { Fidelity } from '../../../i18n/fidelity';
 import { fidelity as ko } from '../../../i18n/ko/fidelity';
-import { DialogFrame } from '../../ui/DialogFrame';
+import { ModalDialog } from '../../ui/DialogFrame';
 import { useWords } from '../../ui/words';
 
-export function KeysDialog() {
+export function ShortcutsDialog() {
   const { labels } = useWords();
   return (
-    <DialogFrame title={labels.page.keys}>
+    <ModalDialog title={labels.page.keys}>
       <dl className="keys">
         {useWords().reading.keys.map(([keys, description]) => (
           <div key={keys}>
@@ -19,11 +19,11 @@ export function KeysDialog() {
           </div>
         ))}
       </dl>
-    </DialogFrame>
+    </ModalDialog>
   );
 }
 
-function Times({ title, text, head, groups }: Fidelity['times']) {
+function TimingTables({ title, text, head, groups }: Fidelity['times']) {
   const [firstHeading, ...columnHeadings] = head;
   return (
     <section>
@@ -86,15 +86,15 @@ export function AboutDialog() {
   const { labels, language } = useWords();
   const fidelity = { en, ko }[language];
   return (
-    <DialogFrame title={labels.page.about}>
+    <ModalDialog title={labels.page.about}>
       {fidelity.sections.map(([title, text]) => (
         <section key={title}>
           <h3>{title}</h3>
           <p>{text}</p>
         </section>
       ))}
-      <Times {...fidelity.times} />
+      <TimingTables {...fidelity.times} />
       <Differences {...fidelity.differ} />
-    </DialogFrame>
+    </ModalDialog>
   );
 }

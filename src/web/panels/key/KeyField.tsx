@@ -2,27 +2,32 @@
 import { continueInTerminal, fieldTransaction } from '../../store/terminalRequest';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { CSSProperties, FormEvent, MouseEvent } from 'react';
-import { freeCorner, hasCorner } from '../../../scene/diagram/corner';
+import { maxKeyFieldWidth, hasKeyFieldCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
-import { replyTo } from '../../../story/key/reply';
+import { fieldFeedback } from '../../../story/key/reply';
 import type { FieldReply } from '../../../story/key/reply';
 import { keyText } from '../../../story/key/text';
-import { draftKeysOf, draftQuestionOf, questionOf, readTyped } from '../../../story/key/typed';
-import type { Typed } from '../../../story/key/typed';
+import {
+  draftKeysOf,
+  draftCommandInfoQuery,
+  commandInfoQuery,
+  parseFieldInput,
+} from '../../../story/key/typed';
+import type { FieldInput } from '../../../story/key/typed';
 import { controls, front, useStore } from '../../store';
 import { useWords } from '../../ui/words';
 
 /** The longest input. The followed key has to fit into a URL. */
-const LONGEST_LINE = 1000;
+const MAX_LINE_LENGTH = 1000;
 
 /** The width that the full placeholder needs. A narrower corner of the stage gets the short one. */
-const HINT_PX = 240;
+const FULL_HINT_WIDTH_PX = 240;
 
 /**
  * The × button that stops following the key. It disappears when pressed, so it moves the focus to the field,
  * unless that would open a phone's keyboard.
  */
-function Stop({ name, onStop }: { readonly name: string; readonly onStop: () => void }) {
+function StopFollowingButton({ name, onStop }: { readonly name: string; readonly onStop: () => void }) {
   function stop({ currentTarget }: MouseEvent<HTMLButtonElement>): void {
     if (!matchMedia('(pointer: coarse)').matches) currentTarget.form?.querySelector('input')?.focus();
     controls.followKey(null);
@@ -62,23 +67,23 @@ function Reply({
  * Marks the keys of the line that is being typed on the stage. The old pins stay until the engine has parsed
  * the new line, so that they move instead of blinking.
  */
-function useDraft(line: string): void {
+function useDraftPins(line: string): void {
   useEffect(() => {
-    if (line === '') return controls.markDraft([]);
+    if (line === '') return controls.setDraftKeys([]);
     let isLatest = true;
     void controls
-      .look(front, draftQuestionOf(line))
-      .then((answer) => isLatest && controls.markDraft(answer ? draftKeysOf(line, answer) : []));
+      .query(front, draftCommandInfoQuery(line))
+      .then((answer) => isLatest && controls.setDraftKeys(answer ? draftKeysOf(line, answer) : []));
     return () => void (isLatest = false);
   }, [line]);
-  useEffect(() => () => controls.markDraft([]), []);
+  useEffect(() => () => controls.setDraftKeys([]), []);
 }
 
 /** Returns the field's style for the stage's free corner, and whether the full hint is too wide for it. */
 function fitToCorner(layout: Layout | null) {
-  const width = layout && freeCorner(layout);
+  const width = layout && maxKeyFieldWidth(layout);
   return {
-    isNarrow: layout !== null && width !== null && width < HINT_PX && hasCorner(layout),
+    isNarrow: layout !== null && width !== null && width < FULL_HINT_WIDTH_PX && hasKeyFieldCorner(layout),
     cornerStyle: width === null ? undefined : ({ '--corner': `${width}px` } as CSSProperties),
   };
 }
@@ -95,18 +100,20 @@ export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
   const words = useWords();
   const { field: texts } = words.key;
   const [line, setLine] = useState('');
-  const [submitted, setSubmitted] = useState<{ readonly line: string; readonly typed: Typed } | null>(null);
+  const [submitted, setSubmitted] = useState<{ readonly line: string; readonly typed: FieldInput } | null>(
+    null,
+  );
   const followed = useStore((state) => state.followed);
   const notes = useStore((state) => state.notes);
   const playing = useStore((state) => state.playing);
-  const reply = submitted && replyTo(submitted.typed, notes, words, !playing);
-  useDraft(line);
+  const reply = submitted && fieldFeedback(submitted.typed, notes, words, !playing);
+  useDraftPins(line);
 
   async function submit(event: FormEvent): Promise<void> {
     event.preventDefault();
-    const answer = await controls.look(front, questionOf(line));
+    const answer = await controls.query(front, commandInfoQuery(line));
     if (!answer) return;
-    const typed = inTransaction(readTyped(line, answer));
+    const typed = redirectIfInTransaction(parseFieldInput(line, answer));
     setSubmitted({ line, typed });
     if (typed.type === 'key')
       controls.readKey(typed.key, (argv) =>
@@ -114,7 +121,7 @@ export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
           now?.typed === typed ? { line, typed: { ...typed, type: 'command', argv } } : now,
         ),
       );
-    else if (typed.type === 'command') send(typed);
+    else if (typed.type === 'command') followAndSend(typed);
     else if (typed.type === 'needsTerminal' && hasTerminal) {
       setSubmitted(null);
       continueInTerminal({ line });
@@ -123,14 +130,14 @@ export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
   }
 
   const { isNarrow, cornerStyle } = fitToCorner(layout);
-  const isSqueezed = reply !== null && (layout === null || !hasCorner(layout)); // the reply shares the row
+  const isSqueezed = reply !== null && (layout === null || !hasKeyFieldCorner(layout)); // the reply shares the row
   const hint = isNarrow ? texts.shortHint : texts.hint;
   const keyName = followed === null ? null : keyText(followed);
   return (
     <form
       className="key-field"
       style={cornerStyle}
-      data-in-row={layout?.hasFooter === true && hasCorner(layout)}
+      data-in-row={layout?.hasFooter === true && hasKeyFieldCorner(layout)}
       onSubmit={(event) => void submit(event)}
     >
       <div className="key-input">
@@ -138,29 +145,31 @@ export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
           aria-label={texts.name}
           placeholder={keyName === null ? hint : isNarrow || isSqueezed ? keyName : texts.following(keyName)}
           value={line}
-          maxLength={LONGEST_LINE}
+          maxLength={MAX_LINE_LENGTH}
           {...noTypingAids}
           enterKeyHint="send"
           onChange={(event) => setLine(event.target.value)}
           onKeyDown={({ key }) => key === 'ArrowUp' && line === '' && submitted && setLine(submitted.line)}
         />
-        {keyName !== null && <Stop name={texts.stop(keyName)} onStop={() => setSubmitted(null)} />}
+        {keyName !== null && (
+          <StopFollowingButton name={texts.stop(keyName)} onStop={() => setSubmitted(null)} />
+        )}
       </div>
       <Reply reply={reply} onHeight={onReply} />
     </form>
   );
 }
 
-function send({ key, argv }: Extract<Typed, { readonly type: 'command' }>): void {
+function followAndSend({ key, argv }: Extract<FieldInput, { readonly type: 'command' }>): void {
   if (key !== null) controls.followKey(key);
-  controls.tryCommand(argv);
+  controls.sendKeyFieldCommand(argv);
 }
 
 /**
  * Redirects a command to the terminal while a MULTI that was typed in this field is open, because it has to
  * be queued on that connection.
  */
-function inTransaction(typed: Typed): Typed {
+function redirectIfInTransaction(typed: FieldInput): FieldInput {
   return typed.type === 'command' && fieldTransaction(controls.pastActions(front)) === 'multi'
     ? { type: 'needsTerminal', command: 'MULTI' }
     : typed;

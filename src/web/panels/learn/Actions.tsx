@@ -10,67 +10,76 @@ import { controls, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
-import { cameFrom, goBack } from './back';
+import { previousLessonPlaces, goBackInLesson } from './back';
 import type { LocatedStep, StepProps } from './lessons';
-import { check, done, firstOf, goTo, leave, playSolution, run, showSolution } from './moves';
-import { Playback } from './Playback';
-import { leadsOn, pressesOf } from './presses';
-import type { Press, PressContext } from './presses';
-import { makeMove, playBest, skip, undoMove } from './puzzleMoves';
+import {
+  revealAnswer,
+  markStepDone,
+  firstStepPlace,
+  goToStep,
+  leaveLessons,
+  playSolution,
+  playStepEvent,
+  showSolution,
+} from './moves';
+import { StepPlaybackButtons } from './Playback';
+import { shouldAutoAdvance, chooseStepButtons } from './presses';
+import type { StepButton, StepButtonContext } from './presses';
+import { makeMove, playBestSolution, skipPlayback, undoMove } from './puzzleMoves';
 import { updateStepState } from './stepState';
-import { useClicker } from './useClicker';
-import { firstAnswer, work } from './work';
+import { useLessonClickerKeys } from './useClicker';
+import { firstAnswer, studentWorkStore } from './work';
 
 const lessonAfter = (id: string): string | undefined =>
   lessonNames.includes(id) ? lessonNames[lessonNames.indexOf(id) + 1] : undefined;
 
-type Buttons = Readonly<Record<Press, readonly [label: string, act: () => unknown]>>;
+type ButtonHandlers = Readonly<Record<StepButton, readonly [label: string, act: () => unknown]>>;
 
 /** Returns the label and click handler of every button that a step can have. */
-function useButtons({ located, place, state }: StepProps): Buttons {
+function useButtonHandlers({ located, place, state }: StepProps): ButtonHandlers {
   const { learn, tour, classTexts } = useWords();
   const dialogs = useDialogs();
   const acted = useStore(hasActed);
-  const open = (name: string | undefined) => name && goTo(firstOf(name, place.seed));
+  const open = (name: string | undefined) => name && goToStep(firstStepPlace(name, place.seed));
   const markDoneThen = (act: () => unknown) => (): void => {
-    if (!located.step.challenge) done(place); // a task is done when it is solved
+    if (!located.step.challenge) markStepDone(place); // a task is done when it is solved
     act();
   };
   const next = lessonAfter(place.id);
-  const restart = () => goTo(place);
+  const restart = () => goToStep(place);
   return {
     choose: [learn.choose, () => undefined],
-    run: [plainText(located.step.does?.label ?? learn.run), () => run(place)],
-    check: [learn.check, () => check(place)],
-    skip: [learn.toEnd, () => skip(place)],
+    run: [plainText(located.step.does?.label ?? learn.run), () => playStepEvent(place)],
+    check: [learn.check, () => revealAnswer(place)],
+    skip: [learn.toEnd, () => skipPlayback(place)],
     diagnose: [learn.diagnose, () => updateStepState(place, { isDiagnosing: true })],
     investigate: [learn.investigate, () => updateStepState(place, { isDiagnosing: false })],
     hint: [learn.hint, () => updateStepState(place, { hints: state.hints + 1, tab: state.hints })],
     showSolution: [acted ? learn.restartAndShow : learn.showOneWay, () => showSolution(place)],
     playSolution: [learn.playSolution, () => playSolution(place)],
-    playBest: [learn.showOneWay, () => playBest(located, place)],
+    playBest: [learn.showOneWay, () => playBestSolution(located, place)],
     undo: [learn.puzzle.undo, () => undoMove(located, place)],
     redo: [learn.puzzle.redo, () => makeMove(located, place, state.undone[0] ?? 0)],
     restart: [learn.startAgain, restart],
     yourTurn: [learn.puzzle.yourTurn, restart],
     tryFewer: [learn.puzzle.tryFewer, restart],
-    next: [learn.next, markDoneThen(() => goTo({ ...place, step: place.step + 1 }))],
+    next: [learn.next, markDoneThen(() => goToStep({ ...place, step: place.step + 1 }))],
     nextLesson: [
       next && puzzleNames.includes(next) ? learn.puzzle.next : learn.nextLesson,
       markDoneThen(() => {
-        if (next) cameFrom.set(next, place);
+        if (next) previousLessonPlaces.set(next, place);
         return open(next);
       }),
     ],
     handIn: [classTexts.handIn.open, markDoneThen(() => dialogs.open('handIn'))],
-    playground: [tour.playground, markDoneThen(() => leave('?scenario=grow'))],
-    lessons: [learn.lessons, markDoneThen(() => controls.show('learn'))],
+    playground: [tour.playground, markDoneThen(() => leaveLessons('?scenario=grow'))],
+    lessons: [learn.lessons, markDoneThen(() => controls.showPanel('learn'))],
     puzzles: [learn.groups.puzzles, markDoneThen(() => open(puzzleNames[0]))],
   };
 }
 
 /** The buttons that do not get the primary style, because they are not what the student should do next. */
-const modest: ReadonlySet<Press> = new Set([
+const secondaryButtons: ReadonlySet<StepButton> = new Set([
   'choose',
   'skip',
   'hint',
@@ -80,14 +89,14 @@ const modest: ReadonlySet<Press> = new Set([
 ]);
 
 /** Whether the step's event kills or unplugs a process. Its button is then red. */
-const isDeadly = ({ part, step: { does } }: LocatedStep): boolean =>
+const stepKillsProcess = ({ part, step: { does } }: LocatedStep): boolean =>
   does !== null && actionsOf(part, does).some(({ type }) => type === 'kill' || type === 'unplug');
 
 /**
  * Returns a ref for the main button. It takes the focus when `buttonsKey` changes and the focused control has
  * disappeared.
  */
-function useRefocus(buttonsKey: string) {
+function useFocusFallback(buttonsKey: string) {
   const button = useRef<HTMLButtonElement>(null);
   const before = useRef(buttonsKey);
   useEffect(() => {
@@ -97,31 +106,35 @@ function useRefocus(buttonsKey: string) {
   return button;
 }
 
-export function Actions(props: StepProps) {
+export function StepButtonRow(props: StepProps) {
   const { located, place, state } = props;
   const isPresenting = useStore(({ presenting }) => presenting);
-  const context: PressContext = {
+  const context: StepButtonContext = {
     located,
     state,
     isPresenting,
     after: located.isLast ? (lessonAfter(place.id) ? 'lesson' : null) : 'step',
     hasNumber: place.seed !== null && !isPresenting,
-    wasAnswered: useValue(work, (all) => firstAnswer(all, place) !== undefined),
+    wasAnswered: useValue(studentWorkStore, (all) => firstAnswer(all, place) !== undefined),
   };
-  const advancesAutomatically = leadsOn(context);
+  const advancesAutomatically = shouldAutoAdvance(context);
   useEffect(() => {
-    if (advancesAutomatically) void goTo({ ...place, step: place.step + 1 });
+    if (advancesAutomatically) void goToStep({ ...place, step: place.step + 1 });
   }, [advancesAutomatically, place]);
-  const buttons = useButtons(props);
-  const [main, ...others] = pressesOf(context);
+  const buttons = useButtonHandlers(props);
+  const [main, ...others] = chooseStepButtons(context);
   const [label, act] = buttons[main];
   // In a task, the clicker keys work only in Present: a stray key must not reveal the solution or discard the
   // student's attempt.
-  useClicker(isPresenting || !located.step.challenge ? { on: act, back: () => goBack(props) } : null);
-  const button = useRefocus(`${main} ${others.length}`);
+  useLessonClickerKeys(
+    isPresenting || !located.step.challenge ? { on: act, back: () => goBackInLesson(props) } : null,
+  );
+  const button = useFocusFallback(`${main} ${others.length}`);
   return (
     <div className="lesson-actions" data-many={others.length > 1}>
-      {!located.step.isCard && <Playback {...props} mayRestart={main !== 'restart' && others.length === 0} />}
+      {!located.step.isCard && (
+        <StepPlaybackButtons {...props} mayRestart={main !== 'restart' && others.length === 0} />
+      )}
       {others.map((press) => (
         <button key={press} type="button" className="soft" onClick={buttons[press][1]}>
           {buttons[press][0]}
@@ -131,7 +144,13 @@ export function Actions(props: StepProps) {
       <button
         ref={button}
         type="button"
-        className={modest.has(main) ? '' : main === 'run' && isDeadly(located) ? 'primary danger' : 'primary'}
+        className={
+          secondaryButtons.has(main)
+            ? ''
+            : main === 'run' && stepKillsProcess(located)
+              ? 'primary danger'
+              : 'primary'
+        }
         data-press={main}
         aria-disabled={main === 'choose'}
         onClick={({ detail }) => (detail < 2 || main !== 'skip') && act()}

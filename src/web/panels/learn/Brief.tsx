@@ -5,7 +5,7 @@ import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
 import type { StepProps } from './lessons';
-import { Pane } from './Pane';
+import { ScrollPane } from './Pane';
 import { Prose } from './Prose';
 import type { WrapCode } from './Prose';
 import { updateStepState } from './stepState';
@@ -20,7 +20,7 @@ interface Props extends StepProps {
   readonly wrap?: WrapCode;
 }
 
-export function Brief({ located, place, state: { hints, tab }, text, goal, solution, wrap }: Props) {
+export function TaskTabs({ located, place, state: { hints, tab }, text, goal, solution, wrap }: Props) {
   const { tabs: names } = useWords().learn;
   const hasBegun = useStore(hasActed);
   const revealedHints = located.step.challenge?.hints.slice(0, hints) ?? [];
@@ -45,11 +45,11 @@ export function Brief({ located, place, state: { hints, tab }, text, goal, solut
           ))}
         </div>
       )}
-      <Pane key={tab}>
+      <ScrollPane key={tab}>
         {tab === 'task' && <Prose text={text} />}
         {typeof tab === 'number' && <Prose text={revealedHints.slice(tab, tab + 1)} wrap={wrap} />}
         {tab === 'solution' ? solution : goal}
-      </Pane>
+      </ScrollPane>
     </div>
   );
 }

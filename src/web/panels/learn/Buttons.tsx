@@ -1,17 +1,17 @@
 // The buttons for a task's actions that are not typed. A button that is not possible now stays in place with
 // aria-disabled, so that it keeps the focus.
 import type { TaskButton } from '../../../lessons/play/solution';
-import { possible } from '../../../story/offers/allowed';
+import { applicableAllowedActions } from '../../../story/offers/allowed';
 import { controls } from '../../store';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
-import { buttonText } from './moveText';
+import { taskButtonLabel } from './moveText';
 
-export function Buttons({ buttons }: { readonly buttons: readonly TaskButton[] }) {
+export function TaskActionButtons({ buttons }: { readonly buttons: readonly TaskButton[] }) {
   const words = useWords();
   const context = useOfferContext();
   const firstActions = buttons.flatMap(({ actions: [action] }) => (action ? { action, node: null } : []));
-  const possibleActions = possible(firstActions, context).map(({ action }) => action);
+  const possibleActions = applicableAllowedActions(firstActions, context).map(({ action }) => action);
   const isOperating = context.servers.some(({ relations }) => relations.operated);
   const isPossible = ({ actions }: TaskButton): boolean =>
     possibleActions.some((action) => action === actions[0]) &&
@@ -25,7 +25,7 @@ export function Buttons({ buttons }: { readonly buttons: readonly TaskButton[] }
           aria-disabled={!isPossible(button)}
           onClick={() => isPossible(button) && button.actions.forEach(controls.perform)}
         >
-          {buttonText(words, button, context.nodes)}
+          {taskButtonLabel(words, button, context.nodes)}
         </button>
       ))}
     </div>

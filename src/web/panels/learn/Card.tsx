@@ -3,14 +3,14 @@ import type { Lesson } from '../../../lessons/lesson';
 import { parseBlocks, parseLines } from '../../../lessons/format/markdown';
 import { tableIn } from '../../../lessons/format/table';
 import { useWords } from '../../ui/words';
-import { render } from './Prose';
+import { renderLessonMarkup } from './Prose';
 
 const marks: Readonly<Record<string, 'yes' | 'no'>> = { '✓': 'yes', '–': 'no' };
 
 function Cell({ text, lesson }: { readonly text: string; readonly lesson: Lesson }) {
   const { tour } = useWords();
   const mark = Object.hasOwn(marks, text) ? marks[text] : undefined;
-  if (!mark) return render(parseLines([text], lesson).flat());
+  if (!mark) return renderLessonMarkup(parseLines([text], lesson).flat());
   return (
     <span role="img" aria-label={tour[mark]} data-mark={mark}>
       {text}
@@ -20,7 +20,7 @@ function Cell({ text, lesson }: { readonly text: string; readonly lesson: Lesson
 
 function Paragraph({ text, lesson }: { readonly text: string; readonly lesson: Lesson }) {
   const table = tableIn(text);
-  if (!table) return render(parseBlocks([text], lesson));
+  if (!table) return renderLessonMarkup(parseBlocks([text], lesson));
   const cell = (each: string) => <Cell text={each} lesson={lesson} />;
   return (
     <table>
@@ -47,7 +47,7 @@ function Paragraph({ text, lesson }: { readonly text: string; readonly lesson: L
   );
 }
 
-export const Card = ({ text, lesson }: { readonly text: readonly string[]; readonly lesson: Lesson }) => (
+export const TourCard = ({ text, lesson }: { readonly text: readonly string[]; readonly lesson: Lesson }) => (
   <div className="lesson-card">
     {text
       .flatMap((passage) => passage.split('\n\n'))

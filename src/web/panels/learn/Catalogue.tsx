@@ -11,12 +11,12 @@ import type { Topic } from '../../../runs/share/topics';
 import { useStore } from '../../store';
 import { useHasArticles } from '../../ui/SiteLinks';
 import { useWords } from '../../ui/words';
-import { LessonItem, LessonLink, useLessons } from './lessonLinks';
-import type { Entry } from './lessonLinks';
+import { LessonItem, LessonEntryLink, useLessonEntries } from './lessonLinks';
+import type { LessonWithProgress } from './lessonLinks';
 import { openScenario } from '../act/openScenario';
-import { size, usePictures } from '../catalogue/usePictures';
+import { size, useThumbnailUrl } from '../catalogue/usePictures';
 
-function Scenario({ name, children }: { readonly name: PresetName; readonly children: ReactNode }) {
+function ScenarioButton({ name, children }: { readonly name: PresetName; readonly children: ReactNode }) {
   const isChosen = useStore(({ run }) => run?.preset === name);
   return (
     <button
@@ -33,9 +33,15 @@ function Scenario({ name, children }: { readonly name: PresetName; readonly chil
   );
 }
 
-function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: readonly Entry[] }) {
+function TopicCard({
+  topic,
+  lessons,
+}: {
+  readonly topic: Topic;
+  readonly lessons: readonly LessonWithProgress[];
+}) {
   const { topics: texts, scenarios, language } = useWords();
-  const pictureOf = usePictures();
+  const pictureOf = useThumbnailUrl();
   const hasArticles = useHasArticles();
   const [isOpen, setOpen] = useState(false);
   const hasTerminal = useStore(({ presenting }) => !presenting);
@@ -44,10 +50,10 @@ function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: rea
   const doneCount = topicLessons.filter(({ steps }) => steps.every(Boolean)).length;
   return (
     <li className="topic" data-open={isOpen}>
-      <Scenario name={scenario}>
+      <ScenarioButton name={scenario}>
         <img src={pictureOf(name)} alt="" {...size} />
         {texts.questions[name]}
-      </Scenario>
+      </ScenarioButton>
       <details onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
         <summary>
           {contentsOf(topic, texts)}
@@ -61,9 +67,9 @@ function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: rea
             .filter((variant) => hasTerminal || !isLabScenario(variant))
             .map((variant) => (
               <li key={variant}>
-                <Scenario name={variant}>
+                <ScenarioButton name={variant}>
                   {scenarios[variant].title} <small>{scenarios[variant].summary}</small>
-                </Scenario>
+                </ScenarioButton>
               </li>
             ))}
           {article !== undefined && hasArticles && (
@@ -83,7 +89,7 @@ function Card({ topic, lessons }: { readonly topic: Topic; readonly lessons: rea
  * The catalogue. `children` are shown beside the buttons for the tour and the first scenario. With
  * `isInCourse`, the list in course order starts expanded.
  */
-export function Catalogue({
+export function TopicCatalogue({
   children,
   isInCourse = false,
 }: {
@@ -91,18 +97,18 @@ export function Catalogue({
   readonly isInCourse?: boolean;
 }) {
   const { topics: texts, scenarios, learn } = useWords();
-  const lessons = useLessons();
+  const lessons = useLessonEntries();
   const tour = lessons.find(({ lesson }) => lesson.isTour);
   return (
     <div className="catalogue">
       <div className="catalogue-start">
-        {tour && <LessonLink entry={tour}>{texts.tour}</LessonLink>}
-        <Scenario name="grow">{scenarios.grow.title}</Scenario>
+        {tour && <LessonEntryLink entry={tour}>{texts.tour}</LessonEntryLink>}
+        <ScenarioButton name="grow">{scenarios.grow.title}</ScenarioButton>
         {children}
       </div>
       <ul className="topics">
         {topics.map((topic) => (
-          <Card key={topic.name} topic={topic} lessons={lessons} />
+          <TopicCard key={topic.name} topic={topic} lessons={lessons} />
         ))}
       </ul>
       <details className="course-order" open={isInCourse}>

@@ -5,33 +5,33 @@ import { isClientName } from '../../../engine/names';
 import type { Challenge as Wanted } from '../../../lessons/lesson';
 import { actionsOf, buttonsOf, hasTerminal } from '../../../lessons/play/solution';
 import { useWords } from '../../ui/words';
-import { isCommand } from '../terminal/screens';
-import type { Input } from '../terminal/TerminalScreen';
-import { Brief } from './Brief';
-import { Buttons } from './Buttons';
-import { Goal, Result } from './Goal';
+import { startsWithRedisCommand } from '../terminal/screens';
+import type { TerminalInputHandle } from '../terminal/TerminalScreen';
+import { TaskTabs } from './Brief';
+import { TaskActionButtons } from './Buttons';
+import { GoalChecklist, AttemptResult } from './Goal';
 import type { StepProps } from './lessons';
-import { Pane } from './Pane';
+import { ScrollPane } from './Pane';
 import type { WrapCode } from './Prose';
-import { Solution } from './Solution';
+import { TaskSolution } from './Solution';
 import { stepStateAt } from './stepState';
 import { StepTerminal } from './StepTerminal';
-import { Traffic } from './Traffic';
-import { useGoal } from './useGoal';
+import { StepTrafficSlider } from './Traffic';
+import { useGoalStatus } from './useGoal';
 
 /** Whether a code span is one command line with arguments. A bare command name does not count. */
-const isLine = (code: string): boolean =>
-  /^\S+ .+$/.test(code) && (isCommand(code) || /^(?:redis|valkey)-(?:cli|server) /.test(code));
+const isInsertableCommand = (code: string): boolean =>
+  /^\S+ .+$/.test(code) && (startsWithRedisCommand(code) || /^(?:redis|valkey)-(?:cli|server) /.test(code));
 
 /**
  * Returns `wrap`, which turns a command in a hint or the solution into a button that fills the terminal's
  * `input`.
  */
-function useInsert() {
+function useCommandInsertion() {
   const texts = useWords().learn;
-  const input = useRef<Input>(null);
+  const input = useRef<TerminalInputHandle>(null);
   const wrap: WrapCode = (line, code) =>
-    isLine(line) ? (
+    isInsertableCommand(line) ? (
       <button
         type="button"
         className="soft insert"
@@ -51,16 +51,16 @@ function useInsert() {
  * Returns the server that the task's terminal addresses at first: the one that the student examined in the
  * previous step of a case, or the one that the whole goal is about.
  */
-function firstTargetOf({ goal }: Wanted, place: StepProps['place']): string | undefined {
+function initialTerminalTarget({ goal }: Wanted, place: StepProps['place']): string | undefined {
   const [subject, secondSubject] = new Set(
     goal.map(({ text }) => text.split(' ')[0]).filter((word) => word !== 'acknowledged'),
   );
   return stepStateAt({ ...place, step: place.step - 1 }).server ?? (secondSubject ? undefined : subject);
 }
 
-export function Challenge({ challenge, ...props }: StepProps & { readonly challenge: Wanted }) {
+export function TaskStep({ challenge, ...props }: StepProps & { readonly challenge: Wanted }) {
   const { located, place, state } = props;
-  const subject = firstTargetOf(challenge, place);
+  const subject = initialTerminalTarget(challenge, place);
   const { part, step } = located;
   const { buttons, isTyped, follows } = useMemo(
     () => ({
@@ -72,33 +72,33 @@ export function Challenge({ challenge, ...props }: StepProps & { readonly challe
     }),
     [part, step, challenge],
   );
-  const { input, wrap } = useInsert();
-  const status = useGoal(props, challenge);
-  const goal = <Goal {...props} status={status} />;
-  const result = <Result {...props} status={status} />;
+  const { input, wrap } = useCommandInsertion();
+  const status = useGoalStatus(props, challenge);
+  const goal = <GoalChecklist {...props} status={status} />;
+  const result = <AttemptResult {...props} status={status} />;
   const solution = state.isSolutionShown && (
-    <Solution {...{ located, place }} wrap={state.phase === 'asked' ? wrap : undefined} />
+    <TaskSolution {...{ located, place }} wrap={state.phase === 'asked' ? wrap : undefined} />
   );
   if (state.phase !== 'asked')
     return (
       <>
         {result}
         {goal}
-        <Pane>{solution}</Pane>
+        <ScrollPane>{solution}</ScrollPane>
       </>
     );
   return (
     <>
       {state.isReached || status.failure ? (
-        <Pane>
+        <ScrollPane>
           {result}
           {!status.failure && goal}
-        </Pane>
+        </ScrollPane>
       ) : (
-        <Brief {...props} text={[...step.text, ...step.because]} {...{ goal, solution, wrap }} />
+        <TaskTabs {...props} text={[...step.text, ...step.because]} {...{ goal, solution, wrap }} />
       )}
-      <Traffic {...props} />
-      <Buttons buttons={buttons} />
+      <StepTrafficSlider {...props} />
+      <TaskActionButtons buttons={buttons} />
       {isTyped && (
         <StepTerminal
           chips={state.tab === 'solution' ? undefined : step.chips}

@@ -1,7 +1,7 @@
 // Buttons with the commands that a step suggests. A click sends the command. One that ends with … is put into
 // the input for the student to complete.
 import { useWords } from '../../ui/words';
-import { withWholeOptions } from './Prose';
+import { withUnbrokenOptions } from './Prose';
 
 interface Props {
   readonly chips: readonly string[];
@@ -10,16 +10,16 @@ interface Props {
 }
 
 /** Replaces long quoted arguments with "…", because a script would fill the panel. */
-const shortened = (chip: string): string => chip.replaceAll(/"[^"]{24,}"/g, '"…"');
+const elideLongArguments = (chip: string): string => chip.replaceAll(/"[^"]{24,}"/g, '"…"');
 
-export function Chips({ chips, send, fill }: Props) {
+export function CommandChips({ chips, send, fill }: Props) {
   const texts = useWords().learn;
   const press = (chip: string): void => (chip.endsWith('…') ? fill(chip.slice(0, -1)) : send(chip));
   return (
     <div className="command-chips" role="group" aria-label={texts.commands}>
       {chips.map((chip) => (
         <button key={chip} type="button" onClick={() => press(chip)}>
-          <code>{withWholeOptions(shortened(chip))}</code>
+          <code>{withUnbrokenOptions(elideLongArguments(chip))}</code>
         </button>
       ))}
     </div>

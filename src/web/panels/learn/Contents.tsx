@@ -2,23 +2,23 @@
 import { useEffect } from 'react';
 import { plainText } from '../../../lessons/format/markdown';
 import { parseQuery } from '../../../runs/share/query';
-import { controls, homeOf, useStore } from '../../store';
+import { controls, defaultPanelOf, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { SiteLinks } from '../../ui/SiteLinks';
 import { useWords } from '../../ui/words';
-import { Catalogue } from './Catalogue';
-import { LessonLink, openLesson, useLessons } from './lessonLinks';
-import { beginDetour } from './detour';
-import { leave } from './moves';
-import { useClicker } from './useClicker';
+import { TopicCatalogue } from './Catalogue';
+import { LessonEntryLink, openLessonEntry, useLessonEntries } from './lessonLinks';
+import { pushOverlayHistory } from './detour';
+import { leaveLessons } from './moves';
+import { useLessonClickerKeys } from './useClicker';
 
 const focus = (element: HTMLElement | null): void => element?.focus();
 
-function Head() {
+function ContentsHeader() {
   const { learn, labels, topics } = useWords();
   const dialogs = useDialogs();
   const isPresenting = useStore(({ presenting }) => presenting);
-  const isInStep = useStore(({ opened }) => homeOf(opened?.world) === 'lesson');
+  const isInStep = useStore(({ opened }) => defaultPanelOf(opened?.world) === 'lesson');
   return (
     <header className="lesson-head">
       {isInStep && (
@@ -26,13 +26,17 @@ function Head() {
           type="button"
           className="quiet lesson-back"
           aria-label={learn.backTo.lesson}
-          onClick={controls.goHome}
+          onClick={controls.showDefaultPanel}
         />
       )}
       <h1 ref={focus} tabIndex={-1}>
         {topics.title}
       </h1>
-      <button type="button" className="quiet present-door" onClick={() => controls.present(!isPresenting)}>
+      <button
+        type="button"
+        className="quiet present-door"
+        onClick={() => controls.setPresenting(!isPresenting)}
+      >
         {isPresenting ? labels.page.endPresent : labels.page.present}
       </button>
       <button type="button" className="quiet" onClick={() => dialogs.open('class')}>
@@ -42,7 +46,7 @@ function Head() {
         type="button"
         className="quiet"
         aria-label={labels.page.close}
-        onClick={() => (isInStep ? void leave() : controls.goHome())}
+        onClick={() => (isInStep ? void leaveLessons() : controls.showDefaultPanel())}
       >
         ✕
       </button>
@@ -54,7 +58,7 @@ export function Contents() {
   const { learn: texts } = useWords();
   const isPresenting = useStore(({ presenting }) => presenting);
   const { lesson: requestedLesson } = parseQuery(location.search);
-  const lessons = useLessons();
+  const lessons = useLessonEntries();
   // Suggest the first unfinished lesson, starting from the one in the URL, or else from the last one that was
   // begun.
   const startIndex = lessons.findLastIndex(({ name, steps }) =>
@@ -63,22 +67,24 @@ export function Contents() {
   const next = [...lessons.slice(Math.max(0, startIndex)), ...lessons].find(({ steps }) =>
     steps.includes(false),
   );
-  useEffect(() => beginDetour(controls.goHome), []);
-  useClicker(isPresenting ? { on: () => next && openLesson(next), back: controls.goHome } : null);
+  useEffect(() => pushOverlayHistory(controls.showDefaultPanel), []);
+  useLessonClickerKeys(
+    isPresenting ? { on: () => next && openLessonEntry(next), back: controls.showDefaultPanel } : null,
+  );
   return (
     <main className="lesson-list">
-      <Head />
+      <ContentsHeader />
       {requestedLesson && lessons.every(({ name }) => name !== requestedLesson) && (
         <p className="refused" role="alert">
           {texts.noLesson(requestedLesson)}
         </p>
       )}
-      <Catalogue isInCourse={Boolean(requestedLesson) || startIndex >= 0}>
+      <TopicCatalogue isInCourse={Boolean(requestedLesson) || startIndex >= 0}>
         {next && !next.lesson.isTour && (
-          <LessonLink entry={next}>{texts.upNext(plainText(next.lesson.title))}</LessonLink>
+          <LessonEntryLink entry={next}>{texts.upNext(plainText(next.lesson.title))}</LessonEntryLink>
         )}
         <ul className="site-links">{!isPresenting && <SiteLinks />}</ul>
-      </Catalogue>
+      </TopicCatalogue>
     </main>
   );
 }

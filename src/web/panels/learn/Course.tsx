@@ -3,32 +3,35 @@
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { isRefusal } from '../../../runs/share/refusal';
-import { firstStep } from '../../firstScreen/take';
-import { controls, panelOf, useStore } from '../../store';
+import { prerenderedTourStep } from '../../firstScreen/take';
+import { controls, openPanelOf, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { toggleFullScreen } from '../../ui/fullScreen';
-import { isFree } from '../../ui/keys';
-import { NoCourse } from '../../ui/NoCourse';
-import { part } from '../../ui/part';
+import { isShortcutAllowed } from '../../ui/keys';
+import { LessonsLoadError } from '../../ui/NoCourse';
+import { lazyComponent } from '../../ui/part';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
-import { Lesson } from './Lesson';
-import { placeNow } from './moves';
-import { keepSolvedRuns } from './solvedRun';
+import { LessonPage } from './Lesson';
+import { currentLessonPlace } from './moves';
+import { startStoringSolvedRuns } from './solvedRun';
 import { stepStateAt } from './stepState';
-import { useFirstStep } from './useFirstStep';
+import { useReplacePrerenderedStep } from './useFirstStep';
 import { useLesson } from './useLesson';
 
-const Contents = part(() => import('./Contents').then((parts) => parts.Contents), <NoCourse />);
+const Contents = lazyComponent(
+  () => import('./Contents').then((parts) => parts.Contents),
+  <LessonsLoadError />,
+);
 
-keepSolvedRuns(); // also while a task is open in the playground
+startStoringSolvedRuns(); // also while a task is open in the playground
 
 /**
  * Whether Space should toggle playback: only while a step plays or after the student has acted, and not when
  * a control has the focus.
  */
 function canPause({ target }: KeyboardEvent): boolean {
-  const place = placeNow();
+  const place = currentLessonPlace();
   if (!place || (target instanceof Element && target.closest('button, a, input'))) return false;
   return stepStateAt(place).phase === 'playing' || hasActed(useStore.getState());
 }
@@ -41,16 +44,18 @@ function usePageKeys(): boolean {
   if (!isPresenting && isBlank) setBlank(false);
   useEffect(() => {
     const shortcuts: Readonly<Record<string, () => void>> = {
-      p: () => controls.present(!isPresenting),
+      p: () => controls.setPresenting(!isPresenting),
       Escape: () =>
-        panelOf(useStore.getState().settings) === 'learn' ? controls.goHome() : controls.present(false),
+        openPanelOf(useStore.getState().settings) === 'learn'
+          ? controls.showDefaultPanel()
+          : controls.setPresenting(false),
       b: () => setBlank((before) => !before),
       f: toggleFullScreen,
       '?': () => dialogs.open('keys'),
     };
     const onKey = (event: KeyboardEvent) => {
-      const handler = event.key === ' ' && canPause(event) ? controls.toggle : shortcuts[event.key];
-      if (!handler || !isFree(event)) return;
+      const handler = event.key === ' ' && canPause(event) ? controls.togglePlay : shortcuts[event.key];
+      if (!handler || !isShortcutAllowed(event)) return;
       event.preventDefault();
       handler();
     };
@@ -67,18 +72,18 @@ function usePageKeys(): boolean {
 export function Course({ menu }: { readonly menu: ReactNode }) {
   const { labels } = useWords();
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
-  const isList = useStore(({ settings }) => panelOf(settings) === 'learn');
+  const isList = useStore(({ settings }) => openPanelOf(settings) === 'learn');
   const lesson = useLesson(place)?.lesson;
   const isBlank = usePageKeys();
-  useFirstStep(lesson ? place : null);
+  useReplacePrerenderedStep(lesson ? place : null);
   return (
     <>
       {isList ? (
         <Contents />
       ) : place && lesson && !isRefusal(lesson) ? (
-        <Lesson lesson={lesson} place={place} menu={menu} />
+        <LessonPage lesson={lesson} place={place} menu={menu} />
       ) : (
-        !firstStep() && <p className="course-waiting">{labels.page.loading}</p>
+        !prerenderedTourStep() && <p className="course-waiting">{labels.page.loading}</p>
       )}
       {isBlank && <div className="blank" />}
     </>

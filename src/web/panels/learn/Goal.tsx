@@ -3,30 +3,34 @@ import { useStore as useValue } from 'zustand';
 import type { Fact } from '../../../engine';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
-import { Badge } from './Badge';
+import { SuccessBadge } from './Badge';
 import type { StepProps } from './lessons';
 import { Prose } from './Prose';
 import type { GoalStatus } from './useGoal';
-import { work, workAt } from './work';
+import { studentWorkStore, workInStep } from './work';
 
 interface Props extends StepProps {
   readonly status: GoalStatus;
 }
 
-const counts = (fact: Fact, ...names: readonly string[]): boolean =>
+const isCountOf = (fact: Fact, ...names: readonly string[]): boolean =>
   fact.kind === 'count' && names.includes(fact.count);
 
 /**
  * Whether a fact only rules out wrong repairs, such as "no key was deleted". A failing guard is listed once
  * all other facts hold; a deletion is listed at once.
  */
-const isGuard = (fact: Fact): boolean =>
+const isGuardFact = (fact: Fact): boolean =>
   fact.kind === 'count' &&
   fact.than?.number === 0 &&
-  counts(fact, 'at-risk', 'deleted', 'cut-off', 'protected', 'manualFailoverStarted', 'restarted');
+  isCountOf(fact, 'at-risk', 'deleted', 'cut-off', 'protected', 'manualFailoverStarted', 'restarted');
 
 /** The message that an attempt has failed or reached the goal. Renders nothing while it is still open. */
-export function Result({ located, status: { failure }, state: { isReached, isGoalUnmet, phase } }: Props) {
+export function AttemptResult({
+  located,
+  status: { failure },
+  state: { isReached, isGoalUnmet, phase },
+}: Props) {
   const texts = useWords().learn;
   const isPresenting = useStore(({ presenting }) => presenting);
   if (failure) {
@@ -44,21 +48,26 @@ export function Result({ located, status: { failure }, state: { isReached, isGoa
   const solutionPlayedText = `${texts.played} ${isPresenting ? (located.isLast ? texts.over : '') : texts.repeat}`;
   return (
     <p className={isWon ? 'over won' : 'over'} role="status">
-      {isWon && <Badge />}
+      {isWon && <SuccessBadge />}
       {isWon ? texts.reached : phase === 'asked' ? texts.reachedEarlier : solutionPlayedText}
     </p>
   );
 }
 
 /** The checklist of a task's goal. Each fact is ticked while it holds. */
-export function Goal({ place, status: { facts, isSeen, hasBegun, isInterrupted } }: Props) {
+export function GoalChecklist({ place, status: { facts, isSeen, hasBegun, isInterrupted } }: Props) {
   const { learn: texts, classTexts } = useWords();
-  const wasSolved = useValue(work, (all) => place.seed !== null && workAt(all, place).solved !== undefined);
-  const onlyGuardsRemain = isSeen && facts.every(({ fact, holds }) => holds || isGuard(fact));
-  const isAllGuards = facts.every(({ fact }) => isGuard(fact));
+  const wasSolved = useValue(
+    studentWorkStore,
+    (all) => place.seed !== null && workInStep(all, place).solved !== undefined,
+  );
+  const onlyGuardsRemain = isSeen && facts.every(({ fact, holds }) => holds || isGuardFact(fact));
+  const isAllGuards = facts.every(({ fact }) => isGuardFact(fact));
   const listed = facts.filter(
     ({ fact, holds }) =>
-      isAllGuards || !isGuard(fact) || (!holds && (onlyGuardsRemain || (isSeen && counts(fact, 'deleted')))),
+      isAllGuards ||
+      !isGuardFact(fact) ||
+      (!holds && (onlyGuardsRemain || (isSeen && isCountOf(fact, 'deleted')))),
   );
   const remark = wasSolved ? classTexts.student.solvedBefore : isInterrupted && texts.reloaded;
   return (
@@ -67,7 +76,7 @@ export function Goal({ place, status: { facts, isSeen, hasBegun, isInterrupted }
         {listed.map(({ fact, holds, number }, i) => (
           <li key={i} data-holds={holds}>
             {texts.fact(fact)}
-            {isSeen && !holds && counts(fact, 'lost', 'at-risk') && ` ${texts.now(number ?? 0)}`}{' '}
+            {isSeen && !holds && isCountOf(fact, 'lost', 'at-risk') && ` ${texts.now(number ?? 0)}`}{' '}
             {isSeen && <span className="unseen">{holds ? texts.holds : texts.notYet}</span>}
           </li>
         ))}

@@ -8,11 +8,11 @@ import { useDialogs } from '../../ui/dialogs';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { PopoverButton } from '../../ui/menu/PopoverButton';
 import { useWords } from '../../ui/words';
-import { cameFrom, goBack } from './back';
-import { stepsOf } from './lessons';
+import { previousLessonPlaces, goBackInLesson } from './back';
+import { locatedStepsOf } from './lessons';
 import type { StepProps } from './lessons';
-import { leave, toPlayground } from './moves';
-import { NumberForm, useIsAdmitted } from './Student';
+import { leaveLessons, openInPlayground } from './moves';
+import { StudentNumberForm, useCanStartStep } from './Student';
 
 interface Props extends StepProps {
   readonly lesson: Lesson;
@@ -23,7 +23,7 @@ interface Props extends StepProps {
  * The progress bar, with a segment for each step. A tour has many steps, so it has one for each part. A
  * puzzle shows its number of moves instead.
  */
-function Progress({ lesson, located, place, state }: Props) {
+function LessonProgressBar({ lesson, located, place, state }: Props) {
   const { learn } = useWords();
   const puzzle = located.step.challenge?.puzzle;
   if (puzzle)
@@ -34,7 +34,7 @@ function Progress({ lesson, located, place, state }: Props) {
         lesson.parts.length,
         (located.index + 1) / located.part.steps.length,
       ]
-    : [place.step - 1, stepsOf(lesson).length, 1];
+    : [place.step - 1, locatedStepsOf(lesson).length, 1];
   return (
     <div className="lesson-bars" role="img" aria-label={learn.step(current + 1, total)}>
       {Array.from({ length: total }, (_, i) => (
@@ -50,7 +50,7 @@ function Progress({ lesson, located, place, state }: Props) {
 function LessonMenu({ lesson, place, menu }: Props) {
   const { labels, classTexts, learn } = useWords();
   const dialogs = useDialogs();
-  const offersHandIn = useIsAdmitted(place) && place.seed === null && !lesson.isTour;
+  const offersHandIn = useCanStartStep(place) && place.seed === null && !lesson.isTour;
   return (
     <PopoverButton name={labels.page.menu} label="•••" isDialog className="quiet">
       <h2>{plainText(lesson.title)}</h2>
@@ -61,18 +61,18 @@ function LessonMenu({ lesson, place, menu }: Props) {
           <MenuItem onChoose={() => dialogs.open('handIn')}>{classTexts.handIn.open}</MenuItem>
         )}
       </Menu>
-      {offersHandIn && <NumberForm place={place} label={classTexts.student.offer} />}
+      {offersHandIn && <StudentNumberForm place={place} label={classTexts.student.offer} />}
       {menu}
     </PopoverButton>
   );
 }
 
-export function Head(props: Props) {
+export function LessonHeader(props: Props) {
   const { lesson, located, place, state } = props;
   const { learn, tour, classTexts } = useWords();
   const dialogs = useDialogs();
   const isPresenting = useStore(({ presenting }) => presenting);
-  const isAdmitted = useIsAdmitted(place) || lesson.isTour === true;
+  const isAdmitted = useCanStartStep(place) || lesson.isTour === true;
   const closeLabel = lesson.isTour ? tour.skip : learn.allLessons;
   return (
     <header className="lesson-head">
@@ -83,21 +83,21 @@ export function Head(props: Props) {
         title={learn.back}
         aria-disabled={
           place.step === 1 &&
-          !cameFrom.has(place.id) &&
+          !previousLessonPlaces.has(place.id) &&
           state.phase === 'asked' &&
           state.moves.length === 0 &&
           !state.isDiagnosing
         }
-        onClick={() => void goBack(props)}
+        onClick={() => void goBackInLesson(props)}
       />
-      <Progress {...props} />
+      <LessonProgressBar {...props} />
       {isAdmitted && place.seed !== null && !isPresenting && !lesson.isTour && (
         <button type="button" className="quiet" onClick={() => dialogs.open('handIn')}>
           {classTexts.handIn.open}
         </button>
       )}
       {isAdmitted && (
-        <button type="button" className="quiet" onClick={() => toPlayground(located, place)}>
+        <button type="button" className="quiet" onClick={() => openInPlayground(located, place)}>
           {learn.playground}
         </button>
       )}
@@ -107,7 +107,7 @@ export function Head(props: Props) {
         className="quiet"
         aria-label={closeLabel}
         title={closeLabel}
-        onClick={() => (lesson.isTour ? void leave() : controls.show('learn'))}
+        onClick={() => (lesson.isTour ? void leaveLessons() : controls.showPanel('learn'))}
       >
         ✕
       </button>

@@ -8,7 +8,7 @@ import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { useWords } from '../../ui/words';
 import { NodePopover } from '../act/StagePopover';
 import { useOfferContext } from '../act/useOfferContext';
-import { boardOf, movesAt, tapOf } from './board';
+import { buildPuzzleBoard, possibleMovesAt, tapBehaviorOf } from './board';
 import type { LocatedStep, StepProps } from './lessons';
 import { puzzleLabels } from './moveText';
 import { canMove, makeMove } from './puzzleMoves';
@@ -17,7 +17,7 @@ import { canMove, makeMove } from './puzzleMoves';
  * Returns the puzzle's moves with the servers they belong to, and their labels. Both are empty if the step is
  * no puzzle. A move of several actions belongs to the servers of its first.
  */
-export function useBoard({ part, step }: LocatedStep) {
+export function usePuzzleBoard({ part, step }: LocatedStep) {
   const words = useWords();
   const context = useOfferContext();
   const puzzle = step.challenge?.puzzle;
@@ -26,19 +26,19 @@ export function useBoard({ part, step }: LocatedStep) {
     [part, puzzle],
   );
   const labels = useMemo(() => (puzzle ? puzzleLabels(words, part, puzzle) : []), [words, part, puzzle]);
-  return { board: puzzle && context.nodes.length > 0 ? boardOf(actions, context) : [], labels };
+  return { board: puzzle && context.nodes.length > 0 ? buildPuzzleBoard(actions, context) : [], labels };
 }
 
 /**
  * Returns the handler for a tap on a server. It makes the server's move if there is no choice, and returns
  * 'menu' if the caller should open the menu instead.
  */
-export function useTap({ located, place, state }: StepProps): (server: string) => 'menu' | 'done' {
-  const { board } = useBoard(located);
+export function useServerTap({ located, place, state }: StepProps): (server: string) => 'menu' | 'done' {
+  const { board } = usePuzzleBoard(located);
   return (server) => {
     if (board.length === 0 || !canMove(state)) return 'done';
-    const [move, secondMove] = movesAt(board, server);
-    if (tapOf(board) === 'menu' || secondMove) return 'menu';
+    const [move, secondMove] = possibleMovesAt(board, server);
+    if (tapBehaviorOf(board) === 'menu' || secondMove) return 'menu';
     if (move) void makeMove(located, place, move.index);
     return 'done';
   };
@@ -53,8 +53,8 @@ const close = (): void => controls.select(null);
 
 export function MoveMenu({ located, place, state, layout, server }: Props) {
   const { offers, learn } = useWords();
-  const { board, labels } = useBoard(located);
-  const moves = movesAt(board, server);
+  const { board, labels } = usePuzzleBoard(located);
+  const moves = possibleMovesAt(board, server);
   const make = (move: number): void => {
     focusStage(server);
     void makeMove(located, place, move);

@@ -3,7 +3,7 @@
 import { useLayoutEffect, useRef } from 'react';
 import type { ReactNode } from 'react';
 
-export function Pane({ children }: { readonly children: ReactNode }) {
+export function ScrollPane({ children }: { readonly children: ReactNode }) {
   const pane = useRef<HTMLDivElement>(null);
   // Put the pane into the tab order only while it overflows.
   useLayoutEffect(() => {

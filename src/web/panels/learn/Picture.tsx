@@ -6,34 +6,34 @@ import type { Config } from '../../../engine/config';
 import type { Layout } from '../../../scene/diagram/layout';
 import { PLAIN_SIZE } from '../../../scene/plain/layout';
 import { controls, front, nodeByName, useStore } from '../../store';
-import { useStepScene } from '../../store/stepScene';
-import { useDirection } from '../../store/direction';
+import { useLessonStepDisplay } from '../../store/stepScene';
+import { useAuthorOptions } from '../../store/direction';
 import { defaultView } from '../../../runs/share/defaultView';
-import { subjectAttributes, subjectIn, subjects } from '../story/subjects';
+import { subjectAttributes, getHeadlineSubject, subjects } from '../story/subjects';
 import { ErrorBoundary } from '../../ui/part';
 import { NodeMenu } from '../act/NodeMenu';
 import { Stage } from '../scene/Stage';
 import { Sequence } from '../sequence';
 import type { StepProps } from './lessons';
-import { MoveMenu, useTap } from './MoveMenu';
+import { MoveMenu, useServerTap } from './MoveMenu';
 import { TourStage } from './TourStage';
-import { useRange } from './useLesson';
+import { useStepTimeRange } from './useLesson';
 import type { StageViewName } from '../../../runs/share/query';
 
 /**
  * The smallest stages, in px, on which all labels fit: for a tour's ring, and for any picture of a lesson.
  */
-const RING_SIZE = { width: 380, height: 400 };
-const FULL_SIZE = { width: 760, height: 540 };
+const MIN_RING_STAGE_SIZE = { width: 380, height: 400 };
+const MIN_LESSON_STAGE_SIZE = { width: 760, height: 540 };
 /** The font size of an unscaled stage. */
-const LETTERS = 12;
+const STAGE_FONT_PX = 12;
 
 /**
  * Returns a ref for the picture's container, and sets its `--zoom` so that a stage of `size` fills it. Only
  * the tour's Flow, whose layout is fixed, may shrink. In Present, labels are at least as large as the text
  * beside them.
  */
-function useZoom(size: typeof FULL_SIZE) {
+function useZoom(size: typeof MIN_LESSON_STAGE_SIZE) {
   const container = useRef<HTMLDivElement>(null);
   const isPresenting = useStore(({ presenting }) => presenting);
   useLayoutEffect(() => {
@@ -42,7 +42,7 @@ function useZoom(size: typeof FULL_SIZE) {
     const scale = (): void => {
       const fitZoom = Math.min(box.clientWidth / size.width, box.clientHeight / size.height) || 1;
       const textSize = parseFloat(getComputedStyle(box).fontSize);
-      const minZoom = isPresenting && textSize > 17 ? textSize / LETTERS : size === PLAIN_SIZE ? 0 : 1;
+      const minZoom = isPresenting && textSize > 17 ? textSize / STAGE_FONT_PX : size === PLAIN_SIZE ? 0 : 1;
       box.style.setProperty('--zoom', `${Math.max(minZoom, fitZoom)}`);
     };
     const observer = new ResizeObserver(scale);
@@ -66,10 +66,10 @@ function LessonStage({ view, isAdmitted, ...props }: Props & { readonly view: St
   const { challenge } = props.located.step;
   const [layout, setLayout] = useState<Layout | null>(null);
   const [pressed, setPressed] = useState<string | null>(null);
-  const isStoryHidden = useStepScene((step) => step.isStoryHidden);
+  const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
   const isTask = challenge !== null && !challenge.puzzle && props.state.phase === 'asked';
   const node = useStore((state) => (state.selection === pressed ? nodeByName(state, pressed) : null));
-  const tap = useTap(props);
+  const tap = useServerTap(props);
   const close = useCallback(() => setPressed(null), []);
   // The stage is rebuilt when `onPress` changes, so it gets a stable callback that reads this ref.
   const latestOnPress = useRef((_name: string | null): void => undefined);
@@ -103,31 +103,33 @@ const useDeployment = (): Config['deployment'] | '' =>
 /**
  * Turns on the extra drawings that the step asks for: the mesh, and the modulo once its question is answered.
  */
-function useStepDirection({ located: { step }, state }: Props): void {
+function useStepOverlays({ located: { step }, state }: Props): void {
   const hasMesh = step.hasMesh === true;
   const showsModulo = step.showsModulo === true && (step.question === null || state.phase === 'answered');
   useLayoutEffect(() => {
-    useDirection.setState({ hasMesh, showsModulo });
-    return () => useDirection.setState({ hasMesh: false, showsModulo: false });
+    useAuthorOptions.setState({ hasMesh, showsModulo });
+    return () => useAuthorOptions.setState({ hasMesh: false, showsModulo: false });
   }, [hasMesh, showsModulo]);
 }
 
-export function Picture(props: Props) {
+export function LessonStepPicture(props: Props) {
   const { located, state } = props;
   const { isTour = false, step } = located;
   const deployment = useDeployment();
   const chosenView = useStore(({ view }) => view);
-  const isStoryHidden = useStepScene((scene) => scene.isStoryHidden);
+  const isStoryHidden = useLessonStepDisplay((scene) => scene.isStoryHidden);
   const stepView = step.view ?? defaultView({ config: { deployment: deployment || 'standalone' } });
-  useStepDirection(props);
+  useStepOverlays(props);
   // No sequence diagram while a question or task needs the servers, or while it would give away a case.
   const isSequence =
     (step.isSequence || chosenView === 'sequence') && state.phase !== 'asked' && !isStoryHidden;
   // The second of two sequence diagrams in a row starts where the first one ended.
   const continuesSequence = step.isSequence && located.part.steps[located.index - 1]?.isSequence;
-  const range = useRange(continuesSequence ? located : undefined, props.place);
-  const container = useZoom(isTour ? (stepView === 'flow' ? PLAIN_SIZE : RING_SIZE) : FULL_SIZE);
-  const subject = useValue(subjects, () => subjectIn(front));
+  const range = useStepTimeRange(continuesSequence ? located : undefined, props.place);
+  const container = useZoom(
+    isTour ? (stepView === 'flow' ? PLAIN_SIZE : MIN_RING_STAGE_SIZE) : MIN_LESSON_STAGE_SIZE,
+  );
+  const subject = useValue(subjects, () => getHeadlineSubject(front));
   return (
     <div ref={container} className="lesson-picture" inert={isTour} {...subjectAttributes(subject)}>
       <div className="stage-frame" tabIndex={-1}>

@@ -4,23 +4,23 @@ import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../../i18n';
 import { parseBlocks, parseLines } from '../../../lessons/format/markdown';
 import type { Markup } from '../../../lessons/format/markdown';
-import { Words } from '../../ui/Term';
+import { TextWithTerms } from '../../ui/Term';
 import { useWords } from '../../ui/words';
-import { markTerms, termsOf } from './terms';
+import { markTerms, buildTermMatcher } from './terms';
 import { glossaries } from '../../../i18n/glossaries';
 
 /** The Markdown link reference definitions of the open lesson. */
-export const Definitions = createContext('');
+export const LinkDefinitionsContext = createContext('');
 
 /** Links open in a new tab, so that the run is not lost. */
 const newTab = { target: '_blank', rel: 'noreferrer' };
-const withoutTerms = new Set(['a', 'strong']);
+const tagsWithoutTerms = new Set(['a', 'strong']);
 
 /**
  * Wraps each `--option` in a span that does not break. A line break after its hyphens would hide how to type
  * it.
  */
-export const withWholeOptions = (code: string): ReactNode =>
+export const withUnbrokenOptions = (code: string): ReactNode =>
   code.split(/(--[\w-]{1,24})/).map((part, i) =>
     i % 2 === 0 ? (
       part
@@ -37,16 +37,24 @@ export type WrapCode = (text: string, code: ReactNode) => ReactNode;
 /**
  * Renders parsed Markdown. `mark` finds the glossary terms in plain text, and `wrap` decorates code spans.
  */
-export function render(nodes: readonly Markup[], mark?: (text: string) => Text, wrap?: WrapCode): ReactNode {
+export function renderLessonMarkup(
+  nodes: readonly Markup[],
+  mark?: (text: string) => Text,
+  wrap?: WrapCode,
+): ReactNode {
   return nodes.map((node, key) => {
-    if (typeof node === 'string') return mark ? <Words key={key} text={mark(node)} /> : node;
+    if (typeof node === 'string') return mark ? <TextWithTerms key={key} text={mark(node)} /> : node;
     const { tag, attributes, children } = node;
     const content =
       tag === 'br'
         ? null
         : tag === 'code'
-          ? children.map((child) => (typeof child === 'string' ? withWholeOptions(child) : null))
-          : render(children, withoutTerms.has(tag) ? undefined : mark, tag === 'a' ? undefined : wrap);
+          ? children.map((child) => (typeof child === 'string' ? withUnbrokenOptions(child) : null))
+          : renderLessonMarkup(
+              children,
+              tagsWithoutTerms.has(tag) ? undefined : mark,
+              tag === 'a' ? undefined : wrap,
+            );
     const element = createElement(tag, { key, ...attributes, ...(tag === 'a' && newTab) }, content);
     if (tag !== 'code' || !wrap) return element;
     const text = children.filter((child) => typeof child === 'string').join('');
@@ -55,9 +63,9 @@ export function render(nodes: readonly Markup[], mark?: (text: string) => Text, 
 }
 
 /** Renders one line of inline Markdown, such as an answer. */
-export function Line({ text }: { readonly text: string }) {
-  const definitions = use(Definitions);
-  return useMemo(() => render(parseLines([text], { definitions }).flat()), [text, definitions]);
+export function InlineMarkdown({ text }: { readonly text: string }) {
+  const definitions = use(LinkDefinitionsContext);
+  return useMemo(() => renderLessonMarkup(parseLines([text], { definitions }).flat()), [text, definitions]);
 }
 
 interface Props {
@@ -69,14 +77,18 @@ interface Props {
 
 export function Prose({ text, wrap, hasTerms = true }: Props) {
   const glossary = glossaries[useWords().language];
-  const definitions = use(Definitions);
-  const terms = useMemo(() => termsOf(glossary), [glossary]);
+  const definitions = use(LinkDefinitionsContext);
+  const terms = useMemo(() => buildTermMatcher(glossary), [glossary]);
   const blocks = useMemo(() => parseBlocks(text, { definitions }), [text, definitions]);
   const markedTerms = new Set<TermId>();
   return (
     blocks.length > 0 && (
       <div className="prose">
-        {render(blocks, hasTerms ? (each) => markTerms(each, terms, markedTerms) : undefined, wrap)}
+        {renderLessonMarkup(
+          blocks,
+          hasTerms ? (each) => markTerms(each, terms, markedTerms) : undefined,
+          wrap,
+        )}
       </div>
     )
   );

@@ -2,34 +2,34 @@
 // no server.
 // Boundary: puzzleMoves.ts plays the moves.
 import type { Puzzle as Rules } from '../../../lessons/lesson';
-import { MOST_MOVES, couldSolve } from '../../../lessons/format/puzzle';
+import { MAX_PUZZLE_MOVES, couldSolve } from '../../../lessons/format/puzzle';
 import { standingOf } from '../../../lessons/play/standing';
 import { useStore } from '../../store';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useWords } from '../../ui/words';
 import { useHeadline } from '../story/Sentence';
-import { movesAt, tapOf } from './board';
-import { Brief } from './Brief';
+import { possibleMovesAt, tapBehaviorOf } from './board';
+import { TaskTabs } from './Brief';
 import type { StepProps } from './lessons';
-import { useBoard } from './MoveMenu';
-import { Pane } from './Pane';
-import { Line, Prose } from './Prose';
-import { canMove, makeMove, replay } from './puzzleMoves';
-import { Solved } from './Solved';
-import { useSteady } from './useSteady';
+import { usePuzzleBoard } from './MoveMenu';
+import { ScrollPane } from './Pane';
+import { InlineMarkdown, Prose } from './Prose';
+import { canMove, makeMove, replayMoves } from './puzzleMoves';
+import { PuzzleSolved } from './Solved';
+import { useDebouncedHeadline } from './useSteady';
 
 interface Props extends StepProps {
   readonly puzzle: Rules;
 }
 
 /** The challenge from a friend's link: their number of moves, and a button that plays their solution. */
-function Dare({ located, puzzle, place, moves }: Props & { readonly moves: readonly number[] }) {
+function FriendChallenge({ located, puzzle, place, moves }: Props & { readonly moves: readonly number[] }) {
   const texts = useWords().learn.puzzle;
   if (!couldSolve(puzzle, moves)) return <p className="refused">{texts.wrongLink}</p>;
   return (
     <div className="puzzle-dare">
       <p>{texts.dare(moves.length, moves.length > puzzle.best.length)}</p>
-      <button type="button" className="soft" onClick={() => void replay(located, place, moves)}>
+      <button type="button" className="soft" onClick={() => void replayMoves(located, place, moves)}>
         {texts.watch}
       </button>
     </div>
@@ -39,10 +39,10 @@ function Dare({ located, puzzle, place, moves }: Props & { readonly moves: reado
 /**
  * Says what is true in place of the first unmet fact of the goal. It skips a sentence that equals `headline`.
  */
-function Standing({ located, headline }: Pick<Props, 'located'> & { readonly headline: string }) {
+function UnmetGoalText({ located, headline }: Pick<Props, 'located'> & { readonly headline: string }) {
   const { learn } = useWords();
   const goal = (located.step.challenge?.goal ?? []).map(({ fact }) => fact);
-  const results = useLook({ kind: 'facts', facts: goal })?.facts;
+  const results = useQuery({ kind: 'facts', facts: goal })?.facts;
   const nodes = useStore((state) => state.nodes);
   const isCluster = useStore(({ run }) => run?.config.deployment === 'cluster');
   const [first] = goal
@@ -53,10 +53,10 @@ function Standing({ located, headline }: Pick<Props, 'located'> & { readonly hea
 }
 
 /** Returns the author's remark on the current position, if it is one of the puzzle's dead ends. */
-function useRemark({ step }: Props['located']): string | undefined {
+function useDeadEndRemark({ step }: Props['located']): string | undefined {
   const { deadEnds = [] } = step.challenge ?? {};
   const all = deadEnds.flatMap(({ facts }) => facts);
-  const results = useLook({ kind: 'facts', facts: all.map(({ fact }) => fact) })?.facts;
+  const results = useQuery({ kind: 'facts', facts: all.map(({ fact }) => fact) })?.facts;
   return deadEnds.find(({ facts }) => facts.every((one) => results?.[all.indexOf(one)]?.holds))?.text;
 }
 
@@ -64,34 +64,35 @@ function useRemark({ step }: Props['located']): string | undefined {
  * The status line of a puzzle. It names the move at once, and then shows the story's headlines as the move
  * plays.
  */
-function Outcome({ located, state: { phase, moves } }: Props) {
-  const move = useBoard(located).labels[moves.at(-1) ?? -1];
+function MoveOutcome({ located, state: { phase, moves } }: Props) {
+  const move = usePuzzleBoard(located).labels[moves.at(-1) ?? -1];
   const latestHeadline = useHeadline(false)?.headline ?? '';
-  const headline = useSteady(latestHeadline, phase === 'playing', move && `${move} …`);
+  const headline = useDebouncedHeadline(latestHeadline, phase === 'playing', move && `${move} …`);
   const isOver = phase !== 'playing' && moves.length > 0;
-  const remark = useRemark(located);
+  const remark = useDeadEndRemark(located);
   const sentence = isOver ? headline.replace(/(?<![.!?])$/, '.') : headline;
   return (
     <p className="puzzle-outcome" data-begun={moves.length > 0} role="status" aria-busy={phase === 'playing'}>
-      {isOver && remark ? <Line text={remark} /> : sentence}
-      {isOver && !remark && <Standing located={located} headline={sentence} />}
+      {isOver && remark ? <InlineMarkdown text={remark} /> : sentence}
+      {isOver && !remark && <UnmetGoalText located={located} headline={sentence} />}
     </p>
   );
 }
 
-function Moves({ located, place, state, puzzle }: Props) {
+function MoveButtons({ located, place, state, puzzle }: Props) {
   const texts = useWords().learn.puzzle;
-  const { board, labels } = useBoard(located);
+  const { board, labels } = usePuzzleBoard(located);
   const names = useStore(({ nodes }) => nodes).map(({ name }) => name);
-  const serversWithMoves = names.filter((name) => movesAt(board, name).length > 0);
+  const serversWithMoves = names.filter((name) => possibleMovesAt(board, name).length > 0);
   const isEverywhere = names.every((name) => board.some(({ servers }) => servers.includes(name)));
   if (state.isReplay) return <p className="muted">{state.moves.map((move) => labels[move]).join(' → ')}</p>;
-  if (state.moves.length >= MOST_MOVES) return <p className="muted">{texts.noMoves}</p>;
+  if (state.moves.length >= MAX_PUZZLE_MOVES) return <p className="muted">{texts.noMoves}</p>;
   return (
     <>
       {serversWithMoves.length > 0 && (
         <p className="muted">
-          {texts.tap[tapOf(board)](isEverywhere ? null : serversWithMoves)} {texts.wait(puzzle.waitUs / 1e6)}
+          {texts.tap[tapBehaviorOf(board)](isEverywhere ? null : serversWithMoves)}{' '}
+          {texts.wait(puzzle.waitUs / 1e6)}
         </p>
       )}
       <div className="lesson-buttons">
@@ -113,30 +114,30 @@ function Moves({ located, place, state, puzzle }: Props) {
   );
 }
 
-export function Puzzle(props: Props) {
+export function PuzzleStep(props: Props) {
   const { step } = props.located;
   const { phase, moves, isReached, challengeMoves } = props.state;
   const texts = useWords().learn.puzzle;
-  if (isReached && phase === 'asked') return <Solved {...props} />;
+  if (isReached && phase === 'asked') return <PuzzleSolved {...props} />;
   if (phase === 'answered')
     return (
-      <Pane>
+      <ScrollPane>
         <p className="puzzle-outcome" role="status">
           {isReached ? texts.replayed(moves.length) : texts.noSolution}
         </p>
-        <Moves {...props} />
+        <MoveButtons {...props} />
         {isReached && moves.length <= props.puzzle.best.length && <Prose text={step.because} />}
-      </Pane>
+      </ScrollPane>
     );
   return (
     <>
-      <Brief {...props} text={step.text} />
+      <TaskTabs {...props} text={step.text} />
       {challengeMoves && moves.length === 0 ? (
-        <Dare {...props} moves={challengeMoves} />
+        <FriendChallenge {...props} moves={challengeMoves} />
       ) : (
-        <Outcome key={moves.length} {...props} />
+        <MoveOutcome key={moves.length} {...props} />
       )}
-      <Moves {...props} />
+      <MoveButtons {...props} />
     </>
   );
 }

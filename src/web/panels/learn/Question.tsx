@@ -2,7 +2,7 @@
 import type { Question as Asked } from '../../../lessons/lesson';
 import { answerOrder } from '../../../lessons/play/shuffle';
 import type { StepProps } from './lessons';
-import { Line } from './Prose';
+import { InlineMarkdown } from './Prose';
 import { updateStepState } from './stepState';
 
 interface Props extends StepProps {
@@ -17,7 +17,12 @@ const focus = (element: HTMLElement | null): void => element?.focus();
  * The question and its radio buttons. While the step plays they get aria-disabled, not `disabled`: Firefox
  * passes on no key press while a disabled input has the focus.
  */
-export function Question({ question, place, onSubmit, state: { chosen, phase, isDiagnosing } }: Props) {
+export function PredictionQuestion({
+  question,
+  place,
+  onSubmit,
+  state: { chosen, phase, isDiagnosing },
+}: Props) {
   const isOpen = phase === 'asked';
   const choose = (i: number) => isOpen && updateStepState(place, { chosen: i });
   return (
@@ -28,7 +33,7 @@ export function Question({ question, place, onSubmit, state: { chosen, phase, is
       aria-disabled={!isOpen}
     >
       <legend>
-        <Line text={question.text} />
+        <InlineMarkdown text={question.text} />
       </legend>
       {answerOrder(question.answers.length, place).map((i) => (
         <label key={i} data-chosen={chosen === i}>
@@ -44,7 +49,7 @@ export function Question({ question, place, onSubmit, state: { chosen, phase, is
             }}
           />
           <span>
-            <Line text={question.answers[i]?.text ?? ''} />
+            <InlineMarkdown text={question.answers[i]?.text ?? ''} />
           </span>
         </label>
       ))}

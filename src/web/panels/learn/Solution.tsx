@@ -4,12 +4,12 @@ import { movesOf } from '../../../lessons/play/solution';
 import { isMistake } from '../../../runs/transcript';
 import { useStore } from '../../store';
 import type { LessonPlace } from '../../store';
-import { useLater } from '../../ui/part';
+import { useLazyImport } from '../../ui/part';
 import { useWords } from '../../ui/words';
-import { moveText } from './moveText';
+import { solutionMoveText } from './moveText';
 import type { LocatedStep } from './lessons';
-import { solutionOf } from './playing';
-import { withWholeOptions } from './Prose';
+import { solutionTimeRange } from './playing';
+import { withUnbrokenOptions } from './Prose';
 import type { WrapCode } from './Prose';
 
 interface Props {
@@ -18,22 +18,24 @@ interface Props {
   readonly wrap: WrapCode | undefined;
 }
 
-export function Solution({ located, place: { seed }, wrap = (_, code) => code }: Props) {
+export function TaskSolution({ located, place: { seed }, wrap = (_, code) => code }: Props) {
   const words = useWords();
   const nodes = useStore((state) => state.nodes);
-  const solved = useLater(useCallback(() => solutionOf(located, { seed }), [located, seed])).value;
+  const solved = useLazyImport(
+    useCallback(() => solutionTimeRange(located, { seed }), [located, seed]),
+  ).value;
   if (!solved || isMistake(solved)) return null;
   return (
     <section className="solution" aria-label={words.learn.tabs.solution}>
       <ol>
         {movesOf(located.part, located.step, solved.lengths, nodes).map((move, i) => (
           <li key={i}>
-            {moveText(words, move, nodes)}
+            {solutionMoveText(words, move, nodes)}
             {move.type === 'type' && (
               <pre>
                 {move.lines.map((line, at) => (
                   <span key={at} className="command">
-                    {wrap(line, withWholeOptions(line))}
+                    {wrap(line, withUnbrokenOptions(line))}
                   </span>
                 ))}
               </pre>

@@ -4,14 +4,14 @@ import { lessonAddress } from '../../../lessons/class/handedIn';
 import type { Puzzle } from '../../../lessons/lesson';
 import { printQuery } from '../../../runs/share/query';
 import type { LessonPlace } from '../../store';
-import { copy } from '../../ui/clipboard';
+import { copyToClipboard } from '../../ui/clipboard';
 import { useWords } from '../../ui/words';
-import { Badge } from './Badge';
+import { SuccessBadge } from './Badge';
 import type { StepProps } from './lessons';
-import { Pane } from './Pane';
+import { ScrollPane } from './Pane';
 import { Prose } from './Prose';
 
-function addressOf({ id, step }: LessonPlace, moves: readonly number[]): string {
+function challengeUrl({ id, step }: LessonPlace, moves: readonly number[]): string {
   const url = new URL(lessonAddress(location.href, id, false));
   const query = printQuery({ step: step > 1 ? step : null, moves });
   url.search = url.search ? `${url.search}&${query}` : query;
@@ -24,13 +24,13 @@ const select = (field: HTMLInputElement | null): void => field?.select();
  * The button that copies the challenge link. The link is then also shown in a field, in case the browser
  * refuses to copy.
  */
-function Link({ address }: { readonly address: string }) {
+function ChallengeLink({ address }: { readonly address: string }) {
   const texts = useWords().learn.puzzle;
   const [isCopied, setCopied] = useState<boolean | null>(null);
   return (
     <div className="puzzle-link" role="status">
       {isCopied === null ? (
-        <button type="button" className="soft" onClick={() => void copy(address).then(setCopied)}>
+        <button type="button" className="soft" onClick={() => void copyToClipboard(address).then(setCopied)}>
           {texts.challenge}
         </button>
       ) : (
@@ -47,7 +47,7 @@ function Link({ address }: { readonly address: string }) {
  * The screen of a solved puzzle. The explanation reveals the shortest solution, so it is shown only if the
  * player has matched that length.
  */
-export function Solved({
+export function PuzzleSolved({
   located,
   place,
   state: { moves },
@@ -60,13 +60,13 @@ export function Solved({
   return (
     <>
       <h2 className="won" ref={heading} tabIndex={-1}>
-        <Badge isPerfect={isPerfect} />
+        <SuccessBadge isPerfect={isPerfect} />
         {texts.solved(moves.length)}
       </h2>
-      <Pane>
+      <ScrollPane>
         {isPerfect ? <Prose text={located.step.because} /> : <p>{texts.shorter(puzzle.best.length)}</p>}
-      </Pane>
-      <Link address={addressOf(place, moves)} />
+      </ScrollPane>
+      <ChallengeLink address={challengeUrl(place, moves)} />
     </>
   );
 }

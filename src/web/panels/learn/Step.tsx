@@ -4,17 +4,17 @@ import { useEffect, useRef } from 'react';
 import { useWords } from '../../ui/words';
 import { isInvestigation, usesTerminal } from './lessons';
 import type { StepProps } from './lessons';
-import { check, run } from './moves';
-import { Pane } from './Pane';
-import { Line, Prose } from './Prose';
-import { Question } from './Question';
+import { revealAnswer, playStepEvent } from './moves';
+import { ScrollPane } from './Pane';
+import { InlineMarkdown, Prose } from './Prose';
+import { PredictionQuestion } from './Question';
 import { updateStepState } from './stepState';
 import { StepTerminal } from './StepTerminal';
-import { Traffic } from './Traffic';
-import { useFirstAct, useRange } from './useLesson';
+import { StepTrafficSlider } from './Traffic';
+import { usePlayOnFirstAction, useStepTimeRange } from './useLesson';
 
 /** Shows the chosen answer and the right one, each with its explanation. */
-function Verdict({ located: { step }, state }: StepProps) {
+function AnswerComparison({ located: { step }, state }: StepProps) {
   const texts = useWords().learn;
   if (!step.question) return null;
   if (state.hasOtherOutcome) return <p className="refused">{texts.other}</p>;
@@ -24,19 +24,19 @@ function Verdict({ located: { step }, state }: StepProps) {
   return (
     <>
       <p className="asked muted">
-        <Line text={text} />
+        <InlineMarkdown text={text} />
       </p>
       {chosen && chosen !== right && (
         <div className="answer-row" data-right="false">
           <p>
-            <b>{texts.chosen}</b> <Line text={chosen.text} />
+            <b>{texts.chosen}</b> <InlineMarkdown text={chosen.text} />
           </p>
           {chosen.why && <Prose text={[chosen.why]} />}
         </div>
       )}
       <div className="answer-row" data-right="true">
         <p>
-          <b>{chosen === right ? texts.right : texts.answer}</b> <Line text={right?.text ?? ''} />
+          <b>{chosen === right ? texts.right : texts.answer}</b> <InlineMarkdown text={right?.text ?? ''} />
         </p>
         {chosen === right && right?.why && <Prose text={[right.why]} />}
       </div>
@@ -47,11 +47,11 @@ function Verdict({ located: { step }, state }: StepProps) {
 /**
  * The result and explanation of an answered step. It takes the focus, so that a screen reader continues here.
  */
-function Answer(props: StepProps) {
+function StepExplanation(props: StepProps) {
   const { located, place, state } = props;
   const { question, text, because } = located.step;
   const { length, learn: texts } = useWords();
-  const missed = useRange(located, place)?.missed ?? [];
+  const missed = useStepTimeRange(located, place)?.missed ?? [];
   const showsMissed = !question || state.hasOtherOutcome; // otherwise the lesson intends it, as when no replica is promoted
   const answer = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -60,7 +60,7 @@ function Answer(props: StepProps) {
   }, [located.isTour]);
   return (
     <div ref={answer} className="answer" tabIndex={-1}>
-      <Verdict {...props} />
+      <AnswerComparison {...props} />
       {showsMissed &&
         missed.map(({ line, note, within }) => (
           <p key={line} className="muted">
@@ -76,8 +76,8 @@ function Answer(props: StepProps) {
  * The terminal in which the student looks for the cause in a case. While the question replaces it, it is only
  * hidden, so it keeps its chosen server.
  */
-function Investigation({ located, place, state }: StepProps) {
-  useFirstAct();
+function InvestigationTerminal({ located, place, state }: StepProps) {
+  usePlayOnFirstAction();
   return (
     <StepTerminal
       chips={located.step.chips}
@@ -87,7 +87,7 @@ function Investigation({ located, place, state }: StepProps) {
   );
 }
 
-export function Step(props: StepProps) {
+export function QuestionStep(props: StepProps) {
   const { located, place, state } = props;
   const { text, question, does } = located.step;
   const terminal = !located.isTour && state.phase !== 'asked' && usesTerminal(located) && (
@@ -97,24 +97,28 @@ export function Step(props: StepProps) {
   if (state.phase === 'answered')
     return (
       <>
-        <Pane key="answer">
-          <Answer {...props} />
-        </Pane>
-        <Traffic {...props} />
+        <ScrollPane key="answer">
+          <StepExplanation {...props} />
+        </ScrollPane>
+        <StepTrafficSlider {...props} />
         {terminal}
       </>
     );
   return (
     <>
       {text.length > 0 && !state.isDiagnosing && !(question && terminal) && (
-        <Pane>
+        <ScrollPane>
           <Prose text={text} hasTerms={!located.isTour} />
-        </Pane>
+        </ScrollPane>
       )}
-      <Traffic {...props} />
-      {isInvestigating && <Investigation {...props} />}
+      <StepTrafficSlider {...props} />
+      {isInvestigating && <InvestigationTerminal {...props} />}
       {question && (!isInvestigating || state.isDiagnosing) && (
-        <Question {...props} question={question} onSubmit={() => (does ? void run(place) : check(place))} />
+        <PredictionQuestion
+          {...props}
+          question={question}
+          onSubmit={() => (does ? void playStepEvent(place) : revealAnswer(place))}
+        />
       )}
       {terminal}
     </>

@@ -9,25 +9,25 @@ import { toBytes } from '../../../runs/transcript/bytes';
 import { controls, frames, useStore } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { isCommand, useScreens } from '../terminal/screens';
+import { startsWithRedisCommand, useTerminalScreens } from '../terminal/screens';
 import { TerminalScreen } from '../terminal/TerminalScreen';
-import type { Input } from '../terminal/TerminalScreen';
-import { nextWindow, usualTarget } from '../terminal/windows';
+import type { TerminalInputHandle } from '../terminal/TerminalScreen';
+import { pendingWindowScreen, defaultTerminalTarget } from '../terminal/windows';
 import { hasActed } from '../time/acted';
-import { Chips } from './Chips';
+import { CommandChips } from './Chips';
 
 /** The target that means "any server": redis-cli then follows redirects. */
-const ANY = '';
-const SKIPPED_S = 5;
+const ANY_SERVER = '';
+const SKIP_SECONDS = 5;
 
 /**
  * Holds the server that gets the commands. It changes only if the student chooses another, or if it stops
  * before the first command. Start again resets it.
  */
-function useTarget(follows: boolean, subject: string | undefined) {
+function useTargetServer(follows: boolean, subject: string | undefined) {
   const nodes = useRunState((state) => state.nodes);
   const selection = useRunState((state) => state.selection);
-  const [studentChoice, choose] = useState(follows ? ANY : null);
+  const [studentChoice, choose] = useState(follows ? ANY_SERVER : null);
   const [lastSelection, setLastSelection] = useState(selection);
   if (selection !== lastSelection) {
     setLastSelection(selection);
@@ -38,25 +38,27 @@ function useTarget(follows: boolean, subject: string | undefined) {
   const [hadActed, setHadActed] = useState(acted);
   if (acted !== hadActed) {
     setHadActed(acted);
-    if (!acted) choose(follows ? ANY : null);
+    if (!acted) choose(follows ? ANY_SERVER : null);
   }
   const running = nodes.filter(({ process }) => process === 'up').map(({ name }) => name);
   const firstRunning =
     [acted ? defaultServer : null, subject, ...running].find((name) => name && running.includes(name)) ??
     null;
   if (firstRunning !== defaultServer) setDefaultServer(firstRunning);
-  const chosen = studentChoice ?? usualTarget(nodes, firstRunning);
-  const server = nodes.find(({ name }) => name === (chosen === ANY ? usualTarget(nodes, null) : chosen));
+  const chosen = studentChoice ?? defaultTerminalTarget(nodes, firstRunning);
+  const server = nodes.find(
+    ({ name }) => name === (chosen === ANY_SERVER ? defaultTerminalTarget(nodes, null) : chosen),
+  );
   return { nodes, follows, choose, chosen, server };
 }
 
-function SendTo({ nodes, follows, chosen, choose }: ReturnType<typeof useTarget>) {
+function TargetSelect({ nodes, follows, chosen, choose }: ReturnType<typeof useTargetServer>) {
   const { learn } = useWords();
   return (
     <label>
       {learn.sendTo}{' '}
       <select value={chosen} onChange={(event) => choose(event.target.value)}>
-        {follows && <option value={ANY}>{learn.anyServer}</option>}
+        {follows && <option value={ANY_SERVER}>{learn.anyServer}</option>}
         {nodes.map(({ name, address, process }) => (
           <option key={name} value={name}>
             {name} · {process === 'up' ? address.slice(address.lastIndexOf(':') + 1) : learn.stopped[process]}
@@ -68,16 +70,16 @@ function SendTo({ nodes, follows, chosen, choose }: ReturnType<typeof useTarget>
 }
 
 /** The button that skips a few seconds ahead, since the run plays slowly even while little happens. */
-function Skip() {
+function SkipAheadButton() {
   const { learn } = useWords();
   const skip = (): void => {
-    controls.seek((frames.current()?.at ?? 0) + SKIPPED_S * 1e6);
+    controls.seek((frames.current()?.at ?? 0) + SKIP_SECONDS * 1e6);
     controls.play();
   };
   return (
     useStore(hasActed) && (
       <button type="button" className="quiet" onClick={skip}>
-        {learn.skip(SKIPPED_S)}
+        {learn.skip(SKIP_SECONDS)}
       </button>
     )
   );
@@ -93,29 +95,30 @@ interface Props {
   readonly isHidden?: boolean;
   readonly onSend?: (server: string) => void;
   readonly chips?: readonly string[] | undefined;
-  readonly input?: RefObject<Input | null>;
+  readonly input?: RefObject<TerminalInputHandle | null>;
 }
 
 export function StepTerminal(props: Props) {
   const { follows = false, subject, isReadOnly = false, isHidden, chips, input: parentInput, onSend } = props;
-  const ownInput = useRef<Input>(null);
+  const ownInput = useRef<TerminalInputHandle>(null);
   const input = parentInput ?? ownInput;
   const { labels, learn, terminal } = useWords();
   const texts = useMemo(() => ({ ...terminal, held: learn.held, still: '' }), [terminal, learn]); // the first line starts time
-  const { screens, generation } = useScreens(useRunStores());
+  const { screens, generation } = useTerminalScreens(useRunStores());
   const playing = useRunState((state) => state.playing);
   const isLab = useRunState(({ run }) => run?.config.lab === true);
   const acted = useStore(hasActed);
-  const target = useTarget(follows, subject);
+  const target = useTargetServer(follows, subject);
   const lastServer = useRef<string>(undefined);
   const [cleared, setCleared] = useState({ generation, to: -1 });
   const screen =
-    screens.find(({ name, closed }) => !closed && !isClientName(name)) ?? nextWindow(screens, null, false);
+    screens.find(({ name, closed }) => !closed && !isClientName(name)) ??
+    pendingWindowScreen(screens, null, false);
   const isShell = screen.prompt === '$ ' || screen.prompt === null;
   const interrupt = (): void => controls.interrupt(screen.name);
   const type = (text: string): void => {
     const { nodes, chosen, server } = target;
-    const to = isShell && !isLab && isCommand(text) ? server : undefined;
+    const to = isShell && !isLab && startsWithRedisCommand(text) ? server : undefined;
     const isLastServerDown = nodes.some(
       ({ name, process }) => name === lastServer.current && process !== 'up',
     );
@@ -123,8 +126,8 @@ export function StepTerminal(props: Props) {
     lastServer.current = to?.name;
     target.choose(chosen);
     onSend?.(chosen);
-    const line = to ? `${openingLine(to, chosen === ANY)} ${text.trim()}` : text;
-    controls.type(screen.name, toBytes(isShell ? withIds(line, nodes) : line));
+    const line = to ? `${openingLine(to, chosen === ANY_SERVER)} ${text.trim()}` : text;
+    controls.typeLine(screen.name, toBytes(isShell ? withIds(line, nodes) : line));
   };
   return (
     <div
@@ -134,16 +137,18 @@ export function StepTerminal(props: Props) {
     >
       {!isReadOnly && (
         <div className="terminal-head">
-          {isShell && !isLab && <SendTo {...target} />}
+          {isShell && !isLab && <TargetSelect {...target} />}
           {screen.prompt !== '$ ' && (
             <button type="button" className="quiet" onClick={interrupt}>
               {texts.interrupt}
             </button>
           )}
-          <Skip />
+          <SkipAheadButton />
         </div>
       )}
-      {chips && !isReadOnly && <Chips chips={chips} send={type} fill={(line) => input.current?.fill(line)} />}
+      {chips && !isReadOnly && (
+        <CommandChips chips={chips} send={type} fill={(line) => input.current?.fill(line)} />
+      )}
       <TerminalScreen
         {...{ screen, texts, playing, isReadOnly, type, interrupt, input }}
         name={labels.tools.terminal}

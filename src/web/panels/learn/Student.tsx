@@ -7,15 +7,15 @@ import { MAX_SEED } from '../../../engine/config';
 import { NUMBERED } from '../../../lessons/class/handedIn';
 import { controls, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
-import { typedNumber } from '../../ui/typedNumber';
+import { parseTypedNumber } from '../../ui/typedNumber';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/acted';
 import { hasHandedIn } from './class/keptLinks';
-import { firstOf, goTo } from './moves';
+import { firstStepPlace, goToStep } from './moves';
 import { eraseProgress } from './progress';
 import { stepStateAt, useStepState } from './stepState';
 import { useLesson } from './useLesson';
-import { claimWork, eraseWork, firstAnswer, numberOf, work } from './work';
+import { claimWork, eraseWork, firstAnswer, studentNumberOf, studentWorkStore } from './work';
 
 interface Props {
   readonly place: LessonPlace;
@@ -28,8 +28,8 @@ interface Props {
  */
 function setNumber(place: LessonPlace, seed: number, isRotated: boolean): void {
   const hasBegun = stepStateAt(place).phase !== 'asked' || hasActed(useStore.getState());
-  if (hasBegun && !isRotated) controls.nameLesson({ ...place, seed });
-  else void goTo({ ...place, seed });
+  if (hasBegun && !isRotated) controls.setLessonPlace({ ...place, seed });
+  else void goToStep({ ...place, seed });
 }
 
 interface NumberProps extends Props {
@@ -43,23 +43,29 @@ interface NumberProps extends Props {
 
 const focus = (field: HTMLElement | null): void => field?.focus();
 
-export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, onTyped }: NumberProps) {
+export function StudentNumberForm({
+  place,
+  label,
+  isOwnWork = false,
+  hasFocus = false,
+  onTyped,
+}: NumberProps) {
   const texts = useWords().classTexts.student;
   const lesson = useLesson(place)?.lesson;
   const [typed, setTyped] = useState(String(place.seed ?? ''));
   const [isInvalid, setInvalid] = useState(false);
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (typed.trim() === '' || typedNumber(typed) === place.seed) return;
-    const number = typedNumber(typed.replace(/번\s*$/, ''));
+    if (typed.trim() === '' || parseTypedNumber(typed) === place.seed) return;
+    const number = parseTypedNumber(typed.replace(/번\s*$/, ''));
     const isSeed = Number.isInteger(number) && number >= 0 && number <= MAX_SEED;
     setInvalid(!isSeed);
     if (!isSeed) return;
     setTyped(String(number));
     onTyped?.(String(number));
-    const storedWork = work.getState();
+    const storedWork = studentWorkStore.getState();
     // Claim the work at once, because an answer may be given before the run with this seed has opened.
-    if (isOwnWork ? numberOf(storedWork) === null : Object.keys(storedWork.steps).length === 0)
+    if (isOwnWork ? studentNumberOf(storedWork) === null : Object.keys(storedWork.steps).length === 0)
       claimWork(number);
     setNumber(place, number, lesson != null && 'rotation' in lesson);
   };
@@ -80,7 +86,7 @@ export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, 
           onBlur={submit}
         />
       </label>
-      <button type="submit" disabled={typed.trim() === '' || typedNumber(typed) === place.seed}>
+      <button type="submit" disabled={typed.trim() === '' || parseTypedNumber(typed) === place.seed}>
         {texts.set}
       </button>
       {isInvalid && (
@@ -96,14 +102,14 @@ export function NumberForm({ place, label, isOwnWork = false, hasFocus = false, 
  * The button that erases this browser's work for a new student, after a confirmation. `place.seed` is the new
  * student's number.
  */
-export function NewStudent({ place, onBegun }: Props & { readonly onBegun?: () => void }) {
+export function NewStudentButton({ place, onBegun }: Props & { readonly onBegun?: () => void }) {
   const texts = useWords().classTexts.student;
   const [isConfirming, setConfirming] = useState(false);
   const begin = () => {
     eraseWork(place.seed);
     eraseProgress();
     onBegun?.();
-    void goTo(firstOf(place.id, place.seed));
+    void goToStep(firstStepPlace(place.id, place.seed));
   };
   return (
     <div className="student-anew">
@@ -124,8 +130,8 @@ export function NewStudent({ place, onBegun }: Props & { readonly onBegun?: () =
  * Returns the number under which this browser's work was done, if it differs from the current student's.
  * 'none' means work without a number, and null means no conflict.
  */
-export function useOtherNumber({ seed }: LessonPlace): number | 'none' | null {
-  const number = useValue(work, (storedWork) =>
+export function useConflictingNumber({ seed }: LessonPlace): number | 'none' | null {
+  const number = useValue(studentWorkStore, (storedWork) =>
     Object.keys(storedWork.steps).length > 0 ? (storedWork.number ?? 'none') : null,
   );
   return seed !== null && number !== seed ? number : null;
@@ -135,7 +141,7 @@ export function useOtherNumber({ seed }: LessonPlace): number | 'none' | null {
  * Asks whose work this browser has when its number differs: continue under that number, claim the work, or
  * erase it.
  */
-export function WhoseWork({
+export function WorkOwnerPrompt({
   place,
   number,
   onBegun,
@@ -144,7 +150,7 @@ export function WhoseWork({
   const currentNumber = place.seed ?? 0;
   const continueAs = (seed: number): void => {
     onBegun?.();
-    void goTo({ ...place, seed });
+    void goToStep({ ...place, seed });
   };
   const claim = ({ currentTarget }: MouseEvent<HTMLElement>): void => {
     currentTarget.closest('.hand-in')?.querySelector('input')?.focus(); // this button disappears
@@ -162,13 +168,13 @@ export function WhoseWork({
       <button type="button" className="soft" onClick={claim}>
         {texts.mine(currentNumber)}
       </button>
-      <NewStudent place={place} {...(onBegun && { onBegun })} />
+      <NewStudentButton place={place} {...(onBegun && { onBegun })} />
     </div>
   );
 }
 
 /** Moves the focus to the lesson's title when `formKey` changes and the focused control has disappeared. */
-function useRefocus(formKey: string): void {
+function useTitleFocusFallback(formKey: string): void {
   const before = useRef(formKey);
   useEffect(() => {
     if (before.current !== formKey && document.activeElement === document.body)
@@ -181,8 +187,8 @@ function useRefocus(formKey: string): void {
  * Whether the student may work on the step. That is false while the teacher's link requires a missing number,
  * or while it is unclear whose work the browser has. In Present it is always true.
  */
-export function useIsAdmitted(place: LessonPlace): boolean {
-  const conflictingNumber = useOtherNumber(place);
+export function useCanStartStep(place: LessonPlace): boolean {
+  const conflictingNumber = useConflictingNumber(place);
   const isPresenting = useStore(({ presenting }) => presenting);
   const lacksNumber = place.seed === null && new URLSearchParams(location.search).has(NUMBERED);
   return isPresenting || (conflictingNumber === null && !lacksNumber);
@@ -192,21 +198,21 @@ export function useIsAdmitted(place: LessonPlace): boolean {
  * Asks for the student number if it is needed. Otherwise it names the number on the first step, and reminds a
  * student who changes an answer that the first one counts.
  */
-export function Student({ place, isTask }: Props & { readonly isTask: boolean }) {
+export function StudentPrompt({ place, isTask }: Props & { readonly isTask: boolean }) {
   const texts = useWords().classTexts.student;
-  const conflictingNumber = useOtherNumber(place);
-  const isAdmitted = useIsAdmitted(place);
+  const conflictingNumber = useConflictingNumber(place);
+  const isAdmitted = useCanStartStep(place);
   const isPresenting = useStore(({ presenting }) => presenting);
   const { chosen, phase, moves } = useStepState(place);
-  const first = firstAnswer(useValue(work), place);
-  useRefocus(`${place.seed} ${conflictingNumber}`);
+  const first = firstAnswer(useValue(studentWorkStore), place);
+  useTitleFocusFallback(`${place.seed} ${conflictingNumber}`);
   if (isPresenting) return null;
-  if (conflictingNumber !== null) return <WhoseWork place={place} number={conflictingNumber} />;
+  if (conflictingNumber !== null) return <WorkOwnerPrompt place={place} number={conflictingNumber} />;
   if (!isAdmitted)
     return (
       <>
         <p>{texts.required}</p>
-        <NumberForm place={place} label={texts.number} hasFocus />
+        <StudentNumberForm place={place} label={texts.number} hasFocus />
       </>
     );
   const isChanged = chosen !== null && first !== undefined && first !== chosen;

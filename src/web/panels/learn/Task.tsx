@@ -5,39 +5,41 @@ import type { Challenge } from '../../../lessons/lesson';
 import { isRefusal } from '../../../runs/share/refusal';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
-import { Goal, Result } from './Goal';
-import { stepsOf } from './lessons';
+import { GoalChecklist, AttemptResult } from './Goal';
+import { locatedStepsOf } from './lessons';
 import type { StepProps } from './lessons';
 import { backToLesson } from './moves';
 import { useStepState } from './stepState';
-import { useGoal } from './useGoal';
+import { useGoalStatus } from './useGoal';
 import { useLesson } from './useLesson';
 import { useSceneSetup } from './useSceneSetup';
 
-function Status({ challenge, ...props }: StepProps & { readonly challenge: Challenge }) {
-  const status = useGoal(props, challenge);
+function TaskStatus({ challenge, ...props }: StepProps & { readonly challenge: Challenge }) {
+  const status = useGoalStatus(props, challenge);
   return (
     <aside className="task">
-      <Goal {...props} status={status} />
-      <Result {...props} status={status} />
+      <GoalChecklist {...props} status={status} />
+      <AttemptResult {...props} status={status} />
     </aside>
   );
 }
 
-function useStep() {
+function useCurrentStep() {
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
   const lesson = useLesson(place)?.lesson;
-  const steps = useMemo(() => (lesson && !isRefusal(lesson) ? stepsOf(lesson) : []), [lesson]);
+  const steps = useMemo(() => (lesson && !isRefusal(lesson) ? locatedStepsOf(lesson) : []), [lesson]);
   const located = place && steps[place.step - 1];
   return place && located ? { place, located } : null;
 }
 
-function Shown({ place, located }: Omit<StepProps, 'state'>) {
+function StepInPlayground({ place, located }: Omit<StepProps, 'state'>) {
   const state = useStepState(place);
   useSceneSetup(located, place);
   const { challenge } = located.step;
   return (
-    !place.isFree && challenge && !challenge.puzzle && <Status {...{ located, place, state, challenge }} />
+    !place.isFree &&
+    challenge &&
+    !challenge.puzzle && <TaskStatus {...{ located, place, state, challenge }} />
   );
 }
 
@@ -45,14 +47,14 @@ function Shown({ place, located }: Omit<StepProps, 'state'>) {
  * Shows the goal and result of the task that the student continues in the playground. Renders nothing for
  * other steps.
  */
-export function Task() {
-  const step = useStep();
-  return step && <Shown {...step} />;
+export function PlaygroundTask() {
+  const step = useCurrentStep();
+  return step && <StepInPlayground {...step} />;
 }
 
 export function BackToLesson() {
   const texts = useWords().learn;
-  const step = useStep();
+  const step = useCurrentStep();
   if (!step) return null;
   const { place, located } = step;
   return (

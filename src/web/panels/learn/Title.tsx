@@ -4,23 +4,23 @@ import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { RefObject } from 'react';
 import { plainText } from '../../../lessons/format/markdown';
 import { front, useStore } from '../../store';
-import { useSubject } from '../story/subjects';
+import { usePublishSubject } from '../story/subjects';
 import { useHeadline } from '../story/Sentence';
 import { hasActed } from '../time/acted';
 import type { StepProps } from './lessons';
-import { isWanted } from './moves';
-import { useSteady } from './useSteady';
+import { wasNavigatedTo } from './moves';
+import { useDebouncedHeadline } from './useSteady';
 
 /** The font scales that are tried in order until a long title fits. */
-const SCALES = [1, 0.9, 0.8, 0.72, 0.64];
+const TITLE_FONT_SCALES = [1, 0.9, 0.8, 0.72, 0.64];
 
-function useFit(heading: RefObject<HTMLElement | null>, text: string): void {
+function useShrinkToFit(heading: RefObject<HTMLElement | null>, text: string): void {
   useLayoutEffect(() => {
     const element = heading.current;
     const box = heading.current?.parentElement;
     if (!element || !box) return;
     const fit = (): void => {
-      for (const scale of SCALES) {
+      for (const scale of TITLE_FONT_SCALES) {
         element.style.setProperty('--fit', `${scale}`);
         if (element.offsetHeight <= box.clientHeight) return;
       }
@@ -32,18 +32,18 @@ function useFit(heading: RefObject<HTMLElement | null>, text: string): void {
   }, [heading, text]);
 }
 
-export function Title({ located, place, state }: StepProps) {
+export function StepTitle({ located, place, state }: StepProps) {
   const story = useHeadline(false);
   const isPlaying = useStore(hasActed) || state.phase === 'playing';
   const title = plainText(located.title);
-  const headline = useSteady(story?.headline || title, isPlaying);
-  useSubject(front, headline === story?.headline ? story.subject : null);
+  const headline = useDebouncedHeadline(story?.headline || title, isPlaying);
+  usePublishSubject(front, headline === story?.headline ? story.subject : null);
   const text = located.step.challenge?.puzzle ? title : headline; // a puzzle has its headline beside the picture
   const heading = useRef<HTMLHeadingElement>(null);
-  useFit(heading, text);
+  useShrinkToFit(heading, text);
   // A new step moves the focus to its title, for screen readers. In a tour, the only button keeps the focus.
   const step = `${place.id} ${place.step}`;
-  const takesFocus = isWanted(place) && !located.isTour;
+  const takesFocus = wasNavigatedTo(place) && !located.isTour;
   useEffect(() => {
     if (takesFocus && !document.activeElement?.closest('.lesson-head')) heading.current?.focus();
   }, [step, takesFocus]);

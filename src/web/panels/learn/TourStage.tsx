@@ -3,21 +3,21 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
 import { stageKeyOf } from '../../../scene/diagram/stageKey';
 import { plainFlow } from '../../../scene/plain';
-import { plainWords } from '../../../scene/plain/words';
-import { firstStill } from '../../firstScreen/take';
+import { tourStageTexts } from '../../../scene/plain/words';
+import { prerenderedTourPicture } from '../../firstScreen/take';
 import { frames, front, useStore } from '../../store';
-import type { Latest } from '../../store';
+import type { LatestFrame } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
-import { subjectIn, subjects } from '../story/subjects';
-import { wantData } from '../../store/wanted';
-import { isSlide } from '../../ui/slide';
+import { getHeadlineSubject, subjects } from '../story/subjects';
+import { requestViewData } from '../../store/wanted';
+import { isSlideMode } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
-import { isReduced } from '../scene/Stage';
+import { isMotionReduced } from '../scene/Stage';
 import { stageViews } from '../../../scene/views';
 import type { StageViewName } from '../../../runs/share/query';
-import { createBend } from '../../view/bend';
-import { useDirection } from '../../store/direction';
+import { createBendAnimation } from '../../view/bend';
+import { useAuthorOptions } from '../../store/direction';
 
 interface Props {
   readonly deployment: string;
@@ -31,12 +31,12 @@ interface Props {
 function usePlainWords() {
   const { stage, slotless, tour } = useWords();
   return useMemo(() => {
-    const group = plainWords(slotless.stage, tour, false);
+    const group = tourStageTexts(slotless.stage, tour, false);
     return {
-      standalone: plainWords(slotless.stage, tour, true),
+      standalone: tourStageTexts(slotless.stage, tour, true),
       replication: group,
       sentinel: group,
-      cluster: plainWords(stage, tour, false),
+      cluster: tourStageTexts(stage, tour, false),
     };
   }, [stage, slotless, tour]);
 }
@@ -44,12 +44,12 @@ function usePlainWords() {
 /**
  * The prerendered picture from the HTML. It is used once, as a placeholder until the first frame is drawn.
  */
-const stills = [firstStill];
+const unusedPrerenderedStill = [prerenderedTourPicture];
 
 export function TourStage({ deployment, view }: Props) {
   const words = useWords();
   const texts = usePlainWords();
-  const [bend] = useState(createBend);
+  const [bend] = useState(createBendAnimation);
   const container = useRef<HTMLDivElement>(null);
   useEffect(() => {
     if (!container.current) return;
@@ -57,12 +57,12 @@ export function TourStage({ deployment, view }: Props) {
       view: view === 'flow' ? plainFlow : stageViews[view],
       onLayout: (layout, input) => bend(container.current, layout, input),
       onSelect: () => undefined,
-      onWanted: (wanted) => wantData(front, wanted),
+      onWanted: (wanted) => requestViewData(front, wanted),
     });
-    const still = stills.pop();
+    const still = unusedPrerenderedStill.pop();
     if (still) container.current.after(still);
     let generation = 0;
-    const draw = (latest: Latest | null): void => {
+    const draw = (latest: LatestFrame | null): void => {
       if (!latest) return;
       const state = useStore.getState();
       const isStillSeeking = latest.at < (state.opened?.world.from ?? 0); // this frame would not match the text
@@ -70,18 +70,18 @@ export function TourStage({ deployment, view }: Props) {
       const input = stageInputOf(state, latest, {
         texts: texts[state.run.config.deployment],
         generation,
-        reducedMotion: isReduced(state.settings.motion),
+        reducedMotion: isMotionReduced(state.settings.motion),
       });
       still?.remove();
       const exchanges = input.exchanges.filter(({ key }) => key !== null); // the others are not the app's
-      const settings = isSlide() ? { ...input.settings, theme: 'slide' as const } : input.settings;
+      const settings = isSlideMode() ? { ...input.settings, theme: 'slide' as const } : input.settings;
       diagram.update({
         ...input,
         settings,
         exchanges,
         selection: null,
-        hasMesh: useDirection.getState().hasMesh,
-        subject: subjectIn(front),
+        hasMesh: useAuthorOptions.getState().hasMesh,
+        subject: getHeadlineSubject(front),
         key: stageKeyOf(state.keyView, words),
       });
     };
@@ -90,7 +90,7 @@ export function TourStage({ deployment, view }: Props) {
       draw(latest);
     });
     const stopSubjects = subjects.subscribe(() => draw(frames.current()));
-    const stopDirection = useDirection.subscribe(() => draw(frames.current()));
+    const stopDirection = useAuthorOptions.subscribe(() => draw(frames.current()));
     return () => {
       stopFrames();
       stopDirection();
@@ -99,6 +99,6 @@ export function TourStage({ deployment, view }: Props) {
       still?.remove();
     };
   }, [deployment, view, bend, texts, words]);
-  useEffect(() => () => wantData(front, null), []);
+  useEffect(() => () => requestViewData(front, null), []);
   return <div ref={container} className="stage" />;
 }

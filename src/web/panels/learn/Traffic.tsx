@@ -6,7 +6,7 @@ import { TrafficRow } from '../scene/TrafficRow';
 import { keepsRunning } from './lessons';
 import type { StepProps } from './lessons';
 
-export function Traffic({ located, state: { phase } }: StepProps) {
+export function StepTrafficSlider({ located, state: { phase } }: StepProps) {
   const keepsPlaying = keepsRunning(located) && (phase === 'asked' || !located.step.does);
   const opened = useStore((state) => state.opened);
   useEffect(() => {

@@ -3,7 +3,7 @@
 let listening = new AbortController();
 
 /** Pushes a history entry with the same URL, and calls `onBack` when the user goes back from it. */
-export function beginDetour(onBack: () => void): void {
+export function pushOverlayHistory(onBack: () => void): void {
   const { href } = location;
   listening.abort();
   listening = new AbortController();

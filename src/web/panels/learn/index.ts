@@ -2,4 +2,4 @@
 // from a URL or a text.
 export { Course } from './Course';
 export { begin, follow, open } from './opening';
-export { BackToLesson, Task } from './Task';
+export { BackToLesson, PlaygroundTask } from './Task';

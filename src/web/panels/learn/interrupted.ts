@@ -4,37 +4,37 @@ import { useEffect } from 'react';
 import type { LessonPlace } from '../../store';
 
 /** The sessionStorage key for the task that has an unfinished attempt in this tab. */
-const KEY = 'hashslot.task';
+const STORAGE_KEY = 'hashslot.task';
 
-function mark(task: string | null): void {
+function saveActiveTask(task: string | null): void {
   try {
-    if (task === null) sessionStorage.removeItem(KEY);
-    else sessionStorage.setItem(KEY, task);
+    if (task === null) sessionStorage.removeItem(STORAGE_KEY);
+    else sessionStorage.setItem(STORAGE_KEY, task);
   } catch {
     // The page then cannot explain a reload.
   }
 }
 
-function load(): string | null {
+function loadActiveTask(): string | null {
   try {
-    return sessionStorage.getItem(KEY);
+    return sessionStorage.getItem(STORAGE_KEY);
   } catch {
     return null;
   }
 }
 
-let interrupted = load();
+let interruptedTask = loadActiveTask();
 
 /**
  * Whether a reload has interrupted an attempt at this task. It stays true until the student acts again. While
  * `isUnderWay`, the attempt is recorded for the next reload.
  */
-export function useIsInterrupted({ id, step }: LessonPlace, isUnderWay: boolean): boolean {
+export function useWasInterrupted({ id, step }: LessonPlace, isUnderWay: boolean): boolean {
   const task = `${id} ${step}`;
   useEffect(() => {
-    if (isUnderWay) interrupted = null;
-    mark(isUnderWay ? task : null);
-    return () => mark(null);
+    if (isUnderWay) interruptedTask = null;
+    saveActiveTask(isUnderWay ? task : null);
+    return () => saveActiveTask(null);
   }, [task, isUnderWay]);
-  return interrupted === task;
+  return interruptedTask === task;
 }

@@ -8,11 +8,11 @@ import { stepsDone, storedStep } from '../../../lessons/places';
 import { versionsOf } from '../../../lessons/versions';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
-import { firstOf, goTo, placeNow } from './moves';
-import { useProgress } from './progress';
+import { firstStepPlace, goToStep, currentLessonPlace } from './moves';
+import { useLessonProgress } from './progress';
 
 /** A built-in lesson, with the student's progress in it. */
-export interface Entry {
+export interface LessonWithProgress {
   readonly name: string;
   readonly lesson: Lesson;
   /** For each step, whether it is done. */
@@ -23,20 +23,29 @@ export interface Entry {
  * Returns the step at which a lesson opens: the first unfinished one. In Present it is always step 1,
  * whatever the teacher has tried before.
  */
-const stepOf = ({ steps }: Entry): number =>
+const startingStep = ({ steps }: LessonWithProgress): number =>
   useStore.getState().presenting ? 1 : steps.indexOf(false) + 1 || 1;
 
-export const openLesson = (entry: Entry): void =>
-  void goTo({ ...firstOf(entry.name, placeNow()?.seed ?? null), step: stepOf(entry) });
+export const openLessonEntry = (entry: LessonWithProgress): void =>
+  void goToStep({
+    ...firstStepPlace(entry.name, currentLessonPlace()?.seed ?? null),
+    step: startingStep(entry),
+  });
 
-export function LessonLink({ entry, children }: { readonly entry: Entry; readonly children: ReactNode }) {
+export function LessonEntryLink({
+  entry,
+  children,
+}: {
+  readonly entry: LessonWithProgress;
+  readonly children: ReactNode;
+}) {
   const { name } = entry;
-  const step = stepOf(entry);
+  const step = startingStep(entry);
   const onClick = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return; // let the browser open a new tab
     event.preventDefault();
     event.currentTarget.closest('dialog')?.close();
-    openLesson(entry);
+    openLessonEntry(entry);
   };
   return (
     <a
@@ -48,7 +57,7 @@ export function LessonLink({ entry, children }: { readonly entry: Entry; readonl
   );
 }
 
-function Length({ lesson, steps }: Entry) {
+function LengthOrProgress({ lesson, steps }: LessonWithProgress) {
   const { learn: texts, topics } = useWords();
   const done = steps.filter(Boolean).length;
   const puzzle = puzzleOf(lesson);
@@ -59,16 +68,17 @@ function Length({ lesson, steps }: Entry) {
   return <span className="muted">{done > 0 ? progress : length}</span>;
 }
 
-export const LessonItem = ({ entry }: { readonly entry: Entry }) => (
+export const LessonItem = ({ entry }: { readonly entry: LessonWithProgress }) => (
   <li>
-    <LessonLink entry={entry}>{plainText(entry.lesson.title)}</LessonLink> <Length {...entry} />
+    <LessonEntryLink entry={entry}>{plainText(entry.lesson.title)}</LessonEntryLink>{' '}
+    <LengthOrProgress {...entry} />
   </li>
 );
 
 /** Returns all built-in lessons with the student's progress, in course order. */
-export function useLessons(): readonly Entry[] {
+export function useLessonEntries(): readonly LessonWithProgress[] {
   const { language } = useWords();
-  const progress = useProgress();
+  const progress = useLessonProgress();
   return [...builtInLessons(language)].map(([name, lesson]) => ({
     name,
     lesson,

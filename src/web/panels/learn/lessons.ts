@@ -17,13 +17,14 @@ import { isRefusal } from '../../../runs/share/refusal';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { isMistake } from '../../../runs/transcript';
 import type { Mistake } from '../../../runs/transcript';
-import { later, whenMissing } from '../../store';
+import { lazyImport, loadFailureReporter } from '../../store';
 import type { LessonPlace } from '../../store';
 import type { StepState } from './stepState';
 
 /** The cache of parsed custom lessons, by their link. */
-const ownLessons = new Map<string, Lesson>();
-export const remember = (link: string, lesson: Lesson): void => void ownLessons.set(link, lesson);
+const customLessonCache = new Map<string, Lesson>();
+export const cacheCustomLesson = (link: string, lesson: Lesson): void =>
+  void customLessonCache.set(link, lesson);
 
 /**
  * Loads a lesson by its name or link, with its servers rotated for `seed`. Returns null for an unknown name,
@@ -34,37 +35,40 @@ export async function findLesson(
   language: Language,
   seed: number | null = null,
 ): Promise<Lesson | ShareRefusal | null> {
-  const lesson = await writtenLesson(id, language);
+  const lesson = await loadUnrotatedLesson(id, language);
   return lesson && !isRefusal(lesson) ? lessonFor(lesson, seed) : lesson;
 }
 
-async function writtenLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
+async function loadUnrotatedLesson(id: string, language: Language): Promise<Lesson | ShareRefusal | null> {
   if (id === TOUR) return tourIn(language);
   if (lessonNames.includes(id)) {
-    const { builtInLesson } = await later(() => import('../../../lessons/known'), whenMissing('lessons'));
+    const { builtInLesson } = await lazyImport(
+      () => import('../../../lessons/known'),
+      loadFailureReporter('lessons'),
+    );
     return builtInLesson(language, id);
   }
   if (!isLessonLink(id)) return null;
-  const cached = ownLessons.get(id);
+  const cached = customLessonCache.get(id);
   if (cached) return cached;
   const text = await readLessonLink(id);
   if (isRefusal(text)) return text;
-  const lesson = readLesson(text.text);
-  if (!isRefusal(lesson)) remember(id, lesson);
+  const lesson = parseCustomLesson(text.text);
+  if (!isRefusal(lesson)) cacheCustomLesson(id, lesson);
   return lesson;
 }
 
 /** Returns the recorded versions of a lesson. A custom lesson has only its current one. */
-export const versionsFor = (id: string, lesson: Lesson): readonly Rubric[] =>
+export const lessonVersions = (id: string, lesson: Lesson): readonly Rubric[] =>
   isLessonLink(id) ? [rubricOf(lesson)] : versionsOf(id);
 
 /** Parses the text of a custom lesson. A mistake is returned as a refusal that quotes its line. */
-export function readLesson(text: string): Lesson | ShareRefusal {
+export function parseCustomLesson(text: string): Lesson | ShareRefusal {
   const lesson = parseLesson(text);
-  return isMistake(lesson) ? wrongLineOf(text, lesson) : lesson;
+  return isMistake(lesson) ? refusalForMistake(text, lesson) : lesson;
 }
 
-export const wrongLineOf = (text: string, mistake: Mistake): ShareRefusal =>
+export const refusalForMistake = (text: string, mistake: Mistake): ShareRefusal =>
   wrongLine(text.split(/\r?\n/)[mistake.line - 1] ?? '', mistake);
 
 /** A step together with its part, and its index in that part. */
@@ -85,13 +89,14 @@ export interface StepProps {
   readonly state: StepState;
 }
 
-const upTo = ({ part, index }: LocatedStep): readonly Step[] => part.steps.slice(0, index + 1);
+const stepsUpTo = ({ part, index }: LocatedStep): readonly Step[] => part.steps.slice(0, index + 1);
 
-export const followedKey = (located: LocatedStep): string | undefined =>
-  upTo(located).findLast(({ follows }) => follows)?.follows;
+export const keyFollowedInStep = (located: LocatedStep): string | undefined =>
+  stepsUpTo(located).findLast(({ follows }) => follows)?.follows;
 
 /** Whether this step, or an earlier one of its part, hides the story so that it does not give away a case. */
-export const hidesStory = (located: LocatedStep): boolean => upTo(located).some((step) => step.hidesStory);
+export const hidesStory = (located: LocatedStep): boolean =>
+  stepsUpTo(located).some((step) => step.hidesStory);
 
 /** Whether this is the step of a case in which the student looks for the cause. */
 export const isInvestigation = (located: LocatedStep): boolean =>
@@ -111,7 +116,7 @@ export const usesTerminal = ({ part, step: { does } }: LocatedStep): boolean =>
   does !== null && actionsOf(part, does).some(({ type }) => type === 'type');
 
 /** Returns all steps of a lesson as one flat list. */
-export const stepsOf = ({ parts, title, isTour }: Lesson): readonly LocatedStep[] =>
+export const locatedStepsOf = ({ parts, title, isTour }: Lesson): readonly LocatedStep[] =>
   parts.flatMap((part) =>
     part.steps.map((step, index) => ({
       part,

@@ -21,20 +21,20 @@ function actionLabel(words: Catalogue, action: Action, nodes: readonly { name: s
 }
 
 /** Returns a task button's label: the author's, or else a description of its actions. */
-export const buttonText = (
+export const taskButtonLabel = (
   words: Catalogue,
   { label, actions }: TaskButton,
   nodes: readonly { name: string }[],
 ): string => label ?? actions.map((action) => actionLabel(words, action, nodes)).join(' + ');
 
 export const puzzleLabels = (words: Catalogue, part: Part, { moves }: Puzzle): readonly string[] =>
-  moves.map((move) => buttonText(words, { label: move.label, actions: actionsOf(part, move) }, []));
+  moves.map((move) => taskButtonLabel(words, { label: move.label, actions: actionsOf(part, move) }, []));
 
 /** Describes one step of a task's solution: wait, press a button, move the slider, or type. */
-export function moveText(words: Catalogue, move: Move, nodes: readonly { name: string }[]): string {
+export function solutionMoveText(words: Catalogue, move: Move, nodes: readonly { name: string }[]): string {
   const { learn } = words;
   if (move.type === 'await') return learn.awaitFailover;
-  if (move.type === 'press') return learn.press(buttonText(words, move, nodes));
+  if (move.type === 'press') return learn.press(taskButtonLabel(words, move, nodes));
   if (move.type === 'slide') return learn.slide(move.rate);
   return move.lines.at(-1)?.startsWith('sleep ') ? learn.typeAndWait : learn.type;
 }

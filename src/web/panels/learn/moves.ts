@@ -11,14 +11,14 @@ import type { Mistake } from '../../../runs/transcript';
 import { controls, front, frames, useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
 import { createStore } from 'zustand';
-import { startOf as firstRunOf } from '../../ui/address';
-import { standAt } from '../time/moves';
-import { beginDetour } from './detour';
-import { findLesson, hidesStory, stepsOf } from './lessons';
+import { firstRunFromUrl as firstRunOf } from '../../ui/address';
+import { pauseAt } from '../time/moves';
+import { pushOverlayHistory } from './detour';
+import { findLesson, hidesStory, locatedStepsOf } from './lessons';
 import type { LocatedStep } from './lessons';
-import { lastMoveOf, solutionOf, rangeOf } from './playing';
-import type { Moment, TimeRange } from './playing';
-import { markDone } from './progress';
+import { lastMoveTimeRange, solutionTimeRange, stepTimeRange } from './playing';
+import type { LessonMoment, LessonTimeRange } from './playing';
+import { saveStepsDone } from './progress';
 import { updateStepState, stepStateAt } from './stepState';
 
 /**
@@ -28,12 +28,12 @@ import { updateStepState, stepStateAt } from './stepState';
 const LEAD_US = { again: 300_000, first: 1 };
 
 /** The error of a lesson line that the engine cannot run, or null. */
-export const playbackError = createStore<Mistake | null>(() => null);
+export const lessonPlaybackError = createStore<Mistake | null>(() => null);
 
-export const placeNow = (): LessonPlace | null => useStore.getState().opened?.world.lesson ?? null;
+export const currentLessonPlace = (): LessonPlace | null => useStore.getState().opened?.world.lesson ?? null;
 
 /** Returns the place of a lesson's first step. `seed` is the student number. */
-export const firstOf = (id: string, seed: number | null): LessonPlace => ({
+export const firstStepPlace = (id: string, seed: number | null): LessonPlace => ({
   id,
   step: 1,
   seed,
@@ -41,46 +41,49 @@ export const firstOf = (id: string, seed: number | null): LessonPlace => ({
 });
 
 /** Adds the step's stable identifier, which URLs use and which survives changes to the lesson. */
-const withStored = (place: LessonPlace): LessonPlace => ({
+const withStoredStep = (place: LessonPlace): LessonPlace => ({
   ...place,
   stored: storedStep(versionsOf(place.id), place.step),
 });
 
-export async function stepAt({ id, step, seed }: LessonPlace): Promise<LocatedStep | null> {
+export async function loadStep({ id, step, seed }: LessonPlace): Promise<LocatedStep | null> {
   const language = languageFor(useStore.getState().settings.lang, navigator.languages);
   const lesson = await findLesson(id, language, seed);
-  return lesson && !isRefusal(lesson) ? (stepsOf(lesson)[step - 1] ?? null) : null;
+  return lesson && !isRefusal(lesson) ? (locatedStepsOf(lesson)[step - 1] ?? null) : null;
 }
 
 /**
  * Returns the moment at which a step starts for the student. A task starts after its own set-up lines have
  * run.
  */
-const startOf = ({ step }: LocatedStep, { begin, end }: TimeRange): Moment => (step.challenge ? end : begin);
+const startMomentOf = ({ step }: LocatedStep, { begin, end }: LessonTimeRange): LessonMoment =>
+  step.challenge ? end : begin;
 
 /**
  * Returns the run to open at the start of a step. Null if there is no such step, or if it cannot be played,
- * which sets `playbackError`.
+ * which sets `lessonPlaybackError`.
  */
-export async function beginningOf(place: LessonPlace): Promise<Opening | null> {
-  const located = await stepAt(place);
-  const range = located && (await rangeOf(located, place));
-  playbackError.setState(range && isMistake(range) ? range : null, true);
-  return !range || isMistake(range) ? null : { ...startOf(located, range), lesson: withStored(place) };
+export async function openingForStep(place: LessonPlace): Promise<Opening | null> {
+  const located = await loadStep(place);
+  const range = located && (await stepTimeRange(located, place));
+  lessonPlaybackError.setState(range && isMistake(range) ? range : null, true);
+  return !range || isMistake(range)
+    ? null
+    : { ...startMomentOf(located, range), lesson: withStoredStep(place) };
 }
 
 /** The latest place that was requested. An earlier request may finish later, and is then dropped. */
-const wanted: { place: LessonPlace | null } = { place: null };
+const latestRequest: { place: LessonPlace | null } = { place: null };
 
 /** Whether the student navigated to this lesson, as opposed to the page loading with it. */
-export const isWanted = ({ id }: LessonPlace): boolean => wanted.place?.id === id;
+export const wasNavigatedTo = ({ id }: LessonPlace): boolean => latestRequest.place?.id === id;
 
 /** Opens a step at its start, or restarts it. Chosen answers and revealed hints are kept. */
-export async function goTo(place: LessonPlace): Promise<void> {
-  wanted.place = place;
-  const opening = await beginningOf(place);
-  if (wanted.place !== place || !opening) return;
-  stopWaiting();
+export async function goToStep(place: LessonPlace): Promise<void> {
+  latestRequest.place = place;
+  const opening = await openingForStep(place);
+  if (latestRequest.place !== place || !opening) return;
+  stopWaitingForRange();
   const hasMoves = stepStateAt(place).moves.length > 0;
   updateStepState(place, {
     phase: 'asked',
@@ -95,12 +98,15 @@ export async function goTo(place: LessonPlace): Promise<void> {
 }
 
 /** Plays the step's event up to the instant at which the step ends, and then reveals the answer. */
-export async function run(place: LessonPlace): Promise<void> {
-  const located = await stepAt(place);
-  const range = located && (await rangeOf(located, place));
+export async function playStepEvent(place: LessonPlace): Promise<void> {
+  const located = await loadStep(place);
+  const range = located && (await stepTimeRange(located, place));
   if (!range || isMistake(range)) return;
   const isAgain = stepStateAt(place).phase === 'answered';
-  watch(withStored(place), range, () => void answer(place, located), { isAgain, isBrief: located.isTour });
+  playRange(withStoredStep(place), range, () => void finishPlayedStep(place, located), {
+    isAgain,
+    isBrief: located.isTour,
+  });
   updateStepState(place, { phase: 'playing' });
 }
 
@@ -108,23 +114,23 @@ export async function run(place: LessonPlace): Promise<void> {
  * Marks a played step as answered. The right answer is checked against the run, because some seeds give
  * another outcome.
  */
-async function answer(place: LessonPlace, { step }: LocatedStep): Promise<void> {
+async function finishPlayedStep(place: LessonPlace, { step }: LocatedStep): Promise<void> {
   const rightFacts = step.question?.answers.find(({ isRight }) => isRight)?.facts ?? [];
   const result =
     rightFacts.length > 0
-      ? await controls.look(front, { kind: 'facts', facts: rightFacts.map(({ fact }) => fact) })
+      ? await controls.query(front, { kind: 'facts', facts: rightFacts.map(({ fact }) => fact) })
       : null;
   updateStepState(place, {
     phase: 'answered',
     hasOtherOutcome: result?.facts.some(({ holds }) => !holds) === true,
   });
-  done(place);
+  markStepDone(place);
 }
 
 /** Plays a time range of the lesson's run, and calls `onEnd` when it has paused at the end. */
-export function watch(
+export function playRange(
   place: LessonPlace,
-  { begin, end }: TimeRange,
+  { begin, end }: LessonTimeRange,
   onEnd: () => void,
   { isAgain = false, isBrief = false } = {},
 ): void {
@@ -133,83 +139,83 @@ export function watch(
     end.from,
     isBrief,
   );
-  whenOver(end, place, onEnd);
+  onRangeEnd(end, place, onEnd);
 }
 
-export const isOnPage = ({ id, step }: LessonPlace): boolean =>
-  placeNow()?.id === id && placeNow()?.step === step;
+export const isCurrentStep = ({ id, step }: LessonPlace): boolean =>
+  currentLessonPlace()?.id === id && currentLessonPlace()?.step === step;
 
 /** The range that is playing: how to stop waiting for it, and the moment at which it ends. */
-const waiting: { stop?: () => void; end?: Moment } = {};
+const activeRange: { stop?: () => void; end?: LessonMoment } = {};
 
-export function stopWaiting(): void {
-  waiting.stop?.();
-  delete waiting.stop;
-  delete waiting.end;
+export function stopWaitingForRange(): void {
+  activeRange.stop?.();
+  delete activeRange.stop;
+  delete activeRange.end;
 }
 
 /** Calls `onEnd` when the run has paused at `end`, unless the student goes to another step first. */
-function whenOver(end: Moment, place: LessonPlace, onEnd: () => void): void {
+function onRangeEnd(end: LessonMoment, place: LessonPlace, onEnd: () => void): void {
   let hasBegun = false;
   let isSubscribed = false; // ignores the frame from before the jump
-  stopWaiting();
+  stopWaitingForRange();
   const unsubscribe = frames.subscribe(({ at, playing, reset }) => {
     if (!isSubscribed) return;
     hasBegun ||= reset || at < end.from;
-    if (hasBegun && playing && at > end.from) standAt(end.from); // the user pressed Play, or the engine restarted
+    if (hasBegun && playing && at > end.from) pauseAt(end.from); // the user pressed Play, or the engine restarted
     const isOver = hasBegun && !playing && at >= end.from;
-    if (!isOver && isOnPage(place)) return;
+    if (!isOver && isCurrentStep(place)) return;
     queueMicrotask(unsubscribe);
-    delete waiting.end;
+    delete activeRange.end;
     if (isOver) onEnd();
   });
-  Object.assign(waiting, { stop: unsubscribe, end });
+  Object.assign(activeRange, { stop: unsubscribe, end });
   isSubscribed = true;
 }
 
 /** Jumps to the end of the range that is playing, if any. */
-export function toEnd(place: LessonPlace): void {
-  if (waiting.end) controls.replaceTimeline({ ...waiting.end, lesson: place });
+export function jumpToRangeEnd(place: LessonPlace): void {
+  if (activeRange.end) controls.replaceTimeline({ ...activeRange.end, lesson: place });
 }
 
 /** Records a step as done in the student's progress. Custom lessons have no progress. */
-export const done = ({ id, step }: LessonPlace): void => {
-  if (!isLessonLink(id)) markDone(id, step);
+export const markStepDone = ({ id, step }: LessonPlace): void => {
+  if (!isLessonLink(id)) saveStepsDone(id, step);
 };
 
 /** Reveals the answer of a question that has no event to play. */
-export function check(place: LessonPlace): void {
+export function revealAnswer(place: LessonPlace): void {
   updateStepState(place, { phase: 'answered' });
-  done(place);
+  markStepDone(place);
 }
 
 /** Shows a task's solution, and restarts the task, because the solution fits only its initial state. */
 export async function showSolution(place: LessonPlace): Promise<void> {
   updateStepState(place, { isSolutionShown: true, tab: 'solution' });
-  await goTo(place);
+  await goToStep(place);
 }
 
 export async function playSolution(place: LessonPlace): Promise<void> {
-  const located = await stepAt(place);
-  const range = located && (await solutionOf(located, place));
+  const located = await loadStep(place);
+  const range = located && (await solutionTimeRange(located, place));
   if (!range || isMistake(range)) return;
   updateStepState(place, { phase: 'playing' });
-  watch(place, range, () => {
+  playRange(place, range, () => {
     updateStepState(place, { phase: 'answered', isReached: true });
-    done(place);
+    markStepDone(place);
   });
 }
 
 /** Switches to free play at the current instant. The rest of the step's event does not happen. */
-function tryFreely(place: LessonPlace): void {
+function startFreePlay(place: LessonPlace): void {
   const { opened } = useStore.getState();
   const at = frames.current()?.at;
   const lesson = { ...place, isFree: true };
-  stopWaiting();
+  stopWaitingForRange();
   if (opened && at !== undefined && stepStateAt(place).phase === 'playing') {
     const timeline = opened.world.timeline.filter((action) => action.at <= at);
     controls.replaceTimeline({ ...opened.world, timeline, from: at, lesson });
-  } else controls.nameLesson(lesson);
+  } else controls.setLessonPlace(lesson);
   controls.play(); // else nothing would follow from what the student does
 }
 
@@ -217,37 +223,38 @@ function tryFreely(place: LessonPlace): void {
  * Opens the step's run in the playground. An open task continues there, and an open case keeps its story
  * hidden. Anything else becomes free play.
  */
-export function toPlayground(located: LocatedStep, place: LessonPlace): void {
+export function openInPlayground(located: LocatedStep, place: LessonPlace): void {
   const { challenge } = located.step;
   const staysOpen =
     (challenge ? !challenge.puzzle : hidesStory(located)) && stepStateAt(place).phase === 'asked';
-  wanted.place = place;
-  beginDetour(() => void backToLesson(placeNow() ?? place));
-  if (staysOpen && !useStore.getState().presenting) controls.show(hidesStory(located) ? 'terminal' : 'story');
-  else tryFreely(place);
+  latestRequest.place = place;
+  pushOverlayHistory(() => void backToLesson(currentLessonPlace() ?? place));
+  if (staysOpen && !useStore.getState().presenting)
+    controls.showPanel(hidesStory(located) ? 'terminal' : 'story');
+  else startFreePlay(place);
 }
 
 export async function backToLesson(place: LessonPlace): Promise<void> {
   controls.showView(null);
-  controls.seeAs(null);
+  controls.showBeliefsOf(null);
   controls.select(null);
-  return place.isFree ? resume(place) : controls.goHome();
+  return place.isFree ? resumeStep(place) : controls.showDefaultPanel();
 }
 
 /**
  * Returns to a step in the state in which it was left. An event or move that was playing starts again from
  * before it.
  */
-export async function resume(place: LessonPlace): Promise<void> {
-  const target = withStored({ ...place, isFree: false });
-  const located = await stepAt(target);
+export async function resumeStep(place: LessonPlace): Promise<void> {
+  const target = withStoredStep({ ...place, isFree: false });
+  const located = await loadStep(target);
   const state = stepStateAt(target);
   const isPlaying = state.phase === 'playing';
   const moves = isPlaying ? state.moves.slice(0, state.isReplay ? 0 : -1) : state.moves;
-  if (!located || (moves.length === 0 && state.phase !== 'answered')) return goTo(target);
+  if (!located || (moves.length === 0 && state.phase !== 'answered')) return goToStep(target);
   const range = await (moves.length > 0
-    ? lastMoveOf(located, moves)
-    : (located.step.challenge ? solutionOf : rangeOf)(located, target));
+    ? lastMoveTimeRange(located, moves)
+    : (located.step.challenge ? solutionTimeRange : stepTimeRange)(located, target));
   if (isMistake(range)) return;
   if (isPlaying) updateStepState(target, { phase: 'asked', moves, isReached: false });
   controls.replaceTimeline({ ...range.end, lesson: target });
@@ -257,7 +264,7 @@ export async function resume(place: LessonPlace): Promise<void> {
  * Leaves the lessons, and opens the world that `query` names, by default the first screen's. The lesson's
  * Redis version is not carried over.
  */
-export async function leave(query = ''): Promise<void> {
+export async function leaveLessons(query = ''): Promise<void> {
   const { opening } = await firstRunOf(parseQuery(query), 'one');
-  controls.openAt({ playing: true, speed: 1, director: true }, opening);
+  controls.openWithPlayback({ playing: true, speed: 1, director: true }, opening);
 }

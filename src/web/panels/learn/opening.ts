@@ -11,25 +11,32 @@ import { isMistake } from '../../../runs/transcript';
 import { languageFor } from '../../../i18n';
 import { useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
-import { findLesson, readLesson, remember, stepsOf, versionsFor, wrongLineOf } from './lessons';
+import {
+  findLesson,
+  parseCustomLesson,
+  cacheCustomLesson,
+  locatedStepsOf,
+  lessonVersions,
+  refusalForMistake,
+} from './lessons';
 import type { Lesson } from '../../../lessons/lesson';
-import { beginningOf, firstOf, goTo, playbackError } from './moves';
-import { rangeOf } from './playing';
+import { openingForStep, firstStepPlace, goToStep, lessonPlaybackError } from './moves';
+import { stepTimeRange } from './playing';
 import { updateStepState } from './stepState';
 
 /**
  * Returns the lesson and step that a URL names. A step that the lesson never had counts as the first. Null if
  * the lesson is unknown.
  */
-async function placeOf(
+async function placeFromUrl(
   { lesson: name, step, seed, moves }: Query,
   link: string,
 ): Promise<LessonPlace | ShareRefusal | null> {
   const id = isLessonLink(link) ? link : (name ?? '');
   const lesson = await findLesson(id, languageFor(useStore.getState().settings.lang, navigator.languages));
   if (!lesson || isRefusal(lesson)) return lesson;
-  const found = step === null ? null : nearestStep(versionsFor(id, lesson), step);
-  const place = { ...firstOf(id, seed), step: found ?? 1 };
+  const found = step === null ? null : nearestStep(lessonVersions(id, lesson), step);
+  const place = { ...firstStepPlace(id, seed), step: found ?? 1 };
   if (moves) updateStepState(place, { challengeMoves: moves });
   return place;
 }
@@ -39,18 +46,18 @@ async function placeOf(
  * unknown.
  */
 export async function begin(query: Query, link: string): Promise<Opening | ShareRefusal | null> {
-  const place = await placeOf(query, link);
+  const place = await placeFromUrl(query, link);
   if (!place || isRefusal(place)) return place;
-  const opening = await beginningOf(place);
-  const error = playbackError.getState();
+  const opening = await openingForStep(place);
+  const error = lessonPlaybackError.getState();
   return opening ?? (error && wrongLine('', error));
 }
 
 /** Goes to the lesson step that a URL names. Returns false if it names no valid lesson. */
 export async function follow(query: Query, link: string): Promise<boolean> {
-  const place = await placeOf(query, link);
+  const place = await placeFromUrl(query, link);
   if (!place || isRefusal(place)) return false;
-  await goTo(place);
+  await goToStep(place);
   return true;
 }
 
@@ -58,10 +65,10 @@ export async function follow(query: Query, link: string): Promise<boolean> {
  * Runs every part of a lesson once, and returns a refusal for the first line that the engine rejects. That
  * way it is found before the current run is left.
  */
-async function refusalOf(lesson: Lesson, text: string): Promise<ShareRefusal | null> {
-  for (const located of stepsOf(lesson).filter(({ index }) => index === 0)) {
-    const range = await rangeOf(located, { seed: null });
-    if (isMistake(range)) return wrongLineOf(text, range);
+async function validateLesson(lesson: Lesson, text: string): Promise<ShareRefusal | null> {
+  for (const located of locatedStepsOf(lesson).filter(({ index }) => index === 0)) {
+    const range = await stepTimeRange(located, { seed: null });
+    if (isMistake(range)) return refusalForMistake(text, range);
   }
   return null;
 }
@@ -70,13 +77,13 @@ async function refusalOf(lesson: Lesson, text: string): Promise<ShareRefusal | n
  * Opens a dropped or pasted lesson, or returns why it cannot. The page's URL then contains the whole text.
  */
 export async function open(text: string): Promise<ShareRefusal | null> {
-  const lesson = readLesson(text);
+  const lesson = parseCustomLesson(text);
   if (isRefusal(lesson)) return lesson;
-  const refusal = await refusalOf(lesson, text);
+  const refusal = await validateLesson(lesson, text);
   if (refusal) return refusal;
   const link = await printLessonLink(text);
   if (link === null) return { why: 'tooLarge', limit: limits.bytes };
-  remember(link, lesson);
-  await goTo(firstOf(link, null));
+  cacheCustomLesson(link, lesson);
+  await goToStep(firstStepPlace(link, null));
   return null;
 }

@@ -10,7 +10,7 @@ import { rubricOf } from '../../../lessons/rubric';
 import reworked from '../../../lessons/testdata/reworked.txt?raw';
 import { judge } from '../../../lessons/class/verdict';
 import recorded from '../../../lessons/versions.jsonl?raw';
-import { createOnPage } from '../../../worker/page/onPage';
+import { createMainThreadEngine } from '../../../worker/page/onPage';
 
 // Test files share their modules, so these are loaded afresh and then forgotten.
 vi.resetModules();
@@ -33,7 +33,7 @@ test('old work keeps its marks, and work of an unknown version gets none', async
   const text = [ada, grace, named, named.replace('&', '&v=99&'), named.replace('&', '&v=100&')].join('\n');
   const verdicts = [];
   for await (const { verdict } of judge(linksIn(text), {
-    engine: engineOver(createOnPage()),
+    engine: engineOver(createMainThreadEngine()),
     versionsOf,
     numbers: null,
   }))

@@ -7,15 +7,15 @@ import { RULES } from '../../../runs/share/rules';
 import { isMistake } from '../../../runs/transcript';
 import { controls, front, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
-import { findLesson, stepsOf } from './lessons';
+import { findLesson, locatedStepsOf } from './lessons';
 import type { LocatedStep } from './lessons';
-import { firstOf, goTo, placeNow } from './moves';
-import { leadsTo, rangeOf } from './playing';
-import { onSolved } from './stepState';
-import { noteSolved, work } from './work';
+import { firstStepPlace, goToStep, currentLessonPlace } from './moves';
+import { containsActionsOf, stepTimeRange } from './playing';
+import { onTaskSolved } from './stepState';
+import { recordSolvedRun, studentWorkStore } from './work';
 
 /** A snapshot of the page's run, for handing in. */
-export interface RunNow {
+export interface RunSnapshot {
   /** The run as a link. Null if it is too large for one. */
   readonly link: string | null;
   readonly seed: number;
@@ -27,11 +27,11 @@ export interface RunNow {
  * Captures the page's run, and whether it meets the step's goal. Both queries are sent at once, so that they
  * are answered for the same instant.
  */
-export async function runNow(located: LocatedStep | undefined): Promise<RunNow | null> {
+export async function captureTaskRun(located: LocatedStep | undefined): Promise<RunSnapshot | null> {
   const facts = (located?.step.challenge?.goal ?? []).map(({ fact }) => fact);
   const [record, result] = await Promise.all([
-    controls.record(),
-    controls.look(front, { kind: 'facts', facts }),
+    controls.fetchRunRecord(),
+    controls.query(front, { kind: 'facts', facts }),
   ]);
   if (!record) return null;
   const { config, seed, timeline, end: at } = record.triple;
@@ -46,35 +46,39 @@ export async function runNow(located: LocatedStep | undefined): Promise<RunNow |
     hash: record.hash,
     view,
   });
-  const range = located && (await rangeOf(located, { seed }));
+  const range = located && (await stepTimeRange(located, { seed }));
   const isInTask =
-    range !== undefined && !isMistake(range) && at >= range.end.from && leadsTo(range.end, pastActions);
+    range !== undefined &&
+    !isMistake(range) &&
+    at >= range.end.from &&
+    containsActionsOf(range.end, pastActions);
   return { link, seed, holds: isInTask && (result?.facts.every(({ holds }) => holds) ?? false) };
 }
 
-async function keep(place: LessonPlace): Promise<void> {
+async function storeSolvedRun(place: LessonPlace): Promise<void> {
   const lesson = await findLesson(
     place.id,
     languageFor(useStore.getState().settings.lang, navigator.languages),
     place.seed,
   );
   if (!lesson || isRefusal(lesson)) return;
-  const located = stepsOf(lesson)[place.step - 1];
-  const run = located?.step.challenge && (await runNow(located));
-  if (run?.link && run.holds) noteSolved(place, { link: run.link, seed: run.seed, version: lesson.version });
+  const located = locatedStepsOf(lesson)[place.step - 1];
+  const run = located?.step.challenge && (await captureTaskRun(located));
+  if (run?.link && run.holds)
+    recordSolvedRun(place, { link: run.link, seed: run.seed, version: lesson.version });
 }
 
 /**
  * Starts storing each run that solves a task. When a new student begins, in any tab, the page's run is still
  * the previous student's: the lesson restarts, and that run is not stored.
  */
-export function keepSolvedRuns(): void {
+export function startStoringSolvedRuns(): void {
   let isLeaving = false;
-  work.subscribe(({ by, number, erased }, before) => {
-    const place = placeNow();
+  studentWorkStore.subscribe(({ by, number, erased }, before) => {
+    const place = currentLessonPlace();
     if (by === before.by || erased.length === 0 || !place) return;
     isLeaving = true;
-    void goTo(firstOf(place.id, number)).finally(() => (isLeaving = false));
+    void goToStep(firstStepPlace(place.id, number)).finally(() => (isLeaving = false));
   });
-  onSolved((place) => isLeaving || void keep(place));
+  onTaskSolved((place) => isLeaving || void storeSolvedRun(place));
 }

@@ -5,7 +5,7 @@ import { createStore, useStore } from 'zustand';
 import { versionsOf } from '../../../lessons/versions';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../../lessons/places';
 import type { LessonPlace } from '../../store';
-import { noteAnswer, noteSolutionSeen, studentNow, work } from './work';
+import { recordFirstAnswer, recordSolutionSeen, ensureStoredWork, studentWorkStore } from './work';
 
 export interface StepState {
   /**
@@ -48,7 +48,7 @@ export interface StepState {
   readonly server?: string;
 }
 
-const fresh: StepState = {
+const initialStepState: StepState = {
   phase: 'asked',
   chosen: null,
   isDiagnosing: false,
@@ -67,7 +67,7 @@ const fresh: StepState = {
   undone: [],
 };
 
-const KEY = 'hashslot.predictions';
+const PREDICTIONS_KEY = 'hashslot.predictions';
 /**
  * The storage key for the id of the student whose predictions the tab has. Earlier releases did not write it.
  */
@@ -83,7 +83,7 @@ function readEntry([key, answer]: [string, unknown]): readonly [string, StepStat
   const versions = versionsOf(id);
   const step = findStep(versions, Number(stored) || stored);
   const chosen = step && findAnswer(versions, step, answer);
-  return chosen === null ? [] : [[`${id} ${step} ${seed}`, { ...fresh, chosen }]];
+  return chosen === null ? [] : [[`${id} ${step} ${seed}`, { ...initialStepState, chosen }]];
 }
 
 function printEntry({ id, step, seed }: LessonPlace, chosen: number): readonly [string, string | number] {
@@ -104,7 +104,7 @@ export function readPredictions(text: string | null): ReadonlyMap<string, StepSt
   }
 }
 
-function placeIn(key: string): LessonPlace {
+function parsePlaceKey(key: string): LessonPlace {
   const [id = '', step, seed] = key.split(' ');
   return { id, step: Number(step), seed: seed === 'null' ? null : Number(seed), isFree: false };
 }
@@ -112,7 +112,7 @@ function placeIn(key: string): LessonPlace {
 /** Returns a step's key in the store. It has no seed, so the state is the same under every student number. */
 const keyOf = ({ id, step }: LessonPlace): string => `${id} ${step}`;
 
-interface Visited {
+interface VisitedStep {
   readonly place: LessonPlace;
   readonly state: StepState;
 }
@@ -121,43 +121,43 @@ interface Visited {
  * Loads the tab's predictions, unless they are another student's. Those of an earlier release become first
  * answers, because it would have handed them in.
  */
-function load(): ReadonlyMap<string, Visited> {
+function loadPredictions(): ReadonlyMap<string, VisitedStep> {
   try {
     const owner = sessionStorage.getItem(OWNER_KEY);
-    if (owner !== null && owner !== studentNow().by) return new Map();
-    const stored = [...readPredictions(sessionStorage.getItem(KEY))];
-    const visited = stored.map(([key, state]) => ({ place: placeIn(key), state }));
-    if (owner === null) for (const { place, state } of visited) noteAnswer(place, state.chosen);
+    if (owner !== null && owner !== ensureStoredWork().by) return new Map();
+    const stored = [...readPredictions(sessionStorage.getItem(PREDICTIONS_KEY))];
+    const visited = stored.map(([key, state]) => ({ place: parsePlaceKey(key), state }));
+    if (owner === null) for (const { place, state } of visited) recordFirstAnswer(place, state.chosen);
     return new Map(visited.map((each) => [keyOf(each.place), each]));
   } catch {
     return new Map();
   }
 }
 
-function keep(visited: ReadonlyMap<string, Visited>): void {
+function savePredictions(visited: ReadonlyMap<string, VisitedStep>): void {
   const chosen = [...visited.values()].flatMap(({ place, state }) =>
     state.chosen === null ? [] : [printEntry(place, state.chosen)],
   );
   try {
-    sessionStorage.setItem(KEY, JSON.stringify(Object.fromEntries(chosen)));
-    sessionStorage.setItem(OWNER_KEY, studentNow().by);
+    sessionStorage.setItem(PREDICTIONS_KEY, JSON.stringify(Object.fromEntries(chosen)));
+    sessionStorage.setItem(OWNER_KEY, ensureStoredWork().by);
   } catch {
     // The predictions then last only until the page is closed.
   }
 }
 
-const all = createStore<ReadonlyMap<string, Visited>>(() => load());
+const visitedSteps = createStore<ReadonlyMap<string, VisitedStep>>(() => loadPredictions());
 
-work.subscribe((now, before) => {
+studentWorkStore.subscribe((now, before) => {
   if (now.by === before.by) return;
-  all.setState(new Map(), true); // a new student has begun, here or in another tab
-  keep(all.getState());
+  visitedSteps.setState(new Map(), true); // a new student has begun, here or in another tab
+  savePredictions(visitedSteps.getState());
 });
 
 export const stepStateAt = (place: LessonPlace): StepState =>
-  all.getState().get(keyOf(place))?.state ?? fresh;
+  visitedSteps.getState().get(keyOf(place))?.state ?? initialStepState;
 export const useStepState = (place: LessonPlace): StepState =>
-  useStore(all).get(keyOf(place))?.state ?? fresh;
+  useStore(visitedSteps).get(keyOf(place))?.state ?? initialStepState;
 
 /**
  * Merges a change into a step's state. It also records the first answer, and a look at the solution, for
@@ -165,10 +165,10 @@ export const useStepState = (place: LessonPlace): StepState =>
  */
 export function updateStepState(place: LessonPlace, change: Partial<StepState>): void {
   const state = { ...stepStateAt(place), ...change };
-  if (change.phase !== undefined && change.phase !== 'asked') noteAnswer(place, state.chosen);
-  if (change.isSolutionShown) noteSolutionSeen(place);
-  all.setState(new Map(all.getState()).set(keyOf(place), { place, state }), true);
-  if (change.chosen !== undefined) keep(all.getState());
+  if (change.phase !== undefined && change.phase !== 'asked') recordFirstAnswer(place, state.chosen);
+  if (change.isSolutionShown) recordSolutionSeen(place);
+  visitedSteps.setState(new Map(visitedSteps.getState()).set(keyOf(place), { place, state }), true);
+  if (change.chosen !== undefined) savePredictions(visitedSteps.getState());
 }
 
 const isSolved = ({ isReached, isGoalUnmet }: StepState): boolean => isReached && !isGoalUnmet;
@@ -177,10 +177,10 @@ const isSolved = ({ isReached, isGoalUnmet }: StepState): boolean => isReached &
  * Calls `listener` whenever the student has made a task's goal hold. A played solution does not count, since
  * its phase is not 'asked'.
  */
-export function onSolved(listener: (place: LessonPlace) => void): void {
-  all.subscribe((now, before) => {
+export function onTaskSolved(listener: (place: LessonPlace) => void): void {
+  visitedSteps.subscribe((now, before) => {
     for (const [key, { place, state }] of now)
-      if (state.phase === 'asked' && isSolved(state) && !isSolved(before.get(key)?.state ?? fresh))
+      if (state.phase === 'asked' && isSolved(state) && !isSolved(before.get(key)?.state ?? initialStepState))
         listener(place);
   });
 }

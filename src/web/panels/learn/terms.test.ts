@@ -2,11 +2,11 @@
 import { expect, test } from 'vitest';
 import { readProgress } from './progress';
 import { readPredictions } from './stepState';
-import { markTerms, termsOf } from './terms';
+import { markTerms, buildTermMatcher } from './terms';
 import { glossaries } from '../../../i18n/glossaries';
 
 test('a word is explained at its first place, also in the plural; a sign in capitals only as it is written', () => {
-  const terms = termsOf(glossaries.en);
+  const terms = buildTermMatcher(glossaries.en);
   expect(markTerms('Two Replicas fail. A replica may fail: FAIL.', terms, new Set())).toEqual([
     'Two ',
     { term: 'replica', word: 'Replica' },
@@ -17,7 +17,7 @@ test('a word is explained at its first place, also in the plural; a sign in capi
 });
 
 test('Korean words are explained in front of their particles', () => {
-  const terms = termsOf(glossaries.ko);
+  const terms = buildTermMatcher(glossaries.ko);
   expect(markTerms('n4가 마스터가 됐습니다.', terms, new Set())).toContainEqual({
     term: 'master',
     word: '마스터',

@@ -6,33 +6,36 @@ import type { Glossary } from '../../../i18n/reading';
  * Splits a glossary headword into the words to match. `gossip, heartbeat` gives two, and an alias in
  * parentheses is dropped.
  */
-const wordsOf = (entry: string): readonly string[] =>
+const headwordsOf = (entry: string): readonly string[] =>
   entry
     .replace(/\(.*?\)/g, '')
     .split(',')
     .map((word) => word.trim())
     .filter((word) => word.length > 1);
 
-export interface Terms {
+export interface TermMatcher {
   readonly pattern: RegExp;
   readonly ids: ReadonlyMap<string, TermId>;
 }
 
-const escaped = (word: string): string => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
+const escapeForRegExp = (word: string): string => word.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 const isUpperCase = (word: string): boolean => /^[A-Z]+$/.test(word); // FAIL is not "fail"
 
 /** The terms that are never marked, because they are in nearly every step. */
-const unmarked: readonly TermId[] = ['redis', 'key'];
+const unmarkedTerms: readonly TermId[] = ['redis', 'key'];
 
 /** Builds the pattern that matches all glossary terms, and the map from a match to its term. */
-export function termsOf(glossary: Glossary): Terms {
+export function buildTermMatcher(glossary: Glossary): TermMatcher {
   const ids = new Map<string, TermId>();
   for (const [id, { word }] of Object.entries(glossary) as [TermId, { readonly word: string }][])
-    for (const each of unmarked.includes(id) ? [] : wordsOf(word))
+    for (const each of unmarkedTerms.includes(id) ? [] : headwordsOf(word))
       ids.set(isUpperCase(each) ? each : each.toLowerCase(), id);
   const longestFirst = [...ids.keys()].toSorted((a, b) => b.length - a.length);
   return {
-    pattern: new RegExp(`(?<![\\w-])(?:${longestFirst.map(escaped).join('|')})(?=s?(?![\\w-]))`, 'gi'),
+    pattern: new RegExp(
+      `(?<![\\w-])(?:${longestFirst.map(escapeForRegExp).join('|')})(?=s?(?![\\w-]))`,
+      'gi',
+    ),
     ids,
   };
 }
@@ -41,7 +44,7 @@ export function termsOf(glossary: Glossary): Terms {
  * Splits a text into plain pieces and glossary terms. Each term is marked only once: `alreadyMarked` has
  * those from earlier text, and the new ones are added to it.
  */
-export function markTerms(text: string, { pattern, ids }: Terms, alreadyMarked: Set<TermId>): Text {
+export function markTerms(text: string, { pattern, ids }: TermMatcher, alreadyMarked: Set<TermId>): Text {
   const pieces: Text[number][] = [];
   let from = 0;
   for (const { 0: word, index } of text.matchAll(pattern)) {

@@ -1,8 +1,8 @@
 // The keys that go forward and back in a lesson. A presenter's clicker sends them too.
 import { useLayoutEffect } from 'react';
-import { isFree } from '../../ui/keys';
+import { isShortcutAllowed } from '../../ui/keys';
 
-const ways: Readonly<Record<string, 'on' | 'back'>> = {
+const directionByKey: Readonly<Record<string, 'on' | 'back'>> = {
   PageDown: 'on',
   ArrowRight: 'on',
   ' ': 'on',
@@ -15,20 +15,23 @@ const ways: Readonly<Record<string, 'on' | 'back'>> = {
  * Whether a key press should navigate the lesson. Page Up and Page Down also work from the terminal's input
  * and the slider. Other keys are left to the focused control if it uses them.
  */
-function isMeant(event: KeyboardEvent): boolean {
+function isNavigationKey(event: KeyboardEvent): boolean {
   const { key, target } = event;
   if (!(target instanceof Element)) return false;
-  if (key.startsWith('Page')) return isFree(event) || target.closest('.step-terminal, .traffic') !== null;
-  return isFree(event) && !target.closest(key.startsWith('Arrow') ? 'input' : 'button, a, input, svg');
+  if (key.startsWith('Page'))
+    return isShortcutAllowed(event) || target.closest('.step-terminal, .traffic') !== null;
+  return (
+    isShortcutAllowed(event) && !target.closest(key.startsWith('Arrow') ? 'input' : 'button, a, input, svg')
+  );
 }
 
 /** Calls `on` for the forward keys and `back` for the back keys. Null turns them off. */
-export function useClicker(handlers: Readonly<Record<'on' | 'back', () => unknown>> | null): void {
+export function useLessonClickerKeys(handlers: Readonly<Record<'on' | 'back', () => unknown>> | null): void {
   useLayoutEffect(() => {
     if (!handlers) return;
     const onKey = (event: KeyboardEvent) => {
-      const direction = ways[event.key];
-      if (!direction || !isMeant(event)) return;
+      const direction = directionByKey[event.key];
+      if (!direction || !isNavigationKey(event)) return;
       event.preventDefault(); // else the page would scroll
       if (!event.repeat) handlers[direction]();
     };

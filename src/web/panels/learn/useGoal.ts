@@ -3,31 +3,31 @@ import { useEffect, useLayoutEffect } from 'react';
 import type { Challenge } from '../../../lessons/lesson';
 import { isMissedForGood } from '../../../lessons/play/missed';
 import { useStore } from '../../store';
-import { useLook } from '../../ui/look';
-import { useIsInterrupted } from './interrupted';
+import { useQuery } from '../../ui/look';
+import { useWasInterrupted } from './interrupted';
 import type { StepProps } from './lessons';
-import { done } from './moves';
-import { leadsTo } from './playing';
+import { markStepDone } from './moves';
+import { containsActionsOf } from './playing';
 import { updateStepState } from './stepState';
-import { useFirstAct, useRange } from './useLesson';
+import { usePlayOnFirstAction, useStepTimeRange } from './useLesson';
 
-export type GoalStatus = ReturnType<typeof useGoal>;
+export type GoalStatus = ReturnType<typeof useGoalStatus>;
 
 /**
  * Returns the facts of a task's goal and, if the attempt has failed, why. It also records in the step's state
  * whether the goal is reached or can no longer be.
  */
-export function useGoal({ located, place, state }: StepProps, { goal, deadEnds = [] }: Challenge) {
+export function useGoalStatus({ located, place, state }: StepProps, { goal, deadEnds = [] }: Challenge) {
   const { isReached, phase, isGoalUnmet, hasFailed } = state;
-  const acted = useFirstAct();
+  const acted = usePlayOnFirstAction();
   const queriedFacts = [goal, ...deadEnds.map(({ facts }) => facts)].flat();
-  const result = useLook({ kind: 'facts', facts: queriedFacts.map(({ fact }) => fact) });
+  const result = useQuery({ kind: 'facts', facts: queriedFacts.map(({ fact }) => fact) });
   const facts = goal.map(({ fact }, i) => ({ fact, holds: false, number: null, ...result?.facts[i] }));
   const isSeen = result !== null;
   // A repair's goal also holds before the fault, so it counts only from the end of the task's set-up.
-  const start = useRange(located, place)?.end;
+  const start = useStepTimeRange(located, place)?.end;
   const actions = useStore(({ strip }) => strip.actions);
-  const isAstray = start !== undefined && !leadsTo(start, actions);
+  const isAstray = start !== undefined && !containsActionsOf(start, actions);
   const isGoalMet =
     isSeen && result.at >= (start?.from ?? Infinity) && !isAstray && facts.every(({ holds }) => holds);
   const isStudentsTurn = phase === 'asked'; // else the page plays the solution
@@ -45,11 +45,11 @@ export function useGoal({ located, place, state }: StepProps, { goal, deadEnds =
   useEffect(() => {
     if (isTrying && isGoalMet) {
       updateStepState(place, { isReached: true });
-      done(place);
+      markStepDone(place);
     }
     if (isStudentsTurn && !acted && isReached) updateStepState(place, { isReached: false }); // the task has begun again
   }, [acted, isGoalMet, isReached, isStudentsTurn, isTrying, place]);
-  const isInterrupted = useIsInterrupted(place, isTrying);
+  const isInterrupted = useWasInterrupted(place, isTrying);
   const failure = fails ? { missed, deadEnd, isAstray } : null;
   return { facts, isSeen, failure, isInterrupted, hasBegun: acted || !isStudentsTurn };
 }

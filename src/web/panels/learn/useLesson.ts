@@ -3,7 +3,7 @@
 import { useCallback, useEffect, useRef } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
 import type { ShareRefusal } from '../../../runs/share/refusal';
-import { useLater } from '../../ui/part';
+import { useLazyImport } from '../../ui/part';
 import { useWords } from '../../ui/words';
 import { isMistake } from '../../../runs/transcript';
 import { controls, useStore } from '../../store';
@@ -11,23 +11,23 @@ import type { LessonPlace } from '../../store';
 import { hasActed } from '../time/acted';
 import { findLesson } from './lessons';
 import type { LocatedStep } from './lessons';
-import { rangeOf } from './playing';
-import type { TimeRange } from './playing';
+import { stepTimeRange } from './playing';
+import type { LessonTimeRange } from './playing';
 
-interface Found {
+interface LoadedLesson {
   readonly id: string;
   readonly lesson: Lesson | ShareRefusal | null;
 }
 
 /** Loads the lesson of a place. Null while it is loading. */
-export function useLesson(place: LessonPlace | null): Found | null {
+export function useLesson(place: LessonPlace | null): LoadedLesson | null {
   const { id = '', seed = null } = place ?? {};
   const { language } = useWords();
   const find = useCallback(
     async () => ({ id, lesson: await findLesson(id, language, seed) }),
     [id, language, seed],
   );
-  const found = useLater<Found>(find).value;
+  const found = useLazyImport<LoadedLesson>(find).value;
   return found?.id === id ? found : null;
 }
 
@@ -39,13 +39,16 @@ const seedOnPage = ({ seed }: LessonPlace, runSeed: number | undefined): number 
   seed === null ? null : (runSeed ?? seed);
 
 /** Returns the time range of a step's event. Null while it is computed, or if the step cannot be played. */
-export function useRange(located: LocatedStep | undefined, place: LessonPlace): TimeRange | null {
+export function useStepTimeRange(
+  located: LocatedStep | undefined,
+  place: LessonPlace,
+): LessonTimeRange | null {
   const seed = seedOnPage(
     place,
     useStore(({ opened }) => opened?.world.seed),
   );
-  const find = useCallback(async () => (located ? rangeOf(located, { seed }) : null), [located, seed]);
-  const range = useLater(find).value;
+  const find = useCallback(async () => (located ? stepTimeRange(located, { seed }) : null), [located, seed]);
+  const range = useLazyImport(find).value;
   return range && !isMistake(range) ? range : null;
 }
 
@@ -53,7 +56,7 @@ export function useRange(located: LocatedStep | undefined, place: LessonPlace): 
  * Starts playback at the student's first action, and returns whether there has been one. Until then, time
  * stands still.
  */
-export function useFirstAct(): boolean {
+export function usePlayOnFirstAction(): boolean {
   const acted = useStore(hasActed);
   const before = useRef(acted);
   useEffect(() => {

@@ -4,21 +4,25 @@ import { plainText } from '../../../lessons/format/markdown';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { controls, useLive, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
-import { noStep, useStepScene } from '../../store/stepScene';
-import type { StepScene } from '../../store/stepScene';
+import { noLessonStep, useLessonStepDisplay } from '../../store/stepScene';
+import type { LessonStepDisplay } from '../../store/stepScene';
 import { hasActed } from '../time/acted';
-import { followedKey, hidesStory } from './lessons';
+import { keyFollowedInStep, hidesStory } from './lessons';
 import type { LocatedStep } from './lessons';
 import { useStepState } from './stepState';
 import type { StepState } from './stepState';
-import { useRange } from './useLesson';
+import { useStepTimeRange } from './useLesson';
 
 /**
  * Whether the untouched run is where the step begins, or where it ends once it is answered. Only then are the
  * step's own headlines sure to be true.
  */
-function useIsInPlace(located: LocatedStep | undefined, place: LessonPlace, isAnswered: boolean): boolean {
-  const range = useRange(located, place);
+function useIsAtStepInstant(
+  located: LocatedStep | undefined,
+  place: LessonPlace,
+  isAnswered: boolean,
+): boolean {
+  const range = useStepTimeRange(located, place);
   const instant = range?.[isAnswered || located?.step.challenge ? 'end' : 'begin'].from;
   const acted = useStore(hasActed);
   return (
@@ -26,26 +30,32 @@ function useIsInPlace(located: LocatedStep | undefined, place: LessonPlace, isAn
   );
 }
 
-const fixed = (headline: string | null): StepScene => ({ ...noStep, headline, isFixed: headline !== null });
+const withFixedHeadline = (headline: string | null): LessonStepDisplay => ({
+  ...noLessonStep,
+  headline,
+  isFixed: headline !== null,
+});
 
 /** Chooses the step's headline, and whether it overrides the story's or hides the story. */
-function sceneOf(
+function stepSceneOf(
   located: LocatedStep,
   { phase, isReached, hasOtherOutcome: isOther, moves }: StepState,
   isAtStepInstant: boolean,
-): StepScene {
+): LessonStepDisplay {
   const { headline, outcome = null, question, does, challenge } = located.step;
   const title = plainText(located.title);
-  if (located.isTour) return fixed((phase === 'answered' ? outcome : null) ?? headline ?? title);
-  if (challenge?.puzzle) return fixed(moves.length === 0 ? headline : null);
-  if (isReached) return hidesStory(located) ? noStep : fixed(title);
-  if (hidesStory(located)) return { ...fixed(headline ?? title), isStoryHidden: true };
+  if (located.isTour) return withFixedHeadline((phase === 'answered' ? outcome : null) ?? headline ?? title);
+  if (challenge?.puzzle) return withFixedHeadline(moves.length === 0 ? headline : null);
+  if (isReached) return hidesStory(located) ? noLessonStep : withFixedHeadline(title);
+  if (hidesStory(located)) return { ...withFixedHeadline(headline ?? title), isStoryHidden: true };
   if (phase === 'asked' || !does || challenge) {
     const stepHeadline = headline ?? (located.index === 0 ? title : null);
     const isAsking = phase === 'asked' && question !== null && isAtStepInstant;
-    return isAtStepInstant ? { ...fixed(stepHeadline), isAsking } : { ...noStep, headline: stepHeadline };
+    return isAtStepInstant
+      ? { ...withFixedHeadline(stepHeadline), isAsking }
+      : { ...noLessonStep, headline: stepHeadline };
   }
-  return fixed(phase === 'answered' && !isOther && isAtStepInstant ? outcome : null);
+  return withFixedHeadline(phase === 'answered' && !isOther && isAtStepInstant ? outcome : null);
 }
 
 /**
@@ -55,15 +65,15 @@ export function useSceneSetup(located: LocatedStep | undefined, place: LessonPla
   const stepState = useStepState(place);
   const { phase } = stepState;
   const activeStep = place.isFree ? undefined : located;
-  const isAtStepInstant = useIsInPlace(activeStep, place, phase === 'answered');
+  const isAtStepInstant = useIsAtStepInstant(activeStep, place, phase === 'answered');
   useLayoutEffect(() => {
     if (!activeStep) return;
-    useStepScene.setState({
-      ...sceneOf(activeStep, stepState, isAtStepInstant),
+    useLessonStepDisplay.setState({
+      ...stepSceneOf(activeStep, stepState, isAtStepInstant),
       question: activeStep.step.question?.text ?? '',
     });
-    return () => useStepScene.setState(noStep);
+    return () => useLessonStepDisplay.setState(noLessonStep);
   }, [activeStep, stepState, isAtStepInstant]);
-  const key = located && followedKey(located);
+  const key = located && keyFollowedInStep(located);
   useEffect(() => controls.followForLesson(key === undefined ? null : toBytes(key)), [key, located]);
 }

@@ -19,7 +19,7 @@ async function openTab(local: object, session: object = storageOf()) {
   vi.stubGlobal('sessionStorage', session);
   vi.resetModules();
   const tab = { ...(await import('./stepState')), ...(await import('./work')) };
-  return { ...tab, first: (at = place) => tab.firstAnswer(tab.work.getState(), at) };
+  return { ...tab, first: (at = place) => tab.firstAnswer(tab.studentWorkStore.getState(), at) };
 }
 
 afterEach(() => {
@@ -67,8 +67,11 @@ test('a new student gets nothing of the last one, in no tab', async () => {
   });
   (await openTab(local)).eraseWork(13);
   const tab = await openTab(local, session);
-  expect([tab.workAt(tab.work.getState(), place), tab.stepStateAt(place).chosen]).toEqual([{}, null]);
-  expect(tab.wasErased(tab.work.getState(), place.id)).toBe(true);
+  expect([tab.workInStep(tab.studentWorkStore.getState(), place), tab.stepStateAt(place).chosen]).toEqual([
+    {},
+    null,
+  ]);
+  expect(tab.wasErased(tab.studentWorkStore.getState(), place.id)).toBe(true);
 });
 
 test('without storage, the first answer counts until the page is left', async () => {
@@ -98,7 +101,7 @@ test('damaged storage throws nothing', async () => {
         `"${name}":${i === 0 && seed % 2 ? '"b"' : values[Math.floor(seededShare(seed, i) * values.length)]}`,
     );
     local.setItem('hashslot.work', `{${fields.join()}}`);
-    tab.noteSolutionSeen(place);
-    expect(tab.workAt(tab.work.getState(), place).hasSeen).toBe(true);
+    tab.recordSolutionSeen(place);
+    expect(tab.workInStep(tab.studentWorkStore.getState(), place).hasSeen).toBe(true);
   }
 });

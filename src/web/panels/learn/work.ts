@@ -5,12 +5,12 @@
 import { createStore } from 'zustand';
 import { versionsOf } from '../../../lessons/versions';
 import { findAnswer, storedAnswer, storedStep } from '../../../lessons/places';
-import type { Stored } from '../../../lessons/places';
+import type { StoredStep } from '../../../lessons/places';
 import { stepsIn } from '../../../lessons/rubric';
 import { isLessonLink } from '../../../runs/share/query';
 import type { LessonPlace } from '../../store';
 
-const KEY = 'hashslot.work';
+const STORAGE_KEY = 'hashslot.work';
 
 export interface SolvedRun {
   /** The run as a link, as codec.ts prints it. */
@@ -22,7 +22,7 @@ export interface SolvedRun {
 
 interface StepWork {
   /** The student's first answer. Null if the student went on to the result without one. */
-  readonly first?: Stored | null;
+  readonly first?: StoredStep | null;
   /** Whether the student has looked at the solution. */
   readonly hasSeen?: boolean;
   readonly solved?: SolvedRun;
@@ -30,7 +30,7 @@ interface StepWork {
   readonly number?: number;
 }
 
-export interface Work {
+export interface StudentWork {
   /** A random id, new for each student. */
   readonly by: string;
   /** The student number under which this work is done. */
@@ -41,7 +41,7 @@ export interface Work {
   readonly erased: readonly string[];
 }
 
-const blank = (): Work => ({
+const emptyWork = (): StudentWork => ({
   by: Math.random().toString(36).slice(2, 8).padEnd(6, '0'),
   number: null,
   steps: {},
@@ -63,9 +63,9 @@ function readStep(value: unknown): StepWork {
   };
 }
 
-function load(): Work | null {
+function load(): StudentWork | null {
   try {
-    const { by, number, steps, erased } = fieldsOf(JSON.parse(localStorage.getItem(KEY) ?? '{}'));
+    const { by, number, steps, erased } = fieldsOf(JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '{}'));
     if (typeof by !== 'string') return null;
     return {
       by,
@@ -78,30 +78,33 @@ function load(): Work | null {
   }
 }
 
-export const work = createStore<Work>(() => load() ?? blank());
+export const studentWorkStore = createStore<StudentWork>(() => load() ?? emptyWork());
 /** Whether the last write has failed, so that the page has newer work than localStorage. */
 const storage = { isBehind: false };
-const current = (): Work => (storage.isBehind ? null : load()) ?? work.getState();
+const latestWork = (): StudentWork => (storage.isBehind ? null : load()) ?? studentWorkStore.getState();
 
-function save(next: Work): void {
+function save(next: StudentWork): void {
   try {
-    localStorage.setItem(KEY, JSON.stringify(next));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(next));
     storage.isBehind = false;
   } catch {
     storage.isBehind = true;
   }
-  work.setState(next, true);
+  studentWorkStore.setState(next, true);
 }
 
 if (typeof addEventListener === 'function')
-  addEventListener('storage', ({ key }) => key === KEY && work.setState(current(), true));
+  addEventListener(
+    'storage',
+    ({ key }) => key === STORAGE_KEY && studentWorkStore.setState(latestWork(), true),
+  );
 
 /**
  * Returns the current student's work. It is stored if it is not yet, so that a reload finds the same student.
  */
-export function studentNow(): Work {
-  if (!load()) save(current());
-  return current();
+export function ensureStoredWork(): StudentWork {
+  if (!load()) save(latestWork());
+  return latestWork();
 }
 
 /**
@@ -119,47 +122,48 @@ export const lessonKey = (id: string): string =>
 type Place = Pick<LessonPlace, 'id' | 'step'>;
 const keyOf = ({ id, step }: Place): string => `${lessonKey(id)} ${storedStep(versionsOf(id), step)}`;
 
-export const workAt = ({ steps }: Work, place: Place): StepWork => steps[keyOf(place)] ?? {};
-export const wasErased = ({ erased }: Work, id: string): boolean => erased.includes(lessonKey(id));
+export const workInStep = ({ steps }: StudentWork, place: Place): StepWork => steps[keyOf(place)] ?? {};
+export const wasErased = ({ erased }: StudentWork, id: string): boolean => erased.includes(lessonKey(id));
 
 /**
  * Returns the index of the student's first answer, or null if the question was passed without one. Undefined
  * if it is unanswered, or if the lesson no longer has that answer.
  */
-export function firstAnswer(stored: Work, place: Place): number | null | undefined {
-  const { first } = workAt(stored, place);
+export function firstAnswer(stored: StudentWork, place: Place): number | null | undefined {
+  const { first } = workInStep(stored, place);
   if (first === undefined || first === null) return first;
   return findAnswer(versionsOf(place.id), place.step, first) ?? undefined;
 }
 
 /** Returns the student number of the work. Null until something was done under a number. */
-export const numberOf = ({ number, steps }: Work): number | null =>
+export const studentNumberOf = ({ number, steps }: StudentWork): number | null =>
   Object.keys(steps).length > 0 ? number : null;
 
-function note(place: LessonPlace, change: StepWork): void {
-  const stored = current();
-  const steps = { ...stored.steps, [keyOf(place)]: { ...workAt(stored, place), ...change } };
-  save({ ...stored, number: numberOf(stored) ?? place.seed ?? stored.number, steps });
+function updateStepWork(place: LessonPlace, change: StepWork): void {
+  const stored = latestWork();
+  const steps = { ...stored.steps, [keyOf(place)]: { ...workInStep(stored, place), ...change } };
+  save({ ...stored, number: studentNumberOf(stored) ?? place.seed ?? stored.number, steps });
 }
 
 /** Records an answer if it is the student's first to this question. Later ones do not count. */
-export function noteAnswer(place: LessonPlace, chosen: number | null): void {
+export function recordFirstAnswer(place: LessonPlace, chosen: number | null): void {
   const versions = versionsOf(place.id);
   const hasNoQuestion = versions.length > 0 && !stepsIn(versions.at(-1))[place.step - 1]?.answers;
-  if (hasNoQuestion || firstAnswer(current(), place) !== undefined) return;
+  if (hasNoQuestion || firstAnswer(latestWork(), place) !== undefined) return;
   const first = chosen === null ? null : storedAnswer(versions, place.step, chosen);
-  note(place, { first, ...(place.seed !== null && { number: place.seed }) });
+  updateStepWork(place, { first, ...(place.seed !== null && { number: place.seed }) });
 }
 
-export const noteSolutionSeen = (place: LessonPlace): void => note(place, { hasSeen: true });
-export const noteSolved = (place: LessonPlace, solved: SolvedRun): void => note(place, { solved });
+export const recordSolutionSeen = (place: LessonPlace): void => updateStepWork(place, { hasSeen: true });
+export const recordSolvedRun = (place: LessonPlace, solved: SolvedRun): void =>
+  updateStepWork(place, { solved });
 
 /** Assigns this browser's work to a student number, when the student says that it is theirs. */
-export const claimWork = (number: number | null): void => save({ ...current(), number });
+export const claimWork = (number: number | null): void => save({ ...latestWork(), number });
 
 /** Erases the work for a new student with this `number`, and remembers which lessons had some. */
 export function eraseWork(number: number | null): void {
-  const { steps, erased } = current();
+  const { steps, erased } = latestWork();
   const lessons = Object.keys(steps).map((key) => key.split(' ')[0] ?? '');
-  save({ ...blank(), number, erased: [...new Set([...erased, ...lessons])] });
+  save({ ...emptyWork(), number, erased: [...new Set([...erased, ...lessons])] });
 }

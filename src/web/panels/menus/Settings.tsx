@@ -5,7 +5,7 @@ import { configAtStart } from '../../../engine/config';
 import type { Action } from '../../../engine/record';
 import type { SettingName, SettingValues } from '../../../i18n/menus';
 import {
-  choicesOf,
+  settingChoices,
   maySettingLoseData,
   settingActions,
   settingsIn,
@@ -13,10 +13,10 @@ import {
 } from '../../../story/menus/settings';
 import { isMaster } from '../../../story/offers/offer';
 import type { OfferContext } from '../../../story/offers/offer';
-import { standingSettings } from '../../../story/offers/standing';
+import { broadcastSettings } from '../../../story/offers/standing';
 import { isUp } from '../../../story/state/run';
 import { controls, useStore } from '../../store';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useOpenDrawer } from '../../ui/openDrawer';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
@@ -28,16 +28,16 @@ import { settingText } from './settingText';
  * Returns the current values of the settings, read from one server (a running master, if possible) and from
  * the sentinels. Returns null until they have arrived.
  */
-function usePresent({ servers, sentinels, config }: OfferContext): SettingValues | null {
+function useCurrentSettings({ servers, sentinels, config }: OfferContext): SettingValues | null {
   const stores = useRunStores();
   const running = servers.filter(isUp);
   const server = running.find(isMaster) ?? running[0] ?? servers[0];
-  const answer = useLook(server ? { kind: 'settings', name: server.name } : null);
+  const answer = useQuery(server ? { kind: 'settings', name: server.name } : null);
   if (!answer || !server || !config) return null;
   return {
     ...Object.fromEntries(answer.rows.map(({ parameter, value }) => [parameter, value])),
     'down-after-milliseconds': `${config['down-after-milliseconds']}`,
-    ...Object.fromEntries(standingSettings(controls.pastActions(stores), true)),
+    ...Object.fromEntries(broadcastSettings(controls.pastActions(stores), true)),
     quorum: `${(sentinels.find(isUp) ?? config).quorum}`,
     'command-time': `${server.commandTime}`,
   };
@@ -47,9 +47,9 @@ function usePresent({ servers, sentinels, config }: OfferContext): SettingValues
  * Opens a copy of the run beside it, which has had the changed setting from the start. The copy omits actions
  * that changed this setting, since they would undo the difference.
  */
-function compare(name: SettingName, values: SettingValues): void {
+function compareWithSetting(name: SettingName, values: SettingValues): void {
   const { run } = useStore.getState();
-  const opened = controls.opened();
+  const opened = controls.currentOpening();
   if (!run || !opened) return;
   const isSame = (action: Action): boolean =>
     name === 'speed'
@@ -59,21 +59,21 @@ function compare(name: SettingName, values: SettingValues): void {
         action.argv.some((word) => Object.hasOwn(values, word));
   const config = withSetting(configAtStart(run.config), name, values);
   openBeside({ ...opened, config, seed: run.seed, preset: null }, (action) => !isSame(action));
-  controls.show('story');
+  controls.showPanel('story');
 }
 
-interface RowProps {
+interface WorldSettingRowProps {
   readonly name: SettingName;
   readonly currentValues: SettingValues;
   readonly context: OfferContext;
 }
 
-function Row({ name, currentValues, context }: RowProps) {
+function WorldSettingRow({ name, currentValues, context }: WorldSettingRowProps) {
   const words = useWords();
   const texts = words.menus.settings;
   const id = useId();
   const [chosen, choose] = useState<SettingValues | null>(null);
-  const choices = choicesOf(name, context);
+  const choices = settingChoices(name, context);
   const parameters = Object.keys(choices[0] ?? {});
   const current = Object.fromEntries(
     parameters.map((parameter) => [parameter, currentValues[parameter] ?? '']),
@@ -109,7 +109,7 @@ function Row({ name, currentValues, context }: RowProps) {
           <button type="button" className="primary" onClick={() => apply(pending)}>
             {maySettingLoseData(context) ? words.offers.costly(texts.fromNow) : texts.fromNow}
           </button>
-          <button type="button" className="primary" onClick={() => compare(name, pending)}>
+          <button type="button" className="primary" onClick={() => compareWithSetting(name, pending)}>
             {texts.sideBySide}
           </button>
         </div>
@@ -122,16 +122,16 @@ function bringIntoView(element: HTMLElement | null): void {
   element?.scrollIntoView({ block: 'nearest' });
 }
 
-export function Settings() {
+export function SettingsTab() {
   const context = useOfferContext();
-  const currentValues = usePresent(context);
+  const currentValues = useCurrentSettings(context);
   const run = useRunState((state) => state.run?.number);
   useOpenDrawer();
   return (
     <ul className="world-settings">
       {currentValues &&
         settingsIn(context).map((name) => (
-          <Row key={`${run} ${name}`} {...{ name, currentValues, context }} />
+          <WorldSettingRow key={`${run} ${name}`} {...{ name, currentValues, context }} />
         ))}
     </ul>
   );

@@ -5,13 +5,13 @@ import type { Catalogue } from '../../../i18n';
 import { keyText } from '../../../story/key/text';
 import { menuOffers } from '../../../story/menus/entries';
 import type { MenuContext } from '../../../story/menus/entries';
-import { growthIn } from '../../../story/offers/growth';
-import { isGrave, isIn } from '../../../story/offers/offer';
+import { growthStateOf } from '../../../story/offers/growth';
+import { isDestructiveOffer, isInOfferGroup } from '../../../story/offers/offer';
 import type { Offer } from '../../../story/offers/offer';
 import { offerText } from '../../../story/offers/offerText';
-import type { Target } from '../../../story/state/targets';
-import { controls, frames, front, panelOf, useStore } from '../../store';
-import { setDrawer } from '../../store/drawer';
+import type { MenuTarget } from '../../../story/state/targets';
+import { controls, frames, front, openPanelOf, useStore } from '../../store';
+import { setDrawerOpen } from '../../store/drawer';
 import { closeMenu, useMenu } from '../../store/menu';
 import type { OpenMenu } from '../../store/menu';
 import { continueInTerminal } from '../../store/terminalRequest';
@@ -20,17 +20,17 @@ import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { Popover } from '../../ui/menu/Popover';
 import type { PopoverProps } from '../../ui/menu/Popover';
 import { useWords } from '../../ui/words';
-import { carryOut } from '../act/carryOut';
+import { performOffer } from '../act/carryOut';
 import { diagramOpener, stageToViewport } from '../act/StagePopover';
-import { useHeld } from '../act/useHeld';
+import { useFrozenOnHover } from '../act/useHeld';
 import { useOfferContext } from '../act/useOfferContext';
 import { TrafficSlider } from '../traffic/TrafficSlider';
 
 /** A client's menu keeps this distance from the click, so that the client's slot table stays visible. */
 const CLIENT_CLEARANCE_PX = 94;
-const MOST_NAMED = 6;
+const MAX_NAMES_IN_TITLE = 6;
 
-function titleOf(target: Target, { menus: { titles }, stage }: Catalogue): string {
+function titleOf(target: MenuTarget, { menus: { titles }, stage }: Catalogue): string {
   switch (target.kind) {
     case 'node':
       return target.name;
@@ -44,16 +44,18 @@ function titleOf(target: Target, { menus: { titles }, stage }: Catalogue): strin
       return titles.slots(`${target.first}–${target.last}`);
     case 'cut': {
       const names = [...new Set(target.names.map((name) => (hasSeat(name) ? name : stage.idle)))];
-      return titles.cut(names.slice(0, MOST_NAMED).join(', ') + (names.length > MOST_NAMED ? ', …' : ''));
+      return titles.cut(
+        names.slice(0, MAX_NAMES_IN_TITLE).join(', ') + (names.length > MAX_NAMES_IN_TITLE ? ', …' : ''),
+      );
     }
     default:
       return titles[target.kind]('name' in target ? keyText(target.name) : '');
   }
 }
 
-function close(): void {
+function closeAndDeselect(): void {
   closeMenu();
-  if (panelOf(useStore.getState().settings) !== 'details') controls.select(null);
+  if (openPanelOf(useStore.getState().settings) !== 'details') controls.select(null);
 }
 
 function useMenuContext(): MenuContext {
@@ -90,7 +92,7 @@ function attachmentOf({ target, at, opener }: OpenMenu): Pick<PopoverProps, 'anc
 }
 
 /** An entry that gives the focus to the stage, since its action may remove the thing that was clicked. */
-function Item({
+function StageMenuItem({
   text,
   className,
   onPress,
@@ -114,32 +116,32 @@ function KeyItems({ name }: { readonly name: string }) {
   const texts = useWords().menus.key;
   function send(...argv: string[]): void {
     controls.followKey(name);
-    controls.tryCommand(argv);
+    controls.sendKeyFieldCommand(argv);
   }
   return (
     <>
-      <Item text={texts.read} onPress={() => controls.readKey(name, () => undefined)} />
-      <Item text={texts.expire} onPress={() => send('EXPIRE', name, '5')} />
-      <Item text={texts.delete} onPress={() => send('DEL', name)} />
+      <StageMenuItem text={texts.read} onPress={() => controls.readKey(name, () => undefined)} />
+      <StageMenuItem text={texts.expire} onPress={() => send('EXPIRE', name, '5')} />
+      <StageMenuItem text={texts.delete} onPress={() => send('DEL', name)} />
     </>
   );
 }
 
 /** The menu entries that open the terminal or the Details tab. Present has no side panel, and omits them. */
-function PanelItems({ target }: { readonly target: Target }) {
+function PanelItems({ target }: { readonly target: MenuTarget }) {
   const { offers, menus } = useWords();
   function showDetails(): void {
     if ('name' in target) controls.select(target.name);
-    controls.show('details');
-    setDrawer(true);
+    controls.showPanel('details');
+    setDrawerOpen(true);
   }
   return (
     <>
       {target.kind === 'client' && isClientName(target.name) && (
-        <Item text={menus.typeAs} onPress={() => continueInTerminal({ client: target.name })} />
+        <StageMenuItem text={menus.typeAs} onPress={() => continueInTerminal({ client: target.name })} />
       )}
       {!['add', 'cut', 'key', 'zone'].includes(target.kind) && (
-        <Item text={offers.more} className="quiet" onPress={showDetails} />
+        <StageMenuItem text={offers.more} className="quiet" onPress={showDetails} />
       )}
     </>
   );
@@ -150,10 +152,10 @@ const idOf = ({ kind, who, whom, amount }: Offer): string => `${kind} ${who} ${w
 /**
  * Carries out an offer, and starts playback in Present or if a client or member needs time to take its steps.
  */
-function take(offer: Offer): void {
-  carryOut(offer);
+function chooseOffer(offer: Offer): void {
+  performOffer(offer);
   if (
-    (isIn('members', offer) && offer.kind !== 'add') ||
+    (isInOfferGroup('members', offer) && offer.kind !== 'add') ||
     offer.kind === 'newClient' ||
     useStore.getState().presenting
   )
@@ -161,9 +163,9 @@ function take(offer: Offer): void {
 }
 
 /** Explains why this world cannot become a cluster, if that is so. */
-function NoCluster({ context }: { readonly context: MenuContext }) {
+function NoClusterHint({ context }: { readonly context: MenuContext }) {
   const words = useWords();
-  const refusal = growthIn(context)?.noCluster;
+  const refusal = growthStateOf(context)?.noCluster;
   if (!refusal || refusal.why === 'busy') return null;
   return <p className="menu-hint">{words.growth.refused(words.trouble.actionRefused(refusal))}</p>;
 }
@@ -174,7 +176,7 @@ function OpenTargetMenu(menu: OpenMenu) {
   const context = useMenuContext();
   const presenting = useStore((state) => state.presenting);
   const offers = menuOffers(target, context);
-  const { shown, pointer } = useHeld(offers);
+  const { shown, pointer } = useFrozenOnHover(offers);
   const title = titleOf(target, words);
   const cannotJoin =
     target.kind === 'add' &&
@@ -186,7 +188,7 @@ function OpenTargetMenu(menu: OpenMenu) {
       {...attachmentOf(menu)}
       label={title}
       isDialog={target.kind === 'client'}
-      onClose={close}
+      onClose={closeAndDeselect}
       className="node-menu target-menu"
       data-menu={target.kind}
       {...pointer}
@@ -200,11 +202,11 @@ function OpenTargetMenu(menu: OpenMenu) {
         {shown.map((shownOffer) => {
           const offer = offers.find((each) => idOf(each) === idOf(shownOffer));
           return offer ? (
-            <Item
+            <StageMenuItem
               key={idOf(shownOffer)}
               text={offerText(offer, context, words.offers)}
-              className={isGrave(offer) ? 'danger' : ''}
-              onPress={() => take(offer)}
+              className={isDestructiveOffer(offer) ? 'danger' : ''}
+              onPress={() => chooseOffer(offer)}
             />
           ) : (
             <MenuItem key={idOf(shownOffer)} onChoose={null}>
@@ -212,11 +214,13 @@ function OpenTargetMenu(menu: OpenMenu) {
             </MenuItem>
           );
         })}
-        {target.kind === 'cut' && <Item text={words.menus.cancel} className="quiet" onPress={close} />}
+        {target.kind === 'cut' && (
+          <StageMenuItem text={words.menus.cancel} className="quiet" onPress={closeAndDeselect} />
+        )}
         {!presenting && <PanelItems target={target} />}
       </Menu>
       {target.kind === 'world' && <p className="menu-hint for-mouse">{words.menus.dragHint}</p>}
-      {target.kind === 'add' && <NoCluster context={context} />}
+      {target.kind === 'add' && <NoClusterHint context={context} />}
       {cannotJoin && <p className="menu-hint">{words.menus.cannotJoin}</p>}
     </Popover>
   );

@@ -1,16 +1,16 @@
 // Formats the value of a setting in plain words, for the Settings tab. Pure.
 import type { Catalogue } from '../../../i18n';
 import type { SettingName, SettingValues } from '../../../i18n/menus';
-import { bytesIn } from '../../../story/state/memorySize';
+import { parseMemorySize } from '../../../story/state/memorySize';
 
 const KB = 1024;
 /** A server that needs at most this long for a command is described as having real speed. */
-const REAL_US = 10;
+const MAX_REALISTIC_COMMAND_US = 10;
 
 export function settingText(name: SettingName, values: SettingValues, words: Catalogue): string {
   const texts = words.menus.settings;
   const [value = '', second = ''] = Object.values(values);
-  const kilobytes = bytesIn(value) / KB;
+  const kilobytes = parseMemorySize(value) / KB;
   const size = kilobytes < KB ? `${words.number(kilobytes)} kB` : `${words.number(kilobytes / KB)} MB`;
   switch (name) {
     case 'nodeTimeout':
@@ -32,6 +32,8 @@ export function settingText(name: SettingName, values: SettingValues, words: Cat
     case 'memory':
       return kilobytes > 0 ? texts[second === 'noeviction' ? 'refuses' : 'evicts'](size) : texts.noLimit;
     case 'speed':
-      return Number(value) <= REAL_US ? texts.realSpeed : words.traffic.rate(Math.round(1e6 / Number(value)));
+      return Number(value) <= MAX_REALISTIC_COMMAND_US
+        ? texts.realSpeed
+        : words.traffic.rate(Math.round(1e6 / Number(value)));
   }
 }

@@ -2,12 +2,12 @@
 import { useState } from 'react';
 import type { NetworkTexts } from '../../../i18n/network';
 import { useRunState } from '../../ui/runStores';
-import { cutOf, filled, healOf } from './cuts';
-import type { Sides } from './cuts';
-import { Check, Pick, Send, toggled } from './parts';
+import { toCutAction, withSideMembers, toHealAction } from './cuts';
+import type { CutSides } from './cuts';
+import { CheckboxField, SelectField, ActionButton, toggleInList } from './parts';
 
 type Texts = NetworkTexts['cut'];
-const none: Sides = { a: [], b: [], way: 'both' };
+const noSides: CutSides = { a: [], b: [], way: 'both' };
 
 interface SideProps {
   readonly name: string;
@@ -16,17 +16,17 @@ interface SideProps {
   readonly choose: (members: readonly string[]) => void;
 }
 
-function Side({ name, names, members, choose }: SideProps) {
+function SideCheckboxes({ name, names, members, choose }: SideProps) {
   return (
     <fieldset className="network-names">
       <legend>{name}</legend>
       {names.map((each) => (
-        <Check
+        <CheckboxField
           key={each}
           name={each}
           label={`${name}: ${each}`}
           checked={members.includes(each)}
-          toggle={() => choose(toggled(members, each))}
+          toggle={() => choose(toggleInList(members, each))}
         />
       ))}
     </fieldset>
@@ -39,44 +39,49 @@ interface Props {
   readonly names: readonly string[];
 }
 
-export function Cut({ texts, names }: Props) {
-  const [sides, setSides] = useState(none);
+export function CutForm({ texts, names }: Props) {
+  const [sides, setSides] = useState(noSides);
   const [sideBMode, setSideBMode] = useState<'others' | 'chosen'>('others');
   const hasCuts = useRunState(({ cuts }) => cuts.length > 0);
-  const effectiveSides = sideBMode === 'others' ? { ...sides, b: [] } : sides.b.length > 0 ? sides : none;
-  const cut = cutOf(effectiveSides);
-  const heal = healOf(effectiveSides);
+  const effectiveSides = sideBMode === 'others' ? { ...sides, b: [] } : sides.b.length > 0 ? sides : noSides;
+  const cut = toCutAction(effectiveSides);
+  const heal = toHealAction(effectiveSides);
   return (
     <>
-      <Side
+      <SideCheckboxes
         name={texts.sideA}
         names={names}
         members={sides.a}
-        choose={(a) => setSides(filled(sides, 'a', a))}
+        choose={(a) => setSides(withSideMembers(sides, 'a', a))}
       />
-      <Pick
+      <SelectField
         name={texts.sideB}
         value={sideBMode}
         options={(['others', 'chosen'] as const).map((each) => [each, texts[each]])}
         choose={setSideBMode}
       />
       {sideBMode === 'chosen' && (
-        <Side
+        <SideCheckboxes
           name={texts.sideB}
           names={names}
           members={sides.b}
-          choose={(b) => setSides(filled(sides, 'b', b))}
+          choose={(b) => setSides(withSideMembers(sides, 'b', b))}
         />
       )}
-      <Pick
+      <SelectField
         name={texts.way}
         value={sides.way}
         options={(['both', 'to', 'from'] as const).map((way) => [way, texts.ways[way]])}
         choose={(way) => setSides({ ...sides, way })}
       />
       {!cut && sides.a.length > 0 && <p className="refused">{texts.cannot}</p>}
-      <Send name={texts.cut} tone="primary" actions={cut ? [cut] : []} onSent={() => setSides(none)} />
-      {hasCuts && <Send name={texts.heal} actions={heal ? [heal] : []} />}
+      <ActionButton
+        name={texts.cut}
+        tone="primary"
+        actions={cut ? [cut] : []}
+        onSent={() => setSides(noSides)}
+      />
+      {hasCuts && <ActionButton name={texts.heal} actions={heal ? [heal] : []} />}
     </>
   );
 }

@@ -3,7 +3,7 @@ import { useState } from 'react';
 import { configFields } from '../../../engine/config';
 import type { Action, Duration } from '../../../engine/record';
 import type { NetworkTexts } from '../../../i18n';
-import { NumberField, Pick, Send, valueIn } from './parts';
+import { NumberField, SelectField, ActionButton, parseFieldValue } from './parts';
 
 interface Props {
   readonly texts: NetworkTexts;
@@ -20,7 +20,7 @@ interface Props {
 const fields = ['latency', 'jitter', 'loss', 'duplicate'] as const;
 type Field = (typeof fields)[number];
 
-const link = (from: string, to: string, values: Readonly<Record<Field, number>>): Action => ({
+const linkAction = (from: string, to: string, values: Readonly<Record<Field, number>>): Action => ({
   type: 'link',
   from,
   to,
@@ -30,7 +30,7 @@ const link = (from: string, to: string, values: Readonly<Record<Field, number>>)
   duplicate: values.duplicate,
 });
 
-export function Link({ texts, names, defaults }: Props) {
+export function LinkConditionsForm({ texts, names, defaults }: Props) {
   const [ends, setEnds] = useState({ from: '', to: '' });
   const [inputs, setInputs] = useState<Readonly<Record<Field, string>>>({
     latency: '100',
@@ -40,20 +40,20 @@ export function Link({ texts, names, defaults }: Props) {
   });
   const from = names.includes(ends.from) ? ends.from : (names[0] ?? '');
   const to = names.includes(ends.to) ? ends.to : (names[1] ?? '');
-  const parsed = fields.map((field) => [field, valueIn(configFields[field], inputs[field])] as const);
+  const parsed = fields.map((field) => [field, parseFieldValue(configFields[field], inputs[field])] as const);
   const isValid = from !== to && parsed.every(([, value]) => value !== null);
   const values = Object.fromEntries(parsed) as Record<Field, number>;
   const options = names.map((name) => [name, name] as const);
   return (
     <>
       <div className="fields">
-        <Pick
+        <SelectField
           name={texts.link.from}
           value={from}
           options={options}
           choose={(value) => setEnds({ from: value, to })}
         />
-        <Pick
+        <SelectField
           name={texts.link.to}
           value={to}
           options={options}
@@ -71,8 +71,8 @@ export function Link({ texts, names, defaults }: Props) {
         ))}
       </div>
       {from === to && <p className="refused">{texts.link.same}</p>}
-      <Send name={texts.link.set} actions={isValid ? [link(from, to, values)] : []} />
-      <Send name={texts.link.usual} actions={from === to ? [] : [link(from, to, defaults)]} />
+      <ActionButton name={texts.link.set} actions={isValid ? [linkAction(from, to, values)] : []} />
+      <ActionButton name={texts.link.usual} actions={from === to ? [] : [linkAction(from, to, defaults)]} />
     </>
   );
 }

@@ -5,7 +5,7 @@ import { configFields } from '../../../engine/config';
 import type { NetworkTexts } from '../../../i18n';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { NumberField, Pick, Send, typedAs, valueIn } from './parts';
+import { NumberField, SelectField, ActionButton, formatFieldValue, parseFieldValue } from './parts';
 
 type Distribution = (typeof distributions)[number];
 
@@ -14,7 +14,7 @@ type Field = (typeof fields)[number];
 
 type Workload = Readonly<Record<Field, number>> & { readonly distribution: Distribution };
 
-interface TrafficProps {
+interface WorkloadFormProps {
   readonly texts: NetworkTexts;
   readonly usual: Workload;
 }
@@ -23,7 +23,7 @@ interface TrafficProps {
  * Shows the form with the workload in effect at the current instant. `usual` is the workload that the world
  * began with.
  */
-export function Traffic({ texts, usual }: TrafficProps) {
+export function CurrentWorkloadForm({ texts, usual }: WorkloadFormProps) {
   const changes = useRunState((state) => state.strip.actions).filter(
     ({ action }) => action.type === 'workload',
   );
@@ -31,22 +31,22 @@ export function Traffic({ texts, usual }: TrafficProps) {
   const current = changes
     .slice(0, pastCount)
     .reduce<Workload>((before, { action }) => ({ ...before, ...action }), usual);
-  return <WorkloadForm texts={texts} usual={current} />;
+  return <WorkloadFields texts={texts} usual={current} />;
 }
 
-function WorkloadForm({ texts, usual }: TrafficProps) {
+function WorkloadFields({ texts, usual }: WorkloadFormProps) {
   const [typed, setTyped] = useState<Partial<Record<Field, string>>>({});
   const [picked, setPicked] = useState<Distribution>();
   const distribution = picked ?? usual.distribution;
   const inputs = {
     rate: String(usual.rate),
     keys: String(usual.keys),
-    reads: typedAs(configFields.reads, usual.reads),
+    reads: formatFieldValue(configFields.reads, usual.reads),
     ...typed,
   };
   const { traffic } = texts;
   const distributionLabels = useWords().slotless.labels.distributions;
-  const parsed = fields.map((field) => [field, valueIn(configFields[field], inputs[field])] as const);
+  const parsed = fields.map((field) => [field, parseFieldValue(configFields[field], inputs[field])] as const);
   const isValid = parsed.every(([, value]) => value !== null);
   const { rate, keys, reads } = Object.fromEntries(parsed) as Record<Field, number>;
   return (
@@ -62,14 +62,14 @@ function WorkloadForm({ texts, usual }: TrafficProps) {
             choose={(value) => setTyped({ ...typed, [field]: value })}
           />
         ))}
-        <Pick
+        <SelectField
           name={traffic.distribution}
           value={distribution}
           options={distributions.map((each) => [each, distributionLabels[each]])}
           choose={setPicked}
         />
       </div>
-      <Send
+      <ActionButton
         name={traffic.set}
         actions={isValid ? [{ type: 'workload', rate, keys, reads, distribution }] : []}
       />

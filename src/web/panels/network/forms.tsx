@@ -2,35 +2,35 @@
 // chaos. Shared runs store open sections by their `id`, so the ids must not change.
 import { hasSeat, isClientName, isTrafficName } from '../../../engine/names';
 import { useStore } from '../../store';
-import { Fold } from '../../ui/Fold';
+import { FoldableSection } from '../../ui/Fold';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { Slots } from '../slots/Slots';
-import { Chaos } from './Chaos';
-import { Cut } from './Cut';
-import { Link } from './Link';
-import { Traffic } from './Traffic';
+import { SlotsPanel } from '../slots/Slots';
+import { ChaosForm } from './Chaos';
+import { CutForm } from './Cut';
+import { LinkConditionsForm } from './Link';
+import { CurrentWorkloadForm } from './Traffic';
 
 /**
  * The section with the form for a link's conditions. The first two of `names` are preselected as its ends.
  */
-export function LinkForm({ names }: { readonly names: readonly string[] }) {
+export function LinkFormSection({ names }: { readonly names: readonly string[] }) {
   const texts = useWords().network;
   const config = useRunState(({ run }) => run?.config);
   return (
-    <Fold id="network lines" name={texts.link.title}>
-      {() => config && <Link texts={texts} names={names} defaults={config} />}
-    </Fold>
+    <FoldableSection id="network lines" name={texts.link.title}>
+      {() => config && <LinkConditionsForm texts={texts} names={names} defaults={config} />}
+    </FoldableSection>
   );
 }
 
-export function WorkloadForm() {
+export function WorkloadFormSection() {
   const texts = useWords().network;
   const config = useRunState(({ run }) => run?.config);
   return (
-    <Fold id="network traffic" name={texts.traffic.title}>
-      {() => config && <Traffic texts={texts} usual={config} />}
-    </Fold>
+    <FoldableSection id="network traffic" name={texts.traffic.title}>
+      {() => config && <CurrentWorkloadForm texts={texts} usual={config} />}
+    </FoldableSection>
   );
 }
 
@@ -38,18 +38,18 @@ export function WorkloadForm() {
  * Whether the settings list one of these former tools as open, as an old stored run may. The form that
  * replaced the tool then starts expanded.
  */
-const useIsNamed = (...tools: readonly string[]): boolean =>
+const useIsFormerToolOpen = (...tools: readonly string[]): boolean =>
   useStore(({ settings }) => tools.some((tool) => settings.panels[tool]));
 
-export function SlotsForm() {
-  const startsOpen = useIsNamed('slots');
+export function SlotsFormSection() {
+  const startsOpen = useIsFormerToolOpen('slots');
   const { move } = useWords().details.slots;
   const isSlotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   return (
     isSlotted && (
-      <Fold id="inspect moves" name={move} open={startsOpen}>
-        {() => <Slots />}
-      </Fold>
+      <FoldableSection id="inspect moves" name={move} open={startsOpen}>
+        {() => <SlotsPanel />}
+      </FoldableSection>
     )
   );
 }
@@ -58,22 +58,22 @@ export function SlotsForm() {
  * All forms, for the details of the whole world. The link and workload forms are here too, because the stage
  * may not draw a link or client to select.
  */
-export function WorldForms() {
+export function WorldFormSections() {
   const texts = useWords().network;
-  const startsOpen = useIsNamed('network', 'steer');
+  const startsOpen = useIsFormerToolOpen('network', 'steer');
   const processes = useRunState(({ run }) => run?.processes) ?? [];
   const names = processes.filter((name) => hasSeat(name) || isClientName(name) || isTrafficName(name));
   return (
     <>
-      <Fold id="network names" name={texts.cut.byName} open={startsOpen}>
-        {() => <Cut texts={texts.cut} names={names} />}
-      </Fold>
-      <LinkForm names={names} />
-      <WorkloadForm />
-      <SlotsForm />
-      <Fold id="network chaos" name={texts.chaos.title}>
-        {() => <Chaos texts={texts} />}
-      </Fold>
+      <FoldableSection id="network names" name={texts.cut.byName} open={startsOpen}>
+        {() => <CutForm texts={texts.cut} names={names} />}
+      </FoldableSection>
+      <LinkFormSection names={names} />
+      <WorkloadFormSection />
+      <SlotsFormSection />
+      <FoldableSection id="network chaos" name={texts.chaos.title}>
+        {() => <ChaosForm texts={texts} />}
+      </FoldableSection>
     </>
   );
 }

@@ -1,7 +1,7 @@
 // A typed number becomes the engine's value, if the table allows it.
 import { expect, test } from 'vitest';
 import { configFields } from '../../../engine/config';
-import { typedAs, valueIn } from './parts';
+import { formatFieldValue, parseFieldValue } from './parts';
 
 test.each([
   ['latency', '0.5', 500],
@@ -13,6 +13,6 @@ test.each([
   ['keys', '', null],
   ['keys', 'soon', null],
 ] as const)('%s: %j', (field, text, value) => {
-  expect(valueIn(configFields[field], text)).toBe(value);
-  if (value !== null) expect(typedAs(configFields[field], value)).toBe(text);
+  expect(parseFieldValue(configFields[field], text)).toBe(value);
+  if (value !== null) expect(formatFieldValue(configFields[field], value)).toBe(text);
 });

@@ -1,14 +1,14 @@
 // The controls that the network forms share: select, number field, checkbox, and a submit button that
 // previews its actions.
-import { typedNumber } from '../../ui/typedNumber';
+import { parseTypedNumber } from '../../ui/typedNumber';
 import { useId } from 'react';
 import { accepts } from '../../../engine/config';
 import type { Action } from '../../../engine/record';
 import type { NetworkTexts } from '../../../i18n';
 import { printAction } from '../../../runs/transcript/actions';
-import { carryOut } from '../act/carryOut';
+import { performOffer } from '../act/carryOut';
 
-interface SendProps {
+interface ActionButtonProps {
   readonly name: string;
   /** The actions to perform. An empty list disables the button. */
   readonly actions: readonly Action[];
@@ -17,10 +17,10 @@ interface SendProps {
 }
 
 /** A button that performs actions, with their transcript lines shown beside it. */
-export function Send({ name, actions, tone, onSent }: SendProps) {
+export function ActionButton({ name, actions, tone, onSent }: ActionButtonProps) {
   const send = () => {
     if (actions.length === 0) return;
-    carryOut({ actions });
+    performOffer({ actions });
     onSent?.();
   };
   const lines = actions.map(printAction);
@@ -40,14 +40,14 @@ export function Send({ name, actions, tone, onSent }: SendProps) {
   );
 }
 
-interface PickProps<T extends string> {
+interface SelectFieldProps<T extends string> {
   readonly name: string;
   readonly value: T;
   readonly options: readonly (readonly [value: T, text: string])[];
   readonly choose: (value: T) => void;
 }
 
-export function Pick<T extends string>({ name, value, options, choose }: PickProps<T>) {
+export function SelectField<T extends string>({ name, value, options, choose }: SelectFieldProps<T>) {
   return (
     <label className="field">
       <span>{name}</span>
@@ -63,37 +63,37 @@ export function Pick<T extends string>({ name, value, options, choose }: PickPro
 }
 
 /** The valid range of a value, as configFields and actionTable give it. */
-type Rule = Parameters<typeof accepts>[0];
+type ValueRule = Parameters<typeof accepts>[0];
 
 /**
  * Returns the factor from a typed number to the engine's unit. Users type times in milliseconds and fractions
  * in percent.
  */
-const unitOf = (rule: Rule): number =>
+const unitFactor = (rule: ValueRule): number =>
   rule.kind === 'fraction' ? 1 / 100 : rule.kind === 'integer' && rule.unit ? 1000 : 1;
 
 /** Parses typed text into a value in the engine's unit. Null if the rule does not allow it. */
-export function valueIn(rule: Rule, text: string): number | null {
-  const typed = typedNumber(text) * unitOf(rule);
+export function parseFieldValue(rule: ValueRule, text: string): number | null {
+  const typed = parseTypedNumber(text) * unitFactor(rule);
   const value = rule.kind === 'integer' && rule.unit ? Math.round(typed) : typed;
   return accepts(rule, value) ? value : null;
 }
 
 /** Formats a value of the engine in the unit in which users type it. */
-export const typedAs = (rule: Rule, value: number): string =>
-  String(Number((value / unitOf(rule)).toPrecision(12)));
+export const formatFieldValue = (rule: ValueRule, value: number): string =>
+  String(Number((value / unitFactor(rule)).toPrecision(12)));
 
 interface NumberProps {
   readonly name: string;
   readonly value: string;
-  readonly rule: Rule;
+  readonly rule: ValueRule;
   readonly texts: Pick<NetworkTexts, 'range'>;
   readonly choose: (value: string) => void;
 }
 
 export function NumberField({ name, value, rule, texts, choose }: NumberProps) {
   const id = useId();
-  const isInvalid = valueIn(rule, value) === null;
+  const isInvalid = parseFieldValue(rule, value) === null;
   const [min, max] = rule.kind === 'integer' ? [rule.min, rule.max] : [0, 1];
   return (
     <label className="field">
@@ -107,21 +107,21 @@ export function NumberField({ name, value, rule, texts, choose }: NumberProps) {
       />
       {isInvalid && (
         <span id={id} className="refused">
-          {texts.range(typedAs(rule, min), typedAs(rule, max))}
+          {texts.range(formatFieldValue(rule, min), formatFieldValue(rule, max))}
         </span>
       )}
     </label>
   );
 }
 
-interface CheckProps {
+interface CheckboxFieldProps {
   readonly name: string;
   readonly label?: string;
   readonly checked: boolean;
   readonly toggle: () => void;
 }
 
-export function Check({ name, label, checked, toggle }: CheckProps) {
+export function CheckboxField({ name, label, checked, toggle }: CheckboxFieldProps) {
   return (
     <label className="check">
       <input type="checkbox" checked={checked} aria-label={label} onChange={toggle} />
@@ -130,5 +130,5 @@ export function Check({ name, label, checked, toggle }: CheckProps) {
   );
 }
 
-export const toggled = <T,>(list: readonly T[], value: T): readonly T[] =>
+export const toggleInList = <T,>(list: readonly T[], value: T): readonly T[] =>
   list.includes(value) ? list.filter((each) => each !== value) : [...list, value];

@@ -4,27 +4,27 @@ import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import { presetNamed } from '../../../runs/share/presets';
 import { topics } from '../../../runs/share/topics';
-import { beside, controls, homeOf, useLive, useStore } from '../../store';
-import { useStepScene } from '../../store/stepScene';
+import { beside, controls, defaultPanelOf, useLive, useStore } from '../../store';
+import { useLessonStepDisplay } from '../../store/stepScene';
 import { useDialogs } from '../../ui/dialogs';
-import { part } from '../../ui/part';
+import { lazyComponent } from '../../ui/part';
 import { RunStoresContext } from '../../ui/runStores';
 import { RunVersion } from '../../ui/RunVersion';
-import { useIsOver } from '../../ui/served';
+import { useIsServedRunOver } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { toggleAddMenu } from '../../store/menu';
 import { KeyField } from '../key/KeyField';
-import { ViewList } from '../sequence';
+import { ViewSelect } from '../sequence';
 import { Counters } from '../story/Counters';
 import { NextButton } from './NextButton';
 
-const BackToLesson = part(() => import('../learn').then((parts) => parts.BackToLesson), null);
+const BackToLesson = lazyComponent(() => import('../learn').then((parts) => parts.BackToLesson), null);
 
 /**
  * Shows the question of the scenario's topic until the first press, because several scenarios begin with the
  * same picture.
  */
-function Topic() {
+function TopicQuestion() {
   const words = useWords();
   const preset = useStore(({ run }) => run?.preset);
   const from = presetNamed(preset ?? '')?.from ?? 0;
@@ -33,13 +33,13 @@ function Topic() {
   return isAtStart && topic && <b className="present-topic">{words.topics.questions[topic.name]}</b>;
 }
 
-function Totals() {
+function CounterRow() {
   const comparing = useStore((state) => state.comparing);
-  const isHidden = useStepScene((step) => step.isStoryHidden || step.isAsking);
+  const isHidden = useLessonStepDisplay((step) => step.isStoryHidden || step.isAsking);
   if (isHidden) return null;
   return (
     <div className="present-totals" data-comparing={comparing}>
-      {!comparing && <Topic />}
+      {!comparing && <TopicQuestion />}
       <Counters max={comparing ? 2 : 4} />
       {comparing ? (
         <RunStoresContext value={beside}>
@@ -52,7 +52,7 @@ function Totals() {
   );
 }
 
-function OtherRuns() {
+function TopicsButton() {
   const { presentBar } = useWords().labels.page;
   const { open } = useDialogs();
   const isOfLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
@@ -84,10 +84,12 @@ function useKeyField() {
   return [isTyping, setTyping] as const;
 }
 
-export function Bar() {
+export function PresentBar() {
   const { labels, gestures } = useWords();
-  const isOver = useIsOver();
-  const mayAct = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && !verdict && !isOver);
+  const isOver = useIsServedRunOver();
+  const mayAct = useStore(
+    ({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict && !isOver,
+  );
   const [isTyping, setTyping] = useKeyField();
   const keyButton = useRef<HTMLButtonElement>(null);
   const closeField = ({ key }: KeyboardEvent): void => {
@@ -98,7 +100,7 @@ export function Bar() {
   return (
     <>
       <div className="present-tools">
-        <OtherRuns />
+        <TopicsButton />
         {mayAct && (
           <>
             <button
@@ -120,7 +122,7 @@ export function Bar() {
             >
               +
             </button>
-            <ViewList />
+            <ViewSelect />
           </>
         )}
       </div>
@@ -135,7 +137,7 @@ export function Bar() {
           <KeyField layout={null} />
         </div>
       ) : (
-        <Totals />
+        <CounterRow />
       )}
       <NextButton mayAct={mayAct} />
     </>

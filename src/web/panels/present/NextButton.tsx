@@ -1,15 +1,15 @@
 // The large button of a slide, which a clicker presses with Page Down. Each press plays one beat, and the last one opens the next topic.
 import { useLayoutEffect } from 'react';
 import { topicAfter } from '../../../runs/share/topics';
-import { isGrave } from '../../../story/offers/offer';
+import { isDestructiveOffer } from '../../../story/offers/offer';
 import { offerText } from '../../../story/offers/offerText';
 import { useStore } from '../../store';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
-import { turnBack, turnTo } from './turning';
+import { goBackOneStep, openNextTopic } from './turning';
 import { useClickerPress } from './useClickerPress';
-import { usePress } from './usePress';
+import { usePressHandler } from './usePress';
 
 /** A clicker cannot move the focus, so its keys work in fields and menus, too. Only a dialog keeps them, to scroll. */
 function useClicker(forward: () => void, back: () => void): void {
@@ -34,15 +34,15 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const isServed = useIsServed();
   const next = useClickerPress({ mayAct, mayEnd: mayAct && !isServed });
   const topic = topicAfter(useStore(({ run }) => run?.preset ?? null));
-  const playBeat = usePress(isServed);
-  const press = (): void => (next === 'end' ? turnTo(topic.scenario) : playBeat(next));
-  useClicker(press, turnBack);
+  const playBeat = usePressHandler(isServed);
+  const press = (): void => (next === 'end' ? openNextTopic(topic.scenario) : playBeat(next));
+  useClicker(press, goBackOneStep);
   const look =
     next === 'continue'
       ? 'present-skip quiet'
       : next === 'end'
         ? 'present-topic primary'
-        : `present-next primary${isGrave(next) ? ' danger' : ''}`;
+        : `present-next primary${isDestructiveOffer(next) ? ' danger' : ''}`;
   return (
     <button type="button" className={`present-press ${look}`} aria-keyshortcuts="PageDown" onClick={press}>
       {next === 'continue' ? (

@@ -2,9 +2,9 @@
 // (blank the screen), P and Escape (leave).
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
-import { isFree } from '../../ui/keys';
+import { isShortcutAllowed } from '../../ui/keys';
 import { useWords } from '../../ui/words';
-import { Bar } from './Bar';
+import { PresentBar } from './Bar';
 
 export function Present() {
   const { labels } = useWords();
@@ -15,11 +15,11 @@ export function Present() {
     if (!on) return;
     const presses: Readonly<Record<string, () => void>> = {
       b: () => setBlank((before) => !before),
-      p: () => controls.present(false),
-      Escape: () => controls.present(false),
+      p: () => controls.setPresenting(false),
+      Escape: () => controls.setPresenting(false),
     };
     const onKey = (event: KeyboardEvent) => {
-      if (!isFree(event)) return;
+      if (!isShortcutAllowed(event)) return;
       // Escape closes the key field first.
       if (event.key === 'Escape' && document.activeElement?.closest('.present-key')) return;
       const press = presses[event.key];
@@ -33,12 +33,12 @@ export function Present() {
   if (!on) return null;
   return (
     <>
-      <Bar />
+      <PresentBar />
       <button
         type="button"
         className="quiet present-end"
         aria-label={labels.page.close}
-        onClick={() => controls.present(false)}
+        onClick={() => controls.setPresenting(false)}
       >
         ✕
       </button>

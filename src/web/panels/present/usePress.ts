@@ -3,13 +3,13 @@ import { useRef } from 'react';
 import type { Offer } from '../../../story/offers/offer';
 import { controls, frames, useStore } from '../../store';
 import type { State } from '../../store';
-import { takeStep } from '../act/carryOut';
+import { performAndFocus } from '../act/carryOut';
 
 /**
  * Returns the press handler. It takes the offered action, if there is one, and plays to the next turning
  * point. If `isServed` (the run comes from `hashslot serve`), it keeps playing after an action.
  */
-export function usePress(isServed = false): (next: Offer | 'continue') => void {
+export function usePressHandler(isServed = false): (next: Offer | 'continue') => void {
   // The branches at the last press. A quick second press must not repeat an action that the worker has not
   // yet reported.
   const pressedAt = useRef<State['branches'] | null>(null);
@@ -19,7 +19,7 @@ export function usePress(isServed = false): (next: Offer | 'continue') => void {
     pressedAt.current = isDue ? branches : null;
     controls.select(null);
     if (isDue && frames.current()?.at === 0) controls.seek(1000); // Page Up needs an instant before the action
-    takeStep(isDue ? next.actions : []);
+    performAndFocus(isDue ? next.actions : []);
     if (isServed && isDue) controls.play();
     else controls.skip();
   };

@@ -1,18 +1,18 @@
 // Shows the prerendered picture from the HTML until the engine has drawn the same scene, then fades it out.
 // If its Kill button was pressed before the engine loaded, that kill is carried out here.
 import { useEffect } from 'react';
-import { firstScreen } from '../../firstScreen/take';
+import { prerenderedScene } from '../../firstScreen/take';
 import { controls, useStore } from '../../store';
 import { useIsFirstRun } from '../../store/firstRun';
 import { focusStage } from '../../ui/focus';
 import { useIsKillPending } from '../../ui/earlyKill';
 
-function adopt(place: HTMLElement | null): void {
-  const stage = firstScreen()?.stage;
+function appendPrerenderedStage(place: HTMLElement | null): void {
+  const stage = prerenderedScene()?.stage;
   if (stage) place?.append(stage);
 }
 
-function fadeOut({ stage, button }: NonNullable<ReturnType<typeof firstScreen>>): void {
+function fadeOut({ stage, button }: NonNullable<ReturnType<typeof prerenderedScene>>): void {
   if (button.hasAttribute('aria-busy') || button === document.activeElement) focusStage(button.value);
   button.remove();
   const live = stage.closest('.stage-frame')?.querySelector('.stage');
@@ -37,16 +37,16 @@ function fadeOut({ stage, button }: NonNullable<ReturnType<typeof firstScreen>>)
   stage.animate({ opacity: 0 }, 150).onfinish = () => stage.remove();
 }
 
-export function FirstPicture({ isLive }: { readonly isLive: boolean }) {
+export function PrerenderedPicture({ isLive }: { readonly isLive: boolean }) {
   const isFirstRun = useIsFirstRun();
   const isPending = useIsKillPending();
   const hasNodes = useStore(({ nodes }) => nodes.length > 0);
   useEffect(() => {
-    if (isPending && hasNodes) controls.kill(firstScreen()?.button.value ?? '');
+    if (isPending && hasNodes) controls.kill(prerenderedScene()?.button.value ?? '');
   }, [isPending, hasNodes]);
   useEffect(() => {
-    const first = firstScreen();
+    const first = prerenderedScene();
     if (first && isFirstRun && isLive && !isPending) fadeOut(first);
   }, [isFirstRun, isLive, isPending]);
-  return isFirstRun && <div ref={adopt} />;
+  return isFirstRun && <div ref={appendPrerenderedStage} />;
 }

@@ -6,7 +6,7 @@ import { Notice } from '../../ui/Notice';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
-export function OutputLimit() {
+export function OutputLimitNotice() {
   const { transcript } = useWords().share;
   const config = useRunState(({ run }) => run?.config);
   const number = useRunState(({ run }) => run?.number);

@@ -3,31 +3,31 @@ import { closeMenu, useMenu } from '../../store/menu';
 import { useCallback, useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { QueryProblem, StageViewName } from '../../../runs/share/query';
-import { cornerBox, freeCorner, hasCorner } from '../../../scene/diagram/corner';
+import { keyFieldBox, maxKeyFieldWidth, hasKeyFieldCorner } from '../../../scene/diagram/corner';
 import type { Layout } from '../../../scene/diagram/layout';
-import type { Places } from '../../../scene/diagram/spot';
+import type { PlacementLayout } from '../../../scene/diagram/spot';
 import { Sentence } from '../story/Sentence';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { AllowedActions } from '../act/AllowedActions';
-import { Growing } from '../gestures/Growing';
-import { Progress } from '../gestures/Progress';
+import { StageEditControls } from '../gestures/Growing';
+import { MoveProgress } from '../gestures/Progress';
 import { ShareNotices } from '../share/ShareNotices';
-import { NodeActions, Prompt } from '../act/NodeActions';
-import { Notices, Problem } from '../../ui/Trouble';
+import { NodeActions, SuggestedActionButton } from '../act/NodeActions';
+import { UrlProblemNotices, ErrorBanner } from '../../ui/Trouble';
 import { useIsKillPending } from '../../ui/earlyKill';
-import { FirstPicture } from './FirstPicture';
-import { OutputLimit } from './OutputLimit';
+import { PrerenderedPicture } from './FirstPicture';
+import { OutputLimitNotice } from './OutputLimit';
 import { Stage } from './Stage';
-import { TourDoor } from './TourDoor';
-import { Unsimulated } from './Unsimulated';
-import { ErrorBoundary, part } from '../../ui/part';
+import { TourLink } from './TourDoor';
+import { UnsimulatedNotice } from './Unsimulated';
+import { ErrorBoundary, lazyComponent } from '../../ui/part';
 import { Sequence, ViewSwitch } from '../sequence';
-import { beside, homeOf, useStore } from '../../store';
-import { useStepScene } from '../../store/stepScene';
+import { beside, defaultPanelOf, useStore } from '../../store';
+import { useLessonStepDisplay } from '../../store/stepScene';
 import { usualView, viewBeside } from '../../store/views';
 import { KeyField } from '../key/KeyField';
 
-const Eyes = part(() => import('../details').then((parts) => parts.Eyes), null);
+const Eyes = lazyComponent(() => import('../details').then((parts) => parts.BeliefsBanner), null);
 
 interface Props {
   /** Invalid values in the address, which count as not given. */
@@ -53,7 +53,7 @@ interface Props {
 const pageNotices = (
   <>
     <ShareNotices />
-    <OutputLimit />
+    <OutputLimitNotice />
   </>
 );
 
@@ -64,7 +64,7 @@ function useView({ view, looks = true }: Props): ReactNode {
   const isChosen = useStore(
     (state) => state.view === 'sequence' && state.verdict === null && state.as === null,
   );
-  const isStoryHidden = useStepScene((step) => step.isStoryHidden);
+  const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
   return view ?? (isChosen && looks && !isStoryHidden ? <Sequence looks /> : null);
 }
 
@@ -87,11 +87,13 @@ function useHasControls(view: StageViewName, isBeside: boolean, acts: Props['act
 
 /** Lessons, figures and a pasted cluster's verdict have only the menus of nodes. */
 function useHasMenus({ acts = true, looks = true }: Props): boolean {
-  const isFree = useStore(({ opened, verdict }) => homeOf(opened?.world) === 'story' && verdict === null);
+  const isFree = useStore(
+    ({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && verdict === null,
+  );
   return isFree && looks && acts === true;
 }
 
-const TargetMenu = part(() => import('../menus/TargetMenu').then((parts) => parts.TargetMenu), null);
+const TargetMenu = lazyComponent(() => import('../menus/TargetMenu').then((parts) => parts.TargetMenu), null);
 
 /** Another run or view has other things. */
 function Menus() {
@@ -107,7 +109,7 @@ function usePressed() {
   // A case has no menus. A press during it must not open one when it is solved.
   const onPress = useCallback(
     (name: string | null) =>
-      press((old) => (old === name || useStepScene.getState().isStoryHidden ? null : name)),
+      press((old) => (old === name || useLessonStepDisplay.getState().isStoryHidden ? null : name)),
     [],
   );
   return { pressed, close, onPress };
@@ -123,10 +125,15 @@ function useFirstWidth() {
 }
 
 /** The layout, with the field and its reply among what the red button should leave in sight. */
-function withField(layout: Layout & Pick<Places, 'shown'>, reply: number): Layout & Pick<Places, 'shown'> {
-  if (!hasCorner(layout)) return layout;
+function withField(
+  layout: Layout & Pick<PlacementLayout, 'shown'>,
+  reply: number,
+): Layout & Pick<PlacementLayout, 'shown'> {
+  if (!hasKeyFieldCorner(layout)) return layout;
   const isRow = layout.hasFooter && reply > 0; // the reply stands beside the field
-  const box = isRow ? cornerBox(layout, layout.width) : cornerBox(layout, freeCorner(layout), reply);
+  const box = isRow
+    ? keyFieldBox(layout, layout.width)
+    : keyFieldBox(layout, maxKeyFieldWidth(layout), reply);
   return { ...layout, shown: [...(layout.shown ?? []), { node: null, box }] };
 }
 
@@ -134,7 +141,7 @@ export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
   const view = useView(props);
   const shown = useStageView(props);
-  const { isStoryHidden } = useStepScene();
+  const { isStoryHidden } = useLessonStepDisplay();
   const acts = view || isStoryHidden ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
   const { firstWidth, measure } = useFirstWidth();
@@ -156,7 +163,7 @@ export function Scene(props: Props) {
       className="scene"
       data-verdict={isJudged}
       data-field={hasField}
-      data-narrow={view !== null || !hasCorner(layout ?? { width: firstWidth })}
+      data-narrow={view !== null || !hasKeyFieldCorner(layout ?? { width: firstWidth })}
     >
       {name}
       <ErrorBoundary>
@@ -164,29 +171,29 @@ export function Scene(props: Props) {
       </ErrorBoundary>
       {/* There from the start, so that a screen reader announces what is added. */}
       <div className="trouble" role="status">
-        <Notices fallen={fallen} />
+        <UrlProblemNotices fallen={fallen} />
         {notices ?? pageNotices}
-        <Problem />
-        <Unsimulated />
+        <ErrorBanner />
+        <UnsimulatedNotice />
       </div>
       <div className="stage-frame" data-eyes={isSeen} tabIndex={-1}>
         {isSeen && <Eyes />}
         <ErrorBoundary>{view ?? (!isKillPending && <Stage {...stage} />)}</ErrorBoundary>
-        {!isBeside && <FirstPicture isLive={layout !== null || Boolean(view)} />}
+        {!isBeside && <PrerenderedPicture isLive={layout !== null || Boolean(view)} />}
         {acts === true && !isSeen && places && (
           <NodeActions layout={places} hasStory={looks} pressed={pressed} close={close} />
         )}
-        {!isSeen && !isJudged && layout && <Growing {...{ layout, acts, hasMenus }} />}
+        {!isSeen && !isJudged && layout && <StageEditControls {...{ layout, acts, hasMenus }} />}
         {hasMenus && <Menus />}
-        {view && looks && props.acts === undefined && <Prompt layout={null} hasStory />}
+        {view && looks && props.acts === undefined && <SuggestedActionButton layout={null} hasStory />}
         {typeof acts === 'object' && layout && (
           <AllowedActions layout={layout} lines={acts} pressed={pressed} />
         )}
       </div>
-      {(acts === true || (isBeside && !view)) && !isJudged && layout && <Progress layout={layout} />}
+      {(acts === true || (isBeside && !view)) && !isJudged && layout && <MoveProgress layout={layout} />}
       {hasField && looks && !isSeen && !isStoryHidden && <ViewSwitch />}
       {hasField && <KeyField layout={view ? null : layout} hasTerminal={looks} onReply={setReply} />}
-      {hasField && <TourDoor />}
+      {hasField && <TourLink />}
     </div>
   );
 }

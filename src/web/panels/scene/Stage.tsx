@@ -1,39 +1,39 @@
 // The stage: gives the diagram its place and passes every frame to it, past React. The view decides what it draws.
-import { stageMenus, withoutRemoved } from './stageMenus';
+import { stageMenus, withoutRemovedServers } from './stageMenus';
 import { closeMenu } from '../../store/menu';
 import { useEffect, useMemo, useRef, useState } from 'react';
 import type { Catalogue, StageTexts } from '../../../i18n';
 import { controls, front } from '../../store';
-import type { Latest, RunStores, State } from '../../store';
-import { useDirection } from '../../store/direction';
+import type { LatestFrame, RunStores, State } from '../../store';
+import { useAuthorOptions } from '../../store/direction';
 import { promptBox } from '../../store/promptBox';
-import { ringBeside, rings, setRing } from '../../store/rings';
+import { otherRingRadius, ringSizes, setRingSize } from '../../store/rings';
 import { stageInputOf } from '../../store/stageInput';
-import { subjectIn, subjects } from '../story/subjects';
-import { wantData } from '../../store/wanted';
-import { useLater } from '../../ui/part';
+import { getHeadlineSubject, subjects } from '../story/subjects';
+import { requestViewData } from '../../store/wanted';
+import { useLazyImport } from '../../ui/part';
 import type { StageView } from '../../../scene/stage/view';
 import { createDiagram } from '../../view/diagram';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/stage';
 import { useRunState, useRunStores } from '../../ui/runStores';
-import { isSlide, onSlideChange } from '../../ui/slide';
+import { isSlideMode, onSlideModeChange } from '../../ui/slide';
 import { useWords } from '../../ui/words';
-import { lookAt } from '../../store/lookAt';
+import { pauseAtMessage } from '../../store/lookAt';
 import { withoutDiagnosis } from '../../../scene/diagram/withoutDiagnosis';
-import { useStepScene } from '../../store/stepScene';
+import { useLessonStepDisplay } from '../../store/stepScene';
 import { stageKeyOf } from '../../../scene/diagram/stageKey';
 import { isRingLayout, ring } from '../../../scene/ring';
 import type { StageViewName } from '../../../runs/share/query';
 
-const calmer = matchMedia('(prefers-reduced-motion: reduce)');
+const reducedMotionQuery = matchMedia('(prefers-reduced-motion: reduce)');
 
-export const isReduced = (motion: State['settings']['motion']): boolean =>
-  motion === 'reduced' || (motion === 'auto' && calmer.matches);
+export const isMotionReduced = (motion: State['settings']['motion']): boolean =>
+  motion === 'reduced' || (motion === 'auto' && reducedMotionQuery.matches);
 
-function inputFrom(
+function buildStageInput(
   stores: RunStores,
-  latest: Latest,
+  latest: LatestFrame,
   words: Catalogue,
   texts: StageTexts,
   generation: number,
@@ -42,15 +42,17 @@ function inputFrom(
   const usual = stageInputOf(now, latest, {
     texts,
     generation,
-    reducedMotion: isReduced(now.settings.motion),
+    reducedMotion: isMotionReduced(now.settings.motion),
   });
-  const input: StageInput = isSlide() ? { ...usual, settings: { ...usual.settings, theme: 'slide' } } : usual;
+  const input: StageInput = isSlideMode()
+    ? { ...usual, settings: { ...usual.settings, theme: 'slide' } }
+    : usual;
   if (now.verdict) return { ...input, whatIf: now.verdict(words).whatIf };
   const key = stageKeyOf(now.as === null ? now.keyView : null, words);
-  const largestRing = ringBeside(stores, input.deployment);
-  const { only, isBare, hasMesh, showsModulo } = useDirection.getState();
+  const largestRing = otherRingRadius(stores, input.deployment);
+  const { only, isBare, hasMesh, showsModulo } = useAuthorOptions.getState();
   const covered = stores === front ? promptBox.getState() : null;
-  const hidesConditions = useStepScene.getState().isStoryHidden;
+  const hidesConditions = useLessonStepDisplay.getState().isStoryHidden;
   return {
     ...input,
     key,
@@ -61,12 +63,20 @@ function inputFrom(
     largestRing,
     covered,
     hidesConditions,
-    subject: subjectIn(stores),
+    subject: getHeadlineSubject(stores),
   };
 }
 
 /** What changes the picture without a new frame. */
-const choices = ['selection', 'highlight', 'belief', 'disputed', 'verdict', 'draftKeys', 'settings'] as const;
+const redrawKeys = [
+  'selection',
+  'highlight',
+  'belief',
+  'disputed',
+  'verdict',
+  'draftKeys',
+  'settings',
+] as const;
 
 interface Props {
   readonly looks: boolean;
@@ -79,7 +89,7 @@ interface Props {
 }
 
 /** Between two runs it stays as it was, so that the picture does. */
-function useIsSlotted(): boolean {
+function useHasSlots(): boolean {
   const deployment = useRunState(({ run }) => run?.config.deployment);
   const [last, setLast] = useState(deployment ?? 'cluster');
   if (deployment && deployment !== last) setLast(deployment);
@@ -87,14 +97,18 @@ function useIsSlotted(): boolean {
 }
 
 /** A bare figure goes from one picture to the next, without the instants on the way. */
-const isOnItsWay = ({ state }: RunStores): boolean =>
-  useDirection.getState().isBare && state.getState().isJumping;
+const isSkippingFrames = ({ state }: RunStores): boolean =>
+  useAuthorOptions.getState().isBare && state.getState().isJumping;
 
 /** Calls `update` whenever the picture may have changed. Returns the function that ends this. */
-function follow(stores: RunStores, update: (latest: Latest, generation: number) => void): () => void {
+function subscribeToPicture(
+  stores: RunStores,
+  update: (latest: LatestFrame, generation: number) => void,
+): () => void {
   const { frames, state } = stores;
   let generation = 0;
-  const draw = (latest: Latest | null) => latest && !isOnItsWay(stores) && update(latest, generation);
+  const draw = (latest: LatestFrame | null) =>
+    latest && !isSkippingFrames(stores) && update(latest, generation);
   const drawAgain = () => draw(frames.current());
   const stops = [
     frames.subscribe((latest) => {
@@ -103,16 +117,16 @@ function follow(stores: RunStores, update: (latest: Latest, generation: number) 
     }),
     state.subscribe((now, before) => {
       if (now.as !== before.as) generation++; // moving messages belong to another process's view
-      if (choices.some((choice) => now[choice] !== before[choice])) drawAgain();
+      if (redrawKeys.some((choice) => now[choice] !== before[choice])) drawAgain();
     }),
-    rings.subscribe((now, before) => {
+    ringSizes.subscribe((now, before) => {
       if (now.get(stores) === before.get(stores)) drawAgain(); // the other world's has changed
     }),
-    useDirection.subscribe((now, before) => {
+    useAuthorOptions.subscribe((now, before) => {
       if ((['only', 'isBare', 'hasMesh', 'showsModulo'] as const).some((name) => now[name] !== before[name]))
         drawAgain();
     }),
-    onSlideChange(drawAgain),
+    onSlideModeChange(drawAgain),
     promptBox.subscribe(drawAgain),
     subjects.subscribe(drawAgain),
   ];
@@ -120,19 +134,26 @@ function follow(stores: RunStores, update: (latest: Latest, generation: number) 
 }
 
 /** Closes the menu first, since closing it afterwards would clear the selection. */
-const selectMessage: typeof lookAt = (message) => {
+const selectMessage: typeof pauseAtMessage = (message) => {
   closeMenu();
-  lookAt(message);
+  pauseAtMessage(message);
 };
 
-function Drawn({ view, looks, hasField, hasMenus, onLayout, onPress }: Props & { readonly view: StageView }) {
+function DiagramHost({
+  view,
+  looks,
+  hasField,
+  hasMenus,
+  onLayout,
+  onPress,
+}: Props & { readonly view: StageView }) {
   const field = useRef(hasField);
   useEffect(() => void (field.current = hasField));
   const words = useWords();
   const stores = useRunStores();
-  const slotted = useIsSlotted();
+  const slotted = useHasSlots();
   const all = slotted ? words.stage : words.slotless.stage;
-  const isStoryHidden = useStepScene((step) => step.isStoryHidden);
+  const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
   const texts = useMemo(() => (isStoryHidden ? withoutDiagnosis(all) : all), [all, isStoryHidden]);
   const place = useRef<HTMLDivElement>(null);
   useEffect(() => {
@@ -144,21 +165,21 @@ function Drawn({ view, looks, hasField, hasMenus, onLayout, onPress }: Props & {
         controls.select(name);
         onPress(name);
       },
-      onWanted: (wanted) => wantData(stores, wanted),
+      onWanted: (wanted) => requestViewData(stores, wanted),
       onLayout(layout, { deployment }) {
         onLayout(layout);
-        if (isRingLayout(layout)) setRing(stores, { ring: layout.fullRadius, deployment });
+        if (isRingLayout(layout)) setRingSize(stores, { ring: layout.fullRadius, deployment });
       },
       ...(looks && { onMessage: selectMessage }),
       ...(hasMenus && { menus: stageMenus(words, () => onPress(null)) }),
     });
-    const stop = follow(stores, (latest, generation) => {
-      const input = { ...inputFrom(stores, latest, words, texts, generation), hasField: field.current };
-      diagram.update(looks ? withoutRemoved(input) : input);
+    const stop = subscribeToPicture(stores, (latest, generation) => {
+      const input = { ...buildStageInput(stores, latest, words, texts, generation), hasField: field.current };
+      diagram.update(looks ? withoutRemovedServers(input) : input);
     });
     return () => {
       stop();
-      setRing(stores, null);
+      setRingSize(stores, null);
       diagram.destroy();
     };
   }, [view, words, texts, stores, looks, hasMenus, onLayout, onPress]);
@@ -169,12 +190,12 @@ let views: Readonly<Record<StageViewName, StageView>> | null = null;
 const loadViews = () => import('../../../scene/views').then(({ stageViews }) => (views = stageViews));
 
 /** The other views are loaded when one is first shown. While they cannot be, the ring stands in. */
-function Loaded(props: Props) {
+function LazyViewHost(props: Props) {
   const stores = useRunStores();
-  const { value, isMissing } = useLater(loadViews, views);
-  useEffect(() => () => wantData(stores, null), [stores]);
-  return value || isMissing ? <Drawn {...props} view={value?.[props.name] ?? ring} /> : null;
+  const { value, isMissing } = useLazyImport(loadViews, views);
+  useEffect(() => () => requestViewData(stores, null), [stores]);
+  return value || isMissing ? <DiagramHost {...props} view={value?.[props.name] ?? ring} /> : null;
 }
 
 export const Stage = (props: Props) =>
-  props.name === ring.name ? <Drawn {...props} view={ring} /> : <Loaded {...props} />;
+  props.name === ring.name ? <DiagramHost {...props} view={ring} /> : <LazyViewHost {...props} />;

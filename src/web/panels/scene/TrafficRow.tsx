@@ -3,12 +3,12 @@
 import type { Config } from '../../../engine/config';
 import { isAboutLoad } from '../../../runs/share/traffic';
 import { useStore } from '../../store';
-import { part } from '../../ui/part';
-import type { TrafficProps } from '../traffic/TrafficSlider';
+import { lazyComponent } from '../../ui/part';
+import type { TrafficSliderProps } from '../traffic/TrafficSlider';
 
-const Slider = part(() => import('../traffic/TrafficSlider').then((parts) => parts.TrafficSlider));
+const Slider = lazyComponent(() => import('../traffic/TrafficSlider').then((parts) => parts.TrafficSlider));
 
-interface Props extends TrafficProps {
+interface Props extends TrafficSliderProps {
   /**
    * Forces the row on or off, for an author's figure. If null or absent, it is shown when the run is about
    * load.

@@ -4,7 +4,7 @@ import { Notice } from '../../ui/Notice';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
-export function Unsimulated() {
+export function UnsimulatedNotice() {
   const words = useWords();
   const say = useRunState(({ unsimulated }) => unsimulated);
   return say && <Notice text={say(words)} onClose={() => useStore.setState({ unsimulated: null })} />;

@@ -6,8 +6,8 @@ import { isRetired, isServer } from '../../../story/state/servers';
 import type { StageInput } from '../../../scene/diagram/stage';
 import type { HitTarget } from '../../../scene/diagram/targets';
 import { keyText } from '../../../story/key/text';
-import type { Target } from '../../../story/state/targets';
-import { controls, panelOf, useStore } from '../../store';
+import type { MenuTarget } from '../../../story/state/targets';
+import { controls, openPanelOf, useStore } from '../../store';
 import { closeMenu, openMenu, useMenu } from '../../store/menu';
 
 /**
@@ -17,30 +17,31 @@ import { closeMenu, openMenu, useMenu } from '../../store/menu';
  */
 export const stageMenus = ({ menus }: Catalogue, closeNodeMenu: () => void) => ({
   titleOf: ({ kind, name }: HitTarget): string => menus.titles[kind](kind === 'key' ? keyText(name) : name),
-  open(target: Target, at: Point, selection: string | null): void {
+  open(target: MenuTarget, at: Point, selection: string | null): void {
     const state = useStore.getState();
     const isEnding = target.kind === 'world' && (useMenu.getState() !== null || state.selection !== null);
     closeNodeMenu();
-    if (isEnding || selection !== null || panelOf(state.settings) !== 'details') controls.select(selection);
+    if (isEnding || selection !== null || openPanelOf(state.settings) !== 'details')
+      controls.select(selection);
     if (isEnding) closeMenu();
     else openMenu(target, at);
   },
 });
 
-const remaining = new WeakMap<StageInput['nodes'], StageInput['nodes']>();
+const filteredNodesCache = new WeakMap<StageInput['nodes'], StageInput['nodes']>();
 
 /**
  * Returns the stage's input without the servers that were removed. The filtered array is cached, so that
  * unchanged nodes cause no new layout.
  */
-export function withoutRemoved(input: StageInput): StageInput {
+export function withoutRemovedServers(input: StageInput): StageInput {
   const { nodes, deployment } = input;
-  if (!remaining.has(nodes)) {
+  if (!filteredNodesCache.has(nodes)) {
     const world = { servers: nodes.filter(isServer), deployment };
-    remaining.set(
+    filteredNodesCache.set(
       nodes,
       nodes.filter((node) => !isServer(node) || !isRetired(node, world)),
     );
   }
-  return { ...input, nodes: remaining.get(nodes) ?? nodes };
+  return { ...input, nodes: filteredNodesCache.get(nodes) ?? nodes };
 }

@@ -2,16 +2,16 @@
 // message.
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { linkName, messageName } from '../../../story/state/picked';
-import { shardsOf } from '../../../scene/sequence/drawSequence';
-import type { Arrow } from '../../../scene/sequence/rows';
-import type { Excerpt } from '../../../scene/sequence/sequence';
+import { shardEntriesOf } from '../../../scene/sequence/drawSequence';
+import type { ArrowRow } from '../../../scene/sequence/rows';
+import type { SequenceExcerpt } from '../../../scene/sequence/sequence';
 import { targetOfSelection } from '../../../story/state/targets';
 import { openMenu } from '../../store/menu';
-import { controls, homeOf, useStore } from '../../store';
+import { controls, defaultPanelOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
-import { setDrawer } from '../../store/drawer';
+import { setDrawerOpen } from '../../store/drawer';
 import { useRunState, useRunStores } from '../../ui/runStores';
-import { useIsSlide } from '../../ui/slide';
+import { useIsSlideMode } from '../../ui/slide';
 import { useWords } from '../../ui/words';
 import { createSequenceDiagram } from '../../view/sequence';
 import { useSequence } from './useSequence';
@@ -20,7 +20,10 @@ import { useSequence } from './useSequence';
  * Returns an instant at which the arrow's message is in flight, and the name by which to select it. For a
  * message held back by a cut, the name is that of its link.
  */
-function placeOf({ messages: [{ from, to, at, arrived, dueAt }] }: Arrow): { at: number; name: string } {
+function locateMessage({ messages: [{ from, to, at, arrived, dueAt }] }: ArrowRow): {
+  at: number;
+  name: string;
+} {
   const arrivesAt = arrived?.at ?? dueAt;
   if (arrivesAt === null) return { at, name: linkName(from, to) };
   const name = messageName({ from, to, arrivesAt }, arrived?.rank);
@@ -31,7 +34,7 @@ function placeOf({ messages: [{ from, to, at, arrived, dueAt }] }: Arrow): { at:
  * Calls `leave` once the run has reached `at` and then moves on, or when the run changes. Returns the
  * unsubscribe function.
  */
-function onLeaving({ frames, state }: RunStores, at: number, leave: () => void): () => void {
+function onLeaveInstant({ frames, state }: RunStores, at: number, leave: () => void): () => void {
   let isThere = false;
   const stopFrames = frames.subscribe((latest) => {
     if (isThere && (latest.at !== at || latest.playing)) leave();
@@ -51,45 +54,46 @@ function onLeaving({ frames, state }: RunStores, at: number, leave: () => void):
  * Handles a click on a lane's header: opens that node's menu. In a lesson it opens Details instead, and in a
  * presented lesson nothing.
  */
-function pressHead(name: string, head: Element): void {
+function onLaneHeaderClick(name: string, head: Element): void {
   const { opened, presenting } = useStore.getState();
   const frame = head.closest('.stage-frame')?.getBoundingClientRect();
-  if (frame && homeOf(opened?.world) === 'story' && !head.closest('.other-pane')) {
+  if (frame && defaultPanelOf(opened?.world) === 'story' && !head.closest('.other-pane')) {
     const { left, bottom } = head.getBoundingClientRect();
     const at = { x: left - frame.left, y: bottom - frame.top };
     return openMenu(targetOfSelection(name) ?? { kind: 'node', name }, at);
   }
   if (presenting) return;
   controls.select(name);
-  controls.show('details');
-  setDrawer(true);
+  controls.showPanel('details');
+  setDrawerOpen(true);
 }
 
-export function SequenceView({ looks, ...excerpt }: Excerpt & { readonly looks: boolean }) {
+export function SequenceView({ looks, ...excerpt }: SequenceExcerpt & { readonly looks: boolean }) {
   const words = useWords();
   const stores = useRunStores();
   // Jumping back to a clicked message would drop the later rows, so the diagram is frozen until time moves
   // again.
-  const [picked, pick] = useState<Arrow | null>(null);
+  const [picked, pick] = useState<ArrowRow | null>(null);
   const sequence = useSequence(picked !== null, excerpt);
-  const hues = useRunState(({ nodes }) => JSON.stringify(shardsOf(nodes)));
+  const hues = useRunState(({ nodes }) => JSON.stringify(shardEntriesOf(nodes)));
   const shards = useMemo(() => new Map(JSON.parse(hues) as [string, number][]), [hues]);
   const chosenTheme = useRunState(({ settings }) => settings.theme);
-  const theme = useIsSlide() ? 'slide' : chosenTheme;
+  const theme = useIsSlideMode() ? 'slide' : chosenTheme;
   const place = useRef<HTMLDivElement>(null);
   const diagram = useRef<ReturnType<typeof createSequenceDiagram> | null>(null);
   useEffect(() => {
-    const made = place.current && createSequenceDiagram(place.current, pick, looks ? pressHead : null);
+    const made =
+      place.current && createSequenceDiagram(place.current, pick, looks ? onLaneHeaderClick : null);
     diagram.current = made;
     return () => made?.destroy();
   }, [looks]);
   useEffect(() => {
     if (!picked) return;
-    const { at, name } = placeOf(picked);
+    const { at, name } = locateMessage(picked);
     controls.pause();
     controls.seek(at);
     if (looks) controls.select(name);
-    return onLeaving(stores, at, () => pick(null));
+    return onLeaveInstant(stores, at, () => pick(null));
   }, [picked, looks, stores]);
   // The sequence is recomputed five times a second but seldom differs, so redraw only when its content
   // changes.

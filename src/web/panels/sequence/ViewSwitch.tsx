@@ -19,7 +19,7 @@ function useViews() {
  * A select of the available views. After a choice by pointer it gives up the focus, or Space and a clicker's
  * keys would change the selection.
  */
-export function ViewList() {
+export function ViewSelect() {
   const isPointed = useRef(false);
   const { views } = useWords().sequence;
   const { shown, offered, show } = useViews();
@@ -56,7 +56,7 @@ export function ViewSwitch() {
           </button>
         ))}
       </div>
-      <ViewList />
+      <ViewSelect />
     </div>
   );
 }

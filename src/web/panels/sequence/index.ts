@@ -1,5 +1,5 @@
 // The sequence diagram is loaded when it is first shown.
-import { part } from '../../ui/part';
+import { lazyComponent } from '../../ui/part';
 
-export const Sequence = part(() => import('./SequenceView').then((parts) => parts.SequenceView));
-export { ViewList, ViewSwitch } from './ViewSwitch';
+export const Sequence = lazyComponent(() => import('./SequenceView').then((parts) => parts.SequenceView));
+export { ViewSelect, ViewSwitch } from './ViewSwitch';

@@ -3,23 +3,23 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
 import type { Instant } from '../../../engine/record';
-import { sequenceOf, wantedFor } from '../../../scene/sequence/sequence';
-import type { Excerpt, Sequence } from '../../../scene/sequence/sequence';
+import { buildSequence, traceRequestFor } from '../../../scene/sequence/sequence';
+import type { SequenceExcerpt, Sequence } from '../../../scene/sequence/sequence';
 import type { Chapter } from '../../../story/chapters';
-import { buffered } from '../../../worker/page/remote';
+import { bufferedConnection } from '../../../worker/page/remote';
 import { startEngine } from '../../../worker/page/start';
-import type { Trace, TraceWanted } from '../../../worker/trace/types';
+import type { Trace, TraceQuery } from '../../../worker/trace/types';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { useChapters } from '../story/useChapters';
 
-interface Asked {
+interface TraceJob {
   readonly run: number;
-  readonly wanted: TraceWanted;
+  readonly wanted: TraceQuery;
   readonly chapters: readonly Chapter[];
 }
 
-interface Answered extends Asked {
+interface TraceJobResult extends TraceJob {
   readonly trace: Trace;
 }
 
@@ -27,12 +27,12 @@ interface Answered extends Asked {
  * Starts an engine that traces messages, and returns functions to send it a request and to close it. One
  * request runs at a time; of those that arrive meanwhile, only the last is sent.
  */
-function connect(onAnswer: (result: Answered | Error) => void) {
+function startTracer(onAnswer: (result: TraceJobResult | Error) => void) {
   const starting = startEngine();
   starting.catch((reason: unknown) => onAnswer(new Error(String(reason))));
-  const engine = buffered(starting);
-  const queue: Asked[] = [];
-  const sent = { timeline: null as TraceWanted['triple']['timeline'] | null, count: 0 };
+  const engine = bufferedConnection(starting);
+  const queue: TraceJob[] = [];
+  const sent = { timeline: null as TraceQuery['triple']['timeline'] | null, count: 0 };
   function send(): void {
     if (!queue[0]) return;
     const whole = queue[0].wanted;
@@ -53,7 +53,7 @@ function connect(onAnswer: (result: Answered | Error) => void) {
     send();
   });
   return {
-    ask(request: Asked): void {
+    ask(request: TraceJob): void {
       queue.splice(1, 1, request);
       if (queue.length === 1) send();
     },
@@ -65,29 +65,29 @@ function connect(onAnswer: (result: Answered | Error) => void) {
  * Returns the sequence diagram of the current run, or null until the first trace arrives. While `isHeld`, it
  * is not updated.
  */
-export function useSequence(isHeld: boolean, { from, only }: Excerpt): Sequence | null {
+export function useSequence(isHeld: boolean, { from, only }: SequenceExcerpt): Sequence | null {
   const words = useWords();
   const chapters = useChapters();
   const run = useRunState((state) => state.run);
   const timeline = useRunState(({ strip, opened }) => opened?.world.served?.actions ?? strip.actions);
   const key = useRunState(({ followed }) => followed);
   const end = useRunLive(({ at }) => at) as Instant;
-  const [result, setResult] = useState<Answered | Error | null>(null);
-  const tracer = useRef<ReturnType<typeof connect> | null>(null);
+  const [result, setResult] = useState<TraceJobResult | Error | null>(null);
+  const tracer = useRef<ReturnType<typeof startTracer> | null>(null);
   useEffect(() => {
-    const connection = (tracer.current = connect(setResult));
+    const connection = (tracer.current = startTracer(setResult));
     return () => connection.close();
   }, []);
   useEffect(() => {
     if (!run || isHeld) return;
     const triple = { config: configAtStart(run.config), seed: run.seed, timeline, end };
-    tracer.current?.ask({ run: run.number, chapters, wanted: { triple, key, ...wantedFor(chapters) } });
+    tracer.current?.ask({ run: run.number, chapters, wanted: { triple, key, ...traceRequestFor(chapters) } });
   }, [run, timeline, key, end, chapters, isHeld]);
   const number = run?.number;
   return useMemo(() => {
     if (result instanceof Error) throw result;
     return result && result.run === number
-      ? sequenceOf(result.trace, result.chapters, words, { from, only })
+      ? buildSequence(result.trace, result.chapters, words, { from, only })
       : null;
   }, [result, number, words, from, only]);
 }

@@ -1,29 +1,29 @@
 // Lists the real programs that are connected to a served run, grouped by the names of their connections.
 import type { ProgramView } from '../../../engine/survey/view';
 import { useStore } from '../../store';
-import { useFollowing } from '../../store/servedState';
+import { useServedConnection } from '../../store/servedState';
 import { useRunLive } from '../../ui/runStores';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 
 /** Whether this is a connection that ioredis opens by itself, usually for a moment. */
-const isHelper = ({ name }: ProgramView): boolean => /^\w+-cluster\(\w+\)/.test(name);
+const isLibraryConnection = ({ name }: ProgramView): boolean => /^\w+-cluster\(\w+\)/.test(name);
 
 /**
  * Sorts programs for display: a library's own connections last, and connected programs before those that have
  * left. The order ignores the counts, so that rows stay in place.
  */
-const inOrder = (programs: readonly ProgramView[]): readonly ProgramView[] =>
+const sortPrograms = (programs: readonly ProgramView[]): readonly ProgramView[] =>
   programs.toSorted(
     (a, b) =>
-      Number(isHelper(a)) - Number(isHelper(b)) ||
+      Number(isLibraryConnection(a)) - Number(isLibraryConnection(b)) ||
       Number(a.connections === 0) - Number(b.connections === 0) ||
       Number(a.name === '') - Number(b.name === '') ||
       a.name.length - b.name.length ||
       a.name.localeCompare(b.name),
   );
 
-const AT_MOST = 50;
+const MAX_LISTED_PROGRAMS = 50;
 
 /**
  * Returns the run's programs, sorted. At the end of a run whose servers have exited, they have no
@@ -31,20 +31,20 @@ const AT_MOST = 50;
  */
 function usePrograms(): readonly ProgramView[] {
   const all = useRunLive(({ clients }) => clients.find((client) => client.programs)?.programs) ?? [];
-  const hasEnded = useFollowing(({ over }) => over === 'ended' || over === 'missed');
+  const hasEnded = useServedConnection(({ over }) => over === 'ended' || over === 'missed');
   const isAtEnd = useStore(({ isLive }) => isLive);
   const areGone = useIsServed() && hasEnded && isAtEnd;
-  return inOrder(areGone ? all.map((program) => ({ ...program, connections: 0 })) : all);
+  return sortPrograms(areGone ? all.map((program) => ({ ...program, connections: 0 })) : all);
 }
 
 /**
  * A one-line summary of the programs, above the story. Programs that have left, and a library's own
  * connections, are named only if there are no others.
  */
-export function ProgramsInBrief() {
+export function ProgramsSummary() {
   const texts = useWords().served.programs;
   const all = usePrograms();
-  const applications = all.filter((program) => !isHelper(program));
+  const applications = all.filter((program) => !isLibraryConnection(program));
   const connected = applications.filter(({ connections }) => connections > 0);
   const programs = [connected, applications].find(({ length }) => length > 0) ?? all;
   const names = programs.map(({ name }) => name || texts.unnamed).join(', ');
@@ -62,19 +62,21 @@ export function ProgramsInBrief() {
   );
 }
 
-export function Programs() {
+export function ProgramList() {
   const texts = useWords().served.programs;
   const programs = usePrograms();
   return (
     <ul className="programs" aria-label={texts.heading}>
       {programs.length === 0 && <li className="muted">{texts.waiting}</li>}
-      {programs.slice(0, AT_MOST).map(({ name, connections, requests, redirects, errors }) => (
+      {programs.slice(0, MAX_LISTED_PROGRAMS).map(({ name, connections, requests, redirects, errors }) => (
         <li key={name}>
           <strong>{name || texts.unnamed}</strong> <span>{texts.connections(connections)}</span>
           <p>{texts.counts(requests, redirects, errors)}</p>
         </li>
       ))}
-      {programs.length > AT_MOST && <li className="muted">{texts.more(programs.length - AT_MOST)}</li>}
+      {programs.length > MAX_LISTED_PROGRAMS && (
+        <li className="muted">{texts.more(programs.length - MAX_LISTED_PROGRAMS)}</li>
+      )}
     </ul>
   );
 }

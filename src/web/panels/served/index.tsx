@@ -1,14 +1,14 @@
 // The "Live" button and the notices that the page shows for a run of `hashslot serve`.
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
-import { useFollowing } from '../../store/servedState';
+import { useServedConnection } from '../../store/servedState';
 import { Notice } from '../../ui/Notice';
 import { useWords } from '../../ui/words';
 
-const forget = (): void => useFollowing.setState({ notSent: null, repointed: null });
+const clearServedNotices = (): void => useServedConnection.setState({ notSent: null, repointed: null });
 
 function goLive(): void {
-  forget();
+  clearServedNotices();
   controls.goLive();
 }
 
@@ -17,10 +17,10 @@ function goLive(): void {
  * the same element in all states, so it keeps the focus. After the stream has ended, it goes to the last
  * instant.
  */
-export function LiveMark() {
+export function LiveButton() {
   const { mark } = useWords().served;
   const isLive = useStore((state) => state.isLive);
-  const { over, isBehind } = useFollowing();
+  const { over, isBehind } = useServedConnection();
   if (over === 'absent') return null;
   const state = (over === 'missed' ? 'ended' : over) ?? (!isLive ? 'goLive' : isBehind ? 'behind' : 'live');
   return (
@@ -37,7 +37,7 @@ export function LiveMark() {
 }
 
 /** How long a notice stays after its cause has passed, so that it can be read. */
-const LINGERS_MS = 3000;
+const NOTICE_LINGER_MS = 3000;
 
 /**
  * Shows at most one notice: that an action was not sent, that clients have a new master, or that the stream has
@@ -45,18 +45,18 @@ const LINGERS_MS = 3000;
  */
 export function ServedNotices() {
   const texts = useWords().served;
-  const { over, notSent, repointed, isBehind } = useFollowing();
+  const { over, notSent, repointed, isBehind } = useServedConnection();
   const [isClosed, setClosed] = useState(false);
   const isLive = useStore((state) => state.isLive);
   const isAboutTiming = notSent === 'behind' || notSent === 'past';
   const isOutdated = isAboutTiming && (over !== null || (isLive && !isBehind));
   useEffect(() => {
-    const timer = isOutdated ? setTimeout(forget, LINGERS_MS) : undefined;
+    const timer = isOutdated ? setTimeout(clearServedNotices, NOTICE_LINGER_MS) : undefined;
     return () => clearTimeout(timer);
   }, [isOutdated]);
   if (notSent)
     return (
-      <Notice text={texts.notSent[notSent]} onClose={forget}>
+      <Notice text={texts.notSent[notSent]} onClose={clearServedNotices}>
         {notSent === 'past' && !over && (
           <button type="button" onClick={goLive}>
             {texts.mark.goLive}
@@ -64,6 +64,6 @@ export function ServedNotices() {
         )}
       </Notice>
     );
-  if (repointed && !over) return <Notice text={texts.repointed(repointed)} onClose={forget} />;
+  if (repointed && !over) return <Notice text={texts.repointed(repointed)} onClose={clearServedNotices} />;
   return over && !isClosed && <Notice text={texts.over[over]} onClose={() => setClosed(true)} />;
 }

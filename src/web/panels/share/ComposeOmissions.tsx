@@ -4,14 +4,14 @@ import { composeTexts, describeOmission } from '../../../export/compose';
 import type { Omission } from '../../../export/compose/deployment';
 import type { Replay } from '../../store/replay';
 import { useWords } from '../../ui/words';
-import { deploymentOf } from './texts';
+import { queryDeployment } from './texts';
 
 export function ComposeOmissions({ shared, id }: { readonly shared: Replay; readonly id: string }) {
   const { language } = useWords();
   const [omissions, setOmissions] = useState<readonly Omission[]>([]);
   useEffect(() => {
     const control = new AbortController();
-    deploymentOf(shared).then(
+    queryDeployment(shared).then(
       (deployment) => control.signal.aborted || setOmissions(deployment.omissions),
       () => undefined, // the button reports the same error
     );

@@ -1,7 +1,7 @@
 // The overlay that covers the page while a file is dragged over it.
 import { useWords } from '../../ui/words';
 
-export function DropPlace() {
+export function DropOverlay() {
   const texts = useWords().share;
   return (
     <div className="drop-place" role="status">

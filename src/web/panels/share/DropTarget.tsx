@@ -1,13 +1,13 @@
 // Opens files that are dropped on the page, and text that is pasted outside any input field.
 // Boundary: it only listens for the events; src/runs/share parses the contents.
 import { useEffect, useState } from 'react';
-import { DropPlace } from './DropPlace';
+import { DropOverlay } from './DropPlace';
 import { openFile, openPasted } from './opening';
 
 const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') ?? false;
 
 /** Returns the pasted text, or '' if it was pasted into an input field. */
-function pasted({ target, clipboardData }: ClipboardEvent): string {
+function textPastedOutsideFields({ target, clipboardData }: ClipboardEvent): string {
   const isField = target instanceof Element && target.closest('input, textarea, [contenteditable]') !== null;
   return isField ? '' : (clipboardData?.getData('text') ?? '');
 }
@@ -32,11 +32,11 @@ export function DropTarget() {
       if (file) void openFile(file, others);
     });
     const paste = (event: ClipboardEvent) => {
-      const text = pasted(event);
+      const text = textPastedOutsideFields(event);
       if (text !== '') void openPasted(text);
     };
     addEventListener('paste', paste, { signal: listeners.signal });
     return () => listeners.abort();
   }, []);
-  return isDragging && <DropPlace />;
+  return isDragging && <DropOverlay />;
 }

@@ -12,25 +12,27 @@ import { editableTranscriptOf } from '../../../worker/page/background';
 import { metaContent } from '../../offline/register';
 import { useStore } from '../../store';
 import { shownView } from '../../store/views';
-import type { Attempts } from '../../ui/Failed';
-import { part } from '../../ui/part';
+import type { RetryControls } from '../../ui/Failed';
+import { lazyComponent } from '../../ui/part';
 import { useWords } from '../../ui/words';
-import type { Options, Source } from '../figure/options';
-import { Part } from './controls';
+import type { Options, FigureInput } from '../figure/options';
+import { ShareSection } from './controls';
 
-const FigureInShare = part(() => import('../figure/FigureInShare').then((parts) => parts.FigureInShare));
+const FigureInShare = lazyComponent(() =>
+  import('../figure/FigureInShare').then((parts) => parts.FigureInShare),
+);
 
 /**
  * The minimum length of a figure without actions. The page starts so slowly that an untouched run has hardly
  * any time.
  */
-const SHORTEST_US = 1_000_000;
+const MIN_FIGURE_LENGTH_US = 1_000_000;
 
 /**
  * Returns the configuration without the page's `enable-debug-command`, which would only clutter the
  * transcript's first line. It is kept if the run uses DEBUG.
  */
-function plainConfig({ config, timeline }: SharedRun): SharedRun['config'] {
+function withoutUnusedDebugSetting({ config, timeline }: SharedRun): SharedRun['config'] {
   const { 'enable-debug-command': _, ...parameters } = config.parameters;
   return /debug/i.test(JSON.stringify(timeline)) ? config : { ...config, parameters };
 }
@@ -39,8 +41,8 @@ function plainConfig({ config, timeline }: SharedRun): SharedRun['config'] {
  * Turns the shared run into the source of a figure. The figure has only the main world, and lasts until the
  * current instant or the end of the run's transcript. `transcript` is null if it is too long for the editor.
  */
-async function sourceOf(shared: SharedRun): Promise<Source> {
-  const at = Math.max(shared.at, shared.end ?? (shared.timeline.length === 0 ? SHORTEST_US : 0));
+async function figureSourceOf(shared: SharedRun): Promise<FigureInput> {
+  const at = Math.max(shared.at, shared.end ?? (shared.timeline.length === 0 ? MIN_FIGURE_LENGTH_US : 0));
   const timeline = shared.timeline.filter((action) => action.at <= at);
   const marks = shared.marks?.filter((mark) => mark.at <= at);
   const run = {
@@ -52,12 +54,16 @@ async function sourceOf(shared: SharedRun): Promise<Source> {
     beside: undefined,
   };
   if (at > MAX_START_US || !mayFit(run, limits.bytes)) return { run, transcript: null };
-  const transcript = await editableTranscriptOf({ ...run, config: plainConfig(run), end: at as never });
+  const transcript = await editableTranscriptOf({
+    ...run,
+    config: withoutUnusedDebugSetting(run),
+    end: at as never,
+  });
   return { run, transcript: toBytes(transcript).length <= limits.bytes ? transcript : null };
 }
 
 /** Returns the figure's initial options: the view and the followed key that the page shows. */
-function firstOptions(): Options {
+function initialFigureOptions(): Options {
   const state = useStore.getState();
   return { view: shownView(state), ...(state.followed !== null && { follow: printKey(state.followed) }) };
 }
@@ -69,31 +75,32 @@ interface Props {
    * the page and may have exited.
    */
   readonly isRecorded: boolean;
-  readonly attempt: Attempts['attempt'];
+  readonly attempt: RetryControls['attempt'];
 }
 
-export function FigurePart({ run, isRecorded, attempt }: Props) {
+export function ShareFigureSection({ run, isRecorded, attempt }: Props) {
   const { share, language } = useWords();
-  const [options] = useState(firstOptions);
+  const [options] = useState(initialFigureOptions);
   /** The figure's source, and its link for the editor. `link` is null if the editor cannot take the run. */
-  const [prepared, setPrepared] = useState<{ readonly source: Source; readonly link: string | null } | null>(
-    null,
-  );
+  const [prepared, setPrepared] = useState<{
+    readonly source: FigureInput;
+    readonly link: string | null;
+  } | null>(null);
   const [isOpen, setOpen] = useState(false);
   const editorUrl = isRecorded ? undefined : metaContent(EDITOR_META);
   const needsSource = editorUrl !== undefined || isOpen;
   useEffect(() => {
     if (!needsSource) return;
     attempt(async () => {
-      const source = await sourceOf(run);
+      const source = await figureSourceOf(run);
       setPrepared({ source, link: source.transcript && (await printTranscriptLink(source.transcript)) });
     });
   }, [run, needsSource, attempt]);
   if (!editorUrl || prepared?.link === null)
     return (
-      <Part heading={share.figure.make} onOpen={setOpen}>
+      <ShareSection heading={share.figure.make} onOpen={setOpen}>
         {isOpen && prepared && <FigureInShare source={prepared.source} first={options} />}
-      </Part>
+      </ShareSection>
     );
   const query = new URLSearchParams({ ...options, lang: language });
   return (

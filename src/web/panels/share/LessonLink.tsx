@@ -5,9 +5,9 @@ import { lessonAddress } from '../../../lessons/class/handedIn';
 import { limits } from '../../../runs/share/refusal';
 import { isLocal } from '../../../runs/share/snippet';
 import { useWords } from '../../ui/words';
-import type { Copying } from '../../ui/copying';
+import type { CopyState } from '../../ui/copying';
 
-export function LessonLink({ id, copying }: { readonly id: string; readonly copying: Copying }) {
+export function LessonLink({ id, copying }: { readonly id: string; readonly copying: CopyState }) {
   const { link, lesson, local } = useWords().share;
   const [isNumbered, setNumbered] = useState(false);
   const address = lessonAddress(location.href, id, isNumbered);

@@ -7,25 +7,29 @@ import type { SharedRun } from '../../../runs/share/run';
 import { isLocal } from '../../../runs/share/snippet';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import type { Copying } from '../../ui/copying';
-import { addressOf } from './sharing';
+import type { CopyState } from '../../ui/copying';
+import { shareUrlOf } from './sharing';
 
 interface Props {
   readonly run: SharedRun;
   readonly texts: ShareTexts;
-  readonly copying: Copying;
+  readonly copying: CopyState;
 }
 
 /**
  * Returns the run's share URL. It is undefined while it is being built, and null if the run is too large for
  * a link.
  */
-function useAddress(run: SharedRun, plays: boolean, attempt: Copying['attempt']): string | null | undefined {
+function useShareUrl(
+  run: SharedRun,
+  plays: boolean,
+  attempt: CopyState['attempt'],
+): string | null | undefined {
   const [address, setAddress] = useState<string | null>();
   useEffect(() => {
     let isCurrent = true;
     attempt(async () => {
-      const url = await addressOf({ ...run, view: { ...run.view, playing: plays } });
+      const url = await shareUrlOf({ ...run, view: { ...run.view, playing: plays } });
       if (isCurrent) setAddress(url);
     });
     return () => {
@@ -35,9 +39,9 @@ function useAddress(run: SharedRun, plays: boolean, attempt: Copying['attempt'])
   return address;
 }
 
-export function LinkPart({ run, texts: { link, computing, local }, copying }: Props) {
+export function ShareLinkSection({ run, texts: { link, computing, local }, copying }: Props) {
   const [plays, setPlays] = useState(run.view.playing);
-  const address = useAddress(run, plays, copying.attempt);
+  const address = useShareUrl(run, plays, copying.attempt);
   const isServed = useIsServed();
   const { served } = useWords();
   const length = address?.length ?? 0;

@@ -4,7 +4,7 @@ import { firstPresets, presetNames } from '../../../runs/share/presets';
 import type { ShareRefusal } from '../../../runs/share/refusal';
 import { useWords } from '../../ui/words';
 
-export function RefusedPage({ refusal }: { readonly refusal: ShareRefusal }) {
+export function RefusedLinkPage({ refusal }: { readonly refusal: ShareRefusal }) {
   const { scenarios, share: texts } = useWords();
   const { title, nothingRan, instead, usual } = texts.refused;
   return (

@@ -3,10 +3,10 @@
 import { isAnonymous } from '../../../runs/share/nameless';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';
-import { BEHIND_US } from '../../store/session';
-import { useFollowing } from '../../store/servedState';
+import { MAX_PICTURE_LAG_US } from '../../store/session';
+import { useServedConnection } from '../../store/servedState';
 import { useRunLive } from '../../ui/runStores';
-import { minutes } from '../../ui/served';
+import { formatMinutes } from '../../ui/served';
 import { useWords } from '../../ui/words';
 
 interface Props {
@@ -16,11 +16,11 @@ interface Props {
   readonly catchUp: () => void;
 }
 
-export function ServedPart({ run, serversAt, catchUp }: Props) {
+export function ServedCopyWarning({ run, serversAt, catchUp }: Props) {
   const texts = useWords().served.share;
   const served = useStore(({ opened }) => opened?.world.served);
-  const hasEnded = useFollowing(({ over }) => over === 'ended' || over === 'missed');
-  const at = useRunLive((live) => minutes(live.at));
+  const hasEnded = useServedConnection(({ over }) => over === 'ended' || over === 'missed');
+  const at = useRunLive((live) => formatMinutes(live.at));
   const sentences = [
     served && !hasEnded && texts.copy,
     texts.data,
@@ -29,10 +29,10 @@ export function ServedPart({ run, serversAt, catchUp }: Props) {
   return (
     <>
       <p className="share-warning">{sentences.filter(Boolean).join(' ')}</p>
-      {served && !run && <p>{texts.waiting(at, minutes(Math.max(serversAt, served.now)))}</p>}
-      {served && run && serversAt - run.at > BEHIND_US && (
+      {served && !run && <p>{texts.waiting(at, formatMinutes(Math.max(serversAt, served.now)))}</p>}
+      {served && run && serversAt - run.at > MAX_PICTURE_LAG_US && (
         <p className="notice share-earlier">
-          {texts.earlier(minutes(run.at), minutes(serversAt))}
+          {texts.earlier(formatMinutes(run.at), formatMinutes(serversAt))}
           {!(served.isOver && run.at >= served.until) && (
             <button type="button" onClick={catchUp}>
               {texts.present}

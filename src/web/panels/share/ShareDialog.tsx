@@ -6,33 +6,33 @@ import { hasPrograms } from '../../../runs/share/nameless';
 import { isLessonLink } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';
-import { DialogFrame } from '../../ui/DialogFrame';
+import { ModalDialog } from '../../ui/DialogFrame';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { Outcome, useCopying } from '../../ui/copying';
-import type { Copying } from '../../ui/copying';
+import { CopyFeedback, useCopyState } from '../../ui/copying';
+import type { CopyState } from '../../ui/copying';
 import { LessonLink } from './LessonLink';
-import { LinkPart } from './LinkPart';
+import { ShareLinkSection } from './LinkPart';
 import { openFile } from './opening';
 import type { Replay } from '../../store/replay';
-import { Choice, Part } from './controls';
+import { ShareRadioGroup, ShareSection } from './controls';
 import { ComposeOmissions } from './ComposeOmissions';
-import { FigurePart } from './FigurePart';
-import { ServedPart } from './ServedPart';
+import { ShareFigureSection } from './FigurePart';
+import { ServedCopyWarning } from './ServedPart';
 import { saveCompose, saveLedger, saveNotes, saveRun } from './sharing';
-import { transcriptOf } from './texts';
-import { useShared } from './useShared';
+import { sharedRunTranscript } from './texts';
+import { useRunToShare } from './useShared';
 import { VerdictLink } from './VerdictLink';
 
-interface PartProps {
+interface SectionProps {
   readonly run: SharedRun;
   readonly shared: Replay;
   readonly texts: ShareTexts;
-  readonly copying: Copying;
+  readonly copying: CopyState;
 }
 
 /** The button that opens a file. The file input is hidden, and its label is styled as the button. */
-function OpenFile({ label }: { readonly label: string }) {
+function OpenFileButton({ label }: { readonly label: string }) {
   return (
     <label className="file-button">
       <input
@@ -54,12 +54,12 @@ function OpenFile({ label }: { readonly label: string }) {
  * The section that saves or opens a run file. With `isFirst` it is the main way to share, and is not
  * collapsible.
  */
-function FilePart({
+function FileSection({
   run,
   texts: { file },
   copying,
   isFirst = false,
-}: PartProps & { readonly isFirst?: boolean }) {
+}: SectionProps & { readonly isFirst?: boolean }) {
   const { tooLarge } = useWords().served.share;
   const [canReopen, setCanReopen] = useState(true);
   const [progress, setProgress] = useState<number | null>(null);
@@ -77,7 +77,7 @@ function FilePart({
         >
           {file.save}
         </button>
-        <OpenFile label={file.open} />
+        <OpenFileButton label={file.open} />
         {progress !== null && <progress value={progress} aria-label={file.saving} />}
       </div>
       {canReopen ? <p className="muted">{file.hint}</p> : <p className="notice">{tooLarge}</p>}
@@ -88,27 +88,27 @@ function FilePart({
       {content}
     </section>
   ) : (
-    <Part heading={file.heading}>{content}</Part>
+    <ShareSection heading={file.heading}>{content}</ShareSection>
   );
 }
 
-function TextPart({
+function TextSection({
   run,
   shared,
   texts: { text },
   copying,
   isNamed,
-}: PartProps & { readonly isNamed: boolean }) {
+}: SectionProps & { readonly isNamed: boolean }) {
   const words = useWords();
   const { attempt } = copying;
   const [isOpen, setOpen] = useState(false);
   const omissionsId = useId();
   return (
-    <Part heading={text.heading} onOpen={setOpen}>
+    <ShareSection heading={text.heading} onOpen={setOpen}>
       <div className="actions">
         <button
           type="button"
-          onClick={() => attempt(() => copying.copyText(transcriptOf(run), text.transcriptCopied))}
+          onClick={() => attempt(() => copying.copyText(sharedRunTranscript(run), text.transcriptCopied))}
         >
           {text.transcript}
         </button>
@@ -133,7 +133,7 @@ function TextPart({
       </div>
       <p className="muted">{text.transcriptHint}</p>
       {isOpen && !run.config.lab && <ComposeOmissions shared={shared} id={omissionsId} />}
-    </Part>
+    </ShareSection>
   );
 }
 
@@ -155,13 +155,13 @@ function useLinkChoice(): LinkChoice {
   return { isLesson, setLesson };
 }
 
-function Links({ isLesson, setLesson, ...sectionProps }: PartProps & LinkChoice) {
+function LessonOrRunLink({ isLesson, setLesson, ...sectionProps }: SectionProps & LinkChoice) {
   const lessonPlace = useStore(({ opened }) => opened?.world.lesson ?? null);
   const { what, lesson, run } = sectionProps.texts.lesson;
-  if (!lessonPlace) return <LinkPart {...sectionProps} />;
+  if (!lessonPlace) return <ShareLinkSection {...sectionProps} />;
   return (
     <>
-      <Choice
+      <ShareRadioGroup
         legend={what}
         options={[
           [true, lesson],
@@ -173,13 +173,13 @@ function Links({ isLesson, setLesson, ...sectionProps }: PartProps & LinkChoice)
       {isLesson ? (
         <LessonLink id={lessonPlace.id} copying={sectionProps.copying} />
       ) : (
-        <LinkPart {...sectionProps} />
+        <ShareLinkSection {...sectionProps} />
       )}
     </>
   );
 }
 
-interface WaysProps extends PartProps {
+interface ShareSectionsProps extends SectionProps {
   /** Whether the real names of a pasted deployment's servers are included. */
   readonly isNamed: boolean;
   /** Whether the page shows an audit verdict. */
@@ -188,20 +188,20 @@ interface WaysProps extends PartProps {
   readonly link: LinkChoice;
 }
 
-function Ways({ isNamed, hasVerdict, isFileFirst, link, ...sectionProps }: WaysProps) {
+function ShareSections({ isNamed, hasVerdict, isFileFirst, link, ...sectionProps }: ShareSectionsProps) {
   const { run, copying } = sectionProps;
   return (
     <>
-      {isFileFirst && <FilePart {...sectionProps} isFirst />}
+      {isFileFirst && <FileSection {...sectionProps} isFirst />}
       {hasVerdict ? (
         <VerdictLink run={run} isNamed={isNamed} copying={copying} />
       ) : (
-        <Links {...sectionProps} {...link} />
+        <LessonOrRunLink {...sectionProps} {...link} />
       )}
-      <Outcome copying={copying} />
-      <FigurePart run={run} isRecorded={isFileFirst} attempt={copying.attempt} />
-      {!isFileFirst && <FilePart {...sectionProps} />}
-      <TextPart {...sectionProps} isNamed={isNamed} />
+      <CopyFeedback copying={copying} />
+      <ShareFigureSection run={run} isRecorded={isFileFirst} attempt={copying.attempt} />
+      {!isFileFirst && <FileSection {...sectionProps} />}
+      <TextSection {...sectionProps} isNamed={isNamed} />
     </>
   );
 }
@@ -209,9 +209,9 @@ function Ways({ isNamed, hasVerdict, isFileFirst, link, ...sectionProps }: WaysP
 export function ShareDialog() {
   const { share: texts } = useWords();
   const isServed = useIsServed();
-  const copying = useCopying();
+  const copying = useCopyState();
   const [isNamed, setNamed] = useState(false);
-  const { hasRealNames, shared, ...servedProps } = useShared(isNamed);
+  const { hasRealNames, shared, ...servedProps } = useRunToShare(isNamed);
   const hasVerdict = useStore(({ verdict }) => verdict !== null);
   const link = useLinkChoice();
   const isRunLinked = !hasVerdict && !link.isLesson;
@@ -219,8 +219,8 @@ export function ShareDialog() {
   const isRecorded = isServed || (run !== undefined && hasPrograms(run));
   const sectionProps = shared && { run: shared.run, shared, texts, copying };
   return (
-    <DialogFrame title={texts.title}>
-      {isRecorded && <ServedPart run={run} {...servedProps} />}
+    <ModalDialog title={texts.title}>
+      {isRecorded && <ServedCopyWarning run={run} {...servedProps} />}
       {!run && !isServed && <p>{texts.computing}</p>}
       {hasRealNames && (
         <label className="check">
@@ -230,7 +230,7 @@ export function ShareDialog() {
       )}
       {/* The key remounts the sections, so nothing with names stays while it is anonymized. */}
       {sectionProps && (
-        <Ways
+        <ShareSections
           key={`${isNamed}`}
           {...sectionProps}
           isNamed={isNamed}
@@ -243,6 +243,6 @@ export function ShareDialog() {
         <p className="muted share-what">{texts.what(clock(run.at), run.timeline.length, run.seed)}</p>
       )}
       {run?.hash && isRunLinked && <p className="muted share-hash">{texts.hash(run.hash, run.rules)}</p>}
-    </DialogFrame>
+    </ModalDialog>
   );
 }

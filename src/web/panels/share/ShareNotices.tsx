@@ -3,14 +3,14 @@
 import { RULES } from '../../../runs/share/rules';
 import { controls, useStore } from '../../store';
 import type { ShareTexts } from '../../../i18n';
-import type { Shared } from '../../store';
+import type { SharedRunInfo } from '../../store';
 import { Notice } from '../../ui/Notice';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 
 /** Returns the text of the notice about an opened run, or null if none is needed. */
-function bannerOf(
-  { from, rules, verdict, hints, idle, isPasted }: Shared,
+function openedRunNotice(
+  { from, rules, verdict, hints, idle, isPasted }: SharedRunInfo,
   { banner, transcript, verdict: verdictTexts }: ShareTexts,
 ): string | null {
   if (from === 'transcript') {
@@ -32,7 +32,7 @@ export function ShareNotices() {
   const texts = useWords().share;
   const shared = useRunState((state) => state.shared);
   const problem = useRunState((state) => state.problem);
-  const banner = shared && bannerOf(shared, texts);
+  const banner = shared && openedRunNotice(shared, texts);
   return (
     <>
       {banner && <Notice text={banner} onClose={() => useStore.setState({ shared: null })} />}

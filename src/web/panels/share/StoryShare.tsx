@@ -2,25 +2,30 @@
 // unless the user asks for them.
 // Boundary: logs are never put into a link.
 import { useMemo, useState } from 'react';
-import { logTexts, titleOf } from '../../../audit/logs';
-import { pictureOf, withoutNames } from '../../../audit/logs/picture';
-import { DialogFrame } from '../../ui/DialogFrame';
+import { logTexts, formatOutcomeTitle } from '../../../audit/logs';
+import { renderLogPicture, anonymiseStory } from '../../../audit/logs/picture';
+import { ModalDialog } from '../../ui/DialogFrame';
 import { saveBlob } from '../../ui/saveFile';
 import { useWords } from '../../ui/words';
-import { useStory } from '../yourCluster/useStory';
-import { sourceOf } from '../figure/raster';
+import { useLogStory } from '../yourCluster/useStory';
+import { svgDataUrl } from '../figure/raster';
 
-export function StoryShare() {
+export function LogStoryShareDialog() {
   const { share, language } = useWords();
   const texts = logTexts[language];
-  const story = useStory();
+  const story = useLogStory();
   const [isNamed, setNamed] = useState(false);
   const picture = useMemo(() => {
-    const shown = story && (isNamed ? story : withoutNames(story));
-    return shown && { svg: pictureOf(shown, { language }), alt: titleOf(shown.outcomes[0], texts) };
+    const shown = story && (isNamed ? story : anonymiseStory(story));
+    return (
+      shown && {
+        svg: renderLogPicture(shown, { language }),
+        alt: formatOutcomeTitle(shown.outcomes[0], texts),
+      }
+    );
   }, [story, isNamed, language, texts]);
   return (
-    <DialogFrame title={texts.page.share}>
+    <ModalDialog title={texts.page.share}>
       <label className="check">
         <input type="checkbox" checked={isNamed} onChange={(event) => setNamed(event.target.checked)} />
         {share.names}
@@ -36,11 +41,11 @@ export function StoryShare() {
               {texts.page.save}
             </button>
           </div>
-          <img className="share-story" src={sourceOf(picture.svg)} alt={picture.alt} />
+          <img className="share-story" src={svgDataUrl(picture.svg)} alt={picture.alt} />
         </section>
       ) : (
         <p>{texts.page.reading}</p>
       )}
-    </DialogFrame>
+    </ModalDialog>
   );
 }

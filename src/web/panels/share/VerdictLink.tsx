@@ -4,29 +4,29 @@ import { useEffect, useState } from 'react';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
 import { startEngine } from '../../../worker/page/start';
-import { replayWithoutNames } from '../../store/replay';
-import { later, whenMissing } from '../../store';
+import { replayAnonymized } from '../../store/replay';
+import { lazyImport, loadFailureReporter } from '../../store';
 import { useWords } from '../../ui/words';
-import type { Copying } from '../../ui/copying';
-import { LinkPart } from './LinkPart';
+import type { CopyState } from '../../ui/copying';
+import { ShareLinkSection } from './LinkPart';
 
 interface Props {
   /** The run with the pasted servers, as the page shows it. */
   readonly run: SharedRun;
   readonly isNamed: boolean;
-  readonly copying: Copying;
+  readonly copying: CopyState;
 }
 
 /**
  * Returns the run to link to. It plays the failure that stops the deployment, if there is one, and `hasLoss`
  * says so.
  */
-async function linkedRun(
+async function runForVerdictLink(
   current: SharedRun,
   isNamed: boolean,
 ): Promise<{ run: SharedRun; hasLoss: boolean }> {
   const opening = await (
-    await later(() => import('../yourCluster/stage'), whenMissing('yours'))
+    await lazyImport(() => import('../yourCluster/stage'), loadFailureReporter('yours'))
   ).fatalOpening();
   const view = { ...current.view, selection: null, panels: ['yours'] };
   if (!opening) return { run: { ...current, view }, hasLoss: false };
@@ -43,7 +43,7 @@ async function linkedRun(
   if (isNamed) return { run, hasLoss: true };
   const engine = await startEngine();
   try {
-    return { run: (await replayWithoutNames(run, engine)).run, hasLoss: true };
+    return { run: (await replayAnonymized(run, engine)).run, hasLoss: true };
   } finally {
     engine.close();
   }
@@ -53,16 +53,19 @@ export function VerdictLink({ run, isNamed, copying }: Props) {
   const words = useWords();
   const texts = words.share;
   const { attempt } = copying;
-  const [linked, setLinked] = useState<Awaited<ReturnType<typeof linkedRun>> | null>(null);
-  useEffect(() => attempt(() => linkedRun(run, isNamed).then(setLinked)), [run, isNamed, attempt]);
+  const [linked, setLinked] = useState<Awaited<ReturnType<typeof runForVerdictLink>> | null>(null);
+  useEffect(() => attempt(() => runForVerdictLink(run, isNamed).then(setLinked)), [run, isNamed, attempt]);
   const save = async () => {
-    const { saveReport } = await later(() => import('../yourCluster/taking'), whenMissing('export'));
+    const { saveReport } = await lazyImport(
+      () => import('../yourCluster/taking'),
+      loadFailureReporter('export'),
+    );
     await saveReport('html', words, isNamed);
   };
   if (!linked) return <p>{texts.computing}</p>;
   return (
     <>
-      <LinkPart run={linked.run} texts={texts} copying={copying} />
+      <ShareLinkSection run={linked.run} texts={texts} copying={copying} />
       <section className="share-part">
         <p>{linked.hasLoss ? texts.verdict.loss : texts.verdict.servers}</p>
         <div className="actions">

@@ -10,45 +10,47 @@ import { presetNamed } from '../../../runs/share/presets';
 import { TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { LIVE } from '../../../runs/timeline/feed';
-import type { Remote } from '../../../worker/page/remote';
+import type { EngineConnection } from '../../../worker/page/remote';
 import { startEngine } from '../../../worker/page/start';
-import { controls, later, whenMissing, useStore } from '../../store';
+import { controls, lazyImport, loadFailureReporter, useStore } from '../../store';
 import { withoutDetails } from '../../store/panel';
 import type { LessonPlace, Opening, State } from '../../store';
-import { dress, isLink, isOtherAddress, startOf } from '../../ui/address';
-import { lessons } from '../../ui/lessons';
-import { arrive } from './opening';
-import { withoutNames } from '../../store/replay';
-import { presentEntry, yoursEntries } from '../../store/yoursEntry';
-import type { YoursEntry } from '../../store/yoursEntry';
-import { ownActions } from '../time/actionText';
+import { applyDisplayParameters, isSharedRunHash, hasUrlChanged, firstRunFromUrl } from '../../ui/address';
+import { lessonLoader } from '../../ui/lessons';
+import { prepareLink } from './opening';
+import { anonymizeRun } from '../../store/replay';
+import { currentAuditEntry, auditHistoryEntries } from '../../store/yoursEntry';
+import type { AuditHistoryEntry } from '../../store/yoursEntry';
+import { filterUserActions } from '../time/actionText';
 
-type Opened = State['opened'];
+type OpenedRuns = State['opened'];
 
 /** The run that was last opened from the URL. The URL already names it, so it is not rewritten. */
-const followed: { opened: Opened } = { opened: null };
+const openedFromUrl: { opened: OpenedRuns } = { opened: null };
 
 /**
  * Opens the run, lesson or audit that the current URL names. `panes` is how many runs the page has room for.
  */
-export async function follow(panes: 'one' | 'two'): Promise<void> {
+export async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
   const { href, search, hash } = location;
   const query = parseQuery(search);
   const link = hash.slice(1);
-  if (await followYours()) return;
-  if (lessons.load && (query.lesson !== null || isLessonLink(link)))
-    if (await (await later(lessons.load, whenMissing('lessons'))).follow(query, link)) return;
-  const arrival = isLink(hash) ? await arrive(hash.slice(1), query) : null;
+  if (await restoreAuditEntry()) return;
+  if (lessonLoader.load && (query.lesson !== null || isLessonLink(link)))
+    if (await (await lazyImport(lessonLoader.load, loadFailureReporter('lessons'))).follow(query, link))
+      return;
+  const arrival = isSharedRunHash(hash) ? await prepareLink(hash.slice(1), query) : null;
   const isRefused = arrival && 'why' in arrival;
   if (isRefused || !useStore.getState().opened) return location.reload(); // a page without a run says why a link was refused
-  const { opening, beside, ...pace } = arrival?.start ?? (await startOf(query, panes));
+  const { opening, beside, ...pace } = arrival?.start ?? (await firstRunFromUrl(query, panes));
   if (location.href !== href) return; // the user has navigated meanwhile
-  dress(query);
+  applyDisplayParameters(query);
   const { playing = true, speed = 1, director = true } = pace;
   const hasResumed = panes === 'two' && !opening.served && returnToRun(opening);
-  if (!hasResumed) controls.openAt({ playing, speed, director }, opening, panes === 'two' ? beside : null);
-  followed.opened = useStore.getState().opened;
-  if (useStore.getState().settings.panels['yours']) controls.goHome(); // the audit is about another world
+  if (!hasResumed)
+    controls.openWithPlayback({ playing, speed, director }, opening, panes === 'two' ? beside : null);
+  openedFromUrl.opened = useStore.getState().opened;
+  if (useStore.getState().settings.panels['yours']) controls.showDefaultPanel(); // the audit is about another world
   if (!hasResumed) arrival?.follow();
 }
 
@@ -56,13 +58,16 @@ export async function follow(panes: 'one' | 'two'): Promise<void> {
  * Restores the audit of a pasted deployment that belongs to the current history entry. Its names and verdict
  * are kept in the tab, never in the URL. Returns whether the navigation needs no further handling.
  */
-async function followYours(): Promise<boolean> {
-  const entry = presentEntry();
+async function restoreAuditEntry(): Promise<boolean> {
+  const entry = currentAuditEntry();
   if (!entry) return false;
-  const { returnTo } = await later(() => import('../yourCluster/controls'), whenMissing('yours'));
-  if (presentEntry()?.yours !== entry.yours) return true; // the user has navigated meanwhile
+  const { returnToAudit: returnTo } = await lazyImport(
+    () => import('../yourCluster/controls'),
+    loadFailureReporter('yours'),
+  );
+  if (currentAuditEntry()?.yours !== entry.yours) return true; // the user has navigated meanwhile
   if (!returnTo(entry.yours)) return false;
-  controls.show('yours');
+  controls.showPanel('yours');
   return true;
 }
 
@@ -70,7 +75,7 @@ async function followYours(): Promise<boolean> {
  * Whether the audit needs a new history entry. A pasted deployment has one entry for its verdict, and one for
  * all its runs.
  */
-const isAnotherEntry = (current: YoursEntry | null, next: YoursEntry | null): boolean =>
+const needsNewAuditEntry = (current: AuditHistoryEntry | null, next: AuditHistoryEntry | null): boolean =>
   current?.yours !== next?.yours || (next?.isRun === true && !current?.isRun);
 
 /**
@@ -85,14 +90,17 @@ function runStartOf({ branches, ...opening }: Opening): RunStart {
 }
 
 /** Returns the query string and the fragment of a lesson step's URL. */
-function stepNames({ id, step, stored = step, seed }: LessonPlace): readonly [string, string] {
+function lessonStepUrlParts({ id, step, stored = step, seed }: LessonPlace): readonly [string, string] {
   const isBuiltIn = !isLessonLink(id);
   const query = printQuery({ lesson: isBuiltIn ? id : null, step: step === 1 ? null : stored, seed });
   return [id === TOUR ? query.replace('lesson=', '') : query, isBuiltIn ? '' : `#${id}`];
 }
 
 /** Whether two opened runs differ enough to get separate history entries. */
-function isAnotherThan({ world: before }: NonNullable<Opened>, { world }: NonNullable<Opened>): boolean {
+function needsNewHistoryEntry(
+  { world: before }: NonNullable<OpenedRuns>,
+  { world }: NonNullable<OpenedRuns>,
+): boolean {
   if (before.served || world.served) return true;
   if (before.lesson || world.lesson)
     return before.lesson?.id !== world.lesson?.id || before.lesson?.step !== world.lesson?.step;
@@ -104,9 +112,9 @@ function isAnotherThan({ world: before }: NonNullable<Opened>, { world }: NonNul
  * never has the names of a user's servers.
  */
 async function linkWithoutNames(run: SharedRun): Promise<string | null> {
-  const lazy: { engine?: Promise<Remote> } = {};
+  const lazy: { engine?: Promise<EngineConnection> } = {};
   try {
-    return await printLink(await withoutNames(run, () => (lazy.engine ??= startEngine())));
+    return await printLink(await anonymizeRun(run, () => (lazy.engine ??= startEngine())));
   } finally {
     (await lazy.engine)?.close();
   }
@@ -116,13 +124,13 @@ async function linkWithoutNames(run: SharedRun): Promise<string | null> {
  * Returns the query string and the fragment that name the opened run. A run that no query can describe is
  * encoded in the fragment.
  */
-async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly [string, string]> {
+async function runUrlParts({ world, other }: NonNullable<OpenedRuns>): Promise<readonly [string, string]> {
   if (world.served) return [LIVE, ''];
-  if (world.lesson) return stepNames(world.lesson);
+  if (world.lesson) return lessonStepUrlParts(world.lesson);
   const { strip, branches, playing, speed, director, settings } = useStore.getState();
   const first = runStartOf(world);
   const second = other && runStartOf(other);
-  const userActions = second ? ownActions(branches, strip.actions) : []; // both worlds of a comparison begin with them
+  const userActions = second ? filterUserActions(branches, strip.actions) : []; // both worlds of a comparison begin with them
   const mainRun = { ...first, timeline: [...first.timeline, ...userActions].toSorted((a, b) => a.at - b.at) };
   const authored = authoredUpTo(world, userActions[0]?.at ?? Infinity);
   const query = authored.marks ? null : queryOf(mainRun, second);
@@ -136,13 +144,13 @@ async function namesOf({ world, other }: NonNullable<Opened>): Promise<readonly 
 }
 
 /** Prints the query parameters that do not name the run. Slashes stay unescaped, and flags have no `=`. */
-const printRest = (params: URLSearchParams): string =>
+const printOtherParams = (params: URLSearchParams): string =>
   params
     .toString()
     .replaceAll('%2F', '/')
     .replace(new RegExp(`(^|&)(${LIVE}|${TOUR})=(?=&|$)`), '$1$2');
 
-async function write(before: State): Promise<void> {
+async function updateUrl(before: State): Promise<void> {
   const { opened, presenting, view, settings, followed: followedKey, isLessonKey } = useStore.getState();
   const urlQuery = parseQuery(location.search);
   const params = new URLSearchParams(location.search);
@@ -156,33 +164,33 @@ async function write(before: State): Promise<void> {
   if (key === null) params.delete('follow');
   else if (key !== urlQuery.follow) params.set('follow', printKey(key));
   const { href } = location;
-  const currentEntry = presentEntry();
+  const currentEntry = currentAuditEntry();
   let { hash } = location;
   let runQuery = '';
-  const isNewRun = opened && opened !== before.opened && opened !== followed.opened;
+  const isNewRun = opened && opened !== before.opened && opened !== openedFromUrl.opened;
   if (isNewRun) {
     for (const field of [...namingFields, LIVE, TOUR]) params.delete(field);
-    [runQuery, hash] = await namesOf(opened);
+    [runQuery, hash] = await runUrlParts(opened);
   }
-  const search = [runQuery, printRest(params)].filter((part) => part !== '').join('&');
+  const search = [runQuery, printOtherParams(params)].filter((part) => part !== '').join('&');
   const address = `${location.pathname}${search && `?${search}`}${hash}`;
-  if (location.href !== href || presentEntry()?.yours !== currentEntry?.yours) return; // Back was pressed meanwhile
+  if (location.href !== href || currentAuditEntry()?.yours !== currentEntry?.yours) return; // Back was pressed meanwhile
   const nextEntry =
-    isNewRun && before.opened ? (yoursEntries.get(opened.world.timeline) ?? null) : currentEntry;
-  const isOtherEntry = isAnotherEntry(currentEntry, nextEntry);
+    isNewRun && before.opened ? (auditHistoryEntries.get(opened.world.timeline) ?? null) : currentEntry;
+  const isOtherEntry = needsNewAuditEntry(currentEntry, nextEntry);
   if (!isOtherEntry && address === location.pathname + location.search + location.hash) return;
   const isPush =
-    isOtherEntry || (!nextEntry && isNewRun && before.opened && isAnotherThan(before.opened, opened));
+    isOtherEntry || (!nextEntry && isNewRun && before.opened && needsNewHistoryEntry(before.opened, opened));
   history[isPush ? 'pushState' : 'replaceState'](isOtherEntry ? nextEntry : currentEntry, '', address);
-  isOtherAddress(); // records the new URL
+  hasUrlChanged(); // records the new URL
 }
 
-const writing: { last: Promise<void> } = { last: Promise.resolve() };
+const urlUpdateQueue: { last: Promise<void> } = { last: Promise.resolve() };
 
 /**
  * Updates the URL to match the page, after any earlier update has finished. `before` is the state that the
  * URL names so far.
  */
 export function writeAddress(before: State): void {
-  writing.last = writing.last.then(() => write(before)).catch(() => undefined); // a sandbox may forbid it
+  urlUpdateQueue.last = urlUpdateQueue.last.then(() => updateUrl(before)).catch(() => undefined); // a sandbox may forbid it
 }

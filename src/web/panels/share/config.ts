@@ -8,24 +8,24 @@ import { presets } from '../../../runs/share/presets';
  * Returns the configuration with DEBUG disabled, unless it says otherwise. The page allows DEBUG by default,
  * but a transcript has to ask for it.
  */
-export const onPage = (config: Config): Config => ({
+export const withTranscriptDefaults = (config: Config): Config => ({
   ...config,
   parameters: { 'enable-debug-command': 'no', ...config.parameters },
 });
 
-const textOf = ({ at, action }: TimedAction): string =>
+const actionKey = ({ at, action }: TimedAction): string =>
   JSON.stringify([at, Object.entries(action).toSorted(([a], [b]) => a.localeCompare(b))]);
 
 /** Whether `timeline` starts with exactly the actions of `start`, in the same order. */
 const beginsWith = (timeline: readonly TimedAction[], start: readonly TimedAction[]): boolean =>
-  timeline.slice(0, start.length).map(textOf).join() === start.map(textOf).join();
+  timeline.slice(0, start.length).map(actionKey).join() === start.map(actionKey).join();
 
 /**
  * Returns the name of the preset with the same configuration and first actions, or null. The run may have
  * other initial data, another version and more redis.conf directives. If several presets match, the one with
  * the most directives wins.
  */
-export function presetOf(config: Config, timeline: readonly TimedAction[]): string | null {
+export function findMatchingPreset(config: Config, timeline: readonly TimedAction[]): string | null {
   if (config.lab) return 'lab';
   const { parameters, preload: _, version: _version, ...fields } = config;
   const shape = JSON.stringify(fields);
@@ -41,13 +41,13 @@ export function presetOf(config: Config, timeline: readonly TimedAction[]): stri
   return matching.toSorted((a, b) => countDirectives(b) - countDirectives(a))[0]?.name ?? null;
 }
 
-const servers = ['deployment', 'masters', 'replicas', 'spares', 'zones', 'sentinels'] as const;
+const topologyFields = ['deployment', 'masters', 'replicas', 'spares', 'zones', 'sentinels'] as const;
 
 /**
  * Returns the name of a preset that has the same servers and no scripted actions, or null. That name
  * describes what the stage shows.
  */
-export function sceneOf(config: Config): string | null {
+export function findPresetWithSameServers(config: Config): string | null {
   if (config.lab) return 'lab';
   const found = presets.find((preset) => {
     const parsed = parseConfig(preset.config);
@@ -55,7 +55,7 @@ export function sceneOf(config: Config): string | null {
     const isSame = Object.entries(parsed.parameters).every(
       ([name, value]) => config.parameters[name] === value,
     );
-    return isSame && servers.every((field) => parsed[field] === config[field]);
+    return isSame && topologyFields.every((field) => parsed[field] === config[field]);
   });
   return found?.name ?? null;
 }

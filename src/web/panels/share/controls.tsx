@@ -2,14 +2,14 @@
 import { useId } from 'react';
 import type { ReactNode } from 'react';
 
-interface FoldProps {
+interface ShareSectionProps {
   readonly heading: string;
   readonly children: ReactNode;
   readonly onOpen?: (isOpen: boolean) => void;
 }
 
 /** A collapsible section of the Share dialog. Opening it closes the others and scrolls it into view. */
-export function Part({ heading, children, onOpen }: FoldProps) {
+export function ShareSection({ heading, children, onOpen }: ShareSectionProps) {
   return (
     <details
       className="share-part"
@@ -25,14 +25,14 @@ export function Part({ heading, children, onOpen }: FoldProps) {
   );
 }
 
-interface ChoiceProps<T> {
+interface ShareRadioGroupProps<T> {
   readonly legend: string;
   readonly options: readonly (readonly [value: T, label: string])[];
   readonly value: T;
   readonly onChange: (value: T) => void;
 }
 
-export function Choice<T>({ legend, options, value, onChange }: ChoiceProps<T>) {
+export function ShareRadioGroup<T>({ legend, options, value, onChange }: ShareRadioGroupProps<T>) {
   const name = useId();
   return (
     <fieldset className="share-choice">

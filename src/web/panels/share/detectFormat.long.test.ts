@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { blanks, spellings } from '../../../runs/transcript/testdata/spellings';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { quoteText, splitText } from '../../../runs/transcript/words';
-import { isMeant, detectFormat } from './detectFormat';
+import { isOpenableText, detectFormat } from './detectFormat';
 import { printLessonLink, printLink, readLessonLink, readLink } from '../../../runs/share/codec';
 import { printFile } from '../../../runs/share/file';
 import { idleAction } from '../../../runs/share/idle';
@@ -75,9 +75,9 @@ test('a link in a text is opened', async () => {
 });
 
 test('only what is meant for the page is opened when it is pasted beside all fields', () => {
-  expect(isMeant(STORY)).toBe(true);
-  expect(isMeant(printFile(run))).toBe(true);
-  expect(isMeant('Look, a shopping list')).toBe(false);
+  expect(isOpenableText(STORY)).toBe(true);
+  expect(isOpenableText(printFile(run))).toBe(true);
+  expect(isOpenableText('Look, a shopping list')).toBe(false);
 });
 
 describe('a lesson', () => {
@@ -88,7 +88,7 @@ describe('a lesson', () => {
     ['with other ends of lines', lesson.replaceAll('\n', '\r\n')],
     ['without its length, so that the message can name it', lesson.replace(' (2 minutes)', '')],
   ])('is found %s', async (_, text) => {
-    expect(isMeant(text)).toBe(true);
+    expect(isOpenableText(text)).toBe(true);
     expect(await detectFormat(bytes(text))).toEqual({ lesson: text });
   });
 
@@ -117,7 +117,7 @@ test('what the servers of a cluster print is a report, also as JSON', async () =
   const report = `${id} 10.0.0.1:6379@16379 myself,master - 0 0 1 connected 0-16383\n`;
   const settings = JSON.stringify({ 'cluster-node-timeout': '15000', appendonly: 'no' });
   for (const text of [report, settings]) {
-    expect(isMeant(text)).toBe(true);
+    expect(isOpenableText(text)).toBe(true);
     expect(await detectFormat(bytes(text))).toEqual({ report: text });
   }
 });
@@ -135,7 +135,7 @@ test.each([
   ['pods', 'cache-0 1/1 Running 0 4d 10.0.0.1 worker-a <none> <none>'],
   ['a log', '1:M 25 Dec 2025 18:00:00.123 # Cluster state changed: fail'],
 ])('%s is the output of servers', async (_, text) => {
-  expect([isMeant(text), await detectFormat(bytes(text))]).toEqual([true, { report: text }]);
+  expect([isOpenableText(text), await detectFormat(bytes(text))]).toEqual([true, { report: text }]);
 });
 
 test('a printed transcript may be larger than other files', async () => {

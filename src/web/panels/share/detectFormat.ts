@@ -10,7 +10,7 @@ import {
   unfenced,
 } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
-import { isGzip, isLog, isTopology } from '../../../audit/read';
+import { isGzip, looksLikeLog, looksLikeServerOutput } from '../../../audit/read';
 import { figuresIn, readFigure, transcriptOf } from '../../../export/reader';
 import type { Form } from '../../../export/reader';
 import { withSuggestion } from '../../../runs/transcript/suggestion';
@@ -24,17 +24,19 @@ import type { ShareRefusal } from '../../../runs/share/refusal';
 import type { SharedRun } from '../../../runs/share/run';
 
 /** A run or a parsed transcript. `search` has a figure's options, as a URL query string. */
-type Playable = ({ readonly run: SharedRun } | { readonly script: Script }) & { readonly search?: string };
+type PlayableInput = ({ readonly run: SharedRun } | { readonly script: Script }) & {
+  readonly search?: string;
+};
 
-export type Detected =
-  | Playable
+export type DetectedInput =
+  | PlayableInput
   /** The lesson's Markdown, which the page parses later. */
   | { readonly lesson: string }
   /** The output of the user's own servers. */
   | { readonly report: string }
   | ShareRefusal;
 
-const link = /(?:^|[\s#])([dl]\d+:\S+)/;
+const linkPattern = /(?:^|[\s#])([dl]\d+:\S+)/;
 
 /**
  * Whether a text is a lesson. A lesson starts with its title, after any front matter. A transcript may start
@@ -47,12 +49,13 @@ function isLesson(whole: string): boolean {
   if (title === '' || beginsWithWorld(text) || (minutes === undefined && !/^```/m.test(text))) return false;
   // The output of servers may have a title, too: # cache-0 (10.0.0.1:6379)
   const hasWorld = /^(?:cluster|standalone|replication|sentinel)(?: +[\w-]+=|\r?$)/m.test(text);
-  return hasWorld || /min|분/i.test(minutes ?? '') || !isTopology(text);
+  return hasWorld || /min|분/i.test(minutes ?? '') || !looksLikeServerOutput(text);
 }
 
-const LOG_BEGINNING = 50_000;
+const LESSON_CHECK_CHARS = 50_000;
 
-export const hasLog = (text: string): boolean => isLog(text) && !isLesson(text.slice(0, LOG_BEGINNING));
+export const isLogText = (text: string): boolean =>
+  looksLikeLog(text) && !isLesson(text.slice(0, LESSON_CHECK_CHARS));
 
 /**
  * Whether a file is a server log. Only its start is read, since a log may be far larger than any other file.
@@ -65,75 +68,83 @@ export async function isLogFile(file: File): Promise<boolean> {
     .catch(() => new ArrayBuffer(0));
   if (isGzip(new Uint8Array(bytes))) return true;
   return ['utf-8', 'utf-16le', 'utf-16be'].some((encoding) =>
-    hasLog(new TextDecoder(encoding).decode(bytes)),
+    isLogText(new TextDecoder(encoding).decode(bytes)),
   );
 }
 
 /** Whether a pasted text looks like something that the page can open. Other pastes are ignored. */
-export const isMeant = (text: string): boolean =>
+export const isOpenableText = (text: string): boolean =>
   /^\s*\{/.test(text) ||
-  link.test(text) ||
+  linkPattern.test(text) ||
   beginsWithWorld(unfenced(tidyText(text.slice(0, limits.bytes)))) ||
   figuresIn(text).length > 0 ||
   isLesson(text) ||
-  isTopology(text);
+  looksLikeServerOutput(text);
 
 /**
  * Returns the size limit for a file that starts with these bytes. Transcripts that Hashslot saved may be
  * larger than other files.
  */
-const limitOfFile = (start: Uint8Array): number =>
+const fileSizeLimit = (start: Uint8Array): number =>
   /^# (?:Hashslot, rules|hash) /.test(new TextDecoder().decode(start.subarray(0, 30)))
     ? limits.transcriptBytes
     : limits.fileBytes;
 
-export async function detectFormat(bytes: Uint8Array, isPasted = false): Promise<Detected> {
-  const limit = limitOfFile(bytes);
+export async function detectFormat(bytes: Uint8Array, isPasted = false): Promise<DetectedInput> {
+  const limit = fileSizeLimit(bytes);
   if (bytes.length > limit) return { why: 'tooLarge', limit };
   const text = readText(bytes);
   if (isNotText(text)) return { why: 'notText', reason: text };
-  if (bytes.length > limits.fileBytes) return scriptOf(text);
+  if (bytes.length > limits.fileBytes) return parseScriptOrRefuse(text);
   const run = /^\s*\{/.test(text) ? readFile(text) : null;
-  if (run && !(isRefusal(run) && run.why === 'notARun' && isTopology(text))) return opened(run);
+  if (run && !(isRefusal(run) && run.why === 'notARun' && looksLikeServerOutput(text)))
+    return toDetectedRun(run);
   const tidy = isPasted ? tidyText : tidyIfWrong;
   const [form, ...others] = figuresIn(text);
   if (others.length > 0) return { why: 'severalFigures', count: others.length + 1 };
-  if (form) return figureOf(form, tidy);
+  if (form) return readPlayableFigure(form, tidy);
   if (isLesson(text)) return { lesson: text };
-  if (run || isTopology(text)) return { report: text };
+  if (run || looksLikeServerOutput(text)) return { report: text };
   const transcript = unfenced(tidy(unfenced(text)));
-  if (beginsWithWorld(transcript)) return scriptOf(transcript);
-  const [, linkText] = link.exec(text) ?? [];
+  if (beginsWithWorld(transcript)) return parseScriptOrRefuse(transcript);
+  const [, linkText] = linkPattern.exec(text) ?? [];
   if (linkText !== undefined && isLessonLink(linkText)) {
     const unpacked = await readLessonLink(linkText);
     return isRefusal(unpacked) ? unpacked : { lesson: unpacked.text };
   }
-  if (linkText !== undefined) return opened(await readLink(linkText));
+  if (linkText !== undefined) return toDetectedRun(await readLink(linkText));
   if (!/^[^\S\r\n]*(?:run|at|client|node|kill)\b/m.test(text)) return { why: 'notARun' };
-  return scriptOf(text);
+  return parseScriptOrRefuse(text);
 }
 
 /**
  * Reads a figure into a run or a transcript, or refuses it. A figure from a link has a checksum, so it is not
  * tidied. It also runs without a click, so it is parsed with a figure's limits.
  */
-export async function figureOf(form: Form, tidy = tidyIfWrong): Promise<Playable | ShareRefusal> {
+export async function readPlayableFigure(
+  form: Form,
+  tidy = tidyIfWrong,
+): Promise<PlayableInput | ShareRefusal> {
   const figure = await readFigure(form);
   if (isRefusal(figure)) return figure;
   const search = new URLSearchParams(figure.options).toString();
   if ('run' in figure) return { run: figure.run, search };
   const text = transcriptOf(figure);
-  const parsed = 'hash' in form ? scriptOf(text, parseFigureScript) : scriptOf(tidy(text));
+  const parsed =
+    'hash' in form ? parseScriptOrRefuse(text, parseFigureScript) : parseScriptOrRefuse(tidy(text));
   if (isRefusal(parsed)) return parsed;
   if (!figure.wrongOption || form.form !== 'block') return { ...parsed, search };
   const hint = { line: form.line, column: 1, why: 'ignored', what: form.info } as const;
   return { script: { ...parsed.script, hints: [hint, ...parsed.script.hints] } };
 }
 
-function scriptOf(text: string, parse = parseTranscript): { readonly script: Script } | ShareRefusal {
+function parseScriptOrRefuse(
+  text: string,
+  parse = parseTranscript,
+): { readonly script: Script } | ShareRefusal {
   const script = parse(text);
   if (!isMistake(script)) return { script };
   return wrongLine(text.split(/\r\n|[\r\n]/)[script.line - 1] ?? '', withSuggestion(text, script));
 }
 
-const opened = (run: SharedRun | ShareRefusal): Detected => (isRefusal(run) ? run : { run });
+const toDetectedRun = (run: SharedRun | ShareRefusal): DetectedInput => (isRefusal(run) ? run : { run });

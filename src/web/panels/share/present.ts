@@ -3,13 +3,13 @@
 import { controls, front } from '../../store';
 import type { ServedRun } from '../../store/session';
 
-const LOOK_EVERY_MS = 50;
+const SEEK_POLL_MS = 50;
 
 /**
  * Seeks forward until the page has reached the servers' time at the moment of the call. That target does not
  * move with the servers, so a tab that is slower than they are reaches it too.
  */
-export async function reachPresent(served: ServedRun, signal: AbortSignal): Promise<void> {
+export async function seekToServedPresent(served: ServedRun, signal: AbortSignal): Promise<void> {
   const began = performance.now();
   let target = 0;
   let lastSeek = 0;
@@ -20,6 +20,6 @@ export async function reachPresent(served: ServedRun, signal: AbortSignal): Prom
     if ((front.frames.current()?.at ?? 0) >= target) return;
     const next = Math.min(target, served.until);
     if (next > lastSeek) controls.seek((lastSeek = next));
-    await new Promise((done) => setTimeout(done, LOOK_EVERY_MS));
+    await new Promise((done) => setTimeout(done, SEEK_POLL_MS));
   }
 }

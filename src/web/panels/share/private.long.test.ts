@@ -13,10 +13,10 @@ import type { SharedRun } from '../../../runs/share/run';
 import { readView } from '../../../runs/share/sharedView';
 import { parseTranscript, runTranscript } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
-import { createStill } from '../../../scene/ring/still';
-import { createOnPage } from '../../../worker/page/onPage';
-import { replayWithoutNames, stageInputOfReplay } from '../../store/replay';
-import { deploymentOf, ledgerOf, notesOf, transcriptOf } from './texts';
+import { createRingStillRenderer } from '../../../scene/ring/still';
+import { createMainThreadEngine } from '../../../worker/page/onPage';
+import { replayAnonymized, stageInputOfReplay } from '../../store/replay';
+import { queryDeployment, printLedgerCsv, printRunNotes, sharedRunTranscript } from './texts';
 
 const SECRET = 'swordfish';
 const REAL_ID = '9414449cb5f4bcfb9342fe6c1c47686f6be17ff4';
@@ -45,19 +45,19 @@ function played({ model }: Sample): SharedRun {
 describe.each(samples)('$file', (sample) => {
   test('leaves the page without a name, an address, an id or a secret, and with a true hash', async () => {
     const named = played(sample);
-    const shared = await replayWithoutNames(named, createOnPage());
+    const shared = await replayAnonymized(named, createMainThreadEngine());
     const { run } = shared;
     const input = stageInputOfReplay(shared, catalogue);
-    const { scene } = createStill({ width: 1000, height: 700 })(input, '');
+    const { scene } = createRingStillRenderer({ width: 1000, height: 700 })(input, '');
     const link = (await readLink((await printLink(run)) ?? '')) as SharedRun;
     const exports = {
       link: printFile(link),
       file: printFile(run),
-      transcript: transcriptOf(run),
-      notes: await notesOf(shared, 'text'),
-      json: await notesOf(shared, 'json'),
-      ledger: await ledgerOf(shared),
-      compose: composeOf(await deploymentOf(shared)).compose,
+      transcript: sharedRunTranscript(run),
+      notes: await printRunNotes(shared, 'text'),
+      json: await printRunNotes(shared, 'json'),
+      ledger: await printLedgerCsv(shared),
+      compose: composeOf(await queryDeployment(shared)).compose,
       picture: JSON.stringify(
         [scene.nodes, scene.tags, scene.centre, scene.clients, scene.pills],
         (_, value: unknown) => (typeof value === 'number' ? 0 : value),

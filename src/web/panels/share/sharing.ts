@@ -9,17 +9,17 @@ import { RULES } from '../../../runs/share/rules';
 import { mayFit } from '../../../runs/share/run';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
-import { beside, controls, front, later, whenMissing, useStore } from '../../store';
+import { beside, controls, front, lazyImport, loadFailureReporter, useStore } from '../../store';
 import type { RunRecord } from '../../store';
 import { authoredNow } from '../../store/marks';
 import { shownView } from '../../store/views';
-import { yoursEntries } from '../../store/yoursEntry';
+import { auditHistoryEntries } from '../../store/yoursEntry';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { isPlaying } from '../../ui/pausing';
+import { isPlayingBehindDialog } from '../../ui/pausing';
 import { saveBlob, saveFile } from '../../ui/saveFile';
 import type { Replay } from '../../store/replay';
-import { presetOf } from './config';
-import { deploymentOf, ledgerOf, notesOf, transcriptInParts } from './texts';
+import { findMatchingPreset } from './config';
+import { queryDeployment, printLedgerCsv, printRunNotes, transcriptInChunks } from './texts';
 import { printKey, printQuery } from '../../../runs/share/query';
 import { defaultView } from '../../../runs/share/defaultView';
 
@@ -27,15 +27,22 @@ import { defaultView } from '../../../runs/share/defaultView';
  * Returns a shareable snapshot of the current run, with any compared run and the state of the view. Null if
  * no run is open.
  */
-export async function currentRun(): Promise<SharedRun | null> {
+export async function snapshotCurrentRun(): Promise<SharedRun | null> {
   // The engine's record of a served run ends at the instant shown, so the received actions are used instead.
   const received = useStore.getState().opened?.world.served?.actions.slice();
   const authored = authoredNow();
-  const [record, other] = await Promise.all([controls.record(), controls.record(beside)]);
+  const [record, other] = await Promise.all([controls.fetchRunRecord(), controls.fetchRunRecord(beside)]);
   if (!record) return null;
   const { speed, director, selection, as, settings } = useStore.getState();
   const panels = Object.entries(settings.panels).flatMap(([name, isOpen]) => (isOpen ? [name] : []));
-  const view = { playing: isPlaying(), speed, director, selection, panels, ...(as !== null && { as }) };
+  const view = {
+    playing: isPlayingBehindDialog(),
+    speed,
+    director,
+    selection,
+    panels,
+    ...(as !== null && { as }),
+  };
   const toSharedRun = (
     { hash, triple: { config, seed, timeline, end: at } }: RunRecord,
     { state }: typeof front,
@@ -57,22 +64,24 @@ export async function currentRun(): Promise<SharedRun | null> {
 }
 
 /** Returns the URL's `view` parameter. It is null for the ring where the ring is the default anyway. */
-function namedOnPage(view: ReturnType<typeof shownView>, { config, timeline }: SharedRun) {
-  const defaultName = config.lab ? 'ring' : defaultView({ config, scenario: presetOf(config, timeline) });
+function viewParameter(view: ReturnType<typeof shownView>, { config, timeline }: SharedRun) {
+  const defaultName = config.lab
+    ? 'ring'
+    : defaultView({ config, scenario: findMatchingPreset(config, timeline) });
   return view === 'ring' && view === defaultName ? null : view;
 }
 
 /** Returns the URL that shares a run, or null if the run is too large for a link. */
-export async function addressOf(run: SharedRun): Promise<string | null> {
+export async function shareUrlOf(run: SharedRun): Promise<string | null> {
   const link = await printLink(run);
   const state = useStore.getState();
   const isMixed = run.beside && [run, run.beside].some(({ config }) => config.deployment !== 'cluster');
-  const view = isMixed ? state.view : namedOnPage(shownView(state), run); // then each world has its usual view
+  const view = isMixed ? state.view : viewParameter(shownView(state), run); // then each world has its usual view
   const query = printQuery({ follow: state.followed, view });
   return link && `${location.href.split(/[?#]/)[0]}${query && `?${query}`}#${link}`;
 }
 
-const nameOf = ({ seed, at }: SharedRun, ending: string): string =>
+const downloadFileName = ({ seed, at }: SharedRun, ending: string): string =>
   `hashslot-seed-${seed}-at-${Math.floor(at / 1000)}ms${ending}`;
 
 /**
@@ -90,8 +99,8 @@ export async function saveRun(run: SharedRun, onProgress: (share: number) => voi
     ? new Blob([printFile({ ...run, view })], { type: 'application/json' })
     : null;
   const fits = json !== null && json.size <= limits.fileBytes;
-  const file = fits ? json : new Blob(await transcriptInParts(run, reportAndYield), { type: 'text/plain' });
-  saveBlob(nameOf(run, fits ? FILE_ENDING : '.txt'), file);
+  const file = fits ? json : new Blob(await transcriptInChunks(run, reportAndYield), { type: 'text/plain' });
+  saveBlob(downloadFileName(run, fits ? FILE_ENDING : '.txt'), file);
   return file.size <= limits.transcriptBytes;
 }
 
@@ -101,18 +110,21 @@ export async function saveRun(run: SharedRun, onProgress: (share: number) => voi
  */
 export async function saveCompose(shared: Replay, words: Catalogue, hasNames: boolean): Promise<void> {
   const { opened } = useStore.getState();
-  const deployment = await deploymentOf(shared);
-  if (opened && yoursEntries.has(opened.world.timeline)) {
-    const auditExports = await later(() => import('../yourCluster/taking'), whenMissing('export'));
+  const deployment = await queryDeployment(shared);
+  if (opened && auditHistoryEntries.has(opened.world.timeline)) {
+    const auditExports = await lazyImport(
+      () => import('../yourCluster/taking'),
+      loadFailureReporter('export'),
+    );
     auditExports.saveCompose(words, { config: shared.run.config, deployment, hasNames });
   } else saveFile('compose.yaml', 'application/yaml', toBytes(composeOf(deployment, words.language).compose));
 }
 
 export async function saveNotes(shared: Replay, format: 'text' | 'json'): Promise<void> {
-  const bytes = toBytes(await notesOf(shared, format));
-  if (format === 'text') saveFile(nameOf(shared.run, '-notes.txt'), 'text/plain', bytes);
-  else saveFile(nameOf(shared.run, '-notes.jsonl'), 'application/jsonl', bytes);
+  const bytes = toBytes(await printRunNotes(shared, format));
+  if (format === 'text') saveFile(downloadFileName(shared.run, '-notes.txt'), 'text/plain', bytes);
+  else saveFile(downloadFileName(shared.run, '-notes.jsonl'), 'application/jsonl', bytes);
 }
 
 export const saveLedger = async (shared: Replay): Promise<void> =>
-  saveFile(nameOf(shared.run, '-ledger.csv'), 'text/csv', await ledgerOf(shared));
+  saveFile(downloadFileName(shared.run, '-ledger.csv'), 'text/csv', await printLedgerCsv(shared));

@@ -9,14 +9,14 @@ import { noteToJson, printNote } from '../../../runs/transcript/notes';
 import { printTime } from '../../../runs/transcript/quantities';
 import type { Replay } from '../../store/replay';
 
-type Asked = Pick<Replay, 'run' | 'look'>;
+type QueryableRun = Pick<Replay, 'run' | 'look'>;
 
 /**
  * Returns the lines of a run's transcript up to its current instant, because the command line would also run
  * the later actions. A run with marks that has not reached its end is printed whole, and therefore without a
  * hash.
  */
-function linesOf(run: SharedRun): Iterable<string> {
+function transcriptLines(run: SharedRun): Iterable<string> {
   const { timeline, at, hash, rules, marks, end = at } = run;
   if (marks && end > at) return linesOfRun({ ...run, end: end as never });
   return linesOfRun(
@@ -25,31 +25,31 @@ function linesOf(run: SharedRun): Iterable<string> {
   );
 }
 
-export const transcriptOf = (run: SharedRun): string => [...linesOf(run)].join('');
+export const sharedRunTranscript = (run: SharedRun): string => [...transcriptLines(run)].join('');
 
-const LETTERS_AT_ONCE = 200_000;
+const CHUNK_CHARS = 200_000;
 
 /**
  * Returns a run's transcript as a list of lines, without blocking the page. After each chunk, it awaits
  * `onProgress`, which gets the fraction of actions done.
  */
-export async function transcriptInParts(
+export async function transcriptInChunks(
   run: SharedRun,
   onProgress: (share: number) => unknown,
 ): Promise<string[]> {
   const lines: string[] = [];
   let chunkLength = 0;
-  for (const line of linesOf(run)) {
+  for (const line of transcriptLines(run)) {
     lines.push(line);
     chunkLength += line.length;
-    if (chunkLength < LETTERS_AT_ONCE) continue;
+    if (chunkLength < CHUNK_CHARS) continue;
     chunkLength = 0;
     await onProgress(Math.min(1, lines.length / run.timeline.length));
   }
   return lines;
 }
 
-export async function notesOf({ run, look }: Asked, format: 'text' | 'json'): Promise<string> {
+export async function printRunNotes({ run, look }: QueryableRun, format: 'text' | 'json'): Promise<string> {
   const answer = await look({ kind: 'notes' });
   if (answer?.kind !== 'notes') throw new Error('the run has not sent its notes');
   const lines = answer.notes.flatMap((note) =>
@@ -58,7 +58,7 @@ export async function notesOf({ run, look }: Asked, format: 'text' | 'json'): Pr
   return lines.map((line) => `${line}\n`).join('');
 }
 
-export async function deploymentOf({ run, look }: Asked): Promise<ExportedDeployment> {
+export async function queryDeployment({ run, look }: QueryableRun): Promise<ExportedDeployment> {
   const answer = await look({ kind: 'deployment' });
   if (answer?.kind !== 'deployment') throw new Error('the run has not sent its deployment');
   const past = run.timeline.filter(({ at }) => at <= answer.at).map(({ action }) => action);
@@ -66,10 +66,10 @@ export async function deploymentOf({ run, look }: Asked): Promise<ExportedDeploy
 }
 
 /** A row count that is high enough to get the whole ledger. */
-const ALL = 1_000_000;
+const ALL_LEDGER_ROWS = 1_000_000;
 
-export async function ledgerOf({ look }: Asked): Promise<string> {
-  const answer = await look({ kind: 'ledger', count: ALL, lostOnly: false });
+export async function printLedgerCsv({ look }: QueryableRun): Promise<string> {
+  const answer = await look({ kind: 'ledger', count: ALL_LEDGER_ROWS, lostOnly: false });
   if (answer?.kind !== 'ledger') throw new Error('the run has not sent its writes');
   return ledgerCsv(answer.rows);
 }

@@ -4,13 +4,13 @@ import { hasNames } from '../../../runs/share/nameless';
 import type { SharedRun } from '../../../runs/share/run';
 import { startEngine } from '../../../worker/page/start';
 import { controls, front, useStore } from '../../store';
-import { replayWithoutNames } from '../../store/replay';
+import { replayAnonymized } from '../../store/replay';
 import type { Replay } from '../../store/replay';
-import { isFollowing } from '../../ui/pausing';
-import { reachPresent } from './present';
-import { currentRun } from './sharing';
+import { isLiveBehindDialog } from '../../ui/pausing';
+import { seekToServedPresent } from './present';
+import { snapshotCurrentRun } from './sharing';
 
-interface Sharing {
+interface RunToShare {
   /** Whether the run has real server names that can be hidden. */
   readonly hasRealNames: boolean;
   /**
@@ -24,30 +24,33 @@ interface Sharing {
   readonly catchUp: () => void;
 }
 
-const onPage = (run: SharedRun): Replay => ({
+const replayOnPage = (run: SharedRun): Replay => ({
   run,
   stores: front,
-  look: (question) => controls.look(front, question),
+  look: (question) => controls.query(front, question),
 });
 
 /**
  * Returns the run to share. Unless `isNamed` is set, real server names are replaced by replaying it in
  * another engine.
  */
-export function useShared(isNamed: boolean): Sharing {
+export function useRunToShare(isNamed: boolean): RunToShare {
   const [original, setOriginal] = useState<Replay | null>(null);
   const [anonymized, setAnonymized] = useState<Replay | null>(null);
   const [failure, setFailure] = useState<Error | null>(null);
   const served = useStore(({ opened }) => opened?.world.served);
-  const [request, setRequest] = useState(() => ({ isPresent: isFollowing(), serversAt: served?.now ?? 0 }));
+  const [request, setRequest] = useState(() => ({
+    isPresent: isLiveBehindDialog(),
+    serversAt: served?.now ?? 0,
+  }));
   // A served run is never anonymized. Its programs' commands depend on the real addresses, so it would become
   // another run.
   const hasRealNames = original !== null && !served && hasNames(original.run);
   useEffect(() => {
     const control = new AbortController();
-    (served && request.isPresent ? reachPresent(served, control.signal) : controls.arrival())
-      .then(() => (control.signal.aborted ? null : currentRun()))
-      .then((run) => control.signal.aborted || setOriginal(run && onPage(run)), setFailure);
+    (served && request.isPresent ? seekToServedPresent(served, control.signal) : controls.whenRunLoaded())
+      .then(() => (control.signal.aborted ? null : snapshotCurrentRun()))
+      .then((run) => control.signal.aborted || setOriginal(run && replayOnPage(run)), setFailure);
     return () => control.abort();
   }, [served, request]);
   function catchUp(): void {
@@ -57,7 +60,7 @@ export function useShared(isNamed: boolean): Sharing {
   useEffect(() => {
     if (!hasRealNames) return;
     const starting = startEngine();
-    starting.then((engine) => replayWithoutNames(original.run, engine)).then(setAnonymized, setFailure);
+    starting.then((engine) => replayAnonymized(original.run, engine)).then(setAnonymized, setFailure);
     return () =>
       void starting.then(
         (engine) => engine.close(),

@@ -4,7 +4,7 @@ import { cancelOrder, migratesAtomically } from '../../../engine/versions';
 import type { SlotTexts } from '../../../i18n';
 import type { ServerView } from '../../../story/state/run';
 import { useAtomicMoves } from '../../store/atomicMoves';
-import { takeStep } from '../act/carryOut';
+import { performAndFocus } from '../act/carryOut';
 
 interface Props {
   readonly servers: readonly ServerView[];
@@ -15,7 +15,7 @@ interface Props {
  * Returns the running migrations with the command that cancels each. A migration is listed once, for the node
  * that can cancel it.
  */
-const cancellable = (servers: Props['servers']) =>
+const cancellableMigrations = (servers: Props['servers']) =>
   servers.flatMap((node) =>
     (node.process === 'up' ? (node.migrations ?? []) : []).flatMap(({ end, peer, slots }) => {
       const other = servers.find(({ name }) => name === peer) ?? node;
@@ -25,7 +25,7 @@ const cancellable = (servers: Props['servers']) =>
     }),
   );
 
-export function Atomic({ servers, texts }: Props) {
+export function AtomicMigrationCheckbox({ servers, texts }: Props) {
   const isChosen = useAtomicMoves((state) => state.isChosen);
   if (servers.filter((node) => migratesAtomically(node, node)).length < 2) return null;
   return (
@@ -44,9 +44,9 @@ export function Atomic({ servers, texts }: Props) {
  * A Cancel button for each running migration. They come after the Move button, so that a double click on Move
  * cancels nothing.
  */
-export function Cancels({ servers, texts }: Props) {
-  return cancellable(servers).map(({ key, from, to, order }) => (
-    <button key={key} type="button" onClick={() => takeStep([{ type: 'command', ...order }])}>
+export function CancelMigrationButtons({ servers, texts }: Props) {
+  return cancellableMigrations(servers).map(({ key, from, to, order }) => (
+    <button key={key} type="button" onClick={() => performAndFocus([{ type: 'command', ...order }])}>
       {texts.cancel(from, to)}
     </button>
   ));

@@ -4,38 +4,38 @@ import { useId, useState } from 'react';
 import type { FormEvent, ReactNode } from 'react';
 import { slotsText } from '../../../i18n';
 import type { SlotTexts } from '../../../i18n';
-import { countOf } from './owners';
-import type { Move, Mapped, Owner } from './owners';
-import { typedNumber } from '../../ui/typedNumber';
+import { countSlotsToMove } from './owners';
+import type { SlotMoveRequest, SlotOwnership, SlotOwner } from './owners';
+import { parseTypedNumber } from '../../ui/typedNumber';
 import { useAtomicMoves } from '../../store/atomicMoves';
 
 interface Props {
   readonly texts: SlotTexts;
-  readonly map: Mapped;
+  readonly map: SlotOwnership;
   /** The masters that can receive slots, including those that have none. */
   readonly masters: readonly string[];
-  readonly onMove: (move: Move) => void;
+  readonly onMove: (move: SlotMoveRequest) => void;
   /** `children` is rendered before the Move button, and `after` after it. */
   readonly children: ReactNode;
   readonly after: ReactNode;
 }
 
 /** Parses `100-690`, `100 – 690` or `100` as a slot range. Returns null for anything else. */
-function readRange(text: string): Move['range'] {
-  const [first = Number.NaN, last = first, ...more] = text.split(/[-–—~]|\.\./).map(typedNumber);
+function parseSlotRange(text: string): SlotMoveRequest['range'] {
+  const [first = Number.NaN, last = first, ...more] = text.split(/[-–—~]|\.\./).map(parseTypedNumber);
   return more.length === 0 && Number.isInteger(first) && Number.isInteger(last) && first <= last
     ? [first, last]
     : null;
 }
 
-interface EndsProps extends Pick<Props, 'texts'> {
-  readonly choose: (move: Move) => void;
-  readonly move: Move;
-  readonly owners: Mapped['owners'];
+interface SourceAndTargetProps extends Pick<Props, 'texts'> {
+  readonly choose: (move: SlotMoveRequest) => void;
+  readonly move: SlotMoveRequest;
+  readonly owners: SlotOwnership['owners'];
   readonly targets: readonly string[];
 }
 
-function Ends({ texts, move, owners, targets, choose }: EndsProps) {
+function SourceAndTarget({ texts, move, owners, targets, choose }: SourceAndTargetProps) {
   const options = (names: readonly string[]) => names.map((name) => <option key={name}>{name}</option>);
   return (
     <>
@@ -58,21 +58,21 @@ function Ends({ texts, move, owners, targets, choose }: EndsProps) {
   );
 }
 
-interface WhichProps extends Pick<EndsProps, 'texts' | 'move' | 'choose'> {
-  readonly map: Mapped;
+interface RangeFieldProps extends Pick<SourceAndTargetProps, 'texts' | 'move' | 'choose'> {
+  readonly map: SlotOwnership;
   readonly isInvalid: boolean;
   /** The id of the element with the error message. */
   readonly messageId: string;
 }
 
 /** The text field for a slot range. */
-function Which({ texts, map, move, choose, isInvalid, messageId }: WhichProps) {
+function RangeField({ texts, map, move, choose, isInvalid, messageId }: RangeFieldProps) {
   const [typed, setTyped] = useState('');
-  const matchesMove = String(readRange(typed)) === String(move.range);
+  const matchesMove = String(parseSlotRange(typed)) === String(move.range);
   const onType = (text: string) => {
-    const range = readRange(text);
+    const range = parseSlotRange(text);
     setTyped(text);
-    choose({ ...move, range, count: range ? countOf(map, { ...move, range }) : move.count });
+    choose({ ...move, range, count: range ? countSlotsToMove(map, { ...move, range }) : move.count });
   };
   return (
     <label className="field">
@@ -90,10 +90,10 @@ function Which({ texts, map, move, choose, isInvalid, messageId }: WhichProps) {
 }
 
 /** Returns the line below the form: an error, or which slots will move. */
-function saidOf(
+function helpOrErrorText(
   texts: SlotTexts,
   invalidField: 'count' | 'range' | null,
-  from: Owner,
+  from: SlotOwner,
   hasRange: boolean,
 ): string {
   if (invalidField === 'range') return texts.wrongRange(slotsText(from.ranges));
@@ -101,10 +101,10 @@ function saidOf(
   return hasRange ? texts.named(from.name) : texts.lowest;
 }
 
-export function Reshard({ texts, map, masters, onMove, children, after }: Props) {
+export function ReshardForm({ texts, map, masters, onMove, children, after }: Props) {
   const { owners } = map;
   const [invalidField, setInvalidField] = useState<'count' | 'range' | null>(null);
-  const [chosen, setChosen] = useState<Move | null>(null);
+  const [chosen, setChosen] = useState<SlotMoveRequest | null>(null);
   const id = useId();
   const isAtomic = useAtomicMoves((state) => state.isChosen);
   const from = owners.find(({ name }) => name === chosen?.from) ?? owners[0];
@@ -112,7 +112,7 @@ export function Reshard({ texts, map, masters, onMove, children, after }: Props)
   const targets = masters.filter((name) => name !== from.name);
   const to = chosen?.to && chosen.to !== from.name ? chosen.to : (targets[0] ?? '');
   const range = chosen?.range ?? null;
-  const move: Move = { from: from.name, to, count: chosen?.count ?? 100, range };
+  const move: SlotMoveRequest = { from: from.name, to, count: chosen?.count ?? 100, range };
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     const isCountValid = Number.isInteger(move.count) && move.count >= 1 && move.count <= from.count;
@@ -126,7 +126,7 @@ export function Reshard({ texts, map, masters, onMove, children, after }: Props)
     <form className="slots-reshard" aria-label={texts.reshard} onSubmit={submit}>
       <h3>{texts.reshard}</h3>
       <div className="fields">
-        <Ends texts={texts} move={move} owners={owners} targets={targets} choose={setChosen} />
+        <SourceAndTarget texts={texts} move={move} owners={owners} targets={targets} choose={setChosen} />
         <label className="field">
           {texts.count}
           <input
@@ -134,10 +134,12 @@ export function Reshard({ texts, map, masters, onMove, children, after }: Props)
             value={Number.isNaN(move.count) ? '' : move.count}
             aria-invalid={invalidField === 'count'}
             aria-describedby={`${id}-says`}
-            onChange={({ target }) => setChosen({ ...move, range: null, count: typedNumber(target.value) })}
+            onChange={({ target }) =>
+              setChosen({ ...move, range: null, count: parseTypedNumber(target.value) })
+            }
           />
         </label>
-        <Which
+        <RangeField
           texts={texts}
           map={map}
           move={move}
@@ -151,7 +153,7 @@ export function Reshard({ texts, map, masters, onMove, children, after }: Props)
         className={invalidField ? 'refused' : 'muted'}
         role={invalidField ? 'alert' : undefined}
       >
-        {(invalidField || !isAtomic || !range) && saidOf(texts, invalidField, from, range !== null)}
+        {(invalidField || !isAtomic || !range) && helpOrErrorText(texts, invalidField, from, range !== null)}
       </p>
       {children}
       <button type="submit" className="primary" disabled={to === ''}>

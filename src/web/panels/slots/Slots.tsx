@@ -5,30 +5,30 @@ import type { SlotTexts } from '../../../i18n';
 import { controls } from '../../store';
 import type { SlotMap } from '../../store';
 import { isServer } from '../../../story/state/servers';
-import { useLook } from '../../ui/look';
+import { useQuery } from '../../ui/look';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { mapped, moveArgv, openMoves, rangesOf } from './owners';
-import type { Mapped, Move } from './owners';
-import { Reshard } from './Reshard';
+import { summarizeOwnership, moveArgv, listOpenSlotMoves, rangesToMove } from './owners';
+import type { SlotOwnership, SlotMoveRequest } from './owners';
+import { ReshardForm } from './Reshard';
 import type { Order } from '../../../engine/versions/migrationOrder';
-import { atomicMoveOf } from '../../../story/offers/gestures';
-import { cliIn } from '../../../story/offers/typed';
+import { atomicMoveAction } from '../../../story/offers/gestures';
+import { cliProgramName } from '../../../story/offers/typed';
 import type { ServerView } from '../../../story/state/run';
 import { useAtomicMoves } from '../../store/atomicMoves';
-import { Atomic, Cancels } from './Atomic';
-import { takeStep } from '../act/carryOut';
+import { AtomicMigrationCheckbox, CancelMigrationButtons } from './Atomic';
+import { performAndFocus } from '../act/carryOut';
 
 const rangeText = ([first, last]: readonly [number, number]): string =>
   first === last ? `${first}` : `${first}-${last}`;
 
 interface TableProps {
-  readonly map: Mapped;
+  readonly map: SlotOwnership;
   readonly open: SlotMap['open'];
   readonly texts: SlotTexts;
 }
 
-function Table({ map: { owners, unowned }, open, texts }: TableProps) {
+function SlotOwnersTable({ map: { owners, unowned }, open, texts }: TableProps) {
   const { number } = useWords();
   const nodes = useRunState((state) => state.nodes);
   return (
@@ -75,7 +75,7 @@ function Table({ map: { owners, unowned }, open, texts }: TableProps) {
             <p key={name}>{texts.claims(name, slotsText(claims.map(rangeText).join(',')))}</p>
           ) : null,
         )}
-      {openMoves(open).map((move) => (
+      {listOpenSlotMoves(open).map((move) => (
         <p key={move.join()}>{texts.open(...move)}</p>
       ))}
     </>
@@ -91,15 +91,15 @@ interface BodyProps {
  * Returns `send`, which starts a slot move, and the last move sent. `order` is its command if it was an
  * atomic migration.
  */
-function useMoving(map: Mapped, servers: readonly ServerView[]) {
+function useSlotMove(map: SlotOwnership, servers: readonly ServerView[]) {
   const isAtomic = useAtomicMoves((state) => state.isChosen);
   const [order, setOrder] = useState<Order | null>(null);
-  const [sent, setSent] = useState<Move | null>(null);
-  const send = (move: Move) => {
-    const ranges = rangesOf(map, move);
-    const atomic = isAtomic ? atomicMoveOf({ ...move, ranges }, { servers }) : null;
-    if (atomic) takeStep([atomic]);
-    else controls.operate(moveArgv(move));
+  const [sent, setSent] = useState<SlotMoveRequest | null>(null);
+  const send = (move: SlotMoveRequest) => {
+    const ranges = rangesToMove(map, move);
+    const atomic = isAtomic ? atomicMoveAction({ ...move, ranges }, { servers }) : null;
+    if (atomic) performAndFocus([atomic]);
+    else controls.runClusterCli(moveArgv(move));
     setOrder(atomic);
     setSent(move);
   };
@@ -107,9 +107,9 @@ function useMoving(map: Mapped, servers: readonly ServerView[]) {
 }
 
 /** Shows the commands of a move: the redis-cli line for a count, or the commands per slot for a range. */
-function Sent({ move, texts }: { readonly move: Move; readonly texts: SlotTexts }) {
+function SentCommands({ move, texts }: { readonly move: SlotMoveRequest; readonly texts: SlotTexts }) {
   const { from, to, range } = move;
-  const cli = useRunState(({ run }) => cliIn(run?.config ?? null));
+  const cli = useRunState(({ run }) => cliProgramName(run?.config ?? null));
   const lines = range
     ? [
         `${to}> CLUSTER SETSLOT <slot> IMPORTING <id of ${from}>`,
@@ -132,24 +132,24 @@ function Sent({ move, texts }: { readonly move: Move; readonly texts: SlotTexts 
 function Body({ slotMap, texts }: BodyProps) {
   const nodes = useRunState((state) => state.nodes);
   const servers = useMemo(() => nodes.filter(isServer), [nodes]);
-  const map = useMemo(() => mapped(slotMap, servers), [slotMap, servers]);
-  const { sent, order, send } = useMoving(map, servers);
+  const map = useMemo(() => summarizeOwnership(slotMap, servers), [slotMap, servers]);
+  const { sent, order, send } = useSlotMove(map, servers);
   const masters = nodes.filter(({ role, process }) => role === 'master' && process === 'up');
   return (
     <>
       <section>
-        <Table map={map} open={slotMap.open} texts={texts} />
+        <SlotOwnersTable map={map} open={slotMap.open} texts={texts} />
       </section>
-      <Reshard
+      <ReshardForm
         texts={texts}
         map={map}
         onMove={send}
         masters={masters.map(({ name }) => name)}
-        after={<Cancels servers={servers} texts={texts} />}
+        after={<CancelMigrationButtons servers={servers} texts={texts} />}
       >
-        <Atomic servers={servers} texts={texts} />
-      </Reshard>
-      {sent && !order && <Sent move={sent} texts={texts} />}
+        <AtomicMigrationCheckbox servers={servers} texts={texts} />
+      </ReshardForm>
+      {sent && !order && <SentCommands move={sent} texts={texts} />}
       {order && (
         <div className="slots-sent" role="status">
           {texts.sent}
@@ -160,10 +160,10 @@ function Body({ slotMap, texts }: BodyProps) {
   );
 }
 
-export function Slots() {
+export function SlotsPanel() {
   const texts = useWords().slots;
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
-  const slotMap = useLook(slotted ? { kind: 'slots' } : null);
+  const slotMap = useQuery(slotted ? { kind: 'slots' } : null);
   if (!slotMap) return null;
   return (
     <div className="column slots">

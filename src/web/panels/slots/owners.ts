@@ -2,7 +2,7 @@
 import type { Range } from '../../../story/state/run';
 import type { ServerView, SlotMap } from '../../store';
 
-export interface Owner {
+export interface SlotOwner {
   readonly name: string;
   readonly shard: number;
   /** The master's slot ranges, such as `0-5460,9000`. */
@@ -12,13 +12,13 @@ export interface Owner {
   readonly keys: number | null;
 }
 
-export interface Mapped {
+export interface SlotOwnership {
   readonly runs: SlotMap['runs'];
-  readonly owners: readonly Owner[];
-  readonly unowned: Pick<Owner, 'ranges' | 'count'>;
+  readonly owners: readonly SlotOwner[];
+  readonly unowned: Pick<SlotOwner, 'ranges' | 'count'>;
 }
 
-const extentOf = (runs: SlotMap['runs']): Mapped['unowned'] => ({
+const summarizeRuns = (runs: SlotMap['runs']): SlotOwnership['unowned'] => ({
   ranges: runs.map(({ first, last }) => (first === last ? `${first}` : `${first}-${last}`)).join(','),
   count: runs.reduce((sum, { first, last }) => sum + last - first + 1, 0),
 });
@@ -27,7 +27,7 @@ const extentOf = (runs: SlotMap['runs']): Mapped['unowned'] => ({
  * Lists each slot that is being moved once, whether its source (MIGRATING), its target (IMPORTING) or both
  * have marked it.
  */
-export function openMoves(
+export function listOpenSlotMoves(
   open: SlotMap['open'],
 ): readonly (readonly [slot: number, from: string, to: string])[] {
   const moves = open.map(({ slot, at, how, peer }) =>
@@ -37,7 +37,7 @@ export function openMoves(
 }
 
 /** Groups a slot map by master, with the ranges, slot count and key count of each. */
-export function mapped({ runs, keys }: SlotMap, nodes: readonly ServerView[]): Mapped {
+export function summarizeOwnership({ runs, keys }: SlotMap, nodes: readonly ServerView[]): SlotOwnership {
   const counts = new Map<string | null, number>();
   let at = 0;
   for (const { last, owner } of runs) {
@@ -50,14 +50,14 @@ export function mapped({ runs, keys }: SlotMap, nodes: readonly ServerView[]): M
     .map(({ name, shard, process }) => ({
       name,
       shard,
-      ...extentOf(runs.filter((run) => run.owner === name)),
+      ...summarizeRuns(runs.filter((run) => run.owner === name)),
       keys: process === 'dead' ? null : (counts.get(name) ?? 0),
     }));
-  return { runs, owners, unowned: extentOf(runs.filter((run) => run.owner === null)) };
+  return { runs, owners, unowned: summarizeRuns(runs.filter((run) => run.owner === null)) };
 }
 
 /** A request to move slots from one master to another. */
-export interface Move {
+export interface SlotMoveRequest {
   readonly from: string;
   readonly count: number;
   /** The range in which the source's slots move. Null means its `count` lowest slots. */
@@ -66,7 +66,7 @@ export interface Move {
 }
 
 /** Returns the slot ranges that a move takes from its source. */
-export function rangesOf({ runs }: Mapped, { from, count, range }: Move): Range[] {
+export function rangesToMove({ runs }: SlotOwnership, { from, count, range }: SlotMoveRequest): Range[] {
   const [low, high] = range ?? [0, Infinity];
   const ranges: Range[] = [];
   let left = range ? Infinity : count;
@@ -80,14 +80,14 @@ export function rangesOf({ runs }: Mapped, { from, count, range }: Move): Range[
   return ranges;
 }
 
-export const countOf = (map: Mapped, move: Move): number =>
-  rangesOf(map, move).reduce((sum, [first, last]) => sum + last - first + 1, 0);
+export const countSlotsToMove = (map: SlotOwnership, move: SlotMoveRequest): number =>
+  rangesToMove(map, move).reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
 /**
  * Returns the `redis-cli --cluster` arguments for a move: `reshard` for a count, or `move-slots` for a range.
  * Keys move one at a time, so that the user can watch.
  */
-export const moveArgv = ({ from, to, count, range }: Move): readonly string[] => [
+export const moveArgv = ({ from, to, count, range }: SlotMoveRequest): readonly string[] => [
   ...(range ? ['move-slots', from, range.join('-')] : ['reshard', from]),
   '--cluster-from',
   from,

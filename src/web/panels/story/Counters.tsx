@@ -5,11 +5,11 @@ import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
 import { toWholeMs } from '../../../story/state/facts';
 import { controls, useStore } from '../../store';
-import type { Live, Totals } from '../../store';
+import type { LiveValues, Totals } from '../../store';
 import { LiveText } from '../../ui/live';
-import { markCut } from '../../ui/markCut';
+import { markClipped } from '../../ui/markCut';
 import { useRunLive, useRunState } from '../../ui/runStores';
-import { useHasPrograms } from '../../ui/served';
+import { useHasRealClients } from '../../ui/served';
 import { useWords } from '../../ui/words';
 
 export type Metric =
@@ -25,7 +25,7 @@ export type Metric =
   | 'evicted'
   | 'missed';
 
-const totalOf: Readonly<
+const totalKeyByMetric: Readonly<
   Record<Metric, Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>>
 > = {
   requests: 'requests',
@@ -45,14 +45,14 @@ const totalOf: Readonly<
  * Chooses the metric of the writes counter: writes at risk while no loss is certain, otherwise lost writes.
  * If there are both, writes at risk get a second counter.
  */
-const fateIn = ({ writesLost, writesAtRisk }: Totals) =>
+const writesMetric = ({ writesLost, writesAtRisk }: Totals) =>
   writesLost === 0 && writesAtRisk > 0 ? 'atRisk' : 'lost';
 
 export function metricText(words: Catalogue, totals: Totals, of: Metric): string {
   if (of === 'missed') return words.stage.shards.percent(totals.missRatio);
   return of === 'unserved' || of === 'unreadable'
     ? words.length(toWholeMs(totals[of]))
-    : words.number(totals[totalOf[of]]);
+    : words.number(totals[totalKeyByMetric[of]]);
 }
 
 interface CounterProps {
@@ -63,9 +63,9 @@ interface CounterProps {
 
 function Counter({ of, isBad, children }: CounterProps) {
   const words = useWords();
-  const read = useCallback(({ totals }: Live) => metricText(words, totals, of), [of, words]);
+  const read = useCallback(({ totals }: LiveValues) => metricText(words, totals, of), [of, words]);
   return (
-    <div ref={markCut} className="counter" data-figure={of} data-bad={isBad}>
+    <div ref={markClipped} className="counter" data-figure={of} data-bad={isBad}>
       <dt>{children}</dt>
       <dd>
         <LiveText read={read} />
@@ -75,10 +75,10 @@ function Counter({ of, isBad, children }: CounterProps) {
 }
 
 /** Returns the label below a counter's number, in singular or plural. */
-function Counted({ of }: { readonly of: keyof Catalogue['labels']['counters']['one'] }) {
+function CounterLabel({ of }: { readonly of: keyof Catalogue['labels']['counters']['one'] }) {
   const { labels, served } = useWords();
-  const hasPrograms = useHasPrograms();
-  const isOne = useRunLive(({ totals }) => totals[totalOf[of]] === 1);
+  const hasPrograms = useHasRealClients();
+  const isOne = useRunLive(({ totals }) => totals[totalKeyByMetric[of]] === 1);
   if (of === 'errors' && hasPrograms) return served.programs[isOne ? 'errorReply' : 'errorReplies'];
   return (isOne && labels.counters.one[of]) || labels.counters[of];
 }
@@ -87,27 +87,27 @@ function Counted({ of }: { readonly of: keyof Catalogue['labels']['counters']['o
  * The counter of lost writes or of writes at risk. Unless it is zero, its label is a button that opens the
  * list of acknowledged writes.
  */
-function Writes({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
+function WritesCounter({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   const hasLost = useRunLive(({ totals }) => totals.writesLost > 0);
   const hasTools = useStore((state) => !state.presenting);
   return (
     <Counter of={fate} isBad={hasLost && fate === 'lost'}>
       {hasTools && (hasLost || fate === 'atRisk') ? (
-        <button type="button" onClick={() => controls.show('writes')}>
-          <Counted of={fate} />
+        <button type="button" onClick={() => controls.showPanel('writes')}>
+          <CounterLabel of={fate} />
         </button>
       ) : (
-        <Counted of={fate} />
+        <CounterLabel of={fate} />
       )}
     </Counter>
   );
 }
 
 /** Reads get their own outage counter when their outage differs from that of writes by at least this much. */
-const NOTABLE_US = 500_000;
+const MIN_OUTAGE_DIFFERENCE_US = 500_000;
 
 /** Whether a counter has reached a minute or six digits, and so needs a smaller font. */
-const isLong = ({ unserved, unreadable, errors, writesLost, writesAtRisk }: Totals): boolean =>
+const hasLongValue = ({ unserved, unreadable, errors, writesLost, writesAtRisk }: Totals): boolean =>
   Math.max(unserved, unreadable) >= 59_900_000 || Math.max(errors, writesLost, writesAtRisk) >= 100_000;
 
 /**
@@ -140,7 +140,7 @@ const byImportance = [
  * Whether to hide a counter because it is 0. That happens in Present mode, and when evictions need the room.
  * A presented comparison keeps its zeros, since they are its result.
  */
-function useYields(count: (totals: Totals) => number): boolean {
+function useIsHiddenZero(count: (totals: Totals) => number): boolean {
   const isSlide = useStore(({ presenting, comparing }) => presenting && !comparing);
   return useRunLive(({ totals }) => (isSlide || totals.keysEvicted > 0) && count(totals) === 0);
 }
@@ -148,18 +148,20 @@ function useYields(count: (totals: Totals) => number): boolean {
 /** Renders the counters that matter in this run, at most `max` of them. */
 export function Counters({ max = Infinity }: { readonly max?: number }) {
   const { counters } = useWords().labels;
-  const hasPrograms = useHasPrograms();
-  const readsDiffer = useRunLive(({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= NOTABLE_US);
-  const hasLong = useRunLive(({ totals }) => isLong(totals));
+  const hasPrograms = useHasRealClients();
+  const readsDiffer = useRunLive(
+    ({ totals }) => Math.abs(totals.unserved - totals.unreadable) >= MIN_OUTAGE_DIFFERENCE_US,
+  );
+  const hasLong = useRunLive(({ totals }) => hasLongValue(totals));
   const hasLostKeys = useRunLive(({ totals }) => totals.keysLost > 0);
-  const fate = useRunLive(({ totals }) => fateIn(totals));
+  const fate = useRunLive(({ totals }) => writesMetric(totals));
   const hasBothFates = useRunLive(({ totals }) => totals.writesLost > 0 && totals.writesAtRisk > 0);
   const errors = useShowsErrors() || hasPrograms;
   const hasEvicted = useRunLive(({ totals }) => totals.keysEvicted > 0);
   const wanted = {
-    unserved: !useYields(({ unserved }) => unserved),
-    fate: !useYields(({ writesLost, writesAtRisk }) => writesLost + writesAtRisk),
-    errors: !useYields((totals) => totals.errors) && errors,
+    unserved: !useIsHiddenZero(({ unserved }) => unserved),
+    fate: !useIsHiddenZero(({ writesLost, writesAtRisk }) => writesLost + writesAtRisk),
+    errors: !useIsHiddenZero((totals) => totals.errors) && errors,
     missed: hasEvicted,
     evicted: hasEvicted,
     keysLost: hasLostKeys,
@@ -180,19 +182,19 @@ export function Counters({ max = Infinity }: { readonly max?: number }) {
       {shown.has('unreadable') && <Counter of="unreadable">{counters.unreadable}</Counter>}
       {shown.has('errors') && (
         <Counter of="errors">
-          <Counted of="errors" />
+          <CounterLabel of="errors" />
         </Counter>
       )}
-      {shown.has('fate') && <Writes fate={fate} />}
-      {shown.has('atRisk') && <Writes fate="atRisk" />}
+      {shown.has('fate') && <WritesCounter fate={fate} />}
+      {shown.has('atRisk') && <WritesCounter fate="atRisk" />}
       {shown.has('keysLost') && (
         <Counter of="keysLost" isBad>
-          <Counted of="keysLost" />
+          <CounterLabel of="keysLost" />
         </Counter>
       )}
       {shown.has('evicted') && (
         <Counter of="evicted">
-          <Counted of="evicted" />
+          <CounterLabel of="evicted" />
         </Counter>
       )}
       {shown.has('missed') && <Counter of="missed">{counters.missed}</Counter>}

@@ -5,16 +5,16 @@ import type { Chapter } from '../../../story/chapters';
 import { chapterText } from '../../../story/chapters/text';
 import { controls, useStore } from '../../store';
 import { focusStage } from '../../ui/focus';
-import { useHasPrograms, useIsServed } from '../../ui/served';
+import { useHasRealClients, useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { actionText, ownActions } from '../time/actionText';
+import { actionText, filterUserActions } from '../time/actionText';
 import { NextActions } from './NextActions';
-import { useChapters, useComing } from './useChapters';
+import { useChapters, useUpcomingSteps } from './useChapters';
 
-function Undoing() {
+function UndoButtons() {
   const words = useWords();
   const { undo, redo } = useStore((state) => state.branches);
-  const hasOwn = useStore(({ branches, strip }) => ownActions(branches, strip.actions).length > 0);
+  const hasOwn = useStore(({ branches, strip }) => filterUserActions(branches, strip.actions).length > 0);
   const isServed = useIsServed();
   const buttons = [
     hasOwn && undo && { text: words.time.undo, title: actionText(words, undo.action), press: controls.undo },
@@ -54,7 +54,7 @@ function LatestStep({ chapter }: { readonly chapter: Chapter | undefined }) {
 export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
   const { gestures, menus } = useWords();
   const chapters = useChapters();
-  const coming = useComing(chapters);
+  const coming = useUpcomingSteps(chapters);
   return (
     <section className="guide" aria-label={menus.guide}>
       {hasStep && <LatestStep chapter={chapters.at(-1)} />}
@@ -62,16 +62,16 @@ export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
         <div className="next-steps" role="group" aria-label={gestures.nextSteps} tabIndex={-1}>
           {coming && <NextActions chapters={chapters} coming={coming} />}
         </div>
-        <Undoing />
+        <UndoButtons />
       </div>
     </section>
   );
 }
 
-const PHONE = '(max-width: 560px)';
+const PHONE_QUERY = '(max-width: 560px)';
 
 function onResize(listener: () => void): () => void {
-  const list = matchMedia(PHONE);
+  const list = matchMedia(PHONE_QUERY);
   list.addEventListener('change', listener);
   return () => list.removeEventListener('change', listener);
 }
@@ -81,6 +81,6 @@ function onResize(listener: () => void): () => void {
  * connected, because their counters take its place.
  */
 export function useIsGuideDisplaced(): boolean {
-  const isPhone = useSyncExternalStore(onResize, () => matchMedia(PHONE).matches);
-  return useHasPrograms() && isPhone;
+  const isPhone = useSyncExternalStore(onResize, () => matchMedia(PHONE_QUERY).matches);
+  return useHasRealClients() && isPhone;
 }

@@ -1,11 +1,11 @@
 // The story's entries about the followed key: what happened to its value, and how its hash slot is computed.
 import { useState } from 'react';
-import { fateText } from '../../../story/chapters/keyChapters';
+import { keyEventText } from '../../../story/chapters/keyChapters';
 import { keyText } from '../../../story/key/text';
 import type { KeyView } from '../../../worker/key/keyView';
 import type { KeyEvent } from '../../../worker/key/record';
 import { useWords } from '../../ui/words';
-import { standAt } from '../time/moves';
+import { pauseAt } from '../time/moves';
 
 const tones: Partial<Record<KeyEvent['type'], string>> = {
   lost: 'failed',
@@ -14,15 +14,19 @@ const tones: Partial<Record<KeyEvent['type'], string>> = {
   undone: 'suspected',
 };
 
-export function FateItem(props: { readonly fate: KeyEvent; readonly of: string; readonly isLast: boolean }) {
+export function KeyEventItem(props: {
+  readonly fate: KeyEvent;
+  readonly of: string;
+  readonly isLast: boolean;
+}) {
   const { fate, of, isLast } = props;
   const words = useWords();
-  const { title, line } = fateText(fate, of, words);
+  const { title, line } = keyEventText(fate, of, words);
   const tone = tones[fate.type] ?? 'agreed';
   return (
     <li className={`chapter hs-tone-${tone}`} data-fate={fate.type} data-last={isLast}>
       <strong className="chapter-title">{title}</strong>
-      <button type="button" className="chapter-time" onClick={() => standAt(fate.at)}>
+      <button type="button" className="chapter-time" onClick={() => pauseAt(fate.at)}>
         {words.chapters.at(fate.at)}
       </button>
       <p>{line}</p>
@@ -32,7 +36,7 @@ export function FateItem(props: { readonly fate: KeyEvent; readonly of: string; 
 
 const bringIntoView = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'nearest' });
 
-export function WhySlot({ of: { key, hashed, crc, slot } }: { readonly of: KeyView }) {
+export function SlotExplanation({ of: { key, hashed, crc, slot } }: { readonly of: KeyView }) {
   const { why: texts } = useWords().key;
   const [open, setOpen] = useState(false);
   if (slot === null) return null;

@@ -1,21 +1,21 @@
 // The row of buttons below the story, which suggest what to do next. Boundary: `nextActions` decides which there are.
 import { topicAfter } from '../../../runs/share/topics';
 import type { Chapter } from '../../../story/chapters';
-import { hasBegun, isAtRest } from '../../../story/chapters/ahead';
-import type { Coming } from '../../../story/chapters/ahead';
+import { hasStoryBegun, isAtRest } from '../../../story/chapters/ahead';
+import type { StepForecast } from '../../../story/chapters/ahead';
 import { keyText } from '../../../story/key/text';
 import { isScriptAhead } from '../../../story/offers/guideProgress';
-import { FIRST_VALUE } from '../../../story/offers/keyOffers';
+import { SUGGESTED_VALUE } from '../../../story/offers/keyOffers';
 import { nextActions } from '../../../story/offers/nextActions';
 import type { NextActionState, StoryButton } from '../../../story/offers/nextActions';
 import { offerText } from '../../../story/offers/offerText';
 import type { Catalogue } from '../../../i18n';
 import { controls } from '../../store';
 import { focusNextSteps, focusStage } from '../../ui/focus';
-import { markCutChildren } from '../../ui/markCut';
+import { markClippedChildren } from '../../ui/markCut';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { carryOut, takeStep } from '../act/carryOut';
+import { performOffer, performAndFocus } from '../act/carryOut';
 import { openScenario } from '../act/openScenario';
 import { useNextActionState } from '../act/useNextActionState';
 import { replay } from '../time/runs';
@@ -40,23 +40,23 @@ function buttonProps(
       return {
         className: button.isPrimary ? 'primary' : 'soft',
         children: offerText(button.offer, context, words.offers),
-        onClick: () => carryOut(button.offer),
+        onClick: () => performOffer(button.offer),
       };
     case 'readKey':
       return {
         className: 'soft key-read',
         children: words.key.offerRead(keyText(button.key), button.read.node, button.read.isLocal),
         onClick() {
-          for (const argv of button.read.commands) controls.tryCommand(argv, button.read.node);
+          for (const argv of button.read.commands) controls.sendKeyFieldCommand(argv, button.read.node);
           focusStage();
         },
       };
     case 'setKey':
       return {
         className: 'primary key-set',
-        children: words.key.offerSet(keyText(button.key), `"${FIRST_VALUE}"`),
+        children: words.key.offerSet(keyText(button.key), `"${SUGGESTED_VALUE}"`),
         onClick() {
-          controls.tryCommand(['SET', button.key, FIRST_VALUE]);
+          controls.sendKeyFieldCommand(['SET', button.key, SUGGESTED_VALUE]);
           focusStage();
         },
       };
@@ -64,7 +64,7 @@ function buttonProps(
       return {
         className: 'soft',
         children: words.key.offerMove(button.move.slot, keyText(button.key), button.move.to),
-        onClick: () => takeStep([button.move.action], focusNextSteps),
+        onClick: () => performAndFocus([button.move.action], focusNextSteps),
       };
     case 'nextTopic': {
       const topic = topicAfter(preset);
@@ -87,7 +87,7 @@ const reactKeyOf = (button: StoryButton): string =>
 
 interface Props {
   readonly chapters: readonly Chapter[];
-  readonly coming: Coming;
+  readonly coming: StepForecast;
 }
 
 export function NextActions({ chapters, coming }: Props) {
@@ -96,7 +96,7 @@ export function NextActions({ chapters, coming }: Props) {
   const timeline = useRunState(({ strip }) => strip.actions);
   const buttons = nextActions(state, {
     place: 'story',
-    hasBegun: hasBegun(chapters),
+    hasBegun: hasStoryBegun(chapters),
     isAtRest: isAtRest(coming),
     hasPersonActed: chapters.some(isAboutPersonsAction),
     isScriptAhead: useRunLive(({ at }) => isScriptAhead(at, timeline, state.preset)),
@@ -104,7 +104,7 @@ export function NextActions({ chapters, coming }: Props) {
   });
   if (!buttons) return null;
   return (
-    <div ref={markCutChildren} className="next-acts">
+    <div ref={markClippedChildren} className="next-acts">
       {buttons.map((button) => (
         <button key={reactKeyOf(button)} type="button" {...buttonProps(button, state, words)} />
       ))}

@@ -3,33 +3,33 @@
 import { memo, useId, useState } from 'react';
 import { noteText, plain, stamp } from '../../../i18n';
 import { noteByNumber } from '../../store';
-import { setDrawer } from '../../store/drawer';
-import { part } from '../../ui/part';
+import { setDrawerOpen } from '../../store/drawer';
+import { lazyComponent } from '../../ui/part';
 import { useRunStores } from '../../ui/runStores';
-import { Words } from '../../ui/Term';
+import { TextWithTerms } from '../../ui/Term';
 import { useWords } from '../../ui/words';
-import { endsHere, isHindered } from '../../../story/chapters/rows';
-import type { Row } from '../../../story/chapters/rows';
-import { showParticipants } from './highlight';
-import { useWho } from './useWho';
+import { isUncausedNote, isRefusalNote } from '../../../story/chapters/rows';
+import type { FoldedNoteRow } from '../../../story/chapters/rows';
+import { toggleParticipants } from './highlight';
+import { useNoteActor } from './useWho';
 
-const Why = part(() => import('./why').then((parts) => parts.Why));
+const Why = lazyComponent(() => import('./why').then((parts) => parts.Why));
 
 export const NoteRow = memo(function NoteRow({
   row: { note, times, others },
   chosen,
 }: {
-  row: Row;
+  row: FoldedNoteRow;
   chosen: boolean;
 }) {
   const words = useWords();
   const stores = useRunStores();
   const [asked, setAsked] = useState(false);
   const answer = useId();
-  const who = useWho(note);
+  const who = useNoteActor(note);
   const text = noteText(words, note);
   const whole = words.whole(who, plain(text));
-  const why = words.labels.story[isHindered(note) ? 'whyNot' : 'why'];
+  const why = words.labels.story[isRefusalNote(note) ? 'whyNot' : 'why'];
   return (
     <li className="note" data-chosen={chosen}>
       <button
@@ -38,15 +38,15 @@ export const NoteRow = memo(function NoteRow({
         aria-pressed={chosen}
         aria-label={`${stamp(note.at)} ${whole}`}
         title={words.labels.story.whoTookPart}
-        onClick={() => showParticipants(stores, note, (n) => noteByNumber(stores.state.getState(), n))}
+        onClick={() => toggleParticipants(stores, note, (n) => noteByNumber(stores.state.getState(), n))}
       >
         {stamp(note.at)}
       </button>
       <span>
-        <strong>{words.subject(who)}</strong> <Words text={text} />
+        <strong>{words.subject(who)}</strong> <TextWithTerms text={text} />
         {times > 1 && <span className="muted"> ×{words.number(times)}</span>}
         {others.length > 0 && <span className="muted"> · {words.also(others)}</span>}{' '}
-        {(note.causes.length > 0 || isHindered(note) || endsHere(note)) && (
+        {(note.causes.length > 0 || isRefusalNote(note) || isUncausedNote(note)) && (
           <button
             type="button"
             className="why-door"
@@ -54,7 +54,7 @@ export const NoteRow = memo(function NoteRow({
             aria-expanded={asked}
             aria-controls={answer}
             onClick={() => {
-              if (!asked) setDrawer(true);
+              if (!asked) setDrawerOpen(true);
               setAsked(!asked);
             }}
           >

@@ -1,69 +1,70 @@
 // The headline above the picture, which describes the current situation, and the smaller line below it.
 import { useEffect } from 'react';
-import { firstSentence } from '../../firstScreen/take';
-import { useDirection } from '../../store/direction';
+import { prerenderedSentence } from '../../firstScreen/take';
+import { useAuthorOptions } from '../../store/direction';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { useIsFirstRun } from '../../store/firstRun';
-import { useStepScene } from '../../store/stepScene';
-import { subjectAttributes, useSubject } from './subjects';
+import { useLessonStepDisplay } from '../../store/stepScene';
+import { subjectAttributes, usePublishSubject } from './subjects';
 import { useRunState, useRunLive, useRunStores } from '../../ui/runStores';
-import { useBehind, useComputing } from '../../ui/served';
+import { useLagText, useReplayProgress } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { writesStillLost } from '../../../story/state/facts';
-import type { Known } from '../../../story/state/facts';
-import { sentenceOf } from '../../../story/headline/sentence';
+import type { RunFacts } from '../../../story/state/facts';
+import { chooseSentence } from '../../../story/headline/sentence';
 import { authoredSubject } from '../../../story/headline/subjects/authored';
-import type { Told } from '../../../story/headline/subjects/shared';
-import { wholeWorld } from '../../../story/headline/subject';
-import { unsaidLoss, withLoss } from '../../../story/headline/unsaidLoss';
-import type { Said } from '../../../i18n';
+import type { SentenceWithSubject } from '../../../story/headline/subjects/shared';
+import { WHOLE_WORLD_SUBJECT } from '../../../story/headline/subject';
+import { findUnmentionedLoss, appendLoss } from '../../../story/headline/unsaidLoss';
+import type { HeadlineText } from '../../../i18n';
 import { hasActed } from '../time/acted';
 import { useStore } from '../../store';
-import { useKnown } from './useKnown';
+import { useHeadlineInput } from './useKnown';
 
 /**
  * Returns the current headline with its second line and subject, or null before there is one. An author's or
  * a lesson's headline takes precedence. With `isEnd`, at a figure's end, it also mentions lost writes.
  */
-export function useHeadline(isEnd: boolean): Told | null {
+export function useHeadline(isEnd: boolean): SentenceWithSubject | null {
   const isScripted = useStore((state) => state.isLessonKey && !hasActed(state));
   const isCompared = useStore((state) => state.comparing);
   const words = useWords();
-  const authored = useDirection((direction) => direction.headline);
-  const known = useKnown();
+  const authored = useAuthorOptions((direction) => direction.headline);
+  const known = useHeadlineInput();
   const writesLost = useRunLive(({ totals }) => writesStillLost(totals));
-  const { headline: ofStep, question, isFixed, isAsking, isStoryHidden } = useStepScene();
+  const { headline: ofStep, question, isFixed, isAsking, isStoryHidden } = useLessonStepDisplay();
   const keyView = useRunState((state) => state.keyView);
   const own = authored ?? (isFixed ? (ofStep ?? '') : null);
-  if (!known) return own === null ? null : { headline: own, line: '', subject: wholeWorld };
-  const say = (of: Known): Told => sentenceOf(of, words, { keyView, ofStep, isScripted, isCompared });
+  if (!known) return own === null ? null : { headline: own, line: '', subject: WHOLE_WORLD_SUBJECT };
+  const say = (of: RunFacts): SentenceWithSubject =>
+    chooseSentence(of, words, { keyView, ofStep, isScripted, isCompared });
   // While a lesson hides the story, the computed headline and its subject would reveal the fault to be found.
-  const news = isStoryHidden ? { headline: '', line: '', subject: wholeWorld } : say(known);
+  const news = isStoryHidden ? { headline: '', line: '', subject: WHOLE_WORLD_SUBJECT } : say(known);
   const headline = own ?? news.headline;
   const asked = () => authoredSubject(`${headline} ${question}`, known, news.subject);
   if (own !== null || isAsking) return { headline, line: '', subject: asked() };
   const told = question && news.subject.nodes.length === 0 ? { ...news, subject: asked() } : news;
-  return isEnd ? withLoss(told, unsaidLoss(known, writesLost, say), words) : told;
+  return isEnd ? appendLoss(told, findUnmentionedLoss(known, writesLost, say), words) : told;
 }
 
 export function Sentence({ isEnd = false }: { readonly isEnd?: boolean }) {
   const words = useWords();
   const { labels, served } = words;
-  const howFar = useBehind(served.catchingUp.line);
-  const computed = useComputing();
+  const howFar = useLagText(served.catchingUp.line);
+  const computed = useReplayProgress();
   const verdict = useRunState((state) => state.verdict);
   const isFirstRun = useIsFirstRun();
   const told = useHeadline(isEnd);
-  const happening = (useIsKillPending() ? null : told) ?? (isFirstRun ? firstSentence() : null);
-  const sentence: Said | null = howFar
+  const happening = (useIsKillPending() ? null : told) ?? (isFirstRun ? prerenderedSentence() : null);
+  const sentence: HeadlineText | null = howFar
     ? { headline: served.catchingUp.headline, line: howFar }
     : computed
       ? { headline: served.catchingUp.ofCopy, line: computed }
       : (verdict?.(words) ?? happening);
-  const subject = told && sentence === told ? told.subject : wholeWorld;
-  useSubject(useRunStores(), subject);
+  const subject = told && sentence === told ? told.subject : WHOLE_WORLD_SUBJECT;
+  usePublishSubject(useRunStores(), subject);
   const shown = sentence?.headline ?? '';
-  useEffect(() => useDirection.setState({ shown }), [shown]);
+  useEffect(() => useAuthorOptions.setState({ shown }), [shown]);
   return (
     <div className="sentence" data-essential={sentence?.essential}>
       <p className="headline" {...subjectAttributes(subject)}>

@@ -2,37 +2,40 @@
 // grey.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import type { Dropped } from '../../../story/chapters/dropped';
+import type { DroppedHistory } from '../../../story/chapters/dropped';
 import { useRunState } from '../../ui/runStores';
-import { part } from '../../ui/part';
-import { useHasPrograms, useIsServed } from '../../ui/served';
+import { lazyComponent } from '../../ui/part';
+import { useHasRealClients, useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { standAt } from '../time/moves';
+import { pauseAt } from '../time/moves';
 import type { Chapter } from '../../../story/chapters';
-import type { Coming } from '../../../story/chapters/ahead';
+import type { StepForecast } from '../../../story/chapters/ahead';
 import { NoteRow } from './NoteRow';
-import { rowsOf } from '../../../story/chapters/rows';
+import { noteRowsOf } from '../../../story/chapters/rows';
 import { toneOfSummary } from '../../../story/headline/tone';
 import { chapterText } from '../../../story/chapters/text';
-import { useChapters, useComing, useDropped, useStart } from './useChapters';
-import { useFollowing } from './useFollowing';
-import { isKeyChapter, setText } from '../../../story/chapters/keyChapters';
-import { entriesOf, folded } from '../../../story/chapters/entries';
-import type { Entry } from '../../../story/chapters/entries';
-import { FateItem, WhySlot } from './KeyChapters';
+import { useChapters, useUpcomingSteps, useDroppedWrites, useOpeningText } from './useChapters';
+import { useAutoScroll } from './useFollowing';
+import { isKeyChapter, setChapterText } from '../../../story/chapters/keyChapters';
+import { storyEntriesOf, foldOldSteps } from '../../../story/chapters/entries';
+import type { StoryEntry } from '../../../story/chapters/entries';
+import { KeyEventItem, SlotExplanation } from './KeyChapters';
 import type { KeyView } from '../../../worker/key/keyView';
 
-const Programs = part(() => import('../served/Programs').then((parts) => parts.ProgramsInBrief), null);
+const Programs = lazyComponent(
+  () => import('../served/Programs').then((parts) => parts.ProgramsSummary),
+  null,
+);
 
 /** Up to this many voters are listed by name. More are only counted. */
-const mostNamed = 5;
+const MAX_NAMED_VOTERS = 5;
 
 /** Lists the masters that have voted and those that have not, while an election is open. */
 function Votes({ summary }: Pick<Chapter, 'summary'>) {
   const texts = useWords().chapters;
   if (summary.type !== 'election' || summary.step !== 'asks') return null;
   const { yes, unanswered, need } = summary;
-  if (yes.length + unanswered.length > mostNamed) return <p>{texts.votes(yes.length, need)}</p>;
+  if (yes.length + unanswered.length > MAX_NAMED_VOTERS) return <p>{texts.votes(yes.length, need)}</p>;
   return (
     <ul className="votes">
       {yes.map((name) => (
@@ -51,7 +54,7 @@ function Notes({ chapter: { notes } }: { readonly chapter: Chapter }) {
   const highlight = useRunState((state) => state.highlight);
   return (
     <ol className="notes">
-      {rowsOf(notes).map((row) => (
+      {noteRowsOf(notes).map((row) => (
         <NoteRow key={row.note.n} row={row} chosen={row.note.n === highlight?.note} />
       ))}
     </ol>
@@ -60,11 +63,11 @@ function Notes({ chapter: { notes } }: { readonly chapter: Chapter }) {
 
 interface ChapterProps {
   readonly chapter: Chapter;
-  readonly entry: Entry;
+  readonly entry: StoryEntry;
   readonly isLast: boolean;
   /** The followed key, if this chapter should explain how its slot is computed. */
   readonly explains: KeyView | null;
-  readonly dropped: readonly Dropped[] | undefined;
+  readonly dropped: readonly DroppedHistory[] | undefined;
   readonly onOpen: () => void;
 }
 
@@ -72,7 +75,7 @@ function ChapterItem({ chapter, entry: { set, weight }, isLast, explains, droppe
   const words = useWords();
   const [open, setOpen] = useState(false);
   const { summary, notes, at } = chapter;
-  const text = set ? setText(set, words) : chapterText(chapter, words);
+  const text = set ? setChapterText(set, words) : chapterText(chapter, words);
   return (
     <li
       className={`chapter hs-tone-${toneOfSummary(summary)}`}
@@ -95,7 +98,7 @@ function ChapterItem({ chapter, entry: { set, weight }, isLast, explains, droppe
           {text.title}
         </button>
       )}
-      <button type="button" className="chapter-time" onClick={() => standAt(at)}>
+      <button type="button" className="chapter-time" onClick={() => pauseAt(at)}>
         {words.chapters.at(at)}
       </button>
       {text.line !== '' && <p>{text.line}</p>}
@@ -104,14 +107,14 @@ function ChapterItem({ chapter, entry: { set, weight }, isLast, explains, droppe
           {words.writes.dropped(node, writes, hasLock)}
         </p>
       ))}
-      {explains !== null && <WhySlot of={explains} />}
+      {explains !== null && <SlotExplanation of={explains} />}
       <Votes summary={summary} />
       {open && <Notes chapter={chapter} />}
     </li>
   );
 }
 
-function ToCome({ coming: { ahead, never } }: { readonly coming: Coming }) {
+function UpcomingStepItems({ coming: { ahead, never } }: { readonly coming: StepForecast }) {
   const texts = useWords().chapters;
   const text = never && texts.never[never.why](never);
   return (
@@ -150,7 +153,7 @@ interface AllStepsProps {
   readonly onPress: () => void;
 }
 
-function AllSteps({ count, isOpen, onPress }: AllStepsProps) {
+function ShowAllStepsButton({ count, isOpen, onPress }: AllStepsProps) {
   const texts = useWords().chapters;
   if (count === 0) return null;
   return (
@@ -164,26 +167,30 @@ function AllSteps({ count, isOpen, onPress }: AllStepsProps) {
 export function Story({ children }: { readonly children?: ReactNode }) {
   const { labels } = useWords();
   const chapters = useChapters();
-  const coming = useComing(chapters);
-  const start = useStart(chapters, coming);
-  const dropped = useDropped(chapters);
-  const story = useFollowing();
+  const coming = useUpcomingSteps(chapters);
+  const start = useOpeningText(chapters, coming);
+  const dropped = useDroppedWrites(chapters);
+  const story = useAutoScroll();
   const view = useRunState((state) => state.keyView);
   const isServed = useIsServed();
-  const hasPrograms = useHasPrograms();
+  const hasPrograms = useHasRealClients();
   const notes = useRunState((state) => state.notes);
   const [showsAll, showAll] = useState(false);
   const [opened, setOpened] = useState<readonly string[]>([]);
   if (!coming) return <div ref={story} />;
   const explained = view && endOfKeyRequest(chapters, view);
-  const all = entriesOf(chapters, view, notes);
-  const few = folded(all, new Set([...opened, ...dropped.keys()]));
+  const all = storyEntriesOf(chapters, view, notes);
+  const few = foldOldSteps(all, new Set([...opened, ...dropped.keys()]));
   const entries = showsAll ? all : few;
   return (
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
       {(isServed || hasPrograms) && <Programs />}
-      <AllSteps count={all.length - few.length} isOpen={showsAll} onPress={() => showAll(!showsAll)} />
+      <ShowAllStepsButton
+        count={all.length - few.length}
+        isOpen={showsAll}
+        onPress={() => showAll(!showsAll)}
+      />
       <ol className="chapters" id="story">
         {start && (
           <li className="chapter hs-tone-agreed" data-last={chapters.length === 0}>
@@ -205,10 +212,10 @@ export function Story({ children }: { readonly children?: ReactNode }) {
               onOpen={() => setOpened([...opened, key])}
             />
           ) : (
-            <FateItem key={key} fate={of} of={view?.key ?? ''} isLast={isLast} />
+            <KeyEventItem key={key} fate={of} of={view?.key ?? ''} isLast={isLast} />
           );
         })}
-        <ToCome coming={coming} />
+        <UpcomingStepItems coming={coming} />
       </ol>
       {children}
     </div>

@@ -7,7 +7,11 @@ import type { Note, RunStores } from '../../store';
  * Toggles the highlight on the processes that took part in `note`. `findNote` looks up its causes by their
  * number.
  */
-export function showParticipants(stores: RunStores, note: Note, findNote: (n: number) => Note | null): void {
+export function toggleParticipants(
+  stores: RunStores,
+  note: Note,
+  findNote: (n: number) => Note | null,
+): void {
   const isShown = stores.state.getState().highlight?.note === note.n;
   const processes = participantsOf(note, findNote);
   controls.highlight(isShown ? null : { note: note.n, at: note.at, processes }, stores);

@@ -2,26 +2,27 @@
 // on the page. The headline component writes it, and the stage reads it.
 import { useLayoutEffect } from 'react';
 import { createStore } from 'zustand';
-import { wholeWorld } from '../../../story/headline/subject';
+import { WHOLE_WORLD_SUBJECT } from '../../../story/headline/subject';
 import type { Subject } from '../../../story/headline/subject';
 import type { RunStores } from '../../store';
 
 export const subjects = createStore<ReadonlyMap<RunStores, Subject>>()(() => new Map());
 
 /** Returns the subject of a run's headline. The object's identity changes only when the subject does. */
-export const subjectIn = (stores: RunStores): Subject => subjects.getState().get(stores) ?? wholeWorld;
+export const getHeadlineSubject = (stores: RunStores): Subject =>
+  subjects.getState().get(stores) ?? WHOLE_WORLD_SUBJECT;
 
 function setSubject(stores: RunStores, subject: Subject): void {
-  if (JSON.stringify(subject) !== JSON.stringify(subjectIn(stores)))
+  if (JSON.stringify(subject) !== JSON.stringify(getHeadlineSubject(stores)))
     subjects.setState(new Map(subjects.getState()).set(stores, subject), true);
 }
 
 /**
  * Publishes the headline's subject to the stage before the browser paints. Null keeps the previous subject.
  */
-export function useSubject(stores: RunStores, subject: Subject | null): void {
+export function usePublishSubject(stores: RunStores, subject: Subject | null): void {
   useLayoutEffect(() => void (subject && setSubject(stores, subject)), [stores, subject]);
-  useLayoutEffect(() => () => setSubject(stores, wholeWorld), [stores]);
+  useLayoutEffect(() => () => setSubject(stores, WHOLE_WORLD_SUBJECT), [stores]);
 }
 
 /**

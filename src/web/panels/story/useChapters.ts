@@ -1,18 +1,18 @@
 // React hooks for the story of a run: its chapters, its opening line, and the steps that are still to come.
 import { useMemo } from 'react';
 import { writesStillLost } from '../../../story/state/facts';
-import type { Dropped } from '../../../story/chapters/dropped';
-import { useLook } from '../../ui/look';
-import { useHasPrograms } from '../../ui/served';
+import type { DroppedHistory } from '../../../story/chapters/dropped';
+import { useQuery } from '../../ui/look';
+import { useHasRealClients } from '../../ui/served';
 import { useRunLive, useRunState } from '../../ui/runStores';
-import { chaptersOf, withConditions, withKeyLosses, withLosses } from '../../../story/chapters';
+import { chaptersOf, withConditions, withKeyLosses, withLostWriteCounts } from '../../../story/chapters';
 import type { Chapter } from '../../../story/chapters';
-import { comingOf } from '../../../story/chapters/ahead';
-import type { Coming, Now } from '../../../story/chapters/ahead';
-import { droppedIn } from '../../../story/chapters/dropped';
+import { forecastSteps } from '../../../story/chapters/ahead';
+import type { StepForecast, ForecastInput } from '../../../story/chapters/ahead';
+import { droppedWritesByChapter } from '../../../story/chapters/dropped';
 import { withoutFirstRedirects } from '../../../story/chapters/entries';
-import { startOf, startText } from '../../../story/chapters/opening';
-import type { Opening } from '../../../i18n/chapters';
+import { chooseOpening, openingParagraph } from '../../../story/chapters/opening';
+import type { OpeningText } from '../../../i18n/chapters';
 import { useWords } from '../../ui/words';
 
 export function useChapters(): readonly Chapter[] {
@@ -21,7 +21,7 @@ export function useChapters(): readonly Chapter[] {
   const nodes = useRunState((state) => state.nodes);
   const noted = useMemo(() => (run ? withoutFirstRedirects(chaptersOf(notes, run)) : []), [notes, run]);
   const writesLost = useRunLive(({ totals }) => writesStillLost(totals));
-  const counted = useMemo(() => withLosses(noted, writesLost, nodes), [noted, writesLost, nodes]);
+  const counted = useMemo(() => withLostWriteCounts(noted, writesLost, nodes), [noted, writesLost, nodes]);
   return useMemo(
     () => withConditions(withKeyLosses(counted, nodes), nodes, run?.config),
     [counted, nodes, run],
@@ -29,15 +29,17 @@ export function useChapters(): readonly Chapter[] {
 }
 
 /** How often to query for overwritten writes. The query may scan 20,000 rows. */
-const LOOK_EVERY_MS = 1000;
+const QUERY_INTERVAL_MS = 1000;
 
-export function useDropped(chapters: readonly Chapter[]): ReadonlyMap<string, readonly Dropped[]> {
-  const answer = useLook(useHasPrograms() ? { kind: 'replaced' } : null, LOOK_EVERY_MS);
+export function useDroppedWrites(
+  chapters: readonly Chapter[],
+): ReadonlyMap<string, readonly DroppedHistory[]> {
+  const answer = useQuery(useHasRealClients() ? { kind: 'replaced' } : null, QUERY_INTERVAL_MS);
   const lastNote = useRunState(({ notes }) => notes.at(-1)?.n ?? 0); // after a rewind, the answer is a moment late
-  return droppedIn(chapters, answer?.dropped.filter(({ note }) => note <= lastNote) ?? []);
+  return droppedWritesByChapter(chapters, answer?.dropped.filter(({ note }) => note <= lastNote) ?? []);
 }
 
-function useNow(): Now | null {
+function useRunSnapshot(): ForecastInput | null {
   const run = useRunState((state) => state.run);
   const nodes = useRunState((state) => state.nodes);
   const outlook = useRunState((state) => state.outlook);
@@ -50,14 +52,17 @@ function useNow(): Now | null {
   );
 }
 
-export function useComing(chapters: readonly Chapter[]): Coming | null {
-  const now = useNow();
-  return useMemo(() => now && comingOf(chapters, now), [chapters, now]);
+export function useUpcomingSteps(chapters: readonly Chapter[]): StepForecast | null {
+  const now = useRunSnapshot();
+  return useMemo(() => now && forecastSteps(chapters, now), [chapters, now]);
 }
 
-export function useStart(chapters: readonly Chapter[], coming: Coming | null): Opening | null {
-  const now = useNow();
+export function useOpeningText(
+  chapters: readonly Chapter[],
+  coming: StepForecast | null,
+): OpeningText | null {
+  const now = useRunSnapshot();
   const words = useWords();
   const actions = useRunState(({ strip }) => strip.actions);
-  return now && coming && startText(startOf(chapters, coming, { ...now, actions }), words);
+  return now && coming && openingParagraph(chooseOpening(chapters, coming, { ...now, actions }), words);
 }

@@ -1,24 +1,24 @@
 // Collects from the store the state from which the headline is chosen.
 import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../story/state/servers';
-import { figuresOf, justFrom, recentFrom } from '../../../story/state/facts';
-import type { Known } from '../../../story/state/facts';
+import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../story/state/facts';
+import type { RunFacts } from '../../../story/state/facts';
 import { useRunLive, useRunState } from '../../ui/runStores';
 
 /**
  * Returns the run's current servers, slots, cuts, notes and totals for the headline, or null until the first
  * frame.
  */
-export function useKnown(): Known | null {
+export function useHeadlineInput(): RunFacts | null {
   const run = useRunState((state) => state.run);
   const nodes = useRunState((state) => state.nodes);
   const ring = useRunState((state) => state.ring);
   const outlook = useRunState((state) => state.outlook);
   const cuts = useRunState((state) => state.cuts);
   const notes = useRunState((state) => state.notes);
-  const figures = useRunLive(useShallow(({ totals, clients }) => figuresOf(totals, clients)));
-  const now = useRunLive(({ at }) => justFrom(notes, at));
-  const recent = useRunLive(({ at }) => recentFrom(notes, at));
+  const figures = useRunLive(useShallow(({ totals, clients }) => runMetricsOf(totals, clients)));
+  const now = useRunLive(({ at }) => firstBriefNoteNumber(notes, at));
+  const recent = useRunLive(({ at }) => firstRecentNoteNumber(notes, at));
   if (!run || (nodes.length === 0 && !run.config.lab)) return null;
   const servers = nodes.filter(isServer);
   const sentinels = nodes.filter(isSentinel);

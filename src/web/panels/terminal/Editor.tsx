@@ -21,7 +21,7 @@ interface Props {
  */
 const drafts = new Map<string, { readonly opening: string; readonly text: string }>();
 
-export function Editor({ screen, file, text, texts, onClose }: Props) {
+export function TerminalFileEditor({ screen, file, text, texts, onClose }: Props) {
   const run = useRunState((state) => state.run?.number);
   const opening = JSON.stringify([run, file, text]);
   const draft = drafts.get(screen.name);
@@ -32,7 +32,7 @@ export function Editor({ screen, file, text, texts, onClose }: Props) {
     onClose();
   };
   const save = () => {
-    controls.save(screen.name, toBytes(box.current?.value ?? ''));
+    controls.saveEditorText(screen.name, toBytes(box.current?.value ?? ''));
     close();
   };
   const cancel = () => {

@@ -10,12 +10,12 @@ import { toText } from '../../../runs/transcript/bytes';
 import { hintsOn, hintsOnShell } from '../../../runs/transcript/hints';
 import type { Hint } from '../../../runs/transcript/hints';
 import { useCatchingUp } from '../../ui/useCatchingUp';
-import { complete, emptyLine, hint, lineOf, pastedLines, recall } from './line';
-import type { Line } from './line';
-import { useHelp } from './screens';
+import { nextCompletion, emptyLine, argumentHint, lineWithText, pastedLines, recallHistory } from './line';
+import type { LineEditorState } from './line';
+import { useCommandHelp } from './screens';
 import { awaitsAnswer } from './windows';
 
-const SHOWN = 1000;
+const MAX_VISIBLE_LINES = 1000;
 
 const readable = (bytes: string): string => toText(bytes) ?? bytes;
 
@@ -36,7 +36,7 @@ const OutputLine = memo(function OutputLine({ prompt, text, texts }: LineProps) 
 });
 
 /** The handle through which a parent controls the input line. */
-export interface Input {
+export interface TerminalInputHandle {
   /** Replaces the typed text and focuses the input. Nothing is sent. */
   fill(text: string): void;
 }
@@ -51,7 +51,7 @@ interface Props {
   readonly isReadOnly?: boolean;
   /** The placeholder of the input while the terminal is empty. */
   readonly placeholder?: string;
-  readonly input?: Ref<Input> | undefined;
+  readonly input?: Ref<TerminalInputHandle> | undefined;
   readonly texts: TerminalTexts;
   readonly playing: boolean;
   /** The key of the last line that Ctrl-L has cleared. Only later lines are shown. */
@@ -67,7 +67,7 @@ const sizeOf = (box: HTMLElement | null): string => `${box?.clientWidth} ${box?.
  * Keeps the output scrolled to the bottom when `content` changes or the window is resized, unless the user
  * has scrolled up.
  */
-function useEnd(content: unknown) {
+function useStickToBottom(content: unknown) {
   const log = useRef<HTMLDivElement>(null);
   const atEnd = useRef(true);
   const size = useRef('');
@@ -95,7 +95,7 @@ function useEnd(content: unknown) {
  * Scrolls the whole terminal window into view. The input moves down as the terminal fills, and could leave a
  * phone's screen.
  */
-const showWindow = ({ currentTarget }: { readonly currentTarget: HTMLElement }): void =>
+const scrollWindowIntoView = ({ currentTarget }: { readonly currentTarget: HTMLElement }): void =>
   currentTarget.closest('.terminal-window')?.scrollIntoView({ block: 'nearest' });
 
 const hasSelection = (): boolean => (getSelection()?.toString() ?? '') !== '';
@@ -103,8 +103,8 @@ const hasSelection = (): boolean => (getSelection()?.toString() ?? '') !== '';
 export function TerminalScreen(props: Props) {
   const { screen, name, texts, playing, clearedTo, isReadOnly = false } = props;
   const { prompt } = screen;
-  const lines = screen.lines.filter(({ key }) => key > clearedTo).slice(-SHOWN);
-  const { log, onScroll } = useEnd(`${lines.at(-1)?.key} ${prompt}`);
+  const lines = screen.lines.filter(({ key }) => key > clearedTo).slice(-MAX_VISIBLE_LINES);
+  const { log, onScroll } = useStickToBottom(`${lines.at(-1)?.key} ${prompt}`);
   const entry = useRef<HTMLLabelElement>(null);
   const [inputHint, setInputHint] = useState<Hint | null>(null);
   const [skipped, setSkipped] = useState(0);
@@ -143,7 +143,7 @@ export function TerminalScreen(props: Props) {
           <label className="terminal-entry" ref={entry}>
             <span className="unseen">{texts.line(name)}</span>
             <span className="terminal-prompt">{prompt ?? ''}</span>
-            <Entry {...props} typeAll={typeAll} />
+            <InputLine {...props} typeAll={typeAll} />
           </label>
         )}
       </div>
@@ -156,33 +156,33 @@ export function TerminalScreen(props: Props) {
 }
 
 /** Shows an inline hint after the typed text. */
-const Ghost = ({ text, after }: { readonly text: string; readonly after: string }) => (
+const InlineHint = ({ text, after }: { readonly text: string; readonly after: string }) => (
   <span className="terminal-ghost" aria-hidden="true">
     <span>{text}</span>
     {after}
   </span>
 );
 
-type EntryProps = Props & { readonly typeAll: (lines: readonly string[], skipped?: number) => void };
+type InputLineProps = Props & { readonly typeAll: (lines: readonly string[], skipped?: number) => void };
 
-function useLine(isNew: boolean, input: Props['input']) {
+function useInputLine(isNew: boolean, input: Props['input']) {
   const field = useRef<HTMLInputElement>(null);
   useEffect(() => {
     if (isNew) field.current?.focus();
   }, [isNew]);
-  const [line, setLine] = useState<Line>(emptyLine);
+  const [line, setLine] = useState<LineEditorState>(emptyLine);
   useImperativeHandle(input, () => ({
     fill(text) {
-      setLine(lineOf(text));
+      setLine(lineWithText(text));
       field.current?.focus();
     },
   }));
   return { field, line, setLine };
 }
 
-function Entry({ screen, isNew, placeholder, input, typeAll, interrupt, clear }: EntryProps) {
-  const { field, line, setLine } = useLine(isNew, input);
-  const help = useHelp(screen.prompt);
+function InputLine({ screen, isNew, placeholder, input, typeAll, interrupt, clear }: InputLineProps) {
+  const { field, line, setLine } = useInputLine(isNew, input);
+  const help = useCommandHelp(screen.prompt);
   const thenClearLine = (handler: () => void) => () => {
     handler();
     setLine(emptyLine);
@@ -192,7 +192,7 @@ function Entry({ screen, isNew, placeholder, input, typeAll, interrupt, clear }:
     const history = screen.typed.map(readable);
     const enter = thenClearLine(() => typeAll([line.text]));
     const stop = thenClearLine(interrupt);
-    const handler = pressFor(event, {
+    const handler = handlerForKey(event, {
       line,
       prompt: screen.prompt,
       help,
@@ -213,15 +213,15 @@ function Entry({ screen, isNew, placeholder, input, typeAll, interrupt, clear }:
     event.preventDefault();
     const { lines, skipped } = withoutOutput(block);
     typeAll(lines.slice(0, -1), skipped);
-    setLine(lineOf(lines.at(-1) ?? ''));
+    setLine(lineWithText(lines.at(-1) ?? ''));
   };
   return (
     <span className="terminal-field">
       <input
         ref={field}
         value={line.text}
-        onChange={(event) => setLine(lineOf(event.target.value))}
-        onFocus={showWindow}
+        onChange={(event) => setLine(lineWithText(event.target.value))}
+        onFocus={scrollWindowIntoView}
         onKeyDown={onKeyDown}
         onPaste={onPaste}
         autoComplete="off"
@@ -231,26 +231,26 @@ function Entry({ screen, isNew, placeholder, input, typeAll, interrupt, clear }:
         placeholder={screen.lines.length === 0 ? placeholder : undefined}
         aria-describedby={placeholder === undefined ? 'terminal-keys' : undefined}
       />
-      <Ghost text={line.text} after={screen.hints ? hint(line, help, screen.prompt) : ''} />
+      <InlineHint text={line.text} after={screen.hints ? argumentHint(line, help, screen.prompt) : ''} />
     </span>
   );
 }
 
-interface Doing {
-  readonly line: Line;
+interface KeyContext {
+  readonly line: LineEditorState;
   readonly prompt: string | null;
   readonly help: CommandHelp;
   readonly history: readonly string[];
-  readonly set: (line: Line) => void;
+  readonly set: (line: LineEditorState) => void;
   readonly enter: () => void;
   readonly stop: () => void;
   readonly clear: () => void;
 }
 
 /** Returns the terminal's handler for a key press, or null to leave the key to the browser. */
-function pressFor(
+function handlerForKey(
   event: KeyboardEvent,
-  { line, prompt, help, history, set, enter, stop, clear }: Doing,
+  { line, prompt, help, history, set, enter, stop, clear }: KeyContext,
 ): (() => void) | null {
   const { key, ctrlKey, shiftKey, altKey, metaKey } = event;
   if (altKey || metaKey) return null;
@@ -263,13 +263,14 @@ function pressFor(
       return enter;
     case 'ArrowUp':
     case 'ArrowDown':
-      return () => set(recall(line, history, key === 'ArrowUp'));
+      return () => set(recallHistory(line, history, key === 'ArrowUp'));
     case 'Tab': {
-      const completed = shiftKey || prompt === '> ' ? null : complete(line, prompt === '$ ' ? 'shell' : help);
+      const completed =
+        shiftKey || prompt === '> ' ? null : nextCompletion(line, prompt === '$ ' ? 'shell' : help);
       return completed && (() => set(completed));
     }
     case 'Escape':
-      return () => set(line.completion ? lineOf(line.completion.all.at(-1) ?? '') : emptyLine);
+      return () => set(line.completion ? lineWithText(line.completion.all.at(-1) ?? '') : emptyLine);
     default:
       return null;
   }

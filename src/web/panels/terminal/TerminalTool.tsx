@@ -6,26 +6,26 @@ import type { KeyboardEvent } from 'react';
 import type { TerminalTexts } from '../../../i18n';
 import type { Screen } from '../../../runs/rediscli';
 import { controls } from '../../store';
-import { isOpenedByHand } from '../../ui/focus';
+import { isOpenedByUser } from '../../ui/focus';
 import { useRunState } from '../../ui/runStores';
-import { Editor } from './Editor';
+import { TerminalFileEditor } from './Editor';
 import { TerminalScreen } from './TerminalScreen';
-import { useWindows } from './useWindows';
+import { useTerminalWindows } from './useWindows';
 import { isClientName, isSentinelName } from '../../../engine/names';
 import { traitsOf } from '../../../engine/versions';
 import { useWords } from '../../ui/words';
 
-type Windows = ReturnType<typeof useWindows>;
+type WindowsState = ReturnType<typeof useTerminalWindows>;
 
 interface Props {
-  readonly terminal: Windows;
+  readonly terminal: WindowsState;
   readonly texts: TerminalTexts;
 }
 
 /**
  * The button that opens another window. It is hidden while the current one still waits for its first line.
  */
-function More({ terminal: { isWaiting, more }, texts }: Props) {
+function NewWindowButton({ terminal: { isWaiting, more }, texts }: Props) {
   if (isWaiting) return null;
   return (
     <button type="button" className="quiet terminal-more" onClick={more}>
@@ -74,13 +74,13 @@ function Tabs({ terminal, texts }: Props) {
           ×
         </button>
       )}
-      <More terminal={terminal} texts={texts} />
+      <NewWindowButton terminal={terminal} texts={texts} />
     </div>
   );
 }
 
 /** The controls that choose the process to which the first line connects, and whether to follow redirects. */
-function Connection({ terminal: { targets, target, wish, setWish }, texts }: Props) {
+function ConnectionOptions({ terminal: { targets, target, wish, setWish }, texts }: Props) {
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   return (
     <>
@@ -108,18 +108,18 @@ function Connection({ terminal: { targets, target, wish, setWish }, texts }: Pro
   );
 }
 
-function Head({ terminal, texts }: Props) {
+function WindowHeader({ terminal, texts }: Props) {
   const { windows, current, names, isWaiting, isLab } = terminal;
   const choosesServer = isWaiting && !isLab;
   if (!choosesServer && windows.length > 1) return null;
   return (
     <div className="terminal-head">
       {choosesServer ? (
-        <Connection terminal={terminal} texts={texts} />
+        <ConnectionOptions terminal={terminal} texts={texts} />
       ) : (
         <span>{current && names.get(current.name)}</span>
       )}
-      {windows.length === 1 && <More terminal={terminal} texts={texts} />}
+      {windows.length === 1 && <NewWindowButton terminal={terminal} texts={texts} />}
     </div>
   );
 }
@@ -138,7 +138,7 @@ function focusLine(button: HTMLElement): HTMLInputElement | null {
 }
 
 /** Dispatches a key press to the input, for on-screen keyboards that lack the key. */
-function pressFor(button: HTMLElement, key: string): void {
+function dispatchKey(button: HTMLElement, key: string): void {
   focusLine(button)?.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true, cancelable: true }));
 }
 
@@ -151,7 +151,7 @@ function TouchKeys({ texts, interrupt }: Pick<Props, 'texts'> & { readonly inter
           type="button"
           aria-label={texts.touch[key]}
           onMouseDown={(event) => event.preventDefault()} // keeps the keyboard on the screen open
-          onClick={(event) => pressFor(event.currentTarget, key)}
+          onClick={(event) => dispatchKey(event.currentTarget, key)}
         >
           {sign}
         </button>
@@ -163,7 +163,7 @@ function TouchKeys({ texts, interrupt }: Pick<Props, 'texts'> & { readonly inter
   );
 }
 
-const worthTrying = {
+const suggestedCommands = {
   cluster: ['SET foo bar', 'CLUSTER NODES', 'CLUSTER SLOTS'],
   servers: ['SET foo bar', 'ROLE', 'INFO replication'],
   sentinels: ['SENTINEL MASTERS', 'SENTINEL CKQUORUM mymaster'],
@@ -174,7 +174,7 @@ function Suggestions({ terminal: { target, type, isLab }, texts }: Props) {
   const slotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
   const kind = slotted ? 'cluster' : isSentinelName(target.name) ? 'sentinels' : 'servers';
   const prefix = useRunState(({ run }) => (run ? traitsOf(run.config).programPrefix : 'redis'));
-  const lines = isLab ? [`${prefix}-server --port 7000 &`, 'help'] : worthTrying[kind];
+  const lines = isLab ? [`${prefix}-server --port 7000 &`, 'help'] : suggestedCommands[kind];
   return (
     <p className="terminal-try">
       {texts.try}{' '}
@@ -199,14 +199,14 @@ function Suggestions({ terminal: { target, type, isLab }, texts }: Props) {
  * Whether the input should take the focus. It does if the user opened the tool, except on a touch screen,
  * where that would open the keyboard.
  */
-const takesKeyboard = (): boolean => isOpenedByHand() && !matchMedia('(pointer: coarse)').matches;
+const shouldAutofocus = (): boolean => isOpenedByUser() && !matchMedia('(pointer: coarse)').matches;
 
 interface WindowProps extends Props {
   readonly screen: Screen;
   readonly isNew: boolean;
 }
 
-function Window({ terminal, screen, isNew, texts }: WindowProps) {
+function TerminalWindow({ terminal, screen, isNew, texts }: WindowProps) {
   const { name } = screen;
   const { generation, names, type } = terminal;
   const playing = useRunState((state) => state.playing);
@@ -219,7 +219,7 @@ function Window({ terminal, screen, isNew, texts }: WindowProps) {
   return (
     <div className="terminal-panel" id="terminal-panel" data-terminal={name}>
       {editor && (
-        <Editor
+        <TerminalFileEditor
           key={editor.file + editor.text}
           screen={screen}
           {...editor}
@@ -252,9 +252,9 @@ function Window({ terminal, screen, isNew, texts }: WindowProps) {
 
 export function TerminalTool({ showsClients = false }: { readonly showsClients?: boolean }) {
   const texts = useWords().terminal;
-  const terminal = useWindows(showsClients);
+  const terminal = useTerminalWindows(showsClients);
   useTerminalRequests(terminal);
-  const [isNew, setNew] = useState(takesKeyboard);
+  const [isNew, setNew] = useState(shouldAutofocus);
   const { windows, current } = terminal;
   const isOpen = useRunState(({ run }) => run !== null);
   if (!current || !isOpen) return null;
@@ -262,8 +262,8 @@ export function TerminalTool({ showsClients = false }: { readonly showsClients?:
   return (
     <div className="terminal">
       {windows.length > 1 && <Tabs terminal={terminal} texts={texts} />}
-      <Head terminal={focusingTerminal} texts={texts} />
-      <Window key={current.name} terminal={terminal} screen={current} isNew={isNew} texts={texts} />
+      <WindowHeader terminal={focusingTerminal} texts={texts} />
+      <TerminalWindow key={current.name} terminal={terminal} screen={current} isNew={isNew} texts={texts} />
     </div>
   );
 }

@@ -5,7 +5,7 @@ import { programCompletions } from '../../../engine/pasting';
 import { completions, hintFor } from '../../../runs/commandDocs/commandHelp';
 import type { CommandHelp } from '../../../runs/commandDocs/commandHelp';
 
-export interface Line {
+export interface LineEditorState {
   readonly text: string;
   /** The position in the history: 1 is the latest line, and 0 is a new line. */
   readonly historyIndex: number;
@@ -15,8 +15,8 @@ export interface Line {
   readonly completion: { readonly all: readonly string[]; readonly at: number } | null;
 }
 
-export const emptyLine: Line = { text: '', historyIndex: 0, draft: '', completion: null };
-export const lineOf = (text: string): Line => ({ ...emptyLine, text });
+export const emptyLine: LineEditorState = { text: '', historyIndex: 0, draft: '', completion: null };
+export const lineWithText = (text: string): LineEditorState => ({ ...emptyLine, text });
 
 /**
  * Pastes text over the selection, and returns the resulting lines. The last one has no line break, so it
@@ -33,7 +33,11 @@ export function pastedLines(
 }
 
 /** Moves one step through the history, for ↑ (`older`) or ↓. The latest line is the last of `history`. */
-export function recall(line: Line, history: readonly string[], older: boolean): Line {
+export function recallHistory(
+  line: LineEditorState,
+  history: readonly string[],
+  older: boolean,
+): LineEditorState {
   const historyIndex = Math.min(history.length, Math.max(0, line.historyIndex + (older ? 1 : -1)));
   if (historyIndex === line.historyIndex) return line;
   const draft = line.historyIndex === 0 ? line.text : line.draft;
@@ -46,7 +50,7 @@ export function recall(line: Line, history: readonly string[], older: boolean): 
 }
 
 /** Returns the line with its next Tab completion, or null if there is none. */
-export function complete(line: Line, help: CommandHelp | 'shell'): Line | null {
+export function nextCompletion(line: LineEditorState, help: CommandHelp | 'shell'): LineEditorState | null {
   const found = help === 'shell' ? programCompletions(line.text) : completions(help, line.text);
   const all = line.completion?.all ?? [...found, line.text];
   if (line.text.trim() === '' || all.length < 2) return null;
@@ -55,5 +59,5 @@ export function complete(line: Line, help: CommandHelp | 'shell'): Line | null {
 }
 
 /** Returns the argument hint to show after the line. It is empty except at redis-cli's own prompt. */
-export const hint = (line: Line, help: CommandHelp, prompt: string | null): string =>
+export const argumentHint = (line: LineEditorState, help: CommandHelp, prompt: string | null): string =>
   prompt !== null && /^(?:127\.|not connected|[cs]\d)/.test(prompt) ? hintFor(help, line.text) : '';

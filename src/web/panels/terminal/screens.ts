@@ -10,53 +10,55 @@ import { withDocuments } from '../../../runs/commandDocs';
 import { showNotes } from '../../../runs/rediscli';
 import type { Screen, Screens, Texts } from '../../../runs/rediscli';
 import { controls } from '../../store';
-import type { Latest, RunStores } from '../../store';
+import type { LatestFrame, RunStores } from '../../store';
 import { useRunState } from '../../ui/runStores';
-import { versionAt } from './windows';
+import { versionInPrompt } from './windows';
 
-const ofServers = perVersion((version) => readCommandHelp('server', version));
-const ofSentinels = perVersion((version) => readCommandHelp('sentinel', version));
+const serverHelp = perVersion((version) => readCommandHelp('server', version));
+const sentinelHelp = perVersion((version) => readCommandHelp('sentinel', version));
 const SENTINEL_PROMPT = /:26\d{3}[^:]*> $/;
 
 /** Returns the command help for the kind of process in the prompt: a server or a sentinel. */
-const helpAt = (prompt: string | null, version: Version = DEFAULT_VERSION): CommandHelp =>
-  (prompt !== null && SENTINEL_PROMPT.test(prompt) ? ofSentinels : ofServers)(version);
+const helpForPrompt = (prompt: string | null, version: Version = DEFAULT_VERSION): CommandHelp =>
+  (prompt !== null && SENTINEL_PROMPT.test(prompt) ? sentinelHelp : serverHelp)(version);
 
 /** Returns the command help for the process in the prompt, for that process's version. */
-export function useHelp(prompt: string | null): CommandHelp {
-  const version = useRunState(({ nodes, run }) => versionAt(prompt, nodes) ?? run?.config.version);
-  return helpAt(prompt, version);
+export function useCommandHelp(prompt: string | null): CommandHelp {
+  const version = useRunState(({ nodes, run }) => versionInPrompt(prompt, nodes) ?? run?.config.version);
+  return helpForPrompt(prompt, version);
 }
 
-const commands = new Set(
-  [ofServers, ofSentinels].flatMap((helpOf) => helpOf(DEFAULT_VERSION).entries.map(({ words }) => words[0])),
+const commandNames = new Set(
+  [serverHelp, sentinelHelp].flatMap((helpOf) =>
+    helpOf(DEFAULT_VERSION).entries.map(({ words }) => words[0]),
+  ),
 );
 
 /** Whether a line begins with a Redis command. Lowercase `echo` counts as the shell's. */
-export function isCommand(line: string): boolean {
+export function startsWithRedisCommand(line: string): boolean {
   const [first = ''] = line.trim().split(/\s/);
-  return first !== 'echo' && commands.has(first.toUpperCase());
+  return first !== 'echo' && commandNames.has(first.toUpperCase());
 }
 
 const texts: Texts = {
-  help: (topic, prompt, client) => helpLines(helpAt(prompt, client), topic),
+  help: (topic, prompt, client) => helpLines(helpForPrompt(prompt, client), topic),
   documented: withDocuments,
 };
 
-export interface Seen {
+export interface TerminalScreens {
   readonly screens: readonly Screen[];
   /** How many times the screens have been rebuilt from the start. */
   readonly generation: number;
 }
 
-const nothing: Seen = { screens: [], generation: 0 };
+const noScreens: TerminalScreens = { screens: [], generation: 0 };
 
 /**
  * Returns the screens of the run's terminals at the current instant. It sends one query at a time, and
  * another if the run has changed meanwhile.
  */
-export function useScreens(stores: RunStores): Seen {
-  const [result, setResult] = useState(nothing);
+export function useTerminalScreens(stores: RunStores): TerminalScreens {
+  const [result, setResult] = useState(noScreens);
   const generation = useRef(0); // keeps counting when the compared run is shown
   useEffect(() => {
     let screens: Screens = new Map();
@@ -68,7 +70,7 @@ export function useScreens(stores: RunStores): Seen {
     const fetchNotes = async (): Promise<void> => {
       isQuerying = true;
       needsQuery = false;
-      const answer = await controls.look(stores, { kind: 'screen', after });
+      const answer = await controls.query(stores, { kind: 'screen', after });
       isQuerying = false;
       if (!isMounted) return;
       // After a jump in time, a partial answer from before the jump is stale.
@@ -84,7 +86,7 @@ export function useScreens(stores: RunStores): Seen {
       }
       if (needsQuery) void fetchNotes();
     };
-    const onFrame = ({ run, at, reset }: Latest): void => {
+    const onFrame = ({ run, at, reset }: LatestFrame): void => {
       if (reset) after = 0;
       const frameKey = `${run} ${at} ${stores.state.getState().strip.actions.length}`;
       if (frameKey === lastFrameKey && !reset) return;

@@ -8,11 +8,18 @@ import { toBytes } from '../../../runs/transcript/bytes';
 import { splitText } from '../../../runs/transcript/words';
 import { controls } from '../../store';
 import { useRunState, useRunStores } from '../../ui/runStores';
-import { useScreens } from './screens';
-import { namesOf, nextName, nextWindow, openOf, targetsOf, usualTarget } from './windows';
+import { useTerminalScreens } from './screens';
+import {
+  windowTitles,
+  nextWindowName,
+  pendingWindowScreen,
+  sessionsWithWindow,
+  terminalTargets,
+  defaultTerminalTarget,
+} from './windows';
 
 /** How the next window will connect. */
-interface Wish {
+interface ConnectionChoice {
   /** The process to connect to. Null means the best one at that moment. */
   readonly target: string | null;
   /** Whether redis-cli follows redirects (`-c`). */
@@ -20,7 +27,7 @@ interface Wish {
 }
 
 /** Holds the selected window, and the clients that have a window. */
-function useChoice() {
+function useSelectedWindow() {
   const [chosen, setChosen] = useState<string | null>(null);
   const [clients, setClients] = useState<readonly string[]>([]);
   function chooseClient(name: string): void {
@@ -34,25 +41,27 @@ function useChoice() {
  * Returns the terminal's windows, and the functions that open, close and type into them. With `showsClients`,
  * a client has a window even if the user has not typed in it.
  */
-export function useWindows(showsClients: boolean) {
+export function useTerminalWindows(showsClients: boolean) {
   const stores = useRunStores();
-  const { screens: sessions, generation } = useScreens(stores);
+  const { screens: sessions, generation } = useTerminalScreens(stores);
   const nodes = useRunState((state) => state.nodes);
   const isLab = useRunState(({ run }) => run?.config.lab === true);
   const selected = useRunState((state) => state.selection);
-  const [connection, setConnection] = useState<Wish>({ target: null, follows: false });
-  const { chosen, setChosen, clients, setClients, chooseClient } = useChoice();
+  const [connection, setConnection] = useState<ConnectionChoice>({ target: null, follows: false });
+  const { chosen, setChosen, clients, setClients, chooseClient } = useSelectedWindow();
   /** The name of a new window that the user has asked for. Its session gets the same name. */
   const [requestedWindow, setRequestedWindow] = useState<string | null>(null);
-  const connect = useConnecting(generation);
+  const connect = useConnectOnce(generation);
 
-  const targets = targetsOf(nodes);
-  const targetName = connection.target ?? usualTarget(nodes, selected);
+  const targets = terminalTargets(nodes);
+  const targetName = connection.target ?? defaultTerminalTarget(nodes, selected);
   const target = targets.find(({ name }) => name === targetName) ?? { name: 'c1', address: '' };
-  const open = openOf(sessions, showsClients ? null : clients);
+  const open = sessionsWithWindow(sessions, showsClients ? null : clients);
   const isWaiting =
     open.length === 0 || (requestedWindow !== null && !sessions.some(({ name }) => name === requestedWindow));
-  const pendingWindow = isWaiting ? nextWindow(sessions, isLab ? null : target, connection.follows) : null;
+  const pendingWindow = isWaiting
+    ? pendingWindowScreen(sessions, isLab ? null : target, connection.follows)
+    : null;
   const windows =
     pendingWindow && !open.some(({ name }) => name === pendingWindow.name) ? [...open, pendingWindow] : open;
   const current = windows.find(({ name }) => name === chosen) ?? windows.at(-1) ?? null;
@@ -67,12 +76,12 @@ export function useWindows(showsClients: boolean) {
       return typeAsClient(name, text);
     }
     if (!isLab && current === pendingWindow && connect(name))
-      controls.type(name, openingLine(target, connection.follows));
-    controls.type(name, toBytes(text));
+      controls.typeLine(name, openingLine(target, connection.follows));
+    controls.typeLine(name, toBytes(text));
   };
   return {
     windows,
-    names: namesOf(windows, targets),
+    names: windowTitles(windows, targets),
     current,
     generation,
     isLab,
@@ -86,7 +95,7 @@ export function useWindows(showsClients: boolean) {
     type,
     isWaiting: current === pendingWindow,
     more() {
-      setRequestedWindow(nextName(sessions));
+      setRequestedWindow(nextWindowName(sessions));
       setConnection({ ...connection, target: null });
       setChosen(null);
     },
@@ -107,7 +116,7 @@ function typeAsClient(name: string, text: string): void {
  * Returns a function that marks a window as connected, and returns true only the first time. The screen
  * cannot tell, because more lines may be typed before it arrives.
  */
-function useConnecting(generation: number): (window: string) => boolean {
+function useConnectOnce(generation: number): (window: string) => boolean {
   const connected = useRef('');
   return (window) => {
     const before = connected.current;

@@ -2,20 +2,27 @@
 import { describe, expect, test } from 'vitest';
 import type { NodeView } from '../../store';
 import { openingLine } from '../../../runs/rediscli';
-import { awaitsAnswer, namesOf, nextName, targetsOf, unopened, usualTarget } from './windows';
+import {
+  awaitsAnswer,
+  windowTitles,
+  nextWindowName,
+  terminalTargets,
+  unconnectedScreen,
+  defaultTerminalTarget,
+} from './windows';
 
 const node = (name: string, role: string, process = 'up') =>
   ({ name, role, process, address: `127.0.0.1:${6999 + Number(name.slice(1))}` }) as unknown as NodeView;
 const nodes = [node('n1', 'master', 'dead'), node('n4', 'replica'), node('n2', 'master')];
-const targets = targetsOf(nodes);
+const targets = terminalTargets(nodes);
 const [first = { name: '', address: '' }] = targets;
 
 describe('a terminal connects', () => {
   test('to the selected node if it lives, else to a master that does', () => {
-    expect(usualTarget(nodes, 'n4')).toBe('n4');
-    expect(usualTarget(nodes, 'n1')).toBe('n2');
-    expect(usualTarget(nodes, null)).toBe('n2');
-    expect(usualTarget([node('n1', 'master', 'dead')], null)).toBe('n1');
+    expect(defaultTerminalTarget(nodes, 'n4')).toBe('n4');
+    expect(defaultTerminalTarget(nodes, 'n1')).toBe('n2');
+    expect(defaultTerminalTarget(nodes, null)).toBe('n2');
+    expect(defaultTerminalTarget([node('n1', 'master', 'dead')], null)).toBe('n1');
   });
   test('by a line that redis-cli takes', () => {
     expect(openingLine(first, false)).toBe('redis-cli -p 7000');
@@ -25,23 +32,27 @@ describe('a terminal connects', () => {
 });
 
 test('a window that has not connected yet looks as it will', () => {
-  const { lines, prompt } = unopened('t1', first, true);
+  const { lines, prompt } = unconnectedScreen('t1', first, true);
   expect(lines).toMatchObject([{ prompt: '$ ', text: 'redis-cli -c -p 7000' }]);
   expect(prompt).toBe('127.0.0.1:7000> ');
 });
 
 test('windows are named after their process, and never like one that was closed', () => {
-  const windows = [unopened('t1', first, false), unopened('t3', first, false), unopened('c1', first, false)];
-  expect([...namesOf(windows, targets).values()]).toEqual(['n1', 'n1 (2)', 'c1']);
-  expect(nextName(windows)).toBe('t4');
+  const windows = [
+    unconnectedScreen('t1', first, false),
+    unconnectedScreen('t3', first, false),
+    unconnectedScreen('c1', first, false),
+  ];
+  expect([...windowTitles(windows, targets).values()]).toEqual(['n1', 'n1 (2)', 'c1']);
+  expect(nextWindowName(windows)).toBe('t4');
 });
 
 test('a window keeps its name while redis-cli --cluster asks, and after the answer', () => {
   const question = "Fix these slots? (type 'yes' to accept): ";
   const fix = { key: 1, prompt: '127.0.0.1:7000> ', text: 'redis-cli --cluster fix 127.0.0.1:7000' };
-  const asking = { ...unopened('t1', first, false), lines: [fix], prompt: question };
+  const asking = { ...unconnectedScreen('t1', first, false), lines: [fix], prompt: question };
   const answered = { ...asking, lines: [fix, { key: 2, prompt: question, text: 'yes' }], prompt: null };
-  for (const screen of [asking, answered]) expect(namesOf([screen], targets).get('t1')).toBe('n1');
+  for (const screen of [asking, answered]) expect(windowTitles([screen], targets).get('t1')).toBe('n1');
 });
 
 test('a client’s window waits until the reply, also after a redirect', () => {
@@ -51,6 +62,6 @@ test('a client’s window waits until the reply, also after a redirect', () => {
     { key: 3, prompt: null, text: '(nil)' },
   ];
   const after = (count: number) =>
-    awaitsAnswer({ ...unopened('c1', first, false), lines: lines.slice(0, count) });
+    awaitsAnswer({ ...unconnectedScreen('c1', first, false), lines: lines.slice(0, count) });
   expect([0, 1, 2, 3].map(after)).toEqual([false, true, true, false]);
 });

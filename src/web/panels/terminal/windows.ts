@@ -7,7 +7,7 @@ import { isClientName } from '../../../engine/names';
 import type { Version } from '../../../engine/versions';
 
 /** A process to which a terminal window can connect. */
-export interface Target {
+export interface TerminalTarget {
   readonly name: string;
   /** The process's address. It is empty for a client, which finds the servers itself. */
   readonly address: string;
@@ -16,7 +16,7 @@ export interface Target {
 
 const CLIENT = 'c1';
 
-export const targetsOf = (nodes: readonly NodeView[]): readonly Target[] => [
+export const terminalTargets = (nodes: readonly NodeView[]): readonly TerminalTarget[] => [
   ...nodes.map(({ name, address, version }) => ({ name, address, version })),
   { name: CLIENT, address: '' },
 ];
@@ -25,7 +25,7 @@ export const targetsOf = (nodes: readonly NodeView[]): readonly Target[] => [
  * Returns the process to connect to by default: the selected one if it is running, else a running master,
  * else any running process.
  */
-export function usualTarget(nodes: readonly NodeView[], selected: string | null): string {
+export function defaultTerminalTarget(nodes: readonly NodeView[], selected: string | null): string {
   const running = nodes.filter(({ process }) => process === 'up');
   const found =
     running.find(({ name }) => name === selected) ??
@@ -35,7 +35,7 @@ export function usualTarget(nodes: readonly NodeView[], selected: string | null)
 }
 
 /** Returns a placeholder screen that looks as the real one will once its connection is open. */
-export function unopened(name: string, target: Target, follows: boolean): Screen {
+export function unconnectedScreen(name: string, target: TerminalTarget, follows: boolean): Screen {
   const lines = isClientName(name) ? [] : [{ key: 0, prompt: '$ ', text: openingLine(target, follows) }];
   const prompt = isClientName(name) ? `${name}> ` : `${target.address}> `;
   return { name, lines, prompt, typed: [], hints: true, closed: false, keys: 0 };
@@ -45,44 +45,69 @@ export function unopened(name: string, target: Target, follows: boolean): Screen
  * Returns the screen of a new window that waits for its first line. Without a target, as in the lab, it has
  * the shell's prompt.
  */
-export function nextWindow(screens: readonly Screen[], target: Target | null, follows: boolean): Screen {
-  if (target) return unopened(target.address === '' ? target.name : nextName(screens), target, follows);
-  return { name: nextName(screens), lines: [], prompt: '$ ', typed: [], hints: true, closed: false, keys: 0 };
+export function pendingWindowScreen(
+  screens: readonly Screen[],
+  target: TerminalTarget | null,
+  follows: boolean,
+): Screen {
+  if (target)
+    return unconnectedScreen(target.address === '' ? target.name : nextWindowName(screens), target, follows);
+  return {
+    name: nextWindowName(screens),
+    lines: [],
+    prompt: '$ ',
+    typed: [],
+    hints: true,
+    closed: false,
+    keys: 0,
+  };
 }
 
 /** Returns the sessions that get a window: open terminals, and the listed `clients` (all clients if null). */
-export const openOf = (sessions: readonly Screen[], clients: readonly string[] | null): readonly Screen[] =>
+export const sessionsWithWindow = (
+  sessions: readonly Screen[],
+  clients: readonly string[] | null,
+): readonly Screen[] =>
   sessions.filter(({ name, closed }) => (isClientName(name) ? (clients?.includes(name) ?? true) : !closed));
 
 /** Returns a name such as `t3` that no other window has or had. */
-export function nextName(screens: readonly Screen[]): string {
+export function nextWindowName(screens: readonly Screen[]): string {
   const numbers = screens.filter(({ name }) => !isClientName(name)).map(({ name }) => Number(name.slice(1)));
   return `t${Math.max(0, ...numbers) + 1}`;
 }
 
 /** Whether this is the prompt of redis-cli or the shell, and not a question from `redis-cli --cluster`. */
-const isOwnPrompt = (prompt: string | null): boolean => prompt !== null && /[>$] $/.test(prompt);
+const isCommandPrompt = (prompt: string | null): boolean => prompt !== null && /[>$] $/.test(prompt);
 
 /**
  * Returns the process that a window is connected to, from its latest prompt. With `-c`, redirects change it.
  */
-function partnerOf({ name, prompt, lines }: Screen, targets: readonly Target[]): Target | undefined {
+function connectedTarget(
+  { name, prompt, lines }: Screen,
+  targets: readonly TerminalTarget[],
+): TerminalTarget | undefined {
   if (isClientName(name)) return targets.find((target) => target.name === name);
   const latestPrompt =
-    (isOwnPrompt(prompt) ? prompt : lines.findLast((line) => isOwnPrompt(line.prompt))?.prompt) ?? '';
+    (isCommandPrompt(prompt) ? prompt : lines.findLast((line) => isCommandPrompt(line.prompt))?.prompt) ?? '';
   return targets.find(({ address }) => address !== '' && latestPrompt.startsWith(address));
 }
 
 /** Returns the version of the process whose address is in the prompt. */
-export const versionAt = (prompt: string | null, nodes: readonly Target[]): Version | undefined =>
+export const versionInPrompt = (
+  prompt: string | null,
+  nodes: readonly TerminalTarget[],
+): Version | undefined =>
   nodes.find(({ address }) => address === /^[^[(>]*/.exec(prompt ?? '')?.[0])?.version;
 
 /**
  * Returns each window's title by its name: the connected process, with a number if an earlier window has the
  * same.
  */
-export function namesOf(windows: readonly Screen[], targets: readonly Target[]): ReadonlyMap<string, string> {
-  const partners = windows.map((screen) => partnerOf(screen, targets)?.name ?? screen.name);
+export function windowTitles(
+  windows: readonly Screen[],
+  targets: readonly TerminalTarget[],
+): ReadonlyMap<string, string> {
+  const partners = windows.map((screen) => connectedTarget(screen, targets)?.name ?? screen.name);
   return new Map(
     windows.map(({ name }, at) => {
       const partner = partners[at] ?? name;

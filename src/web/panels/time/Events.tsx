@@ -2,11 +2,11 @@
 import { beside, useLive, useStateOf, useStore } from '../../store';
 import type { State } from '../../store';
 import { useWords } from '../../ui/words';
-import { toEvent } from './moves';
+import { jumpToEvent } from './moves';
 
 const lastMarkIn = ({ strip }: State): number => strip.marks.at(-1)?.at ?? -1;
 
-export function Events() {
+export function EventButtons() {
   const { transport } = useWords().labels;
   const own = useStore(lastMarkIn);
   const other = useStateOf(beside, lastMarkIn);
@@ -15,14 +15,14 @@ export function Events() {
   const isOver = useLive(({ at }) => at >= last) && !coming;
   return (
     <div className="events" data-of-use={last >= 0 || coming}>
-      <button type="button" aria-label={transport.previous} onClick={() => toEvent(true)}>
+      <button type="button" aria-label={transport.previous} onClick={() => jumpToEvent(true)}>
         ‹
       </button>
       <button
         type="button"
         aria-label={transport.next}
         aria-disabled={isOver}
-        onClick={() => isOver || toEvent(false)}
+        onClick={() => isOver || jumpToEvent(false)}
       >
         ›
       </button>

@@ -9,13 +9,20 @@ import { Notice } from '../../ui/Notice';
 import { useWords } from '../../ui/words';
 import { useStore } from 'zustand';
 import { clockText } from '../../ui/clock';
-import { discard, goOn, goOnServed, offer, servedOffer, storageNotice } from './keeping';
+import {
+  discardOfferedRun,
+  reopenKeptRun,
+  reopenServedRun,
+  offeredRun,
+  servedOffer,
+  storageNotice,
+} from './keeping';
 
 /**
  * Returns the names of the server versions in a saved run, including those of later restarts and added
  * servers. If a compared run has others, they follow after a slash.
  */
-function versionsOf({ config, branches, beside }: Kept): string {
+function serverVersionsText({ config, branches, beside }: Kept): string {
   const started = branches
     .flatMap(({ own }) => own)
     .flatMap(({ action }) =>
@@ -24,17 +31,17 @@ function versionsOf({ config, branches, beside }: Kept): string {
         : [],
     );
   const own = versionNames([...versionedIn(config), ...started]);
-  const other = beside ? versionsOf(beside) : own;
+  const other = beside ? serverVersionsText(beside) : own;
   return other === own ? own : `${own} / ${other}`;
 }
 
-interface OfferProps {
+interface BannerProps {
   readonly onOpen: () => void;
   readonly onDiscard: () => void;
   readonly children: ReactNode;
 }
 
-function Offer({ onOpen, onDiscard, children }: OfferProps) {
+function Banner({ onOpen, onDiscard, children }: BannerProps) {
   const texts = useWords().time;
   return (
     <aside className="kept" aria-label={texts.goBack}>
@@ -55,25 +62,25 @@ export function StorageNotice() {
   return isShown && <Notice text={notKept} onClose={() => storageNotice.setState('closed', true)} />;
 }
 
-export function KeptRun() {
+export function KeptRunBanner() {
   const { labels, scenarios, time: texts } = useWords();
-  const kept = useStore(offer);
+  const kept = useStore(offeredRun);
   const served = useStore(servedOffer);
   // Offer whichever run was left last.
   if (served && (!kept || kept === served.before))
     return (
-      <Offer onOpen={() => void goOnServed()} onDiscard={() => servedOffer.setState(null, true)}>
+      <Banner onOpen={() => void reopenServedRun()} onDiscard={() => servedOffer.setState(null, true)}>
         <span>hashslot serve</span>
-      </Offer>
+      </Banner>
     );
   if (!kept) return null;
   const preset = presetNamed(kept.preset ?? '');
   const count = kept.branches.reduce((sum, { own }) => sum + own.length, 0) - kept.given;
   const run = texts.kept(preset ? scenarios[preset.name].title : labels.own, count, clockText(kept.at));
   return (
-    <Offer onOpen={() => goOn(kept)} onDiscard={discard}>
-      <span>{versionsOf(kept)}</span>
+    <Banner onOpen={() => reopenKeptRun(kept)} onDiscard={discardOfferedRun}>
+      <span>{serverVersionsText(kept)}</span>
       <span className="kept-run" title={run}>{` · ${run}`}</span>
-    </Offer>
+    </Banner>
   );
 }

@@ -3,18 +3,18 @@
 import { memo, useId } from 'react';
 import type { RefObject } from 'react';
 import { useLive, useStateOf, useStore } from '../../store';
-import type { Strip } from '../../store';
+import type { TimelineStrip } from '../../store';
 import { useChosenRun } from '../../store/chosenRun';
-import { marksNow } from '../../store/marks';
-import { usePair } from './compared';
-import { MARK_RADIUS, hiddenOutages, marksIn, xOf } from './view';
-import type { View } from './view';
+import { currentMarks } from '../../store/marks';
+import { useBranchPair } from './compared';
+import { MARK_RADIUS, hiddenOutages, visibleMarks, instantToX } from './view';
+import type { TrackViewport } from './view';
 
 const HEIGHT = 44;
 const MIDDLE = HEIGHT / 2;
 const BAND = { y: MIDDLE - 3, height: 6 };
 
-type Kind = Strip['marks'][number]['kind'];
+type Kind = TimelineStrip['marks'][number]['kind'];
 
 const tones = {
   action: 'quiet',
@@ -30,7 +30,7 @@ const tones = {
 /**
  * Refs to the track's elements that move on every frame. They are updated directly, without a React render.
  */
-export interface Moving {
+export interface TrackRefs {
   readonly head: RefObject<SVGGElement | null>;
   /** `known` spans the time computed so far, and `ahead` the part of it after the playhead. */
   readonly known: RefObject<SVGRectElement | null>;
@@ -40,7 +40,7 @@ export interface Moving {
 }
 
 interface Props {
-  readonly view: View;
+  readonly view: TrackViewport;
   readonly width: number;
 }
 
@@ -48,8 +48,8 @@ interface Props {
 const Outages = memo(function Outages({ view, width }: Props) {
   const { unserved, open } = useStateOf(useChosenRun(), (state) => state.strip);
   return unserved.map(([from, to], i) => {
-    const x = Math.max(0, xOf(view, from, width));
-    const end = open && i === unserved.length - 1 ? width : Math.min(width, xOf(view, to, width));
+    const x = Math.max(0, instantToX(view, from, width));
+    const end = open && i === unserved.length - 1 ? width : Math.min(width, instantToX(view, to, width));
     return (
       end > x && <rect key={from} className="strip-unserved" x={x} width={Math.max(1, end - x)} {...BAND} />
     );
@@ -64,7 +64,7 @@ const Marks = memo(function Marks({ view, width }: Props) {
   const { marks, unserved, open } = useStateOf(useChosenRun(), (state) => state.strip);
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const known = useLive(({ end }) => (inLesson ? end : Infinity)); // a step does not give away what it has in store
-  const shown = marksIn(
+  const shown = visibleMarks(
     view,
     marks.filter(({ at }) => at <= known),
     width,
@@ -104,29 +104,29 @@ const Marks = memo(function Marks({ view, width }: Props) {
 
 /** Draws a small flag below the band for each mark that an author has set. */
 const Flags = memo(function Flags({ view, width }: Props) {
-  return useStore(marksNow)
+  return useStore(currentMarks)
     .filter(({ at }) => at >= view.from && at <= view.from + view.span)
     .map(({ name, at }) => (
-      <path key={name} className="strip-flag" d={`M${xOf(view, at, width)} ${MIDDLE + 10}l-4 6h8z`} />
+      <path key={name} className="strip-flag" d={`M${instantToX(view, at, width)} ${MIDDLE + 10}l-4 6h8z`} />
     ));
 });
 
 /** Draws a ring at the instant of the highlighted note. */
-function Chosen({ view, width }: Props) {
+function HighlightRing({ view, width }: Props) {
   const at = useStateOf(useChosenRun(), ({ highlight }) => highlight?.at ?? -1);
   if (at < view.from || at > view.from + view.span) return null;
-  return <circle className="strip-chosen" cx={xOf(view, at, width)} cy={MIDDLE} r="10" />;
+  return <circle className="strip-chosen" cx={instantToX(view, at, width)} cy={MIDDLE} r="10" />;
 }
 
 /** Draws a line at the instant where the compared branch diverges from the current one. */
-function Difference({ view, width }: Props) {
-  const pair = usePair();
+function DivergenceLine({ view, width }: Props) {
+  const pair = useBranchPair();
   if (!pair || pair.parting < view.from || pair.parting > view.from + view.span) return null;
-  const x = xOf(view, pair.parting, width);
+  const x = instantToX(view, pair.parting, width);
   return <line className="strip-difference" x1={x} x2={x} y1={MIDDLE - 14} y2={MIDDLE + 14} />;
 }
 
-export function Painted({ view, width, moving }: Props & { readonly moving: Moving }) {
+export function TrackGraphic({ view, width, moving }: Props & { readonly moving: TrackRefs }) {
   const { head, known, ahead, reach } = moving;
   const clip = useId();
   return (
@@ -141,10 +141,10 @@ export function Painted({ view, width, moving }: Props & { readonly moving: Movi
         <Outages view={view} width={width} />
         <rect ref={ahead} className="strip-ahead" {...BAND} />
       </g>
-      <Difference view={view} width={width} />
+      <DivergenceLine view={view} width={width} />
       <Flags view={view} width={width} />
       <Marks view={view} width={width} />
-      <Chosen view={view} width={width} />
+      <HighlightRing view={view} width={width} />
       <g ref={head} className="strip-head">
         <circle cy={MIDDLE} r="9" />
       </g>

@@ -2,30 +2,30 @@
 import { useCallback } from 'react';
 import { speedText } from '../../../i18n';
 import { controls, useStore } from '../../store';
-import type { Latest } from '../../store';
-import { LatestText } from '../../ui/live';
+import type { LatestFrame } from '../../store';
+import { PerFrameText } from '../../ui/live';
 import { useWords } from '../../ui/words';
-import { paceText } from '../../ui/clock';
+import { roundedSpeedText } from '../../ui/clock';
 import { listedSpeeds } from '../../ui/speeds';
 
 /** Shows the current speed as text, under an invisible native select that changes it. */
-export function Speed() {
+export function SpeedSelect() {
   const { transport } = useWords().labels;
   const directed = useStore((state) => state.director);
   const chosen = useStore((state) => state.speed);
   const read = useCallback(
-    ({ speed }: Latest) => (directed ? paceText(speed, transport.slowMotion) : speedText(speed)),
+    ({ speed }: LatestFrame) => (directed ? roundedSpeedText(speed, transport.slowMotion) : speedText(speed)),
     [directed, transport],
   );
   const speeds = [...new Set([...listedSpeeds, ...(directed ? [] : [chosen])])].toSorted((a, b) => a - b);
   return (
     <span className="speed">
-      <LatestText read={read} className="speed-text" /> <span aria-hidden="true">▾</span>
+      <PerFrameText read={read} className="speed-text" /> <span aria-hidden="true">▾</span>
       <select
         aria-label={transport.speed}
         value={directed ? '' : String(chosen)}
         onChange={({ target }) =>
-          target.value === '' ? controls.director(true) : controls.speed(Number(target.value))
+          target.value === '' ? controls.setDirector(true) : controls.setSpeed(Number(target.value))
         }
       >
         <option value="" title={transport.directorHelp}>

@@ -5,11 +5,11 @@ import { PopoverButton } from '../../ui/menu/PopoverButton';
 import { hasActed } from './acted';
 import { useBarSize } from './barSize';
 import { TimeMenu } from './TimeMenu';
-import { isLong } from './view';
-import { useView } from './window';
+import { isZoomable } from './view';
+import { useTrackViewport } from './window';
 import { useWords } from '../../ui/words';
 
-export function TimeEnd() {
+export function TimeMenuButton() {
   const size = useBarSize();
   const texts = useWords().time;
   const acted = useStore(hasActed);
@@ -17,8 +17,8 @@ export function TimeEnd() {
     all.slice(1).some(({ own }) => own.length > 0) ? all.length : 1,
   );
   const playing = useStore((state) => state.playing);
-  const isLongRun = useLive(({ end }) => isLong(end));
-  const { whole } = useView();
+  const isLongRun = useLive(({ end }) => isZoomable(end));
+  const { whole } = useTrackViewport();
   return (
     <div className="time-end" data-of-use={size !== 'wide' || acted || !playing || isLongRun || !whole}>
       <PopoverButton

@@ -3,22 +3,22 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store';
-import type { Latest, StepBy } from '../../store';
+import type { LatestFrame, StepUnit } from '../../store';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
-import { part } from '../../ui/part';
-import { LatestText } from '../../ui/live';
+import { lazyComponent } from '../../ui/part';
+import { PerFrameText } from '../../ui/live';
 import { useWords } from '../../ui/words';
 import { actionText } from './actionText';
-import { exactText } from '../../ui/clock';
-import { Events } from './Events';
+import { exactClockText } from '../../ui/clock';
+import { EventButtons } from './Events';
 import { stepTo } from './moves';
-import { Speed } from './Speed';
+import { SpeedSelect } from './Speed';
 import { useBarSize } from './barSize';
-import { otherChances, restart } from './runs';
-import { isLong } from './view';
-import { useView, zoom } from './window';
+import { tryAnotherSeed, restart } from './runs';
+import { isZoomable } from './view';
+import { useTrackViewport, zoomTrack } from './window';
 
-const Versions = part(() => import('./Versions').then((part) => part.Versions));
+const Versions = lazyComponent(() => import('./Versions').then((part) => part.Versions));
 
 interface ItemProps {
   readonly name: string;
@@ -32,7 +32,7 @@ const Item = ({ name, help, onChoose }: ItemProps) => (
   </MenuItem>
 );
 
-function Undoings() {
+function UndoItems() {
   const words = useWords();
   const texts = words.time;
   const { undo, redo } = useStore((state) => state.branches);
@@ -44,13 +44,13 @@ function Undoings() {
   );
 }
 
-function Runs() {
+function RestartItems() {
   const texts = useWords().time;
   return (
     <Menu>
       <Item name={texts.restart} help={texts.restartHelp} onChoose={restart} />
-      <Item name={texts.otherChances} help={texts.otherChancesHelp} onChoose={otherChances} />
-      <Undoings />
+      <Item name={texts.otherChances} help={texts.otherChancesHelp} onChoose={tryAnotherSeed} />
+      <UndoItems />
     </Menu>
   );
 }
@@ -67,28 +67,28 @@ const Row = ({ name, children }: RowProps) => (
   </div>
 );
 
-interface SignProps {
+interface IconButtonProps {
   readonly sign: string;
   readonly label: string;
   readonly onClick: () => void;
 }
 
-const Sign = ({ sign, label, onClick }: SignProps) => (
+const IconButton = ({ sign, label, onClick }: IconButtonProps) => (
   <button type="button" aria-label={label} onClick={onClick}>
     {sign}
   </button>
 );
 
-const units = ['note', 'message', 'cron'] as const satisfies readonly StepBy[];
-const instantOf = ({ at }: Latest): string => exactText(at);
+const units = ['note', 'message', 'cron'] as const satisfies readonly StepUnit[];
+const instantOf = ({ at }: LatestFrame): string => exactClockText(at);
 
-function Steps() {
+function StepControls() {
   const [unit, setUnit] = useState<(typeof units)[number]>('note');
   const texts = useWords().time;
   return (
     <fieldset>
       <legend>
-        {texts.steps} <LatestText read={instantOf} />
+        {texts.steps} <PerFrameText read={instantOf} />
       </legend>
       <Row
         name={
@@ -105,23 +105,23 @@ function Steps() {
           </select>
         }
       >
-        <Sign sign="‹" label={texts.previous(unit)} onClick={() => stepTo(unit, true)} />
-        <Sign sign="›" label={texts.next(unit)} onClick={() => stepTo(unit, false)} />
+        <IconButton sign="‹" label={texts.previous(unit)} onClick={() => stepTo(unit, true)} />
+        <IconButton sign="›" label={texts.next(unit)} onClick={() => stepTo(unit, false)} />
       </Row>
     </fieldset>
   );
 }
 
-function Zoom() {
+function ZoomControls() {
   const texts = useWords().time;
-  const { whole } = useView();
-  const isLongRun = useLive(({ end }) => isLong(end));
+  const { whole } = useTrackViewport();
+  const isLongRun = useLive(({ end }) => isZoomable(end));
   if (whole && !isLongRun) return null;
   return (
     <fieldset>
       <Row name={texts.zoom}>
-        <Sign sign="−" label={texts.zoomOut} onClick={() => zoom(2)} />
-        <Sign sign="+" label={texts.zoomIn} onClick={() => zoom(0.5)} />
+        <IconButton sign="−" label={texts.zoomOut} onClick={() => zoomTrack(2)} />
+        <IconButton sign="+" label={texts.zoomIn} onClick={() => zoomTrack(0.5)} />
       </Row>
     </fieldset>
   );
@@ -136,18 +136,18 @@ export function TimeMenu() {
     <div className="time-menu">
       {size !== 'wide' && !isLive && (
         <Row name={transport.speed}>
-          <Speed />
+          <SpeedSelect />
         </Row>
       )}
       {size === 'small' && (
         <Row name={transport.events}>
-          <Events />
+          <EventButtons />
         </Row>
       )}
-      <Runs />
+      <RestartItems />
       {versions > 1 && <Versions />}
-      <Steps />
-      <Zoom />
+      <StepControls />
+      <ZoomControls />
     </div>
   );
 }

@@ -1,20 +1,20 @@
 // The time bar: play, previous and next event, the clock, the track, the speed, and a menu for rare actions.
 import { controls, useStore } from '../../store';
-import type { Latest } from '../../store';
-import { LatestText } from '../../ui/live';
-import { part } from '../../ui/part';
+import type { LatestFrame } from '../../store';
+import { PerFrameText } from '../../ui/live';
+import { lazyComponent } from '../../ui/part';
 import { useIsServed } from '../../ui/served';
 import { useWords } from '../../ui/words';
 import { clockText } from '../../ui/clock';
-import { Events } from './Events';
-import { Speed } from './Speed';
+import { EventButtons } from './Events';
+import { SpeedSelect } from './Speed';
 import { useBarSize } from './barSize';
-import { TimeEnd } from './TimeEnd';
+import { TimeMenuButton } from './TimeEnd';
 import { Track } from './Track';
 
-const LiveMark = part(() => import('../served').then((parts) => parts.LiveMark), null);
+const LiveMark = lazyComponent(() => import('../served').then((parts) => parts.LiveButton), null);
 
-export const signs = {
+export const transportIcons = {
   play: 'M8.5 5l11 7-11 7z',
   pause: 'M7 5h3.6v14H7zM13.4 5H17v14h-3.6z',
   replay: 'M12 5V1.5L7 6l5 4.5V7a5.5 5.5 0 1 1-5.5 5.5h-2A7.5 7.5 0 1 0 12 5z',
@@ -34,17 +34,17 @@ export function PlayButton({ onReplay }: { readonly onReplay?: (() => void) | un
       className="play"
       data-does={does}
       aria-label={does === 'replay' ? embed.replay : labels.transport[does]}
-      onClick={onReplay ?? controls.toggle}
+      onClick={onReplay ?? controls.togglePlay}
     >
       <svg viewBox="0 0 24 24" aria-hidden="true">
-        <path d={signs[does]} />
+        <path d={transportIcons[does]} />
       </svg>
       {onReplay && embed.replay}
     </button>
   );
 }
 
-const clockOf = ({ at }: Latest): string => clockText(at);
+const clockOf = ({ at }: LatestFrame): string => clockText(at);
 
 export function Transport() {
   const { transport } = useWords().labels;
@@ -54,12 +54,12 @@ export function Transport() {
   return (
     <section className="transport" aria-label={transport.name} data-served={isServed} data-live={isLive}>
       <PlayButton />
-      {size !== 'small' && <Events />}
-      <LatestText read={clockOf} className="clock" />
+      {size !== 'small' && <EventButtons />}
+      <PerFrameText read={clockOf} className="clock" />
       <Track />
       {isServed && <LiveMark />}
-      {size === 'wide' && <Speed />}
-      <TimeEnd />
+      {size === 'wide' && <SpeedSelect />}
+      <TimeMenuButton />
     </section>
   );
 }

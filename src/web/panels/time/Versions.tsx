@@ -7,17 +7,17 @@ import { controls, useStore } from '../../store';
 import type { Branch } from '../../../runs/timeline/branches';
 import { usePopover } from '../../ui/menu/Popover';
 import { useWords } from '../../ui/words';
-import { branchName, treeOf } from './actionText';
-import type { Tree } from './actionText';
+import { branchName, toBranchTree } from './actionText';
+import type { BranchTree } from './actionText';
 import { compareWithCurrent } from './compared';
 
-interface NamingProps {
+interface RenameFormProps {
   readonly branch: Branch;
   readonly texts: TimeTexts;
   readonly done: () => void;
 }
 
-function Naming({ branch, texts, done }: NamingProps) {
+function RenameForm({ branch, texts, done }: RenameFormProps) {
   const [name, setName] = useState(branch.name);
   const submit = (event: FormEvent) => {
     event.preventDefault();
@@ -46,7 +46,7 @@ function Naming({ branch, texts, done }: NamingProps) {
 
 interface VersionProps {
   readonly branch: Branch;
-  readonly tree: Tree;
+  readonly tree: BranchTree;
   readonly texts: TimeTexts;
 }
 
@@ -57,7 +57,7 @@ function Version({ branch, tree, texts }: VersionProps) {
   const { close } = usePopover();
   const [naming, setNaming] = useState(false);
   const name = branchName({ words, texts }, tree, branch);
-  if (naming) return <Naming branch={branch} texts={texts} done={() => setNaming(false)} />;
+  if (naming) return <RenameForm branch={branch} texts={texts} done={() => setNaming(false)} />;
   return (
     <div className="version" data-current={current}>
       <button
@@ -65,7 +65,7 @@ function Version({ branch, tree, texts }: VersionProps) {
         className="version-name"
         aria-current={current}
         aria-label={current ? `${name}, ${texts.current}` : texts.switchTo(name)}
-        onClick={() => current || controls.switchTo(branch.id)}
+        onClick={() => current || controls.switchToBranch(branch.id)}
       >
         {name}
       </button>
@@ -110,7 +110,7 @@ function Subtree({
 
 export function Versions() {
   const texts = useWords().time;
-  const tree = treeOf(useStore((state) => state.branches));
+  const tree = toBranchTree(useStore((state) => state.branches));
   return (
     <fieldset className="versions">
       <legend>{texts.versions(tree.all.length)}</legend>

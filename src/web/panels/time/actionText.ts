@@ -10,18 +10,18 @@ import { toText } from '../../../runs/transcript/bytes';
 import { clockText } from '../../ui/clock';
 import { versionName } from '../../../engine/versions';
 
-type Timed = NonNullable<BranchList['undo']>;
-type Action = Timed['action'];
+type TimelineEntry = NonNullable<BranchList['undo']>;
+type Action = TimelineEntry['action'];
 
-const line = (argv: readonly string[]): string => argv.map((word) => toText(word) ?? '…').join(' ');
+const commandLine = (argv: readonly string[]): string => argv.map((word) => toText(word) ?? '…').join(' ');
 
-const named = ({ offers }: Catalogue, kind: OfferKind, who: string): string =>
+const offerName = ({ offers }: Catalogue, kind: OfferKind, who: string): string =>
   offers.names[kind]({ who, whom: '', amount: 0 });
 
 /**
  * Formats the parts of a server's address that a restart changes: → 10.0.0.9, → :7009, → 10.0.0.9:7009@7777.
  */
-function whereTo({ ip = '', port, bus }: Extract<Action, { type: 'restart' }>): string {
+function newAddressText({ ip = '', port, bus }: Extract<Action, { type: 'restart' }>): string {
   const text = `${ip}${port === undefined ? '' : `:${port}`}${bus === undefined ? '' : `@${bus}`}`;
   return text && ` → ${text}`;
 }
@@ -29,7 +29,7 @@ function whereTo({ ip = '', port, bus }: Extract<Action, { type: 'restart' }>): 
 const isAll = (side: readonly string[]): boolean => side.includes('*');
 
 /** Returns the process that a cut isolates from all others, or undefined if the cut has another shape. */
-const aloneIn = ({ from, to }: Record<'from' | 'to', readonly string[]>): string | undefined =>
+const isolatedProcess = ({ from, to }: Record<'from' | 'to', readonly string[]>): string | undefined =>
   from.length === 1 && isAll(to) ? from[0] : undefined;
 
 export function actionText(words: Catalogue, action: Action): string {
@@ -39,51 +39,55 @@ export function actionText(words: Catalogue, action: Action): string {
     case 'freeze':
     case 'thaw':
     case 'repoint':
-      return named(words, action.type, action.id);
+      return offerName(words, action.type, action.id);
     case 'restart':
       return (
-        named(words, action.disk === false ? 'restartEmpty' : 'restart', action.id) +
-        whereTo(action) +
+        offerName(words, action.disk === false ? 'restartEmpty' : 'restart', action.id) +
+        newAddressText(action) +
         (action.version ? ` (${versionName(action.version)})` : '')
       );
     case 'cut': {
-      const only = action.oneWay ? undefined : aloneIn(action);
+      const only = action.oneWay ? undefined : isolatedProcess(action);
       return only === undefined
         ? `cut ${action.from.join(' ')} ${action.oneWay ? '→' : '|'} ${action.to.join(' ')}`
-        : named(words, 'cutOff', only);
+        : offerName(words, 'cutOff', only);
     }
     case 'heal': {
       const { from = ['*'], to = ['*'] } = action;
-      if (isAll(from) && isAll(to)) return named(words, 'healAll', '');
-      const only = aloneIn({ from, to });
-      return only === undefined ? `heal ${from.join(' ')} | ${to.join(' ')}` : named(words, 'heal', only);
+      if (isAll(from) && isAll(to)) return offerName(words, 'healAll', '');
+      const only = isolatedProcess({ from, to });
+      return only === undefined ? `heal ${from.join(' ')} | ${to.join(' ')}` : offerName(words, 'heal', only);
     }
     case 'command':
-      return `${action.id}: ${line(action.argv)}`;
+      return `${action.id}: ${commandLine(action.argv)}`;
     case 'type':
       return toText(action.line) ?? action.type;
     case 'operate': {
-      if (isOwnProgram(action.argv)) return line(action.argv);
+      if (isOwnProgram(action.argv)) return commandLine(action.argv);
       const move = slotMove(OPERATOR, action.argv);
-      return move ? `${move.slots}: ${move.from} → ${move.to}` : `--cluster ${line(action.argv)}`;
+      return move ? `${move.slots}: ${move.from} → ${move.to}` : `--cluster ${commandLine(action.argv)}`;
     }
     default:
       return 'id' in action ? `${action.type} ${action.id}` : action.type;
   }
 }
 
-export interface Speech {
+export interface TimeCatalogues {
   readonly words: Catalogue;
   readonly texts: TimeTexts;
 }
 
-export type Tree = Pick<Branches, 'all' | 'given'>;
+export type BranchTree = Pick<Branches, 'all' | 'given'>;
 
 /**
  * Returns a branch's label: the name that the user gave it, or else the first action in which it differs from
  * its parent.
  */
-export function branchName({ words, texts }: Speech, { all, given }: Tree, branch: Branch): string {
+export function branchName(
+  { words, texts }: TimeCatalogues,
+  { all, given }: BranchTree,
+  branch: Branch,
+): string {
   if (branch.name !== '') return branch.name;
   if (branch.parent === null) return texts.original;
   const own = branch.actions[branch.shared];
@@ -94,14 +98,17 @@ export function branchName({ words, texts }: Speech, { all, given }: Tree, branc
   return left ? texts.without(actionText(words, left.action)) : String(branch.id);
 }
 
-export const treeOf = (branches: BranchList): Tree => revive(branches);
+export const toBranchTree = (branches: BranchList): BranchTree => revive(branches);
 
 /** Whether the action came with the scenario or the link, rather than from the user. */
-export const isGiven = ({ all, given }: BranchList, timed: Timed): boolean =>
+export const isScriptedAction = ({ all, given }: BranchList, timed: TimelineEntry): boolean =>
   all[0]?.own.slice(0, given).some((each) => each.at === timed.at && isSame(each, timed)) ?? false;
 
 /** Returns the user's actions, without those that came with the scenario or the link. */
-export const ownActions = (branches: BranchList, actions: readonly Timed[]): readonly Timed[] =>
-  actions.filter((timed) => !isGiven(branches, timed));
+export const filterUserActions = (
+  branches: BranchList,
+  actions: readonly TimelineEntry[],
+): readonly TimelineEntry[] => actions.filter((timed) => !isScriptedAction(branches, timed));
 
-const isSame = (a: Timed, b: Timed): boolean => JSON.stringify(a.action) === JSON.stringify(b.action);
+const isSame = (a: TimelineEntry, b: TimelineEntry): boolean =>
+  JSON.stringify(a.action) === JSON.stringify(b.action);

@@ -5,11 +5,11 @@ import type { Catalogue, TimeTexts } from '../../../i18n';
 import { common, partingOf } from '../../../runs/timeline/branches';
 import type { Branch } from '../../../runs/timeline/branches';
 import { useWords } from '../../ui/words';
-import { actionText, branchName, treeOf } from './actionText';
-import type { Tree } from './actionText';
+import { actionText, branchName, toBranchTree } from './actionText';
+import type { BranchTree } from './actionText';
 
-interface Pair {
-  readonly tree: Tree;
+interface BranchPair {
+  readonly tree: BranchTree;
   readonly own: Branch;
   readonly other: Branch;
   readonly parting: number;
@@ -21,20 +21,20 @@ const LEAD_US = 300_000;
 /** Opens another branch beside the current one, and plays both from just before they diverge. */
 export function compareWithCurrent({ id, actions }: Branch): void {
   const { branches } = useStore.getState();
-  const own = treeOf(branches).all.find((branch) => branch.id === branches.current);
+  const own = toBranchTree(branches).all.find((branch) => branch.id === branches.current);
   if (!own) return;
   controls.compareBranch(id, actions, Math.max(0, partingOf(own.actions, actions) - LEAD_US));
-  controls.show('compare'); // it has the figures of both
+  controls.showPanel('compare'); // it has the figures of both
 }
 
 /**
  * Returns the two compared branches and the instant at which they diverge, or null if no branches are
  * compared.
  */
-export function usePair(): Pair | null {
+export function useBranchPair(): BranchPair | null {
   const branches = useStore((state) => state.branches);
   const compared = useStore((state) => state.compared);
-  const tree = treeOf(branches);
+  const tree = toBranchTree(branches);
   const own = tree.all.find(({ id }) => id === branches.current);
   const other = tree.all.find(({ id }) => id === compared);
   return own && other ? { tree, own, other, parting: partingOf(own.actions, other.actions) } : null;
@@ -42,7 +42,7 @@ export function usePair(): Pair | null {
 
 /** Returns the label of the current or the other compared branch, or null if no branches are compared. */
 export function useBranchName(which: 'own' | 'other'): string | null {
-  const pair = usePair();
+  const pair = useBranchPair();
   const words = useWords();
   const texts = words.time;
   return pair && branchName({ words, texts }, pair.tree, pair[which]);
@@ -52,7 +52,7 @@ export function useBranchName(which: 'own' | 'other'): string | null {
 export function differenceText(
   words: Catalogue,
   texts: TimeTexts,
-  { own, other, parting }: Pair,
+  { own, other, parting }: BranchPair,
   at: string,
 ): string {
   const shared = common(own.actions, other.actions);

@@ -3,10 +3,10 @@
 import { useEffect, useRef } from 'react';
 import type { PointerEvent, RefObject } from 'react';
 import { controls, frames, useStore } from '../../store';
-import { marksNow } from '../../store/marks';
-import { markNear } from './nearMarks';
+import { currentMarks } from '../../store/marks';
+import { findMarkNear } from './nearMarks';
 import { instantAt } from './view';
-import { holdStill, pan, viewNow, zoom } from './window';
+import { freezeViewport, panTrack, getTrackViewport, zoomTrack } from './window';
 
 const embedded = window.self !== window.top;
 
@@ -20,41 +20,44 @@ interface Drag {
   at: number | null;
 }
 
-const begin = (): Drag => ({
+const startDrag = (): Drag => ({
   resume: useStore.getState().playing,
   from: frames.current()?.at ?? 0,
   fingers: new Map(),
   at: null,
 });
 
-const shareOf = (element: Element, clientX: number): number => {
+const fractionOfWidth = (element: Element, clientX: number): number => {
   const { left, width } = element.getBoundingClientRect();
   return (clientX - left) / Math.max(1, width);
 };
 
 /** Returns the instant under the pointer, snapped to an author's mark if one is near. */
-export function pointedAt({ currentTarget, clientX }: PointerEvent<HTMLElement>): number {
-  const at = instantAt(viewNow(), shareOf(currentTarget, clientX));
-  return markNear(marksNow(), viewNow(), at, currentTarget.clientWidth)?.at ?? at;
+export function instantUnderPointer({ currentTarget, clientX }: PointerEvent<HTMLElement>): number {
+  const at = instantAt(getTrackViewport(), fractionOfWidth(currentTarget, clientX));
+  return findMarkNear(currentMarks(), getTrackViewport(), at, currentTarget.clientWidth)?.at ?? at;
 }
 
-function spread(fingers: Drag['fingers']): number {
+function fingerDistance(fingers: Drag['fingers']): number {
   const places = [...fingers.values()];
   return Math.max(10, Math.max(...places) - Math.min(...places));
 }
 
 function pinch({ fingers }: Drag, { pointerId, clientX, currentTarget }: PointerEvent<HTMLElement>): void {
-  const before = spread(fingers);
+  const before = fingerDistance(fingers);
   fingers.set(pointerId, clientX);
   const middle = [...fingers.values()].reduce((sum, x) => sum + x, 0) / fingers.size;
-  zoom(before / spread(fingers), instantAt(viewNow(), shareOf(currentTarget, middle)));
+  zoomTrack(
+    before / fingerDistance(fingers),
+    instantAt(getTrackViewport(), fractionOfWidth(currentTarget, middle)),
+  );
 }
 
 /**
  * Returns the pointer handlers for the track, and a ref to the drag in progress. `show` is called to move the
  * playhead at once, before the picture has caught up.
  */
-export function useDrag(show: (at: number) => void): {
+export function useTrackDrag(show: (at: number) => void): {
   readonly drag: RefObject<Drag | null>;
   readonly handlers: Readonly<
     Record<
@@ -74,13 +77,13 @@ export function useDrag(show: (at: number) => void): {
     const { current } = drag;
     if (!current?.fingers.has(event.pointerId)) return;
     if (current.fingers.size > 1) return pinch(current, event);
-    moveTo(current, pointedAt(event));
+    moveTo(current, instantUnderPointer(event));
   };
   const onPointerUp = ({ pointerId }: PointerEvent<HTMLElement>): void => {
     const { current } = drag;
     if (!current?.fingers.delete(pointerId) || current.fingers.size > 0) return;
     drag.current = null;
-    holdStill(false);
+    freezeViewport(false);
     if (current.resume) controls.play();
   };
   return {
@@ -89,9 +92,9 @@ export function useDrag(show: (at: number) => void): {
       onPointerDown(event) {
         if (event.button !== 0) return;
         event.currentTarget.setPointerCapture(event.pointerId);
-        drag.current ??= begin();
+        drag.current ??= startDrag();
         drag.current.fingers.set(event.pointerId, event.clientX);
-        holdStill(true);
+        freezeViewport(true);
         controls.pause();
         if (drag.current.fingers.size === 1) onPointerMove(event);
         else moveTo(drag.current, drag.current.from);
@@ -107,16 +110,16 @@ export function useDrag(show: (at: number) => void): {
  * Zooms and pans the track with the mouse wheel. In an iframe, the wheel scrolls the host page instead,
  * unless Ctrl is held.
  */
-export function useWheel(element: HTMLElement | null): void {
+export function useWheelZoom(element: HTMLElement | null): void {
   useEffect(() => {
     if (!element) return;
     const onWheel = (event: WheelEvent) => {
       if (embedded && !event.ctrlKey) return;
       event.preventDefault();
-      const view = viewNow();
+      const view = getTrackViewport();
       if (Math.abs(event.deltaX) > Math.abs(event.deltaY))
-        return pan((event.deltaX / element.clientWidth) * view.span);
-      zoom(1.0015 ** event.deltaY, instantAt(view, shareOf(element, event.clientX)));
+        return panTrack((event.deltaX / element.clientWidth) * view.span);
+      zoomTrack(1.0015 ** event.deltaY, instantAt(view, fractionOfWidth(element, event.clientX)));
     };
     element.addEventListener('wheel', onWheel, { passive: false });
     return () => element.removeEventListener('wheel', onWheel);

@@ -6,8 +6,8 @@ import { readKept } from '../../../runs/share/kept';
 import { controls, frames, useStore } from '../../store';
 import { createHost } from '../../../worker/host';
 import type { FromWorker } from '../../../worker/protocol';
-import { discard, goOn, keepRuns, offer } from './keeping';
-import { keptTexts } from '../../store/runStorage';
+import { discardOfferedRun, reopenKeptRun, startAutosave, offeredRun } from './keeping';
+import { savedRunTexts } from '../../store/runStorage';
 
 const page = { frames: [] as (() => void)[], stop: () => undefined as void, leave: () => undefined as void };
 /** On a slow machine, time passes whenever the engine looks at the clock. */
@@ -44,14 +44,14 @@ beforeEach(() => {
     wall: { now: () => (wall.isSlow ? ++wall.ms : wall.ms), sliceMs: 1, share: 0 },
   });
   const soon = (frame: () => void): void => void page.frames.push(frame);
-  controls.start({
+  controls.startPage({
     remote: { place: 'page', send: host.receive, listen: (next) => (say = next), close: nothing },
     clock: { now: () => 0, requestFrame: soon, soon, isHidden: () => false },
     opening: 'three-masters',
     playing: false,
   });
   settle();
-  page.stop = keepRuns();
+  page.stop = startAutosave();
 });
 afterEach(() => {
   page.stop();
@@ -66,21 +66,21 @@ function act(id: string): void {
 
 test.each([
   ['another world', () => controls.openPreset('smallest')],
-  ['another seed', controls.newSeed],
+  ['another seed', controls.restartWithNewSeed],
 ])('%s leaves the run that was there to be gone back to', (_, leave) => {
   act('n1');
   const before = useStore.getState();
   leave();
   settle();
   expect(useStore.getState().branches.all[0]?.own).toEqual([]);
-  const kept = offer.getState();
+  const kept = offeredRun.getState();
   if (!kept) throw new Error('nothing was kept');
-  goOn(kept);
+  reopenKeptRun(kept);
   settle();
   const { run, branches } = useStore.getState();
   expect(run).toMatchObject({ preset: 'three-masters', seed: before.run?.seed, config: before.run?.config });
   expect(branches).toEqual(before.branches);
-  expect(offer.getState()).toBeNull();
+  expect(offeredRun.getState()).toBeNull();
 });
 
 test.each([
@@ -90,10 +90,10 @@ test.each([
   act('n1');
   controls.openPreset('smallest');
   settle();
-  const kept = offer.getState();
+  const kept = offeredRun.getState();
   if (!kept) throw new Error('nothing was kept');
   expect(kept.hash).toMatch(/^[0-9a-f]{16}$/);
-  goOn({ ...kept, rules: 3, ...change });
+  reopenKeptRun({ ...kept, rules: 3, ...change });
   settle();
   expect(useStore.getState().shared).toEqual(shared && { ...shared, from: 'file' });
 });
@@ -103,7 +103,7 @@ test("a world without a person's action is not offered again", () => {
   settle();
   controls.openPreset('smallest');
   settle();
-  expect(offer.getState()).toBeNull();
+  expect(offeredRun.getState()).toBeNull();
 });
 
 test('the first action in the next run ends the offer, also in a run that was opened again', () => {
@@ -111,17 +111,17 @@ test('the first action in the next run ends the offer, also in a run that was op
   act('n2');
   controls.openPreset('smallest');
   settle();
-  const first = offer.getState() ?? expect.fail();
+  const first = offeredRun.getState() ?? expect.fail();
   act('n1');
-  expect(offer.getState()).toBeNull();
-  goOn(first);
+  expect(offeredRun.getState()).toBeNull();
+  reopenKeptRun(first);
   settle();
-  expect(offer.getState()).toMatchObject({ preset: 'smallest' });
+  expect(offeredRun.getState()).toMatchObject({ preset: 'smallest' });
   act('n3');
-  expect(offer.getState()).toBeNull();
+  expect(offeredRun.getState()).toBeNull();
   controls.openPreset('smallest');
   settle();
-  expect(offer.getState()).toMatchObject({ preset: 'smallest' }); // it was not thrown away
+  expect(offeredRun.getState()).toMatchObject({ preset: 'smallest' }); // it was not thrown away
 });
 
 test('what was kept in the last visit is offered, and gone when it is discarded', () => {
@@ -130,10 +130,10 @@ test('what was kept in the last visit is offered, and gone when it is discarded'
   page.stop();
   controls.openPreset('three-masters'); // like a new visit
   settle();
-  page.stop = keepRuns();
-  expect(offer.getState()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
-  discard();
-  expect(keptTexts()).toEqual([]);
+  page.stop = startAutosave();
+  expect(offeredRun.getState()).toMatchObject({ preset: 'three-masters', at: frames.current()?.at });
+  discardOfferedRun();
+  expect(savedRunTexts()).toEqual([]);
 });
 
 test.each([
@@ -141,14 +141,14 @@ test.each([
   ['the page is left', () => page.leave()],
   ['another world opens', () => void controls.openPreset('smallest')],
 ])('a reopened run that is still catching up keeps its saved instant when %s', (_, happen) => {
-  const saved = () => readKept(keptTexts()[0] ?? '');
+  const saved = () => readKept(savedRunTexts()[0] ?? '');
   act('n1');
   controls.openPreset('smallest');
   settle();
-  const kept = offer.getState();
+  const kept = offeredRun.getState();
   if (!kept) throw new Error('nothing was kept');
   const at = kept.at + 3_000_000;
-  const reopen = (): void => goOn({ ...kept, at, hash: null });
+  const reopen = (): void => reopenKeptRun({ ...kept, at, hash: null });
   reopen();
   settle();
   vi.advanceTimersByTime(1000);
@@ -166,10 +166,10 @@ test('a damaged run is passed over, and nothing is offered in its place that is 
   vi.advanceTimersByTime(1000);
   page.stop();
   sessionStorage.setItem('hashslot.run', '{"rules":2,"conf');
-  page.stop = keepRuns();
-  expect(offer.getState()).toMatchObject({ preset: 'three-masters' }); // the latest run of all tabs
+  page.stop = startAutosave();
+  expect(offeredRun.getState()).toMatchObject({ preset: 'three-masters' }); // the latest run of all tabs
   page.stop();
   localStorage.setItem('hashslot.run', '[]');
-  page.stop = keepRuns();
-  expect(offer.getState()).toBeNull();
+  page.stop = startAutosave();
+  expect(offeredRun.getState()).toBeNull();
 });

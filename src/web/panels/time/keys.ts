@@ -3,45 +3,45 @@
 // Boundary: they are ignored while a field or another control needs the key.
 import { useEffect } from 'react';
 import { controls } from '../../store';
-import { isFree } from '../../ui/keys';
-import { moveBy, moveToShare, step, toEvent } from './moves';
-import { showWhole, viewNow, zoom } from './window';
+import { isShortcutAllowed } from '../../ui/keys';
+import { seekBy, seekToFraction, repeatStep, jumpToEvent } from './moves';
+import { showWholeRun, getTrackViewport, zoomTrack } from './window';
 
-const elsewhere =
+const KEY_HANDLING_ELEMENTS =
   'input:not([type="range"]), select, textarea, [contenteditable], dialog, .popover, [role="tab"], [role="grid"]';
 
-const small = (): number => viewNow().span / 100;
+const arrowStepUs = (): number => getTrackViewport().span / 100;
 
-const presses: Readonly<Record<string, () => void>> = {
-  ArrowLeft: () => moveBy(-small()),
-  ArrowRight: () => moveBy(small()),
-  '[': () => toEvent(true),
-  ']': () => toEvent(false),
-  ',': () => step(true),
-  '.': () => step(false),
-  '+': () => zoom(0.5),
-  '=': () => zoom(0.5),
-  '-': () => zoom(2),
-  z: showWhole,
+const shortcuts: Readonly<Record<string, () => void>> = {
+  ArrowLeft: () => seekBy(-arrowStepUs()),
+  ArrowRight: () => seekBy(arrowStepUs()),
+  '[': () => jumpToEvent(true),
+  ']': () => jumpToEvent(false),
+  ',': () => repeatStep(true),
+  '.': () => repeatStep(false),
+  '+': () => zoomTrack(0.5),
+  '=': () => zoomTrack(0.5),
+  '-': () => zoomTrack(2),
+  z: showWholeRun,
 };
 
-function pressFor(event: KeyboardEvent): (() => void) | null {
+function findShortcut(event: KeyboardEvent): (() => void) | null {
   const { key, ctrlKey, metaKey, altKey, shiftKey, defaultPrevented } = event;
   if ((ctrlKey || metaKey) && !altKey && !defaultPrevented) {
     const letter = key.toLowerCase();
     if (letter === 'z') return shiftKey ? controls.redo : controls.undo;
     return letter === 'y' ? controls.redo : null;
   }
-  if (!isFree(event)) return null;
-  return /^\d$/.test(key) ? () => moveToShare(Number(key) / 10) : (presses[key] ?? null);
+  if (!isShortcutAllowed(event)) return null;
+  return /^\d$/.test(key) ? () => seekToFraction(Number(key) / 10) : (shortcuts[key] ?? null);
 }
 
-export function useTimeKeys(): void {
+export function useTimeShortcuts(): void {
   useEffect(() => {
     const onKey = (event: KeyboardEvent) => {
       const { target } = event;
-      if (!(target instanceof Element) || target.closest(elsewhere)) return;
-      const press = pressFor(event);
+      if (!(target instanceof Element) || target.closest(KEY_HANDLING_ELEMENTS)) return;
+      const press = findShortcut(event);
       if (!press) return;
       event.preventDefault();
       press();

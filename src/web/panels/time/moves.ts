@@ -1,16 +1,16 @@
 // Seek and step commands for the time bar's buttons and shortcuts. Each leaves the run paused at the new
 // instant.
 import { controls, frames, useStore } from '../../store';
-import type { StepBy } from '../../store';
+import type { StepUnit } from '../../store';
 
 const now = (): { at: number; end: number } => frames.current() ?? { at: 0, end: 0 };
 
-export function standAt(at: number): void {
+export function pauseAt(at: number): void {
   controls.pause();
   controls.seek(Math.max(0, Math.round(at)));
 }
 
-export const moveBy = (by: number): void => standAt(now().at + by);
+export const seekBy = (by: number): void => pauseAt(now().at + by);
 
 /**
  * Returns the run's last instant: the latest of the time played so far, the end of an opened transcript, and
@@ -21,17 +21,17 @@ export function endOfRun(): number {
   return Math.max(now().end, end, served?.until ?? 0);
 }
 
-export const moveToShare = (share: number): void => standAt(endOfRun() * share);
+export const seekToFraction = (share: number): void => pauseAt(endOfRun() * share);
 
 /** Jumps to the next turning point of the story, or with `back` to the previous one. */
-export const toEvent = (back: boolean): void => controls.step('event', back);
+export const jumpToEvent = (back: boolean): void => controls.step('event', back);
 
 /** The unit of the last step taken by button. Keyboard steps use the same unit. */
-const lastStep: { by: StepBy } = { by: 'note' };
+const lastStep: { by: StepUnit } = { by: 'note' };
 
-export function stepTo(by: StepBy, back: boolean): void {
+export function stepTo(by: StepUnit, back: boolean): void {
   lastStep.by = by;
   controls.step(by, back);
 }
 
-export const step = (back: boolean): void => controls.step(lastStep.by, back);
+export const repeatStep = (back: boolean): void => controls.step(lastStep.by, back);

@@ -1,7 +1,7 @@
 // Snaps the pointer and the keyboard to the marks that an author has set on the track. Pure.
 import type { Mark } from '../../../runs/transcript';
-import { xOf } from './view';
-import type { View } from './view';
+import { instantToX } from './view';
+import type { TrackViewport } from './view';
 
 const NEAR_PX = 8;
 
@@ -9,8 +9,14 @@ const NEAR_PX = 8;
  * Returns the mark nearest to the instant `at`, if it is within a few pixels. Of several at one instant it
  * returns the last, which has the headline.
  */
-export function markNear(marks: readonly Mark[], view: View, at: number, width: number): Mark | undefined {
-  const away = (mark: Mark): number => Math.abs(xOf(view, mark.at, width) - xOf(view, at, width));
+export function findMarkNear(
+  marks: readonly Mark[],
+  view: TrackViewport,
+  at: number,
+  width: number,
+): Mark | undefined {
+  const away = (mark: Mark): number =>
+    Math.abs(instantToX(view, mark.at, width) - instantToX(view, at, width));
   return marks
     .filter((mark) => away(mark) <= NEAR_PX)
     .toSorted((a, b) => away(b) - away(a))

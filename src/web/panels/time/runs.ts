@@ -9,4 +9,4 @@ export const replay = (): void => controls.watchAgain();
 export const restart = (): void => controls.startOver();
 
 /** Starts the same world with another seed. The page offers to reopen the run so far: see keeping.ts. */
-export const otherChances = (): void => controls.newSeed();
+export const tryAnotherSeed = (): void => controls.restartWithNewSeed();

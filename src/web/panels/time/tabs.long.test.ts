@@ -21,7 +21,7 @@ async function importPage() {
   vi.resetModules();
   const store = await import('../../store');
   const keeping = await import('./keeping');
-  const { resume } = await import('../../app/resume');
+  const { resumeAfterReload: resume } = await import('../../app/resume');
   return { ...store, ...keeping, resume };
 }
 
@@ -58,14 +58,14 @@ class Tab {
   }
 
   load(navigation: 'navigate' | 'reload'): void {
-    const { controls, keepRuns, resume, runToReturnTo } = this.page;
+    const { controls, startAutosave: keepRuns, resume, runToReturnTo } = this.page;
     vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type: navigation } as never]);
     let say: (message: FromWorker) => void = nothing;
     const wall = { now: () => 0, sliceMs: 1, share: 0 };
     const host = createHost({ post: (message) => say(message), create, wall });
     const soon = (frame: () => void): void => void this.frames.push(frame);
-    const begin = (first: Pick<Parameters<typeof controls.start>[0], 'opening'>): void =>
-      controls.start({
+    const begin = (first: Pick<Parameters<typeof controls.startPage>[0], 'opening'>): void =>
+      controls.startPage({
         remote: { place: 'page', send: host.receive, listen: (next) => (say = next), close: nothing },
         clock: { now: () => this.wallMs, requestFrame: soon, soon, isHidden: () => false },
         playing: false,
@@ -93,7 +93,7 @@ class Tab {
 
   set(key: string, source = 'button'): void {
     vi.advanceTimersByTime(1);
-    const { command, typeCommand, tryCommand } = this.page.controls;
+    const { command, typeCommand, sendKeyFieldCommand: tryCommand } = this.page.controls;
     const argv = ['SET', key, '1'];
     if (source === 'keyField') tryCommand(argv);
     else (source === 'terminal' ? typeCommand : command)('c1', argv);
@@ -145,11 +145,11 @@ const passiveSteps: Readonly<Record<string, (tab: Tab) => void>> = {
     tab.load('reload');
   },
   goBack({ page }) {
-    const kept = page.offer.getState();
-    if (kept) page.goOn(kept);
+    const kept = page.offeredRun.getState();
+    if (kept) page.reopenKeptRun(kept);
   },
-  world: ({ page }) => page.controls.open(otherWorld),
-  link: ({ page }) => page.controls.open(link),
+  world: ({ page }) => page.controls.openNewRun(otherWorld),
+  link: ({ page }) => page.controls.openNewRun(link),
   rewind: ({ page }) => page.controls.seek(0),
   undo: ({ page }) => page.controls.undo(),
   startOver: ({ page }) => page.controls.startOver(),
@@ -207,10 +207,10 @@ test('an action counts as the last one although the clock was set back', () =>
 test('discarding an offer leaves the run that another tab has kept since', () =>
   inTwoTabs((older, newer) => {
     older.focus().close();
-    expect(older.page.offer.getState()).toMatchObject<Partial<KeptRun>>({ seed: 1 });
+    expect(older.page.offeredRun.getState()).toMatchObject<Partial<KeptRun>>({ seed: 1 });
     newer.focus().set('newest');
     newer.close();
-    older.focus().page.discard();
+    older.focus().page.discardOfferedRun();
     expect(latestText()).toContain('SET newest 1');
   }));
 

@@ -1,18 +1,28 @@
 // The visible part of the timeline: zooming keeps the instant under the pointer, and the part never leaves the run.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import type { Strip } from '../../store';
-import { followed, hiddenOutages, instantAt, marksIn, panned, spanFor, wholeOf, xOf, zoomed } from './view';
+import type { TimelineStrip } from '../../store';
+import {
+  viewportAround,
+  hiddenOutages,
+  instantAt,
+  visibleMarks,
+  panViewport,
+  spanFor,
+  wholeRunViewport,
+  instantToX,
+  zoomViewport,
+} from './view';
 
 const end = 90_000_000;
 
 describe('the window of the timeline', () => {
   test('zooms from the whole run to one cron tick and back', () => {
-    let view = wholeOf(end);
-    for (let i = 0; i < 60; i++) view = zoomed(view, { factor: 0.5, anchor: 12_345_678, end });
+    let view = wholeRunViewport(end);
+    for (let i = 0; i < 60; i++) view = zoomViewport(view, { factor: 0.5, anchor: 12_345_678, end });
     expect(view.span).toBe(100_000);
-    for (let i = 0; i < 60; i++) view = zoomed(view, { factor: 2, anchor: 12_345_678, end });
-    expect(view).toEqual(wholeOf(end));
+    for (let i = 0; i < 60; i++) view = zoomViewport(view, { factor: 2, anchor: 12_345_678, end });
+    expect(view).toEqual(wholeRunViewport(end));
   });
 
   test('keeps the instant under the pointer in its place', () => {
@@ -21,38 +31,38 @@ describe('the window of the timeline', () => {
         fc.integer({ min: 30_000_000, max: 60_000_000 }),
         fc.double({ min: 0.3, max: 0.9, noNaN: true }),
         (anchor, factor) => {
-          const before = zoomed(wholeOf(end), { factor: 0.4, anchor: 45_000_000, end });
-          const after = zoomed(before, { factor, anchor, end });
-          expect(xOf(after, anchor, 1000)).toBeCloseTo(xOf(before, anchor, 1000), 0);
+          const before = zoomViewport(wholeRunViewport(end), { factor: 0.4, anchor: 45_000_000, end });
+          const after = zoomViewport(before, { factor, anchor, end });
+          expect(instantToX(after, anchor, 1000)).toBeCloseTo(instantToX(before, anchor, 1000), 0);
         },
       ),
     );
   });
 
   test('goes along with a playhead that leaves it, and stays the same object otherwise', () => {
-    const view = zoomed(wholeOf(end), { factor: 0.01, anchor: 10_000_000, end });
-    expect(followed(view, 10_000_000, end)).toBe(view);
-    const next = followed(view, 80_000_000, end);
+    const view = zoomViewport(wholeRunViewport(end), { factor: 0.01, anchor: 10_000_000, end });
+    expect(viewportAround(view, 10_000_000, end)).toBe(view);
+    const next = viewportAround(view, 80_000_000, end);
     expect(next.span).toBe(view.span);
-    expect(xOf(next, 80_000_000, 100)).toBeCloseTo(10, 0);
-    const whole = wholeOf(20_000_000);
-    expect(followed(whole, 1, 21_000_000)).toBe(whole);
-    expect(followed(whole, 1, 31_000_000).span).toBe(spanFor(31_000_000));
+    expect(instantToX(next, 80_000_000, 100)).toBeCloseTo(10, 0);
+    const whole = wholeRunViewport(20_000_000);
+    expect(viewportAround(whole, 1, 21_000_000)).toBe(whole);
+    expect(viewportAround(whole, 1, 31_000_000).span).toBe(spanFor(31_000_000));
   });
 
   test('never leaves the run', () => {
-    const view = zoomed(wholeOf(end), { factor: 0.1, anchor: 0, end });
-    expect(panned(view, -1e9, end).from).toBe(0);
-    const last = panned(view, 1e9, end);
+    const view = zoomViewport(wholeRunViewport(end), { factor: 0.1, anchor: 0, end });
+    expect(panViewport(view, -1e9, end).from).toBe(0);
+    const last = panViewport(view, 1e9, end);
     expect(last.from + last.span).toBe(spanFor(end));
     expect(instantAt(view, -3)).toBe(view.from);
   });
 });
 
 test('of several marks in one place the last lies on top, and those out of sight are none', () => {
-  const mark = (at: number, kind: Strip['marks'][number]['kind']) => ({ at, kind, n: 1, who: 'n1' });
+  const mark = (at: number, kind: TimelineStrip['marks'][number]['kind']) => ({ at, kind, n: 1, who: 'n1' });
   const view = { from: 1000, span: 1000, whole: false };
-  const seen = marksIn(
+  const seen = visibleMarks(
     view,
     [mark(10, 'fault'), mark(1500, 'election'), mark(1501, 'promoted'), mark(2500, 'mended')],
     100,

@@ -7,10 +7,10 @@ import { ratesIn } from '../../../runs/share/traffic';
 import { isServer } from '../../../story/state/servers';
 import { controls, useLive, useStore } from '../../store';
 import { useWords } from '../../ui/words';
-import { capacityOf, scaleOf } from './scale';
-import { useRate } from './useRate';
+import { formatCapacity, trafficSliderRange } from './scale';
+import { useThrottledRate } from './useRate';
 
-export interface TrafficProps {
+export interface TrafficSliderProps {
   /**
    * A lower bound, in µs, on the command time from which the slider's range is computed. It keeps the range
    * small.
@@ -23,20 +23,20 @@ export interface TrafficProps {
   readonly onRate?: ((rate: number) => void) | undefined;
 }
 
-function setRate(rate: number): void {
-  controls.workload({ rate });
+function setRateAndPlay(rate: number): void {
+  controls.adjustWorkload({ rate });
   if (!useStore.getState().playing) controls.play();
 }
 
 /** Whether the timeline changes the rate after the current instant. */
-const isChangeAhead = (): boolean =>
+const hasFutureRateChange = (): boolean =>
   ratesIn(useStore.getState().strip.actions.filter(({ at }) => at > useLive.getState().at)).length > 0;
 
 /** The line that says how many requests a second the slowed servers can handle. */
-function Slowed({ id }: { readonly id: string }) {
+function CapacityNote({ id }: { readonly id: string }) {
   const { traffic, number } = useWords();
   const servers = useStore((state) => state.nodes).filter(isServer);
-  const capacity = capacityOf(
+  const capacity = formatCapacity(
     servers.map(({ commandTime }) => commandTime),
     number,
   );
@@ -51,15 +51,15 @@ function Slowed({ id }: { readonly id: string }) {
   );
 }
 
-export function TrafficSlider({ onRate = setRate, leastCommandTime = 0 }: TrafficProps) {
+export function TrafficSlider({ onRate = setRateAndPlay, leastCommandTime = 0 }: TrafficSliderProps) {
   const { traffic } = useWords();
   const id = useId();
   const config = useStore(({ run }) => run?.config);
   const branches = useStore((state) => state.branches.all); // a drag in the past must not change the range
-  const [rate, choose] = useRate(onRate);
+  const [rate, choose] = useThrottledRate(onRate);
   if (!config) return null;
   const rates = [config.rate, rate, ...ratesIn(branches.flatMap(({ own }) => own))];
-  const { max, step } = scaleOf(Math.max(leastCommandTime, config['command-time']), rates);
+  const { max, step } = trafficSliderRange(Math.max(leastCommandTime, config['command-time']), rates);
   return (
     <div className="traffic">
       <label htmlFor={id}>{traffic.name}</label>
@@ -72,13 +72,13 @@ export function TrafficSlider({ onRate = setRate, leastCommandTime = 0 }: Traffi
         aria-valuetext={traffic.rate(rate)}
         aria-describedby={`${id}-slowed`}
         style={{ '--filled': rate / max } as CSSProperties}
-        onPointerDown={() => isChangeAhead() && choose(rate)} // choosing a rate drops the future change
+        onPointerDown={() => hasFutureRateChange() && choose(rate)} // choosing a rate drops the future change
         onChange={({ target }) => choose(target.valueAsNumber)}
       />
       <span className="traffic-rate" aria-hidden="true" data-longest={traffic.rate(max)}>
         {traffic.rate(rate)}
       </span>
-      <Slowed id={`${id}-slowed`} />
+      <CapacityNote id={`${id}-slowed`} />
     </div>
   );
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { capacityOf, scaleOf } from './scale';
+import { formatCapacity, trafficSliderRange } from './scale';
 
 test.each([
   [10_000, [60, 140], 600, 10],
@@ -10,7 +10,7 @@ test.each([
   [0, [20], 10_000, 100],
   [60_000_000, [], 1, 1],
 ])('with %i µs a command and the rates %j, the slider ends at %i', (commandTime, rates, max, step) => {
-  expect(scaleOf(commandTime, rates)).toEqual({ max, step });
+  expect(trafficSliderRange(commandTime, rates)).toEqual({ max, step });
 });
 
 test.each([
@@ -20,5 +20,5 @@ test.each([
   [[10_000, 10], null],
   [[], null],
 ])('servers with %j µs a command are slowed to %s', (commandTimes, capacity) => {
-  expect(capacityOf(commandTimes, String)).toBe(capacity);
+  expect(formatCapacity(commandTimes, String)).toBe(capacity);
 });

@@ -3,19 +3,19 @@ import { SLOW_US } from '../../../runs/share/traffic';
 
 const SECOND_US = 1_000_000;
 /** The slider's range ends at the rate that fully loads this many servers. */
-const SERVERS = 6;
+const SATURATED_SERVERS = 6;
 /** The highest rate that a world can begin with. */
-const MOST = 10_000;
+const MAX_INITIAL_RATE = 10_000;
 /** The slider has at least this many steps. The step size is a power of ten. */
-const STEPS = 30;
+const MIN_SLIDER_STEPS = 30;
 
 /**
  * Returns the slider's maximum and step. The range includes all `rates`, which are those that the run uses.
  */
-export function scaleOf(commandTimeUs: number, rates: readonly number[]) {
-  const defaultMax = Math.min((SERVERS * SECOND_US) / commandTimeUs, MOST);
+export function trafficSliderRange(commandTimeUs: number, rates: readonly number[]) {
+  const defaultMax = Math.min((SATURATED_SERVERS * SECOND_US) / commandTimeUs, MAX_INITIAL_RATE);
   const highestRate = rates.reduce((highest, rate) => Math.max(highest, rate), defaultMax);
-  const step = 10 ** Math.max(0, Math.floor(Math.log10(highestRate / STEPS)));
+  const step = 10 ** Math.max(0, Math.floor(Math.log10(highestRate / MIN_SLIDER_STEPS)));
   return { step, max: Math.ceil(highestRate / step) * step };
 }
 
@@ -23,7 +23,10 @@ export function scaleOf(commandTimeUs: number, rates: readonly number[]) {
  * Formats the requests a second that one server can handle, such as "100", or "100–200" if the servers
  * differ. Null unless all servers are slowed and each still handles at least one request a second.
  */
-export function capacityOf(commandTimesUs: readonly number[], print: (n: number) => string): string | null {
+export function formatCapacity(
+  commandTimesUs: readonly number[],
+  print: (n: number) => string,
+): string | null {
   if (commandTimesUs.length === 0 || commandTimesUs.some((us) => us < SLOW_US || us > SECOND_US)) return null;
   const capacities = commandTimesUs.map((us) => Number((SECOND_US / us).toPrecision(2)));
   return [...new Set([Math.min(...capacities), Math.max(...capacities)])].map(print).join('–');

@@ -10,13 +10,13 @@ const SEND_EVERY_MS = 300;
  * How long a sent rate is shown without confirmation. By then, the run has refused it or moved to another
  * instant.
  */
-const WAIT_MS = 1000;
+const CONFIRM_TIMEOUT_MS = 1000;
 
 /**
  * Returns the rate to show, and a setter that passes it to `send`, throttled. The user's choice is shown
  * until the run has it.
  */
-export function useRate(send: (rate: number) => void): readonly [number, (rate: number) => void] {
+export function useThrottledRate(send: (rate: number) => void): readonly [number, (rate: number) => void] {
   const initialRate = useStore(({ run }) => run?.config.rate ?? 0);
   const rate = useLive(
     ({ clients }) => clients.find(({ workload }) => workload)?.workload?.rate ?? initialRate,
@@ -34,7 +34,7 @@ export function useRate(send: (rate: number) => void): readonly [number, (rate: 
       setChosen((now) => (now === chosen ? { ...chosen, isSent: true } : now));
     };
     const timer = chosen.isSent
-      ? setTimeout(setChosen, WAIT_MS, null)
+      ? setTimeout(setChosen, CONFIRM_TIMEOUT_MS, null)
       : setTimeout(sendNow, Math.max(0, sentAt.current + SEND_EVERY_MS - performance.now()));
     return () => clearTimeout(timer);
   }, [chosen]);

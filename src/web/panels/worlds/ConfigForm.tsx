@@ -9,13 +9,13 @@ import { configFields, isConfigError, parseConfig } from '../../../engine/config
 import { deployments } from '../../../i18n';
 import type { Deployment, FormField } from '../../../i18n';
 import { controls, useStore } from '../../store';
-import { DialogFrame } from '../../ui/DialogFrame';
+import { ModalDialog } from '../../ui/DialogFrame';
 import { useWords } from '../../ui/words';
-import { typedNumber } from '../../ui/typedNumber';
+import { parseTypedNumber } from '../../ui/typedNumber';
 
-type Disk = 'nothing' | 'rdb' | 'aof';
-const disks: readonly Disk[] = ['nothing', 'rdb', 'aof'];
-const saves: Readonly<Record<Disk, Readonly<Record<string, string>>>> = {
+type PersistenceChoice = 'nothing' | 'rdb' | 'aof';
+const persistenceChoices: readonly PersistenceChoice[] = ['nothing', 'rdb', 'aof'];
+const persistenceDirectives: Readonly<Record<PersistenceChoice, Readonly<Record<string, string>>>> = {
   nothing: { save: '', appendonly: 'no' },
   rdb: { save: '5 1', appendonly: 'no' },
   aof: { save: '', appendonly: 'yes' },
@@ -23,7 +23,7 @@ const saves: Readonly<Record<Disk, Readonly<Record<string, string>>>> = {
 
 type NumberField = Exclude<FormField, 'persistence' | 'distribution'> & (keyof Config | 'maxmemory');
 
-const always: readonly NumberField[] = [
+const commonFields: readonly NumberField[] = [
   'rate',
   'maxmemory',
   'command-time',
@@ -36,27 +36,27 @@ const always: readonly NumberField[] = [
   'connections',
 ];
 /** The fields that are fractions in the engine, and percentages in the form. */
-const shares: ReadonlySet<string> = new Set(['reads', 'loss', 'duplicate'] satisfies NumberField[]);
+const percentFields: ReadonlySet<string> = new Set(['reads', 'loss', 'duplicate'] satisfies NumberField[]);
 /**
  * The number fields of each deployment. The first few are visible, and the rest are in a collapsed section.
  */
-const fieldsOf: Readonly<Record<Deployment, readonly NumberField[]>> = {
-  standalone: always,
-  replication: ['replicas', ...always, 'zones'],
+const fieldsByDeployment: Readonly<Record<Deployment, readonly NumberField[]>> = {
+  standalone: commonFields,
+  replication: ['replicas', ...commonFields, 'zones'],
   sentinel: [
     'replicas',
     'sentinels',
     'quorum',
     'down-after-milliseconds',
     'failover-timeout',
-    ...always,
+    ...commonFields,
     'zones',
   ],
-  cluster: ['masters', 'replicas', 'cluster-node-timeout', ...always, 'zones'],
+  cluster: ['masters', 'replicas', 'cluster-node-timeout', ...commonFields, 'zones'],
 };
-const IN_SIGHT = 4;
+const VISIBLE_FIELD_COUNT = 4;
 /** The initial values when the user switches to a deployment other than the current one. */
-const usual: Readonly<Record<Deployment, Partial<Config>>> = {
+const deploymentDefaults: Readonly<Record<Deployment, Partial<Config>>> = {
   standalone: { masters: 1, replicas: 0 },
   replication: { masters: 1, replicas: 2 },
   sentinel: { masters: 1, replicas: 2, 'down-after-milliseconds': 5000 },
@@ -65,51 +65,55 @@ const usual: Readonly<Record<Deployment, Partial<Config>>> = {
 
 const MB = 1024 * 1024;
 /** Returns a field's initial text. `maxmemory` is a redis.conf directive in bytes, and is shown in MB. */
-const inForm = (field: NumberField, config: Partial<Config>): string => {
+const initialFieldText = (field: NumberField, config: Partial<Config>): string => {
   if (field === 'maxmemory') return String(Number(config.parameters?.['maxmemory'] ?? 0) / MB);
   const value = config[field] ?? configFields[field].preset;
-  return String(shares.has(field) ? Math.round(Number(value) * 10_000) / 100 : value);
+  return String(percentFields.has(field) ? Math.round(Number(value) * 10_000) / 100 : value);
 };
 
-function diskOf({ save, appendonly }: Readonly<Record<string, string>>): Disk {
+function persistenceOf({ save, appendonly }: Readonly<Record<string, string>>): PersistenceChoice {
   return appendonly === 'yes' ? 'aof' : save === '' ? 'nothing' : 'rdb';
 }
 
 /** Parses a field as a number. Other text is returned as it is, so that the error message can quote it. */
-function numberIn(value: FormDataEntryValue | null): number | string {
+function parseNumberField(value: FormDataEntryValue | null): number | string {
   const text = typeof value === 'string' ? value.trim() : '';
-  const number = typedNumber(text);
+  const number = parseTypedNumber(text);
   return Number.isFinite(number) ? number : text;
 }
 
-interface Refused {
+interface FieldError {
   readonly field: string;
   readonly text: string;
 }
 
-function useForm() {
+function useConfigForm() {
   const words = useWords();
   const run = useStore((state) => state.run);
   const [deployment, choose] = useState<Deployment>(run?.config.deployment ?? 'cluster');
-  const [refused, setRefused] = useState<Refused | null>(null);
+  const [refused, setRefused] = useState<FieldError | null>(null);
   const base: Partial<Config> =
-    run && run.config.deployment === deployment ? run.config : { ...run?.config, ...usual[deployment] };
+    run && run.config.deployment === deployment
+      ? run.config
+      : { ...run?.config, ...deploymentDefaults[deployment] };
 
   const readConfig = (form: FormData): Record<string, unknown> => {
     const distribution = form.get('distribution');
-    const config: Record<string, unknown> = { deployment, ...usual[deployment], distribution };
+    const config: Record<string, unknown> = { deployment, ...deploymentDefaults[deployment], distribution };
     if (run) config['version'] = run.config.version;
-    const parameters: Record<string, string> = { ...saves[form.get('persistence') as Disk] };
-    for (const field of fieldsOf[deployment]) {
-      const value = numberIn(form.get(field));
+    const parameters: Record<string, string> = {
+      ...persistenceDirectives[form.get('persistence') as PersistenceChoice],
+    };
+    for (const field of fieldsByDeployment[deployment]) {
+      const value = parseNumberField(form.get(field));
       if (field === 'maxmemory') {
         if (value !== 0 && value !== '') parameters['maxmemory'] = `${value}mb`;
-      } else config[field] = shares.has(field) && typeof value === 'number' ? value / 100 : value;
+      } else config[field] = percentFields.has(field) && typeof value === 'number' ? value / 100 : value;
     }
     return { ...config, parameters };
   };
 
-  const checkMasterCount = (config: Readonly<Record<string, unknown>>): Refused | null => {
+  const checkMasterCount = (config: Readonly<Record<string, unknown>>): FieldError | null => {
     const { masters, replicas } = config as { masters: unknown; replicas: unknown };
     if (deployment !== 'cluster' || (masters !== 1 && masters !== 2) || typeof replicas !== 'number')
       return null;
@@ -120,7 +124,7 @@ function useForm() {
     return { field: 'masters', text };
   };
 
-  const toFieldError = (error: ConfigError): Refused => ({
+  const toFieldError = (error: ConfigError): FieldError => ({
     field: error.field,
     text: words.trouble.configRefused(error),
   });
@@ -140,23 +144,23 @@ function useForm() {
 
 export function ConfigDialog() {
   const { slotless } = useWords();
-  const { deployment, choose, refused, clear, base, submit } = useForm();
-  const fields = fieldsOf[deployment];
+  const { deployment, choose, refused, clear, base, submit } = useConfigForm();
+  const fields = fieldsByDeployment[deployment];
   const isErrorWithoutField = refused && !(fields as readonly string[]).includes(refused.field);
-  const isRefusedInFold = fields.slice(IN_SIGHT).some((field) => field === refused?.field);
+  const isRefusedInFold = fields.slice(VISIBLE_FIELD_COUNT).some((field) => field === refused?.field);
   const renderField = (field: NumberField) => (
     <Field
       key={`${deployment} ${field}`}
       name={field}
       label={slotless.labels.fields[field]}
-      value={inForm(field, base)}
+      value={initialFieldText(field, base)}
       refused={refused?.field === field ? refused.text : null}
     />
   );
   return (
-    <DialogFrame title={slotless.labels.own}>
+    <ModalDialog title={slotless.labels.own}>
       <form className="config config-wide" onSubmit={submit} noValidate>
-        <Choices
+        <RadioGroup
           name="deployment"
           legend={slotless.labels.deployment}
           choices={deployments.map((each) => [each, slotless.labels.deployments[each].name])}
@@ -166,13 +170,13 @@ export function ConfigDialog() {
             clear();
           }}
         />
-        <Choices
+        <RadioGroup
           name="persistence"
           legend={slotless.labels.fields.persistence}
-          choices={disks.map((disk) => [disk, slotless.labels.persistence[disk]])}
-          chosen={diskOf(base.parameters ?? {})}
+          choices={persistenceChoices.map((disk) => [disk, slotless.labels.persistence[disk]])}
+          chosen={persistenceOf(base.parameters ?? {})}
         />
-        {fields.slice(0, IN_SIGHT).map(renderField)}
+        {fields.slice(0, VISIBLE_FIELD_COUNT).map(renderField)}
         {/* An error must be visible, so it expands this section. */}
         <details
           className="config-more"
@@ -180,8 +184,8 @@ export function ConfigDialog() {
         >
           <summary>{slotless.labels.moreSettings}</summary>
           <div className="config config-wide">
-            {fields.slice(IN_SIGHT).map(renderField)}
-            <Distribution chosen={base.distribution} />
+            {fields.slice(VISIBLE_FIELD_COUNT).map(renderField)}
+            <DistributionSelect chosen={base.distribution} />
           </div>
         </details>
         {isErrorWithoutField && (
@@ -193,11 +197,11 @@ export function ConfigDialog() {
           {slotless.labels.start}
         </button>
       </form>
-    </DialogFrame>
+    </ModalDialog>
   );
 }
 
-function Distribution({ chosen }: { readonly chosen: Config['distribution'] | undefined }) {
+function DistributionSelect({ chosen }: { readonly chosen: Config['distribution'] | undefined }) {
   const { labels } = useWords().slotless;
   return (
     <label>
@@ -213,7 +217,7 @@ function Distribution({ chosen }: { readonly chosen: Config['distribution'] | un
   );
 }
 
-interface ChoicesProps {
+interface RadioGroupProps {
   readonly name: string;
   readonly legend: string;
   readonly choices: readonly (readonly [value: string, label: string])[];
@@ -221,7 +225,7 @@ interface ChoicesProps {
   readonly onChoose?: (value: string) => void;
 }
 
-function Choices({ name, legend, choices, chosen, onChoose }: ChoicesProps) {
+function RadioGroup({ name, legend, choices, chosen, onChoose }: RadioGroupProps) {
   return (
     <fieldset>
       <legend>{legend}</legend>

@@ -5,8 +5,8 @@ import type { ConfigError } from '../../../engine/config';
 import { versionName, versions } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
 import { presetNamed, runsOn } from '../../../runs/share/presets';
-import { controls, homeOf, useStore } from '../../store';
-import { changedActions, chosenVersion } from '../../store/version';
+import { controls, defaultPanelOf, useStore } from '../../store';
+import { countChangedActions, chosenVersion } from '../../store/version';
 import { useWords } from '../../ui/words';
 
 export function VersionChoice() {
@@ -20,16 +20,16 @@ export function VersionChoice() {
   const [refused, setRefused] = useState<ConfigError | null>(null);
   const [changedActionCount, setChangedActionCount] = useState(0);
   const preset = presetNamed(world?.preset ?? '');
-  const isInLesson = homeOf(world) === 'lesson';
+  const isInLesson = defaultPanelOf(world) === 'lesson';
   const limit = preset?.isUpgrade ? texts.upgrade : preset?.isAtomic && texts.atomic;
   const help = isInLesson ? texts.lesson : [limit, comparison && texts[comparison]].filter(Boolean).join(' ');
 
   function choose(version: Version): void {
-    const error = controls.openAs(version);
+    const error = controls.reopenOnVersion(version);
     if (error) controls.dismissProblem();
     setRefused(error);
-    const reopened = controls.opened();
-    setChangedActionCount(world && reopened && !error ? changedActions(world, reopened) : 0);
+    const reopened = controls.currentOpening();
+    setChangedActionCount(world && reopened && !error ? countChangedActions(world, reopened) : 0);
   }
 
   return (

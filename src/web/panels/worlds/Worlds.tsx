@@ -1,22 +1,22 @@
 // The scenario dialog: the catalogue, the choice of version, and a button that opens the form for a custom
 // world.
-import { DialogFrame } from '../../ui/DialogFrame';
+import { ModalDialog } from '../../ui/DialogFrame';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
-import { Catalogue } from '../learn/Catalogue';
+import { TopicCatalogue } from '../learn/Catalogue';
 import { VersionChoice } from './VersionChoice';
 
 export function WorldsDialog() {
   const { slotless, topics } = useWords();
   const { open } = useDialogs();
   return (
-    <DialogFrame title={topics.title} className="worlds">
-      <Catalogue>
+    <ModalDialog title={topics.title} className="worlds">
+      <TopicCatalogue>
         <button type="button" onClick={() => open('form')}>
           {slotless.labels.own} …
         </button>
         <VersionChoice />
-      </Catalogue>
-    </DialogFrame>
+      </TopicCatalogue>
+    </ModalDialog>
   );
 }

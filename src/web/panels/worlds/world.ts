@@ -4,7 +4,7 @@ import { kept, presetNamed } from '../../../runs/share/presets';
 import type { RunInfo } from '../../store';
 
 /** The directives that every world on the page has, and that its name leaves out. */
-const usual = ['enable-debug-command'];
+const pageDirectives = ['enable-debug-command'];
 
 /**
  * Returns the name of the world's preset, or else its deployment and size, followed by its own redis.conf
@@ -17,7 +17,7 @@ export function worldName(words: Catalogue, run: RunInfo | null): string {
   const name = preset
     ? words.scenarios[preset.name].title
     : `${deployment}: ${words.masters(masters)}, ${words.replicas(masters * replicas)}`;
-  const hidden = preset ? [...usual, ...kept] : usual;
+  const hidden = preset ? [...pageDirectives, ...kept] : pageDirectives;
   const ownDirectives = Object.entries(parameters).filter(
     ([parameter, value]) =>
       value !== '' && !hidden.includes(parameter) && preset?.config.parameters?.[parameter] !== value,

@@ -3,12 +3,12 @@ import type { ReactNode } from 'react';
 import { CLIENTS } from '../../../engine/names';
 import { commandText } from '../../../i18n/wire';
 import type { AnswerTo } from '../../store';
-import { useLook } from '../../ui/look';
-import { useHasPrograms } from '../../ui/served';
+import { useQuery } from '../../ui/look';
+import { useHasRealClients } from '../../ui/served';
 import { useWords } from '../../ui/words';
 
 /** The polling interval. It is long because each query may count 120,000 rows. */
-const LOOK_EVERY_MS = 1000;
+const LOSSES_POLL_MS = 1000;
 
 interface Props {
   readonly title: string;
@@ -16,7 +16,7 @@ interface Props {
   readonly nameOf: (name: string) => ReactNode;
 }
 
-function Shares({ title, tally: { top, others, otherWrites }, nameOf }: Props) {
+function TallyTable({ title, tally: { top, others, otherWrites }, nameOf }: Props) {
   const { number, writes } = useWords();
   return (
     <table>
@@ -42,17 +42,17 @@ function Shares({ title, tally: { top, others, otherWrites }, nameOf }: Props) {
   );
 }
 
-export function Losses() {
+export function LostWriteTallies() {
   const { writes, served } = useWords();
-  const hasPrograms = useHasPrograms();
-  const losses = useLook({ kind: 'losses' }, LOOK_EVERY_MS);
+  const hasPrograms = useHasRealClients();
+  const losses = useQuery({ kind: 'losses' }, LOSSES_POLL_MS);
   if (!losses) return null;
   const { byKey, byClient, hasFurtherKeys, forgotten } = losses;
   const texts = writes.tally;
   return (
     <div className="writes-tally">
-      <Shares title={texts.byKey} tally={byKey} nameOf={(key) => commandText([key])} />
-      <Shares
+      <TallyTable title={texts.byKey} tally={byKey} nameOf={(key) => commandText([key])} />
+      <TallyTable
         title={hasPrograms ? texts.byConnection : texts.byClient}
         tally={byClient}
         nameOf={(name) => (name === CLIENTS ? served.programs.unnamed : name)}

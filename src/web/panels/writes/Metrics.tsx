@@ -3,26 +3,26 @@
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import type { WritesTexts } from '../../../i18n';
-import type { LedgerPage, Live, Latest, Totals } from '../../store';
-import { memoryIn } from '../details/metrics';
-import { LiveText, LatestText } from '../../ui/live';
-import { markCut } from '../../ui/markCut';
+import type { LedgerPage, LiveValues, LatestFrame, Totals } from '../../store';
+import { memoryInFrame } from '../details/metrics';
+import { LiveText, PerFrameText } from '../../ui/live';
+import { markClipped } from '../../ui/markCut';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 
 const MB = 1024 * 1024;
 
-interface MetricProps {
+interface LiveTotalProps {
   readonly of: Exclude<keyof Totals, 'outageFrom' | 'lastOutageFrom' | 'unexplained'>;
   readonly children: ReactNode;
 }
 
-function Metric({ of, children }: MetricProps) {
+function LiveTotal({ of, children }: LiveTotalProps) {
   const { number } = useWords();
-  const read = useCallback(({ totals }: Live) => number(totals[of]), [of, number]);
+  const read = useCallback(({ totals }: LiveValues) => number(totals[of]), [of, number]);
   return (
-    <div ref={markCut} data-figure={of}>
+    <div ref={markClipped} data-figure={of}>
       <dt>{children}</dt>
       <dd>
         <LiveText read={read} />
@@ -32,23 +32,23 @@ function Metric({ of, children }: MetricProps) {
 }
 
 /** The total memory of all running servers. Without slots, each server holds a full copy of the data. */
-function Memory() {
+function TotalMemory() {
   const { slotless, number } = useWords();
   const copies = useRunState(
     ({ nodes }) => nodes.filter(({ role, process }) => role !== 'sentinel' && process !== 'dead').length,
   );
-  const read = useCallback((latest: Latest) => `${number(memoryIn(latest) / MB)} MB`, [number]);
+  const read = useCallback((latest: LatestFrame) => `${number(memoryInFrame(latest) / MB)} MB`, [number]);
   return (
-    <div ref={markCut} data-figure="memory">
+    <div ref={markClipped} data-figure="memory">
       <dt>{slotless.labels.memoryOf(copies)}</dt>
       <dd>
-        <LatestText read={read} />
+        <PerFrameText read={read} />
       </dd>
     </div>
   );
 }
 
-export function Metrics({
+export function WriteTotals({
   page,
   texts: { metrics },
 }: {
@@ -61,23 +61,23 @@ export function Metrics({
   const redirects = useRunLive(({ totals }) => metrics.redirects(totals.redirects));
   return (
     <dl className="writes-figures">
-      <div ref={markCut} data-figure="writesAcknowledged">
+      <div ref={markClipped} data-figure="writesAcknowledged">
         <dt>
           <TermButton id="acknowledged">{metrics.acknowledged}</TermButton>
         </dt>
         <dd>{number(page.totals.acknowledged)}</dd>
       </div>
-      <div ref={markCut} data-figure="writesLost">
+      <div ref={markClipped} data-figure="writesLost">
         <dt>{metrics.lost}</dt>
         <dd>{number(page.totals.lost)}</dd>
       </div>
-      <Metric of="requests">{requests}</Metric>
+      <LiveTotal of="requests">{requests}</LiveTotal>
       {slotted ? (
-        <Metric of="redirects">
+        <LiveTotal of="redirects">
           <TermButton id="moved">{redirects}</TermButton>
-        </Metric>
+        </LiveTotal>
       ) : (
-        <Memory />
+        <TotalMemory />
       )}
     </dl>
   );

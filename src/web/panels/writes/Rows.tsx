@@ -8,26 +8,28 @@ import { echoedLine } from '../../../runs/rediscli/echo';
 import type { LedgerPage } from '../../store';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { originOf } from './origin';
+import { findWriteLossCause } from './origin';
 
-const wide = ['client', 'by', 'sentAt', 'durable'] as const;
+const wideColumns = ['client', 'by', 'sentAt', 'durable'] as const;
 
-type Row = LedgerPage['rows'][number];
+type LedgerEntry = LedgerPage['rows'][number];
 
 /** The two optional lines of text below a write. */
-interface Fate {
+interface WriteFate {
   /** Which server acknowledged the write. Null unless the master lacks it. */
   readonly server: string | null;
   /** Why the write failed or was lost, or why its value is gone. */
   readonly end: string | null;
 }
 
-const isSame = (a: Fate, b: Fate | undefined): boolean => a.server === b?.server && a.end === b.end;
+const isSameFate = (a: WriteFate, b: WriteFate | undefined): boolean =>
+  a.server === b?.server && a.end === b.end;
 
-const isLacked = ({ lost, isReplaced }: Row): boolean => lost !== null || isReplaced === true;
+const isMissingOnMaster = ({ lost, isReplaced }: LedgerEntry): boolean =>
+  lost !== null || isReplaced === true;
 
 interface Props {
-  readonly rows: readonly Row[];
+  readonly rows: readonly LedgerEntry[];
   readonly texts: WritesTexts;
 }
 
@@ -35,24 +37,24 @@ interface Props {
  * Returns a function that describes what became of a write. The notes are read only if `hasMissingWrites` is
  * set.
  */
-function useFateOf(texts: WritesTexts, hasMissingWrites: boolean): (row: Row) => Fate {
+function useFateOf(texts: WritesTexts, hasMissingWrites: boolean): (row: LedgerEntry) => WriteFate {
   const { why } = useWords().reading.ledger;
   const notes = useRunState((state) => (hasMissingWrites ? state.notes : null));
   return (row) => {
     const { by, failed, lost, since, isReplaced } = row;
     const outdated = isReplaced ? texts.place.superseded : since && texts.since[since];
-    const origin = notes && originOf(row, notes);
+    const origin = notes && findWriteLossCause(row, notes);
     const server = origin
       ? texts.acknowledgedWhile[origin.was](by, origin.successor)
       : texts.acknowledgedBy(by);
     return {
-      server: isLacked(row) ? server : null,
+      server: isMissingOnMaster(row) ? server : null,
       end: failed !== null ? texts.failed(failed) : lost !== null ? texts.lostBecause(why[lost]) : outdated,
     };
   };
 }
 
-function FateLines({ server, end }: Fate) {
+function FateLines({ server, end }: WriteFate) {
   return (
     <>
       {server && <small>{server}</small>}
@@ -61,7 +63,7 @@ function FateLines({ server, end }: Fate) {
   );
 }
 
-function About({ row: { key, db, client, command } }: { readonly row: Row }) {
+function KeyAndCommand({ row: { key, db, client, command } }: { readonly row: LedgerEntry }) {
   const { served } = useWords();
   return (
     <>
@@ -79,7 +81,10 @@ function About({ row: { key, db, client, command } }: { readonly row: Row }) {
 const namesOf = (servers: readonly string[], texts: WritesTexts) =>
   servers.length > 0 ? servers.join(' ') : texts.nobody;
 
-const wideCells = (row: Row, texts: WritesTexts): Readonly<Record<(typeof wide)[number], string>> => ({
+const wideCells = (
+  row: LedgerEntry,
+  texts: WritesTexts,
+): Readonly<Record<(typeof wideColumns)[number], string>> => ({
   client: row.client,
   by: row.by || texts.nobody,
   sentAt: row.sentAt === null ? '–' : stamp(row.sentAt),
@@ -88,11 +93,11 @@ const wideCells = (row: Row, texts: WritesTexts): Readonly<Record<(typeof wide)[
 
 /** The table's rows. If no write has a copy left, a fate is shown once, above the rows that share it. */
 function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean }) {
-  const fateOf = useFateOf(texts, rows.some(isLacked));
+  const fateOf = useFateOf(texts, rows.some(isMissingOnMaster));
   const lines = rows.toReversed().map((row) => ({ row, fate: fateOf(row) }));
   return lines.map(({ row, fate }, at) => (
     <Fragment key={row.number ?? `${row.client} ${row.sentAt} ${row.at} ${row.key}`}>
-      {!hasCopies && !isSame(fate, lines[at - 1]?.fate) && (
+      {!hasCopies && !isSameFate(fate, lines[at - 1]?.fate) && (
         <tr className="writes-shared" data-bad={row.lost !== null}>
           <td colSpan={2}>
             <FateLines {...fate} />
@@ -102,11 +107,11 @@ function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean 
       <tr data-lost={row.lost !== null}>
         <td>{stamp(row.at)}</td>
         <th scope="row">
-          <About row={row} />
+          <KeyAndCommand row={row} />
           {hasCopies && <FateLines {...fate} />}
         </th>
         {hasCopies && <td>{row.lost === null ? namesOf(row.on, texts) : '–'}</td>}
-        {wide.map((column) => (
+        {wideColumns.map((column) => (
           <td key={column} className="writes-wide">
             {wideCells(row, texts)[column]}
           </td>
@@ -116,7 +121,7 @@ function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean 
   ));
 }
 
-export function Rows({ rows, texts }: Props) {
+export function WritesTable({ rows, texts }: Props) {
   const hasCopies = rows.some(({ lost, isReplaced, on }) => (isReplaced ? on.length > 0 : lost === null));
   const columns = hasCopies ? (['time', 'key', 'on'] as const) : (['time', 'key'] as const);
   return (
@@ -128,7 +133,7 @@ export function Rows({ rows, texts }: Props) {
               {texts.columns[column]}
             </th>
           ))}
-          {wide.map((column) => (
+          {wideColumns.map((column) => (
             <th key={column} scope="col" className="writes-wide">
               {texts.columns[column]}
             </th>

@@ -6,42 +6,42 @@ import type { WritesTexts } from '../../../i18n';
 import { ledgerCsv } from '../../../runs/share/ledgerCsv';
 import { controls } from '../../store';
 import type { LedgerPage, RunStores } from '../../store';
-import { Fold } from '../../ui/Fold';
-import { useLook } from '../../ui/look';
+import { FoldableSection } from '../../ui/Fold';
+import { useQuery } from '../../ui/look';
 import { useRunStores } from '../../ui/runStores';
 import { saveFile } from '../../ui/saveFile';
-import { useHasPrograms } from '../../ui/served';
+import { useHasRealClients } from '../../ui/served';
 import { useWords } from '../../ui/words';
-import { Losses } from './Losses';
-import { Metrics } from './Metrics';
-import { Rows } from './Rows';
-import { othersIn, placesIn, verdictOf } from './summary';
+import { LostWriteTallies } from './Losses';
+import { WriteTotals } from './Metrics';
+import { WritesTable } from './Rows';
+import { otherWriteCounts, countWritesByPlace, summarizeWrites } from './summary';
 
-const SHOWN = 100;
+const ROWS_PER_PAGE = 100;
 /**
  * The initial length of the list when writes were lost. It is short because the list is then above the
  * totals.
  */
-const FIRST_LOST = 10;
-const LOOK_EVERY_MS = 500;
-const ALL = 1_000_000;
+const INITIAL_LOST_ROWS = 10;
+const LEDGER_POLL_MS = 500;
+const ALL_LEDGER_ROWS = 1_000_000;
 
 interface Props {
   readonly page: LedgerPage;
   readonly texts: WritesTexts;
 }
 
-async function saveAll(stores: RunStores): Promise<void> {
-  const page = await controls.look(stores, { kind: 'ledger', count: ALL, lostOnly: false });
+async function saveLedgerCsv(stores: RunStores): Promise<void> {
+  const page = await controls.query(stores, { kind: 'ledger', count: ALL_LEDGER_ROWS, lostOnly: false });
   const seed = stores.state.getState().run?.seed ?? 0;
   if (page) saveFile(`hashslot-ledger-seed-${seed}.csv`, 'text/csv', ledgerCsv(page.rows));
 }
 
-function Verdict({ page, texts }: Props) {
-  const { verdict, writes } = verdictOf(page);
+function WritesSummary({ page, texts }: Props) {
+  const { verdict, writes } = summarizeWrites(page);
   const { initialKeys } = useWords();
   const { keysLost } = page;
-  const replaced = useHasPrograms() ? page.totals.superseded : 0; // a program's lock may have had two holders
+  const replaced = useHasRealClients() ? page.totals.superseded : 0; // a program's lock may have had two holders
   return (
     <p className="writes-verdict" data-verdict={keysLost > 0 ? 'lost' : verdict}>
       {keysLost > 0 &&
@@ -74,14 +74,14 @@ function Counts({ title, counts }: CountsProps) {
   );
 }
 
-interface ListProps extends Props {
+interface WriteListProps extends Props {
   readonly only: 'lost' | 'superseded' | null;
   /** The number of rows shown at first. */
   readonly initialCount: number;
   readonly children?: ReactNode;
 }
 
-function List({ page, texts, only, initialCount, children }: ListProps) {
+function WriteList({ page, texts, only, initialCount, children }: WriteListProps) {
   const { number } = useWords();
   const [count, setCount] = useState(initialCount);
   const query = {
@@ -90,7 +90,7 @@ function List({ page, texts, only, initialCount, children }: ListProps) {
     lostOnly: only === 'lost',
     replacedOnly: only === 'superseded',
   } as const;
-  const answer = useLook(query, LOOK_EVERY_MS);
+  const answer = useQuery(query, LEDGER_POLL_MS);
   const [last, setLast] = useState(answer); // it stays until the next answer comes, so the panel does not jump
   if (answer && answer !== last) setLast(answer);
   const { totals } = last ?? page;
@@ -103,12 +103,12 @@ function List({ page, texts, only, initialCount, children }: ListProps) {
         <span className="muted">{last && texts.shown(number(rows.length), number(total))}</span>
         {children}
       </div>
-      {rows.length > 0 && <Rows rows={rows} texts={texts} />}
+      {rows.length > 0 && <WritesTable rows={rows} texts={texts} />}
       {rows.length < fetchedRows.length && (
         <button
           type="button"
           className="writes-more"
-          onClick={() => setCount(count < SHOWN ? SHOWN : count + SHOWN)}
+          onClick={() => setCount(count < ROWS_PER_PAGE ? ROWS_PER_PAGE : count + ROWS_PER_PAGE)}
         >
           {texts.more}
         </button>
@@ -117,42 +117,42 @@ function List({ page, texts, only, initialCount, children }: ListProps) {
   );
 }
 
-function AllOrLost({ page, texts }: Props) {
+function FilterableWriteList({ page, texts }: Props) {
   const hasLost = page.totals.lost > 0;
   const [chosen, setLostOnly] = useState<boolean | null>(null);
   const lostOnly = chosen ?? hasLost;
   return (
-    <List
+    <WriteList
       page={page}
       texts={texts}
       only={lostOnly ? 'lost' : null}
-      initialCount={hasLost ? FIRST_LOST : SHOWN}
+      initialCount={hasLost ? INITIAL_LOST_ROWS : ROWS_PER_PAGE}
     >
       <label className="check">
         <input type="checkbox" checked={lostOnly} onChange={(event) => setLostOnly(event.target.checked)} />
         {texts.lostOnly}
       </label>
-    </List>
+    </WriteList>
   );
 }
 
-function Superseded({ page, texts }: Props) {
+function SupersededWrites({ page, texts }: Props) {
   return (
     <>
       <p className="muted">{texts.superseded}</p>
-      <Fold id="writes replaced" name={texts.supersededList}>
-        {() => <List page={page} texts={texts} only="superseded" initialCount={SHOWN} />}
-      </Fold>
+      <FoldableSection id="writes replaced" name={texts.supersededList}>
+        {() => <WriteList page={page} texts={texts} only="superseded" initialCount={ROWS_PER_PAGE} />}
+      </FoldableSection>
     </>
   );
 }
 
-function OneByOne({ page, texts }: Props) {
+function WriteListSection({ page, texts }: Props) {
   const stores = useRunStores();
   const forgotten = page.totals.firstRow - 1;
   const isOpen = page.totals.lost > 0;
   const save = (
-    <button type="button" onClick={() => void saveAll(stores)}>
+    <button type="button" onClick={() => void saveLedgerCsv(stores)}>
       {texts.save}
     </button>
   );
@@ -161,14 +161,14 @@ function OneByOne({ page, texts }: Props) {
   return (
     <>
       {!isOpen && save}
-      <Fold id="writes list" name={texts.list} open={isOpen}>
+      <FoldableSection id="writes list" name={texts.list} open={isOpen}>
         {() => (
           <>
             {isOpen && save}
-            <AllOrLost page={page} texts={texts} />
+            <FilterableWriteList page={page} texts={texts} />
           </>
         )}
-      </Fold>
+      </FoldableSection>
       {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
     </>
   );
@@ -176,23 +176,23 @@ function OneByOne({ page, texts }: Props) {
 
 export function WritesTool() {
   const texts = useWords().writes;
-  const hasPrograms = useHasPrograms();
+  const hasPrograms = useHasRealClients();
   // All write counts come from one answer, so that they belong to the same instant.
-  const page = useLook({ kind: 'ledger', count: 1, lostOnly: false }, LOOK_EVERY_MS);
+  const page = useQuery({ kind: 'ledger', count: 1, lostOnly: false }, LEDGER_POLL_MS);
   if (!page) return null;
   const { lost, superseded } = page.totals;
   // The ledger does not know which writes of real programs have failed.
-  const others = othersIn(page).filter(([count]) => count !== 'failed' || !hasPrograms);
+  const others = otherWriteCounts(page).filter(([count]) => count !== 'failed' || !hasPrograms);
   return (
     <div className="column">
-      <Verdict page={page} texts={texts} />
-      {lost > 0 && <Losses />}
-      {lost > 0 && <OneByOne page={page} texts={texts} />}
-      <Metrics page={page} texts={texts} />
-      <Counts title={texts.places} counts={placesIn(page)} />
-      {superseded > 0 && <Superseded page={page} texts={texts} />}
+      <WritesSummary page={page} texts={texts} />
+      {lost > 0 && <LostWriteTallies />}
+      {lost > 0 && <WriteListSection page={page} texts={texts} />}
+      <WriteTotals page={page} texts={texts} />
+      <Counts title={texts.places} counts={countWritesByPlace(page)} />
+      {superseded > 0 && <SupersededWrites page={page} texts={texts} />}
       <Counts title={texts.others} counts={others} />
-      {lost === 0 && <OneByOne page={page} texts={texts} />}
+      {lost === 0 && <WriteListSection page={page} texts={texts} />}
     </div>
   );
 }

@@ -4,8 +4,8 @@ import { create, parseConfig } from '../../../engine';
 import type { Config } from '../../../engine';
 import { answer } from '../../../engine/insight';
 import type { Action, Duration, Instant, Note } from '../../../engine/record';
-import { isShown } from '../../../worker/frames/story';
-import { originOf } from './origin';
+import { shouldShowNote } from '../../../worker/frames/story';
+import { findWriteLossCause } from './origin';
 
 const set = (key: string): Action => ({ type: 'command', id: 'n1', argv: ['SET', `{b}${key}`, '1'] });
 const cut = (from: string, to: string, oneWay = false): Action => ({
@@ -19,7 +19,7 @@ const cut = (from: string, to: string, oneWay = false): Action => ({
 function originsAfter(steps: readonly (Action | null)[], lostOnly = true) {
   const notes = [] as Note[];
   const shown = new Map<string, number>();
-  const note = (heard: Note): void => void (isShown(heard, shown) && notes.push(heard));
+  const note = (heard: Note): void => void (shouldShowNote(heard, shown) && notes.push(heard));
   const config = parseConfig({ deployment: 'cluster', rate: 0, 'cluster-node-timeout': 5000 });
   const run = create(config as Config, 7, { listener: { note } });
   for (const action of steps) {
@@ -28,7 +28,7 @@ function originsAfter(steps: readonly (Action | null)[], lostOnly = true) {
   }
   const asked = { kind: 'ledger', count: 9, lostOnly, replacedOnly: !lostOnly } as const;
   const page = run.read((seen) => answer(asked, { ...seen, notes }));
-  return (page?.kind === 'ledger' ? page.rows : []).map((row) => [row.key, originOf(row, notes)]);
+  return (page?.kind === 'ledger' ? page.rows : []).map((row) => [row.key, findWriteLossCause(row, notes)]);
 }
 
 const alone: Action = { type: 'cut', from: ['n1'], to: ['n2', 'n3', 'n4', 'n5', 'n6'], oneWay: false };

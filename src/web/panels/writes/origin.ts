@@ -8,14 +8,14 @@ import type { LedgerPage } from '../../store';
 type Row = Pick<LedgerPage['rows'][number], 'at' | 'by' | 'lost' | 'lostAt' | 'isReplaced'>;
 
 /** How a master was related to its successor when it acknowledged a write. */
-export interface Origin {
+export interface WriteLossCause {
   /** `cutOff`: a cut separated the two. `replaced`: the successor had already been promoted. */
   readonly was: 'cutOff' | 'replaced';
   readonly successor: string;
 }
 
 /** Returns the new master if the note says that a server became a replica, and otherwise null. */
-const masterIn = (note: Note): string | null =>
+const newMasterInNote = (note: Note): string | null =>
   note.type === 'demoted' || note.type === 'becameReplica' ? note.master : null;
 
 /** Whether messages from `a` to `b` are cut after the notes in `before`. */
@@ -29,7 +29,9 @@ function isCut(a: string, b: string, before: readonly Note[]): boolean {
 }
 
 function wasPromoted(server: string, before: readonly Note[]): boolean {
-  const last = before.findLast((note) => note.process === server && (isPromotion(note) || masterIn(note)));
+  const last = before.findLast(
+    (note) => note.process === server && (isPromotion(note) || newMasterInNote(note)),
+  );
   return last !== undefined && isPromotion(last);
 }
 
@@ -37,14 +39,14 @@ function wasPromoted(server: string, before: readonly Note[]): boolean {
  * Returns why a lost or replaced write did not reach the master's successor, or null if the notes do not show
  * it.
  */
-export function originOf(row: Row, notes: readonly Note[]): Origin | null {
+export function findWriteLossCause(row: Row, notes: readonly Note[]): WriteLossCause | null {
   const isLeftBehind = row.lost === 'copiedOver' || row.lost === 'unreplicated' || row.lost === 'minority';
   if (!isLeftBehind && !row.isReplaced) return null;
   const before = notes.filter(({ at }) => at < row.at);
   const later = notes.filter(({ at }) => at >= row.at);
   const [newMaster] = later.flatMap((note) =>
     note.process === row.by && note.at <= (row.lostAt ?? Infinity) && !note.context?.isDrained
-      ? (masterIn(note) ?? [])
+      ? (newMasterInNote(note) ?? [])
       : [],
   );
   if (newMaster !== undefined && wasPromoted(newMaster, before))

@@ -5,7 +5,7 @@ import type { LedgerPage } from '../../store';
 /**
  * Returns the most important fact about the writes (lost, at risk, safe or none), and how many it applies to.
  */
-export function verdictOf({ totals: { lost, acknowledged }, atRisk }: LedgerPage) {
+export function summarizeWrites({ totals: { lost, acknowledged }, atRisk }: LedgerPage) {
   if (lost > 0) return { verdict: 'lost', writes: lost } as const;
   if (atRisk > 0) return { verdict: 'atRisk', writes: atRisk } as const;
   return { verdict: acknowledged > 0 ? 'safe' : 'none', writes: acknowledged } as const;
@@ -15,7 +15,7 @@ export function verdictOf({ totals: { lost, acknowledged }, atRisk }: LedgerPage
  * Counts the acknowledged writes by where they are now. Each is in exactly one row. Rare rows are left out
  * while they are empty.
  */
-export function placesIn({ totals }: LedgerPage) {
+export function countWritesByPlace({ totals }: LedgerPage) {
   const places = [
     ['everywhere', totals.everywhere],
     ['someReplicas', totals.someReplicas],
@@ -32,7 +32,7 @@ export function placesIn({ totals }: LedgerPage) {
  * Counts the durable, outdated and failed writes. These overlap with the counts by place, or were never
  * acknowledged.
  */
-export const othersIn = ({ totals, outdated }: LedgerPage) =>
+export const otherWriteCounts = ({ totals, outdated }: LedgerPage) =>
   [
     ['durable', totals.durable],
     [totals.superseded > 0 ? 'othersOutdated' : 'outdated', outdated],

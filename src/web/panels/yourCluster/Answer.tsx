@@ -1,16 +1,16 @@
 // Shows one of the audit's assumptions, with an input in which the user gives the real value.
 import { useId } from 'react';
-import { namesIn } from '../../../audit/verdict';
+import { splitNames } from '../../../audit/verdict';
 import type { Assumption } from '../../../audit/verdict';
-import type { ServersKey } from '../../../audit/verdict/assumptions';
-import { answer } from './controls';
-import { typedNumber } from '../../ui/typedNumber';
+import type { ServerListKey } from '../../../audit/verdict/assumptions';
+import { answerAssumption } from './controls';
+import { parseTypedNumber } from '../../ui/typedNumber';
 import { useAuditWords } from './words';
-import { Ticks } from './Choose';
-import { TypedField } from './TypedField';
+import { ServerCheckboxes } from './Choose';
+import { CommitInput } from './TypedField';
 import { VersionSelect } from './YourVersion';
 
-export function Answer({ assumption }: { readonly assumption: Assumption }) {
+export function AssumptionField({ assumption }: { readonly assumption: Assumption }) {
   const texts = useAuditWords().yours;
   const id = useId();
   const { key, value, input, names } = assumption;
@@ -22,25 +22,33 @@ export function Answer({ assumption }: { readonly assumption: Assumption }) {
     <li>
       <p id={id}>{sentence.startsWith(`${key} `) ? label : sentence}</p>
       {input.type === 'yesNo' && (
-        <select aria-labelledby={id} value={value} onChange={({ target }) => answer(key, target.value)}>
+        <select
+          aria-labelledby={id}
+          value={value}
+          onChange={({ target }) => answerAssumption(key, target.value)}
+        >
           <option value="yes">{texts.yes}</option>
           <option value="no">{texts.no}</option>
         </select>
       )}
       {input.type === 'version' && <VersionSelect assumptionKey={key} aria-labelledby={id} value={value} />}
       {input.type === 'number' && (
-        <TypedField
+        <CommitInput
           aria-labelledby={id}
           inputMode="numeric"
           value={value}
           errorText={texts.between(input.min, input.max)}
-          onCommit={(typed) => answer(key, String(typedNumber(typed)))}
+          onCommit={(typed) => answerAssumption(key, String(parseTypedNumber(typed)))}
         />
       )}
       {input.type === 'servers' && (
         <details open={assumption.isGuess}>
-          <summary className="muted yours-small">{texts.ticked[key as ServersKey]}</summary>
-          <Ticks names={names} ticked={namesIn(value)} onChange={(ticked) => answer(key, ticked.join())} />
+          <summary className="muted yours-small">{texts.ticked[key as ServerListKey]}</summary>
+          <ServerCheckboxes
+            names={names}
+            ticked={splitNames(value)}
+            onChange={(ticked) => answerAssumption(key, ticked.join())}
+          />
         </details>
       )}
     </li>

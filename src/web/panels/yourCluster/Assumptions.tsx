@@ -1,32 +1,32 @@
 // Shows what the audit had to assume because the pasted text leaves it open. The assumptions that decide the
 // verdict are always visible. The full list and the unused input are in a collapsible section.
 import type { Audit } from '../../../audit/verdict';
-import { paste } from './controls';
-import { Fold } from '../../ui/Fold';
+import { setPasteMode } from './controls';
+import { FoldableSection } from '../../ui/Fold';
 import { useAuditWords } from './words';
-import { Answer } from './Answer';
-import { Places } from './Places';
+import { AssumptionField } from './Answer';
+import { PlacementForm } from './Places';
 
 interface Props {
   readonly audit: Audit;
 }
 
-const MOST_DECIDING = 2;
-const MOST_UNREAD = 20;
+const MAX_DECIDING_ASSUMPTIONS = 2;
+const MAX_UNREAD_LINES = 20;
 
-function PasteMore() {
+function PasteMoreButton() {
   const texts = useAuditWords().yours;
   return (
-    <button type="button" className="term" onClick={() => paste('more')}>
+    <button type="button" className="term" onClick={() => setPasteMode('more')}>
       {texts.more}
     </button>
   );
 }
 
 /** Shows the assumptions that decide the verdict, and the commands whose output would confirm them. */
-export function Deciding({ audit }: Props) {
+export function DecidingAssumptions({ audit }: Props) {
   const { yours: texts, findings } = useAuditWords();
-  const deciding = audit.deciding.slice(0, MOST_DECIDING);
+  const deciding = audit.deciding.slice(0, MAX_DECIDING_ASSUMPTIONS);
   // Unknown placement is not mentioned if one server, host or zone already stops the deployment.
   const placementMatters =
     audit.losses.length > 0 && !(audit.verdict.type === 'fatal' && audit.verdict.loss.of !== 'pair');
@@ -56,12 +56,12 @@ export function Deciding({ audit }: Props) {
           ))}
         </>
       )}
-      <PasteMore />
+      <PasteMoreButton />
     </p>
   );
 }
 
-function NotUsed({ audit: { model } }: Props) {
+function UnusedInput({ audit: { model } }: Props) {
   const texts = useAuditWords().yours;
   const { unread } = model.topology;
   if (unread.length === 0 && model.ignored.length === 0) return null;
@@ -69,12 +69,12 @@ function NotUsed({ audit: { model } }: Props) {
     <>
       <h4>{texts.notUsed}</h4>
       <ul className="yours-unread muted yours-small">
-        {unread.slice(0, MOST_UNREAD).map(({ line, text, why }) => (
+        {unread.slice(0, MAX_UNREAD_LINES).map(({ line, text, why }) => (
           <li key={line}>
             {texts.line(line)}: {texts.why[why]} <code>{text.slice(0, 80)}</code>
           </li>
         ))}
-        {unread.length > MOST_UNREAD && <li>{texts.cases(unread.length - MOST_UNREAD)}</li>}
+        {unread.length > MAX_UNREAD_LINES && <li>{texts.cases(unread.length - MAX_UNREAD_LINES)}</li>}
         {texts.ignored(model.ignored).map((text) => (
           <li key={text}>{text}</li>
         ))}
@@ -91,21 +91,21 @@ export function Assumptions({ audit }: Props) {
     ' · ',
   );
   return (
-    <Fold id="yours assumptions" name={name}>
+    <FoldableSection id="yours assumptions" name={name}>
       {() => (
         <>
           <ul className="yours-assumptions">
             {assumptions.map((one) => (
-              <Answer key={one.key} assumption={one} />
+              <AssumptionField key={one.key} assumption={one} />
             ))}
           </ul>
           <p>
-            <PasteMore />
+            <PasteMoreButton />
           </p>
-          <Places model={audit.model} />
-          <NotUsed audit={audit} />
+          <PlacementForm model={audit.model} />
+          <UnusedInput audit={audit} />
         </>
       )}
-    </Fold>
+    </FoldableSection>
   );
 }

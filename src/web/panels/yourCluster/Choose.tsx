@@ -1,18 +1,18 @@
 // Checkboxes with which the user picks servers that fail together. That loss becomes the first row of the
 // list.
 import type { Audit } from '../../../audit/verdict';
-import { ask } from './controls';
-import { useYours } from './state';
-import { Fold } from '../../ui/Fold';
+import { changeQuestion } from './controls';
+import { useYourCluster } from './state';
+import { FoldableSection } from '../../ui/Fold';
 import { useAuditWords } from './words';
 
-interface TicksProps {
+interface ServerCheckboxesProps {
   readonly names: readonly string[];
   readonly ticked: readonly string[];
   readonly onChange: (ticked: readonly string[]) => void;
 }
 
-export function Ticks({ names, ticked, onChange }: TicksProps) {
+export function ServerCheckboxes({ names, ticked, onChange }: ServerCheckboxesProps) {
   return (
     <div className="yours-choose">
       {names.map((name) => (
@@ -31,13 +31,15 @@ export function Ticks({ names, ticked, onChange }: TicksProps) {
   );
 }
 
-export function Choose({ audit: { model } }: { readonly audit: Audit }) {
+export function CustomLossPicker({ audit: { model } }: { readonly audit: Audit }) {
   const texts = useAuditWords().yours;
-  const ticked = useYours(({ question }) => question.chosen);
+  const ticked = useYourCluster(({ question }) => question.chosen);
   const running = model.config.servers.map(({ name }) => name).filter((name) => !model.dead.includes(name));
   return (
-    <Fold id="yours choose" name={texts.choose}>
-      {() => <Ticks names={running} ticked={ticked} onChange={(chosen) => ask({ chosen })} />}
-    </Fold>
+    <FoldableSection id="yours choose" name={texts.choose}>
+      {() => (
+        <ServerCheckboxes names={running} ticked={ticked} onChange={(chosen) => changeQuestion({ chosen })} />
+      )}
+    </FoldableSection>
   );
 }

@@ -2,7 +2,7 @@
 // clipboard.
 import { useState } from 'react';
 import type { CommandStep } from '../../../audit/findings/findings';
-import { copy } from '../../ui/clipboard';
+import { copyToClipboard } from '../../ui/clipboard';
 import { useAuditWords } from './words';
 
 interface Props {
@@ -11,7 +11,7 @@ interface Props {
   readonly notes?: readonly string[];
 }
 
-export function Commands({ steps, notes }: Props) {
+export function CommandList({ steps, notes }: Props) {
   const { findings } = useAuditWords();
   if (steps.length === 0) return null;
   return (
@@ -31,7 +31,11 @@ export function CopyButton({ name, text }: { readonly name: string; readonly tex
   const [isCopied, setCopied] = useState<boolean | null>(null);
   return (
     <>
-      <button type="button" onClick={() => void copy(text()).then(setCopied)} onBlur={() => setCopied(null)}>
+      <button
+        type="button"
+        onClick={() => void copyToClipboard(text()).then(setCopied)}
+        onBlur={() => setCopied(null)}
+      >
         {name}
       </button>
       <span className="muted yours-small" role="status">

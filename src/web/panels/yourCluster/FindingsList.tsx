@@ -5,16 +5,16 @@ import type { Audit } from '../../../audit/verdict';
 import { findingsOf } from '../../../audit/findings/findings';
 import { findingParts, noFindingsText } from '../../../audit/texts/findings';
 import { urgencyOf } from '../../../audit/advice/findings';
-import { useYours } from './state';
+import { useYourCluster } from './state';
 import { useAuditWords } from './words';
 import { Advice } from './Advice';
-import { Commands } from './Commands';
+import { CommandList } from './Commands';
 
 export function FindingsList({ audit: { model, isPlaced } }: { readonly audit: Audit }) {
   const texts = useAuditWords().findings;
-  const logs = useYours((state) => state.logs);
+  const logs = useYourCluster((state) => state.logs);
   const findings = useMemo(
-    () => findingsOf(logs ? logs.reader.modelBesideLogs(model, logs.story) : model),
+    () => findingsOf(logs ? logs.reader.addWatchedNodesToModel(model, logs.story) : model),
     [model, logs],
   );
   if (findings.length === 0) return <p>{noFindingsText(texts, isPlaced)}</p>;
@@ -31,7 +31,7 @@ export function FindingsList({ audit: { model, isPlaced } }: { readonly audit: A
               <p>{cost}</p>
               <p className="muted">{rule}</p>
               <Advice text={todo} />
-              <Commands steps={finding.commands} />
+              <CommandList steps={finding.commands} />
               {afterwards && <Advice text={afterwards} />}
             </li>
           );

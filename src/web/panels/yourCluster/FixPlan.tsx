@@ -1,13 +1,13 @@
 // The fix for a loss that stops the deployment, shown in its row. A button expands the commands, the result
 // before and after them, and what is still missing.
 import { useMemo, useState } from 'react';
-import { auditOf, judge } from '../../../audit/verdict';
+import { auditOf, judgeLoss } from '../../../audit/verdict';
 import type { Audit, Loss } from '../../../audit/verdict';
 import { planFix } from '../../../audit/fix';
 import { fixScript } from '../../../audit/fix/script/script';
 import { useAuditWords } from './words';
-import { Commands, CopyButton } from './Commands';
-import { save } from './taking';
+import { CommandList, CopyButton } from './Commands';
+import { saveTextFile } from './taking';
 
 interface Props {
   readonly audit: Audit;
@@ -15,7 +15,7 @@ interface Props {
   readonly loss: Loss;
 }
 
-function Planned({ audit, loss }: Props) {
+function FixDetails({ audit, loss }: Props) {
   const { yours, findings } = useAuditWords();
   const texts = findings.fix;
   const fix = useMemo(() => planFix(audit.model), [audit]);
@@ -35,13 +35,13 @@ function Planned({ audit, loss }: Props) {
             {shown
               .map(
                 (one) =>
-                  `${yours.ifLost(after, { ...one, ruling: judge(after.layout, one.cases[0].names) })}.`,
+                  `${yours.ifLost(after, { ...one, ruling: judgeLoss(after.layout, one.cases[0].names) })}.`,
               )
               .join(' ')}
           </dd>
         </dl>
       )}
-      <Commands steps={fix.steps} notes={fix.steps.map(texts.step)} />
+      <CommandList steps={fix.steps} notes={fix.steps.map(texts.step)} />
       {fix.pausesMigration && <p className="muted yours-small">{texts.migration}</p>}
       {after && fix.fatal.length > 0 && (
         <p>
@@ -53,7 +53,7 @@ function Planned({ audit, loss }: Props) {
       ))}
       {after && (
         <div className="yours-buttons">
-          <button type="button" onClick={() => save('fix.sh', 'text/x-shellscript', script())}>
+          <button type="button" onClick={() => saveTextFile('fix.sh', 'text/x-shellscript', script())}>
             {texts.script}
           </button>
           <CopyButton name={yours.copyScript} text={script} />
@@ -71,7 +71,7 @@ export function FixPlan(props: Props) {
       <button type="button" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         {texts.find}
       </button>
-      {isOpen && <Planned {...props} />}
+      {isOpen && <FixDetails {...props} />}
     </div>
   );
 }

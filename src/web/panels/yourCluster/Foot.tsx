@@ -2,21 +2,21 @@
 // report.
 import type { Audit } from '../../../audit/verdict';
 import { useStore } from '../../store';
-import { scenarioOf, showVerdict, shownRunOf, watch } from './stage';
-import { useYours } from './state';
-import { useAttempts } from '../../ui/Failed';
+import { scenarioOfRow, showVerdict, shownRunOf, watchScenario } from './stage';
+import { useYourCluster } from './state';
+import { useRetry } from '../../ui/Failed';
 import { useAuditWords } from './words';
 import { saveReport } from './taking';
 
-export function Foot({ audit, withReport }: { readonly audit: Audit; readonly withReport: boolean }) {
+export function AuditFooter({ audit, withReport }: { readonly audit: Audit; readonly withReport: boolean }) {
   const words = useAuditWords();
   const texts = words.yours;
-  const { attempt, failure } = useAttempts();
+  const { attempt, failure } = useRetry();
   const showsVerdict = useStore(({ verdict }) => verdict !== null);
-  const state = useYours();
+  const state = useYourCluster();
   const { isPreparing, hasNames } = state;
   const { row, seed = 1 } = shownRunOf(state) ?? {};
-  const play = () => row && watch(scenarioOf(audit.model, row), seed);
+  const play = () => row && watchScenario(scenarioOfRow(audit.model, row), seed);
   return (
     <div className="yours-foot yours-buttons" data-judged={showsVerdict}>
       {(row || !showsVerdict) && (

@@ -3,43 +3,43 @@
 // Boundary: it covers the stage, since logs have no simulation.
 import { useEffect, useMemo, useState } from 'react';
 import {
-  dayOf,
-  diagramOf,
+  formatLogDay,
+  buildLogDiagram,
   logTexts,
-  piecesOf,
-  remarksOn,
-  sentenceOf,
-  textOf,
-  timeOf,
-  titleOf,
+  splitLaneName,
+  formatStoryCaveats,
+  formatEventSentence,
+  formatOutcomeText,
+  formatLogTime,
+  formatOutcomeTitle,
 } from '../../../audit/logs';
-import type { LogTexts, Quoted, Row, Story } from '../../../audit/logs';
+import type { LogTexts, QuotedLine, LogDiagramRow, LogStory } from '../../../audit/logs';
 import { lastIncidentLength } from '../../../audit/logs/lastIncident';
 import { useStore } from '../../store';
-import { useWide } from '../../store/drawer';
+import { useIsPanelWide } from '../../store/drawer';
 import { pause } from '../../store/time';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
-import { paste } from './controls';
+import { setPasteMode } from './controls';
 import { removeLogs } from './logControls';
-import { useYours } from './state';
-import { useStory } from './useStory';
+import { useYourCluster } from './state';
+import { useLogStory } from './useStory';
 
-const MOST_ROWS = 300;
-const MOST_OUTCOMES = 20;
+const MAX_EVENT_ROWS = 300;
+const MAX_OUTCOMES = 20;
 
 interface Props {
-  readonly story: Story;
+  readonly story: LogStory;
   readonly texts: LogTexts;
 }
 
-const Lines = ({ lines }: { readonly lines: readonly Quoted[] }) => (
+const QuotedLines = ({ lines }: { readonly lines: readonly QuotedLine[] }) => (
   <pre>
     {lines.map(({ source, number, text }) => `${source && `${source}:`}${number}  ${text}`).join('\n')}
   </pre>
 );
 
-function Lanes({ row: { states, dots, tips, span, tone } }: { readonly row: Row }) {
+function Lanes({ row: { states, dots, tips, span, tone } }: { readonly row: LogDiagramRow }) {
   const x = (lane: number): string => `${(100 * (lane + 0.5)) / states.length}%`;
   return (
     <svg className="logs-lanes" aria-hidden="true">
@@ -63,12 +63,12 @@ function Lanes({ row: { states, dots, tips, span, tone } }: { readonly row: Row 
   );
 }
 
-function Events({ story, texts }: Props) {
+function EventTimeline({ story, texts }: Props) {
   const { language } = useWords();
   const [showsAll, setShowsAll] = useState(false);
   const recent = useMemo(() => lastIncidentLength(story), [story]);
-  const maxRows = showsAll ? MOST_ROWS : recent;
-  const { lanes, rows, omitted } = useMemo(() => diagramOf(story, maxRows), [story, maxRows]);
+  const maxRows = showsAll ? MAX_EVENT_ROWS : recent;
+  const { lanes, rows, omitted } = useMemo(() => buildLogDiagram(story, maxRows), [story, maxRows]);
   return (
     <section aria-label={texts.page.events}>
       <p className="muted yours-small">
@@ -84,7 +84,7 @@ function Events({ story, texts }: Props) {
           <span key={name} data-log={hasLog}>
             <b>
               {[...name.matchAll(/.[^.:_-]*(?:-\d{1,2}$|[.:_-])?/g)].map((word) => (
-                <bdi key={word.index}>{piecesOf(word[0]).join('\u200b')}</bdi>
+                <bdi key={word.index}>{splitLaneName(word[0]).join('\u200b')}</bdi>
               ))}
             </b>
           </span>
@@ -92,17 +92,17 @@ function Events({ story, texts }: Props) {
       </div>
       {[...rows.entries()].map(([index, row]) => {
         const { at, until, count, lines, scenario } = row.event;
-        const isNewDay = index === 0 || dayOf(at) !== dayOf(rows[index - 1]?.event.at ?? 0);
+        const isNewDay = index === 0 || formatLogDay(at) !== formatLogDay(rows[index - 1]?.event.at ?? 0);
         return (
           <details key={omitted + index} className="logs-event">
             <summary>
-              <time className="muted yours-small">{`${isNewDay ? dayOf(at) : ''} ${timeOf(at)}`}</time>
+              <time className="muted yours-small">{`${isNewDay ? formatLogDay(at) : ''} ${formatLogTime(at)}`}</time>
               <Lanes row={row} />
-              <span>{sentenceOf(row.event, texts)}</span>
+              <span>{formatEventSentence(row.event, texts)}</span>
             </summary>
-            <Lines lines={lines} />
+            <QuotedLines lines={lines} />
             <p className="yours-small">
-              {count > 1 && `${texts.page.until(`${dayOf(until)} ${timeOf(until)}`)} `}
+              {count > 1 && `${texts.page.until(`${formatLogDay(until)} ${formatLogTime(until)}`)} `}
               {scenario && (
                 <a href={`?scenario=${scenario}&lang=${language}`} target="_blank" rel="noreferrer">
                   {texts.page.scenario}
@@ -116,11 +116,11 @@ function Events({ story, texts }: Props) {
   );
 }
 
-function Buttons({ texts }: Pick<Props, 'texts'>) {
+function LogButtons({ texts }: Pick<Props, 'texts'>) {
   const dialogs = useDialogs();
   return (
     <div className="yours-buttons">
-      <button type="button" onClick={() => paste('more')}>
+      <button type="button" onClick={() => setPasteMode('more')}>
         {texts.page.add}
       </button>
       <button type="button" onClick={removeLogs}>
@@ -133,51 +133,51 @@ function Buttons({ texts }: Pick<Props, 'texts'>) {
   );
 }
 
-function Told({ story, texts }: Props) {
+function LogStorySection({ story, texts }: Props) {
   const words = useWords();
-  const hasState = useYours(({ audit }) => audit !== null);
+  const hasState = useYourCluster(({ audit }) => audit !== null);
   const stageVerdict = useStore(({ verdict }) => verdict)?.(words);
   const [first, ...others] = story.outcomes;
   const sentinels = story.processes.flatMap(({ name, role }) => (role === 'sentinel' ? name : []));
   return (
     <>
-      <h3 className="logs-headline">{titleOf(first, texts)}</h3>
-      <p>{textOf(first, texts)}</p>
-      {others.slice(0, MOST_OUTCOMES).map((one) => (
-        <p key={titleOf(one, texts) + textOf(one, texts)}>
-          <strong>{titleOf(one, texts)}.</strong> {textOf(one, texts)}
+      <h3 className="logs-headline">{formatOutcomeTitle(first, texts)}</h3>
+      <p>{formatOutcomeText(first, texts)}</p>
+      {others.slice(0, MAX_OUTCOMES).map((one) => (
+        <p key={formatOutcomeTitle(one, texts) + formatOutcomeText(one, texts)}>
+          <strong>{formatOutcomeTitle(one, texts)}.</strong> {formatOutcomeText(one, texts)}
         </p>
       ))}
       <p className="muted">
         {sentinels.length > 0 && `${texts.page.sentinels(sentinels)} `}
-        {remarksOn(story, texts).join(' ')}{' '}
+        {formatStoryCaveats(story, texts).join(' ')}{' '}
         {hasState ? stageVerdict && texts.page.state(stageVerdict.headline) : texts.page.onlyLogs}
       </p>
-      <Buttons texts={texts} />
-      {story.events.length > 0 && <Events story={story} texts={texts} />}
+      <LogButtons texts={texts} />
+      {story.events.length > 0 && <EventTimeline story={story} texts={texts} />}
       {story.unknownCount > 0 && (
         <details>
           <summary className="muted">{texts.unknown(story.unknownCount, story.lineCount)}</summary>
-          <Lines lines={story.unknown} />
+          <QuotedLines lines={story.unknown} />
         </details>
       )}
     </>
   );
 }
 
-export function Logs() {
+export function LogsTab() {
   const texts = logTexts[useWords().language];
-  const story = useStory();
-  const progress = useYours((state) => state.progress);
+  const story = useLogStory();
+  const progress = useYourCluster((state) => state.progress);
   useEffect(() => {
     pause();
-    useWide.setState(true, true);
-    return () => useWide.setState(false, true);
+    useIsPanelWide.setState(true, true);
+    return () => useIsPanelWide.setState(false, true);
   }, []);
   return (
     <div className="logs">
       {progress === null ? (
-        story && <Told story={story} texts={texts} />
+        story && <LogStorySection story={story} texts={texts} />
       ) : (
         <label>
           {texts.page.reading} <progress value={progress} />

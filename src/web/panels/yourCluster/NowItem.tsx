@@ -6,9 +6,9 @@ import { findingsOf } from '../../../audit/findings/findings';
 import { findingParts } from '../../../audit/texts/findings';
 import { useAuditWords } from './words';
 import { Advice } from './Advice';
-import { Commands } from './Commands';
+import { CommandList } from './Commands';
 
-const troubled: readonly AuditVerdict['type'][] = [
+const incidentVerdicts: readonly AuditVerdict['type'][] = [
   'downNow',
   'failingOver',
   'reportedDown',
@@ -16,10 +16,10 @@ const troubled: readonly AuditVerdict['type'][] = [
   'twoMasters',
 ];
 
-export function NowItem({ audit }: { readonly audit: Audit }) {
+export function CurrentIncident({ audit }: { readonly audit: Audit }) {
   const words = useAuditWords();
   const { model, verdict } = audit;
-  const isTroubled = troubled.includes(verdict.type);
+  const isTroubled = incidentVerdicts.includes(verdict.type);
   const findings = useMemo(
     () => (isTroubled ? findingsOf(model).filter(({ severity }) => severity === 'down') : []),
     [model, isTroubled],
@@ -40,7 +40,7 @@ export function NowItem({ audit }: { readonly audit: Audit }) {
             <div key={title} className="yours-more">
               <p>{title}</p>
               <Advice className="yours-small" text={todo} />
-              <Commands steps={finding.commands} />
+              <CommandList steps={finding.commands} />
               {afterwards && <Advice className="yours-small" text={afterwards} />}
             </div>
           );

@@ -1,6 +1,6 @@
 // Shows a row's second result, with the other timeout or version that the user is trying.
 import type { ReactNode } from 'react';
-import { rulesOf } from '../../../audit/verdict';
+import { ruleVersionsOf } from '../../../audit/verdict';
 import type { Audit } from '../../../audit/verdict';
 import type { Trial } from '../../../audit/trials/rows';
 import { useAuditWords } from './words';
@@ -11,12 +11,12 @@ interface Props {
   readonly children: ReactNode;
 }
 
-export function OtherResult({ audit, trial, children }: Props) {
+export function ComparedResult({ audit, trial, children }: Props) {
   const texts = useAuditWords().yours;
-  const rules = trial && rulesOf(trial.scenario);
+  const rules = trial && ruleVersionsOf(trial.scenario);
   return (
     <span>
-      <em>{rules && rules !== rulesOf(audit.model) ? rules : texts.then}:</em> {children}
+      <em>{rules && rules !== ruleVersionsOf(audit.model) ? rules : texts.then}:</em> {children}
     </span>
   );
 }

@@ -2,35 +2,35 @@
 // the field, with the reason.
 import { useState } from 'react';
 import type { FormEvent } from 'react';
-import type { NoModel } from '../../../audit/verdict';
-import { isLog } from '../../../audit/read';
+import type { ModelRefusal } from '../../../audit/verdict';
+import { looksLikeLog } from '../../../audit/read';
 import type { NoTopology } from '../../../audit/read';
-import type { YoursTexts } from '../../../audit/texts/yours';
-import { add, paste, read, takeLogs } from './controls';
-import { useYours } from './state';
-import { Commands } from './Commands';
-import { example } from './example';
+import type { AuditPanelTexts } from '../../../audit/texts/yours';
+import { addPastedText, setPasteMode, auditText, importLogs } from './controls';
+import { useYourCluster } from './state';
+import { CommandList } from './Commands';
+import { exampleClusterNodes } from './example';
 
 /**
  * The longest text that the field shows in full, since a browser needs many seconds to lay out more. Of a
  * longer one it shows only the beginning, but all of it is parsed.
  */
-const MOST_SHOWN = 300_000;
-const BEGINNING = 2000;
+const MAX_SHOWN_CHARS = 300_000;
+const TRUNCATED_CHARS = 2000;
 
-interface Field {
+interface FieldState {
   readonly text: string;
   /** The text that the field shows, which may be truncated. */
   readonly shown: string;
 }
 
-const fieldOf = (text: string): Field => ({
+const fieldOf = (text: string): FieldState => ({
   text,
-  shown: text.length > MOST_SHOWN ? `${text.slice(0, BEGINNING)}…` : text,
+  shown: text.length > MAX_SHOWN_CHARS ? `${text.slice(0, TRUNCATED_CHARS)}…` : text,
 });
 
 interface Props {
-  readonly texts: YoursTexts;
+  readonly texts: AuditPanelTexts;
   /** Whether the text is added to the earlier one instead of replacing it. */
   readonly isMore: boolean;
 }
@@ -40,10 +40,10 @@ interface ButtonsProps extends Props {
   readonly submitText: (text: string) => void;
 }
 
-function Buttons({ texts, isMore, isEmpty, submitText }: ButtonsProps) {
-  const isRead = useYours(({ audit, logs }) => audit !== null || logs !== null);
+function PasteButtons({ texts, isMore, isEmpty, submitText }: ButtonsProps) {
+  const isRead = useYourCluster(({ audit, logs }) => audit !== null || logs !== null);
   const open = async (files: readonly File[]) => {
-    if (files.length > 0) await takeLogs(files, submitText);
+    if (files.length > 0) await importLogs(files, submitText);
   };
   return (
     <div className="yours-buttons">
@@ -51,7 +51,7 @@ function Buttons({ texts, isMore, isEmpty, submitText }: ButtonsProps) {
         {isMore ? texts.add : texts.read}
       </button>
       {!isMore && (
-        <button type="button" onClick={() => submitText(example)}>
+        <button type="button" onClick={() => submitText(exampleClusterNodes)}>
           {texts.example}
         </button>
       )}
@@ -65,7 +65,7 @@ function Buttons({ texts, isMore, isEmpty, submitText }: ButtonsProps) {
         {texts.file}
       </label>
       {isRead && (
-        <button type="button" className="quiet" onClick={() => paste(null)}>
+        <button type="button" className="quiet" onClick={() => setPasteMode(null)}>
           {texts.cancel}
         </button>
       )}
@@ -73,16 +73,16 @@ function Buttons({ texts, isMore, isEmpty, submitText }: ButtonsProps) {
   );
 }
 
-export function Paste({ texts, isMore }: Props) {
-  const before = useYours(({ text }) => text);
-  const refused = useYours(({ refusal }) => refusal);
+export function PasteForm({ texts, isMore }: Props) {
+  const before = useYourCluster(({ text }) => text);
+  const refused = useYourCluster(({ refusal }) => refusal);
   const [{ text, shown }, setText] = useState(() => fieldOf(isMore ? '' : (refused?.text ?? before)));
   const submitOutput = (input: string) => {
     setText(fieldOf(input));
-    (isMore ? add : read)(input);
+    (isMore ? addPastedText : auditText)(input);
   };
   const submitText = (input: string) =>
-    isLog(input) ? void takeLogs([input], submitOutput) : submitOutput(input);
+    looksLikeLog(input) ? void importLogs([input], submitOutput) : submitOutput(input);
   const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
     submitText(text);
@@ -90,7 +90,7 @@ export function Paste({ texts, isMore }: Props) {
   return (
     <form className="yours-paste" onSubmit={submit}>
       <p>{isMore ? texts.moreLead : texts.lead}</p>
-      {isMore && <Asks />}
+      {isMore && <SuggestedCommands />}
       <label className="field">
         {texts.field}
         <textarea
@@ -98,11 +98,11 @@ export function Paste({ texts, isMore }: Props) {
           spellCheck={false}
           autoComplete="off"
           aria-describedby="yours-understood"
-          placeholder={isMore ? '' : example.split('\n', 2).join('\n')}
+          placeholder={isMore ? '' : exampleClusterNodes.split('\n', 2).join('\n')}
           onChange={(event) => setText(fieldOf(event.target.value))}
           onPaste={(event) => {
             const pasted = event.clipboardData.getData('text');
-            if (pasted.length <= MOST_SHOWN) return;
+            if (pasted.length <= MAX_SHOWN_CHARS) return;
             event.preventDefault(); // before the browser lays it out
             submitText(pasted);
           }}
@@ -116,24 +116,24 @@ export function Paste({ texts, isMore }: Props) {
           {isNoModel(refused.why) ? texts.noModel(refused.why) : texts.nothing(refused.why)}
         </p>
       )}
-      <Buttons texts={texts} isMore={isMore} isEmpty={text.trim() === ''} submitText={submitOutput} />
+      <PasteButtons texts={texts} isMore={isMore} isEmpty={text.trim() === ''} submitText={submitOutput} />
     </form>
   );
 }
 
-const isNoModel = (refusal: NoModel | NoTopology): refusal is NoModel =>
+const isNoModel = (refusal: ModelRefusal | NoTopology): refusal is ModelRefusal =>
   ['incomplete', 'noStart', 'missingMaster', 'mixedProducts', 'impossible'].includes(refusal.why);
 
 /**
  * Lists the commands whose output would replace the assumptions with facts. Those that decide the verdict
  * come first.
  */
-function Asks() {
-  const audit = useYours((state) => state.audit);
+function SuggestedCommands() {
+  const audit = useYourCluster((state) => state.audit);
   const unanswered =
     audit?.model.assumptions.flatMap(({ ask, isAnswered }) => (ask && !isAnswered ? ask : [])) ?? [];
   const asks = new Map(
     [...(audit?.asks ?? []), ...unanswered].map((step) => [`${step.on} ${step.argv.join(' ')}`, step]),
   );
-  return <Commands steps={[...asks.values()]} />;
+  return <CommandList steps={[...asks.values()]} />;
 }

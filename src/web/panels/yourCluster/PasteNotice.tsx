@@ -1,19 +1,19 @@
 // A notice that says whether the latest paste was added to the earlier text or replaced it, with buttons to
 // do the opposite and to undo.
-import { pasteOtherWay, undoPaste } from './controls';
-import { useYours } from './state';
+import { switchPasteEffect, undoPaste } from './controls';
+import { useYourCluster } from './state';
 import { useAuditWords } from './words';
 
 export function PasteNotice() {
   const texts = useAuditWords().yours.pasted;
-  const last = useYours(({ lastPaste }) => lastPaste);
+  const last = useYourCluster(({ lastPaste }) => lastPaste);
   if (!last) return null;
   return (
     <p className="yours-pasted yours-small" role="status">
       {texts.effects[last.effect]}{' '}
       {last.other && (
         <>
-          <button type="button" className="term" onClick={pasteOtherWay}>
+          <button type="button" className="term" onClick={switchPasteEffect}>
             {last.effect === 'replaced' ? texts.add : texts.alone}
           </button>
           {' · '}

@@ -2,11 +2,11 @@
 // host and zone.
 import type { Model } from '../../../audit/verdict';
 import { zonesByPattern } from '../../../audit/read/hosts/zones';
-import { answer } from './controls';
+import { answerAssumption } from './controls';
 import { useAuditWords } from './words';
-import { TypedField } from './TypedField';
+import { CommitInput } from './TypedField';
 
-export function Places({ model: { config, topology, assumptions } }: { readonly model: Model }) {
+export function PlacementForm({ model: { config, topology, assumptions } }: { readonly model: Model }) {
   const texts = useAuditWords().yours;
   const pattern = assumptions.find(({ key }) => key === 'zones')?.value ?? '';
   return (
@@ -14,12 +14,12 @@ export function Places({ model: { config, topology, assumptions } }: { readonly 
       <h4>{texts.places}</h4>
       <label className="field">
         {texts.pattern}
-        <TypedField
+        <CommitInput
           value={pattern}
           aria-describedby="yours-pattern"
           errorText={texts.wrongPattern}
           onCommit={(typed) =>
-            (typed === '' || zonesByPattern(topology, typed) !== null) && answer('zones', typed)
+            (typed === '' || zonesByPattern(topology, typed) !== null) && answerAssumption('zones', typed)
           }
         />
       </label>
@@ -40,10 +40,10 @@ export function Places({ model: { config, topology, assumptions } }: { readonly 
               <th scope="row">{server.name}</th>
               {(['host', 'zone'] as const).map((what) => (
                 <td key={what}>
-                  <TypedField
+                  <CommitInput
                     value={server[what] ?? ''}
                     aria-label={texts.placeOf(what, server.name)}
-                    onCommit={(typed) => answer(`${what}:${server.name}`, typed)}
+                    onCommit={(typed) => answerAssumption(`${what}:${server.name}`, typed)}
                   />
                 </td>
               ))}

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { LossEnd } from '../../../audit/trials/result';
 import { openRow } from './controls';
-import { useYours } from './state';
+import { useYourCluster } from './state';
 import { useAuditWords } from './words';
 
 interface Props {
@@ -19,7 +19,7 @@ interface Props {
 
 export function RowItem({ id, end, name, result, details, children }: Props) {
   const { endings } = useAuditWords().yours;
-  const isOpen = useYours(({ open }) => open === id);
+  const isOpen = useYourCluster(({ open }) => open === id);
   return (
     <li data-end={end ?? 'unknown'}>
       <button type="button" aria-expanded={isOpen} onClick={() => openRow(isOpen ? null : id)}>

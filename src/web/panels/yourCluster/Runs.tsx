@@ -2,14 +2,14 @@
 // the worst one.
 import type { ReactNode } from 'react';
 import type { Summary } from '../../../runs/study/summary';
-import type { Scenario } from '../../../audit/verdict';
+import type { TrialScenario } from '../../../audit/verdict';
 import { outcomesOf } from './controls';
-import { watch } from './stage';
+import { watchScenario } from './stage';
 import { useAuditWords } from './words';
-import { Outages } from './Outages';
+import { OutagePlot } from './Outages';
 
 interface Props {
-  readonly scenario: Scenario;
+  readonly scenario: TrialScenario;
   /** The transcript of the row's trial, or undefined if the row is not measured. */
   readonly transcript: string | undefined;
   readonly summary: Summary | null;
@@ -17,24 +17,24 @@ interface Props {
   readonly children?: ReactNode;
 }
 
-export function Runs({ scenario, transcript, summary, children }: Props) {
+export function TrialRuns({ scenario, transcript, summary, children }: Props) {
   const texts = useAuditWords().yours;
   const hasWorst = summary !== null && summary.outage.worst !== summary.outage.median;
   return (
     <>
       {hasWorst && (
-        <Outages
+        <OutagePlot
           texts={texts}
           outcomes={outcomesOf(transcript ?? '')}
-          open={(seed) => watch(scenario, seed)}
+          open={(seed) => watchScenario(scenario, seed)}
         />
       )}
       <div className="yours-buttons">
-        <button type="button" onClick={() => watch(scenario, summary?.typical ?? 1)}>
+        <button type="button" onClick={() => watchScenario(scenario, summary?.typical ?? 1)}>
           {hasWorst ? texts.typical : texts.watch}
         </button>
         {hasWorst && (
-          <button type="button" onClick={() => watch(scenario, summary.outage.seed)}>
+          <button type="button" onClick={() => watchScenario(scenario, summary.outage.seed)}>
             {texts.worst}
           </button>
         )}

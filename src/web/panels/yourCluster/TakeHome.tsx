@@ -1,13 +1,13 @@
 // The audit's export tab: saves a report, a compose.yaml with real servers, or a transcript of the cluster.
-import { useYours } from './state';
-import { useAttempts } from '../../ui/Failed';
+import { useYourCluster } from './state';
+import { useRetry } from '../../ui/Failed';
 import { useAuditWords } from './words';
 import { saveCompose, saveReport, saveTranscript } from './taking';
 
-export function TakeHome() {
+export function ExportTab() {
   const words = useAuditWords();
-  const hasNames = useYours((state) => state.hasNames);
-  const { attempt, failure } = useAttempts();
+  const hasNames = useYourCluster((state) => state.hasNames);
+  const { attempt, failure } = useRetry();
   const { home } = words.yours;
   return (
     <ul className="yours-home">
@@ -16,7 +16,7 @@ export function TakeHome() {
           <input
             type="checkbox"
             checked={hasNames}
-            onChange={({ target }) => useYours.setState({ hasNames: target.checked })}
+            onChange={({ target }) => useYourCluster.setState({ hasNames: target.checked })}
           />
           {words.share.names}
         </label>

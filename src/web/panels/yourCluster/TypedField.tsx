@@ -13,7 +13,7 @@ interface Props extends InputHTMLAttributes<HTMLInputElement> {
   readonly errorText?: string;
 }
 
-export function TypedField({ value, onCommit, errorText, ...attributes }: Props) {
+export function CommitInput({ value, onCommit, errorText, ...attributes }: Props) {
   const [typed, setTyped] = useState<string | null>(null);
   const [isWrong, setWrong] = useState(false);
   const id = useId();

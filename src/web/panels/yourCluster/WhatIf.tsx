@@ -1,14 +1,14 @@
 // The audit's main tab: any current incident, the verdict's assumptions, and a row for each possible loss and
 // rolling restart.
-import { faults, stops } from '../../../audit/verdict';
+import { faults, isFatalRuling } from '../../../audit/verdict';
 import type { Audit } from '../../../audit/verdict';
-import { ask, paste, resume, stop } from './controls';
-import { useYours } from './state';
+import { changeQuestion, setPasteMode, resumeTrials, stopTrials } from './controls';
+import { useYourCluster } from './state';
 import { useAuditWords } from './words';
-import { Assumptions, Deciding } from './Assumptions';
-import { Choose } from './Choose';
+import { Assumptions, DecidingAssumptions } from './Assumptions';
+import { CustomLossPicker } from './Choose';
 import { LossItem } from './LossItem';
-import { NowItem } from './NowItem';
+import { CurrentIncident } from './NowItem';
 import { PasteNotice } from './PasteNotice';
 import { RestartItem } from './RestartItem';
 import { TryChange } from './TryChange';
@@ -18,9 +18,9 @@ interface Props {
   readonly audit: Audit;
 }
 
-function Progress() {
+function TrialProgress() {
   const texts = useAuditWords().yours;
-  const { runsDone: done, runsWanted: wanted, isRunning, failure } = useYours();
+  const { runsDone: done, runsWanted: wanted, isRunning, failure } = useYourCluster();
   if (failure !== null)
     return (
       <p className="refused" role="alert">
@@ -31,23 +31,23 @@ function Progress() {
   return (
     <p className="yours-progress muted yours-small" data-running={isRunning}>
       {texts.running(done, wanted)}{' '}
-      <button type="button" className="term" onClick={isRunning ? stop : resume}>
+      <button type="button" className="term" onClick={isRunning ? stopTrials : resumeTrials}>
         {isRunning ? texts.stop : texts.resume}
       </button>
     </p>
   );
 }
 
-function Fault() {
+function FaultSelect() {
   const texts = useAuditWords().yours;
-  const fault = useYours(({ question }) => question.fault);
+  const fault = useYourCluster(({ question }) => question.fault);
   return (
     <div className="yours-fault muted">
       <label>
         {texts.how}{' '}
         <select
           value={fault}
-          onChange={({ target }) => ask({ fault: faults[target.selectedIndex] ?? 'crash' })}
+          onChange={({ target }) => changeQuestion({ fault: faults[target.selectedIndex] ?? 'crash' })}
         >
           {faults.map((one) => (
             <option key={one} value={one}>
@@ -56,7 +56,7 @@ function Fault() {
           ))}
         </select>
       </label>
-      <Progress />
+      <TrialProgress />
       {texts.faultHelp[fault] && <p className="yours-small">{texts.faultHelp[fault]}</p>}
     </div>
   );
@@ -66,36 +66,36 @@ function Fault() {
  * Returns how many servers the pasted text names. A cluster's model may have one more: a placeholder for the
  * lost target of a slot migration.
  */
-const countRead = ({ config, topology }: Audit['model']): number =>
+const countPastedServers = ({ config, topology }: Audit['model']): number =>
   Math.min(config.servers.length, config.deployment === 'cluster' ? topology.servers.length : Infinity);
 
-export function WhatIf({ audit }: Props) {
+export function LossesTab({ audit }: Props) {
   const texts = useAuditWords().yours;
-  const { losses, restarts } = useYours((state) => state.rows);
+  const { losses, restarts } = useYourCluster((state) => state.rows);
   const { config, topology } = audit.model;
-  const isKept = useYours((state) => state.isKept);
-  const isDown = stops(audit.now);
+  const isKept = useYourCluster((state) => state.isKept);
+  const isDown = isFatalRuling(audit.now);
   const caveat = texts.lossesCaveat(audit);
   const rowWithFix = losses.find(
-    ({ loss }) => loss.of !== 'pair' && loss.of !== 'chosen' && stops(loss.ruling),
+    ({ loss }) => loss.of !== 'pair' && loss.of !== 'chosen' && isFatalRuling(loss.ruling),
   );
   return (
     <>
       <PasteNotice />
-      <NowItem audit={audit} />
+      <CurrentIncident audit={audit} />
       <p className="muted yours-small">
-        {texts.from(countRead(audit.model), audit.model)} {!isKept && texts.notKept}{' '}
-        <button type="button" className="term" onClick={() => paste('new')}>
+        {texts.from(countPastedServers(audit.model), audit.model)} {!isKept && texts.notKept}{' '}
+        <button type="button" className="term" onClick={() => setPasteMode('new')}>
           {texts.another}
         </button>
       </p>
       <YourVersion audit={audit} />
-      <Deciding audit={audit} />
+      <DecidingAssumptions audit={audit} />
       <Assumptions audit={audit} />
       {(!isDown || losses.length + restarts.length > 0) && (
         <div className="yours-rows">
           {caveat && <p className="yours-small">{caveat}</p>}
-          {!isDown && <Fault />}
+          {!isDown && <FaultSelect />}
           <ul className="yours-losses">
             {losses.map((row) => (
               <LossItem
@@ -112,7 +112,7 @@ export function WhatIf({ audit }: Props) {
         </div>
       )}
       {isDown && <p className="muted">{texts.noRows}</p>}
-      {!isDown && <Choose audit={audit} />}
+      {!isDown && <CustomLossPicker audit={audit} />}
       {losses.some(({ outside }) => outside) && config.deployment !== 'replication' && (
         <TryChange audit={audit} />
       )}

@@ -3,7 +3,7 @@
 import type { ComponentProps } from 'react';
 import type { Audit } from '../../../audit/verdict';
 import { versionFor, versionName, versions } from '../../../engine/versions';
-import { answer } from './controls';
+import { answerAssumption } from './controls';
 import { useAuditWords } from './words';
 
 export function VersionSelect({
@@ -11,7 +11,7 @@ export function VersionSelect({
   ...props
 }: ComponentProps<'select'> & { readonly assumptionKey: string }) {
   return (
-    <select {...props} onChange={({ target }) => answer(assumptionKey, target.value)}>
+    <select {...props} onChange={({ target }) => answerAssumption(assumptionKey, target.value)}>
       {versions.map((version) => (
         <option key={version} value={version}>
           {versionName(version)}

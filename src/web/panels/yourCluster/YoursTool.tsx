@@ -6,35 +6,37 @@ import type { ReactNode } from 'react';
 import { flawSentences } from '../../../audit/logs/forms/flaws';
 import type { Audit } from '../../../audit/verdict';
 import { useStore } from '../../store';
-import { part } from '../../ui/part';
-import { recall } from './controls';
-import { tabs, useYours } from './state';
-import type { Tab } from './state';
+import { lazyComponent } from '../../ui/part';
+import { restoreAudit } from './controls';
+import { auditTabs, useYourCluster } from './state';
+import type { AuditTab } from './state';
 import { useAuditWords } from './words';
 import { FindingsList } from './FindingsList';
-import { Foot } from './Foot';
-import { Paste } from './Paste';
-import { TakeHome } from './TakeHome';
-import { useRoom } from './useRoom';
-import { WhatIf } from './WhatIf';
+import { AuditFooter } from './Foot';
+import { PasteForm } from './Paste';
+import { ExportTab } from './TakeHome';
+import { useAuditDrawer } from './useRoom';
+import { LossesTab } from './WhatIf';
 
-const Logs = part(() => import('./Logs').then((loaded) => loaded.Logs));
+const LazyLogsTab = lazyComponent(() => import('./Logs').then((loaded) => loaded.LogsTab));
 
-const parts: Readonly<Record<Exclude<Tab, 'logs'>, (props: { readonly audit: Audit }) => ReactNode>> = {
-  losses: WhatIf,
+const tabComponents: Readonly<
+  Record<Exclude<AuditTab, 'logs'>, (props: { readonly audit: Audit }) => ReactNode>
+> = {
+  losses: LossesTab,
   findings: FindingsList,
-  home: TakeHome,
+  home: ExportTab,
 };
 
 /** The audit's tab buttons, which take the place of the name in the panel's header. */
-export function YoursTabs() {
+export function YourClusterTabs() {
   const texts = useAuditWords().yours;
-  const activeTab = useYours(({ tab, pasting, audit }) => (audit && pasting === null ? tab : null));
-  const hasLogs = useYours(({ logs }) => logs !== null);
+  const activeTab = useYourCluster(({ tab, pasting, audit }) => (audit && pasting === null ? tab : null));
+  const hasLogs = useYourCluster(({ logs }) => logs !== null);
   if (activeTab === null) return null;
   return (
     <div className="yours-tabs" role="group" aria-label={texts.tabs.name}>
-      {tabs
+      {auditTabs
         .filter((tab) => tab !== 'logs' || hasLogs)
         .map((tab) => (
           <button
@@ -42,7 +44,7 @@ export function YoursTabs() {
             type="button"
             className="quiet"
             aria-pressed={tab === activeTab}
-            onClick={() => useYours.setState({ tab })}
+            onClick={() => useYourCluster.setState({ tab })}
           >
             {texts.tabs[tab]}
           </button>
@@ -51,19 +53,19 @@ export function YoursTabs() {
   );
 }
 
-function Read({ audit }: { readonly audit: Audit }) {
-  const activeTab = useYours(({ tab }) => tab);
-  const TabContent = parts[activeTab === 'logs' ? 'losses' : activeTab];
+function AuditResult({ audit }: { readonly audit: Audit }) {
+  const activeTab = useYourCluster(({ tab }) => tab);
+  const TabContent = tabComponents[activeTab === 'logs' ? 'losses' : activeTab];
   return (
     <>
       <TabContent audit={audit} />
-      <Foot audit={audit} withReport={activeTab !== 'home'} />
+      <AuditFooter audit={audit} withReport={activeTab !== 'home'} />
     </>
   );
 }
 
 /** Announces the verdict to screen readers, since the stage's headline is not a live region. */
-function Announced() {
+function VerdictAnnouncer() {
   const words = useAuditWords();
   const stageVerdict = useStore(({ verdict }) => verdict)?.(words);
   return (
@@ -73,9 +75,9 @@ function Announced() {
   );
 }
 
-function Unread() {
+function UnreadFilesAlert() {
   const { language } = useAuditWords();
-  const unread = useYours((state) => state.unread);
+  const unread = useYourCluster((state) => state.unread);
   if (unread.length === 0) return null;
   return (
     <p className="refused" role="alert">
@@ -84,18 +86,18 @@ function Unread() {
   );
 }
 
-export function YoursTool() {
+export function YourClusterTool() {
   const texts = useAuditWords().yours;
-  const audit = useYours((state) => state.audit);
-  const pasting = useYours((state) => state.pasting);
+  const audit = useYourCluster((state) => state.audit);
+  const pasting = useYourCluster((state) => state.pasting);
   const column = useRef<HTMLDivElement>(null);
   const previousPasting = useRef(pasting);
-  const tab = useYours((state) => state.tab);
-  const text = useYours((state) => state.text);
-  const lastPaste = useYours((state) => state.lastPaste);
-  const isReading = useYours(({ progress }) => progress !== null);
-  useRoom(column);
-  useEffect(() => void recall(), []);
+  const tab = useYourCluster((state) => state.tab);
+  const text = useYourCluster((state) => state.text);
+  const lastPaste = useYourCluster((state) => state.lastPaste);
+  const isReading = useYourCluster(({ progress }) => progress !== null);
+  useAuditDrawer(column);
+  useEffect(() => void restoreAudit(), []);
   useEffect(() => {
     const panel = column.current?.closest<HTMLElement>('.panel');
     panel?.scrollTo(0, 0);
@@ -108,15 +110,15 @@ export function YoursTool() {
   }, [lastPaste]);
   return (
     <div ref={column} className="column yours">
-      <Unread />
+      <UnreadFilesAlert />
       {isReading || (pasting === null && tab === 'logs') ? (
-        <Logs />
+        <LazyLogsTab />
       ) : audit && pasting === null ? (
-        <Read audit={audit} />
+        <AuditResult audit={audit} />
       ) : (
-        <Paste texts={texts} isMore={pasting === 'more'} />
+        <PasteForm texts={texts} isMore={pasting === 'more'} />
       )}
-      <Announced />
+      <VerdictAnnouncer />
     </div>
   );
 }

@@ -1,8 +1,8 @@
 // A failover changes roles. What was known of a server's own settings stays known.
 import { expect, test } from 'vitest';
 import { auditOf } from '../../../audit/verdict';
-import { choiceForPaste } from './pasting';
-import type { Choice } from './pasting';
+import { decidePaste } from './pasting';
+import type { PasteDecision } from './pasting';
 
 const reply = (command: string, ...entries: readonly string[]): string =>
   [`10.5.0.21:26379> sentinel ${command}`, ...entries.flatMap((entry) => entry.split(' '))].join('\n');
@@ -24,8 +24,8 @@ const info = (host: string, priority: number): string =>
   `${host}:6379> INFO replication\nrole:slave\nmaster_host:10.5.0.11\nmaster_port:6379\nmaster_link_status:up\nslave_priority:${priority}`;
 
 function oneByOne(...texts: readonly string[]) {
-  let choice: Choice | null = null;
-  for (const text of texts) choice = choiceForPaste(choice?.taken ?? null, text);
+  let choice: PasteDecision | null = null;
+  for (const text of texts) choice = decidePaste(choice?.taken ?? null, text);
   if (!choice || 'why' in choice.taken) throw new Error('no verdict');
   const { verdict, asks, model } = auditOf(choice.taken.model);
   const { servers, unread } = model.topology;

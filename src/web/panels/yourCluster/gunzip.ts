@@ -9,7 +9,7 @@ type Bytes = Uint8Array<ArrayBuffer>;
  * The size of an input chunk. It is small because a chunk is decompressed at once, and may grow a
  * thousandfold.
  */
-const PIECE = 16_384;
+const CHUNK_BYTES = 16_384;
 
 /**
  * Returns the decompressed bytes, or null if there are more than `maxBytes`. Throws if the file is damaged.
@@ -18,18 +18,18 @@ export async function gunzip(bytes: Bytes, maxBytes: number): Promise<Uint8Array
   try {
     return await unpack([bytes], maxBytes);
   } catch {
-    const members = membersOf(bytes, maxBytes);
+    const members = splitMembers(bytes, maxBytes);
     return members && unpack(members, maxBytes);
   }
 }
 
-function membersOf(bytes: Bytes, maxBytes: number): Bytes[] | null {
+function splitMembers(bytes: Bytes, maxBytes: number): Bytes[] | null {
   const starts = [0];
   let length = 0;
   const stream = new Gunzip((part) => void (length += part.length));
   stream.onmember = (offset) => void starts.push(offset);
-  for (let sent = 0; sent < bytes.length; sent += PIECE) {
-    stream.push(bytes.subarray(sent, sent + PIECE));
+  for (let sent = 0; sent < bytes.length; sent += CHUNK_BYTES) {
+    stream.push(bytes.subarray(sent, sent + CHUNK_BYTES));
     if (length > maxBytes) return null;
   }
   return starts.map((start, index) => bytes.subarray(start, starts[index + 1]));
@@ -39,7 +39,7 @@ function readerOf(member: Bytes) {
   let sent = 0;
   const pieces = new ReadableStream<BufferSource>({
     pull: (stream) =>
-      sent < member.length ? stream.enqueue(member.subarray(sent, (sent += PIECE))) : stream.close(),
+      sent < member.length ? stream.enqueue(member.subarray(sent, (sent += CHUNK_BYTES))) : stream.close(),
   });
   return pieces.pipeThrough(new DecompressionStream('gzip')).getReader();
 }

@@ -1,32 +1,39 @@
 // Stores the deployments that this tab has audited, so that a reload finds them: the pasted texts without
 // passwords, and the user's answers.
 import type { Answers } from '../../../audit/verdict';
-import { read, write } from '../../store/yoursEntry';
+import { readSessionJson, writeSessionItem } from '../../store/yoursEntry';
 
-const TEXT = 'hashslot.yours';
-const MOST_KEPT = 10;
+const STORAGE_KEY = 'hashslot.yours';
+const MAX_SAVED_DEPLOYMENTS = 10;
 
-interface Kept {
+interface SavedDeployment {
   readonly key: string;
   readonly text: string;
   readonly answers: Answers;
 }
 
 /** The saved deployments, newest first. They are cached in memory, since storage may refuse them. */
-const held: { all?: readonly Kept[] } = {};
+const cache: { all?: readonly SavedDeployment[] } = {};
 
 /**
  * Saves a deployment, and drops the earlier ones from storage if there is no room. Returns false if it could
  * not be stored.
  */
-export function keepYours(deployment: Kept): boolean {
-  held.all = [deployment, ...keptYours().filter(({ key }) => key !== deployment.key)].slice(0, MOST_KEPT);
-  return write(TEXT, JSON.stringify(held.all)) || write(TEXT, JSON.stringify([deployment]));
+export function saveDeployment(deployment: SavedDeployment): boolean {
+  cache.all = [deployment, ...loadSavedDeployments().filter(({ key }) => key !== deployment.key)].slice(
+    0,
+    MAX_SAVED_DEPLOYMENTS,
+  );
+  return (
+    writeSessionItem(STORAGE_KEY, JSON.stringify(cache.all)) ||
+    writeSessionItem(STORAGE_KEY, JSON.stringify([deployment]))
+  );
 }
 
-export const keptYours = (): readonly Kept[] => held.all ?? [read(TEXT)].flat().flatMap(keptIn);
+export const loadSavedDeployments = (): readonly SavedDeployment[] =>
+  cache.all ?? [readSessionJson(STORAGE_KEY)].flat().flatMap(parseSavedDeployment);
 
-function keptIn(stored: unknown): readonly Kept[] {
+function parseSavedDeployment(stored: unknown): readonly SavedDeployment[] {
   const { key, text, answers } = (stored ?? {}) as Record<string, unknown>;
   if (typeof text !== 'string' || typeof answers !== 'object' || answers === null) return [];
   const valid = Object.entries(answers).filter(

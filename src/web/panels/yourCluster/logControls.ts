@@ -1,17 +1,17 @@
 // Parses pasted or dropped logs in time slices, so that the page stays responsive. Command output among them
 // is passed on to the audit.
 // Boundary: logs stay in memory. They never go into storage, links or reports.
-import type { Scanned } from '../../../audit/logs';
-import { MOST_LOG_BYTES } from '../../../audit/read';
-import { later, whenMissing } from '../../store';
-import { textsOf } from './logFiles';
-import { useYours } from './state';
+import type { ScannedLog } from '../../../audit/logs';
+import { MAX_LOG_BYTES } from '../../../audit/read';
+import { lazyImport, loadFailureReporter } from '../../store';
+import { readSourceTexts } from './logFiles';
+import { useYourCluster } from './state';
 
 const SLICE_MS = 20;
 
-const showProgress = (progress: number | null): void => useYours.setState({ progress });
+const showProgress = (progress: number | null): void => useYourCluster.setState({ progress });
 
-async function inSlices(steps: Generator<number, Scanned[]>): Promise<Scanned[]> {
+async function runInTimeSlices(steps: Generator<number, ScannedLog[]>): Promise<ScannedLog[]> {
   for (let end = 0, step = steps.next(); ; step = steps.next()) {
     if (step.done) return step.value;
     if (performance.now() < end) continue;
@@ -25,33 +25,33 @@ async function inSlices(steps: Generator<number, Scanned[]>): Promise<Scanned[]>
  * Parses files or pasted texts, and adds their logs to the earlier ones. `readState` is called with all text
  * that is not a log.
  */
-export async function takeLogs(sources: readonly (File | string)[], readState: (text: string) => void) {
-  const reader = await later(() => import('../../../audit/logs'), whenMissing('yours'));
-  useYours.setState({ unread: [] });
-  const texts = await textsOf(sources);
+export async function importLogs(sources: readonly (File | string)[], readState: (text: string) => void) {
+  const reader = await lazyImport(() => import('../../../audit/logs'), loadFailureReporter('yours'));
+  useYourCluster.setState({ unread: [] });
+  const texts = await readSourceTexts(sources);
   if (!texts) {
-    const refusal = { text: '', why: { why: 'tooLarge', limit: MOST_LOG_BYTES } } as const;
-    return useYours.setState(({ pasting }) => ({ refusal, pasting: pasting ?? 'more' }));
+    const refusal = { text: '', why: { why: 'tooLarge', limit: MAX_LOG_BYTES } } as const;
+    return useYourCluster.setState(({ pasting }) => ({ refusal, pasting: pasting ?? 'more' }));
   }
-  const all = await inSlices(reader.scan(texts, Date.now())).finally(() => showProgress(null));
+  const all = await runInTimeSlices(reader.scanLogs(texts, Date.now())).finally(() => showProgress(null));
   const hasState = all.some(({ isState }) => isState);
-  if (all.every(({ runs }) => runs.length === 0) && (hasState || !useYours.getState().logs)) {
+  if (all.every(({ runs }) => runs.length === 0) && (hasState || !useYourCluster.getState().logs)) {
     readState(all.map(({ rest }) => rest.text).join('\n'));
-    return useYours.setState({
+    return useYourCluster.setState({
       unread: all.flatMap(({ flaws }) => flaws).filter(({ source }) => source !== ''),
     });
   }
-  const { logs, state } = reader.separate(all);
-  const scanned = [...(useYours.getState().logs?.scanned ?? []), ...logs];
-  useYours.setState({
-    logs: { scanned, story: reader.storyOf(scanned), reader },
+  const { logs, state } = reader.separateLogsFromOutput(all);
+  const scanned = [...(useYourCluster.getState().logs?.scanned ?? []), ...logs];
+  useYourCluster.setState({
+    logs: { scanned, story: reader.buildLogStory(scanned), reader },
     pasting: null,
     refusal: null,
   });
   // A bare prompt between the files ends a reply, so that the next file is not taken for its continuation.
   if (state.length > 0) readState(state.map(({ text }) => text).join('\nredis>\n'));
-  useYours.setState({ tab: 'logs' });
+  useYourCluster.setState({ tab: 'logs' });
 }
 
 export const removeLogs = (): void =>
-  useYours.setState(({ audit }) => ({ logs: null, tab: 'losses', pasting: audit ? null : 'new' }));
+  useYourCluster.setState(({ audit }) => ({ logs: null, tab: 'losses', pasting: audit ? null : 'new' }));

@@ -1,19 +1,19 @@
 // Reads dropped or chosen files as text, and decompresses gzip.
 // Boundary: the size limit for logs applies to all files together.
-import type { Scanned } from '../../../audit/logs';
-import { isGzip, MOST_LOG_BYTES, readLogOrText } from '../../../audit/read';
+import type { ScannedLog } from '../../../audit/logs';
+import { isGzip, MAX_LOG_BYTES, decodeLogOrText } from '../../../audit/read';
 import { isNotText } from '../../../runs/transcript';
 import { gunzip } from './gunzip';
 
-type Text = Scanned['rest'];
+type NamedText = ScannedLog['rest'];
 
 const sizeOf = (source: File | string): number => (typeof source === 'string' ? source.length : source.size);
 
 /** Returns the name and text of each file or pasted string, or null if together they are too large. */
-export async function textsOf(sources: readonly (File | string)[]): Promise<Text[] | null> {
-  let remainingBytes = MOST_LOG_BYTES - sources.reduce((sum, source) => sum + sizeOf(source), 0);
+export async function readSourceTexts(sources: readonly (File | string)[]): Promise<NamedText[] | null> {
+  let remainingBytes = MAX_LOG_BYTES - sources.reduce((sum, source) => sum + sizeOf(source), 0);
   if (remainingBytes < 0) return null;
-  const texts: Text[] = [];
+  const texts: NamedText[] = [];
   for (const source of sources) {
     if (typeof source === 'string') {
       texts.push({ name: '', text: source });
@@ -22,7 +22,7 @@ export async function textsOf(sources: readonly (File | string)[]): Promise<Text
     const bytes = await bytesOf(source, remainingBytes + source.size).catch(() => undefined);
     if (bytes === null) return null;
     remainingBytes += source.size - (bytes?.length ?? 0);
-    const text = bytes && readLogOrText(bytes);
+    const text = bytes && decodeLogOrText(bytes);
     const isUnreadable = text === undefined || isNotText(text);
     texts.push({ name: source.name, text: isUnreadable ? '' : text, isUnreadable });
   }

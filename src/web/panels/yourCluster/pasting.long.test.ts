@@ -10,13 +10,13 @@ import {
   sentinels,
   zones,
 } from '../../../audit/testdata/later';
-import { choiceForPaste, readingOf } from './pasting';
-import type { Choice } from './pasting';
+import { decidePaste, parseDeployment } from './pasting';
+import type { PasteDecision } from './pasting';
 
 function after(earlier: readonly string[], later: string, answers: Answers = {}) {
-  const before = readingOf(earlier.join('\n'), () => answers);
+  const before = parseDeployment(earlier.join('\n'), () => answers);
   if ('why' in before) throw new Error(before.why.why);
-  const { effect, taken } = choiceForPaste(before, later);
+  const { effect, taken } = decidePaste(before, later);
   if ('why' in taken) throw new Error(taken.why.why);
   return { effect, text: taken.text, answers: taken.model.answers, ...taken.model.topology };
 }
@@ -76,8 +76,8 @@ test('another deployment replaces the text and the answers', () => {
 });
 
 function oneByOne(...texts: readonly string[]) {
-  let choice: Choice | null = null;
-  for (const text of texts) choice = choiceForPaste(choice?.taken ?? null, text);
+  let choice: PasteDecision | null = null;
+  for (const text of texts) choice = decidePaste(choice?.taken ?? null, text);
   if (!choice || 'why' in choice.taken) throw new Error('no verdict');
   const { verdict, deciding, asks, model } = auditOf(choice.taken.model);
   const asked = asks.map(({ argv }) => argv.join(' '));
@@ -92,7 +92,7 @@ test('the list of the other sentinels shares no address, and is added', () => {
 });
 
 test('"Add it" replaces nothing', () => {
-  const { taken } = choiceForPaste(readingOf(nodes), otherNodes, true);
+  const { taken } = decidePaste(parseDeployment(nodes), otherNodes, true);
   expect(taken).toMatchObject({ why: { why: 'twoClusters' } });
 });
 

@@ -6,21 +6,21 @@ import { masterInfo, read, replicaInfo } from '../../../audit/testdata/reading';
 import { printLink } from '../../../runs/share/codec';
 import { parseQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
-import { rowsOf, usualQuestion } from '../../../audit/trials/rows';
-import { createOnPage } from '../../../worker/page/onPage';
+import { buildLossRows, defaultLossQuestion } from '../../../audit/trials/rows';
+import { createMainThreadEngine } from '../../../worker/page/onPage';
 import type { ToWorker } from '../../../worker/protocol';
-import { arrive } from '../share/opening';
-import { currentRun } from '../share/sharing';
+import { prepareLink } from '../share/opening';
+import { snapshotCurrentRun } from '../share/sharing';
 import { controls } from '../../store';
 import { showVerdict } from './stage';
-import { useYours } from './state';
+import { useYourCluster } from './state';
 
 const starts = vi.hoisted(() => {
   vi.stubGlobal('addEventListener', () => {});
   return [] as (() => void)[];
 });
 vi.mock('../../../worker/page/start', () => ({
-  startEngine: () => new Promise((resolve) => starts.push(() => resolve(createOnPage()))),
+  startEngine: () => new Promise((resolve) => starts.push(() => resolve(createMainThreadEngine()))),
 }));
 
 const sent: ToWorker[] = [];
@@ -29,7 +29,7 @@ const later = (next: (now: number) => void): void => void frames.push(() => next
 const moves = () => sent.filter(({ type }) => ['play', 'step', 'seek', 'act'].includes(type));
 
 async function prepared(): Promise<void> {
-  const arrival = controls.arrival().then(() => true);
+  const arrival = controls.whenRunLoaded().then(() => true);
   for (const start of starts.splice(0)) start();
   for (let isThere = false; !isThere;) {
     for (const frame of frames.splice(0)) frame();
@@ -38,29 +38,29 @@ async function prepared(): Promise<void> {
 }
 
 beforeEach(() => {
-  const engine = createOnPage();
+  const engine = createMainThreadEngine();
   const send = (message: ToWorker): void => {
     sent.push(message);
     engine.send(message);
   };
-  controls.connect(
+  controls.connectEngine(
     { ...engine, send },
     { now: () => 0, requestFrame: later, soon: later, isHidden: () => false },
   );
   const link = replicaInfo('10.0.0.1', 'down', 'master_link_down_since_seconds:4000');
   const text = `10.0.0.1:6379> info\n${masterInfo('10.0.0.2')}\n10.0.0.2:6379> info\n${link}`;
   const audit = auditOf(modelOf(read(text)) as Model);
-  useYours.setState({ audit, rows: rowsOf(audit, usualQuestion) });
+  useYourCluster.setState({ audit, rows: buildLossRows(audit, defaultLossQuestion) });
   showVerdict();
   sent.length = 0;
 });
 
 test.each([
   ['Play', controls.play],
-  ['Again', controls.again],
+  ['Again', controls.restartRun],
   ['a step', () => controls.step('note')],
   ['a seek', () => controls.seek(1_000_000)],
-  ['an action', () => controls.workload({ rate: 1 })],
+  ['an action', () => controls.adjustWorkload({ rate: 1 })],
 ])('%s waits for the damage, and is not forgotten', async (_, press) => {
   press();
   expect(moves()).toEqual([]);
@@ -72,11 +72,11 @@ test.each([
 
 test('a link has the damage, and tells it as nobody’s act', async () => {
   await prepared();
-  const run = (await currentRun()) as SharedRun;
+  const run = (await snapshotCurrentRun()) as SharedRun;
   const { setUp, ...older } = run.view;
   expect(setUp).toEqual([0]);
   const reopened = async (view: SharedRun['view']) =>
-    arrive((await printLink({ ...run, view })) ?? '', parseQuery(''));
+    prepareLink((await printLink({ ...run, view })) ?? '', parseQuery(''));
   expect(await reopened({ ...older, setUp: [0, 700] })).toMatchObject({
     start: { opening: { setUp: [0, 700] } },
   });

@@ -1,30 +1,36 @@
 // Shows the audited deployment on the stage: paused with its verdict, or playing one of its runs.
 import { auditTexts } from '../../../audit/texts';
-import { applies, crashOf, partitionsOf, presentOf, unsimulatedIn } from '../../../audit/verdict';
-import type { Model, Scenario } from '../../../audit/verdict';
+import {
+  rulingApplies,
+  crashScenario,
+  partitionScenarios,
+  currentStateScenario,
+  unsimulatedIn,
+} from '../../../audit/verdict';
+import type { Model, TrialScenario } from '../../../audit/verdict';
 import type { Config } from '../../../engine';
 import type { Instant } from '../../../engine/record';
-import { isWaitForLoss, resultOf, verdictNow } from '../../../audit/trials/rows';
+import { isWaitForLoss, lossResultOf, currentVerdict } from '../../../audit/trials/rows';
 import type { LossRow } from '../../../audit/trials/rows';
 import { describeMistake, isMistake, parseTranscript } from '../../../runs/transcript';
 import { printScenario } from '../../../audit/trials/printScenario';
-import { carryOutScript } from '../../../worker/page/background';
+import { runTranscriptInBackground } from '../../../worker/page/background';
 import * as controls from '../../store/controls';
-import { send, session } from '../../store/session';
-import type { Message, Opening } from '../../store/session';
+import { sendToRun, session } from '../../store/session';
+import type { RunMessage, Opening } from '../../store/session';
 import type { StageVerdict } from '../../store/state';
 import { frames, useStore } from '../../store/stores';
-import { keepAddress, yoursEntries } from '../../store/yoursEntry';
-import { fail, useYours } from './state';
-import type { Yours } from './state';
+import { saveAuditAddress, auditHistoryEntries } from '../../store/yoursEntry';
+import { reportRunFailure, useYourCluster } from './state';
+import type { YourClusterState } from './state';
 
 /**
  * Returns the function that gives the stage the verdict's headline and highlights. It caches its result for
  * each language, since the stage calls it on every frame.
  */
-function stageVerdictOf({ audit, rows, summaries, open }: Yours): StageVerdict | null {
+function stageVerdictOf({ audit, rows, summaries, open }: YourClusterState): StageVerdict | null {
   if (!audit) return null;
-  const { verdict, summary } = verdictNow(audit, rows, summaries);
+  const { verdict, summary } = currentVerdict(audit, rows, summaries);
   const row = rows.losses.find(({ key }) => key === open);
   const loss = row?.loss ?? (verdict.type === 'fatal' ? verdict.loss : null);
   const cache = new Map<string, ReturnType<StageVerdict>>();
@@ -46,9 +52,10 @@ function stageVerdictOf({ audit, rows, summaries, open }: Yours): StageVerdict |
   };
 }
 
-useYours.subscribe((now, before) => {
+useYourCluster.subscribe((now, before) => {
   const isSame = now.open === before.open && now.rows === before.rows;
-  const stuck = ({ summaries }: Yours): boolean => [...summaries.values()].some((one) => one.stuck > 0);
+  const stuck = ({ summaries }: YourClusterState): boolean =>
+    [...summaries.values()].some((one) => one.stuck > 0);
   if (useStore.getState().verdict && !(isSame && (now.summaries === before.summaries || !stuck(now))))
     useStore.setState({ verdict: stageVerdictOf(now) });
 });
@@ -61,16 +68,16 @@ frames.subscribe(({ run, playing, at }) => {
   if (playing || at > from || strip.actions.length > timeline.length) useStore.setState({ verdict: null });
 });
 
-type Prepared = Opening & { readonly config: Config };
+type PreparedOpening = Opening & { readonly config: Config };
 
 /**
  * Returns how to open a scenario with a seed, just before its loss. The scenario is run once to learn when
  * each action happens, since commands wait for their replies and the seed chooses the waits.
  */
-async function openingOf(scenario: Scenario, seed: number): Promise<Prepared> {
+async function prepareOpening(scenario: TrialScenario, seed: number): Promise<PreparedOpening> {
   const script = parseTranscript(printScenario(scenario, seed));
   if (isMistake(script)) throw new Error(describeMistake(script));
-  const done = await carryOutScript(script);
+  const done = await runTranscriptInBackground(script);
   if ('mistake' in done) throw new Error(describeMistake(done.mistake));
   const { config, timeline, end } = done.triple;
   const lostAt = done.instants[script.lines.findIndex(({ text }) => isWaitForLoss(text))];
@@ -80,61 +87,62 @@ async function openingOf(scenario: Scenario, seed: number): Promise<Prepared> {
     seed,
     timeline,
     setUp,
-    from: lostAt === undefined ? end : lostAt - BEFORE_US,
+    from: lostAt === undefined ? end : lostAt - LEAD_IN_US,
     preset: null,
   };
 }
 
-const BEFORE_US = 500_000;
+const LEAD_IN_US = 500_000;
 
 /** The id of the latest request to open a run. A result that arrives for an earlier one is ignored. */
-let asked = 0;
+let latestRequestId = 0;
 
-const markAsOurs = ({ timeline }: Opening, isRun: boolean): void =>
-  void yoursEntries.set(timeline, { yours: useYours.getState().key, isRun });
+const markAsAuditRun = ({ timeline }: Opening, isRun: boolean): void =>
+  void auditHistoryEntries.set(timeline, { yours: useYourCluster.getState().key, isRun });
 
 // Without the verdict, the stage lists the damage that is not simulated. The run could otherwise be taken for
 // the real servers.
 useStore.subscribe(({ verdict, opened }, before) => {
   if (verdict === before.verdict && opened === before.opened) return;
-  const { audit } = useYours.getState();
+  const { audit } = useYourCluster.getState();
   const facts =
-    audit && !verdict && opened && yoursEntries.has(opened.world.timeline) ? unsimulatedIn(audit) : [];
+    audit && !verdict && opened && auditHistoryEntries.has(opened.world.timeline) ? unsimulatedIn(audit) : [];
   useStore.setState({
     unsimulated: facts.length > 0 ? ({ language }) => auditTexts[language].yours.unsimulated(facts) : null,
   });
 });
 
-function onLeave(): void {
+function saveUrlOnLeave(): void {
   const world = useStore.getState().opened?.world;
-  keepAddress(world !== undefined && yoursEntries.has(world.timeline));
+  saveAuditAddress(world !== undefined && auditHistoryEntries.has(world.timeline));
 }
 // A browser may discard a hidden tab without another event, so the URL is saved when the tab is hidden.
-addEventListener('visibilitychange', onLeave);
-addEventListener('pagehide', onLeave);
+addEventListener('visibilitychange', saveUrlOnLeave);
+addEventListener('pagehide', saveUrlOnLeave);
 
-function standStill(opening: Opening): void {
-  markAsOurs(opening, false);
+function openPaused(opening: Opening): void {
+  markAsAuditRun(opening, false);
   useStore.setState({ playing: false });
-  if (!controls.open(opening)) useStore.setState({ verdict: stageVerdictOf(useYours.getState()) });
+  if (!controls.openNewRun(opening))
+    useStore.setState({ verdict: stageVerdictOf(useYourCluster.getState()) });
 }
 
 /** Resolves when the run that the user asked to watch has been prepared. It never rejects. */
-let watching = Promise.resolve();
+let pendingWatch = Promise.resolve();
 
 /**
  * Opens the pasted state on the stage, paused and with its verdict. Dead servers show at once. Other damage
  * has to be simulated first, and the user's actions are postponed until then.
  */
 export function showVerdict(): void {
-  const model = useYours.getState().audit?.model;
+  const model = useYourCluster.getState().audit?.model;
   if (!model) return;
-  asked++;
-  useYours.setState({ isPreparing: false });
-  const present = presentOf(model);
+  latestRequestId++;
+  useYourCluster.setState({ isPreparing: false });
+  const present = currentStateScenario(model);
   const timeline = model.stopped.map((id) => ({ at: 0 as Instant, action: { type: 'kill', id } as const }));
-  const postponed: Message[] | null = present.lines.every((line) => line.startsWith('run ')) ? null : [];
-  standStill({
+  const postponed: RunMessage[] | null = present.lines.every((line) => line.startsWith('run ')) ? null : [];
+  openPaused({
     config: present.config,
     seed: 1,
     timeline,
@@ -143,38 +151,39 @@ export function showVerdict(): void {
     preset: null,
     ...(postponed && { postponed }),
   });
-  if (postponed) completeDamage(present, postponed).catch(fail);
+  if (postponed) completeDamage(present, postponed).catch(reportRunFailure);
 }
 
 /** Simulates the damage of the pasted state, opens the result, and sends the messages that were postponed. */
-async function completeDamage(present: Scenario, postponed: readonly Message[]): Promise<void> {
-  const opening = await openingOf(present, 1);
-  await watching;
+async function completeDamage(present: TrialScenario, postponed: readonly RunMessage[]): Promise<void> {
+  const opening = await prepareOpening(present, 1);
+  await pendingWatch;
   if (session.front?.opening.postponed !== postponed) return;
-  standStill(opening);
-  for (const message of postponed) send(message);
+  openPaused(opening);
+  for (const message of postponed) sendToRun(message);
 }
 
 /** Returns a scenario without the waits after its last action, which add nothing to the timeline. */
-function untilLastAction(scenario: Scenario): Scenario {
+function untilLastAction(scenario: TrialScenario): TrialScenario {
   const last = scenario.lines.findLastIndex((line) => !line.startsWith('run ') || isWaitForLoss(line));
   return { ...scenario, lines: scenario.lines.slice(0, last + 1) };
 }
 
 /** Plays a scenario from just before its loss, alone or side by side with another. */
-export function watch(scenario: Scenario, seed: number, beside?: Scenario): void {
-  const requestId = ++asked;
+export function watchScenario(scenario: TrialScenario, seed: number, beside?: TrialScenario): void {
+  const requestId = ++latestRequestId;
   const { runs } = session;
-  useYours.setState({ isPreparing: true, failure: null });
-  const prepare = (one: Scenario) => openingOf(untilLastAction(one), seed);
+  useYourCluster.setState({ isPreparing: true, failure: null });
+  const prepare = (one: TrialScenario) => prepareOpening(untilLastAction(one), seed);
   const play = async (): Promise<void> => {
     const [first, other] = await Promise.all([prepare(scenario), beside ? prepare(beside) : null]);
-    if (requestId !== asked) return;
-    useYours.setState({ isPreparing: false });
-    markAsOurs(first, true);
-    if (runs === session.runs) controls.openAt({ playing: true, speed: 1, director: true }, first, other);
+    if (requestId !== latestRequestId) return;
+    useYourCluster.setState({ isPreparing: false });
+    markAsAuditRun(first, true);
+    if (runs === session.runs)
+      controls.openWithPlayback({ playing: true, speed: 1, director: true }, first, other);
   };
-  watching = play().catch(fail);
+  pendingWatch = play().catch(reportRunFailure);
 }
 
 /**
@@ -185,41 +194,43 @@ function fatalRunOf({
   audit,
   rows,
   summaries,
-}: Yours): { readonly row: LossRow; readonly seed: number } | null {
-  const verdict = audit && verdictNow(audit, rows, summaries).verdict;
+}: YourClusterState): { readonly row: LossRow; readonly seed: number } | null {
+  const verdict = audit && currentVerdict(audit, rows, summaries).verdict;
   const row = rows.crashes.find(({ loss }) => verdict?.type === 'fatal' && loss === verdict.loss);
-  return row ? { row, seed: resultOf(row, summaries).summary?.outage.seed ?? 1 } : null;
+  return row ? { row, seed: lossResultOf(row, summaries).summary?.outage.seed ?? 1 } : null;
 }
 
 /**
  * Returns the row and the seed of the loss that the stage highlights: the expanded row, or else the
  * verdict's.
  */
-export function shownRunOf(state: Yours): ReturnType<typeof fatalRunOf> {
+export function shownRunOf(state: YourClusterState): ReturnType<typeof fatalRunOf> {
   const { audit, rows, summaries, open } = state;
   const row = rows.losses.find(({ key }) => key === open);
   const fatal = fatalRunOf(state);
   if (!audit || !row || (row.loss === fatal?.row.loss && row.fault === 'crash')) return fatal;
-  if (!applies(audit.model, row.loss.ruling)) return null;
-  return { row, seed: resultOf(row, summaries).summary?.typical ?? 1 };
+  if (!rulingApplies(audit.model, row.loss.ruling)) return null;
+  return { row, seed: lossResultOf(row, summaries).summary?.typical ?? 1 };
 }
 
 /** Returns how to open the run of a fatal verdict just before its loss, or null for any other verdict. */
-export async function fatalOpening(): Promise<Prepared | null> {
-  const state = useYours.getState();
+export async function fatalOpening(): Promise<PreparedOpening | null> {
+  const state = useYourCluster.getState();
   const run = fatalRunOf(state);
-  return state.audit && run && openingOf(untilLastAction(scenarioOf(state.audit.model, run.row)), run.seed);
+  return (
+    state.audit && run && prepareOpening(untilLastAction(scenarioOfRow(state.audit.model, run.row)), run.seed)
+  );
 }
 
 /**
  * Returns the scenario to play for a row. A measured row repeats its trial exactly. In the others the
  * workload keeps running, so that the clients' errors can be seen.
  */
-export function scenarioOf(model: Model, { outside, loss, fault }: LossRow): Scenario {
+export function scenarioOfRow(model: Model, { outside, loss, fault }: LossRow): TrialScenario {
   if (outside) return outside.scenario;
   const { names } = loss.cases[0];
   const { config, lines, canLoseWrites } =
-    fault === 'partition' ? partitionsOf(model, names).outside : crashOf(model, names, fault);
+    fault === 'partition' ? partitionScenarios(model, names).outside : crashScenario(model, names, fault);
   return {
     config: { ...config, rate: model.rate },
     lines: lines.filter((line) => line !== 'workload rate=0'),

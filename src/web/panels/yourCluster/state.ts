@@ -4,48 +4,48 @@ import { create } from 'zustand';
 import type * as Reader from '../../../audit/logs';
 import type { Audit } from '../../../audit/verdict';
 import type { PasteEffect } from '../../../audit/texts/yours';
-import { usualQuestion } from '../../../audit/trials/rows';
-import type { LossQuestion, LossRows, Summaries } from '../../../audit/trials/rows';
-import type { Reading, Refused } from './pasting';
+import { defaultLossQuestion } from '../../../audit/trials/rows';
+import type { LossQuestion, LossRows, SummariesByTranscript } from '../../../audit/trials/rows';
+import type { ParsedDeployment, RefusedText } from './pasting';
 
-export const tabs = ['losses', 'findings', 'home', 'logs'] as const;
-export type Tab = (typeof tabs)[number];
+export const auditTabs = ['losses', 'findings', 'home', 'logs'] as const;
+export type AuditTab = (typeof auditTabs)[number];
 
 /** What the latest paste did, with what is needed to undo it or to choose its alternative. */
 export interface LastPaste {
   readonly effect: PasteEffect;
-  readonly before: Reading;
+  readonly before: ParsedDeployment;
   /** The key of the deployment before the paste. */
   readonly key: string;
-  readonly other: Reading | null;
+  readonly other: ParsedDeployment | null;
 }
 
-export interface Yours {
+export interface YourClusterState {
   /** The deployment's id in the browser's history. It stays the same when text is added. */
   readonly key: string;
   readonly lastPaste: LastPaste | null;
-  readonly tab: Tab;
+  readonly tab: AuditTab;
   /** The pasted text that the audit is based on. */
   readonly text: string;
   /** Whether the text is stored, so that a reload will find it. */
   readonly isKept: boolean;
   /** The latest text if it could not be parsed, with the reason. */
-  readonly refusal: Refused | null;
+  readonly refusal: RefusedText | null;
   /** The mode of the paste form: `new` replaces the text, `more` adds to it, and null hides the form. */
   readonly pasting: 'new' | 'more' | null;
   readonly audit: Audit | null;
   readonly logs: {
-    readonly scanned: readonly Reader.Scanned[];
-    readonly story: Reader.Story;
+    readonly scanned: readonly Reader.ScannedLog[];
+    readonly story: Reader.LogStory;
     readonly reader: typeof Reader;
   } | null;
   /** The latest files that yielded nothing, unless the story of the logs lists them. */
-  readonly unread: Reader.Story['flaws'];
+  readonly unread: Reader.LogStory['flaws'];
   /** The progress of parsing logs, from 0 to 1, or null while none are being parsed. */
   readonly progress: number | null;
   readonly question: LossQuestion;
   readonly rows: LossRows;
-  readonly summaries: Summaries;
+  readonly summaries: SummariesByTranscript;
   /** The key of the row whose details are shown. */
   readonly open: string | null;
   /** Whether saved files have the real names and addresses. */
@@ -60,7 +60,7 @@ export interface Yours {
   readonly failure: string | null;
 }
 
-export const useYours = create<Yours>()(() => ({
+export const useYourCluster = create<YourClusterState>()(() => ({
   key: '',
   lastPaste: null,
   tab: 'losses',
@@ -72,7 +72,7 @@ export const useYours = create<Yours>()(() => ({
   logs: null,
   unread: [],
   progress: null,
-  question: usualQuestion,
+  question: defaultLossQuestion,
   rows: { losses: [], restarts: [], crashes: [] },
   summaries: new Map(),
   open: null,
@@ -84,5 +84,8 @@ export const useYours = create<Yours>()(() => ({
   failure: null,
 }));
 
-export const fail = (error: unknown): void =>
-  useYours.setState({ failure: error instanceof Error ? error.message : String(error), isPreparing: false });
+export const reportRunFailure = (error: unknown): void =>
+  useYourCluster.setState({
+    failure: error instanceof Error ? error.message : String(error),
+    isPreparing: false,
+  });

@@ -3,21 +3,21 @@
 // long, so it scrolls to the top on every screen.
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
-import { useYours } from './state';
-import { setDrawer } from '../../store/drawer';
+import { useYourCluster } from './state';
+import { setDrawerOpen } from '../../store/drawer';
 
-export function useRoom(column: RefObject<HTMLElement | null>): void {
-  const needsDrawer = useYours(
+export function useAuditDrawer(column: RefObject<HTMLElement | null>): void {
+  const needsDrawer = useYourCluster(
     ({ pasting, tab, audit }) => pasting !== null || tab !== 'losses' || audit?.verdict.type === 'downNow',
   );
-  const text = useYours((state) => state.text);
-  const isPreparing = useYours((state) => state.isPreparing);
+  const text = useYourCluster((state) => state.text);
+  const isPreparing = useYourCluster((state) => state.isPreparing);
   useEffect(() => {
-    if (isPreparing) setDrawer(false);
+    if (isPreparing) setDrawerOpen(false);
   }, [isPreparing]);
   useEffect(() => {
-    setDrawer(needsDrawer);
-    return () => setDrawer(false);
+    setDrawerOpen(needsDrawer);
+    return () => setDrawerOpen(false);
   }, [needsDrawer, text]);
   useEffect(() => {
     const element = column.current;
@@ -25,7 +25,7 @@ export function useRoom(column: RefObject<HTMLElement | null>): void {
       const toggle = target instanceof Element && target.closest('[aria-expanded="false"]');
       const isDrawer = element?.closest('.panels')?.querySelector('.grip')?.clientHeight;
       if (!toggle || !(isDrawer || toggle.closest('.yours-fix'))) return;
-      if (isDrawer) setDrawer(true);
+      if (isDrawer) setDrawerOpen(true);
       requestAnimationFrame(() => toggle.scrollIntoView({ block: 'start' }));
     };
     element?.addEventListener('click', onClick);

@@ -4,7 +4,7 @@ import { auditTexts } from '../../../audit/texts';
 import type { AuditTexts } from '../../../audit/texts';
 import type { Catalogue } from '../../../i18n';
 import { useWords } from '../../ui/words';
-import { useYours } from './state';
+import { useYourCluster } from './state';
 
 export type AuditWords = Catalogue & AuditTexts;
 
@@ -12,8 +12,8 @@ export const withAuditTexts = (words: Catalogue): AuditWords => ({ ...words, ...
 
 export function useAuditWords(): AuditWords {
   const words = useWords();
-  const logs = useYours((state) => state.logs);
-  const servers = useYours(({ audit }) => audit?.model.topology.servers);
+  const logs = useYourCluster((state) => state.logs);
+  const servers = useYourCluster(({ audit }) => audit?.model.topology.servers);
   return useMemo(() => {
     const all = withAuditTexts(words);
     if (!logs || !servers) return all;

@@ -4,53 +4,56 @@ import { loadSettings } from '../../store/settings';
 import { MANUAL_LINK } from '../../../runs/share/siteFiles';
 import { MANUAL_INDEX, searchIndex } from '../../../runs/share/sitePaths';
 import { createSearch } from '../search';
-import type { Marked, Passage, Result } from '../search';
+import type { HighlightedText, Passage, SiteSearchResult } from '../search';
 import { siteTexts } from '../texts';
-import { create, dialogAt, language, one } from './dom';
+import { createElement, setUpDialog, language, requireElement } from './dom';
 
 const words = siteTexts[language];
-const fromRoot = (path: string): string => (one('header.site').dataset['root'] ?? '') + path;
+const fromRoot = (path: string): string => (requireElement('header.site').dataset['root'] ?? '') + path;
 
-const passagesAt = async (path: string): Promise<Passage[]> =>
+const fetchPassages = async (path: string): Promise<Passage[]> =>
   (await fetch(fromRoot(path))).json() as Promise<Passage[]>;
 
 /**
  * Downloads the passages, and returns the search function. The manual is not saved for offline use, so the
  * search also works without it.
  */
-async function loadAll(): Promise<ReturnType<typeof createSearch>> {
-  const manual = document.querySelector(`[${MANUAL_LINK}]`) ? passagesAt(MANUAL_INDEX).catch(() => []) : [];
-  return createSearch([...(await passagesAt(searchIndex(language))), ...(await manual)], language);
+async function loadSearch(): Promise<ReturnType<typeof createSearch>> {
+  const manual = document.querySelector(`[${MANUAL_LINK}]`)
+    ? fetchPassages(MANUAL_INDEX).catch(() => [])
+    : [];
+  return createSearch([...(await fetchPassages(searchIndex(language))), ...(await manual)], language);
 }
 
-let loading: ReturnType<typeof loadAll> | null = null;
+let loading: ReturnType<typeof loadSearch> | null = null;
 
 /**
  * Returns the search function, which is loaded once. Resolves with null if that fails, and the next call
  * tries again.
  */
-const load = () => (loading ??= loadAll()).catch(() => (loading = null));
+const getSearch = () => (loading ??= loadSearch()).catch(() => (loading = null));
 
-const marked = (pieces: Marked) => pieces.map((piece, index) => (index % 2 ? create('mark', piece) : piece));
+const renderHighlights = (pieces: HighlightedText) =>
+  pieces.map((piece, index) => (index % 2 ? createElement('mark', piece) : piece));
 
-function optionOf({ href, kind, title, excerpt }: Result, index: number): HTMLElement {
-  const option = create(
+function renderResult({ href, kind, title, excerpt }: SiteSearchResult, index: number): HTMLElement {
+  const option = createElement(
     'a',
-    create('small', words.kinds[kind]),
+    createElement('small', words.kinds[kind]),
     ' ',
-    create('b', ...marked(title)),
+    createElement('b', ...renderHighlights(title)),
     ' ',
-    create('span', ...marked(excerpt)),
+    createElement('span', ...renderHighlights(excerpt)),
   );
   option.setAttribute('role', 'option');
   return Object.assign(option, { href: fromRoot(href), id: `Result${index}`, tabIndex: -1 });
 }
 
-export function startFinder(): void {
-  const dialog = dialogAt('.finder');
-  const input = one<HTMLInputElement>('.finder input');
-  const list = one('#Results');
-  const status = one('.finder [role=status]');
+export function setUpSearchDialog(): void {
+  const dialog = setUpDialog('.finder');
+  const input = requireElement<HTMLInputElement>('.finder input');
+  const list = requireElement('#Results');
+  const status = requireElement('.finder [role=status]');
   let options: HTMLElement[] = [];
   let activeIndex = 0;
 
@@ -62,14 +65,14 @@ export function startFinder(): void {
   }
 
   async function update(): Promise<void> {
-    const search = await load();
-    options = search?.(input.value).map(optionOf) ?? [];
+    const search = await getSearch();
+    options = search?.(input.value).map(renderResult) ?? [];
     list.replaceChildren(...options);
     list.hidden = options.length === 0;
     input.setAttribute('aria-expanded', String(!list.hidden));
     const found = input.value.trim() ? words.results(options.length) : words.searchHint;
     status.textContent = search ? found : words.searchFailed;
-    one('.finder .browse').hidden = !list.hidden || input.value.trim() === '';
+    requireElement('.finder .browse').hidden = !list.hidden || input.value.trim() === '';
     choose(0);
   }
 
@@ -79,7 +82,7 @@ export function startFinder(): void {
     void update();
   }
 
-  one('header .search').onclick = open;
+  requireElement('header .search').onclick = open;
   input.oninput = update;
   input.onkeydown = (event) => {
     if (event.isComposing) return; // the key ends a Korean syllable

@@ -1,7 +1,7 @@
 // The script of every static page, built as site/site.js. It runs in <head>.
-import { startFinder } from './finder';
+import { setUpSearchDialog } from './finder';
 import './header.css';
 import './finder.css';
 
 document.documentElement.classList.add('scripted');
-document.addEventListener('DOMContentLoaded', startFinder);
+document.addEventListener('DOMContentLoaded', setUpSearchDialog);

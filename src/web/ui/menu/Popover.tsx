@@ -2,7 +2,7 @@
 // Tab, and a click or focus outside. It does not use the Popover API, which Safari 16 and Firefox 115 lack.
 import { createContext, useContext, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import type { HTMLAttributes, RefObject } from 'react';
-import { isByKeyboard } from '../focus';
+import { isKeyboardFocus } from '../focus';
 import { focusInside, handleMenuKey, tabLeaves } from './navigation';
 import { placePopover } from './placement';
 import type { Anchor, Side } from './placement';
@@ -67,7 +67,7 @@ function useFocusInside(ref: PopoverRef, isOpen: boolean): void {
   useLayoutEffect(() => {
     const popover = ref.current;
     if (!popover || !isOpen) return;
-    byKeyboard.current = isByKeyboard();
+    byKeyboard.current = isKeyboardFocus();
     focusInside(popover, byKeyboard.current);
     const listening = new AbortController();
     const { signal } = listening;

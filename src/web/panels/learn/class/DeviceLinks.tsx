@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { isLessonLink } from '../../../../runs/share/query';
 import { saveBlob } from '../../../ui/saveFile';
 import { useWords } from '../../../ui/words';
-import { Part } from '../../share/controls';
-import { deleteKeptLinks, keptLinks } from './keptLinks';
+import { ShareSection } from '../../share/controls';
+import { deleteHandedInLinks, loadHandedInLinks } from './keptLinks';
 
 /**
  * Lets the teacher check, download or delete the links stored on this device. `add` appends them to the list
@@ -16,18 +16,18 @@ export function DeviceLinks({
   readonly add: (links: readonly string[], ownLessons: readonly string[]) => void;
 }) {
   const { device: texts, student } = useWords().classTexts;
-  const [stored, setStored] = useState(keptLinks);
+  const [stored, setStored] = useState(loadHandedInLinks);
   const [isConfirming, setConfirming] = useState(false);
   if (stored.length === 0) return null;
   const links = stored.map(({ address }) => address);
   const ownLessons = [...new Set(stored.map(({ lesson }) => lesson).filter(isLessonLink))];
   const save = () => saveBlob('handed-in.txt', new Blob([`${links.join('\n')}\n`], { type: 'text/plain' }));
   const remove = () => {
-    deleteKeptLinks();
-    setStored(keptLinks());
+    deleteHandedInLinks();
+    setStored(loadHandedInLinks());
   };
   return (
-    <Part heading={texts.heading(links.length)}>
+    <ShareSection heading={texts.heading(links.length)}>
       <div className="handed-bar">
         <button type="button" onClick={() => add(links, ownLessons)}>
           {texts.add}
@@ -44,6 +44,6 @@ export function DeviceLinks({
           </button>
         )}
       </div>
-    </Part>
+    </ShareSection>
   );
 }

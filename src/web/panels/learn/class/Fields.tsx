@@ -6,23 +6,23 @@ import { plainText } from '../../../../lessons/format/markdown';
 import type { NumberRange } from '../../../../lessons/class/roster';
 import { isMistake } from '../../../../runs/transcript';
 import { useWords } from '../../../ui/words';
-import { Part } from '../../share/controls';
-import { Outcome, useCopying } from '../../../ui/copying';
+import { ShareSection } from '../../share/controls';
+import { CopyFeedback, useCopyState } from '../../../ui/copying';
 import { LessonLink } from '../../share/LessonLink';
-import type { Own } from './inputs';
+import type { CustomLessons } from './inputs';
 
-export type Text = readonly [value: string, set: (value: string) => void];
+export type TextFieldState = readonly [value: string, set: (value: string) => void];
 
 interface FieldProps {
   readonly label: string;
-  readonly text: Text;
+  readonly text: TextFieldState;
   /** The height of a text area. Without it, the field is a one-line input. */
   readonly rows?: number;
   readonly help?: string;
   readonly isWrong?: boolean;
 }
 
-export function Field({ label, text: [value, set], rows, help, isWrong = false }: FieldProps) {
+export function TeacherField({ label, text: [value, set], rows, help, isWrong = false }: FieldProps) {
   const id = useId();
   const commonProps = {
     id,
@@ -52,7 +52,7 @@ export function Field({ label, text: [value, set], rows, help, isWrong = false }
  * Parses a range of student numbers, such as `1-30`. Returns null for empty text, and undefined for invalid
  * text.
  */
-export function numbersIn(text: string): NumberRange | null | undefined {
+export function parseStudentNumberRange(text: string): NumberRange | null | undefined {
   const plain = text.normalize('NFKC').trim();
   const [, first = '', last = ''] = /^(\d{1,9})\s*(?:\.{2,3}|[-–~])\s*(\d{1,9})$/.exec(plain) ?? [];
   if (plain === '') return null;
@@ -61,19 +61,25 @@ export function numbersIn(text: string): NumberRange | null | undefined {
     : undefined;
 }
 
-export function ClassList({ range, names }: { readonly range: Text; readonly names: Text }) {
+export function RosterSection({
+  range,
+  names,
+}: {
+  readonly range: TextFieldState;
+  readonly names: TextFieldState;
+}) {
   const { handed } = useWords().classTexts;
-  const isWrong = numbersIn(range[0]) === undefined;
+  const isWrong = parseStudentNumberRange(range[0]) === undefined;
   return (
-    <Part heading={handed.list}>
-      <Field
+    <ShareSection heading={handed.list}>
+      <TeacherField
         label={handed.numbers}
         text={range}
         isWrong={isWrong}
         help={isWrong ? handed.wrongNumbers : handed.numbersHelp}
       />
-      <Field label={handed.names} text={names} rows={4} help={handed.namesHelp} />
-    </Part>
+      <TeacherField label={handed.names} text={names} rows={4} help={handed.namesHelp} />
+    </ShareSection>
   );
 }
 
@@ -81,11 +87,11 @@ export function ClassList({ range, names }: { readonly range: Text; readonly nam
  * Says how many students and which custom lessons were read, or what is wrong. It is outside the collapsible
  * sections, because a dropped file changes it.
  */
-export function OwnStatus({
+export function ImportStatus({
   own: { lessons, error },
   students,
 }: {
-  readonly own: Own;
+  readonly own: CustomLessons;
   readonly students: number;
 }) {
   const { classTexts, share } = useWords();
@@ -100,9 +106,9 @@ export function OwnStatus({
 }
 
 /** The section in which the teacher picks a lesson and copies its link for the class. */
-export function GiveLesson({ own }: { readonly own: Own }) {
+export function GiveLessonSection({ own }: { readonly own: CustomLessons }) {
   const { classTexts, language } = useWords();
-  const copying = useCopying();
+  const copying = useCopyState();
   const id = useId();
   const [selected, setSelected] = useState('');
   const choices = [
@@ -111,7 +117,7 @@ export function GiveLesson({ own }: { readonly own: Own }) {
   ];
   const [chosen = ''] = choices.find(([name]) => name === selected) ?? choices[0] ?? [];
   return (
-    <Part heading={classTexts.handed.give}>
+    <ShareSection heading={classTexts.handed.give}>
       <div className="handed-field">
         <label htmlFor={id}>{classTexts.handed.lesson}</label>
         <select id={id} value={chosen} onChange={(event) => setSelected(event.target.value)}>
@@ -123,7 +129,7 @@ export function GiveLesson({ own }: { readonly own: Own }) {
         </select>
       </div>
       <LessonLink id={chosen} copying={copying} />
-      <Outcome copying={copying} />
-    </Part>
+      <CopyFeedback copying={copying} />
+    </ShareSection>
   );
 }

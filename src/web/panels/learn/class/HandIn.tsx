@@ -8,24 +8,24 @@ import { lessonFor } from '../../../../lessons/play/rotate';
 import { isRefusal } from '../../../../runs/share/refusal';
 import { controls, useStore } from '../../../store';
 import type { LessonPlace } from '../../../store';
-import { copy } from '../../../ui/clipboard';
-import { DialogFrame } from '../../../ui/DialogFrame';
+import { copyToClipboard } from '../../../ui/clipboard';
+import { ModalDialog } from '../../../ui/DialogFrame';
 import { useDialogs } from '../../../ui/dialogs';
-import { useLater } from '../../../ui/part';
+import { useLazyImport } from '../../../ui/part';
 import { useWords } from '../../../ui/words';
-import { stepsOf } from '../lessons';
-import { runNow } from '../solvedRun';
+import { locatedStepsOf } from '../lessons';
+import { captureTaskRun } from '../solvedRun';
 import { useStepState } from '../stepState';
-import { NewStudent, NumberForm, WhoseWork, useOtherNumber } from '../Student';
+import { NewStudentButton, StudentNumberForm, WorkOwnerPrompt, useConflictingNumber } from '../Student';
 import { useLesson } from '../useLesson';
-import { lessonKey, work } from '../work';
-import { keepLink } from './keptLinks';
-import { submissionOf } from './submission';
+import { lessonKey, studentWorkStore } from '../work';
+import { storeHandedInLink } from './keptLinks';
+import { buildSubmission } from './submission';
 import type { Submission } from './submission';
 
-function Summary({ submission: { task, goal, isOtherSeed } }: { readonly submission: Submission }) {
+function SubmissionSummary({ submission: { task, goal, isOtherSeed } }: { readonly submission: Submission }) {
   const { handIn: texts, student } = useWords().classTexts;
-  const hasHadNumber = useValue(work, ({ number }) => number !== null);
+  const hasHadNumber = useValue(studentWorkStore, ({ number }) => number !== null);
   const answered = task.said.filter((answer) => answer !== null).length;
   return (
     <ul>
@@ -52,16 +52,16 @@ interface LinkProps {
   readonly isBlank: boolean;
 }
 
-function Link({ address, place: { id, seed }, isStale, isBlank }: LinkProps) {
+function SubmissionLink({ address, place: { id, seed }, isStale, isBlank }: LinkProps) {
   const texts = useWords().classTexts.handIn;
   const [lastCopy, setLastCopy] = useState<{ readonly address: string; readonly isCopied: boolean }>();
-  const key = useValue(work, ({ by }) => `${by} ${seed} ${lessonKey(id)}`);
+  const key = useValue(studentWorkStore, ({ by }) => `${by} ${seed} ${lessonKey(id)}`);
   const keep = useCallback(
-    async () => !isBlank && keepLink({ key, address, lesson: id }),
+    async () => !isBlank && storeHandedInLink({ key, address, lesson: id }),
     [isBlank, key, address, id],
   );
-  const isKept = useLater(keep).value === true;
-  const copyLink = async () => setLastCopy({ address, isCopied: await copy(address) });
+  const isKept = useLazyImport(keep).value === true;
+  const copyLink = async () => setLastCopy({ address, isCopied: await copyToClipboard(address) });
   return (
     <>
       <input readOnly aria-label={texts.heading} value={address} onFocus={(event) => event.target.select()} />
@@ -79,34 +79,36 @@ function Link({ address, place: { id, seed }, isStale, isBlank }: LinkProps) {
 const hasNoWork = ({ task, goal }: Submission): boolean =>
   task.said.every((answer) => answer === null) && goal !== 'reached' && goal !== 'kept';
 
-function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: LessonPlace }) {
+function HandInForm({ lesson, place }: { readonly lesson: Lesson; readonly place: LessonPlace }) {
   const { handIn: texts, student } = useWords().classTexts;
   const { close } = useDialogs();
   const { phase } = useStepState(place);
-  const storedWork = useValue(work);
+  const storedWork = useValue(studentWorkStore);
   const [typed, setTyped] = useState('');
-  const conflictingNumber = useOtherNumber(place);
+  const conflictingNumber = useConflictingNumber(place);
   const captureRun = useCallback(async () => {
-    await controls.arrival();
+    await controls.whenRunLoaded();
     return {
       place,
-      now: await runNow(stepsOf(lessonFor(lesson, place.seed))[place.step - 1]),
+      now: await captureTaskRun(locatedStepsOf(lessonFor(lesson, place.seed))[place.step - 1]),
     };
   }, [lesson, place]);
-  const captured = useLater(captureRun).value;
+  const captured = useLazyImport(captureRun).value;
   const now = captured?.place === place ? captured.now : null;
   const submission =
-    now && submissionOf({ lesson, place, work: storedWork, now, isSolutionRun: phase !== 'asked' });
+    now && buildSubmission({ lesson, place, work: storedWork, now, isSolutionRun: phase !== 'asked' });
   const link = submission?.run.link;
   return (
     <div className="hand-in">
-      <NumberForm place={place} label={student.number} isOwnWork onTyped={setTyped} />
-      {conflictingNumber !== null && <WhoseWork place={place} number={conflictingNumber} onBegun={close} />}
+      <StudentNumberForm place={place} label={student.number} isOwnWork onTyped={setTyped} />
+      {conflictingNumber !== null && (
+        <WorkOwnerPrompt place={place} number={conflictingNumber} onBegun={close} />
+      )}
       {conflictingNumber === null && submission && (
         <>
-          <Summary submission={submission} />
+          <SubmissionSummary submission={submission} />
           {link ? (
-            <Link
+            <SubmissionLink
               address={handedInAddress(location.href, submission.task, link)}
               place={place}
               isBlank={hasNoWork(submission)}
@@ -115,7 +117,7 @@ function HandIn({ lesson, place }: { readonly lesson: Lesson; readonly place: Le
           ) : (
             <p className="refused">{texts.tooLong}</p>
           )}
-          <NewStudent place={{ ...place, seed: null }} onBegun={close} />
+          <NewStudentButton place={{ ...place, seed: null }} onBegun={close} />
         </>
       )}
     </div>
@@ -127,8 +129,8 @@ export function HandInDialog() {
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
   const lesson = useLesson(place && { ...place, seed: null })?.lesson;
   return (
-    <DialogFrame title={texts.heading}>
-      {place && lesson && !isRefusal(lesson) && <HandIn lesson={lesson} place={place} />}
-    </DialogFrame>
+    <ModalDialog title={texts.heading}>
+      {place && lesson && !isRefusal(lesson) && <HandInForm lesson={lesson} place={place} />}
+    </ModalDialog>
   );
 }

@@ -5,14 +5,20 @@ import { tableOfExport } from '../../../../lessons/class/chats';
 import { readStudents } from '../../../../lessons/class/classList';
 import { readList } from '../../../../lessons/class/pasted';
 import type { ShareRefusal } from '../../../../runs/share/refusal';
-import { DialogFrame } from '../../../ui/DialogFrame';
+import { ModalDialog } from '../../../ui/DialogFrame';
 import { useWords } from '../../../ui/words';
-import { Part } from '../../share/controls';
+import { ShareSection } from '../../share/controls';
 import { DeviceLinks } from './DeviceLinks';
-import { ClassList, Field, GiveLesson, OwnStatus, numbersIn } from './Fields';
-import { readBrought, useDroppedFiles, useKeptText, useOwnLessons } from './inputs';
-import { useVerdicts } from './judging';
-import { Results } from './Results';
+import {
+  RosterSection,
+  TeacherField,
+  GiveLessonSection,
+  ImportStatus,
+  parseStudentNumberRange,
+} from './Fields';
+import { readTeacherFile, useDroppedFiles, useSessionText, useCustomLessons } from './inputs';
+import { useGrading } from './judging';
+import { ClassResults } from './Results';
 
 interface FilesProps {
   readonly setList: (change: (before: string) => string) => void;
@@ -24,7 +30,7 @@ interface FilesProps {
  * Takes chosen or dropped files, and fills the matching field: links, a lesson or student names. Links are
  * appended to those already there.
  */
-function Files({ setList, setLesson, setNames }: FilesProps) {
+function FileImport({ setList, setLesson, setNames }: FilesProps) {
   const { classTexts, share } = useWords();
   const [refused, setRefused] = useState<readonly [string, ShareRefusal] | null>(null);
   const importFiles = useCallback(
@@ -32,7 +38,7 @@ function Files({ setList, setLesson, setNames }: FilesProps) {
       setRefused(null);
       const readAll = async () => {
         for (const file of files) {
-          const parsed = await readBrought(file);
+          const parsed = await readTeacherFile(file);
           if ('why' in parsed) setRefused([file.name, parsed]);
           else if ('lesson' in parsed) setLesson(parsed.lesson);
           else if ('names' in parsed) setNames(parsed.names);
@@ -76,21 +82,21 @@ const withLinks = (text: string, links: readonly string[]): string =>
  * Scrolls to the results. After a device's links are added, they are below fields that the teacher has not
  * used.
  */
-const toTop = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'start' });
+const scrollToResults = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'start' });
 
-function Judged() {
+function GradingForm() {
   const { handed } = useWords().classTexts;
-  const [text, setText] = useKeptText('links');
-  const [range, setRange] = useKeptText('numbers');
-  const [names, setNames] = useKeptText('names');
-  const [lessonText, setLessonText] = useKeptText('lesson');
+  const [text, setText] = useSessionText('links');
+  const [range, setRange] = useSessionText('numbers');
+  const [names, setNames] = useSessionText('names');
+  const [lessonText, setLessonText] = useSessionText('lesson');
   const list = useMemo(() => readList(text), [text]);
   const roster = useMemo(
-    () => ({ numbers: numbersIn(range) ?? null, students: readStudents(names) }),
+    () => ({ numbers: parseStudentNumberRange(range) ?? null, students: readStudents(names) }),
     [range, names],
   );
-  const own = useOwnLessons(lessonText);
-  const { rows, hasFailed } = useVerdicts(list.links, own.lessons);
+  const own = useCustomLessons(lessonText);
+  const { rows, hasFailed } = useGrading(list.links, own.lessons);
   const [isAdded, setAdded] = useState(false);
   const addDeviceLinks = (links: readonly string[], lessons: readonly string[]): void => {
     setAdded(true);
@@ -101,39 +107,42 @@ function Judged() {
   return (
     <div className="handed" onInput={() => setAdded(false)}>
       <p>{handed.lead}</p>
-      <Field label={handed.links} text={[text, setText]} rows={5} />
+      <TeacherField label={handed.links} text={[text, setText]} rows={5} />
       <div className="handed-bar">
-        <Files setList={setText} setLesson={setLessonText} setNames={setNames} />
-        <OwnStatus own={own} students={roster.students.length} />
+        <FileImport setList={setText} setLesson={setLessonText} setNames={setNames} />
+        <ImportStatus own={own} students={roster.students.length} />
       </div>
       <DeviceLinks add={addDeviceLinks} />
-      <ClassList range={[range, setRange]} names={[names, setNames]} />
-      <Part heading={handed.own}>
-        <Field
+      <RosterSection range={[range, setRange]} names={[names, setNames]} />
+      <ShareSection heading={handed.own}>
+        <TeacherField
           label={handed.ownField}
           text={[lessonText, setLessonText]}
           rows={4}
           isWrong={own.error !== null}
         />
-      </Part>
-      <p role="status" ref={isAdded && rows.length > 0 && rows.length === count ? toTop : undefined}>
+      </ShareSection>
+      <p
+        role="status"
+        ref={isAdded && rows.length > 0 && rows.length === count ? scrollToResults : undefined}
+      >
         {hasFailed
           ? handed.failed
           : count > 0
             ? handed.progress(rows.length, count)
             : text.trim() !== '' && handed.none}
       </p>
-      {rows.length > 0 && <Results rows={rows} list={list} roster={roster} own={own.lessons} />}
-      <GiveLesson own={own} />
+      {rows.length > 0 && <ClassResults rows={rows} list={list} roster={roster} own={own.lessons} />}
+      <GiveLessonSection own={own} />
     </div>
   );
 }
 
-export function HandedDialog() {
+export function TeacherDialog() {
   const { title } = useWords().classTexts.handed;
   return (
-    <DialogFrame wide title={title}>
-      <Judged />
-    </DialogFrame>
+    <ModalDialog wide title={title}>
+      <GradingForm />
+    </ModalDialog>
   );
 }

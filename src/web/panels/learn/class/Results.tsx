@@ -19,11 +19,11 @@ import type { PastedList } from '../../../../lessons/class/pasted';
 import type { Roster } from '../../../../lessons/class/roster';
 import { lessonTitle, tally } from '../../../../lessons/class/tally';
 import { checkNumber } from '../../../../lessons/class/verdict';
-import type { Judged, Row } from '../../../../lessons/class/verdict';
-import { copy } from '../../../ui/clipboard';
+import type { JudgedWork, Row } from '../../../../lessons/class/verdict';
+import { copyToClipboard } from '../../../ui/clipboard';
 import { useWords } from '../../../ui/words';
 
-const Head = ({ names }: { readonly names: readonly string[] }) => (
+const TableHead = ({ names }: { readonly names: readonly string[] }) => (
   <thead>
     <tr>
       {names.map((name) => (
@@ -35,7 +35,7 @@ const Head = ({ names }: { readonly names: readonly string[] }) => (
   </thead>
 );
 
-interface LineProps {
+interface ResultRowProps {
   readonly cells: Cells;
   readonly columns: readonly Column[];
   readonly row: Row | undefined;
@@ -45,7 +45,7 @@ interface LineProps {
  * One row of the results. Its number links to the student's run, in a new tab. A missing student has no
  * `row`.
  */
-function Line({ cells, columns, row }: LineProps) {
+function ResultRow({ cells, columns, row }: ResultRowProps) {
   const { open } = useWords().classTexts.handed;
   const isReached = row?.verdict.kind === 'judged' && row.verdict.reached === true;
   return (
@@ -73,7 +73,7 @@ function Line({ cells, columns, row }: LineProps) {
   );
 }
 
-function Questions({
+function QuestionTallyTable({
   title,
   table: [names = [], ...lines],
 }: {
@@ -85,7 +85,7 @@ function Questions({
     <div className="handed-table handed-questions" role="region" aria-label={title} tabIndex={0}>
       <table>
         <caption>{title}</caption>
-        <Head names={names} />
+        <TableHead names={names} />
         <tbody>
           {lines.map((cells, i) => (
             <tr key={i}>
@@ -100,11 +100,11 @@ function Questions({
   );
 }
 
-function CopyTable({ table }: { readonly table: Table }) {
+function CopyTableButton({ table }: { readonly table: Table }) {
   const { handed } = useWords().classTexts;
   const [copied, setCopied] = useState<string | null>(null);
   const text = printTable(table, '\t');
-  const copyAll = async () => setCopied((await copy(text)) ? text : null);
+  const copyAll = async () => setCopied((await copyToClipboard(text)) ? text : null);
   return (
     <div className="handed-bar">
       <button type="button" onClick={() => void copyAll()}>
@@ -123,10 +123,10 @@ interface Props {
 }
 
 /** The result tables. Missing students and the tallies of the questions appear once all links are checked. */
-export function Results({ rows, list, roster, own }: Props) {
+export function ClassResults({ rows, list, roster, own }: Props) {
   const { classTexts: texts, language } = useWords();
   const isDone = rows.length === list.links.length;
-  const titled = (verdict: Judged) => lessonTitle(verdict, own, builtInLessons(language));
+  const titled = (verdict: JudgedWork) => lessonTitle(verdict, own, builtInLessons(language));
   const lines = [
     ...linesOf(
       rows.map((row) => checkNumber(row, roster)),
@@ -150,17 +150,21 @@ export function Results({ rows, list, roster, own }: Props) {
       )}
       <div className="handed-table handed-rows" role="region" aria-label={texts.handed.title}>
         <table>
-          <Head names={columns.map((column) => texts.columns[column])} />
+          <TableHead names={columns.map((column) => texts.columns[column])} />
           <tbody>
             {lines.map((cells, i) => (
-              <Line key={i} cells={cells} columns={columns} row={rows[i]} />
+              <ResultRow key={i} cells={cells} columns={columns} row={rows[i]} />
             ))}
           </tbody>
         </table>
       </div>
-      <CopyTable table={tableOf(lines, texts)} />
+      <CopyTableButton table={tableOf(lines, texts)} />
       {tallies.map((each, i) => (
-        <Questions key={i} title={titleOf(each, tallies, texts)} table={questionTable(each, texts)} />
+        <QuestionTallyTable
+          key={i}
+          title={titleOf(each, tallies, texts)}
+          table={questionTable(each, texts)}
+        />
       ))}
     </>
   );

@@ -13,27 +13,27 @@ import type { ShareRefusal } from '../../../../runs/share/refusal';
 import { isMistake, isNotText } from '../../../../runs/transcript';
 import type { Mistake } from '../../../../runs/transcript';
 import { useStore } from '../../../store';
-import { useLater } from '../../../ui/part';
+import { useLazyImport } from '../../../ui/part';
 
 /** An in-memory copy of the fields, for when sessionStorage is full or blocked. */
-const typedTexts = new Map<string, string>();
+const fallbackTexts = new Map<string, string>();
 
 /**
  * Like `useState` for a text field, but stored in sessionStorage. The text survives the dialog and a reload,
  * but not the tab, because it has students' names.
  */
-export function useKeptText(name: string) {
+export function useSessionText(name: string) {
   const key = `hashslot.class.${name}`;
   const state = useState(() => {
     try {
-      return typedTexts.get(key) ?? sessionStorage.getItem(key) ?? '';
+      return fallbackTexts.get(key) ?? sessionStorage.getItem(key) ?? '';
     } catch {
       return '';
     }
   });
   const [text] = state;
   useEffect(() => {
-    typedTexts.set(key, text);
+    fallbackTexts.set(key, text);
     try {
       sessionStorage.removeItem(key);
       sessionStorage.setItem(key, text);
@@ -45,33 +45,33 @@ export function useKeptText(name: string) {
 }
 
 /** The teacher's custom lessons, or the error that kept them from being read. */
-export interface Own {
+export interface CustomLessons {
   readonly lessons: readonly Lesson[];
   /** The link to each lesson. Null if the browser cannot make one. */
   readonly links: readonly (string | null)[];
   readonly error: Mistake | ShareRefusal | null;
 }
 
-const none: Own = { lessons: [], links: [], error: null };
+const noCustomLessons: CustomLessons = { lessons: [], links: [], error: null };
 
 /**
  * Parses the custom lessons in the teacher's text. If the text is empty, it uses the custom lesson that is
  * open on the page, if any.
  */
-export function useOwnLessons(typed: string): Own {
+export function useCustomLessons(typed: string): CustomLessons {
   const openLessonId = useStore(({ opened }) => opened?.world.lesson?.id ?? '');
   const text = typed.trim() === '' ? (isLessonLink(openLessonId) ? openLessonId : '') : typed;
-  const read = useCallback(async (): Promise<Own> => {
-    if (text === '') return none;
+  const read = useCallback(async (): Promise<CustomLessons> => {
+    if (text === '') return noCustomLessons;
     const found = await ownLessonsIn(text);
-    if (isMistake(found) || isRefusal(found)) return { ...none, error: found };
+    if (isMistake(found) || isRefusal(found)) return { ...noCustomLessons, error: found };
     const links = await Promise.all(found.map((each) => printLessonLink(each.text)));
     return { lessons: found.map(({ lesson }) => lesson), links, error: null };
   }, [text]);
-  return useLater(read).value ?? none;
+  return useLazyImport(read).value ?? noCustomLessons;
 }
 
-export type Brought =
+export type TeacherFile =
   | { readonly list: string }
   | { readonly lesson: string }
   | { readonly names: string }
@@ -81,7 +81,7 @@ export type Brought =
  * Reads a teacher's file and classifies it. A file with handed-in links is a list. Any other is a lesson if
  * it is Markdown or has a lesson's link, or else may be the students' names.
  */
-export async function readBrought(file: File): Promise<Brought> {
+export async function readTeacherFile(file: File): Promise<TeacherFile> {
   if (file.size > limits.fileBytes) return { why: 'tooLarge', limit: limits.fileBytes };
   const bytes = await file.arrayBuffer().catch(() => null);
   if (bytes === null) return { why: 'unreadable' };

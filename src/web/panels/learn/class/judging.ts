@@ -3,14 +3,14 @@
 import { useEffect, useState } from 'react';
 import { versionsOf } from '../../../../lessons/versions';
 import type { Lesson } from '../../../../lessons/lesson';
-import type { Pasted } from '../../../../lessons/class/pasted';
+import type { PastedLink } from '../../../../lessons/class/pasted';
 import { engineOver } from '../../../../lessons/play/replay';
 import type { Engine } from '../../../../lessons/play/replay';
 import { judge } from '../../../../lessons/class/verdict';
 import type { Row } from '../../../../lessons/class/verdict';
 import { startEngine } from '../../../../worker/page/start';
 
-export interface Judging {
+export interface GradingProgress {
   readonly rows: readonly Row[];
   readonly hasFailed: boolean;
 }
@@ -19,8 +19,8 @@ export interface Judging {
  * Grades the links and returns the results so far, which grow one row at a time. It starts over when the
  * links or lessons change.
  */
-export function useVerdicts(links: readonly Pasted[], customLessons: readonly Lesson[]): Judging {
-  const [progress, setProgress] = useState<Judging>({ rows: [], hasFailed: false });
+export function useGrading(links: readonly PastedLink[], customLessons: readonly Lesson[]): GradingProgress {
+  const [progress, setProgress] = useState<GradingProgress>({ rows: [], hasFailed: false });
   useEffect(() => {
     const job: { engine: Engine | null; isCancelled: boolean } = { engine: null, isCancelled: false };
     const gradeAll = async () => {

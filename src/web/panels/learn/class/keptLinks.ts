@@ -3,11 +3,11 @@
 // Source: docs/class.md.
 // Boundary: if storage is full or blocked, nothing is stored and nothing is thrown.
 
-const KEY = 'hashslot.handedIn';
+const STORAGE_KEY = 'hashslot.handedIn';
 /** The most links that are stored. The oldest ones are dropped first. */
-const MOST_KEPT = 200;
+const MAX_STORED_LINKS = 200;
 
-export interface KeptLink {
+export interface HandedInLink {
   /** The student's random id, the student number and the lesson, separated by spaces. */
   readonly key: string;
   readonly address: string;
@@ -15,22 +15,22 @@ export interface KeptLink {
   readonly lesson: string;
 }
 
-const isKeptLink = (value: unknown): value is KeptLink =>
+const isHandedInLink = (value: unknown): value is HandedInLink =>
   ['key', 'address', 'lesson'].every((name) => typeof Reflect.get(Object(value), name) === 'string');
 
-export function keptLinks(): readonly KeptLink[] {
+export function loadHandedInLinks(): readonly HandedInLink[] {
   try {
-    const stored: unknown = JSON.parse(localStorage.getItem(KEY) ?? '[]');
-    return Array.isArray(stored) ? stored.filter(isKeptLink) : [];
+    const stored: unknown = JSON.parse(localStorage.getItem(STORAGE_KEY) ?? '[]');
+    return Array.isArray(stored) ? stored.filter(isHandedInLink) : [];
   } catch {
     return [];
   }
 }
 
 /** Writes the links to localStorage, and returns whether that worked. */
-function save(entries: readonly KeptLink[]): boolean {
+function save(entries: readonly HandedInLink[]): boolean {
   try {
-    localStorage.setItem(KEY, JSON.stringify(entries.slice(-MOST_KEPT)));
+    localStorage.setItem(STORAGE_KEY, JSON.stringify(entries.slice(-MAX_STORED_LINKS)));
     return true;
   } catch {
     return false;
@@ -41,12 +41,12 @@ function save(entries: readonly KeptLink[]): boolean {
  * Stores a link, and returns whether that worked. It replaces the link with the same key, and the one from
  * before the student had a number.
  */
-export function keepLink(link: KeptLink): boolean {
+export function storeHandedInLink(link: HandedInLink): boolean {
   const replaced = [link.key, link.key.replace(/ \d+ /, ' null ')];
-  return save([...keptLinks().filter(({ key }) => !replaced.includes(key)), link]);
+  return save([...loadHandedInLinks().filter(({ key }) => !replaced.includes(key)), link]);
 }
 
 export const hasHandedIn = (number: number): boolean =>
-  keptLinks().some(({ key }) => key.split(' ')[1] === String(number));
+  loadHandedInLinks().some(({ key }) => key.split(' ')[1] === String(number));
 
-export const deleteKeptLinks = (): boolean => save([]);
+export const deleteHandedInLinks = (): boolean => save([]);

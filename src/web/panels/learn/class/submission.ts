@@ -5,14 +5,14 @@ import type { Task } from '../../../../lessons/class/handedIn';
 import type { Lesson } from '../../../../lessons/lesson';
 import { isLessonLink } from '../../../../runs/share/query';
 import type { LessonPlace } from '../../../store';
-import { stepsOf } from '../lessons';
-import type { RunNow } from '../solvedRun';
-import { firstAnswer, wasErased, workAt } from '../work';
-import type { Work } from '../work';
+import { locatedStepsOf } from '../lessons';
+import type { RunSnapshot } from '../solvedRun';
+import { firstAnswer, wasErased, workInStep } from '../work';
+import type { StudentWork } from '../work';
 
 export interface Submission {
   readonly task: Task;
-  readonly run: Pick<RunNow, 'link' | 'seed'>;
+  readonly run: Pick<RunSnapshot, 'link' | 'seed'>;
   /**
    * The task's state: reached in the current run, reached in a stored run (`kept`), or still open. Null in a
    * lesson without a task.
@@ -25,12 +25,12 @@ export interface Submission {
   readonly isOtherSeed: boolean;
 }
 
-interface Situation {
+interface SubmissionInput {
   /** The lesson as written, before the seed has rotated its servers. */
   readonly lesson: Lesson;
   readonly place: LessonPlace;
-  readonly work: Work;
-  readonly now: RunNow;
+  readonly work: StudentWork;
+  readonly now: RunSnapshot;
   /** Whether the run on the page is the lesson's own solution. */
   readonly isSolutionRun: boolean;
 }
@@ -39,10 +39,10 @@ interface Situation {
  * Builds a student's submission. On a task's step, it has that task's run. On any other, it has the run of
  * the last solved task, or else the current run.
  */
-export function submissionOf({ lesson, place, work, now, isSolutionRun }: Situation): Submission {
-  const steps = stepsOf(lesson).map((located, i) => {
+export function buildSubmission({ lesson, place, work, now, isSolutionRun }: SubmissionInput): Submission {
+  const steps = locatedStepsOf(lesson).map((located, i) => {
     const at = { id: place.id, step: i + 1 };
-    const { solved, ...rest } = workAt(work, at);
+    const { solved, ...rest } = workInStep(work, at);
     const kept = solved?.version === lesson.version ? solved : undefined;
     return { ...located, ...rest, kept, chosen: firstAnswer(work, at) ?? null };
   });

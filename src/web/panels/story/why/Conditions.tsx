@@ -3,13 +3,13 @@
 import { stamp } from '../../../../i18n';
 import type { WhyTexts } from '../../../../i18n';
 import type { AnswerTo } from '../../../store';
-import { useLook } from '../../../ui/look';
-import { intoSight } from './inSight';
-import { Step } from './Step';
+import { useQuery } from '../../../ui/look';
+import { scrollAnswerIntoView } from './inSight';
+import { CauseStep } from './Step';
 
 type Condition = AnswerTo<{ readonly kind: 'whyNot'; readonly about: number }>['conditions'][number];
 
-const EVERY_MS = 500;
+const QUERY_INTERVAL_MS = 500;
 
 /**
  * Returns the sentence for a condition. The cast is needed because the compiler cannot match each text to its
@@ -18,7 +18,7 @@ const EVERY_MS = 500;
 const textOf = ({ condition: texts }: WhyTexts, condition: Condition): string =>
   (texts[condition.what] as (of: Condition) => string)(condition);
 
-function Row({ condition, texts }: { readonly condition: Condition; readonly texts: WhyTexts }) {
+function ConditionRow({ condition, texts }: { readonly condition: Condition; readonly texts: WhyTexts }) {
   return (
     <li data-met={condition.met}>
       <span className="why-mark" aria-hidden="true">
@@ -29,7 +29,7 @@ function Row({ condition, texts }: { readonly condition: Condition; readonly tex
       {condition.what === 'votes' && (
         <ul className="why-beside">
           {condition.voters.map(({ name, word, status }) => (
-            <li key={name}>{word ? <Step note={word} among={[]} /> : texts.silent(name, status)}</li>
+            <li key={name}>{word ? <CauseStep note={word} among={[]} /> : texts.silent(name, status)}</li>
           ))}
         </ul>
       )}
@@ -42,16 +42,16 @@ function Row({ condition, texts }: { readonly condition: Condition; readonly tex
  * that has not taken over.
  */
 export function Conditions({ about, texts }: { readonly about: number | string; readonly texts: WhyTexts }) {
-  const seen = useLook({ kind: 'whyNot', about }, EVERY_MS);
+  const seen = useQuery({ kind: 'whyNot', about }, QUERY_INTERVAL_MS);
   if (!seen) return null;
   return (
     <>
       <h4>
         {texts.conditions} <span className="muted">{texts.asOf(stamp(seen.at))}</span>
       </h4>
-      <ul ref={intoSight} className="why-conditions" aria-label={texts.conditions}>
+      <ul ref={scrollAnswerIntoView} className="why-conditions" aria-label={texts.conditions}>
         {seen.conditions.map((condition) => (
-          <Row key={condition.what} condition={condition} texts={texts} />
+          <ConditionRow key={condition.what} condition={condition} texts={texts} />
         ))}
       </ul>
     </>

@@ -3,14 +3,14 @@ import { noteText, plain, stamp } from '../../../../i18n';
 import type { Note } from '../../../store';
 import { useRunState, useRunStores } from '../../../ui/runStores';
 import { useWords } from '../../../ui/words';
-import { showParticipants } from '../highlight';
-import { useWho } from '../useWho';
+import { toggleParticipants } from '../highlight';
+import { useNoteActor } from '../useWho';
 
 /**
  * Renders a note as a button that highlights the processes that took part. Its causes are looked up in
  * `among`, and `times` counts its repeats.
  */
-export function Step({
+export function CauseStep({
   note,
   among,
   times = 1,
@@ -22,14 +22,14 @@ export function Step({
   const words = useWords();
   const stores = useRunStores();
   const isChosen = useRunState((state) => state.highlight?.note === note.n);
-  const who = useWho(note);
+  const who = useNoteActor(note);
   return (
     <button
       type="button"
       className="why-step"
       aria-pressed={isChosen}
       title={words.labels.story.whoTookPart}
-      onClick={() => showParticipants(stores, note, (n) => among.find((other) => other.n === n) ?? null)}
+      onClick={() => toggleParticipants(stores, note, (n) => among.find((other) => other.n === n) ?? null)}
     >
       <span className="muted">{stamp(note.at)}</span> <b>{words.subject(who)}</b>{' '}
       {plain(noteText(words, note))}

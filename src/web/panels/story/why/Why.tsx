@@ -6,51 +6,51 @@ import type { NoteOf } from '../../../../i18n/catalogue';
 import { controls } from '../../../store';
 import type { AnswerTo, Note } from '../../../store';
 import { useRunStores } from '../../../ui/runStores';
-import { hindrancesOf } from '../../../../story/headline/hindrances';
-import { beginningOf, stepsOf } from '../../../../story/chapters/retries';
-import { isHindered } from '../../../../story/chapters/rows';
+import { findReplicationObstacles } from '../../../../story/headline/hindrances';
+import { rootActionOfLoss, causeChainOf } from '../../../../story/chapters/retries';
+import { isRefusalNote } from '../../../../story/chapters/rows';
 import { Conditions } from './Conditions';
-import { intoSight } from './inSight';
-import { Step } from './Step';
+import { scrollAnswerIntoView } from './inSight';
+import { CauseStep } from './Step';
 import { useWhyTexts } from './texts';
 
-type Seen = AnswerTo<{ readonly kind: 'why'; readonly note: number }>;
-type Cause = Seen['cause'];
+type WhyAnswer = AnswerTo<{ readonly kind: 'why'; readonly note: number }>;
+type Cause = WhyAnswer['cause'];
 
-const all = ({ note, because }: Cause): readonly Note[] => [note, ...because.flatMap(all)];
+const notesInCause = ({ note, because }: Cause): readonly Note[] => [note, ...because.flatMap(notesInCause)];
 
 /**
  * Renders the main chain of causes from `cause` on as list items, with the other causes of each step nested
  * below it.
  */
-function Line({ cause, among }: { readonly cause: Cause; readonly among: readonly Note[] }) {
-  return stepsOf(cause).map(({ note, besides, times }) => (
+function CauseItems({ cause, among }: { readonly cause: Cause; readonly among: readonly Note[] }) {
+  return causeChainOf(cause).map(({ note, besides, times }) => (
     <li key={note.n}>
-      <Step note={note} among={among} times={times} />
+      <CauseStep note={note} among={among} times={times} />
       {besides.map((other) => (
         <ol key={other.note.n} className="why-beside">
-          <Line cause={other} among={among} />
+          <CauseItems cause={other} among={among} />
         </ol>
       ))}
     </li>
   ));
 }
 
-const lastOf = ({ note, because: [next] }: Cause): Note => (next ? lastOf(next) : note);
+const rootNote = ({ note, because: [next] }: Cause): Note => (next ? rootNote(next) : note);
 
-const endOf = ({ end, cause }: Seen, texts: WhyTexts): string =>
-  end === 'action' ? '' : ((end === 'nobody' ? texts.nobodyBut(lastOf(cause)) : null) ?? texts[end]);
+const chainEndText = ({ end, cause }: WhyAnswer, texts: WhyTexts): string =>
+  end === 'action' ? '' : ((end === 'nobody' ? texts.nobodyBut(rootNote(cause)) : null) ?? texts[end]);
 
-function Chain({ seen, texts }: { readonly seen: Seen; readonly texts: WhyTexts }) {
+function Chain({ seen, texts }: { readonly seen: WhyAnswer; readonly texts: WhyTexts }) {
   const [first, ...besides] = seen.cause.because;
-  const among = all(seen.cause);
-  const beginning = beginningOf(seen.cause);
+  const among = notesInCause(seen.cause);
+  const beginning = rootActionOfLoss(seen.cause);
   return (
     <>
       {beginning && (
         <>
           <h4>{texts.beginning}</h4>
-          <Step note={beginning} among={among} />
+          <CauseStep note={beginning} among={among} />
         </>
       )}
       {first && <h4>{texts.chain}</h4>}
@@ -58,13 +58,13 @@ function Chain({ seen, texts }: { readonly seen: Seen; readonly texts: WhyTexts 
         {besides.map((other) => (
           <li key={other.note.n}>
             <ol className="why-beside">
-              <Line cause={other} among={among} />
+              <CauseItems cause={other} among={among} />
             </ol>
           </li>
         ))}
-        {first && <Line cause={first} among={among} />}
+        {first && <CauseItems cause={first} among={among} />}
       </ol>
-      {seen.end !== 'action' && <p className="muted">{endOf(seen, texts)}</p>}
+      {seen.end !== 'action' && <p className="muted">{chainEndText(seen, texts)}</p>}
     </>
   );
 }
@@ -72,7 +72,7 @@ function Chain({ seen, texts }: { readonly seen: Seen; readonly texts: WhyTexts 
 /**
  * Lists the notes that kept a lost write from reaching the replicas, except those already shown in `among`.
  */
-function Hindrances({
+function ReplicationObstacles({
   loss,
   among,
 }: {
@@ -84,12 +84,14 @@ function Hindrances({
   const [found, setFound] = useState<readonly Note[]>([]);
   useEffect(() => {
     let wanted = true;
-    void controls.look(stores, { kind: 'ledger', count: Infinity, lostOnly: true }).then((page) => {
+    void controls.query(stores, { kind: 'ledger', count: Infinity, lostOnly: true }).then((page) => {
       const row = page?.rows.findLast(
         ({ by, offset, lostAt }) => by === loss.by && offset === loss.offset && lostAt === loss.at,
       );
       const { run, notes, nodes } = stores.state.getState();
-      return wanted && setFound(row && run ? hindrancesOf(loss, row.at, { run, notes, nodes }) : []);
+      return (
+        wanted && setFound(row && run ? findReplicationObstacles(loss, row.at, { run, notes, nodes }) : [])
+      );
     });
     return () => {
       wanted = false;
@@ -101,7 +103,7 @@ function Hindrances({
       <>
         <h4>{texts.hindrances}</h4>
         {untold.map((note) => (
-          <Step key={note.n} note={note} among={untold} />
+          <CauseStep key={note.n} note={note} among={untold} />
         ))}
       </>
     )
@@ -111,20 +113,20 @@ function Hindrances({
 export function Why({ note }: { readonly note: Note }) {
   const texts = useWhyTexts();
   const stores = useRunStores();
-  const [seen, setSeen] = useState<Seen | null>(null);
+  const [seen, setSeen] = useState<WhyAnswer | null>(null);
   useEffect(() => {
     let wanted = true;
-    void controls.look(stores, { kind: 'why', note: note.n }).then((answer) => wanted && setSeen(answer));
+    void controls.query(stores, { kind: 'why', note: note.n }).then((answer) => wanted && setSeen(answer));
     return () => {
       wanted = false;
     };
   }, [stores, note]);
   if (!seen) return null;
   return (
-    <div ref={intoSight} className="why">
-      {isHindered(note) && <Conditions about={note.n} texts={texts} />}
+    <div ref={scrollAnswerIntoView} className="why">
+      {isRefusalNote(note) && <Conditions about={note.n} texts={texts} />}
       <Chain seen={seen} texts={texts} />
-      {note.type === 'writeLost' && <Hindrances loss={note} among={all(seen.cause)} />}
+      {note.type === 'writeLost' && <ReplicationObstacles loss={note} among={notesInCause(seen.cause)} />}
     </div>
   );
 }
