@@ -16,7 +16,7 @@ import { offerSingleFile, offline } from './scripts/vite/offline.ts';
 import { contentSecurityPolicy, singlePolicy, sitePolicy } from './scripts/vite/policy.ts';
 import { thumbnails } from './scripts/vite/thumbnails.ts';
 import { ASSET_MARK, SERVICE_WORKER } from './src/runs/share/siteFiles.ts';
-import { minimumVersions } from './src/web/player/support.ts';
+import { minimumVersions } from './src/web/player/browserSupport.ts';
 
 const target = Object.entries(minimumVersions).map(([browser, version]) => `${browser}${version}`);
 

@@ -2,7 +2,7 @@
 // instant is shown at once. A drag counts from the move of the pointer to the picture.
 import type { Page } from '@playwright/test';
 import { enlarge, expect, openPage, test } from '../browser/fixtures';
-import { spanFor } from '../../src/web/panels/time/view';
+import { spanFor } from '../../src/web/panels/time/viewport';
 import { heapsOf, report } from './measuring';
 
 const MINUTES = 60_000;

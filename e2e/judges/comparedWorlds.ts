@@ -4,9 +4,9 @@ import type { Action, Instant, Note } from '../../src/engine';
 import type { Version } from '../../src/engine/versions';
 import { onVersion } from '../../src/runs/share/compared';
 import { presetNamed } from '../../src/runs/share/presets';
-import type { ComparedRun } from '../../src/story/headline/difference';
-import { createStateReader } from '../../src/story/headline/eyes';
-import { shouldShowNote } from '../../src/worker/frames/story';
+import type { ComparedRun } from '../../src/story/headline/versionDifference';
+import { createStateReader } from '../../src/story/headline/headlessState';
+import { shouldShowNote } from '../../src/worker/frames/noteFilter';
 import { createStrip } from '../../src/worker/frames/strip';
 import type { Screen } from './screens';
 

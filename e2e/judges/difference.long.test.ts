@@ -6,8 +6,8 @@ import type { Traits, Version } from '../../src/engine/versions';
 import type { Difference } from '../../src/i18n/compare';
 import { compare as en } from '../../src/i18n/en/compare';
 import { compare as ko } from '../../src/i18n/ko/compare';
-import { explainVersionDifference, isSameFailover } from '../../src/story/headline/difference';
-import { shouldShowNote } from '../../src/worker/frames/story';
+import { explainVersionDifference, isSameFailover } from '../../src/story/headline/versionDifference';
+import { shouldShowNote } from '../../src/worker/frames/noteFilter';
 import { screenAfter } from './claims/labels/screenAfter';
 import { comparedOf } from './comparedWorlds';
 

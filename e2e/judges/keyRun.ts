@@ -4,7 +4,7 @@ import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { keyViewOf } from '../../src/worker/key/keyView';
 import type { KeyView } from '../../src/worker/key/keyView';
 import { trackWritesInNote, trackWritesInMessage } from '../../src/worker/key/ownWrites';
-import type { OwnWrites } from '../../src/worker/key/record';
+import type { OwnWrites } from '../../src/worker/key/keyRecord';
 import { createHistory, watchKey } from './claims/key/truth';
 import type { History } from './claims/key/truth';
 import { profileOf } from './profiles';

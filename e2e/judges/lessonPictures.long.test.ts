@@ -7,8 +7,8 @@ import { builtInLessons } from '../../src/lessons/known';
 import type { Part, Step } from '../../src/lessons/lesson';
 import { isServer } from '../../src/story/state/servers';
 import type { ServerView } from '../../src/story/state/run';
-import { takeStepSnapshots } from '../../src/web/articles/moments';
-import type { StepSnapshot } from '../../src/web/articles/moments';
+import { takeStepSnapshots } from '../../src/web/articles/stepSnapshots';
+import type { StepSnapshot } from '../../src/web/articles/stepSnapshots';
 
 interface Picture {
   readonly node: (name?: string) => ServerView | undefined;

@@ -17,7 +17,7 @@ import { offerKinds } from '../../src/story/offers/kinds';
 import { nodeMenuOffers } from '../../src/story/offers/nodeMenu';
 import type { Offer } from '../../src/story/offers/offer';
 import { offerText } from '../../src/story/offers/offerText';
-import { withBroadcastSettings } from '../../src/story/offers/standing';
+import { withBroadcastSettings } from '../../src/story/offers/broadcastSettings';
 import type { MenuTarget } from '../../src/story/state/targets';
 import { contextOf, textOf } from './claims/offers/press';
 import { oneOf } from './randomWorld';

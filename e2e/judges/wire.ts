@@ -1,14 +1,14 @@
 // The messages of a run: all that were sent, for claims, and what the worker makes of them for the stage.
 import type { BusMessage, Flight } from '../../src/engine';
 import type { Exchange } from '../../src/story/state/run';
-import { featuredRequestInPlay, requestForFrame } from '../../src/worker/messages/exchanges';
+import { featuredRequestInPlay, requestForFrame } from '../../src/worker/messages/featuredRequestPicker';
 import {
   createTraffic,
   onTrafficFlight,
   onTrafficNote,
   trafficForFrame,
 } from '../../src/worker/messages/traffic';
-import { formatRequest } from '../../src/worker/messages/wording';
+import { formatRequest } from '../../src/worker/messages/formatRequest';
 import type { RandomRun } from './randomRun';
 
 export interface Wire {

@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { runnerImport } from 'vite';
 import type { Plugin } from 'vite';
 import type { startTexts } from '../../src/web/player/startTexts.ts';
-import { pickTextsByLanguage, isBrowserSupported } from '../../src/web/player/support.ts';
+import { pickTextsByLanguage, isBrowserSupported } from '../../src/web/player/browserSupport.ts';
 import { root } from '../install.mjs';
 
 type Texts = typeof startTexts;

@@ -2,7 +2,7 @@
 import { expect, test, vi } from 'vitest';
 import type { Reply } from '../runs/rediscli';
 import { toBytes } from '../runs/transcript/bytes';
-import { formatCommandLine, formatRequest, formatReplyLine } from '../worker/messages/wording';
+import { formatCommandLine, formatRequest, formatReplyLine } from '../worker/messages/formatRequest';
 import { commandText, printable, replyText } from './wire';
 
 test('an answer has the letters of any script, and escapes for binary data', () => {

@@ -37,7 +37,7 @@ export const METRIC_STRIDE = 10;
 
 /**
  * A client request as a frame carries it, such as the featured one in the middle of the stage. It has the raw
- * command and replies, which wording.ts formats on the page.
+ * command and replies, which formatRequest.ts formats on the page.
  */
 export interface ClientRequest {
   readonly client: string;
@@ -131,7 +131,7 @@ export interface Frame {
    * describes.
    */
   readonly flights: Float64Array;
-  /** The workload's latest requests, packed by worker/frames/requests.ts. */
+  /** The workload's latest requests, packed by worker/frames/packedRequests.ts. */
   readonly requests?: Float64Array;
   /**
    * The featured request in the middle of the stage, or an empty list. The worker picks it, and decides how

@@ -9,7 +9,7 @@ import { isJob, runJob } from './jobs';
 import type { Job } from './jobs';
 import { followKey, wantData } from './frames/frames';
 import type { FromWorker, RunNumber, ToWorker } from './protocol';
-import { extendServedRun } from './served';
+import { extendServedRun } from './servedRun';
 import {
   applyUserAction,
   actionToRecord,
@@ -19,9 +19,9 @@ import {
   hashAndTripleOf,
   currentTotalsOf,
   tripleOf,
-} from './side';
-import type { OpenRun } from './side';
-import { handlePlaybackMessage, switchBranchAndSeek, playUntilReply } from './time/steering';
+} from './openRun';
+import type { OpenRun } from './openRun';
+import { handlePlaybackMessage, switchBranchAndSeek, playUntilReply } from './time/playbackControls';
 import { createTracer } from './trace/tracer';
 
 export interface HostOptions {

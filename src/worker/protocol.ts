@@ -39,7 +39,7 @@ export type ToWorker =
       readonly isScheduled?: true;
       /** The instant at which a scenario's script ends. Until then, the director keeps the script moving. */
       readonly scriptEnd?: number;
-      /** Set for a run of `hashslot serve`: the instant up to which it is known. See served.ts. */
+      /** Set for a run of `hashslot serve`: the instant up to which it is known. See servedRun.ts. */
       readonly servedUntil?: number;
     }
   /** Appends new actions to the served run. No later action will be before `until`. */

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { create, parseConfig } from '../engine';
 import type { Config, TimedAction } from '../engine';
 import { createPlayer, runUntil, seek, stepUntil } from '../runs/timeline';
-import { createOpenRun, hashAndTripleOf } from './side';
-import type { OpenRun } from './side';
+import { createOpenRun, hashAndTripleOf } from './openRun';
+import type { OpenRun } from './openRun';
 
 const config = parseConfig({ rate: 100, 'cluster-node-timeout': 1000 }) as Config;
 const timeline = [

@@ -1,7 +1,7 @@
 // The entry point of the Web Worker that runs the engine off the main thread. It passes the page's messages
 // to the host, and posts the answers back.
 import { create, promises } from '../engine';
-import { signalWorkerAlive } from './page/life';
+import { signalWorkerAlive } from './page/workerLiveness';
 import { createHost } from './host';
 import type { FromWorker, ToWorker } from './protocol';
 

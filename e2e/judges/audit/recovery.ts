@@ -7,7 +7,7 @@ import { findingsOf } from '../../../src/audit/findings/findings';
 import { create } from '../../../src/engine';
 import type { Config, Simulation } from '../../../src/engine';
 import { findings as words } from '../../../src/audit/texts/en/findings';
-import { yours } from '../../../src/audit/texts/en/yours';
+import { yours } from '../../../src/audit/texts/en/panel';
 import { findingText } from '../../../src/audit/texts/findings';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';

@@ -3,7 +3,7 @@
 import { modelOf } from '../../../src/audit/verdict';
 import type { Model } from '../../../src/audit/verdict';
 import { findingsOf } from '../../../src/audit/findings/findings';
-import { yours } from '../../../src/audit/texts/en/yours';
+import { yours } from '../../../src/audit/texts/en/panel';
 import type { Finding } from '../checkClaims';
 import type { ProfileName } from '../profiles';
 import { firstFalse } from '../claims/headlines/truth';

@@ -2,7 +2,7 @@
 import { requestsIn } from '../../../src/engine';
 import type { ClientState } from '../../../src/engine/client/state';
 import { failingRequestsAt } from '../../../src/scene/diagram/requests';
-import { packRequests } from '../../../src/worker/frames/requests';
+import { packRequests } from '../../../src/worker/frames/packedRequests';
 import type { RandomRun } from '../randomRun';
 import type { ClaimJudge } from './claim';
 

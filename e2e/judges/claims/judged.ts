@@ -2,7 +2,7 @@
 import { expect } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { isAtRest } from '../../../src/story/chapters/ahead';
+import { isAtRest } from '../../../src/story/chapters/forecast';
 import { checkClaims } from '../checkClaims';
 import type { RandomRun } from '../randomRun';
 import { planOf, replay } from '../replay';

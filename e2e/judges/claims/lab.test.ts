@@ -4,7 +4,7 @@ import { create } from '../../../src/engine';
 import type { Instant, Note } from '../../../src/engine';
 import { dataOf } from '../../../src/engine/survey/data';
 import { catalogue as en } from '../../../src/i18n/en';
-import { createStateReader } from '../../../src/story/headline/eyes';
+import { createStateReader } from '../../../src/story/headline/headlessState';
 import { headlineOf } from '../../../src/story/headline/headline';
 import { createStrip } from '../../../src/worker/frames/strip';
 import { labJudge } from './lab';

@@ -6,7 +6,7 @@ import { catalogue as en } from '../../../src/i18n/en';
 import { offerContextOf } from '../../../src/story/offers/context';
 import { rankOffers } from '../../../src/story/offers/ranking';
 import { findTwoMasters } from '../../../src/story/headline/cluster/calm';
-import { createStateReader } from '../../../src/story/headline/eyes';
+import { createStateReader } from '../../../src/story/headline/headlessState';
 import { headlineOf } from '../../../src/story/headline/headline';
 import { createStrip } from '../../../src/worker/frames/strip';
 import { clusterJudge } from './cluster';

@@ -17,7 +17,7 @@ import { chaptersOf } from '../../../src/story/chapters';
 import { gatherChapters } from '../../../src/story/chapters/gather';
 import { chapterText } from '../../../src/story/chapters/text';
 import { headlineOf } from '../../../src/story/headline/headline';
-import { findReplicationObstacles } from '../../../src/story/headline/hindrances';
+import { findReplicationObstacles } from '../../../src/story/headline/replicationObstacles';
 import { pageOf } from '../writes';
 import { rootActionOfLoss } from '../../../src/story/chapters/retries';
 import { keyViewOf } from '../../../src/worker/key/keyView';

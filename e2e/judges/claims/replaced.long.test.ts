@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { readReplaced } from '../../../src/engine/insight/replaced';
 import { catalogue as en } from '../../../src/i18n/en';
-import { droppedWritesByChapter } from '../../../src/story/chapters/dropped';
+import { droppedWritesByChapter } from '../../../src/story/chapters/droppedWrites';
 import { chaptersOn } from './chapters';
 import { screenAfter } from './labels/screenAfter';
 

@@ -2,8 +2,8 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
-import { isWorldUntouched } from '../../../src/story/chapters/ahead';
-import { EMPTY_FORECAST } from '../../../src/story/chapters/coming';
+import { isWorldUntouched } from '../../../src/story/chapters/forecast';
+import { EMPTY_FORECAST } from '../../../src/story/chapters/forecastTypes';
 import { statementsOf } from './ahead';
 import { chaptersOn, whyFalse } from './chapters';
 import { cluster, judged, sentinel } from './judged';

@@ -13,7 +13,7 @@ import { catalogue as en } from '../../../src/i18n/en';
 import { chapterText } from '../../../src/story/chapters/text';
 import { writesStillLost } from '../../../src/story/state/facts';
 import { headlineOf } from '../../../src/story/headline/headline';
-import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unsaidLoss';
+import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unmentionedLoss';
 import type { Screen } from '../screens';
 import { chaptersOn } from './chapters';
 import type { ClaimJudge, Statement } from './claim';

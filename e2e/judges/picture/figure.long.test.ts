@@ -18,7 +18,7 @@ import { isSentinel, isServer } from '../../../src/story/state/servers';
 import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../src/story/state/facts';
 import { chooseSentence } from '../../../src/story/headline/sentence';
 import type { RunFacts } from '../../../src/story/state/facts';
-import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unsaidLoss';
+import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unmentionedLoss';
 import { randomRun } from '../randomRun';
 import { oneOf } from '../randomWorld';
 import { openPage } from './page';

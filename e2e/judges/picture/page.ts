@@ -1,10 +1,10 @@
 // A page without a browser: the real host, store and stage, with wall time counted by hand.
 import { create } from '../../../src/engine';
 import { catalogue } from '../../../src/i18n/en';
-import { advanceMessageAnimation, isMergedWithLead } from '../../../src/scene/diagram/motion';
+import { advanceMessageAnimation, isMergedWithLead } from '../../../src/scene/diagram/messageAnimation';
 import { pointAt } from '../../../src/scene/diagram/paths';
-import { createStageState, updateStageState } from '../../../src/scene/stage/staging';
-import { estimateTextWidth } from '../../../src/scene/diagram/type';
+import { createStageState, updateStageState } from '../../../src/scene/stage/stageState';
+import { estimateTextWidth } from '../../../src/scene/diagram/fontSizes';
 import { stageKeyOf } from '../../../src/scene/diagram/stageKey';
 import { receiveMessage } from '../../../src/web/store/receive';
 import { stageInputOf } from '../../../src/web/store/stageInput';

@@ -2,12 +2,12 @@
 import type { Flight, Note } from '../../../src/engine';
 import { configAtStart } from '../../../src/engine/config';
 import { english } from '../../../src/i18n';
-import { estimateTextWidth } from '../../../src/scene/diagram/type';
+import { estimateTextWidth } from '../../../src/scene/diagram/fontSizes';
 import { layOutSequence } from '../../../src/scene/sequence/layout';
 import type { RowShape, SequenceLayout } from '../../../src/scene/sequence/layout';
 import { buildSequence, traceRequestFor } from '../../../src/scene/sequence/sequence';
 import { storyOf } from '../../../src/story/chapters';
-import { shouldShowNote } from '../../../src/worker/frames/story';
+import { shouldShowNote } from '../../../src/worker/frames/noteFilter';
 import { createTracer } from '../../../src/worker/trace/tracer';
 import type { Finding } from '../checkClaims';
 import { transcriptOf } from '../randomRun';

@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { mermaidOf } from '../../../src/export/figure/mermaid';
 import { english } from '../../../src/i18n';
 import { catalogue } from '../../../src/i18n/en';
-import { estimateTextWidth } from '../../../src/scene/diagram/type';
+import { estimateTextWidth } from '../../../src/scene/diagram/fontSizes';
 import { layOutSequence } from '../../../src/scene/sequence/layout';
 import { buildSequence, traceRequestFor } from '../../../src/scene/sequence/sequence';
 import { storyOf } from '../../../src/story/chapters';
-import { shouldShowNote } from '../../../src/worker/frames/story';
+import { shouldShowNote } from '../../../src/worker/frames/noteFilter';
 import { createTracer } from '../../../src/worker/trace/tracer';
 import { runOf } from '../claims/judged';
 

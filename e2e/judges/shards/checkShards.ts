@@ -5,9 +5,9 @@ import type { Config, Note, PlacementView, Simulation, TimedAction } from '../..
 import { catalogue } from '../../../src/i18n/en';
 import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import type { Chance } from '../../../src/node/cli/swarm/faults';
-import { createStageState, updateStageState } from '../../../src/scene/stage/staging';
-import { inputOf } from '../../../src/scene/testdata/played';
-import { estimateTextWidth } from '../../../src/scene/diagram/type';
+import { createStageState, updateStageState } from '../../../src/scene/stage/stageState';
+import { inputOf } from '../../../src/scene/testdata/afterTranscript';
+import { estimateTextWidth } from '../../../src/scene/diagram/fontSizes';
 import { shards } from '../../../src/scene/shards';
 import type { ShardsScene } from '../../../src/scene/shards/shapes';
 import type { Finding } from '../checkClaims';

@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect } from 'vitest';
 import { formatLogDay } from '../../../src/audit/logs';
-import { summaryTextOf, storyIn } from '../../../src/audit/logs/testdata/told';
+import { summaryTextOf, storyIn } from '../../../src/audit/logs/testdata/stories';
 import { formsWithoutRoles, roughForms, wholeForms } from './exports';
 import { readRecording } from './recordings';
 

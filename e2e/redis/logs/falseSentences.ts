@@ -1,6 +1,6 @@
 // The judge of the summary of logs: from any part of an incident's logs, no sentence is false about the real servers.
 // Boundary: splits the summary into sentences and resolves names. claims.ts says when each sentence is true.
-import { summaryTextOf, storyIn } from '../../../src/audit/logs/testdata/told';
+import { summaryTextOf, storyIn } from '../../../src/audit/logs/testdata/stories';
 import type { Version } from '../../../src/engine';
 import { claims, createCase } from './claims';
 import type { Case } from './claims';

@@ -1,7 +1,7 @@
 // The judge of the forms of a log: each export of a recorded incident tells the story of its plain logs.
 import { describe, expect, test } from 'vitest';
 import type { LogStory } from '../../../src/audit/logs';
-import { storyIn, titlesOf } from '../../../src/audit/logs/testdata/told';
+import { storyIn, titlesOf } from '../../../src/audit/logs/testdata/stories';
 import { looksLikeLog } from '../../../src/audit/read';
 import type { Version } from '../../../src/engine';
 import { formsWithoutRoles, roughForms, wholeForms } from './exports';

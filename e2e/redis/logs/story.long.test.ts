@@ -2,7 +2,7 @@
 // Boundary: what is expected comes from the steps and from the servers' answers at the end, and nothing from a log.
 import { describe, expect, test } from 'vitest';
 import type { LogStory } from '../../../src/audit/logs';
-import { pasted, summaryTextOf, storyIn, titlesOf } from '../../../src/audit/logs/testdata/told';
+import { pasted, summaryTextOf, storyIn, titlesOf } from '../../../src/audit/logs/testdata/stories';
 import { versions } from '../../../src/engine';
 import { incidents } from './incidents';
 import { readRecording } from './recordings';

@@ -1,6 +1,6 @@
 // The summary has no false sentence when a log is left out, or at a fixed sample of cuts. summary.nightly.test.ts tries all.
 import { describe, expect, test } from 'vitest';
-import { storyIn, titlesOf } from '../../../src/audit/logs/testdata/told';
+import { storyIn, titlesOf } from '../../../src/audit/logs/testdata/stories';
 import { versions } from '../../../src/engine';
 import { falseSentences } from './falseSentences';
 import { incidents, summaryIncidents } from './incidents';

@@ -2,7 +2,7 @@
 // fixed order. So a screen is the same on a slow machine, and stands still while it is measured.
 // Playwright's clock would leave React's tasks, imports and the browser's observers to race with the timers.
 
-/** The longest tick that the page gives its engine: see src/worker/page/pump.ts. */
+/** The longest tick that the page gives its engine: see src/worker/page/tickLoop.ts. */
 export const FRAME_MS = 100;
 /** More than the longest chain of promises in the page. A real task would let the browser render at a moment of its own choice. */
 const MICROTASK_TURNS = 100;

@@ -1,11 +1,11 @@
 // A replica on Redis 7.0 dropped its data for a full copy that it could not read. It was elected, and its shard lost all keys.
 import { expect, test } from 'vitest';
 import { auditOf, modelOf } from '../verdict';
-import { judgeLoss } from '../verdict/judge';
+import { judgeLoss } from '../verdict/judgeLoss';
 import { findingsOf } from '../findings/findings';
 import { read } from '../testdata/reading';
 import { findings as words } from '../texts/en/findings';
-import { yours } from '../texts/en/yours';
+import { yours } from '../texts/en/panel';
 import { findingText } from '../texts/findings';
 import { audited as auditedText } from '../testdata/audited';
 import { findingOfType, incident } from '../testdata/incidents';

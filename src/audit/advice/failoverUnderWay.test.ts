@@ -1,7 +1,7 @@
 // What the leading sentinel printed during a failover. A second failover would lose acknowledged writes.
 import { expect, test } from 'vitest';
 import { planFix } from '../fix';
-import { yours } from '../texts/en/yours';
+import { yours } from '../texts/en/panel';
 import { advised, incident } from '../testdata/incidents';
 
 test.each([

@@ -3,7 +3,7 @@
 // audit/texts.
 import type { Finding, FindingType, LostMasterFinding, Severity, CommandStep } from '../findings/types';
 import type { Symptom } from '../read/symptomTypes';
-import type { Cli } from '../verdict/step';
+import type { Cli } from '../verdict/commandStep';
 import { defaultCli } from '../verdict/cli';
 import { adviceOnFailedMaster, adviceOnMasterDown } from './lostMaster';
 import { adviceOnCheckedPromotion } from './promotion';

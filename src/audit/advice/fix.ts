@@ -1,8 +1,8 @@
 // Chooses the advice steps that summarize a planned fix: what it achieves, or what must happen before one is
 // possible.
 import type { Fix } from '../fix';
-import { activeMigrationsIn } from '../read/parsers/migration';
-import { hasMixedVersions } from '../verdict/copying';
+import { activeMigrationsIn } from '../read/parsers/slotMigration';
+import { hasMixedVersions } from '../verdict/syncObstacles';
 import { signsOf } from '../verdict/symptoms';
 import { adviceSteps } from './steps';
 import type { AdviceStep, AdviceSteps } from './steps';

@@ -1,10 +1,10 @@
 // Chooses the advice for recovering from a loss of servers, or from the deployment's current state.
-// Boundary: verdict/judge.ts makes the ruling that the advice responds to.
+// Boundary: verdict/judgeLoss.ts makes the ruling that the advice responds to.
 import { rulingApplies, isFatalRuling } from '../verdict';
 import type { Audit, Fault, Loss, Ruling } from '../verdict';
 import { mayHaveOwners } from '../verdict/assumptions';
 import { cliOf } from '../verdict/cli';
-import { hasMixedVersions } from '../verdict/copying';
+import { hasMixedVersions } from '../verdict/syncObstacles';
 import { isIdGone, keyHoldersOf, strandedReplicasIn, unelectableReplicasOf } from '../verdict/keyHolders';
 import { canForceLate } from '../verdict/layout';
 import { recoveryOfCases, replicaFilesOf } from '../verdict/recovery';

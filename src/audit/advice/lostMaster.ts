@@ -4,7 +4,7 @@
 // Boundary: verdict/recovery.ts says what is at stake.
 import type { Finding } from '../findings/types';
 import type { Recovery, ReplicaFiles, KnownSentinelVersions } from '../verdict/recoveryData';
-import type { Cli } from '../verdict/step';
+import type { Cli } from '../verdict/commandStep';
 import { adviceSteps } from './steps';
 import type { Advice, AdviceStep, AdviceSteps } from './steps';
 

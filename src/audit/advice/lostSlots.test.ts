@@ -4,7 +4,7 @@ import { planFix } from '../fix';
 import { findingsOf } from '../findings/findings';
 import { findings as words } from '../texts/en/findings';
 import { fix } from '../texts/en/fix';
-import { yours } from '../texts/en/yours';
+import { yours } from '../texts/en/panel';
 import { findingText } from '../texts/findings';
 import { audited } from '../testdata/audited';
 import { incident } from '../testdata/incidents';

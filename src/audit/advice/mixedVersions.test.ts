@@ -11,10 +11,10 @@ import { modelIn } from '../testdata/findingsIn';
 import { watchedMaster, watchedReplica } from '../testdata/reading';
 import { restartResultOf, buildLossRows } from '../trials/rows';
 import { findings } from '../texts/en/findings';
-import { yours } from '../texts/en/yours';
+import { yours } from '../texts/en/panel';
 import { findingText } from '../texts/findings';
 import { findings as korean } from '../texts/ko/findings';
-import { yours as inKorean } from '../texts/ko/yours';
+import { yours as inKorean } from '../texts/ko/panel';
 import { audited } from '../testdata/audited';
 import { wrongIn } from '../../i18n/testdata/wrong';
 

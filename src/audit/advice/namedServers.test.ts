@@ -4,8 +4,8 @@ import { auditOf } from '../verdict';
 import { findingsOf } from '../findings/findings';
 import { modelIn } from '../testdata/findingsIn';
 import { masterInfo, otherSentinel, read, watchedMaster } from '../testdata/reading';
-import { yours } from '../texts/en/yours';
-import { yours as korean } from '../texts/ko/yours';
+import { yours } from '../texts/en/panel';
+import { yours as korean } from '../texts/ko/panel';
 import { wrongIn } from '../../i18n/testdata/wrong';
 
 function audited(...texts: readonly string[]) {

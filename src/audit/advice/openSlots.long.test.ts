@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { findingsOf } from '../findings/findings';
 import { id } from '../testdata/reading';
 import { findings } from '../texts/en/findings';
-import { yours } from '../texts/en/yours';
+import { yours } from '../texts/en/panel';
 import { promptOf } from './findings';
 import { findingText } from '../texts/findings';
 import { findings as korean } from '../texts/ko/findings';

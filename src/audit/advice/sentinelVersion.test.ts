@@ -4,10 +4,10 @@ import { hideNames } from '../verdict';
 import { findingsOf } from '../findings/findings';
 import { id, watchedMaster, watchedReplica } from '../testdata/reading';
 import { findings } from '../texts/en/findings';
-import { yours } from '../texts/en/yours';
+import { yours } from '../texts/en/panel';
 import { findingText } from '../texts/findings';
 import { findings as korean } from '../texts/ko/findings';
-import { yours as inKorean } from '../texts/ko/yours';
+import { yours as inKorean } from '../texts/ko/panel';
 import { audited } from '../testdata/audited';
 
 const info = (n: number): string =>

@@ -2,7 +2,7 @@
 // missing replica.
 // Each export is named after its type of finding, because findings.ts spreads them into its table.
 import type { Finding } from '../findings/types';
-import type { Cli } from '../verdict/step';
+import type { Cli } from '../verdict/commandStep';
 import { adviceSteps } from './steps';
 import type { Advice, AdviceSteps } from './steps';
 

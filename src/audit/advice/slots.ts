@@ -1,7 +1,7 @@
 // Chooses the advice for findings about slots: how to give them an owner again, and how to end a slot move,
 // without losing the remaining keys.
 import type { Finding } from '../findings/types';
-import type { Cli } from '../verdict/step';
+import type { Cli } from '../verdict/commandStep';
 import { adviceSteps } from './steps';
 import type { Advice, AdviceStep, AdviceSteps } from './steps';
 

@@ -3,7 +3,7 @@
 // Boundary: each language in audit/texts has one row of text for each step. A row only formats the
 // parameters, and never chooses a step.
 import type { ManagedService, Names, WriteRefusal } from '../read/topology';
-import type { Cli } from '../verdict/step';
+import type { Cli } from '../verdict/commandStep';
 
 /**
  * The advice steps about a lost master, with their parameters. Without `master`, a step is about every lost

@@ -3,7 +3,7 @@
 // Boundary: verdict/emptySuccessors.ts finds such masters.
 import { emptySuccessorsIn } from '../verdict/emptySuccessors';
 import type { Finding, FindingType } from './types';
-import type { FindingRule } from './rules';
+import type { FindingRule } from './ruleFacts';
 
 export const emptySuccessors: FindingRule = ({ model, layout, isCluster }) =>
   emptySuccessorsIn(model, layout).map((found) => ({

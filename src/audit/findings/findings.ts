@@ -3,25 +3,25 @@
 // Source: Redis 7.0.15, cited rule by rule in the other files here.
 // Boundary: reads a model, as the verdict does. audit/advice chooses the advice.
 import { cliOf, stepWithCli, defaultCli } from '../verdict/cli';
-import { hasMixedVersions } from '../verdict/copying';
+import { hasMixedVersions } from '../verdict/syncObstacles';
 import { addressOf, sentinelAddress } from '../verdict/members';
 import type { Model } from '../verdict/model';
 import { failoverInProgressSymptom, lastCopySymptom, manualPromotionSymptom } from '../verdict/symptoms';
 import { knownSentinelVersionsIn } from '../verdict/versions';
 import type { Finding, FindingType, Severity } from './types';
-import { cannotCopy } from './copies';
+import { cannotCopy } from './syncObstacles';
 import { deferForEmptySuccessor, emptySuccessors } from './emptySuccessor';
 import { protectLastCopy } from './lastCopy';
 import { lostAddresses } from './lostAddresses';
 import * as masters from './masters';
 import { deferDuringMigration, slotMigrations } from './migrations';
-import { openSlots } from './moves';
+import { openSlots } from './openSlots';
 import { cutOff } from './partition';
 import * as placement from './placement';
 import { withPromotionChecked } from './promotion';
 import * as replicas from './replicas';
-import { ruleFactsOf } from './rules';
-import type { RuleFacts, FindingRule } from './rules';
+import { ruleFactsOf } from './ruleFacts';
+import type { RuleFacts, FindingRule } from './ruleFacts';
 import * as sentinels from './sentinels';
 import * as servers from './servers';
 import * as settings from './settings';

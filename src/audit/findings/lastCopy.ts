@@ -3,7 +3,7 @@
 // Boundary: read/servers/lastCopy.ts finds these replicas.
 import type { Finding, FindingType } from './types';
 import type { Symptom } from '../read/symptomTypes';
-import type { RuleFacts } from './rules';
+import type { RuleFacts } from './ruleFacts';
 
 /**
  * The types of finding whose remedy cannot harm the last copy. They only inspect, or concern sentinels or

@@ -6,8 +6,8 @@ import type { Finding, CommandStep } from './types';
 import { slotsToRanges } from '../read/cluster/ranges';
 import type { SlotRange, Server } from '../read/topology';
 import { deadMasters } from './masters';
-import { canElect, runningReplicasOf, meetCommands, namesOf, clusterCliCommand } from './rules';
-import type { RuleFacts, FindingRule } from './rules';
+import { canElect, runningReplicasOf, meetCommands, namesOf, clusterCliCommand } from './ruleFacts';
+import type { RuleFacts, FindingRule } from './ruleFacts';
 
 /**
  * Reports each master whose node id is gone, as after CLUSTER RESET HARD or the loss of nodes.conf. Redis

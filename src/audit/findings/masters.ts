@@ -3,7 +3,7 @@
 // Source: src/engine/SPEC.md (F, E, Q), and cluster.c 7.0.15.
 import type { PlacedServer } from '../../engine/servers';
 import { verdictOf } from '../verdict/audit';
-import { allowPromotionStep } from '../fix/commands';
+import { allowPromotionStep } from '../fix/applySteps';
 import { emptyWinnersAmong } from '../verdict/heirs';
 import { isIdGone } from '../verdict/keyHolders';
 import { areSlotsGuessed, mayMissMasters, possibleAddressesOf } from '../verdict/inferredSlots';
@@ -11,8 +11,8 @@ import { canForceLate, canTakeOver } from '../verdict/layout';
 import { recoveryOf, replicaFilesOf } from '../verdict/recovery';
 import type { Finding, CommandStep, StuckReason } from './types';
 import type { Symptom } from '../read/symptomTypes';
-import { canElect, runningReplicasOf, dataMeasureOf, namesOf } from './rules';
-import type { RuleFacts, FindingRule } from './rules';
+import { canElect, runningReplicasOf, dataMeasureOf, namesOf } from './ruleFacts';
+import type { RuleFacts, FindingRule } from './ruleFacts';
 
 export const deadMasters = ({ layout, runs }: RuleFacts): readonly PlacedServer[] =>
   [...layout.serving.values()].filter(({ name }) => !runs(name));

@@ -1,9 +1,9 @@
 // The finding rule about atomic slot migrations, and the pass that defers other remedies while one runs.
 // Source: src/engine/SPEC.md (A). Boundary: the texts are in audit/texts.
-import { lacksAtomicMigration } from '../verdict/copying';
+import { lacksAtomicMigration } from '../verdict/syncObstacles';
 import type { Finding } from './types';
-import { activeMigrationsIn } from '../read/parsers/migration';
-import type { RuleFacts, FindingRule } from './rules';
+import { activeMigrationsIn } from '../read/parsers/slotMigration';
+import type { RuleFacts, FindingRule } from './ruleFacts';
 
 const statusCommands = {
   source: ['CLUSTER', 'GETSLOTMIGRATIONS'],

@@ -2,7 +2,7 @@
 // Source: cluster.c 7.0.15: a handshake with a known id updates its address, and gossip informs the others.
 import type { CommandStep } from './types';
 import type { NodeAddress, Partition } from '../read/topology';
-import type { FindingRule } from './rules';
+import type { FindingRule } from './ruleFacts';
 
 const meet = ({ ip, port, busPort }: NodeAddress): readonly string[] =>
   ['CLUSTER', 'MEET', ip, port, ...(busPort === null ? [] : [busPort])].map(String);

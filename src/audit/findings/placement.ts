@@ -3,11 +3,11 @@
 // Boundary: the commands come from the planned fix, and are given only if they resolve the finding.
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
-import { judgeLoss, isFatalRuling, votesNeeded } from '../verdict/judge';
+import { judgeLoss, isFatalRuling, votesNeeded } from '../verdict/judgeLoss';
 import type { DeploymentLayout } from '../verdict/layout';
 import type { Finding } from './types';
-import { runningReplicasOf, runningMastersOf, namesOf, fixCommandsIf } from './rules';
-import type { RuleFacts, FindingRule } from './rules';
+import { runningReplicasOf, runningMastersOf, namesOf, fixCommandsIf } from './ruleFacts';
+import type { RuleFacts, FindingRule } from './ruleFacts';
 
 const placeOf = { host: hostOf, zone: ({ zone }: PlacedServer) => zone };
 

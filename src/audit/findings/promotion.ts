@@ -7,9 +7,9 @@ import { promotionCandidates } from '../verdict/heirs';
 import { directiveOf } from '../verdict/layout';
 import type { Finding, LostMasterFinding, PromotionCheck, CommandStep } from './types';
 import type { Server } from '../read/topology';
-import { mayBeOlder } from './copies';
-import { canElect, runningReplicasOf, dataMeasureOf, namesOf } from './rules';
-import type { RuleFacts } from './rules';
+import { mayBeOlder } from './syncObstacles';
+import { canElect, runningReplicasOf, dataMeasureOf, namesOf } from './ruleFacts';
+import type { RuleFacts } from './ruleFacts';
 
 /**
  * A replica counts as far behind if it lacks more bytes than this, or more than half of its master's offset.

@@ -2,15 +2,15 @@
 // writes.
 // Source: src/engine/SPEC.md (E, R17), and cluster.c 7.0.15.
 import type { PlacedServer } from '../../engine/servers';
-import { allowPromotionStep } from '../fix/commands';
+import { allowPromotionStep } from '../fix/applySteps';
 import { promotionCandidates } from '../verdict/heirs';
-import { judgeLoss } from '../verdict/judge';
-import type { Ruling } from '../verdict/judge';
+import { judgeLoss } from '../verdict/judgeLoss';
+import type { Ruling } from '../verdict/judgeLoss';
 import { canTakeOver, minReplicasOf, traitsIn } from '../verdict/layout';
 import { lastCopySymptom } from '../verdict/symptoms';
 import type { Finding, CommandStep, UnfitReason } from './types';
 import type { Server } from '../read/topology';
-import { mayBeOlder, syncObstaclesBetween } from './copies';
+import { mayBeOlder, syncObstaclesBetween } from './syncObstacles';
 import { rivalMastersIn } from './masters';
 import {
   configSetCommands,
@@ -19,8 +19,8 @@ import {
   runningMastersOf,
   namesOf,
   fixCommandsIf,
-} from './rules';
-import type { RuleFacts, FindingRule } from './rules';
+} from './ruleFacts';
+import type { RuleFacts, FindingRule } from './ruleFacts';
 
 export const noReplica: FindingRule = (facts) => {
   const { layout, isCluster, runs } = facts;

@@ -4,8 +4,8 @@
 import type { Finding } from './types';
 import type { Server } from '../read/topology';
 import { remedyForUnusedServer, takeBackFlag } from './replicas';
-import { runningReplicasOf, meetCommands, namesOf, clusterCliCommand } from './rules';
-import type { RuleFacts, FindingRule } from './rules';
+import { runningReplicasOf, meetCommands, namesOf, clusterCliCommand } from './ruleFacts';
+import type { RuleFacts, FindingRule } from './ruleFacts';
 
 /** Returns the servers of the pasted output that the model has left out. */
 const ignoredServersOf = ({ model, reported }: RuleFacts): readonly Server[] =>

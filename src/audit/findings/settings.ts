@@ -1,8 +1,8 @@
 // The finding rules about redis.conf: settings that turn a small fault into a large one. Only values that
 // were reported or that the user entered are judged.
 // Source: redis.conf and cluster.c of 7.0.15.
-import { configSetCommands } from './rules';
-import type { RuleFacts, FindingRule } from './rules';
+import { configSetCommands } from './ruleFacts';
+import type { RuleFacts, FindingRule } from './ruleFacts';
 import type { Server } from '../read/topology';
 
 /**

@@ -6,8 +6,8 @@ import type { Finding } from './types';
 import type { SlotRange, Server } from '../read/topology';
 import { SLOT_COUNT } from '../read/cluster/slotOwners';
 import { rivalMastersIn } from './masters';
-import { namesOf, clusterCliCommand } from './rules';
-import type { RuleFacts, FindingRule } from './rules';
+import { namesOf, clusterCliCommand } from './ruleFacts';
+import type { RuleFacts, FindingRule } from './ruleFacts';
 
 interface Claim<Master> {
   readonly master: Master;

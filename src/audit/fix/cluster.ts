@@ -6,8 +6,8 @@ import { clusterSteps } from './clusterSteps';
 import { groupBy, hostsAndZonesIn } from './domains';
 import type { FailureDomains, FailureDomain } from './domains';
 import type { FixStep, FixShortage } from './fix';
-import { draftOf, shortfall } from './shards';
-import type { FixDraft } from './shards';
+import { draftOf, shortfall } from './draft';
+import type { FixDraft } from './draft';
 import { spreadMasters } from './spreadMasters';
 import { spreadReplicas } from './spreadReplicas';
 

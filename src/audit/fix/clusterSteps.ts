@@ -2,10 +2,10 @@
 // Source: CLUSTER REPLICATE and CLUSTER FAILOVER of 7.0.15; SPEC R17, S24.
 // Boundary: the caller chooses both layouts.
 import type { Model } from '../verdict/model';
-import { allowPromotionStep } from './commands';
+import { allowPromotionStep } from './applySteps';
 import type { FixStep } from './fix';
-import { riskOfLosing, moveReplica, promoteReplica, WRITES_STOP_RISK } from './shards';
-import type { FixDraft, DraftNode, DraftShard } from './shards';
+import { riskOfLosing, moveReplica, promoteReplica, WRITES_STOP_RISK } from './draft';
+import type { FixDraft, DraftNode, DraftShard } from './draft';
 import { mastersByDomain } from './spreadMasters';
 import type { Failover } from './spreadMasters';
 

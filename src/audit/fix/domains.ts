@@ -1,8 +1,8 @@
 // Lists a deployment's failure domains (servers, hosts and zones), and finds those whose loss stops it.
-// Boundary: judge.ts judges each loss.
+// Boundary: judgeLoss.ts judges each loss.
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
-import { judgeLoss, isFatalRuling } from '../verdict/judge';
+import { judgeLoss, isFatalRuling } from '../verdict/judgeLoss';
 import { deploymentLayoutOf } from '../verdict/layout';
 import type { DeploymentState } from '../verdict/model';
 import type { Domain } from './fix';

@@ -1,23 +1,23 @@
 // Plans a fix: a short list of commands after which no single server, host or zone stops a deployment. If
 // there is none, it says which servers are missing.
-// Boundary: cluster.ts and group.ts propose plans. The rules of judge.ts decide what each achieves.
-import { activeMigrationsIn } from '../read/parsers/migration';
+// Boundary: cluster.ts and sentinelPlans.ts propose plans. The rules of judgeLoss.ts decide what each achieves.
+import { activeMigrationsIn } from '../read/parsers/slotMigration';
 import { verdictOf } from '../verdict/audit';
 import { emptySuccessorsIn } from '../verdict/emptySuccessors';
-import { judgeLoss, isFatalRuling } from '../verdict/judge';
+import { judgeLoss, isFatalRuling } from '../verdict/judgeLoss';
 import { masterlessReplicasIn } from '../verdict/keyHolders';
 import { directiveOf, deploymentLayoutOf, minReplicasOf } from '../verdict/layout';
 import type { DeploymentLayout } from '../verdict/layout';
 import { singleLossesOf } from '../verdict/losses';
 import type { Model } from '../verdict/model';
 import { clusterPlans, missingInCluster } from './cluster';
-import { applySteps } from './commands';
-import { failingResyncs, olderPromotedReplicas } from './copies';
+import { applySteps } from './applySteps';
+import { failingResyncs, olderPromotedReplicas } from './resyncs';
 import { failureDomains, fatalDomains } from './domains';
 import type { FailureDomains, FailureDomain } from './domains';
 import type { Fix, FixStep, FixShortage } from './fix';
-import { sentinelPlans, missingOutsideCluster } from './group';
-import { unusableServersIn } from './shards';
+import { sentinelPlans, missingOutsideCluster } from './sentinelPlans';
+import { unusableServersIn } from './draft';
 
 interface Plan {
   readonly steps: readonly FixStep[];

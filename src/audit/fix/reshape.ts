@@ -4,8 +4,8 @@
 // each domain.
 import { groupBy } from './domains';
 import type { FailureDomain } from './domains';
-import { moveReplica } from './shards';
-import type { FixDraft, DraftNode, DraftShard } from './shards';
+import { moveReplica } from './draft';
+import type { FixDraft, DraftNode, DraftShard } from './draft';
 
 /** The largest guarded domain that a server is in, or the server itself if it is in none. */
 type Place = FailureDomain | DraftNode;

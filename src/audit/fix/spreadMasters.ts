@@ -2,8 +2,8 @@
 // Source: SPEC F5, E1. Boundary: it may leave a shard at risk, which spreadReplicas.ts repairs.
 import { groupBy } from './domains';
 import type { FailureDomain } from './domains';
-import { riskOfLosing, moveReplica, promoteReplica, withoutNode } from './shards';
-import type { FixDraft, DraftNode, DraftShard } from './shards';
+import { riskOfLosing, moveReplica, promoteReplica, withoutNode } from './draft';
+import type { FixDraft, DraftNode, DraftShard } from './draft';
 
 type TopDomain = FailureDomain | undefined;
 export type Failover = readonly [shard: DraftShard, replica: DraftNode];

@@ -3,8 +3,8 @@
 // Boundary: the masters do not change.
 import { groupBy } from './domains';
 import { reassignAllReplicas } from './reshape';
-import { riskOfLosing, moveReplica, withoutNode } from './shards';
-import type { FixDraft, DraftNode, DraftShard } from './shards';
+import { riskOfLosing, moveReplica, withoutNode } from './draft';
+import type { FixDraft, DraftNode, DraftShard } from './draft';
 
 /** A replica or idle server that could move to another shard, and how much that would harm its own. */
 interface MoveCandidate {

@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { logTexts, formatOutcomeText } from '.';
 import { wrongIn } from '../../i18n/testdata/wrong';
 import { anonymiseStory } from './picture';
-import { excerptsOf, summaryTextOf, sampleLog, storyIn } from './testdata/told';
+import { excerptsOf, summaryTextOf, sampleLog, storyIn } from './testdata/stories';
 
 const storyOf = (log: string) => storyIn([['s1.log', log]]);
 const linesAt = (time: string, messages: readonly string[], head: string): string =>

@@ -5,8 +5,8 @@
 import type { Instance } from '../../engine/log/fields';
 import type { LogEvent, LogEventType } from '../../engine/log/table';
 import type { EventCause, StoryEventKind } from './kinds';
-import { addFact, parseAddressRef, hostOfRef, isAddress, addressRefOf, WRITER_REF } from './run';
-import type { FactDraft, HostAndPort, ProcessRun } from './run';
+import { addFact, parseAddressRef, hostOfRef, isAddress, addressRefOf, WRITER_REF } from './processRun';
+import type { FactDraft, HostAndPort, ProcessRun } from './processRun';
 import type { QuotedLine } from './types';
 import { tallyLostElection } from './votes';
 

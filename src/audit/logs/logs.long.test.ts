@@ -12,10 +12,10 @@ import {
   formatOutcomeTitle,
 } from '.';
 import { extractLogEntries } from './forms/entries';
-import { createTimestampParser } from './forms/time';
-import { createLineParser } from './line';
+import { createTimestampParser } from './forms/timestamps';
+import { createLineParser } from './parseLine';
 import { renderLogPicture, anonymiseStory } from './picture';
-import { pasted, summaryTextOf, scanned, storyIn, titlesOf } from './testdata/told';
+import { pasted, summaryTextOf, scanned, storyIn, titlesOf } from './testdata/stories';
 
 const CASES = 'src/engine/log/testdata';
 const read = (name: string): string => readFileSync(`${CASES}/${name}`, 'utf8');

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { buildLogDiagram, logTexts, formatEventSentence } from '.';
 import type { LogStory } from '.';
-import { summaryTextOf, storyIn, titlesOf } from './testdata/told';
+import { summaryTextOf, storyIn, titlesOf } from './testdata/stories';
 
 /** One line a second. Each message begins with the letter of its role. */
 const told = (logs: Record<string, string[]>): LogStory =>

@@ -4,8 +4,8 @@
 // reports the timeout of the failover itself.
 import type { Instance } from '../../engine/log/fields';
 import type { LogEvent } from '../../engine/log/table';
-import { addFact, addressRefOf } from './run';
-import type { ProcessRef, ProcessRun } from './run';
+import { addFact, addressRefOf } from './processRun';
+import type { ProcessRef, ProcessRun } from './processRun';
 import type { QuotedLine } from './types';
 
 /** Remembers the replica that a sentinel has chosen, until it is promoted or the attempt is over. */

@@ -3,20 +3,20 @@
 // Boundary: command output in the same text is set aside for audit/read.
 import type { LogEvent } from '../../engine/log/table';
 import { looksLikeServerOutput, readTopology } from '../read';
-import { dropOutputBeforeFailover } from './around';
-import { parseEditedMessage } from './forms/edited';
+import { dropOutputBeforeFailover } from './outputAroundLog';
+import { parseEditedMessage } from './forms/editedMessage';
 import { extractLogEntries } from './forms/entries';
 import type { LogEntry } from './forms/entries';
-import type { InputFlaw } from './forms/flaws';
-import { labelOfHeading } from './forms/labels';
-import { isChildProcessMessage, inferRoleLetter } from './forms/older';
-import { MAX_CONTAINER_PID, createOrderCheck, createLineSorter, TIME_JUMP_MS } from './forms/order';
-import { createTimestampParser, latestPlausibleTime } from './forms/time';
-import { createLineParser, NO_PID, stripDecoration } from './line';
-import type { LineParser, ParsedLogLine } from './line';
-import { finishProcessRun, recordLine } from './note';
-import { createProcessRun, NO_TIME } from './run';
-import type { ProcessRun } from './run';
+import type { InputFlaw } from './forms/inputFlaws';
+import { labelOfHeading } from './forms/writerLabels';
+import { isChildProcessMessage, inferRoleLetter } from './forms/olderFormats';
+import { MAX_CONTAINER_PID, createOrderCheck, createLineSorter, TIME_JUMP_MS } from './forms/sortLines';
+import { createTimestampParser, latestPlausibleTime } from './forms/timestamps';
+import { createLineParser, NO_PID, stripDecoration } from './parseLine';
+import type { LineParser, ParsedLogLine } from './parseLine';
+import { finishProcessRun, recordLine } from './recordLine';
+import { createProcessRun, NO_TIME } from './processRun';
+import type { ProcessRun } from './processRun';
 import type { QuotedLine } from './types';
 
 /** One file or pasted text that may contain logs. */

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { logTexts, formatEventSentence, formatOutcomeText, formatOutcomeTitle } from '.';
 import { sentinelLines } from '../../engine/log/lines/sentinel';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import { excerptsOf, pasted, summaryTextOf, sampleLog, storyIn, titlesOf } from './testdata/told';
+import { excerptsOf, pasted, summaryTextOf, sampleLog, storyIn, titlesOf } from './testdata/stories';
 
 const ID = 'a'.repeat(40);
 const GROUP = 'shop 127.0.0.1 7000';

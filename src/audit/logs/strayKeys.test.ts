@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { logTexts, formatEventSentence, formatOutcomeText, formatOutcomeTitle } from '.';
 import type { LogStory } from '.';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import { summaryTextOf, sampleLog, storyIn, titlesOf } from './testdata/told';
+import { summaryTextOf, sampleLog, storyIn, titlesOf } from './testdata/stories';
 
 const storyOf = (log: string): LogStory => storyIn([['db.log', log]]);
 const line = (message: string): string => `1:M 03 Mar 2026 08:10:05.120 * ${message}\n`;

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { separateLogsFromOutput } from '.';
 import { renderLogPicture, anonymiseStory } from './picture';
-import { summaryTextOf, scanned, storyIn, titlesOf } from './testdata/told';
+import { summaryTextOf, scanned, storyIn, titlesOf } from './testdata/stories';
 
 /** One line a second, in the given minute. Each message begins with its mark. */
 const log = (head: string, minute: number, ...messages: string[]): string =>

@@ -1,6 +1,6 @@
 // The types of a log story, which is plain data. Times are milliseconds on the clocks of the logs, and are
 // printed as UTC.
-import type { InputFlaw } from './forms/flaws';
+import type { InputFlaw } from './forms/inputFlaws';
 import type { EventCause, StoryEventKind, OutcomeKind } from './kinds';
 
 export type ProcessRole = 'master' | 'replica' | 'sentinel';

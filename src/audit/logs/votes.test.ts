@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { logTexts, formatOutcomeText } from '.';
 import { wrongIn } from '../../i18n/testdata/wrong';
 import { anonymiseStory } from './picture';
-import { excerptsOf, pasted, summaryTextOf, sampleLog, storyIn, titlesOf } from './testdata/told';
+import { excerptsOf, pasted, summaryTextOf, sampleLog, storyIn, titlesOf } from './testdata/stories';
 
 const RULE = 'A leader needs the quorum and a majority of all known sentinels, dead ones included.';
 const ALL_VOTES = sampleLog('all-votes-not-elected.log');

@@ -5,11 +5,11 @@ import { addWatchedNodesToModel, separateLogsFromOutput, addWatchedNodesToStory,
 import { findingsOf } from '../findings/findings';
 import { isSameDeployment, readTopology } from '../read';
 import { read } from '../testdata/reading';
-import { yours } from '../texts/en/yours';
+import { yours } from '../texts/en/panel';
 import { modelOf } from '../verdict';
 import type { Model } from '../verdict';
 import { hideNames } from '../verdict/hideNames';
-import { sampleLog, scanned, storyIn, titlesOf } from './testdata/told';
+import { sampleLog, scanned, storyIn, titlesOf } from './testdata/stories';
 
 const sample = (name: string): string =>
   readFileSync(`src/audit/testdata/sentinel-on-cluster/${name}`, 'utf8');

@@ -5,9 +5,9 @@ import { listensAt } from '../read';
 import type { Server, Topology } from '../read';
 import type { Model } from '../verdict';
 import { isLastingTrouble } from './kinds';
-import type { ProcessIdentity } from './processes';
-import { hasEnded, hostOfRef, isAddress, addressRefOf, portOfRef } from './run';
-import type { ProcessRef, ProcessRun } from './run';
+import type { ProcessIdentity } from './identifyProcesses';
+import { hasEnded, hostOfRef, isAddress, addressRefOf, portOfRef } from './processRun';
+import type { ProcessRef, ProcessRun } from './processRun';
 import type { LogOutcome, LogStory } from './types';
 
 /** Records under which address a sentinel watches each master. */

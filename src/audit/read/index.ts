@@ -1,5 +1,5 @@
 // The entry of the audit's reader, which parses the output of real servers into a topology.
-export { looksLikeServerOutput } from './text/beginning';
+export { looksLikeServerOutput } from './text/detectOutput';
 export {
   hasLogStamp,
   isGzip,

@@ -3,29 +3,29 @@
 // Boundary: it only turns text into data. audit/findings says what is wrong with the deployment.
 import { findTroubledClusterCounts } from './cluster/clusterCounts';
 import { findOtherClusterLine, clusterViewsIn } from './cluster/clusterViews';
-import { createServerLocator } from './servers/directory';
-import type { LocateServer } from './servers/directory';
+import { createServerLocator } from './servers/locateServer';
+import type { LocateServer } from './servers/locateServer';
 import { withoutReportedErrors } from './parsers/errors';
 import { collectServerFacts } from './servers/facts';
 import type { ServerFacts } from './servers/facts';
-import { findSecondDeployment } from './pastes/foreign';
+import { findSecondDeployment } from './pastes/secondDeployment';
 import { withSettingHazards } from './settings/hazards';
-import { possibleAliasSymptoms, mergeMasterAliases } from './servers/identity';
+import { possibleAliasSymptoms, mergeMasterAliases } from './servers/masterAliases';
 import { withNodeZoneAndHealth } from './hosts/kubeNodes';
 import { lastCopySymptoms, withKeyCounts } from './servers/lastCopy';
-import { cleanLines, MAX_PASTED_LINES } from './text/lines';
-import type { PastedLine } from './text/lines';
+import { cleanLines, MAX_PASTED_LINES } from './text/cleanLines';
+import type { PastedLine } from './text/cleanLines';
 import { withMissingLinks } from './servers/links';
-import { detectManagedService } from './hosts/managed';
+import { detectManagedService } from './hosts/managedService';
 import { isInfoOfLoneNode } from './cluster/loneNodes';
 import type { MergedServers } from './servers/merge';
 import { findSlotMigrations } from './parsers/migrations';
 import type { NoTopology } from './noTopology';
 import { detectOtherFormat } from './text/otherFormats';
-import { collectSightings } from './servers/owners';
+import { collectSightings } from './servers/infoSightings';
 import { detectPartialList } from './cluster/partialLists';
 import { findMovedPods, detectPartition, suspicionSymptoms, withMovedPods } from './cluster/partition';
-import { describeEarlierPastes, withLaterHealth } from './pastes/pastes';
+import { describeEarlierPastes, withLaterHealth } from './pastes/earlierPastes';
 import {
   ignoredPods,
   withPodState,
@@ -34,7 +34,7 @@ import {
   allowForSidecar,
 } from './hosts/placement';
 import type { FindPod } from './hosts/placement';
-import { parseRecalledSettings, recalledReplicas } from './pastes/recalled';
+import { parseRecalledSettings, recalledReplicas } from './pastes/recalledSettings';
 import { withWriteRefusals } from './settings/refusals';
 import { mergeWithRefusedReplicas } from './sentinel/refusedReplicas';
 import { mergeReplicaAliases } from './servers/replicaAliases';
@@ -48,8 +48,8 @@ import {
 } from './sentinel/sentinelList';
 import { withSentinelViews } from './sentinel/sentinelViews';
 import { nameServers } from './servers/serverNames';
-import { itemsOfType, isIp, isMask } from './sighting';
-import type { ScanItem, InfoReply, Pod, OpenSlotSighting, ServerSighting } from './sighting';
+import { itemsOfType, isIp, isMask } from './scanItems';
+import type { ScanItem, InfoReply, Pod, OpenSlotSighting, ServerSighting } from './scanItems';
 import { strandedKeySymptoms } from './cluster/strandedKeys';
 import { disagreementSymptoms, findStaleViews, withRepairedViews } from './cluster/staleViews';
 import { failedConnections, findSymptoms } from './symptoms';
@@ -60,8 +60,8 @@ import {
   findVersionSign,
   withImageVersions,
 } from './servers/versionSigns';
-import { chooseGroup, failoverOrPromotionSymptoms } from './sentinel/watched';
-import type { ServerGroup } from './sentinel/watched';
+import { chooseGroup, failoverOrPromotionSymptoms } from './sentinel/chooseGroup';
+import type { ServerGroup } from './sentinel/chooseGroup';
 import { listensAt, separateWatchedNodes } from './sentinel/watchedNodes';
 import { withWatchedReplicaRefusal, withReportedRole } from './sentinel/watchedReplica';
 

@@ -2,15 +2,15 @@
 // that disagree, and pods that do not run.
 // Boundary: verdict/symptoms.ts decides what each kind means for the verdict.
 import { clusterViewsIn } from './cluster/clusterViews';
-import type { LocateServer } from './servers/directory';
+import type { LocateServer } from './servers/locateServer';
 import { errorReplySymptoms, loggedTroubleSymptoms } from './parsers/errors';
 import { isMasterInfo, linkStateIn, writeRefusalIn } from './parsers/infoFacts';
-import type { PastedLine } from './text/lines';
+import type { PastedLine } from './text/cleanLines';
 import { isInfoOfLoneNode, loneNodeSymptoms } from './cluster/loneNodes';
 import { createKeyspaceJoiner, mayEvictNothing } from './settings/memory';
 import { podSetNameOf } from './hosts/placement';
-import { itemsOfType, isLocal, toCount } from './sighting';
-import type { ScanItem, InfoReply, HostAndPort, Pod } from './sighting';
+import { itemsOfType, isLocal, toCount } from './scanItems';
+import type { ScanItem, InfoReply, HostAndPort, Pod } from './scanItems';
 import type { Symptom } from './symptomTypes';
 import type { Topology } from './topology';
 

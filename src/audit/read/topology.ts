@@ -1,7 +1,7 @@
 // The types of a topology: a real deployment, as combined from CLUSTER NODES, INFO, SENTINEL replies and
 // other outputs.
 // Boundary: nothing here has been checked against Redis's rules. audit/findings does that.
-import type { SlotMigration } from './parsers/migration';
+import type { SlotMigration } from './parsers/slotMigration';
 import type { Symptom } from './symptomTypes';
 
 /** The commands and files whose output is understood. */

@@ -13,7 +13,7 @@ import { presentDeployment } from '../../export/compose/present';
 import { create } from '../../engine';
 import type { Action, Config, Instant } from '../../engine';
 import { readDeployment } from '../../engine/insight/deployment';
-import { broadcastCommand } from '../../story/offers/standing';
+import { broadcastCommand } from '../../story/offers/broadcastSettings';
 import { composeGuessesOf } from './guesses';
 
 const topOf = (compose: string): string => compose.slice(0, compose.indexOf('name: hashslot'));

@@ -1,6 +1,6 @@
 // Renders the audit's report as Markdown and as HTML: verdict, losses, fix, findings, assumptions, and how to
 // run it again.
-// Boundary: it only arranges finished texts, which report/facts.ts collects. document.ts prints both formats.
+// Boundary: it only arranges finished texts, which report/reportData.ts collects. document.ts prints both formats.
 import type { ReportTexts } from '../texts/report';
 import type { LossEnd } from '../trials/result';
 import type { Block, Document, Tone } from '../../export/document';

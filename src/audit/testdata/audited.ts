@@ -2,8 +2,8 @@
 import { expect } from 'vitest';
 import { auditOf, modelOf } from '../verdict';
 import { read } from './reading';
-import { yours } from '../texts/en/yours';
-import { yours as korean } from '../texts/ko/yours';
+import { yours } from '../texts/en/panel';
+import { yours as korean } from '../texts/ko/panel';
 import { wrongIn } from '../../i18n/testdata/wrong';
 
 export function audited(...texts: readonly string[]) {

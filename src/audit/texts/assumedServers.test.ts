@@ -4,7 +4,7 @@ import { modelOf } from '../verdict';
 import type { Model } from '../verdict';
 import { traitsIn } from '../verdict/layout';
 import { id, watchedMaster } from '../testdata/reading';
-import { yours } from './en/yours';
+import { yours } from './en/panel';
 import { audited } from '../testdata/audited';
 
 const said = ({ assumptions }: Model): string => assumptions.map(yours.assumption).join(' ');

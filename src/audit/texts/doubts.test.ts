@@ -11,7 +11,7 @@ import {
   watchedMaster,
   watchedReplica,
 } from '../testdata/reading';
-import { yours } from './en/yours';
+import { yours } from './en/panel';
 import { audited } from '../testdata/audited';
 
 const replicasIn = ({ model }: Audit) => model.config.servers.filter(({ master }) => master !== null);

@@ -6,7 +6,7 @@ import { planFix } from '../fix';
 import { findingsOf } from '../findings/findings';
 import { commandsOf } from '../testdata/findingsSample';
 import { masterInfo, otherSentinel, replicaInfo, watchedMaster, watchedReplica } from '../testdata/reading';
-import { yours } from './en/yours';
+import { yours } from './en/panel';
 import { audited } from '../testdata/audited';
 
 const ifLost = ({ layout }: Audit) => judgeLoss(layout, [...layout.serving.keys()]);

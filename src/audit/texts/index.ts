@@ -3,13 +3,13 @@
 import type { Language } from '../../i18n';
 import { findings } from './en/findings';
 import { report } from './en/report';
-import { yours } from './en/yours';
+import { yours } from './en/panel';
 import type { FindingTexts } from './findings';
 import { findings as findingsKo } from './ko/findings';
 import { report as reportKo } from './ko/report';
-import { yours as yoursKo } from './ko/yours';
+import { yours as yoursKo } from './ko/panel';
 import type { ReportTexts } from './report';
-import type { AuditPanelTexts } from './yours';
+import type { AuditPanelTexts } from './panel';
 
 export interface AuditTexts {
   readonly yours: AuditPanelTexts;

@@ -1,8 +1,8 @@
 // A slot that migrates to a server that is no master any more. The model has a stand-in for it, which only the sentence that explains it may name.
 import { expect, test } from 'vitest';
 import { id, shard } from '../testdata/reading';
-import { yours } from './en/yours';
-import { yours as korean } from './ko/yours';
+import { yours } from './en/panel';
+import { yours as korean } from './ko/panel';
 import { audited } from '../testdata/audited';
 
 const info = '10.0.0.1:6379> INFO\n# Server\nredis_version:8.8.0\ncluster_enabled:1\nrole:master';

@@ -3,8 +3,8 @@ import { expect, test } from 'vitest';
 import { auditOf } from '../verdict';
 import { advised } from '../testdata/incidents';
 import { sampleNamed } from '../testdata/private';
-import { yours } from './en/yours';
-import { yours as korean } from './ko/yours';
+import { yours } from './en/panel';
+import { yours as korean } from './ko/panel';
 
 test('where a pair lets an empty replica take over, the verdict says that data is lost', () => {
   const replica = (end: number, link: string): string =>

@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { findingsOf } from '../findings/findings';
 import { appendLaterPaste } from '../read/pastes/supersede';
 import { findings as words } from './en/findings';
-import { yours } from './en/yours';
+import { yours } from './en/panel';
 import { findingText } from './findings';
-import { yours as korean } from './ko/yours';
+import { yours as korean } from './ko/panel';
 import { audited as auditedText } from '../testdata/audited';
 import { incident } from '../testdata/incidents';
 

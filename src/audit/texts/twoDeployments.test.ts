@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import { readTopology } from '../read';
 import { file, masterInfo, read, replicaInfo, watchedMaster, watchedReplica } from '../testdata/reading';
-import { yours } from './en/yours';
-import { yours as inKorean } from './ko/yours';
+import { yours } from './en/panel';
+import { yours as inKorean } from './ko/panel';
 import { wrongIn } from '../../i18n/testdata/wrong';
 import { parseConfig } from '../../engine/config';
 import type { Config } from '../../engine/config';

@@ -6,7 +6,7 @@ import { readTopology } from '../read';
 import { findingsOf } from '../findings/findings';
 import { incident } from '../testdata/incidents';
 import { findings as words } from './en/findings';
-import { yours } from './en/yours';
+import { yours } from './en/panel';
 import { findingText } from './findings';
 
 function audited(...texts: readonly string[]) {

@@ -5,7 +5,7 @@ import { parseRelease } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import type { Topology } from '../read';
 import type { VersionSign } from '../read/topology';
-import type { CommandStep } from './step';
+import type { CommandStep } from './commandStep';
 
 /**
  * The user's own values for assumptions, by key. `host:NAME` and `zone:NAME` place one server, and '' means

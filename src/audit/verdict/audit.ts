@@ -2,11 +2,11 @@
 // deployment. It also finds the assumptions that could change the verdict.
 // Boundary: uses only rules, so the result is immediate. scenarios.ts plans the trials that measure the rest.
 import type { ManagedService, Symptom } from '../read';
-import type { CommandStep } from './step';
+import type { CommandStep } from './commandStep';
 import { isStaleView } from '../read/symptomTypes';
 import type { Assumption } from './assumptions';
-import { judgeLoss, isFatalRuling } from './judge';
-import type { Ruling } from './judge';
+import { judgeLoss, isFatalRuling } from './judgeLoss';
+import type { Ruling } from './judgeLoss';
 import { deploymentLayoutOf } from './layout';
 import type { DeploymentLayout } from './layout';
 import { domainsOf, lossesOf } from './losses';

@@ -3,7 +3,7 @@
 import type { Config } from '../../engine';
 import { traitsOf, versions } from '../../engine/versions';
 import type { Topology } from '../read';
-import type { Cli, CommandStep } from './step';
+import type { Cli, CommandStep } from './commandStep';
 import { releaseIn } from './releases';
 
 export const defaultCli: Cli = 'redis-cli';

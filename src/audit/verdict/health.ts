@@ -1,7 +1,7 @@
 // Works out a deployment's current faults: which processes are dead, which replicas cannot take over, and
 // which slots are being moved.
 // Source: the flags of CLUSTER NODES and of SENTINEL's replies.
-// Boundary: judge.ts decides what follows from them.
+// Boundary: judgeLoss.ts decides what follows from them.
 import type { Names, Partition, WriteRefusal, Server, SourceName, Topology } from '../read';
 import { commandStep } from './assumptions';
 import type { AssumptionCollector } from './assumptions';

@@ -1,7 +1,7 @@
 // Predicts which replica (the "heir") a failover would promote, and whether it is empty or would refuse
 // writes. A failover does not check that.
 // Source: SPEC E2, and sentinelSelectSlave of 7.0.15.
-// Boundary: judge.ts says which replicas may be promoted.
+// Boundary: judgeLoss.ts says which replicas may be promoted.
 import type { Config } from '../../engine/config';
 import type { PlacedServer } from '../../engine/servers';
 import type { WriteRefusal } from '../read';

@@ -1,6 +1,6 @@
 // Indexes a deployment for the rules: which processes vote, which masters serve, who replicates whom, and
 // what each server's settings allow.
-// Source: SPEC E1, Q6, R17. Boundary: judge.ts judges losses.
+// Source: SPEC E1, Q6, R17. Boundary: judgeLoss.ts judges losses.
 import { versionOf } from '../../engine/config';
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';

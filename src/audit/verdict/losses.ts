@@ -1,12 +1,12 @@
 // Lists the losses that the audit examines: every zone, host and server, and the pairs of servers that stop
 // the service although neither does alone. Losses that end the same way share a row.
-// Boundary: judge.ts judges each.
+// Boundary: judgeLoss.ts judges each.
 import { isSentinelName } from '../../engine/names';
 import { hostOf } from '../../engine/servers';
 import type { PlacedServer } from '../../engine/servers';
 import type { Names } from '../read/topology';
-import { replicaDonorsIn, judgeLoss, isFatalRuling } from './judge';
-import type { Ruling } from './judge';
+import { replicaDonorsIn, judgeLoss, isFatalRuling } from './judgeLoss';
+import type { Ruling } from './judgeLoss';
 import { canTakeOver, minReplicasOf } from './layout';
 import type { DeploymentLayout } from './layout';
 

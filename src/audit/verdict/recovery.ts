@@ -3,7 +3,7 @@
 // Source: replication.c 7.0.15: a replica copies its master, whatever data that has.
 // Boundary: audit/advice chooses the advice.
 import type { PlacedServer } from '../../engine/servers';
-import { votesNeeded } from './judge';
+import { votesNeeded } from './judgeLoss';
 import { canForceLate, canTakeOver, directiveOf } from './layout';
 import type { DeploymentLayout } from './layout';
 import { persistences } from './recoveryData';

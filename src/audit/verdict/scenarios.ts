@@ -4,10 +4,10 @@
 import type { Config } from '../../engine/config';
 import { isSentinelName } from '../../engine/names';
 import type { PlacedServer } from '../../engine/servers';
-import { hasMixedVersions, syncObstaclesOf } from './copying';
-import { faultLinesOf, withComment, waitLine } from './damage';
-import { replicaDonorsIn, judgeLoss, isFatalRuling } from './judge';
-import type { Ruling } from './judge';
+import { hasMixedVersions, syncObstaclesOf } from './syncObstacles';
+import { faultLinesOf, withComment, waitLine } from './faultLines';
+import { replicaDonorsIn, judgeLoss, isFatalRuling } from './judgeLoss';
+import type { Ruling } from './judgeLoss';
 import { canTakeOver, directiveOf, deploymentLayoutOf, traitsIn } from './layout';
 import type { DeploymentLayout } from './layout';
 import type { Model } from './model';

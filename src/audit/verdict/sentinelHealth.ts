@@ -1,6 +1,6 @@
 // Works out what keeps running sentinels from a failover: they do not vote, cannot reach the master, or have
 // let too much time pass.
-// Source: SPEC Q6, and sentinel.c 7.0.15. Boundary: judge.ts decides what follows from it.
+// Source: SPEC Q6, and sentinel.c 7.0.15. Boundary: judgeLoss.ts decides what follows from it.
 import type { Names, Topology } from '../read';
 import { commandStep } from './assumptions';
 import type { AssumptionCollector } from './assumptions';

@@ -4,7 +4,7 @@ import { auditOf, judgeLoss, modelOf } from '.';
 import { planFix } from '../fix';
 import { advised, findingOfType, incident } from '../testdata/incidents';
 import { findings as words } from '../texts/en/findings';
-import { yours } from '../texts/en/yours';
+import { yours } from '../texts/en/panel';
 
 describe('sentinels', () => {
   const differing = incident('q-differs');

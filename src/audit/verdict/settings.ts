@@ -239,7 +239,7 @@ function sentinelFields(
   const { watched } = topology;
   const { quorums: some = [], downAfterMs = [] } = watched?.differing ?? {};
   if (some.length > 1 || downAfterMs.length > 1) gaps.assume({ key: 'same-sentinels', value: '' });
-  // The world has the lowest quorum. damage.ts gives the others their own.
+  // The world has the lowest quorum. faultLines.ts gives the others their own.
   const [lowest] = [...quorums]
     .flatMap(([name, own]) => (dead.includes(name) ? [] : own))
     .toSorted((a, b) => a - b);

@@ -1,8 +1,8 @@
 // Lists what the pasted output shows but the engine cannot reproduce.
-// Boundary: data only. damage.ts has what it can reproduce, and audit/texts has the texts.
+// Boundary: data only. faultLines.ts has what it can reproduce, and audit/texts has the texts.
 import type { ManagedService, Names, WriteRefusal } from '../read';
 import type { Audit } from './audit';
-import { withInventedLinkAge, overdueReplicasIn, cutOffNodesIn, isolatedSentinelsIn } from './damage';
+import { withInventedLinkAge, overdueReplicasIn, cutOffNodesIn, isolatedSentinelsIn } from './faultLines';
 import { versionThatFailsOldIds } from './keyHolders';
 import { sentinelName } from './members';
 

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { findings } from '../texts/en/findings';
 import { findingText } from '../texts/findings';
-import { yours } from '../texts/en/yours';
+import { yours } from '../texts/en/panel';
 import { readTopology } from '../read';
 import { findingsOf } from '../findings/findings';
 import { auditOf, hideNames, judgeLoss, modelOf, rollingRestartScenario, ruleVersionsOf } from '.';

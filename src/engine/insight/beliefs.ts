@@ -12,7 +12,7 @@ import { nameOfId, survey } from '../survey/survey';
 import type { Range, Segment, SentinelView, ServerView, Survey } from '../survey/view';
 import { noRelations } from '../survey/noRelations';
 import { withoutSlots } from '../survey/slotless/withoutSlots';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface BeliefsQuestion {
   readonly kind: 'beliefs';

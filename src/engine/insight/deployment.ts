@@ -17,7 +17,7 @@ import { unsimulatedValue } from '../server/config/unsimulated';
 import { splitArguments } from '../server/quoting';
 import { survey } from '../survey/survey';
 import type { Survey } from '../survey/view';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface DeploymentQuestion {
   readonly kind: 'deployment';

@@ -6,7 +6,7 @@ import { diskAfterKill, diskAfterOutage, diskAt } from '../server/persistence/di
 import { countKeys } from '../server/persistence/rdbFile';
 import type { AppendOnlyFile, Disk } from '../server/persistence/shapes';
 import { withLabFiles } from '../survey/labDisk';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface DiskQuestion {
   readonly kind: 'disk';

@@ -7,7 +7,7 @@ import { SLOTS, ownerOf } from '../cluster/slots';
 import type { RunState } from '../kernel/state';
 import { sentinelViews } from '../world/sentinels';
 import { nameOfId } from '../survey/survey';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface DisputesQuestion {
   readonly kind: 'disputes';

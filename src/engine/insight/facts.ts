@@ -9,7 +9,7 @@ import { survey } from '../survey/survey';
 import { ANY_MASTER, UNSERVED_BY_MASTERS, compare, isGauge, quantities } from '../survey/facts';
 import type { Fact, Gauge, Quantity, QuantityOfServer } from '../survey/facts';
 import type { Range, SentinelView, ServerView, Survey } from '../survey/view';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 import { countCutOff, countSynced, countUnsettled } from '../survey/soundness';
 
 export interface FactsQuestion {

@@ -20,7 +20,7 @@ import { readLinks } from './links';
 import type { Links, LinksQuestion } from './links';
 import { readLog } from './log';
 import type { LogQuestion, SeenLog } from './log';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 import { readLosses } from './losses';
 import type { Losses, LossesQuestion } from './losses';
 import { readNotes } from './notes';
@@ -106,7 +106,7 @@ export type Answer =
 /** The type of the answer to a question, which has the same `kind`. */
 export type AnswerTo<Q extends Question> = Extract<Answer, { readonly kind: Q['kind'] }>;
 
-export type { QueriedRun } from './looked';
+export type { QueriedRun } from './queriedRun';
 export type { Beliefs } from './beliefs';
 export type { DeploymentSnapshot } from './deployment';
 export type { Dispute, Disputes, HealthOpinion } from './disputes';

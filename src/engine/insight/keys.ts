@@ -7,7 +7,7 @@ import { matchesGlob } from '../server/keyspace/glob';
 import { keySlot } from '../server/keyspace/slot';
 import { collectionLength, typeOf } from '../server/keyspace/value';
 import type { TypeName } from '../server/keyspace/value';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface KeysQuestion {
   readonly kind: 'keys';

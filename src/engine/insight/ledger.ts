@@ -12,7 +12,7 @@ import {
   totals as runTotals,
 } from '../survey/observers';
 import type { LedgerRow, LedgerTotals } from '../survey/view';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 /** Asks for the last `count` rows, or for the last lost or replaced ones. */
 export interface LedgerQuestion {

@@ -21,7 +21,7 @@ import { messagesUnderWay } from '../kernel/tamper';
 import type { Instant } from '../kernel/time';
 import type { SentinelProcess } from '../sentinel/state';
 import { addressOf, replicasOf } from '../server/replication/attached';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface LinksQuestion {
   readonly kind: 'links';

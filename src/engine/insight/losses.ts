@@ -4,7 +4,7 @@ import { rowAt } from '../checkers/rows';
 import { keyAt, placeOf } from '../checkers/write';
 import type { Write } from '../checkers/write';
 import { ledgerOf } from '../survey/observers';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface LossesQuestion {
   readonly kind: 'losses';

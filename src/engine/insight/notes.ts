@@ -1,6 +1,6 @@
 // Every remembered note, including those that do not appear in the story. Source: the run's log of notes. Boundary: reads only.
 import type { Note } from '../record';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface NotesQuestion {
   readonly kind: 'notes';

@@ -6,7 +6,7 @@ import { lookup, rememberedIn } from '../checkers/rows';
 import type { Write } from '../checkers/write';
 import type { Extent } from '../server/persistence/shapes';
 import { ledgerOf } from '../survey/observers';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface ReplacedQuestion {
   readonly kind: 'replaced';

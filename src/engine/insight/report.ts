@@ -8,7 +8,7 @@ import type { RunState } from '../kernel/state';
 import type { Instant } from '../kernel/time';
 import { infoText } from '../server/reports/info';
 import type { SentinelProcess } from '../sentinel/state';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface ReportQuestion {
   readonly kind: 'report';

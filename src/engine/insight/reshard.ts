@@ -11,7 +11,7 @@ import type { Job, OperatorState } from '../operator/state';
 import type { Note } from '../record';
 import { SLOTS, keySlot } from '../server/keyspace/slot';
 import { countKeysInSlot, keysInSlot } from '../server/keyspace/slots';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface ReshardQuestion {
   readonly kind: 'reshard';

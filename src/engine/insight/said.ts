@@ -2,7 +2,7 @@
 // Source: the run's notes. Boundary: terminals are in screen.ts. Replies are values; the page prints them.
 import type { Note, NoteContent } from '../record';
 import { OPERATOR, canInterrupt } from '../actions/operator';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 /** Asks for the last `count` lines. */
 export interface SaidQuestion {

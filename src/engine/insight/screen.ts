@@ -1,7 +1,7 @@
 // The notes that make the screens of terminals and of c1 …, in order.
 // Source: SPEC T1. Boundary: reads only; src/runs/rediscli makes the lines.
 import type { Note, NoteType } from '../record';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 /** Asks for the notes after that number. If time has been turned back to before it, asks for all. */
 export interface ScreenQuestion {

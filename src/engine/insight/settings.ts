@@ -3,7 +3,7 @@
 import { serverNamed } from '../checkers/world';
 import { objectionTo } from '../server/config/commands';
 import { defaultsOf, definitionsOf, printValue } from '../server/config/parameters';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface SettingsQuestion {
   readonly kind: 'settings';

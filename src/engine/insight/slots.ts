@@ -6,7 +6,7 @@ import { NOBODY } from '../cluster/slots';
 import { highestClaims } from '../survey/slots/ring';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
 import { nameOfId } from '../survey/survey';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface SlotsQuestion {
   readonly kind: 'slots';

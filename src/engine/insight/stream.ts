@@ -6,7 +6,7 @@ import { newestFirst } from '../server/replication/backlog';
 import type { Backlog } from '../server/replication/backlog';
 import { addressOf, replicasOf } from '../server/replication/attached';
 import { respBytes } from '../server/resp';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface StreamQuestion {
   readonly kind: 'stream';

@@ -3,7 +3,7 @@
 import { listenerAt } from '../kernel/state';
 import type { RunState } from '../kernel/state';
 import type { AnyInstance, Master, SentinelProcess } from '../sentinel/state';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface WatchedQuestion {
   readonly kind: 'watched';

@@ -2,7 +2,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Action, Note, NoteType } from '..';
 import type { NoteNumber } from '../record';
-import { shouldShowNote } from '../../worker/frames/story';
+import { shouldShowNote } from '../../worker/frames/noteFilter';
 import { isFromOutside } from '../actions/notes';
 import { causeOf, mainLine } from './why';
 import type { Cause } from './why';

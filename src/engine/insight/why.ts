@@ -2,7 +2,7 @@
 // Boundary: reads the log; a cause that is no longer in it ends its line.
 import { isFromOutside } from '../actions/notes';
 import type { Note } from '../record';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 
 export interface WhyQuestion {
   readonly kind: 'why';

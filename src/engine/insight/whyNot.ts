@@ -12,7 +12,7 @@ import type { Instant } from '../kernel/time';
 import type { Note } from '../record';
 import { traitsOf } from '../versions';
 import type { Condition, Voter } from './conditions';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 import { ofError } from './refusals';
 
 /**

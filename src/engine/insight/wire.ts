@@ -10,7 +10,7 @@ import type { MessageInFlight } from '../kernel/tamper';
 import type { RunState } from '../kernel/state';
 import type { ServerMessage } from '../server/messages';
 import { nameOfId } from '../survey/survey';
-import type { QueriedRun } from './looked';
+import type { QueriedRun } from './queriedRun';
 import type { SlotSync } from '../cluster/migration/link';
 
 export interface WireQuestion {

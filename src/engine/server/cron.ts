@@ -14,7 +14,7 @@ import { isSaveDue } from './persistence/savePoints';
 import { checkChild } from './replication/children';
 import { cronForReplicas } from './replication/master';
 import { cronForMasterLink } from './replication/replica';
-import { secondsAgo } from './reports/figures';
+import { secondsAgo } from './reports/units';
 import { notePeakMemory } from './reports/memory';
 import type { ServerProcess, ServerState } from './state';
 import { cronForShutdown } from './clients/shutdown';

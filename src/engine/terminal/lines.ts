@@ -20,7 +20,7 @@ import { onCommandLine } from './repl';
 import { hangUp } from './session';
 import { addJob } from './sh/context';
 import type { Context } from './sh/context';
-import { enter } from './sh/frames';
+import { enter } from './sh/stack';
 import { TERMINAL, isBefore } from './sh/job';
 import { limits } from './sh/limits';
 import { parse } from './sh/parse';

@@ -20,7 +20,7 @@ export type {
   MovingFigure,
   ExceededLimit,
 } from './figure';
-export { NARROW } from './frame';
+export { NARROW } from './surround';
 export { startOf } from './pace';
 export { carryOutOn } from './work';
 

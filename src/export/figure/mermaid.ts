@@ -3,7 +3,7 @@
 import type { Catalogue, HeadlineText } from '../../i18n';
 import { arrowLabelOf, formatRowTime } from '../../scene/sequence/sequence';
 import type { Sequence } from '../../scene/sequence/sequence';
-import { paragraphOf } from './frame';
+import { paragraphOf } from './surround';
 
 const arrows = { arrived: '->>', underWay: '--)', lost: '-x' } as const;
 

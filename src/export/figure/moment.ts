@@ -1,14 +1,14 @@
 // A moment in a language: the input of the stage, and the picture in words for those who cannot see it. Pure.
 import { versionNames } from '../../engine/versions';
 import type { Catalogue } from '../../i18n';
-import { dataTextsAt } from '../../scene/diagram/data';
+import { dataTextsAt } from '../../scene/diagram/dataTexts';
 import type { Scene } from '../../scene/diagram/shapes';
-import type { StageInput } from '../../scene/diagram/stage';
+import type { StageInput } from '../../scene/diagram/input';
 import { stageKeyOf } from '../../scene/diagram/stageKey';
 import type { RunFacts } from '../../story/state/facts';
 import { chooseSentence } from '../../story/headline/sentence';
 import type { SentenceWithSubject } from '../../story/headline/subjects/shared';
-import { findUnmentionedLoss, appendLoss } from '../../story/headline/unsaidLoss';
+import { findUnmentionedLoss, appendLoss } from '../../story/headline/unmentionedLoss';
 import type { Moment } from './watch';
 
 /** At its end, a figure names the losses that the page's sentence leaves to the counters. */

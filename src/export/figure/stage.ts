@@ -9,7 +9,7 @@ import { authoredSubject } from '../../story/headline/subjects/authored';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, ExceededLimit } from './figure';
 import { createFlipbook } from './flipbook';
-import { authored, footHeight, surroundOf, headHeight, paragraphOf, widthOf } from './frame';
+import { authored, footHeight, surroundOf, headHeight, paragraphOf, widthOf } from './surround';
 import { inputFrom, saidAt, seenIn, versionsAt } from './moment';
 import { beatsOf, restingOnResults, startOf } from './pace';
 import { watch } from './watch';

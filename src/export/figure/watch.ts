@@ -1,7 +1,7 @@
 // Looks at a run as a paused page does, without a page: the same host sends the same frames. Boundary: no language and no drawing.
 import type { Config, TimedAction } from '../../engine';
 import { isSentinel, isServer } from '../../story/state/servers';
-import type { StageInput } from '../../scene/diagram/stage';
+import type { StageInput } from '../../scene/diagram/input';
 import {
   runMetricsOf,
   firstBriefNoteNumber,
@@ -12,7 +12,7 @@ import type { RunFacts } from '../../story/state/facts';
 import type { DataWanted } from '../../story/state/run';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Frame } from '../../worker/protocol';
-import { formatClients, formatExchanges } from '../../worker/messages/wording';
+import { formatClients, formatExchanges } from '../../worker/messages/formatRequest';
 import type { Message, Work } from './work';
 
 /** The run to draw. A shared run fits this type, and so does the triple of a transcript. */

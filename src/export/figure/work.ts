@@ -3,7 +3,7 @@
 import { create } from '../../engine';
 import { createHost } from '../../worker/host';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
-import type { EngineConnection } from '../../worker/page/remote';
+import type { EngineConnection } from '../../worker/page/engineConnection';
 import type { Trace } from '../../worker/trace/types';
 
 type WithoutRunNumber<M> = M extends unknown ? Omit<M, 'run'> : never;

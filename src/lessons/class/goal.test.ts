@@ -1,7 +1,7 @@
 // Work for a teacher's own lesson without version and names, handed in under rules 3: n1 was killed, and n4 took over.
 import { expect, test } from 'vitest';
 import { isMistake } from '../../runs/transcript';
-import { createMainThreadEngine } from '../../worker/page/onPage';
+import { createMainThreadEngine } from '../../worker/page/mainThreadEngine';
 import { parseLesson } from '../format/parse';
 import { linksIn } from './pasted';
 import { engineOver } from '../play/replay';

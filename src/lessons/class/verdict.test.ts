@@ -1,6 +1,6 @@
 // Marks for puzzles, whose seed is fixed. src/node/cli/check.long.test.ts marks the work of a whole class.
 import { expect, test } from 'vitest';
-import { createMainThreadEngine } from '../../worker/page/onPage';
+import { createMainThreadEngine } from '../../worker/page/mainThreadEngine';
 import { versionsOf } from '../versions';
 import { linksIn } from './pasted';
 import { engineOver } from '../play/replay';

@@ -4,7 +4,7 @@ import type { Fact } from '../../engine';
 import type { SharedRun } from '../../runs/share/run';
 import type { Script } from '../../runs/transcript';
 import type { TranscriptResult, FromWorker, ToWorker } from '../../worker/protocol';
-import type { EngineConnection } from '../../worker/page/remote';
+import type { EngineConnection } from '../../worker/page/engineConnection';
 
 export interface ReplayResult {
   readonly hash: string;

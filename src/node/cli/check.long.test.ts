@@ -22,7 +22,7 @@ import { printLessonLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
 import type { SharedRun } from '../../runs/share/run';
 import { isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
-import { createMainThreadEngine } from '../../worker/page/onPage';
+import { createMainThreadEngine } from '../../worker/page/mainThreadEngine';
 import { check } from './check';
 import { argumentsOf } from './command';
 import { commands } from './commands';

@@ -30,7 +30,7 @@ import { judge } from '../../lessons/class/verdict';
 import type { Course, Row } from '../../lessons/class/verdict';
 import { isRefusal } from '../../runs/share/refusal';
 import { describeMistake, isMistake, isNotText, readText } from '../../runs/transcript';
-import { createMainThreadEngine } from '../../worker/page/onPage';
+import { createMainThreadEngine } from '../../worker/page/mainThreadEngine';
 import { textIn } from './input';
 import type { Input } from './input';
 import { parseRange, UsageError } from './options';

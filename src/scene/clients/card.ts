@@ -1,14 +1,14 @@
 // Lays out a client's card for every view: its name, its command, the reply and its slot table. With little
 // room, shorter texts are used and parts are dropped. Pure.
-import { requestDetailOf, masterLookupPattern } from '../diagram/exchange';
+import { requestDetailOf, masterLookupPattern } from '../diagram/requestRays';
 import type { Point } from '../diagram/geometry';
-import { displayName } from '../diagram/marks';
+import { displayName } from '../diagram/abbreviations';
 import type { ClientLine, ClientShape, SlotTableCell, Tone } from '../diagram/shapes';
-import type { StageInput } from '../diagram/stage';
-import type { Typography } from '../diagram/type';
+import type { StageInput } from '../diagram/input';
+import type { Typography } from '../diagram/fontSizes';
 import { valueText } from '../../story/key/text';
-import type { ClientContent } from './choose';
-import { commandWordings, masterNamedInReply } from './wordings';
+import type { ClientContent } from './chooseClients';
+import { commandWordings, masterNamedInReply } from './commandWordings';
 
 export interface CardRequest extends Typography {
   readonly input: StageInput;

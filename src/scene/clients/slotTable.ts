@@ -1,10 +1,10 @@
 // Compares a client's cached slot table with the real owners, to show which ranges are stale and which have
 // just been corrected. Pure.
-import type { FormattedClient } from '../../worker/messages/wording';
-import { displayName } from '../diagram/marks';
+import type { FormattedClient } from '../../worker/messages/formatRequest';
+import { displayName } from '../diagram/abbreviations';
 import { shardOf } from '../../story/state/servers';
 import type { SlotTableCell } from '../diagram/shapes';
-import type { Exchange, StageInput } from '../diagram/stage';
+import type { Exchange, StageInput } from '../diagram/input';
 
 type ClientSlotTable = NonNullable<FormattedClient['table']>;
 

@@ -2,7 +2,7 @@
 // are drawn.
 // Source: flightKinds and FLIGHT_STRIDE of src/worker/protocol.ts (a test compares the two).
 import { isSentinel, isServer } from '../../story/state/servers';
-import type { FlightKind, StageInput } from './stage';
+import type { FlightKind, StageInput } from './input';
 import { votesOf } from './status';
 
 export const flightStride = 7;

@@ -2,7 +2,7 @@
 import { keyCountFromMetrics } from './metrics';
 import { isServer } from '../../story/state/servers';
 import type { LabelLine } from './shapes';
-import type { NodeView, StageInput } from './stage';
+import type { NodeView, StageInput } from './input';
 
 export interface KeyCount {
   readonly text: string;

@@ -1,10 +1,10 @@
 // Lists the alternative texts of a node's label, for views that must fit it into a box. An unusual state is
 // the last thing to be dropped. Pure.
 import { withKeyCount } from './keyCounts';
-import { isLongName, displayName } from './marks';
+import { isLongName, displayName } from './abbreviations';
 import type { NodeWithTexts } from './nodes';
 import type { LabelLine, NodeLabel } from './shapes';
-import type { NodeView, StageTexts } from './stage';
+import type { NodeView, StageTexts } from './input';
 import { isUsualStatus, statusToneOf } from './status';
 
 /**

@@ -5,7 +5,7 @@
 import { hasCopiedNothing, isStale } from '../../i18n/stage';
 import type { LagNote, StatedLag } from '../../i18n/stage';
 import { isServer } from '../../story/state/servers';
-import type { NodeMetrics, NodeView, ServerView } from './stage';
+import type { NodeMetrics, NodeView, ServerView } from './input';
 
 type NodeLookup = (name: string) => NodeView | undefined;
 

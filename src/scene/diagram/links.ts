@@ -9,13 +9,13 @@ import type { Point } from './geometry';
 import { lagToReport } from './lag';
 import type { Layout } from './layout';
 import { metricsOf } from './metrics';
-import { messagePath } from './motion';
+import { messagePath } from './messageAnimation';
 import { arrowHead, pathLength, pointAt, subpathPoints } from './paths';
 import type { Path } from './paths';
-import { linkName, parseLinkOrMessage } from '../../story/state/picked';
+import { linkName, parseLinkOrMessage } from '../../story/state/selectionNames';
 import type { LinkShape } from './shapes';
-import type { ServerView, StageInput } from './stage';
-import { fontSizesFor } from './type';
+import type { ServerView, StageInput } from './input';
+import { fontSizesFor } from './fontSizes';
 
 /** Returns the SVG path data for the part of a path between two fractions of its length. */
 const subpathData = (path: Path, from: number, to: number): string =>

@@ -5,7 +5,7 @@ import type { Layout, NodePosition } from './layout';
 import { quadraticCurvePoints, pathBetween } from './paths';
 import type { Path } from './paths';
 import type { MeshLine } from './shapes';
-import type { NodeView, StageInput } from './stage';
+import type { NodeView, StageInput } from './input';
 
 export const showsMesh = ({ hasMesh, subject }: StageInput): boolean =>
   hasMesh === true || subject?.message === 'gossip';

@@ -3,14 +3,14 @@
 // Boundary: pure; reads the survey's view of each node, and takes all text from StageTexts.
 import { versionName } from '../../engine/versions';
 import { isBystander, isAlwaysLabelled } from './bystanders';
-import { describeNodeData } from './data';
+import { describeNodeData } from './dataTexts';
 import type { Box } from './geometry';
 import { bandHue } from './hues';
 import { keyCountOf } from './keyCounts';
 import type { KeyCount } from './keyCounts';
 import { MIN_NODES_FOR_DOTS } from './layout';
 import type { Layout, NodePosition } from './layout';
-import { isLongName, abbreviateNames, radiusForMark, displayName } from './marks';
+import { isLongName, abbreviateNames, radiusForMark, displayName } from './abbreviations';
 import { metricsOf, usageOf } from './metrics';
 import { failingRequestsAt } from './requests';
 import { conditionOf, isPromoted, isServer, shardOf } from '../../story/state/servers';
@@ -25,7 +25,7 @@ import type {
   ServerRoleLabel,
   Status,
   WatchStatus,
-} from './stage';
+} from './input';
 import {
   suspicionCountOf,
   isFailoverCandidate,
@@ -38,7 +38,7 @@ import {
   sentinelStatusOf,
 } from './status';
 import type { StatusContext } from './status';
-import type { MeasureText, FontSizes } from './type';
+import type { MeasureText, FontSizes } from './fontSizes';
 import { rolesWithVersion } from './versionLabels';
 import { describeNodeSigns } from './spokenSigns';
 

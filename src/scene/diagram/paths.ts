@@ -1,5 +1,5 @@
 // Polylines with measured lengths, along which messages run and arrows point.
-// Boundary: points only; motion.ts and the scene know who sends what.
+// Boundary: points only; messageAnimation.ts and the scene know who sends what.
 import { pointBetween, distance, roundToTenth, pointTowards } from './geometry';
 import type { Circle, Point } from './geometry';
 

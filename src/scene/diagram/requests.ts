@@ -1,8 +1,8 @@
 // Groups the workload's latest requests by the server that they are meant for. Pure.
 import { isWorkloadName } from '../../engine/names';
 import type { TracedRequest } from '../../engine/survey/view';
-import { unpackRequests } from '../../worker/frames/requests';
-import type { NodeView, StageInput } from './stage';
+import { unpackRequests } from '../../worker/frames/packedRequests';
+import type { NodeView, StageInput } from './input';
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 
 type RequestsInput = Pick<StageInput, 'requests' | 'hidesConditions'>;

@@ -2,9 +2,9 @@
 // Source: the blockers of the survey's ring. Boundary: pure.
 import { slotAngle } from './geometry';
 import { bandHue } from './hues';
-import { slotsName } from '../../story/state/picked';
+import { slotsName } from '../../story/state/selectionNames';
 import { isPromoted, isServer } from '../../story/state/servers';
-import type { NodeView, Segment, StageInput } from './stage';
+import type { NodeView, Segment, StageInput } from './input';
 
 type Service = SegmentShape['service'];
 

@@ -4,7 +4,7 @@ import type { ServerCondition } from '../../story/state/run';
 import type { Box, Point } from './geometry';
 import type { TextAnchor } from './labels';
 import type { Layout } from './layout';
-import type { Doubt, NodeView, Timer } from './stage';
+import type { Doubt, NodeView, Timer } from './input';
 
 /** A semantic colour. Each tone has one meaning in the whole picture. */
 export type Tone =

@@ -2,7 +2,7 @@
 // mark. Pure.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
-import type { FollowedKeyChip, StageKey } from './stage';
+import type { FollowedKeyChip, StageKey } from './input';
 import { truncateWithEllipsis, keyText, valueFormatterFor, valueText } from '../../story/key/text';
 
 function chipsOf({ key, copies, master }: KeyView, words: Catalogue): FollowedKeyChip[] {

@@ -23,7 +23,7 @@ import type {
   Timer,
   WatchKind,
   WatchStatus,
-} from './stage';
+} from './input';
 
 /** The facts about the whole world at one instant that are needed to classify a node. */
 export interface StatusContext {

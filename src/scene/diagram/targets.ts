@@ -1,8 +1,8 @@
 // Hit targets: the areas of a view that open a menu, but have no element of their own to press. Pure.
-import { textBox } from './gaps';
+import { textBox } from './textBounds';
 import type { Box } from './geometry';
 import type { TextShape } from './shapes';
-import type { Typography } from './type';
+import type { Typography } from './fontSizes';
 
 export interface HitTarget {
   readonly kind: 'key' | 'disk' | 'zone' | 'world';

@@ -1,6 +1,6 @@
 // Adds the version to a node's label, in a world of mixed versions. Pure.
 import { versionName } from '../../engine/versions';
-import type { NodeView } from './stage';
+import type { NodeView } from './input';
 
 const versionNumberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
 

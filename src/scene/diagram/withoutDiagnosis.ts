@@ -1,6 +1,6 @@
 // The stage's texts while a student is to find a fault. They give each server's role and whether it runs, but
 // not what is wrong with it.
-import type { ServerView, StageTexts, Status } from './stage';
+import type { ServerView, StageTexts, Status } from './input';
 import { isUsualStatus } from './status';
 
 const mayRevealState = ({ process }: ServerView, status: Status): boolean =>

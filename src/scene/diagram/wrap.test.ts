@@ -1,7 +1,7 @@
 // Lines fit, and lose nothing.
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { estimateTextWidth } from './type';
+import { estimateTextWidth } from './fontSizes';
 import { wrapText } from './wrap';
 
 const widthOf = (text: string): number => estimateTextWidth(text, 'plain', 10);

@@ -1,9 +1,9 @@
 // Groups nodes into the titled boxes of a picture: zones, or hosts if there are no zones, and the servers
 // outside the cluster. Pure.
 import { zoneName } from '../../i18n/stage';
-import { displayName } from './marks';
+import { displayName } from './abbreviations';
 import { nonMemberNames } from '../../story/state/servers';
-import type { StageInput, StageTexts } from './stage';
+import type { StageInput, StageTexts } from './input';
 
 export interface NodeGroup {
   readonly kind: 'zone' | 'host' | 'outside';

@@ -2,11 +2,11 @@
 import { pathThrough } from '../diagram/geometry';
 import { arrowHead, pathLength, pointAt, subpathPoints } from '../diagram/paths';
 import type { Tone } from '../diagram/shapes';
-import type { ArrowKind } from '../diagram/stage';
-import { arrowKey } from '../signs/arrows';
-import type { ArrowShape } from '../signs/arrows';
-import { redrawChanged, rectAttributes, setAttributes, setAttribute } from './brush';
-import type { DrawOptions, Layer } from './brush';
+import type { ArrowKind } from '../diagram/input';
+import { arrowKey } from '../signs/messageArrows';
+import type { ArrowShape } from '../signs/messageArrows';
+import { redrawChanged, rectAttributes, setAttributes, setAttribute } from './drawHelpers';
+import type { DrawOptions, Layer } from './drawHelpers';
 import { easeOut, stopTween, tween } from './tween';
 
 const arrowStyles: Readonly<Record<ArrowKind, readonly [name: string, tone: Tone]>> = {

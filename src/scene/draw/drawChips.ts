@@ -3,8 +3,8 @@
 // chip of a busy key would never be seen.
 import type { ChipShape, Scene } from '../diagram/shapes';
 import { wholeKeyText } from '../../story/key/text';
-import { redrawChanged, setTextContent } from './brush';
-import type { DrawOptions, Layer } from './brush';
+import { redrawChanged, setTextContent } from './drawHelpers';
+import type { DrawOptions, Layer } from './drawHelpers';
 import { stopTween, tween } from './tween';
 
 const fadeInTiming = { delay: 250, duration: 400 };

@@ -3,8 +3,8 @@
 import { padBox } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { ClientLine, ClientShape } from '../diagram/shapes';
-import { redrawChanged, rectAttributes, setAttributes, setAttribute, setTextContent } from './brush';
-import type { DrawOptions } from './brush';
+import { redrawChanged, rectAttributes, setAttributes, setAttribute, setTextContent } from './drawHelpers';
+import type { DrawOptions } from './drawHelpers';
 import type { Layers } from './layers';
 
 type Cell = ClientShape['table'][number];

@@ -1,13 +1,13 @@
 // Draws a client's request as SVG: its rays (arrows), their step numbers, and the pills that hold replies. A
 // new ray grows from its sender.
-import { isOutgoingRay, stepBadge, rayTones } from '../diagram/exchange';
+import { isOutgoingRay, stepBadge, rayTones } from '../diagram/requestRays';
 import { pointBetween, distance, pathThrough } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
 import type { PillShape, RayShape, Scene } from '../diagram/shapes';
-import { RAY_GROW_MS } from '../diagram/showcase';
-import { redrawChanged, setAttribute, setLine, setTextContent } from './brush';
-import type { DrawOptions, Layer } from './brush';
+import { RAY_GROW_MS } from '../diagram/featuredRequest';
+import { redrawChanged, setAttribute, setLine, setTextContent } from './drawHelpers';
+import type { DrawOptions, Layer } from './drawHelpers';
 import { easeOut, fadeTo, stopTween, tween } from './tween';
 
 /** Draws a ray up to the fraction `share` of its length, with the arrowhead at that end. */

@@ -1,8 +1,8 @@
 // Draws the labels beside nodes, and the replication arrows, as SVG.
 import { select } from 'd3';
-import { redrawChanged, setAttributes, setAttribute, setTextContent } from './brush';
-import type { DrawOptions, Layer } from './brush';
-import { SCISSORS_PATH } from './drawWalls';
+import { redrawChanged, setAttributes, setAttribute, setTextContent } from './drawHelpers';
+import type { DrawOptions, Layer } from './drawHelpers';
+import { SCISSORS_PATH } from './drawCuts';
 import { fileIconPath, pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { KeyName, LabelLine, LinkShape, NodeShape, Scene } from '../diagram/shapes';

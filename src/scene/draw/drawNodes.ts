@@ -2,12 +2,12 @@
 // ballots.
 // A body is drawn at a radius of 30 and then scaled, so that a promotion is a single animation.
 import type { Selection } from 'd3';
-import { nodeAttributes } from './attributes';
-import { redrawChanged, setAttribute, animateAttributes, setTextContent } from './brush';
-import type { DrawOptions, Layer } from './brush';
-import { conditionIcons } from './conditions';
+import { nodeAttributes } from './nodeAttributes';
+import { redrawChanged, setAttribute, animateAttributes, setTextContent } from './drawHelpers';
+import type { DrawOptions, Layer } from './drawHelpers';
+import { conditionIcons } from './conditionIcons';
 import { polarPoint, TURN } from '../diagram/geometry';
-import { captionSize } from '../diagram/marks';
+import { captionSize } from '../diagram/abbreviations';
 import type { NodeShape, Scene } from '../diagram/shapes';
 import { timerTone } from '../diagram/status';
 

@@ -4,8 +4,8 @@ import { pathThrough, roundToTenth, pointTowards } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { StreamShape } from '../signs/traffic';
-import { setAttributes, setAttribute, setTextContent } from './brush';
-import type { DrawOptions, Layer } from './brush';
+import { setAttributes, setAttribute, setTextContent } from './drawHelpers';
+import type { DrawOptions, Layer } from './drawHelpers';
 
 /** With more streams than this, all streams of one colour share an element. */
 const MAX_SEPARATE_STREAMS = 12;

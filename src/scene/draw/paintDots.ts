@@ -1,14 +1,14 @@
 // Paints messages as dots on the canvas above the picture, and hit-tests them. Each kind has a colour and a
 // shape, so that colour is not the only sign.
-// Boundary: motion.ts moves the messages; all of them are repainted in each animation frame.
+// Boundary: messageAnimation.ts moves the messages; all of them are repainted in each animation frame.
 import { messageGroupOf, isRoutineMessage } from '../diagram/flights';
 import type { MessageDotKind } from '../diagram/flights';
 import type { Point } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
-import { isMergedWithLead, isLostMessage } from '../diagram/motion';
-import type { MessageAnimation, MessageDot } from '../diagram/motion';
+import { isMergedWithLead, isLostMessage } from '../diagram/messageAnimation';
+import type { MessageAnimation, MessageDot } from '../diagram/messageAnimation';
 import { pathLength, pointAt, subpathPoints } from '../diagram/paths';
-import { messageName } from '../../story/state/picked';
+import { messageName } from '../../story/state/selectionNames';
 import type { Palette } from './palette';
 
 type Pen = CanvasRenderingContext2D;

@@ -3,8 +3,8 @@
 import { pathThrough } from '../diagram/geometry';
 import { pathLength, measurePath } from '../diagram/paths';
 import type { StreamShape } from '../signs/traffic';
-import { setAttributes } from './brush';
-import type { DrawOptions, Layer } from './brush';
+import { setAttributes } from './drawHelpers';
+import type { DrawOptions, Layer } from './drawHelpers';
 import { drawTraffic } from './drawTraffic';
 
 /** A pattern repeats after this many px. Each of the gaps below divides it. */

@@ -1,13 +1,13 @@
 // Places Flow's callout: the pill that shows a redirect, an error, or a client's query to a sentinel. A
 // callout without room is left out. Pure.
-import type { RayCallout } from '../clients/arrows';
-import { stepBadge, rayTones } from '../diagram/exchange';
-import { pillBox } from '../diagram/gaps';
+import type { RayCallout } from '../clients/clientRays';
+import { stepBadge, rayTones } from '../diagram/requestRays';
+import { pillBox } from '../diagram/textBounds';
 import { pointBetween, touchesCircle } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { PillShape, RayShape } from '../diagram/shapes';
 import type { SceneRequest } from '../stage/view';
-import type { FlowLayout } from './places';
+import type { FlowLayout } from './layoutTypes';
 
 /**
  * Returns the pill for a callout, or an empty list if there is no room. It goes below or above the clients'

@@ -2,26 +2,26 @@
 // each master that they write to. A single request is drawn only if it says more than that arrow: a person's
 // command, a redirect, an error, or a read from a replica. Pure.
 import { CLIENTS, isClientName, isTrafficName } from '../../engine/names';
-import { rayCalloutOf, clientRays } from '../clients/arrows';
+import { rayCalloutOf, clientRays } from '../clients/clientRays';
 import { fitCard, placeCard } from '../clients/card';
-import { MAX_CLIENT_CARDS, chooseClients, sharedClientCard } from '../clients/choose';
-import type { ClientContent } from '../clients/choose';
+import { MAX_CLIENT_CARDS, chooseClients, sharedClientCard } from '../clients/chooseClients';
+import type { ClientContent } from '../clients/chooseClients';
 import { createCutTest } from '../../story/state/cuts';
-import { isRequestMuted } from '../diagram/exchange';
+import { isRequestMuted } from '../diagram/requestRays';
 import { distance, pointTowards } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { NodePosition } from '../diagram/layout';
 import { isServer } from '../../story/state/servers';
 import type { RayKind, RayShape } from '../diagram/shapes';
-import type { Exchange, ServerView, StageInput } from '../diagram/stage';
+import type { Exchange, ServerView, StageInput } from '../diagram/input';
 import type { StreamCourse } from '../signs/traffic';
 import type { ViewLayoutRequest, SceneRequest } from '../stage/view';
-import type { FlowLayout, PlacedClients, PlacedIsland } from './places';
+import type { FlowLayout, PlacedClients, PlacedIsland } from './layoutTypes';
 import { calloutPill } from './callout';
 import type { FlowSizes } from './sizes';
 import { bandAlong, straightPath } from '../diagram/paths';
-import type { Typography } from '../diagram/type';
-import { arrowMessagesIn } from '../diagram/messages';
+import type { Typography } from '../diagram/fontSizes';
+import { arrowMessagesIn } from '../diagram/arrowMessages';
 import { requestsByServer } from '../diagram/requests';
 
 export type FlowSceneRequest = SceneRequest<FlowLayout>;

@@ -2,15 +2,15 @@
 // in every view.
 import { roundToTenth } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import { rectAttributes, setAttributes, setAttribute } from '../draw/brush';
-import type { DrawOptions, Layer } from '../draw/brush';
+import { rectAttributes, setAttributes, setAttribute } from '../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { drawChips } from '../draw/drawChips';
 import { drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
 import { drawClients } from '../draw/drawClients';
-import { drawTexts } from '../draw/drawNotes';
-import { drawCuts } from '../draw/drawWalls';
+import { drawTexts } from '../draw/drawTexts';
+import { drawCuts } from '../draw/drawCuts';
 import type { Layers } from '../draw/layers';
 import { drawStrips } from './drawStrips';
 import type { FlowScene, StrokeShape, WatchLine } from './shapes';

@@ -2,9 +2,9 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
-import { labelLineBoxes } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/textBounds';
 import { pointBetween, boxAround, distance, overlaps } from '../diagram/geometry';
-import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import type { FlowScene } from './shapes';
 import { after, flowOf } from './testdata/drawn';
 

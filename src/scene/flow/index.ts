@@ -2,11 +2,11 @@
 import { zoneTargets } from '../diagram/targets';
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { StageView } from '../stage/view';
-import { flowOccupiedBoxes } from './clashes';
+import { flowOccupiedBoxes } from './overlaps';
 import { flowStreamTo } from './clients';
 import { drawFlow } from './draw';
 import { createFlowLayout } from './layout';
-import type { FlowLayout } from './places';
+import type { FlowLayout } from './layoutTypes';
 import { MAX_SERVER_ROWS } from './rows';
 import { flowScene } from './scene';
 import type { FlowScene } from './shapes';

@@ -1,6 +1,6 @@
 // Builds Flow's node shapes with their labels, choosing the fullest wording that fits the lines of a row or a
 // sentinel. Pure.
-import { labelLineBoxes } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/textBounds';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
 import type { LabelWording } from '../diagram/labelWordings';
 import type { LabelPosition } from '../diagram/labels';

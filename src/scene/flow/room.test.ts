@@ -2,15 +2,15 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
-import { stepBadge } from '../diagram/exchange';
-import { pillBox } from '../diagram/gaps';
+import { stepBadge } from '../diagram/requestRays';
+import { pillBox } from '../diagram/textBounds';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import type { Exchange, StageInput } from '../diagram/stage';
-import { inputAfter } from '../testdata/played';
-import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import type { Exchange, StageInput } from '../diagram/input';
+import { inputAfter } from '../testdata/afterTranscript';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import { flow } from '.';
-import { flowOccupiedBoxes } from './clashes';
+import { flowOccupiedBoxes } from './overlaps';
 import type { FlowScene } from './shapes';
 
 const stages = [

@@ -4,7 +4,7 @@ import type { Point } from '../diagram/geometry';
 import type { NodePosition } from '../diagram/layout';
 import { quadraticCurvePoints, measurePath, pathBetween } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
-import type { FlowLayout } from './places';
+import type { FlowLayout } from './layoutTypes';
 
 const CURVE_STEPS = 10;
 /** The length of the shortest arrow that is still readable, in px. */

@@ -5,7 +5,7 @@ import { networkPartitionOf } from '../../story/state/cuts';
 import type { PartitionBorder } from '../../story/state/cuts';
 import { conditionOf, isSentinel, isServer } from '../../story/state/servers';
 import { ALWAYS_LABELLED_COUNT } from '../diagram/bystanders';
-import type { NodeView, ServerView, StageInput } from '../diagram/stage';
+import type { NodeView, ServerView, StageInput } from '../diagram/input';
 import { isFailoverCandidate } from '../diagram/status';
 import type { NodeGroup } from '../diagram/zones';
 

@@ -1,25 +1,25 @@
 // Builds Flow's scene: all shapes of one instant as plain data, with nodes, arrows and chips in rows, and
 // strips of tiles. Pure.
-import { textBox } from '../diagram/gaps';
+import { textBox } from '../diagram/textBounds';
 import { distance, roundToTenth } from '../diagram/geometry';
 import { linkShapes, selectedLinkPoints } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
 import type { ChipShape, NodeShape } from '../diagram/shapes';
 import { statusContextOf } from '../diagram/status';
-import { truncateToWidth } from '../diagram/type';
-import { withoutOverlappingNotes } from './clashes';
+import { truncateToWidth } from '../diagram/fontSizes';
+import { withoutOverlappingNotes } from './overlaps';
 import { flowClientShapes } from './clients';
 import type { FlowSceneRequest } from './clients';
 import { flowWallShapes } from './cuts';
 import { labelledNodes } from './labels';
-import type { PlacedRow } from './places';
+import type { PlacedRow } from './layoutTypes';
 import type { FlowScene, StrokeShape } from './shapes';
 import { storageShapes } from './storage';
 import { scaleCaption, stripAnnotations } from './stripNotes';
 import { tileTooltip, stripShape } from './strips';
-import { valueTiles } from './values';
-import { watchLines } from './watching';
-import { absenceNotes, sharedRowLabel } from './words';
+import { valueTiles } from './valueTiles';
+import { watchLines } from './watchLines';
+import { absenceNotes, sharedRowLabel } from './annotations';
 import { flowZoneShapes } from './zones';
 
 /**

@@ -2,9 +2,9 @@
 // Boundary: types only.
 import type { Box, Point } from '../diagram/geometry';
 import type { Scene, TextShape, Tone } from '../diagram/shapes';
-import type { SentinelTie } from '../diagram/ties';
+import type { SentinelTie } from '../diagram/sentinelTies';
 import type { TileRow, WriteState } from '../../story/state/run';
-import type { FlowLayout } from './places';
+import type { FlowLayout } from './layoutTypes';
 
 /** A rectangle in a strip, which shows one write or a share of many. */
 export interface TileShape extends Point {

@@ -1,6 +1,6 @@
 // Computes Flow's vertical layout: a line for the caption, then the islands with their bands and rows. It
 // tries plans from the richest down, and shows as much as the height allows. Pure.
-import { hasKeyFieldCorner } from '../diagram/corner';
+import { hasKeyFieldCorner } from '../diagram/controlCorners';
 import { addButtonOn } from '../diagram/layout';
 import type { ViewLayoutRequest } from '../stage/view';
 import { nodeGroupsOf } from '../diagram/zones';

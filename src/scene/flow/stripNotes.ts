@@ -1,15 +1,15 @@
 // Computes the text at Flow's strips: one note for each strip on what matters most about it (such as lost
 // writes), and the caption of their scale. Pure.
-import { labelLineBoxes } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/textBounds';
 import { roundToTenth } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
 import type { NodeShape, TextShape, Tone } from '../diagram/shapes';
 import type { WriteState } from '../../story/state/run';
 import type { FlowSceneRequest } from './clients';
-import type { PlacedRow } from './places';
+import type { PlacedRow } from './layoutTypes';
 import type { StripShape, TileShape } from './shapes';
 import { isLostTile, countWrites } from './stretches';
-import type { FlowAnnotations } from './words';
+import type { FlowAnnotations } from './annotations';
 
 interface StripNote extends Pick<TextShape, 'tone' | 'pile'> {
   readonly tiles: readonly Pick<TileShape, 'x' | 'width'>[];

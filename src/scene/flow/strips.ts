@@ -2,18 +2,18 @@
 // in the replication backlog. Pure.
 import { keyText } from '../../story/key/text';
 import { isServer } from '../../story/state/servers';
-import { truncateToWidth } from '../diagram/type';
+import { truncateToWidth } from '../diagram/fontSizes';
 import type { Box } from '../diagram/geometry';
 import type { PillShape } from '../diagram/shapes';
 import type { Tile, TileRow, TilesView } from '../../story/state/run';
 import { clientArrowEnds } from './clients';
 import type { FlowSceneRequest } from './clients';
-import type { PlacedRow } from './places';
+import type { PlacedRow } from './layoutTypes';
 import type { StripRuler } from './scale';
 import type { StripShape, TileShape } from './shapes';
 import { isLostTile, wasSentByResync, separateLostWrites, stretchesOf } from './stretches';
 import type { Stretch } from './stretches';
-import { valueTiles } from './values';
+import { valueTiles } from './valueTiles';
 
 /** The minimum share of a stretch that one state gets beside others. */
 const MIN_STATE_SHARE = 0.2;

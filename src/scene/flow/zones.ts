@@ -4,7 +4,7 @@ import { roundToTenth } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { nodeGroupTitle } from '../diagram/zones';
 import type { FlowSceneRequest } from './clients';
-import type { FlowAnnotations } from './words';
+import type { FlowAnnotations } from './annotations';
 
 /** Returns the SVG path of a box with round corners, and a gap for the title in its upper edge. */
 function outlineWithGap(box: Box, [from, to]: readonly [number, number], r: number): string {

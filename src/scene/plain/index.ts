@@ -4,7 +4,7 @@ import type { Layout } from '../diagram/layout';
 import type { StageView } from '../stage/view';
 import { flow } from '../flow';
 import { drawFlow } from '../flow/draw';
-import type { FlowLayout } from '../flow/places';
+import type { FlowLayout } from '../flow/layoutTypes';
 import { PLAIN_SIZE, fitsPlainLayout, plainLayout } from './layout';
 import type { PlainLayout } from './layout';
 import { plainScene } from './scene';

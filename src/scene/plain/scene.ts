@@ -1,8 +1,8 @@
 // Builds the scene of the tour's simplified Flow: the usual rows, with one app above them and its arrow to
 // the master. Pure.
 import { fitCard, placeCard } from '../clients/card';
-import { sharedClientCard } from '../clients/choose';
-import { isRequestMuted, replyWordings } from '../diagram/exchange';
+import { sharedClientCard } from '../clients/chooseClients';
+import { isRequestMuted, replyWordings } from '../diagram/requestRays';
 import { roundToTenth } from '../diagram/geometry';
 import type { NodePosition } from '../diagram/layout';
 import { isServer } from '../../story/state/servers';

@@ -1,14 +1,14 @@
 // The client in the middle as text: rays, the one pill, and what its card says.
 import { describe, expect, test } from 'vitest';
-import { stepBadge } from '../diagram/exchange';
+import { stepBadge } from '../diagram/requestRays';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
-import type { Exchange, Hop } from '../diagram/stage';
+import type { Exchange, Hop } from '../diagram/input';
 import { answered, redirect, suspicion } from '../testdata/moments';
 import { plainTexts } from '../testdata/texts';
-import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subject';
 import { ringClientShapes } from './client';
-import { createLayoutCache, cachedRingLayout } from './placing';
+import { createLayoutCache, cachedRingLayout } from './layoutCache';
 
 const drawnAt = (width: number, height: number) => ({
   layout: cachedRingLayout(createLayoutCache(), redirect, { width, height }, estimateTextWidth),

@@ -1,12 +1,12 @@
 // Computes the shapes of the clients in the middle of the ring: their cards, their request arrows (rays), the
 // reply pills, and the mark at the key's slot. Pure.
 import { isClientName, isTrafficName } from '../../engine/names';
-import { rayCalloutOf, clientRays } from '../clients/arrows';
+import { rayCalloutOf, clientRays } from '../clients/clientRays';
 import { fitCard, placeCard } from '../clients/card';
-import { MAX_CLIENT_CARDS, chooseClients } from '../clients/choose';
-import type { ClientContent } from '../clients/choose';
+import { MAX_CLIENT_CARDS, chooseClients } from '../clients/chooseClients';
+import type { ClientContent } from '../clients/chooseClients';
 import { createCutTest, isCutFromClients } from '../../story/state/cuts';
-import { isRequestMuted, isOutgoingRay, stepBadge } from '../diagram/exchange';
+import { isRequestMuted, isOutgoingRay, stepBadge } from '../diagram/requestRays';
 import {
   pointBetween,
   fenceRadius,
@@ -17,9 +17,9 @@ import {
 } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import type { RayShape } from '../diagram/shapes';
-import type { Exchange, StageInput } from '../diagram/stage';
-import { PILL_CLEARANCE_PX, placeReplyPill } from './pill';
-import type { RingContext } from './pill';
+import type { Exchange, StageInput } from '../diagram/input';
+import { PILL_CLEARANCE_PX, placeReplyPill } from './replyPill';
+import type { RingContext } from './replyPill';
 import type { RingScene } from './shapes';
 
 /** The gap between two cards, in px. */

@@ -5,11 +5,11 @@ import { stage as korean } from '../../i18n/ko/stage';
 import { boxAround, distance, gapToCircle, overlaps, touchesCircle } from '../diagram/geometry';
 import { metricStride } from '../diagram/metrics';
 import { ballotBoxes } from '../diagram/nodes';
-import { placePrompt } from '../diagram/promptSpot';
-import { boxAt, sceneObstacles } from '../diagram/spot';
-import type { StageInput } from '../diagram/stage';
-import { inputAfter, sceneOn } from '../testdata/played';
-import { estimateTextWidth, truncateToWidth, fontSizesFor } from '../diagram/type';
+import { placePrompt } from '../diagram/promptPlacement';
+import { boxAt, sceneObstacles } from '../diagram/boxPlacement';
+import type { StageInput } from '../diagram/input';
+import { inputAfter, sceneOn } from '../testdata/afterTranscript';
+import { estimateTextWidth, truncateToWidth, fontSizesFor } from '../diagram/fontSizes';
 import { ringLinkPath } from './routes';
 import { createRingStillRenderer } from './still';
 

@@ -1,6 +1,6 @@
 // The types of the ring's shapes for data: the hot key marker, and the bars for memory and disk.
 // Boundary: types only.
-import type { StorageSummary } from '../diagram/data';
+import type { StorageSummary } from '../diagram/dataTexts';
 import type { Box, Point } from '../diagram/geometry';
 
 /**

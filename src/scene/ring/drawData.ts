@@ -1,8 +1,8 @@
 // Draws the hot key marker, and a single server's bars for memory and disk, as SVG.
 // Boundary: only draws the given shapes.
 import { roundToTenth } from '../diagram/geometry';
-import { redrawChanged, setTextContent } from '../draw/brush';
-import type { DrawOptions, Layer } from '../draw/brush';
+import { redrawChanged, setTextContent } from '../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import type { HotKeyShape, StoreShape } from './dataShapes';
 import type { RingScene } from './shapes';
 

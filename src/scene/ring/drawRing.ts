@@ -5,9 +5,9 @@ import { pathThrough, pinPath, polarPoint, slotNumberPositions, ringSlice } from
 import type { RingGeometry, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { MigrationShape, SegmentShape } from '../diagram/segments';
-import type { FontSizes } from '../diagram/type';
-import { redrawChanged, setLine, animateAttributes } from '../draw/brush';
-import type { DrawOptions, Layer } from '../draw/brush';
+import type { FontSizes } from '../diagram/fontSizes';
+import { redrawChanged, setLine, animateAttributes } from '../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { fadeTo } from '../draw/tween';
 import type { RingLayout, RingScene, SpokeShape, ZoneShape } from './shapes';
 

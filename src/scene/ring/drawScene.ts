@@ -1,12 +1,12 @@
 // Draws the ring into the layers of the stage.
-import { setAttributes, setTextContent } from '../draw/brush';
-import type { DrawOptions, Layer } from '../draw/brush';
+import { setAttributes, setTextContent } from '../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { drawChips } from '../draw/drawChips';
 import { drawClients } from '../draw/drawClients';
 import { drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
-import { drawCuts } from '../draw/drawWalls';
+import { drawCuts } from '../draw/drawCuts';
 import type { Layers } from '../draw/layers';
 import { drawData } from './drawData';
 import {

@@ -1,7 +1,7 @@
 // Draws the zone and host tags of the nodes, and their legend, as SVG.
 // Boundary: only draws the given shapes.
-import { redrawChanged, setTextContent } from '../draw/brush';
-import type { Layer } from '../draw/brush';
+import { redrawChanged, setTextContent } from '../draw/drawHelpers';
+import type { Layer } from '../draw/drawHelpers';
 import type { RingScene, TagShape } from './shapes';
 
 export function drawTags(layer: Layer, { tags }: RingScene): void {

@@ -6,15 +6,20 @@ import { toBytes } from '../../runs/transcript/bytes';
 import type { KeyView } from '../../worker/key/keyView';
 import { overlaps, touchesCircle } from '../diagram/geometry';
 import { isServer, shardOf } from '../../story/state/servers';
-import type { StageInput } from '../diagram/stage';
-import { createStageState, updateStageState } from '../stage/staging';
+import type { StageInput } from '../diagram/input';
+import { createStageState, updateStageState } from '../stage/stageState';
 import { moments } from '../testdata/moments';
-import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import { ring } from '.';
-import { labelLineBoxes } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/textBounds';
 import { stageKeyOf } from '../diagram/stageKey';
 import { keyText, valueText } from '../../story/key/text';
-import { draftKeysOf, draftCommandInfoQuery, commandInfoQuery, parseFieldInput } from '../../story/key/typed';
+import {
+  draftKeysOf,
+  draftCommandInfoQuery,
+  commandInfoQuery,
+  parseFieldInput,
+} from '../../story/key/fieldInput';
 
 const simulation = create({ deployment: 'standalone' }, 1);
 

@@ -1,9 +1,9 @@
 // Computes the triangle and text that mark the slot of a hot key, inside the ring. Pure.
 import { polarPoint, slotAngle } from '../diagram/geometry';
 import { arrowHead } from '../diagram/paths';
-import type { StageInput } from '../diagram/stage';
+import type { StageInput } from '../diagram/input';
 import type { HotKeyShape } from './dataShapes';
-import type { RingContext } from './pill';
+import type { RingContext } from './replyPill';
 
 export function hotKeyShape(
   { data }: StageInput,

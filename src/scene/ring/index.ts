@@ -4,7 +4,7 @@ import type { Layout } from '../diagram/layout';
 import type { StageView } from '../stage/view';
 import { drawRingRequest, drawRingScene } from './drawScene';
 import { hasBands, hasSameBands, bandNodeAt, paintBands } from './paintBands';
-import { createLayoutCache, cachedRingLayout } from './placing';
+import { createLayoutCache, cachedRingLayout } from './layoutCache';
 import { buildRingScene, withRingRequest } from './scene';
 import type { RingLayout, RingScene } from './shapes';
 import { boxAround, slotNumberPositions } from '../diagram/geometry';

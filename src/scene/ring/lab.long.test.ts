@@ -1,11 +1,11 @@
 // The picture of a lab's cluster after a seventh node has been started.
 import { expect, test } from 'vitest';
 import { stage as texts } from '../../i18n/en/stage';
-import { keyFieldBox, maxKeyFieldWidth } from '../diagram/corner';
-import { labelLineBoxes } from '../diagram/gaps';
+import { keyFieldBox, maxKeyFieldWidth } from '../diagram/controlCorners';
+import { labelLineBoxes } from '../diagram/textBounds';
 import { overlaps } from '../diagram/geometry';
-import { inputAfter, pileAt, sceneOn } from '../testdata/played';
-import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import { inputAfter, pileAt, sceneOn } from '../testdata/afterTranscript';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 
 const start = (port: string): string =>
   `$ redis-server --port ${port} --cluster-enabled yes --cluster-config-file ${port}.conf &`;

@@ -1,13 +1,13 @@
 // Nothing overlaps, in any world and on any stage, and nothing moves without need.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { keyFieldBox, maxKeyFieldWidth, coveredKeyFieldBoxes } from '../diagram/corner';
+import { keyFieldBox, maxKeyFieldWidth, coveredKeyFieldBoxes } from '../diagram/controlCorners';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
-import type { Deployment, NodeView, Segment, StageInput } from '../diagram/stage';
+import type { Deployment, NodeView, Segment, StageInput } from '../diagram/input';
 import { clusterOf, stageInputWith, ringOf, servers, sentinelFixtures } from '../testdata/cluster';
-import { estimateTextWidth } from '../diagram/type';
-import { createLayoutCache, cachedRingLayout } from './placing';
+import { estimateTextWidth } from '../diagram/fontSizes';
+import { createLayoutCache, cachedRingLayout } from './layoutCache';
 import { ringLinkPath } from './routes';
 import type { RingLayout } from './shapes';
 

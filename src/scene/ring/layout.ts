@@ -3,7 +3,7 @@
 // only, and moves nothing.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 import { isLabName } from '../../engine/names';
-import { reservedKeyFieldBoxes, coveredKeyFieldBoxes } from '../diagram/corner';
+import { reservedKeyFieldBoxes, coveredKeyFieldBoxes } from '../diagram/controlCorners';
 import { TURN, boxAround, padBox, normalizeAngle, polarPoint } from '../diagram/geometry';
 import type { Circle, RingGeometry, Point } from '../diagram/geometry';
 import {
@@ -13,14 +13,14 @@ import {
   nodeFootprint,
   MIN_ROOMY_STAGE_PX,
 } from '../diagram/layout';
-import { isLongName, abbreviateNames, radiusForMark } from '../diagram/marks';
+import { isLongName, abbreviateNames, radiusForMark } from '../diagram/abbreviations';
 import { isServer, nonMemberNames, shardOf } from '../../story/state/servers';
-import type { Deployment, NodeView } from '../diagram/stage';
-import { isBoxFree, reserveLabelBoxes } from './labels';
-import type { LabelSpace, RingObstacles } from './labels';
+import type { Deployment, NodeView } from '../diagram/input';
+import { isBoxFree, reserveLabelBoxes } from './labelReservation';
+import type { LabelSpace, RingObstacles } from './labelReservation';
 import { routeOnRing, ringTrack } from './routes';
-import { hasZoneRows, ringNodePositions, maxNodeScale } from './seating';
-import type { NodeAngles, RelativeRadii } from './seating';
+import { hasZoneRows, ringNodePositions, maxNodeScale } from './nodePositions';
+import type { NodeAngles, RelativeRadii } from './nodePositions';
 import type { RingLayout, RingNodePosition } from './shapes';
 
 export interface RingLayoutRequest {

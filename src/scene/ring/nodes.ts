@@ -1,24 +1,24 @@
 // Builds the ring's node shapes with their labels: decides which nodes get a label, and in which order they
 // claim room.
-// Boundary: pure; wordings.ts has what a label may say, and placer.ts finds its place.
+// Boundary: pure; wordings.ts has what a label may say, and labelPlacement.ts finds its place.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 import { ALWAYS_LABELLED_COUNT } from '../diagram/bystanders';
-import { labelLineBoxes } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/textBounds';
 import type { Box } from '../diagram/geometry';
-import { isLongName, displayName } from '../diagram/marks';
+import { isLongName, displayName } from '../diagram/abbreviations';
 import { ballotBoxes, nodesWithTexts } from '../diagram/nodes';
 import type { NodeWithTexts } from '../diagram/nodes';
 import { isServer } from '../../story/state/servers';
 import type { ChipShape, LabelLine, NodeLabel, NodeShape } from '../diagram/shapes';
-import type { StageInput } from '../diagram/stage';
+import type { StageInput } from '../diagram/input';
 import { isUsualStatus, statusContextOf, statusToneOf, votesOf } from '../diagram/status';
-import type { Typography } from '../diagram/type';
+import type { Typography } from '../diagram/fontSizes';
 import type { SceneRequest } from '../stage/view';
-import { labelDetailsIn, withDetails } from './details';
-import type { LabelDetails } from './details';
-import { viewSwitchBoxes } from '../diagram/corner';
-import { placeRingLabels } from './placer';
-import type { LabelClaim, PlacedRingLabel } from './placer';
+import { labelDetailsIn, withDetails } from './labelDetails';
+import type { LabelDetails } from './labelDetails';
+import { viewSwitchBoxes } from '../diagram/controlCorners';
+import { placeRingLabels } from './labelPlacement';
+import type { LabelClaim, PlacedRingLabel } from './labelPlacement';
 import type { RingLayout } from './shapes';
 import { isBarePort, ringLabelWordings } from './wordings';
 import type { RingLabelWording } from './wordings';

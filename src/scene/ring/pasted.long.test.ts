@@ -5,11 +5,11 @@ import { ring as view } from '.';
 import { create } from '../../engine';
 import type { GivenServer } from '../../engine/servers';
 import { distance } from '../diagram/geometry';
-import { abbreviateNames } from '../diagram/marks';
-import type { StageInput } from '../diagram/stage';
-import { createStageState, updateStageState } from '../stage/staging';
+import { abbreviateNames } from '../diagram/abbreviations';
+import type { StageInput } from '../diagram/input';
+import { createStageState, updateStageState } from '../stage/stageState';
 import { stageInputWith } from '../testdata/cluster';
-import { estimateTextWidth } from '../diagram/type';
+import { estimateTextWidth } from '../diagram/fontSizes';
 import type { RingScene } from './shapes';
 
 const laptop = { width: 1060, height: 690 };

@@ -1,6 +1,6 @@
 // Chooses the slot that is marked with a pin. Pure.
 import { keySlot } from '../../engine/server/keyspace/slot';
-import type { StageInput, StageKey } from '../diagram/stage';
+import type { StageInput, StageKey } from '../diagram/input';
 
 type Keys = Pick<StageInput, 'draftKeys'> & { readonly key?: Pick<StageKey, 'slot'> | null };
 

@@ -1,12 +1,12 @@
 // The picture as text: what is drawn at each moment of a failover, and what it means.
 import { describe, expect, test } from 'vitest';
 import { isServer } from '../../story/state/servers';
-import type { ServerView, StageInput } from '../diagram/stage';
+import type { ServerView, StageInput } from '../diagram/input';
 import { clusterOf, stageInputWith } from '../testdata/cluster';
 import { sceneText } from '../testdata/sceneText';
-import { estimateTextWidth, fontSizesFor } from '../diagram/type';
-import { nodeAttributes } from '../draw/attributes';
-import { createLayoutCache, cachedRingLayout } from './placing';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
+import { nodeAttributes } from '../draw/nodeAttributes';
+import { createLayoutCache, cachedRingLayout } from './layoutCache';
 import { buildRingScene } from './scene';
 import type { RingScene } from './shapes';
 import * as moments from '../testdata/moments';

@@ -1,23 +1,23 @@
 // Builds the ring's scene: all shapes of one instant, as plain data. Pure, so that it can be tested as text.
-// Boundary: no DOM and no time; motion.ts animates between two scenes.
-import { senderNameOf } from '../diagram/exchange';
-import { labelLineBoxes } from '../diagram/gaps';
+// Boundary: no DOM and no time; messageAnimation.ts animates between two scenes.
+import { senderNameOf } from '../diagram/requestRays';
+import { labelLineBoxes } from '../diagram/textBounds';
 import { normalizeAngle, polarPoint, slotAngle, turnTo } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { MIN_NODES_FOR_DOTS } from '../diagram/layout';
 import { linkShapes, selectedLinkPoints } from '../diagram/links';
 import { meshLines } from '../diagram/mesh';
 import { isServer, nonMemberNames, shardOf } from '../../story/state/servers';
-import type { ServerView, StageInput } from '../diagram/stage';
+import type { ServerView, StageInput } from '../diagram/input';
 import { withSymptomTexts } from '../diagram/symptomTexts';
-import { estimateTextWidth } from '../diagram/type';
-import type { Typography } from '../diagram/type';
+import { estimateTextWidth } from '../diagram/fontSizes';
+import type { Typography } from '../diagram/fontSizes';
 import type { SceneRequest } from '../stage/view';
 import { ringClientShapes } from './client';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
 import type { RingLayout, RingScene, RingNodePosition, SpokeShape } from './shapes';
 import { whatIfShape } from './whatIf';
-import { annotationShapes } from './words';
+import { annotationShapes } from './annotations';
 
 type RingSceneRequest = SceneRequest<RingLayout>;
 

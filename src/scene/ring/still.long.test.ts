@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { stage as en } from '../../i18n/en/stage';
 import { stage as ko } from '../../i18n/ko/stage';
 import { election, moments, partition } from '../testdata/moments';
-import { inputAfter } from '../testdata/played';
+import { inputAfter } from '../testdata/afterTranscript';
 import { createRingStillRenderer } from './still';
 
 const draw = createRingStillRenderer({ width: 640, height: 430 });

@@ -1,6 +1,6 @@
 // Renders one paused instant of the ring as a complete SVG file, without a browser.
-import type { StageInput } from '../diagram/stage';
-import type { SvgColorScheme } from '../draw/print';
+import type { StageInput } from '../diagram/input';
+import type { SvgColorScheme } from '../draw/svgPrinter';
 import { createStillRenderer, stagePrinter } from '../stage/still';
 import type { StillSize } from '../stage/still';
 import { ring } from '.';

@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { stage as en } from '../../i18n/en/stage';
 import { stage as ko } from '../../i18n/ko/stage';
-import { labelLineBoxes } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/textBounds';
 import { distance, overlaps } from '../diagram/geometry';
-import type { StageInput } from '../diagram/stage';
+import type { StageInput } from '../diagram/input';
 import { election, moments, promoted, redirect } from '../testdata/moments';
-import { inputAfter, sceneOn } from '../testdata/played';
-import { estimateTextWidth, fontSizesFor } from '../diagram/type';
+import { inputAfter, sceneOn } from '../testdata/afterTranscript';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import type { RingScene } from './shapes';
 
 const phone = { width: 390, height: 340 };

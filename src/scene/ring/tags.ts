@@ -2,13 +2,13 @@
 // legend in a corner of the stage.
 // Boundary: pure. Tags say only what the labels do not, and they move nothing else.
 import { zoneName } from '../../i18n/stage';
-import { coveredKeyFieldBoxes, viewSwitchBoxes } from '../diagram/corner';
+import { coveredKeyFieldBoxes, viewSwitchBoxes } from '../diagram/controlCorners';
 import { boxAround, overlaps, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
-import { abbreviateNames, displayName } from '../diagram/marks';
-import type { NodeView, StageInput } from '../diagram/stage';
-import type { RingContext } from './pill';
+import { abbreviateNames, displayName } from '../diagram/abbreviations';
+import type { NodeView, StageInput } from '../diagram/input';
+import type { RingContext } from './replyPill';
 import type { RingLayout, TagShape } from './shapes';
 
 /** The content of one node's tag. `zone` or `host` is null if the tag leaves it out. */

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { distance } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
-import { sceneAfter } from '../testdata/played';
+import { sceneAfter } from '../testdata/afterTranscript';
 import { sceneText } from '../testdata/sceneText';
 import type { RingScene } from './shapes';
 

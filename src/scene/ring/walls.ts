@@ -4,15 +4,15 @@
 // Source: cuts.ts. Boundary: pure.
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
 import type { PartitionBorder } from '../../story/state/cuts';
-import { labelLineBoxes, pathWithGaps } from '../diagram/gaps';
+import { labelLineBoxes, pathWithGaps } from '../diagram/textBounds';
 import { TURN, fenceRadius, overlaps, pathThrough, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
-import { displayName } from '../diagram/marks';
+import { displayName } from '../diagram/abbreviations';
 import { pointAt } from '../diagram/paths';
 import type { LinkShape, NodeLabel, CutShape, CutIcon } from '../diagram/shapes';
-import type { NodeView, StageInput } from '../diagram/stage';
+import type { NodeView, StageInput } from '../diagram/input';
 import { outlineMargin, outlineAround, adjacentRows } from './outline';
-import type { RingContext } from './pill';
+import type { RingContext } from './replyPill';
 import { ringLinkPath } from './routes';
 import { cutLinkShape, cutLinksOf } from '../signs/cuts';
 import type { CutLinkEnds } from '../signs/cuts';

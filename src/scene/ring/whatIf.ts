@@ -1,7 +1,7 @@
 // Lays out the text in the middle of the ring that describes a hypothetical ("what if") failure. Pure.
-import type { WhatIf } from '../diagram/stage';
-import { truncateToWidth } from '../diagram/type';
-import type { RingContext } from './pill';
+import type { WhatIf } from '../diagram/input';
+import { truncateToWidth } from '../diagram/fontSizes';
+import type { RingContext } from './replyPill';
 import type { WhatIfLine, WhatIfShape } from './shapes';
 
 /**

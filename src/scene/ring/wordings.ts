@@ -1,9 +1,9 @@
 // Lists the possible wordings of a node's label in the ring, fullest first. The last thing to be dropped is a
 // master's role, or what is wrong with any other node.
-// Boundary: pure; placer.ts takes the first wording that has room.
+// Boundary: pure; labelPlacement.ts takes the first wording that has room.
 import { isLabName } from '../../engine/names';
 import { withKeyCount } from '../diagram/keyCounts';
-import { isLongName, displayName } from '../diagram/marks';
+import { isLongName, displayName } from '../diagram/abbreviations';
 import type { NodeWithTexts } from '../diagram/nodes';
 import type { LabelLine, NodeLabel, Tone } from '../diagram/shapes';
 import { isUsualStatus, statusToneOf } from '../diagram/status';

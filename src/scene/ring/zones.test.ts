@@ -3,10 +3,10 @@ import { ring as view } from '.';
 import { create } from '../../engine';
 import { stage as texts } from '../../i18n/en/stage';
 import { distance } from '../diagram/geometry';
-import { createStageState, updateStageState } from '../stage/staging';
+import { createStageState, updateStageState } from '../stage/stageState';
 import { stageInputWith } from '../testdata/cluster';
-import { inputAfter, sceneOn } from '../testdata/played';
-import { estimateTextWidth } from '../diagram/type';
+import { inputAfter, sceneOn } from '../testdata/afterTranscript';
+import { estimateTextWidth } from '../diagram/fontSizes';
 
 const laptop = { width: 1060, height: 690 };
 const phone = { width: 390, height: 360 };

@@ -4,15 +4,15 @@
 import { zoneName } from '../../i18n/stage';
 import { TURN, padBox, normalizeAngle, polarPoint } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import { displayName } from '../diagram/marks';
-import type { NodeView, StageInput } from '../diagram/stage';
-import { isBoxFree } from './labels';
+import { displayName } from '../diagram/abbreviations';
+import type { NodeView, StageInput } from '../diagram/input';
+import { isBoxFree } from './labelReservation';
 import { ZONE_MARGIN, obstaclesAfterLabels } from './layout';
 import { adjacentRows } from './outline';
 import type { NodeRow } from './outline';
-import type { RingContext } from './pill';
-import { centredBoxAt, findFreeBoxNear } from './room';
-import { hasZoneRows } from './seating';
+import type { RingContext } from './replyPill';
+import { centredBoxAt, findFreeBoxNear } from './freeBoxSearch';
+import { hasZoneRows } from './nodePositions';
 import type { ZoneShape } from './shapes';
 
 const ARC_STEP_ANGLE = TURN / 120;

@@ -1,7 +1,7 @@
 // Computes the x positions of a sequence diagram's lanes. With little width their heads get narrow, and then
 // alternate between two rows.
 // Boundary: numbers only.
-import type { MeasureText } from '../diagram/type';
+import type { MeasureText } from '../diagram/fontSizes';
 import type { Lane } from './lanes';
 
 interface ColumnSpace {

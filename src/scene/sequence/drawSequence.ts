@@ -2,7 +2,7 @@
 // Boundary: handles no pointer or keys; each call draws everything anew.
 import type { Selection } from 'd3';
 import { hueClass } from '../diagram/hues';
-import type { Layer } from '../draw/brush';
+import type { Layer } from '../draw/drawHelpers';
 import type { NodeView } from '../../story/state/run';
 import { ROW_LABEL_LINE_EM } from './layout';
 import type { LaneShape, RowShape, SequenceLayout } from './layout';

@@ -4,8 +4,8 @@
 import type { ProcessState } from '../../engine';
 import type { Catalogue } from '../../i18n';
 import type { ProcessStateChange } from '../../worker/trace/types';
-import { truncateToWidth } from '../diagram/type';
-import type { TextFace, MeasureText } from '../diagram/type';
+import { truncateToWidth } from '../diagram/fontSizes';
+import type { TextFace, MeasureText } from '../diagram/fontSizes';
 import { wrapText } from '../diagram/wrap';
 import { MAX_LANE_PITCH_PX, layOutColumns } from './columns';
 import type { Lane } from './lanes';

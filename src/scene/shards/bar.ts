@@ -5,7 +5,7 @@ import type { Box } from '../diagram/geometry';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
 import type { AreaShape, BarPieceShape, ShardsSceneRequest } from './shapes';
 import { segmentAt, slotX } from './slots';
-import { displayName } from '../diagram/marks';
+import { displayName } from '../diagram/abbreviations';
 import { pathToCard } from './client';
 import { cardOf } from './routes';
 

@@ -1,11 +1,11 @@
 // Computes the clients of the Shards view: their cards, side by side above the slot bar, and their request
 // arrows (rays) and reply pills. Pure.
 import { isTrafficName } from '../../engine/names';
-import { rayCalloutOf, clientRays } from '../clients/arrows';
-import type { RayCallout } from '../clients/arrows';
+import { rayCalloutOf, clientRays } from '../clients/clientRays';
+import type { RayCallout } from '../clients/clientRays';
 import { fitCard, placeCard } from '../clients/card';
-import { MAX_CLIENT_CARDS, chooseClients } from '../clients/choose';
-import type { ClientContent } from '../clients/choose';
+import { MAX_CLIENT_CARDS, chooseClients } from '../clients/chooseClients';
+import type { ClientContent } from '../clients/chooseClients';
 import {
   answeredHop,
   senderNameOf,
@@ -14,12 +14,12 @@ import {
   stepBadge,
   rayTones,
   replyWordings,
-} from '../diagram/exchange';
+} from '../diagram/requestRays';
 import { distance } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { hasWorkload } from '../diagram/requests';
 import type { PillShape, RayShape } from '../diagram/shapes';
-import type { Exchange } from '../diagram/stage';
+import type { Exchange } from '../diagram/input';
 import { cardOf, isClearTo, withRoundCorners } from './routes';
 import type { ShardsLayout, ShardsSceneRequest, ShardsScene } from './shapes';
 

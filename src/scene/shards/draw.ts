@@ -12,15 +12,15 @@ import {
   setAttribute,
   animateAttributes,
   setTextContent,
-} from '../draw/brush';
-import type { DrawOptions, Layer } from '../draw/brush';
+} from '../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { drawChips } from '../draw/drawChips';
 import { THICK_LINES_FROM_PX, drawPills, drawRays } from '../draw/drawExchange';
 import { drawLabels, drawLinks } from '../draw/drawLabels';
 import { drawNodes } from '../draw/drawNodes';
 import { drawClients } from '../draw/drawClients';
-import { drawTexts } from '../draw/drawNotes';
-import { drawCuts } from '../draw/drawWalls';
+import { drawTexts } from '../draw/drawTexts';
+import { drawCuts } from '../draw/drawCuts';
 import type { Layers } from '../draw/layers';
 import { tween } from '../draw/tween';
 import { drawKeys, drawPins } from './drawKeys';

@@ -9,8 +9,8 @@ import {
   setAttributes,
   animateAttributes,
   setTextContent,
-} from '../draw/brush';
-import type { DrawOptions, Layer } from '../draw/brush';
+} from '../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { wholeKeyText } from '../../story/key/text';
 import { arrowAlong } from './routes';
 import type { KeyShape, PinShape, ShardsScene } from './shapes';

@@ -1,8 +1,14 @@
 // Draws the signs of load in the Shards view as SVG: gauges, request queues, and evicted keys.
 import { padBox, pathThrough } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { rectAttributes, setAttributes, setLine, animateAttributes, setTextContent } from '../draw/brush';
-import type { DrawOptions, Layer } from '../draw/brush';
+import {
+  rectAttributes,
+  setAttributes,
+  setLine,
+  animateAttributes,
+  setTextContent,
+} from '../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import type { Layers } from '../draw/layers';
 import type { EvictedShape, GaugeShape, QueueShape, ShardsScene } from './shapes';
 import { dotsPath } from '../draw/drawTraffic';

@@ -3,8 +3,8 @@
 import { pointBetween, roundToTenth } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
-import { MOVE_DURATION_MS, setAttributes, setAttribute, animateAttributes } from '../draw/brush';
-import type { DrawOptions, Layer } from '../draw/brush';
+import { MOVE_DURATION_MS, setAttributes, setAttribute, animateAttributes } from '../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { tween } from '../draw/tween';
 import type { ShardsScene, SquaresShape } from './shapes';
 

@@ -1,7 +1,7 @@
 // Computes the gauges in a server's card: its load, and its used memory as a share of maxmemory. Pure.
 import { loadOf, memoryShareOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
-import type { ServerView } from '../diagram/stage';
+import type { ServerView } from '../diagram/input';
 import { memoryGaugeExtent } from './memoryLimits';
 import { quietText } from './notes';
 import type { NodeCard, GaugeKind, GaugeShape, ShardsSceneRequest } from './shapes';

@@ -4,7 +4,7 @@
 import { isTrafficName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
 import { hasSlots, isServer, nonMemberNames } from '../../story/state/servers';
-import type { NodeView, StageInput } from '../diagram/stage';
+import type { NodeView, StageInput } from '../diagram/input';
 import { nodeGroupsOf } from '../diagram/zones';
 import type { NodeGroup } from '../diagram/zones';
 import type { GridCell } from './shapes';

@@ -8,7 +8,7 @@ import { shardsScene } from './scene';
 import type { ShardsLayout, ShardsScene } from './shapes';
 import { evictedShapes } from './evictions';
 import { shardsStreamTo } from './streams';
-import { textBox } from '../diagram/gaps';
+import { textBox } from '../diagram/textBounds';
 
 export const shards: StageView<ShardsLayout, ShardsScene> = {
   name: 'shards',

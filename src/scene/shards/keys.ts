@@ -3,9 +3,9 @@
 import type { ServerKeys } from '../../engine/survey/view';
 import type { Box } from '../diagram/geometry';
 import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
-import type { StageInput } from '../diagram/stage';
-import { truncateToWidth } from '../diagram/type';
-import type { Typography } from '../diagram/type';
+import type { StageInput } from '../diagram/input';
+import { truncateToWidth } from '../diagram/fontSizes';
+import type { Typography } from '../diagram/fontSizes';
 import { keyTextWithin } from '../../story/key/text';
 import type { PlacedKey } from '../../story/state/run';
 import { KEY_HEIGHT_EM, KEY_LINE_EM } from './heights';

@@ -1,10 +1,10 @@
 // Builds the node shapes of the Shards view with their labels. The bar already shows the slots, so a healthy
 // server's label shows its number of keys. Pure.
 import { keySlot } from '../../engine/server/keyspace/slot';
-import { labelLineBoxes } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/textBounds';
 import type { LabelPosition } from '../diagram/labels';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
-import { isLongName } from '../diagram/marks';
+import { isLongName } from '../diagram/abbreviations';
 import { loadOf, memoryShareOf } from '../diagram/metrics';
 import { nodesWithTexts } from '../diagram/nodes';
 import type { NodeWithTexts } from '../diagram/nodes';

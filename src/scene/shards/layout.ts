@@ -1,13 +1,13 @@
 // Computes and caches the pixel layout of the Shards view, from top to bottom: clients, pins, slot bar, and a
 // card for each node. Pure.
-import { keyFieldBox, hasKeyFieldCorner } from '../diagram/corner';
+import { keyFieldBox, hasKeyFieldCorner } from '../diagram/controlCorners';
 import type { Box } from '../diagram/geometry';
 import type { LabelPosition } from '../diagram/labels';
 import { addButtonOn, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
 import type { NodePosition } from '../diagram/layout';
 import { hasWorkload } from '../diagram/requests';
 import { isServer, shardOf } from '../../story/state/servers';
-import type { NodeView, StageInput } from '../diagram/stage';
+import type { NodeView, StageInput } from '../diagram/input';
 import type { ViewLayoutRequest } from '../stage/view';
 import { shardColumns, chooseGrid } from './grid';
 import {

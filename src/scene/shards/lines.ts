@@ -3,11 +3,11 @@
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
 import { padBox, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import { messagePath } from '../diagram/motion';
+import { messagePath } from '../diagram/messageAnimation';
 import { isSentinel } from '../../story/state/servers';
 import type { ClientShape, LinkShape, CutShape } from '../diagram/shapes';
-import { sentinelTieTones, sentinelTiesOf } from '../diagram/ties';
-import type { SentinelTie } from '../diagram/ties';
+import { sentinelTieTones, sentinelTiesOf } from '../diagram/sentinelTies';
+import type { SentinelTie } from '../diagram/sentinelTies';
 import { arrowAlong, roundedBoxPath } from './routes';
 import type { CardArrowShape, ShardsSceneRequest } from './shapes';
 import { MAX_CUT_LINKS, cutLinkShape, cutLinksOf, cutShapeDefaults } from '../signs/cuts';

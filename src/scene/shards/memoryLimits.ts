@@ -2,7 +2,7 @@
 // gauge. Pure.
 import type { Box } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
-import type { ServerView, StageInput } from '../diagram/stage';
+import type { ServerView, StageInput } from '../diagram/input';
 import { parseMemorySize } from '../../story/state/memorySize';
 
 const MAX_GAUGE_TICKS = 16;

@@ -1,11 +1,11 @@
 // Computes the texts of the Shards view that belong to no node: the names of zones and hosts, and the
 // caption. Pure.
-import { coveredKeyFieldBoxes } from '../diagram/corner';
+import { coveredKeyFieldBoxes } from '../diagram/controlCorners';
 import type { Point } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
 import type { TextShape } from '../diagram/shapes';
-import { truncateToWidth } from '../diagram/type';
-import type { FontSizes } from '../diagram/type';
+import { truncateToWidth } from '../diagram/fontSizes';
+import type { FontSizes } from '../diagram/fontSizes';
 import { wrapText } from '../diagram/wrap';
 import { nodeGroupTitle } from '../diagram/zones';
 import { cardArrows } from './lines';

@@ -4,7 +4,7 @@ import { isTrafficName } from '../../engine/names';
 import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
 import { quotable } from '../../runs/rediscli/printable';
 import type { Box } from '../diagram/geometry';
-import { displayName } from '../diagram/marks';
+import { displayName } from '../diagram/abbreviations';
 import type { TextShape } from '../diagram/shapes';
 import { truncateWithEllipsis, keyText } from '../../story/key/text';
 import { keyChipWidth } from './keys';

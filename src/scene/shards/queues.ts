@@ -3,7 +3,7 @@
 import type { Box } from '../diagram/geometry';
 import { loadOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
-import type { ServerView } from '../diagram/stage';
+import type { ServerView } from '../diagram/input';
 import { isOverloaded } from './gauges';
 import { quietText } from './notes';
 import { isClearTo } from './routes';

@@ -1,10 +1,10 @@
 // Builds the scene of the Shards view: all shapes of one instant, as plain data. Pure.
-import { textBox } from '../diagram/gaps';
+import { textBox } from '../diagram/textBounds';
 import { linkShapes, selectedLinkPoints } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
 import { isServer } from '../../story/state/servers';
 import type { NodeShape, TextShape } from '../diagram/shapes';
-import type { StageInput } from '../diagram/stage';
+import type { StageInput } from '../diagram/input';
 import { statusContextOf } from '../diagram/status';
 import { migrationAreas, funnelAreas, barPieces } from './bar';
 import { shardsClientShapes } from './client';

@@ -4,7 +4,7 @@ import type { Box, Point } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
 import type { SegmentShape } from '../diagram/segments';
 import type { ClientShape, Scene, TextShape, Tone } from '../diagram/shapes';
-import type { SentinelTie } from '../diagram/ties';
+import type { SentinelTie } from '../diagram/sentinelTies';
 import type { SceneRequest } from '../stage/view';
 import type { NodeGroup } from '../diagram/zones';
 import type { PlacedKey } from '../../story/state/run';

@@ -1,7 +1,7 @@
 // Finds the position of a hash slot on the slot bar, and its owner. Pure.
 import { SLOTS } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
-import type { Segment } from '../diagram/stage';
+import type { Segment } from '../diagram/input';
 
 export const slotX = ({ left, right }: Box, slot: number): number => left + ((right - left) * slot) / SLOTS;
 

@@ -1,5 +1,5 @@
 // Computes the small squares that represent each server's keys, on one scale for all cards. Pure.
-import { labelLineBoxes } from '../diagram/gaps';
+import { labelLineBoxes } from '../diagram/textBounds';
 import type { Box } from '../diagram/geometry';
 import { isServer } from '../../story/state/servers';
 import type { NodeShape } from '../diagram/shapes';

@@ -4,7 +4,7 @@ import { isTrafficName } from '../../engine/names';
 import { SLOTS, pointBetween } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { bandAlong, measurePath } from '../diagram/paths';
-import type { Typography } from '../diagram/type';
+import type { Typography } from '../diagram/fontSizes';
 import type { StreamCourse } from '../signs/traffic';
 import { pathToCard } from './client';
 import { cardOf } from './routes';

@@ -6,7 +6,7 @@ import { pathThrough } from '../diagram/geometry';
 import { pointAt } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
 import type { LinkShape, CutShape } from '../diagram/shapes';
-import type { Cut } from '../diagram/stage';
+import type { Cut } from '../diagram/input';
 
 export type CutLinkEnds = readonly [from: string, to: string];
 

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../i18n/en';
 import { meshLines } from '../diagram/mesh';
-import type { StageInput } from '../diagram/stage';
-import { createStageState, updateStageState } from '../stage/staging';
-import { trafficAfter } from '../testdata/played';
-import { estimateTextWidth } from '../diagram/type';
+import type { StageInput } from '../diagram/input';
+import { createStageState, updateStageState } from '../stage/stageState';
+import { trafficAfter } from '../testdata/afterTranscript';
+import { estimateTextWidth } from '../diagram/fontSizes';
 import type { StageView } from '../stage/view';
 import { flow } from '../flow';
 import { ring } from '../ring';

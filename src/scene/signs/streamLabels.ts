@@ -1,12 +1,12 @@
 // Labels the streams of requests with "reads" and "writes", while replicas serve reads. Pure.
-import { labelLineBoxes, pillBox } from '../diagram/gaps';
+import { labelLineBoxes, pillBox } from '../diagram/textBounds';
 import { boxAround, overlaps } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import type { Scene } from '../diagram/shapes';
-import type { StageInput } from '../diagram/stage';
-import type { Typography } from '../diagram/type';
-import { arrowMessagesIn } from '../diagram/messages';
+import type { StageInput } from '../diagram/input';
+import type { Typography } from '../diagram/fontSizes';
+import { arrowMessagesIn } from '../diagram/arrowMessages';
 import type { StreamShape } from './traffic';
 
 interface StreamLabelRequest extends Typography {

@@ -8,7 +8,7 @@ import { createCutTest } from '../../story/state/cuts';
 import type { Point } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
-import type { ServerView, StageInput } from '../diagram/stage';
+import type { ServerView, StageInput } from '../diagram/input';
 
 /** The route along which the requests for one server are drawn. */
 export interface StreamCourse {

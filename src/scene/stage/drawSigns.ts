@@ -1,8 +1,8 @@
 // Draws what all views share on top of a view's own picture: the streams of requests, and the arrows of
 // messages.
-import type { StageState } from './staging';
-import { setAttribute } from '../draw/brush';
-import type { DrawOptions } from '../draw/brush';
+import type { StageState } from './stageState';
+import { setAttribute } from '../draw/drawHelpers';
+import type { DrawOptions } from '../draw/drawHelpers';
 import { drawArrows } from '../draw/drawArrows';
 import { drawTraffic } from '../draw/drawTraffic';
 import type { Layers } from '../draw/layers';

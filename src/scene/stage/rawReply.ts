@@ -1,6 +1,6 @@
 // Shows a redirect as the server sent it, in place of the short text in its pill. That happens after a click
 // on the pill, or while its client is selected. Pure.
-import { answeredHop } from '../diagram/exchange';
+import { answeredHop } from '../diagram/requestRays';
 import type { Layout } from '../diagram/layout';
 import type { PillShape, Scene } from '../diagram/shapes';
 import type { SceneRequest } from './view';

@@ -1,16 +1,16 @@
 // The interface that each view of the stage implements, generic in its layout and its scene.
 // Boundary: types only; scene/views.ts lists the views.
 import type { StageViewName } from '../../runs/share/query';
-import type { DrawOptions } from '../draw/brush';
+import type { DrawOptions } from '../draw/drawHelpers';
 import type { Layers } from '../draw/layers';
 import type { Palette } from '../draw/palette';
 import type { DataWanted } from '../../story/state/run';
 import type { Box, Point } from '../diagram/geometry';
 import type { Layout } from '../diagram/layout';
 import type { Scene } from '../diagram/shapes';
-import type { Exchange, StageInput } from '../diagram/stage';
+import type { Exchange, StageInput } from '../diagram/input';
 import type { HitTarget } from '../diagram/targets';
-import type { Typography } from '../diagram/type';
+import type { Typography } from '../diagram/fontSizes';
 import type { StreamCourse } from '../signs/traffic';
 
 export interface ViewLayoutRequest extends Typography {
@@ -75,7 +75,7 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   };
   readonly backdrop?: Backdrop<S>;
   /**
-   * Returns the stage's height in a bare figure, px, which is the same at every width. web/player/bare.ts has
+   * Returns the stage's height in a bare figure, px, which is the same at every width. web/player/bareFigure.ts has
    * the same numbers.
    */
   bareHeight(

@@ -15,7 +15,7 @@ import type {
   SentinelView,
   ServerView,
   StageInput,
-} from '../diagram/stage';
+} from '../diagram/input';
 
 const SLOTS = 16384;
 

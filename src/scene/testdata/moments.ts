@@ -1,6 +1,6 @@
 // Test fixtures: stage inputs for moments of one cluster, such as a redirect, a suspicion, an election, a
 // promotion and a partition. The numbers are those of the drawings from which the stage was designed.
-import type { Exchange, ServerView, StageInput } from '../diagram/stage';
+import type { Exchange, ServerView, StageInput } from '../diagram/input';
 import { clusterOf, formerMaster, stageInputWith, now, ringOf, servers, sentinelFixtures } from './cluster';
 import type { MessageFixture } from './cluster';
 

@@ -3,7 +3,7 @@ import { clients } from '../../i18n/en/clients';
 import { data } from '../../i18n/en/data';
 import { flow } from '../../i18n/en/flow';
 import { shards } from '../../i18n/en/shards';
-import type { StageTexts } from '../diagram/stage';
+import type { StageTexts } from '../diagram/input';
 
 export const plainTexts: StageTexts = {
   stage: 'The cluster',

@@ -5,11 +5,11 @@ import { catalogue as korean } from '../../i18n/ko';
 import { presetNames } from '../../runs/share/presets';
 import { latestCommandOnKey, lastRedirectTarget } from '../key/commands';
 import type { Note } from '../state/run';
-import { heal, kill, operate, playPreset, restart, say } from '../testdata/played';
-import type { PresetSnapshot } from '../testdata/played';
+import { heal, kill, operate, playPreset, restart, say } from '../testdata/playPreset';
+import type { PresetSnapshot } from '../testdata/playPreset';
 import { chapterText } from './text';
 import { chaptersOf } from '.';
-import { forecastSteps } from './ahead';
+import { forecastSteps } from './forecast';
 import { isIdleHeal } from './gather';
 
 const chaptersIn = ({ notes, run }: PresetSnapshot) => chaptersOf(notes, run);

@@ -5,8 +5,8 @@ import { chaptersOf } from '.';
 import { chapterText } from './text';
 import { storyEntriesOf, foldOldSteps, withoutFirstRedirects } from './entries';
 import type { StoryEntry } from './entries';
-import { kill, playPreset, restart, say } from '../testdata/played';
-import type { PresetSnapshot } from '../testdata/played';
+import { kill, playPreset, restart, say } from '../testdata/playPreset';
+import type { PresetSnapshot } from '../testdata/playPreset';
 
 const entriesIn = ({ notes, run }: PresetSnapshot) =>
   storyEntriesOf(withoutFirstRedirects(chaptersOf(notes, run)), null, notes);

@@ -3,7 +3,7 @@
 import type { SummaryType } from '../../i18n/chapters';
 import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
-import type { KeyEvent } from '../../worker/key/record';
+import type { KeyEvent } from '../../worker/key/keyRecord';
 import { setChapterOf, withKeyEvents } from './keyChapters';
 import type { Note } from '../state/run';
 import type { Chapter } from '.';

@@ -7,9 +7,9 @@ import type { Note } from '../state/run';
 import { notesOfType, hasNoteOfType } from './chapter';
 import type { DraftChapter, NoteChapterType } from './chapter';
 import { isConversion } from './growth';
-import { isAnotherMove, isTooLateForChapter, findChapterNaming } from './late';
-import { initialGatherState, isSetupNote, openChapterKey, updateGatherState } from './known';
-import type { GatherState } from './known';
+import { isAnotherMove, isTooLateForChapter, findChapterNaming } from './lateNotes';
+import { initialGatherState, isSetupNote, openChapterKey, updateGatherState } from './gatherState';
+import type { GatherState } from './gatherState';
 import { chapterPlacesOf } from './place';
 import type { ChapterPlace } from './place';
 

@@ -4,8 +4,8 @@
 import type { Catalogue } from '../../i18n';
 import type { SetChapter } from '../../i18n/key';
 import type { KeyView } from '../../worker/key/keyView';
-import type { FailedScriptEvent } from '../../worker/key/milestones';
-import type { KeyEvent } from '../../worker/key/record';
+import type { FailedScriptEvent } from '../../worker/key/keyEvents';
+import type { KeyEvent } from '../../worker/key/keyRecord';
 import { isCommandOnKey, isSetCommand } from '../key/commands';
 import type { Note } from '../state/run';
 import type { Chapter } from '.';

@@ -1,7 +1,7 @@
 // Builds the chapters about load and memory: a change of traffic, a strain (overload or eviction), a remedy
 // with all its steps, and the relief. Pure.
 import { inOrder } from '../../engine/names';
-import { strainWavesOf } from '../../worker/frames/waves';
+import { strainWavesOf } from '../../worker/frames/strainWaves';
 import type { SummaryOf } from '../../i18n/chapters';
 import type { Note, RunInfo, ServerView } from '../state/run';
 import { remedyAttemptOf } from './remedies';

@@ -5,8 +5,8 @@ import type { MigrationNote } from '../../i18n/migration';
 import type { Note } from '../state/run';
 import { notesOfType } from './chapter';
 import type { DraftChapter, ChapterSummarizer } from './chapter';
-import { latestOpenChapter } from './known';
-import type { GatherState } from './known';
+import { latestOpenChapter } from './gatherState';
+import type { GatherState } from './gatherState';
 
 interface MigrationChapterPlace {
   readonly type: 'migration';

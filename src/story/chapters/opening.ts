@@ -8,8 +8,8 @@ import { scriptOf } from '../state/guide';
 import { hasConnectionPool } from '../state/run';
 import type { RunView } from '../state/run';
 import type { Chapter } from '.';
-import { isWorldUntouched } from './ahead';
-import type { StepForecast, ForecastInput } from './ahead';
+import { isWorldUntouched } from './forecast';
+import type { StepForecast, ForecastInput } from './forecast';
 
 /** Which opening paragraph applies: a preset's own, or else the general one for a kind of world. */
 export interface OpeningChoice {

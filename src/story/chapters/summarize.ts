@@ -1,6 +1,6 @@
 // Computes the summary of each chapter from its notes: the names and numbers that its text needs. Pure;
 // i18n/chapters has the types of the texts.
-// The page gets only some notes of a kind (worker/frames/story.ts), so totals come from a note's context,
+// The page gets only some notes of a kind (worker/frames/noteFilter.ts), so totals come from a note's context,
 // never from counting.
 import { isRefusal } from '../../runs/rediscli/scriptError';
 import { failureIn } from '../../engine';

@@ -2,7 +2,7 @@
 // Boundary: the panels run the queries and do the layout.
 import type { SeenLink, SlotMap } from '../../engine';
 import { slotsText } from '../../i18n';
-import { parseSlotSelection } from '../state/picked';
+import { parseSlotSelection } from '../state/selectionNames';
 import type { Blocker, Range, RunInfo, RunView, Segment } from '../state/run';
 
 interface SelectionState extends Pick<RunView, 'ring'> {

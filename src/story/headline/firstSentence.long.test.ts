@@ -6,8 +6,8 @@ import { CALM_PACE } from '../../worker/director/directorState';
 import { isSentinel, isServer } from '../state/servers';
 import { firstBriefNoteNumber, firstRecentNoteNumber } from '../state/facts';
 import { headlineOf } from './headline';
-import { startPreset, kill, say } from '../testdata/played';
-import type { PresetSnapshot } from '../testdata/played';
+import { startPreset, kill, say } from '../testdata/playPreset';
+import type { PresetSnapshot } from '../testdata/playPreset';
 
 const READING_US = 12_000_000 * CALM_PACE;
 const costless = {

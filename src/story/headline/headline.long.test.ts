@@ -6,10 +6,10 @@ import { create } from '../../engine';
 import type { Action } from '../../engine';
 import { english, loadCatalogue } from '../../i18n';
 import { wrongIn } from '../../i18n/testdata/wrong';
-import type { HeadlessState } from './eyes';
-import { headlineTranscript, playSnapshots } from '../testdata/looks';
-import type { SnapshotScript } from '../testdata/looks';
-import { heal, kill, operate, restart, say } from '../testdata/played';
+import type { HeadlessState } from './headlessState';
+import { headlineTranscript, playSnapshots } from '../testdata/snapshots';
+import type { SnapshotScript } from '../testdata/snapshots';
+import { heal, kill, operate, restart, say } from '../testdata/playPreset';
 import { headlineOf } from './headline';
 
 const korean = await loadCatalogue('ko');

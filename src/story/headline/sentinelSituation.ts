@@ -6,8 +6,8 @@ import type { SlotlessSituation } from '../../i18n';
 import { isUp, namesOf } from '../state/run';
 import type { SentinelView } from '../state/run';
 import { absenceReasonOf, isStaleReplicaAbort } from '../state/facts';
-import { findStoppedAlike, OLD_MASTER_CAUSES } from './group';
-import type { MasterGroup } from './group';
+import { findStoppedAlike, OLD_MASTER_CAUSES } from './masterGroup';
+import type { MasterGroup } from './masterGroup';
 import { findOutage } from './outage';
 
 const watchingSentinels = ({ sentinels }: MasterGroup): readonly SentinelView[] =>

@@ -23,7 +23,7 @@ import {
 } from './cluster/operations';
 import { findFaultOutcome, findReturningNode, findSwitchover } from './cluster/outcome';
 import { findClusterDown } from './cluster/service';
-import { findResyncLoop } from './copyLoop';
+import { findResyncLoop } from './resyncLoop';
 import type { RunFacts } from '../state/facts';
 import { findOverload, preferLoadSituation } from './load';
 import { findOutage, findHinderedServer } from './outage';

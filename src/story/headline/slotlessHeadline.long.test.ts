@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import type { Action, Duration } from '../../engine';
 import { english, loadCatalogue } from '../../i18n';
-import { headlineTranscript } from '../testdata/looks';
-import type { SnapshotScript } from '../testdata/looks';
-import { heal, kill, restart, say } from '../testdata/played';
+import { headlineTranscript } from '../testdata/snapshots';
+import type { SnapshotScript } from '../testdata/snapshots';
+import { heal, kill, restart, say } from '../testdata/playPreset';
 
 const korean = await loadCatalogue('ko');
 

@@ -5,7 +5,7 @@ import { isLoss } from '../../engine/actions/notes';
 import type { SlotlessSituation } from '../../i18n';
 import { isUp, namesOf } from '../state/run';
 import type { Note, ServerView } from '../state/run';
-import { findResyncLoop } from './copyLoop';
+import { findResyncLoop } from './resyncLoop';
 import {
   absenceReasonOf,
   incidentCostOf,
@@ -16,9 +16,9 @@ import {
   wasIsolated,
 } from '../state/facts';
 import type { RunFacts } from '../state/facts';
-import { findAwaitedFirstSync } from './firstCopy';
-import { findStoppedAlike, detachedReplicaNames, masterGroupOf, OLD_MASTER_CAUSES } from './group';
-import type { MasterGroup } from './group';
+import { findAwaitedFirstSync } from './firstSync';
+import { findStoppedAlike, detachedReplicaNames, masterGroupOf, OLD_MASTER_CAUSES } from './masterGroup';
+import type { MasterGroup } from './masterGroup';
 import { slotlessHeadlineTraits } from './kinds';
 import { findOverload, preferLoadSituation } from './load';
 import { findOutage, findHinderedServer } from './outage';

@@ -2,7 +2,7 @@
 import { isAction } from '../../engine/actions/notes';
 import { isPromotion } from '../state/facts';
 import type { Note } from '../state/run';
-import { guessFirstKey } from './namedKey';
+import { guessFirstKey } from './firstKey';
 import { withTerminalCommands } from './terminalCommands';
 
 export type CommandNote = Extract<Note, { readonly type: 'command' }>;

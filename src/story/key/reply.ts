@@ -5,7 +5,7 @@ import type { Catalogue } from '../../i18n';
 import { replyText } from '../../i18n/wire';
 import type { Note } from '../state/run';
 import { findCommandEnd, lastRedirectTarget } from './commands';
-import type { FieldInput } from './typed';
+import type { FieldInput } from './fieldInput';
 
 export interface FieldReply {
   readonly text: string;

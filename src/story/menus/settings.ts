@@ -9,7 +9,7 @@ import { formatMemorySize } from '../state/memorySize';
 import { micros } from '../offers/offer';
 import type { OfferContext } from '../offers/offer';
 import { sentinelMasterName } from '../offers/slotlessOffers';
-import { broadcastCommand } from '../offers/standing';
+import { broadcastCommand } from '../offers/broadcastSettings';
 import { isUp } from '../state/run';
 
 const MB = 1 << 20;

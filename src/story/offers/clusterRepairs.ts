@@ -16,7 +16,7 @@ import {
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { unlockOffers } from './serverRepairs';
-import { MOVE_SLOTS } from './typed';
+import { MOVE_SLOTS } from './shellLines';
 
 /**
  * Offers one CLUSTER MEET for each node that has forgotten another, was reset or has moved. Gossip does the

@@ -8,7 +8,7 @@ import { isUp } from '../state/run';
 import type { NodeView, ServerView } from '../state/run';
 import { actingMaster, isMaster, serverNamed } from './offer';
 import type { OfferContext } from './offer';
-import type { OfferEffects } from './reach';
+import type { OfferEffects } from './effects';
 
 /** Returns the processes whose suspicions and votes count: a cluster's masters, or the sentinels. */
 const votersIn = ({ deployment, sentinels, servers }: OfferContext): readonly NodeView[] =>

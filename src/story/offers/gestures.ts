@@ -19,7 +19,7 @@ import {
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { followOffers } from './slotlessOffers';
-import { MOVE_SLOTS } from './typed';
+import { MOVE_SLOTS } from './shellLines';
 import { migratesAtomically, migrationOrder } from '../../engine/versions';
 import type { Order } from '../../engine/versions/migrationOrder';
 

@@ -12,7 +12,7 @@ import { nextScalingSteps } from './scaling';
 import { isAllServed } from '../state/run';
 import type { Note } from '../state/run';
 import { masterCopyOf } from '../headline/key/news';
-import { commandToReadKey } from '../key/typed';
+import { commandToReadKey } from '../key/fieldInput';
 
 /** The value that the page offers for a key that does not exist. */
 export const SUGGESTED_VALUE = 'hello';

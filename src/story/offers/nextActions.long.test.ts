@@ -5,7 +5,7 @@ import type { Action, Instant, Note } from '../../engine/record';
 import { presetFor } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
 import { keyViewOf } from '../../worker/key/keyView';
-import { kill, restart, say } from '../testdata/played';
+import { kill, restart, say } from '../testdata/playPreset';
 import { offerContextOf } from './context';
 import { isRunGoingOn, isScriptAhead } from './guideProgress';
 import { nextActions } from './nextActions';

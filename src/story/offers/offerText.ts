@@ -3,7 +3,7 @@
 // Pure.
 import type { OfferTexts } from '../../i18n/offers';
 import { findCounterpartOffer } from './counterpart';
-import { isNoOpInOtherWorld } from './idle';
+import { isNoOpInOtherWorld } from './noOp';
 import { offerKinds } from './kinds';
 import { serverNamed } from './offer';
 import type { ComparedWorld, Offer, OfferContext } from './offer';

@@ -19,7 +19,7 @@ import {
   upgradeOffers,
 } from './serverRepairs';
 import { scalingOffers, scalingStepsOf } from './scaling';
-import { durabilityOffers } from './promiseOffers';
+import { durabilityOffers } from './durabilityOffers';
 import { versionOffers } from './versionOffers';
 
 /**

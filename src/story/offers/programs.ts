@@ -7,7 +7,7 @@ import type { ServerView } from '../state/run';
 import { sharesSlots } from './disputes';
 import { isMaster } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { offerEffectsOf } from './reach';
+import { offerEffectsOf } from './effects';
 
 /**
  * Whether the server, once it runs, would take writes as a master although another server is in charge of its

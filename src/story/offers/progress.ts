@@ -6,10 +6,10 @@ import type { GestureTexts } from '../../i18n/gestures';
 import { MAKE_CLUSTER, SCALE_IN } from '../../runs/timeline/growth';
 import type { ServerView } from '../state/run';
 import { findOpenSlot } from './gestures';
-import { migrationLines, parseSlotRangeWord } from './migrated';
+import { migrationLines, parseSlotRangeWord } from './migrationResult';
 import type { OfferContext } from './offer';
-import { MOVE_SLOTS, isAtomicMove, actionShellLine, moveShellLines } from './typed';
-import type { MoveShellLines } from './typed';
+import { MOVE_SLOTS, isAtomicMove, actionShellLine, moveShellLines } from './shellLines';
+import type { MoveShellLines } from './shellLines';
 import { unreadableMoves } from './versionOffers';
 
 type ReshardStatus = AnswerTo<{ readonly kind: 'reshard' }>;

@@ -9,7 +9,7 @@ import {
   areWritesOnMaster,
   keepsAllWrites,
   serversInShardOf,
-} from './contests';
+} from './overwrites';
 import {
   createDisputeTest,
   isHinderedByCut,
@@ -28,8 +28,8 @@ import {
 } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { exposesReplacedMaster } from './programs';
-import { offerEffectsOf } from './reach';
-import type { OfferEffects } from './reach';
+import { offerEffectsOf } from './effects';
+import type { OfferEffects } from './effects';
 
 /**
  * Whether this dead master would be back before the sentinels try again. All of them are waiting after a

@@ -10,7 +10,7 @@ import type { Range, ServerView } from '../state/run';
 import { slotMoveRefusal } from './gestures';
 import { isMaster, operatorAction, serverNamed } from './offer';
 import type { OfferContext } from './offer';
-import { MOVE_SLOTS, SCALE_OUT, isAtomicMove } from './typed';
+import { MOVE_SLOTS, SCALE_OUT, isAtomicMove } from './shellLines';
 
 type ReshardState = AnswerTo<{ readonly kind: 'reshard' }>;
 

@@ -8,7 +8,7 @@ import { hasSlots } from '../state/servers';
 import { isUp } from '../state/run';
 import type { ServerView } from '../state/run';
 import { isOutsideCluster } from './clusterRepairs';
-import { hasAutomaticFailover, areWritesOnMaster, keepsAllWrites, serversInShardOf } from './contests';
+import { hasAutomaticFailover, areWritesOnMaster, keepsAllWrites, serversInShardOf } from './overwrites';
 import { isBystander, isHinderedByCut } from './disputes';
 import { offerKinds } from './kinds';
 import {
@@ -21,8 +21,8 @@ import {
   findWrittenReplica,
 } from './offer';
 import type { Offer, OfferContext } from './offer';
-import { offerEffectsOf } from './reach';
-import { leavesWorldStable } from './steadiness';
+import { offerEffectsOf } from './effects';
+import { leavesWorldStable } from './stability';
 import { staysReadable } from './versionOffers';
 import { isSafeToReconnect, mayReplaceRunningMaster } from './reconnectSafety';
 

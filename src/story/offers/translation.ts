@@ -5,7 +5,7 @@ import { canShareCluster, cancelOrder, migratesAtomically, migrationOrder } from
 import type { Version } from '../../engine/versions';
 import type { Note, ServerView } from '../state/run';
 import { operatorAction } from './offer';
-import { MOVE_SLOTS } from './typed';
+import { MOVE_SLOTS } from './shellLines';
 
 export interface ComparedCluster {
   /** The version that the world has, or is upgraded to. */

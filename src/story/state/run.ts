@@ -28,7 +28,7 @@ export type {
   WriteState,
 } from '../../engine/survey/view';
 export type { FlightKind } from '../../worker/protocol';
-export type { Exchange, Hop } from '../../worker/messages/wording';
+export type { Exchange, Hop } from '../../worker/messages/formatRequest';
 
 export interface RunInfo {
   /** The run's position among those opened on this page, counted from 1. */

@@ -6,9 +6,9 @@ import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
 import { headlineKindOf, headlineOf } from '../../story/headline/headline';
 import { useChapters, useUpcomingSteps } from '../panels/story/useChapters';
-import { useHeadlineInput } from '../panels/story/useKnown';
+import { useHeadlineInput } from '../panels/story/useHeadlineInput';
 import { useStore } from '../store';
-import { useLessonStepDisplay } from '../store/stepScene';
+import { useLessonStepDisplay } from '../store/lessonStepDisplay';
 import { useCatchingUp } from '../ui/useCatchingUp';
 import { useWords } from '../ui/words';
 

@@ -1,11 +1,11 @@
 // The playground's header: the current scenario and its Redis version, Learn, Present, Tools, Share, and a
 // menu for everything else.
 import { controls, useStore } from '../store';
-import { lazyComponent } from '../ui/part';
+import { lazyComponent } from '../ui/lazyComponent';
 import { PopoverButton } from '../ui/menu/PopoverButton';
 import { RunVersion } from '../ui/RunVersion';
-import { ShareButton, VersionButton, CatalogueButton } from './headButtons';
-import { PageMenu, ToolsMenu } from './menus';
+import { ShareButton, VersionButton, CatalogueButton } from './headerButtons';
+import { PageMenu, ToolsMenu } from './headerMenus';
 import { useWords } from '../ui/words';
 
 const BackToLesson = lazyComponent(

@@ -2,12 +2,12 @@
 import { useState } from 'react';
 import { SINGLE_FILE_META } from '../../runs/share/siteFiles';
 import { metaContent } from '../offline/register';
-import { StorageNotice } from '../panels/time/KeptRun';
+import { StorageNotice } from '../panels/time/KeptRunBanner';
 import { useStore } from '../store';
-import { reloadWithRun } from '../store/handOver';
+import { reloadWithRun } from '../store/reloadState';
 import { useOffline } from '../store/offline';
 import { useDialogs } from '../ui/dialogs';
-import { LoadErrorNotice } from '../ui/Missing';
+import { LoadErrorNotice } from '../ui/LoadError';
 import { Notice } from '../ui/Notice';
 import { useIsOnline } from '../ui/online';
 import { Menu, MenuItem, MenuLink } from '../ui/menu/Menu';

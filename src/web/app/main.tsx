@@ -4,8 +4,8 @@ import { createRoot } from 'react-dom/client';
 import './styles.css';
 import { syncMarkHeadlines } from '../store/marks';
 import { startOffline } from '../store/offline';
-import { lessonLoader } from '../ui/lessons';
-import { startFromUrl } from './open';
+import { lessonLoader } from '../ui/lessonLoader';
+import { startFromUrl } from './startup';
 import { Page } from './Page';
 
 lessonLoader.load = () => import('../panels/learn');

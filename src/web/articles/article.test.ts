@@ -6,7 +6,7 @@ import { blocksHtml } from '../../lessons/format/markupHtml';
 import { articlePage } from './article';
 import type { Article, StepFigure } from './article';
 import { contentsPage } from './contents';
-import type { SiteConfig } from './frame';
+import type { SiteConfig } from './pageTemplate';
 import { english } from '../../i18n';
 import { articles as koreanTexts } from '../../i18n/ko/articles';
 

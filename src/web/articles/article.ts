@@ -9,10 +9,10 @@ import { answerOrder } from '../../lessons/play/shuffle';
 import type { QuestionPlace } from '../../lessons/play/shuffle';
 import { plainText } from '../../lessons/format/markdown';
 import type { Links } from '../../lessons/format/markdown';
-import { lessonFolder, renderLessonDocument, pathTo } from './frame';
-import type { SiteConfig } from './frame';
-import { wideSize } from './picture';
-import type { StepPicture } from './picture';
+import { lessonFolder, renderLessonDocument, pathTo } from './pageTemplate';
+import type { SiteConfig } from './pageTemplate';
+import { wideSize } from './stepPicture';
+import type { StepPicture } from './stepPicture';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { StageViewName } from '../../runs/share/query';
 

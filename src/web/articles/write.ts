@@ -14,13 +14,13 @@ import { printTime } from '../../runs/transcript';
 import { articlePage } from './article';
 import type { Article, StepFigure, SolutionStep } from './article';
 import { contentsPage, hasStaticPage, thumbnailPath } from './contents';
-import { lessonFolder } from './frame';
-import type { SiteConfig } from './frame';
+import { lessonFolder } from './pageTemplate';
+import type { SiteConfig } from './pageTemplate';
 import style from './learn.css?raw';
-import { takeStepSnapshots } from './moments';
-import type { StepSnapshot } from './moments';
+import { takeStepSnapshots } from './stepSnapshots';
+import type { StepSnapshot } from './stepSnapshots';
 import { allPaths } from './pathFilter';
-import { createStepPainter } from './picture';
+import { createStepPainter } from './stepPicture';
 import prose from './prose.css?raw';
 import { pageTitles } from './titles';
 

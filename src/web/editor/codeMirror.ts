@@ -24,7 +24,7 @@ import type { EditorTexts } from '../../i18n/editor';
 import { isStatement } from '../../runs/transcript/parse';
 import { suggestCompletions } from './completion';
 import type { LineContext, Suggestion } from './completion';
-import type { EditKind } from './drafts';
+import type { EditKind } from './draftStorage';
 import { classifyEdit, tidyPasted } from './edits';
 import { linkedNames } from './linkedNames';
 import { theme } from './theme';

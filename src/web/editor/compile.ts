@@ -10,7 +10,7 @@ import type { LineHint, Mistake, Script } from '../../runs/transcript';
 import { toBytes } from '../../runs/transcript/bytes';
 import { withSuggestion } from '../../runs/transcript/suggestion';
 import type { TranscriptResult } from '../../worker/protocol';
-import type { EngineConnection } from '../../worker/page/remote';
+import type { EngineConnection } from '../../worker/page/engineConnection';
 import type { FigureInput } from '../panels/figure/options';
 
 /** A transcript that has been parsed and run without a mistake. */

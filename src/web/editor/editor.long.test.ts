@@ -15,7 +15,7 @@ import {
   runTranscript,
 } from '../../runs/transcript';
 import { exampleNames } from '../gallery/examples';
-import { codeBlock, embedCodeOf, liveOptions } from '../panels/figure/codes';
+import { codeBlock, embedCodeOf, liveOptions } from '../panels/figure/embedCode';
 import { createDesign } from '../panels/figure/options';
 import type { Options } from '../panels/figure/options';
 import { compileTranscript, instantOfLine } from './compile';

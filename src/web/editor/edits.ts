@@ -2,7 +2,7 @@
 import type { EditorState, Transaction } from '@codemirror/state';
 import { beginsWithWorld } from '../../runs/transcript';
 import { tidyText } from '../../runs/transcript/tidyText';
-import type { EditKind } from './drafts';
+import type { EditKind } from './draftStorage';
 
 /**
  * The fewest removed characters that count as a replacement, so that deleting a word of a very short text

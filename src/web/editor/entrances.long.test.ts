@@ -13,7 +13,7 @@ import { isRefusal } from '../../runs/share/refusal';
 import { RULES } from '../../runs/share/rules';
 import { printTranscriptLink } from '../../runs/share/transcriptLink';
 import { isMistake, runTranscript } from '../../runs/transcript';
-import { codeBlock, codeForms, embedCodeOf, draftFile } from '../panels/figure/codes';
+import { codeBlock, codeForms, embedCodeOf, draftFile } from '../panels/figure/embedCode';
 import { createDesign } from '../panels/figure/options';
 import { detectFormat, isLogText, isOpenableText } from '../panels/share/detectFormat';
 import { compileTranscript } from './compile';

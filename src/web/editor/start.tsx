@@ -5,9 +5,9 @@ import { english, languageFor, loadCatalogue } from '../../i18n';
 import { parseQuery } from '../../runs/share/query';
 import { enableOfflineUse } from '../offline/register';
 import { useStore } from '../store';
-import { loadInitialDraft, consumeUrl } from './arrival';
+import { loadInitialDraft, consumeUrl } from './initialDraft';
 import { EditorPage } from './EditorPage';
-import { drafts } from './page';
+import { drafts } from './editorContext';
 
 async function mount(root: Element): Promise<void> {
   const { theme, lang } = useStore.getState().settings;

@@ -4,7 +4,7 @@ import { parseQuery } from '../../runs/share/query';
 import { isMistake } from '../../runs/transcript';
 import type { Mistake } from '../../runs/transcript';
 import { startAbortable, useEngine } from '../panels/figure/useEngine';
-import type { RetryControls } from '../ui/Failed';
+import type { RetryControls } from '../ui/ErrorFallback';
 import { compileTranscript, runScript } from './compile';
 import type { CompiledTranscript } from './compile';
 import type { Draft } from './draft';

@@ -4,15 +4,15 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { isRefusal } from '../../runs/share/refusal';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import { tidyText } from '../../runs/transcript/tidyText';
-import type { CopyState } from '../ui/copying';
+import type { CopyState } from '../ui/copyFeedback';
 import { useWords } from '../ui/words';
-import { loadInitialDraft, consumeUrl } from './arrival';
-import type { InitialDraft } from './arrival';
+import { loadInitialDraft, consumeUrl } from './initialDraft';
+import type { InitialDraft } from './initialDraft';
 import { importDraft, importDraftFile, isWholeFigure } from './draft';
 import type { ImportedDraft, Draft } from './draft';
-import { createSavedDraft } from './drafts';
-import type { EditKind, SavedDraft } from './drafts';
-import { drafts, useEditorTexts } from './page';
+import { createSavedDraft } from './draftStorage';
+import type { EditKind, SavedDraft } from './draftStorage';
+import { drafts, useEditorTexts } from './editorContext';
 
 interface OpenDraftState extends InitialDraft {
   /** Counts the opened drafts. It is the React key that gives each a new text field. */

@@ -2,13 +2,13 @@
 // Without marks, they step between turning points, as in the playground's Present mode.
 import { useEffect } from 'react';
 import { NEWS_US, restAfter } from '../../runs/timeline/results';
-import { usePressHandler } from '../panels/present/usePress';
+import { usePressHandler } from '../panels/present/usePressHandler';
 import { useClickerPress } from '../panels/present/useClickerPress';
 import { isMotionReduced } from '../panels/scene/Stage';
 import { controls, useLive, useStore } from '../store';
-import { clickerHandlers, noClickerHandlers } from '../store/beats';
-import type { ClickerHandlers } from '../store/beats';
-import { isScripted } from './ending';
+import { clickerHandlers, noClickerHandlers } from '../store/clickerHandlers';
+import type { ClickerHandlers } from '../store/clickerHandlers';
+import { isScripted } from './figureEnd';
 import { endGlide, currentGlide, startGlide } from './glide';
 
 function jumpAndPause(at: number): void {

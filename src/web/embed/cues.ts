@@ -6,10 +6,10 @@ import { isMotionReduced } from '../panels/scene/Stage';
 import { filterUserActions } from '../panels/time/actionText';
 import type { Cue } from '../player/messages';
 import { controls, frames, useStore } from '../store';
-import { clickerHandlers } from '../store/beats';
+import { clickerHandlers } from '../store/clickerHandlers';
 import { performLinkAction, parseFigureAction } from './command';
 import { endGlide, startGlide } from './glide';
-import { keepAwakeDuring, cancelAutoplay } from './seen';
+import { keepAwakeDuring, cancelAutoplay } from './visibility';
 
 const openedMarks = () => controls.currentOpening()?.marks ?? [];
 

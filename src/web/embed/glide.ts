@@ -1,6 +1,6 @@
 // A glide plays a span of the run in at most three real seconds, however long it is, and pauses at its end.
 // The figure's own speed is then restored.
-// Boundary: ending.ts tells the worker where to pause.
+// Boundary: figureEnd.ts tells the worker where to pause.
 import { controls, useStore } from '../store';
 import type { LatestFrame, State } from '../store';
 

@@ -2,14 +2,14 @@
 import { createRoot } from 'react-dom/client';
 import './styles.css';
 import { EmbedPage } from './EmbedPage';
-import { startFromUrl } from '../app/open';
-import type { StartupResult } from '../app/open';
+import { startFromUrl } from '../app/startup';
+import type { StartupResult } from '../app/startup';
 import { controls } from '../store';
-import { watchHashMismatch } from './author';
-import { listenForHostPort } from './host';
-import { navigateEmbed } from '../app/reopen';
-import { watchVisibility } from './seen';
-import { loadFigureFromHash } from './transcript';
+import { watchHashMismatch } from './authorWarnings';
+import { listenForHostPort } from './hostHandshake';
+import { navigateEmbed } from '../app/navigateEmbed';
+import { watchVisibility } from './visibility';
+import { loadFigureFromHash } from './openTranscript';
 
 const container = document.getElementById('root');
 const root = container && createRoot(container);

@@ -2,9 +2,9 @@
 // worker runs the transcript again. That worker is closed when the slider has been idle for a while.
 import type { Script } from '../../runs/transcript';
 import { hasSameTimeline } from '../../runs/transcript/sameTimeline';
-import { runTranscriptOn } from '../../worker/page/background';
+import { runTranscriptOn } from '../../worker/page/backgroundJobs';
 import type { TranscriptResult } from '../../worker/protocol';
-import { startEngine } from '../../worker/page/start';
+import { startEngine } from '../../worker/page/startEngine';
 import { createEngineQueue } from '../panels/figure/engineQueue';
 
 const WORKER_IDLE_MS = 20_000;

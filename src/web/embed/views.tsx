@@ -2,7 +2,7 @@
 import type { ReactNode } from 'react';
 import type { Query, View } from '../../runs/share/query';
 import { Sequence } from '../panels/sequence';
-import { lazyComponent } from '../ui/part';
+import { lazyComponent } from '../ui/lazyComponent';
 
 const Terminal = lazyComponent(() =>
   import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool),

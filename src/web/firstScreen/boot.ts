@@ -114,7 +114,7 @@ export function showFirstScreen(
   });
   if (!stage || !box) return;
   new ResizeObserver(() => {
-    box.dataset['narrow'] = String(box.clientWidth < 760); // as in diagram/corner.ts
+    box.dataset['narrow'] = String(box.clientWidth < 760); // as in diagram/controlCorners.ts
     if (box.isConnected) draw();
   }).observe(box);
 }

@@ -4,12 +4,12 @@ import { watch } from '../../export/figure/watch';
 import type { Moment } from '../../export/figure/watch';
 import { carryOut } from '../../export/figure/work';
 import { escapeHtml } from '../../runs/share/escapeHtml';
-import type { StageInput } from '../../scene/diagram/stage';
-import { createStageState } from '../../scene/stage/staging';
-import { estimateTextWidth } from '../../scene/diagram/type';
-import type { VirtualSvgElement } from '../../scene/draw/sheet';
+import type { StageInput } from '../../scene/diagram/input';
+import { createStageState } from '../../scene/stage/stageState';
+import { estimateTextWidth } from '../../scene/diagram/fontSizes';
+import type { VirtualSvgElement } from '../../scene/draw/virtualSvg';
 import { drawVirtualSvg } from '../../scene/stage/still';
-import type { FirstScreenSpec, Size } from './rows';
+import type { FirstScreenSpec, Size } from './screens';
 import { viewSwitchBox } from './viewSwitchBox';
 
 export function momentOfScreen(row: FirstScreenSpec): Moment {

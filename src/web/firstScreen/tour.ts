@@ -1,4 +1,4 @@
-// Prerenders the tour's first step as HTML, with the layout of panels/learn/Lesson.tsx.
+// Prerenders the tour's first step as HTML, with the layout of panels/learn/LessonPage.tsx.
 // Boundary: runs in the build.
 import { inputFrom } from '../../export/figure/moment';
 import type { Catalogue } from '../../i18n';
@@ -6,9 +6,9 @@ import { plainText } from '../../lessons/format/markdown';
 import { blocksHtml } from '../../lessons/format/markupHtml';
 import { tourIn } from '../../lessons/tour';
 import { escapeHtml } from '../../runs/share/escapeHtml';
-import { tourStageTexts } from '../../scene/plain/words';
+import { tourStageTexts } from '../../scene/plain/tourTexts';
 import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subject';
-import { firstScreenSpecs } from './rows';
+import { firstScreenSpecs } from './screens';
 import { momentOfScreen, renderScreenStill } from './still';
 
 export function tourScreen(words: Catalogue): string {

@@ -1,4 +1,4 @@
-// Prerenders the first screens of both pages as HTML templates, in every language. rows.ts lists the screens.
+// Prerenders the first screens of both pages as HTML templates, in every language. screens.ts lists the screens.
 // Boundary: runs in the build. boot.ts chooses among these templates.
 import { transpose } from 'd3';
 import { inputFrom, saidAt } from '../../export/figure/moment';
@@ -8,12 +8,12 @@ import type { Catalogue, HeadlineText } from '../../i18n';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import { languageCodes } from '../../runs/share/languages';
 import { TOUR } from '../../runs/share/query';
-import { placePrompt } from '../../scene/diagram/promptSpot';
-import { sceneObstacles } from '../../scene/diagram/spot';
-import { estimateTextWidth, fontSizesFor } from '../../scene/diagram/type';
+import { placePrompt } from '../../scene/diagram/promptPlacement';
+import { sceneObstacles } from '../../scene/diagram/boxPlacement';
+import { estimateTextWidth, fontSizesFor } from '../../scene/diagram/fontSizes';
 import type { BootOptions } from './boot';
-import { KILL_TARGET, firstScreenSpecs, sceneParameters } from './rows';
-import type { Size } from './rows';
+import { KILL_TARGET, firstScreenSpecs, sceneParameters } from './screens';
+import type { Size } from './screens';
 import { momentOfScreen, renderScreenStill } from './still';
 import { tourScreen } from './tour';
 

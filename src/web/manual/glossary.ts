@@ -4,14 +4,14 @@ import { deployments, termIds } from '../../i18n';
 import type { Catalogue, PresetName, TermId } from '../../i18n';
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { Language } from '../../runs/share/languages';
-import { headTagsFor } from '../articles/frame';
-import type { SiteConfig } from '../articles/frame';
+import { headTagsFor } from '../articles/pageTemplate';
+import type { SiteConfig } from '../articles/pageTemplate';
 import type { ExampleName } from '../gallery/examples';
 import { pathTo, sectionsIn } from '../../runs/share/sitePaths';
 import { STATIC_PAGE_CSP, siteHeadTags, siteHeader } from '../site/header';
 import { siteTexts } from '../site/texts';
-import { figureTarget, lessonTarget, scenarioTarget } from './entries';
-import type { LinkTarget } from './entries';
+import { figureTarget, lessonTarget, scenarioTarget } from './linkTargets';
+import type { LinkTarget } from './linkTargets';
 import { synonyms } from './synonyms';
 import { glossaries } from '../../i18n/glossaries';
 

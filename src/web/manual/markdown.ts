@@ -5,7 +5,7 @@ import MarkdownIt from 'markdown-it';
 import type { Token } from 'markdown-it';
 import { markdownItHashslot } from '../../export/codeBlock/markdownIt';
 import { escapeHtml } from '../../runs/share/escapeHtml';
-import { pathTo } from '../articles/frame';
+import { pathTo } from '../articles/pageTemplate';
 import { highlight } from './highlight';
 import { languageOfPath, manualPath, resolveLink, sitePath } from './paths';
 import { manualTexts } from './texts';

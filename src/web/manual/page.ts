@@ -4,10 +4,10 @@
 // heading's anchor.
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { Language } from '../../runs/share/languages';
-import { headTagsFor } from '../articles/frame';
+import { headTagsFor } from '../articles/pageTemplate';
 import { inLanguage as folderIn, pathTo } from '../../runs/share/sitePaths';
 import { STATIC_PAGE_CSP, iconButton, siteHeadTags, siteHeader } from '../site/header';
-import type { SiteConfig } from '../articles/frame';
+import type { SiteConfig } from '../articles/pageTemplate';
 import type { RenderedPage } from './markdown';
 import { headingsOf, summaryOf, titleOf } from './outline';
 import type { NavigationEntry, NavigationGroup } from './outline';

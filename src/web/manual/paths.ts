@@ -2,7 +2,7 @@
 // the two. Pure.
 import { isLanguage } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
-import { editorPath, galleryFolder } from '../gallery/addresses';
+import { editorPath, galleryFolder } from '../gallery/paths';
 
 export const CONTENTS_FILE = 'docs/README.md';
 

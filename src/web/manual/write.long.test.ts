@@ -11,12 +11,12 @@ import { languageCodes } from '../../runs/share/languages';
 import type { Language } from '../../runs/share/languages';
 import { MANUAL_INDEX, SITE_SCRIPT, SITE_STYLES, searchIndex, sectionsIn } from '../../runs/share/sitePaths';
 import { hasStaticPage } from '../articles/contents';
-import { lessonFolder } from '../articles/frame';
+import { lessonFolder } from '../articles/pageTemplate';
 import { createSearch } from '../site/search';
 import type { Passage } from '../site/search';
 import { exampleArticles } from './example';
 import { writeManual } from './write';
-import { writeGlossaryAndIndex } from './writeSite';
+import { writeGlossaryAndIndex } from './writeGlossaryAndIndex';
 
 const site = { address: null, icon: '' };
 const { copies, ...manual } = writeManual(repository(), site);

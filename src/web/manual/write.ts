@@ -1,7 +1,7 @@
 // Generates the manual: a page for each Markdown file in docs/ and for those that it links to, and the
 // manual's search index.
 // Boundary: reads and writes no files. scripts/write.mjs does that.
-import type { SiteConfig } from '../articles/frame';
+import type { SiteConfig } from '../articles/pageTemplate';
 import { allPaths } from '../articles/pathFilter';
 import { MANUAL_INDEX } from '../../runs/share/sitePaths';
 import { renderMarkdown } from './markdown';

@@ -3,4 +3,4 @@ export { writeArticles } from '../articles/write';
 export { writeGallery } from '../gallery/write';
 export { writeExample } from './example';
 export { writeManual } from './write';
-export { writeGlossaryAndIndex } from './writeSite';
+export { writeGlossaryAndIndex } from './writeGlossaryAndIndex';

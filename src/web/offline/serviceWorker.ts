@@ -2,7 +2,7 @@
 // version takes over at once, since the caches of older tabs stay.
 // Boundary: it answers only for Hashslot's files. Workbox's precaching is not used: it deletes the old
 // version under open tabs, and saves whatever a host has at a listed URL.
-import { fetchWithFallback } from './freshOrSaved';
+import { fetchWithFallback } from './fetchWithFallback';
 import { isAsset, precache, findCachedAsset } from './precache';
 import type { PrecacheManifest } from './precache';
 import { cacheName, deleteUnusedCaches, isWorkerHosted, uninstall } from './versions';

@@ -1,6 +1,6 @@
 // Sends a presentation clicker's keys to the visible figure with `present`, as long as it has a step in that
 // direction. Otherwise the slide deck gets them.
-import { figureHandles } from './directed';
+import { figureHandles } from './figureHandle';
 
 const directionByKey: Readonly<Record<string, 'next' | 'back'>> = {
   PageDown: 'next',

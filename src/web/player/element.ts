@@ -2,22 +2,22 @@
 // inside it is shown until the figure has loaded, and in print.
 // Boundary: the figure is embed.html in an iframe. The two share a MessagePort, and cannot run code in each
 // other.
-import { embedPageUrl, maxWidthOf, parameterAttributes, figureSourceOf } from './address';
-import type { FigureSource } from './address';
-import { inheritHostColours, figureHeightOf, isBare } from './bare';
+import { embedPageUrl, maxWidthOf, parameterAttributes, figureSourceOf } from './embedUrl';
+import type { FigureSource } from './embedUrl';
+import { inheritHostColours, figureHeightOf, isBare } from './bareFigure';
 import { IframeChannel } from './channel';
-import { figureHandles, NO_ANSWER_REASON } from './directed';
-import type { FigureState } from './directed';
-import { createIframe } from './frame';
+import { figureHandles, NO_ANSWER_REASON } from './figureHandle';
+import type { FigureState } from './figureHandle';
+import { createIframe } from './iframe';
 import { MAX_MESSAGE_TEXT_LENGTH } from './messages';
 import type { Cue, MessageToIframe, MessageToHost } from './messages';
 import { setPictureScheme } from './pictureScheme';
 import { Poster } from './poster';
-import { detectColourScheme } from './scheme';
-import { OffscreenSleep } from './sleep';
+import { detectColourScheme } from './colourScheme';
+import { OffscreenSleep } from './offscreenSleep';
 import { startTexts } from './startTexts';
 import { stylePlayer, stylePicture } from './style';
-import { pickTextsByLanguage } from './support';
+import { pickTextsByLanguage } from './browserSupport';
 import { watchTranscript } from './transcript';
 import type { CommandReply, Happening, HashslotPlayerEvents, TypedListenerMethod, Totals } from './types';
 

@@ -1,9 +1,9 @@
 // The entry point of hashslot.js, which registers the custom elements <hashslot-player> and <hashslot-link>.
-// Boundary: element.ts and link.ts implement them.
+// Boundary: element.ts and linkElement.ts implement them.
 import { listenToClicker } from './clicker';
 import { HashslotPlayer, scriptLocation } from './element';
-import { HashslotLink } from './link';
-import { isBrowserSupported } from './support';
+import { HashslotLink } from './linkElement';
+import { isBrowserSupported } from './browserSupport';
 import { UnsupportedPlayer } from './unsupported';
 
 export type { HashslotPlayer } from './element';

@@ -3,7 +3,7 @@
 // Boundary: element.ts loads the iframe. A picture counts as animated if it has a <source> for readers who
 // allow motion.
 import type { StartTexts } from '../../i18n/start';
-import { isBare, isFlagOn } from './bare';
+import { isBare, isFlagOn } from './bareFigure';
 
 const ANIMATED_SOURCE = 'source[media*="prefers-reduced-motion"]';
 /** A suffix that makes any media query false. */

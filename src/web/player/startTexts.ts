@@ -1,6 +1,6 @@
 // The texts about loading and failing to start, in all languages, without the rest of their catalogues.
 import type { StartTexts } from '../../i18n/start';
-import { minimumVersions } from './support';
+import { minimumVersions } from './browserSupport';
 
 const files = import.meta.glob<StartTexts>('../../i18n/*/start.ts', { eager: true, import: 'start' });
 

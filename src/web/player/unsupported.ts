@@ -2,7 +2,7 @@
 // versions that it needs, and dispatches `error`.
 // Boundary: uses only what every browser with custom elements has.
 import { startTexts } from './startTexts';
-import { pickTextsByLanguage } from './support';
+import { pickTextsByLanguage } from './browserSupport';
 
 export class UnsupportedPlayer extends HTMLElement {
   readonly paused = true;

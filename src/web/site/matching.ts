@@ -2,7 +2,7 @@
 // each word. Pure.
 import MiniSearch from 'minisearch';
 import type { SearchResult } from 'minisearch';
-import { isKorean, koreanBigrams, splitAtPunctuation, singular, variantsOf, wordsIn } from './words';
+import { isKorean, koreanBigrams, splitAtPunctuation, singular, variantsOf, wordsIn } from './tokenizer';
 
 export interface PassageMatch {
   /** The index of the passage. */

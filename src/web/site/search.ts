@@ -2,7 +2,7 @@
 import type { Language } from '../../runs/share/languages';
 import { createIndex, matchKeywords } from './matching';
 import type { SiteTexts } from './texts';
-import { keywordsIn, koreanBigrams, singular, wordsIn } from './words';
+import { keywordsIn, koreanBigrams, singular, wordsIn } from './tokenizer';
 
 /** One searchable unit of the site: the text under a heading, or a row of a table. */
 export interface Passage {

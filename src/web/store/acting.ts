@@ -1,5 +1,5 @@
 // Sends a person's actions (kill, cut, commands …) and the page's queries to the run in the worker.
-import { withBroadcastSettings } from '../../story/offers/standing';
+import { withBroadcastSettings } from '../../story/offers/broadcastSettings';
 import type { AnswerTo, Question } from '../../engine';
 import type { Action, Duration } from '../../engine/record';
 import type { ClientTotals } from '../../engine/survey/view';
@@ -7,8 +7,8 @@ import { versionOfWorld } from '../../runs/share/compared';
 import { isServer } from '../../story/state/servers';
 import { translateAction } from '../../story/offers/translation';
 import type { ComparedCluster } from '../../story/offers/translation';
-import { awaitAnswer } from './look';
-import type { RunRecord } from './look';
+import { awaitAnswer } from './pendingQueries';
+import type { RunRecord } from './pendingQueries';
 import { nextActionTime } from './runStorage';
 import { session, sendToRun } from './session';
 import type { RunMessage } from './session';

@@ -2,7 +2,7 @@
 import { configAtStart, isConfigError } from '../../engine/config';
 import type { ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
-import { cancelQueriesExcept } from './look';
+import { cancelQueriesExcept } from './pendingQueries';
 import { openNewRun, openWithPlayback, openBeside, currentOpening, validateOpening } from './opening';
 import { session, sendToRun } from './session';
 import type { Opening } from './session';

@@ -2,7 +2,7 @@
 // Boundary: computes no run state; that arrives in frames.
 export * from './acting';
 export * from './comparing';
-export * from './following';
+export * from './followKey';
 export * from './opening';
 export * from './page';
 export * from './replaceTimeline';

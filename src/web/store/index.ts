@@ -30,7 +30,7 @@ export type {
   Totals,
 } from '../../engine/survey/view';
 export type { BranchList, FlightKind, StepUnit, TimelineStrip } from '../../worker/protocol';
-export type { Exchange, Hop } from '../../worker/messages/wording';
+export type { Exchange, Hop } from '../../worker/messages/formatRequest';
 export type { Note, NoteType } from '../../engine/record';
 export type { FrameFeed } from './frames';
 export type { RunStores } from './stores';
@@ -53,10 +53,10 @@ export type {
   SlotMap,
   StreamTail,
 } from '../../engine';
-export { onNextRetry, lazyImport, reportLoadFailure, loadFailureReporter } from './later';
+export { onNextRetry, lazyImport, reportLoadFailure, loadFailureReporter } from './lazyImport';
 export type { StartOptions } from './opening';
 export type { LessonPlace, Opening } from './session';
-export type { RunRecord } from './look';
+export type { RunRecord } from './pendingQueries';
 export { defaultPanelOf, openPanelOf, tools } from './panel';
 export type { Panel, Tool } from './panel';
 export { MAX_NOTES } from './state';

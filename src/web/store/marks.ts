@@ -5,7 +5,7 @@ import type { AuthoredFields } from '../../runs/share/authored';
 import { currentOf, partingOf, revive } from '../../runs/timeline/branches';
 import { headlineAt } from '../../runs/transcript/marks';
 import type { Mark } from '../../runs/transcript/marks';
-import { useAuthorOptions } from './direction';
+import { useAuthorOptions } from './authorOptions';
 import type { State } from './state';
 import { front, useStore } from './stores';
 

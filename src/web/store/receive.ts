@@ -3,8 +3,8 @@
 import type { Note } from '../../engine/record';
 import type { NodeView } from '../../engine/survey/view';
 import type { Frame, FromWorker } from '../../worker/protocol';
-import { formatClients, formatExchanges } from '../../worker/messages/wording';
-import { formatBugReport } from './report';
+import { formatClients, formatExchanges } from '../../worker/messages/formatRequest';
+import { formatBugReport } from './bugReport';
 import { MAX_NOTES } from './state';
 import type { LiveValues, State } from './state';
 import { beside, emptyRun, front } from './stores';

@@ -1,6 +1,6 @@
 // Follows the run of `hashslot serve`: reads its HTTP stream into the engine, and posts a person's actions to
 // the servers.
-// Boundary: lazily loaded. An action shows only when it comes back in the stream; worker/served.ts replays
+// Boundary: lazily loaded. An action shows only when it comes back in the stream; worker/servedRun.ts replays
 // it.
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { Action } from '../../engine/record';

@@ -2,10 +2,10 @@
 import type { Action, TimedAction } from '../../engine/record';
 import type { AuthoredFields } from '../../runs/share/authored';
 import type { ToWorker } from '../../worker/protocol';
-import { pageClock } from '../../worker/page/pump';
-import type { TickLoop } from '../../worker/page/pump';
-import { createSuspendableClock } from '../../worker/page/sleep';
-import { createSeekThrottle } from './seeking';
+import { pageClock } from '../../worker/page/tickLoop';
+import type { TickLoop } from '../../worker/page/tickLoop';
+import { createSuspendableClock } from '../../worker/page/suspendableClock';
+import { createSeekThrottle } from './seekThrottle';
 
 /** Everything needed to open a run: config, seed, timeline, and the instant (µs) to show first. */
 export interface Opening extends AuthoredFields {

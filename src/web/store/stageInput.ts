@@ -1,6 +1,6 @@
 // Builds the stage's input from the latest frame and the store.
 // Boundary: no DOM; the panel passes in the language and the results of media queries.
-import type { StageInput } from '../../scene/diagram/stage';
+import type { StageInput } from '../../scene/diagram/input';
 import { viewSwitchBox } from '../firstScreen/viewSwitchBox';
 import type { LatestFrame, State } from './state';
 

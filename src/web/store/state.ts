@@ -1,7 +1,7 @@
 // The types and defaults of the page's state: what it knows of the run, and what the person has chosen.
 // Boundary: no logic. What changes with every frame (clock, offsets, messages) is in `LatestFrame` and
 // `LiveValues`, not in `State`.
-import type { FormattedClient } from '../../worker/messages/wording';
+import type { FormattedClient } from '../../worker/messages/formatRequest';
 import type { Labels } from '../../i18n/labels';
 import type { ActionRefusal } from '../../engine/actions/refusals';
 import type { ConfigError } from '../../engine/config';
@@ -11,12 +11,12 @@ import type { IdleLine } from '../../runs/share/idle';
 import type { ShareRefusal } from '../../runs/share/refusal';
 import type { LineHint } from '../../runs/transcript';
 import type { BranchList } from '../../worker/protocol';
-import type { Exchange } from '../../worker/messages/wording';
+import type { Exchange } from '../../worker/messages/formatRequest';
 import type { Opening } from './session';
 import type { Language } from '../../runs/share/languages';
 import type { StageViewName, Theme } from '../../runs/share/query';
 import type { Catalogue } from '../../i18n';
-import type { WhatIf } from '../../scene/diagram/stage';
+import type { WhatIf } from '../../scene/diagram/input';
 import type { RunInfo, RunView } from '../../story/state/run';
 import type { KeyView } from '../../worker/key/keyView';
 
@@ -205,7 +205,7 @@ export interface LatestFrame extends LiveValues {
   readonly data: DataView | null;
   /** The messages in flight, FLIGHT_STRIDE numbers each: see protocol.ts. */
   readonly flights: Float64Array;
-  /** The workload's latest requests: see worker/frames/requests.ts. */
+  /** The workload's latest requests: see worker/frames/packedRequests.ts. */
   readonly requests?: Float64Array;
   readonly selection: string | null;
   readonly highlight: Highlight | null;

@@ -7,7 +7,7 @@ import type { Config } from '../../engine/config';
 import type { Instant, Note } from '../../engine/record';
 import type { LedgerPage } from '../../engine';
 import type { Frame, FromWorker, ToWorker } from '../../worker/protocol';
-import type { EngineConnection } from '../../worker/page/remote';
+import type { EngineConnection } from '../../worker/page/engineConnection';
 import { beside, controls, front, frames, useLive, useStore } from '.';
 
 const sent: ToWorker[] = [];

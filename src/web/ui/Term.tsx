@@ -2,9 +2,9 @@
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { TermId, Text } from '../../i18n';
-import { lazyComponent } from './part';
+import { lazyComponent } from './lazyComponent';
 
-const TermPopover = lazyComponent(() => import('./Explained').then((module) => module.TermPopover));
+const TermPopover = lazyComponent(() => import('./TermPopover').then((module) => module.TermPopover));
 
 /** A glossary term, as a button that toggles a popover with its explanation. */
 export function TermButton({ id, children }: { readonly id: TermId; readonly children: ReactNode }) {

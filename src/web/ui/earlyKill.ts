@@ -1,7 +1,7 @@
 // Whether the user has pressed Kill on the prerendered first screen, and the engine has not yet killed n1.
 // Meanwhile the page shows the prerendered picture of that kill.
 import { useSyncExternalStore } from 'react';
-import { prerenderedScene, isPressedEarly, onEarlyPress } from '../firstScreen/take';
+import { prerenderedScene, isPressedEarly, onEarlyPress } from '../firstScreen/handover';
 import { useIsFirstRun } from '../store/firstRun';
 import { useStore } from '../store';
 

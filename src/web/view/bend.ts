@@ -4,7 +4,7 @@ import { select } from 'd3';
 import { hueClass } from '../../scene/diagram/hues';
 import type { Layout } from '../../scene/diagram/layout';
 import { segmentShapes } from '../../scene/diagram/segments';
-import type { StageInput } from '../../scene/diagram/stage';
+import type { StageInput } from '../../scene/diagram/input';
 import { pathThrough } from '../../scene/diagram/geometry';
 import { tween } from '../../scene/draw/tween';
 import { bentSegmentOutline } from '../../scene/plain/bend';

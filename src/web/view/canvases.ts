@@ -1,11 +1,11 @@
 // Manages the two canvases of a stage: the backdrop behind the picture, and the message dots above it.
 // Boundary: sizes and clears them; scene/draw paints.
-import type { MessageAnimation } from '../../scene/diagram/motion';
+import type { MessageAnimation } from '../../scene/diagram/messageAnimation';
 import type { Scene } from '../../scene/diagram/shapes';
 import { paintDots } from '../../scene/draw/paintDots';
 import type { DotPaintOptions } from '../../scene/draw/paintDots';
 import type { Palette } from '../../scene/draw/palette';
-import { fitCanvas } from './surface';
+import { fitCanvas } from './stageElements';
 import type { Backdrop } from '../../scene/stage/view';
 
 export interface BackdropCanvas {

@@ -9,29 +9,29 @@ import { drawTargets, targetAt } from './targets';
 import { pointer, select } from 'd3';
 import { createBackdropCanvas, createDotsCanvas } from './canvases';
 import type { BackdropCanvas, DotsCanvas } from './canvases';
-import type { DrawOptions } from '../../scene/draw/brush';
+import type { DrawOptions } from '../../scene/draw/drawHelpers';
 import { drawSigns } from '../../scene/stage/drawSigns';
 import { messageDotAt } from '../../scene/draw/paintDots';
 import type { StageView } from '../../scene/stage/view';
 import { hasManyNodes } from '../../scene/diagram/flights';
 import type { Layout } from '../../scene/diagram/layout';
 import { canvasMeasure } from './measure';
-import { advanceMessageAnimation } from '../../scene/diagram/motion';
-import { registerNodePositions } from './seats';
+import { advanceMessageAnimation } from '../../scene/diagram/messageAnimation';
+import { registerNodePositions } from './nodePositions';
 import { readPalette } from './palette';
-import type { PickedMessage } from '../../story/state/picked';
+import type { PickedMessage } from '../../story/state/selectionNames';
 import type { Palette } from '../../scene/draw/palette';
-import { isNodeElement, ensureTabStop, listenToStageKeys, elementNameOf } from './pressing';
+import { isNodeElement, ensureTabStop, listenToStageKeys, elementNameOf } from './keyboardNavigation';
 import type { Scene } from '../../scene/diagram/shapes';
-import { sceneObstacles } from '../../scene/diagram/spot';
-import type { PlacementLayout } from '../../scene/diagram/spot';
-import type { PickedTile, StageInput } from '../../scene/diagram/stage';
-import { createStageState, sameSettings, updateStageState } from '../../scene/stage/staging';
-import type { StageState } from '../../scene/stage/staging';
-import { createStageElements } from './surface';
-import type { StageElements } from './surface';
+import { sceneObstacles } from '../../scene/diagram/boxPlacement';
+import type { PlacementLayout } from '../../scene/diagram/boxPlacement';
+import type { PickedTile, StageInput } from '../../scene/diagram/input';
+import { createStageState, sameSettings, updateStageState } from '../../scene/stage/stageState';
+import type { StageState } from '../../scene/stage/stageState';
+import { createStageElements } from './stageElements';
+import type { StageElements } from './stageElements';
 import { tileAt } from './tiles';
-import { textFaces, fontSizesFor } from '../../scene/diagram/type';
+import { textFaces, fontSizesFor } from '../../scene/diagram/fontSizes';
 import type { DataWanted } from '../../story/state/run';
 
 interface DiagramOptions {
@@ -49,7 +49,7 @@ interface DiagramOptions {
   readonly onMessage?: (message: PickedMessage) => void;
   /**
    * Called when nodes or labels have moved, so that popovers and buttons beside them can follow (see
-   * spot.ts).
+   * boxPlacement.ts).
    */
   readonly onLayout?: (layout: Layout & Pick<PlacementLayout, 'shown'>, input: StageInput) => void;
   readonly onWanted: (wanted: DataWanted | null) => void;

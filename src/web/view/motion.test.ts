@@ -9,16 +9,16 @@ import {
   createMessageAnimation,
   isMergedWithLead,
   updateMessageAnimation,
-} from '../../scene/diagram/motion';
-import type { MessageAnimation } from '../../scene/diagram/motion';
+} from '../../scene/diagram/messageAnimation';
+import type { MessageAnimation } from '../../scene/diagram/messageAnimation';
 import { pointAt } from '../../scene/diagram/paths';
 import { trackPath } from '../../scene/ring/routes';
-import { createLayoutCache, cachedRingLayout } from '../../scene/ring/placing';
-import type { StageInput } from '../../scene/diagram/stage';
+import { createLayoutCache, cachedRingLayout } from '../../scene/ring/layoutCache';
+import type { StageInput } from '../../scene/diagram/input';
 import { clusterOf, flightsOf, stageInputWith } from '../../scene/testdata/cluster';
 import type { MessageFixture } from '../../scene/testdata/cluster';
 import { election, redirect, suspicion } from '../../scene/testdata/moments';
-import { estimateTextWidth } from '../../scene/diagram/type';
+import { estimateTextWidth } from '../../scene/diagram/fontSizes';
 
 /** Only a large cluster has a track. */
 const layout = cachedRingLayout(

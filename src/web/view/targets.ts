@@ -2,10 +2,10 @@
 import { select } from 'd3';
 import { toBytes } from '../../runs/transcript/bytes';
 import type { Scene } from '../../scene/diagram/shapes';
-import type { StageInput } from '../../scene/diagram/stage';
+import type { StageInput } from '../../scene/diagram/input';
 import type { HitTarget } from '../../scene/diagram/targets';
 import { padBox } from '../../scene/diagram/geometry';
-import { rectAttributes, setAttributes } from '../../scene/draw/brush';
+import { rectAttributes, setAttributes } from '../../scene/draw/drawHelpers';
 import type { MenuTarget } from '../../story/state/targets';
 
 /**

@@ -1,7 +1,7 @@
 // Finds the tile of Flow that a click or a key press selects.
 // Boundary: finds elements that the drawing functions made.
 import { select } from 'd3';
-import type { PickedTile } from '../../scene/diagram/stage';
+import type { PickedTile } from '../../scene/diagram/input';
 import type { StripShape, TileShape } from '../../scene/flow/shapes';
 
 /**

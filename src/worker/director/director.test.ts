@@ -10,7 +10,7 @@ import {
   advanceDirector,
 } from './director';
 import { CALM_PACE, createDirector } from './directorState';
-import { tourBudgetFor } from './haste';
+import { tourBudgetFor } from './timeBudget';
 import { FLIGHT_PACE, STILL_PACE } from './weight';
 import { noteWeights } from './weights';
 

@@ -8,7 +8,7 @@ import { isLabName } from '../../engine/names';
 import type { Note } from '../../engine/record';
 import { CALM_PACE, LAB_PACE } from './directorState';
 import type { Director } from './directorState';
-import { scriptSpeedupAfter, isCommandOrReply, bringsHeadline } from './haste';
+import { scriptSpeedupAfter, isCommandOrReply, bringsHeadline } from './timeBudget';
 import { isTurningPointComing, KEY_BY_KEY_PACE } from './situation';
 import type { Situation } from './situation';
 import { FLIGHT_PACE, STILL_PACE, VOTE_PACE } from './weight';

@@ -1,6 +1,6 @@
 // The state of the director, which chooses the playback speed. director.ts updates it, and explains the words
 // "pace", "hold" and "story".
-import type { TourBudget } from './haste';
+import type { TourBudget } from './timeBudget';
 import type { Situation } from './situation';
 
 export interface Director {

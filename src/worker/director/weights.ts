@@ -146,7 +146,7 @@ export const noteWeights: Readonly<
   conversionStep: { hold: 1600 },
   clientsReconfigured: { hold: 0 },
   operatorDone: { hold: 600, from: 0.05 },
-  typed: { hold: 0 }, // a terminal gets its reply at once: see answering.ts
+  typed: { hold: 0 }, // a terminal gets its reply at once: see pendingReplies.ts
   prompted: { hold: 0, maxShown: NEVER },
   answered: { hold: 0, maxShown: NEVER },
   printed: { hold: 0, maxShown: NEVER },

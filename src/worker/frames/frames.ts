@@ -8,24 +8,24 @@ import type { DataWanted, Survey, Totals } from '../../engine/survey/view';
 import { followedKeys, lastUsedKey } from '../../runs/share/followedKeys';
 import { redoneOf, nextAt, notesSoFar, print } from '../../runs/timeline';
 import type { Branches, BranchingState, Player } from '../../runs/timeline';
-import { diffSurvey, createSentSurvey } from './changes';
-import type { SentSurvey } from './changes';
+import { diffSurvey, createSentSurvey } from './surveyDiff';
+import type { SentSurvey } from './surveyDiff';
 import { METRIC_STRIDE } from '../protocol';
 import type { BranchList, Frame } from '../protocol';
-import type { TrackedRequest } from '../messages/requests';
-import type { ServedRun } from '../served';
+import type { TrackedRequest } from '../messages/requestTracker';
+import type { ServedRun } from '../servedRun';
 import { isTurningPointComing, situationOf } from '../director/situation';
-import { beginsDeployment, shouldShowNote, notesOfCurrentDeployment } from './story';
-import { packRequests } from './requests';
+import { beginsDeployment, shouldShowNote, notesOfCurrentDeployment } from './noteFilter';
+import { packRequests } from './packedRequests';
 import { createStrip, markConditions, markNote, recordOutages, stripForFrame } from './strip';
 import type { StripLog } from './strip';
 import { ageTraffic, createTraffic, onTrafficNote, trafficForFrame } from '../messages/traffic';
 import type { Traffic } from '../messages/traffic';
-import { setOptionalData, createOptionalData, readOptionalData } from './wanted';
-import type { OptionalData } from './wanted';
+import { setOptionalData, createOptionalData, readOptionalData } from './optionalData';
+import type { OptionalData } from './optionalData';
 import { keyViewOf } from '../key/keyView';
-import type { MissingWritesCache } from '../key/lostWrite';
-import type { OwnWrites } from '../key/record';
+import type { MissingWritesCache } from '../key/missingWrites';
+import type { OwnWrites } from '../key/keyRecord';
 
 /**
  * The state that a run keeps between frames: what the page has, what is pending, and the throttling timers.
@@ -48,7 +48,7 @@ export interface FramingState {
   /** Whether the next frame replaces everything that the page has. */
   reset: boolean;
   pendingNotes: Note[];
-  /** Counts of the notes shown so far, by topic: see story.ts. */
+  /** Counts of the notes shown so far, by topic: see noteFilter.ts. */
   readonly shown: Map<string, number>;
   /** What has already been sent to the page. */
   sent: SentSurvey;

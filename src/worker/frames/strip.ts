@@ -4,7 +4,7 @@ import { historyOf, strainsIn } from '../../engine';
 import type { ReadableRun, Service } from '../../engine';
 import type { Action, Note, TimedAction } from '../../engine/record';
 import { continuesDrag } from '../../runs/timeline';
-import { strainWavesOf } from './waves';
+import { strainWavesOf } from './strainWaves';
 import { markLabelOf, markShapes } from './marks';
 import type { MarkLabel } from './marks';
 import type { TimelineStrip } from '../protocol';

@@ -2,9 +2,9 @@
 // never acknowledged, so the ledger does not report its loss.
 // Boundary: ownWrites.ts keeps the records.
 import type { KeyCopy, Note } from '../../engine';
-import type { FailedScriptEvent } from './milestones';
-import { MAX_KEY_EVENTS, keyCopiesIn, hasWrite, isWriteGone } from './record';
-import type { KeyRecord, OwnWrite, RunReader } from './record';
+import type { FailedScriptEvent } from './keyEvents';
+import { MAX_KEY_EVENTS, keyCopiesIn, hasWrite, isWriteGone } from './keyRecord';
+import type { KeyRecord, OwnWrite, RunReader } from './keyRecord';
 
 const withScriptEvent = (record: KeyRecord, write: OwnWrite, event: FailedScriptEvent): KeyRecord => ({
   ...record,

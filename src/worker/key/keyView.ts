@@ -3,14 +3,14 @@
 // Boundary: depends only on the run, the instant and the key. story/key turns the view into text.
 import { crc16, hashedRange, keyCopies, keySlot } from '../../engine';
 import type { KeyCopy, Simulation, Survey } from '../../engine';
-import { missingWritesTo } from './lostWrite';
-import type { MissingWritesCache, MissingWrites } from './lostWrite';
-import type { WriteReceipt } from './milestones';
+import { missingWritesTo } from './missingWrites';
+import type { MissingWritesCache, MissingWrites } from './missingWrites';
+import type { WriteReceipt } from './keyEvents';
 import { ownKeysOf } from './ownKeys';
 import type { OwnKeys } from './ownKeys';
 import { withSilentChanges } from './ownWrites';
-import { hasExpired, hasValue, hasWrite } from './record';
-import type { WriteFate, KeyEvent, OwnWrite, OwnWrites } from './record';
+import { hasExpired, hasValue, hasWrite } from './keyRecord';
+import type { WriteFate, KeyEvent, OwnWrite, OwnWrites } from './keyRecord';
 import { isSameValue, shortValue } from './values';
 import type { ShortValue } from './values';
 

@@ -1,8 +1,8 @@
 // Lists the keys that the user wrote last, with their masters, split by whether the last write was lost.
 // Boundary: the ledger decides that a write is lost.
 import type { KeyCopy } from '../../engine';
-import { hasExpired, hasValue } from './record';
-import type { OwnWrites } from './record';
+import { hasExpired, hasValue } from './keyRecord';
+import type { OwnWrites } from './keyRecord';
 
 const MAX_OWN_KEYS = 8;
 

@@ -8,8 +8,8 @@ import { evictionAfter, isWriteLost, storedAt } from '../../engine';
 import { isProcessEnd } from '../../engine/actions/notes';
 import { hasSeat, isTrafficName } from '../../engine/names';
 import { updateFailedWrite, updateFailedWriteOnLoad } from './failedScript';
-import { keyMoveOf, atomicKeyMoveOf, withDeliveryTo } from './milestones';
-import type { KeyEviction, KeyExpiry } from './milestones';
+import { keyMoveOf, atomicKeyMoveOf, withDeliveryTo } from './keyEvents';
+import type { KeyEviction, KeyExpiry } from './keyEvents';
 import {
   MAX_KEY_EVENTS,
   keyCopiesIn,
@@ -18,8 +18,8 @@ import {
   hasWrite,
   copiesWithWrite,
   isWriteGone,
-} from './record';
-import type { WriteFate, KeyRecord, OwnWrite, OwnWrites, RunReader, WritePosition } from './record';
+} from './keyRecord';
+import type { WriteFate, KeyRecord, OwnWrite, OwnWrites, RunReader, WritePosition } from './keyRecord';
 import { isSameValue, shortValue } from './values';
 
 type NoteOf<T extends Note['type']> = Extract<Note, { readonly type: T }>;

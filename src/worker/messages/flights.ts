@@ -5,8 +5,8 @@ import type { BusMessage, ServerMessage } from '../../engine';
 import type { Flight } from '../../engine/record';
 import { FLIGHT_STRIDE, flightKinds } from '../protocol';
 import type { FlightKind } from '../protocol';
-import { classifySentinelMessage } from './watching';
-import type { ProcessIndex } from './watching';
+import { classifySentinelMessage } from './sentinelFlights';
+import type { ProcessIndex } from './sentinelFlights';
 
 interface DrawnFlight {
   readonly from: number;
@@ -27,7 +27,7 @@ type RateLimitedKind = 'ping' | 'suspicion' | 'stream' | 'key';
 
 export interface FlightSampler {
   /**
-   * The processes that are drawn on the stage. Clients are not among them: requests.ts follows their
+   * The processes that are drawn on the stage. Clients are not among them: requestTracker.ts follows their
    * requests.
    */
   readonly places: ProcessIndex;

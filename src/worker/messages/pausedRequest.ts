@@ -4,7 +4,7 @@
 // Boundary: pure. It depends neither on wall time nor on what was shown before.
 import { firstKey, isWrite, keySlot, stuckRequest } from '../../engine';
 import type { Simulation, Survey } from '../../engine';
-import { hasChangedSince, isCutOff, isFailureRepaired } from './overtaken';
+import { hasChangedSince, isCutOff, isFailureRepaired } from './outdatedHops';
 import type { RequestHop } from '../protocol';
 import {
   REPLY_ARRIVAL_US,
@@ -12,8 +12,8 @@ import {
   requestEndOf,
   isRedirect,
   withoutEarlyAnswer,
-} from './requests';
-import type { TrackedRequest, RequestTracker } from './requests';
+} from './requestTracker';
+import type { TrackedRequest, RequestTracker } from './requestTracker';
 
 type Run = Pick<Simulation, 'now' | 'read'>;
 

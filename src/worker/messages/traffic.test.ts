@@ -7,13 +7,13 @@ import {
   featureNextRedirect,
   featuredRequestInPlay,
   requestForFrame,
-} from './exchanges';
+} from './featuredRequestPicker';
 import { createFlightSampler, packFlights, refillRateLimits, sampleFlight } from './flights';
 import { FLIGHT_STRIDE, flightKinds } from '../protocol';
 import { ageTraffic, createTraffic, onTrafficFlight, onTrafficNote, trafficForFrame } from './traffic';
 import type { Traffic } from './traffic';
-import { createProcessIndex } from './watching';
-import { formatRequest } from './wording';
+import { createProcessIndex } from './sentinelFlights';
+import { formatRequest } from './formatRequest';
 
 const names = ['n1', 'n2', 'n3', 'n4', 'w1', 'c1'];
 const index = (name: string): number => names.indexOf(name);

@@ -3,15 +3,15 @@
 // instant.
 // Boundary: listens to the run, and changes nothing in it.
 import type { Flight, Note, Simulation, Survey } from '../../engine';
-import { recordDelivery, recordRequest, clientDetailsOf } from './clients';
-import type { ClientRecords } from './clients';
+import { recordDelivery, recordRequest, clientDetailsOf } from './clientRecords';
+import type { ClientRecords } from './clientRecords';
 import {
   createFeaturedRequestPicker,
   considerRequest,
   featuredRequestInPlay,
   requestForFrame,
-} from './exchanges';
-import type { FeaturedRequestPicker } from './exchanges';
+} from './featuredRequestPicker';
+import type { FeaturedRequestPicker } from './featuredRequestPicker';
 import {
   createFlightSampler,
   isSkippedHeartbeat,
@@ -22,14 +22,19 @@ import {
   recordDroppedFlight,
 } from './flights';
 import type { ProcessFinder, FlightSampler } from './flights';
-import { withoutOutdatedHops } from './overtaken';
+import { withoutOutdatedHops } from './outdatedHops';
 import { haveProgramsLeft, featuredRequestInPause } from './pausedRequest';
 import type { Frame } from '../protocol';
-import { copyRequestTracker, createRequestTracker, trackRequestMessage, trackRequestNote } from './requests';
-import type { TrackedRequest, RequestTracker } from './requests';
-import { beginsDeployment } from '../frames/story';
-import { createProcessIndex, updateProcessIndex } from './watching';
-import type { ProcessIndex } from './watching';
+import {
+  copyRequestTracker,
+  createRequestTracker,
+  trackRequestMessage,
+  trackRequestNote,
+} from './requestTracker';
+import type { TrackedRequest, RequestTracker } from './requestTracker';
+import { beginsDeployment } from '../frames/noteFilter';
+import { createProcessIndex, updateProcessIndex } from './sentinelFlights';
+import type { ProcessIndex } from './sentinelFlights';
 
 export interface Traffic {
   /** Returns the current names of all processes. A client exists from its first mention. */

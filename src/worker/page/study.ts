@@ -1,9 +1,9 @@
 // Runs a study (many seeds of each transcript) for the page, on a small pool of engines.
-// Boundary: turns.ts picks the next batch of seeds.
+// Boundary: trialScheduler.ts picks the next batch of seeds.
 import type { Outcome } from '../../runs/study/outcome';
-import type { EngineConnection } from './remote';
-import { startEngine } from './start';
-import type { TrialBatch, TrialScheduler } from './turns';
+import type { EngineConnection } from './engineConnection';
+import { startEngine } from './startEngine';
+import type { TrialBatch, TrialScheduler } from './trialScheduler';
 
 export interface Study {
   /** Stops all running trials. Outcomes that were already reported stay valid. */

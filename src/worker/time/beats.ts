@@ -6,7 +6,7 @@ import type { Action, Note, TimedAction } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
 import { NEWS_US } from '../../runs/timeline/results';
 import type { Situation } from '../director/situation';
-import type { OpenRun } from '../side';
+import type { OpenRun } from '../openRun';
 
 export interface ClickerBeat {
   /** Whether more actions are scheduled, so that the beat would not end by itself. */

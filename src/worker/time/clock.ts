@@ -11,8 +11,8 @@ import {
   pendingReplyPace,
   endsCommand,
   trackPendingReplies,
-} from './answering';
-import type { PendingReplies } from './answering';
+} from './pendingReplies';
+import type { PendingReplies } from './pendingReplies';
 import {
   setRealTimeForPool,
   onDirectorNote,
@@ -24,13 +24,13 @@ import {
   willWaitEnd,
 } from '../director/director';
 import { createDirector, LAB_PACE } from '../director/directorState';
-import { featureNextRedirect } from '../messages/exchanges';
+import { featureNextRedirect } from '../messages/featuredRequestPicker';
 import { ageFraming, buildFrame, updateStrip, invalidateSurvey } from '../frames/frames';
 import type { Frame } from '../protocol';
-import { LIVE_JUMP_LAG_US, MAX_LIVE_LAG_US } from '../served';
-import type { ServedRun } from '../served';
-import { createOpenRun, prepareSeek, currentSituationOf } from '../side';
-import type { RunListener, OpenMessage, OpenRun } from '../side';
+import { LIVE_JUMP_LAG_US, MAX_LIVE_LAG_US } from '../servedRun';
+import type { ServedRun } from '../servedRun';
+import { createOpenRun, prepareSeek, currentSituationOf } from '../openRun';
+import type { RunListener, OpenMessage, OpenRun } from '../openRun';
 import type { PlaybackClock, PlaybackState, WallTimeBudget } from './clockState';
 import { isTurningPointComing, mostUrgentSituation } from '../director/situation';
 import { noteWeightOf } from '../director/weights';

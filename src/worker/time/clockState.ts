@@ -1,9 +1,9 @@
-// The state of the playback clock. Boundary: types only. clock.ts advances it, and steering.ts sets its goals.
+// The state of the playback clock. Boundary: types only. clock.ts advances it, and playbackControls.ts sets its goals.
 import type { Director } from '../director/directorState';
 import type { StepUnit } from '../protocol';
-import type { OpenRun } from '../side';
-import type { PendingReplies } from './answering';
-import type { StepTarget } from './backward';
+import type { OpenRun } from '../openRun';
+import type { PendingReplies } from './pendingReplies';
+import type { StepTarget } from './stepTargets';
 import type { ClickerBeat } from './beats';
 
 /**

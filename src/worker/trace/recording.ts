@@ -5,12 +5,12 @@
 // refers to it.
 import { processStateOf } from '../../engine';
 import type { Flight, Listener, Note, Simulation } from '../../engine';
-import { shouldShowNote } from '../frames/story';
-import { isNoteOfSlotMove, trackSlotMove } from './moves';
-import type { TracedSlotMove } from './moves';
+import { shouldShowNote } from '../frames/noteFilter';
+import { isNoteOfSlotMove, trackSlotMove } from './slotMoves';
+import type { TracedSlotMove } from './slotMoves';
 import type { ProcessStateChange, RecordedMessage, EventStamp } from './types';
-import { createRecentWrites, linkStreamToWrites, recordWriteRequest, findLostWrite } from './writes';
-import type { RecentWrites } from './writes';
+import { createRecentWrites, linkStreamToWrites, recordWriteRequest, findLostWrite } from './recentWrites';
+import type { RecentWrites } from './recentWrites';
 
 /** A recorded note, linked to its causes and to the message that was being handled (`via`). */
 export interface RecordedNote extends EventStamp {

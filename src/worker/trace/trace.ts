@@ -3,8 +3,8 @@
 // Boundary: reads a recording up to an instant. scene/sequence chooses the notes, and makes the diagram.
 import type { Note, NoteType, ProcessState, ReadableRun, SlotSync } from '../../engine';
 import type { RecordedNote, Recording } from './recording';
-import { asksForVote, messageMeaningOf } from './says';
-import type { MeaningContext } from './says';
+import { asksForVote, messageMeaningOf } from './messageMeaning';
+import type { MeaningContext } from './messageMeaning';
 import type { RecordedMessage, EventStamp, Trace, TraceQuery, TracedMessage, TracedNote } from './types';
 
 interface TraceSearch extends MeaningContext {

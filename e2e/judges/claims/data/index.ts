@@ -15,7 +15,7 @@ import {
   writePilesIn,
   storageSummaryText,
   storageSummariesIn,
-} from '../../../../src/scene/diagram/data';
+} from '../../../../src/scene/diagram/dataTexts';
 import { fork } from '../../screens';
 import type { Screen } from '../../screens';
 import type { ClaimJudge, Statement } from '../claim';

@@ -6,7 +6,7 @@ import type { AnswerTo, Question } from '../../../../src/engine/insight';
 import { databaseAt, slotEntries } from '../../../../src/engine/server/keyspace/dataset';
 import type { Blocker, ClientView } from '../../../../src/engine/survey/view';
 import type { Outage } from '../../../../src/i18n';
-import { parseSlotSelection, slotsName } from '../../../../src/story/state/picked';
+import { parseSlotSelection, slotsName } from '../../../../src/story/state/selectionNames';
 import {
   rangesText,
   slotTableOf,

@@ -7,7 +7,7 @@ import { slotBoundariesOf, moveOfBoundaryShift } from '../../../../src/story/off
 import { isMovable, reshardActionFor, slotMoveRefusal } from '../../../../src/story/offers/gestures';
 import { operatorAction } from '../../../../src/story/offers/offer';
 import { reshardText } from '../../../../src/story/offers/progress';
-import { moveShellLines } from '../../../../src/story/offers/typed';
+import { moveShellLines } from '../../../../src/story/offers/shellLines';
 import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
 import { cluster, screenAfter, watched } from '../labels/screenAfter';

@@ -4,7 +4,7 @@ import { answer } from '../../../../src/engine/insight';
 import { versionName } from '../../../../src/engine/versions';
 import { gestures as english } from '../../../../src/i18n/en/gestures';
 import { findOpenSlot } from '../../../../src/story/offers/gestures';
-import { latestMigrationResult } from '../../../../src/story/offers/migrated';
+import { latestMigrationResult } from '../../../../src/story/offers/migrationResult';
 import type { OfferContext } from '../../../../src/story/offers/offer';
 import { reshardPausedText, reshardRemarks, reshardText } from '../../../../src/story/offers/progress';
 import { countOpen } from '../../openMarks';

@@ -1,7 +1,7 @@
 // What the story and the picture tell while a deployment grows and shrinks.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { slotlessAngles } from '../../../../src/scene/ring/seating';
+import { slotlessAngles } from '../../../../src/scene/ring/nodePositions';
 import { serverNamed } from '../../../../src/story/offers/offer';
 import { replicaMoveText } from '../../../../src/story/offers/progress';
 import { situationOf } from '../../../../src/worker/director/situation';

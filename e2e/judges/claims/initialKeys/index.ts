@@ -3,7 +3,7 @@
 import { totals } from '../../../../src/engine/survey/observers';
 import type { Catalogue } from '../../../../src/i18n';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { pileText, writePilesIn } from '../../../../src/scene/diagram/data';
+import { pileText, writePilesIn } from '../../../../src/scene/diagram/dataTexts';
 import { chapterText } from '../../../../src/story/chapters/text';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import type { Screen } from '../../screens';

@@ -12,8 +12,8 @@ import {
 import { valueText } from '../../../../src/story/key/text';
 import { chaptersOf } from '../../../../src/story/chapters';
 import type { KeyView } from '../../../../src/worker/key/keyView';
-import type { KeyExpiry, KeyMove, FailedScriptEvent } from '../../../../src/worker/key/milestones';
-import type { WriteFate, KeyEvent } from '../../../../src/worker/key/record';
+import type { KeyExpiry, KeyMove, FailedScriptEvent } from '../../../../src/worker/key/keyEvents';
+import type { WriteFate, KeyEvent } from '../../../../src/worker/key/keyRecord';
 import type { KeyRun } from '../../keyRun';
 import type { Screen } from '../../screens';
 import { courseClauses } from '../chapters/course';

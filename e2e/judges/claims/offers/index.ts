@@ -11,7 +11,7 @@ import { isLoadOffer, isInOfferGroup } from '../../../../src/story/offers/offer'
 import type { Offer, OfferContext } from '../../../../src/story/offers/offer';
 import { offersForNode } from '../../../../src/story/offers/offers';
 import { openingKill } from '../../../../src/story/offers/guideProgress';
-import { isAtRest } from '../../../../src/story/chapters/ahead';
+import { isAtRest } from '../../../../src/story/chapters/forecast';
 import { oneOf } from '../../randomWorld';
 import type { Screen } from '../../screens';
 import { comingOn } from '../ahead';

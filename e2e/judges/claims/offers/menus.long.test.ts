@@ -20,7 +20,7 @@ import type { Offer } from '../../../../src/story/offers/offer';
 import { offersForNode } from '../../../../src/story/offers/offers';
 import { offerText } from '../../../../src/story/offers/offerText';
 import { isOfferSafe } from '../../../../src/story/offers/safety';
-import { broadcastCommand, withBroadcastSettings } from '../../../../src/story/offers/standing';
+import { broadcastCommand, withBroadcastSettings } from '../../../../src/story/offers/broadcastSettings';
 import { checkClaims } from '../../checkClaims';
 import { menuContextOf, menuWalk, menuWorlds, targetsIn, wait } from '../../menuWalk';
 import { oneOf } from '../../randomWorld';

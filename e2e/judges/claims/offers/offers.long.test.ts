@@ -1,7 +1,7 @@
 // Every offer does what it says, and the next acts bring service back.
 import { describe, expect, test } from 'vitest';
 import { hasSlots } from '../../../../src/story/state/servers';
-import { applicableAllowedActions, parseAllowedActions } from '../../../../src/story/offers/allowed';
+import { applicableAllowedActions, parseAllowedActions } from '../../../../src/story/offers/allowedActions';
 import { rankOffers } from '../../../../src/story/offers/ranking';
 import {
   isInOfferGroup,

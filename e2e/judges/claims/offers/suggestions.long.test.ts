@@ -6,7 +6,7 @@ import { noMetrics, statusContextOf, serverStatusOf } from '../../../../src/scen
 import { offerText } from '../../../../src/story/offers/offerText';
 import { rankOffers } from '../../../../src/story/offers/ranking';
 import { createOffer as made } from '../../../../src/story/offers/offer';
-import { diffSurvey, createSentSurvey } from '../../../../src/worker/frames/changes';
+import { diffSurvey, createSentSurvey } from '../../../../src/worker/frames/surveyDiff';
 import { actionOf } from '../../randomRun';
 import { cluster, replicas, screenAfter, watched } from '../labels/screenAfter';
 import { whyDestructive } from './lastCopy';

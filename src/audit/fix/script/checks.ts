@@ -1,6 +1,6 @@
 // The shell functions for the preflight checks of a fix's script. They ask the live servers whether the steps
 // can work, before any is sent.
-// Source: POSIX sh, and the obstacles of audit/verdict/copying.ts.
+// Source: POSIX sh, and the obstacles of audit/verdict/syncObstacles.ts.
 // Boundary: the checks only read, and print no password.
 
 export const ACCESS_FUNCTIONS = `

@@ -1,9 +1,9 @@
 // Parses a CSV or TSV export that has log lines in one column, with any usual separator and with or without a
 // header.
-// Source: RFC 4180. Boundary: fields.ts decides what the cells mean.
+// Source: RFC 4180. Boundary: recordFields.ts decides what the cells mean.
 import { hasLogStamp, indexOfLogStamp } from '../../read';
-import { meaningOfField } from './fields';
-import type { RecordField } from './fields';
+import { meaningOfField } from './recordFields';
+import type { RecordField } from './recordFields';
 
 export interface CsvTable {
   readonly separator: string;

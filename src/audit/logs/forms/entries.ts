@@ -3,11 +3,11 @@
 // Boundary: lines keep the order of the text. Lines that are not from a log are passed on unchanged.
 import { hasLogStamp, indexOfLogStamp } from '../../read';
 import { readCsvRow, detectCsvTable } from './csv';
-import { rebuildLogLine, findMessageIndex, parseKeyValuePairs, writerLabelOf } from './fields';
-import type { RecordField } from './fields';
+import { rebuildLogLine, findMessageIndex, parseKeyValuePairs, writerLabelOf } from './recordFields';
+import type { RecordField } from './recordFields';
 import { recordsInJson } from './json';
 import type { JsonRecord } from './json';
-import { labelOfHeading, labelOfPrefix, labelOfFile } from './labels';
+import { labelOfHeading, labelOfPrefix, labelOfFile } from './writerLabels';
 
 /** One line of input, without the CSV or JSON around it. */
 export interface LogEntry {

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { formatLogDay } from '..';
 import { lastIncidentLength } from '../lastIncident';
 import { renderLogPicture, anonymiseStory } from '../picture';
-import { pasted, summaryTextOf, storyIn } from '../testdata/told';
+import { pasted, summaryTextOf, storyIn } from '../testdata/stories';
 
 const outage = (day: string): string =>
   `7:M ${day} 08:00:00.000 # Cluster state changed: fail\n7:M ${day} 08:00:09.000 # Cluster state changed: ok\n`;

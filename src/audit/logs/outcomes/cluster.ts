@@ -1,10 +1,10 @@
 // Finds the outcomes about the cluster's state, from what each node last reported.
 // Boundary: the logged state does not show how long requests failed.
-import { isLater, latestFact, factsSince } from '../seen';
-import type { ResolvedFact } from '../seen';
+import { isLater, latestFact, factsSince } from '../factIndex';
+import type { ResolvedFact } from '../factIndex';
 import type { LogOutcome } from '../types';
-import { createOutcome, START_KINDS } from './ending';
-import type { EndState } from './ending';
+import { createOutcome, START_KINDS } from './endState';
+import type { EndState } from './endState';
 
 /**
  * The time after a promotion by which a node should have logged that the cluster is ok. A master waits up to

@@ -1,12 +1,12 @@
 // Explains failovers that were given up: the election was lost, or the chosen replica was not promoted.
 // Source: src/engine/SPEC.md (Q6, Q7). Boundary: a reason rests only on the votes that the log shows, and
 // says so.
-import { groupByKey, latestFact, factsSince } from '../seen';
-import type { ResolvedFact } from '../seen';
+import { groupByKey, latestFact, factsSince } from '../factIndex';
+import type { ResolvedFact } from '../factIndex';
 import type { LogFinding, LogOutcome } from '../types';
 import type { VoteTally } from '../votes';
-import { failureMarksOf, createOutcome } from './ending';
-import type { EndState } from './ending';
+import { failureMarksOf, createOutcome } from './endState';
+import type { EndState } from './endState';
 
 /**
  * Returns one outcome for each master with failover attempts that were given up. Attempts that an outcome in

@@ -1,7 +1,7 @@
 // Finds the outcomes about completed failovers: how many there were, the steps of each one that still holds,
 // and the steps of the last one that followed a failure.
-import { groupByKey, isLater, latestFact, factsSince } from '../seen';
-import type { ResolvedFact } from '../seen';
+import { groupByKey, isLater, latestFact, factsSince } from '../factIndex';
+import type { ResolvedFact } from '../factIndex';
 import type { LogFinding, LogOutcome } from '../types';
 import {
   END_KINDS,
@@ -13,8 +13,8 @@ import {
   START_KINDS,
   strongestMarks,
   withStopSignal,
-} from './ending';
-import type { EndState, LoggedFailover } from './ending';
+} from './endState';
+import type { EndState, LoggedFailover } from './endState';
 
 /** How many of the latest failovers are searched. The limit keeps the time linear in a log with very many. */
 const MAX_SEARCHED_FAILOVERS = 50;

@@ -2,16 +2,16 @@
 // Boundary: an outcome says only what the lines show. None says that all is well, since a dead process logs
 // nothing.
 import { isLastingTrouble, outcomeKinds, toneOfEvent } from '../kinds';
-import { factsSince } from '../seen';
-import type { FactIndex, ResolvedFact } from '../seen';
+import { factsSince } from '../factIndex';
+import type { FactIndex, ResolvedFact } from '../factIndex';
 import type { LogOutcome } from '../types';
 import { latestWarnings } from '../warnings';
 import { clusterStateOutcomes } from './cluster';
 import { abortedFailoverOutcomes } from './elections';
-import { computeEndState, createOutcome } from './ending';
-import type { EndState } from './ending';
+import { computeEndState, createOutcome } from './endState';
+import type { EndState } from './endState';
 import { failoverOutcomes } from './failovers';
-import { emptyDataOutcomes } from './keys';
+import { emptyDataOutcomes } from './emptyData';
 import { absenceOutcomes, localTroubleOutcomes, recoveryOutcomes } from './processes';
 import { replicaLinkOutcomes } from './replicas';
 import { sentinelTroubleOutcomes } from './sentinels';

@@ -1,8 +1,8 @@
 // Finds the outcomes about single processes: one has stopped, fallen silent or come back, or has local
 // trouble such as a failed save.
 import type { OutcomeKind } from '../kinds';
-import { groupByKey, latestFact, factsSince } from '../seen';
-import type { ResolvedFact } from '../seen';
+import { groupByKey, latestFact, factsSince } from '../factIndex';
+import type { ResolvedFact } from '../factIndex';
 import type { LogFinding, LogOutcome, StoryProcess, LoggedWarning } from '../types';
 import { latestWarnings } from '../warnings';
 import { explainAbortedFailovers } from './elections';
@@ -15,8 +15,8 @@ import {
   START_KINDS,
   strongestMarks,
   withStopSignal,
-} from './ending';
-import type { Absence, EndState } from './ending';
+} from './endState';
+import type { Absence, EndState } from './endState';
 
 /** Returns the outcomes for the processes that have ended or are marked as failed at the end of the logs. */
 export function absenceOutcomes(ending: EndState): LogOutcome[] {

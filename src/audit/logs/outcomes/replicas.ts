@@ -1,9 +1,9 @@
 // Finds the outcome for a replica's replication link, from the last lines in its own log and in its master's.
-import { isLater, latestFact, factsSince } from '../seen';
-import type { ResolvedFact } from '../seen';
+import { isLater, latestFact, factsSince } from '../factIndex';
+import type { ResolvedFact } from '../factIndex';
 import type { LogOutcome, StoryProcess } from '../types';
-import { SAME_TROUBLE_MS, createOutcome, explainSilence, START_KINDS } from './ending';
-import type { EndState } from './ending';
+import { SAME_TROUBLE_MS, createOutcome, explainSilence, START_KINDS } from './endState';
+import type { EndState } from './endState';
 
 /**
  * Returns at most one outcome about this process's link to its master: it is refused, broken or lost, or has

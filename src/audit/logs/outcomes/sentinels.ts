@@ -2,11 +2,11 @@
 // and clashing sentinel entries.
 // Boundary: no line says that such trouble has ended, so none of it counts as lasting.
 import type { OutcomeKind } from '../kinds';
-import { groupByKey, latestFact, factsSince } from '../seen';
-import type { ResolvedFact } from '../seen';
+import { groupByKey, latestFact, factsSince } from '../factIndex';
+import type { ResolvedFact } from '../factIndex';
 import type { LogOutcome } from '../types';
-import { failureMarksOf, createOutcome, outcomeIfAny } from './ending';
-import type { EndState } from './ending';
+import { failureMarksOf, createOutcome, outcomeIfAny } from './endState';
+import type { EndState } from './endState';
 
 /** The kinds of event that become an outcome of the same name, with no further analysis. */
 const passThroughKinds = [

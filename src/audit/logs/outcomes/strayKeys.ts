@@ -2,11 +2,11 @@
 // them.
 // Boundary: the log has one line for each slot, and does not count the keys.
 import type { StoryEventKind, OutcomeKind } from '../kinds';
-import { groupByKey } from '../seen';
-import type { ResolvedFact } from '../seen';
+import { groupByKey } from '../factIndex';
+import type { ResolvedFact } from '../factIndex';
 import type { LogFinding, LogOutcome } from '../types';
-import { createOutcome } from './ending';
-import type { EndState } from './ending';
+import { createOutcome } from './endState';
+import type { EndState } from './endState';
 
 /** The kinds of event about stray keys, each with the finding that says what it means for the keys. */
 const strayKeyFindings = [

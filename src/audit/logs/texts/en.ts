@@ -1,8 +1,8 @@
 // The English texts of a log story.
 import { count, length, number } from '../../../i18n/en/format';
 import { shortList, namesWithVerb } from '../../texts/en/grammar';
-import { flawSentences } from '../forms/flaws';
-import type { LogTexts } from './shape';
+import { flawSentences } from '../forms/inputFlaws';
+import type { LogTexts } from './types';
 
 const MASTER = 'its master';
 const REPLICA = 'a replica';

@@ -2,11 +2,11 @@
 import type { Language } from '../../../i18n';
 import { sentences } from '../../../i18n/sentences';
 import { countsSlots } from '../kinds';
-import { NO_TIME } from '../run';
+import { NO_TIME } from '../processRun';
 import type { FindingCounts, LogOutcome, LogStory, EventSummary } from '../types';
 import { english } from './en';
 import { korean } from './ko';
-import type { LogTexts } from './shape';
+import type { LogTexts } from './types';
 
 export const logTexts: Readonly<Record<Language, LogTexts>> = { en: english, ko: korean };
 

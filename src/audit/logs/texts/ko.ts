@@ -2,8 +2,8 @@
 import { josa } from '../../../i18n/josa';
 import { length, number } from '../../../i18n/ko/format';
 import { shortList, names } from '../../texts/ko/grammar';
-import { flawSentences } from '../forms/flaws';
-import type { LogTexts } from './shape';
+import { flawSentences } from '../forms/inputFlaws';
+import type { LogTexts } from './types';
 
 const MASTER = '마스터';
 const REPLICA = '레플리카';

@@ -1,7 +1,7 @@
 // Reads what CLUSTER INFO shows by itself, when there is no list of nodes.
 // Boundary: it has only counts, and names no server.
-import { toCount } from '../sighting';
-import type { InfoReply } from '../sighting';
+import { toCount } from '../scanItems';
+import type { InfoReply } from '../scanItems';
 import { SLOT_COUNT } from './slotOwners';
 import type { ClusterCounts } from '../topology';
 

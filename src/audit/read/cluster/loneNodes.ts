@@ -2,7 +2,7 @@
 // lost their nodes.conf. Their cluster_state:fail and their counts are not about the cluster.
 // Boundary: verdict/symptoms.ts decides what that means for the verdict.
 import type { ClusterView } from './clusterViews';
-import type { InfoReply } from '../sighting';
+import type { InfoReply } from '../scanItems';
 import type { Symptom } from '../symptomTypes';
 import type { Server } from '../topology';
 

@@ -1,8 +1,8 @@
 // Detects a list of nodes that lacks running masters: it was cut off, or it is the CLUSTER SHARDS of a Valkey
 // node among masters of Redis 7.0.
 // Boundary: it only names that output. verdict/model.ts then asks for CLUSTER NODES instead of judging.
-import { toCount } from '../sighting';
-import type { InfoReply } from '../sighting';
+import { toCount } from '../scanItems';
+import type { InfoReply } from '../scanItems';
 import { SLOT_COUNT } from './slotOwners';
 import type { Topology } from '../topology';
 

@@ -1,12 +1,12 @@
 // Detects cluster nodes that run but cannot reach each other: a network partition, or a restart at new
 // addresses.
 // Source: clusterUpdateState, by which a node that reaches no majority of the masters is down. Boundary:
-// verdict/judge.ts decides what follows.
+// verdict/judgeLoss.ts decides what follows.
 import type { ClusterView } from './clusterViews';
 import type { MergedServers } from '../servers/merge';
 import { podSetNameOf } from '../hosts/placement';
-import { isIp } from '../sighting';
-import type { Pod, ServerSighting } from '../sighting';
+import { isIp } from '../scanItems';
+import type { Pod, ServerSighting } from '../scanItems';
 import type { Symptom } from '../symptomTypes';
 import type { NodeAddress, Partition, Server } from '../topology';
 

@@ -2,8 +2,8 @@
 // that refused it, but not which belong together.
 // Boundary: it pairs them if a replica's INFO names its master, or if one of each is left. It never guesses.
 import { parseNodeAddress } from '../parsers/nodeLine';
-import { itemsOfType } from '../sighting';
-import type { ScanItem } from '../sighting';
+import { itemsOfType } from '../scanItems';
+import type { ScanItem } from '../scanItems';
 
 export function withDeadMasterAddresses(found: readonly ScanItem[]): readonly ScanItem[] {
   const free = new Set(

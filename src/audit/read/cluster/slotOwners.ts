@@ -1,7 +1,7 @@
 // Resolves slots that outputs from different servers or times give to two masters.
 // Source: the rule of Redis that the higher config epoch wins. Boundary: a single output never names a slot
 // twice.
-import type { ServerSighting } from '../sighting';
+import type { ServerSighting } from '../scanItems';
 import type { SlotRange } from '../topology';
 
 export const SLOT_COUNT = 16_384;

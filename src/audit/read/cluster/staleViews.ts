@@ -5,8 +5,8 @@
 // Boundary: verdict/symptoms.ts decides what that means for the verdict.
 import { clusterViewsIn } from './clusterViews';
 import type { ClusterView } from './clusterViews';
-import type { PastedLine } from '../text/lines';
-import type { ScanItem, ServerSighting } from '../sighting';
+import type { PastedLine } from '../text/cleanLines';
+import type { ScanItem, ServerSighting } from '../scanItems';
 import { NO_OWNER, SLOT_COUNT, rangesOwnedBy } from './slotOwners';
 import type { Symptom } from '../symptomTypes';
 import type { Server } from '../topology';

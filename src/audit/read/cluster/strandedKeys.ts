@@ -1,10 +1,10 @@
 // Finds stranded keys: they have moved to an importing master, and clients do not find them, because the
 // slot's owner does not know about the move.
-// Source: SPEC M3, and failovers of the source on Redis 7.0 and 8.8. Boundary: findings/moves.ts has the
+// Source: SPEC M3, and failovers of the source on Redis 7.0 and 8.8. Boundary: findings/openSlots.ts has the
 // repair.
 import { traitsOf, versionFor } from '../../../engine/versions';
 import { slotsToRanges } from './ranges';
-import type { PastedLine } from '../text/lines';
+import type { PastedLine } from '../text/cleanLines';
 import type { Symptom } from '../symptomTypes';
 import type { Server, Topology } from '../topology';
 

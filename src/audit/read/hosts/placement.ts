@@ -2,10 +2,10 @@
 // run.
 // Boundary: it matches by address, or else by the first label of the host name. Unmatched pods are listed as
 // ignored.
-import { firstLabel, isMask } from '../sighting';
-import type { Pod, ServerSighting } from '../sighting';
+import { firstLabel, isMask } from '../scanItems';
+import type { Pod, ServerSighting } from '../scanItems';
 import type { IgnoredFact, Sentinel } from '../topology';
-import type { ServerGroup } from '../sentinel/watched';
+import type { ServerGroup } from '../sentinel/chooseGroup';
 
 /** Returns the pod for the first of these IP addresses or host names that has one. */
 export type FindPod = (...hosts: readonly (string | null)[]) => Pod | undefined;

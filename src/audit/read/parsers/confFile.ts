@@ -1,9 +1,9 @@
 // Parses redis.conf and sentinel.conf, which have one directive in each line, between comments.
 // Boundary: it finds where a file begins and ends, and reads the settings of a redis.conf. sentinelConf.ts
 // interprets a sentinel.conf.
-import { normaliseParameterName } from './config';
-import type { PastedLine } from '../text/lines';
-import { invalidDirectiveSymptoms } from '../settings/refusedLines';
+import { normaliseParameterName } from './configGet';
+import type { PastedLine } from '../text/cleanLines';
+import { invalidDirectiveSymptoms } from '../settings/invalidDirectives';
 import {
   hasSeveralValues,
   isKnownParameter,
@@ -12,7 +12,7 @@ import {
   mayBeParameter,
 } from './replyNames';
 import { isSentinelOption, readSentinelConf } from '../sentinel/sentinelConf';
-import type { ConfigDirective, ScanItem, ParseResult } from '../sighting';
+import type { ConfigDirective, ScanItem, ParseResult } from '../scanItems';
 import { parseOutputOwner } from '../text/title';
 
 /**

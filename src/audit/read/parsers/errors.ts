@@ -2,9 +2,9 @@
 // its own command.
 // Source: the replies and log messages of Redis 7.0.15. Boundary: a symptom's `sign` has only Redis's own
 // words, since it is shown even when names are hidden.
-import { isLogLine } from '../text/damage';
-import type { PastedLine } from '../text/lines';
-import type { ScanItem } from '../sighting';
+import { isLogLine } from '../text/classifyLine';
+import type { PastedLine } from '../text/cleanLines';
+import type { ScanItem } from '../scanItems';
 import type { Symptom } from '../symptomTypes';
 import type { WatchedMaster } from '../topology';
 

@@ -1,8 +1,8 @@
 // Parses INFO and CLUSTER INFO: lines such as `role:master`, in one block for each server.
 // Boundary: it reads only the fields. headings.ts and owners.ts find the server that printed them.
-import type { PastedLine } from '../text/lines';
-import { createSighting, toCount, toPort } from '../sighting';
-import type { ScanItem, InfoReply, ParseResult } from '../sighting';
+import type { PastedLine } from '../text/cleanLines';
+import { createSighting, toCount, toPort } from '../scanItems';
+import type { ScanItem, InfoReply, ParseResult } from '../scanItems';
 import type { Server, WatchedMaster } from '../topology';
 
 /** Matches the field names without an underscore that may begin a block. */

@@ -3,8 +3,8 @@
 // Source: INFO of Redis 2.6 to 8 and Valkey. Boundary: it looks at one INFO. servers/facts.ts finds its
 // server.
 import { evictsNothing, usedMemoryShare } from '../settings/memory';
-import { toCount } from '../sighting';
-import type { InfoReply } from '../sighting';
+import { toCount } from '../scanItems';
+import type { InfoReply } from '../scanItems';
 import type { WriteRefusal, Server, Settings, ServerUsage } from '../topology';
 
 export type InfoFacts = Pick<Server, 'settings' | 'version' | 'zone' | 'link' | 'linkDownSeconds'>;

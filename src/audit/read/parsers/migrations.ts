@@ -2,11 +2,11 @@
 // the INFO fields that count them.
 // Source: the replies of Valkey 9.1 and Redis 8.8. Boundary: it decides which ones still matter.
 // findings/migrations.ts says what follows.
-import type { SlotMigration } from './migration';
+import type { SlotMigration } from './slotMigration';
 import type { SlotRange, Server } from '../topology';
-import type { PastedLine } from '../text/lines';
-import { itemsOfType, isNodeId, toCount, toRange } from '../sighting';
-import type { ScanItem, InfoReply, ParseResult } from '../sighting';
+import type { PastedLine } from '../text/cleanLines';
+import { itemsOfType, isNodeId, toCount, toRange } from '../scanItems';
+import type { ScanItem, InfoReply, ParseResult } from '../scanItems';
 import { tokeniseReply } from '../text/words';
 import type { ReplyWord } from '../text/words';
 

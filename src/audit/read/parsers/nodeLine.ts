@@ -1,10 +1,10 @@
 // Parses one line of CLUSTER NODES: id, address, flags, master, ping-sent, pong-received, epoch, link and
 // slots.
-// Source: the lines that Redis 3 to 8 print. Boundary: it needs a whole line. parsers/nodes.ts joins wrapped
+// Source: the lines that Redis 3 to 8 print. Boundary: it needs a whole line. parsers/clusterNodes.ts joins wrapped
 // ones.
 import { mergeOverlappingRanges } from '../cluster/ranges';
-import { isHost, isNodeId, isIp, isMask, createSighting, toCount, toPort, toRange } from '../sighting';
-import type { OpenSlotSighting, ServerSighting } from '../sighting';
+import { isHost, isNodeId, isIp, isMask, createSighting, toCount, toPort, toRange } from '../scanItems';
+import type { OpenSlotSighting, ServerSighting } from '../scanItems';
 import type { SlotRange, Server, UnreadReason } from '../topology';
 
 /** The number of words before the slots. */

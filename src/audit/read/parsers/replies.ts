@@ -1,14 +1,14 @@
 // Finds the array replies in a sequence of lines (CLUSTER SHARDS and SLOTS, ROLE, SENTINEL, CONFIG GET), and
 // passes each to its parser.
 // Boundary: lines that belong to no reply count as prose, or are returned as unread.
-import { readConfigGet } from './config';
-import { detectDamagedLine, isProse } from '../text/damage';
+import { readConfigGet } from './configGet';
+import { detectDamagedLine, isProse } from '../text/classifyLine';
 import { isErrorReply } from './errors';
-import type { PastedLine } from '../text/lines';
+import type { PastedLine } from '../text/cleanLines';
 import { readMasterAddress, readRole } from './role';
-import { readSentinelRecord } from '../sentinel/sentinel';
+import { readSentinelRecord } from '../sentinel/sentinelReplies';
 import { readShard, readClusterSlots } from './shards';
-import type { ScanItem, ParseResult } from '../sighting';
+import type { ScanItem, ParseResult } from '../scanItems';
 import { parseOutputOwner } from '../text/title';
 import { tokeniseReply } from '../text/words';
 import type { ReplyWord } from '../text/words';

@@ -2,8 +2,8 @@
 // are recognised by the command above.
 // Boundary: ROLE is converted to the fields that INFO has for the same facts.
 import { emptyWatchedMaster } from './info';
-import { createSighting, toCount, toPort } from '../sighting';
-import type { ParseResult } from '../sighting';
+import { createSighting, toCount, toPort } from '../scanItems';
+import type { ParseResult } from '../scanItems';
 import type { ReplyWord } from '../text/words';
 
 const textAt = (words: readonly ReplyWord[], at: number): string => words[at]?.text ?? '';

@@ -3,8 +3,8 @@
 import { skipGaps, readNameValuePairs } from '../text/pairs';
 import { mergeOverlappingRanges } from '../cluster/ranges';
 import { isReplyFieldName, isRedisOnlyParameter } from './replyNames';
-import { isHost, isNodeId, createSighting, toCount, toPort, toRange } from '../sighting';
-import type { ScanItem, ServerSighting, ParseResult } from '../sighting';
+import { isHost, isNodeId, createSighting, toCount, toPort, toRange } from '../scanItems';
+import type { ScanItem, ServerSighting, ParseResult } from '../scanItems';
 import type { SlotRange, Server } from '../topology';
 import type { ReplyWord } from '../text/words';
 

@@ -3,10 +3,10 @@
 import { applyHeadings } from '../text/headings';
 import { mergeSightings } from '../servers/merge';
 import type { MergedServers } from '../servers/merge';
-import { collectSightings } from '../servers/owners';
+import { collectSightings } from '../servers/infoSightings';
 import { createPodFinder } from '../hosts/placement';
-import { itemsOfType, isIp } from '../sighting';
-import type { ScanItem, ServerSighting } from '../sighting';
+import { itemsOfType, isIp } from '../scanItems';
+import type { ScanItem, ServerSighting } from '../scanItems';
 
 export interface PasteChanges {
   readonly hasChanged: boolean;

@@ -2,7 +2,7 @@
 // are the same.
 // Boundary: it compares ids, addresses and names. supersede.ts joins the texts.
 import { listensAt } from '../sentinel/watchedNodes';
-import { firstLabel, isLocal } from '../sighting';
+import { firstLabel, isLocal } from '../scanItems';
 import type { Server, Topology } from '../topology';
 
 type Member = Pick<Server, 'ip' | 'port'> & Partial<Pick<Server, 'hostname' | 'name'>>;

@@ -1,15 +1,15 @@
 // Matches replicas that the sentinels count but do not list to addresses that have refused a connection.
 // Boundary: it only adds sightings. verdict/members.ts lists the match as a guess.
-import { createServerLocator } from '../servers/directory';
-import type { PastedLine } from '../text/lines';
+import { createServerLocator } from '../servers/locateServer';
+import type { PastedLine } from '../text/cleanLines';
 import { mergeSightings } from '../servers/merge';
 import type { MergedServers } from '../servers/merge';
 import type { FindPod } from '../hosts/placement';
-import { isIp, isLocal, createSighting } from '../sighting';
-import type { HostAndPort, ServerSighting } from '../sighting';
+import { isIp, isLocal, createSighting } from '../scanItems';
+import type { HostAndPort, ServerSighting } from '../scanItems';
 import { failedConnections } from '../symptoms';
 import type { Sentinel } from '../topology';
-import type { ServerGroup } from './watched';
+import type { ServerGroup } from './chooseGroup';
 
 interface SentinelContext {
   readonly group: ServerGroup;

@@ -3,8 +3,8 @@
 // Source: sentinel.conf of Redis 2.8 to 8 and Valkey. Boundary: the file does not say which servers are down.
 import { emptyWatchedMaster } from '../parsers/info';
 import { isDashedName } from '../parsers/replyNames';
-import { isHost, createSighting, toCount, toPort } from '../sighting';
-import type { ConfigDirective, ScanItem, HostAndPort } from '../sighting';
+import { isHost, createSighting, toCount, toPort } from '../scanItems';
+import type { ConfigDirective, ScanItem, HostAndPort } from '../scanItems';
 
 const SENTINEL_PORT = 26_379;
 

@@ -1,8 +1,8 @@
 // Handles replies from the middle of a Sentinel failover. The leader lists the old master until all replicas
 // are reconfigured, but already gives clients the new one.
 // Source: sentinelGetCurrentMasterAddress in sentinel.c 7.0.15.
-import { itemsOfType } from '../sighting';
-import type { ScanItem, HostAndPort, ServerSighting } from '../sighting';
+import { itemsOfType } from '../scanItems';
+import type { ScanItem, HostAndPort, ServerSighting } from '../scanItems';
 import type { Symptom } from '../symptomTypes';
 
 type WatchItem = Extract<ScanItem, { type: 'watched' }>;

@@ -2,14 +2,14 @@
 // it only counts.
 // Boundary: a sentinel never lists itself, so its address comes from its prompt or its file, or is unknown.
 import { usableSentinelCount } from '../parsers/errors';
-import type { PastedLine } from '../text/lines';
+import type { PastedLine } from '../text/cleanLines';
 import { findFilesWithSharedId } from './sharedIds';
-import { itemsOfType, firstLabel, isIp, isLocal, isMask, addressKeyOf } from '../sighting';
-import type { ScanItem, HostAndPort } from '../sighting';
+import { itemsOfType, firstLabel, isIp, isLocal, isMask, addressKeyOf } from '../scanItems';
+import type { ScanItem, HostAndPort } from '../scanItems';
 import { failedConnections } from '../symptoms';
 import type { Symptom } from '../symptomTypes';
 import type { Sentinel, Topology } from '../topology';
-import type { ServerGroup } from './watched';
+import type { ServerGroup } from './chooseGroup';
 
 const MAX_UNLISTED_SENTINELS = 99;
 

@@ -3,13 +3,13 @@
 // Source: sentinel.c 7.0.15. Boundary: sentinelList.ts says which sentinels there are, and audit/verdict what
 // follows.
 import { isSentinelInfo } from '../parsers/infoFacts';
-import type { PastedLine } from '../text/lines';
+import type { PastedLine } from '../text/cleanLines';
 import type { MergedServers } from '../servers/merge';
 import { loneSentinelReplies } from './sentinelList';
-import { itemsOfType, isIp, isLocal, toCount } from '../sighting';
-import type { ScanItem, InfoReply, OutputOwner, ParseResult } from '../sighting';
+import { itemsOfType, isIp, isLocal, toCount } from '../scanItems';
+import type { ScanItem, InfoReply, OutputOwner, ParseResult } from '../scanItems';
 import type { Abstention, Sentinel, Server, Topology } from '../topology';
-import type { ServerGroup } from './watched';
+import type { ServerGroup } from './chooseGroup';
 
 type SentinelGroupState = Pick<Topology, 'servers' | 'sentinels' | 'watched'>;
 type WatchItem = ServerGroup['watches'][number];

@@ -1,10 +1,10 @@
 // Finds sentinels that watch a node of a cluster, and removes their output, so that the cluster can be
 // judged.
-// Boundary: only the same address or run id ties a watched master to a node. pastes/foreign.ts refuses other
+// Boundary: only the same address or run id ties a watched master to a node. pastes/secondDeployment.ts refuses other
 // sentinels beside a cluster.
 import { isSentinelInfo } from '../parsers/infoFacts';
-import { itemsOfType } from '../sighting';
-import type { HostAndPort, OutputOwner, ScanItem } from '../sighting';
+import { itemsOfType } from '../scanItems';
+import type { HostAndPort, OutputOwner, ScanItem } from '../scanItems';
 import type { Server } from '../topology';
 
 const DEFAULT_PORT = 6379;

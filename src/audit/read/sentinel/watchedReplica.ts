@@ -4,7 +4,7 @@
 // that server.
 import { mergeSightings } from '../servers/merge';
 import type { Topology } from '../topology';
-import type { ServerGroup } from './watched';
+import type { ServerGroup } from './chooseGroup';
 
 /**
  * Marks the watched master as a running replica if it reports that role. Its own report overrides the

@@ -3,8 +3,8 @@
 // Boundary: it judges only by the key counts of both servers, from INFO keyspace or DBSIZE.
 import type { ServerFacts } from './facts';
 import { keyCountsInInfo } from '../settings/memory';
-import { itemsOfType, toCount } from '../sighting';
-import type { ScanItem, InfoReply } from '../sighting';
+import { itemsOfType, toCount } from '../scanItems';
+import type { ScanItem, InfoReply } from '../scanItems';
 import type { Symptom } from '../symptomTypes';
 import type { Server, Topology } from '../topology';
 

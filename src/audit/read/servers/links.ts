@@ -3,8 +3,8 @@
 // Boundary: replicas may be listed under other addresses, so their count decides whether any is missing.
 import { replicasInInfo } from '../parsers/info';
 import { isMasterInfo } from '../parsers/infoFacts';
-import { toCount } from '../sighting';
-import type { InfoReply } from '../sighting';
+import { toCount } from '../scanItems';
+import type { InfoReply } from '../scanItems';
 import type { Server } from '../topology';
 
 /**

@@ -2,8 +2,8 @@
 // address.
 // Boundary: servers have no names yet, and their masters are still references. readTopology.ts makes the
 // final servers.
-import { isIp } from '../sighting';
-import type { ServerReference, OpenSlotSighting, ServerSighting } from '../sighting';
+import { isIp } from '../scanItems';
+import type { ServerReference, OpenSlotSighting, ServerSighting } from '../scanItems';
 import { resolveSlotConflicts } from '../cluster/slotOwners';
 import type { Server } from '../topology';
 

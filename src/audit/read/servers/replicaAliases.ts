@@ -1,15 +1,15 @@
 // Merges replicas that appear under a host name in one output and under an IP address in another, outside a
 // cluster. Counted twice, a replica would look like a spare copy.
-// Boundary: unless the outputs prove two servers, it assumes one and reports the guess. identity.ts does this
+// Boundary: unless the outputs prove two servers, it assumes one and reports the guess. masterAliases.ts does this
 // for masters.
 import { replicasInInfo } from '../parsers/info';
 import { mergeSightings } from './merge';
 import type { MergedServers } from './merge';
 import type { FindPod } from '../hosts/placement';
-import { itemsOfType, firstLabel, isIp, isMask } from '../sighting';
-import type { ScanItem, ServerSighting } from '../sighting';
+import { itemsOfType, firstLabel, isIp, isMask } from '../scanItems';
+import type { ScanItem, ServerSighting } from '../scanItems';
 import type { Symptom } from '../symptomTypes';
-import type { ServerGroup } from '../sentinel/watched';
+import type { ServerGroup } from '../sentinel/chooseGroup';
 
 interface ReplicaCandidate {
   readonly index: number;

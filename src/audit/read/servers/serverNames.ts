@@ -2,8 +2,8 @@
 // or ports.
 // Boundary: a name is unique, has at most 40 characters of [A-Za-z0-9._-], and is not one that the simulation
 // uses for something else.
-import { isIp } from '../sighting';
-import type { Pod, ServerSighting } from '../sighting';
+import { isIp } from '../scanItems';
+import type { Pod, ServerSighting } from '../scanItems';
 
 const MAX_NAME_LENGTH = 40;
 const USUAL_PORT = 6379;

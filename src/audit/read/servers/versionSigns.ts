@@ -4,11 +4,11 @@
 // verdict/versions.ts chooses the rules.
 import { versionsWith } from '../../../engine';
 import { DEFAULT_VERSION, traitsOf } from '../../../engine/versions';
-import type { LocateServer } from './directory';
+import type { LocateServer } from './locateServer';
 import { isSentinelInfo, versionInInfo } from '../parsers/infoFacts';
-import type { PastedLine } from '../text/lines';
-import { itemsOfType } from '../sighting';
-import type { ScanItem } from '../sighting';
+import type { PastedLine } from '../text/cleanLines';
+import { itemsOfType } from '../scanItems';
+import type { ScanItem } from '../scanItems';
 import type { Server, SourceName, Topology, UnreadLine, VersionSign } from '../topology';
 
 const MAX_LINE_LENGTH = 400;

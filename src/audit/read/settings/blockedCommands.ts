@@ -3,7 +3,7 @@
 // command's new name, which may be a secret.
 import { aclAllows, HELLO_CHANNEL, isAclUserEnabled } from './acl';
 import type { ConfiguredServer } from './ownSettings';
-import type { ConfigDirective } from '../sighting';
+import type { ConfigDirective } from '../scanItems';
 import type { Symptom } from '../symptomTypes';
 import type { Topology } from '../topology';
 

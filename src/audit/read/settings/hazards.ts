@@ -4,12 +4,12 @@
 // means for the verdict.
 import { blockedCommandSymptoms, isUnpromotable } from './blockedCommands';
 import type { ServerAccess } from './blockedCommands';
-import type { LocateServer } from '../servers/directory';
-import type { PastedLine } from '../text/lines';
+import type { LocateServer } from '../servers/locateServer';
+import type { PastedLine } from '../text/cleanLines';
 import { configuredServersIn, hasSentinelPort, sentinelFilesIn } from './ownSettings';
 import { riskySentinelSymptoms, riskyServerSymptoms } from './riskySettings';
-import { itemsOfType } from '../sighting';
-import type { ScanItem, InfoReply } from '../sighting';
+import { itemsOfType } from '../scanItems';
+import type { ScanItem, InfoReply } from '../scanItems';
 import type { Symptom } from '../symptomTypes';
 import type { Topology } from '../topology';
 

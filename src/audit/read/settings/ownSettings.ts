@@ -2,9 +2,9 @@
 // sentinels.
 // Boundary: servers/facts.ts gives the model its settings. Unlike there, a file without a title is also
 // matched by its `port` and `bind`.
-import type { LocateServer } from '../servers/directory';
-import { itemsOfType, toPort } from '../sighting';
-import type { ConfigDirective, ScanItem, OutputOwner } from '../sighting';
+import type { LocateServer } from '../servers/locateServer';
+import { itemsOfType, toPort } from '../scanItems';
+import type { ConfigDirective, ScanItem, OutputOwner } from '../scanItems';
 import type { Server, Settings, Topology } from '../topology';
 
 export interface ConfiguredServer {

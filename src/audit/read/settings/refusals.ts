@@ -5,8 +5,8 @@
 import type { ServerFacts } from '../servers/facts';
 import { writeRefusalIn, usageInInfo } from '../parsers/infoFacts';
 import { createKeyspaceJoiner } from './memory';
-import { isLocal, toCount } from '../sighting';
-import type { InfoReply } from '../sighting';
+import { isLocal, toCount } from '../scanItems';
+import type { InfoReply } from '../scanItems';
 import type { WriteRefusal, Server, Settings } from '../topology';
 
 export function withWriteRefusals(

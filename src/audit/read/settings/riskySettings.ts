@@ -2,8 +2,8 @@
 // Source: CONFIG GET * of Redis 7.0, Redis 8.8 and Valkey 9.1, and sentinel.conf. Boundary: a symptom has a
 // setting's name, and never its value.
 import type { ConfiguredServer } from './ownSettings';
-import { isIp, isLocal, isMask } from '../sighting';
-import type { ConfigDirective } from '../sighting';
+import { isIp, isLocal, isMask } from '../scanItems';
+import type { ConfigDirective } from '../scanItems';
 import type { Symptom } from '../symptomTypes';
 import type { Server, Topology } from '../topology';
 

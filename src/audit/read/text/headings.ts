@@ -1,12 +1,12 @@
 // Applies each prompt, command line or title to the output below it. It says which server printed that
 // output, and which master a sentinel was asked about.
-// Boundary: it relies on the order of the items. title.ts parses one such line, and directory.ts finds the
+// Boundary: it relies on the order of the items. title.ts parses one such line, and locateServer.ts finds the
 // server that it names.
-import { isPrompt } from './damage';
+import { isPrompt } from './classifyLine';
 import { isInfoSectionHeading } from '../parsers/info';
 import { isSentinelInfo } from '../parsers/infoFacts';
-import { isLocal } from '../sighting';
-import type { ScanItem, OutputOwner } from '../sighting';
+import { isLocal } from '../scanItems';
+import type { ScanItem, OutputOwner } from '../scanItems';
 import { parseOutputOwner } from './title';
 
 interface Heading {

@@ -1,7 +1,7 @@
 // Detects whether a text is a log, and decodes a file that may be one.
 // Boundary: audit/logs parses the log, and is loaded on demand.
 import { readText, unfenced } from '../../../runs/transcript';
-import { DETECTION_LENGTH, isTranscript } from './beginning';
+import { DETECTION_LENGTH, isTranscript } from './detectOutput';
 
 export const MAX_LOG_BYTES = 200 * 1024 * 1024;
 

@@ -2,9 +2,9 @@
 // manifests and stack traces.
 // Boundary: it names the format, and the command that gets the right output there. Nothing in these texts is
 // judged.
-import type { PastedLine } from './lines';
-import { itemsOfType } from '../sighting';
-import type { ScanItem } from '../sighting';
+import type { PastedLine } from './cleanLines';
+import { itemsOfType } from '../scanItems';
+import type { ScanItem } from '../scanItems';
 import type { OtherFormat } from '../noTopology';
 import type { SourceName } from '../topology';
 

@@ -1,22 +1,22 @@
 // Scans the pasted lines once, and lets each parser take the output that it recognises.
 // Boundary: items keep the order of the text. readTopology.ts combines them.
-import { readClusterCheck } from '../parsers/check';
+import { readClusterCheck } from '../parsers/clusterCheck';
 import { withLatestViews } from '../cluster/clusterViews';
 import { readConfFile } from '../parsers/confFile';
-import { isLogLine, isPrompt } from './damage';
+import { isLogLine, isPrompt } from './classifyLine';
 import { readDbsize } from '../parsers/dbsize';
 import { applyHeadings } from './headings';
 import { readInfo } from '../parsers/info';
 import { readKubeNodes } from '../hosts/kubeNodes';
-import type { PastedLine } from './lines';
+import type { PastedLine } from './cleanLines';
 import { resolveMasks } from './masks';
 import { readMigrations } from '../parsers/migrations';
-import { readClusterNodes } from '../parsers/nodes';
+import { readClusterNodes } from '../parsers/clusterNodes';
 import { readPods } from '../hosts/pods';
 import { readReplies } from '../parsers/replies';
 import { withPromotedMasters } from '../sentinel/sentinelFailover';
 import { readEmptySentinelReply } from '../sentinel/sentinelViews';
-import type { ScanItem, ParseResult } from '../sighting';
+import type { ScanItem, ParseResult } from '../scanItems';
 import { withDeadMasterAddresses } from '../cluster/silentMasters';
 
 /** Consecutive lines that one parser has read, with the items that it found. */

@@ -2,8 +2,8 @@
 // Boundary: a password is recognised by the setting or option before it. One without such a name cannot be
 // detected.
 import { nonSecretAclRules } from '../settings/acl';
-import { cleanLines } from './lines';
-import type { PastedLine } from './lines';
+import { cleanLines } from './cleanLines';
+import type { PastedLine } from './cleanLines';
 import { mayBeParameter } from '../parsers/replyNames';
 
 const HIDDEN = '***';

@@ -1,7 +1,7 @@
 // English: the report about a deployment.
 import type { ReportTexts } from '../report';
 import { findings } from './findings';
-import { yours } from './yours';
+import { yours } from './panel';
 
 export const report: ReportTexts = {
   language: 'en',

@@ -1,7 +1,7 @@
 // English: the signs of trouble that a model does not explain.
 import type { Symptom } from '../../read';
 import { defaultCli } from '../../verdict/cli';
-import type { Cli } from '../../verdict/step';
+import type { Cli } from '../../verdict/commandStep';
 import type { SymptomRows } from '../findings';
 import { symptomCaseOf, rescueLastCopy } from '../../advice/symptoms';
 import { say } from './advice';

@@ -7,7 +7,7 @@ import type { Call } from '../commands/table';
 import { SYNTAX_ERROR, refusal } from '../render';
 import { error } from '../reply';
 import type { Reply } from '../reply';
-import { secondsAgo } from '../reports/figures';
+import { secondsAgo } from '../reports/units';
 import type { ConnectedClient, ServerProcess } from '../state';
 import { isOwn, isSuperuser, typeOfClient } from './client';
 import { flagsOf, typeNamed } from './list';

@@ -5,7 +5,7 @@ import type { ChangeList } from '../../versions';
 import { endpoint } from '../../kernel/hosts';
 import type { ConnectionId } from '../../kernel/process';
 import { outputBufferOf } from '../replication/outputLimits';
-import { secondsAgo } from '../reports/figures';
+import { secondsAgo } from '../reports/units';
 import { respBytes } from '../resp';
 import { createClient, isOwn, isSuperuser, typeOfClient } from './client';
 import type { ClientType } from './client';

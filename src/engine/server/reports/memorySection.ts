@@ -1,6 +1,6 @@
 // # Memory of INFO. Source: SPEC C10, K25; genRedisInfoString. Boundary: memory.ts estimates.
 import type { ReportContext } from '../commands/table';
-import { humanBytes } from './figures';
+import { humanBytes } from './units';
 import { memoryUse } from './memory';
 import { longestOutputBuffer } from '../replication/outputLimits';
 

@@ -6,7 +6,7 @@ import type { AttachedClient } from '../replication/attached';
 import { array, bulk, integer } from '../reply';
 import type { Reply } from '../reply';
 import type { MasterLink, ServerState } from '../state';
-import { secondsAgo } from './figures';
+import { secondsAgo } from './units';
 import { traitsOf } from '../../versions';
 import { mainChannelOf, pairsAtOnce } from '../replication/channels';
 

@@ -6,7 +6,7 @@ import { countClients, countExports } from '../clients/client';
 import { keysIn } from '../keyspace/dataset';
 import type { ReportContext } from '../commands/table';
 import type { ServerState } from '../state';
-import { secondsAgo } from './figures';
+import { secondsAgo } from './units';
 import { countHidden } from '../keyspace/imports';
 
 type Lines = (reported: ReportContext) => readonly string[];

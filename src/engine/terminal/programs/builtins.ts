@@ -5,7 +5,7 @@ import { timeText } from '../../machine/log';
 import { evaluate } from '../sh/arithmetic';
 import { assign, systemFor } from '../sh/context';
 import { variablesOf } from '../sh/expand';
-import { stackOfShell, leave, scriptOf } from '../sh/frames';
+import { stackOfShell, leave, scriptOf } from '../sh/stack';
 import { checkBytes, refuse, spend } from '../sh/limits';
 import { complain, countOf, print, readOptions } from './call';
 import type { Call } from './call';

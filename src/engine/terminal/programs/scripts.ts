@@ -2,7 +2,7 @@
 // Boundary: a script is parsed whole, and becomes frames of the job that has called it. Files have no modes, so any can be run.
 import { readFile } from '../../machine/files';
 import { filesFor, scopeOf } from '../sh/context';
-import { enter, enterSubshell, leaveShell, scriptOf } from '../sh/frames';
+import { enter, enterSubshell, leaveShell, scriptOf } from '../sh/stack';
 import { NO_OPTIONS } from '../sh/job';
 import type { Script } from '../sh/job';
 import { limits, refuse, spend } from '../sh/limits';

@@ -1,6 +1,6 @@
 // xargs with -n, -I and -r. Source: GNU findutils. Boundary: builds the commands, which the job then runs as a subshell.
 import { linesOf, scopeOf } from '../sh/context';
-import { enterSubshell } from '../sh/frames';
+import { enterSubshell } from '../sh/stack';
 import { STEPS_PER_COMMAND, checkBytes, checkWords, refuse, spend } from '../sh/limits';
 import { listOf, literal, simple } from '../sh/syntax';
 import type { Item } from '../sh/syntax';

@@ -3,7 +3,7 @@ import { pause } from '../programs/processes';
 import { assign, scopeOf } from './context';
 import type { Context } from './context';
 import { matcherOf } from './expand';
-import { enter, leave } from './frames';
+import { enter, leave } from './stack';
 import type { ShellStackFrame } from './job';
 import { STEPS_PER_COMMAND, spend } from './limits';
 import type { CompoundCommand, Node } from './syntax';

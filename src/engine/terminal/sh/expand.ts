@@ -7,7 +7,7 @@ import { evaluate } from './arithmetic';
 import type { Variables } from './arithmetic';
 import { assign, filesFor, scopeOf } from './context';
 import type { Context } from './context';
-import { scriptOf } from './frames';
+import { scriptOf } from './stack';
 import { checkBytes, checkWords, refuse, spend } from './limits';
 import { compile, search } from './regex';
 import { literal, plain } from './syntax';

@@ -7,7 +7,7 @@ import type { Context } from './context';
 import { goOn } from './control';
 import { addFields, joined, patternOf, substitutionsIn } from './expand';
 import type { Expander } from './expand';
-import { enter, enterSubshell, isTested, leave, leaveShell, scriptOf } from './frames';
+import { enter, enterSubshell, isTested, leave, leaveShell, scriptOf } from './stack';
 import { copyScope, isBefore } from './job';
 import type { Expansion, ShellStackFrame, Scope, ShellJob, Streams } from './job';
 import { STEPS_PER_COMMAND, checkBytes, checkWords, limits, refuse, spend } from './limits';

@@ -4,12 +4,12 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { auditOf } from '../../../audit/verdict';
 import type { Answers } from '../../../audit/verdict/assumptions';
-import { faultLinesOf } from '../../../audit/verdict/damage';
+import { faultLinesOf } from '../../../audit/verdict/faultLines';
 import { planFix } from '../../../audit/fix';
-import { judgeLoss } from '../../../audit/verdict/judge';
+import { judgeLoss } from '../../../audit/verdict/judgeLoss';
 import { findingsOf } from '../../../audit/findings/findings';
 import { findings as words } from '../../../audit/texts/en/findings';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { findingText } from '../../../audit/texts/findings';
 import { reportedIn } from '../reported/read';
 

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { auditOf, modelOf } from '../../../audit/verdict';
 import type { Model } from '../../../audit/verdict';
 import { read, watchedMaster, watchedReplica } from '../../../audit/testdata/reading';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { buildLossRows, lossResultOf, defaultLossQuestion } from '../../../audit/trials/rows';
 import { reportedIn } from '../reported/read';
 import { gateOf } from './gate';

@@ -5,7 +5,7 @@ import { describe, expect, test } from 'vitest';
 import { auditOf } from '../../../audit/verdict';
 import { readTopology } from '../../../audit/read';
 import { findingsOf } from '../../../audit/findings/findings';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { reportedIn } from '../reported/read';
 import { gateOf } from './gate';
 

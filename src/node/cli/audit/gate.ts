@@ -11,7 +11,7 @@ import {
 import type { Assumption, Audit, Loss } from '../../../audit/verdict';
 import { endOfLoss } from '../../../audit/trials/result';
 import type { LossResult } from '../../../audit/trials/result';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
 import type { ReportedDeployment } from '../reported/read';

@@ -6,7 +6,7 @@ import { auditOf } from '../../../audit/verdict';
 import { planFix } from '../../../audit/fix';
 import { findingsOf } from '../../../audit/findings/findings';
 import { findings as words } from '../../../audit/texts/en/findings';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { findingText } from '../../../audit/texts/findings';
 import { reportedIn } from '../reported/read';
 

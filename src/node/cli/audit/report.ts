@@ -13,7 +13,7 @@ import type { FindingTexts } from '../../../audit/texts/findings';
 import { logsOf } from './logs';
 import { isSentinelName } from '../../../engine/names';
 import { findings as words } from '../../../audit/texts/en/findings';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { findingParts, findingText } from '../../../audit/texts/findings';
 import { allowedFor } from '../reported/answers';
 import { processesOf } from '../reported/lost';

@@ -1,6 +1,6 @@
 // The result of an audit for a person: the verdict first, then a section for each kind of detail. Boundary: layout only.
 import { findings as words } from '../../../audit/texts/en/findings';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { noFindingsText } from '../../../audit/texts/findings';
 import { stepsOf } from '../../../i18n/sentences';
 import { ignoredInShort, printStep } from '../reported/remarks';

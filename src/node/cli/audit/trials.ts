@@ -4,7 +4,7 @@ import type { Audit, Model } from '../../../audit/verdict';
 import { trialScenariosOf } from '../../../audit/trials/result';
 import type { LossResult } from '../../../audit/trials/result';
 import { summarise } from '../../../runs/study/summary';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { printScenario } from '../../../audit/trials/printScenario';
 import { warn } from '../output';
 import { maker, tasksOf, WHOLE } from '../study/plan';

@@ -3,7 +3,7 @@
 import { logTexts, formatOutcomeText, formatOutcomeTitle } from '../../../audit/logs';
 import type { LogStory } from '../../../audit/logs';
 import { minMastersWithoutReplica, isClusterFailing } from '../../../audit/read';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import type { NoModelError } from '../reported/read';
 import { maker } from '../study/plan';
 import type { Threshold } from './gate';

@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { auditOf } from '../../../audit/verdict';
 import { findingsOf } from '../../../audit/findings/findings';
 import { findings as words } from '../../../audit/texts/en/findings';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { findingText } from '../../../audit/texts/findings';
 import { reportedIn } from '../reported/read';
 import { gateOf } from './gate';

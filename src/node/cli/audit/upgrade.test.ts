@@ -8,7 +8,7 @@ import { planFix } from '../../../audit/fix';
 import { findingsOf } from '../../../audit/findings/findings';
 import { findingText } from '../../../audit/texts/findings';
 import { findings as koreanFindings } from '../../../audit/texts/ko/findings';
-import { yours as koreanYours } from '../../../audit/texts/ko/yours';
+import { yours as koreanYours } from '../../../audit/texts/ko/panel';
 import { wrongIn } from '../../../i18n/testdata/wrong';
 import { reportedIn } from '../reported/read';
 import { gateOf } from './gate';

@@ -5,7 +5,7 @@ import { modelOf } from '../../../audit/verdict';
 import type { Model, ModelRefusal } from '../../../audit/verdict';
 import { readTopology } from '../../../audit/read';
 import type { NoTopology, Topology } from '../../../audit/read';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import type { Input } from '../input';
 import { readLive } from '../live/live';
 import { connectionOptions, isAddress, placeIn } from '../live/place';

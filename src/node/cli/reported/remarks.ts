@@ -4,7 +4,7 @@ import { ruleVersionsOf, unsimulatedIn } from '../../../audit/verdict';
 import type { Assumption, Audit, AuditVerdict } from '../../../audit/verdict';
 import type { IgnoredFact } from '../../../audit/read';
 import type { CommandStep } from '../../../audit/findings/types';
-import { yours } from '../../../audit/texts/en/yours';
+import { yours } from '../../../audit/texts/en/panel';
 import { allowedFor } from './answers';
 import type { ReportedDeployment } from './read';
 

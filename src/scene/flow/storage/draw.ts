@@ -2,8 +2,8 @@
 // Boundary: only draws the given shapes.
 import { fileIconPath } from '../../diagram/geometry';
 import { hueClass } from '../../diagram/hues';
-import { rectAttributes, setAttributes, setAttribute, setTextContent } from '../../draw/brush';
-import type { DrawOptions, Layer } from '../../draw/brush';
+import { rectAttributes, setAttributes, setAttribute, setTextContent } from '../../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../../draw/drawHelpers';
 import { wholeKeyText } from '../../../story/key/text';
 import type { FlowScene, StorageBox } from '../shapes';
 

@@ -3,15 +3,15 @@
 import { memoryShareOf } from '../../diagram/metrics';
 import { isServer } from '../../../story/state/servers';
 import type { StorageView } from '../../../engine/survey/view';
-import { writePilesIn, storageSummariesIn } from '../../diagram/data';
+import { writePilesIn, storageSummariesIn } from '../../diagram/dataTexts';
 import { roundToTenth } from '../../diagram/geometry';
 import type { Box } from '../../diagram/geometry';
 import { keyTextWithin } from '../../../story/key/text';
 import type { FlowSceneRequest } from '../clients';
 import type { StrokeShape } from '../shapes';
 import { aofShapes, rdbShapes } from './files';
-import { keyValueText, keyChips, fittedLine } from './parts';
-import type { BoxesAndTexts } from './parts';
+import { keyValueText, keyChips, fittedLine } from './textsAndChips';
+import type { BoxesAndTexts } from './textsAndChips';
 
 type StorageFile = 'rdb' | 'aof';
 

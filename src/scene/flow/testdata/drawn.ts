@@ -3,9 +3,9 @@ import { create, createTileReader } from '../../../engine';
 import type { Simulation } from '../../../engine';
 import { catalogue as en } from '../../../i18n/en';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
-import { createStageState, updateStageState } from '../../stage/staging';
-import { inputOf } from '../../testdata/played';
-import { estimateTextWidth } from '../../diagram/type';
+import { createStageState, updateStageState } from '../../stage/stageState';
+import { inputOf } from '../../testdata/afterTranscript';
+import { estimateTextWidth } from '../../diagram/fontSizes';
 import { flow } from '..';
 import type { FlowScene } from '../shapes';
 

@@ -5,7 +5,7 @@ import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
 import { isUp, namesOf } from '../../state/run';
 import type { ServerView } from '../../state/run';
-import { findAwaitedFirstSync } from '../firstCopy';
+import { findAwaitedFirstSync } from '../firstSync';
 import { clusterHeadlineTraits } from '../kinds';
 import { lossSinceLastFault } from '../lossFirst';
 import { describeFullResync, findFinishedResync } from '../resync';

@@ -5,9 +5,9 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { actionText } from '../time/actionText';
-import { applicableAllowedActions, parseAllowedActions } from '../../../story/offers/allowed';
-import { BesideNode } from './Beside';
-import { performOffer } from './carryOut';
+import { applicableAllowedActions, parseAllowedActions } from '../../../story/offers/allowedActions';
+import { BesideNode } from './BesideNode';
+import { performOffer } from './performOffer';
 import { useOfferContext } from './useOfferContext';
 
 interface Props {

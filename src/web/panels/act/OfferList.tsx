@@ -1,6 +1,6 @@
 // The action buttons in the Details tab, in collapsible groups, each with the commands that it sends. They
 // are for one node, without those in its context menu, or for the whole world.
-import { useLessonStepDisplay } from '../../store/stepScene';
+import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
 import { useRunState } from '../../ui/runStores';
 import { menuEntryCount } from './NodeMenu';
 import { nodeMenuOffers } from '../../../story/offers/nodeMenu';
@@ -10,8 +10,8 @@ import type { OfferGroup } from '../../../i18n';
 import type { NodeView } from '../../store';
 import { isServer } from '../../../story/state/servers';
 import { useWords } from '../../ui/words';
-import { performOffer } from './carryOut';
-import { OfferCommands } from './Lines';
+import { performOffer } from './performOffer';
+import { OfferCommands } from './OfferCommands';
 import { isDestructiveOffer, isInOfferGroup } from '../../../story/offers/offer';
 import type { Offer, OfferContext } from '../../../story/offers/offer';
 import { offersForNode, offersForWorld } from '../../../story/offers/offers';

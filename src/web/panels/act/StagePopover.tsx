@@ -1,7 +1,7 @@
 // The popover of a context menu on the stage. It converts the stage's coordinates to those of the viewport.
 import type { Box } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
-import { boxAt, placeBesideNode } from '../../../scene/diagram/spot';
+import { boxAt, placeBesideNode } from '../../../scene/diagram/boxPlacement';
 import { focusNode } from '../../ui/focus';
 import { Popover } from '../../ui/menu/Popover';
 import type { Opener, PopoverProps } from '../../ui/menu/Popover';

@@ -2,10 +2,10 @@
 import { useState } from 'react';
 import type { ServerView } from '../../store';
 import { useWords } from '../../ui/words';
-import { performOffer } from './carryOut';
-import { OfferCommands } from './Lines';
-import { writeAndWaitActions } from '../../../story/offers/promiseOffers';
-import { parseTypedNumber } from '../../ui/typedNumber';
+import { performOffer } from './performOffer';
+import { OfferCommands } from './OfferCommands';
+import { writeAndWaitActions } from '../../../story/offers/durabilityOffers';
+import { parseTypedNumber } from '../../ui/parseTypedNumber';
 
 const ranges = { replicas: [0, 99], timeout: [0, 60_000] } as const;
 type Field = keyof typeof ranges;

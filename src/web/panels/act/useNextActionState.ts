@@ -1,7 +1,7 @@
 // Reads from the store the state of the run that `nextActions` needs.
 import type { NextActionState } from '../../../story/offers/nextActions';
 import { useRunState } from '../../ui/runStores';
-import { useIsServedRunOver, useIsServed } from '../../ui/served';
+import { useIsServedRunOver, useIsServed } from '../../ui/runStatus';
 import { useOfferContext } from './useOfferContext';
 
 export function useNextActionState(): NextActionState {

@@ -3,9 +3,9 @@
 import type { Sign } from '../../../i18n/topics';
 import { useStore } from '../../store';
 import { shownView } from '../../store/views';
-import { ModalDialog } from '../../ui/DialogFrame';
+import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
-import { signs, size, useThumbnailUrl } from './usePictures';
+import { signs, size, useThumbnailUrl } from './useThumbnailUrl';
 
 /** The signs that the ring, Shards and Flow all have. */
 const commonSigns = [

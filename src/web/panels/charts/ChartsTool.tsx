@@ -1,12 +1,12 @@
 // The Charts tool: line charts of requests, errors, response time, load and replication lag over time. A
 // click on a chart seeks to that instant.
-// Boundary: study/series.ts samples the run, and view/lines.ts draws the lines.
+// Boundary: study/series.ts samples the run, and view/areaChart.ts draws the lines.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { ChartTexts } from '../../../i18n';
 import { controls, useLive, useStore } from '../../store';
 import type { Sample } from '../../../runs/study/series';
-import { drawAreaChart } from '../../view/lines';
-import { computeChartSamples } from '../../../worker/page/background';
+import { drawAreaChart } from '../../view/areaChart';
+import { computeChartSamples } from '../../../worker/page/backgroundJobs';
 import { useWords } from '../../ui/words';
 
 const chartKinds = ['requests', 'errors', 'responseTime', 'load', 'behind'] as const;

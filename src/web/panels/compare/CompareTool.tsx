@@ -14,10 +14,10 @@ import { varied, variantsOf } from '../../../runs/share/variants';
 import type { Variant } from '../../../runs/share/variants';
 import { controls, useStore } from '../../store';
 import type { RunInfo } from '../../store';
-import { FoldableSection } from '../../ui/Fold';
-import { useIsServed } from '../../ui/served';
+import { FoldableSection } from '../../ui/FoldableSection';
+import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
-import { ComparisonMetrics } from './AllMetrics';
+import { ComparisonMetrics } from './ComparisonMetrics';
 import { openBeside } from './openBeside';
 
 const pairNames = Object.keys(pairs) as PairName[];

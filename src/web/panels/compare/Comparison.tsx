@@ -6,8 +6,8 @@ import { chooseRun, useChosenRun } from '../../store/chosenRun';
 import { RunStoresContext } from '../../ui/runStores';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
-import { ComparedMetricCell, useCostMetrics } from './AllMetrics';
-import { WorldLetter, useComparedWorldName } from './names';
+import { ComparedMetricCell, useCostMetrics } from './ComparisonMetrics';
+import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
 
 const bothStores = [front, beside] as const;

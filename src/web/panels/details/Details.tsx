@@ -2,16 +2,16 @@
 // is selected.
 import type { ReactNode } from 'react';
 import { nodeByName } from '../../store';
-import { parseLinkOrMessage, parseSlotSelection } from '../../../story/state/picked';
+import { parseLinkOrMessage, parseSlotSelection } from '../../../story/state/selectionNames';
 import { detailsTargetOf } from '../../../story/headline/details';
 import { useRunState } from '../../ui/runStores';
-import { WorldDetails } from './All';
-import { DetailsBackButton } from './Back';
-import { SelectedClientDetails } from './OneClient';
-import { LinkDetails } from './OneLink';
-import { MessageDetails } from './OneMessage';
-import { NodeDetails } from './OneNode';
-import { SlotRangeDetails } from './OneStretch';
+import { WorldDetails } from './WorldDetails';
+import { DetailsBackButton } from './DetailsBackButton';
+import { SelectedClientDetails } from './SelectedClientDetails';
+import { LinkDetails } from './LinkDetails';
+import { MessageDetails } from './MessageDetails';
+import { NodeDetails } from './NodeDetails';
+import { SlotRangeDetails } from './SlotRangeDetails';
 
 export function Details() {
   const node = useRunState((state) => nodeByName(state, detailsTargetOf(state)));

@@ -1,9 +1,9 @@
 // The Disk section of a server's details: its RDB and AOF files, and how many keys would survive a kill or a
 // power loss now.
 import { stamp } from '../../../i18n';
-import { useQuery } from '../../ui/look';
+import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
-import { ChangeHighlight } from './changed';
+import { ChangeHighlight } from './ChangeHighlight';
 import { ReportLines } from './ReportSection';
 
 export function DiskSection({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {

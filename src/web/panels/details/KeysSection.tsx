@@ -4,9 +4,9 @@ import { useState } from 'react';
 import { printable, quotable } from '../../../runs/rediscli/printable';
 import type { KeysPage, SeenKey } from '../../store';
 import { toBytes } from '../../../runs/transcript/bytes';
-import { useQuery } from '../../ui/look';
+import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
-import { ScrollRegion } from './Scrolling';
+import { ScrollRegion } from './ScrollRegion';
 
 interface TableProps {
   readonly rows: readonly SeenKey[];

@@ -1,8 +1,8 @@
 // The Log section of a node's details: the log lines of a server or sentinel, as Redis writes them. It stays
 // scrolled to the newest line.
-import { useQuery } from '../../ui/look';
+import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
-import { ScrollRegion } from './Scrolling';
+import { ScrollRegion } from './ScrollRegion';
 
 export function LogSection({ name }: { readonly name: string }) {
   const { log: texts, sections } = useWords().details;

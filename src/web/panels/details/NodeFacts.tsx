@@ -9,11 +9,11 @@ import type { TermId } from '../../../i18n';
 import type { NodeView, LatestFrame, SentinelView, ServerView } from '../../store';
 import { isServer } from '../../../story/state/servers';
 import { keyCountInFrame, lagText, memoryInFrame, offsetInFrame } from './metrics';
-import { PerFrameText } from '../../ui/live';
+import { PerFrameText } from '../../ui/LiveText';
 import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';
-import { ChangeHighlight } from './changed';
+import { ChangeHighlight } from './ChangeHighlight';
 
 interface FactProps {
   readonly name: string;

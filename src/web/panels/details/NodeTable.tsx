@@ -3,7 +3,7 @@ import { memo, useCallback } from 'react';
 import { controls } from '../../store';
 import type { NodeView, LatestFrame, SentinelView, ServerView } from '../../store';
 import { hasSlots, isSentinel, isServer } from '../../../story/state/servers';
-import { PerFrameText } from '../../ui/live';
+import { PerFrameText } from '../../ui/LiveText';
 import { useRunState } from '../../ui/runStores';
 import { TermButton } from '../../ui/Term';
 import { useWords } from '../../ui/words';

@@ -2,10 +2,10 @@
 // lines. A line that starts with a node ID also gets the node's name.
 import { useMemo } from 'react';
 import type { Question } from '../../store';
-import { useQuery } from '../../ui/look';
+import { useQuery } from '../../ui/useQuery';
 import { useRunState } from '../../ui/runStores';
-import { useValueBeforeNote } from './changed';
-import { ScrollRegion } from './Scrolling';
+import { useValueBeforeNote } from './ChangeHighlight';
+import { ScrollRegion } from './ScrollRegion';
 import { useWords } from '../../ui/words';
 
 type ReportKind = Extract<Question, { readonly kind: 'report' }>['which'];

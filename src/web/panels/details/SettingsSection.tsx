@@ -8,9 +8,9 @@ import { controls } from '../../store';
 import type { SeenSetting } from '../../store';
 import { toBytes } from '../../../runs/transcript/bytes';
 import { quoteText } from '../../../runs/transcript/words';
-import { useQuery } from '../../ui/look';
+import { useQuery } from '../../ui/useQuery';
 import { useRunStores } from '../../ui/runStores';
-import { useValueBeforeNote } from './changed';
+import { useValueBeforeNote } from './ChangeHighlight';
 import { useWords } from '../../ui/words';
 
 interface FieldProps {

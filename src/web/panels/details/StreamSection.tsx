@@ -1,9 +1,9 @@
 // The Stream section of a server's details: the latest commands of its replication stream, and each replica's
 // offset.
 import { commandText } from '../../../i18n/wire';
-import { useQuery } from '../../ui/look';
+import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
-import { ScrollRegion } from './Scrolling';
+import { ScrollRegion } from './ScrollRegion';
 
 const MAX_STREAM_COMMANDS = 20;
 

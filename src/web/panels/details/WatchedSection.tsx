@@ -1,8 +1,8 @@
 // The section of a sentinel's details that lists the instances it monitors, and what it believes about each.
-import { useQuery } from '../../ui/look';
+import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
-import { ChangeHighlight } from './changed';
-import { ScrollRegion } from './Scrolling';
+import { ChangeHighlight } from './ChangeHighlight';
+import { ScrollRegion } from './ScrollRegion';
 
 export function WatchedSection({ name }: { readonly name: string }) {
   const words = useWords();

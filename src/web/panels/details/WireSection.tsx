@@ -1,9 +1,9 @@
 // The section of the Details panel that lists the messages in flight. Each one can be expanded.
 import { useState } from 'react';
 import type { SeenMessage } from '../../store';
-import { useQuery } from '../../ui/look';
+import { useQuery } from '../../ui/useQuery';
 import { useWords } from '../../ui/words';
-import { MessageFields, TamperControls } from './Packet';
+import { MessageFields, TamperControls } from './MessageContents';
 
 const MAX_LISTED_MESSAGES = 30;
 

@@ -1,3 +1,3 @@
 // The entry point of the Details chunk, which is lazy loaded when something is selected.
-export { BeliefsBanner } from './Eyes';
+export { BeliefsBanner } from './BeliefsBanner';
 export { Details } from './Details';

@@ -2,13 +2,13 @@
 // or SVG.
 import { useEffect, useState } from 'react';
 import { lazyImport } from '../../store';
-import type { CopyState } from '../../ui/copying';
-import { LoadError } from '../../ui/Missing';
+import type { CopyState } from '../../ui/copyFeedback';
+import { LoadError } from '../../ui/LoadError';
 import { saveBlob } from '../../ui/saveFile';
 import { copyPng, figureFileName, backgroundColourOf, svgFile } from './pictures';
 import { renderPng } from './raster';
 import { useFigureTexts } from './texts';
-import type { FigureAnimation } from './useFilm';
+import type { FigureAnimation } from './useAnimation';
 import type { DrawnStill } from './useStill';
 import type { FigureDesign } from './options';
 

@@ -1,6 +1,6 @@
 // Small jobs share one engine, and a long one that is no longer wanted holds nothing up.
 import { afterEach, expect, test, vi } from 'vitest';
-import type { EngineConnection } from '../../../worker/page/remote';
+import type { EngineConnection } from '../../../worker/page/engineConnection';
 import { createEngineQueue } from './engineQueue';
 
 afterEach(() => vi.useRealTimers());

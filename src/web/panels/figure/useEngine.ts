@@ -1,7 +1,7 @@
 // A hook for a component's own engine worker. It starts with the first job, and is closed on
 // unmount.
 import { useEffect, useState } from 'react';
-import { startEngine } from '../../../worker/page/start';
+import { startEngine } from '../../../worker/page/startEngine';
 import { createEngineQueue } from './engineQueue';
 import type { EngineQueue } from './engineQueue';
 

@@ -1,7 +1,7 @@
 // A hook that draws a figure's still picture at an instant. The previous one stays until the next is ready.
 import { useCallback, useEffect, useRef, useState } from 'react';
 import type { Figure } from '../../../export/figure';
-import type { RetryControls } from '../../ui/Failed';
+import type { RetryControls } from '../../ui/ErrorFallback';
 import { drawStill } from './drawing';
 import { startAbortable, useEngine } from './useEngine';
 import type { FigureDesign } from './options';

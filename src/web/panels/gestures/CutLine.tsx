@@ -9,8 +9,8 @@ import { useStore } from '../../store';
 import { closeMenu, openMenu, useMenu } from '../../store/menu';
 import { listenToDrags } from '../../view/dragging';
 import type { DragHandlers } from '../../view/dragging';
-import { processesCutOffBy, processPositionsOn } from '../../view/picking';
-import type { ProcessPosition } from '../../view/picking';
+import { processesCutOffBy, processPositionsOn } from '../../view/cutLine';
+import type { ProcessPosition } from '../../view/cutLine';
 
 interface CutLineState {
   readonly ends: readonly [Point, Point];

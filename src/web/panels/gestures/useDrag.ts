@@ -19,7 +19,7 @@ import { serverNamed } from '../../../story/offers/offer';
 import type { OfferContext } from '../../../story/offers/offer';
 import { listenToDrags } from '../../view/dragging';
 import type { DragListener, DragHandlers } from '../../view/dragging';
-import { moveBoundary, moveHalfRange, moveReplica, setGestureResult } from '../act/gesturing';
+import { moveBoundary, moveHalfRange, moveReplica, setGestureResult } from '../act/performGesture';
 
 export interface BoundaryDrag {
   readonly kind: 'boundary';

@@ -2,7 +2,7 @@
 import { continueInTerminal, fieldTransaction } from '../../store/terminalRequest';
 import { useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { CSSProperties, FormEvent, MouseEvent } from 'react';
-import { maxKeyFieldWidth, hasKeyFieldCorner } from '../../../scene/diagram/corner';
+import { maxKeyFieldWidth, hasKeyFieldCorner } from '../../../scene/diagram/controlCorners';
 import type { Layout } from '../../../scene/diagram/layout';
 import { fieldFeedback } from '../../../story/key/reply';
 import type { FieldReply } from '../../../story/key/reply';
@@ -12,8 +12,8 @@ import {
   draftCommandInfoQuery,
   commandInfoQuery,
   parseFieldInput,
-} from '../../../story/key/typed';
-import type { FieldInput } from '../../../story/key/typed';
+} from '../../../story/key/fieldInput';
+import type { FieldInput } from '../../../story/key/fieldInput';
 import { controls, front, useStore } from '../../store';
 import { useWords } from '../../ui/words';
 

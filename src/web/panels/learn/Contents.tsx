@@ -6,11 +6,11 @@ import { controls, defaultPanelOf, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { SiteLinks } from '../../ui/SiteLinks';
 import { useWords } from '../../ui/words';
-import { TopicCatalogue } from './Catalogue';
+import { TopicCatalogue } from './TopicCatalogue';
 import { LessonEntryLink, openLessonEntry, useLessonEntries } from './lessonLinks';
-import { pushOverlayHistory } from './detour';
-import { leaveLessons } from './moves';
-import { useLessonClickerKeys } from './useClicker';
+import { pushOverlayHistory } from './overlayHistory';
+import { leaveLessons } from './navigation';
+import { useLessonClickerKeys } from './useLessonClickerKeys';
 
 const focus = (element: HTMLElement | null): void => element?.focus();
 

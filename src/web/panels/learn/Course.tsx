@@ -3,20 +3,20 @@
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { isRefusal } from '../../../runs/share/refusal';
-import { prerenderedTourStep } from '../../firstScreen/take';
+import { prerenderedTourStep } from '../../firstScreen/handover';
 import { controls, openPanelOf, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { toggleFullScreen } from '../../ui/fullScreen';
-import { isShortcutAllowed } from '../../ui/keys';
-import { LessonsLoadError } from '../../ui/NoCourse';
-import { lazyComponent } from '../../ui/part';
+import { isShortcutAllowed } from '../../ui/shortcuts';
+import { LessonsLoadError } from '../../ui/LessonsLoadError';
+import { lazyComponent } from '../../ui/lazyComponent';
 import { useWords } from '../../ui/words';
-import { hasActed } from '../time/acted';
-import { LessonPage } from './Lesson';
-import { currentLessonPlace } from './moves';
+import { hasActed } from '../time/hasActed';
+import { LessonPage } from './LessonPage';
+import { currentLessonPlace } from './navigation';
 import { startStoringSolvedRuns } from './solvedRun';
 import { stepStateAt } from './stepState';
-import { useReplacePrerenderedStep } from './useFirstStep';
+import { useReplacePrerenderedStep } from './useReplacePrerenderedStep';
 import { useLesson } from './useLesson';
 
 const Contents = lazyComponent(

@@ -8,7 +8,7 @@ import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { useWords } from '../../ui/words';
 import { NodePopover } from '../act/StagePopover';
 import { useOfferContext } from '../act/useOfferContext';
-import { buildPuzzleBoard, possibleMovesAt, tapBehaviorOf } from './board';
+import { buildPuzzleBoard, possibleMovesAt, tapBehaviorOf } from './puzzleBoard';
 import type { LocatedStep, StepProps } from './lessons';
 import { puzzleLabels } from './moveText';
 import { canMove, makeMove } from './puzzleMoves';

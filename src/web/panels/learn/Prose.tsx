@@ -6,7 +6,7 @@ import { parseBlocks, parseLines } from '../../../lessons/format/markdown';
 import type { Markup } from '../../../lessons/format/markdown';
 import { TextWithTerms } from '../../ui/Term';
 import { useWords } from '../../ui/words';
-import { markTerms, buildTermMatcher } from './terms';
+import { markTerms, buildTermMatcher } from './glossaryTerms';
 import { glossaries } from '../../../i18n/glossaries';
 
 /** The Markdown link reference definitions of the open lesson. */

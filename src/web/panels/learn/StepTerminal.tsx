@@ -13,8 +13,8 @@ import { startsWithRedisCommand, useTerminalScreens } from '../terminal/screens'
 import { TerminalScreen } from '../terminal/TerminalScreen';
 import type { TerminalInputHandle } from '../terminal/TerminalScreen';
 import { pendingWindowScreen, defaultTerminalTarget } from '../terminal/windows';
-import { hasActed } from '../time/acted';
-import { CommandChips } from './Chips';
+import { hasActed } from '../time/hasActed';
+import { CommandChips } from './CommandChips';
 
 /** The target that means "any server": redis-cli then follows redirects. */
 const ANY_SERVER = '';

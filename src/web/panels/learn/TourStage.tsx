@@ -3,21 +3,21 @@ import { useEffect, useMemo, useRef, useState } from 'react';
 import { configAtStart } from '../../../engine/config';
 import { stageKeyOf } from '../../../scene/diagram/stageKey';
 import { plainFlow } from '../../../scene/plain';
-import { tourStageTexts } from '../../../scene/plain/words';
-import { prerenderedTourPicture } from '../../firstScreen/take';
+import { tourStageTexts } from '../../../scene/plain/tourTexts';
+import { prerenderedTourPicture } from '../../firstScreen/handover';
 import { frames, front, useStore } from '../../store';
 import type { LatestFrame } from '../../store';
 import { stageInputOf } from '../../store/stageInput';
 import { getHeadlineSubject, subjects } from '../story/subjects';
-import { requestViewData } from '../../store/wanted';
-import { isSlideMode } from '../../ui/slide';
+import { requestViewData } from '../../store/dataRequests';
+import { isSlideMode } from '../../ui/slideMode';
 import { useWords } from '../../ui/words';
 import { createDiagram } from '../../view/diagram';
 import { isMotionReduced } from '../scene/Stage';
 import { stageViews } from '../../../scene/views';
 import type { StageViewName } from '../../../runs/share/query';
 import { createBendAnimation } from '../../view/bend';
-import { useAuthorOptions } from '../../store/direction';
+import { useAuthorOptions } from '../../store/authorOptions';
 
 interface Props {
   readonly deployment: string;

@@ -8,7 +8,7 @@ import { stepsDone, storedStep } from '../../../lessons/places';
 import { versionsOf } from '../../../lessons/versions';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
-import { firstStepPlace, goToStep, currentLessonPlace } from './moves';
+import { firstStepPlace, goToStep, currentLessonPlace } from './navigation';
 import { useLessonProgress } from './progress';
 
 /** A built-in lesson, with the student's progress in it. */

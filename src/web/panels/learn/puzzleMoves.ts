@@ -12,8 +12,8 @@ import {
   stopWaitingForRange,
   jumpToRangeEnd,
   playRange,
-} from './moves';
-import { lastMoveTimeRange } from './playing';
+} from './navigation';
+import { lastMoveTimeRange } from './timeRanges';
 import { stepStateAt, updateStepState } from './stepState';
 import type { StepState } from './stepState';
 

@@ -10,7 +10,7 @@ import { rubricOf } from '../../../lessons/rubric';
 import reworked from '../../../lessons/testdata/reworked.txt?raw';
 import { judge } from '../../../lessons/class/verdict';
 import recorded from '../../../lessons/versions.jsonl?raw';
-import { createMainThreadEngine } from '../../../worker/page/onPage';
+import { createMainThreadEngine } from '../../../worker/page/mainThreadEngine';
 
 // Test files share their modules, so these are loaded afresh and then forgotten.
 vi.resetModules();

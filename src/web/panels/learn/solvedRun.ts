@@ -9,10 +9,10 @@ import { controls, front, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
 import { findLesson, locatedStepsOf } from './lessons';
 import type { LocatedStep } from './lessons';
-import { firstStepPlace, goToStep, currentLessonPlace } from './moves';
-import { containsActionsOf, stepTimeRange } from './playing';
+import { firstStepPlace, goToStep, currentLessonPlace } from './navigation';
+import { containsActionsOf, stepTimeRange } from './timeRanges';
 import { onTaskSolved } from './stepState';
-import { recordSolvedRun, studentWorkStore } from './work';
+import { recordSolvedRun, studentWorkStore } from './studentWork';
 
 /** A snapshot of the page's run, for handing in. */
 export interface RunSnapshot {

@@ -1,11 +1,11 @@
 // The store of what the student has done in each step during this visit: the chosen answer, the phase, hints
 // and puzzle moves. Chosen answers survive a reload of the tab.
-// Boundary: what is handed in outlives the visit, and is passed on to work.ts.
+// Boundary: what is handed in outlives the visit, and is passed on to studentWork.ts.
 import { createStore, useStore } from 'zustand';
 import { versionsOf } from '../../../lessons/versions';
 import { findAnswer, findStep, storedAnswer, storedStep } from '../../../lessons/places';
 import type { LessonPlace } from '../../store';
-import { recordFirstAnswer, recordSolutionSeen, ensureStoredWork, studentWorkStore } from './work';
+import { recordFirstAnswer, recordSolutionSeen, ensureStoredWork, studentWorkStore } from './studentWork';
 
 export interface StepState {
   /**

@@ -3,16 +3,16 @@
 import { useCallback, useEffect, useRef } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
 import type { ShareRefusal } from '../../../runs/share/refusal';
-import { useLazyImport } from '../../ui/part';
+import { useLazyImport } from '../../ui/lazyComponent';
 import { useWords } from '../../ui/words';
 import { isMistake } from '../../../runs/transcript';
 import { controls, useStore } from '../../store';
 import type { LessonPlace } from '../../store';
-import { hasActed } from '../time/acted';
+import { hasActed } from '../time/hasActed';
 import { findLesson } from './lessons';
 import type { LocatedStep } from './lessons';
-import { stepTimeRange } from './playing';
-import type { LessonTimeRange } from './playing';
+import { stepTimeRange } from './timeRanges';
+import type { LessonTimeRange } from './timeRanges';
 
 interface LoadedLesson {
   readonly id: string;

@@ -20,9 +20,9 @@ import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { Popover } from '../../ui/menu/Popover';
 import type { PopoverProps } from '../../ui/menu/Popover';
 import { useWords } from '../../ui/words';
-import { performOffer } from '../act/carryOut';
+import { performOffer } from '../act/performOffer';
 import { diagramOpener, stageToViewport } from '../act/StagePopover';
-import { useFrozenOnHover } from '../act/useHeld';
+import { useFrozenOnHover } from '../act/useFrozenOnHover';
 import { useOfferContext } from '../act/useOfferContext';
 import { TrafficSlider } from '../traffic/TrafficSlider';
 

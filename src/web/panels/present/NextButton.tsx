@@ -4,12 +4,12 @@ import { topicAfter } from '../../../runs/share/topics';
 import { isDestructiveOffer } from '../../../story/offers/offer';
 import { offerText } from '../../../story/offers/offerText';
 import { useStore } from '../../store';
-import { useIsServed } from '../../ui/served';
+import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
-import { goBackOneStep, openNextTopic } from './turning';
+import { goBackOneStep, openNextTopic } from './topicNavigation';
 import { useClickerPress } from './useClickerPress';
-import { usePressHandler } from './usePress';
+import { usePressHandler } from './usePressHandler';
 
 /** A clicker cannot move the focus, so its keys work in fields and menus, too. Only a dialog keeps them, to scroll. */
 function useClicker(forward: () => void, back: () => void): void {

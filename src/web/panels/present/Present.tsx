@@ -2,9 +2,9 @@
 // (blank the screen), P and Escape (leave).
 import { useEffect, useState } from 'react';
 import { controls, useStore } from '../../store';
-import { isShortcutAllowed } from '../../ui/keys';
+import { isShortcutAllowed } from '../../ui/shortcuts';
 import { useWords } from '../../ui/words';
-import { PresentBar } from './Bar';
+import { PresentBar } from './PresentBar';
 
 export function Present() {
   const { labels } = useWords();

@@ -3,7 +3,7 @@
 import type { Config } from '../../../engine/config';
 import { isAboutLoad } from '../../../runs/share/traffic';
 import { useStore } from '../../store';
-import { lazyComponent } from '../../ui/part';
+import { lazyComponent } from '../../ui/lazyComponent';
 import type { TrafficSliderProps } from '../traffic/TrafficSlider';
 
 const Slider = lazyComponent(() => import('../traffic/TrafficSlider').then((parts) => parts.TrafficSlider));

@@ -3,7 +3,7 @@
 import type { Catalogue } from '../../../i18n';
 import type { Point } from '../../../scene/diagram/geometry';
 import { isRetired, isServer } from '../../../story/state/servers';
-import type { StageInput } from '../../../scene/diagram/stage';
+import type { StageInput } from '../../../scene/diagram/input';
 import type { HitTarget } from '../../../scene/diagram/targets';
 import { keyText } from '../../../story/key/text';
 import type { MenuTarget } from '../../../story/state/targets';

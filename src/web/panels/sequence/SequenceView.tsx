@@ -1,7 +1,7 @@
 // Shows the run as a sequence diagram, in place of the stage. Clicking an arrow jumps to the instant of that
 // message.
 import { useEffect, useMemo, useRef, useState } from 'react';
-import { linkName, messageName } from '../../../story/state/picked';
+import { linkName, messageName } from '../../../story/state/selectionNames';
 import { shardEntriesOf } from '../../../scene/sequence/drawSequence';
 import type { ArrowRow } from '../../../scene/sequence/rows';
 import type { SequenceExcerpt } from '../../../scene/sequence/sequence';
@@ -11,9 +11,9 @@ import { controls, defaultPanelOf, useStore } from '../../store';
 import type { RunStores } from '../../store';
 import { setDrawerOpen } from '../../store/drawer';
 import { useRunState, useRunStores } from '../../ui/runStores';
-import { useIsSlideMode } from '../../ui/slide';
+import { useIsSlideMode } from '../../ui/slideMode';
 import { useWords } from '../../ui/words';
-import { createSequenceDiagram } from '../../view/sequence';
+import { createSequenceDiagram } from '../../view/sequenceDiagram';
 import { useSequence } from './useSequence';
 
 /**

@@ -3,7 +3,7 @@
 import { useEffect } from 'react';
 import { useStore } from '../../store';
 import type { State } from '../../store';
-import { writeAddress } from './address';
+import { writeAddress } from './addressHistory';
 
 const hasSameAddress = (now: State, before: State): boolean =>
   now.opened === before.opened &&

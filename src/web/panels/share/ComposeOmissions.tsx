@@ -4,7 +4,7 @@ import { composeTexts, describeOmission } from '../../../export/compose';
 import type { Omission } from '../../../export/compose/deployment';
 import type { Replay } from '../../store/replay';
 import { useWords } from '../../ui/words';
-import { queryDeployment } from './texts';
+import { queryDeployment } from './runAsText';
 
 export function ComposeOmissions({ shared, id }: { readonly shared: Replay; readonly id: string }) {
   const { language } = useWords();

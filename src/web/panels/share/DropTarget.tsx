@@ -1,8 +1,8 @@
 // Opens files that are dropped on the page, and text that is pasted outside any input field.
 // Boundary: it only listens for the events; src/runs/share parses the contents.
 import { useEffect, useState } from 'react';
-import { DropOverlay } from './DropPlace';
-import { openFile, openPasted } from './opening';
+import { DropOverlay } from './DropOverlay';
+import { openFile, openPasted } from './openInput';
 
 const hasFiles = ({ dataTransfer }: DragEvent): boolean => dataTransfer?.types.includes('Files') ?? false;
 

@@ -5,7 +5,7 @@ import { lessonAddress } from '../../../lessons/class/handedIn';
 import { limits } from '../../../runs/share/refusal';
 import { isLocal } from '../../../runs/share/snippet';
 import { useWords } from '../../ui/words';
-import type { CopyState } from '../../ui/copying';
+import type { CopyState } from '../../ui/copyFeedback';
 
 export function LessonLink({ id, copying }: { readonly id: string; readonly copying: CopyState }) {
   const { link, lesson, local } = useWords().share;

@@ -3,12 +3,12 @@
 import { useEffect, useState } from 'react';
 import type { SharedRun } from '../../../runs/share/run';
 import { setUpIn } from '../../../runs/share/sharedView';
-import { startEngine } from '../../../worker/page/start';
+import { startEngine } from '../../../worker/page/startEngine';
 import { replayAnonymized } from '../../store/replay';
 import { lazyImport, loadFailureReporter } from '../../store';
 import { useWords } from '../../ui/words';
-import type { CopyState } from '../../ui/copying';
-import { ShareLinkSection } from './LinkPart';
+import type { CopyState } from '../../ui/copyFeedback';
+import { ShareLinkSection } from './ShareLinkSection';
 
 interface Props {
   /** The run with the pasted servers, as the page shows it. */
@@ -57,7 +57,7 @@ export function VerdictLink({ run, isNamed, copying }: Props) {
   useEffect(() => attempt(() => runForVerdictLink(run, isNamed).then(setLinked)), [run, isNamed, attempt]);
   const save = async () => {
     const { saveReport } = await lazyImport(
-      () => import('../yourCluster/taking'),
+      () => import('../yourCluster/auditExports'),
       loadFailureReporter('export'),
     );
     await saveReport('html', words, isNamed);

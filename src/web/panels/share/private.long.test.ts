@@ -14,9 +14,9 @@ import { readView } from '../../../runs/share/sharedView';
 import { parseTranscript, runTranscript } from '../../../runs/transcript';
 import type { Script } from '../../../runs/transcript';
 import { createRingStillRenderer } from '../../../scene/ring/still';
-import { createMainThreadEngine } from '../../../worker/page/onPage';
+import { createMainThreadEngine } from '../../../worker/page/mainThreadEngine';
 import { replayAnonymized, stageInputOfReplay } from '../../store/replay';
-import { queryDeployment, printLedgerCsv, printRunNotes, sharedRunTranscript } from './texts';
+import { queryDeployment, printLedgerCsv, printRunNotes, sharedRunTranscript } from './runAsText';
 
 const SECRET = 'swordfish';
 const REAL_ID = '9414449cb5f4bcfb9342fe6c1c47686f6be17ff4';

@@ -6,10 +6,10 @@ import type { Catalogue } from '../../../i18n';
 import { toWholeMs } from '../../../story/state/facts';
 import { controls, useStore } from '../../store';
 import type { LiveValues, Totals } from '../../store';
-import { LiveText } from '../../ui/live';
-import { markClipped } from '../../ui/markCut';
+import { LiveText } from '../../ui/LiveText';
+import { markClipped } from '../../ui/markClipped';
 import { useRunLive, useRunState } from '../../ui/runStores';
-import { useHasRealClients } from '../../ui/served';
+import { useHasRealClients } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 
 export type Metric =

@@ -5,7 +5,7 @@ import type { Chapter } from '../../../story/chapters';
 import { chapterText } from '../../../story/chapters/text';
 import { controls, useStore } from '../../store';
 import { focusStage } from '../../ui/focus';
-import { useHasRealClients, useIsServed } from '../../ui/served';
+import { useHasRealClients, useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { actionText, filterUserActions } from '../time/actionText';
 import { NextActions } from './NextActions';

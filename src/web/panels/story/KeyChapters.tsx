@@ -3,9 +3,9 @@ import { useState } from 'react';
 import { keyEventText } from '../../../story/chapters/keyChapters';
 import { keyText } from '../../../story/key/text';
 import type { KeyView } from '../../../worker/key/keyView';
-import type { KeyEvent } from '../../../worker/key/record';
+import type { KeyEvent } from '../../../worker/key/keyRecord';
 import { useWords } from '../../ui/words';
-import { pauseAt } from '../time/moves';
+import { pauseAt } from '../time/seeking';
 
 const tones: Partial<Record<KeyEvent['type'], string>> = {
   lost: 'failed',

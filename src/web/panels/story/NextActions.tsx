@@ -1,8 +1,8 @@
 // The row of buttons below the story, which suggest what to do next. Boundary: `nextActions` decides which there are.
 import { topicAfter } from '../../../runs/share/topics';
 import type { Chapter } from '../../../story/chapters';
-import { hasStoryBegun, isAtRest } from '../../../story/chapters/ahead';
-import type { StepForecast } from '../../../story/chapters/ahead';
+import { hasStoryBegun, isAtRest } from '../../../story/chapters/forecast';
+import type { StepForecast } from '../../../story/chapters/forecast';
 import { keyText } from '../../../story/key/text';
 import { isScriptAhead } from '../../../story/offers/guideProgress';
 import { SUGGESTED_VALUE } from '../../../story/offers/keyOffers';
@@ -12,13 +12,13 @@ import { offerText } from '../../../story/offers/offerText';
 import type { Catalogue } from '../../../i18n';
 import { controls } from '../../store';
 import { focusNextSteps, focusStage } from '../../ui/focus';
-import { markClippedChildren } from '../../ui/markCut';
+import { markClippedChildren } from '../../ui/markClipped';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
-import { performOffer, performAndFocus } from '../act/carryOut';
+import { performOffer, performAndFocus } from '../act/performOffer';
 import { openScenario } from '../act/openScenario';
 import { useNextActionState } from '../act/useNextActionState';
-import { replay } from '../time/runs';
+import { replay } from '../time/restart';
 
 const isAboutPersonsAction = ({ summary }: Chapter): boolean =>
   'by' in summary && summary.by === 'you' && ['action', 'cut', 'healed'].includes(summary.type);

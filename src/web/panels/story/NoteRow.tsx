@@ -4,14 +4,14 @@ import { memo, useId, useState } from 'react';
 import { noteText, plain, stamp } from '../../../i18n';
 import { noteByNumber } from '../../store';
 import { setDrawerOpen } from '../../store/drawer';
-import { lazyComponent } from '../../ui/part';
+import { lazyComponent } from '../../ui/lazyComponent';
 import { useRunStores } from '../../ui/runStores';
 import { TextWithTerms } from '../../ui/Term';
 import { useWords } from '../../ui/words';
 import { isUncausedNote, isRefusalNote } from '../../../story/chapters/rows';
 import type { FoldedNoteRow } from '../../../story/chapters/rows';
 import { toggleParticipants } from './highlight';
-import { useNoteActor } from './useWho';
+import { useNoteActor } from './useNoteActor';
 
 const Why = lazyComponent(() => import('./why').then((parts) => parts.Why));
 

@@ -1,13 +1,13 @@
 // The headline above the picture, which describes the current situation, and the smaller line below it.
 import { useEffect } from 'react';
-import { prerenderedSentence } from '../../firstScreen/take';
-import { useAuthorOptions } from '../../store/direction';
+import { prerenderedSentence } from '../../firstScreen/handover';
+import { useAuthorOptions } from '../../store/authorOptions';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { useIsFirstRun } from '../../store/firstRun';
-import { useLessonStepDisplay } from '../../store/stepScene';
+import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
 import { subjectAttributes, usePublishSubject } from './subjects';
 import { useRunState, useRunLive, useRunStores } from '../../ui/runStores';
-import { useLagText, useReplayProgress } from '../../ui/served';
+import { useLagText, useReplayProgress } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { writesStillLost } from '../../../story/state/facts';
 import type { RunFacts } from '../../../story/state/facts';
@@ -15,11 +15,11 @@ import { chooseSentence } from '../../../story/headline/sentence';
 import { authoredSubject } from '../../../story/headline/subjects/authored';
 import type { SentenceWithSubject } from '../../../story/headline/subjects/shared';
 import { WHOLE_WORLD_SUBJECT } from '../../../story/headline/subject';
-import { findUnmentionedLoss, appendLoss } from '../../../story/headline/unsaidLoss';
+import { findUnmentionedLoss, appendLoss } from '../../../story/headline/unmentionedLoss';
 import type { HeadlineText } from '../../../i18n';
-import { hasActed } from '../time/acted';
+import { hasActed } from '../time/hasActed';
 import { useStore } from '../../store';
-import { useHeadlineInput } from './useKnown';
+import { useHeadlineInput } from './useHeadlineInput';
 
 /**
  * Returns the current headline with its second line and subject, or null before there is one. An author's or

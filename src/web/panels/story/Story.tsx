@@ -2,20 +2,20 @@
 // grey.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
-import type { DroppedHistory } from '../../../story/chapters/dropped';
+import type { DroppedHistory } from '../../../story/chapters/droppedWrites';
 import { useRunState } from '../../ui/runStores';
-import { lazyComponent } from '../../ui/part';
-import { useHasRealClients, useIsServed } from '../../ui/served';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { useHasRealClients, useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
-import { pauseAt } from '../time/moves';
+import { pauseAt } from '../time/seeking';
 import type { Chapter } from '../../../story/chapters';
-import type { StepForecast } from '../../../story/chapters/ahead';
+import type { StepForecast } from '../../../story/chapters/forecast';
 import { NoteRow } from './NoteRow';
 import { noteRowsOf } from '../../../story/chapters/rows';
 import { toneOfSummary } from '../../../story/headline/tone';
 import { chapterText } from '../../../story/chapters/text';
 import { useChapters, useUpcomingSteps, useDroppedWrites, useOpeningText } from './useChapters';
-import { useAutoScroll } from './useFollowing';
+import { useAutoScroll } from './useAutoScroll';
 import { isKeyChapter, setChapterText } from '../../../story/chapters/keyChapters';
 import { storyEntriesOf, foldOldSteps } from '../../../story/chapters/entries';
 import type { StoryEntry } from '../../../story/chapters/entries';
@@ -23,7 +23,7 @@ import { KeyEventItem, SlotExplanation } from './KeyChapters';
 import type { KeyView } from '../../../worker/key/keyView';
 
 const Programs = lazyComponent(
-  () => import('../served/Programs').then((parts) => parts.ProgramsSummary),
+  () => import('../served/ProgramList').then((parts) => parts.ProgramsSummary),
   null,
 );
 

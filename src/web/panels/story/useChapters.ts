@@ -1,15 +1,15 @@
 // React hooks for the story of a run: its chapters, its opening line, and the steps that are still to come.
 import { useMemo } from 'react';
 import { writesStillLost } from '../../../story/state/facts';
-import type { DroppedHistory } from '../../../story/chapters/dropped';
-import { useQuery } from '../../ui/look';
-import { useHasRealClients } from '../../ui/served';
+import type { DroppedHistory } from '../../../story/chapters/droppedWrites';
+import { useQuery } from '../../ui/useQuery';
+import { useHasRealClients } from '../../ui/runStatus';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { chaptersOf, withConditions, withKeyLosses, withLostWriteCounts } from '../../../story/chapters';
 import type { Chapter } from '../../../story/chapters';
-import { forecastSteps } from '../../../story/chapters/ahead';
-import type { StepForecast, ForecastInput } from '../../../story/chapters/ahead';
-import { droppedWritesByChapter } from '../../../story/chapters/dropped';
+import { forecastSteps } from '../../../story/chapters/forecast';
+import type { StepForecast, ForecastInput } from '../../../story/chapters/forecast';
+import { droppedWritesByChapter } from '../../../story/chapters/droppedWrites';
 import { withoutFirstRedirects } from '../../../story/chapters/entries';
 import { chooseOpening, openingParagraph } from '../../../story/chapters/opening';
 import type { OpeningText } from '../../../i18n/chapters';

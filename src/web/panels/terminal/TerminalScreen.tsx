@@ -10,8 +10,15 @@ import { toText } from '../../../runs/transcript/bytes';
 import { hintsOn, hintsOnShell } from '../../../runs/transcript/hints';
 import type { Hint } from '../../../runs/transcript/hints';
 import { useCatchingUp } from '../../ui/useCatchingUp';
-import { nextCompletion, emptyLine, argumentHint, lineWithText, pastedLines, recallHistory } from './line';
-import type { LineEditorState } from './line';
+import {
+  nextCompletion,
+  emptyLine,
+  argumentHint,
+  lineWithText,
+  pastedLines,
+  recallHistory,
+} from './lineEditor';
+import type { LineEditorState } from './lineEditor';
 import { useCommandHelp } from './screens';
 import { awaitsAnswer } from './windows';
 

@@ -1,6 +1,6 @@
 // The Terminal tool: tabbed windows with redis-cli, or with a shell in the lab. A new window shows its prompt
 // at once, but the run learns of it only when its first line opens the connection.
-import { useTerminalRequests } from './commandLine';
+import { useTerminalRequests } from './keyFieldHandover';
 import { useState } from 'react';
 import type { KeyboardEvent } from 'react';
 import type { TerminalTexts } from '../../../i18n';
@@ -8,9 +8,9 @@ import type { Screen } from '../../../runs/rediscli';
 import { controls } from '../../store';
 import { isOpenedByUser } from '../../ui/focus';
 import { useRunState } from '../../ui/runStores';
-import { TerminalFileEditor } from './Editor';
+import { TerminalFileEditor } from './TerminalFileEditor';
 import { TerminalScreen } from './TerminalScreen';
-import { useTerminalWindows } from './useWindows';
+import { useTerminalWindows } from './useTerminalWindows';
 import { isClientName, isSentinelName } from '../../../engine/names';
 import { traitsOf } from '../../../engine/versions';
 import { useWords } from '../../ui/words';

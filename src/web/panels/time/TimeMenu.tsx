@@ -5,18 +5,18 @@ import type { ReactNode } from 'react';
 import { controls, useLive, useStore } from '../../store';
 import type { LatestFrame, StepUnit } from '../../store';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
-import { lazyComponent } from '../../ui/part';
-import { PerFrameText } from '../../ui/live';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { PerFrameText } from '../../ui/LiveText';
 import { useWords } from '../../ui/words';
 import { actionText } from './actionText';
 import { exactClockText } from '../../ui/clock';
-import { EventButtons } from './Events';
-import { stepTo } from './moves';
-import { SpeedSelect } from './Speed';
+import { EventButtons } from './EventButtons';
+import { stepTo } from './seeking';
+import { SpeedSelect } from './SpeedSelect';
 import { useBarSize } from './barSize';
-import { tryAnotherSeed, restart } from './runs';
-import { isZoomable } from './view';
-import { useTrackViewport, zoomTrack } from './window';
+import { tryAnotherSeed, restart } from './restart';
+import { isZoomable } from './viewport';
+import { useTrackViewport, zoomTrack } from './viewportStore';
 
 const Versions = lazyComponent(() => import('./Versions').then((part) => part.Versions));
 

@@ -7,19 +7,19 @@ import { frames, front, useStore } from '../../store';
 import type { LatestFrame } from '../../store';
 import { useChosenRun } from '../../store/chosenRun';
 import { currentMarks } from '../../store/marks';
-import { useIsServed } from '../../ui/served';
+import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import type { TimeCatalogues } from './actionText';
 import { clockText } from '../../ui/clock';
-import { instantUnderPointer, useTrackDrag, useWheelZoom } from './dragging';
-import { useTimeShortcuts } from './keys';
-import { endOfRun, pauseAt } from './moves';
-import { describeInstant } from './named';
-import { stopAtMark } from './nearMarks';
-import { TrackGraphic } from './Painted';
-import type { TrackRefs } from './Painted';
-import { instantToX } from './view';
-import { followPlayhead, trackEnd, showWholeRun, useTrackViewport, getTrackViewport } from './window';
+import { instantUnderPointer, useTrackDrag, useWheelZoom } from './trackGestures';
+import { useTimeShortcuts } from './shortcuts';
+import { endOfRun, pauseAt } from './seeking';
+import { describeInstant } from './trackTooltip';
+import { stopAtMark } from './snapToMarks';
+import { TrackGraphic } from './TrackGraphic';
+import type { TrackRefs } from './TrackGraphic';
+import { instantToX } from './viewport';
+import { followPlayhead, trackEnd, showWholeRun, useTrackViewport, getTrackViewport } from './viewportStore';
 
 /** Returns an element's width, kept current by a ResizeObserver. */
 function useWidth(element: HTMLElement | null): number {

@@ -1,15 +1,15 @@
 // The time bar: play, previous and next event, the clock, the track, the speed, and a menu for rare actions.
 import { controls, useStore } from '../../store';
 import type { LatestFrame } from '../../store';
-import { PerFrameText } from '../../ui/live';
-import { lazyComponent } from '../../ui/part';
-import { useIsServed } from '../../ui/served';
+import { PerFrameText } from '../../ui/LiveText';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { clockText } from '../../ui/clock';
-import { EventButtons } from './Events';
-import { SpeedSelect } from './Speed';
+import { EventButtons } from './EventButtons';
+import { SpeedSelect } from './SpeedSelect';
 import { useBarSize } from './barSize';
-import { TimeMenuButton } from './TimeEnd';
+import { TimeMenuButton } from './TimeMenuButton';
 import { Track } from './Track';
 
 const LiveMark = lazyComponent(() => import('../served').then((parts) => parts.LiveButton), null);

@@ -9,7 +9,7 @@ import { usePopover } from '../../ui/menu/Popover';
 import { useWords } from '../../ui/words';
 import { branchName, toBranchTree } from './actionText';
 import type { BranchTree } from './actionText';
-import { compareWithCurrent } from './compared';
+import { compareWithCurrent } from './branchComparison';
 
 interface RenameFormProps {
   readonly branch: Branch;

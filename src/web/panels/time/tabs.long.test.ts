@@ -20,8 +20,8 @@ function createStorage() {
 async function importPage() {
   vi.resetModules();
   const store = await import('../../store');
-  const keeping = await import('./keeping');
-  const { resumeAfterReload: resume } = await import('../../app/resume');
+  const keeping = await import('./autosave');
+  const { resumeAfterReload: resume } = await import('../../app/resumeAfterReload');
   return { ...store, ...keeping, resume };
 }
 

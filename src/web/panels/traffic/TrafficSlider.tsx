@@ -8,7 +8,7 @@ import { isServer } from '../../../story/state/servers';
 import { controls, useLive, useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { formatCapacity, trafficSliderRange } from './scale';
-import { useThrottledRate } from './useRate';
+import { useThrottledRate } from './useThrottledRate';
 
 export interface TrafficSliderProps {
   /**

@@ -9,9 +9,9 @@ import { configFields, isConfigError, parseConfig } from '../../../engine/config
 import { deployments } from '../../../i18n';
 import type { Deployment, FormField } from '../../../i18n';
 import { controls, useStore } from '../../store';
-import { ModalDialog } from '../../ui/DialogFrame';
+import { ModalDialog } from '../../ui/ModalDialog';
 import { useWords } from '../../ui/words';
-import { parseTypedNumber } from '../../ui/typedNumber';
+import { parseTypedNumber } from '../../ui/parseTypedNumber';
 
 type PersistenceChoice = 'nothing' | 'rdb' | 'aof';
 const persistenceChoices: readonly PersistenceChoice[] = ['nothing', 'rdb', 'aof'];

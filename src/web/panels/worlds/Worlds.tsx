@@ -1,9 +1,9 @@
 // The scenario dialog: the catalogue, the choice of version, and a button that opens the form for a custom
 // world.
-import { ModalDialog } from '../../ui/DialogFrame';
+import { ModalDialog } from '../../ui/ModalDialog';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
-import { TopicCatalogue } from '../learn/Catalogue';
+import { TopicCatalogue } from '../learn/TopicCatalogue';
 import { VersionChoice } from './VersionChoice';
 
 export function WorldsDialog() {

@@ -2,10 +2,10 @@
 // verdict are always visible. The full list and the unused input are in a collapsible section.
 import type { Audit } from '../../../audit/verdict';
 import { setPasteMode } from './controls';
-import { FoldableSection } from '../../ui/Fold';
+import { FoldableSection } from '../../ui/FoldableSection';
 import { useAuditWords } from './words';
-import { AssumptionField } from './Answer';
-import { PlacementForm } from './Places';
+import { AssumptionField } from './AssumptionField';
+import { PlacementForm } from './PlacementForm';
 
 interface Props {
   readonly audit: Audit;

@@ -8,7 +8,7 @@ import { urgencyOf } from '../../../audit/advice/findings';
 import { useYourCluster } from './state';
 import { useAuditWords } from './words';
 import { Advice } from './Advice';
-import { CommandList } from './Commands';
+import { CommandList } from './CommandList';
 
 export function FindingsList({ audit: { model, isPlaced } }: { readonly audit: Audit }) {
   const texts = useAuditWords().findings;

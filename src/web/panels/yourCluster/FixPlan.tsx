@@ -6,8 +6,8 @@ import type { Audit, Loss } from '../../../audit/verdict';
 import { planFix } from '../../../audit/fix';
 import { fixScript } from '../../../audit/fix/script/script';
 import { useAuditWords } from './words';
-import { CommandList, CopyButton } from './Commands';
-import { saveTextFile } from './taking';
+import { CommandList, CopyButton } from './CommandList';
+import { saveTextFile } from './auditExports';
 
 interface Props {
   readonly audit: Audit;

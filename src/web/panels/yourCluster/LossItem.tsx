@@ -10,9 +10,9 @@ import { scenarioOfRow, watchScenario } from './stage';
 import { useYourCluster } from './state';
 import { useAuditWords } from './words';
 import { FixPlan } from './FixPlan';
-import { ComparedResult } from './OtherResult';
+import { ComparedResult } from './ComparedResult';
 import { RowItem } from './RowItem';
-import { TrialRuns } from './Runs';
+import { TrialRuns } from './TrialRuns';
 
 interface Props {
   readonly audit: Audit;

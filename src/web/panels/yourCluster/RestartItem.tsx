@@ -5,9 +5,9 @@ import { restartResultOf } from '../../../audit/trials/rows';
 import type { RestartRow } from '../../../audit/trials/rows';
 import { useYourCluster } from './state';
 import { useAuditWords } from './words';
-import { ComparedResult } from './OtherResult';
+import { ComparedResult } from './ComparedResult';
 import { RowItem } from './RowItem';
-import { TrialRuns } from './Runs';
+import { TrialRuns } from './TrialRuns';
 
 export function RestartItem({ audit, row }: { readonly audit: Audit; readonly row: RestartRow }) {
   const texts = useAuditWords().yours;

@@ -6,10 +6,10 @@ import { isVersion, versionName, versions } from '../../../engine/versions';
 import { timeoutSettingOf } from '../../../audit/trials/rows';
 import { changeQuestion } from './controls';
 import { useYourCluster } from './state';
-import { FoldableSection } from '../../ui/Fold';
-import { parseTypedNumber } from '../../ui/typedNumber';
+import { FoldableSection } from '../../ui/FoldableSection';
+import { parseTypedNumber } from '../../ui/parseTypedNumber';
 import { useAuditWords } from './words';
-import { CommitInput } from './TypedField';
+import { CommitInput } from './CommitInput';
 
 const MIN_TIMEOUT_MS = 1;
 const MAX_TIMEOUT_MS = 600_000;

@@ -11,8 +11,8 @@ import { buildLossRows, defaultLossQuestion, requiredRunCounts } from '../../../
 import type { LossQuestion, SummariesByTranscript } from '../../../audit/trials/rows';
 import { startStudy } from '../../../worker/page/study';
 import type { Study } from '../../../worker/page/study';
-import { createTrialScheduler } from '../../../worker/page/turns';
-import { saveDeployment, loadSavedDeployments } from './kept';
+import { createTrialScheduler } from '../../../worker/page/trialScheduler';
+import { saveDeployment, loadSavedDeployments } from './savedDeployments';
 import { showVerdict } from './stage';
 import { reportRunFailure, useYourCluster } from './state';
 import type { LastPaste } from './state';

@@ -5,7 +5,7 @@ import { modelOf, splitNames } from '../../../audit/verdict';
 import type { Answers, Model, ModelRefusal } from '../../../audit/verdict';
 import { isSameDeployment, mapServerNames, readTopology, appendLaterPaste } from '../../../audit/read';
 import type { NoTopology, Topology } from '../../../audit/read';
-import type { PasteEffect } from '../../../audit/texts/yours';
+import type { PasteEffect } from '../../../audit/texts/panel';
 
 /** A pasted text with the model of the deployment that it describes. */
 export interface ParsedDeployment {

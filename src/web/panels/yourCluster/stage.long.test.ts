@@ -7,10 +7,10 @@ import { printLink } from '../../../runs/share/codec';
 import { parseQuery } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { buildLossRows, defaultLossQuestion } from '../../../audit/trials/rows';
-import { createMainThreadEngine } from '../../../worker/page/onPage';
+import { createMainThreadEngine } from '../../../worker/page/mainThreadEngine';
 import type { ToWorker } from '../../../worker/protocol';
-import { prepareLink } from '../share/opening';
-import { snapshotCurrentRun } from '../share/sharing';
+import { prepareLink } from '../share/openInput';
+import { snapshotCurrentRun } from '../share/exportRun';
 import { controls } from '../../store';
 import { showVerdict } from './stage';
 import { useYourCluster } from './state';
@@ -19,7 +19,7 @@ const starts = vi.hoisted(() => {
   vi.stubGlobal('addEventListener', () => {});
   return [] as (() => void)[];
 });
-vi.mock('../../../worker/page/start', () => ({
+vi.mock('../../../worker/page/startEngine', () => ({
   startEngine: () => new Promise((resolve) => starts.push(() => resolve(createMainThreadEngine()))),
 }));
 

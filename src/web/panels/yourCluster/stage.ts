@@ -14,13 +14,13 @@ import { isWaitForLoss, lossResultOf, currentVerdict } from '../../../audit/tria
 import type { LossRow } from '../../../audit/trials/rows';
 import { describeMistake, isMistake, parseTranscript } from '../../../runs/transcript';
 import { printScenario } from '../../../audit/trials/printScenario';
-import { runTranscriptInBackground } from '../../../worker/page/background';
+import { runTranscriptInBackground } from '../../../worker/page/backgroundJobs';
 import * as controls from '../../store/controls';
 import { sendToRun, session } from '../../store/session';
 import type { RunMessage, Opening } from '../../store/session';
 import type { StageVerdict } from '../../store/state';
 import { frames, useStore } from '../../store/stores';
-import { saveAuditAddress, auditHistoryEntries } from '../../store/yoursEntry';
+import { saveAuditAddress, auditHistoryEntries } from '../../store/auditHistory';
 import { reportRunFailure, useYourCluster } from './state';
 import type { YourClusterState } from './state';
 

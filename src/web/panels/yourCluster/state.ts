@@ -3,7 +3,7 @@
 import { create } from 'zustand';
 import type * as Reader from '../../../audit/logs';
 import type { Audit } from '../../../audit/verdict';
-import type { PasteEffect } from '../../../audit/texts/yours';
+import type { PasteEffect } from '../../../audit/texts/panel';
 import { defaultLossQuestion } from '../../../audit/trials/rows';
 import type { LossQuestion, LossRows, SummariesByTranscript } from '../../../audit/trials/rows';
 import type { ParsedDeployment, RefusedText } from './pasting';

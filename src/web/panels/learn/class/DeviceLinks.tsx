@@ -3,8 +3,8 @@ import { useState } from 'react';
 import { isLessonLink } from '../../../../runs/share/query';
 import { saveBlob } from '../../../ui/saveFile';
 import { useWords } from '../../../ui/words';
-import { ShareSection } from '../../share/controls';
-import { deleteHandedInLinks, loadHandedInLinks } from './keptLinks';
+import { ShareSection } from '../../share/dialogControls';
+import { deleteHandedInLinks, loadHandedInLinks } from './handedInLinks';
 
 /**
  * Lets the teacher check, download or delete the links stored on this device. `add` appends them to the list

@@ -9,17 +9,22 @@ import { isRefusal } from '../../../../runs/share/refusal';
 import { controls, useStore } from '../../../store';
 import type { LessonPlace } from '../../../store';
 import { copyToClipboard } from '../../../ui/clipboard';
-import { ModalDialog } from '../../../ui/DialogFrame';
+import { ModalDialog } from '../../../ui/ModalDialog';
 import { useDialogs } from '../../../ui/dialogs';
-import { useLazyImport } from '../../../ui/part';
+import { useLazyImport } from '../../../ui/lazyComponent';
 import { useWords } from '../../../ui/words';
 import { locatedStepsOf } from '../lessons';
 import { captureTaskRun } from '../solvedRun';
 import { useStepState } from '../stepState';
-import { NewStudentButton, StudentNumberForm, WorkOwnerPrompt, useConflictingNumber } from '../Student';
+import {
+  NewStudentButton,
+  StudentNumberForm,
+  WorkOwnerPrompt,
+  useConflictingNumber,
+} from '../StudentIdentity';
 import { useLesson } from '../useLesson';
-import { lessonKey, studentWorkStore } from '../work';
-import { storeHandedInLink } from './keptLinks';
+import { lessonKey, studentWorkStore } from '../studentWork';
+import { storeHandedInLink } from './handedInLinks';
 import { buildSubmission } from './submission';
 import type { Submission } from './submission';
 

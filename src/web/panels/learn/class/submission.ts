@@ -7,8 +7,8 @@ import { isLessonLink } from '../../../../runs/share/query';
 import type { LessonPlace } from '../../../store';
 import { locatedStepsOf } from '../lessons';
 import type { RunSnapshot } from '../solvedRun';
-import { firstAnswer, wasErased, workInStep } from '../work';
-import type { StudentWork } from '../work';
+import { firstAnswer, wasErased, workInStep } from '../studentWork';
+import type { StudentWork } from '../studentWork';
 
 export interface Submission {
   readonly task: Task;

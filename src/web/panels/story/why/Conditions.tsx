@@ -3,9 +3,9 @@
 import { stamp } from '../../../../i18n';
 import type { WhyTexts } from '../../../../i18n';
 import type { AnswerTo } from '../../../store';
-import { useQuery } from '../../../ui/look';
-import { scrollAnswerIntoView } from './inSight';
-import { CauseStep } from './Step';
+import { useQuery } from '../../../ui/useQuery';
+import { scrollAnswerIntoView } from './scrollIntoView';
+import { CauseStep } from './CauseStep';
 
 type Condition = AnswerTo<{ readonly kind: 'whyNot'; readonly about: number }>['conditions'][number];
 

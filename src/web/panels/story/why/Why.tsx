@@ -6,12 +6,12 @@ import type { NoteOf } from '../../../../i18n/catalogue';
 import { controls } from '../../../store';
 import type { AnswerTo, Note } from '../../../store';
 import { useRunStores } from '../../../ui/runStores';
-import { findReplicationObstacles } from '../../../../story/headline/hindrances';
+import { findReplicationObstacles } from '../../../../story/headline/replicationObstacles';
 import { rootActionOfLoss, causeChainOf } from '../../../../story/chapters/retries';
 import { isRefusalNote } from '../../../../story/chapters/rows';
 import { Conditions } from './Conditions';
-import { scrollAnswerIntoView } from './inSight';
-import { CauseStep } from './Step';
+import { scrollAnswerIntoView } from './scrollIntoView';
+import { CauseStep } from './CauseStep';
 import { useWhyTexts } from './texts';
 
 type WhyAnswer = AnswerTo<{ readonly kind: 'why'; readonly note: number }>;

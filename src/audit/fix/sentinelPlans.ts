@@ -1,0 +1,185 @@
+// Proposes fix plans for one master with its replicas and sentinels: which server should be the master, and
+// which may replace it. It also lists what such a deployment lacks.
+// Source: SPEC Q6, and sentinelSelectSlave of 7.0.15, which takes the lowest priority above 0.
+// Boundary: planFix.ts chooses a plan.
+import type { PlacedServer } from '../../engine/servers';
+import { canTakeOver, directiveOf, minReplicasOf } from '../verdict/layout';
+import type { DeploymentLayout } from '../verdict/layout';
+import { sentinelAddress, sentinelName } from '../verdict/members';
+import type { Model } from '../verdict/model';
+import { failoverInProgressSymptom } from '../verdict/symptoms';
+import { allowPromotionStep } from './applySteps';
+import { groupBy, hostsAndZonesIn } from './domains';
+import type { FailureDomains, FailureDomain } from './domains';
+import type { FixStep, FixShortage } from './fix';
+import { unusableServersIn } from './draft';
+
+const MIN_SENTINELS = 3;
+const DEFAULT_PRIORITY = 100;
+/**
+ * How many servers are tried as the master. Each is judged several times, and among this many places one will
+ * do.
+ */
+const MAX_CANDIDATES = 12;
+
+export const majorityOf = (count: number): number => Math.floor(count / 2) + 1;
+
+/** Returns the servers that a plan can use, with the master first. */
+function usableIn(layout: DeploymentLayout): readonly PlacedServer[] {
+  const unusable = unusableServersIn(layout);
+  return [...layout.serving.values()]
+    .flatMap((master) => [master, ...(layout.replicas.get(master.name) ?? [])])
+    .filter(({ name }) => !unusable.has(name));
+}
+
+/**
+ * Returns the candidate plans: each possible master, with and without lowering the quorum, and with and
+ * without allowing a barred replica.
+ */
+export function sentinelPlans(
+  model: Model,
+  layout: DeploymentLayout,
+  { around }: FailureDomains,
+): readonly (readonly FixStep[])[] {
+  const { config, voters, dead } = layout;
+  const need = Math.max(layout.need, ...layout.quorums.values());
+  const servers = usableIn(layout);
+  const [master] = servers;
+  // The sentinel that was asked does not list its own address.
+  const hasAddress = model.topology.sentinels.flatMap(({ ip }, index) => (ip ? sentinelName(index) : []));
+  const sentinel = [...hasAddress, ...voters].find((name) => !dead.includes(name));
+  if (!master || sentinel === undefined) return [];
+  const watched = model.topology.watched?.name ?? '<name>';
+  const quorum = majorityOf(voters.size);
+  const lower: FixStep = {
+    type: 'quorum',
+    on: null,
+    quorum,
+    argv: ['SENTINEL', 'SET', watched, 'quorum', String(quorum)],
+  };
+  const topOf = ({ name }: PlacedServer) => around.get(name)?.at(-1);
+  const [, ...replicas] = servers;
+  const byPlace = groupBy(replicas, (one) => around.get(one.name)?.[1] ?? one);
+  // Take one replica from each place. One that may already take over needs fewer steps.
+  const kinds = [
+    master,
+    ...[...byPlace.values()].flatMap(
+      (same) => same.find((one) => canTakeOver(one, config)) ?? same.slice(0, 1),
+    ),
+  ];
+  // Do not plan a second failover while one is in progress.
+  const isBusy = model.topology.watched?.isReconfiguring || failoverInProgressSymptom(model.topology);
+  return kinds.slice(0, isBusy ? 1 : MAX_CANDIDATES).flatMap((next) => {
+    const argv = ['SENTINEL', 'FAILOVER', watched];
+    const failover: readonly FixStep[] =
+      next === master
+        ? []
+        : [
+            ...preferSteps(layout, next),
+            {
+              type: 'sentinelFailover',
+              on: sentinel,
+              ...sentinelAddress(model.topology, sentinel),
+              master: master.name,
+              to: next.name,
+              argv,
+            },
+          ];
+    const barred = servers.filter((one) => one !== next && !canTakeOver(one, config));
+    const heir = barred.find((one) => topOf(one) !== topOf(next)) ?? barred[0];
+    // A barred replica is allowed only after the failover, so that the sentinels do not choose it.
+    return [[], ...(need > quorum && quorum > 1 ? [[lower]] : [])].flatMap((first) =>
+      [[], ...(heir ? [[allowPromotionStep(model, heir.name)]] : [])].map((last) => [
+        ...first,
+        ...failover,
+        ...last,
+      ]),
+    );
+  });
+}
+
+/**
+ * Returns the replica-priority changes that make the sentinels promote `next`. SENTINEL FAILOVER names no
+ * replica, so the priorities must leave one choice.
+ */
+function preferSteps({ config, replicas, dead }: DeploymentLayout, next: PlacedServer): readonly FixStep[] {
+  const priorityOf = (server: PlacedServer): number =>
+    Number(directiveOf(server, config, 'replica-priority') ?? DEFAULT_PRIORITY);
+  const rivals = (replicas.get(next.master ?? '') ?? []).filter(
+    (one) => one !== next && priorityOf(one) > 0 && !dead.includes(one.name),
+  );
+  if (priorityOf(next) > 0 && rivals.every((one) => priorityOf(one) > priorityOf(next))) return [];
+  const set = ({ name }: PlacedServer, priority: number): FixStep => ({
+    type: 'prefer',
+    on: name,
+    to: next.name,
+    argv: ['CONFIG', 'SET', 'replica-priority', String(priority)],
+  });
+  return [
+    ...(priorityOf(next) === 1 ? [] : [set(next, 1)]),
+    ...rivals.filter((one) => priorityOf(one) === 1).map((one) => set(one, 2)),
+  ];
+}
+
+function missingInGroup(layout: DeploymentLayout, { around }: FailureDomains): readonly FixShortage[] {
+  const { config, voters, dead } = layout;
+  const servers = usableIn(layout);
+  const [master] = servers;
+  if (!master) return [];
+  const isOutside = (domain: FailureDomain, name: string): boolean => !around.get(name)?.includes(domain);
+  const needed = 1 + Math.max(...servers.map((server) => minReplicasOf(server, config)));
+  const lacks = [...new Set(servers.flatMap(({ name }) => around.get(name)?.at(-1) ?? []))]
+    .map((top) => ({ top, count: needed - servers.filter(({ name }) => isOutside(top, name)).length }))
+    .filter(({ count }) => count > 0);
+  const count = Math.max(0, ...lacks.map((lack) => lack.count));
+  const outside = hostsAndZonesIn(lacks.map(({ top }) => top));
+  const replicas: readonly FixShortage[] =
+    count > 0 ? [{ type: 'replica', count, masters: [master.name], outside }] : [];
+  const home = around.get(master.name)?.slice(-1) ?? [];
+  const left = [...voters].filter(
+    (name) => !dead.includes(name) && home.every((top) => isOutside(top, name)),
+  );
+  // Each new sentinel votes, and also counts among all: left + n > (all + n) / 2.
+  const forMajority = voters.size === 0 ? MIN_SENTINELS : voters.size - 2 * left.length + 1;
+  // No plan lowers a quorum to 1.
+  const more = Math.max(forMajority, voters.size === 1 && layout.need > 1 ? MIN_SENTINELS - 1 : 0);
+  return more > 0
+    ? [...replicas, { type: 'sentinel', count: more, outside: hostsAndZonesIn(home) }]
+    : replicas;
+}
+
+/**
+ * Whether SENTINEL RESET is safe. A reset sentinel learns the replicas from the master again, so it forgets
+ * any that the master does not list now. And one or two sentinels that cannot see most others may be cut off
+ * themselves, and would then form their own majority.
+ */
+export function canResetSentinels(
+  { topology, dead, unsynced, abstaining }: Model,
+  { voters }: DeploymentLayout,
+): boolean {
+  const running = [...voters].filter((name) => !dead.includes(name)).length;
+  return (
+    topology.servers.every(({ name, state }) => state === 'ok' && !dead.includes(name)) &&
+    unsynced.length + abstaining.length === 0 &&
+    running >= Math.min(majorityOf(voters.size), MIN_SENTINELS)
+  );
+}
+
+/**
+ * Returns the replicas and sentinels that the deployment lacks. If enough sentinels run, it first proposes a
+ * reset to forget the dead ones, which still count towards the majority.
+ */
+export function missingOutsideCluster(
+  model: Model,
+  layout: DeploymentLayout,
+  domains: FailureDomains,
+): readonly FixShortage[] {
+  const missing = missingInGroup(layout, domains);
+  const names = layout.dead.filter((name) => layout.voters.has(name));
+  const voters = new Set([...layout.voters].filter((name) => !names.includes(name)));
+  const isWorthIt =
+    names.length > 0 && voters.size >= MIN_SENTINELS && missing.some(({ type }) => type === 'sentinel');
+  if (!isWorthIt || !canResetSentinels(model, layout)) return missing;
+  const watched = model.topology.watched?.name ?? '<name>';
+  return [{ type: 'reset', names, watched }, ...missingInGroup({ ...layout, voters }, domains)];
+}

@@ -1,0 +1,134 @@
+// An index of the facts from all logs, with process names in place of ids and addresses, and helpers that
+// compare and merge facts.
+import type { EventCause, StoryEventKind } from './kinds';
+import type { ElectionResult, KeyCount } from './processRun';
+import type { StoryProcess, QuotedLine, EventSummary, LoggedWarning } from './types';
+
+/**
+ * A fact from one log, with its ids and addresses resolved to process names. `writer` logged it, `by` acted,
+ * and `about` is the other process.
+ */
+export interface ResolvedFact extends Readonly<ElectionResult> {
+  readonly kind: StoryEventKind;
+  readonly writer: string;
+  readonly by: string;
+  readonly about: string | null;
+  readonly old: string | null;
+  /** The replica that a sentinel had chosen for a failover that timed out. */
+  readonly chosen: string | null;
+  readonly cause: EventCause | null;
+  readonly detail: string;
+  readonly at: number;
+  readonly until: number;
+  readonly order: number;
+  readonly count: number;
+  readonly lines: readonly QuotedLine[];
+}
+
+/** A number of keys from a log, with the name of the server that had them. */
+export interface ResolvedKeyCount extends KeyCount {
+  readonly name: string;
+  /** Whether the server was a master before this start. Null if the log has no earlier run. */
+  readonly wasMaster: boolean | null;
+}
+
+/** The summary of all runs of one process. */
+export interface ProcessHistory {
+  /** The time of the last line that shows it running. */
+  readonly wroteAt: number;
+  /** Whether its last start found its port or its file in use, while the run before it has not ended. */
+  readonly isStartedTwice: boolean;
+  /** The times of its successful restarts. */
+  readonly restarts: ReadonlySet<number>;
+  readonly warnings: readonly LoggedWarning[];
+  readonly keyCounts: readonly ResolvedKeyCount[];
+}
+
+interface FactIndexInput {
+  /** All facts, in order of time. */
+  readonly facts: readonly ResolvedFact[];
+  readonly processes: readonly StoryProcess[];
+  readonly life: (name: string) => ProcessHistory;
+  /**
+   * Whether this process, which seems to have no log, may be the writer of a log that does not identify its
+   * writer.
+   */
+  readonly mayHaveLog: (name: string) => boolean;
+  readonly span: { readonly from: number; readonly to: number };
+}
+
+/** Whether the last repeat of `a` comes after that of `b`. Any fact is later than a missing one. */
+export function isLater(a: ResolvedFact | undefined, b: ResolvedFact | undefined): boolean {
+  if (!a || !b) return a !== undefined;
+  return a.until === b.until ? a.writer === b.writer && a.order > b.order : a.until > b.until;
+}
+
+export const latestFact = (facts: readonly ResolvedFact[]): ResolvedFact | undefined =>
+  facts.reduce<ResolvedFact | undefined>((last, fact) => (isLater(last, fact) ? last : fact), undefined);
+
+/** Returns the facts that are later than `start`, or all of them if it is undefined. */
+export const factsSince = (facts: readonly ResolvedFact[], start: ResolvedFact | undefined): ResolvedFact[] =>
+  facts.filter((fact) => isLater(fact, start));
+
+export function groupByKey<T>(all: readonly T[], keyOf: (one: T) => string | null): Map<string | null, T[]> {
+  const groups = new Map<string | null, T[]>();
+  for (const one of all) {
+    const key = keyOf(one);
+    if (!groups.get(key)?.push(one)) groups.set(key, [one]);
+  }
+  return groups;
+}
+
+export const factKeyOf = ({ kind, about, cause, detail }: ResolvedFact): string =>
+  [kind, about, cause, detail].join('\n');
+
+/**
+ * Merges facts with the same key into the content of one sentence. Several logs that report the same thing
+ * count once, but attempts at a failover add up.
+ */
+export function mergeFacts(facts: readonly ResolvedFact[]): EventSummary {
+  const { kind, about, cause, detail } = facts[0] as ResolvedFact;
+  const sumOf = (some: readonly ResolvedFact[]): number => some.reduce((sum, { count }) => sum + count, 0);
+  const countOf = (own: readonly ResolvedFact[]): number =>
+    largest([...groupByKey(own, ({ writer }) => writer).values()].map(sumOf));
+  const counts =
+    kind === 'givesUp' ? [sumOf(facts)] : [...groupByKey(facts, ({ by }) => by).values()].map(countOf);
+  const by = [...new Set(facts.map((fact) => fact.by))];
+  return { kind, by, about, cause, detail, count: largest(counts), isUneven: new Set(counts).size > 1 };
+}
+
+const largest = (all: readonly number[]): number => all.reduce((a, b) => Math.max(a, b));
+
+const MAX_EVIDENCE_SENTENCES = 6;
+
+/**
+ * Returns the last few of these facts in order of time, with equal ones merged, as the evidence of an
+ * outcome.
+ */
+export function evidenceOf(facts: readonly (ResolvedFact | undefined)[]): EventSummary[] {
+  const given = [...new Set(facts)].filter((fact) => fact !== undefined).toSorted((a, b) => a.at - b.at);
+  return [...groupByKey(given, factKeyOf).values()].slice(-MAX_EVIDENCE_SENTENCES).map(mergeFacts);
+}
+
+/**
+ * Indexes the facts, so that they can be looked up by kind, by the process that acted, and by the process
+ * that they are about.
+ */
+export function createFactIndex(read: FactIndexInput) {
+  const { facts, processes } = read;
+  const byKind = groupByKey(facts, ({ kind }) => kind);
+  const byActor = groupByKey(facts, ({ kind, by }) => `${kind} ${by}`);
+  const bySubject = groupByKey(facts, ({ kind, about }) => `${kind} ${about}`);
+  const byName = new Map(processes.map((one) => [one.name, one]));
+  return {
+    ...read,
+    process: (name: string): StoryProcess | undefined => byName.get(name),
+    all: (...kinds: StoryEventKind[]): ResolvedFact[] => kinds.flatMap((kind) => byKind.get(kind) ?? []),
+    did: (name: string, ...kinds: StoryEventKind[]): ResolvedFact[] =>
+      kinds.flatMap((kind) => byActor.get(`${kind} ${name}`) ?? []),
+    got: (name: string, ...kinds: StoryEventKind[]): ResolvedFact[] =>
+      kinds.flatMap((kind) => bySubject.get(`${kind} ${name}`) ?? []),
+  };
+}
+
+export type FactIndex = ReturnType<typeof createFactIndex>;

@@ -1,0 +1,41 @@
+// Chooses a display name for each process: a short one that the user will recognise, and that fits no other
+// process.
+import { NO_PID } from './parseLine';
+import type { ProcessIdentity } from './identifyProcesses';
+import { hostOfRef, isAddress } from './processRun';
+
+const USUAL_PORTS = new Set([6379, 26_379]);
+const MAX_NAME_LENGTH = 60;
+
+function candidateNamesOf({ runs, refs, port, role }: ProcessIdentity, isOneHost: boolean): string[] {
+  const label = runs[0]?.label ?? '';
+  const pid = runs[0]?.pid;
+  const [path = ''] = label.split(' ');
+  const stem = path.replace(/^.*[/\\]|\.(?:log|txt|json|out)$/g, '');
+  const ownPort = port === null || USUAL_PORTS.has(port) ? '' : String(port);
+  const all = [
+    stem.includes(ownPort) ? ownPort : '',
+    stem,
+    isOneHost ? ownPort : '',
+    label,
+    refs.find(isAddress) ?? '',
+    ownPort,
+    refs.find((ref) => !isAddress(ref))?.slice(0, 8) ?? '',
+    role === 'sentinel' ? role : '',
+    pid === undefined ? '' : pid === NO_PID ? 'redis-server' : `pid ${pid}`,
+  ];
+  return [...new Set(all.map((name) => name.slice(0, MAX_NAME_LENGTH)))].filter((name) => name !== '');
+}
+
+export function chooseProcessNames(all: readonly ProcessIdentity[]): ReadonlyMap<ProcessIdentity, string> {
+  const isOneHost = new Set(all.flatMap(({ refs }) => refs.filter(isAddress).map(hostOfRef))).size <= 1;
+  const candidates = new Map(all.map((one) => [one, candidateNamesOf(one, isOneHost)]));
+  const uses = new Map<string, number>();
+  for (const name of [...candidates.values()].flat()) uses.set(name, (uses.get(name) ?? 0) + 1);
+  return new Map(
+    [...candidates].map(([one, names], index) => [
+      one,
+      names.find((name) => uses.get(name) === 1) ?? `${names[0] ?? '?'} #${index + 1}`,
+    ]),
+  );
+}

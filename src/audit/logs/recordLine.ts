@@ -1,0 +1,44 @@
+// Applies one log line to the run of its process, by passing it to each module that records something from
+// it.
+// Boundary: scan.ts finds the line and its run, and does not interpret them.
+import { isRoutine } from '../../engine/log/table';
+import type { LogEvent } from '../../engine/log/table';
+import { recordClues } from './identityClues';
+import { recordFact, flushPendingFact } from './facts';
+import { finishLifecycle, consumeCrashLine, recordLifecycle } from './lifecycle';
+import type { ParsedLogLine } from './parseLine';
+import { recordChosenReplica, recordReconfiguration } from './reconfiguration';
+import type { ProcessRun } from './processRun';
+import type { QuotedLine, ProcessRole } from './types';
+
+const rolesByLetter: Readonly<Record<string, ProcessRole>> = { M: 'master', S: 'replica', X: 'sentinel' };
+
+/**
+ * Records all that one log line says on the run of its process. `event` is null if the message is unknown.
+ * `quote` returns the line for display.
+ */
+export function recordLine(
+  run: ProcessRun,
+  line: ParsedLogLine,
+  event: LogEvent | null,
+  quote: () => QuotedLine,
+): void {
+  if (line.at !== null) run.last = Math.max(run.last, line.at);
+  run.role = rolesByLetter[line.letter] ?? run.role;
+  if (consumeCrashLine(run, line, event, quote)) return;
+  if (line.at !== null && line.letter !== 'C') run.wroteAt = run.last;
+  if (event && line.at !== null) recordClues(run, event, line.at);
+  const kind = event && !isRoutine(event.type) ? recordFact(run, event, line.at, quote) : null;
+  if (event) recordChosenReplica(run, event);
+  if (event) recordReconfiguration(run, event, quote);
+  recordLifecycle(run, line, { event, kind }, quote);
+}
+
+/**
+ * Completes a run after its last line: adds the pending fact, and a crash or failed start that the ending
+ * implies.
+ */
+export function finishProcessRun(run: ProcessRun): void {
+  flushPendingFact(run, run.last);
+  finishLifecycle(run);
+}

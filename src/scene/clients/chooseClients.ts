@@ -1,0 +1,137 @@
+// Chooses which clients are drawn, and what each one's card should say. Pure.
+// Boundary: no pixels; card.ts fits the text, and a view places the cards.
+import { inOrder, isClientName, isTrafficName } from '../../engine/names';
+import type { FormattedClient } from '../../worker/messages/formatRequest';
+import { senderNameOf, isRequestMuted, isSuccessfulPublish } from '../diagram/requestRays';
+import type { SlotTableCell } from '../diagram/shapes';
+import type { Exchange, Hop, StageInput } from '../diagram/input';
+import { truncateWithEllipsis } from '../../story/key/text';
+import { slotTableCells } from './slotTable';
+
+export interface ClientContent {
+  /** The name of the process that a click on the card selects. */
+  readonly name: string | null;
+  /** The alternative titles of the card, each as lines, the best first. */
+  readonly labels: readonly (readonly string[])[];
+  /** Whether this client sent the featured request, which has rays. Other clients show their last command. */
+  readonly isSender: boolean;
+  readonly command: Exchange | null;
+  /** Whether the reply names its server, because other clients may have asked a different one. */
+  readonly namesServer: boolean;
+  readonly lookup: Hop | null;
+  readonly delivery: FormattedClient['delivery'];
+  readonly table: readonly SlotTableCell[];
+}
+
+export const MAX_CLIENT_CARDS = 3;
+
+/**
+ * Returns the content of a card with only a title, which represents all clients that have no card of their
+ * own.
+ */
+export const sharedClientCard = (name: string | null, ...labels: (readonly string[])[]): ClientContent => ({
+  name,
+  labels,
+  isSender: false,
+  command: null,
+  namesServer: false,
+  lookup: null,
+  delivery: null,
+  table: [],
+});
+
+/**
+ * Returns the clients that deserve a card besides the sender, by priority: subscribers that get its message,
+ * the selected client, named clients, and those that have used its key.
+ */
+function otherRelevantClients(
+  { clientDetails = [], selection }: StageInput,
+  featured: Exchange | null,
+): string[] {
+  const recent = clientDetails.filter(({ name }) => !isTrafficName(name)).toReversed();
+  const key = featured && featured.hops.length > 0 && isClientName(featured.client) ? featured.key : null;
+  return [
+    ...recent.filter(({ delivery }) => delivery && isSuccessfulPublish(featured)),
+    ...recent.filter(({ name }) => name === selection),
+    ...recent.filter(({ label }) => label),
+    ...recent.filter(({ name, last }) => key !== null && isClientName(name) && last?.key === key),
+  ].map(({ name }) => name);
+}
+
+function clientTitles(
+  name: string,
+  givenName: string | undefined,
+  isOnlyClient: boolean,
+  { texts }: StageInput,
+): string[] {
+  if (givenName) return [20, 12, 7, 4].map((maxLength) => truncateWithEllipsis(givenName, maxLength));
+  if (isTrafficName(name)) return [texts.idle, name];
+  if (!isClientName(name)) return ['redis-cli', 'cli'];
+  return [isOnlyClient ? texts.clients.unnamed : texts.client(name), name];
+}
+
+/**
+ * Returns the cells of a client's slot table if it should be shown, else none. It is shown while the client
+ * is selected. The only client on stage also shows it during a redirect or, if it is named, while the table
+ * is stale or just corrected.
+ */
+function visibleSlotTable(
+  client: FormattedClient,
+  exchange: Exchange | null,
+  isOnlyClient: boolean,
+  input: StageInput,
+): SlotTableCell[] {
+  if (!client.table || input.hidesConditions) return [];
+  const isWanted =
+    input.selection === client.name ||
+    (isOnlyClient && exchange?.hops.some(({ how }) => how === 'moved' || how === 'ask'));
+  if (!isWanted && !(isOnlyClient && client.label)) return [];
+  const cells = slotTableCells(client.table, exchange, input);
+  return isWanted || cells.some(({ state }) => state !== 'right') ? cells : [];
+}
+
+/** Returns the contents of the client cards to draw: at least one and at most `maxCount`, sorted by name. */
+export function chooseClients(
+  input: StageInput,
+  exchange: Exchange | null,
+  maxCount: number,
+): ClientContent[] {
+  const { clientDetails = [], processes, texts, subject } = input;
+  // A command that finished long ago gives way to the named clients.
+  const isOver = exchange?.hops.length === 0 && exchange.done && clientDetails.some(({ label }) => label);
+  const featured = exchange && !isOver && !isRequestMuted(exchange, input) ? exchange : null;
+  const others = otherRelevantClients(input, featured);
+  const workloadClients = others.length > 0 || !featured ? processes.filter(isTrafficName).slice(-1) : [];
+  const wanted = featured
+    ? [featured.client, ...others, ...workloadClients]
+    : [...workloadClients, ...others];
+  const names = [...new Set(wanted)].slice(0, maxCount).toSorted(inOrder);
+  if (names.length === 0)
+    return [{ ...sharedClientCard(senderNameOf(processes, exchange), [texts.idle]), isSender: true }];
+  const isRunning = (server?: string) =>
+    input.nodes.some(({ name, process }) => name === server && process === 'up');
+  const isOnlyClient = names.length === 1;
+  return names.map((name) => {
+    const client = clientDetails.find((each) => each.name === name);
+    const ownRequest = featured?.client === name ? featured : null;
+    const activeRequest = ownRequest && ownRequest.hops.length > 0 ? ownRequest : null;
+    const showsLastCommand =
+      !isOnlyClient &&
+      subject?.message !== 'vote' &&
+      (!ownRequest || ownRequest.number === client?.last?.number);
+    const command = activeRequest ?? (showsLastCommand ? client?.last : null) ?? ownRequest;
+    return {
+      name: name || null,
+      labels: clientTitles(name, ownRequest?.program || client?.label, isOnlyClient, input).map((label) => [
+        label,
+      ]),
+      isSender: exchange?.client === name,
+      command,
+      namesServer: !isOnlyClient,
+      lookup: (activeRequest?.number === client?.last?.number && client?.lookup?.hops.at(-1)) || null,
+      delivery:
+        (isSuccessfulPublish(featured) && isRunning(client?.delivery?.from) && client?.delivery) || null,
+      table: client ? visibleSlotTable(client, activeRequest, isOnlyClient, input) : [],
+    };
+  });
+}

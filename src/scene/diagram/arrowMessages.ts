@@ -1,0 +1,131 @@
+// Chooses the messages that are drawn as labelled arrows, such as votes and failure reports. Pure.
+// Boundary: names only; signs/messageArrows.ts finds their positions.
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
+import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
+import { isSuccessfulPublish } from './requestRays';
+import type { FlightRecord } from './flights';
+import type { ArrowKind, Exchange, StageInput, StageTexts } from './input';
+import { displayName } from './abbreviations';
+import { votesOf } from './status';
+
+export interface ArrowMessage {
+  readonly kind: ArrowKind;
+  readonly from: string;
+  readonly to: string;
+  readonly about: string | null;
+  /** Whether this is a vote, or a request for one, that a fault keeps from being counted. */
+  readonly isBlocked?: boolean;
+}
+
+export const arrowWordings = (
+  { kind, about, isBlocked }: ArrowMessage,
+  texts: StageTexts,
+): readonly string[] => (isBlocked ? texts.missingVote : texts.says(kind, about && displayName(about)));
+
+/**
+ * With more arrows than this, the failure reports are dropped, and then the "no answer" arrows. The suspect's
+ * label counts both.
+ */
+const MAX_MESSAGE_ARROWS = 6;
+
+function limitArrows(all: readonly ArrowMessage[]): readonly ArrowMessage[] {
+  const fewer = all.length > MAX_MESSAGE_ARROWS ? all.filter(({ kind }) => kind !== 'report') : all;
+  return fewer.length > MAX_MESSAGE_ARROWS + 2 ? fewer.filter(({ kind }) => kind !== 'noAnswer') : fewer;
+}
+
+/**
+ * Whether a "no answer" or a failure report is only left over from a healed cut or a promotion. Pings stay
+ * pending until the connections are open again, which is no sign of a failure.
+ */
+function isLeftOver(
+  { kind, from, to, about }: ArrowMessage,
+  { nodes, cuts }: Pick<StageInput, 'nodes' | 'cuts'>,
+): boolean {
+  if (kind !== 'noAnswer' && kind !== 'report') return false;
+  const sender = nodes.find(({ name }) => name === from);
+  const suspect = nodes.find(({ name }) => name === (about ?? to));
+  const isCut = createCutTest(cuts);
+  if (!sender || suspect?.process !== 'up' || isCut(from, suspect.name) || isCut(suspect.name, from))
+    return false;
+  return !suspect.suspectedBy.includes(from) || sender.suspectedBy.length > 0;
+}
+
+/**
+ * Returns a test for whether a vote request cannot reach its receiver, or a vote was cut off before it was
+ * counted.
+ */
+function createBlockedVoteTest(
+  sent: readonly ArrowMessage[],
+  { nodes, cuts }: Pick<StageInput, 'nodes' | 'cuts'>,
+) {
+  const isCut = createCutTest(cuts);
+  return ({ kind, from, to }: ArrowMessage): boolean => {
+    const receiver = nodes.find(({ name }) => name === to);
+    if (kind === 'voteRequest') return receiver?.process !== 'up' || isCut(from, to);
+    if (kind !== 'vote' || !receiver || !isCut(from, to)) return false;
+    const ownVote = receiver.role === 'sentinel' ? 1 : 0;
+    return (
+      (votesOf(receiver)?.have ?? Infinity) <
+      ownVote + sent.filter((each) => each.kind === kind && each.to === to).length
+    );
+  };
+}
+
+/**
+ * Returns the arrows of a person's PUBLISH: from the server that got it to the other servers that delivered
+ * it to a subscriber.
+ */
+export function publishArrowsIn(
+  { clientDetails = [], nodes, deployment }: StageInput,
+  exchange: Exchange | null,
+): ArrowMessage[] {
+  const from = exchange?.hops.at(-1)?.to;
+  if (!from || !isSuccessfulPublish(exchange)) return [];
+  return nodes
+    .filter((node) =>
+      deployment === 'cluster' ? node.name !== from : node.role === 'replica' && node.master === from,
+    )
+    .filter(({ name }) => clientDetails.some(({ delivery }) => delivery?.from === name))
+    .map(({ name: to }) => ({ kind: 'publish', from, to, about: null }));
+}
+
+/** The kinds of arrows by priority. Earlier ones choose their positions first. */
+const arrowPriority: readonly ArrowKind[] = [
+  'vote',
+  'voteRequest',
+  'promote',
+  'handover',
+  'update',
+  'noAnswer',
+  'report',
+];
+
+/**
+ * Returns the messages to draw as arrows, by priority. The messages of a failover stay until its next step. A
+ * planned handover and an order to step down are arrows only while they are in flight. What an isolated side
+ * believes of the others is left out, as in the labels.
+ */
+export function arrowMessagesIn(
+  { nodes, cuts, whatIf, hidesConditions }: Pick<StageInput, 'nodes' | 'cuts' | 'whatIf' | 'hidesConditions'>,
+  inFlight: readonly Pick<FlightRecord, 'kind' | 'from' | 'to' | 'about'>[],
+): ArrowMessage[] {
+  if (whatIf || hidesConditions || nodes.length > MAX_NODES_WITH_MESSAGES) return [];
+  const sent = nodes.flatMap(({ name: from, sent: sentByNode = [] }) =>
+    sentByNode.map(({ kind, to, about = null }): ArrowMessage => ({ kind, from, to, about })),
+  );
+  const isolated = sent.length > 0 && cuts.length > 0 ? networkPartitionOf(cuts, nodes).walled : null;
+  const messages = sent
+    .filter((message) => !isLeftOver(message, { nodes, cuts }))
+    .filter(
+      ({ kind, from, to, about }) =>
+        kind.startsWith('vote') || !isolated?.has(from) || isolated.has(about ?? to),
+    );
+  for (const { kind, from, to, about } of inFlight)
+    if ((kind === 'update' || kind === 'handover') && messages.every((other) => other.to !== to))
+      messages.push({ kind, from, to, about });
+  if (messages.length === 0) return [];
+  const isBlocked = createBlockedVoteTest(sent, { nodes, cuts });
+  return limitArrows(messages)
+    .map((message) => (isBlocked(message) ? { ...message, isBlocked: true } : message))
+    .toSorted((a, b) => arrowPriority.indexOf(a.kind) - arrowPriority.indexOf(b.kind));
+}

@@ -1,0 +1,71 @@
+// Reserves room for the page's controls in the left corners of the stage: the key field at the bottom, and
+// the view switch at the top. Pure.
+import { boxAround, padBox, overlaps, touchesCircle } from './geometry';
+import type { Box, Circle, RingGeometry } from './geometry';
+import type { StageInput } from './input';
+
+type PageControls = Pick<StageInput, 'hasField' | 'viewSwitch'>;
+
+interface Size {
+  readonly width: number;
+  readonly height: number;
+}
+
+interface CornerLayout extends Size {
+  readonly geometry?: RingGeometry;
+  readonly seats: ReadonlyMap<string, Circle>;
+  readonly labels: ReadonlyMap<string, { readonly box: Box }>;
+}
+
+/** The limits of the key field's size in px, including its margin to the edges of the stage. */
+const MAX_FIELD_WIDTH_PX = 266;
+const MIN_FIELD_WIDTH_PX = 154;
+const FIELD_HEIGHT_PX = 58;
+const STEP = 8;
+
+export const keyFieldBox = ({ height }: Size, right: number, reply = 0): Box => ({
+  left: 0,
+  right,
+  top: height - FIELD_HEIGHT_PX - reply,
+  bottom: height,
+});
+
+/**
+ * Whether the stage is wide enough to have the key field in its corner. On a narrower one, the field has a
+ * row of its own.
+ */
+export const hasKeyFieldCorner = ({ width }: Pick<Size, 'width'>): boolean => width >= 760;
+
+/**
+ * Returns the box that labels leave free for the key field. It is reserved even where the field is hidden, so
+ * that no label moves when it appears.
+ */
+export const reservedKeyFieldBoxes = (size: Size): Box[] =>
+  hasKeyFieldCorner(size) ? [keyFieldBox(size, MIN_FIELD_WIDTH_PX)] : [];
+
+/**
+ * Returns how far the key field may extend from the left edge before it touches a node, a label or the track,
+ * px.
+ */
+export function maxKeyFieldWidth(layout: CornerLayout): number {
+  const { geometry, seats, labels } = layout;
+  const taken = [...[...seats.values()].map(boxAround), ...[...labels.values()].map(({ box }) => box)];
+  const isFree = (box: Box): boolean =>
+    !(geometry && touchesCircle(box, { ...geometry, r: geometry.road + geometry.lane })) &&
+    !taken.some((other) => overlaps(box, padBox(other, 2)));
+  let right = MAX_FIELD_WIDTH_PX;
+  while (right > MIN_FIELD_WIDTH_PX && !isFree(keyFieldBox(layout, right))) right -= STEP;
+  return right;
+}
+
+/** Returns the box that the key field covers once the labels are placed, or none on a narrow stage. */
+export const coveredKeyFieldBoxes = (layout: CornerLayout): Box[] =>
+  hasKeyFieldCorner(layout) ? [keyFieldBox(layout, maxKeyFieldWidth(layout))] : [];
+
+/** Returns the box that the page reserves for its view switch. A narrow stage has no corner to reserve. */
+export const viewSwitchBoxes = ({ viewSwitch }: PageControls, size: Size): Box[] =>
+  viewSwitch && hasKeyFieldCorner(size) ? [viewSwitch] : [];
+
+/** Returns the boxes of the stage that the page's controls cover. */
+export const controlBoxes = (controls: PageControls, layout: CornerLayout): Box[] =>
+  controls.hasField ? [...viewSwitchBoxes(controls, layout), ...coveredKeyFieldBoxes(layout)] : [];

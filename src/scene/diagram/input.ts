@@ -1,0 +1,173 @@
+// The input from which every view draws its picture. It is close to a Frame, with the texts and the state of
+// the page added by the panel that owns the stage.
+// Source: Latest in src/web/store. Boundary: types only; nothing here knows React, the store or a language.
+import type { Theme } from '../../runs/share/query';
+import type { StageTexts } from '../../i18n/stage';
+import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../../story/state/run';
+import type { LostKey, OwnKey } from '../../worker/key/ownKeys';
+import type { FormattedClient } from '../../worker/messages/formatRequest';
+import type { Subject } from '../../story/headline/subject';
+import type { Box } from './geometry';
+
+export type {
+  Doubt,
+  NodeMetrics,
+  ArrowKind,
+  StageTexts,
+  ServerRoleLabel,
+  StateKind,
+  Status,
+  Timer,
+  WatchKind,
+  WatchStatus,
+} from '../../i18n/stage';
+export type {
+  Cut,
+  Exchange,
+  FlightKind,
+  Hop,
+  NodeView,
+  Range,
+  Segment,
+  SentinelView,
+  ServerView,
+} from '../../story/state/run';
+
+export interface StageInput {
+  /** The current instant, in µs of virtual time. */
+  readonly at: number;
+  readonly playing: boolean;
+  /** Whether the run follows `hashslot serve`. Such a run never waits for the picture. */
+  readonly isLive?: boolean;
+  /** Virtual seconds per wall second. */
+  readonly speed: number;
+  /** The number of the note at which the director holds the picture, or 0. */
+  readonly holding: number;
+  /** A counter that grows with every jump to another run or instant, so that earlier messages are dropped. */
+  readonly generation: number;
+  readonly deployment: Deployment;
+  /** The names of all processes. Flights and metrics refer to them by index. */
+  readonly processes: readonly string[];
+  /**
+   * All servers and sentinels, by index. The array stays the same object while nothing in it changes, and
+   * only a new one is read again.
+   */
+  readonly nodes: readonly NodeView[];
+  readonly ring: readonly Segment[];
+  /** The packed metrics, such as offset and lag, by process index (see Latest.metrics). */
+  readonly metrics: Float64Array;
+  /** The keys and writes to draw. Without this, the picture shows none. */
+  readonly data?: DataView | null;
+  /**
+   * The packed messages on the wire (see Latest.flights). A message that is listed again is not started
+   * twice.
+   */
+  readonly flights: Float64Array;
+  /** The workload's latest requests: see worker/frames/packedRequests.ts. */
+  readonly requests?: Float64Array;
+  readonly exchanges: readonly Exchange[];
+  readonly clientDetails?: readonly FormattedClient[];
+  readonly cuts: readonly Cut[];
+  /** What the headline is about. It stays the same object while it does not change. */
+  readonly subject?: Subject;
+  readonly selection: string | null;
+  /** The processes to highlight: those of the note that a person is reading. */
+  readonly highlight: readonly string[];
+  /** The nodes on which processes disagree; empty unless a panel shows it. */
+  readonly disputed: readonly string[];
+  /** A hypothetical loss to show. Its text replaces the client. */
+  readonly whatIf?: WhatIf | null;
+  /** Whether to hide the nodes' conditions, because a student is to find the fault. */
+  readonly hidesConditions?: boolean;
+  /** The maximum radius of the ring, px. It keeps the rings of two compared worlds the same size. */
+  readonly largestRing?: number;
+  /** The box that a button of the page covers. */
+  readonly covered?: Box | null;
+  /** The processes that a figure is about. Flow draws no others, and the ring dims the others. */
+  readonly only?: readonly string[] | null;
+  /** Whether the ring draws the gossip mesh, whatever the subject is. */
+  readonly hasMesh?: boolean;
+  /** Whether Shards marks the keys that sharding by a modulo would move. */
+  readonly showsModulo?: boolean;
+  /** Whether this is a bare figure: a small one between paragraphs. */
+  readonly isBare?: boolean;
+  /** The followed key. */
+  readonly key?: StageKey | null;
+  /** The keys of the command that is being typed in the key field, as bytes. */
+  readonly draftKeys?: readonly string[];
+  /** Whether the page's key field covers a corner of the stage. */
+  readonly hasField?: boolean;
+  /** The box of the page's view switch. The ring keeps it free even while the switch is hidden, so that no label jumps. */
+  readonly viewSwitch?: Box;
+  readonly pickedTile?: PickedTile | null;
+  /** Whether to show a redirect's raw reply, because its pill has been clicked. */
+  readonly showsRawReply?: boolean;
+  readonly settings: StageSettings;
+  readonly texts: StageTexts;
+}
+
+/** The tile of Flow that was clicked, as it was at that moment. */
+export interface PickedTile {
+  readonly strip: string;
+  readonly key: string;
+  readonly told: readonly string[];
+  readonly box: Box;
+}
+
+export interface FollowedKeyChip {
+  readonly node: string;
+  /** The alternative texts of the chip, the longest first. */
+  readonly wordings: readonly string[];
+  /** The text of the value alone. Absent if the chip has a TTL to show, too. */
+  readonly value?: string;
+  /** Whether this copy differs from the one on the key's master. */
+  readonly differs: boolean;
+  /** Whether the server lacks the key. */
+  readonly isEmpty: boolean;
+  readonly spoken: string;
+}
+
+export interface StageKey {
+  /** The key's name, as bytes. */
+  readonly name?: string;
+  /** The names of all followed keys, if there are several. */
+  readonly names?: readonly string[];
+  /** The slot to mark on the ring. */
+  readonly slot: number | null;
+  readonly master: string | null;
+  readonly chips: readonly FollowedKeyChip[];
+  /** The keys that the person wrote last: those that still exist, and those that were lost. */
+  readonly kept?: readonly OwnKey[];
+  readonly lost?: readonly LostKey[];
+}
+
+export interface WhatIf {
+  /** The servers and sentinels that are marked as lost. */
+  readonly names: readonly string[];
+  /** The two lines of text in the middle of the stage, such as "what if" and "zone a is lost". */
+  readonly title: string;
+  readonly line: string;
+  /** The texts to show instead of "dead" and "cut". */
+  readonly symptoms?: { readonly silent: string; readonly unlinked: string };
+}
+
+/**
+ * The kind of deployment. Only a cluster has slots and a bus; otherwise only sentinels send messages over the
+ * track.
+ */
+export type Deployment = RunInfo['config']['deployment'];
+
+/**
+ * The theme of the stage. `slide` keeps the page's colours, and has text large enough for the back of a room.
+ */
+export type StageTheme = Theme | 'slide';
+
+interface StageSettings {
+  readonly heartbeats: boolean;
+  readonly reducedMotion: boolean;
+  /**
+   * The theme, which decides the font sizes: a projector needs larger ones. Colours follow the page's
+   * [data-theme].
+   */
+  readonly theme: StageTheme;
+}

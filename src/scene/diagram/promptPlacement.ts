@@ -1,0 +1,168 @@
+// Positions the prompt, the button with which the page suggests an action on a node. It goes beside its node.
+// If it would cover the ring there, or be nearer to another node, it goes to the nearest free position. Pure.
+import { boxAround, distance, gapToCircle, padBox, overlaps, touchesCircle } from './geometry';
+import type { Box } from './geometry';
+import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, nodeFootprint } from './layout';
+import type { Layout } from './layout';
+import { boxAt, placeBesideNode } from './boxPlacement';
+import type { PlacementLayout, Size, BoxPosition } from './boxPlacement';
+
+/** The spacing of the positions that are tried, and the margin to the edge of the stage, px. */
+const GRID_STEP_PX = 4;
+/**
+ * On a stage lower than this, px, the button is nearly as large as the ring, and so is near several nodes
+ * wherever it is.
+ */
+const TINY_STAGE_HEIGHT_PX = 160;
+
+const gridStepsUpTo = (end: number): number[] =>
+  Array.from({ length: Math.max(0, Math.floor(end / GRID_STEP_PX) - 1) }, (_, at) => (at + 1) * GRID_STEP_PX);
+
+/**
+ * Returns the button's position in a view of rows: `beside` if that is free, else at the far end of its
+ * node's row, which fills last.
+ */
+function placeInRows(
+  beside: BoxPosition,
+  { labels, shown = [] }: PlacementLayout,
+  name: string,
+  size: Size,
+): BoxPosition {
+  const ownLabel = labels.get(name)?.box;
+  const isFree = [...labels.values(), ...shown].every(({ box }) => !overlaps(boxAt(beside, size), box));
+  return isFree || !ownLabel
+    ? beside
+    : { left: Math.max(GRID_STEP_PX, ownLabel.right - size.width), top: ownLabel.bottom };
+}
+
+/**
+ * Returns the button's position in a view of cards: on its node's card, or else at the bottom of that column.
+ * The room above the cards stays free for requests.
+ */
+function placeOnCard(places: PlacementLayout, card: Box, name: string, size: Size): BoxPosition {
+  const { width, height, seats, labels, shown = [] } = places;
+  const taken = [
+    ...[...seats.values()].map(boxAround),
+    ...[...labels.values(), ...shown].map(({ box }) => box),
+  ];
+  const label = labels.get(name);
+  const middle = (card.left + card.right - size.width) / 2;
+  const addButton = addButtonOn(places);
+  const clampLeft = (left: number, end: number): number =>
+    Math.max(GRID_STEP_PX, Math.min(left, end - size.width - GRID_STEP_PX));
+  const lefts = [label?.anchor === 'start' ? label.box.left : middle, card.right - size.width - GRID_STEP_PX];
+  const onOwnCard = gridStepsUpTo(card.bottom - card.top).flatMap((down) =>
+    lefts.map((left) => ({ left: clampLeft(left, width), top: card.top + down })),
+  );
+  const atBottom = [middle, width / 2].map((left) => ({
+    left: clampLeft(left, addButton.x - addButton.r),
+    top: height - size.height - 1,
+  }));
+  const isFree = (at: BoxPosition): boolean =>
+    at.top + size.height < height && !taken.some((box) => overlaps(padBox(boxAt(at, size), 2), box));
+  return [...onOwnCard, ...atBottom].find(isFree) ?? placeBesideNode(places, name, size);
+}
+
+/**
+ * Shifts the button sideways off the replication arrows, if there is room, so that a click on a link does not
+ * hit it.
+ */
+function shiftOffArrows(
+  at: BoxPosition,
+  size: Size,
+  layout: Layout & Pick<PlacementLayout, 'shown'>,
+): BoxPosition {
+  const { arrows = [], seats, labels, shown = [], width } = layout;
+  const isFree = (box: Box): boolean =>
+    box.left > 0 &&
+    box.right < width &&
+    ![...arrows, ...seats.values()].some((circle) => touchesCircle(padBox(box, GRID_STEP_PX), circle)) &&
+    ![...labels.values(), ...shown].some((other) => overlaps(box, other.box));
+  const candidates =
+    arrows.length > 0 ? [0, 16, -16, 32, -32].map((by) => ({ ...at, left: at.left + by })) : [];
+  return candidates.find((place) => isFree(boxAt(place, size))) ?? at;
+}
+
+/**
+ * Returns the top left corner for a suggested action's button of this size at the named node. Null if the
+ * ring has room only nearer to another node; the node's menu has the same action.
+ */
+export function placePrompt(
+  layout: Layout & Pick<PlacementLayout, 'shown'>,
+  name: string,
+  size: Size,
+): BoxPosition | null {
+  const card = layout.nodeTargets?.find((each) => each.name === name);
+  if (card) return placeOnCard(layout, card.box, name, size);
+  const beside = shiftOffArrows(placeBesideNode(layout, name, size), size, layout);
+  const { geometry, seats, labels, shown = [] } = layout;
+  const seat = seats.get(name);
+  if (!seat) return beside;
+  if (!geometry) return placeInRows(beside, layout, name, size);
+  const { ring, ringInner, client, road, lane } = geometry;
+  const touches = (box: Box, r: number): boolean => touchesCircle(box, { ...geometry, r });
+  // The nearest nodes are tested first, since they rule out most positions.
+  const others = [...seats.values()].toSorted((a, b) => distance(a, seat) - distance(b, seat));
+  const isNearestToOwnNode = (at: BoxPosition): boolean => {
+    const box = boxAt(at, size);
+    const ownGap = gapToCircle(box, seat);
+    return others.every((other) => gapToCircle(box, other) >= ownGap);
+  };
+  if (!touches(boxAt(beside, size), ring) && isNearestToOwnNode(beside)) return beside;
+  const circles = [
+    ...[...seats.values()].flatMap((each) => nodeFootprint(each, seats.size < MIN_NODES_FOR_FEW_LABELS)),
+    ...(layout.arrows ?? []),
+    addButtonOn(layout),
+  ];
+  const boxes = [...labels.values(), ...shown].map(({ box }) => box);
+  const isFree = (box: Box): boolean =>
+    !touches(box, ring) &&
+    !circles.some((circle) => touchesCircle(box, circle)) &&
+    ![padBox(boxAround(seat), GRID_STEP_PX), ...boxes].some((other) => overlaps(box, other));
+  const distanceToNode = ({ left, top }: BoxPosition): number =>
+    distance(seat, { x: left + size.width / 2, y: top + size.height / 2 });
+  const candidates = gridStepsUpTo(layout.height - size.height)
+    .flatMap((top) => gridStepsUpTo(layout.width - size.width).map((left) => ({ left, top })))
+    .map((at) => ({ at, far: distanceToNode(at) }))
+    .toSorted((a, b) => a.far - b.far)
+    .map(({ at }) => at);
+  const findNearest = (accepts: (box: Box) => boolean): BoxPosition | undefined =>
+    candidates.find((at) => isNearestToOwnNode(at) && accepts(boxAt(at, size)));
+  const nodes = [...seats.values()].map((each) => padBox(boxAround(each), GRID_STEP_PX));
+  /**
+   * Finds a position that covers the ring, but stays outside radius `r`, since replies are shown inside the
+   * ring.
+   */
+  const findOnRing = (r: number): BoxPosition | undefined =>
+    findNearest((box) => !touches(box, r) && ![...nodes, ...boxes].some((other) => overlaps(box, other)));
+  const gapToOwn = (at: BoxPosition): number => gapToCircle(boxAt(at, size), seat);
+  const findClosestFree = (): BoxPosition | undefined =>
+    candidates
+      .filter((at) => gapToOwn(at) <= 2 * size.height && isFree(boxAt(at, size)))
+      .toSorted((a, b) => gapToOwn(a) - gapToOwn(b))[0];
+  // Covering a bit of the track, or even of the ring, is better than seeming to belong to another node.
+  return (
+    findNearest((box) => !touches(box, road + lane + 2) && isFree(box)) ??
+    findNearest(isFree) ??
+    findOnRing(ringInner) ??
+    findOnRing(client + GRID_STEP_PX) ??
+    (layout.height < TINY_STAGE_HEIGHT_PX ? findClosestFree() : undefined) ??
+    (isNearestToOwnNode(beside) ? beside : null)
+  );
+}
+
+/**
+ * Nudges a button up or down until it covers no node or label, or returns undefined if a few steps do not
+ * help. The position comes from the prerendered first screen, which is a scaled picture.
+ */
+export function nudgeOffLabels(
+  { seats, labels, shown = [] }: PlacementLayout,
+  { left, top }: BoxPosition,
+  size: Size,
+): BoxPosition | undefined {
+  const words = [...labels.values(), ...shown];
+  return [0, 1, -1, 2, -2, 3, 4, 5]
+    .map((steps) => ({ left, top: top + steps * GRID_STEP_PX }))
+    .filter((at) => ![...seats.values()].some((seat) => touchesCircle(boxAt(at, size), seat)))
+    .find((at) => !words.some(({ box }) => overlaps(box, boxAt(at, size))));
+}

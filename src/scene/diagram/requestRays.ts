@@ -1,0 +1,231 @@
+// Turns a client's request (an exchange) into rays, which are straight arrows: one to the node that is asked,
+// and one back if the reply is a redirect, an error or a stale value. Also words the reply.
+// Boundary: pure; featuredRequest.ts decides how much of the request is shown.
+import { isTrafficName, isWorkloadName } from '../../engine/names';
+import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subject';
+import type { Subject } from '../../story/headline/subject';
+import type { Circle, Point } from './geometry';
+import { displayName } from './abbreviations';
+import { pointAt, straightPath } from './paths';
+import type { RayKind, RayShape, Tone } from './shapes';
+import type { Exchange, Hop, StageInput, StageTexts } from './input';
+import type { FontSizes } from './fontSizes';
+
+export const rayTones: Readonly<Record<RayKind, Tone>> = {
+  request: 'quiet',
+  again: 'agreed',
+  lookup: 'asking',
+  delivery: 'agreed',
+  stale: 'suspected',
+  moved: 'redirected',
+  ask: 'redirected',
+  error: 'failed',
+  lost: 'failed',
+};
+
+/**
+ * Returns the rays of one hop, the outgoing one first. `again` is a request that follows a redirect, or has
+ * succeeded.
+ */
+function rayKindsOf({ how }: Hop, followsRedirect: boolean): readonly RayKind[] {
+  switch (how) {
+    case 'waiting':
+      return [followsRedirect ? 'again' : 'request'];
+    case 'ok':
+      return ['again'];
+    case 'stale':
+      return ['request', 'stale'];
+    case 'moved':
+    case 'ask':
+      return ['request', how];
+    case 'error':
+      return ['request', 'error'];
+    case 'timeout':
+    case 'refused':
+    case 'disconnected':
+      return ['lost'];
+  }
+}
+
+/** Whether the request is a successful SHUTDOWN. That gets no reply: the server closes the connection. */
+export const isSuccessfulShutdown = ({ text, hops }: Pick<Exchange, 'text' | 'hops'>): boolean =>
+  /^SHUTDOWN\b/i.test(text) && hops.at(-1)?.how === 'disconnected';
+
+export const isOutgoingRay = (kind: RayKind) => ['request', 'again', 'lookup', 'lost'].includes(kind);
+const isRedirectHop = (hop: Hop | undefined) => hop?.how === 'moved' || hop?.how === 'ask';
+
+/** How far the outgoing and the returning ray each lie from the middle line, px. */
+const RAY_OFFSET_PX = 5;
+
+/** Returns the hops to draw: the last one, and the one before it if that was a redirect. */
+const shownHops = ({ hops }: Exchange) => (isRedirectHop(hops.at(-2)) ? hops.slice(-2) : hops.slice(-1));
+
+/**
+ * Returns the hop whose reply is shown in the pill. A redirect wins over the final reply, so that a still
+ * picture explains why the client asked twice.
+ */
+export const answeredHop = (exchange: Exchange): Hop | undefined =>
+  shownHops(exchange).findLast(isRedirectHop) ?? shownHops(exchange).findLast(({ answer }) => answer !== '');
+
+/**
+ * Returns the rays of a request. `lineTo` gives the line from the client to a server, or undefined if that
+ * server is not drawn.
+ */
+export function requestRays(
+  exchange: Exchange,
+  lineTo: (server: string) => readonly [Point, Point] | undefined,
+): RayShape[] {
+  const shown = shownHops(exchange);
+  return shown.flatMap((hop, index) => {
+    const line = lineTo(hop.to);
+    if (!line) return [];
+    const kinds = isSuccessfulShutdown(exchange) ? (['request'] as const) : rayKindsOf(hop, index > 0);
+    return kinds.map((kind, leg) => {
+      const [start, end] = isOutgoingRay(kind) ? line : [line[1], line[0]];
+      const [from = start, to = end] = straightPath(start, end, kinds.length > 1 ? RAY_OFFSET_PX : 0).points;
+      const key = `${exchange.client}#${exchange.number} ${hop.to} ${hop.askedAt} ${isOutgoingRay(kind) ? 'there' : 'back'}`;
+      const step = 1 + 2 * index + leg;
+      return {
+        key,
+        kind,
+        server: hop.to,
+        past: false,
+        from,
+        to,
+        ...(isRedirectHop(shown[0]) && step <= 3 && { step }),
+      };
+    });
+  });
+}
+
+export const masterLookupPattern = /^(SENTINEL) get-master-addr-by-name.*/i;
+
+export type RequestDetailKind =
+  | 'timeout'
+  | 'refused'
+  | 'disconnected'
+  | 'error'
+  | 'script'
+  | 'wrote'
+  | 'stale'
+  | 'seeks'
+  | 'program'
+  | 'slot'
+  | 'none';
+
+interface RequestDetail {
+  readonly text: string;
+  readonly tone: Tone;
+  readonly kind: RequestDetailKind;
+}
+
+/**
+ * Returns the detail line under a command: what went wrong if it failed or read a stale value; otherwise that
+ * it asks for the master, the real program that sent it, or the key's slot.
+ */
+export function requestDetailOf({ text, slot, hops, program }: Exchange, texts: StageTexts): RequestDetail {
+  if (isSuccessfulShutdown({ text, hops })) return { kind: 'none', text: '', tone: 'quiet' };
+  const last = hops.at(-1);
+  switch (last?.how) {
+    case 'timeout':
+    case 'refused':
+    case 'disconnected':
+      return { kind: last.how, text: texts.hop(last.how), tone: 'failed' };
+    case 'error':
+      if (last.hasWritten) return { kind: 'wrote', text: texts.wroteAndFailed, tone: 'failed' };
+      if (last.isScriptError) return { kind: 'script', text: texts.scriptFailed, tone: 'failed' };
+      return { kind: 'error', text: texts.refused, tone: 'failed' };
+    case 'stale':
+      return { kind: 'stale', text: texts.stale(last.to), tone: 'quiet' };
+    default:
+      if (masterLookupPattern.test(text)) return { kind: 'seeks', text: texts.seeks, tone: 'quiet' };
+      if (program) return { kind: 'program', text: program, tone: 'quiet' };
+      if (slot === null) return { kind: 'none', text: '', tone: 'quiet' };
+      return { kind: 'slot', text: texts.slot(slot), tone: 'quiet' };
+  }
+}
+
+/**
+ * Returns the name of the client that sent the request, or of the first client if there is no request. Null
+ * for a command to a node that has not been sent yet.
+ */
+export const senderNameOf = (processes: readonly string[], exchange: Exchange | null): string | null =>
+  (exchange ? exchange.client : processes.find((process) => /^(?:[cw]\d+|clients)$/.test(process))) || null;
+
+/**
+ * Returns the alternative texts for a hop's reply, each as lines, the longest first. A redirect shows the
+ * name of its target instead of the address, if a server has that address.
+ */
+export function replyWordings(
+  { answer, how }: Hop,
+  { nodes, texts }: Pick<StageInput, 'nodes' | 'texts'>,
+): readonly (readonly string[])[] {
+  const [code = '', , address = ''] = answer.split(' ');
+  if (how === 'error') return /^[A-Z]+$/.test(code) && code !== 'ERR' ? [[code]] : [[answer], [code]];
+  if (how !== 'moved' && how !== 'ask') return [[answer], [answer.replace('(integer) ', '')]];
+  const server = nodes.find((node) => node.address === address)?.name;
+  const target = texts.redirectTo(server === undefined ? address : displayName(server), how);
+  return [[`${code} ${target}`], [code, target], [code]];
+}
+
+/**
+ * Returns the circle for a ray's step number. It lies to the right of the ray, away from the opposite ray.
+ */
+export function stepBadge({ from, to, stepAt = 0.5 }: RayShape, { mono }: FontSizes): Circle {
+  const r = mono * 0.68;
+  return { ...pointAt(straightPath(from, to, r + 1), stepAt), r };
+}
+
+/** The request number that marks a client library's own question to a sentinel. */
+const SENTINEL_LOOKUP_NUMBER = 0;
+
+/**
+ * Whether one of the hops is the MOVED that the headline is about: a redirect to the server that was just
+ * promoted.
+ */
+function redirectsToNewMaster(
+  hops: readonly Hop[],
+  { subject, nodes }: Pick<StageInput, 'subject' | 'nodes'>,
+): boolean {
+  if (subject?.message !== 'redirect') return false;
+  const address = nodes.find(({ name }) => name === subject.nodes[0])?.address;
+  return hops.some(({ how, answer }) => how === 'moved' && answer.endsWith(` ${address}`));
+}
+
+/**
+ * Returns the request if it should be drawn with rays and text, else null. A request of the workload is only
+ * a dot in its stream, unless the headline is about it. CLIENT SETNAME is left out, since the client's card
+ * shows the new name.
+ */
+export function requestToDraw(
+  exchange: Exchange | null,
+  { subject, nodes, requests, hidesConditions }: StageInput,
+): Exchange | null {
+  if (/^CLIENT SETNAME /i.test(exchange?.text ?? '') && exchange?.hops.at(-1)?.how === 'ok') return null;
+  if (!exchange || !requests || hidesConditions || !isWorkloadName(exchange.client)) return exchange;
+  return subject?.message === 'request' || redirectsToNewMaster(exchange.hops, { subject, nodes })
+    ? exchange
+    : null;
+}
+
+/**
+ * Whether the headline is about nodes and not about a request. Background requests are then drawn without
+ * text.
+ */
+const mutesRequests = ({ nodes, message }: Subject = WHOLE_WORLD_SUBJECT): boolean =>
+  nodes.length > 0 && message !== 'request';
+
+/** Whether the request is drawn without text, because the headline is about something else. */
+export const isRequestMuted = (
+  { client, hops, number }: Exchange,
+  { subject, nodes }: Pick<StageInput, 'subject' | 'nodes'>,
+): boolean =>
+  mutesRequests(subject) &&
+  !redirectsToNewMaster(hops, { subject, nodes }) &&
+  (isTrafficName(client) ||
+    number === SENTINEL_LOOKUP_NUMBER ||
+    hops.length === 0 ||
+    subject?.message === 'vote');
+
+export const isSuccessfulPublish = (exchange: Exchange | null | undefined): boolean =>
+  /^S?PUBLISH /i.test(exchange?.text ?? '') && exchange?.hops.at(-1)?.how === 'ok';

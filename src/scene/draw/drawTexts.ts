@@ -1,0 +1,29 @@
+// Draws free-standing texts, such as captions and titles, as SVG.
+import type { TextShape } from '../diagram/shapes';
+import { setAttributes, setTextContent } from './drawHelpers';
+import type { Layer } from './drawHelpers';
+
+export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
+  layer
+    .selectAll<SVGTextElement, TextShape>('text')
+    .data(texts, ({ key }) => key)
+    .join('text')
+    .each(function place({ key, text, tone, pile, anchor, size, isStrong, isMono, isOutlined, x, y }) {
+      const classes = [
+        `hs-note hs-tone-${tone}`,
+        isStrong && 'hs-strong',
+        isMono && 'hs-mono',
+        isOutlined && 'hs-outlined',
+        pile && `hs-pile hs-pile-${pile}`,
+        key === 'caption' && 'hs-legend',
+      ];
+      setAttributes(this, {
+        class: classes.filter(Boolean).join(' '),
+        'text-anchor': anchor,
+        'font-size': size,
+        x,
+        y,
+      });
+      setTextContent(this, text);
+    });
+}

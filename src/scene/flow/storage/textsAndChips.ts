@@ -1,0 +1,85 @@
+// The building blocks for drawing memory and files: lines of text, and chips that show keys with their
+// values. Pure.
+import type { KeySample } from '../../../engine/survey/view';
+import { quotable } from '../../../runs/rediscli/printable';
+import type { Box } from '../../diagram/geometry';
+import type { TextShape, Tone } from '../../diagram/shapes';
+import type { TextFace, Typography } from '../../diagram/fontSizes';
+import { truncateWithEllipsis, keyTextWithin } from '../../../story/key/text';
+import type { FlowSceneRequest } from '../clients';
+import type { StorageBox } from '../shapes';
+
+export interface BoxesAndTexts {
+  readonly boxes: readonly StorageBox[];
+  readonly texts: readonly TextShape[];
+}
+
+export interface LinePlace extends Pick<Box, 'left' | 'right'> {
+  readonly y: number;
+  readonly face?: TextFace;
+  readonly anchor?: 'start' | 'end';
+}
+
+/** Returns a text shape with the first wording that fits the place, or an empty list if none does. */
+export function fittedLine(
+  key: string,
+  wordings: readonly string[],
+  tone: Tone,
+  place: LinePlace,
+  { type, measure }: Typography,
+): TextShape[] {
+  const { left, right, y, face = 'plain', anchor = 'start' } = place;
+  const size = face === 'mono' ? type.mono : type.facts;
+  const text = wordings.find((each) => measure(each, face, size) <= right - left);
+  const x = anchor === 'start' ? left : right;
+  return text
+    ? [{ key, text, tone, size, anchor, x, y, isStrong: face === 'strong', isMono: face === 'mono' }]
+    : [];
+}
+
+export const keyValueText = ({ key, value }: KeySample['keys'][number]): string =>
+  keyTextWithin(key, 14) + (value === null ? '' : ` ${truncateWithEllipsis(quotable(value), 10)}`);
+
+type KeyChip = Omit<StorageBox, 'box'> & { readonly text: string };
+
+/** Lays chips out in wrapping rows, and returns as many as fit. */
+function wrapChips(chips: readonly KeyChip[], room: Box, { type, measure }: Typography): StorageBox[] {
+  const height = Math.min(type.mono * 1.7, room.bottom - room.top);
+  const gap = type.mono * 0.35;
+  const placed: StorageBox[] = [];
+  let { left, top } = room;
+  for (const chip of height < type.mono * 1.1 ? [] : chips) {
+    const width = measure(chip.text, 'mono', type.mono) + type.mono * 0.8;
+    if (left + width > room.right) {
+      left = room.left;
+      top += height + gap;
+    }
+    if (left + width > room.right || top + height > room.bottom + 0.5) break;
+    placed.push({ ...chip, box: { left, top, right: left + width, bottom: top + height } });
+    left += width + gap;
+  }
+  return placed;
+}
+
+/**
+ * Returns chips for as many named keys as fit, followed by a count of the others. The `lost` keys follow if
+ * there is room.
+ */
+export function keyChips(
+  {
+    kind,
+    named,
+    count,
+    lost = [],
+  }: Pick<KeyChip, 'kind'> & { named: readonly KeyChip[]; count: number; lost?: readonly KeyChip[] },
+  room: Box,
+  request: FlowSceneRequest,
+): StorageBox[] {
+  for (let shown = named.length; shown >= 0; shown--) {
+    const text = shown > 0 ? `+${count - shown}` : request.input.texts.data.keys(count);
+    const chips = [...named.slice(0, shown), ...(count > shown ? [{ kind, text }] : [])];
+    const placed = wrapChips([...chips, ...lost], room, request);
+    if (placed.length >= chips.length) return placed;
+  }
+  return [];
+}

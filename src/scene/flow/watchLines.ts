@@ -1,0 +1,37 @@
+// The line from each sentinel to the master that it watches. Pure.
+import { pathThrough } from '../diagram/geometry';
+import { arrowHead, pathLength, pointAt } from '../diagram/paths';
+import { isSentinel } from '../../story/state/servers';
+import type { CutShape } from '../diagram/shapes';
+import { sentinelTieTones, sentinelTiesOf } from '../diagram/sentinelTies';
+import type { FlowSceneRequest } from './clients';
+import { routeInFlow } from './routes';
+import type { WatchLine } from './shapes';
+
+/**
+ * Returns the arrows from the sentinels to the servers that they watch. A cut link is left out, because it is
+ * drawn as one of the `walls`.
+ */
+export function watchLines(
+  { input, layout, type }: FlowSceneRequest,
+  walls: readonly CutShape[],
+): WatchLine[] {
+  return input.nodes
+    .filter(isSentinel)
+    .flatMap((sentinel) => sentinelTiesOf(sentinel, input))
+    .filter(
+      ({ from, to }) =>
+        !walls.some(({ kind, names }) => kind === 'link' && names.includes(from) && names.includes(to)),
+    )
+    .toSorted((a, b) => a.kind.localeCompare(b.kind))
+    .flatMap((tie) => {
+      const from = layout.seats.get(tie.from);
+      const to = layout.seats.get(tie.to);
+      if (!from || !to) return [];
+      // Each path starts at its arrowhead, so that the dots of overlapping lines coincide.
+      const path = routeInFlow(to, from, layout);
+      const size = type.facts * 0.65;
+      const head = arrowHead(pointAt(path, 0), pointAt(path, size / pathLength(path)), size);
+      return { ...tie, tone: sentinelTieTones[tie.kind], path: pathThrough(path.points), head };
+    });
+}

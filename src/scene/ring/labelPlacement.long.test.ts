@@ -1,0 +1,119 @@
+// On a phone, the label that explains the headline is shown, and covers nothing.
+import { describe, expect, test } from 'vitest';
+import { catalogue as en } from '../../i18n/en';
+import { catalogue as ko } from '../../i18n/ko';
+import { labelLineBoxes } from '../diagram/textBounds';
+import { overlaps, touchesCircle } from '../diagram/geometry';
+import { inputAfter, sceneOn } from '../testdata/afterTranscript';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
+import type { RingScene } from './shapes';
+
+const phone = { width: 390, height: 348 };
+const start = 'rate=10 reads=50% seed=7; run until=2s';
+const watched = (more: string) => `sentinel ${more} down-after-milliseconds=2000 ${start}`;
+const cluster = (masters: number) =>
+  `cluster masters=${masters} replicas=1 cluster-node-timeout=2000 ${start}`;
+
+function collisions({ nodes, layout }: RingScene): string[] {
+  const drawn = { type: fontSizesFor(layout.width, 'light'), measure: estimateTextWidth };
+  const lines = nodes.flatMap(({ name, label }) =>
+    (label ? labelLineBoxes(label, drawn) : []).map((box) => ({ name, box })),
+  );
+  const circles = [...nodes, { ...layout.geometry, r: layout.geometry.ring }];
+  return lines.flatMap(({ name, box }) =>
+    box.left < 0 ||
+    box.top < 0 ||
+    box.right > layout.width ||
+    box.bottom > layout.height ||
+    circles.some((circle) => touchesCircle(box, circle)) ||
+    lines.some((other) => other.name !== name && overlaps(box, other.box))
+      ? name
+      : [],
+  );
+}
+
+const stillWrites = /still takes writes|아직 쓰기를 받음/;
+const deposed = /(master|마스터).* epoch \d/;
+const apart = (name: string, count: number): string =>
+  `cut ${name} w1 | ${Array.from({ length: count }, (_, at) => `n${at + 1}`)
+    .filter((other) => other !== name)
+    .join(' ')}`;
+
+const cases: readonly (readonly [node: string, says: RegExp, transcript: string])[] = [
+  ['n1', stillWrites, `${watched('replicas=2')}; cut n1 w1 | n2 n3 s1 s2 s3; run for=12s`],
+  ['n1', stillWrites, `${watched('replicas=2')}; cut n1 s1 w1 | n2 n3 s2 s3; kill n3; run for=12s`],
+  [
+    'n1',
+    /master.*at risk|마스터.*위험/,
+    `${watched('replicas=4 sentinels=5')}; cut n1 n5 s1 s2 w1 | n2 n3 n4 s3 s4 s5; kill n4; run for=12s`,
+  ],
+  ['n1', /cut off|단절/, `${cluster(3)}; ${apart('n1', 6)}; kill n5; freeze n6; run for=1s`],
+  ...[3, 5].flatMap((masters) =>
+    Array.from({ length: masters }, (_, at) => {
+      const name = `n${at + 1}`;
+      return [name, deposed, `${cluster(masters)}; ${apart(name, 2 * masters)}; run for=8s`] as const;
+    }),
+  ),
+];
+
+describe('a phone', () => {
+  test.each(cases)('shows at %s %s after: %s', (name, says, transcript) => {
+    const input = inputAfter(...transcript.split('; '));
+    for (const words of [en, ko]) {
+      const texts = input.deployment === 'cluster' ? words.stage : words.slotless.stage;
+      const scene = sceneOn({ ...input, texts }, phone);
+      const lines = scene.nodes.find((node) => node.name === name)?.label?.lines ?? [];
+      expect(lines.map(({ text }) => text).join(' ')).toMatch(says);
+      expect(collisions(scene)).toEqual([]);
+    }
+  });
+});
+
+test.each([
+  { width: 384, height: 421 },
+  { width: 260, height: 253 },
+])('in half a window, each sentinel has its label: %o', (size) => {
+  const input = inputAfter(...watched('replicas=2').split('; '));
+  const shown = sceneOn({ ...input, texts: en.slotless.stage }, size);
+  expect(shown.nodes.filter(({ label }) => !label).map(({ name }) => name)).toEqual([]);
+  expect(collisions(shown)).toEqual([]);
+});
+
+test.each(['', '; kill n1; run for=2500ms'])(
+  'at 260 px, each sentinel has its name and a label%s',
+  (more) => {
+    const input = inputAfter(...`${watched('replicas=2')}${more}`.split('; '));
+    const missing = [en, ko].flatMap(({ slotless }) =>
+      Array.from({ length: 30 }, (_, step) => 208 + step * 8).flatMap((height) =>
+        sceneOn({ ...input, texts: slotless.stage }, { width: 260, height })
+          .nodes.filter(({ role, caption, label }) => role === 'sentinel' && (!label || caption === ''))
+          .map(({ name, label }) => `${name} at ${height}${label ? '' : ' has no label'}`),
+      ),
+    );
+    expect(missing).toEqual([]);
+  },
+);
+
+test('on half a phone, no label runs across the stage', () => {
+  const drawn = { type: fontSizesFor(195, 'light'), measure: estimateTextWidth };
+  const input = inputAfter(...`${cluster(3)}; ${apart('n1', 6)}; run for=8s`.split('; '));
+  const widths = [en, ko]
+    .flatMap(({ stage: texts }) =>
+      [210, 230].map((height) => sceneOn({ ...input, texts }, { width: 195, height })),
+    )
+    .flatMap(({ nodes }) => nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, drawn) : [])))
+    .map(({ left, right }) => right - left);
+  expect(widths).not.toEqual([]);
+  expect(Math.max(...widths)).toBeLessThan(0.6 * 195);
+});
+
+test('a label leaves the box that the page reserves for its view switch', () => {
+  const laptop = { width: 1060, height: 670 };
+  const letters = { type: fontSizesFor(laptop.width, 'light'), measure: estimateTextWidth };
+  const input = inputAfter('cluster masters=3 replicas=1 seed=7', 'run until=1s');
+  const labelBoxes = ({ nodes }: RingScene) =>
+    nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : []));
+  const viewSwitch = labelBoxes(sceneOn(input, laptop))[0] ?? expect.unreachable();
+  const moved = labelBoxes(sceneOn({ ...input, viewSwitch }, laptop));
+  expect(moved.filter((box) => overlaps(box, viewSwitch))).toEqual([]);
+});

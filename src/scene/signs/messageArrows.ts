@@ -1,0 +1,265 @@
+// Positions the labelled arrows of messages between nodes, in every view. Each arrow tries several curves and
+// texts, and takes the combination that covers the least. Pure.
+import { curvesBetween } from '../diagram/curves';
+import { labelLineBoxes, pillBox } from '../diagram/textBounds';
+import { padBox, overlaps, touchesCircle } from '../diagram/geometry';
+import type { Box, Circle } from '../diagram/geometry';
+import { nodeFootprint } from '../diagram/layout';
+import { ballotBoxes } from '../diagram/nodes';
+import { pathLength, pointAt } from '../diagram/paths';
+import type { Path } from '../diagram/paths';
+import type { Scene } from '../diagram/shapes';
+import type { StageTexts } from '../diagram/input';
+import type { Typography } from '../diagram/fontSizes';
+import { cutBounds } from '../diagram/cutBounds';
+import { arrowWordings } from '../diagram/arrowMessages';
+import type { ArrowMessage } from '../diagram/arrowMessages';
+
+interface ArrowLabel {
+  readonly text: string;
+  readonly box: Box;
+}
+
+export interface ArrowShape extends ArrowMessage {
+  readonly path: Path;
+  /** The arrow's label. Null if it has no room for one, or runs through the same label of another arrow. */
+  readonly words: ArrowLabel | null;
+  /** Whether the arrow is not drawn, because it has no room and the suspect's label says the same. */
+  readonly isLeftOut: boolean;
+}
+
+interface ArrowSurroundings extends Typography {
+  readonly scene: Scene;
+  readonly texts: StageTexts;
+  readonly circles: readonly Circle[];
+  /** The obstacles. An arrow's line avoids `labels`, and its text avoids all `boxes`. */
+  readonly labels: readonly Box[];
+  readonly boxes: readonly Box[];
+  /**
+   * The boxes that a text covers only if nothing else is free. On a dead server's card, it would seem to
+   * belong to that server.
+   */
+  readonly avoided: readonly Box[];
+  readonly isBrief?: boolean;
+  readonly placed: readonly (ArrowShape & { readonly dots: readonly Circle[] })[];
+}
+
+/**
+ * The positions on a path that are tried for a label, as fractions of its length, from the middle outwards.
+ */
+const labelPositions = Array.from(
+  { length: 21 },
+  (_, step) => 0.5 + Math.ceil(step / 2) * (step % 2 ? -0.04 : 0.04),
+);
+/** The penalties for an arrow's flaws, in the same unit as its length: px. */
+const costs = {
+  noWords: 3000,
+  throughWords: 1500,
+  shorterWords: 90,
+  avoided: 250,
+  onLabel: 60,
+  onBox: 15,
+  onArrow: 8,
+};
+const MAX_REPORT_COST = 550;
+const DOT_PX = 6;
+/** To clear a node's label, an arrow's text may be lifted above its line by this share of half its height. */
+const MAX_LABEL_LIFT = 0.7;
+/** How much of an arrow's line should stay visible beside its text, em. */
+const MIN_VISIBLE_LINE_EM = 3;
+const MAX_ARROWS_TO_RETRY = 4;
+
+function samplePath(path: Path): Circle[] {
+  const count = Math.ceil(pathLength(path) / DOT_PX);
+  return Array.from({ length: count + 1 }, (_, dot) => ({
+    ...pointAt(path, dot / (count || 1)),
+    r: DOT_PX / 2,
+  }));
+}
+
+const crosses = (dots: readonly Circle[], box: Box): boolean => dots.some((dot) => touchesCircle(box, dot));
+
+function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: ArrowSurroundings): boolean {
+  return (
+    box.left > 1 &&
+    box.top > 1 &&
+    box.right < layout.width - 1 &&
+    box.bottom < layout.height - 1 &&
+    !boxes.some((other) => overlaps(box, other)) &&
+    !circles.some((circle) => touchesCircle(box, circle)) &&
+    !placed.some(({ words, dots }) => (words && overlaps(padBox(box, 2), words.box)) || crosses(dots, box))
+  );
+}
+
+/**
+ * Returns the longest text that fits on the path and leaves both of its ends visible, with its box. Null if
+ * none fits.
+ */
+function fitLabelOnPath(
+  path: Path,
+  wordings: readonly string[],
+  room: ArrowSurroundings,
+  lift = 0,
+): ArrowLabel | null {
+  const { type, measure, scene } = room;
+  const ends = [
+    { ...pointAt(path, 0), r: 7 },
+    { ...pointAt(path, 1), r: scene.layout.head + 6 },
+  ];
+  for (const text of wordings.slice(room.isBrief && wordings.length > 1 ? 1 : 0)) {
+    const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
+    const halfHeight = type.facts * 0.72;
+    for (const share of labelPositions) {
+      const { x, y } = pointAt(path, share);
+      const box = {
+        left: x - halfWidth,
+        right: x + halfWidth,
+        top: y - halfHeight * (1 + lift),
+        bottom: y + halfHeight * (1 - lift),
+      };
+      if (!crosses(ends, box) && isFree(box, room)) return { text, box };
+    }
+  }
+  return null;
+}
+
+/** Returns the arrow that a message would have along this path, and the cost of what it would cover. */
+function evaluatePath(message: ArrowMessage, path: Path, isOnlyPath: boolean, room: ArrowSurroundings) {
+  const { labels, boxes, avoided, placed, texts } = room;
+  const wordings = arrowWordings(message, texts);
+  const dots = samplePath(path);
+  const crossed = placed.filter(({ words }) => words && crosses(dots, words.box));
+  const sharesLabel =
+    isOnlyPath && crossed.some(({ kind, to }) => kind === message.kind && to === message.to);
+  const unobstructedLabel = sharesLabel
+    ? null
+    : fitLabelOnPath(path, wordings, { ...room, boxes: [...boxes, ...avoided] });
+  const words = sharesLabel
+    ? null
+    : (unobstructedLabel ??
+      fitLabelOnPath(path, wordings, room) ??
+      (isOnlyPath ? fitLabelOnPath(path, wordings, room, MAX_LABEL_LIFT) : null));
+  const countOn = (all: readonly Box[]): number =>
+    dots.filter((dot) => all.some((box) => touchesCircle(box, dot))).length;
+  const isOnArrow = ({ x, y }: Circle): boolean =>
+    placed.some((other) =>
+      other.dots.some((dot) => Math.abs(dot.x - x) + Math.abs(dot.y - y) < 1.5 * DOT_PX),
+    );
+  const cost =
+    (words ? costs.shorterWords * wordings.indexOf(words.text) : costs.noWords) +
+    costs.throughWords * crossed.length +
+    (unobstructedLabel &&
+    (dots.length - countOn([unobstructedLabel.box])) * DOT_PX > MIN_VISIBLE_LINE_EM * room.type.facts
+      ? 0
+      : costs.avoided) +
+    costs.onLabel * countOn(labels) +
+    costs.onBox * countOn(boxes) +
+    costs.onArrow * dots.filter(isOnArrow).length;
+  const isLeftOut =
+    message.kind === 'report'
+      ? !words || cost > MAX_REPORT_COST
+      : message.kind === 'noAnswer' && !words && !sharesLabel;
+  return {
+    arrow: { ...message, path, isLeftOut, ...(isLeftOut ? { words: null, dots: [] } : { words, dots }) },
+    cost,
+  };
+}
+
+/**
+ * Returns a box around each node that the message does not involve. A text there would seem to belong to that
+ * node.
+ */
+const aroundOthers = ({ from, to }: ArrowMessage, { scene, type }: ArrowSurroundings): Box[] =>
+  scene.nodes
+    .filter(({ name }) => name !== from && name !== to)
+    .map(({ x, y, r }) => padBox({ left: x, right: x, top: y, bottom: y }, r + type.facts * 0.7));
+
+function bestArrow(
+  message: ArrowMessage,
+  surroundings: ArrowSurroundings,
+): ReturnType<typeof evaluatePath> | undefined {
+  const room = {
+    ...surroundings,
+    avoided: [...surroundings.avoided, ...aroundOthers(message, surroundings)],
+  };
+  const { layout } = room.scene;
+  const from = layout.seats.get(message.from);
+  const to = layout.seats.get(message.to);
+  const curves = from && to ? curvesBetween(from, to, layout) : [];
+  let best: ReturnType<typeof evaluatePath> | undefined;
+  for (const curve of curves) {
+    if (best && best.cost <= curve.cost) break;
+    const { arrow, cost } = evaluatePath(message, curve.path, curves.length === 1, room);
+    if (!best || curve.cost + cost < best.cost) best = { arrow, cost: curve.cost + cost };
+  }
+  return best;
+}
+
+function placeInTurn(messages: readonly ArrowMessage[], room: ArrowSurroundings) {
+  const placed = [...room.placed];
+  let cost = 0;
+  for (const message of messages) {
+    const best = bestArrow(message, { ...room, placed });
+    if (best) placed.push(best.arrow);
+    cost += best?.cost ?? 0;
+  }
+  return { placed, cost };
+}
+
+/**
+ * Positions all arrows. The first may take the only good position of another, so a small number of them is
+ * also tried in reverse order, and with shorter texts.
+ */
+function placeAll(messages: readonly ArrowMessage[], room: ArrowSurroundings): ArrowSurroundings['placed'] {
+  if (messages.length < 2 || messages.length > MAX_ARROWS_TO_RETRY) return placeInTurn(messages, room).placed;
+  const tries = [false, true].flatMap((isBrief) =>
+    [messages, messages.toReversed()].map((order) => placeInTurn(order, { ...room, isBrief })),
+  );
+  return tries.reduce((best, next) => (next.cost < best.cost - 1 ? next : best)).placed;
+}
+
+export const arrowKey = ({ kind, from, to, about, isBlocked }: ArrowMessage): string =>
+  [kind, from, to, about, isBlocked].join();
+
+interface ArrowRequest extends Typography, Pick<ArrowSurroundings, 'scene' | 'texts'> {
+  /** The boxes of the view's own texts and shapes. */
+  readonly occupied: readonly Box[];
+  /** The arrows of the previous picture. They keep their positions while their texts have room. */
+  readonly before: readonly ArrowShape[];
+}
+
+/**
+ * Returns an arrow with a path and a label for each message, placed to cover as little of the scene as
+ * possible.
+ */
+export function arrowShapes(
+  messages: readonly ArrowMessage[],
+  { occupied, before, ...request }: ArrowRequest,
+): ArrowShape[] {
+  const { nodes, chips, pills, walls, layout, clients } = request.scene;
+  const labels = [
+    ...nodes.flatMap(({ label }) => (label ? (label.kept ?? labelLineBoxes(label, request)) : [])),
+    ...nodes.flatMap(ballotBoxes),
+    ...chips.map(({ box }) => box),
+    ...clients.map(({ box }) => box),
+  ];
+  const placed: ArrowSurroundings['placed'][number][] = [];
+  const room: ArrowSurroundings = {
+    ...request,
+    labels,
+    placed,
+    avoided: nodes.flatMap(({ name, look }) => {
+      const card = look === 'dead' && layout.nodeTargets?.find((each) => each.name === name);
+      return card ? { ...card.box, top: card.box.top - 1.6 * request.type.facts } : [];
+    }),
+    boxes: [...labels, ...occupied, ...pills.map(pillBox), ...cutBounds(walls, request)],
+    circles: nodes.flatMap((node) => nodeFootprint(node, node.crowned)),
+  };
+  const unplaced = new Map(messages.map((message) => [arrowKey(message), message]));
+  const hasSameMessages =
+    before.length === unplaced.size && before.every((arrow) => unplaced.has(arrowKey(arrow)));
+  for (const arrow of before)
+    if ((arrow.words ? isFree(arrow.words.box, room) : hasSameMessages) && unplaced.delete(arrowKey(arrow)))
+      placed.push({ ...arrow, dots: arrow.isLeftOut ? [] : samplePath(arrow.path) });
+  return placeAll([...unplaced.values()], room).map(({ dots: _, ...arrow }) => arrow);
+}

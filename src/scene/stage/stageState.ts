@@ -1,0 +1,219 @@
+// The state that the stage keeps from one input to the next: the layout, the featured request, moving
+// messages and the last scene. Each update recomputes only what is out of date. While the run is paused, all
+// of it follows from the input alone.
+// Boundary: no DOM; the caller passes in wall time.
+import { isTrafficName } from '../../engine/names';
+import { arrowShapes } from '../signs/messageArrows';
+import type { ArrowShape } from '../signs/messageArrows';
+import { arrowMessagesIn, publishArrowsIn } from '../diagram/arrowMessages';
+import { withStreamLabels } from '../signs/streamLabels';
+import { freezeStreams, streamShapes } from '../signs/traffic';
+import type { StreamShape } from '../signs/traffic';
+import { controlBoxes } from '../diagram/controlCorners';
+import { requestToDraw } from '../diagram/requestRays';
+import { isVoting } from '../diagram/flights';
+import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
+import type { Layout } from '../diagram/layout';
+import { createMessageAnimation, followArrows, updateMessageAnimation } from '../diagram/messageAnimation';
+import type { MessageAnimation } from '../diagram/messageAnimation';
+import { withRawReply } from './rawReply';
+import type { Scene } from '../diagram/shapes';
+import {
+  advanceFeaturedRequest,
+  noFeaturedRequest,
+  haveRaysTimedOut,
+  hasOnlyErrors,
+} from '../diagram/featuredRequest';
+import type { FeaturedRequest } from '../diagram/featuredRequest';
+import type { StageInput } from '../diagram/input';
+import { fontSizesFor } from '../diagram/fontSizes';
+import type { MeasureText } from '../diagram/fontSizes';
+import type { ViewLayoutRequest, SceneRequest, StageView } from './view';
+
+export interface StageState<L extends Layout = Layout, S extends Scene<L> = Scene<L>> {
+  readonly view: StageView<L, S>;
+  readonly measure: MeasureText;
+  readonly motion: MessageAnimation;
+  readonly place: (request: ViewLayoutRequest) => L;
+  size: { readonly width: number; readonly height: number };
+  scene: S | null;
+  streams: readonly StreamShape[];
+  arrows: readonly ArrowShape[];
+  /** The input from which the scene was made. */
+  drawn: StageInput | null;
+  showcase: FeaturedRequest;
+  /** Whether the rays of the featured request are hidden. */
+  quiet: boolean;
+  /** When the last scene was made, and when the last input came, in wall ms. */
+  drawnAt: number;
+  updatedAt: number;
+}
+
+export const createStageState = <L extends Layout, S extends Scene<L>>(
+  size: StageState['size'],
+  measure: MeasureText,
+  view: StageView<L, S>,
+): StageState<L, S> => ({
+  view,
+  measure,
+  motion: createMessageAnimation(),
+  place: view.createLayout(),
+  size,
+  scene: null,
+  streams: [],
+  arrows: [],
+  drawn: null,
+  showcase: noFeaturedRequest,
+  quiet: false,
+  drawnAt: 0,
+  updatedAt: 0,
+});
+
+/** The throttle for redrawing when only metrics have changed, as offsets do with every write, wall ms. */
+const METRICS_THROTTLE_MS = 240;
+
+/**
+ * The shorter throttle while a countdown runs. It is not used with many nodes, whose scene is slow to make.
+ */
+const COUNTDOWN_THROTTLE_MS = 60;
+
+const throttleMsFor = ({ nodes }: StageInput): number =>
+  nodes.length < MIN_NODES_FOR_FEW_LABELS && nodes.some((node) => 'countdown' in node)
+    ? COUNTDOWN_THROTTLE_MS
+    : METRICS_THROTTLE_MS;
+
+export const sameSettings = ({ settings: a }: StageInput, { settings: b }: StageInput): boolean =>
+  a.theme === b.theme && a.heartbeats === b.heartbeats && a.reducedMotion === b.reducedMotion;
+
+/**
+ * Returns a comparison key for the piles of writes that also have a counter on the page. Those are not
+ * throttled, so that the two agree.
+ */
+const countedPilesKey = ({ data }: StageInput): string => JSON.stringify([data?.atRisk, data?.lost]);
+
+/**
+ * Whether the scene must be made again, because the new input differs visibly from the one that was drawn.
+ */
+function needsNewScene({ drawn, drawnAt }: StageState, input: StageInput, wallMs: number): boolean {
+  if (!drawn || !input.playing) return true;
+  return (
+    input.nodes !== drawn.nodes ||
+    input.ring !== drawn.ring ||
+    input.subject !== drawn.subject ||
+    input.selection !== drawn.selection ||
+    input.highlight.join() !== drawn.highlight.join() ||
+    input.disputed !== drawn.disputed ||
+    input.covered !== drawn.covered ||
+    input.only !== drawn.only ||
+    input.hasMesh !== drawn.hasMesh ||
+    JSON.stringify(input.whatIf) !== JSON.stringify(drawn.whatIf) ||
+    JSON.stringify(input.key) !== JSON.stringify(drawn.key) ||
+    JSON.stringify(input.clientDetails) !== JSON.stringify(drawn.clientDetails) ||
+    !sameSettings(input, drawn) ||
+    input.texts !== drawn.texts ||
+    input.cuts !== drawn.cuts ||
+    !input.data !== !drawn.data ||
+    input.data?.tiles !== drawn.data?.tiles ||
+    input.data?.placement !== drawn.data?.placement ||
+    input.draftKeys !== drawn.draftKeys ||
+    input.showsRawReply !== drawn.showsRawReply ||
+    input.pickedTile !== drawn.pickedTile ||
+    (input.data !== drawn.data && countedPilesKey(input) !== countedPilesKey(drawn)) ||
+    (input.metrics !== drawn.metrics && wallMs - drawnAt > throttleMsFor(input))
+  );
+}
+
+function shouldHideRays({ showcase, quiet }: StageState, input: StageInput): boolean {
+  const { shown } = showcase;
+  // Among votes, the OK to CLUSTER FAILOVER would be mistaken for one.
+  if (
+    shown?.key === null &&
+    input.nodes.some(({ sent }) => sent?.some(({ kind }) => kind === 'vote')) &&
+    shown.hops.at(-1)?.answer === 'OK'
+  )
+    return true;
+  if (!input.playing) return isVoting(input) && isTrafficName(shown?.client ?? '');
+  // A sampled request stays on screen for seconds, during which its server may stop.
+  const answeringServer = shown?.hops.findLast(({ answer }) => answer !== '')?.to;
+  if (input.nodes.some(({ name, process }) => name === answeringServer && process !== 'up')) return true;
+  return isVoting(input) || haveRaysTimedOut(showcase) || (quiet && hasOnlyErrors(showcase));
+}
+
+interface StageUpdate<S> {
+  readonly scene: S;
+  /**
+   * What must be redrawn: everything, only the client's request (which changes far more often than the rest),
+   * only the view's moving shapes, or nothing.
+   */
+  readonly changed: 'all' | 'client' | 'moving' | 'nothing';
+}
+
+/** Brings the state up to date with a new input. Returns the scene, and which part of it must be redrawn. */
+export function updateStageState<L extends Layout, S extends Scene<L>>(
+  staging: StageState<L, S>,
+  input: StageInput,
+  wallMs: number,
+): StageUpdate<S> {
+  const { size, measure, view, motion, scene: before, showcase, quiet: wasQuiet, updatedAt } = staging;
+  staging.updatedAt = wallMs;
+  const elapsed = updatedAt === 0 ? 0 : Math.min(input.isLive ? Infinity : 250, wallMs - updatedAt);
+  staging.showcase = input.whatIf ? noFeaturedRequest : advanceFeaturedRequest(showcase, input, elapsed);
+  const exchange = requestToDraw(staging.showcase.shown, input);
+  const lastExchange = requestToDraw(showcase.shown, input);
+  const quiet = (staging.quiet = shouldHideRays(staging, input));
+  const type = fontSizesFor(size.width, input.settings.theme);
+  const layout = staging.place({ input, size, type, measure });
+  const request = { input, layout, type, exchange, quiet, measure };
+  const hasRequestChanged = exchange !== lastExchange || (exchange !== null && quiet !== wasQuiet);
+  let update: StageUpdate<S>;
+  if (
+    layout !== before?.layout ||
+    exchange?.client !== lastExchange?.client ||
+    (!view.request && hasRequestChanged) ||
+    needsNewScene(staging, input, wallMs)
+  ) {
+    Object.assign(staging, { drawn: input, drawnAt: wallMs });
+    update = { changed: 'all', scene: withRawReply(view.scene(request), request) };
+  } else if (view.request && !input.whatIf && hasRequestChanged) {
+    update = { changed: 'client', scene: withRawReply(view.request.scene(request, before), request) };
+  } else {
+    const moved = view.moving?.scene(request, before);
+    update = moved ? { changed: 'moving', scene: moved } : { changed: 'nothing', scene: before };
+  }
+  staging.scene = update.scene;
+  const continuesLast = input.playing && layout === before?.layout && motion.generation === input.generation;
+  updateMessageAnimation(motion, input, layout, update.scene.walls);
+  placeSigns(staging, update, request, continuesLast);
+  return update;
+}
+
+/**
+ * Updates the streams of requests and the arrows of messages. With `continuesLast`, the picture follows on
+ * from the previous one, so they may keep their positions.
+ */
+function placeSigns<L extends Layout, S extends Scene<L>>(
+  staging: StageState<L, S>,
+  { scene, changed }: StageUpdate<S>,
+  { input, type, measure, exchange, quiet }: SceneRequest<L>,
+  continuesLast: boolean,
+): void {
+  const { view, motion } = staging;
+  const letters = { type, measure };
+  const streams = streamShapes(input, (server) => view.streamTo(server, scene, letters));
+  staging.streams = withStreamLabels(
+    continuesLast && input.settings.reducedMotion ? freezeStreams(staging.streams, streams) : streams,
+    { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },
+  );
+  const { seats } = scene.layout;
+  const messages = [
+    ...arrowMessagesIn(input, motion.movers),
+    ...publishArrowsIn(input, quiet ? null : exchange),
+  ].filter(({ from, to }) => seats.has(from) && seats.has(to));
+  if (messages.length === 0) staging.arrows = [];
+  else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {
+    const occupied = [...view.occupied(scene, { type, measure }), ...controlBoxes(input, scene.layout)];
+    const before = continuesLast ? staging.arrows : [];
+    staging.arrows = arrowShapes(messages, { scene, texts: input.texts, type, measure, occupied, before });
+  }
+  followArrows(motion, staging.arrows);
+}

@@ -1,0 +1,56 @@
+// Test helpers that run a transcript in the engine, and return the stage's input or scene at its end.
+import { create, requestsIn } from '../../engine';
+import type { Simulation } from '../../engine';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
+import { createLayoutCache, cachedRingLayout } from '../ring/layoutCache';
+import { buildRingScene } from '../ring/scene';
+import type { RingScene } from '../ring/shapes';
+import { packRequests } from '../../worker/frames/packedRequests';
+import type { Scene } from '../diagram/shapes';
+import type { StageInput } from '../diagram/input';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
+import { stageInputWith } from './cluster';
+
+function runAfter(lines: readonly string[]): Simulation {
+  const script = parseTranscript(lines.join('\n'));
+  const made: Simulation[] = [];
+  const done = isMistake(script)
+    ? script
+    : runTranscript(script, {
+        create: ({ config, seed }, listener) => (made[0] = create(config, seed, { listener })),
+      });
+  if (isMistake(done)) throw new Error(describeMistake(done));
+  return made[0] as Simulation;
+}
+
+export const inputAfter = (...lines: readonly string[]): StageInput => inputOf(runAfter(lines));
+
+/** Runs the transcript lines, and returns the stage's input including the workload's requests. */
+export function trafficAfter(...lines: readonly string[]): StageInput {
+  const simulation = runAfter(lines);
+  const { now, processes, state } = simulation;
+  return { ...inputOf(simulation), at: now, processes, requests: packRequests(requestsIn(state)) };
+}
+
+export function inputOf(simulation: Simulation): StageInput {
+  const { nodes, sentinels, ring, cuts } = simulation.survey();
+  return {
+    ...stageInputWith({ nodes: [...nodes, ...sentinels], ring, cuts }),
+    deployment: simulation.config.deployment,
+    data: simulation.data(nodes),
+  };
+}
+
+export function sceneOn(input: StageInput, size: { width: number; height: number }): RingScene {
+  const layout = cachedRingLayout(createLayoutCache(), input, size, estimateTextWidth);
+  return buildRingScene({ input, layout, type: fontSizesFor(layout.width, 'light'), exchange: null });
+}
+
+export const sceneAfter = (...lines: readonly string[]): RingScene =>
+  sceneOn(inputAfter(...lines), { width: 985, height: 538 });
+
+/** Returns what a node's label says about endangered or lost writes. */
+export const pileAt = ({ nodes }: Scene, name: string): string =>
+  (nodes.find((node) => node.name === name)?.label?.lines ?? [])
+    .flatMap(({ pile, text }) => (pile ? text : []))
+    .join(' ');

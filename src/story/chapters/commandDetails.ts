@@ -1,0 +1,92 @@
+// Adds details to the chapter of a user's command: that another client sent it, which node answered, or that
+// the answer came late. Pure.
+// A chapter has the time of its command, so without this a late answer would seem to precede earlier events.
+import { isClientName } from '../../engine/names';
+import type { NoteOf } from '../../i18n/catalogue';
+import type { Course, LateAnswer } from '../../i18n/course';
+import { commandText } from '../../i18n/wire';
+import { guessFirstKey } from '../key/firstKey';
+import type { Note } from '../state/run';
+import type { Chapter } from './chapter';
+
+/**
+ * The delay from which an answer counts as late. It is a client's pause before a retry, and the resolution of
+ * the story's clock.
+ */
+const LATE_ANSWER_US = 100_000;
+
+interface PendingUserCommand {
+  readonly command: NoteOf<'command'>;
+  retriedAfter: string | null;
+  overtakenBy: string | null;
+}
+
+const isSameKey = (a: NoteOf<'command'>, b: NoteOf<'command'>): boolean =>
+  a.context?.isKeyless !== true &&
+  b.context?.isKeyless !== true &&
+  guessFirstKey(a.argv) === guessFirstKey(b.argv);
+
+/**
+ * Describes an answer that was late or was overtaken by a later command, or returns null. An error may be the
+ * first refusal itself, so only a successful reply shows that there was a retry.
+ */
+function lateAnswer(
+  { command, retriedAfter, overtakenBy }: PendingUserCommand,
+  end: NoteOf<'reply'>,
+): LateAnswer | null {
+  const took = end.at - command.at;
+  if (took < LATE_ANSWER_US && overtakenBy === null) return null;
+  return { at: end.at, took, retriedAfter: end.reply.type === 'error' ? null : retriedAfter, overtakenBy };
+}
+
+/** Returns the late answers, keyed by the note number of their command. */
+function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
+  const pending = new Map<number, PendingUserCommand>();
+  const late = new Map<number, LateAnswer>();
+  for (const note of notes) {
+    if (note.type === 'command')
+      pending.set(note.n, { command: note, retriedAfter: null, overtakenBy: null });
+    if (note.type !== 'clientError' && note.type !== 'reply' && note.type !== 'gaveUp') continue;
+    const entry = pending.get(note.causes.find((cause) => pending.has(cause)) ?? -1);
+    if (!entry) continue;
+    if (note.type === 'clientError') entry.retriedAfter ??= note.error.split(' ', 1)[0] ?? null;
+    else pending.delete(entry.command.n);
+    if (note.type !== 'reply') continue;
+    const answer = lateAnswer(entry, note);
+    if (answer) late.set(entry.command.n, answer);
+    if (note.reply.type === 'error') continue;
+    for (const other of pending.values())
+      if (other.command.n < entry.command.n && isSameKey(other.command, entry.command))
+        other.overtakenBy = commandText(entry.command.argv);
+  }
+  return late;
+}
+
+/**
+ * Returns the node that answered a client's command without a key. With a key, the key decides that; without
+ * one, the client has picked it.
+ */
+function keylessAnswerer({ notes }: Chapter): string | undefined {
+  const [command] = notes;
+  if (command?.type !== 'command' || !isClientName(command.process)) return undefined;
+  return command.context?.isKeyless ? notes.findLast((note) => note.type === 'reply')?.from : undefined;
+}
+
+export function withCommandDetails(chapters: readonly Chapter[], notes: readonly Note[]): readonly Chapter[] {
+  const answers = lateAnswers(notes);
+  let client: string | null = null;
+  return chapters.map((chapter) => {
+    const { summary } = chapter;
+    if (summary.type !== 'asked') return chapter;
+    const isOtherClient = isClientName(summary.who) && client !== null && client !== summary.who;
+    if (isClientName(summary.who)) client = summary.who;
+    const late = answers.get(chapter.notes[0]?.n ?? -1);
+    const answeredBy = keylessAnswerer(chapter);
+    const course: Course = {
+      ...(isOtherClient && { otherClient: summary.who }),
+      ...(answeredBy && { answeredBy }),
+      ...(late && { late }),
+    };
+    return isOtherClient || answeredBy || late ? { ...chapter, summary: { ...summary, ...course } } : chapter;
+  });
+}

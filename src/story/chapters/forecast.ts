@@ -1,0 +1,168 @@
+// Predicts the steps that are still to come in the story, or why a failover will not happen. Where timing
+// decides, nothing is predicted. Pure.
+import type { UpcomingStep } from '../../i18n/chapters';
+import { guideOf, isWatched } from '../state/guide';
+import { hasConnectionPool, isAllWritable } from '../state/run';
+import type { Note, NoteType } from '../state/run';
+import type { Chapter } from './chapter';
+import { forecastCluster, willClientsFollow } from './clusterForecast';
+import { EMPTY_FORECAST, serversOf, forecastOfSteps } from './forecastTypes';
+import type { StepForecast, ForecastInput } from './forecastTypes';
+import { sinceConversion } from './growth';
+import { forecastJoin } from './joinForecast';
+import { forecastManualRepair, forecastSentinels } from './slotlessForecast';
+
+export type { StepForecast, ForecastInput } from './forecastTypes';
+import { ALL_SERVERS } from '../../engine/names';
+
+/** The steps that servers or sentinels take by themselves, within their timeouts. */
+const AUTOMATIC_STEPS: ReadonlySet<UpcomingStep> = new Set<UpcomingStep>([
+  'suspect',
+  'agree',
+  'elect',
+  'takeOver',
+  'sentinelMisses',
+  'sentinelsMiss',
+  'sentinelsAgree',
+  'sentinelLeads',
+  'sentinelPromotes',
+  'clientsTold',
+]);
+
+/** Whether no automatic step is due soon, so that the page may offer the next actions. */
+export const isAtRest = ({ ahead: [next], isDelayed }: StepForecast): boolean =>
+  next === undefined || isDelayed || !AUTOMATIC_STEPS.has(next);
+
+/**
+ * Returns the steps that would follow if the user killed any one master of an untouched world. `false` marks
+ * a step that would not.
+ */
+function stepsAfterKill(now: ForecastInput): readonly (UpcomingStep | false)[] {
+  const { deployment, quorum, sentinels, parameters, servers: listed } = now.run.config;
+  const servers = serversOf(now.nodes);
+  const masters = servers.filter(({ slots }) => slots.length > 0);
+  const replicatedMasters = new Set(servers.flatMap(({ master, linkUp }) => (linkUp ? master : [])));
+  const hasReplicas = masters.every(({ name }) => replicatedMasters.has(name));
+  if (deployment === 'sentinel') {
+    const readiness = masters[0]?.prospects?.readiness;
+    const succeeds = readiness?.certain === true && readiness.obstacle === null;
+    const notice = sentinels === 1 ? 'sentinelMisses' : 'sentinelsMiss';
+    return succeeds
+      ? [notice, quorum > 1 && 'sentinelsAgree', 'sentinelLeads', 'sentinelPromotes', 'clientsTold']
+      : [];
+  }
+  if (deployment !== 'cluster') return hasReplicas ? ['promoteByHand', 'repoint'] : ['restart'];
+  const settings = [parameters, ...listed.map((server) => server.parameters)];
+  const isForbidden = settings.some((each) =>
+    Object.keys(each).some((name) => name.endsWith('-no-failover') && each[name] !== 'no'),
+  );
+  const agrees = masters.length >= 3;
+  const elects = agrees && hasReplicas && !isForbidden;
+  return [
+    masters.length > 1 && 'suspect',
+    agrees && 'agree',
+    elects && 'elect',
+    elects && willClientsFollow(now, null) && 'clientsFollow',
+  ];
+}
+
+/**
+ * Returns the steps to show when a world opens: a kill, and what follows it. There are none if the scenario
+ * is about something else, such as a scripted cut or slot move.
+ */
+function openingForecast(now: ForecastInput): StepForecast {
+  const [first] = guideOf(now.run.preset)?.steps ?? [];
+  const servers = serversOf(now.nodes);
+  const victim =
+    servers.find(({ name }) => name === first?.who) ?? servers.find(({ slots }) => slots.length > 0);
+  if (
+    !victim ||
+    hasConnectionPool(now.run.config) ||
+    isWatched(now.run.preset) ||
+    (first && first.kind !== 'kill')
+  )
+    return EMPTY_FORECAST;
+  return victim.role === 'replica'
+    ? forecastOfSteps(victim.name, 'killReplica')
+    : forecastOfSteps(victim.name, 'killMaster', ...stepsAfterKill(now));
+}
+
+/** The types of chapter that can appear before any fault, such as a client's redirects. */
+const ROUTINE_CHAPTERS: ReadonlySet<Chapter['summary']['type']> = new Set([
+  'redirected',
+  'stale',
+  'did',
+  'traffic',
+] as const);
+/** Whether the story has a chapter beyond routine client traffic and minor actions. */
+export const hasStoryBegun = (chapters: readonly Chapter[]): boolean =>
+  chapters.some(({ summary }) => !ROUTINE_CHAPTERS.has(summary.type));
+
+/** Whether the world is still untouched and serving, so that the story may open with its description. */
+export const isWorldUntouched = (
+  chapters: readonly Chapter[],
+  { ring }: Pick<ForecastInput, 'ring'>,
+): boolean => !hasStoryBegun(chapters) && ring.length > 0 && isAllWritable({ ring });
+
+/**
+ * Matches typed commands that can change what a kill leads to. Typed lines make no chapter, so their text is
+ * searched.
+ */
+const RECONFIGURING_LINE = /\b(?:config\s+set|sentinel\s+(?:set|remove|reset))\b/i;
+
+const ADMIN_COMMAND = /^(?:config|cluster|sentinel|shutdown|debug|client|replicaof|slaveof|failover)$/i;
+const COMMAND_ENDING_NOTES: ReadonlySet<NoteType> = new Set([
+  'gaveUp',
+  'killed',
+  'unplugged',
+  'restarted',
+] as const);
+
+/** How long before a kill a command can be sent and still reach the process after its restart. */
+const MAX_IN_FLIGHT_US = 1_000_000;
+
+function endsPendingCommand(note: Note, { process, type, at }: Note): boolean {
+  if (process === ALL_SERVERS) return note.type === 'gaveUp';
+  if (process !== note.process) return false;
+  return type === 'exited'
+    ? note.type !== 'gaveUp'
+    : note.type === 'gaveUp' || note.at - at > MAX_IN_FLIGHT_US;
+}
+
+/**
+ * Whether a command that can change the outlook is on its way to a running process, or a process is in the
+ * middle of exiting.
+ */
+function isCommandPending({ notes, nodes }: ForecastInput): boolean {
+  const pending = new Map<number, Note>();
+  for (const note of notes) {
+    if (note.type === 'exited' || (note.type === 'command' && ADMIN_COMMAND.test(note.argv[0] ?? '')))
+      pending.set(note.n, note);
+    else if (note.type === 'reply') for (const cause of note.causes) pending.delete(cause);
+    else if (COMMAND_ENDING_NOTES.has(note.type))
+      for (const [n, each] of pending) if (endsPendingCommand(note, each)) pending.delete(n);
+  }
+  return [...pending.values()].some(({ process: to }) =>
+    nodes.some(({ name, process }) => (name === to || to === ALL_SERVERS) && process === 'up'),
+  );
+}
+
+/** Predicts the next steps of the story from the chapters so far and the run's current state. */
+export function forecastSteps(chapters: readonly Chapter[], wholeRun: ForecastInput): StepForecast {
+  const now = sinceConversion(wholeRun);
+  const { deployment, lab, formed } = now.run.config;
+  if ((lab && !formed) || serversOf(now.nodes).some(({ growth }) => growth?.step)) return EMPTY_FORECAST;
+  const isUntouched =
+    chapters.every(({ summary }) => summary.type === 'redirected') &&
+    !now.notes.some((note) => note.type === 'typed' && RECONFIGURING_LINE.test(note.line));
+  if (isUntouched && isWorldUntouched(chapters, now)) return openingForecast(now);
+  const isUnsettled = serversOf(now.nodes).some(
+    ({ pausedBy, relations }) => pausedBy === 'shutdown' || relations.scripted,
+  );
+  if (isUnsettled || isCommandPending(now)) return EMPTY_FORECAST;
+  // A remedy's chapter covers all its steps, so they are not listed.
+  const joining =
+    chapters.at(-1)?.summary.type === 'remedy' || deployment !== 'cluster' ? null : forecastJoin(now);
+  if (deployment === 'cluster') return joining ?? forecastCluster(chapters, now);
+  return deployment === 'sentinel' ? forecastSentinels(now) : forecastManualRepair(now);
+}

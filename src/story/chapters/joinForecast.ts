@@ -1,0 +1,32 @@
+// Predicts what a new master waits for before it can take slots. It predicts only in a cluster that has no
+// other trouble. Pure.
+import { findJoiningMaster } from '../../worker/director/situation';
+import { isAllWritable } from '../state/run';
+import type { ServerView } from '../state/run';
+import { isResponsive } from '../state/servers';
+import { serversOf, forecastOfSteps } from './forecastTypes';
+import type { StepForecast, ForecastInput } from './forecastTypes';
+
+/** How long a forgotten node is not learned again by gossip: one minute, plus a margin. */
+const BLACKLIST_US = 61_000_000;
+
+const isHealthyMember = (node: ServerView): boolean =>
+  isResponsive(node) &&
+  node.state === 'up' &&
+  !node.relations.addressUnknown &&
+  !node.relations.listsStaleId &&
+  node.relations.slowTo.length + node.relations.resendsTo.length === 0;
+
+export function forecastJoin({ nodes, notes, cuts, ring, outlook }: ForecastInput): StepForecast | null {
+  const members = serversOf(nodes).filter(({ knows, relations }) => knows > 1 || relations.stillListed);
+  const newcomer = findJoiningMaster(members);
+  if (!newcomer || cuts.length + outlook.length > 0 || !isAllWritable({ ring })) return null;
+  const { name, isKnown } = newcomer;
+  const met = notes.findLast(({ type, process }) => type === 'met' && process === name);
+  const mayBeBlacklisted = notes.some(
+    ({ type, at }) => type === 'forgotten' && at > (met?.at ?? 0) - BLACKLIST_US,
+  );
+  if (!met || mayBeBlacklisted || !members.every((node) => isHealthyMember(node) && node.knows > 1))
+    return null;
+  return forecastOfSteps(name, isKnown ? 'newcomerReady' : 'gossip');
+}

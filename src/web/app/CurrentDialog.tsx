@@ -1,0 +1,38 @@
+// Renders the dialog that is currently open. Each dialog is lazy loaded.
+import type { ComponentType } from 'react';
+import { useIsPanelWide } from '../store/drawer';
+import { useDialogs } from '../ui/dialogs';
+import type { DialogName } from '../ui/dialogs';
+import { ErrorFallbackDialog } from '../ui/ErrorFallback';
+import { DialogLoadError } from '../ui/LoadError';
+import { lazyComponent } from '../ui/lazyComponent';
+
+const importHelpDialogs = () => import('../panels/help/HelpDialogs');
+const lazyDialog = (name: DialogName, load: () => Promise<ComponentType>) =>
+  lazyComponent(load, <DialogLoadError piece={name} />, ErrorFallbackDialog);
+
+const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyComponent>>> = {
+  legend: lazyDialog('legend', () => import('../panels/catalogue/Legend').then((help) => help.LegendDialog)),
+  keys: lazyDialog('keys', () => importHelpDialogs().then((help) => help.ShortcutsDialog)),
+  about: lazyDialog('about', () => importHelpDialogs().then((help) => help.AboutDialog)),
+  worlds: lazyDialog('worlds', () => import('../panels/worlds/Worlds').then((worlds) => worlds.WorldsDialog)),
+  form: lazyDialog('form', () => import('../panels/worlds/ConfigForm').then((worlds) => worlds.ConfigDialog)),
+  class: lazyDialog('class', () => import('../panels/learn/class').then((module) => module.TeacherDialog)),
+  handIn: lazyDialog('handIn', () => import('../panels/learn/class').then((module) => module.HandInDialog)),
+  share: lazyDialog('share', () => import('../panels/share/ShareDialog').then((share) => share.ShareDialog)),
+};
+
+/**
+ * The Share dialog for pasted logs. Their story covers the run on screen, so the dialog shares that story.
+ */
+const logStoryShareDialog = lazyDialog('share', () =>
+  import('../panels/share/LogStoryShareDialog').then((share) => share.LogStoryShareDialog),
+);
+
+export function CurrentDialog() {
+  const { current } = useDialogs();
+  const showsLogStory = useIsPanelWide();
+  const Dialog =
+    current === 'share' && showsLogStory ? logStoryShareDialog : current && dialogComponents[current];
+  return Dialog && <Dialog key={current} />;
+}

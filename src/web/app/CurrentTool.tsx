@@ -1,0 +1,40 @@
+// Renders the open tool in the side panel, in place of the story. Each tool is lazy loaded.
+import type { ComponentType } from 'react';
+import type { Panel, LazyModuleName } from '../store';
+import { LoadError } from '../ui/LoadError';
+import { useOpenDrawer } from '../ui/openDrawer';
+import { lazyComponent } from '../ui/lazyComponent';
+
+/** A panel that opens as a tool, in place of the story. */
+export type ToolPanelName = Exclude<Panel, 'story' | 'settings' | 'details' | 'learn' | 'lesson'>;
+
+const lazyTool = (piece: LazyModuleName, load: () => Promise<ComponentType>) =>
+  lazyComponent(load, <LoadError piece={piece} />);
+
+const toolComponents: Readonly<Record<ToolPanelName, ReturnType<typeof lazyComponent>>> = {
+  terminal: lazyTool('terminal', () =>
+    import('../panels/terminal/TerminalTool').then((module) => module.TerminalTool),
+  ),
+  writes: lazyTool('writes', () => import('../panels/writes/WritesTool').then((module) => module.WritesTool)),
+  figures: lazyTool('figures', () =>
+    import('../panels/charts/ChartsTool').then((module) => module.ChartsTool),
+  ),
+  compare: lazyTool('compare', () =>
+    import('../panels/compare/CompareTool').then((module) => module.CompareTool),
+  ),
+  yours: lazyTool('yours', () =>
+    import('../panels/yourCluster/YourClusterTool').then((module) => module.YourClusterTool),
+  ),
+};
+
+export function CurrentTool({ tool }: { readonly tool: ToolPanelName }) {
+  useOpenDrawer(['writes', 'figures'].includes(tool)); // the other tools need the ring
+  const Tool = toolComponents[tool];
+  return <Tool />;
+}
+
+/** The box with a lesson's task, shown while the user solves it in the playground. */
+export const Task = lazyComponent(
+  () => import('../panels/learn').then((module) => module.PlaygroundTask),
+  null,
+);

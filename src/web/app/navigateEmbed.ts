@@ -1,0 +1,71 @@
+// Navigates an embedded figure to another URL without a reload, when its host page asks for that.
+// Boundary: startup.ts opens the first URL.
+import { leadIn } from '../../runs/share/figureScript';
+import { presetNamed } from '../../runs/share/presets';
+import { parseQuery } from '../../runs/share/query';
+import type { Query } from '../../runs/share/query';
+import { controls, useStore } from '../store';
+import { applyDisplayParameters, isSharedRunHash, urlProblemsOf, firstRunFromUrl } from '../ui/pageUrl';
+import type { FirstRun } from '../ui/pageUrl';
+import { startFirstRun } from './startup';
+import type { LinkDecoder, StartupResult } from './startup';
+
+type Address = Pick<Location, 'search' | 'hash'>;
+
+/**
+ * Applies a new URL to the open page, and returns its new state. If only time, speed or appearance differ,
+ * the run is kept.
+ */
+export async function navigateEmbed(
+  { search, hash }: Address,
+  { first, refusal }: StartupResult,
+  arrive: LinkDecoder,
+): Promise<StartupResult> {
+  const marks = useStore.getState().opened?.world.marks;
+  const before = parseQuery(location.search, marks);
+  const query = parseQuery(search, marks);
+  const isSame =
+    !refusal && runKeyOfUrl({ search, hash }) === runKeyOfUrl(location) && isSameWorld(before, query);
+  history.replaceState(null, '', location.pathname + search + hash);
+  applyDisplayParameters(query);
+  if (isSame) applySpeedAndTime(before, query);
+  else {
+    const arrived = isSharedRunHash(hash) ? await arrive(hash.slice(1), query) : null;
+    if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
+    replaceRun(arrived?.start ?? (await firstRunFromUrl(query, 'one')));
+    arrived?.follow();
+  }
+  return { first, fallen: urlProblemsOf(query, hash), refusal: null, query };
+}
+
+/**
+ * Returns a key for the run in a URL: its hash and its `setting` parameters, with which sliders change the
+ * transcript.
+ */
+const runKeyOfUrl = ({ search, hash }: Address): string =>
+  JSON.stringify([hash.slice(1), new URLSearchParams(search).getAll('setting')]);
+
+const isSameWorld = (a: Query, b: Query): boolean =>
+  (['scenario', 'deployment', 'version', 'seed', 'preload'] as const).every((field) => a[field] === b[field]);
+
+/** Applies a new URL's speed and time to the open run. */
+function applySpeedAndTime(before: Query, { t, speed }: Query): void {
+  if (speed !== before.speed) {
+    if (speed === null) controls.setDirector(true);
+    else controls.setSpeed(speed);
+  }
+  if (t !== before.t) controls.seek(t ?? defaultStartTime());
+}
+
+function defaultStartTime(): number {
+  const { opened, run } = useStore.getState();
+  if (opened?.world.isScheduled) return leadIn(opened.world.timeline);
+  return presetNamed(run?.preset ?? '')?.from ?? 0;
+}
+
+/** Replaces the open run. If the first URL was refused, there is none yet, and this starts the first. */
+function replaceRun({ opening, ...pace }: FirstRun): void {
+  const { opened, speed, director } = useStore.getState();
+  if (opened === null) startFirstRun({ opening, ...pace, beside: null });
+  else controls.openWithPlayback({ playing: true, speed, director, ...pace }, opening);
+}

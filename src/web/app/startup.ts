@@ -1,0 +1,140 @@
+// The startup of index.html and embed.html: parses the URL, chooses language and theme, starts the engine and
+// opens the first run.
+// Boundary: renders nothing.
+import { runToReturnTo } from '../panels/time/autosave';
+import { english, languageFor, loadCatalogue } from '../../i18n';
+import type { Catalogue } from '../../i18n';
+import type { ShareRefusal } from '../../runs/share/refusal';
+import { parseQuery } from '../../runs/share/query';
+import type { Query, QueryProblem } from '../../runs/share/query';
+import { onNextRetry, controls, reportLoadFailure, useStore, loadFailureReporter } from '../store';
+import { takeReloadState } from '../store/reloadState';
+import { restartWorkerWhenLost } from '../store/workerRecovery';
+import { currentAuditEntry, wasShowingAudit } from '../store/auditHistory';
+import { bufferedConnection } from '../../worker/page/engineConnection';
+import { startEngine } from '../../worker/page/startEngine';
+import { openFromUrl as followAddress } from '../panels/share/addressHistory';
+import { prepareLink } from '../panels/share/openInput';
+import type { LinkArrival } from '../panels/share/openInput';
+import {
+  applyDisplayParameters,
+  isSharedRunHash,
+  hasUrlChanged,
+  urlProblemsOf,
+  firstRunFromUrl,
+} from '../ui/pageUrl';
+import type { FirstRun } from '../ui/pageUrl';
+import { lessonLoader } from '../ui/lessonLoader';
+import { resumeAfterReload } from './resumeAfterReload';
+
+/** What the page needs from startup for its first render. `first` is the catalogue of texts. */
+export interface StartupResult {
+  readonly first: Catalogue;
+  /** The URL parameters with invalid values, for which the defaults are used. */
+  readonly fallen: readonly QueryProblem[];
+  /** The reason why the run in the URL was refused, or null. After a refusal, no run is open. */
+  readonly refusal: ShareRefusal | null;
+  readonly query: Query;
+}
+
+/** A function that decodes the run in a URL's hash, given without its #, or says why it is refused. */
+export type LinkDecoder = (hash: string, query: Query) => Promise<LinkArrival | ShareRefusal>;
+
+const engine = startEngine();
+engine.catch(() => undefined); // `begin` reports it
+
+/**
+ * Starts the page from a URL, and follows the browser's history from then on. Resolves as soon as the texts
+ * have loaded, without waiting for the engine. `panes` says whether the page may show two runs side by side.
+ */
+export async function startFromUrl(
+  { search, hash }: Pick<Location, 'search' | 'hash'>,
+  panes: 'one' | 'two' = 'two',
+  arriveAt: LinkDecoder = prepareLink,
+): Promise<StartupResult> {
+  const query = parseQuery(search);
+  hasUrlChanged(); // remembers the current URL
+  addEventListener('popstate', () => {
+    // The URL omits real server names, so two pasted clusters may have the same one.
+    if (hasUrlChanged() || currentAuditEntry()) void followAddress(panes);
+  });
+  const savedRuns = takeReloadState() ?? (panes === 'two' ? runToReturnTo() : null);
+  let isResumed = false;
+  const beginOrResume = (fromUrl: FirstRun): void => {
+    isResumed = savedRuns !== null && resumeAfterReload(savedRuns, fromUrl, startFirstRun);
+    if (!isResumed) startFirstRun(fromUrl);
+  };
+  const arrival = isSharedRunHash(hash) ? arriveAt(hash.slice(1), query) : null;
+  const started = arrival
+    ? null
+    : firstRunFromUrl(query, panes)
+        .then(beginOrResume)
+        .then(() => showListForUnknownLesson(query));
+  applyDisplayParameters(query);
+  syncThemeAttribute();
+  const { lang } = useStore.getState().settings;
+  const first = await loadCatalogue(languageFor(lang, navigator.languages)).catch(() => english);
+  document.documentElement.lang = first.language;
+  const arrived = await arrival;
+  if (arrived && 'why' in arrived) return { first, fallen: [], refusal: arrived, query };
+  if (arrived) {
+    const { start, follow } = arrived;
+    beginOrResume(panes === 'one' ? { ...start, beside: null } : start);
+    if (!isResumed) follow();
+  }
+  if (panes === 'two' && wasShowingAudit())
+    await Promise.resolve(started)
+      .then(() => reopenAuditAfterReload(isResumed))
+      .catch(loadFailureReporter('yours'));
+  if (query.version && query.lesson !== null) await started?.catch(() => undefined); // a missing lesson is reported elsewhere
+  return { first, fallen: urlProblemsOf(query, hash), refusal: null, query };
+}
+
+/**
+ * Restores the audit of a pasted cluster after a reload, since the URL holds neither its names nor its
+ * verdict. If a run was resumed, that run stays on screen.
+ */
+async function reopenAuditAfterReload(isRunResumed: boolean): Promise<void> {
+  const { restoreAudit: recall, showVerdict } = await import('../panels/yourCluster/controls');
+  if (!recall() || isRunResumed) return;
+  showVerdict();
+  controls.showPanel('yours');
+}
+
+/** Shows the list of lessons if the URL names an unknown lesson. The list reports that. */
+function showListForUnknownLesson({ lesson }: Query): void {
+  if (lesson !== null && lessonLoader.load && !useStore.getState().opened?.world.lesson)
+    controls.showPanel('learn');
+}
+
+/**
+ * Reports that the engine could not be loaded, and reloads the page at the next retry. There is no run to
+ * lose yet.
+ */
+function reportMissingEngine(): void {
+  reportLoadFailure('engine');
+  onNextRetry(() => location.reload());
+}
+
+/**
+ * Keeps the root element's `data-theme` in step with the settings. Call it before the stage reads its
+ * colours.
+ */
+function syncThemeAttribute(): void {
+  const show = () => (document.documentElement.dataset['theme'] = useStore.getState().settings.theme);
+  show();
+  useStore.subscribe(show);
+}
+
+/** Opens the first run without waiting for the engine. What the user does meanwhile is queued. */
+export function startFirstRun(first: FirstRun): void {
+  controls.startPage({ remote: bufferedConnection(engine), ...first });
+  engine.then((remote) => restartWorkerWhenLost(remote, startEngine), reportEngineFailure);
+}
+
+function reportEngineFailure(reason: unknown): void {
+  const isMissing = reason instanceof TypeError; // browsers throw this when a script fails to load
+  const text = reason instanceof Error ? reason.message : String(reason);
+  if (isMissing) reportMissingEngine();
+  else useStore.setState({ problem: { kind: 'engine', text } });
+}

@@ -1,0 +1,75 @@
+// Runs a part of a lesson, and takes a snapshot at the end of each step.
+// Boundary: independent of the language. stepPicture.ts draws a snapshot.
+import type { Instant } from '../../engine';
+import { carryOut } from '../../export/figure/work';
+import { watch } from '../../export/figure/watch';
+import type { Moment as Seen } from '../../export/figure/watch';
+import type { Part } from '../../lessons/lesson';
+import { beginnings, scriptOf } from '../../lessons/play/script';
+import { lengthsFrom, movesOf } from '../../lessons/play/solution';
+import type { Move } from '../../lessons/play/solution';
+import { toBytes } from '../../runs/transcript/bytes';
+import { describeMistake, isMistake, runTranscript } from '../../runs/transcript';
+import type { Mistake, Triple } from '../../runs/transcript';
+import { defaultView } from '../../runs/share/defaultView';
+import type { StageViewName } from '../../runs/share/query';
+
+export interface StepSnapshot extends Seen {
+  /** The run up to the end of the step. `from` is the instant at which the step began. */
+  readonly triple: Triple;
+  readonly from: Instant;
+  /** The key that the step follows. */
+  readonly follows: string | null;
+  readonly view: StageViewName;
+  readonly hasMesh: boolean;
+  /** The moves that solve the step's challenge. */
+  readonly moves: readonly Move[];
+}
+
+/** Runs a part of a lesson, and returns a snapshot of the end of each step. */
+export function takeStepSnapshots(part: Part): readonly StepSnapshot[] {
+  const script = validate(scriptOf(part, { steps: part.steps.length }));
+  const { triple, instants, acted } = validate(runTranscript(script));
+  const steps = beginnings(part).map((lines) => ({
+    end: instants[lines - 1] ?? triple.end,
+    timeline: triple.timeline.slice(0, acted[lines - 1]),
+  }));
+  const first = part.steps.findIndex(({ follows }) => follows !== undefined);
+  const key = part.steps[first]?.follows ?? null;
+  const watcher = watch(triple, key === null ? null : toBytes(key));
+  function* takeSnapshots() {
+    const moments: StepSnapshot[] = [];
+    for (const [i, step] of steps.slice(1).entries()) {
+      const observation = yield* watcher.momentAt(step.end, step.timeline);
+      const view =
+        part.steps[i]?.view ??
+        defaultView({ config: { deployment: observation.known.run.config.deployment } });
+      const servers = observation.known.nodes.map(({ name }) => name);
+      const wanted = { ring: {}, shards: { placement: { servers } }, flow: { tiles: { servers, keys: 1 } } };
+      moments.push({
+        ...observation,
+        data: yield* watcher.dataWith(wanted[view]),
+        view,
+        hasMesh: part.steps[i]?.hasMesh === true,
+        ...(i < first ? { keyView: null, follows: null } : { follows: key }),
+        triple: { ...triple, ...step },
+        from: steps[i]?.end ?? step.end,
+        moves: solutionMovesAt(part, i, observation),
+      });
+    }
+    return moments;
+  }
+  return carryOut(takeSnapshots());
+}
+
+function solutionMovesAt(part: Part, index: number, { nodes }: Seen): readonly Move[] {
+  const step = part.steps[index];
+  if (!step?.challenge) return [];
+  const { instants } = validate(runTranscript(validate(scriptOf(part, { steps: index + 1, solved: true }))));
+  return movesOf(part, step, lengthsFrom(instants, beginnings(part)[index + 1] ?? 0), nodes);
+}
+
+function validate<T extends object>(result: T | Mistake): T {
+  if (isMistake(result)) throw new Error(describeMistake(result));
+  return result;
+}

@@ -1,0 +1,73 @@
+// The control bar below an embedded figure: Play or Replay, the optional time track, and a link to the
+// playground.
+import { useEffect, useState } from 'react';
+import { namingFields } from '../../runs/share/address';
+import { Track } from '../panels/time/Track';
+import { PlayButton } from '../panels/time/Transport';
+import { useFigureEnd } from '../store/figureEndStore';
+import { focusPlayButton } from '../ui/focus';
+import { RunVersion } from '../ui/RunVersion';
+import { useRunState } from '../ui/runStores';
+import { useWords } from '../ui/words';
+import { filterUserActions } from '../panels/time/actionText';
+import { replay } from './figureEnd';
+import { linkToRun, playgroundUrl } from './playgroundUrl';
+import { hasTranscript } from './openTranscript';
+
+/**
+ * The link that opens the figure's run in the playground. It reuses the iframe's own URL, unless the run is a
+ * transcript or the reader has acted. Encoding a run is asynchronous, so that happens before the click: on a
+ * pause, an action, hover and focus.
+ */
+function PlaygroundLink() {
+  const run = useRunState((state) => state.run?.number);
+  const isPaused = useRunState(({ playing, isJumping }) => !playing && !isJumping);
+  const actionCount = useRunState(({ branches, strip }) => filterUserActions(branches, strip.actions).length);
+  const needsLink = actionCount > 0 || hasTranscript();
+  const [link, setLink] = useState<string | null>(null);
+  const [refreshCount, setRefreshCount] = useState(0);
+  useEffect(() => {
+    if (!needsLink || run === undefined) return;
+    let isCurrent = true;
+    void linkToRun().then((newLink) => isCurrent && setLink(newLink));
+    return () => {
+      isCurrent = false;
+    };
+  }, [needsLink, run, actionCount, isPaused, refreshCount]);
+  const refreshLink = () => setRefreshCount(refreshCount + 1);
+  const hash = needsLink ? (link ? new URL(link).hash : '') : location.hash;
+  const search = new URLSearchParams(location.search);
+  if (needsLink) for (const field of [...namingFields, 'autoplay', 'until', 'setting']) search.delete(field);
+  return (
+    <a
+      className="whole-page"
+      href={`${playgroundUrl}?${search.toString()}${hash}`}
+      target="_blank"
+      rel="noreferrer"
+      onPointerEnter={refreshLink}
+      onFocus={refreshLink}
+    >
+      hashslot <span aria-hidden="true">↗</span>
+    </a>
+  );
+}
+
+export function ControlBar({ hasTrack }: { readonly hasTrack: boolean }) {
+  const { labels, embed } = useWords();
+  const { isEnd, goesOn } = useFigureEnd();
+  return (
+    <>
+      <section className="transport" aria-label={labels.transport.name}>
+        <PlayButton onReplay={isEnd && !goesOn ? replay : undefined} />
+        {goesOn && (
+          <button type="button" className="replay" onClick={() => (focusPlayButton(), replay())}>
+            {embed.replay}
+          </button>
+        )}
+        {hasTrack && <Track />}
+        <RunVersion />
+      </section>
+      <PlaygroundLink />
+    </>
+  );
+}

@@ -1,0 +1,11 @@
+// Waits for the host page, the page around the iframe, to send a MessagePort.
+import { GREETING } from '../player/messages';
+import { serveHostPage } from './hostPort';
+import type { FigureLoader } from './hostPort';
+
+export function listenForHostPort(scenes: FigureLoader): void {
+  addEventListener('message', ({ source, data, ports: [port] }) => {
+    if (source !== parent || data !== GREETING || !port) return;
+    serveHostPage(port, scenes);
+  });
+}

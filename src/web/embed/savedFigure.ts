@@ -1,0 +1,60 @@
+// Saves a figure's state as JSON before its iframe is unloaded far outside the viewport, and restores it in
+// the next iframe. The element holds the text in between.
+// Boundary: the next iframe must already have opened the same URL.
+import { printKept, readKept } from '../../runs/share/kept';
+import { controls, frames, useStore } from '../store';
+import type { State } from '../store';
+import { toSavedRun } from '../store/reloadState';
+import { saveEnd, restoreEnd } from './figureEnd';
+import type { SavedEnd } from './figureEnd';
+import { currentGlide } from './glide';
+import { isAutoplayPending, playWhenVisible, cancelAutoplay } from './visibility';
+
+interface SavedFigure extends Pick<State, 'playing' | 'speed' | 'director' | 'selection'> {
+  readonly run: string;
+  readonly end: SavedEnd;
+  readonly isWaiting: boolean;
+}
+
+/**
+ * Returns the run and its playback state as JSON. A glide is saved as if it had ended. Throws if the run
+ * could not be restored as it is.
+ */
+export function saveFigure(): string {
+  const state = useStore.getState();
+  const glide = currentGlide();
+  const currentRun = toSavedRun(state, frames);
+  if (!currentRun || (!glide && (state.isJumping || controls.isSeeking())))
+    throw new Error('the figure is busy');
+  const at = glide?.until ?? currentRun.at;
+  const run = printKept({ ...currentRun, at, hash: null });
+  if (!readKept(run)) throw new Error('the run is too large');
+  const { speed, director } = glide?.pace ?? state;
+  const playing = state.playing && !glide;
+  const isWaiting = isAutoplayPending();
+  const saved: SavedFigure = {
+    run,
+    end: saveEnd(at),
+    selection: state.selection,
+    playing,
+    speed,
+    director,
+    isWaiting,
+  };
+  return JSON.stringify(saved);
+}
+
+/** Opens a saved run and starts the seek to its instant. Returns the process that was selected. */
+export function restoreFigure(text: string): string | null {
+  const { run, end, playing, speed, director, selection, isWaiting } = JSON.parse(text) as SavedFigure;
+  const saved = readKept(run);
+  const opening = controls.currentOpening();
+  if (!saved || !opening) throw new Error('the run was not kept');
+  const { current, given, branches: all, at } = saved;
+  cancelAutoplay();
+  restoreEnd(end);
+  controls.openWithPlayback({ playing, speed, director }, { ...opening, branches: { current, given, all } });
+  controls.seek(at);
+  if (isWaiting) playWhenVisible();
+  return selection;
+}

@@ -1,0 +1,139 @@
+// Generates the glossary's page, and the search index of everything but the manual.
+// Boundary: reads and writes no files. scripts/write.mjs does that.
+import { slug } from 'github-slugger';
+import { loadCatalogue, termIds } from '../../i18n';
+import type { Catalogue } from '../../i18n';
+import { builtInLessons } from '../../lessons/known';
+import { plainText } from '../../lessons/format/markdown';
+import { tableIn } from '../../lessons/format/table';
+import { languageCodes } from '../../runs/share/languages';
+import type { Language } from '../../runs/share/languages';
+import { scenarioNames } from '../../runs/share/scenarios';
+import { topics } from '../../runs/share/topics';
+import type { SiteConfig } from '../articles/pageTemplate';
+import prose from '../articles/prose.css?raw';
+import { exampleNames } from '../gallery/examples';
+import { playgroundPath, searchIndex, sectionsIn } from '../../runs/share/sitePaths';
+import type { Passage } from '../site/search';
+import { figureTarget, lessonTarget, scenarioTarget } from './linkTargets';
+import type { LinkTarget } from './linkTargets';
+import { exampleArticles } from './example';
+import { deployments } from '../../i18n';
+import { demoOfTerm, glossaryPage } from './glossary';
+import style from './glossary.css?raw';
+import { errorsByTerm, synonyms } from './synonyms';
+import { glossaries } from '../../i18n/glossaries';
+
+type ReadFile = (path: string) => string | null;
+
+/** A search phrase that leads to the tour, which shows both deployments and says when each is needed. */
+const COMPARISON_PHRASE = { en: 'Sentinel or Cluster', ko: '센티널과 클러스터' };
+
+const passageOf = (
+  { href, kind, title, summary }: LinkTarget,
+  language: Language,
+  heading = '',
+): Passage => ({
+  href,
+  kind,
+  language,
+  page: title,
+  heading,
+  name: heading || title,
+  text: summary,
+});
+
+/**
+ * Returns the search passages of all lessons. The explanations of puzzles, challenges and cases are left out,
+ * since they give the solution away.
+ */
+const lessonPassages = (words: Catalogue): Passage[] =>
+  [...builtInLessons(words.language)].flatMap(([name, { parts, isTour }]) => {
+    const entry = lessonTarget(name, words);
+    const partPassages = parts.map(({ title, steps }) => {
+      const paragraphs = steps
+        .flatMap(({ text, because, challenge }) =>
+          challenge || /^(?:puzzle|case)-/.test(name) ? text : [...text, ...because],
+        )
+        .flatMap((each) => each.split('\n\n'));
+      const summary = paragraphs.flatMap((each) => (tableIn(each) ? [] : plainText(each))).join(' ');
+      const step = isTour ? steps[0]?.name : null;
+      const href = step ? playgroundPath(words.language, { lesson: name, step }) : entry.href;
+      return passageOf({ ...entry, href, summary }, words.language, plainText(title ?? ''));
+    });
+    const questions = topics.flatMap((topic) =>
+      topic.lessons[0] === name ? words.topics.questions[topic.name] : [],
+    );
+    const termSynonyms = termIds.flatMap((id) =>
+      demoOfTerm(id, words).href === entry.href ? (synonyms[words.language][id] ?? []) : [],
+    );
+    const group = name.startsWith('puzzle-') ? [words.learn.groups.puzzles] : [];
+    const compared = isTour ? [COMPARISON_PHRASE[words.language]] : [];
+    return [
+      {
+        ...passageOf(entry, words.language),
+        synonyms: [...questions, ...compared, ...termSynonyms, ...group],
+      },
+      ...partPassages,
+    ];
+  });
+
+function articlePassages(markdown: string, folder: string, language: Language): Passage[] {
+  const sections = markdown
+    .replaceAll(/^```[^]*?^```|\]\(.*?"\)|\]\(\S*?\)|[[`*|]|^-{3}.*/gm, '')
+    .split(/^#+ /m)
+    .slice(1);
+  const [title = ''] = sections[0]?.match(/.*/) ?? [];
+  return sections.map((section, index) => {
+    const [heading = '', ...lines] = section.split(/\r?\n/);
+    const summary = lines.join(' ').replaceAll(/\s+/g, ' ').trim();
+    const href = index === 0 ? folder : `${folder}#${slug(heading)}`;
+    return passageOf({ kind: 'article', href, title, summary }, language, index === 0 ? '' : heading);
+  });
+}
+
+function allPassages(words: Catalogue, read: ReadFile): Passage[] {
+  const { language } = words;
+  const terms = termIds.map((id): Passage => {
+    const entry = glossaries[language][id];
+    const summary = [entry.meaning, ...deployments.flatMap((name) => entry[name] ?? [])].join(' ');
+    const href = `${sectionsIn(language).glossary}#${id}`;
+    const others = new Set([synonyms[language][id], synonyms.en[id]].flatMap((list) => list ?? []));
+    const codes = /^[A-Z]+$/.test(entry.word) ? [entry.word] : [];
+    return {
+      ...passageOf({ kind: 'glossary', href, title: entry.word, summary }, language),
+      synonyms: [...others],
+      errors: [...codes, ...(errorsByTerm[id] ?? [])],
+      shownBy: demoOfTerm(id, words).href,
+    };
+  });
+  const entries = [
+    ...exampleNames.map((name) => figureTarget(name, words)),
+    ...scenarioNames.map((name) => scenarioTarget(name, words)),
+  ];
+  return [
+    ...lessonPassages(words),
+    ...exampleArticles.flatMap(({ source, folder }) =>
+      articlePassages(read(source(language)) ?? '', folder(language), language),
+    ),
+    ...entries.map((entry) => passageOf(entry, language)),
+    ...terms,
+  ];
+}
+
+/**
+ * Returns the glossary and the search index in each language, as a map from path to content. `read` takes a
+ * path in the repository.
+ */
+export async function writeGlossaryAndIndex(
+  read: ReadFile,
+  site: SiteConfig,
+): Promise<ReadonlyMap<string, string>> {
+  const files = new Map([['glossary/glossary.css', prose + style]]);
+  for (const language of languageCodes) {
+    const words = await loadCatalogue(language);
+    files.set(`${sectionsIn(language).glossary}index.html`, glossaryPage(words, site));
+    files.set(searchIndex(language), JSON.stringify(allPassages(words, read)));
+  }
+  return files;
+}

@@ -1,0 +1,136 @@
+// The Compare tool while two worlds run: a table of their client metrics, and a link to the instant at which
+// two branches diverge.
+import { useCallback } from 'react';
+import { stamp } from '../../../i18n';
+import type { CompareTexts } from '../../../i18n';
+import { failoverTime } from '../../../story/headline/failoverTime';
+import { toWholeMs } from '../../../story/state/facts';
+import { beside, controls, front, useLiveOf, useStateOf } from '../../store';
+import type { LiveValues, RunStores } from '../../store';
+import { LiveText } from '../../ui/LiveText';
+import { RunStoresContext } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { metricText } from '../story/Counters';
+import type { Metric as MetricName } from '../story/Counters';
+import { differenceText, useBranchPair } from '../time/branchComparison';
+import { pauseAt } from '../time/seeking';
+import { WorldLetter, useComparedWorldName } from './worldNames';
+import { WhyDifferent } from './WhyDifferent';
+
+const bothStores = [front, beside] as const;
+
+/**
+ * The metrics that show what a fault has cost. They come first, because a phone's closed drawer has room for
+ * only two rows.
+ */
+const costMetrics = ['unserved', 'errors', 'lost', 'atRisk'] as const;
+const otherMetrics = ['unreadable', 'requests', 'redirects', 'acknowledged'] as const;
+
+/** A table cell with the live value of one metric in one of the two runs. */
+export function ComparedMetricCell({ of, stores }: { readonly of: MetricName; readonly stores: RunStores }) {
+  const words = useWords();
+  const read = useCallback(
+    ({ totals }: LiveValues) =>
+      of === 'unserved' || of === 'unreadable'
+        ? words.compare.seconds(toWholeMs(totals[of]))
+        : metricText(words, totals, of),
+    [words, of],
+  );
+  return (
+    <td className="figure">
+      <RunStoresContext value={stores}>
+        <LiveText read={read} />
+      </RunStoresContext>
+    </td>
+  );
+}
+
+/**
+ * Returns the metrics that show what a fault has cost. Lost initial keys are added once either world has lost
+ * some.
+ */
+export function useCostMetrics(): readonly MetricName[] {
+  const lost = [useLiveOf(front, hasLostKeys), useLiveOf(beside, hasLostKeys)];
+  return lost.includes(true) ? [...costMetrics, 'keysLost'] : costMetrics;
+}
+
+const hasLostKeys = ({ totals }: LiveValues): boolean => totals.keysLost > 0;
+
+/**
+ * A table cell with the duration of the first failover after `from`, the instant at which two branches
+ * diverge.
+ */
+function FailoverTimeCell({ stores, from }: { readonly stores: RunStores; readonly from: number }) {
+  const words = useWords();
+  const texts = words.time;
+  const time = useStateOf(stores, ({ notes }) => failoverTime(notes, from));
+  return <td className="figure">{time === null ? texts.noFailover : words.compare.seconds(time)}</td>;
+}
+
+/** A button that describes the first difference between two branches, and jumps to it. */
+function FirstDifference() {
+  const words = useWords();
+  const texts = words.time;
+  const pair = useBranchPair();
+  if (!pair) return null;
+  return (
+    <button type="button" className="compare-parting" onClick={() => pauseAt(pair.parting)}>
+      {differenceText(words, texts, pair, `${stamp(pair.parting)} s`)}
+    </button>
+  );
+}
+
+export function ComparisonMetrics({ texts }: { readonly texts: CompareTexts }) {
+  const { counters } = useWords().labels;
+  const time = useWords().time;
+  const divergesAt = useBranchPair()?.parting ?? 0;
+  const metrics = [...useCostMetrics(), ...otherMetrics];
+  const names = [useComparedWorldName(front), useComparedWorldName(beside)];
+  return (
+    <>
+      <p className="muted compare-lead">{texts.running}</p>
+      <ul className="compare-worlds">
+        {bothStores.map((stores, at) => (
+          <li key={at}>
+            <WorldLetter of={stores} /> {names[at]}
+          </li>
+        ))}
+      </ul>
+      <WhyDifferent />
+      <table className="compare-figures" aria-label={texts.metrics}>
+        <thead>
+          <tr>
+            <th scope="col">
+              <span className="unseen">{texts.metric}</span>
+            </th>
+            {bothStores.map((stores, at) => (
+              <th key={at} scope="col" className="figure">
+                <WorldLetter of={stores} />
+              </th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          <tr data-figure="failover">
+            <th scope="row">{time.failover}</th>
+            {bothStores.map((stores, at) => (
+              <FailoverTimeCell key={at} stores={stores} from={divergesAt} />
+            ))}
+          </tr>
+          {metrics.map((of) => (
+            <tr key={of} data-figure={of}>
+              <th scope="row">{counters[of]}</th>
+              {bothStores.map((stores, at) => (
+                <ComparedMetricCell key={at} of={of} stores={stores} />
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      <FirstDifference />
+      <button type="button" className="primary" onClick={controls.stopComparing}>
+        {texts.stop}
+      </button>
+    </>
+  );
+}

@@ -1,0 +1,113 @@
+// The display names of two compared worlds. A branch keeps its own name, a world with one changed setting is
+// named after that setting, and any other after its preset or size.
+import type { Config } from '../../../engine/config';
+import { configAtStart } from '../../../engine/config';
+import { versionName } from '../../../engine/versions';
+import { upgradeOf, versionOfWorld } from '../../../runs/share/compared';
+import { variantBetween } from '../../../runs/share/variants';
+import { beside, front, useStateOf } from '../../store';
+import type { RunStores } from '../../store';
+import { versionsOfRun } from '../../ui/RunVersion';
+import { clockText } from '../../ui/clock';
+import { useWords } from '../../ui/words';
+import { actionText } from '../time/actionText';
+import { useBranchName } from '../time/branchComparison';
+import { worldName } from '../worlds/worldName';
+
+const timeoutSettings = ['cluster-node-timeout', 'down-after-milliseconds'] as const;
+
+/**
+ * Returns the display name of one of the two compared worlds. If their versions differ, the name starts with
+ * the version. If only their planned upgrades differ, it starts with "current → target".
+ */
+export function useComparedWorldName(stores: RunStores): string {
+  const versionsA = useStateOf(front, versionsOfRun);
+  const versionsB = useStateOf(beside, versionsOfRun);
+  const name = useNameWithoutVersion(stores);
+  const opened = useStateOf(front, (state) => state.opened);
+  if (versionsA !== versionsB) return `${stores === front ? versionsA : versionsB} · ${name}`;
+  const [upgradeA, upgradeB] = [opened?.world, opened?.other].map((world) =>
+    world ? upgradeOf(world) : null,
+  );
+  const upgradeTarget = stores === front ? upgradeA : upgradeB;
+  return upgradeTarget && opened?.other && upgradeA !== upgradeB
+    ? `${versionsA} → ${versionName(upgradeTarget)} · ${name}`
+    : name;
+}
+
+/**
+ * Names one of two runs of the same world by its first action that the other lacks, or else by the one that
+ * it lacks. Two branches become such runs when they are opened from a URL. Null for different worlds.
+ */
+function useNameByAction(stores: RunStores): string | null {
+  const words = useWords();
+  const otherStores = stores === front ? beside : front;
+  const own = useStateOf(stores, ({ strip }) => strip.actions);
+  const other = useStateOf(otherStores, ({ strip }) => strip.actions);
+  const runA = useStateOf(front, ({ run }) => run);
+  const runB = useStateOf(beside, ({ run }) => run);
+  const opened = useStateOf(front, (state) => state.opened);
+  if (!runA || !runB || !opened?.other || JSON.stringify(runA.config) !== JSON.stringify(runB.config))
+    return null;
+  if (versionOfWorld(opened.world) !== versionOfWorld(opened.other)) return null;
+  const firstOnlyIn = (actions: typeof own, rest: typeof own) => {
+    const known = new Set(rest.map(({ at, action }) => JSON.stringify([at, action])));
+    return actions.find(({ at, action }) => !known.has(JSON.stringify([at, action])));
+  };
+  const extraAction = firstOnlyIn(own, other);
+  const missingAction = firstOnlyIn(other, own);
+  if (extraAction) return words.time.branch(actionText(words, extraAction.action), clockText(extraAction.at));
+  return missingAction ? words.time.without(actionText(words, missingAction.action)) : null;
+}
+
+/**
+ * Returns the one or two settings in which the second configuration differs, written as in redis.conf. Null
+ * if it differs in more, or in anything that the Settings tab does not have.
+ */
+function describeChangedSettings(first: Config, second: Config): string | null {
+  const flat = ({ parameters, connections: _, ...fields }: Config): Record<string, unknown> => ({
+    ...fields,
+    ...parameters,
+  });
+  const before = flat(configAtStart(first));
+  const changed = Object.entries(flat(configAtStart(second))).filter(
+    ([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]),
+  );
+  const isSetting = (name: string): boolean =>
+    name in second.parameters || /^(?:cluster-|down-after|quorum|command-time)/.test(name);
+  if (changed.length === 0 || changed.length > 2 || !changed.every(([name]) => isSetting(name))) return null;
+  const print = (value: unknown): string =>
+    typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value) || '""';
+  return changed.map(([name, value]) => `${name} ${print(value)}`).join(', ');
+}
+
+function useNameWithoutVersion(stores: RunStores): string {
+  const words = useWords();
+  const texts = words.compare;
+  const runA = useStateOf(front, (state) => state.run);
+  const runB = useStateOf(beside, (state) => state.run);
+  const branch = useBranchName(stores === front ? 'own' : 'other');
+  const byAction = useNameByAction(stores);
+  const variant = stores === beside && runA && runB ? variantBetween(runA.config, runB.config) : null;
+  // A pasted deployment can have any timeout, so each side is named by its own.
+  const isPasted = runA && runB && runA.config.servers.length > 0 && runB.config.servers.length > 0;
+  const timeout = isPasted && timeoutSettings.find((name) => runA.config[name] !== runB.config[name]);
+  if (timeout)
+    return (
+      branch ??
+      `${timeout} ${(stores === front ? runA : runB).config[timeout].toLocaleString(words.language)} ms`
+    );
+  const haveSameName = worldName(words, runA) === worldName(words, runB);
+  const name =
+    (haveSameName ? byAction : null) ??
+    (stores === beside && runA && runB?.preset === null
+      ? describeChangedSettings(runA.config, runB.config)
+      : null) ??
+    worldName(words, stores === front ? runA : runB);
+  return branch ?? (variant ? texts.variants[variant] : name);
+}
+
+/** The badge "A" for the main world, or "B" for the compared one. */
+export const WorldLetter = ({ of }: { readonly of: RunStores }) => (
+  <span className="world-letter">{of === front ? 'A' : 'B'}</span>
+);

@@ -1,0 +1,21 @@
+// A collapsible section of the Details panel.
+import type { ReactNode } from 'react';
+import type { DetailsSection } from '../../../i18n';
+import { FoldableSection } from '../../ui/FoldableSection';
+import { useWords } from '../../ui/words';
+
+interface Props {
+  readonly name: DetailsSection;
+  readonly open?: boolean;
+  readonly children: () => ReactNode;
+}
+
+/**
+ * A collapsible section with a translated title. Shared runs store open sections by their `id`, so it must
+ * not change.
+ */
+export const FoldedDetailsSection = ({ name, open = false, children }: Props) => (
+  <FoldableSection id={`inspect ${name}`} name={useWords().details.sections[name]} open={open}>
+    {children}
+  </FoldableSection>
+);

@@ -1,0 +1,93 @@
+// The details of a node: a sentence about its state, its main facts and its actions. Everything else is in
+// collapsed sections.
+import type { NodeView } from '../../store';
+import { OfferList } from '../act/OfferList';
+import { CommandLog } from '../act/CommandLog';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { useStatusContext } from '../../ui/useStatusContext';
+import { noMetrics, serverStatusOf, sentinelStatusOf } from '../../../scene/diagram/status';
+import { BeliefsSection } from './BeliefsSection';
+import { DiskSection } from './DiskSection';
+import { KeysSection } from './KeysSection';
+import { LogSection } from './LogSection';
+import { MoreNodeFacts, NodeFacts } from './NodeFacts';
+import { LinksSection } from './LinkDetails';
+import { ReportLines } from './ReportSection';
+import { FoldedDetailsSection } from './FoldedDetailsSection';
+import { SeeAsButton } from './SeeAsButton';
+import { SettingsSection } from './SettingsSection';
+import { StreamSection } from './StreamSection';
+import { WatchedSection } from './WatchedSection';
+import { WireSection } from './WireSection';
+import { useWords } from '../../ui/words';
+
+const ReplicaWhyNot = lazyComponent(() => import('../story/why').then((parts) => parts.ReplicaWhyNot));
+
+function SentinelSections({ name }: { readonly name: string }) {
+  return (
+    <>
+      <FoldedDetailsSection name="watched">{() => <WatchedSection name={name} />}</FoldedDetailsSection>
+      <FoldedDetailsSection name="conf">
+        {() => <ReportLines name={name} which="sentinel.conf" />}
+      </FoldedDetailsSection>
+    </>
+  );
+}
+
+function ServerSections({ name, slotted }: { readonly name: string; readonly slotted: boolean }) {
+  return (
+    <>
+      <FoldedDetailsSection name="keys">
+        {() => <KeysSection name={name} slotted={slotted} />}
+      </FoldedDetailsSection>
+      <FoldedDetailsSection name="disk">
+        {() => <DiskSection name={name} slotted={slotted} />}
+      </FoldedDetailsSection>
+      <FoldedDetailsSection name="stream">{() => <StreamSection name={name} />}</FoldedDetailsSection>
+      <FoldedDetailsSection name="settings">{() => <SettingsSection name={name} />}</FoldedDetailsSection>
+      {slotted && (
+        <FoldedDetailsSection name="nodes">
+          {() => <ReportLines name={name} which="nodes" />}
+        </FoldedDetailsSection>
+      )}
+      <FoldedDetailsSection name="info">
+        {() => <ReportLines name={name} which="info" />}
+      </FoldedDetailsSection>
+    </>
+  );
+}
+
+export function NodeDetails({ node }: { readonly node: NodeView }) {
+  const { says } = useWords().details;
+  const world = useStatusContext();
+  const { slotted } = world;
+  const { name, role } = node;
+  const isSentinel = role === 'sentinel';
+  const hasBeliefs = slotted || isSentinel;
+  return (
+    <>
+      <h2>
+        {node.role === 'sentinel'
+          ? says.sentinel(node, sentinelStatusOf(node, world))
+          : says.server(node, serverStatusOf(node, noMetrics, null, world))}
+      </h2>
+      <NodeFacts node={node} />
+      <div className="details-acting">
+        <CommandLog server={name} />
+        {slotted && role === 'replica' && <ReplicaWhyNot name={name} />}
+        {hasBeliefs && <SeeAsButton name={name} />}
+        <FoldedDetailsSection name="offers" open>
+          {() => <OfferList node={node} />}
+        </FoldedDetailsSection>
+      </div>
+      <div>
+        <FoldedDetailsSection name="facts">{() => <MoreNodeFacts node={node} />}</FoldedDetailsSection>
+        <FoldedDetailsSection name="log">{() => <LogSection name={name} />}</FoldedDetailsSection>
+        {isSentinel ? <SentinelSections name={name} /> : <ServerSections name={name} slotted={slotted} />}
+        <FoldedDetailsSection name="links">{() => <LinksSection name={name} />}</FoldedDetailsSection>
+        {hasBeliefs && <FoldedDetailsSection name="beliefs">{() => <BeliefsSection />}</FoldedDetailsSection>}
+        <FoldedDetailsSection name="wire">{() => <WireSection of={[name]} />}</FoldedDetailsSection>
+      </div>
+    </>
+  );
+}

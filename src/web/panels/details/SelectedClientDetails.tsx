@@ -1,0 +1,63 @@
+// The details of a client: its counts of requests, redirects and errors, and its own slot table.
+import { WorkloadFormSection } from '../network/formSections';
+import { rangesText, slotTableOf } from '../../../story/headline/details';
+import { useQuery } from '../../ui/useQuery';
+import { useRunState, useRunLive } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { LinksSection } from './LinkDetails';
+import { FoldedDetailsSection } from './FoldedDetailsSection';
+import { SeeAsButton } from './SeeAsButton';
+import { WireSection } from './WireSection';
+
+function SlotTable({ name }: { readonly name: string }) {
+  const { client: texts } = useWords().details;
+  const ring = useQuery({ kind: 'beliefs', as: name })?.ring ?? [];
+  return (
+    <section>
+      <h3>{texts.slotTable}</h3>
+      <dl className="facts">
+        {[...slotTableOf(ring)].map(([owner, ranges]) => (
+          <div key={owner}>
+            <dt>{owner ?? texts.unknown}</dt>
+            <dd>{rangesText(ranges)}</dd>
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+export function SelectedClientDetails({ name }: { readonly name: string }) {
+  const words = useWords();
+  const { says, client: texts } = words.details;
+  const slotted = useRunState((state) => state.run?.config.deployment === 'cluster');
+  const client = useRunLive(({ clients }) => clients.find((each) => each.name === name));
+  if (!client) return null;
+  const { requests, redirects, errors, errorsBy, master } = client;
+  const facts: readonly (readonly [string, string])[] = [
+    slotted
+      ? [words.labels.counters.redirects, words.number(redirects)]
+      : [texts.writesTo, master ?? texts.unknown],
+    ...Object.entries(errorsBy).map(([error, count]) => [error, words.number(count)] as const),
+  ];
+  return (
+    <>
+      <h2>{says.client(name, requests, errors)}</h2>
+      <dl className="facts">
+        {facts.map(([term, value]) => (
+          <div key={term}>
+            <dt>{term}</dt>
+            <dd>{value}</dd>
+          </div>
+        ))}
+      </dl>
+      {slotted && <SlotTable name={name} />}
+      {slotted && <SeeAsButton name={name} />}
+      <div>
+        <WorkloadFormSection />
+        <FoldedDetailsSection name="links">{() => <LinksSection name={name} />}</FoldedDetailsSection>
+        <FoldedDetailsSection name="wire">{() => <WireSection of={[name]} />}</FoldedDetailsSection>
+      </div>
+    </>
+  );
+}

@@ -1,0 +1,53 @@
+// The details of a slot range: its master, replicas and key count, and the form that moves slots.
+import { SlotsFormSection } from '../network/formSections';
+import { rangesText, slotRangeInfoOf } from '../../../story/headline/details';
+import { controls } from '../../store';
+import { useQuery } from '../../ui/useQuery';
+import { useRunState } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+
+const SLOTS = 16_384;
+
+export function SlotRangeDetails({ slots }: { readonly slots: readonly [first: number, last: number] }) {
+  const { says, slots: texts } = useWords().details;
+  const { number } = useWords();
+  const ring = useRunState((state) => state.ring);
+  const nodes = useRunState((state) => state.nodes);
+  const map = useQuery({ kind: 'slots' });
+  const {
+    slots: range,
+    owner,
+    blocker,
+    readsFail,
+    replicas,
+    keys,
+  } = slotRangeInfoOf(slots, { ring, nodes }, map);
+  const [first, last] = range;
+  return (
+    <>
+      <h2>{says.slots(rangesText([range]), owner, blocker, readsFail)}</h2>
+      <div className="details-actions">
+        {owner !== null && (
+          <button type="button" onClick={() => controls.select(owner)}>
+            {owner}
+          </button>
+        )}
+      </div>
+      <dl className="facts">
+        <div>
+          <dt>{texts.replicas}</dt>
+          <dd>{replicas.join(', ') || '–'}</dd>
+        </div>
+        <div>
+          <dt>{texts.keys}</dt>
+          <dd>{keys === null ? '–' : number(keys)}</dd>
+        </div>
+        <div>
+          <dt>{texts.share}</dt>
+          <dd>{number(((last - first + 1) / SLOTS) * 100)} %</dd>
+        </div>
+      </dl>
+      <SlotsFormSection />
+    </>
+  );
+}

@@ -1,0 +1,78 @@
+// The Details panel when nothing is selected: tables of all nodes and clients, and the actions for the whole
+// world.
+import { WorldFormSections } from '../network/formSections';
+import { isClientName, isWorkloadName } from '../../../engine/names';
+import { controls } from '../../store';
+import { OfferList } from '../act/OfferList';
+import { CommandLog } from '../act/CommandLog';
+import { useRunState, useRunLive } from '../../ui/runStores';
+import { useHasRealClients } from '../../ui/runStatus';
+import { ProgramList } from '../served/ProgramList';
+import { useWords } from '../../ui/words';
+import { BeliefsSection } from './BeliefsSection';
+import { NodeTable } from './NodeTable';
+import { FoldedDetailsSection } from './FoldedDetailsSection';
+import { WireSection } from './WireSection';
+
+function ClientTable() {
+  const { details: texts, number, labels } = useWords();
+  const hasPrograms = useHasRealClients();
+  // When real programs are connected, the page's own connections are hidden, because they would look like the
+  // programs'.
+  const clients = useRunLive((live) => live.clients).filter(
+    ({ name }) => !hasPrograms || isClientName(name) || isWorkloadName(name),
+  );
+  if (clients.length === 0) return null;
+  return (
+    <table aria-label={texts.clients}>
+      <thead>
+        <tr>
+          <th scope="col">{texts.client.client}</th>
+          <th scope="col" className="figure">
+            {labels.counters.requests}
+          </th>
+          <th scope="col" className="figure">
+            {labels.counters.errors}
+          </th>
+        </tr>
+      </thead>
+      <tbody>
+        {clients.map(({ name, requests, errors }) => (
+          <tr key={name} className="details-row">
+            <th scope="row">
+              <button type="button" onClick={() => controls.select(name)}>
+                {name}
+              </button>
+            </th>
+            <td className="figure">{number(requests)}</td>
+            <td className="figure">{number(errors)}</td>
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+export function WorldDetails() {
+  const deployment = useRunState((state) => state.run?.config.deployment);
+  const hasPrograms = useHasRealClients();
+  const hasBeliefs = deployment === 'cluster' || deployment === 'sentinel';
+  return (
+    <>
+      <NodeTable />
+      {hasPrograms && <ProgramList />}
+      <ClientTable />
+      <div className="details-acting">
+        <CommandLog />
+        <FoldedDetailsSection name="offers" open>
+          {() => <OfferList />}
+        </FoldedDetailsSection>
+      </div>
+      <div>
+        <WorldFormSections />
+        {hasBeliefs && <FoldedDetailsSection name="beliefs">{() => <BeliefsSection />}</FoldedDetailsSection>}
+        <FoldedDetailsSection name="wire">{() => <WireSection of={[]} />}</FoldedDetailsSection>
+      </div>
+    </>
+  );
+}

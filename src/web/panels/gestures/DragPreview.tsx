@@ -1,0 +1,188 @@
+// Previews what a drag would do if it were dropped now. Shapes are drawn on the slots and nodes. The caption
+// is at the client's position or below the slot bar, where no finger hides it.
+import { useMemo } from 'react';
+import type { ReactNode } from 'react';
+import { slotsText } from '../../../i18n';
+import { moveOfBoundaryShift, moveOfHalf } from '../../../story/offers/boundaries';
+import type { SlotMove } from '../../../story/offers/boundaries';
+import type { SlotBand } from '../../../scene/diagram/slotBand';
+import { bandHue, hueClass } from '../../../scene/diagram/hues';
+import type { Layout } from '../../../scene/diagram/layout';
+import {
+  emptyMastersIn,
+  masterLeftWithoutReplica,
+  newMasterOffers,
+  takesAllSlots,
+  sentinelUndoRisk,
+  replicaDropRefusal,
+  slotDropRefusal,
+} from '../../../story/offers/gestures';
+import { serverNamed } from '../../../story/offers/offer';
+import type { OfferContext } from '../../../story/offers/offer';
+import { offerText } from '../../../story/offers/offerText';
+import { pinnedSlot } from '../../../scene/ring/pin';
+import { useStore } from '../../store';
+import { useWords } from '../../ui/words';
+import { whyBoundaryIsFixed } from '../act/performGesture';
+import type { BoundaryDrag, HalfRangeDrag, ReplicaDrag } from './useDrag';
+
+interface Props<D> {
+  readonly drag: D;
+  readonly layout: Layout;
+  readonly band: SlotBand;
+  readonly context: OfferContext;
+}
+
+/** The caption of a drag: below the slot bar if the view has one, or else in the centre of the ring. */
+export function DragCaption({ layout, children }: { readonly layout: Layout; readonly children: ReactNode }) {
+  const { x = layout.width * 0.7, y = layout.height / 2, ringInner = 0, client = 0 } = layout.geometry ?? {};
+  const { bar } = layout;
+  if (bar)
+    return (
+      <p className="drag-words" data-under-bar style={{ top: bar.bottom }}>
+        {children}
+      </p>
+    );
+  const size = {
+    minWidth: 2 * client + 4,
+    minHeight: 2 * client + 4,
+    maxWidth: Math.max(150, ringInner * 1.6),
+  };
+  return (
+    <p className="drag-words" style={{ left: x, top: y, ...size }}>
+      {children}
+    </p>
+  );
+}
+
+/** Redraws the followed key's pin above the preview, so that the user sees whether the key will move. */
+export function FollowedKeyPin({ band }: { readonly band: SlotBand }) {
+  const slot = useStore(({ draftKeys, keyView }) => pinnedSlot({ draftKeys, key: keyView }));
+  if (slot === null) return null;
+  return (
+    <svg aria-hidden="true" className="drag-pin">
+      <path d={band.pin(slot)} />
+    </svg>
+  );
+}
+
+const hueOf = (shard: number, { detail }: Layout): string =>
+  hueClass(detail === 'bands' ? bandHue(shard) : shard);
+
+function SlotMoveCaption({ move, context }: { readonly move: SlotMove; readonly context: OfferContext }) {
+  const texts = useWords().gestures;
+  const ranges = move.ranges.map(([first, last]) => (first === last ? first : `${first}-${last}`));
+  return (
+    <>
+      <strong>{texts.preview(move.count, move.from, move.to)}</strong>
+      <span>{slotsText(ranges.join())}</span>
+      {takesAllSlots(move, context) && <span>{texts.takesAll(move.from)}</span>}
+    </>
+  );
+}
+
+export function BoundaryPreview({ drag: { boundary, by }, layout, band, context }: Props<BoundaryDrag>) {
+  const texts = useWords().gestures;
+  const refusal = useMemo(() => whyBoundaryIsFixed(boundary, context), [boundary, context]);
+  if (refusal)
+    return (
+      <DragCaption layout={layout}>{texts.refusals[refusal.why](refusal.node, refusal.other)}</DragCaption>
+    );
+  if (by === 0) return null;
+  const { shard } = by > 0 ? boundary.before : boundary.after;
+  return (
+    <>
+      <svg aria-hidden="true" className={hueOf(shard, layout)}>
+        <path
+          className="drag-slots"
+          {...band.slice(boundary.at + Math.min(0, by), boundary.at + Math.max(0, by))}
+        />
+      </svg>
+      <DragCaption layout={layout}>
+        <SlotMoveCaption move={moveOfBoundaryShift(boundary, by)} context={context} />
+      </DragCaption>
+    </>
+  );
+}
+
+/**
+ * Returns one SVG path with a ring around each named node, so that many drop targets need only one element.
+ */
+const ringsAround = (names: readonly string[], { seats }: Layout): string =>
+  names
+    .flatMap((name) => seats.get(name) ?? [])
+    .map(({ x, y, r }) => {
+      const wide = r + Math.min(7, r / 2);
+      return `M${x - wide},${y}a${wide},${wide} 0 1 0 ${2 * wide},0a${wide},${wide} 0 1 0 ${-2 * wide},0`;
+    })
+    .join('');
+
+export function HalfRangePreview({ drag: { half, at, over }, layout, band, context }: Props<HalfRangeDrag>) {
+  const texts = useWords().gestures;
+  const refusal = slotDropRefusal(half.from, over, context);
+  const to = refusal ? null : over;
+  const { seats } = layout;
+  const [first, last] = half.range;
+  const start = band.placeOf((first + last) / 2);
+  const targets = emptyMastersIn(context).map(({ name }) => name);
+  return (
+    <>
+      <svg aria-hidden="true" className={hueOf(seats.get(to ?? half.from)?.shard ?? 0, layout)}>
+        <path className="drag-slots" {...band.slice(first, last + 1)} />
+        <path
+          className={to === null ? 'drag-targets' : 'drag-target'}
+          d={ringsAround(to === null ? targets : [to], layout)}
+        />
+        <line className="drag-line" x1={start.x} y1={start.y} x2={at.x} y2={at.y} />
+      </svg>
+      <DragCaption layout={layout}>
+        {refusal && texts.refusals[refusal.why](refusal.node, refusal.other)}
+        {to !== null && <SlotMoveCaption move={moveOfHalf(half, to)} context={context} />}
+      </DragCaption>
+    </>
+  );
+}
+
+export function ReplicaPreview({
+  drag: { node: name, at, over },
+  layout,
+  context,
+}: Omit<Props<ReplicaDrag>, 'band'>) {
+  const words = useWords();
+  const node = serverNamed(context, name);
+  const offers = useMemo(() => (node ? newMasterOffers(node, context) : []), [node, context]);
+  const targets = useMemo(
+    () =>
+      ringsAround(
+        offers.map(({ whom }) => whom),
+        layout,
+      ),
+    [offers, layout],
+  );
+  const seat = layout.seats.get(name);
+  if (!node || !seat) return null;
+  const offer = offers.find(({ whom }) => whom === over);
+  const target = context.nodes.find((each) => each.name === over && each !== node);
+  const { why, node: about, other } = replicaDropRefusal(node, target, context);
+  const masterWithoutReplica = offer && masterLeftWithoutReplica(node, context);
+  const undoing = offer && sentinelUndoRisk(offer, context);
+  return (
+    <>
+      <svg aria-hidden="true" className={hueClass(seat.shard)}>
+        <path className="drag-targets" d={targets} />
+        {offer && <path className="drag-target" d={ringsAround([offer.whom], layout)} />}
+        <line className="drag-line" x1={seat.x} y1={seat.y} x2={at.x} y2={at.y} />
+        <circle className="drag-node" cx={at.x} cy={at.y} r={Math.max(6, seat.r * 0.6)} />
+      </svg>
+      <DragCaption layout={layout}>
+        {offer ? (
+          <strong>{offerText(offer, context, words.offers)}</strong>
+        ) : (
+          words.gestures.refusals[why](about, other)
+        )}
+        {masterWithoutReplica && <span>{words.gestures.leavesBare(masterWithoutReplica)}</span>}
+        {undoing && <span>{words.gestures.undoing[undoing]}</span>}
+      </DragCaption>
+    </>
+  );
+}

@@ -1,0 +1,100 @@
+// The two help dialogs: keyboard shortcuts, and About, which says how closely the simulation matches Redis.
+import { fidelity as en } from '../../../i18n/en/fidelity';
+import type { Fidelity } from '../../../i18n/fidelity';
+import { fidelity as ko } from '../../../i18n/ko/fidelity';
+import { ModalDialog } from '../../ui/ModalDialog';
+import { useWords } from '../../ui/words';
+
+export function ShortcutsDialog() {
+  const { labels } = useWords();
+  return (
+    <ModalDialog title={labels.page.keys}>
+      <dl className="keys">
+        {useWords().reading.keys.map(([keys, description]) => (
+          <div key={keys}>
+            <dt>
+              <kbd>{keys}</kbd>
+            </dt>
+            <dd>{description}</dd>
+          </div>
+        ))}
+      </dl>
+    </ModalDialog>
+  );
+}
+
+function TimingTables({ title, text, head, groups }: Fidelity['times']) {
+  const [firstHeading, ...columnHeadings] = head;
+  return (
+    <section>
+      <h3>{title}</h3>
+      <p>{text}</p>
+      {groups.map(({ caption, rows }) => (
+        <table key={caption} className="times">
+          <caption>{caption}</caption>
+          <thead>
+            <tr>
+              <th scope="col">
+                <span className="unseen">{firstHeading}</span>
+              </th>
+              {columnHeadings.map((each) => (
+                <th key={each} scope="col" className="figure">
+                  {each}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {rows.map(([name, ...metrics]) => (
+              <tr key={name}>
+                <th scope="row">{name}</th>
+                {metrics.map((value, index) => (
+                  <td key={columnHeadings[index]} className="figure">
+                    {value}
+                  </td>
+                ))}
+              </tr>
+            ))}
+          </tbody>
+        </table>
+      ))}
+    </section>
+  );
+}
+
+function Differences({ title, each }: Fidelity['differ']) {
+  return (
+    <section>
+      <h3>{title}</h3>
+      <dl className="differences">
+        {each.map(({ why, requests }) => (
+          <div key={why}>
+            <dt>{why}</dt>
+            {requests.map((request) => (
+              <dd key={request}>
+                <code>{request}</code>
+              </dd>
+            ))}
+          </div>
+        ))}
+      </dl>
+    </section>
+  );
+}
+
+export function AboutDialog() {
+  const { labels, language } = useWords();
+  const fidelity = { en, ko }[language];
+  return (
+    <ModalDialog title={labels.page.about}>
+      {fidelity.sections.map(([title, text]) => (
+        <section key={title}>
+          <h3>{title}</h3>
+          <p>{text}</p>
+        </section>
+      ))}
+      <TimingTables {...fidelity.times} />
+      <Differences {...fidelity.differ} />
+    </ModalDialog>
+  );
+}

@@ -1,0 +1,136 @@
+// Computes the instants at which a lesson's steps begin and end. The transcript of each part is run once in a
+// separate worker, and the result is cached.
+import type { Config } from '../../../engine/config';
+import { beginnings, lengthOf, lineOf, scriptOf } from '../../../lessons/play/script';
+import type { ScriptExtent } from '../../../lessons/play/script';
+import type { Part } from '../../../lessons/lesson';
+import { lengthsFrom } from '../../../lessons/play/solution';
+import { isMistake } from '../../../runs/transcript';
+import type { Mistake, Script } from '../../../runs/transcript';
+import { lazyImport, reportLoadFailure } from '../../store';
+import type { LessonPlace, Opening } from '../../store';
+import { withTranscriptDefaults, findPresetWithSameServers } from '../share/matchPreset';
+import type { TranscriptResult } from '../../../worker/protocol';
+import type { LocatedStep } from './lessons';
+import { runTranscriptInBackground } from '../../../worker/page/backgroundJobs';
+
+type CompletedTranscript = Exclude<TranscriptResult, { readonly mistake: Mistake }>;
+
+const transcriptCache = new Map<string, Promise<TranscriptResult>>();
+
+/**
+ * The interned configurations. Parts with the same world share one object, so that going from one to the
+ * other is only a jump in time.
+ */
+const internedConfigs = new Map<string, Config>();
+
+function internConfig(written: Config): Config {
+  const config = withTranscriptDefaults(written);
+  const key = JSON.stringify(config);
+  const cached = internedConfigs.get(key) ?? config;
+  internedConfigs.set(key, cached);
+  return cached;
+}
+
+/**
+ * Runs a transcript, or returns its cached result. The key is the seed and the lines, because a lesson and
+ * its translation are the same run.
+ */
+function runTranscriptCached(script: Script): Promise<TranscriptResult> {
+  const key = [script.world.seed, ...script.lines.map(({ text }) => text)].join('\n');
+  const cached = transcriptCache.get(key);
+  if (cached) return cached;
+  const result = lazyImport(async () => {
+    const outcome = await runTranscriptInBackground(script);
+    return 'mistake' in outcome
+      ? outcome
+      : { ...outcome, triple: { ...outcome.triple, config: internConfig(outcome.triple.config) } };
+  }, reportLoadFailure);
+  transcriptCache.set(key, result);
+  return result;
+}
+
+async function runPart(part: Part, upto: ScriptExtent): Promise<CompletedTranscript | Mistake> {
+  const script = scriptOf(part, upto);
+  if (isMistake(script)) return script;
+  const outcome = await runTranscriptCached(script);
+  if (!('mistake' in outcome)) return outcome;
+  return { ...outcome.mistake, line: lineOf(part, upto, outcome.mistake.line) };
+}
+
+/** A run at one instant, without any later actions. */
+export type LessonMoment = Pick<Opening, 'config' | 'seed' | 'timeline' | 'from' | 'preset'>;
+
+/** Returns the run as it is after its first `lines` lines. */
+function momentAfter({ triple, instants, acted }: CompletedTranscript, lines: number): LessonMoment {
+  const last = Math.min(lines, instants.length) - 1;
+  const { config, seed, timeline } = triple;
+  return {
+    config,
+    seed,
+    timeline: timeline.slice(0, acted[last] ?? 0),
+    from: instants[last] ?? 0,
+    preset: findPresetWithSameServers(config),
+  };
+}
+
+/**
+ * Whether `actions` begins with all actions that lead to a moment. After a rewind, the run may have gone
+ * another way.
+ */
+export const containsActionsOf = ({ timeline }: LessonMoment, actions: LessonMoment['timeline']): boolean =>
+  timeline.every(
+    (each, i) =>
+      each.at === actions[i]?.at && JSON.stringify(each.action) === JSON.stringify(actions[i].action),
+  );
+
+export interface LessonTimeRange {
+  readonly begin: LessonMoment;
+  readonly end: LessonMoment;
+  /** The notes that the lesson waited for in this range, and that never came. */
+  readonly missed: CompletedTranscript['missed'];
+}
+
+const seedOf = ({ seed }: Pick<LessonPlace, 'seed'>): Pick<ScriptExtent, 'seed'> =>
+  seed === null ? {} : { seed };
+
+/** Returns the time range of a step's own event, which its main button plays. */
+export async function stepTimeRange(
+  { part, index }: Pick<LocatedStep, 'part' | 'index'>,
+  place: Pick<LessonPlace, 'seed'>,
+): Promise<LessonTimeRange | Mistake> {
+  const played = await runPart(part, { steps: part.steps.length, ...seedOf(place) });
+  if (isMistake(played)) return played;
+  const [from = 0, to = from] = beginnings(part).slice(index);
+  const missed = played.missed.filter(({ line }) => line > from && line <= to);
+  return { begin: momentAfter(played, from), end: momentAfter(played, to), missed };
+}
+
+/** Returns the time range of the last of these puzzle moves, played after the others. */
+export async function lastMoveTimeRange(
+  { part, index }: LocatedStep,
+  moves: readonly number[],
+): Promise<LessonTimeRange | Mistake> {
+  const played = await runPart(part, { steps: index + 1, moves });
+  if (isMistake(played)) return played;
+  const before = lengthOf(part, { steps: index + 1, moves: moves.slice(0, -1) });
+  return { begin: momentAfter(played, before), end: momentAfter(played, Infinity), missed: [] };
+}
+
+interface SolutionRange extends LessonTimeRange {
+  /** How long each line of the solution takes. */
+  readonly lengths: readonly number[];
+}
+
+/** Returns the time range of a task's solution, with the duration of each of its lines. */
+export async function solutionTimeRange(
+  { part, index }: LocatedStep,
+  place: Pick<LessonPlace, 'seed'>,
+): Promise<SolutionRange | Mistake> {
+  const played = await runPart(part, { steps: index + 1, solved: true, ...seedOf(place) });
+  if (isMistake(played)) return played;
+  const first = beginnings(part)[index + 1] ?? 0;
+  const begin = momentAfter(played, first);
+  const end = momentAfter(played, Infinity);
+  return { begin, end, missed: played.missed, lengths: lengthsFrom(played.instants, first) };
+}

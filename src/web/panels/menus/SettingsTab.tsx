@@ -1,0 +1,138 @@
+// The Settings tab, with a few settings of the whole world. A change is either applied to the running world,
+// or opened in a second world beside it.
+import { useId, useState } from 'react';
+import { configAtStart } from '../../../engine/config';
+import type { Action } from '../../../engine/record';
+import type { SettingName, SettingValues } from '../../../i18n/menus';
+import {
+  settingChoices,
+  maySettingLoseData,
+  settingActions,
+  settingsIn,
+  withSetting,
+} from '../../../story/menus/settings';
+import { isMaster } from '../../../story/offers/offer';
+import type { OfferContext } from '../../../story/offers/offer';
+import { broadcastSettings } from '../../../story/offers/broadcastSettings';
+import { isUp } from '../../../story/state/run';
+import { controls, useStore } from '../../store';
+import { useQuery } from '../../ui/useQuery';
+import { useOpenDrawer } from '../../ui/openDrawer';
+import { useRunState, useRunStores } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { useOfferContext } from '../act/useOfferContext';
+import { openBeside } from '../compare/openBeside';
+import { settingText } from './settingText';
+
+/**
+ * Returns the current values of the settings, read from one server (a running master, if possible) and from
+ * the sentinels. Returns null until they have arrived.
+ */
+function useCurrentSettings({ servers, sentinels, config }: OfferContext): SettingValues | null {
+  const stores = useRunStores();
+  const running = servers.filter(isUp);
+  const server = running.find(isMaster) ?? running[0] ?? servers[0];
+  const answer = useQuery(server ? { kind: 'settings', name: server.name } : null);
+  if (!answer || !server || !config) return null;
+  return {
+    ...Object.fromEntries(answer.rows.map(({ parameter, value }) => [parameter, value])),
+    'down-after-milliseconds': `${config['down-after-milliseconds']}`,
+    ...Object.fromEntries(broadcastSettings(controls.pastActions(stores), true)),
+    quorum: `${(sentinels.find(isUp) ?? config).quorum}`,
+    'command-time': `${server.commandTime}`,
+  };
+}
+
+/**
+ * Opens a copy of the run beside it, which has had the changed setting from the start. The copy omits actions
+ * that changed this setting, since they would undo the difference.
+ */
+function compareWithSetting(name: SettingName, values: SettingValues): void {
+  const { run } = useStore.getState();
+  const opened = controls.currentOpening();
+  if (!run || !opened) return;
+  const isSame = (action: Action): boolean =>
+    name === 'speed'
+      ? (action.type === 'cpu' && action.id === '*') || 'connections' in action
+      : action.type === 'command' &&
+        action.id === '*' &&
+        action.argv.some((word) => Object.hasOwn(values, word));
+  const config = withSetting(configAtStart(run.config), name, values);
+  openBeside({ ...opened, config, seed: run.seed, preset: null }, (action) => !isSame(action));
+  controls.showPanel('story');
+}
+
+interface WorldSettingRowProps {
+  readonly name: SettingName;
+  readonly currentValues: SettingValues;
+  readonly context: OfferContext;
+}
+
+function WorldSettingRow({ name, currentValues, context }: WorldSettingRowProps) {
+  const words = useWords();
+  const texts = words.menus.settings;
+  const id = useId();
+  const [chosen, choose] = useState<SettingValues | null>(null);
+  const choices = settingChoices(name, context);
+  const parameters = Object.keys(choices[0] ?? {});
+  const current = Object.fromEntries(
+    parameters.map((parameter) => [parameter, currentValues[parameter] ?? '']),
+  );
+  const textOf = (values: SettingValues): string => settingText(name, values, words);
+  const options = new Map([...choices, current, chosen ?? current].map((values) => [textOf(values), values]));
+  const pending = chosen && textOf(chosen) !== textOf(current) ? chosen : null;
+  function apply(values: SettingValues): void {
+    for (const action of settingActions(name, values, context)) controls.perform(action);
+    controls.play();
+    choose(null);
+    document.getElementById(id)?.focus();
+  }
+  return (
+    <li className="setting" data-setting={name}>
+      <label htmlFor={id}>{texts.names[name]}</label>
+      <select
+        id={id}
+        value={textOf(pending ?? current)}
+        onChange={({ target }) => choose(options.get(target.value) ?? null)}
+      >
+        {[...options.keys()].map((text) => (
+          <option key={text}>{text}</option>
+        ))}
+      </select>
+      {name !== 'speed' && <code>{parameters.join(', ')}</code>}
+      {name === 'memory' &&
+        (pending ?? current)['maxmemory'] !== '0' &&
+        context.config?.['value-size'] === 0 && <p>{texts.memoryHint}</p>}
+      {pending && (
+        <div ref={bringIntoView}>
+          <p role="status">{texts.notApplied(textOf(current))}</p>
+          <button type="button" className="primary" onClick={() => apply(pending)}>
+            {maySettingLoseData(context) ? words.offers.costly(texts.fromNow) : texts.fromNow}
+          </button>
+          <button type="button" className="primary" onClick={() => compareWithSetting(name, pending)}>
+            {texts.sideBySide}
+          </button>
+        </div>
+      )}
+    </li>
+  );
+}
+
+function bringIntoView(element: HTMLElement | null): void {
+  element?.scrollIntoView({ block: 'nearest' });
+}
+
+export function SettingsTab() {
+  const context = useOfferContext();
+  const currentValues = useCurrentSettings(context);
+  const run = useRunState((state) => state.run?.number);
+  useOpenDrawer();
+  return (
+    <ul className="world-settings">
+      {currentValues &&
+        settingsIn(context).map((name) => (
+          <WorldSettingRow key={`${run} ${name}`} {...{ name, currentValues, context }} />
+        ))}
+    </ul>
+  );
+}

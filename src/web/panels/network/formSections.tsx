@@ -1,0 +1,79 @@
+// The collapsible sections of the Details panel that hold rarely used forms: link, workload, slots, cut and
+// chaos. Shared runs store open sections by their `id`, so the ids must not change.
+import { hasSeat, isClientName, isTrafficName } from '../../../engine/names';
+import { useStore } from '../../store';
+import { FoldableSection } from '../../ui/FoldableSection';
+import { useRunState } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { SlotsPanel } from '../slots/SlotsPanel';
+import { ChaosForm } from './ChaosForm';
+import { CutForm } from './CutForm';
+import { LinkConditionsForm } from './LinkConditionsForm';
+import { CurrentWorkloadForm } from './CurrentWorkloadForm';
+
+/**
+ * The section with the form for a link's conditions. The first two of `names` are preselected as its ends.
+ */
+export function LinkFormSection({ names }: { readonly names: readonly string[] }) {
+  const texts = useWords().network;
+  const config = useRunState(({ run }) => run?.config);
+  return (
+    <FoldableSection id="network lines" name={texts.link.title}>
+      {() => config && <LinkConditionsForm texts={texts} names={names} defaults={config} />}
+    </FoldableSection>
+  );
+}
+
+export function WorkloadFormSection() {
+  const texts = useWords().network;
+  const config = useRunState(({ run }) => run?.config);
+  return (
+    <FoldableSection id="network traffic" name={texts.traffic.title}>
+      {() => config && <CurrentWorkloadForm texts={texts} usual={config} />}
+    </FoldableSection>
+  );
+}
+
+/**
+ * Whether the settings list one of these former tools as open, as an old stored run may. The form that
+ * replaced the tool then starts expanded.
+ */
+const useIsFormerToolOpen = (...tools: readonly string[]): boolean =>
+  useStore(({ settings }) => tools.some((tool) => settings.panels[tool]));
+
+export function SlotsFormSection() {
+  const startsOpen = useIsFormerToolOpen('slots');
+  const { move } = useWords().details.slots;
+  const isSlotted = useRunState(({ run }) => run?.config.deployment === 'cluster');
+  return (
+    isSlotted && (
+      <FoldableSection id="inspect moves" name={move} open={startsOpen}>
+        {() => <SlotsPanel />}
+      </FoldableSection>
+    )
+  );
+}
+
+/**
+ * All forms, for the details of the whole world. The link and workload forms are here too, because the stage
+ * may not draw a link or client to select.
+ */
+export function WorldFormSections() {
+  const texts = useWords().network;
+  const startsOpen = useIsFormerToolOpen('network', 'steer');
+  const processes = useRunState(({ run }) => run?.processes) ?? [];
+  const names = processes.filter((name) => hasSeat(name) || isClientName(name) || isTrafficName(name));
+  return (
+    <>
+      <FoldableSection id="network names" name={texts.cut.byName} open={startsOpen}>
+        {() => <CutForm texts={texts.cut} names={names} />}
+      </FoldableSection>
+      <LinkFormSection names={names} />
+      <WorkloadFormSection />
+      <SlotsFormSection />
+      <FoldableSection id="network chaos" name={texts.chaos.title}>
+        {() => <ChaosForm texts={texts} />}
+      </FoldableSection>
+    </>
+  );
+}

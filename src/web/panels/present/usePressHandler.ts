@@ -1,0 +1,26 @@
+// Handles a press of the large button in Present mode.
+import { useRef } from 'react';
+import type { Offer } from '../../../story/offers/offer';
+import { controls, frames, useStore } from '../../store';
+import type { State } from '../../store';
+import { performAndFocus } from '../act/performOffer';
+
+/**
+ * Returns the press handler. It takes the offered action, if there is one, and plays to the next turning
+ * point. If `isServed` (the run comes from `hashslot serve`), it keeps playing after an action.
+ */
+export function usePressHandler(isServed = false): (next: Offer | 'continue') => void {
+  // The branches at the last press. A quick second press must not repeat an action that the worker has not
+  // yet reported.
+  const pressedAt = useRef<State['branches'] | null>(null);
+  return (next) => {
+    const { branches } = useStore.getState();
+    const isDue = next !== 'continue' && branches !== pressedAt.current;
+    pressedAt.current = isDue ? branches : null;
+    controls.select(null);
+    if (isDue && frames.current()?.at === 0) controls.seek(1000); // Page Up needs an instant before the action
+    performAndFocus(isDue ? next.actions : []);
+    if (isServed && isDue) controls.play();
+    else controls.skip();
+  };
+}

@@ -1,0 +1,51 @@
+// The Share dialog for the story of pasted logs. It offers the story as an SVG picture, without server names
+// unless the user asks for them.
+// Boundary: logs are never put into a link.
+import { useMemo, useState } from 'react';
+import { logTexts, formatOutcomeTitle } from '../../../audit/logs';
+import { renderLogPicture, anonymiseStory } from '../../../audit/logs/picture';
+import { ModalDialog } from '../../ui/ModalDialog';
+import { saveBlob } from '../../ui/saveFile';
+import { useWords } from '../../ui/words';
+import { useLogStory } from '../yourCluster/useLogStory';
+import { svgDataUrl } from '../figure/raster';
+
+export function LogStoryShareDialog() {
+  const { share, language } = useWords();
+  const texts = logTexts[language];
+  const story = useLogStory();
+  const [isNamed, setNamed] = useState(false);
+  const picture = useMemo(() => {
+    const shown = story && (isNamed ? story : anonymiseStory(story));
+    return (
+      shown && {
+        svg: renderLogPicture(shown, { language }),
+        alt: formatOutcomeTitle(shown.outcomes[0], texts),
+      }
+    );
+  }, [story, isNamed, language, texts]);
+  return (
+    <ModalDialog title={texts.page.share}>
+      <label className="check">
+        <input type="checkbox" checked={isNamed} onChange={(event) => setNamed(event.target.checked)} />
+        {share.names}
+      </label>
+      {picture ? (
+        <section className="share-part">
+          <div className="actions">
+            <button
+              type="button"
+              className="primary"
+              onClick={() => saveBlob('logs.svg', new Blob([picture.svg], { type: 'image/svg+xml' }))}
+            >
+              {texts.page.save}
+            </button>
+          </div>
+          <img className="share-story" src={svgDataUrl(picture.svg)} alt={picture.alt} />
+        </section>
+      ) : (
+        <p>{texts.page.reading}</p>
+      )}
+    </ModalDialog>
+  );
+}

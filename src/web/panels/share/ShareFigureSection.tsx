@@ -1,0 +1,114 @@
+// The "Make a figure" section of the Share dialog: a link that opens the run in the editor. If there is no
+// editor, or the run exceeds its limits, the figure's options and exports are shown in the dialog instead.
+import { useEffect, useState } from 'react';
+import { printTranscriptLink } from '../../../runs/share/transcriptLink';
+import { MAX_START_US, printKey } from '../../../runs/share/query';
+import { limits } from '../../../runs/share/refusal';
+import { mayFit } from '../../../runs/share/run';
+import type { SharedRun } from '../../../runs/share/run';
+import { EDITOR_META } from '../../../runs/share/siteFiles';
+import { toBytes } from '../../../runs/transcript/bytes';
+import { editableTranscriptOf } from '../../../worker/page/backgroundJobs';
+import { metaContent } from '../../offline/register';
+import { useStore } from '../../store';
+import { shownView } from '../../store/views';
+import type { RetryControls } from '../../ui/ErrorFallback';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { useWords } from '../../ui/words';
+import type { Options, FigureInput } from '../figure/options';
+import { ShareSection } from './dialogControls';
+
+const FigureInShare = lazyComponent(() =>
+  import('../figure/FigureInShare').then((parts) => parts.FigureInShare),
+);
+
+/**
+ * The minimum length of a figure without actions. The page starts so slowly that an untouched run has hardly
+ * any time.
+ */
+const MIN_FIGURE_LENGTH_US = 1_000_000;
+
+/**
+ * Returns the configuration without the page's `enable-debug-command`, which would only clutter the
+ * transcript's first line. It is kept if the run uses DEBUG.
+ */
+function withoutUnusedDebugSetting({ config, timeline }: SharedRun): SharedRun['config'] {
+  const { 'enable-debug-command': _, ...parameters } = config.parameters;
+  return /debug/i.test(JSON.stringify(timeline)) ? config : { ...config, parameters };
+}
+
+/**
+ * Turns the shared run into the source of a figure. The figure has only the main world, and lasts until the
+ * current instant or the end of the run's transcript. `transcript` is null if it is too long for the editor.
+ */
+async function figureSourceOf(shared: SharedRun): Promise<FigureInput> {
+  const at = Math.max(shared.at, shared.end ?? (shared.timeline.length === 0 ? MIN_FIGURE_LENGTH_US : 0));
+  const timeline = shared.timeline.filter((action) => action.at <= at);
+  const marks = shared.marks?.filter((mark) => mark.at <= at);
+  const run = {
+    ...shared,
+    timeline,
+    marks,
+    at,
+    hash: at === shared.at ? shared.hash : null,
+    beside: undefined,
+  };
+  if (at > MAX_START_US || !mayFit(run, limits.bytes)) return { run, transcript: null };
+  const transcript = await editableTranscriptOf({
+    ...run,
+    config: withoutUnusedDebugSetting(run),
+    end: at as never,
+  });
+  return { run, transcript: toBytes(transcript).length <= limits.bytes ? transcript : null };
+}
+
+/** Returns the figure's initial options: the view and the followed key that the page shows. */
+function initialFigureOptions(): Options {
+  const state = useStore.getState();
+  return { view: shownView(state), ...(state.followed !== null && { follow: printKey(state.followed) }) };
+}
+
+interface Props {
+  readonly run: SharedRun;
+  /**
+   * Whether the run has real programs. The editor is then not linked, because the run's servers also serve
+   * the page and may have exited.
+   */
+  readonly isRecorded: boolean;
+  readonly attempt: RetryControls['attempt'];
+}
+
+export function ShareFigureSection({ run, isRecorded, attempt }: Props) {
+  const { share, language } = useWords();
+  const [options] = useState(initialFigureOptions);
+  /** The figure's source, and its link for the editor. `link` is null if the editor cannot take the run. */
+  const [prepared, setPrepared] = useState<{
+    readonly source: FigureInput;
+    readonly link: string | null;
+  } | null>(null);
+  const [isOpen, setOpen] = useState(false);
+  const editorUrl = isRecorded ? undefined : metaContent(EDITOR_META);
+  const needsSource = editorUrl !== undefined || isOpen;
+  useEffect(() => {
+    if (!needsSource) return;
+    attempt(async () => {
+      const source = await figureSourceOf(run);
+      setPrepared({ source, link: source.transcript && (await printTranscriptLink(source.transcript)) });
+    });
+  }, [run, needsSource, attempt]);
+  if (!editorUrl || prepared?.link === null)
+    return (
+      <ShareSection heading={share.figure.make} onOpen={setOpen}>
+        {isOpen && prepared && <FigureInShare source={prepared.source} first={options} />}
+      </ShareSection>
+    );
+  const query = new URLSearchParams({ ...options, lang: language });
+  return (
+    <section className="share-part share-editor">
+      <a href={prepared ? `${editorUrl}?${query}#${prepared.link}` : undefined} target="_blank">
+        {share.figure.make} <span aria-hidden="true">↗</span>
+      </a>
+      <p className="muted">{share.figure.hint}</p>
+    </section>
+  );
+}

@@ -1,0 +1,84 @@
+// The link section of the Share dialog: the run's URL, a Copy button, the URL's length, and a checkbox for
+// autoplay.
+import { useEffect, useState } from 'react';
+import type { ShareTexts } from '../../../i18n';
+import { limits } from '../../../runs/share/refusal';
+import type { SharedRun } from '../../../runs/share/run';
+import { isLocal } from '../../../runs/share/snippet';
+import { useIsServed } from '../../ui/runStatus';
+import { useWords } from '../../ui/words';
+import type { CopyState } from '../../ui/copyFeedback';
+import { shareUrlOf } from './exportRun';
+
+interface Props {
+  readonly run: SharedRun;
+  readonly texts: ShareTexts;
+  readonly copying: CopyState;
+}
+
+/**
+ * Returns the run's share URL. It is undefined while it is being built, and null if the run is too large for
+ * a link.
+ */
+function useShareUrl(
+  run: SharedRun,
+  plays: boolean,
+  attempt: CopyState['attempt'],
+): string | null | undefined {
+  const [address, setAddress] = useState<string | null>();
+  useEffect(() => {
+    let isCurrent = true;
+    attempt(async () => {
+      const url = await shareUrlOf({ ...run, view: { ...run.view, playing: plays } });
+      if (isCurrent) setAddress(url);
+    });
+    return () => {
+      isCurrent = false;
+    };
+  }, [run, plays, attempt]);
+  return address;
+}
+
+export function ShareLinkSection({ run, texts: { link, computing, local }, copying }: Props) {
+  const [plays, setPlays] = useState(run.view.playing);
+  const address = useShareUrl(run, plays, copying.attempt);
+  const isServed = useIsServed();
+  const { served } = useWords();
+  const length = address?.length ?? 0;
+  return (
+    <section className="share-part" aria-label={link.heading}>
+      {address === null ? (
+        <p className="notice">{link.tooLong}</p>
+      ) : (
+        <>
+          <div className="share-link">
+            <input
+              type="text"
+              readOnly
+              aria-label={link.field}
+              value={address ?? computing}
+              onFocus={(event) => event.target.select()}
+            />
+            <button
+              type="button"
+              className={isServed ? undefined : 'primary'}
+              disabled={!address}
+              onClick={() => address && void copying.copyText(address, link.copied)}
+            >
+              {link.copy}
+            </button>
+          </div>
+          <div className="share-about">
+            <label>
+              <input type="checkbox" checked={plays} onChange={(event) => setPlays(event.target.checked)} />
+              {link.plays}
+            </label>
+            <span className="muted">{length > 0 && link.length(length)}</span>
+          </div>
+          {isLocal(location.href) && <p className="share-warning">{isServed ? served.share.link : local}</p>}
+          {length > limits.comfortable && <p className="notice">{link.long}</p>}
+        </>
+      )}
+    </section>
+  );
+}

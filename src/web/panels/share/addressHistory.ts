@@ -1,0 +1,196 @@
+// Keeps the browser's URL and history in sync with the run on the page. Opening another world pushes a
+// history entry; another seed, a comparison and the like replace the current one. Back and Forward open what
+// the URL names.
+import { returnToRun } from '../time/autosave';
+import { isSameWorld, namingFields, queryOf, runOf } from '../../../runs/share/address';
+import { authoredUpTo } from '../../../runs/share/authored';
+import { printLink } from '../../../runs/share/codec';
+import type { RunStart } from '../../../runs/share/compared';
+import { presetNamed } from '../../../runs/share/presets';
+import { TOUR, isLessonLink, parseQuery, printKey, printQuery } from '../../../runs/share/query';
+import type { SharedRun } from '../../../runs/share/run';
+import { LIVE } from '../../../runs/timeline/feed';
+import type { EngineConnection } from '../../../worker/page/engineConnection';
+import { startEngine } from '../../../worker/page/startEngine';
+import { controls, lazyImport, loadFailureReporter, useStore } from '../../store';
+import { withoutDetails } from '../../store/panel';
+import type { LessonPlace, Opening, State } from '../../store';
+import { applyDisplayParameters, isSharedRunHash, hasUrlChanged, firstRunFromUrl } from '../../ui/pageUrl';
+import { lessonLoader } from '../../ui/lessonLoader';
+import { prepareLink } from './openInput';
+import { anonymizeRun } from '../../store/replay';
+import { currentAuditEntry, auditHistoryEntries } from '../../store/auditHistory';
+import type { AuditHistoryEntry } from '../../store/auditHistory';
+import { filterUserActions } from '../time/actionText';
+
+type OpenedRuns = State['opened'];
+
+/** The run that was last opened from the URL. The URL already names it, so it is not rewritten. */
+const openedFromUrl: { opened: OpenedRuns } = { opened: null };
+
+/**
+ * Opens the run, lesson or audit that the current URL names. `panes` is how many runs the page has room for.
+ */
+export async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
+  const { href, search, hash } = location;
+  const query = parseQuery(search);
+  const link = hash.slice(1);
+  if (await restoreAuditEntry()) return;
+  if (lessonLoader.load && (query.lesson !== null || isLessonLink(link)))
+    if (await (await lazyImport(lessonLoader.load, loadFailureReporter('lessons'))).follow(query, link))
+      return;
+  const arrival = isSharedRunHash(hash) ? await prepareLink(hash.slice(1), query) : null;
+  const isRefused = arrival && 'why' in arrival;
+  if (isRefused || !useStore.getState().opened) return location.reload(); // a page without a run says why a link was refused
+  const { opening, beside, ...pace } = arrival?.start ?? (await firstRunFromUrl(query, panes));
+  if (location.href !== href) return; // the user has navigated meanwhile
+  applyDisplayParameters(query);
+  const { playing = true, speed = 1, director = true } = pace;
+  const hasResumed = panes === 'two' && !opening.served && returnToRun(opening);
+  if (!hasResumed)
+    controls.openWithPlayback({ playing, speed, director }, opening, panes === 'two' ? beside : null);
+  openedFromUrl.opened = useStore.getState().opened;
+  if (useStore.getState().settings.panels['yours']) controls.showDefaultPanel(); // the audit is about another world
+  if (!hasResumed) arrival?.follow();
+}
+
+/**
+ * Restores the audit of a pasted deployment that belongs to the current history entry. Its names and verdict
+ * are kept in the tab, never in the URL. Returns whether the navigation needs no further handling.
+ */
+async function restoreAuditEntry(): Promise<boolean> {
+  const entry = currentAuditEntry();
+  if (!entry) return false;
+  const { returnToAudit: returnTo } = await lazyImport(
+    () => import('../yourCluster/controls'),
+    loadFailureReporter('yours'),
+  );
+  if (currentAuditEntry()?.yours !== entry.yours) return true; // the user has navigated meanwhile
+  if (!returnTo(entry.yours)) return false;
+  controls.showPanel('yours');
+  return true;
+}
+
+/**
+ * Whether the audit needs a new history entry. A pasted deployment has one entry for its verdict, and one for
+ * all its runs.
+ */
+const needsNewAuditEntry = (current: AuditHistoryEntry | null, next: AuditHistoryEntry | null): boolean =>
+  current?.yours !== next?.yours || (next?.isRun === true && !current?.isRun);
+
+/**
+ * Returns the start of a run, for its URL. A saved run resumes where it was left, but its URL names the world
+ * in which it began.
+ */
+function runStartOf({ branches, ...opening }: Opening): RunStart {
+  const world = opening as RunStart;
+  if (!branches) return world;
+  const timeline = (branches.all[0]?.own ?? []).slice(0, branches.given);
+  return { ...world, timeline, from: presetNamed(world.preset ?? '')?.from ?? 0 };
+}
+
+/** Returns the query string and the fragment of a lesson step's URL. */
+function lessonStepUrlParts({ id, step, stored = step, seed }: LessonPlace): readonly [string, string] {
+  const isBuiltIn = !isLessonLink(id);
+  const query = printQuery({ lesson: isBuiltIn ? id : null, step: step === 1 ? null : stored, seed });
+  return [id === TOUR ? query.replace('lesson=', '') : query, isBuiltIn ? '' : `#${id}`];
+}
+
+/** Whether two opened runs differ enough to get separate history entries. */
+function needsNewHistoryEntry(
+  { world: before }: NonNullable<OpenedRuns>,
+  { world }: NonNullable<OpenedRuns>,
+): boolean {
+  if (before.served || world.served) return true;
+  if (before.lesson || world.lesson)
+    return before.lesson?.id !== world.lesson?.id || before.lesson?.step !== world.lesson?.step;
+  return !isSameWorld(runStartOf(before), runStartOf(world));
+}
+
+/**
+ * Encodes a run as a link, with anonymized servers. A URL shows up in histories and on shared screens, so it
+ * never has the names of a user's servers.
+ */
+async function linkWithoutNames(run: SharedRun): Promise<string | null> {
+  const lazy: { engine?: Promise<EngineConnection> } = {};
+  try {
+    return await printLink(await anonymizeRun(run, () => (lazy.engine ??= startEngine())));
+  } finally {
+    (await lazy.engine)?.close();
+  }
+}
+
+/**
+ * Returns the query string and the fragment that name the opened run. A run that no query can describe is
+ * encoded in the fragment.
+ */
+async function runUrlParts({ world, other }: NonNullable<OpenedRuns>): Promise<readonly [string, string]> {
+  if (world.served) return [LIVE, ''];
+  if (world.lesson) return lessonStepUrlParts(world.lesson);
+  const { strip, branches, playing, speed, director, settings } = useStore.getState();
+  const first = runStartOf(world);
+  const second = other && runStartOf(other);
+  const userActions = second ? filterUserActions(branches, strip.actions) : []; // both worlds of a comparison begin with them
+  const mainRun = { ...first, timeline: [...first.timeline, ...userActions].toSorted((a, b) => a.at - b.at) };
+  const authored = authoredUpTo(world, userActions[0]?.at ?? Infinity);
+  const query = authored.marks ? null : queryOf(mainRun, second);
+  if (query) return [printQuery(query), ''];
+  const panels = Object.keys(settings.panels).filter((name) => withoutDetails(settings).panels[name]);
+  const view = { playing, speed, director, selection: null, panels };
+  const run = runOf(mainRun, view);
+  const beside = second && runOf(second, view);
+  const link = run && (await linkWithoutNames({ ...run, ...authored, ...(beside && { beside }) }));
+  return ['', link ? `#${link}` : ''];
+}
+
+/** Prints the query parameters that do not name the run. Slashes stay unescaped, and flags have no `=`. */
+const printOtherParams = (params: URLSearchParams): string =>
+  params
+    .toString()
+    .replaceAll('%2F', '/')
+    .replace(new RegExp(`(^|&)(${LIVE}|${TOUR})=(?=&|$)`), '$1$2');
+
+async function updateUrl(before: State): Promise<void> {
+  const { opened, presenting, view, settings, followed: followedKey, isLessonKey } = useStore.getState();
+  const urlQuery = parseQuery(location.search);
+  const params = new URLSearchParams(location.search);
+  if (presenting !== (urlQuery.present ?? false)) params.delete('present');
+  if (presenting && !urlQuery.present) params.set('present', 'yes');
+  if (view === null) params.delete('view');
+  else params.set('view', view);
+  if (urlQuery.lang !== settings.lang) params.delete('lang');
+  if (urlQuery.theme !== settings.theme) params.delete('theme');
+  const key = isLessonKey ? null : followedKey;
+  if (key === null) params.delete('follow');
+  else if (key !== urlQuery.follow) params.set('follow', printKey(key));
+  const { href } = location;
+  const currentEntry = currentAuditEntry();
+  let { hash } = location;
+  let runQuery = '';
+  const isNewRun = opened && opened !== before.opened && opened !== openedFromUrl.opened;
+  if (isNewRun) {
+    for (const field of [...namingFields, LIVE, TOUR]) params.delete(field);
+    [runQuery, hash] = await runUrlParts(opened);
+  }
+  const search = [runQuery, printOtherParams(params)].filter((part) => part !== '').join('&');
+  const address = `${location.pathname}${search && `?${search}`}${hash}`;
+  if (location.href !== href || currentAuditEntry()?.yours !== currentEntry?.yours) return; // Back was pressed meanwhile
+  const nextEntry =
+    isNewRun && before.opened ? (auditHistoryEntries.get(opened.world.timeline) ?? null) : currentEntry;
+  const isOtherEntry = needsNewAuditEntry(currentEntry, nextEntry);
+  if (!isOtherEntry && address === location.pathname + location.search + location.hash) return;
+  const isPush =
+    isOtherEntry || (!nextEntry && isNewRun && before.opened && needsNewHistoryEntry(before.opened, opened));
+  history[isPush ? 'pushState' : 'replaceState'](isOtherEntry ? nextEntry : currentEntry, '', address);
+  hasUrlChanged(); // records the new URL
+}
+
+const urlUpdateQueue: { last: Promise<void> } = { last: Promise.resolve() };
+
+/**
+ * Updates the URL to match the page, after any earlier update has finished. `before` is the state that the
+ * URL names so far.
+ */
+export function writeAddress(before: State): void {
+  urlUpdateQueue.last = urlUpdateQueue.last.then(() => updateUrl(before)).catch(() => undefined); // a sandbox may forbid it
+}

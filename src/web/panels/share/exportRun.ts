@@ -1,0 +1,130 @@
+// Exports the current run as a link, a run file, compose.yaml, notes or the ledger.
+// Boundary: it builds and saves them; the Share dialog shows and copies them.
+import { composeOf } from '../../../export/compose';
+import type { Catalogue } from '../../../i18n';
+import { printLink } from '../../../runs/share/codec';
+import { FILE_ENDING, printFile } from '../../../runs/share/file';
+import { limits } from '../../../runs/share/refusal';
+import { RULES } from '../../../runs/share/rules';
+import { mayFit } from '../../../runs/share/run';
+import type { SharedRun } from '../../../runs/share/run';
+import { setUpIn } from '../../../runs/share/sharedView';
+import { beside, controls, front, lazyImport, loadFailureReporter, useStore } from '../../store';
+import type { RunRecord } from '../../store';
+import { authoredNow } from '../../store/marks';
+import { shownView } from '../../store/views';
+import { auditHistoryEntries } from '../../store/auditHistory';
+import { toBytes } from '../../../runs/transcript/bytes';
+import { isPlayingBehindDialog } from '../../ui/usePause';
+import { saveBlob, saveFile } from '../../ui/saveFile';
+import type { Replay } from '../../store/replay';
+import { findMatchingPreset } from './matchPreset';
+import { queryDeployment, printLedgerCsv, printRunNotes, transcriptInChunks } from './runAsText';
+import { printKey, printQuery } from '../../../runs/share/query';
+import { defaultView } from '../../../runs/share/defaultView';
+
+/**
+ * Returns a shareable snapshot of the current run, with any compared run and the state of the view. Null if
+ * no run is open.
+ */
+export async function snapshotCurrentRun(): Promise<SharedRun | null> {
+  // The engine's record of a served run ends at the instant shown, so the received actions are used instead.
+  const received = useStore.getState().opened?.world.served?.actions.slice();
+  const authored = authoredNow();
+  const [record, other] = await Promise.all([controls.fetchRunRecord(), controls.fetchRunRecord(beside)]);
+  if (!record) return null;
+  const { speed, director, selection, as, settings } = useStore.getState();
+  const panels = Object.entries(settings.panels).flatMap(([name, isOpen]) => (isOpen ? [name] : []));
+  const view = {
+    playing: isPlayingBehindDialog(),
+    speed,
+    director,
+    selection,
+    panels,
+    ...(as !== null && { as }),
+  };
+  const toSharedRun = (
+    { hash, triple: { config, seed, timeline, end: at } }: RunRecord,
+    { state }: typeof front,
+  ): SharedRun => ({
+    rules: RULES,
+    config,
+    seed,
+    timeline,
+    at,
+    hash,
+    view: { ...view, ...setUpIn(state.getState().run?.setUp) },
+  });
+  return {
+    ...toSharedRun(record, front),
+    ...authored,
+    ...(received && { timeline: received }),
+    ...(other && { beside: toSharedRun(other, beside) }),
+  };
+}
+
+/** Returns the URL's `view` parameter. It is null for the ring where the ring is the default anyway. */
+function viewParameter(view: ReturnType<typeof shownView>, { config, timeline }: SharedRun) {
+  const defaultName = config.lab
+    ? 'ring'
+    : defaultView({ config, scenario: findMatchingPreset(config, timeline) });
+  return view === 'ring' && view === defaultName ? null : view;
+}
+
+/** Returns the URL that shares a run, or null if the run is too large for a link. */
+export async function shareUrlOf(run: SharedRun): Promise<string | null> {
+  const link = await printLink(run);
+  const state = useStore.getState();
+  const isMixed = run.beside && [run, run.beside].some(({ config }) => config.deployment !== 'cluster');
+  const view = isMixed ? state.view : viewParameter(shownView(state), run); // then each world has its usual view
+  const query = printQuery({ follow: state.followed, view });
+  return link && `${location.href.split(/[?#]/)[0]}${query && `?${query}`}#${link}`;
+}
+
+const downloadFileName = ({ seed, at }: SharedRun, ending: string): string =>
+  `hashslot-seed-${seed}-at-${Math.floor(at / 1000)}ms${ending}`;
+
+/**
+ * Downloads the run as a JSON file, or as a transcript if it is too large for that. Returns false if the file
+ * is too large for the page to open again.
+ */
+export async function saveRun(run: SharedRun, onProgress: (share: number) => void): Promise<boolean> {
+  function reportAndYield(share: number): Promise<void> | null {
+    onProgress(share);
+    return document.hidden ? null : new Promise((resume) => setTimeout(resume)); // a hidden tab slows its timers down
+  }
+  const { followed } = useStore.getState();
+  const view = { ...run.view, ...(followed !== null && { follow: printKey(followed) }) };
+  const json = mayFit(run, limits.fileBytes)
+    ? new Blob([printFile({ ...run, view })], { type: 'application/json' })
+    : null;
+  const fits = json !== null && json.size <= limits.fileBytes;
+  const file = fits ? json : new Blob(await transcriptInChunks(run, reportAndYield), { type: 'text/plain' });
+  saveBlob(downloadFileName(run, fits ? FILE_ENDING : '.txt'), file);
+  return file.size <= limits.transcriptBytes;
+}
+
+/**
+ * Downloads the run's deployment as compose.yaml. For a pasted deployment, the file also lists the audit's
+ * assumptions.
+ */
+export async function saveCompose(shared: Replay, words: Catalogue, hasNames: boolean): Promise<void> {
+  const { opened } = useStore.getState();
+  const deployment = await queryDeployment(shared);
+  if (opened && auditHistoryEntries.has(opened.world.timeline)) {
+    const auditExports = await lazyImport(
+      () => import('../yourCluster/auditExports'),
+      loadFailureReporter('export'),
+    );
+    auditExports.saveCompose(words, { config: shared.run.config, deployment, hasNames });
+  } else saveFile('compose.yaml', 'application/yaml', toBytes(composeOf(deployment, words.language).compose));
+}
+
+export async function saveNotes(shared: Replay, format: 'text' | 'json'): Promise<void> {
+  const bytes = toBytes(await printRunNotes(shared, format));
+  if (format === 'text') saveFile(downloadFileName(shared.run, '-notes.txt'), 'text/plain', bytes);
+  else saveFile(downloadFileName(shared.run, '-notes.jsonl'), 'application/jsonl', bytes);
+}
+
+export const saveLedger = async (shared: Replay): Promise<void> =>
+  saveFile(downloadFileName(shared.run, '-ledger.csv'), 'text/csv', await printLedgerCsv(shared));

@@ -1,0 +1,31 @@
+// The time bar's buttons that jump to the previous and the next turning point of the story.
+import { beside, useLive, useStateOf, useStore } from '../../store';
+import type { State } from '../../store';
+import { useWords } from '../../ui/words';
+import { jumpToEvent } from './seeking';
+
+const lastMarkIn = ({ strip }: State): number => strip.marks.at(-1)?.at ?? -1;
+
+export function EventButtons() {
+  const { transport } = useWords().labels;
+  const own = useStore(lastMarkIn);
+  const other = useStateOf(beside, lastMarkIn);
+  const last = useStore((state) => state.comparing) ? Math.max(own, other) : own;
+  const coming = useStore((state) => state.coming);
+  const isOver = useLive(({ at }) => at >= last) && !coming;
+  return (
+    <div className="events" data-of-use={last >= 0 || coming}>
+      <button type="button" aria-label={transport.previous} onClick={() => jumpToEvent(true)}>
+        ‹
+      </button>
+      <button
+        type="button"
+        aria-label={transport.next}
+        aria-disabled={isOver}
+        onClick={() => isOver || jumpToEvent(false)}
+      >
+        ›
+      </button>
+    </div>
+  );
+}

@@ -1,0 +1,86 @@
+// A banner that offers to reopen the run that the user left, in this visit or the last one. Also the notice
+// that the browser refuses to store runs.
+import type { ReactNode } from 'react';
+import { versionedIn } from '../../../engine/config';
+import { versionNames } from '../../../engine/versions';
+import type { KeptRun as Kept } from '../../../runs/share/kept';
+import { presetNamed } from '../../../runs/share/presets';
+import { Notice } from '../../ui/Notice';
+import { useWords } from '../../ui/words';
+import { useStore } from 'zustand';
+import { clockText } from '../../ui/clock';
+import {
+  discardOfferedRun,
+  reopenKeptRun,
+  reopenServedRun,
+  offeredRun,
+  servedOffer,
+  storageNotice,
+} from './autosave';
+
+/**
+ * Returns the names of the server versions in a saved run, including those of later restarts and added
+ * servers. If a compared run has others, they follow after a slash.
+ */
+function serverVersionsText({ config, branches, beside }: Kept): string {
+  const started = branches
+    .flatMap(({ own }) => own)
+    .flatMap(({ action }) =>
+      (action.type === 'restart' || action.type === 'add') && action.version
+        ? [{ version: action.version }]
+        : [],
+    );
+  const own = versionNames([...versionedIn(config), ...started]);
+  const other = beside ? serverVersionsText(beside) : own;
+  return other === own ? own : `${own} / ${other}`;
+}
+
+interface BannerProps {
+  readonly onOpen: () => void;
+  readonly onDiscard: () => void;
+  readonly children: ReactNode;
+}
+
+function Banner({ onOpen, onDiscard, children }: BannerProps) {
+  const texts = useWords().time;
+  return (
+    <aside className="kept" aria-label={texts.goBack}>
+      <button type="button" onClick={onOpen}>
+        {texts.goBack}
+      </button>
+      <p>{children}</p>
+      <button type="button" className="quiet" aria-label={texts.discard} onClick={onDiscard}>
+        ✕
+      </button>
+    </aside>
+  );
+}
+
+export function StorageNotice() {
+  const { notKept } = useWords().time;
+  const isShown = useStore(storageNotice) === 'shown';
+  return isShown && <Notice text={notKept} onClose={() => storageNotice.setState('closed', true)} />;
+}
+
+export function KeptRunBanner() {
+  const { labels, scenarios, time: texts } = useWords();
+  const kept = useStore(offeredRun);
+  const served = useStore(servedOffer);
+  // Offer whichever run was left last.
+  if (served && (!kept || kept === served.before))
+    return (
+      <Banner onOpen={() => void reopenServedRun()} onDiscard={() => servedOffer.setState(null, true)}>
+        <span>hashslot serve</span>
+      </Banner>
+    );
+  if (!kept) return null;
+  const preset = presetNamed(kept.preset ?? '');
+  const count = kept.branches.reduce((sum, { own }) => sum + own.length, 0) - kept.given;
+  const run = texts.kept(preset ? scenarios[preset.name].title : labels.own, count, clockText(kept.at));
+  return (
+    <Banner onOpen={() => reopenKeptRun(kept)} onDiscard={discardOfferedRun}>
+      <span>{serverVersionsText(kept)}</span>
+      <span className="kept-run" title={run}>{` · ${run}`}</span>
+    </Banner>
+  );
+}

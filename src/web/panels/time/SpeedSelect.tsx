@@ -1,0 +1,42 @@
+// The time bar's playback speed control. Its first option is the automatic pace, which slows down for events.
+import { useCallback } from 'react';
+import { speedText } from '../../../i18n';
+import { controls, useStore } from '../../store';
+import type { LatestFrame } from '../../store';
+import { PerFrameText } from '../../ui/LiveText';
+import { useWords } from '../../ui/words';
+import { roundedSpeedText } from '../../ui/clock';
+import { listedSpeeds } from '../../ui/speeds';
+
+/** Shows the current speed as text, under an invisible native select that changes it. */
+export function SpeedSelect() {
+  const { transport } = useWords().labels;
+  const directed = useStore((state) => state.director);
+  const chosen = useStore((state) => state.speed);
+  const read = useCallback(
+    ({ speed }: LatestFrame) => (directed ? roundedSpeedText(speed, transport.slowMotion) : speedText(speed)),
+    [directed, transport],
+  );
+  const speeds = [...new Set([...listedSpeeds, ...(directed ? [] : [chosen])])].toSorted((a, b) => a - b);
+  return (
+    <span className="speed">
+      <PerFrameText read={read} className="speed-text" /> <span aria-hidden="true">▾</span>
+      <select
+        aria-label={transport.speed}
+        value={directed ? '' : String(chosen)}
+        onChange={({ target }) =>
+          target.value === '' ? controls.setDirector(true) : controls.setSpeed(Number(target.value))
+        }
+      >
+        <option value="" title={transport.directorHelp}>
+          {transport.director}
+        </option>
+        {speeds.map((speed) => (
+          <option key={speed} value={speed}>
+            {speedText(speed)}
+          </option>
+        ))}
+      </select>
+    </span>
+  );
+}

@@ -1,0 +1,33 @@
+// The "More" button at the right end of the time bar. It keeps its room even while it is hidden, so that
+// nothing shifts.
+import { useLive, useStore } from '../../store';
+import { PopoverButton } from '../../ui/menu/PopoverButton';
+import { hasActed } from './hasActed';
+import { useBarSize } from './barSize';
+import { TimeMenu } from './TimeMenu';
+import { isZoomable } from './viewport';
+import { useTrackViewport } from './viewportStore';
+import { useWords } from '../../ui/words';
+
+export function TimeMenuButton() {
+  const size = useBarSize();
+  const texts = useWords().time;
+  const acted = useStore(hasActed);
+  const branches = useStore(({ branches: { all } }) =>
+    all.slice(1).some(({ own }) => own.length > 0) ? all.length : 1,
+  );
+  const playing = useStore((state) => state.playing);
+  const isLongRun = useLive(({ end }) => isZoomable(end));
+  const { whole } = useTrackViewport();
+  return (
+    <div className="time-end" data-of-use={size !== 'wide' || acted || !playing || isLongRun || !whole}>
+      <PopoverButton
+        isDialog
+        {...(size === 'small' && { name: texts.moreOfTime })}
+        label={branches > 1 && size !== 'small' ? texts.versions(branches) : texts.more}
+      >
+        <TimeMenu />
+      </PopoverButton>
+    </div>
+  );
+}

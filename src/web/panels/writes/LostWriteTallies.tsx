@@ -1,0 +1,64 @@
+// Two small tables of the keys and the clients with the most lost writes.
+import type { ReactNode } from 'react';
+import { CLIENTS } from '../../../engine/names';
+import { commandText } from '../../../i18n/wire';
+import type { AnswerTo } from '../../store';
+import { useQuery } from '../../ui/useQuery';
+import { useHasRealClients } from '../../ui/runStatus';
+import { useWords } from '../../ui/words';
+
+/** The polling interval. It is long because each query may count 120,000 rows. */
+const LOSSES_POLL_MS = 1000;
+
+interface Props {
+  readonly title: string;
+  readonly tally: AnswerTo<{ kind: 'losses' }>['byKey'];
+  readonly nameOf: (name: string) => ReactNode;
+}
+
+function TallyTable({ title, tally: { top, others, otherWrites }, nameOf }: Props) {
+  const { number, writes } = useWords();
+  return (
+    <table>
+      <caption>{title}</caption>
+      <tbody>
+        {top.map(({ name, db, writes: count }) => (
+          <tr key={`${db} ${name}`}>
+            <th scope="row">
+              {nameOf(name)}
+              {db > 0 && <span className="muted"> db {db}</span>}
+            </th>
+            <td>{number(count)}</td>
+          </tr>
+        ))}
+        {others > 0 && (
+          <tr className="muted">
+            <th scope="row">{writes.tally.others(others)}</th>
+            <td>{number(otherWrites)}</td>
+          </tr>
+        )}
+      </tbody>
+    </table>
+  );
+}
+
+export function LostWriteTallies() {
+  const { writes, served } = useWords();
+  const hasPrograms = useHasRealClients();
+  const losses = useQuery({ kind: 'losses' }, LOSSES_POLL_MS);
+  if (!losses) return null;
+  const { byKey, byClient, hasFurtherKeys, forgotten } = losses;
+  const texts = writes.tally;
+  return (
+    <div className="writes-tally">
+      <TallyTable title={texts.byKey} tally={byKey} nameOf={(key) => commandText([key])} />
+      <TallyTable
+        title={hasPrograms ? texts.byConnection : texts.byClient}
+        tally={byClient}
+        nameOf={(name) => (name === CLIENTS ? served.programs.unnamed : name)}
+      />
+      {hasFurtherKeys && <p className="muted">{texts.eachKey}</p>}
+      {forgotten > 0 && <p className="muted">{texts.forgotten(forgotten)}</p>}
+    </div>
+  );
+}

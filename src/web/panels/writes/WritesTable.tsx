@@ -1,0 +1,148 @@
+// The table of individual writes in the Writes tool, latest first. A wider panel shows more columns.
+import { Fragment } from 'react';
+import { CLIENTS } from '../../../engine/names';
+import { stamp } from '../../../i18n';
+import type { WritesTexts } from '../../../i18n';
+import { commandText, readable } from '../../../i18n/wire';
+import { echoedLine } from '../../../runs/rediscli/echo';
+import type { LedgerPage } from '../../store';
+import { useRunState } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { findWriteLossCause } from './lossCause';
+
+const wideColumns = ['client', 'by', 'sentAt', 'durable'] as const;
+
+type LedgerEntry = LedgerPage['rows'][number];
+
+/** The two optional lines of text below a write. */
+interface WriteFate {
+  /** Which server acknowledged the write. Null unless the master lacks it. */
+  readonly server: string | null;
+  /** Why the write failed or was lost, or why its value is gone. */
+  readonly end: string | null;
+}
+
+const isSameFate = (a: WriteFate, b: WriteFate | undefined): boolean =>
+  a.server === b?.server && a.end === b.end;
+
+const isMissingOnMaster = ({ lost, isReplaced }: LedgerEntry): boolean =>
+  lost !== null || isReplaced === true;
+
+interface Props {
+  readonly rows: readonly LedgerEntry[];
+  readonly texts: WritesTexts;
+}
+
+/**
+ * Returns a function that describes what became of a write. The notes are read only if `hasMissingWrites` is
+ * set.
+ */
+function useFateOf(texts: WritesTexts, hasMissingWrites: boolean): (row: LedgerEntry) => WriteFate {
+  const { why } = useWords().reading.ledger;
+  const notes = useRunState((state) => (hasMissingWrites ? state.notes : null));
+  return (row) => {
+    const { by, failed, lost, since, isReplaced } = row;
+    const outdated = isReplaced ? texts.place.superseded : since && texts.since[since];
+    const origin = notes && findWriteLossCause(row, notes);
+    const server = origin
+      ? texts.acknowledgedWhile[origin.was](by, origin.successor)
+      : texts.acknowledgedBy(by);
+    return {
+      server: isMissingOnMaster(row) ? server : null,
+      end: failed !== null ? texts.failed(failed) : lost !== null ? texts.lostBecause(why[lost]) : outdated,
+    };
+  };
+}
+
+function FateLines({ server, end }: WriteFate) {
+  return (
+    <>
+      {server && <small>{server}</small>}
+      {end && <small className="writes-fate">{end}</small>}
+    </>
+  );
+}
+
+function KeyAndCommand({ row: { key, db, client, command } }: { readonly row: LedgerEntry }) {
+  const { served } = useWords();
+  return (
+    <>
+      {commandText([key])}
+      {db !== null && db > 0 && <span className="muted"> db {db}</span>}
+      {command !== undefined && (
+        <small>
+          {client === CLIENTS ? served.programs.unnamed : client}: {readable(echoedLine(command))}
+        </small>
+      )}
+    </>
+  );
+}
+
+const namesOf = (servers: readonly string[], texts: WritesTexts) =>
+  servers.length > 0 ? servers.join(' ') : texts.nobody;
+
+const wideCells = (
+  row: LedgerEntry,
+  texts: WritesTexts,
+): Readonly<Record<(typeof wideColumns)[number], string>> => ({
+  client: row.client,
+  by: row.by || texts.nobody,
+  sentAt: row.sentAt === null ? '–' : stamp(row.sentAt),
+  durable: namesOf(row.durableOn, texts),
+});
+
+/** The table's rows. If no write has a copy left, a fate is shown once, above the rows that share it. */
+function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean }) {
+  const fateOf = useFateOf(texts, rows.some(isMissingOnMaster));
+  const lines = rows.toReversed().map((row) => ({ row, fate: fateOf(row) }));
+  return lines.map(({ row, fate }, at) => (
+    <Fragment key={row.number ?? `${row.client} ${row.sentAt} ${row.at} ${row.key}`}>
+      {!hasCopies && !isSameFate(fate, lines[at - 1]?.fate) && (
+        <tr className="writes-shared" data-bad={row.lost !== null}>
+          <td colSpan={2}>
+            <FateLines {...fate} />
+          </td>
+        </tr>
+      )}
+      <tr data-lost={row.lost !== null}>
+        <td>{stamp(row.at)}</td>
+        <th scope="row">
+          <KeyAndCommand row={row} />
+          {hasCopies && <FateLines {...fate} />}
+        </th>
+        {hasCopies && <td>{row.lost === null ? namesOf(row.on, texts) : '–'}</td>}
+        {wideColumns.map((column) => (
+          <td key={column} className="writes-wide">
+            {wideCells(row, texts)[column]}
+          </td>
+        ))}
+      </tr>
+    </Fragment>
+  ));
+}
+
+export function WritesTable({ rows, texts }: Props) {
+  const hasCopies = rows.some(({ lost, isReplaced, on }) => (isReplaced ? on.length > 0 : lost === null));
+  const columns = hasCopies ? (['time', 'key', 'on'] as const) : (['time', 'key'] as const);
+  return (
+    <table className="writes-rows" aria-label={texts.list}>
+      <thead>
+        <tr>
+          {columns.map((column) => (
+            <th key={column} scope="col">
+              {texts.columns[column]}
+            </th>
+          ))}
+          {wideColumns.map((column) => (
+            <th key={column} scope="col" className="writes-wide">
+              {texts.columns[column]}
+            </th>
+          ))}
+        </tr>
+      </thead>
+      <tbody>
+        <Body rows={rows} texts={texts} hasCopies={hasCopies} />
+      </tbody>
+    </table>
+  );
+}

@@ -1,0 +1,41 @@
+// The audit panel's footer, which stays visible: it switches between the verdict and its run, and saves the
+// report.
+import type { Audit } from '../../../audit/verdict';
+import { useStore } from '../../store';
+import { scenarioOfRow, showVerdict, shownRunOf, watchScenario } from './stage';
+import { useYourCluster } from './state';
+import { useRetry } from '../../ui/ErrorFallback';
+import { useAuditWords } from './words';
+import { saveReport } from './auditExports';
+
+export function AuditFooter({ audit, withReport }: { readonly audit: Audit; readonly withReport: boolean }) {
+  const words = useAuditWords();
+  const texts = words.yours;
+  const { attempt, failure } = useRetry();
+  const showsVerdict = useStore(({ verdict }) => verdict !== null);
+  const state = useYourCluster();
+  const { isPreparing, hasNames } = state;
+  const { row, seed = 1 } = shownRunOf(state) ?? {};
+  const play = () => row && watchScenario(scenarioOfRow(audit.model, row), seed);
+  return (
+    <div className="yours-foot yours-buttons" data-judged={showsVerdict}>
+      {(row || !showsVerdict) && (
+        <button type="button" className="primary" onClick={showsVerdict ? play : showVerdict}>
+          {row && showsVerdict ? texts.watchLoss(row.loss) : texts.back}
+        </button>
+      )}
+      {withReport && showsVerdict && (
+        <button type="button" onClick={() => attempt(() => saveReport('html', words))}>
+          {texts.home.html}
+        </button>
+      )}
+      {withReport && showsVerdict && hasNames && (
+        <span className="muted yours-small">{texts.home.named}</span>
+      )}
+      <span className="muted yours-small" role="status">
+        {isPreparing && texts.preparing}
+      </span>
+      {failure}
+    </div>
+  );
+}

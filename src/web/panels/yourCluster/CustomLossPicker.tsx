@@ -1,0 +1,45 @@
+// Checkboxes with which the user picks servers that fail together. That loss becomes the first row of the
+// list.
+import type { Audit } from '../../../audit/verdict';
+import { changeQuestion } from './controls';
+import { useYourCluster } from './state';
+import { FoldableSection } from '../../ui/FoldableSection';
+import { useAuditWords } from './words';
+
+interface ServerCheckboxesProps {
+  readonly names: readonly string[];
+  readonly ticked: readonly string[];
+  readonly onChange: (ticked: readonly string[]) => void;
+}
+
+export function ServerCheckboxes({ names, ticked, onChange }: ServerCheckboxesProps) {
+  return (
+    <div className="yours-choose">
+      {names.map((name) => (
+        <label key={name} className="check">
+          <input
+            type="checkbox"
+            checked={ticked.includes(name)}
+            onChange={({ target }) =>
+              onChange(names.filter((one) => (one === name ? target.checked : ticked.includes(one))))
+            }
+          />
+          {name}
+        </label>
+      ))}
+    </div>
+  );
+}
+
+export function CustomLossPicker({ audit: { model } }: { readonly audit: Audit }) {
+  const texts = useAuditWords().yours;
+  const ticked = useYourCluster(({ question }) => question.chosen);
+  const running = model.config.servers.map(({ name }) => name).filter((name) => !model.dead.includes(name));
+  return (
+    <FoldableSection id="yours choose" name={texts.choose}>
+      {() => (
+        <ServerCheckboxes names={running} ticked={ticked} onChange={(chosen) => changeQuestion({ chosen })} />
+      )}
+    </FoldableSection>
+  );
+}

@@ -1,0 +1,55 @@
+// The audit's export tab: saves a report, a compose.yaml with real servers, or a transcript of the cluster.
+import { useYourCluster } from './state';
+import { useRetry } from '../../ui/ErrorFallback';
+import { useAuditWords } from './words';
+import { saveCompose, saveReport, saveTranscript } from './auditExports';
+
+export function ExportTab() {
+  const words = useAuditWords();
+  const hasNames = useYourCluster((state) => state.hasNames);
+  const { attempt, failure } = useRetry();
+  const { home } = words.yours;
+  return (
+    <ul className="yours-home">
+      <li>
+        <label className="check">
+          <input
+            type="checkbox"
+            checked={hasNames}
+            onChange={({ target }) => useYourCluster.setState({ hasNames: target.checked })}
+          />
+          {words.share.names}
+        </label>
+        {!hasNames && <p className="muted yours-small">{home.hidden}</p>}
+        {failure}
+      </li>
+      <li>
+        <p>{home.report}</p>
+        <div className="yours-buttons">
+          <button type="button" onClick={() => attempt(() => saveReport('html', words))}>
+            {home.html}
+          </button>
+          <button type="button" onClick={() => attempt(() => saveReport('markdown', words))}>
+            {home.markdown}
+          </button>
+        </div>
+      </li>
+      <li>
+        <p>{home.compose}</p>
+        <div className="yours-buttons">
+          <button type="button" onClick={() => attempt(() => saveCompose(words))}>
+            compose.yaml
+          </button>
+        </div>
+      </li>
+      <li>
+        <p>{home.transcript}</p>
+        <div className="yours-buttons">
+          <button type="button" onClick={() => attempt(saveTranscript)}>
+            {home.save}
+          </button>
+        </div>
+      </li>
+    </ul>
+  );
+}

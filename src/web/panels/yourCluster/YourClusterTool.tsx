@@ -1,0 +1,124 @@
+// The root of the audit panel. Users paste the output of their own servers, see what each loss would do and
+// what is wrong, and export that.
+// Boundary: controls.ts parses and computes. The verdict itself is shown on the stage.
+import { useEffect, useRef } from 'react';
+import type { ReactNode } from 'react';
+import { flawSentences } from '../../../audit/logs/forms/inputFlaws';
+import type { Audit } from '../../../audit/verdict';
+import { useStore } from '../../store';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { restoreAudit } from './controls';
+import { auditTabs, useYourCluster } from './state';
+import type { AuditTab } from './state';
+import { useAuditWords } from './words';
+import { FindingsList } from './FindingsList';
+import { AuditFooter } from './AuditFooter';
+import { PasteForm } from './PasteForm';
+import { ExportTab } from './ExportTab';
+import { useAuditDrawer } from './useAuditDrawer';
+import { LossesTab } from './LossesTab';
+
+const LazyLogsTab = lazyComponent(() => import('./LogsTab').then((loaded) => loaded.LogsTab));
+
+const tabComponents: Readonly<
+  Record<Exclude<AuditTab, 'logs'>, (props: { readonly audit: Audit }) => ReactNode>
+> = {
+  losses: LossesTab,
+  findings: FindingsList,
+  home: ExportTab,
+};
+
+/** The audit's tab buttons, which take the place of the name in the panel's header. */
+export function YourClusterTabs() {
+  const texts = useAuditWords().yours;
+  const activeTab = useYourCluster(({ tab, pasting, audit }) => (audit && pasting === null ? tab : null));
+  const hasLogs = useYourCluster(({ logs }) => logs !== null);
+  if (activeTab === null) return null;
+  return (
+    <div className="yours-tabs" role="group" aria-label={texts.tabs.name}>
+      {auditTabs
+        .filter((tab) => tab !== 'logs' || hasLogs)
+        .map((tab) => (
+          <button
+            key={tab}
+            type="button"
+            className="quiet"
+            aria-pressed={tab === activeTab}
+            onClick={() => useYourCluster.setState({ tab })}
+          >
+            {texts.tabs[tab]}
+          </button>
+        ))}
+    </div>
+  );
+}
+
+function AuditResult({ audit }: { readonly audit: Audit }) {
+  const activeTab = useYourCluster(({ tab }) => tab);
+  const TabContent = tabComponents[activeTab === 'logs' ? 'losses' : activeTab];
+  return (
+    <>
+      <TabContent audit={audit} />
+      <AuditFooter audit={audit} withReport={activeTab !== 'home'} />
+    </>
+  );
+}
+
+/** Announces the verdict to screen readers, since the stage's headline is not a live region. */
+function VerdictAnnouncer() {
+  const words = useAuditWords();
+  const stageVerdict = useStore(({ verdict }) => verdict)?.(words);
+  return (
+    <p className="unseen" role="status">
+      {stageVerdict && `${stageVerdict.headline}. ${stageVerdict.line}`}
+    </p>
+  );
+}
+
+function UnreadFilesAlert() {
+  const { language } = useAuditWords();
+  const unread = useYourCluster((state) => state.unread);
+  if (unread.length === 0) return null;
+  return (
+    <p className="refused" role="alert">
+      {flawSentences(language)(unread).join(' ')}
+    </p>
+  );
+}
+
+export function YourClusterTool() {
+  const texts = useAuditWords().yours;
+  const audit = useYourCluster((state) => state.audit);
+  const pasting = useYourCluster((state) => state.pasting);
+  const column = useRef<HTMLDivElement>(null);
+  const previousPasting = useRef(pasting);
+  const tab = useYourCluster((state) => state.tab);
+  const text = useYourCluster((state) => state.text);
+  const lastPaste = useYourCluster((state) => state.lastPaste);
+  const isReading = useYourCluster(({ progress }) => progress !== null);
+  useAuditDrawer(column);
+  useEffect(() => void restoreAudit(), []);
+  useEffect(() => {
+    const panel = column.current?.closest<HTMLElement>('.panel');
+    panel?.scrollTo(0, 0);
+    // The focused element has just been removed, so the focus moves here.
+    if (previousPasting.current !== pasting) (panel?.querySelector('textarea') ?? panel)?.focus();
+    previousPasting.current = pasting;
+  }, [pasting, tab, text]);
+  useEffect(() => {
+    if (lastPaste) column.current?.closest('.panel')?.scrollTo(0, 0);
+  }, [lastPaste]);
+  return (
+    <div ref={column} className="column yours">
+      <UnreadFilesAlert />
+      {isReading || (pasting === null && tab === 'logs') ? (
+        <LazyLogsTab />
+      ) : audit && pasting === null ? (
+        <AuditResult audit={audit} />
+      ) : (
+        <PasteForm texts={texts} isMore={pasting === 'more'} />
+      )}
+      <VerdictAnnouncer />
+    </div>
+  );
+}

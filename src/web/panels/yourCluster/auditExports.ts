@@ -1,0 +1,126 @@
+// Saves the audited deployment as a report, a compose.yaml or a transcript, with its real names or
+// anonymized.
+// Boundary: export/ writes the texts.
+import { crashScenario, currentStateScenario } from '../../../audit/verdict';
+import { composeOf } from '../../../export/compose';
+import { deploymentAtStart } from '../../../export/compose/atStart';
+import { buildReportData } from '../../../audit/report/reportData';
+import { composeGuessesOf } from '../../../audit/report/guesses';
+import type { ComposeSource } from '../../../audit/report/guesses';
+import { renderReport } from '../../../audit/report/report';
+import type { ReportData } from '../../../audit/report/report';
+import { anonymiseResults } from '../../../audit/trials/anonymiseResults';
+import { currentVerdict } from '../../../audit/trials/rows';
+import type { AuditResults } from '../../../audit/trials/rows';
+import type { Catalogue } from '../../../i18n';
+import { RULES } from '../../../runs/share/rules';
+import { readView } from '../../../runs/share/sharedView';
+import { printScenario } from '../../../audit/trials/printScenario';
+import type { StageInput } from '../../../scene/diagram/input';
+import { createRingStillRenderer } from '../../../scene/ring/still';
+import { startEngine } from '../../../worker/page/startEngine';
+import { controls, front, useStore } from '../../store';
+import { replayAnonymized, stageInputOfReplay } from '../../store/replay';
+import { useYourCluster } from './state';
+import { saveBlob } from '../../ui/saveFile';
+import { withAuditTexts } from './words';
+import type { AuditWords } from './words';
+
+export const saveTextFile = (name: string, type: string, text: string): void =>
+  saveBlob(name, new Blob([text], { type: `${type};charset=utf-8` }));
+
+/**
+ * Returns the audit to export, anonymized unless `hasNames` is set. Every file is made from this, so that no
+ * hidden name can leak.
+ */
+function auditForExport(hasNames = useYourCluster.getState().hasNames): AuditResults {
+  const { audit, rows, summaries, question } = useYourCluster.getState();
+  if (!audit) throw new Error('no text has been read');
+  return hasNames ? { audit, rows, summaries } : anonymiseResults({ audit, rows, summaries }, question);
+}
+
+function pastedSource(): ComposeSource {
+  const { config } = auditForExport().audit.model;
+  return { config, deployment: deploymentAtStart(config), hasNames: useYourCluster.getState().hasNames };
+}
+
+/** Saves a compose.yaml for a run of the deployment, or by default for the deployment as it was pasted. */
+export function saveCompose(words: Catalogue, source = pastedSource()): void {
+  const guesses = composeGuessesOf(auditForExport(true).audit.model, { ...source, words });
+  saveTextFile(
+    'compose.yaml',
+    'application/yaml',
+    composeOf(source.deployment, words.language, guesses).compose,
+  );
+}
+
+/**
+ * Saves a transcript for `hashslot run`. It has the loss of the verdict or of the first row, or else only the
+ * current state.
+ */
+export function saveTranscript(): void {
+  const { audit, rows, summaries } = auditForExport();
+  const { verdict } = currentVerdict(audit, rows, summaries);
+  const loss = verdict.type === 'fatal' ? verdict.loss : audit.losses[0];
+  const scenario = loss ? crashScenario(audit.model, loss.cases[0].names) : currentStateScenario(audit.model);
+  saveTextFile('cluster.txt', 'text/plain', printScenario(scenario));
+}
+
+function drawReportStill(input: StageInput, words: AuditWords): ReportData['picture'] {
+  const draw = createRingStillRenderer({ width: 960, height: 620 }, 'light');
+  const paused = { ...input, playing: false, data: null, selection: null, highlight: [] };
+  return { svg: draw(paused, words.yours.name).svg, description: input.texts.stage };
+}
+
+/**
+ * Draws the report's picture of the deployment. Returns null unless the stage shows the verdict, since only
+ * then does it show the pasted state. That run has the real names, so an anonymized one is computed again.
+ */
+async function drawReportPicture(
+  { audit, rows, summaries }: AuditResults,
+  words: AuditWords,
+  hasNames: boolean,
+): Promise<ReportData['picture']> {
+  const record = await controls.fetchRunRecord();
+  const stageVerdict = useStore.getState().verdict;
+  if (!record || !stageVerdict) return null;
+  if (hasNames) {
+    const input = stageInputOfReplay({ run: record.triple, stores: front }, words);
+    return drawReportStill({ ...input, whatIf: stageVerdict(words).whatIf }, words);
+  }
+  const { verdict } = currentVerdict(audit, rows, summaries);
+  const loss = verdict.type === 'fatal' ? verdict.loss : null;
+  const { centre, present, symptoms } = words.yours;
+  const whatIf = { names: loss?.cases[0].names ?? [], ...(loss ? centre(loss, 'crash') : present), symptoms };
+  const { end: at, ...triple } = record.triple;
+  const engine = await startEngine();
+  try {
+    const anonymized = await replayAnonymized(
+      { ...triple, at, rules: RULES, hash: null, view: readView(null) },
+      engine,
+    );
+    return drawReportStill({ ...stageInputOfReplay(anonymized, words), whatIf }, words);
+  } finally {
+    engine.close();
+  }
+}
+
+export async function saveReport(
+  form: 'html' | 'markdown',
+  catalogue: Catalogue,
+  hasNames = useYourCluster.getState().hasNames,
+): Promise<void> {
+  const words = withAuditTexts(catalogue);
+  const date = new Date().toLocaleDateString(words.language, { dateStyle: 'long' });
+  const exported = auditForExport(hasNames);
+  const report = renderReport(
+    {
+      ...buildReportData(exported, words),
+      date,
+      picture: await drawReportPicture(exported, words, hasNames),
+    },
+    words.report,
+  );
+  if (form === 'html') saveTextFile('cluster.html', 'text/html', report.html);
+  else saveTextFile('cluster.md', 'text/markdown', report.markdown);
+}

@@ -1,0 +1,172 @@
+// A run outlives its worker: another one opens it where it was, with everything that people did. Uses the real engine, in workers
+// that a test can end.
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { create } from '../../engine';
+import { createHost } from '../../worker/host';
+import type { FromWorker } from '../../worker/protocol';
+import type { EngineConnection } from '../../worker/page/engineConnection';
+import { beside, controls, frames, useStore } from '.';
+import type { State } from '.';
+import { restartWorker, restartWorkerWhenLost } from './workerRecovery';
+
+/** Frames that the page has asked the browser for, the workers that live with what waits for their locks, and what starts the next. */
+const page = {
+  frames: [] as (() => void)[],
+  workers: new Map<string, (() => void) | null>(),
+  started: 0,
+  start: anotherWorker,
+};
+
+function startWorker(): EngineConnection {
+  const lock = `worker ${++page.started}`;
+  const listeners: ((message: FromWorker) => void)[] = [];
+  const host = createHost({
+    post: (message) => queueMicrotask(() => listeners.forEach((listener) => listener(message))),
+    create,
+    wall: { now: () => 0, sliceMs: 1, share: 0 },
+  });
+  page.workers.set(lock, null);
+  return {
+    place: 'worker',
+    lock: Promise.resolve(lock),
+    send: (message) => void (page.workers.has(lock) && host.receive(message)),
+    listen: (listener) => void listeners.push(listener),
+    close: () => void page.workers.delete(lock),
+  };
+}
+
+async function anotherWorker(): Promise<EngineConnection> {
+  return startWorker();
+}
+
+/** Lets animation frames pass until a condition holds. */
+const until = (condition: () => boolean): Promise<void> =>
+  vi.waitFor(
+    () => {
+      for (const frame of page.frames.splice(0)) frame();
+      if (!condition()) throw new Error('it does not come to that');
+    },
+    { interval: 1, timeout: 20_000 },
+  );
+
+/** Ends the worker as soon as the page watches it, and waits for what the page does. */
+async function lose(): Promise<void> {
+  await until(() => [...page.workers.values()].some((free) => free !== null));
+  const { started } = page;
+  const [[lock, free] = ['', null]] = page.workers;
+  page.workers.delete(lock);
+  free?.();
+  await until(() => page.started > started || now() === 'stopped' || now() === 'failed');
+}
+
+const lost = (): Extract<State['problem'], { kind: 'lost' }> | null => {
+  const { problem } = useStore.getState();
+  return problem?.kind === 'lost' ? problem : null;
+};
+const now = () => lost()?.now;
+const at = (): number => frames.current()?.at ?? 0;
+const isAt = (instant: number) => () => at() === instant;
+const done = (state = useStore.getState()): readonly string[] =>
+  state.branches.all.flatMap(({ own }) => own.map(({ action }) => action.type));
+
+const START = 2_000_000;
+
+beforeEach(async () => {
+  Object.assign(page, { frames: [], workers: new Map(), started: 0, start: anotherWorker });
+  vi.stubGlobal('document', { hidden: false });
+  vi.stubGlobal('requestAnimationFrame', (frame: () => void) => page.frames.push(frame));
+  vi.stubGlobal('navigator', {
+    locks: {
+      async request(lock: string, whenFree: () => void) {
+        if (page.workers.has(lock)) await new Promise<void>((free) => page.workers.set(lock, free));
+        whenFree();
+      },
+    },
+  });
+  const remote = startWorker();
+  controls.startPage({ remote, opening: 'three-masters', playing: false });
+  restartWorkerWhenLost(remote, () => page.start());
+  controls.seek(START);
+  await until(isAt(START));
+  controls.kill('n1');
+  await until(() => done().length === 1);
+});
+afterEach(() => vi.unstubAllGlobals());
+
+test('the run is back where it was, to the bit and with all its versions', async () => {
+  controls.seek(START - 1_000_000);
+  await until(isAt(START - 1_000_000));
+  controls.kill('n2'); // another version
+  await until(() => done().length === 2);
+  const { branches, run } = useStore.getState();
+  const before = await controls.fetchRunRecord();
+  await lose();
+  await until(isAt(START - 1_000_000));
+  expect(await controls.fetchRunRecord()).toEqual(before);
+  expect(lost()).toEqual({ kind: 'lost', now: 'goesOn', at: START - 1_000_000 });
+  expect(useStore.getState()).toMatchObject({ run, branches: { current: 2, all: branches.all } });
+});
+
+test('what a person does while the next worker starts is done there', async () => {
+  page.start = () => {
+    controls.kill('n3');
+    return anotherWorker();
+  };
+  await lose();
+  await until(() => done().length === 2);
+  expect(done()).toEqual(['kill', 'kill']);
+});
+
+test('both worlds of a comparison are back', async () => {
+  controls.compareWith({ config: { masters: 4 }, seed: 3, timeline: [], from: 0, preset: null });
+  controls.pause();
+  controls.seek(START);
+  await until(() => isAt(START)() && beside.frames.current()?.at === START);
+  controls.kill('n3');
+  await until(() => done(beside.state.getState()).length === 1);
+  await lose();
+  await until(() => isAt(START)() && beside.frames.current()?.at === START);
+  expect(done(beside.state.getState())).toEqual(['kill']);
+  expect(beside.state.getState().run?.config.masters).toBe(4);
+});
+
+test('a worker that ends on the way there leaves the aim as it was', async () => {
+  await lose();
+  await lose();
+  await until(isAt(START));
+  expect(lost()).toMatchObject({ now: 'goesOn', at: START });
+});
+
+test('after three that ended soon, the page waits until a person asks or opens another run', async () => {
+  for (let times = 1; times <= 4; times++) await lose();
+  expect([now(), page.workers.size, useStore.getState().playing]).toEqual(['stopped', 0, false]);
+  expect(await controls.fetchRunRecord()).toBeNull(); // nobody waits for an answer that cannot come
+  restartWorker();
+  await until(isAt(START));
+  expect([now(), done()]).toEqual([undefined, ['kill']]);
+  for (let times = 1; times <= 4; times++) await lose();
+  controls.openPreset('smallest');
+  await until(() => useStore.getState().run?.preset === 'smallest');
+  expect([now(), done()]).toEqual([undefined, []]);
+});
+
+test('workers that end once an hour are always replaced', async () => {
+  const wall = vi.spyOn(performance, 'now').mockReturnValue(0);
+  for (let hour = 1; hour <= 5; hour++) {
+    wall.mockReturnValue(hour * 3_600_000);
+    await lose();
+    await until(() => now() === 'goesOn');
+  }
+  wall.mockRestore();
+  expect(page.started).toBe(6);
+});
+
+test('when no other worker can be started, the page says so, and tries again when asked', async () => {
+  page.start = () => Promise.reject(new Error('offline'));
+  await lose();
+  expect(now()).toBe('failed');
+  page.start = anotherWorker;
+  controls.play();
+  await until(() => at() > START && useStore.getState().playing);
+  expect(done()).toEqual(['kill']);
+});

@@ -1,0 +1,201 @@
+// Recovers from a crashed worker: starts a new one and reopens the same runs, with all their branches, at the
+// instant that the page shows.
+// Runs keep their numbers, so messages sent in the meantime still apply.
+// Boundary: worker/page/workerLiveness.ts detects that the worker is gone.
+import { configAtStart, isConfigError } from '../../engine/config';
+import { watchWorkerLiveness } from '../../worker/page/workerLiveness';
+import type { FromWorker, ToWorker } from '../../worker/protocol';
+import type { EngineConnection } from '../../worker/page/engineConnection';
+import { cancelQueriesExcept } from './pendingQueries';
+import { validateOpening, connectEngine } from './opening';
+import { seekThrottle, session } from './session';
+import type { OpenRunHandle } from './session';
+import type { Problem } from './state';
+import { beside, front, useStore } from './stores';
+import type { RunStores } from './stores';
+
+/**
+ * The number of automatic restarts for one run, if each worker dies soon after it starts. After that, the
+ * person decides.
+ */
+const MAX_RESTARTS_IN_A_ROW = 3;
+const EARLY_CRASH_MS = 5 * 60_000;
+
+type OpenMessage = Extract<ToWorker, { type: 'open' }>;
+type WorkerLostStatus = Extract<Problem, { kind: 'lost' }>['now'];
+
+interface WorkerRecovery {
+  readonly first: EngineConnection;
+  readonly startEngine: () => Promise<EngineConnection>;
+  /** Terminates the current worker, if it still runs, and stops watching it. */
+  stopWorker: () => void;
+  startedAt: number;
+  /** The run whose workers died soon after starting. `crashCount` is how many did in a row. */
+  run: number;
+  crashCount: number;
+  /** The `open` messages of the current worker, until it has caught up with their instant. */
+  pendingOpens: readonly OpenMessage[];
+}
+
+const watched: { engine: WorkerRecovery | null } = { engine: null };
+
+/**
+ * Watches the page's first engine, and each replacement, and restarts it when its worker dies. A second call
+ * with the same engine does nothing.
+ */
+export function restartWorkerWhenLost(
+  first: EngineConnection,
+  startEngine: () => Promise<EngineConnection>,
+): void {
+  if (watched.engine?.first === first) return;
+  watched.engine = {
+    first,
+    startEngine,
+    stopWorker() {},
+    startedAt: 0,
+    run: 0,
+    crashCount: 0,
+    pendingOpens: [],
+  };
+  watchWorker(watched.engine, first);
+}
+
+/** Starts a new worker at the person's request, and resets the crash count. */
+export function restartWorker(): void {
+  const { engine } = watched;
+  if (!engine) return;
+  engine.crashCount = 0;
+  useStore.setState({ problem: null });
+  void replaceWorker(engine);
+}
+
+const reportWorkerLost = (now: WorkerLostStatus, at = 0): void =>
+  useStore.setState({ problem: { kind: 'lost', now, at } });
+
+function watchWorker(engine: WorkerRecovery, remote: EngineConnection): void {
+  engine.startedAt = performance.now();
+  if (remote.place === 'page') return;
+  const stop = watchWorkerLiveness(remote, { onEnd: () => void onWorkerEnd(engine), onSilence });
+  engine.stopWorker = () => {
+    stop();
+    remote.close();
+  };
+}
+
+function onSilence(isSilent: boolean): void {
+  if (isSilent) reportWorkerLost('silent');
+  else if (useStore.getState().problem?.kind === 'lost') useStore.setState({ problem: null });
+}
+
+async function onWorkerEnd(engine: WorkerRecovery): Promise<void> {
+  const run = session.front?.run ?? 0;
+  const isRepeatCrash = run === engine.run && performance.now() - engine.startedAt < EARLY_CRASH_MS;
+  engine.crashCount = isRepeatCrash ? engine.crashCount + 1 : 1;
+  engine.run = run;
+  if (engine.crashCount > MAX_RESTARTS_IN_A_ROW) return giveUpRestarting(engine, 'stopped');
+  const from = await replaceWorker(engine);
+  if (from !== null && session.front?.run === run) reportWorkerLost('goesOn', from);
+}
+
+/**
+ * Stops restarting and shows why. The page stays as it is, without an engine, until the person asks for one,
+ * presses Play or opens another run.
+ */
+function giveUpRestarting(engine: WorkerRecovery, why: WorkerLostStatus): void {
+  engine.pendingOpens = reopenMessages(engine);
+  engine.stopWorker();
+  cancelQueriesExcept([]);
+  session.pump = {
+    send(message) {
+      const { type } = message;
+      if (type === 'open' || type === 'play') restartWorker();
+      else cancelQueriesExcept([]); // there is no worker to answer queries
+      if (type === 'play') session.pump?.send(message);
+    },
+  };
+  useStore.setState({ playing: false });
+  reportWorkerLost(why);
+}
+
+/**
+ * Starts a new worker and reopens the runs in it. Returns the instant from which the run continues, or null
+ * if no run is open or no worker starts.
+ */
+async function replaceWorker(engine: WorkerRecovery): Promise<number | null> {
+  const openings = reopenMessages(engine).map(withServed);
+  const { playing, isLive, speed, director: on, selection, as, followed: key } = useStore.getState();
+  engine.pendingOpens = openings;
+  engine.stopWorker();
+  const queued: ToWorker[] = [];
+  session.pump = { send: (message) => void queued.push(message) };
+  cancelQueriesExcept([]);
+  seekThrottle.reset();
+  const remote = await engine.startEngine().catch(() => null);
+  if (!remote) {
+    giveUpRestarting(engine, 'failed');
+    return null;
+  }
+  connectEngine(remote);
+  const [first] = openings;
+  remote.listen((message) => {
+    if (message.type === 'opened' && message.run === first?.run) useStore.setState({ selection, as }); // opening a run clears both
+    if (hasCaughtUp(message, first)) engine.pendingOpens = [];
+  });
+  const run = first?.run ?? 0;
+  const playback: readonly ToWorker[] = [
+    ...(key === null ? [] : openings.map((one) => ({ type: 'follow', run: one.run, key }) as const)),
+    { type: 'speed', run, speed },
+    { type: 'director', run, on },
+    { type: isLive ? 'goLive' : playing ? 'play' : 'pause', run },
+  ];
+  if (session.front?.opening.served?.isOver)
+    queued.push({ type: 'grow', run, actions: [], until: 0, isOver: true });
+  for (const message of [...openings, ...playback, ...queued]) session.pump.send(message);
+  watchWorker(engine, remote);
+  return first?.from ?? null;
+}
+
+/**
+ * Adds the latest actions of `hashslot serve` to an `open` message, since a served run also grows while there
+ * is no worker.
+ */
+function withServed(opening: OpenMessage): OpenMessage {
+  const served = session.front?.opening.served;
+  return served ? { ...opening, timeline: [...served.actions], servedUntil: served.until } : opening;
+}
+
+const hasCaughtUp = (message: FromWorker, first: OpenMessage | undefined): boolean =>
+  message.type === 'frame' &&
+  message.run === first?.run &&
+  (message.frame.at >= first.from || !message.frame.behind);
+
+/**
+ * Returns the `open` messages that restore the page's runs at the instant that they show, the main run first.
+ */
+function reopenMessages({ pendingOpens }: WorkerRecovery): readonly OpenMessage[] {
+  const { front: first, beside: second } = session;
+  const openingIn = (stores: RunStores, opened: OpenRunHandle | null): OpenMessage | null =>
+    opened && (pendingOpens.find(({ run }) => run === opened.run) ?? reopenMessageFor(stores, opened));
+  const other = openingIn(beside, second);
+  return [openingIn(front, first), other && first && { ...other, beside: first.run }].filter(
+    (opening) => opening !== null,
+  );
+}
+
+function reopenMessageFor({ state, frames }: RunStores, { run, opening }: OpenRunHandle): OpenMessage | null {
+  const { run: runInfo, branches } = state.getState();
+  const latest = frames.current();
+  const scheduled = opening.isScheduled && { isScheduled: opening.isScheduled };
+  if (runInfo?.number === run && latest?.run === run && branches.all.length > 0) {
+    const { seed } = runInfo;
+    const config = configAtStart(runInfo.config);
+    const { current, given, all } = branches;
+    const tree = { current, given, all };
+    return { type: 'open', run, config, seed, timeline: [], from: latest.at, branches: tree, ...scheduled };
+  }
+  // The worker ended before it showed anything of this run.
+  const config = validateOpening(opening);
+  if (isConfigError(config)) return null;
+  const { seed, timeline, from, branches: kept } = opening;
+  return { type: 'open', run, config, seed, timeline, from, ...(kept && { branches: kept }), ...scheduled };
+}

@@ -1,0 +1,76 @@
+// Error messages for code or texts that could not be lazy loaded. Any click retries (store/lazyImport.ts), so the
+// retry button needs no handler. If the site is reachable, a reload is offered instead: the site's files have
+// been replaced, or this browser never requests a failed module again.
+import { useEffect, useState } from 'react';
+import type { ReactNode } from 'react';
+import { lazyImport, reportLoadFailure, useStore } from '../store';
+import type { LazyModuleName } from '../store';
+import { reloadWithRun } from '../store/reloadState';
+import { useDialogs } from './dialogs';
+import { useWords } from './words';
+
+/**
+ * A Reload button that appears once the site answers, and `otherwise` until then. Without a network, a reload
+ * would lose the page.
+ */
+export function ReloadButton({ otherwise = null }: { readonly otherwise?: ReactNode }) {
+  const { labels } = useWords();
+  const [isReachable, setReachable] = useState(false);
+  useEffect(() => {
+    let isMounted = true;
+    const ask = async () => {
+      const { ok } = await fetch(location.pathname, { method: 'HEAD', cache: 'no-store' });
+      if (!ok) throw new Error('the site does not answer');
+    };
+    void lazyImport(ask, () => isMounted).then(() => setReachable(true));
+    return () => {
+      isMounted = false;
+    };
+  }, []);
+  if (!isReachable) return otherwise;
+  return (
+    <button type="button" onClick={reloadWithRun}>
+      {labels.page.reload}
+    </button>
+  );
+}
+
+interface LoadErrorProps {
+  /** The name of what could not be loaded. Omit it where the message takes the very place of that thing. */
+  readonly piece?: LazyModuleName;
+  readonly role?: 'alert' | 'none';
+}
+
+export function LoadError({ piece, role = 'alert' }: LoadErrorProps) {
+  const { page, pieces } = useWords().labels;
+  return (
+    <span className="missing" role={role}>
+      {piece ? page.missingPiece(pieces[piece]) : page.missing}{' '}
+      <ReloadButton otherwise={<button type="button">{page.tryAgain}</button>} />
+    </span>
+  );
+}
+
+/** Shows the store's load error as a notice, for things that have no place of their own on the page. */
+export function LoadErrorNotice({ role = 'none' }: Pick<LoadErrorProps, 'role'>) {
+  const problem = useStore((state) => state.problem);
+  if (problem?.kind !== 'missing') return null;
+  return (
+    <p className="notice missing-notice">
+      <LoadError piece={problem.piece ?? 'part'} role={role} />
+    </p>
+  );
+}
+
+/**
+ * Stands in for a dialog that could not be loaded. It reports the error and closes the dialog, so that the
+ * run plays on and the next click can open it again.
+ */
+export function DialogLoadError({ piece }: { readonly piece: LazyModuleName }) {
+  const { close } = useDialogs();
+  useEffect(() => {
+    reportLoadFailure(piece);
+    close();
+  }, [close, piece]);
+  return null;
+}

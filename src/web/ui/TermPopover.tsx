@@ -1,0 +1,33 @@
+// The popover that explains a glossary term beside its word. The run is paused while it is open.
+import { createPortal } from 'react-dom';
+import type { TermId } from '../../i18n';
+import { TermDefinition } from './TermDefinition';
+import { usePause } from './usePause';
+import { Popover } from './menu/Popover';
+import { useWords } from './words';
+import { glossaries } from '../../i18n/glossaries';
+
+interface Props {
+  readonly term: TermId;
+  readonly opener: HTMLElement;
+  readonly onClose: () => void;
+}
+
+export function TermPopover({ term, opener, onClose }: Props) {
+  const entry = glossaries[useWords().language][term];
+  usePause(true);
+  return createPortal(
+    <Popover
+      className="dropdown explained"
+      label={entry.word}
+      opener={opener}
+      anchor={opener}
+      isDialog
+      onClose={onClose}
+    >
+      <strong>{entry.word}</strong>
+      <TermDefinition entry={entry} />
+    </Popover>,
+    document.body, // a panel would clip it
+  );
+}

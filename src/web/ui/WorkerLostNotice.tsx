@@ -1,0 +1,30 @@
+// The notice shown when the engine's worker has ended unexpectedly. It says that the run goes on, or offers a
+// restart.
+import { controls } from '../store';
+import type { Problem } from '../store';
+import { restartWorker } from '../store/workerRecovery';
+import { clockText } from './clock';
+import { focusPlayButton } from './focus';
+import { Notice } from './Notice';
+import { useWords } from './words';
+
+export function WorkerLostNotice({ now, at }: Extract<Problem, { kind: 'lost' }>) {
+  const { trouble } = useWords();
+  const { goesOn, tryAgain } = trouble.lost;
+  const restart = () => {
+    focusPlayButton();
+    restartWorker();
+  };
+  return (
+    <Notice
+      text={now === 'goesOn' ? goesOn(clockText(at)) : trouble.lost[now]}
+      onClose={controls.dismissProblem}
+    >
+      {now !== 'goesOn' && (
+        <button type="button" onClick={restart}>
+          {tryAgain}
+        </button>
+      )}
+    </Notice>
+  );
+}

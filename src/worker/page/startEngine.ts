@@ -1,0 +1,28 @@
+// Starts the engine for a page: in a Web Worker if possible, or else on the main thread. `?worker=off` in the
+// URL skips the worker, for browsers in which it starts but misbehaves.
+import { connectWorker } from './engineConnection';
+import type { EngineConnection } from './engineConnection';
+import EngineWorker from '../worker?worker';
+
+interface EarlyWorker {
+  readonly worker: Worker;
+  readonly events: readonly Event[];
+  readonly listening: AbortController;
+}
+
+/**
+ * Connects to a new worker, or resolves to null if it cannot start. The first call reuses the worker that the
+ * page's head has started (web/firstScreen/boot.ts), with its events so far.
+ */
+function connect(): Promise<EngineConnection | null> {
+  const page = globalThis as { earlyWorker?: EarlyWorker };
+  const early = page.earlyWorker;
+  page.earlyWorker = undefined; // the property tells the head not to start one now
+  early?.listening.abort();
+  return connectWorker(() => early?.worker ?? new EngineWorker(), early?.events);
+}
+
+export async function startEngine(): Promise<EngineConnection> {
+  const isOff = new URLSearchParams(location.search).get('worker') === 'off';
+  return (isOff ? null : await connect()) ?? (await import('./mainThreadEngine')).createMainThreadEngine();
+}

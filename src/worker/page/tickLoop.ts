@@ -1,0 +1,119 @@
+// The page's tick loop. It sends the engine one tick per animation frame, or at once while the engine is
+// behind. It never sends a tick before the last one is answered, or while the page is hidden or nothing can
+// move.
+// Boundary: the clock and requestAnimationFrame are passed in.
+import type { FromWorker, RunNumber, ToWorker } from '../protocol';
+import type { EngineConnection } from './engineConnection';
+
+export interface TickClock {
+  now(): number;
+  requestFrame(callback: () => void): void;
+  /** Calls back in a microtask. */
+  soon(callback: () => void): void;
+  isHidden(): boolean;
+}
+
+export interface TickLoop {
+  /** Sends a message to the engine, and schedules a tick if the message needs a new frame. */
+  send(message: ToWorker): void;
+}
+
+/** The most wall time that one tick reports, so that a tab which was hidden does not catch up. */
+const MAX_TICK_MS = 100;
+
+export const pageClock: TickClock = {
+  now: () => performance.now(),
+  requestFrame: (callback) => requestAnimationFrame(callback),
+  soon: (callback) => queueMicrotask(callback),
+  isHidden: () => document.hidden,
+};
+
+/**
+ * Whether the user is waiting for this message's frame, so that the tick should not wait for an animation
+ * frame.
+ */
+const isUrgent = ({ type }: ToWorker, { place }: EngineConnection): boolean =>
+  type === 'open' || (type === 'seek' && place !== 'page');
+
+/**
+ * Whether a message needs no tick. A paused picture does not change when a served run grows, and totals are
+ * queried after each frame.
+ */
+const needsNoFrame = (message: ToWorker): boolean =>
+  message.type === 'grow' || (message.type === 'look' && message.question.kind === 'totals');
+
+export function createTickLoop(
+  remote: EngineConnection,
+  clock: TickClock,
+  listener: (message: FromWorker) => void,
+): TickLoop {
+  let run: RunNumber = 0;
+  /** The run that was opened beside `run`. Its frames come with those of `run`. */
+  let beside: RunNumber = 0;
+  let scheduled = false;
+  let isTickPending = false;
+  let isMoving = false;
+  /**
+   * Whether a message was sent while a tick was unanswered, so that the frame of that tick does not show its
+   * effect.
+   */
+  let needsAnotherTick = false;
+  let lastTickAt: number | null = null;
+
+  function tick(): void {
+    scheduled = false;
+    if (isTickPending || run === 0) return;
+    if (clock.isHidden()) {
+      lastTickAt = null; // requestAnimationFrame sleeps while hidden and wakes us when the page is seen again
+      schedule();
+      return;
+    }
+    const now = clock.now();
+    const elapsed = lastTickAt === null ? 0 : Math.min(now - lastTickAt, MAX_TICK_MS);
+    lastTickAt = now;
+    isTickPending = true;
+    needsAnotherTick = false;
+    remote.send({ type: 'tick', run, elapsed });
+  }
+
+  function schedule(when = clock.requestFrame): void {
+    if (scheduled || isTickPending) return;
+    scheduled = true;
+    when(tick);
+  }
+
+  remote.listen((message) => {
+    if (message.type !== 'ready' && message.run === beside && message.type !== 'panic') {
+      listener(message);
+      return;
+    }
+    if (message.type === 'frame') {
+      isTickPending = false;
+      isMoving = message.frame.playing || message.frame.behind;
+      if (message.run !== run) isMoving = true;
+      // An engine in a worker can continue at once while the page draws. On the main thread, that would leave
+      // no time to draw.
+      if (isMoving && message.frame.behind && remote.place !== 'page') tick();
+    } else if (message.type === 'panic') {
+      isTickPending = false;
+      isMoving = false;
+    }
+    try {
+      listener(message);
+    } finally {
+      if (!isMoving) lastTickAt = null;
+      if (isMoving || needsAnotherTick) schedule(); // also when the listener throws
+    }
+  });
+
+  return {
+    send(message) {
+      if (message.type === 'open' && message.beside !== undefined) beside = message.run;
+      else if (message.type === 'open') [run, beside] = [message.run, 0];
+      remote.send(message);
+      if (needsNoFrame(message)) return;
+      needsAnotherTick = isTickPending;
+      schedule(isUrgent(message, remote) ? clock.soon : clock.requestFrame);
+    },
+  };
+}

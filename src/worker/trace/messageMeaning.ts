@@ -1,0 +1,170 @@
+// Works out what a recorded message means, as a value for its label in the sequence diagram. A heartbeat or a
+// sentinel's routine request gets its meaning from the receiver's notes.
+// Boundary: has no translated text. Commands and replies are as redis-cli prints them.
+import { redacted } from '../../engine';
+import type { Note, OpeningRequest, ServerMessage, SlotSync, SyncStep } from '../../engine';
+import { formatCommandLine, formatReplyLine } from '../messages/formatRequest';
+import { isMasterLookup } from './recording';
+import type { MessageMeaning, RecordedMessage } from './types';
+
+export interface MeaningContext {
+  readonly until: number;
+  nameOf(process: number): string;
+  /**
+   * Replaces a node's id with its name as a transcript writes it, <n1>. Another id is truncated, and any
+   * other word is unchanged.
+   */
+  named(word: string): string;
+  isSentinel(process: number): boolean;
+}
+
+function noteOf<K extends Note['type']>(
+  sent: RecordedMessage | null | undefined,
+  type: K,
+  { until }: Pick<MeaningContext, 'until'>,
+) {
+  return sent?.notes?.find((note): note is Note & { type: K } => note.type === type && note.at <= until);
+}
+
+function heartbeatMeaning(
+  sent: RecordedMessage,
+  about: string | null,
+  reading: MeaningContext,
+): MessageMeaning {
+  const reports = (sent.notes ?? []).filter(
+    (note) => note.type === 'failureReported' && note.at <= reading.until,
+  );
+  const report = reports.find((note) => 'about' in note && note.about === about);
+  if (report && about !== null) return { type: 'suspects', node: about };
+  if (noteOf(sent, 'manualFailoverReady', reading)) return { type: 'paused' };
+  if (noteOf(sent, 'slotsUpdated', reading)?.owner === reading.nameOf(sent.from)) return { type: 'ownSlots' };
+  const learned = noteOf(sent, 'nodeLearned', reading);
+  return learned
+    ? { type: 'gossip', node: learned.about }
+    : { type: 'packet', text: sent.message.kind.toUpperCase() };
+}
+
+const asksIfDown = ({ message }: RecordedMessage): boolean =>
+  message.kind === 'request' && message.argv[1]?.toLowerCase() === 'is-master-down-by-addr';
+
+export const asksForVote = (sent: RecordedMessage): boolean =>
+  sent.message.kind === 'authRequest' ||
+  (asksIfDown(sent) && sent.message.kind === 'request' && sent.message.argv[5] !== '*');
+
+function requestMeaning(
+  sent: RecordedMessage,
+  argv: readonly string[],
+  reading: MeaningContext,
+): MessageMeaning {
+  if (isMasterLookup(sent)) return { type: 'whereIsMaster' };
+  if (reading.isSentinel(sent.from)) {
+    if (asksForVote(sent)) return { type: 'voteRequest' };
+    const report = asksIfDown(sent) ? noteOf(sent.answer, 'downReported', reading) : undefined;
+    if (report) return { type: 'isDown', node: report.about };
+    const change = noteOf(sent, '+switch-master', reading);
+    if (change) return { type: 'newMaster', node: change.to };
+  }
+  // The rest of RESTORE is the serialized value from DUMP.
+  const shown = /^RESTORE/i.test(argv[0] ?? '') ? argv.slice(0, 2) : redacted(argv);
+  // The arguments of these commands need no quotes, and may be ids.
+  const hasIds = /^(?:CLUSTER (?:SETSLOT|REPLICATE|FORGET)|PSYNC) [ -~]{1,100}$/i.test(
+    argv.slice(0, 6).join(' '),
+  );
+  const text = hasIds
+    ? shown
+        .slice(0, 6)
+        .map((word) => reading.named(word))
+        .join(' ')
+    : formatCommandLine(shown);
+  return { type: 'command', text };
+}
+
+function replyMeaning(
+  sent: RecordedMessage,
+  { reply: body }: Extract<ServerMessage, { kind: 'reply' | 'push' }>,
+  reading: MeaningContext,
+): MessageMeaning {
+  const change = noteOf(sent, '+switch-master', reading);
+  if (change) return { type: 'newMaster', node: change.to };
+  const vote = noteOf(sent, 'leaderVoteReceived', reading);
+  if (vote) return { type: 'votesFor', node: vote.for };
+  if (noteOf(sent, 'downReported', reading)) return { type: 'isDownYes' };
+  if (noteOf(sent, '+promoted-slave', reading)) return { type: 'isMaster' };
+  const redirect =
+    body.type === 'error' && /^(?:MOVED|ASK) /.test(body.text) && noteOf(sent.request, 'redirected', reading);
+  if (redirect) return { type: 'redirect', how: redirect.how, node: redirect.to };
+  const items = sent.message.kind === 'push' && 'items' in body ? (body.items ?? []) : [];
+  const words = items.flatMap((item) => (item.type === 'bulk' ? (item.value ?? []) : []));
+  if (words[0]?.endsWith('message')) return { type: 'reply', text: formatCommandLine(words) };
+  const argv = sent.request?.message.kind === 'request' ? sent.request.message.argv : [];
+  if (argv[0] === 'PSYNC' && body.type === 'simple')
+    return {
+      type: 'reply',
+      text: body.text
+        .split(' ')
+        .map((word) => reading.named(word))
+        .join(' '),
+    };
+  return { type: body.type === 'error' ? 'error' : 'reply', text: formatReplyLine(argv, body) };
+}
+
+const syncSteps: Partial<Readonly<Record<SyncStep, MessageMeaning>>> = {
+  begin: { type: 'slotSnapshot' },
+  keys: { type: 'slotSnapshot' },
+  lastKeys: { type: 'slotSnapshot' },
+  writes: { type: 'slotWrites' },
+  caughtUp: { type: 'slotCaughtUp' },
+  paused: { type: 'slotPause' },
+  go: { type: 'slotHandover' },
+};
+
+/** Returns the meaning of a message of an atomic slot migration, or null for any other message. */
+const slotSyncMeaning = (message: { readonly kind: string }): MessageMeaning | null =>
+  message.kind === 'slotSync'
+    ? (syncSteps[(message as SlotSync).step] ?? { type: 'packet', text: 'CLUSTER SYNCSLOTS' })
+    : null;
+
+/**
+ * Whether the message is the one with which a target opens an atomic slot migration. It represents AUTH and
+ * the requests after it.
+ */
+const asksForSlots = (message: { readonly kind: string }): boolean =>
+  'opens' in message && (message as OpeningRequest).opens.end === 'target';
+
+/**
+ * Returns what a recorded message means, for its label. `about` is the node whose failure is being traced,
+ * since one heartbeat may report several.
+ */
+export function messageMeaningOf(
+  sent: RecordedMessage,
+  about: string | null,
+  reading: MeaningContext,
+): MessageMeaning {
+  const { message } = sent;
+  switch (message.kind) {
+    case 'request':
+      return asksForSlots(message) ? { type: 'slotRequest' } : requestMeaning(sent, message.argv, reading);
+    case 'reply':
+    case 'push':
+      return replyMeaning(sent, message, reading);
+    case 'ping':
+    case 'pong':
+      return heartbeatMeaning(sent, about, reading);
+    case 'stream':
+      return { type: 'copy' };
+    case 'snapshot':
+    case 'mfstart':
+      return { type: message.kind };
+    case 'authRequest':
+      return { type: 'voteRequest' };
+    case 'authAck':
+      return { type: 'vote' };
+    default: {
+      const fail = noteOf(sent, 'fail', reading);
+      const update = noteOf(sent, 'slotsUpdated', reading);
+      if (message.kind === 'fail' && fail) return { type: 'failed', node: fail.about };
+      if (message.kind === 'update' && update) return { type: 'update', node: update.owner };
+      return slotSyncMeaning(message) ?? { type: 'packet', text: message.kind.toUpperCase() };
+    }
+  }
+}
