@@ -146,7 +146,7 @@ export type ToWorker =
 export type FromWorker =
   /**
    * The worker's first message. Later ones are heartbeats, and one of them names the worker's lock: see
-   * life.ts.
+   * workerLiveness.ts.
    */
   | { readonly type: 'ready'; readonly lock?: string }
   | {

@@ -22,6 +22,7 @@ const onPage = [
   'runs/{timeline,transcript,share,rediscli}',
   'i18n',
   'story/{state,key,chapters,headline,offers}',
+  'scene/*',
   'scene/{diagram,clients,signs,draw,stage,ring}',
   'web/{app,embed,firstScreen,offline,player,store,ui,view}',
   'web/panels/{act,gestures,key,present,scene,sequence,share,story,time}',

@@ -23,7 +23,7 @@ export interface FeaturedRequestPicker {
 }
 
 /**
- * The wall ms for which a request stays featured, which is the time to read it: see `readMs` in
+ * The wall ms for which a request stays featured, which is the time to read it: see `stepDurationsMs` in
  * diagram/featuredRequest.ts.
  */
 const SAMPLE_MS = 2000;

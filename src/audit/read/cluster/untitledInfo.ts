@@ -1,6 +1,6 @@
 // Finds the cluster node that printed an INFO without a title: by its master, its replicas, its port, or as
 // the only one left.
-// Boundary: it answers only if exactly one node fits. owners.ts reads titles first, and read/symptoms.ts
+// Boundary: it answers only if exactly one node fits. infoSightings.ts reads titles first, and read/symptoms.ts
 // reports the remaining INFOs.
 import { replicasInInfo } from '../parsers/info';
 import { isMasterInfo, linkStateIn } from '../parsers/infoFacts';

@@ -1,5 +1,5 @@
 // Parses INFO and CLUSTER INFO: lines such as `role:master`, in one block for each server.
-// Boundary: it reads only the fields. headings.ts and owners.ts find the server that printed them.
+// Boundary: it reads only the fields. headings.ts and infoSightings.ts find the server that printed them.
 import type { PastedLine } from '../text/cleanLines';
 import { createSighting, toCount, toPort } from '../scanItems';
 import type { ScanItem, InfoReply, ParseResult } from '../scanItems';
