@@ -109,6 +109,32 @@ function drawLaneHeads(page: PictureLayout, lanes: LogDiagram['lanes']): void {
   page.y += height;
 }
 
+/** Draws the lanes of one row. They change from the states of the row above to its own at the height `y`. */
+function drawLanes(
+  page: PictureLayout,
+  row: LogDiagramRow,
+  above: LogDiagramRow | undefined,
+  y: number,
+): void {
+  const lanes = appendElement(page.sheet, 'g', { class: 'hs-lane hs-hue-none' });
+  for (const [lane, state] of (above ?? row).states.entries())
+    appendElement(lanes, 'line', {
+      x1: laneX(page, lane),
+      x2: laneX(page, lane),
+      y1: page.y,
+      y2: y,
+      'data-state': state,
+    });
+  for (const [lane, state] of row.states.entries())
+    appendElement(lanes, 'line', {
+      x1: laneX(page, lane),
+      x2: laneX(page, lane),
+      y1: y,
+      y2: y + 7,
+      'data-state': state,
+    });
+}
+
 /**
  * Draws one event: its time, its arrow, and its sentence above the arrow. The sentence's background hides the
  * lanes.
@@ -124,23 +150,7 @@ function drawRow(
   const lines = wrapText(sentence, width - TIME_COLUMN_PX - 12, measure);
   const top = page.y;
   const y = page.y + lines.length * LINE_HEIGHT_PX + 16;
-  const lanes = appendElement(sheet, 'g', { class: 'hs-lane hs-hue-none' });
-  for (const [lane, state] of (above ?? row).states.entries())
-    appendElement(lanes, 'line', {
-      x1: laneX(page, lane),
-      x2: laneX(page, lane),
-      y1: top,
-      y2: y,
-      'data-state': state,
-    });
-  for (const [lane, state] of row.states.entries())
-    appendElement(lanes, 'line', {
-      x1: laneX(page, lane),
-      x2: laneX(page, lane),
-      y1: y,
-      y2: y + 7,
-      'data-state': state,
-    });
+  drawLanes(page, row, above, y);
   const group = appendElement(sheet, 'g', { class: `hs-row hs-tone-${row.tone}`, 'data-state': 'arrived' });
   const [first, last] = row.span ?? [Math.min(...row.dots), Math.max(...row.dots)];
   for (const [i, line] of lines.entries()) {

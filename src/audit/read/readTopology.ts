@@ -7,7 +7,6 @@ import { createServerLocator } from './servers/locateServer';
 import type { LocateServer } from './servers/locateServer';
 import { withoutReportedErrors } from './parsers/errors';
 import { collectServerFacts } from './servers/facts';
-import type { ServerFacts } from './servers/facts';
 import { findSecondDeployment } from './pastes/secondDeployment';
 import { withSettingHazards } from './settings/hazards';
 import { possibleAliasSymptoms, mergeMasterAliases } from './servers/masterAliases';
@@ -26,14 +25,7 @@ import { collectSightings } from './servers/infoSightings';
 import { detectPartialList } from './cluster/partialLists';
 import { findMovedPods, detectPartition, suspicionSymptoms, withMovedPods } from './cluster/partition';
 import { describeEarlierPastes, withLaterHealth } from './pastes/earlierPastes';
-import {
-  ignoredPods,
-  withPodState,
-  createPodFinder,
-  podsOfSentinels,
-  allowForSidecar,
-} from './hosts/placement';
-import type { FindPod } from './hosts/placement';
+import { ignoredPods, createPodFinder, podsOfSentinels } from './hosts/placement';
 import { parseRecalledSettings, recalledReplicas } from './pastes/recalledSettings';
 import { withWriteRefusals } from './settings/refusals';
 import { mergeWithRefusedReplicas } from './sentinel/refusedReplicas';
@@ -47,9 +39,8 @@ import {
   checkSentinelsHeard,
 } from './sentinel/sentinelList';
 import { withSentinelViews } from './sentinel/sentinelViews';
-import { nameServers } from './servers/serverNames';
-import { itemsOfType, isIp, isMask } from './scanItems';
-import type { ScanItem, InfoReply, Pod, OpenSlotSighting, ServerSighting } from './scanItems';
+import { itemsOfType } from './scanItems';
+import type { ScanItem, InfoReply, Pod } from './scanItems';
 import { strandedKeySymptoms } from './cluster/strandedKeys';
 import { disagreementSymptoms, findStaleViews, withRepairedViews } from './cluster/staleViews';
 import { failedConnections, findSymptoms } from './symptoms';
@@ -64,6 +55,7 @@ import { chooseGroup, failoverOrPromotionSymptoms } from './sentinel/chooseGroup
 import type { ServerGroup } from './sentinel/chooseGroup';
 import { listensAt, separateWatchedNodes } from './sentinel/watchedNodes';
 import { withWatchedReplicaRefusal, withReportedRole } from './sentinel/watchedReplica';
+import { connectedIn, podsOfServers, serversOf } from './servers/buildServers';
 
 const MAX_TEXT_LENGTH = 16 * 1024 * 1024;
 const MAX_SERVERS = 1000;
@@ -289,33 +281,6 @@ function clusterStateIn(infos: readonly InfoReply[], servers: readonly Server[])
   return (['fail', 'ok'] as const).find((state) => states.has(state)) ?? null;
 }
 
-/**
- * Returns the indexes of the servers that a CLUSTER NODES lists as connected. They do not count as dead when
- * a client cannot connect to them.
- */
-const connectedIn = ({ sightings }: MergedServers): readonly number[] =>
-  sightings.flatMap(({ seen, index }) =>
-    seen.heardAtMs !== undefined && !seen.isSaved && seen.state === 'ok' ? index : [],
-  );
-
-/**
- * Returns the pod of each server. A crashed container is taken for a sidecar if the cluster sees the server
- * as connected, or if it is a master that its sentinels do not flag.
- */
-function podsOfServers(
-  merged: MergedServers,
-  findPod: FindPod,
-  isWatched: boolean,
-): readonly (Pod | undefined)[] {
-  const connected = new Set(connectedIn(merged));
-  return merged.servers.map(({ host, hostname, state, role }, i) =>
-    allowForSidecar(
-      findPod(host, hostname),
-      state === 'ok' && (connected.has(i) || (isWatched && role === 'master')),
-    ),
-  );
-}
-
 const ignoredIn = (found: readonly ScanItem[]): readonly IgnoredFact[] =>
   itemsOfType(found, 'ignored').map(({ fact }) => fact);
 
@@ -361,53 +326,4 @@ function deploymentOf(found: readonly ScanItem[]): Topology['deployment'] {
   const isSentinel = (item: ScanItem): boolean =>
     item.type === 'watched' || (item.type === 'source' && /^sentinel/i.test(item.source));
   return found.some(isSentinel) ? 'sentinel' : 'replication';
-}
-
-function serversOf(
-  { servers, find }: MergedServers,
-  facts: ServerFacts,
-  pods: readonly (Pod | undefined)[],
-  silent: ReadonlySet<number | undefined>,
-): readonly Server[] {
-  const shown = servers.map((seen, i): ServerSighting => {
-    const own = { ...seen, host: isMask(seen.host) ? '' : seen.host, link: facts.own[i]?.link ?? null };
-    const isSilent = silent.has(i) && seen.state === 'ok' && (!seen.isOwn || seen.isSaved);
-    // CLUSTER SHARDS reports an old id as failed. Without slots, that no longer matters.
-    if (seen.hasNoAddress && seen.state === 'fail' && !seen.slots?.length) return { ...own, state: 'noaddr' };
-    return withPodState(isSilent ? { ...own, state: 'unreachable' } : own, pods[i]);
-  });
-  const names = nameServers(shown, pods);
-  const nameOf = (id: string): string => names[find({ id }) ?? -1] ?? id;
-  const named = (slots: readonly OpenSlotSighting[]) =>
-    slots.map(({ id, ...open }) => ({ ...open, other: nameOf(id) }));
-  const masterOf = ({ role, master }: ServerSighting): string | null =>
-    role === 'replica' && master ? (names[find(master) ?? -1] ?? null) : null;
-  return shown.map((seen, i) => ({
-    name: names[i] ?? '',
-    id: seen.id,
-    ip: isIp(seen.host) ? seen.host : '',
-    port: seen.port,
-    busPort: seen.busPort,
-    hostname: seen.hostname ?? (seen.host === '' || isIp(seen.host) ? null : seen.host),
-    role: seen.role ?? 'master',
-    master: masterOf(seen),
-    slots: seen.role === 'replica' ? [] : (seen.slots ?? []).toSorted(([one], [other]) => one - other),
-    epoch: seen.epoch,
-    state: seen.state,
-    ...(seen.hasNoAddress && seen.state === 'fail' && { hasNoAddress: true }),
-    ...(seen.isMasterForgotten && seen.master && { isMasterForgotten: true }),
-    ...(seen.isOnlyRefused && { isOnlyRefused: true }),
-    migrating: named(seen.migrating),
-    importing: named(seen.importing),
-    offset: seen.offset,
-    settings: {},
-    version: null,
-    refusal: null,
-    linkDownSeconds: null,
-    isPodDown: pods[i]?.state === 'stopped',
-    ...facts.own[i],
-    link: seen.role === 'replica' ? seen.link : null,
-    host: pods[i]?.node ?? null,
-    zone: facts.own[i]?.zone ?? pods[i]?.zone ?? null,
-  }));
 }

@@ -237,13 +237,17 @@ function readSegment(draft: Draft, segment: Segment): void {
       break;
     }
     default:
-      if (/^#+[^\s#]|^###/.test(text))
-        throw new TranscriptSyntaxError(
-          1,
-          'expected # and a space before the title, or ## and a space before a part',
-        );
+      rejectMalformedHeading(text);
   }
   addProse(draft, segment, open);
+}
+
+function rejectMalformedHeading(text: string): void {
+  if (/^#+[^\s#]|^###/.test(text))
+    throw new TranscriptSyntaxError(
+      1,
+      'expected # and a space before the title, or ## and a space before a part',
+    );
 }
 
 function skipComment(draft: Draft, text: string, open: Passage | null): void {

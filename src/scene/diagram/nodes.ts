@@ -226,6 +226,17 @@ function withVersion(text: LabelText, node: NodeView, { labels, height }: Layout
   };
 }
 
+/** Returns -1 if a node's ballots go above it, because its label or the stage's edge is below. Otherwise 1. */
+function ballotSideOf(
+  name: string,
+  seat: NodePosition,
+  { layout }: MarkedNodesRequest,
+): NodeShape['ballots'] {
+  const label = layout.labels.get(name);
+  const isBlockedBelow = label?.beside === false ? label.y > seat.y : seat.y + 2.1 * seat.r > layout.height;
+  return isBlockedBelow ? -1 : 1;
+}
+
 function nodeWithTexts(
   node: NodeView,
   seat: NodePosition,
@@ -234,7 +245,6 @@ function nodeWithTexts(
 ): NodeWithTexts {
   const { input, layout } = request;
   const { name, role, process, state, needed, suspectedBy } = node;
-  const labelPosition = layout.labels.get(name);
   const cutOff = context.walled.has(name);
   const [fields, labelText] = isServer(node)
     ? describeServer(node, context, request)
@@ -245,7 +255,9 @@ function nodeWithTexts(
   const spoken = context.isMixed ? `${fields.spoken}, ${versionName(node.version)}` : fields.spoken;
   const caption = captionOf(seat, request);
   const minRadius =
-    labelPosition || layout.detail === 'bands' || isAlwaysLabelled(name, input) ? MIN_NOTABLE_RADIUS_PX : 0;
+    layout.labels.has(name) || layout.detail === 'bands' || isAlwaysLabelled(name, input)
+      ? MIN_NOTABLE_RADIUS_PX
+      : 0;
   const shape: NodeShape = {
     ...fields,
     spoken: lost ? `${spoken}, ${input.whatIf?.title} ${input.whatIf?.line}` : spoken,
@@ -268,11 +280,7 @@ function nodeWithTexts(
     timer: countdownOf(node, context),
     ...(isServer(node) && { usage: usageOf(node, input.metrics) }),
     condition: input.hidesConditions ? null : conditionOf(node),
-    ballots: (
-      labelPosition?.beside === false ? labelPosition.y > seat.y : seat.y + 2.1 * seat.r > layout.height
-    )
-      ? -1
-      : 1,
+    ballots: ballotSideOf(name, seat, request),
     cutOff,
     isPromoted: layout.detail !== 'bands' && isPromoted(node, input.nodes),
     selected: input.selection === name,

@@ -9,7 +9,7 @@ import { fontSizesFor } from '../diagram/fontSizes';
 import type { MeasureText, FontSizes } from '../diagram/fontSizes';
 import type { LabelSpace } from './labelReservation';
 import { computeRingLayout, chooseRingSizing } from './layout';
-import type { RingLayoutRequest } from './layout';
+import type { RingLayoutRequest } from './ringGeometry';
 import { clusterAngles, slotlessAngles, largestSlotArcs, angleOutsideArc } from './nodePositions';
 import type { NodeAngles, SlotArcs } from './nodePositions';
 import type { RingLayout } from './shapes';

@@ -11,7 +11,7 @@ import { isAnotherMove, isTooLateForChapter, findChapterNaming } from './lateNot
 import { initialGatherState, isSetupNote, openChapterKey, updateGatherState } from './gatherState';
 import type { GatherState } from './gatherState';
 import { chapterPlacesOf } from './place';
-import type { ChapterPlace } from './place';
+import type { ChapterPlace } from './chapterPlace';
 
 const SUSPICION_CHAPTERS: readonly NoteChapterType[] = ['suspected', 'failed', 'missed', 'down', 'stranded'];
 /** The chapters about something that a process is doing. They close when it ends. */

@@ -6,82 +6,15 @@ import type { ActionNote } from '../../engine/record';
 import { OPERATOR } from '../../i18n/wire';
 import type { Note, NoteType } from '../state/run';
 import { notesOfType } from './chapter';
-import type { DraftChapter, NoteChapterType } from './chapter';
-import { areAllNodesReachable, openChapterKey, latestOpenChapter } from './gatherState';
+import type { NoteChapterType } from './chapter';
+import { openChapterKey, latestOpenChapter } from './gatherState';
 import type { GatherState } from './gatherState';
 import { settlesSlotClaim } from './slotClaim';
 import { migrationPlace } from './migration';
 import { notesWithoutChapter } from './unplaced';
-
-export interface ChapterPlace {
-  readonly type: NoteChapterType;
-  readonly about: string;
-  /**
-   * How the note enters: `joins` needs an open chapter, `begins` always makes a new one, and `opens` makes
-   * one only if none is open.
-   */
-  readonly how: 'joins' | 'opens' | 'begins';
-  /** What the chapter is about from this note on. */
-  readonly renames?: string;
-}
-
-/** The possible chapters of a note. It goes into the first that accepts it. */
-type PlaceCandidates = ChapterPlace | null | readonly (ChapterPlace | null)[];
-
-const opens = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'opens' });
-const joins = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'joins' });
-const begins = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'begins' });
-const joinsChapter = (chapter: DraftChapter | undefined): ChapterPlace | null =>
-  chapter ? joins(chapter.type, chapter.about) : null;
-
-const causingCommandId = ({ causes }: Note, { asked }: GatherState): string =>
-  `${causes.find((cause) => asked.has(cause)) ?? ''}`;
-
-/**
- * Places a redirect. All redirects of a user's command get a chapter, but those of a workload only if they
- * matter to the story.
- */
-function redirectPlace(note: NoteOf<'redirected' | 'redirectFollowed'>, state: GatherState): PlaceCandidates {
-  const place = note.type === 'redirected' ? opens : joins;
-  const command = causingCommandId(note, state);
-  if (command !== '') return place('redirected', command);
-  if (note.how === 'MOVED' && state.successors.has(note.to)) return place('followed', note.to);
-  if (!areAllNodesReachable(state) || note.context?.isRetry) return null;
-  // A client that only fills its empty slot table has nothing to do with what the user did.
-  const isUnrelated = state.past.has('acted') && !state.past.has('resharded');
-  return (isUnrelated ? joins : place)('redirected');
-}
-
-/**
- * Places a note with its command if a later command has been sent since. A chapter of its own would seem to
- * belong to that later command.
- */
-const ifOvertaken = (command: string, { asked }: GatherState): ChapterPlace | null =>
-  `${[...asked].at(-1)}` !== command ? joins('asked', command) : null;
-
-/**
- * Places a reply with its command. It gets its own chapter if a redirect, and no other command, came between
- * them.
- */
-function replyPlace(note: Note, state: GatherState): PlaceCandidates {
-  const command = causingCommandId(note, state);
-  return [
-    state.open.has(openChapterKey(joins('redirected', command)))
-      ? ifOvertaken(command, state)
-      : joins('asked', command),
-    begins('answered'),
-  ];
-}
-
-/**
- * Places the note that a client gave up, in the same way as a reply. For a workload's request it is in no
- * chapter.
- */
-function gaveUpPlace(note: Note, state: GatherState): PlaceCandidates {
-  const command = causingCommandId(note, state);
-  const isRedirected = command !== '' && state.open.has(openChapterKey(joins('redirected', command)));
-  return isRedirected ? [ifOvertaken(command, state), begins('abandoned')] : joins('asked', command);
-}
+import { begins, joins, joinsChapter, opens } from './chapterPlace';
+import type { ChapterPlace, PlaceCandidates } from './chapterPlace';
+import { causingCommandId, errorPlace, gaveUpPlace, redirectPlace, replyPlace } from './clientPlaces';
 
 /**
  * Places an action on a process. Actions of the same kind share a chapter if they have the same source: the
@@ -242,12 +175,6 @@ const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, state: GatherState
   joinsChapter(latestOpenChapter(state, 'lost', ({ notes }) => notes[0].at === at)),
   opens('lost', why === 'copiedOver' ? `${why} ${process}` : why),
 ];
-
-/** Matches the errors that, while nodes are missing, only repeat what the story has already said. */
-const EXPECTED_ERRORS = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
-
-const errorPlace = (error: string, state: GatherState): PlaceCandidates =>
-  areAllNodesReachable(state) || !EXPECTED_ERRORS.test(error) ? opens('refused', error.split(' ')[0]) : null;
 
 const generalActionPlace = (): ChapterPlace => begins('did');
 const chosenReplicaPlace = ({ process }: Note): ChapterPlace => joins('chosen', process);

@@ -74,6 +74,12 @@ const withText =
   (old: Draft): Partial<Draft> =>
     isUnrelated ? { text, options: withoutRemovedNames(old.options, old.text, text) } : { text };
 
+/** Returns the servers and the deployment of the last good run, for the text field. */
+const worldOf = (lastGood: CompiledTranscript | null) => ({
+  servers: lastGood ? serverNamesOf(lastGood.run) : [],
+  deployment: lastGood?.run.config.deployment,
+});
+
 export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const texts = useEditorTexts();
   const { attempt, failure } = useRetry();
@@ -83,10 +89,7 @@ export function Workspace({ draft, onDraft, onPaste, onTidied }: Props) {
   const { at, cursor, onCursor, setInstant } = usePreviewInstant(lastGood, draft.text);
   const problems = useProblems(lastGood, mistake);
   const host = useRef<HTMLDivElement>(null);
-  const world = () => ({
-    servers: lastGood ? serverNamesOf(lastGood.run) : [],
-    deployment: lastGood?.run.config.deployment,
-  });
+  const world = () => worldOf(lastGood);
   const onText = (typed: string, edit: EditKind) =>
     onDraft(withText(typed, !lastGood && edit !== 'edited'), edit);
   const handlers = { onText, onPaste, onTidied, onCursor };

@@ -68,13 +68,8 @@ function showsTrafficSlider({ traffic, bare, actions, present }: Query): boolean
   return traffic ?? (isAllowed && !bare && !present ? null : false);
 }
 
-function FigureLayout(props: Props) {
-  const { search } = props;
-  const { query, problems } = useFigureParameters(props);
-  const { labels } = useWords();
-  useShortcuts(moreKeys);
-  useEndAndSelection(query, new URLSearchParams(search).get('selected'));
-  const controlsMode = query.controls ?? (query.bare || query.present ? 'none' : 'full');
+/** Returns the view that the query names, or else the default view of the run. */
+function useFigureView(query: Query) {
   const fallbackView = useRunState(({ run, opened }) =>
     defaultView(
       {
@@ -86,7 +81,17 @@ function FigureLayout(props: Props) {
       'released',
     ),
   );
-  const view = query.view ?? fallbackView;
+  return query.view ?? fallbackView;
+}
+
+function FigureLayout(props: Props) {
+  const { search } = props;
+  const { query, problems } = useFigureParameters(props);
+  const { labels } = useWords();
+  useShortcuts(moreKeys);
+  useEndAndSelection(query, new URLSearchParams(search).get('selected'));
+  const controlsMode = query.controls ?? (query.bare || query.present ? 'none' : 'full');
+  const view = useFigureView(query);
   const { isEnd } = useFigureEnd();
   const hasRun = useRunState(({ run }) => run !== null);
   const hasSlots = useRunState(({ run }) => (run?.config.deployment ?? 'cluster') === 'cluster');

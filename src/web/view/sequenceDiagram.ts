@@ -143,6 +143,20 @@ const fontSizeAt = (width: number, theme: StageTheme): number =>
   fontSizesFor(width, theme).least ??
   (width < 560 ? 12 : width < 1100 ? 13 : 15) * (theme === 'projector' ? 1.25 : 1);
 
+/** Calls `draw` in the animation frame after each resize. Returns a function that stops this. */
+function observeResize(container: HTMLElement, draw: () => void): () => void {
+  let animationRequest = 0;
+  const observer = new ResizeObserver(() => {
+    cancelAnimationFrame(animationRequest);
+    animationRequest = requestAnimationFrame(draw);
+  });
+  observer.observe(container);
+  return () => {
+    observer.disconnect();
+    cancelAnimationFrame(animationRequest);
+  };
+}
+
 export function createSequenceDiagram(
   container: HTMLElement,
   onPress: (arrow: ArrowRow) => void,
@@ -188,21 +202,15 @@ export function createSequenceDiagram(
   }
   const followScroll = (): void => updateHeadStates(heads, container.scrollTop);
   container.addEventListener('scroll', followScroll);
-  let animationRequest = 0;
-  const observer = new ResizeObserver(() => {
-    cancelAnimationFrame(animationRequest);
-    animationRequest = requestAnimationFrame(draw);
-  });
-  observer.observe(container);
+  const stopObserving = observeResize(container, draw);
   return {
     update(input) {
       latestInput = input;
       draw();
     },
     destroy() {
-      observer.disconnect();
+      stopObserving();
       container.removeEventListener('scroll', followScroll);
-      cancelAnimationFrame(animationRequest);
       container.replaceChildren();
     },
   };

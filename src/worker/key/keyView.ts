@@ -8,7 +8,7 @@ import type { MissingWritesCache, MissingWrites } from './missingWrites';
 import type { WriteReceipt } from './keyEvents';
 import { ownKeysOf } from './ownKeys';
 import type { OwnKeys } from './ownKeys';
-import { withSilentChanges } from './ownWrites';
+import { withSilentChanges } from './silentChanges';
 import { hasExpired, hasValue, hasWrite } from './keyRecord';
 import type { WriteFate, KeyEvent, OwnWrite, OwnWrites } from './keyRecord';
 import { isSameValue, shortValue } from './values';

@@ -42,6 +42,10 @@ const isUrgent = ({ type }: ToWorker, { place }: EngineConnection): boolean =>
 const needsNoFrame = (message: ToWorker): boolean =>
   message.type === 'grow' || (message.type === 'look' && message.question.kind === 'totals');
 
+/** Whether a message is about this run, and is no panic. */
+const isRoutineMessageOf = (run: RunNumber, message: FromWorker): boolean =>
+  message.type !== 'ready' && message.run === run && message.type !== 'panic';
+
 export function createTickLoop(
   remote: EngineConnection,
   clock: TickClock,
@@ -83,14 +87,10 @@ export function createTickLoop(
   }
 
   remote.listen((message) => {
-    if (message.type !== 'ready' && message.run === beside && message.type !== 'panic') {
-      listener(message);
-      return;
-    }
+    if (isRoutineMessageOf(beside, message)) return listener(message);
     if (message.type === 'frame') {
       isTickPending = false;
-      isMoving = message.frame.playing || message.frame.behind;
-      if (message.run !== run) isMoving = true;
+      isMoving = message.frame.playing || message.frame.behind || message.run !== run;
       // An engine in a worker can continue at once while the page draws. On the main thread, that would leave
       // no time to draw.
       if (isMoving && message.frame.behind && remote.place !== 'page') tick();

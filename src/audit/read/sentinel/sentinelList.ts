@@ -13,6 +13,33 @@ import type { ServerGroup } from './chooseGroup';
 
 const MAX_UNLISTED_SENTINELS = 99;
 
+/** Returns the addresses of sentinels that a prompt or a file gives, and that no list has. */
+function unlistedAddresses(
+  { watches }: ServerGroup,
+  listed: ReadonlyMap<string, HostAndPort>,
+  isAllLocal: boolean,
+): readonly HostAndPort[] {
+  const asked = new Map(
+    watches
+      .map(({ owner, self }) => ({
+        host: self?.host || (owner?.host ?? ''),
+        port: self?.port ?? owner?.port ?? 0,
+      }))
+      .map((place) =>
+        isAllLocal && place.host === '' && place.port > 0 ? { ...place, host: '127.0.0.1' } : place,
+      )
+      .filter(
+        (place) =>
+          place.port > 0 &&
+          (isIp(place.host) || [...listed.values()].some(({ host }) => host === place.host)) &&
+          (isAllLocal || !isLocal(place.host)) &&
+          !listed.has(addressKeyOf(place)),
+      )
+      .map((place) => [addressKeyOf(place), place]),
+  );
+  return [...asked.values()];
+}
+
 export function listSentinels(
   found: readonly ScanItem[],
   group: ServerGroup,
@@ -38,25 +65,7 @@ export function listSentinels(
   const isAllLocal = [...listed.values(), ...watches.flatMap(({ master }) => master ?? [])].every(
     ({ host }) => isLocal(host),
   );
-  const asked = new Map(
-    watches
-      .map(({ owner, self }) => ({
-        host: self?.host || (owner?.host ?? ''),
-        port: self?.port ?? owner?.port ?? 0,
-      }))
-      .map((place) =>
-        isAllLocal && place.host === '' && place.port > 0 ? { ...place, host: '127.0.0.1' } : place,
-      )
-      .filter(
-        (place) =>
-          place.port > 0 &&
-          (isIp(place.host) || [...listed.values()].some(({ host }) => host === place.host)) &&
-          (isAllLocal || !isLocal(place.host)) &&
-          !listed.has(addressKeyOf(place)),
-      )
-      .map((place) => [addressKeyOf(place), place]),
-  );
-  const places = [...asked.values()];
+  const places = unlistedAddresses(group, listed, isAllLocal);
   // The sentinel that a list leaves out has printed that list, and so runs.
   const silent =
     listed.size > 0 ? 0 : missing - Math.max(1, places.length, oneReplyPerSentinel(group).length);

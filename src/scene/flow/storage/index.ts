@@ -49,6 +49,31 @@ function usedMemoryBox(
   return share ? [{ kind: 'used', box: { ...box, right: box.left + share * (box.right - box.left) } }] : [];
 }
 
+/** Returns the text beside the memory's title, which says what is lost or not saved. */
+function memoryStateTexts(
+  line: Parameters<typeof fittedLine>[3],
+  request: FlowSceneRequest,
+): BoxesAndTexts['texts'] {
+  const { input } = request;
+  const { data, texts } = input;
+  const pile = data && writePilesIn(data, texts).find(({ kind }) => kind !== 'unreplicated');
+  return pile
+    ? fittedLine(
+        'memory state',
+        pile.wordings.map((lines) => lines.join(' ')),
+        pile.kind === 'lost' ? 'failed' : 'suspected',
+        line,
+        request,
+      ).map((text) => ({ ...text, pile: pile.kind }))
+    : fittedLine(
+        'memory state',
+        [storageSummariesIn(input)[0]?.pending ?? ''],
+        'suspected',
+        { ...line, face: 'plain' },
+        request,
+      );
+}
+
 /**
  * Returns the shapes of the memory: its box, its keys, and above it the title with what is lost or not saved.
  */
@@ -60,7 +85,7 @@ function memoryShapes(
   request: FlowSceneRequest,
 ): BoxesAndTexts {
   const { input, layout, type, measure } = request;
-  const { data, texts } = input;
+  const { texts } = input;
   const half = Math.min(type.mono * 0.85, (strip.bottom - strip.top) / 2);
   const top = (strip.top + strip.bottom) / 2 - half;
   const room = {
@@ -79,7 +104,6 @@ function memoryShapes(
     text: keyTextWithin(key, 14),
   }));
   const chips = keyChips({ kind: 'key', named, count: view.memory.count, lost }, room, request);
-  const pile = data && writePilesIn(data, texts).find(({ kind }) => kind !== 'unreplicated');
   const line = {
     left: box.left + 4,
     right: box.right - 4,
@@ -92,21 +116,7 @@ function memoryShapes(
     left: line.left + measure(title, 'strong', type.facts) + type.facts,
     anchor: 'end',
   } as const;
-  const state = pile
-    ? fittedLine(
-        'memory state',
-        pile.wordings.map((lines) => lines.join(' ')),
-        pile.kind === 'lost' ? 'failed' : 'suspected',
-        rest,
-        request,
-      ).map((text) => ({ ...text, pile: pile.kind }))
-    : fittedLine(
-        'memory state',
-        [storageSummariesIn(input)[0]?.pending ?? ''],
-        'suspected',
-        { ...rest, face: 'plain' },
-        request,
-      );
+  const state = memoryStateTexts(rest, request);
   const empty =
     chips.length + view.memory.count === 0
       ? fittedLine('memory empty', [texts.data.empty], 'quiet', { ...room, y: top + half }, request)

@@ -86,6 +86,24 @@ function Preview({ drawn, animation: { frame, tooMuch }, isBusy, outdated }: Pre
   );
 }
 
+/** Holds the form of embed code whose panel is open. `copy` opens a form and copies its code, or closes it. */
+function useEmbedCode(
+  settled: () => Promise<DrawnStill>,
+  site: Props['site'],
+  copying: ReturnType<typeof useCopyState>,
+) {
+  const texts = useFigureTexts();
+  const [form, setForm] = useState<CodeForm | null>(null);
+  async function copy(chosen: CodeForm): Promise<void> {
+    setForm(chosen === form ? null : chosen);
+    copying.say(null);
+    if (chosen === form) return;
+    const code = settled().then((ready) => embedCodeOf(chosen, ready, site));
+    await copying.copyText(code, texts.codes.copied[chosen]);
+  }
+  return { form, copy };
+}
+
 export function FigureMaker({ source, options, isPending = false, site, onChange, onSeek, ...props }: Props) {
   const texts = useFigureTexts();
   const copying = useCopyState();
@@ -93,7 +111,7 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
   const at = props.at ?? design.choices.until;
   const { drawn, isCurrent, settled } = useStill(design, at, isPending, copying.attempt);
   const animation = useAnimation(design, at);
-  const [form, setForm] = useState<CodeForm | null>(null);
+  const { form, copy } = useEmbedCode(settled, site, copying);
 
   const { say } = copying;
   useEffect(() => () => say(null), [source, options, say]); // clears the message about the previous figure
@@ -106,13 +124,6 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
   function still(): Promise<DrawnStill> {
     if (animation.isOn) flushSync(pause); // so that `settled` waits for the new still
     return settled();
-  }
-  async function copy(chosen: CodeForm): Promise<void> {
-    setForm(chosen === form ? null : chosen);
-    copying.say(null);
-    if (chosen === form) return;
-    const code = settled().then((ready) => embedCodeOf(chosen, ready, site));
-    await copying.copyText(code, texts.codes.copied[chosen]);
   }
 
   const choice = { design, onChange };

@@ -65,19 +65,19 @@ function GestureFeedback({ layout, isDragging }: { readonly layout: Layout; read
   );
 }
 
+/** Returns the boundaries between slot ranges. `isClosed` is undefined if the view has no band of slots. */
+function useSlotBoundaries({ ring }: ReturnType<typeof useOfferContext>, isClosed: boolean | undefined) {
+  return useMemo(() => (isClosed === undefined ? [] : slotBoundariesOf(ring, isClosed)), [isClosed, ring]);
+}
+
 export function DragOverlay({ layout }: { readonly layout: Layout }) {
   const texts = useWords().gestures;
   const context = useOfferContext();
   const selection = useStore((state) => state.selection);
   const overlay = useRef<HTMLDivElement>(null);
   const help = useId();
-  const { ring, deployment } = context;
-  const band = deployment === 'cluster' ? slotBandOf(layout) : null;
-  const isClosed = band?.isClosed;
-  const boundaries = useMemo(
-    () => (isClosed === undefined ? [] : slotBoundariesOf(ring, isClosed)),
-    [isClosed, ring],
-  );
+  const band = context.deployment === 'cluster' ? slotBandOf(layout) : null;
+  const boundaries = useSlotBoundaries(context, band?.isClosed);
   const selected = boundariesOfSelection(boundaries, selection);
   const handles = boundaries.length > MAX_BOUNDARY_HANDLES ? selected : boundaries;
   const { drag, show, hovered } = useDrag(overlay, { layout, band, context, boundaries, handles });

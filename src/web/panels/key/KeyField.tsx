@@ -96,13 +96,17 @@ interface Props {
   readonly onReply?: (height: number) => void;
 }
 
+/** The last line that the user sent, as text and parsed. */
+interface SubmittedLine {
+  readonly line: string;
+  readonly typed: FieldInput;
+}
+
 export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
   const words = useWords();
   const { field: texts } = words.key;
   const [line, setLine] = useState('');
-  const [submitted, setSubmitted] = useState<{ readonly line: string; readonly typed: FieldInput } | null>(
-    null,
-  );
+  const [submitted, setSubmitted] = useState<SubmittedLine | null>(null);
   const followed = useStore((state) => state.followed);
   const notes = useStore((state) => state.notes);
   const playing = useStore((state) => state.playing);

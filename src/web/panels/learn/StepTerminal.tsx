@@ -98,6 +98,15 @@ interface Props {
   readonly input?: RefObject<TerminalInputHandle | null>;
 }
 
+function InterruptButton({ onPress }: { readonly onPress: () => void }) {
+  const { terminal } = useWords();
+  return (
+    <button type="button" className="quiet" onClick={onPress}>
+      {terminal.interrupt}
+    </button>
+  );
+}
+
 export function StepTerminal(props: Props) {
   const { follows = false, subject, isReadOnly = false, isHidden, chips, input: parentInput, onSend } = props;
   const ownInput = useRef<TerminalInputHandle>(null);
@@ -138,11 +147,7 @@ export function StepTerminal(props: Props) {
       {!isReadOnly && (
         <div className="terminal-head">
           {isShell && !isLab && <TargetSelect {...target} />}
-          {screen.prompt !== '$ ' && (
-            <button type="button" className="quiet" onClick={interrupt}>
-              {texts.interrupt}
-            </button>
-          )}
+          {screen.prompt !== '$ ' && <InterruptButton onPress={interrupt} />}
           <SkipAheadButton />
         </div>
       )}

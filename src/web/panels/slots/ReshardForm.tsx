@@ -89,6 +89,22 @@ function RangeField({ texts, map, move, choose, isInvalid, messageId }: RangeFie
   );
 }
 
+/** The text field for the number of slots. */
+function CountField({ texts, move, choose, isInvalid, messageId }: Omit<RangeFieldProps, 'map'>) {
+  return (
+    <label className="field">
+      {texts.count}
+      <input
+        inputMode="numeric"
+        value={Number.isNaN(move.count) ? '' : move.count}
+        aria-invalid={isInvalid}
+        aria-describedby={messageId}
+        onChange={({ target }) => choose({ ...move, range: null, count: parseTypedNumber(target.value) })}
+      />
+    </label>
+  );
+}
+
 /** Returns the line below the form: an error, or which slots will move. */
 function helpOrErrorText(
   texts: SlotTexts,
@@ -127,18 +143,13 @@ export function ReshardForm({ texts, map, masters, onMove, children, after }: Pr
       <h3>{texts.reshard}</h3>
       <div className="fields">
         <SourceAndTarget texts={texts} move={move} owners={owners} targets={targets} choose={setChosen} />
-        <label className="field">
-          {texts.count}
-          <input
-            inputMode="numeric"
-            value={Number.isNaN(move.count) ? '' : move.count}
-            aria-invalid={invalidField === 'count'}
-            aria-describedby={`${id}-says`}
-            onChange={({ target }) =>
-              setChosen({ ...move, range: null, count: parseTypedNumber(target.value) })
-            }
-          />
-        </label>
+        <CountField
+          texts={texts}
+          move={move}
+          choose={setChosen}
+          isInvalid={invalidField === 'count'}
+          messageId={`${id}-says`}
+        />
         <RangeField
           texts={texts}
           map={map}

@@ -26,6 +26,17 @@ interface ConnectionChoice {
   readonly follows: boolean;
 }
 
+/** Holds how the next window will connect, and returns the process that it will connect to. */
+function useNextConnection() {
+  const nodes = useRunState((state) => state.nodes);
+  const selected = useRunState((state) => state.selection);
+  const [connection, setConnection] = useState<ConnectionChoice>({ target: null, follows: false });
+  const targets = terminalTargets(nodes);
+  const targetName = connection.target ?? defaultTerminalTarget(nodes, selected);
+  const target = targets.find(({ name }) => name === targetName) ?? { name: 'c1', address: '' };
+  return { connection, setConnection, targets, target };
+}
+
 /** Holds the selected window, and the clients that have a window. */
 function useSelectedWindow() {
   const [chosen, setChosen] = useState<string | null>(null);
@@ -44,18 +55,13 @@ function useSelectedWindow() {
 export function useTerminalWindows(showsClients: boolean) {
   const stores = useRunStores();
   const { screens: sessions, generation } = useTerminalScreens(stores);
-  const nodes = useRunState((state) => state.nodes);
   const isLab = useRunState(({ run }) => run?.config.lab === true);
-  const selected = useRunState((state) => state.selection);
-  const [connection, setConnection] = useState<ConnectionChoice>({ target: null, follows: false });
+  const { connection, setConnection, targets, target } = useNextConnection();
   const { chosen, setChosen, clients, setClients, chooseClient } = useSelectedWindow();
   /** The name of a new window that the user has asked for. Its session gets the same name. */
   const [requestedWindow, setRequestedWindow] = useState<string | null>(null);
   const connect = useConnectOnce(generation);
 
-  const targets = terminalTargets(nodes);
-  const targetName = connection.target ?? defaultTerminalTarget(nodes, selected);
-  const target = targets.find(({ name }) => name === targetName) ?? { name: 'c1', address: '' };
   const open = sessionsWithWindow(sessions, showsClients ? null : clients);
   const isWaiting =
     open.length === 0 || (requestedWindow !== null && !sessions.some(({ name }) => name === requestedWindow));

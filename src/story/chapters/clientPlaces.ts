@@ -1,0 +1,65 @@
+// Decides the chapters of what happens to a client's command: redirects, replies, errors and giving up.
+import type { NoteOf } from '../../i18n/catalogue';
+import type { Note } from '../state/run';
+import { areAllNodesReachable, openChapterKey } from './gatherState';
+import type { GatherState } from './gatherState';
+import { begins, joins, opens } from './chapterPlace';
+import type { ChapterPlace, PlaceCandidates } from './chapterPlace';
+
+export const causingCommandId = ({ causes }: Note, { asked }: GatherState): string =>
+  `${causes.find((cause) => asked.has(cause)) ?? ''}`;
+
+/**
+ * Places a redirect. All redirects of a user's command get a chapter, but those of a workload only if they
+ * matter to the story.
+ */
+export function redirectPlace(
+  note: NoteOf<'redirected' | 'redirectFollowed'>,
+  state: GatherState,
+): PlaceCandidates {
+  const place = note.type === 'redirected' ? opens : joins;
+  const command = causingCommandId(note, state);
+  if (command !== '') return place('redirected', command);
+  if (note.how === 'MOVED' && state.successors.has(note.to)) return place('followed', note.to);
+  if (!areAllNodesReachable(state) || note.context?.isRetry) return null;
+  // A client that only fills its empty slot table has nothing to do with what the user did.
+  const isUnrelated = state.past.has('acted') && !state.past.has('resharded');
+  return (isUnrelated ? joins : place)('redirected');
+}
+
+/**
+ * Places a note with its command if a later command has been sent since. A chapter of its own would seem to
+ * belong to that later command.
+ */
+const ifOvertaken = (command: string, { asked }: GatherState): ChapterPlace | null =>
+  `${[...asked].at(-1)}` !== command ? joins('asked', command) : null;
+
+/**
+ * Places a reply with its command. It gets its own chapter if a redirect, and no other command, came between
+ * them.
+ */
+export function replyPlace(note: Note, state: GatherState): PlaceCandidates {
+  const command = causingCommandId(note, state);
+  return [
+    state.open.has(openChapterKey(joins('redirected', command)))
+      ? ifOvertaken(command, state)
+      : joins('asked', command),
+    begins('answered'),
+  ];
+}
+
+/**
+ * Places the note that a client gave up, in the same way as a reply. For a workload's request it is in no
+ * chapter.
+ */
+export function gaveUpPlace(note: Note, state: GatherState): PlaceCandidates {
+  const command = causingCommandId(note, state);
+  const isRedirected = command !== '' && state.open.has(openChapterKey(joins('redirected', command)));
+  return isRedirected ? [ifOvertaken(command, state), begins('abandoned')] : joins('asked', command);
+}
+
+/** Matches the errors that, while nodes are missing, only repeat what the story has already said. */
+const EXPECTED_ERRORS = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
+
+export const errorPlace = (error: string, state: GatherState): PlaceCandidates =>
+  areAllNodesReachable(state) || !EXPECTED_ERRORS.test(error) ? opens('refused', error.split(' ')[0]) : null;
