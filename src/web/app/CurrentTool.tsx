@@ -34,7 +34,7 @@ export function CurrentTool({ tool }: { readonly tool: ToolPanelName }) {
 }
 
 /** The box with a lesson's task, shown while the user solves it in the playground. */
-export const Task = lazyComponent(
+export const PlaygroundTask = lazyComponent(
   () => import('../panels/learn').then((module) => module.PlaygroundTask),
   null,
 );

@@ -44,8 +44,11 @@ const Course = lazyComponent(
   <LessonsLoadError />,
 );
 const importComparison = () => import('../panels/compare/Comparison');
-const FrontName = lazyComponent(() => importComparison().then((module) => module.MainWorldHeading), null);
-const OtherScene = lazyComponent(() => importComparison().then((module) => module.ComparedScene));
+const MainWorldHeading = lazyComponent(
+  () => importComparison().then((module) => module.MainWorldHeading),
+  null,
+);
+const ComparedScene = lazyComponent(() => importComparison().then((module) => module.ComparedScene));
 
 /**
  * Handles the skip link by focusing the panel. Following the link would overwrite the URL's hash, which holds
@@ -121,8 +124,8 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
         data-comparing={comparing}
         data-traffic={hasTraffic}
       >
-        <Scene fallen={fallen} name={comparing ? <FrontName /> : <ServedRow />} field={!presenting} />
-        {comparing && <OtherScene />}
+        <Scene fallen={fallen} name={comparing ? <MainWorldHeading /> : <ServedRow />} field={!presenting} />
+        {comparing && <ComparedScene />}
         <TrafficRow />
       </main>
       <SidePanel />

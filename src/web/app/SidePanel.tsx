@@ -14,25 +14,28 @@ import { ErrorBoundary, lazyComponent } from '../ui/lazyComponent';
 import { RunStoresContext } from '../ui/runStores';
 import { PanelSplitter } from './PanelSplitter';
 import { KeptRunBanner } from '../panels/time/KeptRunBanner';
-import { CurrentTool, Task } from './CurrentTool';
+import { CurrentTool, PlaygroundTask } from './CurrentTool';
 import { Guide, useIsGuideDisplaced } from '../panels/story/Guide';
 import { Story } from '../panels/story/Story';
 import { useWords } from '../ui/words';
 
 const Details = lazyComponent(() => import('../panels/details').then((module) => module.Details));
-const Settings = lazyComponent(() =>
+const SettingsTab = lazyComponent(() =>
   import('../panels/menus/SettingsTab').then((module) => module.SettingsTab),
 );
-const YoursTabs = lazyComponent(
+const YourClusterTabs = lazyComponent(
   () => import('../panels/yourCluster/YourClusterTool').then((module) => module.YourClusterTabs),
   null,
 );
 const importComparison = () => import('../panels/compare/Comparison');
-const MetricsOfBoth = lazyComponent(
+const ComparisonSummary = lazyComponent(
   () => importComparison().then((module) => module.ComparisonSummary),
   null,
 );
-const WhoseStory = lazyComponent(() => importComparison().then((module) => module.ComparedRunSwitch), null);
+const ComparedRunSwitch = lazyComponent(
+  () => importComparison().then((module) => module.ComparedRunSwitch),
+  null,
+);
 
 interface TabsProps {
   readonly shown: PanelName;
@@ -87,7 +90,7 @@ function ToolHeader({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<Tab
   const { labels } = useWords();
   return (
     <header className="tool-head">
-      {tool === 'yours' && <YoursTabs />}
+      {tool === 'yours' && <YourClusterTabs />}
       <h2 id="tool-name">{tool === 'yours' ? labels.page[tool] : labels.tools[tool]}</h2>
       <button
         type="button"
@@ -164,28 +167,28 @@ export function SidePanel() {
         role={isTool ? 'region' : 'tabpanel'}
         aria-labelledby={isTool ? 'tool-name' : `tab-${shown}`}
       >
-        {comparing && shown === 'terminal' && <WhoseStory isTerminal />}
+        {comparing && shown === 'terminal' && <ComparedRunSwitch isTerminal />}
         {isTool ? (
           <RunStoresContext value={shown === 'terminal' ? stores : front}>
             <CurrentTool tool={shown} />
           </RunStoresContext>
         ) : (
           <>
-            {comparing && <WhoseStory />}
+            {comparing && <ComparedRunSwitch />}
             <RunStoresContext value={stores}>
               <ErrorBoundary>
                 {shown === 'story' && <Story>{isGuideInStory && <Guide />}</Story>}
               </ErrorBoundary>
-              {shown === 'settings' && <Settings />}
+              {shown === 'settings' && <SettingsTab />}
               {shown === 'details' && <Details />}
             </RunStoresContext>
           </>
         )}
       </div>
       {hasGuide && !isGuideInStory && shown !== 'yours' && <FixedGuide hasStep={shown !== 'story'} />}
-      {inLesson && <Task />}
+      {inLesson && <PlaygroundTask />}
       <KeptRunBanner />
-      {comparing ? shown !== 'compare' && <MetricsOfBoth /> : shown !== 'yours' && <Counters />}
+      {comparing ? shown !== 'compare' && <ComparisonSummary /> : shown !== 'yours' && <Counters />}
     </aside>
   );
 }

@@ -13,7 +13,7 @@ import { restartWorkerWhenLost } from '../store/workerRecovery';
 import { currentAuditEntry, wasShowingAudit } from '../store/auditHistory';
 import { bufferedConnection } from '../../worker/page/engineConnection';
 import { startEngine } from '../../worker/page/startEngine';
-import { openFromUrl as followAddress } from '../panels/share/addressHistory';
+import { openFromUrl } from '../panels/share/addressHistory';
 import { prepareLink } from '../panels/share/openInput';
 import type { LinkArrival } from '../panels/share/openInput';
 import {
@@ -56,7 +56,7 @@ export async function startFromUrl(
   hasUrlChanged(); // remembers the current URL
   addEventListener('popstate', () => {
     // The URL omits real server names, so two pasted clusters may have the same one.
-    if (hasUrlChanged() || currentAuditEntry()) void followAddress(panes);
+    if (hasUrlChanged() || currentAuditEntry()) void openFromUrl(panes);
   });
   const savedRuns = takeReloadState() ?? (panes === 'two' ? runToReturnTo() : null);
   let isResumed = false;
@@ -95,8 +95,8 @@ export async function startFromUrl(
  * verdict. If a run was resumed, that run stays on screen.
  */
 async function reopenAuditAfterReload(isRunResumed: boolean): Promise<void> {
-  const { restoreAudit: recall, showVerdict } = await import('../panels/yourCluster/controls');
-  if (!recall() || isRunResumed) return;
+  const { restoreAudit, showVerdict } = await import('../panels/yourCluster/controls');
+  if (!restoreAudit() || isRunResumed) return;
   showVerdict();
   controls.showPanel('yours');
 }

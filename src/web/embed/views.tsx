@@ -1,11 +1,11 @@
 // Chooses the component for the values of the `view` parameter that replace the stage.
 import type { ReactNode } from 'react';
 import type { Query, View } from '../../runs/share/query';
-import { Sequence } from '../panels/sequence';
+import { SequenceView } from '../panels/sequence';
 import { lazyComponent } from '../ui/lazyComponent';
 
-const Terminal = lazyComponent(() =>
-  import('../panels/terminal/TerminalTool').then((parts) => parts.TerminalTool),
+const TerminalTool = lazyComponent(() =>
+  import('../panels/terminal/TerminalTool').then((module) => module.TerminalTool),
 );
 
 /**
@@ -13,6 +13,6 @@ const Terminal = lazyComponent(() =>
  * stage.
  */
 export function renderStageReplacement(view: View, { from, only }: Query): ReactNode {
-  if (view === 'sequence') return <Sequence looks={false} from={from} only={only} />;
-  return view === 'terminal' ? <Terminal showsClients /> : null;
+  if (view === 'sequence') return <SequenceView looks={false} from={from} only={only} />;
+  return view === 'terminal' ? <TerminalTool showsClients /> : null;
 }

@@ -5,7 +5,7 @@
 import { escapeHtml } from '../../runs/share/escapeHtml';
 import type { Language } from '../../runs/share/languages';
 import { headTagsFor } from '../articles/pageTemplate';
-import { inLanguage as folderIn, pathTo } from '../../runs/share/sitePaths';
+import { inLanguage, pathTo } from '../../runs/share/sitePaths';
 import { STATIC_PAGE_CSP, iconButton, siteHeadTags, siteHeader } from '../site/header';
 import type { SiteConfig } from '../articles/pageTemplate';
 import type { RenderedPage } from './markdown';
@@ -72,7 +72,7 @@ export function manualPage(page: RenderedPage, groups: readonly NavigationGroup[
   const { beside, above } = outlineHtml(page, words);
   const before = `<a class="skip" href="#Text">${words.skip}</a>${iconButton('menu', words.menu)}`;
   const translation = (other: Language): string | undefined => {
-    const wanted = source.replace(/^docs\/(?:\w\w\/)?/, folderIn('docs/', other));
+    const wanted = source.replace(/^docs\/(?:\w\w\/)?/, inLanguage('docs/', other));
     return wanted === CONTENTS_FILE ||
       groups.some(({ entries }) => entries.some((entry) => entry.source === wanted))
       ? manualPath(wanted)

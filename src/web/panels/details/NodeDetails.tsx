@@ -21,7 +21,7 @@ import { WatchedSection } from './WatchedSection';
 import { WireSection } from './WireSection';
 import { useWords } from '../../ui/words';
 
-const ReplicaWhyNot = lazyComponent(() => import('../story/why').then((parts) => parts.ReplicaWhyNot));
+const ReplicaWhyNot = lazyComponent(() => import('../story/why').then((module) => module.ReplicaWhyNot));
 
 function SentinelSections({ name }: { readonly name: string }) {
   return (

@@ -44,9 +44,13 @@ function GifButton({ settled, animation, design, copying: { attempt, say } }: Pr
       setMissing(true);
       return !signal.aborted;
     };
-    const { encodeGif: gifOf } = await lazyImport(() => import('./gif'), onLoadFailure);
+    const { encodeGif } = await lazyImport(() => import('./gif'), onLoadFailure);
     setMissing(false);
-    const gif = await gifOf(figure, { paper: backgroundColourOf(drawn.design.choices), signal, onProgress });
+    const gif = await encodeGif(figure, {
+      paper: backgroundColourOf(drawn.design.choices),
+      signal,
+      onProgress,
+    });
     if (!gif) return;
     saveBlob(figureFileName(figure, '.gif'), gif);
     say(texts.saved(figureFileName(figure, '.gif')));

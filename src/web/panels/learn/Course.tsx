@@ -20,7 +20,7 @@ import { useReplacePrerenderedStep } from './useReplacePrerenderedStep';
 import { useLesson } from './useLesson';
 
 const Contents = lazyComponent(
-  () => import('./Contents').then((parts) => parts.Contents),
+  () => import('./Contents').then((module) => module.Contents),
   <LessonsLoadError />,
 );
 

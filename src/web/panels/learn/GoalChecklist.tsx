@@ -1,5 +1,5 @@
 // A task's goal as a checklist of facts about the run, and the message about how an attempt has ended.
-import { useStore as useValue } from 'zustand';
+import { useStore as useZustand } from 'zustand';
 import type { Fact } from '../../../engine';
 import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
@@ -57,7 +57,7 @@ export function AttemptResult({
 /** The checklist of a task's goal. Each fact is ticked while it holds. */
 export function GoalChecklist({ place, status: { facts, isSeen, hasBegun, isInterrupted } }: Props) {
   const { learn: texts, classTexts } = useWords();
-  const wasSolved = useValue(
+  const wasSolved = useZustand(
     studentWorkStore,
     (all) => place.seed !== null && workInStep(all, place).solved !== undefined,
   );

@@ -2,7 +2,7 @@
 // a few sentences, and one thing to do.
 import { useEffect, useMemo } from 'react';
 import type { ReactNode } from 'react';
-import { useStore as useValue } from 'zustand';
+import { useStore as useZustand } from 'zustand';
 import type { Lesson as Read } from '../../../lessons/lesson';
 import { plainText } from '../../../lessons/format/markdown';
 import { findStep, nearestStep } from '../../../lessons/places';
@@ -62,7 +62,7 @@ function useTitleAndPrefetch({ lesson, place: { seed } }: Props, located: Locate
 /** Shows an error if a line of the lesson cannot be run, or if the URL names a step that does not exist. */
 function LessonErrors({ lesson, place }: Props) {
   const texts = useWords().learn;
-  const error = useValue(lessonPlaybackError);
+  const error = useZustand(lessonPlaybackError);
   if (error) return <p className="refused">{texts.cannotPlay(error.line, error.column, error.message)}</p>;
   const requestedStep = parseQuery(location.search).step;
   const versions = lessonVersions(place.id, lesson);

@@ -1,7 +1,7 @@
 // The picture of a lesson step. It is laid out for a small stage and scaled as a whole, so that its labels
 // grow with the page's text.
 import { useCallback, useLayoutEffect, useRef, useState } from 'react';
-import { useStore as useValue } from 'zustand';
+import { useStore as useZustand } from 'zustand';
 import type { Config } from '../../../engine/config';
 import type { Layout } from '../../../scene/diagram/layout';
 import { PLAIN_SIZE } from '../../../scene/plain/layout';
@@ -13,7 +13,7 @@ import { subjectAttributes, getHeadlineSubject, subjects } from '../story/subjec
 import { ErrorBoundary } from '../../ui/lazyComponent';
 import { NodeMenu } from '../act/NodeMenu';
 import { Stage } from '../scene/Stage';
-import { Sequence } from '../sequence';
+import { SequenceView } from '../sequence';
 import type { StepProps } from './lessons';
 import { MoveMenu, useServerTap } from './MoveMenu';
 import { TourStage } from './TourStage';
@@ -129,7 +129,7 @@ export function LessonStepPicture(props: Props) {
   const container = useZoom(
     isTour ? (stepView === 'flow' ? PLAIN_SIZE : MIN_RING_STAGE_SIZE) : MIN_LESSON_STAGE_SIZE,
   );
-  const subject = useValue(subjects, () => getHeadlineSubject(front));
+  const subject = useZustand(subjects, () => getHeadlineSubject(front));
   return (
     <div ref={container} className="lesson-picture" inert={isTour} {...subjectAttributes(subject)}>
       <div className="stage-frame" tabIndex={-1}>
@@ -137,7 +137,7 @@ export function LessonStepPicture(props: Props) {
           {isTour ? (
             <TourStage deployment={deployment} view={stepView} />
           ) : isSequence ? (
-            <Sequence looks={false} from={continuesSequence ? range?.begin.from : null} />
+            <SequenceView looks={false} from={continuesSequence ? range?.begin.from : null} />
           ) : (
             <LessonStage {...props} view={chosenView === 'sequence' ? stepView : (chosenView ?? stepView)} />
           )}

@@ -2,7 +2,7 @@
 // element from step to step, so it keeps the focus.
 // Boundary: stepButtons.ts decides which buttons are shown.
 import { useEffect, useRef } from 'react';
-import { useStore as useValue } from 'zustand';
+import { useStore as useZustand } from 'zustand';
 import { plainText } from '../../../lessons/format/markdown';
 import { lessonNames, puzzleNames } from '../../../lessons/order';
 import { actionsOf } from '../../../lessons/play/solution';
@@ -115,7 +115,7 @@ export function StepButtonRow(props: StepProps) {
     isPresenting,
     after: located.isLast ? (lessonAfter(place.id) ? 'lesson' : null) : 'step',
     hasNumber: place.seed !== null && !isPresenting,
-    wasAnswered: useValue(studentWorkStore, (all) => firstAnswer(all, place) !== undefined),
+    wasAnswered: useZustand(studentWorkStore, (all) => firstAnswer(all, place) !== undefined),
   };
   const advancesAutomatically = shouldAutoAdvance(context);
   useEffect(() => {

@@ -2,7 +2,7 @@
 // shared browser. Entering a number does not change work that is already done.
 import { useEffect, useRef, useState } from 'react';
 import type { FormEvent, MouseEvent } from 'react';
-import { useStore as useValue } from 'zustand';
+import { useStore as useZustand } from 'zustand';
 import { MAX_SEED } from '../../../engine/config';
 import { NUMBERED } from '../../../lessons/class/handedIn';
 import { controls, useStore } from '../../store';
@@ -131,7 +131,7 @@ export function NewStudentButton({ place, onBegun }: Props & { readonly onBegun?
  * 'none' means work without a number, and null means no conflict.
  */
 export function useConflictingNumber({ seed }: LessonPlace): number | 'none' | null {
-  const number = useValue(studentWorkStore, (storedWork) =>
+  const number = useZustand(studentWorkStore, (storedWork) =>
     Object.keys(storedWork.steps).length > 0 ? (storedWork.number ?? 'none') : null,
   );
   return seed !== null && number !== seed ? number : null;
@@ -204,7 +204,7 @@ export function StudentPrompt({ place, isTask }: Props & { readonly isTask: bool
   const isAdmitted = useCanStartStep(place);
   const isPresenting = useStore(({ presenting }) => presenting);
   const { chosen, phase, moves } = useStepState(place);
-  const first = firstAnswer(useValue(studentWorkStore), place);
+  const first = firstAnswer(useZustand(studentWorkStore), place);
   useTitleFocusFallback(`${place.seed} ${conflictingNumber}`);
   if (isPresenting) return null;
   if (conflictingNumber !== null) return <WorkOwnerPrompt place={place} number={conflictingNumber} />;

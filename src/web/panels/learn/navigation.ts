@@ -11,7 +11,7 @@ import type { Mistake } from '../../../runs/transcript';
 import { controls, front, frames, useStore } from '../../store';
 import type { LessonPlace, Opening } from '../../store';
 import { createStore } from 'zustand';
-import { firstRunFromUrl as firstRunOf } from '../../ui/pageUrl';
+import { firstRunFromUrl } from '../../ui/pageUrl';
 import { pauseAt } from '../time/seeking';
 import { pushOverlayHistory } from './overlayHistory';
 import { findLesson, hidesStory, locatedStepsOf } from './lessons';
@@ -265,6 +265,6 @@ export async function resumeStep(place: LessonPlace): Promise<void> {
  * Redis version is not carried over.
  */
 export async function leaveLessons(query = ''): Promise<void> {
-  const { opening } = await firstRunOf(parseQuery(query), 'one');
+  const { opening } = await firstRunFromUrl(parseQuery(query), 'one');
   controls.openWithPlayback({ playing: true, speed: 1, director: true }, opening);
 }

@@ -18,7 +18,7 @@ import { ViewSelect } from '../sequence';
 import { Counters } from '../story/Counters';
 import { NextButton } from './NextButton';
 
-const BackToLesson = lazyComponent(() => import('../learn').then((parts) => parts.BackToLesson), null);
+const BackToLesson = lazyComponent(() => import('../learn').then((module) => module.BackToLesson), null);
 
 /**
  * Shows the question of the scenario's topic until the first press, because several scenarios begin with the

@@ -21,13 +21,13 @@ import { Stage } from './Stage';
 import { TourLink } from './TourLink';
 import { UnsimulatedNotice } from './UnsimulatedNotice';
 import { ErrorBoundary, lazyComponent } from '../../ui/lazyComponent';
-import { Sequence, ViewSwitch } from '../sequence';
+import { SequenceView, ViewSwitch } from '../sequence';
 import { beside, defaultPanelOf, useStore } from '../../store';
 import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
 import { usualView, viewBeside } from '../../store/views';
 import { KeyField } from '../key/KeyField';
 
-const Eyes = lazyComponent(() => import('../details').then((parts) => parts.BeliefsBanner), null);
+const BeliefsBanner = lazyComponent(() => import('../details').then((module) => module.BeliefsBanner), null);
 
 interface Props {
   /** Invalid values in the address, which count as not given. */
@@ -65,7 +65,7 @@ function useView({ view, looks = true }: Props): ReactNode {
     (state) => state.view === 'sequence' && state.verdict === null && state.as === null,
   );
   const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
-  return view ?? (isChosen && looks && !isStoryHidden ? <Sequence looks /> : null);
+  return view ?? (isChosen && looks && !isStoryHidden ? <SequenceView looks /> : null);
 }
 
 /** A verdict is drawn on the ring only. */
@@ -93,7 +93,10 @@ function useHasMenus({ acts = true, looks = true }: Props): boolean {
   return isFree && looks && acts === true;
 }
 
-const TargetMenu = lazyComponent(() => import('../menus/TargetMenu').then((parts) => parts.TargetMenu), null);
+const TargetMenu = lazyComponent(
+  () => import('../menus/TargetMenu').then((module) => module.TargetMenu),
+  null,
+);
 
 /** Another run or view has other things. */
 function Menus() {
@@ -177,7 +180,7 @@ export function Scene(props: Props) {
         <UnsimulatedNotice />
       </div>
       <div className="stage-frame" data-eyes={isSeen} tabIndex={-1}>
-        {isSeen && <Eyes />}
+        {isSeen && <BeliefsBanner />}
         <ErrorBoundary>{view ?? (!isKillPending && <Stage {...stage} />)}</ErrorBoundary>
         {!isBeside && <PrerenderedPicture isLive={layout !== null || Boolean(view)} />}
         {acts === true && !isSeen && places && (

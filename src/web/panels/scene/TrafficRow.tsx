@@ -6,7 +6,9 @@ import { useStore } from '../../store';
 import { lazyComponent } from '../../ui/lazyComponent';
 import type { TrafficSliderProps } from '../traffic/TrafficSlider';
 
-const Slider = lazyComponent(() => import('../traffic/TrafficSlider').then((parts) => parts.TrafficSlider));
+const TrafficSlider = lazyComponent(() =>
+  import('../traffic/TrafficSlider').then((module) => module.TrafficSlider),
+);
 
 interface Props extends TrafficSliderProps {
   /**
@@ -30,7 +32,7 @@ export function TrafficRow({ isShown, onRate }: Props) {
   return (
     (isShown ?? isWanted) && (
       <div className="traffic-row">
-        <Slider onRate={onRate} />
+        <TrafficSlider onRate={onRate} />
       </div>
     )
   );

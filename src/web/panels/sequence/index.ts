@@ -1,5 +1,7 @@
 // The sequence diagram is loaded when it is first shown.
 import { lazyComponent } from '../../ui/lazyComponent';
 
-export const Sequence = lazyComponent(() => import('./SequenceView').then((parts) => parts.SequenceView));
+export const SequenceView = lazyComponent(() =>
+  import('./SequenceView').then((module) => module.SequenceView),
+);
 export { ViewSelect, ViewSwitch } from './ViewSwitch';

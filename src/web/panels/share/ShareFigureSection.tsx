@@ -19,7 +19,7 @@ import type { Options, FigureInput } from '../figure/options';
 import { ShareSection } from './dialogControls';
 
 const FigureInShare = lazyComponent(() =>
-  import('../figure/FigureInShare').then((parts) => parts.FigureInShare),
+  import('../figure/FigureInShare').then((module) => module.FigureInShare),
 );
 
 /**

@@ -61,12 +61,12 @@ export async function openFromUrl(panes: 'one' | 'two'): Promise<void> {
 async function restoreAuditEntry(): Promise<boolean> {
   const entry = currentAuditEntry();
   if (!entry) return false;
-  const { returnToAudit: returnTo } = await lazyImport(
+  const { returnToAudit } = await lazyImport(
     () => import('../yourCluster/controls'),
     loadFailureReporter('yours'),
   );
   if (currentAuditEntry()?.yours !== entry.yours) return true; // the user has navigated meanwhile
-  if (!returnTo(entry.yours)) return false;
+  if (!returnToAudit(entry.yours)) return false;
   controls.showPanel('yours');
   return true;
 }

@@ -111,9 +111,9 @@ export async function openFile(file: File, others: readonly File[] = []): Promis
 
 /** Opens text that was pasted outside any input field, if it looks like something that the page can open. */
 export async function openPasted(text: string): Promise<void> {
-  const { isLogText: hasLog, isOpenableText: isMeant } = await loadFormatDetection();
-  if (hasLog(text)) await openLogs([text]);
-  else if (isMeant(text)) await openBytes('', new TextEncoder().encode(text));
+  const { isLogText, isOpenableText } = await loadFormatDetection();
+  if (isLogText(text)) await openLogs([text]);
+  else if (isOpenableText(text)) await openBytes('', new TextEncoder().encode(text));
 }
 
 /** Detects the format of the bytes, and opens them. `name` is the file's name, or '' for pasted text. */
@@ -149,10 +149,10 @@ const loadAuditControls = () =>
   lazyImport(() => import('../yourCluster/controls'), loadFailureReporter('yours'));
 
 async function openLogs(sources: readonly (File | string)[]): Promise<void> {
-  const { auditPastedText: readMore, restoreAudit: recall, importLogs: takeLogs } = await loadAuditControls();
-  recall();
+  const { auditPastedText, restoreAudit, importLogs } = await loadAuditControls();
+  restoreAudit();
   controls.showPanel('yours');
-  await takeLogs(sources, readMore);
+  await importLogs(sources, auditPastedText);
 }
 
 /**
@@ -161,9 +161,9 @@ async function openLogs(sources: readonly (File | string)[]): Promise<void> {
  */
 async function openReport(text: string): Promise<void> {
   if ((await loadFormatDetection()).isLogText(text)) return openLogs([text]);
-  const { auditPastedText: readMore, restoreAudit: recall } = await loadAuditControls();
-  recall();
-  readMore(text);
+  const { auditPastedText, restoreAudit } = await loadAuditControls();
+  restoreAudit();
+  auditPastedText(text);
   controls.showPanel('yours');
 }
 

@@ -13,7 +13,7 @@ import type { FoldedNoteRow } from '../../../story/chapters/rows';
 import { toggleParticipants } from './highlight';
 import { useNoteActor } from './useNoteActor';
 
-const Why = lazyComponent(() => import('./why').then((parts) => parts.Why));
+const Why = lazyComponent(() => import('./why').then((module) => module.Why));
 
 export const NoteRow = memo(function NoteRow({
   row: { note, times, others },

@@ -22,8 +22,8 @@ import type { StoryEntry } from '../../../story/chapters/entries';
 import { KeyEventItem, SlotExplanation } from './KeyChapters';
 import type { KeyView } from '../../../worker/key/keyView';
 
-const Programs = lazyComponent(
-  () => import('../served/ProgramList').then((parts) => parts.ProgramsSummary),
+const ProgramsSummary = lazyComponent(
+  () => import('../served/ProgramList').then((module) => module.ProgramsSummary),
   null,
 );
 
@@ -185,7 +185,7 @@ export function Story({ children }: { readonly children?: ReactNode }) {
   return (
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
-      {(isServed || hasPrograms) && <Programs />}
+      {(isServed || hasPrograms) && <ProgramsSummary />}
       <ShowAllStepsButton
         count={all.length - few.length}
         isOpen={showsAll}

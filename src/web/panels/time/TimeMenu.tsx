@@ -18,7 +18,7 @@ import { tryAnotherSeed, restart } from './restart';
 import { isZoomable } from './viewport';
 import { useTrackViewport, zoomTrack } from './viewportStore';
 
-const Versions = lazyComponent(() => import('./Versions').then((part) => part.Versions));
+const Versions = lazyComponent(() => import('./Versions').then((module) => module.Versions));
 
 interface ItemProps {
   readonly name: string;

@@ -12,7 +12,7 @@ import { useBarSize } from './barSize';
 import { TimeMenuButton } from './TimeMenuButton';
 import { Track } from './Track';
 
-const LiveMark = lazyComponent(() => import('../served').then((parts) => parts.LiveButton), null);
+const LiveButton = lazyComponent(() => import('../served').then((module) => module.LiveButton), null);
 
 export const transportIcons = {
   play: 'M8.5 5l11 7-11 7z',
@@ -57,7 +57,7 @@ export function Transport() {
       {size !== 'small' && <EventButtons />}
       <PerFrameText read={clockOf} className="clock" />
       <Track />
-      {isServed && <LiveMark />}
+      {isServed && <LiveButton />}
       {size === 'wide' && <SpeedSelect />}
       <TimeMenuButton />
     </section>

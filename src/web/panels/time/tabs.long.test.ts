@@ -21,8 +21,8 @@ async function importPage() {
   vi.resetModules();
   const store = await import('../../store');
   const keeping = await import('./autosave');
-  const { resumeAfterReload: resume } = await import('../../app/resumeAfterReload');
-  return { ...store, ...keeping, resume };
+  const { resumeAfterReload } = await import('../../app/resumeAfterReload');
+  return { ...store, ...keeping, resumeAfterReload };
 }
 
 const nothing = () => undefined;
@@ -58,7 +58,7 @@ class Tab {
   }
 
   load(navigation: 'navigate' | 'reload'): void {
-    const { controls, startAutosave: keepRuns, resume, runToReturnTo } = this.page;
+    const { controls, startAutosave, resumeAfterReload, runToReturnTo } = this.page;
     vi.spyOn(performance, 'getEntriesByType').mockReturnValue([{ type: navigation } as never]);
     let say: (message: FromWorker) => void = nothing;
     const wall = { now: () => 0, sliceMs: 1, share: 0 };
@@ -74,9 +74,9 @@ class Tab {
     const opening = { config: { deployment: 'standalone' }, seed: 1, timeline: [], from: 0, preset: null };
     const handed = runToReturnTo();
     this.frames = [];
-    if (!handed || !resume(handed, { opening }, begin)) begin({ opening });
+    if (!handed || !resumeAfterReload(handed, { opening }, begin)) begin({ opening });
     this.settle();
-    this.stopSaving = keepRuns();
+    this.stopSaving = startAutosave();
   }
 
   leave(): void {
@@ -93,9 +93,9 @@ class Tab {
 
   set(key: string, source = 'button'): void {
     vi.advanceTimersByTime(1);
-    const { command, typeCommand, sendKeyFieldCommand: tryCommand } = this.page.controls;
+    const { command, typeCommand, sendKeyFieldCommand } = this.page.controls;
     const argv = ['SET', key, '1'];
-    if (source === 'keyField') tryCommand(argv);
+    if (source === 'keyField') sendKeyFieldCommand(argv);
     else (source === 'terminal' ? typeCommand : command)('c1', argv);
     this.settle();
   }

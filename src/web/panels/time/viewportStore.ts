@@ -1,14 +1,14 @@
 // The store for the track's viewport, with commands to zoom and pan it. It is not saved with the run.
 import { frames, useStore } from '../../store';
 import { currentMarks } from '../../store/marks';
-import { createStore, useStore as useValue } from 'zustand';
+import { createStore, useStore as useZustand } from 'zustand';
 import { viewportAround, panViewport, wholeRunViewport, zoomViewport } from './viewport';
 import type { TrackViewport } from './viewport';
 
 const viewportStore = createStore<TrackViewport>(() => wholeRunViewport(0));
 const dragging = { still: false };
 
-export const useTrackViewport = (): TrackViewport => useValue(viewportStore);
+export const useTrackViewport = (): TrackViewport => useZustand(viewportStore);
 export const getTrackViewport = viewportStore.getState;
 
 /**

@@ -18,7 +18,7 @@ import { ExportTab } from './ExportTab';
 import { useAuditDrawer } from './useAuditDrawer';
 import { LossesTab } from './LossesTab';
 
-const LazyLogsTab = lazyComponent(() => import('./LogsTab').then((loaded) => loaded.LogsTab));
+const LogsTab = lazyComponent(() => import('./LogsTab').then((module) => module.LogsTab));
 
 const tabComponents: Readonly<
   Record<Exclude<AuditTab, 'logs'>, (props: { readonly audit: Audit }) => ReactNode>
@@ -112,7 +112,7 @@ export function YourClusterTool() {
     <div ref={column} className="column yours">
       <UnreadFilesAlert />
       {isReading || (pasting === null && tab === 'logs') ? (
-        <LazyLogsTab />
+        <LogsTab />
       ) : audit && pasting === null ? (
         <AuditResult audit={audit} />
       ) : (

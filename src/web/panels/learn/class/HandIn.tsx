@@ -1,7 +1,7 @@
 // The dialog in which a student hands in, from any step: the student number, a summary of the work, and the
 // link to copy. The link has no name in it, and is sent to no server.
 import { useCallback, useState } from 'react';
-import { useStore as useValue } from 'zustand';
+import { useStore as useZustand } from 'zustand';
 import { handedInAddress } from '../../../../lessons/class/handedIn';
 import type { Lesson } from '../../../../lessons/lesson';
 import { lessonFor } from '../../../../lessons/play/rotate';
@@ -30,7 +30,7 @@ import type { Submission } from './submission';
 
 function SubmissionSummary({ submission: { task, goal, isOtherSeed } }: { readonly submission: Submission }) {
   const { handIn: texts, student } = useWords().classTexts;
-  const hasHadNumber = useValue(studentWorkStore, ({ number }) => number !== null);
+  const hasHadNumber = useZustand(studentWorkStore, ({ number }) => number !== null);
   const answered = task.said.filter((answer) => answer !== null).length;
   return (
     <ul>
@@ -60,7 +60,7 @@ interface LinkProps {
 function SubmissionLink({ address, place: { id, seed }, isStale, isBlank }: LinkProps) {
   const texts = useWords().classTexts.handIn;
   const [lastCopy, setLastCopy] = useState<{ readonly address: string; readonly isCopied: boolean }>();
-  const key = useValue(studentWorkStore, ({ by }) => `${by} ${seed} ${lessonKey(id)}`);
+  const key = useZustand(studentWorkStore, ({ by }) => `${by} ${seed} ${lessonKey(id)}`);
   const keep = useCallback(
     async () => !isBlank && storeHandedInLink({ key, address, lesson: id }),
     [isBlank, key, address, id],
@@ -88,7 +88,7 @@ function HandInForm({ lesson, place }: { readonly lesson: Lesson; readonly place
   const { handIn: texts, student } = useWords().classTexts;
   const { close } = useDialogs();
   const { phase } = useStepState(place);
-  const storedWork = useValue(studentWorkStore);
+  const storedWork = useZustand(studentWorkStore);
   const [typed, setTyped] = useState('');
   const conflictingNumber = useConflictingNumber(place);
   const captureRun = useCallback(async () => {
