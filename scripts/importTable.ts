@@ -40,7 +40,7 @@ const publicFiles = [
 ];
 
 /** What is said, in import order. */
-const story = ['state', 'key', 'chapters', 'headline/subject', 'headline', 'offers', 'menus'].map(
+const story = ['state', 'key', 'chapters', 'headline/subjects/subject', 'headline', 'offers', 'menus'].map(
   (name) => `story/${name}`,
 );
 /** The drawing code that all views share, in import order. */
@@ -54,7 +54,7 @@ const sceneInputs = [
   ...beforeStory,
   'story/state',
   'story/key',
-  'story/headline/subject',
+  'story/headline/subjects/subject',
   'type:story/offers',
 ];
 /** Outside the engine, a folder imports only those before it in this list. */

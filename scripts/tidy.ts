@@ -155,11 +155,17 @@ export function cycles(sources: Source[]): string[] {
   return found;
 }
 
-/** Pairs of folders under `parent` that import each other. */
-export function mutualImports(sources: Source[], parent: string): string[] {
-  const inside = sources.filter(({ path }) => path.startsWith(parent) && !isTest(path));
+/**
+ * Returns the pairs of folders under `parent` that import each other. Only the first `depth` levels count as
+ * folders of their own. A folder and its subfolder are a pair too.
+ */
+export function mutualImports(sources: Source[], parent: string, depth = Infinity): string[] {
+  const inside = sources.filter(
+    ({ path }) => path.startsWith(parent) && !isTest(path) && !path.includes('/testdata/'),
+  );
   const paths = new Set(inside.map(({ path }) => path));
-  const nameOf = (path: string) => path.slice(parent.length).replace(/\/.*/, '');
+  const nameOf = (path: string) =>
+    posix.dirname(path.slice(parent.length)).split('/').slice(0, depth).join('/');
   const arrows = inside.flatMap((source) =>
     importsOf(source)
       .flatMap(({ specifier }) => resolveImport(source.path, specifier, paths) ?? [])

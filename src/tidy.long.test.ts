@@ -37,7 +37,10 @@ describe('the house', () => {
     expect(tidy.cycles(sources)).toEqual([]);
   });
   test('no two panels import each other', () => {
-    expect(tidy.mutualImports(sources, 'src/web/panels/')).toEqual([]);
+    expect(tidy.mutualImports(sources, 'src/web/panels/', 1)).toEqual([]);
+  });
+  test.each(['src/story/', 'src/scene/'])('no two folders in %s import each other', (parent) => {
+    expect(tidy.mutualImports(sources, parent)).toEqual([]);
   });
   test('engine and timeline use no clock, randomness, timer, DOM or async', () => {
     expect(pure.flatMap(tidy.impurities)).toEqual([]);
@@ -200,8 +203,13 @@ describe('the checks', () => {
   });
 
   test("let a view import the headline's subject", () => {
-    const view = source('src/scene/ring/a.ts', "import { wholeWorld } from '../../story/headline/subject';");
-    expect(tidy.forbiddenImports([view, source('src/story/headline/subject.ts', '')], table)).toEqual([]);
+    const view = source(
+      'src/scene/ring/a.ts',
+      "import { wholeWorld } from '../../story/headline/subjects/subject';",
+    );
+    expect(
+      tidy.forbiddenImports([view, source('src/story/headline/subjects/subject.ts', '')], table),
+    ).toEqual([]);
   });
 
   test('let types pass where only types may', () => {
@@ -215,6 +223,16 @@ describe('the checks', () => {
     expect(tidy.mutualImports([...oneWay, source('p/b/two.ts', "import '../a/one';")], 'p/')).toEqual([
       'a <-> b',
     ]);
+  });
+
+  test('see a folder and its subfolder that import each other', () => {
+    const files = [
+      source('p/a/one.ts', "import './b/one';"),
+      source('p/a/b/one.ts', "import '../two';"),
+      source('p/a/two.ts', ''),
+    ];
+    expect(tidy.mutualImports(files, 'p/')).toEqual(['a <-> a/b']);
+    expect(tidy.mutualImports(files, 'p/', 1)).toEqual([]);
   });
 
   test('see a cycle, even one of types', () => {

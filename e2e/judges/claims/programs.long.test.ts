@@ -7,7 +7,7 @@ import { ledgerRows } from '../../../src/engine/survey/observers';
 import { catalogue as en } from '../../../src/i18n/en';
 import { catalogue as ko } from '../../../src/i18n/ko';
 import { ledgerCsv } from '../../../src/runs/share/ledgerCsv';
-import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../src/story/headline/key/news';
+import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../src/story/headline/keyNews';
 import { keyMasterKillOffer } from '../../../src/story/offers/keyOffers';
 import { valueFormatterFor } from '../../../src/story/key/text';
 import { offerContextOf } from '../../../src/story/offers/context';

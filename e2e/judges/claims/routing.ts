@@ -1,7 +1,7 @@
 // The claims of the headlines that explain a command by the slots of its keys.
 import { keySlot } from '../../../src/engine/server/keyspace/slot';
 import type { CommandRouting } from '../../../src/i18n/key';
-import { findRoutingHeadline } from '../../../src/story/headline/key/routing';
+import { findRoutingHeadline } from '../../../src/story/headline/keyRouting';
 import type { Screen } from '../screens';
 import type { ClaimJudge, Statement } from './claim';
 import { ownsSlot, running } from './cluster/nodes';

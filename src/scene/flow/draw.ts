@@ -14,7 +14,7 @@ import { drawCuts } from '../draw/drawCuts';
 import type { Layers } from '../draw/layers';
 import { drawStrips } from './drawStrips';
 import type { FlowScene, StrokeShape, WatchLine } from './shapes';
-import { drawStorage } from './storage/draw';
+import { drawStorage } from './drawStorage';
 
 function drawFlowBackground(layer: Layer, { islands, strokes }: FlowScene, { type }: DrawOptions): void {
   layer

@@ -6,7 +6,7 @@ import type { Exchange, Hop } from '../diagram/input';
 import { answered, redirect, suspicion } from '../testdata/moments';
 import { plainTexts } from '../testdata/texts';
 import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
-import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subject';
+import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subjects/subject';
 import { ringClientShapes } from './client';
 import { createLayoutCache, cachedRingLayout } from './layoutCache';
 

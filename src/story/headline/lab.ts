@@ -3,7 +3,7 @@ import type { LabSituation } from '../../i18n/lab';
 import { isAllWritable, isUp, namesOf } from '../state/run';
 import type { NodeView } from '../state/run';
 import type { RunFacts } from '../state/facts';
-import { WHOLE_WORLD_SUBJECT } from './subject';
+import { WHOLE_WORLD_SUBJECT } from './subjects/subject';
 import { nodesSubject, requestSubject } from './subjects/shared';
 import type { SubjectTable } from './subjects/shared';
 

@@ -1,20 +1,9 @@
 // Makes lost data the headline, and moves the usual sentence to the line below. Used where the loss is the
 // outcome, or where the user may see nothing of a world but its headline. Pure.
-import { isLoss } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
 import type { RunFacts } from '../state/facts';
+import { lossSinceLastFault } from './situations/nodes';
 import type { SentenceWithSubject } from './subjects/shared';
-
-/**
- * Returns the counts of lost keys and writes, with 0 for one that has not grown since the latest fault. Null
- * if neither has.
- */
-export function lossSinceLastFault({ nodes, notes, lost, keysLost }: RunFacts) {
-  const from = notes.findLast(isLoss)?.at ?? 0;
-  const keys = nodes.some(({ keyLosses }) => keyLosses?.some(({ at }) => at >= from)) ? keysLost : 0;
-  const writes = notes.some(({ type, at }) => type === 'writeLost' && at >= from) ? lost : 0;
-  return keys + writes > 0 ? { keys, writes } : null;
-}
 
 /** Returns the sentence of `describe`, under a headline about the loss if the latest fault has lost data. */
 export function withLossFirst(

@@ -8,7 +8,7 @@ import { hasLoss } from '../../i18n/loss';
 import type { Note } from '../state/run';
 import { incidentCostOf, isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';
-import type { HeadlineTraits } from './kinds';
+import type { HeadlineTraits } from './situations/kinds';
 import { nodesSubject } from './subjects/shared';
 import type { SentenceWithSubject } from './subjects/shared';
 

@@ -2,13 +2,13 @@
 // followed key, or the usual headline.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
-import { findReplyHeadline, replyHeadlineText } from './key/answer';
-import { lostKeysHeadline } from './key/lostKeys';
-import { keyHeadlineOf, withKeyNews } from './key/news';
-import { findRoutingHeadline } from './key/routing';
+import { findReplyHeadline, replyHeadlineText } from './replyHeadline';
+import { lostKeysHeadline } from './lostKeys';
+import { keyHeadlineOf, withKeyNews } from './keyNews';
+import { findRoutingHeadline } from './keyRouting';
 import { keySubjects, routingSubject } from './subjects/key';
 import { valueFormatterFor } from '../key/text';
-import { WHOLE_WORLD_SUBJECT } from './subject';
+import { WHOLE_WORLD_SUBJECT } from './subjects/subject';
 import { findUserRedirect } from './cluster/operations';
 import type { RunFacts } from '../state/facts';
 import { headlineKindOf, headlineOf } from './headline';

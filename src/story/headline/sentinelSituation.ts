@@ -8,7 +8,7 @@ import type { SentinelView } from '../state/run';
 import { absenceReasonOf, isStaleReplicaAbort } from '../state/facts';
 import { findStoppedAlike, OLD_MASTER_CAUSES } from './masterGroup';
 import type { MasterGroup } from './masterGroup';
-import { findOutage } from './outage';
+import { findOutage } from './situations/outage';
 
 const watchingSentinels = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
   sentinels.filter((one) => isUp(one) && one.follows !== null);

@@ -23,12 +23,12 @@ import {
 } from './cluster/operations';
 import { findFaultOutcome, findReturningNode, findSwitchover } from './cluster/outcome';
 import { findClusterDown } from './cluster/service';
-import { findResyncLoop } from './resyncLoop';
+import { findResyncLoop } from './situations/resyncLoop';
 import type { RunFacts } from '../state/facts';
-import { findOverload, preferLoadSituation } from './load';
-import { findOutage, findHinderedServer } from './outage';
-import { findWrongPassword } from './wrongPassword';
-import { notesSinceLastFault } from './cluster/nodes';
+import { findOverload, preferLoadSituation } from './situations/load';
+import { findOutage, findHinderedServer } from './situations/outage';
+import { findWrongPassword } from './situations/wrongPassword';
+import { notesSinceLastFault } from './situations/nodes';
 
 export const clusterSituationOf = (facts: RunFacts): Situation =>
   mostUrgentClusterSituation(sinceConversion(facts));

@@ -5,7 +5,7 @@ import { isLoss } from '../../engine/actions/notes';
 import type { SlotlessSituation } from '../../i18n';
 import { isUp, namesOf } from '../state/run';
 import type { Note, ServerView } from '../state/run';
-import { findResyncLoop } from './resyncLoop';
+import { findResyncLoop } from './situations/resyncLoop';
 import {
   absenceReasonOf,
   incidentCostOf,
@@ -16,13 +16,13 @@ import {
   wasIsolated,
 } from '../state/facts';
 import type { RunFacts } from '../state/facts';
-import { findAwaitedFirstSync } from './firstSync';
+import { findAwaitedFirstSync } from './situations/firstSync';
 import { findStoppedAlike, detachedReplicaNames, masterGroupOf, OLD_MASTER_CAUSES } from './masterGroup';
 import type { MasterGroup } from './masterGroup';
-import { slotlessHeadlineTraits } from './kinds';
-import { findOverload, preferLoadSituation } from './load';
-import { findOutage, findHinderedServer } from './outage';
-import { describeFullResync, findFinishedResync } from './resync';
+import { slotlessHeadlineTraits } from './situations/kinds';
+import { findOverload, preferLoadSituation } from './situations/load';
+import { findOutage, findHinderedServer } from './situations/outage';
+import { describeFullResync, findFinishedResync } from './situations/resync';
 import {
   findSuspicionBelowQuorum,
   findSentinelFailover,
@@ -31,7 +31,7 @@ import {
   findUnprotectedMaster,
   describeWatchedMaster,
 } from './sentinelSituation';
-import { findWrongPassword } from './wrongPassword';
+import { findWrongPassword } from './situations/wrongPassword';
 
 const FINDERS_BY_URGENCY: readonly ((group: MasterGroup) => SlotlessSituation | null)[] = [
   findSentinelFailover,

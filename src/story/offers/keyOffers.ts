@@ -11,7 +11,7 @@ import { lifecycleOffers } from './offers';
 import { nextScalingSteps } from './scaling';
 import { isAllServed } from '../state/run';
 import type { Note } from '../state/run';
-import { masterCopyOf } from '../headline/key/news';
+import { masterCopyOf } from '../headline/keyNews';
 import { commandToReadKey } from '../key/fieldInput';
 
 /** The value that the page offers for a key that does not exist. */

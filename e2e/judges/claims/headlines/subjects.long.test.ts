@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import { authoredSubject } from '../../../../src/story/headline/subjects/authored';
-import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/headline/subject';
+import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/headline/subjects/subject';
 import { checkClaims } from '../../checkClaims';
 import { chapterJudge } from '../chapters';
 import { clusterJudge } from '../cluster';

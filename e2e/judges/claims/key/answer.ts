@@ -1,7 +1,7 @@
 // The claims of the headline that tells a reply, checked against all notes of the run.
 import type { Answer } from '../../../../src/i18n/key';
 import { replyText } from '../../../../src/i18n/wire';
-import { findReplyHeadline, replyHeadlineText } from '../../../../src/story/headline/key/answer';
+import { findReplyHeadline, replyHeadlineText } from '../../../../src/story/headline/replyHeadline';
 import type { KeyView } from '../../../../src/worker/key/keyView';
 import type { Screen } from '../../screens';
 import type { Statement } from '../claim';

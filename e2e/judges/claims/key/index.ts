@@ -3,7 +3,7 @@ import type { Note } from '../../../../src/engine';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import { catalogue as en } from '../../../../src/i18n/en';
 import type { Copy, KeyNews, KeyNewsFields, KeyNewsType, Spread } from '../../../../src/i18n/key';
-import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../../src/story/headline/key/news';
+import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../../src/story/headline/keyNews';
 import {
   SUGGESTED_VALUE,
   keyMasterKillOffer,

@@ -1,7 +1,7 @@
 // Stories of one key, judged at every screen. `npm run judge -- claims --only key` draws random ones.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { keyHeadlineOf, withKeyNews } from '../../../../src/story/headline/key/news';
+import { keyHeadlineOf, withKeyNews } from '../../../../src/story/headline/keyNews';
 import { valueFormatterFor } from '../../../../src/story/key/text';
 import { headlineOf } from '../../../../src/story/headline/headline';
 import { checkClaims } from '../../checkClaims';

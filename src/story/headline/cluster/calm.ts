@@ -5,10 +5,9 @@ import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
 import { isUp, namesOf } from '../../state/run';
 import type { ServerView } from '../../state/run';
-import { findAwaitedFirstSync } from '../firstSync';
-import { clusterHeadlineTraits } from '../kinds';
-import { lossSinceLastFault } from '../lossFirst';
-import { describeFullResync, findFinishedResync } from '../resync';
+import { findAwaitedFirstSync } from '../situations/firstSync';
+import { clusterHeadlineTraits } from '../situations/kinds';
+import { describeFullResync, findFinishedResync } from '../situations/resync';
 import {
   absenceReasonOf,
   incidentCostOf,
@@ -24,7 +23,8 @@ import {
   findServerByName,
   notesSinceLastFault,
   reachesMaster,
-} from './nodes';
+  lossSinceLastFault,
+} from '../situations/nodes';
 import { describeRedirect } from './operations';
 
 /**

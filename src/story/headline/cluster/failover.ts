@@ -7,7 +7,7 @@ import type { Outlook, ServerView } from '../../state/run';
 import { absenceReasonOf } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 import { findTwoMasters } from './calm';
-import { claimsSlots, isIsolated, isSlotOwner, findServerByName } from './nodes';
+import { claimsSlots, isIsolated, isSlotOwner, findServerByName } from '../situations/nodes';
 import { findSuccessor } from './outcome';
 import { failingRequestsOf } from './service';
 

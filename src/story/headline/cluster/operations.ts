@@ -8,7 +8,13 @@ import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
 import { latestNoteOfType } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
-import { claimsSlots, isSlotOwner, findServerByName, notesSinceLastFault, serverOwnsSlot } from './nodes';
+import {
+  claimsSlots,
+  isSlotOwner,
+  findServerByName,
+  notesSinceLastFault,
+  serverOwnsSlot,
+} from '../situations/nodes';
 import { failingRequestsOf } from './service';
 
 type Redirect = Extract<Note, { readonly type: 'redirected' }>;

@@ -13,7 +13,13 @@ import {
   wasIsolated,
 } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
-import { claimsSlots, isSlotOwner, findServerByName, notesSinceLastFault, reachesMaster } from './nodes';
+import {
+  claimsSlots,
+  isSlotOwner,
+  findServerByName,
+  notesSinceLastFault,
+  reachesMaster,
+} from '../situations/nodes';
 import { failingRequestsOf } from './service';
 
 /** Returns the nodes that were promoted since the last fault and are still masters. */

@@ -2,7 +2,7 @@
 import type { RefusedRequests, Situation } from '../../../i18n';
 import { isAllServed, isUp, namesOf } from '../../state/run';
 import type { RunFacts } from '../../state/facts';
-import { claimsSlots } from './nodes';
+import { claimsSlots } from '../situations/nodes';
 
 /** Returns which requests fail now. `masters` are the masters that the headline is about. */
 export function failingRequestsOf(masters: readonly string[], facts: RunFacts): RefusedRequests {

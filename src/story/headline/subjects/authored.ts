@@ -1,6 +1,6 @@
 // Finds the subject of a text that an author has written: the headline of a lesson or a figure, or a
 // question. Pure.
-import type { Subject } from '../subject';
+import type { Subject } from './subject';
 import type { RunFacts } from '../../state/facts';
 import { nodesSubject } from './shared';
 

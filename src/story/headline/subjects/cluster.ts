@@ -1,9 +1,9 @@
 // The subject of each headline of a cluster. The nodes that the headline names come first. Pure.
 import type { Situation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
-import { WHOLE_WORLD_SUBJECT } from '../subject';
-import type { Subject } from '../subject';
-import { isSlotOwner, findServerByName } from '../cluster/nodes';
+import { WHOLE_WORLD_SUBJECT } from './subject';
+import type { Subject } from './subject';
+import { isSlotOwner, findServerByName } from '../situations/nodes';
 import { replacedMasterOf } from '../cluster/outcome';
 import type { RunFacts } from '../../state/facts';
 import {

@@ -2,11 +2,11 @@
 import { keySlot } from '../../../engine/server/keyspace/slot';
 import type { KeyNews, CommandRouting, Spread } from '../../../i18n/key';
 import { latestActionOrPromotion } from '../../key/commands';
-import { serverOwnsSlot } from '../cluster/nodes';
+import { serverOwnsSlot } from '../situations/nodes';
 import type { RunFacts } from '../../state/facts';
 import { nodesSubject, replicationLinkSubject, requestSubject } from './shared';
 import type { SubjectTable } from './shared';
-import type { Subject } from '../subject';
+import type { Subject } from './subject';
 
 const copies = ({ master, odd, others }: Spread) => requestSubject(master, odd?.node, others);
 

@@ -1,6 +1,6 @@
 // Builders for the tables of subjects, and the rows for the situations that all deployments share. Pure.
 import type { HeadlineText, Situation } from '../../../i18n';
-import type { Subject } from '../subject';
+import type { Subject } from './subject';
 import type { RunFacts } from '../../state/facts';
 
 /** A headline and its line, with their subject. */

@@ -2,7 +2,7 @@
 // names come first. Pure.
 import type { SlotlessSituation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
-import { WHOLE_WORLD_SUBJECT } from '../subject';
+import { WHOLE_WORLD_SUBJECT } from './subject';
 import type { RunFacts } from '../../state/facts';
 import {
   nodesSubject,

@@ -14,7 +14,7 @@ import type { RunFacts } from '../../../story/state/facts';
 import { chooseSentence } from '../../../story/headline/sentence';
 import { authoredSubject } from '../../../story/headline/subjects/authored';
 import type { SentenceWithSubject } from '../../../story/headline/subjects/shared';
-import { WHOLE_WORLD_SUBJECT } from '../../../story/headline/subject';
+import { WHOLE_WORLD_SUBJECT } from '../../../story/headline/subjects/subject';
 import { findUnmentionedLoss, appendLoss } from '../../../story/headline/unmentionedLoss';
 import type { HeadlineText } from '../../../i18n';
 import { hasActed } from '../time/hasActed';

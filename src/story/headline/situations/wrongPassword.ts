@@ -1,6 +1,6 @@
 // Finds a replica that cannot authenticate with its master, in any deployment. Pure.
-import type { WrongPassword } from '../../i18n/situation';
-import type { RunFacts } from '../state/facts';
+import type { WrongPassword } from '../../../i18n/situation';
+import type { RunFacts } from '../../state/facts';
 
 export function findWrongPassword({ nodes }: RunFacts): WrongPassword | null {
   const node = nodes.find(({ relations, master }) => relations.wrongPassword && master !== null);

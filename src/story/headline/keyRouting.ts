@@ -1,16 +1,16 @@
 // The headline that explains the outcome of a cluster command by the slots of its keys, such as CROSSSLOT or
 // a hash tag. Pure; i18n has the words.
-import { isClientName } from '../../../engine/names';
-import { hashedRange, keySlot } from '../../../engine/server/keyspace/slot';
-import type { CommandRouting } from '../../../i18n/key';
-import { findCommandEnd, latestActionOrPromotion } from '../../key/commands';
-import { isAllServed } from '../../state/run';
-import type { Note } from '../../state/run';
-import { findServerByName, serverOwnsSlot } from '../cluster/nodes';
-import type { RunFacts } from '../../state/facts';
-import { headlineKindOf } from '../headline';
-import { withTerminalCommands } from '../../key/terminalCommands';
-import { commandName, keyText } from '../../key/text';
+import { isClientName } from '../../engine/names';
+import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
+import type { CommandRouting } from '../../i18n/key';
+import { findCommandEnd, latestActionOrPromotion } from '../key/commands';
+import { isAllServed } from '../state/run';
+import type { Note } from '../state/run';
+import { findServerByName, serverOwnsSlot } from './situations/nodes';
+import type { RunFacts } from '../state/facts';
+import { headlineKindOf } from './headline';
+import { withTerminalCommands } from '../key/terminalCommands';
+import { commandName, keyText } from '../key/text';
 
 const tagOf = (key: string): string => key.slice(...hashedRange(key));
 

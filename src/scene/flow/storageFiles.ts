@@ -1,13 +1,13 @@
 // Lays out the contents of a single server's two files. The RDB snapshot shows keys and an age. The
 // append-only log shows commands, of which the last may be unsynced. Pure.
-import type { AofView, StorageView } from '../../../engine/survey/view';
-import { formatCommandLine } from '../../../worker/messages/formatRequest';
-import type { Box } from '../../diagram/geometry';
-import type { Tone } from '../../diagram/shapes';
-import { truncateToWidth } from '../../diagram/fontSizes';
-import type { FlowSceneRequest } from '../clients';
-import { keyValueText, keyChips, fittedLine } from './textsAndChips';
-import type { BoxesAndTexts } from './textsAndChips';
+import type { AofView, StorageView } from '../../engine/survey/view';
+import { formatCommandLine } from '../../worker/messages/formatRequest';
+import type { Box } from '../diagram/geometry';
+import type { Tone } from '../diagram/shapes';
+import { truncateToWidth } from '../diagram/fontSizes';
+import type { FlowSceneRequest } from './clients';
+import { keyValueText, keyChips, fittedLine } from './storageTextsAndChips';
+import type { BoxesAndTexts } from './storageTextsAndChips';
 
 export function rdbShapes(
   rdb: NonNullable<StorageView['rdb']>,

@@ -1,6 +1,6 @@
 // The traits of each kind of headline: its colour, and what may replace it. Pure.
 // Boundary: situation.ts and slotlessSituation.ts decide when each is shown, and i18n has the words.
-import type { Situation, SlotlessSituation } from '../../i18n';
+import type { Situation, SlotlessSituation } from '../../../i18n';
 import type { Tone } from './tone';
 
 export interface HeadlineTraits {

@@ -1,6 +1,6 @@
 // Finds replicas that wait for their first full resync, in any deployment. Pure.
-import type { AwaitsCopySituation } from '../../i18n/situation';
-import type { ServerView } from '../state/run';
+import type { AwaitsCopySituation } from '../../../i18n/situation';
+import type { ServerView } from '../../state/run';
 
 /** Finds the replicas that wait for their first full resync. Only those of one master are returned. */
 export function findAwaitedFirstSync(replicas: readonly ServerView[]): AwaitsCopySituation | null {

@@ -1,9 +1,9 @@
 // Describes a replica that catches up, in any deployment: whether its resync is partial or full, and why.
 // Pure.
-import type { ResyncSituation } from '../../i18n/resync';
-import { findServerByName, notesSinceLastFault, reachesMaster } from './cluster/nodes';
-import { latestNoteOfType } from '../state/facts';
-import type { RunFacts } from '../state/facts';
+import type { ResyncSituation } from '../../../i18n/resync';
+import { findServerByName, notesSinceLastFault, reachesMaster } from './nodes';
+import { latestNoteOfType } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
 
 /** Describes a full resync in progress, and whether it is needed because the backlog was too short. */
 export function describeFullResync(node: string, master: string, { notes }: RunFacts): ResyncSituation {

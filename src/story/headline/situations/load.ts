@@ -1,13 +1,13 @@
 // Finds the headline situations about load and memory, in any deployment. Pure; the engine decides when a
 // strain (overload or eviction) begins and ends.
-import { isLoss } from '../../engine/actions/notes';
-import type { Strain } from '../../engine/survey/view';
-import type { Situation, SlotlessSituation } from '../../i18n';
-import type { Futility, LoadSituation, Remedy } from '../../i18n/load';
-import { hasConnectionPool, isAboutMemory, isUp, namesOf, currentStrainOf } from '../state/run';
-import { latestNoteOfType } from '../state/facts';
-import type { RunFacts } from '../state/facts';
-import { remedyAttemptOf } from '../chapters/remedies';
+import { isLoss } from '../../../engine/actions/notes';
+import type { Strain } from '../../../engine/survey/view';
+import type { Situation, SlotlessSituation } from '../../../i18n';
+import type { Futility, LoadSituation, Remedy } from '../../../i18n/load';
+import { hasConnectionPool, isAboutMemory, isUp, namesOf, currentStrainOf } from '../../state/run';
+import { latestNoteOfType } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
+import { remedyAttemptOf } from '../../chapters/remedies';
 
 const REMEDIES_BY_STRAIN: Readonly<Record<Strain['kind'], readonly (Remedy | Futility)[]>> = {
   overload: ['faster', 'replicas', 'master', 'noSpeed', 'noWrites', 'oneKey'],

@@ -1,17 +1,17 @@
 // Lays out a single server's storage in Flow: its memory with keys, and below it the disk with the RDB
 // snapshot and the append-only log. Pure.
-import { memoryShareOf } from '../../diagram/metrics';
-import { isServer } from '../../../story/state/servers';
-import type { StorageView } from '../../../engine/survey/view';
-import { writePilesIn, storageSummariesIn } from '../../diagram/dataTexts';
-import { roundToTenth } from '../../diagram/geometry';
-import type { Box } from '../../diagram/geometry';
-import { keyTextWithin } from '../../../story/key/text';
-import type { FlowSceneRequest } from '../clients';
-import type { StrokeShape } from '../shapes';
-import { aofShapes, rdbShapes } from './files';
-import { keyValueText, keyChips, fittedLine } from './textsAndChips';
-import type { BoxesAndTexts } from './textsAndChips';
+import { memoryShareOf } from '../diagram/metrics';
+import { isServer } from '../../story/state/servers';
+import type { StorageView } from '../../engine/survey/view';
+import { writePilesIn, storageSummariesIn } from '../diagram/dataTexts';
+import { roundToTenth } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
+import { keyTextWithin } from '../../story/key/text';
+import type { FlowSceneRequest } from './clients';
+import type { StrokeShape } from './shapes';
+import { aofShapes, rdbShapes } from './storageFiles';
+import { keyValueText, keyChips, fittedLine } from './storageTextsAndChips';
+import type { BoxesAndTexts } from './storageTextsAndChips';
 
 type StorageFile = 'rdb' | 'aof';
 

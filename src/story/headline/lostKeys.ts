@@ -1,12 +1,12 @@
 // The headline for a user who wrote several keys: which of them are lost, and which have an older value
 // again. Pure.
-import { isLoss } from '../../../engine/actions/notes';
-import type { Catalogue } from '../../../i18n';
-import type { KeyView } from '../../../worker/key/keyView';
-import type { RunFacts } from '../../state/facts';
-import { headlineKindOf } from '../headline';
-import type { SentenceWithSubject } from '../subjects/shared';
-import { keyText } from '../../key/text';
+import { isLoss } from '../../engine/actions/notes';
+import type { Catalogue } from '../../i18n';
+import type { KeyView } from '../../worker/key/keyView';
+import type { RunFacts } from '../state/facts';
+import { headlineKindOf } from './headline';
+import type { SentenceWithSubject } from './subjects/shared';
+import { keyText } from '../key/text';
 
 /**
  * Returns the headline that lists the user's lost keys. Null while requests fail, after the next fault or

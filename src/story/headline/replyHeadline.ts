@@ -1,15 +1,15 @@
 // The headline that shows the reply to a client's command which got an error or names no key. The followed
 // key cannot describe those. Pure.
-import { isClientName } from '../../../engine/names';
-import type { Catalogue, HeadlineText } from '../../../i18n';
-import type { Answer } from '../../../i18n/key';
-import { printable, replyText } from '../../../i18n/wire';
-import type { KeyView } from '../../../worker/key/keyView';
-import { findCommandEnd, latestActionOrPromotion } from '../../key/commands';
-import { isAllServed } from '../../state/run';
-import type { RunFacts } from '../../state/facts';
-import { headlineKindOf } from '../headline';
-import { commandName, truncateWithEllipsis } from '../../key/text';
+import { isClientName } from '../../engine/names';
+import type { Catalogue, HeadlineText } from '../../i18n';
+import type { Answer } from '../../i18n/key';
+import { printable, replyText } from '../../i18n/wire';
+import type { KeyView } from '../../worker/key/keyView';
+import { findCommandEnd, latestActionOrPromotion } from '../key/commands';
+import { isAllServed } from '../state/run';
+import type { RunFacts } from '../state/facts';
+import { headlineKindOf } from './headline';
+import { commandName, truncateWithEllipsis } from '../key/text';
 
 const MAX_REPLY_CHARS = 90;
 

@@ -1,13 +1,13 @@
 // The building blocks for drawing memory and files: lines of text, and chips that show keys with their
 // values. Pure.
-import type { KeySample } from '../../../engine/survey/view';
-import { quotable } from '../../../runs/rediscli/printable';
-import type { Box } from '../../diagram/geometry';
-import type { TextShape, Tone } from '../../diagram/shapes';
-import type { TextFace, Typography } from '../../diagram/fontSizes';
-import { truncateWithEllipsis, keyTextWithin } from '../../../story/key/text';
-import type { FlowSceneRequest } from '../clients';
-import type { StorageBox } from '../shapes';
+import type { KeySample } from '../../engine/survey/view';
+import { quotable } from '../../runs/rediscli/printable';
+import type { Box } from '../diagram/geometry';
+import type { TextShape, Tone } from '../diagram/shapes';
+import type { TextFace, Typography } from '../diagram/fontSizes';
+import { truncateWithEllipsis, keyTextWithin } from '../../story/key/text';
+import type { FlowSceneRequest } from './clients';
+import type { StorageBox } from './shapes';
 
 export interface BoxesAndTexts {
   readonly boxes: readonly StorageBox[];

@@ -1,11 +1,11 @@
 // Draws a single server's memory, files and keys as SVG.
 // Boundary: only draws the given shapes.
-import { fileIconPath } from '../../diagram/geometry';
-import { hueClass } from '../../diagram/hues';
-import { rectAttributes, setAttributes, setAttribute, setTextContent } from '../../draw/drawHelpers';
-import type { DrawOptions, Layer } from '../../draw/drawHelpers';
-import { wholeKeyText } from '../../../story/key/text';
-import type { FlowScene, StorageBox } from '../shapes';
+import { fileIconPath } from '../diagram/geometry';
+import { hueClass } from '../diagram/hues';
+import { rectAttributes, setAttributes, setAttribute, setTextContent } from '../draw/drawHelpers';
+import type { DrawOptions, Layer } from '../draw/drawHelpers';
+import { wholeKeyText } from '../../story/key/text';
+import type { FlowScene, StorageBox } from './shapes';
 
 export function drawStorage(layer: Layer, { storage, nodes }: FlowScene, { type }: DrawOptions): void {
   layer

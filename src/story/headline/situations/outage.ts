@@ -1,11 +1,11 @@
 // Finds why requests fail, or why a server is under strain, in any deployment. Pure; the engine has the
 // causes, and i18n the words.
-import type { Blocker } from '../../engine/survey/view';
-import type { Outage } from '../../i18n';
-import { chainedReplicasOf } from '../state/servers';
-import { hasConnectionPool } from '../state/run';
-import { absenceReasonOf, isCutTowards } from '../state/facts';
-import type { RunFacts } from '../state/facts';
+import type { Blocker } from '../../../engine/survey/view';
+import type { Outage } from '../../../i18n';
+import { chainedReplicasOf } from '../../state/servers';
+import { hasConnectionPool } from '../../state/run';
+import { absenceReasonOf, isCutTowards } from '../../state/facts';
+import type { RunFacts } from '../../state/facts';
 
 /**
  * Describes why requests fail, or returns null if none do. It takes the first blocker that passes `fits`,

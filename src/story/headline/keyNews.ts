@@ -1,18 +1,18 @@
 // Finds what there is to say about the followed key, and whether it replaces the headline or only the line
 // below. Pure; i18n has the words.
-import { isAction, isLoss } from '../../../engine/actions/notes';
-import type { Catalogue, HeadlineText } from '../../../i18n';
-import type { Copy, KeyNews, KeyHeadlineText, Spread } from '../../../i18n/key';
-import type { CopyView, KeyView } from '../../../worker/key/keyView';
-import { findCommandEnd, isCommandOnKey, isSetCommand, latestCommandOnKey } from '../../key/commands';
-import { isAllServed } from '../../state/run';
-import type { Note } from '../../state/run';
-import { isPromotion } from '../../state/facts';
-import type { RunFacts } from '../../state/facts';
-import { headlineKindOf } from '../headline';
-import { withTerminalCommands } from '../../key/terminalCommands';
-import { keyText } from '../../key/text';
-import type { ValueFormatter } from '../../key/text';
+import { isAction, isLoss } from '../../engine/actions/notes';
+import type { Catalogue, HeadlineText } from '../../i18n';
+import type { Copy, KeyNews, KeyHeadlineText, Spread } from '../../i18n/key';
+import type { CopyView, KeyView } from '../../worker/key/keyView';
+import { findCommandEnd, isCommandOnKey, isSetCommand, latestCommandOnKey } from '../key/commands';
+import { isAllServed } from '../state/run';
+import type { Note } from '../state/run';
+import { isPromotion } from '../state/facts';
+import type { RunFacts } from '../state/facts';
+import { headlineKindOf } from './headline';
+import { withTerminalCommands } from '../key/terminalCommands';
+import { keyText } from '../key/text';
+import type { ValueFormatter } from '../key/text';
 
 /** Returns the copy of the key on its current master. */
 export const masterCopyOf = ({ copies, master }: KeyView): CopyView | undefined =>

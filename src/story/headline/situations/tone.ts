@@ -1,6 +1,6 @@
 // The colour (tone) of a headline or chapter: red for failed, amber for suspected or redirected, violet for
 // asking for votes, green for agreed and served.
-import type { SummaryType } from '../../i18n/chapters';
+import type { SummaryType } from '../../../i18n/chapters';
 
 export type Tone = 'ink' | 'quiet' | 'failed' | 'suspected' | 'asking' | 'agreed' | 'redirected';
 

@@ -1,5 +1,5 @@
-// Helpers on the nodes and notes of a cluster that several headline situations share. Pure.
-import { isFault } from '../../../engine/actions/notes';
+// Helpers on the nodes and notes of a run that several headline situations share. Pure.
+import { isFault, isLoss } from '../../../engine/actions/notes';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
 import type { RunFacts } from '../../state/facts';
@@ -42,6 +42,17 @@ const isFaultOrRepair = (note: Note): boolean =>
  */
 export const notesSinceLastFault = ({ notes }: RunFacts): readonly Note[] =>
   notes.slice(Math.max(0, notes.findLastIndex(isFaultOrRepair)));
+
+/**
+ * Returns the counts of lost keys and writes, with 0 for one that has not grown since the latest fault. Null
+ * if neither has.
+ */
+export function lossSinceLastFault({ nodes, notes, lost, keysLost }: RunFacts) {
+  const from = notes.findLast(isLoss)?.at ?? 0;
+  const keys = nodes.some(({ keyLosses }) => keyLosses?.some(({ at }) => at >= from)) ? keysLost : 0;
+  const writes = notes.some(({ type, at }) => type === 'writeLost' && at >= from) ? lost : 0;
+  return keys + writes > 0 ? { keys, writes } : null;
+}
 
 export const serverOwnsSlot = (node: ServerView | undefined, slot: number): boolean =>
   node?.slots.some(([first, last]) => first <= slot && slot <= last) === true;
