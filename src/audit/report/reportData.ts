@@ -35,9 +35,13 @@ export function buildReportData(
   const from = yours.from(model.config.servers.length, model);
   return {
     title,
-    lead: [line, yours.remedyNow(audit), yours.unplaced(audit), yours.lossesCaveat(audit), from].filter(
-      Boolean,
-    ),
+    lead: [
+      line,
+      yours.remedyNow(audit),
+      yours.unknownPlacementCaveat(audit),
+      yours.lossesCaveat(audit),
+      from,
+    ].filter(Boolean),
     losses: reportLossesOf(judged, words),
     lossNotes: [
       yours.faultHelp[rows.losses[0]?.fault ?? 'crash'],

@@ -33,7 +33,7 @@ export interface VerdictTexts {
    */
   readonly ifLost: (audit: Audit, loss: Loss, summary?: Summary | null) => string;
   /** Says what cannot be judged because hosts or zones are unknown, or '' if all are known. */
-  readonly unplaced: (audit: Audit) => string;
+  readonly unknownPlacementCaveat: (audit: Audit) => string;
   /** Says what an operator can do about the current state, or '' if the deployment serves. */
   readonly remedyNow: (audit: Audit) => string;
   /** Warns that the losses leave out the trouble that the verdict names, or returns '' if they do not. */

@@ -6,7 +6,7 @@ import { keySlot } from '../server/keyspace/slot';
 import { databaseAt, findEntry } from '../server/keyspace/dataset';
 import type { Change } from '../server/persistence/shapes';
 import type { WriteAside } from '../server/messages';
-import { isLocalMark } from '../server/replication/localWrites';
+import { isReplicaWriteMark } from '../server/replication/localWrites';
 import { foldEarlier } from './earlier';
 import { includes, reaches } from './histories';
 import { NOTHING, hasFollowed, isInMemory, settle } from './ledger';
@@ -14,7 +14,7 @@ import type { Ledger } from './ledger';
 import { followRenamings, movesValue } from './renamed';
 import { addRow } from './rows';
 import { senderOf } from './sender';
-import { isDeletion, placeOf, versionOf } from './write';
+import { isDeletion, dbKeyOf, versionOf } from './write';
 import type { Write } from './write';
 import { serverNamed, unixMsIn } from './world';
 import type { ObservedWorld, SeenServer } from './world';
@@ -46,7 +46,7 @@ export function acknowledge(
   const { changes } = acknowledged.write;
   const { asked } = acknowledged;
   // With the spread first, V8 gives each row a hidden class of its own, which slows every later look at it.
-  const whole = writes.length > 1 ? { further: writes.slice(1).map(placeOf), ...row } : row;
+  const whole = writes.length > 1 ? { further: writes.slice(1).map(dbKeyOf), ...row } : row;
   addRow(ledger, world, asked ? { sender: senderOf(asked, writes), ...whole } : whole);
   if (changes?.some(movesValue))
     followRenamings(ledger, { row, changes, had: hadBefore(ledger, world, row) });
@@ -63,19 +63,21 @@ function hadBefore(ledger: Ledger, world: ObservedWorld, write: Write): (other: 
   const server = serverNamed(world, write.by)?.server ?? NOTHING;
   const stream = { replid: server.replid, offset: write.offset, unheard: server.unheard };
   return (other) => {
-    if (other.replid === write.replid && isLocalMark(other)) return other.unheard <= write.unheard;
-    if (isLocalMark(other)) return includes(ledger.histories, server, other);
-    return isLocalMark(write) ? reaches(ledger.histories, stream, other) : hasFollowed(ledger, write, other);
+    if (other.replid === write.replid && isReplicaWriteMark(other)) return other.unheard <= write.unheard;
+    if (isReplicaWriteMark(other)) return includes(ledger.histories, server, other);
+    return isReplicaWriteMark(write)
+      ? reaches(ledger.histories, stream, other)
+      : hasFollowed(ledger, write, other);
   };
 }
 
-const previousOf = ({ pending, last }: Ledger, place: string): Write | undefined =>
-  pending.findLast((each) => placeOf(each) === place) ?? last.get(place);
+const previousOf = ({ pending, last }: Ledger, dbKey: string): Write | undefined =>
+  pending.findLast((each) => dbKeyOf(each) === dbKey) ?? last.get(dbKey);
 
 /** Whether a write counts as deleting data. A person may clear away a key that was last written by hand. */
 function deletesData(ledger: Ledger, write: Write): boolean {
   if (write.leaves !== 'nothing') return isDeletion(write);
-  const before = previousOf(ledger, placeOf(write));
+  const before = previousOf(ledger, dbKeyOf(write));
   return before === undefined || isWorkloadName(before.client);
 }
 
@@ -86,17 +88,17 @@ function deletesData(ledger: Ledger, write: Write): boolean {
 function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
   const named: Change = { db, key, leaves: 'value' };
   if (!changes) return [named];
-  /** By place: the first change that does not add. */
+  /** By db key: the first change that does not add. */
   const replaced = new Map<string, Change>();
   for (const each of changes)
-    if (!each.adds && !replaced.has(placeOf(each))) replaced.set(placeOf(each), each);
-  const whole = new Set(changes.filter(({ adds, creates }) => !adds && !creates).map(placeOf));
+    if (!each.adds && !replaced.has(dbKeyOf(each))) replaced.set(dbKeyOf(each), each);
+  const whole = new Set(changes.filter(({ adds, creates }) => !adds && !creates).map(dbKeyOf));
   const isOnlyRead = key !== '' && !changes.some((each) => each.key === key && each.db === db);
-  const last = new Map((isOnlyRead ? changes : [named, ...changes]).map((each) => [placeOf(each), each]));
-  return [...last].map(([place, each]) => {
+  const last = new Map((isOnlyRead ? changes : [named, ...changes]).map((each) => [dbKeyOf(each), each]));
+  return [...last].map(([dbKey, each]) => {
     const plain: Change = { db: each.db, key: each.key, leaves: each.leaves };
-    if (whole.has(place)) return each.empties && replaced.get(place) === each ? each : plain;
-    return replaced.has(place) ? { ...plain, creates: true } : each;
+    if (whole.has(dbKey)) return each.empties && replaced.get(dbKey) === each ? each : plain;
+    return replaced.has(dbKey) ? { ...plain, creates: true } : each;
   });
 }
 
@@ -126,7 +128,7 @@ function writeOf(ledger: Ledger, world: ObservedWorld, given: AcknowledgedComman
     unheard,
   };
   if (change.empties) return { ...write, leaves: 'nothing', empties: true };
-  const erases = leaves === 'nothing' && isLocalMark(write) && !given.write.changes?.some(movesValue);
+  const erases = leaves === 'nothing' && isReplicaWriteMark(write) && !given.write.changes?.some(movesValue);
   if (leaves !== 'value') return erases ? { ...write, leaves, erases } : { ...write, leaves };
   // A server that has ended since its reply has no keys at all.
   const isGone = !entry && (!master || isInMemory(ledger, master, write));
@@ -142,7 +144,7 @@ function hasGivenUp(ledger: Ledger, world: ObservedWorld, master: SeenServer, wr
   const { server } = master;
   if (!server.erased.some(({ slots, told, deleted }) => !told && !deleted && slots?.includes(write.slot)))
     return false;
-  const before = previousOf(ledger, placeOf(write));
+  const before = previousOf(ledger, dbKeyOf(write));
   if (!before || before.leaves || (before.expiresAt ?? Infinity) <= unixMsIn(world)) return false;
   return includes(ledger.histories, server, before) && !isInMemory(ledger, master, before);
 }

@@ -2,7 +2,7 @@
 // Source: SPEC W4. Boundary: gives the reason; losses.ts decides that the write is lost.
 import type { NoteNumber } from '../kernel/process';
 import { NO_NOTE } from '../kernel/process';
-import { isCut, isWhole } from '../kernel/paths';
+import { isCut, hasNoCuts } from '../kernel/paths';
 import { allFilesOf, forsakenFile } from './copies';
 import type { Departure } from './copies';
 import { hasDeleted, holds } from './histories';
@@ -70,7 +70,7 @@ export function causesOf(
  * cut, and looks at masters with acknowledged writes that some replica may lack.
  */
 export function watchSides({ apart }: CauseHistory, world: ObservedWorld, pending: readonly Write[]): void {
-  if (isWhole(world.paths)) return;
+  if (hasNoCuts(world.paths)) return;
   const masters = new Set(pending.map(({ by }) => by));
   const others = world.processes.flatMap(({ kind }, index) =>
     isServer(kind) || kind === 'sentinel' ? [index] : [],

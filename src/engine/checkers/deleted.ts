@@ -11,7 +11,7 @@ import { hasKey, undoneIn } from './undone';
 import type { UndoneRemovalTest } from './undone';
 import { ownersIn, serversOf, unixMsIn } from './world';
 import type { ObservedWorld } from './world';
-import { isDeletion, placeOf, rankOf } from './write';
+import { isDeletion, dbKeyOf, rankOf } from './write';
 import type { Write } from './write';
 
 /**
@@ -36,7 +36,7 @@ export function wasDeleted(
   const replacedBy = new Map(
     taken
       .filter(({ adds, empties, movedBy }) => !adds && !empties && movedBy === undefined)
-      .map((write) => [placeOf(write), write.number]),
+      .map((write) => [dbKeyOf(write), write.number]),
   );
   const data = dataOf(given);
   const nowMs = unixMsIn(world);
@@ -44,7 +44,7 @@ export function wasDeleted(
   return (write) => {
     if (writesBefore(ledger, write)) return !isUndone(write);
     // An older value is lost only if another server might have shown it.
-    if (!circumstances.hadCompany && (replacedBy.get(placeOf(write)) ?? 0) > rankOf(write))
+    if (!circumstances.hadCompany && (replacedBy.get(dbKeyOf(write)) ?? 0) > rankOf(write))
       return !isUndone(write, 'drained');
     if (isDeletion(write) || wasEvicted(ledger, write)) return !isUndone(write);
     if (wasEvictedFromSlot(circumstances, write)) return true;

@@ -6,7 +6,7 @@ import type { Store } from './copies';
 import { holds, reaches } from './histories';
 import type { Histories } from './histories';
 import type { ObservedWorld } from './world';
-import { placeOf } from './write';
+import { dbKeyOf } from './write';
 import type { Write } from './write';
 
 export interface DrainedCollection {
@@ -28,9 +28,9 @@ interface DrainedLedger {
 
 export const allDrained = ({ drained }: DrainedLedger): DrainedCollection[] => [...drained.values()].flat();
 
-function store({ drained }: DrainedLedger, place: string, all: readonly DrainedCollection[]): void {
-  if (all.length > 0) drained.set(place, all);
-  else drained.delete(place);
+function store({ drained }: DrainedLedger, dbKey: string, all: readonly DrainedCollection[]): void {
+  if (all.length > 0) drained.set(dbKey, all);
+  else drained.delete(dbKey);
 }
 
 /**
@@ -53,24 +53,24 @@ function inOlderCopies(
 }
 
 export function rememberDrained(ledger: DrainedLedger, world: ObservedWorld, next: DrainedCollection): void {
-  const place = placeOf(next.last);
-  const all = [...(ledger.drained.get(place) ?? []), next];
-  store(ledger, place, inOlderCopies(ledger.histories, storesToComeIn(world), all));
+  const dbKey = dbKeyOf(next.last);
+  const all = [...(ledger.drained.get(dbKey) ?? []), next];
+  store(ledger, dbKey, inOlderCopies(ledger.histories, storesToComeIn(world), all));
 }
 
 /** Forgets the emptied collections that no older copy can bring back. */
 export function pruneDrained(ledger: DrainedLedger, stores: readonly Store[]): void {
-  for (const [place, all] of ledger.drained)
-    store(ledger, place, inOlderCopies(ledger.histories, stores, all));
+  for (const [dbKey, all] of ledger.drained)
+    store(ledger, dbKey, inOlderCopies(ledger.histories, stores, all));
 }
 
 export function forgetDrained(ledger: DrainedLedger, last: Write): void {
-  const place = placeOf(last);
-  store(ledger, place, ledger.drained.get(place)?.filter((each) => each.last.number !== last.number) ?? []);
+  const dbKey = dbKeyOf(last);
+  store(ledger, dbKey, ledger.drained.get(dbKey)?.filter((each) => each.last.number !== last.number) ?? []);
 }
 
 /** The writes that count together with this one, if it is undone. Null unless it has emptied a collection that is remembered. */
 export function writesBefore({ drained }: DrainedLedger, write: Write): readonly Write[] | null {
-  const all = write.empties && drained.get(placeOf(write));
+  const all = write.empties && drained.get(dbKeyOf(write));
   return all?.find(({ last }) => last.number === write.number)?.before ?? null;
 }

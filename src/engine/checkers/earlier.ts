@@ -6,7 +6,7 @@ import { holds } from './histories';
 import type { Histories } from './histories';
 import { serversOf } from './world';
 import type { ObservedWorld } from './world';
-import { placeOf } from './write';
+import { dbKeyOf } from './write';
 import type { Write } from './write';
 
 export interface EarlierWrites {
@@ -21,26 +21,26 @@ export const createEarlier = (): EarlierWrites => ({ writes: new Map(), added: 0
 export const allEarlier = ({ writes }: EarlierWrites): Write[] => [...writes.values()].flat();
 
 export function addEarlier(earlier: EarlierWrites, write: Write): void {
-  const place = placeOf(write);
-  const writes = earlier.writes.get(place) ?? [];
+  const dbKey = dbKeyOf(write);
+  const writes = earlier.writes.get(dbKey) ?? [];
   writes.splice(positionOf(writes, write.number), 0, write);
-  earlier.writes.set(place, writes);
+  earlier.writes.set(dbKey, writes);
   earlier.added += 1;
 }
 
 export function dropEarlier(
   { writes }: EarlierWrites,
-  place: string,
+  dbKey: string,
   isOver: (write: Write) => boolean,
 ): void {
-  const left = writes.get(place)?.filter((write) => !isOver(write));
-  if (left?.length) writes.set(place, left);
-  else if (left) writes.delete(place);
+  const left = writes.get(dbKey)?.filter((write) => !isOver(write));
+  if (left?.length) writes.set(dbKey, left);
+  else if (left) writes.delete(dbKey);
 }
 
 /** Returns the earlier write that belongs to that row, if there is one. */
 export function findEarlier(earlier: EarlierWrites, row: Write): Write | undefined {
-  const writes = earlier.writes.get(placeOf(row));
+  const writes = earlier.writes.get(dbKeyOf(row));
   const found = writes?.[positionOf(writes, row.number)];
   return found?.number === row.number ? found : undefined;
 }
@@ -75,14 +75,14 @@ export function foldEarlier(
   const extents = everyExtentIn(world);
   const areTogether = (one: Write, other: Write): boolean =>
     extents.every((extent) => holds(histories, extent, one) === holds(histories, extent, other));
-  for (const [place, writes] of earlier.writes) {
+  for (const [dbKey, writes] of earlier.writes) {
     const left: Write[] = [];
     for (const write of writes) {
       const before = left.at(-1);
       if (before === undefined || write.number > upTo || !areTogether(before, write)) left.push(write);
       else left[left.length - 1] = { ...write, folded: countOf(before) + (write.folded ?? 0) };
     }
-    earlier.writes.set(place, left);
+    earlier.writes.set(dbKey, left);
   }
 }
 

@@ -6,7 +6,7 @@ import type { Extent } from '../server/persistence/shapes';
 import type { ServerState } from '../server/state';
 import { holds, reaches } from './histories';
 import type { Histories, WriteMark } from './histories';
-import { placeOf } from './write';
+import { dbKeyOf } from './write';
 
 export interface EvictionRecord {
   readonly immutable: true;
@@ -33,13 +33,13 @@ export function learnEvictions(
     if (at < now) continue;
     const had = { ...mark, erased: server.erased, local: server.local };
     const record: EvictionRecord = { immutable: true, by, at, had };
-    for (const each of keys) evicted.set(placeOf(each), record);
+    for (const each of keys) evicted.set(dbKeyOf(each), record);
   }
 }
 
 /** Whether a master that had this write has evicted its key. */
 export function wasEvicted({ evicted, histories }: EvictionLedger, write: WriteMark): boolean {
-  const last = evicted.size > 0 && evicted.get(placeOf({ db: write.db ?? 0, key: write.key ?? '' }));
+  const last = evicted.size > 0 && evicted.get(dbKeyOf({ db: write.db ?? 0, key: write.key ?? '' }));
   return !!last && holds(histories, last.had, write);
 }
 
@@ -54,8 +54,8 @@ export function forgetEvictionsIn(
   copies: readonly Extent[],
 ): void {
   eachEntry(dataset, ({ key }, db) => {
-    const place = placeOf({ db, key });
-    const last = evicted.get(place);
-    if (last && !copies.some((copy) => reaches(histories, copy, last.had))) evicted.delete(place);
+    const dbKey = dbKeyOf({ db, key });
+    const last = evicted.get(dbKey);
+    if (last && !copies.some((copy) => reaches(histories, copy, last.had))) evicted.delete(dbKey);
   });
 }

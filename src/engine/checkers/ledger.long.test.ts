@@ -4,7 +4,7 @@ import { create } from '..';
 import { keySlot } from '../server/keyspace/slot';
 import { watched } from './testdata/watched';
 import type { CheckedRun } from './testdata/watched';
-import { placeOf } from './write';
+import { dbKeyOf } from './write';
 
 /** keySlot('a') = 15495, 'b' = 3300, 'foo' = 12182, 'user:7' = 2780: n1 owns 0-5460. */
 const set = (run: CheckedRun, key: string, value = 'x', id = 'c1'): void =>
@@ -77,7 +77,7 @@ describe('[W6] a write whose key has moved to another node', () => {
     order('n1', 'MIGRATE', '127.0.0.1', '7001', 'user:7', '0', '1000');
     order('n2', 'CLUSTER', 'SETSLOT', '2780', 'NODE', idOf('n2'));
     expect(run.said('keyMigrated')).toMatchObject([{ process: 'n1', key: 'user:7', to: 'n2' }]);
-    expect(run.checkers.ledger.last.get(placeOf({ db: 0, key: 'user:7' }))).toMatchObject({
+    expect(run.checkers.ledger.last.get(dbKeyOf({ db: 0, key: 'user:7' }))).toMatchObject({
       by: 'n2',
       slot: 2780,
     });

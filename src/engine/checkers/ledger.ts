@@ -2,7 +2,7 @@
 // Source: SPEC W1, W2, W5, W6; the write safety section of the cluster specification.
 // Boundary: acknowledge.ts enters new writes, and losses.ts decides what is lost.
 import type { Extent, Mark } from '../server/persistence/shapes';
-import { isLocalMark } from '../server/replication/localWrites';
+import { isReplicaWriteMark } from '../server/replication/localWrites';
 import { extentsOf, memoryOf } from './copies';
 import type { Sightings } from './copies';
 import { rememberDrained } from './drained';
@@ -22,7 +22,7 @@ import type { Recoveries } from './missingWrites';
 import { createRows } from './rows';
 import type { WriteLossReason } from './row';
 import type { Rows } from './rows';
-import { byPlace, isDeletion, overwrites, placeOf, rankOf, replaces } from './write';
+import { groupByDbKey, isDeletion, overwrites, dbKeyOf, rankOf, replaces } from './write';
 import type { LostWrite, Write } from './write';
 import { mastersIn, ownersIn, serversOf } from './world';
 import type { ObservedWorld, SeenServer } from './world';
@@ -124,13 +124,13 @@ export function isInMemory({ histories }: Ledger, { server }: SeenServer, write:
  */
 export function isAmong({ histories, handed }: Ledger, extent: Extent, write: Write): boolean {
   if (holds(histories, extent, write)) return true;
-  const copy = handed.size > 0 ? handed.get(placeOf(write)) : undefined;
+  const copy = handed.size > 0 ? handed.get(dbKeyOf(write)) : undefined;
   if (copy === undefined || (write.sentAt ?? 0) > copy.at) return false;
   return holds(histories, extent, { ...copy, slot: write.slot });
 }
 
-const settledAt = ({ last, deletions }: Ledger, place: string): Write | undefined =>
-  last.get(place) ?? deletions.get(place);
+const settledAt = ({ last, deletions }: Ledger, dbKey: string): Write | undefined =>
+  last.get(dbKey) ?? deletions.get(dbKey);
 
 /** Whether the server that took `write` had `other` by then. */
 export const hasFollowed = (ledger: Ledger, write: Write, other: Write): boolean =>
@@ -143,33 +143,34 @@ export const hasFollowed = (ledger: Ledger, write: Write, other: Write): boolean
 function supersedes(ledger: Ledger, later: Write, write: Write): boolean {
   if (!replaces(later, write)) return false;
   // A replica's own writes have no place in a history to tell by.
-  if (isLocalMark(later) || isLocalMark(write)) return later.by === write.by || overwrites(later, write);
+  if (isReplicaWriteMark(later) || isReplicaWriteMark(write))
+    return later.by === write.by || overwrites(later, write);
   return hasFollowed(ledger, later, write) || (!write.adds && hasFollowed(ledger, write, later));
 }
 
 /** W5. Records a write that every server concerned has, and forgets the writes that it supersedes. */
 export function settle(ledger: Ledger, world: ObservedWorld, write: Write): void {
   const { last, deletions, earlier } = ledger;
-  const place = placeOf(write);
-  const settled = settledAt(ledger, place);
+  const dbKey = dbKeyOf(write);
+  const settled = settledAt(ledger, dbKey);
   if (write.empties) {
-    const before = settledOf(ledger, place).filter((each) => supersedes(ledger, write, each));
+    const before = settledOf(ledger, dbKey).filter((each) => supersedes(ledger, write, each));
     rememberDrained(ledger, world, { immutable: true, last: write, before });
   }
-  if (!write.adds) dropEarlier(earlier, place, (each) => supersedes(ledger, write, each));
+  if (!write.adds) dropEarlier(earlier, dbKey, (each) => supersedes(ledger, write, each));
   if (settled) {
     const [older, newer] = settled.number > write.number ? [write, settled] : [settled, write];
     if (older.leaves === undefined && !supersedes(ledger, newer, older)) addEarlier(earlier, older);
     if (newer === settled) return;
   }
-  if (write.leaves === undefined) last.set(place, write);
-  else last.delete(place);
-  if (isDeletion(write)) deletions.set(place, write);
-  else deletions.delete(place);
+  if (write.leaves === undefined) last.set(dbKey, write);
+  else last.delete(dbKey);
+  if (isDeletion(write)) deletions.set(dbKey, write);
+  else deletions.delete(dbKey);
 }
 
-export const settledOf = (ledger: Ledger, place: string): readonly Write[] =>
-  [ledger.earlier.writes.get(place) ?? [], settledAt(ledger, place) ?? []].flat();
+export const settledOf = (ledger: Ledger, dbKey: string): readonly Write[] =>
+  [ledger.earlier.writes.get(dbKey) ?? [], settledAt(ledger, dbKey) ?? []].flat();
 
 /**
  * W11. Returns a test of whether a known write supersedes a write, or would have left the same value with or
@@ -178,13 +179,13 @@ export const settledOf = (ledger: Ledger, place: string): readonly Write[] =>
 export function isOutdatedIn(ledger: Ledger): (write: Write, count?: (later: Write) => boolean) => boolean {
   let waiting: ReadonlyMap<string, readonly Write[]> | undefined;
   return (write, count = () => true) => {
-    waiting ??= byPlace(ledger.pending.filter(({ adds }) => !adds));
-    const place = placeOf(write);
+    waiting ??= groupByDbKey(ledger.pending.filter(({ adds }) => !adds));
+    const dbKey = dbKeyOf(write);
     const isLater = (other?: Write): boolean =>
       other !== undefined && (supersedes(ledger, other, write) || overwrites(other, write));
     return (
-      isLater(settledAt(ledger, place)) ||
-      waiting.get(place)?.findLast((other) => isLater(other) && count(other)) !== undefined
+      isLater(settledAt(ledger, dbKey)) ||
+      waiting.get(dbKey)?.findLast((other) => isLater(other) && count(other)) !== undefined
     );
   };
 }
@@ -194,7 +195,7 @@ const inOrder = (writes: Write[]): Write[] => writes.sort((a, b) => a.number - b
 /** The last write of each existing key. */
 export function latestIn({ pending, last, deletions }: Ledger): Write[] {
   const writes = inOrder([...last.values(), ...deletions.values(), ...pending]);
-  const latest = new Map(writes.map((write) => [placeOf(write), write]));
+  const latest = new Map(writes.map((write) => [dbKeyOf(write), write]));
   return [...latest.values()].filter(({ leaves }) => leaves === undefined);
 }
 
@@ -205,26 +206,26 @@ export const watchedIn = ({ pending, last, deletions, earlier }: Ledger): Write[
 /** Stops watching writes that are lost, or were deleted on purpose. */
 export function dismiss(ledger: Ledger, writes: readonly Write[]): void {
   if (writes.length === 0) return;
-  const nameOf = (write: Write): string => `${write.number} ${rankOf(write)} ${placeOf(write)}`;
+  const nameOf = (write: Write): string => `${write.number} ${rankOf(write)} ${dbKeyOf(write)}`;
   const names = new Set(writes.map(nameOf));
   ledger.pending = ledger.pending.filter((write) => !names.has(nameOf(write)));
   // What a renaming has brought to its key goes with it.
-  for (const place of new Set(writes.map(placeOf)))
+  for (const dbKey of new Set(writes.map(dbKeyOf)))
     dropEarlier(
       ledger.earlier,
-      place,
-      (write) => names.has(nameOf(write)) || names.has(`${rankOf(write)} ${rankOf(write)} ${place}`),
+      dbKey,
+      (write) => names.has(nameOf(write)) || names.has(`${rankOf(write)} ${rankOf(write)} ${dbKey}`),
     );
   for (const write of writes) {
-    const place = placeOf(write);
+    const dbKey = dbKeyOf(write);
     for (const settled of [ledger.last, ledger.deletions])
-      if (write.movedBy === undefined && settled.get(place)?.number === write.number) settled.delete(place);
+      if (write.movedBy === undefined && settled.get(dbKey)?.number === write.number) settled.delete(dbKey);
   }
 }
 
 /** W5. Watches the writes of a collection again that has come back, unless later ones have replaced it. */
-export function watchAgain(ledger: Ledger, place: string, writes: readonly Write[]): void {
-  const whole = settledOf(ledger, place).filter(({ adds }) => !adds);
+export function watchAgain(ledger: Ledger, dbKey: string, writes: readonly Write[]): void {
+  const whole = settledOf(ledger, dbKey).filter(({ adds }) => !adds);
   for (const write of writes)
     if (!whole.some((later) => supersedes(ledger, later, write))) addEarlier(ledger.earlier, write);
 }
@@ -248,7 +249,7 @@ export function forgetSafe(ledger: Ledger, world: ObservedWorld): void {
 function overwriting(ledger: Ledger, world: ObservedWorld): (write: Write) => boolean {
   let extents: readonly Extent[] | undefined;
   return (write) => {
-    const later = isLocalMark(write) ? settledAt(ledger, placeOf(write)) : undefined;
+    const later = isReplicaWriteMark(write) ? settledAt(ledger, dbKeyOf(write)) : undefined;
     if (later === undefined || !overwrites(later, write)) return false;
     extents ??= serversOf(world).flatMap(({ server }) => extentsOf(server));
     return extents.every((extent) => !isAmong(ledger, extent, write) || isAmong(ledger, extent, later));

@@ -20,7 +20,7 @@ import { underWay } from './underWay';
 import { hasKey } from './undone';
 import { serverAt, serverNamed, serversOf, unixMsIn } from './world';
 import type { NoteEmitter, ObservedWorld } from './world';
-import { placeOf } from './write';
+import { dbKeyOf } from './write';
 import type { LostWrite, Write } from './write';
 
 /**
@@ -51,7 +51,7 @@ export function judgeDepartures(
   const isKept = keeping(ledger, world);
   const emptying = allDrained(ledger)
     .map(({ last }) => last)
-    .filter((last) => ledger.deletions.get(placeOf(last))?.number !== last.number);
+    .filter((last) => ledger.deletions.get(dbKeyOf(last))?.number !== last.number);
   const missing = [...emptying, ...watchedIn(ledger)].filter(
     (write) => gone.some((each) => took(each, write)) && !isKept(write),
   );
@@ -77,7 +77,7 @@ export function judgeDepartures(
     const before = writesBefore(ledger, write);
     if (!before) continue;
     forgetDrained(ledger, write);
-    watchAgain(ledger, placeOf(write), before.filter(isKept));
+    watchAgain(ledger, dbKeyOf(write), before.filter(isKept));
   }
 }
 

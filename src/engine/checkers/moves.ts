@@ -8,14 +8,14 @@ import type { HandoverMark, Ledger } from './ledger';
 import { moveKey } from './preloaded';
 import { recoverLeftover } from './recovery';
 import type { SeenServer } from './world';
-import { isDeletion, placeOf } from './write';
+import { isDeletion, dbKeyOf } from './write';
 import type { Write } from './write';
 
 const MAX_FORMER_PLACES = 4;
 
 /** W6. Records a key's place at the target of a MIGRATE, while the owner's copy still counts. */
 export function handOver({ handed }: Ledger, to: HandoverMark): void {
-  handed.set(placeOf(to), to);
+  handed.set(dbKeyOf(to), to);
 }
 
 /**
@@ -24,10 +24,10 @@ export function handOver({ handed }: Ledger, to: HandoverMark): void {
  */
 export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'by' | 'db' | 'key'>): Write[] {
   const { by, offset, replid, unheard } = to;
-  const place = placeOf(to);
-  recoverLeftover(ledger, place, from.server);
+  const dbKey = dbKeyOf(to);
+  recoverLeftover(ledger, dbKey, from.server);
   const isHeld = (write: Write): boolean => isInMemory(ledger, from, write);
-  const known = [...settledOf(ledger, place), ...ledger.pending.filter((write) => placeOf(write) === place)];
+  const known = [...settledOf(ledger, dbKey), ...ledger.pending.filter((write) => dbKeyOf(write) === dbKey)];
   // The key takes along the writes that its old owner has. With none, it was dropped with its slot and has come back.
   const isTaken = known.some(isHeld)
     ? isHeld
@@ -43,14 +43,14 @@ export function move(ledger: Ledger, from: SeenServer, to: Mark & Pick<Write, 'b
     return { ...write, by, offset, replid, unheard, formerPlaces };
   }
   const taken = known.filter(isTaken).map(moved);
-  const earlier = ledger.earlier.writes.get(place);
-  if (earlier) ledger.earlier.writes.set(place, earlier.map(moved));
-  ledger.handed.delete(place);
+  const earlier = ledger.earlier.writes.get(dbKey);
+  if (earlier) ledger.earlier.writes.set(dbKey, earlier.map(moved));
+  ledger.handed.delete(dbKey);
   moveKey(ledger, to);
-  ledger.pending = ledger.pending.map((write) => (placeOf(write) === place ? moved(write) : write));
+  ledger.pending = ledger.pending.map((write) => (dbKeyOf(write) === dbKey ? moved(write) : write));
   for (const settled of [ledger.last, ledger.deletions]) {
-    const write = settled.get(place);
-    if (write) settled.set(place, moved(write));
+    const write = settled.get(dbKey);
+    if (write) settled.set(dbKey, moved(write));
   }
   return taken;
 }

@@ -10,7 +10,7 @@ import { unmarkLost } from './rows';
 import { hasKey } from './undone';
 import { ownersIn, serversOf, unixMsIn } from './world';
 import type { ObservedWorld } from './world';
-import { byPlace } from './write';
+import { groupByDbKey } from './write';
 import type { Write } from './write';
 
 /** W18. The most lost writes that are remembered for recovery. Later ones stay lost. */
@@ -29,10 +29,10 @@ export function rememberMissing(ledger: Ledger, world: ObservedWorld, lost: read
   const { missing } = ledger.recoveries;
   const kept = lost.slice(0, Math.max(0, MAX_REMEMBERED_LOSSES - (lost[0]?.lossesBefore ?? 0)));
   const byWrite = new Map(kept.map((each) => [each.write, each]));
-  const places = byPlace([...byWrite.keys()]);
-  for (const [place, writes] of places) {
+  const places = groupByDbKey([...byWrite.keys()]);
+  for (const [dbKey, writes] of places) {
     const added = writes.map((write) => byWrite.get(write) as MissingWrite);
-    missing.set(place, { immutable: true, writes: [...(missing.get(place)?.writes ?? []), ...added] });
+    missing.set(dbKey, { immutable: true, writes: [...(missing.get(dbKey)?.writes ?? []), ...added] });
   }
   if (places.size > 0) recoverWrites(ledger, world, places.keys());
 }
@@ -70,9 +70,9 @@ export function recoverWrites(
 }
 
 /** W18. A server is migrating a key that it kept as a leftover. Recovers the lost writes that the key has there. */
-export function recoverLeftover(ledger: Ledger, place: string, before: Extent): void {
-  if (ledger.recoveries.missing.has(place))
-    recover(ledger, [place], (write) =>
+export function recoverLeftover(ledger: Ledger, dbKey: string, before: Extent): void {
+  if (ledger.recoveries.missing.has(dbKey))
+    recover(ledger, [dbKey], (write) =>
       holds(ledger.histories, before, write) ? write : asBeforeMove(ledger, before, write),
     );
 }
@@ -93,15 +93,15 @@ function asBeforeMove({ histories }: Ledger, extent: Extent, write: Write): Writ
 function recover(ledger: Ledger, places: Iterable<string>, find: (write: Write) => Write | null): void {
   const { missing } = ledger.recoveries;
   const found: MissingWrite[] = [];
-  for (const place of places) {
-    const before = missing.get(place)?.writes ?? [];
+  for (const dbKey of places) {
+    const before = missing.get(dbKey)?.writes ?? [];
     const left = before.filter((each) => {
       const write = find(each.write);
       if (write) found.push({ ...each, write });
       return !write;
     });
-    if (left.length === 0) missing.delete(place);
-    else if (left.length < before.length) missing.set(place, { immutable: true, writes: left });
+    if (left.length === 0) missing.delete(dbKey);
+    else if (left.length < before.length) missing.set(dbKey, { immutable: true, writes: left });
   }
   if (found.length === 0) return;
   const unmarked = unmarkLost(

@@ -2,10 +2,10 @@
 // Boundary: watches them under the new key too. They stay under the old one until its deletion is settled.
 import { keySlot } from '../server/keyspace/slot';
 import type { Change } from '../server/persistence/shapes';
-import { isLocalMark } from '../server/replication/localWrites';
+import { isReplicaWriteMark } from '../server/replication/localWrites';
 import { addEarlier, allEarlier, dropEarlier } from './earlier';
 import type { EarlierWrites } from './earlier';
-import { byPlace, isDeletion, placeOf, rankOf } from './write';
+import { groupByDbKey, isDeletion, dbKeyOf, rankOf } from './write';
 import type { Write } from './write';
 
 /** The parts of the ledger that renamings need. */
@@ -29,13 +29,13 @@ export const movesValue = ({ to, swappedWith }: Change): boolean =>
 
 export function followRenamings(ledger: RenameLedger, { row, changes, had }: RenameWrite): void {
   const { earlier, last } = ledger;
-  const pending = byPlace(ledger.pending);
+  const pending = groupByDbKey(ledger.pending);
   const writesAt = (place: string): Write[] =>
     [earlier.writes.get(place) ?? [], last.get(place) ?? [], pending.get(place) ?? []].flat();
   // Keys may exchange their values, so all are read before any is changed.
   const moves = movesIn(changes).map((move) => ({ ...move, makers: makersOf(writesAt(move.from), had) }));
   const hasLeft = (write: Write): boolean =>
-    write.movedBy !== undefined && had(write) && (isLocalMark(write) || !isLocalMark(row));
+    write.movedBy !== undefined && had(write) && (isReplicaWriteMark(write) || !isReplicaWriteMark(row));
   for (const { from } of moves) dropEarlier(earlier, from, hasLeft);
   for (const { to, makers } of moves)
     for (const write of makers) addEarlier(earlier, carried(write, to, row));
@@ -47,12 +47,12 @@ function movesIn(changes: readonly Change[]): { readonly from: string; readonly 
   const origins = new Map<string, { readonly from: string | null; readonly to: Place }>();
   const flushed = new Set<number>();
   const sourceOf = (place: Place): string | null => {
-    const known = origins.get(placeOf(place));
+    const known = origins.get(dbKeyOf(place));
     if (known) return known.from;
-    return flushed.has(place.db) ? null : placeOf(place);
+    return flushed.has(place.db) ? null : dbKeyOf(place);
   };
   const put = ({ db, key }: Place, from: string | null): void =>
-    void origins.set(placeOf({ db, key }), { from, to: { db, key } });
+    void origins.set(dbKeyOf({ db, key }), { from, to: { db, key } });
   for (const change of changes) {
     const { db, key, to, swappedWith } = change;
     if (change.leaves === 'noKeys') {
@@ -70,7 +70,7 @@ function movesIn(changes: readonly Change[]): { readonly from: string; readonly 
       put(change, null);
     }
   }
-  const existing = new Map(changes.map((change) => [placeOf(change), change.leaves === 'value']));
+  const existing = new Map(changes.map((change) => [dbKeyOf(change), change.leaves === 'value']));
   return [...origins].flatMap(([place, { from, to }]) =>
     from !== null && existing.get(place) ? [{ from, to }] : [],
   );
@@ -83,11 +83,11 @@ function makersOf(writes: readonly Write[], had: RenameWrite['had']): readonly W
     0,
   );
   return writes.filter(
-    (write) => !isDeletion(write) && rankOf(write) >= first && (had(write) || isLocalMark(write)),
+    (write) => !isDeletion(write) && rankOf(write) >= first && (had(write) || isReplicaWriteMark(write)),
   );
 }
 
-const originOf = (write: Write): string => write.origin ?? placeOf(write);
+const originOf = (write: Write): string => write.origin ?? dbKeyOf(write);
 
 /**
  * Returns the write under its new key. A master's write that a replica renames is there only in the copies
@@ -102,7 +102,7 @@ function carried(write: Write, to: Place, row: Write): Write {
     movedBy: row.number,
     origin: originOf(write),
   };
-  if (isLocalMark(write) || !isLocalMark(row)) return moved;
+  if (isReplicaWriteMark(write) || !isReplicaWriteMark(row)) return moved;
   const { replid, offset, unheard } = row;
   return { ...moved, replid, offset, unheard };
 }
@@ -114,7 +114,7 @@ function carried(write: Write, to: Place, row: Write): Write {
 export function twinsIn({ earlier, last, pending }: RenameLedger): (write: Write) => readonly Write[] {
   const settled = allEarlier(earlier);
   const numbers = new Set(
-    settled.filter((write) => write.origin && isLocalMark(write)).map(({ number }) => number),
+    settled.filter((write) => write.origin && isReplicaWriteMark(write)).map(({ number }) => number),
   );
   if (numbers.size === 0) return () => NONE;
   const nameOf = (write: Write): string => `${write.number} ${originOf(write)}`;

@@ -1,9 +1,9 @@
 // Counts acknowledged writes that clients will not find if things go on as they are. Source: SPEC W11.
 // Boundary: a figure for the page, computed on request. While nothing is wrong, it costs only a look at each process.
-import { isWhole } from '../kernel/paths';
+import { hasNoCuts } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
 import { databaseAt, slotEntries } from '../server/keyspace/dataset';
-import { isLocalMark } from '../server/replication/localWrites';
+import { isReplicaWriteMark } from '../server/replication/localWrites';
 import { contains, storesOf } from './copies';
 import type { Store } from './copies';
 import { allDrained } from './drained';
@@ -95,7 +95,7 @@ export function reviewRisk(ledger: Ledger, world: ObservedWorld): void {
  * Whether all processes run and can talk, and every replica receives its master's stream and nothing else.
  */
 function isCalm({ paths, processes }: ObservedWorld, servers: readonly SeenServer[]): boolean {
-  if (!isWhole(paths) || processes.some(({ status }) => status !== 'up')) return false;
+  if (!hasNoCuts(paths) || processes.some(({ status }) => status !== 'up')) return false;
   const masters = servers.filter(({ server }) => server.master === null).length;
   return servers.every(({ server: { master, local }, cluster }) => {
     if (master !== null && (master.state !== 'connected' || local.length > 0)) return false;
@@ -182,7 +182,7 @@ function riskIn(
     if (answering ? hold(answering, write) : stops.some((stop) => hold(stop, write))) return false;
     if (isDeletion(write) || wasEvicted(ledger, write))
       return answering !== undefined && isUndone(answering, write);
-    if (isLocalMark(write) && isOutdated(write, (later) => hold(kept, later))) return false;
+    if (isReplicaWriteMark(write) && isOutdated(write, (later) => hold(kept, later))) return false;
     const isDoomed = hold(shown, write) && !hold(kept, write);
     if (isDoomed) return isStored(shown, write) || isUndone(answering ?? kept, write);
     // If both are left only in the files of running servers, they are lost together.

@@ -13,7 +13,7 @@ import { contains, memoryOf } from './copies';
 import { mastersIn, ownersIn, serversOf } from './world';
 import type { SeenServer, ObservedWorld } from './world';
 import type { LedgerRow, RowsWanted, WriteLossReason } from './row';
-import { placeOf } from './write';
+import { dbKeyOf } from './write';
 import type { Write } from './write';
 
 /** W8. How many rows are remembered, and how many make a block. */
@@ -203,11 +203,11 @@ export function lookup(kept: RowsLedger, world: ObservedWorld, master?: SeenServ
     servers,
     relativesOf,
     isWatched: (write) =>
-      (last.get(placeOf(write)) ?? deletions.get(placeOf(write)))?.number === write.number ||
+      (last.get(dbKeyOf(write)) ?? deletions.get(dbKeyOf(write)))?.number === write.number ||
       findEarlier(earlier, write) !== undefined ||
       (waiting ??= new Set([...pending, ...renamed()].map(({ number }) => number))).has(write.number),
     markOf: (write) => {
-      const latest = last.get(placeOf(write));
+      const latest = last.get(dbKeyOf(write));
       return latest?.number === write.number ? latest : (findEarlier(earlier, write) ?? write);
     },
     has: (seen, mark) => seen.status !== 'dead' && contains(histories, seen.server, mark),
@@ -306,9 +306,9 @@ export function olderLostRows(kept: RowsLedger, world: ObservedWorld, count: num
 export function rowsOfKey(kept: RowsLedger, world: ObservedWorld, key: string): LedgerRow[] {
   const { rows } = kept;
   const look = lookup(kept, world);
-  const place = placeOf({ db: 0, key });
+  const dbKey = dbKeyOf({ db: 0, key });
   const isWanted = (write: Write): boolean =>
-    write.sender !== undefined && (placeOf(write) === place || write.further?.includes(place) === true);
+    write.sender !== undefined && (dbKeyOf(write) === dbKey || write.further?.includes(dbKey) === true);
   const older = rows.olderLosses.filter(({ write }) => isWanted(write)).sort(byNumber);
   const recent = rememberedIn(rows).filter(isWanted);
   return [

@@ -1,13 +1,13 @@
 // What has happened to the key of an acknowledged write since. Source: SPEC W7.
 // Boundary: computed on request from the servers' keys and the ledger; nothing is recorded for it.
-import { isLocalMark } from '../server/replication/localWrites';
+import { isReplicaWriteMark } from '../server/replication/localWrites';
 import { watchedIn } from './ledger';
 import type { Ledger } from './ledger';
 import { lookup, rememberedIn } from './rows';
 import { hasKey } from './undone';
 import { unixMsIn } from './world';
 import type { ObservedWorld, SeenServer } from './world';
-import { isDeletion, placeOf } from './write';
+import { isDeletion, dbKeyOf } from './write';
 import type { Write } from './write';
 
 /**
@@ -31,10 +31,10 @@ export function outdatedIn(
   const replaced = new Map<string, number>();
 
   /** The number of the last write that has replaced the key on that server, or 0. */
-  function replacedAt(seen: SeenServer, place: string): number {
-    const name = `${seen.index} ${place}`;
+  function replacedAt(seen: SeenServer, dbKey: string): number {
+    const name = `${seen.index} ${dbKey}`;
     const number =
-      replaced.get(name) ?? replacing.get(place)?.find((write) => look.has(seen, write))?.number ?? 0;
+      replaced.get(name) ?? replacing.get(dbKey)?.find((write) => look.has(seen, write))?.number ?? 0;
     replaced.set(name, number);
     return number;
   }
@@ -48,11 +48,11 @@ export function outdatedIn(
     if (!holder && !look.isWatched(write)) return 'superseded';
     const witness = holder ?? mastersFirst.find(has);
     if (!witness) return null;
-    const isReplaced = (): boolean => replacedAt(witness, placeOf(write)) > write.number;
+    const isReplaced = (): boolean => replacedAt(witness, dbKeyOf(write)) > write.number;
     if (hasKey(witness.server.dataset, write, nowMs)) return isReplaced() ? 'overwritten' : null;
-    const latest = ledger.last.get(placeOf(write));
-    const hasMoved = witness.cluster && latest && !isLocalMark(latest) && !look.has(witness, latest);
-    if (hasMoved || ledger.handed.has(placeOf(write))) return isReplaced() ? 'superseded' : null;
+    const latest = ledger.last.get(dbKeyOf(write));
+    const hasMoved = witness.cluster && latest && !isReplicaWriteMark(latest) && !look.has(witness, latest);
+    if (hasMoved || ledger.handed.has(dbKeyOf(write))) return isReplaced() ? 'superseded' : null;
     return 'gone';
   }
 
@@ -69,9 +69,9 @@ export function outdatedIn(
 function replacingIn(writes: readonly Write[]): ReadonlyMap<string, readonly Write[]> {
   const places = new Map<string, Write[]>();
   for (const write of writes.filter(({ adds }) => !adds).sort((a, b) => b.number - a.number)) {
-    const known = places.get(placeOf(write));
+    const known = places.get(dbKeyOf(write));
     if (known) known.push(write);
-    else places.set(placeOf(write), [write]);
+    else places.set(dbKeyOf(write), [write]);
   }
   return places;
 }

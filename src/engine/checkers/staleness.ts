@@ -1,6 +1,6 @@
 // How stale a replica is: the age of the oldest acknowledged write of its group that the replica has not applied.
 // Source: SPEC W9. Boundary: reads the ledger's rows and both servers; no process ever sees the result.
-import { isLocalMark } from '../server/replication/localWrites';
+import { isReplicaWriteMark } from '../server/replication/localWrites';
 import { contains, memoryOf } from './copies';
 import { includes } from './histories';
 import { rowAt, rowCount } from './rows';
@@ -87,7 +87,7 @@ function ageAgainst(
   const masters = heads.filter(({ server }) => server.master === null);
   const matters = (write: Write): boolean =>
     !rows.losses.has(write.number) &&
-    (isLocalMark(write)
+    (isReplicaWriteMark(write)
       ? isOn(masters, write)
       : isOn(heads, write) || (write.by === master.name && isOn(holders, write)));
   let oldest: Write | null = null;

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { create } from '..';
 import { databaseAt, findEntry, putEntry, removeEntry } from '../server/keyspace/dataset';
 import { violationsOf } from '.';
-import { placeOf } from './write';
+import { dbKeyOf } from './write';
 import type { Write } from './write';
 import { watched } from './testdata/watched';
 import type { CheckedRun } from './testdata/watched';
@@ -47,7 +47,7 @@ test('[P13] a write that the ledger reports lost, and that a server still has', 
   if (entry) putEntry(databaseAt(run.node('n2').server.dataset, 0), entry, 0);
   run.forAnother(1);
   expect(wrong()).toEqual([`P13: write ${write.version} to ${write.key} is lost, and n2 has it`]);
-  expect(run.checkers.promises?.survival.lost.has(placeOf(write))).toBe(false); // reported once
+  expect(run.checkers.promises?.survival.lost.has(dbKeyOf(write))).toBe(false); // reported once
 });
 
 test.each(['SET a 1', 'PERSIST a'])('[P13] a lost %s leaves an older copy with the same number', (line) => {

@@ -16,7 +16,7 @@ import type { Ledger } from './ledger';
 import { arrivals, unreadCopies } from './underWay';
 import { serversOf } from './world';
 import type { SeenServer, ObservedWorld } from './world';
-import { placeOf } from './write';
+import { dbKeyOf } from './write';
 import type { Write } from './write';
 import type { SlotSync } from '../cluster/migration/link';
 import { isSlotHidden } from '../server/keyspace/imports';
@@ -60,11 +60,11 @@ export function noteWritten({ written, lost, unanswered }: Survival, write: Writ
   const others = (unanswered.get(nameOf(write)) ?? 0) - 1;
   if (others > 0) unanswered.set(nameOf(write), others);
   else unanswered.delete(nameOf(write));
-  const place = placeOf(write);
-  lost.delete(place);
+  const dbKey = dbKeyOf(write);
+  lost.delete(dbKey);
   if (!isWorkloadName(write.client) || write.version === null || write.expiresAt !== null)
-    written.delete(place);
-  else written.set(place, write);
+    written.delete(dbKey);
+  else written.set(dbKey, write);
 }
 
 /**
@@ -80,8 +80,8 @@ export function noteEvictions({ written, caches }: Survival, { index, server }: 
   if (evicted <= (before?.evicted ?? 0)) return;
   const has = (tables: readonly Table<null>[], { db, key }: Write): boolean =>
     findInTable(tables[db] ?? EMPTY_TABLE, key) !== null;
-  for (const [place, write] of written)
-    if ((before === undefined || has(before.keys, write)) && !has(keys, write)) written.delete(place);
+  for (const [dbKey, write] of written)
+    if ((before === undefined || has(before.keys, write)) && !has(keys, write)) written.delete(dbKey);
 }
 
 export interface Copy {
@@ -95,16 +95,16 @@ export interface Copy {
 const MAX_KEYS_PER_CHECK = 2000;
 
 /** The keys that have waited longest. They go to the end of the line. */
-function nextInLine(line: Map<string, Write>): [place: string, write: Write][] {
+function nextInLine(line: Map<string, Write>): [dbKey: string, write: Write][] {
   const next: [string, Write][] = [];
   for (const each of line) {
     if (next.length === MAX_KEYS_PER_CHECK) break;
     next.push(each);
   }
   if (next.length === line.size) return next;
-  for (const [place, write] of next) {
-    line.delete(place);
-    line.set(place, write);
+  for (const [dbKey, write] of next) {
+    line.delete(dbKey);
+    line.set(dbKey, write);
   }
   return next;
 }
@@ -117,24 +117,24 @@ export function checkSurvival(
 ): string[] {
   const copies = serversOf(world).flatMap(copiesOf);
   const wrong: string[] = [];
-  for (const [place, write] of nextInLine(written)) {
+  for (const [dbKey, write] of nextInLine(written)) {
     if (rows.losses.has(write.number)) {
-      written.delete(place);
-      if (!unanswered.has(nameOf(write)) && !mayReturn(world, write)) lost.set(place, write);
+      written.delete(dbKey);
+      if (!unanswered.has(nameOf(write)) && !mayReturn(world, write)) lost.set(dbKey, write);
     } else if (!copies.some((copy) => hasSeen(copy, write)) && !isComing(world, write)) {
-      written.delete(place);
+      written.delete(dbKey);
       if (write.number <= rows.foldedRows) continue; // W8. The ledger has forgotten whether it was lost
       wrong.push(
         `write ${write.version} to ${write.key}, acknowledged by ${write.by}, is nowhere and not lost`,
       );
     }
   }
-  for (const [place, write] of nextInLine(lost)) {
+  for (const [dbKey, write] of nextInLine(lost)) {
     const copy = copies.find(
       ({ dataset }) => versionIn(dataset, write) === versionAt(write) && !isSlotHidden(dataset, write.slot),
     );
     if (copy === undefined) continue;
-    lost.delete(place);
+    lost.delete(dbKey);
     if (recoveries.numbers.has(write.number)) continue;
     wrong.push(`write ${write.version} to ${write.key} is lost, and ${copy.name} has it`);
   }

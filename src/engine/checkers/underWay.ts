@@ -1,7 +1,7 @@
 // What is under way and will still arrive: parts of a replication stream, the end of a full copy, a key that moves to another
 // node.
 // Source: SPEC W3, N1 to N4. Boundary: searches everything in the network, so it is called only if a write is nowhere else.
-import { hasLetGo, otherEnd, processAt, rowOf } from '../kernel/connections';
+import { hasLetGo, otherEnd, processAt, connectionOfHandle } from '../kernel/connections';
 import type { End } from '../kernel/connections';
 import { DELIVER, FIN } from '../kernel/network';
 import type { Input, Message } from '../kernel/process';
@@ -106,7 +106,7 @@ function* keptBy(
 
 const isClosing = ({ soon, later, kind, a }: ObservedWorld['queue'], connection: number): boolean =>
   [soon, later].some(({ slots, size }) =>
-    slots.subarray(0, size).some((slot) => kind[slot] === FIN && a[slot] === rowOf(connection)),
+    slots.subarray(0, size).some((slot) => kind[slot] === FIN && a[slot] === connectionOfHandle(connection)),
   );
 
 function* waiting(to: number, inputs: readonly Input[]): Generator<Arrival> {

@@ -2,7 +2,7 @@
 // Source: SPEC W3, W5. Boundary: looks at the keys of one copy; others decide whether the write is lost or at risk.
 import { databaseAt, findEntry, keysIn } from '../server/keyspace/dataset';
 import type { Dataset } from '../server/keyspace/dataset';
-import { isLocalMark } from '../server/replication/localWrites';
+import { isReplicaWriteMark } from '../server/replication/localWrites';
 import { storesToComeIn } from './copies';
 import type { Store } from './copies';
 import { pruneDrained } from './drained';
@@ -13,7 +13,7 @@ import { settledOf } from './ledger';
 import type { Ledger } from './ledger';
 import { unixMsIn } from './world';
 import type { ObservedWorld } from './world';
-import { byPlace, overwrites, placeOf } from './write';
+import { groupByDbKey, overwrites, dbKeyOf } from './write';
 import type { Write } from './write';
 
 /** Whether the key of the write exists in the data set, and has not expired. */
@@ -41,7 +41,7 @@ export function hasRemoved(
     holds(histories, extent, other) &&
     hasKey(dataset, other, nowMs);
   // A replica's flush no longer matters once its master has replaced every value.
-  if (isLocalMark(write)) return keys > last.size || keys > [...last.values()].filter(isNew).length;
+  if (isReplicaWriteMark(write)) return keys > last.size || keys > [...last.values()].filter(isNew).length;
   if (areRelated(histories, extent, write)) return true;
   for (const other of last.values())
     if (other.by === write.by && other.number < write.number && reaches(histories, extent, other))
@@ -69,25 +69,25 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: RemainingCopi
   let pending: ReadonlyMap<string, readonly Write[]> | undefined;
   const known = new Map<string, Turns>();
   return (write, only) => {
-    const place = placeOf(write);
-    pending ??= byPlace(ledger.pending);
+    const dbKey = dbKeyOf(write);
+    pending ??= groupByDbKey(ledger.pending);
     const turns =
-      known.get(place) ??
+      known.get(dbKey) ??
       turnsOf(
         histories,
         {
-          settled: settledOf(ledger, place),
-          pending: pending.get(place),
-          drained: ledger.drained.get(place),
+          settled: settledOf(ledger, dbKey),
+          pending: pending.get(dbKey),
+          drained: ledger.drained.get(dbKey),
         },
         remaining,
         nowMs,
       );
-    known.set(place, turns);
+    known.set(dbKey, turns);
     if (turns.repeated.has(write)) return true;
     return remaining.stores.some((store) =>
       turns.draining.has(write)
-        ? isLocalMark(write) || areRelated(histories, store.extent, write)
+        ? isReplicaWriteMark(write) || areRelated(histories, store.extent, write)
         : !only &&
           write.number > turns.replacedBy &&
           hasRemoved(ledger, store, write, nowMs) &&
@@ -141,7 +141,7 @@ function turnsOf(
   // Several masters may each have emptied the same collection.
   const ends = [...new Map(missing.map((write) => [write.replid, write])).values()];
   const runs = ends.flatMap((end) => {
-    const branch = missing.filter((write) => isLocalMark(end) || reaches(histories, end, write));
+    const branch = missing.filter((write) => isReplicaWriteMark(end) || reaches(histories, end, write));
     return drainingIn(branch, pending, nowMs);
   });
   const drainingApart = (end: Write, other: Write): readonly Write[] => {
@@ -179,10 +179,10 @@ export function forgetFinal(ledger: Ledger, world: ObservedWorld): void {
   const nowMs = unixMsIn(world);
   const stores = storesToComeIn(world);
   pruneDrained(ledger, stores);
-  for (const [place, write] of deletions) {
+  for (const [dbKey, write] of deletions) {
     const couldUndo = (store: Store): boolean =>
       !holds(histories, store.extent, write) && hasRemoved(ledger, store, write, nowMs);
-    if (!stores.some(couldUndo)) deletions.delete(place);
+    if (!stores.some(couldUndo)) deletions.delete(dbKey);
   }
   ledger.deletionsLeft = deletions.size + drained.size;
 }

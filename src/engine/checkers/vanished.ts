@@ -8,7 +8,7 @@ import { dropEarlier } from './earlier';
 import { watchedIn } from './ledger';
 import type { Ledger } from './ledger';
 import type { ObservedWorld } from './world';
-import { placeOf, rankOf } from './write';
+import { dbKeyOf, rankOf } from './write';
 import type { Write } from './write';
 
 /** W5. So many entries are kept without a search. */
@@ -28,9 +28,9 @@ export function forgetVanished(ledger: Ledger, world: ObservedWorld): void {
   if (entries <= Math.max(FEW_ENTRIES, (4 / 3) * ledger.entriesLeft)) return;
   const datasets = [...storesToComeIn(world), ...ledger.preloaded.shares].map(({ dataset }) => dataset);
   if (entries <= 2 * datasets.reduce((sum, dataset) => sum + countKeys(dataset), 0)) return;
-  const inUse = new Set(ledger.pending.map(placeOf));
-  for (const { write } of ledger.adrift.values()) inUse.add(placeOf(write));
-  for (const dataset of datasets) eachEntry(dataset, ({ key }, db) => inUse.add(placeOf({ db, key })));
+  const inUse = new Set(ledger.pending.map(dbKeyOf));
+  for (const { write } of ledger.adrift.values()) inUse.add(dbKeyOf(write));
+  for (const dataset of datasets) eachEntry(dataset, ({ key }, db) => inUse.add(dbKeyOf({ db, key })));
   forgetKeys(ledger, inUse);
   if (ledger.rows.losses.size > 0) forgetLosses(ledger);
   ledger.entriesLeft = entriesIn(ledger);
@@ -42,11 +42,11 @@ export function forgetVanished(ledger: Ledger, world: ObservedWorld): void {
  */
 function forgetKeys({ last, earlier, evicted, handed, rows }: Ledger, inUse: ReadonlySet<string>): void {
   const isOld = (write: Write): boolean => rankOf(write) <= rows.foldedRows;
-  for (const [place, write] of last) if (isOld(write) && !inUse.has(place)) last.delete(place);
-  const isOver = (place: string): boolean => !inUse.has(place) && !last.has(place);
-  for (const place of earlier.writes.keys()) if (isOver(place)) dropEarlier(earlier, place, isOld);
+  for (const [dbKey, write] of last) if (isOld(write) && !inUse.has(dbKey)) last.delete(dbKey);
+  const isOver = (dbKey: string): boolean => !inUse.has(dbKey) && !last.has(dbKey);
+  for (const dbKey of earlier.writes.keys()) if (isOver(dbKey)) dropEarlier(earlier, dbKey, isOld);
   for (const places of [evicted, handed])
-    for (const place of places.keys()) if (isOver(place) && !earlier.writes.has(place)) places.delete(place);
+    for (const dbKey of places.keys()) if (isOver(dbKey) && !earlier.writes.has(dbKey)) places.delete(dbKey);
 }
 
 /**

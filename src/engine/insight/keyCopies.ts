@@ -6,7 +6,7 @@ import type { LedgerRow } from '../checkers/row';
 import { isRowLost, rowsOfKey } from '../checkers/rows';
 import { mastersIn, serverAt, serversOf } from '../checkers/world';
 import type { ObservedWorld, SeenServer } from '../checkers/world';
-import { placeOf } from '../checkers/write';
+import { dbKeyOf } from '../checkers/write';
 import { myMaster, openAt } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
 import type { RunState } from '../kernel/state';
@@ -77,7 +77,7 @@ export function evictionAfter(
   mark: Mark,
 ): Pick<EvictionRecord, 'by' | 'at'> | null {
   const ledger = ledgerOf(run);
-  const last = ledger.evicted.get(placeOf({ db: 0, key }));
+  const last = ledger.evicted.get(dbKeyOf({ db: 0, key }));
   return last && wasEvicted(ledger, { ...mark, db: 0, key, slot: keySlot(key) }) ? last : null;
 }
 

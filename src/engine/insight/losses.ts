@@ -1,7 +1,7 @@
 // The lost writes, counted by key and by client. Source: SPEC W7, W8. Boundary: reads; it counts the rows that the ledger keeps.
 import { stillLost } from '../checkers/recovery';
 import { rowAt } from '../checkers/rows';
-import { keyAt, placeOf } from '../checkers/write';
+import { parseDbKey, dbKeyOf } from '../checkers/write';
 import type { Write } from '../checkers/write';
 import { ledgerOf } from '../survey/observers';
 import type { QueriedRun } from './queriedRun';
@@ -40,25 +40,25 @@ const MAX_TALLY_LINES = 4;
 
 /**
  * Counts writes by key, and returns the largest counts. `places` has the keys of each write, named as by
- * `placeOf`.
+ * `dbKeyOf`.
  */
 function tally(places: readonly (readonly string[])[]): Tally {
   const counts = new Map<string, number>();
-  for (const own of places) for (const place of own) counts.set(place, (counts.get(place) ?? 0) + 1);
+  for (const own of places) for (const dbKey of own) counts.set(dbKey, (counts.get(dbKey) ?? 0) + 1);
   const all = [...counts].sort(([, a], [, b]) => b - a);
   const top = new Map(all.length > MAX_TALLY_LINES ? all.slice(0, MAX_TALLY_LINES - 1) : all);
   return {
-    top: [...top].map(([place, writes]) => {
-      const { key, db } = keyAt(place);
+    top: [...top].map(([dbKey, writes]) => {
+      const { key, db } = parseDbKey(dbKey);
       return { name: key, db, writes };
     }),
     others: all.length - top.size,
-    otherWrites: places.filter((own) => own.some((place) => !top.has(place))).length,
+    otherWrites: places.filter((own) => own.some((dbKey) => !top.has(dbKey))).length,
   };
 }
 
-const keysOf = (write: Write): readonly string[] => [placeOf(write), ...(write.further ?? [])];
-const clientOf = ({ sender, client }: Write): string => placeOf({ db: 0, key: sender?.program || client });
+const keysOf = (write: Write): readonly string[] => [dbKeyOf(write), ...(write.further ?? [])];
+const clientOf = ({ sender, client }: Write): string => dbKeyOf({ db: 0, key: sender?.program || client });
 
 export function readLosses({ run }: QueriedRun): Losses {
   const { rows } = ledgerOf(run);

@@ -16,10 +16,16 @@ export interface HeldSegments {
   /** First transmission of the oldest segment: the retransmission schedule counts from here. */
   readonly since: number;
   readonly messages: Message[];
-  /** How many of the messages were already under way when the cut swallowed them. They were sent first and stand first. */
+  /**
+   * How many of `messages` were already in flight when the cut began. They were sent first, so they come
+   * first.
+   */
   ahead: number;
   fin: boolean;
-  /** N1. Its end was freed, and so messages are lost that were sent before those still under way. */
+  /**
+   * N1. Set if the sender has closed and held messages were dropped. Later ones in flight are then dropped,
+   * too.
+   */
   hasGap?: true;
 }
 
@@ -47,11 +53,14 @@ const STATUS_BITS = 3;
 const BUS = 4;
 const GONE = 8; // the client end has let go; GONE << 1: the server end
 const BOTH_GONE = GONE * 3;
-const ASTRAY = 32; // at the wrong port of its server
+const WRONG_PORT = 32; // at the wrong port of its server
 /** The bits from here up count the queued events and buffered inputs that name the connection. */
 const PENDING = 64;
 
-/** A process that has connected to itself holds both ends: it calls the accepted one by a number of its own. */
+/**
+ * The bit that marks the handle of the accepted end if a process has connected to itself, and so holds both
+ * ends. Every other handle equals its connection.
+ */
 const ACCEPTED = 0x4000_0000;
 
 /** The server end of a connection to an address where no process listens. */
@@ -91,22 +100,23 @@ export const hasLetGo = (table: Connections, id: number, end: End): boolean =>
   (stateOf(table, id) & (GONE << end)) !== 0;
 export const otherEnd = (end: End): End => (end === CLIENT ? SERVER : CLIENT);
 
-/** The row of what a process calls a connection. */
-export const rowOf = (connection: number): number => connection & ~ACCEPTED;
+/** Returns the connection, which is a row of the table, for a process's handle. See `ACCEPTED`. */
+export const connectionOfHandle = (handle: number): number => handle & ~ACCEPTED;
 
-/** What the process at that end calls the connection. */
-export const calledAt = (table: Connections, id: number, end: End): number =>
+/** Returns the handle by which the process at that end knows the connection. See `ACCEPTED`. */
+export const handleAt = (table: Connections, id: number, end: End): number =>
   end === SERVER && processAt(table, id, CLIENT) === processAt(table, id, SERVER) ? id | ACCEPTED : id;
 
 /** Which end of a connection a process holds. */
 export const endOf = (table: Connections, connection: number, process: number): End =>
   connection < ACCEPTED && processAt(table, connection, CLIENT) === process ? CLIENT : SERVER;
 
-/** N17. Whether a connection's client means the other port of that process. */
-export const isAstray = (table: Connections, id: number): boolean => (stateOf(table, id) & ASTRAY) !== 0;
+/** N17. Whether the client has connected to the wrong one of the server's two ports (client and bus). */
+export const isAtWrongPort = (table: Connections, id: number): boolean =>
+  (stateOf(table, id) & WRONG_PORT) !== 0;
 
-export function markAstray(table: Connections, id: number): void {
-  table.cells[id * CELLS + STATE] = stateOf(table, id) | ASTRAY;
+export function markWrongPort(table: Connections, id: number): void {
+  table.cells[id * CELLS + STATE] = stateOf(table, id) | WRONG_PORT;
 }
 
 export function setTag(table: Connections, id: number, end: End, tag: number): void {

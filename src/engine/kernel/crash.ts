@@ -1,5 +1,14 @@
 // How a process ends: killed, or by itself. Source: SPEC N4, N8, N9. Boundary: the behaviour says what survives.
-import { CLIENT, FREE, SERVER, calledAt, processAt, rowOf, settle, statusOf } from './connections';
+import {
+  CLIENT,
+  FREE,
+  SERVER,
+  handleAt,
+  processAt,
+  connectionOfHandle,
+  settle,
+  statusOf,
+} from './connections';
 import * as network from './network';
 import type { Behaviour, Ending } from './process';
 import { drawBelow } from './random';
@@ -20,7 +29,7 @@ export function crash(run: RunState, index: number, behaviour: Behaviour<unknown
   process.life += 1;
   process.timers.length = 0;
   for (const input of process.backlog)
-    if ('connection' in input) settle(run.connections, rowOf(input.connection));
+    if ('connection' in input) settle(run.connections, connectionOfHandle(input.connection));
   Object.assign(process, { backlog: [], overdue: [], busyUntil: 0, attending: EVERYBODY, waking: false });
   Object.assign(process, { buffers: [], round: 0, timersDue: 0 });
   process.state = behaviour.crash(process.state, run.now as Instant, how);
@@ -52,6 +61,6 @@ function closeAll(run: RunState, index: number): void {
   for (let id = 0; id < table.count; id++) {
     for (const end of [CLIENT, SERVER] as const)
       if (statusOf(table, id) !== FREE && processAt(table, id, end) === index)
-        network.close(run, index, calledAt(table, id, end));
+        network.close(run, index, handleAt(table, id, end));
   }
 }

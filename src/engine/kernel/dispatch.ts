@@ -3,17 +3,17 @@
 import {
   CLIENT,
   SERVER,
-  calledAt,
+  handleAt,
   endOf,
   freeIfUnused,
   hasLetGo,
-  isAstray,
+  isAtWrongPort,
   letGo,
   markGone,
   otherEnd,
   portOf,
   processAt,
-  rowOf,
+  connectionOfHandle,
   settle,
   tagAt,
 } from './connections';
@@ -74,7 +74,7 @@ export function dispatch(at: Dispatcher, event: QueuedEvent): void {
       answer(at, a, b === 1);
       break;
     case network.FIN:
-      if (!network.swallowOnArrival(run, a, b as End, null)) giveToEnd(at, a, otherEnd(b as End), 'closed');
+      if (!network.holdOnArrival(run, a, b as End, null)) giveToEnd(at, a, otherEnd(b as End), 'closed');
       break;
     case network.LOST:
       break;
@@ -89,12 +89,12 @@ function handle(at: Dispatcher, index: number, input: Input, over = NONE): void 
   const { run } = at.held;
   const process = processAtIndex(run, index);
   // The number stays taken until the handler has returned. So a connection that the handler opens gets another one.
-  if (over !== NONE) markGone(run.connections, rowOf(over), endOf(run.connections, over, index));
+  if (over !== NONE) markGone(run.connections, connectionOfHandle(over), endOf(run.connections, over, index));
   at.out.now = run.now as Instant;
   at.out.self = index as ProcessIndex;
   at.watch.handling?.(index as ProcessIndex, input);
   behaviourOf(at, index).handle(process.state, input, at.out);
-  if (over !== NONE) freeIfUnused(run.connections, rowOf(over));
+  if (over !== NONE) freeIfUnused(run.connections, connectionOfHandle(over));
   if (run.exiting) exit(at, index);
   else if (run.lead > 0) process.busyUntil = run.now + run.lead;
   process.busyTime += run.lead;
@@ -151,7 +151,7 @@ function wake(at: Dispatcher, index: number, life: number): void {
 function handleLate(at: Dispatcher, index: number, input: Input): void {
   const { connections } = at.held.run;
   if (!('connection' in input)) return handle(at, index, input);
-  const connection = rowOf(input.connection);
+  const connection = connectionOfHandle(input.connection);
   const end = endOf(connections, input.connection, index);
   // An input that was handled meanwhile may have set the tag, so it is read again.
   const current = 'tag' in input ? { ...input, tag: tagAt(connections, connection, end) } : input;
@@ -168,30 +168,30 @@ function giveToEnd(
 ): void {
   const { connections } = at.held.run;
   if (hasLetGo(connections, connection, end)) return;
-  if (end === SERVER && isAstray(connections, connection)) return letGo(connections, connection, end);
-  const called = calledAt(connections, connection, end) as ConnectionId;
+  if (end === SERVER && isAtWrongPort(connections, connection)) return letGo(connections, connection, end);
+  const handle = handleAt(connections, connection, end) as ConnectionId;
   const input = {
     type,
-    connection: called,
+    connection: handle,
     port: portOf(connections, connection),
     tag: tagAt(connections, connection, end),
   };
-  give(at, processAt(connections, connection, end), input, type === 'connected' ? NONE : called);
+  give(at, processAt(connections, connection, end), input, type === 'connected' ? NONE : handle);
 }
 
 function deliver(at: Dispatcher, connection: number, from: End, message: Message): void {
   const { run } = at.held;
   const { connections } = run;
-  if (network.swallowOnArrival(run, connection, from, message)) return;
+  if (network.holdOnArrival(run, connection, from, message)) return;
   const end = otherEnd(from);
   mixDelivery(run, connection, from, message);
   if (hasLetGo(connections, connection, end)) return;
-  if (end === SERVER && isAstray(connections, connection)) return misunderstand(run, connection);
+  if (end === SERVER && isAtWrongPort(connections, connection)) return misunderstand(run, connection);
   const to = processAt(connections, connection, end);
   at.watch.delivered?.(to as ProcessIndex, message);
   give(at, to, {
     type: 'message',
-    connection: calledAt(connections, connection, end) as ConnectionId,
+    connection: handleAt(connections, connection, end) as ConnectionId,
     port: portOf(connections, connection),
     tag: tagAt(connections, connection, end),
     message,
@@ -202,17 +202,17 @@ function deliver(at: Dispatcher, connection: number, from: End, message: Message
 function misunderstand(run: RunState, connection: number): void {
   const index = processAt(run.connections, connection, SERVER);
   if (portOf(run.connections, connection) === 'client' && processAtIndex(run, index).status === 'up')
-    network.close(run, index, calledAt(run.connections, connection, SERVER));
+    network.close(run, index, handleAt(run.connections, connection, SERVER));
 }
 
 function accept(at: Dispatcher, connection: number): void {
   const { run } = at.held;
-  if (!network.answerSyn(run, connection) || isAstray(run.connections, connection)) return;
+  if (!network.answerSyn(run, connection) || isAtWrongPort(run.connections, connection)) return;
   const client = processAtIndex(run, processAt(run.connections, connection, CLIENT));
   const to = run.connections.sought.get(connection);
   give(at, processAt(run.connections, connection, SERVER), {
     type: 'accepted',
-    connection: calledAt(run.connections, connection, SERVER) as ConnectionId,
+    connection: handleAt(run.connections, connection, SERVER) as ConnectionId,
     port: portOf(run.connections, connection),
     from: { ip: client.addresses.client.ip, port: 32768 + (connection % 28232) },
     ...(to && { to }),

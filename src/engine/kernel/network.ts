@@ -1,5 +1,7 @@
-// TCP as the processes see it: ordered bytes, loss that only delays, cuts that swallow, closes that travel.
-// Rules N1 to N4 of SPEC.md. Boundary: decides when things arrive; the loop hands them over.
+// Simulates TCP between processes. Messages arrive in order, packet loss only delays them, a cut (a network
+// partition) holds them back until it heals, and a close takes time to reach the other end.
+// Source: engine/SPEC.md. A number such as N3 at the start of a comment names a rule there.
+// Boundary: decides when things arrive, and queues an event for that time. dispatch.ts handles the events.
 import {
   CLIENT,
   CONNECTING,
@@ -12,11 +14,11 @@ import {
   lastArrival,
   letGo,
   markAccepted,
-  markAstray,
+  markWrongPort,
   markOpen,
   otherEnd,
   processAt,
-  rowOf,
+  connectionOfHandle,
   setLastArrival,
   setTag,
   statusOf,
@@ -26,7 +28,7 @@ import {
   RETRANSMISSION_US,
   SYN_RETRANSMISSION_US,
   isCut,
-  isWhole,
+  hasNoCuts,
   mayDuplicate,
   nextRetransmission,
   pathBetween,
@@ -37,37 +39,42 @@ import { draw, drawBelow } from './random';
 import { listenerAt, processAtIndex } from './state';
 import type { RunState } from './state';
 
-/** Kinds of queued events. `a` is a connection and `b` the sending end, or a process and its life. */
+/**
+ * The kinds of queued events. Each event has two numeric arguments, `a` and `b` (see queue.ts). Unless noted,
+ * `a` is a connection and `b` is the end that sent.
+ */
 export const DELIVER = 1;
 export const SYN = 2;
 export const SYN_ANSWER = 3; // b: 1 accepted, 0 refused
 export const FIN = 4;
 export const FLUSH = 5;
-export const TIMER = 6;
-export const WAKE = 7; // a is a process, b its life
+export const TIMER = 6; // a: a process; b: its `life`, which counts its starts, so a restart voids the event
+export const WAKE = 7; // a and b as for TIMER
 export const LOST = 9; // a DELIVER or FIN that was dropped or moved, see tamper.ts
-export const EXIT = 8; // a is a process, b its life
+export const EXIT = 8; // a and b as for TIMER
 
 /** Called for every segment that is sent. `arrivesAt` is null if a cut holds it back. */
 export type OnSend = (from: number, to: number, message: Message, arrivesAt: number | null) => void;
 
+/** Queues an event of a connection. `detail` becomes its `b`: the sending end, or the result of a connect. */
 function queue(
   run: RunState,
   at: number,
   kind: number,
   connection: number,
-  b: number,
+  detail: number,
   payload: Message | null,
 ): void {
   expect(run.connections, connection);
-  push(run.queue, at, kind, connection, b, payload);
+  push(run.queue, at, kind, connection, detail, payload);
 }
 
 /**
- * N1, N2. Draws the arrival time of a segment: latency and jitter, then 200 ms, 400 ms … for each time it is
- * lost; never before the segment ahead of it.
+ * N1, N2. Draws the arrival time of a segment. It leaves after the time that its sender has been busy with
+ * the current input (`run.lead`). Latency and jitter are added, then 200 ms, 400 ms … for each time it is
+ * lost. It never overtakes the previous segment.
  */
-function arrival(run: RunState, connection: number, end: End): number {
+function drawArrivalTime(run: RunState, connection: number, end: End): number {
   const table = run.connections;
   const from = processAt(table, connection, end);
   const path = pathBetween(run.paths, from, processAt(table, connection, otherEnd(end)));
@@ -83,33 +90,40 @@ function arrival(run: RunState, connection: number, end: End): number {
   return at;
 }
 
-const swallowed = (run: RunState, connection: number, end: End): boolean =>
+/** Whether a cut blocks what this end of the connection sends. */
+const isCutFrom = (run: RunState, connection: number, end: End): boolean =>
   isCut(
     run.paths,
     processAt(run.connections, connection, end),
     processAt(run.connections, connection, otherEnd(end)),
   );
 
-function hold(run: RunState, connection: number, end: End): HeldSegments {
+/** Returns the buffer of segments that a cut holds back from this end, and creates it if there is none. */
+function backlogOf(run: RunState, connection: number, end: End): HeldSegments {
   const { held } = run.connections;
   const key = connection * 2 + end;
-  let rest = held.get(key);
-  if (!rest) held.set(key, (rest = { since: run.now, messages: [], ahead: 0, fin: false }));
-  return rest;
+  let backlog = held.get(key);
+  if (!backlog) held.set(key, (backlog = { since: run.now, messages: [], ahead: 0, fin: false }));
+  return backlog;
 }
 
+/**
+ * Starts a connect from the process `client`, and returns the new connection. The result arrives as an event.
+ * N15: if no process listens at a bus address, the connection goes to `run.outside`, the process that
+ * represents real servers, if there is one. `connections.sought` then keeps the address that was asked for.
+ */
 export function connect(run: RunState, client: number, to: Address, port: Port): number {
   const listener = listenerAt(run, to);
   const isOutside = listener === -1 && port === 'bus' && run.outside !== -1;
   const connection = addConnection(run.connections, client, isOutside ? run.outside : listener, port);
   if (isOutside) run.connections.sought.set(connection, to);
   else if (listener !== -1 && processAtIndex(run, listener).addresses[port].port !== to.port)
-    markAstray(run.connections, connection);
+    markWrongPort(run.connections, connection);
   sendSyn(run, connection);
   return connection;
 }
 
-/** A connection of a settled world: it has been open for a while, and each end has tagged it. */
+/** Adds a connection that is open from the start of the run, with the tag of each end, and returns it. */
 export function alreadyOpen(
   { connections }: RunState,
   link: { from: number; to: number; port: Port; fromTag: number; toTag: number },
@@ -130,12 +144,15 @@ function sendSyn(run: RunState, connection: number): void {
   const server = processAt(run.connections, connection, SERVER);
   if (server === NO_PROCESS)
     queue(run, run.now + 2 * run.paths.usual.latency, SYN_ANSWER, connection, 0, null);
-  else if (swallowed(run, connection, CLIENT) || swallowed(run, connection, SERVER))
-    hold(run, connection, CLIENT);
-  else queue(run, arrival(run, connection, CLIENT), SYN, connection, CLIENT, null);
+  else if (isCutFrom(run, connection, CLIENT) || isCutFrom(run, connection, SERVER))
+    backlogOf(run, connection, CLIENT);
+  else queue(run, drawArrivalTime(run, connection, CLIENT), SYN, connection, CLIENT, null);
 }
 
-/** The server's kernel answers a SYN. It refuses if the process is dead, and accepts even if it is frozen. */
+/**
+ * Answers a SYN as the server's kernel would, and returns whether it accepted. It refuses if the process is
+ * dead, and accepts even if it is frozen. A real server's answer is sent later, by `answerOutside`.
+ */
 export function answerSyn(run: RunState, connection: number): boolean {
   const index = processAt(run.connections, connection, SERVER);
   if (index === NO_PROCESS) {
@@ -150,7 +167,7 @@ export function answerSyn(run: RunState, connection: number): boolean {
 }
 
 const sendSynAnswer = (run: RunState, connection: number, accepts: boolean): void =>
-  queue(run, arrival(run, connection, SERVER), SYN_ANSWER, connection, accepts ? 1 : 0, null);
+  queue(run, drawArrivalTime(run, connection, SERVER), SYN_ANSWER, connection, accepts ? 1 : 0, null);
 
 /** N15. Completes a connect that the real server outside has accepted or refused. */
 export function answerOutside(run: RunState, connection: number, accepts: boolean): void {
@@ -168,16 +185,20 @@ export function open(run: RunState, connection: number, onSend: OnSend | null): 
   for (const message of waiting ?? []) transmit(run, connection, CLIENT, message, onSend);
 }
 
+/**
+ * Sends a message from the process `from`. `handle` is that process's number for the connection. The message
+ * waits if the connect is still under way, and is dropped if the process has closed its end.
+ */
 export function send(
   run: RunState,
   from: number,
-  called: number,
+  handle: number,
   message: Message,
   onSend: OnSend | null,
 ): void {
   const table = run.connections;
-  const end = endOf(table, called, from);
-  const connection = rowOf(called);
+  const end = endOf(table, handle, from);
+  const connection = connectionOfHandle(handle);
   if (processAt(table, connection, end) !== from)
     throw new Error(`process ${from} has no connection ${connection}`);
   if (hasLetGo(table, connection, end)) return;
@@ -188,6 +209,7 @@ export function send(
   } else transmit(run, connection, end, message, onSend);
 }
 
+/** Puts a message on the wire: queues its delivery, or holds it back if its direction is cut. */
 function transmit(
   run: RunState,
   connection: number,
@@ -199,8 +221,10 @@ function transmit(
   if (hasLetGo(table, connection, otherEnd(end))) return;
   const isHeld = table.held.size > 0 && table.held.has(connection * 2 + end);
   const arrivesAt =
-    isHeld || (!isWhole(run.paths) && swallowed(run, connection, end)) ? null : arrival(run, connection, end);
-  if (arrivesAt === null) hold(run, connection, end).messages.push(message);
+    isHeld || (!hasNoCuts(run.paths) && isCutFrom(run, connection, end))
+      ? null
+      : drawArrivalTime(run, connection, end);
+  if (arrivesAt === null) backlogOf(run, connection, end).messages.push(message);
   else queue(run, arrivesAt, DELIVER, connection, end, message);
   if (onSend === null && !mayDuplicate(run.paths)) return;
   const from = processAt(table, connection, end);
@@ -225,45 +249,45 @@ function duplicate(run: RunState, { from, to, message }: Segment, onSend: OnSend
   const stream = processAtIndex(run, from).network;
   if (draw(stream) >= Math.floor(path.duplicate * 0x1_0000_0000)) return;
   const at = run.now + run.lead + path.latency + drawBelow(stream, path.jitter + 1);
-  run.paths.twins += 1;
+  run.paths.twins += 1; // the count of duplicated segments
   onSend?.(from, to, message, at);
 }
 
 /**
- * N3. Holds back a segment that would arrive while the path is cut, to be sent again. N1: if other segments
- * of its direction already wait, it was sent after some of them and before the rest, and takes its place
- * among them.
+ * N3. Holds back a segment that would arrive while the path is cut, to be sent again. Returns true if it did,
+ * and false if the segment is to be delivered now. A null `message` is a FIN.
+ * N1: if other segments of its direction are already held, it is inserted in the order of sending.
  */
-export function swallowOnArrival(
-  run: RunState,
-  connection: number,
-  end: End,
-  message: Message | null,
-): boolean {
+export function holdOnArrival(run: RunState, connection: number, end: End, message: Message | null): boolean {
   const { held } = run.connections;
-  const others = held.size > 0 && held.has(connection * 2 + end);
-  if (!others && (isWhole(run.paths) || !swallowed(run, connection, end))) return false;
-  const rest = hold(run, connection, end);
-  if (!message) rest.fin = true;
-  else if (!rest.hasGap) rest.messages.splice(rest.ahead++, 0, message);
+  const hasBacklog = held.size > 0 && held.has(connection * 2 + end);
+  if (!hasBacklog && (hasNoCuts(run.paths) || !isCutFrom(run, connection, end))) return false;
+  const backlog = backlogOf(run, connection, end);
+  // `ahead` counts the held messages that were in flight like this one. After a gap (`hasGap`), TCP delivers nothing.
+  if (!message) backlog.fin = true;
+  else if (!backlog.hasGap) backlog.messages.splice(backlog.ahead++, 0, message);
   return true;
 }
 
-/** N4: frees one end. Its messages that are held back are lost. The close itself travels, or waits behind the cut. */
-export function close(run: RunState, process: number, called: number): void {
+/**
+ * N4. Closes a process's end of a connection. Its messages that are held back are lost. The FIN travels to
+ * the peer, or is held back by a cut.
+ */
+export function close(run: RunState, process: number, handle: number): void {
   const table = run.connections;
-  const end = endOf(table, called, process);
-  const connection = rowOf(called);
+  const end = endOf(table, handle, process);
+  const connection = connectionOfHandle(handle);
   if (hasLetGo(table, connection, end)) return;
-  const rest = table.held.get(connection * 2 + end);
-  if (rest) {
-    if (rest.ahead > 0) rest.hasGap = true;
-    rest.messages.length = 0;
-    rest.ahead = 0;
+  const backlog = table.held.get(connection * 2 + end);
+  if (backlog) {
+    // Dropping messages that were in flight leaves a gap in the stream before those that still are.
+    if (backlog.ahead > 0) backlog.hasGap = true;
+    backlog.messages.length = 0;
+    backlog.ahead = 0;
   }
   if (!hasLetGo(table, connection, otherEnd(end))) {
-    if (rest || swallowed(run, connection, end)) hold(run, connection, end).fin = true;
-    else queue(run, arrival(run, connection, end), FIN, connection, end, null);
+    if (backlog || isCutFrom(run, connection, end)) backlogOf(run, connection, end).fin = true;
+    else queue(run, drawArrivalTime(run, connection, end), FIN, connection, end, null);
   }
   letGo(table, connection, end);
 }
@@ -271,14 +295,14 @@ export function close(run: RunState, process: number, called: number): void {
 /** Schedules the next retransmission of everything that is held on a path which is open again. */
 export function resumeHeld(run: RunState): void {
   const table = run.connections;
-  for (const [key, rest] of table.held) {
+  for (const [key, backlog] of table.held) {
     const connection = Math.floor(key / 2);
     const end = (key % 2) as End;
     const connecting = end === CLIENT && statusOf(table, connection) === CONNECTING;
-    if (swallowed(run, connection, end) || (connecting && swallowed(run, connection, otherEnd(end))))
+    if (isCutFrom(run, connection, end) || (connecting && isCutFrom(run, connection, otherEnd(end))))
       continue;
     const wait = connecting ? SYN_RETRANSMISSION_US : RETRANSMISSION_US;
-    queue(run, nextRetransmission(rest.since, run.now, wait), FLUSH, connection, end, null);
+    queue(run, nextRetransmission(backlog.since, run.now, wait), FLUSH, connection, end, null);
   }
 }
 
@@ -286,8 +310,8 @@ export function resumeHeld(run: RunState): void {
 export function flushHeld(run: RunState, connection: number, end: End, onSend: OnSend | null): void {
   const table = run.connections;
   const key = connection * 2 + end;
-  const rest = table.held.get(key);
-  if (!rest || swallowed(run, connection, end)) return;
+  const backlog = table.held.get(key);
+  if (!backlog || isCutFrom(run, connection, end)) return;
   const last = lastArrival(table, connection, end);
   if (last > run.now) {
     // Some segments are still under way. They arrive first, so that they take their place among those that wait.
@@ -300,11 +324,11 @@ export function flushHeld(run: RunState, connection: number, end: End, onSend: O
     return;
   }
   const peerGone = hasLetGo(table, connection, otherEnd(end));
-  for (const message of rest.messages) transmit(run, connection, end, message, onSend);
-  if (rest.fin && !peerGone) queue(run, arrival(run, connection, end), FIN, connection, end, null);
+  for (const message of backlog.messages) transmit(run, connection, end, message, onSend);
+  if (backlog.fin && !peerGone) queue(run, drawArrivalTime(run, connection, end), FIN, connection, end, null);
   // The peer freed the connection meanwhile: its kernel answers our bytes with a reset.
-  if (peerGone && !hasLetGo(table, connection, end) && !swallowed(run, connection, otherEnd(end))) {
+  if (peerGone && !hasLetGo(table, connection, end) && !isCutFrom(run, connection, otherEnd(end))) {
     table.held.delete(connection * 2 + otherEnd(end));
-    queue(run, arrival(run, connection, otherEnd(end)), FIN, connection, otherEnd(end), null);
+    queue(run, drawArrivalTime(run, connection, otherEnd(end)), FIN, connection, otherEnd(end), null);
   }
 }

@@ -1,6 +1,6 @@
 // The outbox: how a handler asks for effects. One object serves all processes; the loop sets `self` before each input.
 // Boundary: effects take place at once, because the handler cannot see the difference.
-import { endOf, rowOf, setTag } from './connections';
+import { endOf, connectionOfHandle, setTag } from './connections';
 import { resolve } from './hosts';
 import type { Watch } from './watch';
 import * as network from './network';
@@ -49,10 +49,10 @@ export function createOutbox(held: { run: RunState }, watch: Watch): WritableOut
     resolve: (host) => resolve(held.run.processes, host),
     tag(connection, tag) {
       const { connections } = held.run;
-      setTag(connections, rowOf(connection), endOf(connections, connection, out.self), tag);
+      setTag(connections, connectionOfHandle(connection), endOf(connections, connection, out.self), tag);
     },
     connect: (to, port) => network.connect(held.run, out.self, to, port) as ConnectionId,
-    answer: (connection, accepts) => network.answerOutside(held.run, rowOf(connection), accepts),
+    answer: (connection, accepts) => network.answerOutside(held.run, connectionOfHandle(connection), accepts),
     send: (connection, message) => network.send(held.run, out.self, connection, message, watch.sent),
     close: (connection) => network.close(held.run, out.self, connection),
     setTimer: (timer, key, at) => setTimer(held.run, out.self, timer, key, at),

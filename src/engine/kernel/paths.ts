@@ -58,7 +58,8 @@ export const hasCut = ({ cuts }: Paths, from: number, to: number): boolean => cu
 
 export const mayDuplicate = ({ special, usual }: Paths): boolean => special.size > 0 || usual.duplicate > 0;
 
-export const isWhole = ({ cuts, dark }: Paths): boolean => cuts.size === 0 && dark.size === 0;
+/** Whether no path is cut and no machine is without power. */
+export const hasNoCuts = ({ cuts, dark }: Paths): boolean => cuts.size === 0 && dark.size === 0;
 
 export function cutPath(paths: Paths, from: number, to: number, note: NoteNumber): void {
   if (from !== to) paths.cuts.set(pair(from, to), note);

@@ -1,6 +1,6 @@
 // Input that waits for a process, and the order in which it gets its turn. Source: SPEC N5, N7, N21; aeProcessEvents.
 // Boundary: keeps the order; the loop hands the input over.
-import { expect, rowOf } from './connections';
+import { expect, connectionOfHandle } from './connections';
 import type { Behaviour, Input } from './process';
 import { WAKE } from './network';
 import { push } from './queue';
@@ -26,7 +26,7 @@ export const isOccupied = (run: RunState, process: ProcessRecord): boolean =>
 /** Keeps an input that has to wait. Its connection's number stays taken until its turn. */
 export function holdInput(run: RunState, index: number, input: Input): void {
   enqueue(processAtIndex(run, index), input);
-  if ('connection' in input) expect(run.connections, rowOf(input.connection));
+  if ('connection' in input) expect(run.connections, connectionOfHandle(input.connection));
   wakeWhenFree(run, index);
 }
 

@@ -8,7 +8,7 @@ import type { SocketsState } from '../client/sockets';
 import type { ClientState } from '../client/state';
 import type { NodeState } from '../cluster/cluster';
 import { busConnections } from '../cluster/table';
-import { CLIENT, SERVER, hasLetGo, processAt, rowOf } from '../kernel/connections';
+import { CLIENT, SERVER, hasLetGo, processAt, connectionOfHandle } from '../kernel/connections';
 import { eachSpecial, isCut } from '../kernel/paths';
 import type { Address, Input } from '../kernel/process';
 import { listenerAt, processAtIndex } from '../kernel/state';
@@ -183,7 +183,7 @@ function takesCommands(
     return false;
   const connection = own?.nodes[0]?.connection ?? null;
   // After a loss of power, the client keeps its old connection until TCP tells it that the other end is gone.
-  if (connection !== null && connections.held.has(rowOf(connection) * 2 + SERVER)) return false;
+  if (connection !== null && connections.held.has(connectionOfHandle(connection) * 2 + SERVER)) return false;
   const known = connection === null ? undefined : server.clients.get(connection);
   if (!known) return !isLocked(process) && !own?.exchanges.some(({ askedAt }) => askedAt < now - LONG_WAIT);
   return (

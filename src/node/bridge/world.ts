@@ -1,7 +1,7 @@
 // The world behind real ports. Boundary: runs/transcript reads the options; this adds what real ports and real time need.
 import { isParameter } from '../../engine';
 import type { Config } from '../../engine/config';
-import { textOf } from '../../runs/transcript/idle';
+import { toConfValue } from '../../runs/transcript/directiveValues';
 import { readOptions } from '../../runs/transcript/options';
 import type { WorldOptions } from '../../runs/transcript/options';
 import { TranscriptSyntaxError } from '../../runs/transcript/script';
@@ -102,9 +102,9 @@ function hoistSettings({ parameters, ...settings }: ReturnType<typeof readOption
  */
 function checkPrintable(parameters: Config['parameters']): void {
   for (const [name, text] of Object.entries(parameters)) {
-    if (textOf(name, text) !== text)
+    if (toConfValue(name, text) !== text)
       throw new WrongWorld(`${name}: expected a list with spaces, not ${text}`);
-    if (textOf(name, text.replace(/\s/g, ',')) !== text)
+    if (toConfValue(name, text.replace(/\s/g, ',')) !== text)
       throw new WrongWorld(`${name}: expected a value without spaces`);
   }
 }

@@ -5,7 +5,7 @@ import { argumentsOf, helpOf } from './command';
 import { commands } from './commands';
 import { UsageError, withoutSecret } from './options';
 import type { Arguments } from './options';
-import { outliveReader, warn, watchOutput } from './output';
+import { continueAfterBrokenPipe, warn, watchOutput } from './output';
 
 type Name = keyof typeof commands;
 
@@ -47,7 +47,7 @@ async function main(argv: readonly string[]): Promise<number> {
     process.stderr.write(help());
     return 2;
   }
-  if (checks.includes(name)) outliveReader();
+  if (checks.includes(name)) continueAfterBrokenPipe();
   if (name === 'help' || argv.includes('-h') || argv.includes('--help'))
     process.stdout.write(help(argv.find(isCommand)));
   else if (['version', '--version', '-v', '-V'].includes(name)) process.stdout.write(`hashslot ${version}\n`);

@@ -39,7 +39,7 @@ export function watchOutput(): void {
  * Lets the command go on to its end when its output is no longer read. Use it where the result is also an
  * exit code or a file.
  */
-export function outliveReader(): void {
+export function continueAfterBrokenPipe(): void {
   output.isOptional = true;
 }
 

@@ -1,4 +1,17 @@
-// Reads the lines of texts/ into the fields of COMMAND DOCS. Source: the fields of commandDocs in server.c 7.0.
+// Parses the command tables in texts/ into the fields of COMMAND DOCS.
+// Source: the fields of commandDocs in server.c 7.0.
+//
+// A line is `name | since | complexity | arguments | summary | flag`, where `-` means none. `config|get` is a
+// subcommand. The optional flag is `syscmd`, or `deprecated` with the version and the replacement.
+// An argument is `name:type`, followed by any of these, in this order:
+//   @0      the index of its key specification
+//   =GET    the keyword (token) that introduces it
+//   ^7.0.0  the version that added it
+//   !6.2.0  the version that deprecated it
+//   ?       it is optional
+//   *       it may be repeated
+//   +       its keyword is repeated with it
+//   (…)     the arguments inside a `oneof` or `block`
 import type { ChangeList } from '../../engine/versions';
 import { bitmap } from './texts/bitmap';
 import { cluster } from './texts/cluster';

@@ -1,14 +1,18 @@
-// Parameters of redis.conf in a line, both ways: save=3600,1,300,100. Source: the transcript format; redis.conf 7.0.
-// Boundary: the engine says which values are valid.
+// Parses and prints redis.conf directives as a transcript writes them, such as `save=3600,1,300,100`.
+// Source: the transcript format; redis.conf 7.0. Boundary: the engine says which values are valid.
 import { wrongDirective } from '../../engine/directives';
-import { lists, textOf } from './idle';
+import { listDirectiveNames, toConfValue } from './directiveValues';
 import { TranscriptSyntaxError } from './script';
 import { printValue } from './settings';
 
 const NOT_SIMULATED = 'not simulated'; // the engine's own refusals begin with this
 
+/**
+ * Returns a directive's value in the spelling of redis.conf. Throws a syntax error at `column` if the engine
+ * refuses the value.
+ */
 export function parseDirective(name: string, value: string, column: number): string {
-  const text = textOf(name, value);
+  const text = toConfValue(name, value);
   const wrong = wrongDirective({ [name]: text });
   if (wrong?.allowed.startsWith(NOT_SIMULATED))
     throw new TranscriptSyntaxError(column, `${name}: ${value} is ${wrong.allowed}`);
@@ -16,5 +20,9 @@ export function parseDirective(name: string, value: string, column: number): str
   return text;
 }
 
+/**
+ * Prints a directive and its redis.conf value as a transcript's `name=value`. The inverse of
+ * `parseDirective`.
+ */
 export const printDirective = ([name, text]: readonly [string, string]): string =>
-  `${name}=${name === 'save' && text === '' ? 'no' : lists.test(name) ? text.replaceAll(' ', ',') : printValue(text)}`;
+  `${name}=${name === 'save' && text === '' ? 'no' : listDirectiveNames.test(name) ? text.replaceAll(' ', ',') : printValue(text)}`;

@@ -3,7 +3,7 @@
 // Boundary: says so and changes nothing, since a value may be exactly that.
 import type { Config } from '../../engine';
 import { isIdleDirective } from '../../engine/directives';
-import { isIdlePair } from './idle';
+import { isIdlePair } from './directiveValues';
 import { lacksMasterauth } from './login';
 
 /** Why a line never ran. `what` is the line that it waited behind, its terminal, or the time of the transcript's end. */

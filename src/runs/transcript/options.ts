@@ -5,7 +5,7 @@ import type { Config } from '../../engine/config';
 import type { GivenServer } from '../../engine/servers';
 import type { Directive } from './directiveNames';
 import { parseDirective } from './directives';
-import { textOf } from './idle';
+import { toConfValue } from './directiveValues';
 import { isStatement, linesOf } from './parse';
 import { TranscriptSyntaxError } from './script';
 import { readServer } from './servers';
@@ -120,7 +120,7 @@ function readSeed(value: unknown, other: number | undefined): number {
 
 /** Reads a value under `parameters`. A text that is valid in redis.conf stays as it is. */
 const readParameter = (name: string, text: string): string =>
-  wrongDirective({ [name]: text }) ? textOf(name, text) : text;
+  wrongDirective({ [name]: text }) ? toConfValue(name, text) : text;
 
 function readServers(value: unknown): readonly unknown[] {
   const list = typeof value === 'string' ? linesOf(value).filter(isStatement) : value;

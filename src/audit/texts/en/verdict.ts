@@ -1,4 +1,6 @@
-// English: the verdict on a pasted deployment.
+// The English sentences for the verdict of an audit, which judges a real deployment from its pasted output.
+// A `Loss` is a supposed failure of servers, a host or a zone. A `Ruling` is what Redis's failover rules predict
+// for one loss, or for the current state. The `AuditVerdict` is the one overall conclusion drawn from the rulings.
 import { isFatalRuling } from '../../verdict';
 import type { Audit, Loss, Ruling, AuditVerdict } from '../../verdict';
 import { outageExtentOf } from '../../trials/result';
@@ -28,10 +30,12 @@ import { reasonForRuling, reasonForLoss } from './rulings';
 import { effects, lastCopy, slots, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
+/** Returns what the sentences call the deployment: a cluster, or just Redis. */
 const subjectOf = ({ model }: Audit): string =>
   model.config.deployment === 'cluster' ? 'your cluster' : 'your Redis';
 
-function allData(audit: Audit, ruling: Ruling): string {
+/** Names the data that the promotion of an unsynced replica can lose: all, or only the newer data. */
+function dataAtRisk(audit: Audit, ruling: Ruling): string {
   if (!mayLoseAll(audit, ruling)) return 'newer data';
   return audit.model.config.deployment === 'cluster' ? 'all data of a shard' : 'all data';
 }
@@ -46,17 +50,23 @@ function whatStops(audit: Audit, ruling: Ruling): readonly [what: string, isMany
   return [extent === 'writes' ? 'writes' : 'some writes', true, 'refused'];
 }
 
+/** Names what fails in the first case of a loss: a zone, a host or servers. */
 function lost({ of, cases: [{ domain, names }] }: Loss): string {
   if (of === 'zone' || of === 'host') return `${of} ${domain}`;
   return `${areNumbers(names) ? (names.length === 1 ? 'server ' : 'servers ') : ''}${shortList(names)}`;
 }
 
+/** Returns the start of a conditional sentence: "if these servers fail". */
 function conditionOf(loss: Loss): string {
   const isOne = loss.of === 'zone' || loss.of === 'host' || loss.cases[0].names.length === 1;
   return `If ${lost(loss)} ${isOne ? 'fails' : 'fail together'}`;
 }
 
-function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSentences {
+/**
+ * Describes a loss from which the deployment does not recover. Either the rules say so, or some of the
+ * simulated runs in `summary` stayed down.
+ */
+function describeFatalLoss(audit: Audit, loss: Loss, summary: Summary | null): VerdictSentences {
   const { of, cases, ruling } = loss;
   const when = conditionOf(loss);
   if (!isFatalRuling(ruling)) {
@@ -66,21 +76,24 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
       line: `The rules allow a recovery, but ${runs} some keys could still not be written at the end.`,
     };
   }
+  // `emptyHeir`: the replica that takes over has never synced, so service returns without the data.
   if (ruling.rule === 'emptyHeir')
-    return { title: `${when}, ${allData(audit, ruling)} can be lost`, line: reasonForLoss(audit, loss) };
+    return { title: `${when}, ${dataAtRisk(audit, ruling)} can be lost`, line: reasonForLoss(audit, loss) };
   const [what, isMany, state] = whatStops(audit, ruling);
+  // `isChance`: the outcome depends on which replica is promoted or migrates.
   const verb = 'isChance' in ruling ? 'may be' : state === 'refused' ? 'are' : isMany ? 'stay' : 'stays';
   const others = cases.length > 1 && `The same goes for ${counted(cases.length - 1, `other ${of}`)}.`;
   return { title: `${when}, ${what} ${verb} ${state}`, line: sentences(reasonForLoss(audit, loss), others) };
 }
 
-function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
+/** Describes a deployment that only the failure of two servers at once can stop. */
+function describeFatalPairs(audit: Audit, loss: Loss): VerdictSentences {
   const pairs = countFatalPairs(audit, loss);
   const others = countOtherFatalPairs(audit, loss);
   const two = `two ${audit.layout.dead.length > 0 ? 'more ' : ''}servers`;
   if (promotesEmpty(loss))
     return {
-      title: `If ${two} fail at once, ${allData(audit, loss.ruling)} can be lost`,
+      title: `If ${two} fail at once, ${dataAtRisk(audit, loss.ruling)} can be lost`,
       line: sentences(
         pairs === 1
           ? `One pair can cause that: ${lost(loss)}.`
@@ -107,14 +120,16 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   };
 }
 
-function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
+/** Describes an outage that is going on now, and that will not end by itself. */
+function describeCurrentOutage(audit: Audit, ruling: Ruling): VerdictSentences {
   if (ruling.rule === 'emptyHeir')
     return {
-      title: `${namesWithVerb(ruling.masters, 'does', 'do')} not answer, and the failover can lose ${allData(audit, ruling)}`,
+      title: `${namesWithVerb(ruling.masters, 'does', 'do')} not answer, and the failover can lose ${dataAtRisk(audit, ruling)}`,
       line: reasonForRuling(audit, ruling),
     };
   const [what, isMany, state] = whatStops(audit, ruling);
   const verb = restsOnGuess(audit) ? `${isMany ? 'seem' : 'seems'} to be` : isMany ? 'are' : 'is';
+  // `heirs` are the replicas that may take over, so a ruling that has them is about a lost master.
   const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
   return {
     title: capital(`${what} ${verb} ${state} now`),
@@ -125,11 +140,13 @@ function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   };
 }
 
-const unknownIn = ({ isPlaced: { hosts, zones } }: Audit): string =>
+/** Names what is unknown about where the servers run (hosts, zones or both), or returns ''. */
+const unknownPlacement = ({ isPlaced: { hosts, zones } }: Audit): string =>
   [!hosts && 'a host', !zones && 'a zone'].filter(Boolean).join(' or ');
 
-function survives(audit: Audit): VerdictSentences {
-  const unknown = unknownIn(audit);
+/** Describes a deployment that survives every examined loss. Unknown hosts or zones limit that claim. */
+function describeSurvival(audit: Audit): VerdictSentences {
+  const unknown = unknownPlacement(audit);
   return unknown === ''
     ? {
         title: `${capital(subjectOf(audit))} survives the loss of any host or zone`,
@@ -141,18 +158,21 @@ function survives(audit: Audit): VerdictSentences {
       };
 }
 
-const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
+/** Warns of the masters that a rolling restart would leave empty (`emptied`). Returns false if there are none. */
+const restartDataLossWarning = ({ emptied }: Audit): VerdictSentences | false =>
   emptied.length > 0 && {
     title: `A rolling restart can lose all data of ${shortList(emptied)}`,
     line: `${emptied.length === 1 ? 'It has' : 'They have'} no persistence.`,
   };
 
+/** The headlines for symptoms that a server reports itself, where "the cluster is down" would be wrong. */
 const reports: Partial<Record<Symptom['kind'], string>> = {
   slotsFailing: 'some slots are failing',
   writeRefused: 'it refuses writes',
 };
 
-function reportedDown(audit: Audit, symptom: Symptom): VerdictSentences {
+/** Describes an outage that a server reports in the pasted output, but that the rules do not predict. */
+function describeReportedOutage(audit: Audit, symptom: Symptom): VerdictSentences {
   const { kind } = symptom;
   const [shown, todo] = symptomText(symptom, cliOf(audit.model));
   if (kind === 'lastCopy')
@@ -176,10 +196,11 @@ function reportedDown(audit: Audit, symptom: Symptom): VerdictSentences {
   };
 }
 
+/** Returns the headline and the explanation for each type of verdict, before caveats are added. */
 function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | null): VerdictSentences {
   switch (verdict.type) {
     case 'downNow':
-      return downNow(audit, verdict.ruling);
+      return describeCurrentOutage(audit, verdict.ruling);
     case 'failingOver': {
       const masters = 'masters' in verdict.ruling ? verdict.ruling.masters : [];
       const line = reasonForRuling(audit, verdict.ruling);
@@ -195,7 +216,7 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
         line: reasonForRuling(audit, verdict.ruling),
       };
     case 'reportedDown':
-      return reportedDown(audit, verdict.symptom);
+      return describeReportedOutage(audit, verdict.symptom);
     case 'unexplained':
       return {
         title: effects[verdict.symptom.kind]?.title ?? 'The text shows trouble that cannot be judged',
@@ -213,18 +234,19 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
       };
     case 'fatal':
       return countFatalPairs(audit, verdict.loss) > 0
-        ? onlyPairs(audit, verdict.loss)
-        : fatal(audit, verdict.loss, summary);
+        ? describeFatalPairs(audit, verdict.loss)
+        : describeFatalLoss(audit, verdict.loss, summary);
     case 'survives':
-      return survives(audit);
+      return describeSurvival(audit);
   }
 }
 
+/** The English texts of the verdict. `VerdictTexts` documents each function. */
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
     const unsynced = unsyncedReplicasToMention(audit, given);
     const { title, line } = withTroubleFirst(
-      withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit)),
+      withDataLoss(sentencesOf(audit, given, summary), given, restartDataLossWarning(audit)),
       unsynced.length > 0 &&
         `${areNumbers(unsynced) ? (unsynced.length === 1 ? 'Replica ' : 'Replicas ') : ''}${namesWithVerb(unsynced, 'is', 'are')} not in sync now`,
     );
@@ -238,10 +260,10 @@ export const verdict: VerdictTexts = {
     };
   },
   ifLost(audit, loss, summary = null) {
-    if (isFatalRuling(loss.ruling) || summary?.stuck) return fatal(audit, loss, summary).title;
+    if (isFatalRuling(loss.ruling) || summary?.stuck) return describeFatalLoss(audit, loss, summary).title;
     return `${conditionOf(loss)}, ${subjectOf(audit)} ${loss.ruling.rule === 'served' ? 'goes on' : 'recovers by itself'}`;
   },
-  unplaced({ isPlaced: { hosts, zones } }) {
+  unknownPlacementCaveat({ isPlaced: { hosts, zones } }) {
     const unknown = [!hosts && 'hosts', !zones && 'zones'].filter(Boolean).join(' and ');
     return unknown && `Not all ${unknown} are known, and one failure may take several servers along.`;
   },

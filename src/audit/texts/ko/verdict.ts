@@ -1,4 +1,6 @@
-// Korean: the verdict on a pasted deployment.
+// The Korean sentences for the verdict of an audit, which judges a real deployment from its pasted output.
+// A `Loss` is a supposed failure of servers, a host or a zone. A `Ruling` is what Redis's failover rules predict
+// for one loss, or for the current state. The `AuditVerdict` is the one overall conclusion drawn from the rulings.
 import { isFatalRuling } from '../../verdict';
 import type { Audit, Loss, Ruling, AuditVerdict } from '../../verdict';
 import { outageExtentOf } from '../../trials/result';
@@ -28,6 +30,7 @@ import { reasonForRuling, kinds, reasonForLoss } from './rulings';
 import { effects, lastCopy, symptomText } from './symptoms';
 import { unsimulated } from './unsimulated';
 
+/** Returns what the sentences call the deployment: a cluster, or just Redis. */
 const subjectOf = ({ model }: Audit): string =>
   model.config.deployment === 'cluster' ? '클러스터' : 'Redis';
 
@@ -41,18 +44,24 @@ export function whatStops(audit: Audit, ruling: Ruling, isCounted = true): strin
   return extent === 'writes' ? '쓰기가 거부' : '일부 쓰기가 거부';
 }
 
+/** Names what fails in the first case of a loss: a zone, a host or servers. */
 function lost({ of, cases: [{ domain, names }] }: Loss): string {
   return of === 'zone' || of === 'host'
     ? `${kinds[of]} ${domain}`
     : `${areNumbers(names) ? '서버 ' : ''}${shortList(names)}`;
 }
 
+/** Returns the start of a conditional sentence: "if these servers fail". */
 function conditionOf(loss: Loss): string {
   const isOne = loss.of === 'zone' || loss.of === 'host' || loss.cases[0].names.length === 1;
   return `${lost(loss)}에 ${isOne ? '' : '동시에 '}장애가`;
 }
 
-function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSentences {
+/**
+ * Describes a loss from which the deployment does not recover. Either the rules say so, or some of the
+ * simulated runs in `summary` stayed down.
+ */
+function describeFatalLoss(audit: Audit, loss: Loss, summary: Summary | null): VerdictSentences {
   const { of, cases, ruling } = loss;
   const when = `${conditionOf(loss)} 나면`;
   if (!isFatalRuling(ruling)) {
@@ -62,16 +71,22 @@ function fatal(audit: Audit, loss: Loss, summary: Summary | null): VerdictSenten
       line: `규칙상 복구가 가능하지만 ${runs} 끝까지 일부 키에 쓸 수 없었습니다.`,
     };
   }
+  // `emptyHeir`: the replica that takes over has never synced, so service returns without the data.
   if (ruling.rule === 'emptyHeir')
-    return { title: `${when} ${dataOf(audit, ruling)} 유실될 수 있습니다`, line: reasonForLoss(audit, loss) };
+    return {
+      title: `${when} ${dataAtRisk(audit, ruling)} 유실될 수 있습니다`,
+      line: reasonForLoss(audit, loss),
+    };
   const others = `다른 ${kinds[of]} ${number(cases.length - 1)}${of === 'pair' || of === 'zone' ? '개' : '대'}도 마찬가지입니다.`;
+  // `isChance`: the outcome depends on which replica is promoted or migrates.
   return {
     title: `${when} ${whatStops(audit, ruling)}${'isChance' in ruling ? '될 수 있습니다' : '됩니다'}`,
     line: sentences(reasonForLoss(audit, loss), cases.length > 1 && others),
   };
 }
 
-function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
+/** Describes a deployment that only the failure of two servers at once can stop. */
+function describeFatalPairs(audit: Audit, loss: Loss): VerdictSentences {
   const pairs = countFatalPairs(audit, loss);
   const others = countOtherFatalPairs(audit, loss);
   const two = `서버 2대에 동시에 ${audit.layout.dead.length > 0 ? '추가 ' : ''}장애가`;
@@ -80,7 +95,7 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
     : `동기화되지 않은 레플리카가 승격되어 데이터가 유실`;
   return {
     title: promotesEmpty(loss)
-      ? `${two} 나면 ${dataOf(audit, loss.ruling)} 유실될 수 있습니다`
+      ? `${two} 나면 ${dataAtRisk(audit, loss.ruling)} 유실될 수 있습니다`
       : `${two} 나야 ${whatStops(audit, loss.ruling, false)}됩니다`,
     line: sentences(
       `그런 조합은 ${number(pairs)}개입니다(${pairs === 1 ? '' : '예: '}${lost(loss)}).`,
@@ -90,17 +105,20 @@ function onlyPairs(audit: Audit, loss: Loss): VerdictSentences {
   };
 }
 
-function dataOf(audit: Audit, ruling: Ruling): string {
+/** Names the data that the promotion of an unsynced replica can lose: all, or only the newer data. */
+function dataAtRisk(audit: Audit, ruling: Ruling): string {
   if (!mayLoseAll(audit, ruling)) return '최근 데이터가';
   return audit.model.config.deployment === 'cluster' ? '샤드의 데이터가 모두' : '데이터가 모두';
 }
 
-function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
+/** Describes an outage that is going on now, and that will not end by itself. */
+function describeCurrentOutage(audit: Audit, ruling: Ruling): VerdictSentences {
   if (ruling.rule === 'emptyHeir')
     return {
-      title: `${josa(shortList(ruling.masters), '이/가')} 응답하지 않고, 페일오버로 ${dataOf(audit, ruling)} 유실될 수 있습니다`,
+      title: `${josa(shortList(ruling.masters), '이/가')} 응답하지 않고, 페일오버로 ${dataAtRisk(audit, ruling)} 유실될 수 있습니다`,
       line: reasonForRuling(audit, ruling),
     };
+  // `heirs` are the replicas that may take over, so a ruling that has them is about a lost master.
   const isLost = ruling.rule === 'noMajority' || ruling.rule === 'noReplica' || 'heirs' in ruling;
   return {
     title: `지금 ${whatStops(audit, ruling)}된 ${restsOnGuess(audit) ? '것으로 보입니다' : '상태입니다'}`,
@@ -111,11 +129,13 @@ function downNow(audit: Audit, ruling: Ruling): VerdictSentences {
   };
 }
 
-const unknownIn = ({ isPlaced: { hosts, zones } }: Audit): string =>
+/** Names what is unknown about where the servers run (hosts, zones or both), or returns ''. */
+const unknownPlacement = ({ isPlaced: { hosts, zones } }: Audit): string =>
   [!hosts && '호스트', !zones && '존'].filter(Boolean).join('나 ');
 
-function survives(audit: Audit): VerdictSentences {
-  const unknown = unknownIn(audit);
+/** Describes a deployment that survives every examined loss. Unknown hosts or zones limit that claim. */
+function describeSurvival(audit: Audit): VerdictSentences {
+  const unknown = unknownPlacement(audit);
   return unknown === ''
     ? {
         title: '어느 호스트나 존에 장애가 나도 복구됩니다',
@@ -127,18 +147,21 @@ function survives(audit: Audit): VerdictSentences {
       };
 }
 
+/** The headlines for symptoms that a server reports itself, where "the cluster is down" would be wrong. */
 const reports: Partial<Record<Symptom['kind'], string>> = {
   slotsFailing: '클러스터가 일부 슬롯에 장애가 있다고 응답했습니다',
   writeRefused: '서버가 쓰기를 거부했습니다',
 };
 
-const dataLoss = ({ emptied }: Audit): VerdictSentences | false =>
+/** Warns of the masters that a rolling restart would leave empty (`emptied`). Returns false if there are none. */
+const restartDataLossWarning = ({ emptied }: Audit): VerdictSentences | false =>
   emptied.length > 0 && {
     title: `롤링 재시작 중에 ${shortList(emptied)}의 데이터가 모두 유실될 수 있습니다`,
     line: '데이터를 디스크에 저장하지 않도록 설정되어 있습니다.',
   };
 
-function reportedDown(audit: Audit, symptom: Symptom): VerdictSentences {
+/** Describes an outage that a server reports in the pasted output, but that the rules do not predict. */
+function describeReportedOutage(audit: Audit, symptom: Symptom): VerdictSentences {
   const { kind } = symptom;
   const [shown, todo] = symptomText(symptom, cliOf(audit.model));
   if (kind === 'lastCopy')
@@ -165,10 +188,11 @@ function reportedDown(audit: Audit, symptom: Symptom): VerdictSentences {
   };
 }
 
+/** Returns the headline and the explanation for each type of verdict, before caveats are added. */
 function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | null): VerdictSentences {
   switch (verdict.type) {
     case 'downNow':
-      return downNow(audit, verdict.ruling);
+      return describeCurrentOutage(audit, verdict.ruling);
     case 'failingOver': {
       const masters = 'masters' in verdict.ruling ? verdict.ruling.masters : [];
       const line = reasonForRuling(audit, verdict.ruling);
@@ -181,7 +205,7 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
         line: reasonForRuling(audit, verdict.ruling),
       };
     case 'reportedDown':
-      return reportedDown(audit, verdict.symptom);
+      return describeReportedOutage(audit, verdict.symptom);
     case 'unexplained':
       return {
         title: effects[verdict.symptom.kind]?.title ?? '판단할 수 없는 이상 징후가 있습니다',
@@ -199,18 +223,19 @@ function sentencesOf(audit: Audit, verdict: AuditVerdict, summary: Summary | nul
       };
     case 'fatal':
       return countFatalPairs(audit, verdict.loss) > 0
-        ? onlyPairs(audit, verdict.loss)
-        : fatal(audit, verdict.loss, summary);
+        ? describeFatalPairs(audit, verdict.loss)
+        : describeFatalLoss(audit, verdict.loss, summary);
     case 'survives':
-      return survives(audit);
+      return describeSurvival(audit);
   }
 }
 
+/** The Korean texts of the verdict. `VerdictTexts` documents each function. */
 export const verdict: VerdictTexts = {
   verdict(audit, given = audit.verdict, summary = null) {
     const unsynced = unsyncedReplicasToMention(audit, given);
     const { title, line } = withTroubleFirst(
-      withDataLoss(sentencesOf(audit, given, summary), given, dataLoss(audit)),
+      withDataLoss(sentencesOf(audit, given, summary), given, restartDataLossWarning(audit)),
       unsynced.length > 0 && `지금 레플리카 ${josa(shortList(unsynced), '이/가')} 동기화되지 않은 상태입니다`,
     );
     return {
@@ -223,11 +248,11 @@ export const verdict: VerdictTexts = {
     };
   },
   ifLost(audit, loss, summary = null) {
-    if (isFatalRuling(loss.ruling) || summary?.stuck) return fatal(audit, loss, summary).title;
+    if (isFatalRuling(loss.ruling) || summary?.stuck) return describeFatalLoss(audit, loss, summary).title;
     return `${conditionOf(loss)} 나도 ${loss.ruling.rule === 'served' ? '계속 동작합니다' : '자동으로 복구됩니다'}`;
   },
-  unplaced(audit) {
-    const unknown = unknownIn(audit);
+  unknownPlacementCaveat(audit) {
+    const unknown = unknownPlacement(audit);
     return (
       unknown &&
       `${josa(unknown, '을/를')} 알 수 없는 서버가 있습니다. 장애 한 번에 여러 대가 함께 중단될 수 있습니다.`

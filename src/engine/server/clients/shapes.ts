@@ -1,4 +1,5 @@
-// What a server keeps for its clients beside the connection itself: transactions, waiting, subscriptions, counts. Plain data.
+// The types of a server's state for its clients: transactions, blocking, pauses, tracking, subscriptions and
+// statistics. All are plain data. A "turn" is the handling of one input, like one pass of Redis's event loop.
 // Source: the multiState, blockingState and pubsub fields of struct client and struct redisServer.
 import type { Address, ConnectionId, NoteNumber } from '../../kernel/process';
 import type { Instant } from '../../kernel/time';
@@ -51,12 +52,18 @@ export type BlockReason =
       readonly request: Request;
       readonly until: Instant | null;
     }
-  /** CLIENT PAUSE. Source: BLOCKED_POSTPONE. */
+  /**
+   * Postponed by a pause. `turn` is a sequence number here: requests resume in its order. Source:
+   * BLOCKED_POSTPONE.
+   */
   | { readonly type: 'pause'; readonly request: Request; readonly until: null; readonly turn: number }
   /** SHUTDOWN, until the replicas have caught up. */
   | { readonly type: 'shutdown'; readonly request: Request; readonly until: null };
 
-/** Why clients are paused: CLIENT PAUSE, a manual failover, or a shutdown that waits for replicas. Source: pause_purpose. */
+/**
+ * Why clients are paused: CLIENT PAUSE (`command`), a manual failover, a shutdown that waits for replicas, or
+ * the handover at the end of an atomic slot migration. Source: pause_purpose.
+ */
 export type PausePurpose = 'command' | 'failover' | 'shutdown' | 'slotMigration';
 
 export interface Pause {
@@ -83,6 +90,9 @@ export interface TrackingState {
 export interface Shutdown {
   readonly immutable: true;
   readonly deadline: Instant;
+  /**
+   * Whether to write an RDB file: true for SAVE, false for NOSAVE. Null means only if save points are set.
+   */
   readonly save: boolean | null;
   readonly force: boolean;
   /** E15. Whether it was asked for with SAFE. */
@@ -98,9 +108,14 @@ export interface Caches {
   clients: number;
   /** The connections that have read a key, by key, whichever database it is in. */
   readonly readers: Map<string, ConnectionId[]>;
-  /** Keys that have changed in this turn and the client that did it last, for those that want to know of every key. */
+  /**
+   * The keys changed in this turn, each with the client that changed it last. They are sent to BCAST clients.
+   */
   readonly changed: Map<string, ConnectionId | null>;
-  /** What a client has read and changed in its present command. Null = all keys. */
+  /**
+   * The tracked keys that the running command's own client has changed. It gets their invalidations after the
+   * reply. Null means all keys.
+   */
   readonly own: (string | null)[];
 }
 
@@ -124,13 +139,19 @@ export interface BlockingState {
   forReplicas: ConnectionId[];
   /** Replicas are to be asked for an acknowledgement before the turn ends. Source: server.get_ack_from_slaves. */
   askReplicas: boolean;
-  /** M8. The clients whose next command has been to the replicas already. */
+  /**
+   * M8. The clients whose command has waited for the replicas and is about to run again, without a second
+   * wait.
+   */
   replicated: ConnectionId[];
   /** Clients that have stopped waiting in this turn. The requests that they have sent meanwhile come next. */
   ended: ConnectionId[];
-  /** C53. How many requests pauses have postponed. It gives each its turn. */
+  /** C53. How many requests pauses have postponed. This counter numbers them (`turn` in `BlockReason`). */
   postponed: number;
-  /** C50. The master that the running transaction has named. Waiting clients are sent away when it ends. */
+  /**
+   * C50. The address given to a REPLICAOF inside the running transaction, or null. Blocked clients are
+   * unblocked only when the transaction has ended.
+   */
   newMaster: Address | null;
 }
 
@@ -139,8 +160,9 @@ export interface PubSub {
   readonly channels: Map<string, ConnectionId[]>;
   readonly patterns: Map<string, ConnectionId[]>;
   readonly shardChannels: Map<string, ConnectionId[]>;
-  /** U12. The client whose command runs, and the messages that it gets after the answer. */
+  /** U12. The client whose command is running, or null. */
   running: ConnectionId | null;
+  /** U12. The messages for the `running` client itself. It gets them after the command's reply. */
   readonly own: { readonly reply: Reply; readonly cause: NoteNumber }[];
 }
 
@@ -220,7 +242,10 @@ export const createStatistics = (): Statistics => ({
   slow: { count: 0, usec: 0, longest: 0 },
 });
 
-/** K22, C64. What has happened to a key. Without an event: copies of it are old. Without a key: of all keys. */
+/**
+ * K22, C64. A queued announcement about a key. With an `event`, such as `set` or `expired`, it is a keyspace
+ * notification. With a null `event`, it invalidates the key in clients' caches, or all keys if `key` is null.
+ */
 export type KeyEvent =
   | { readonly db: number; readonly event: string; readonly key: string; readonly fields: readonly string[] }
   | { readonly event: null; readonly key: string | null };

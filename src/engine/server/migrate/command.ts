@@ -10,7 +10,7 @@ import type { Reply } from '../reply';
 import type { ServerProcess } from '../state';
 import type { Order } from './shapes';
 import { targetOf } from './sockets';
-import { CONNECTING, startTransfer } from './transfer';
+import { CONNECT_ERROR, startTransfer } from './transfer';
 
 const SYNTAX_ERROR = error('ERR syntax error');
 const NAMED_TWICE = error(
@@ -81,7 +81,7 @@ function migrate(call: Call<ServerProcess>): Reply | null {
     return error(`ERR MIGRATE within a ${call.script ? 'script' : 'transaction'} is not simulated`);
   const { server } = process;
   const target = targetOf(order);
-  if (!isIp(target.ip)) return CONNECTING; // a name that does not resolve
+  if (!isIp(target.ip)) return CONNECT_ERROR; // a name that does not resolve
   const asker = { client: client.connection, exchange, cause, clientDb: client.db };
   startTransfer(server, { order, target, keys, argv, startedAt: out.now, ...asker }, out);
   return null;

@@ -1,5 +1,9 @@
-// The transfer of MIGRATE: the server waits only for its target until every key is answered, or until the timeout.
-// Source: SPEC M6; migrateCommand. Boundary: the arguments are command.ts, and connections are sockets.ts.
+// Carries out a MIGRATE: sends each key to the target server as a RESTORE, and deletes it here once the
+// target has accepted it. As in Redis, the server blocks meanwhile, until every key is answered or the
+// timeout passes.
+// Source: rule M6 of engine/SPEC.md; migrateCommand.
+// Boundary: command.ts parses the arguments, sockets.ts caches connections, and shapes.ts explains
+// `Transfer`.
 import type { Input, NoteNumber, Outbox } from '../../kernel/process';
 import { NO_NOTE } from '../../kernel/process';
 import { after, milliseconds } from '../../kernel/time';
@@ -22,9 +26,10 @@ import type { ServerProcess, ServerState } from '../state';
 import type { Transfer } from './shapes';
 import { closeSocket, markDead, openSocket, socketTo } from './sockets';
 
-const TIMER = 'attention'; // the only timer that fires while the server attends to one connection
+const TIMER = 'attention'; // the only timer that fires while the server is blocked on one connection
 
-type Start = Omit<
+/** The fields of a transfer that the command supplies. The others track its progress. */
+type TransferRequest = Omit<
   Transfer,
   | 'connection'
   | 'asked'
@@ -39,8 +44,8 @@ type Start = Omit<
 >;
 
 /** M6. Starts a transfer. From here on the server handles nothing but the target's answers. */
-export function startTransfer(server: ServerState, start: Start, out: Outbox): void {
-  const fresh = {
+export function startTransfer(server: ServerState, start: TransferRequest, out: Outbox): void {
+  const progress = {
     asked: false,
     preface: [],
     refused: null,
@@ -51,20 +56,21 @@ export function startTransfer(server: ServerState, start: Start, out: Outbox): v
     objection: null,
     mayRetry: true,
   };
-  const kept = socketTo(server, start.order);
-  if (kept?.dead === true) {
+  const cached = socketTo(server, start.order);
+  if (cached?.dead === true) {
     closeSocket(server, start.order, out);
-    fresh.mayRetry = false;
+    progress.mayRetry = false;
   }
-  const isOpen = kept !== null && !kept.dead;
-  const { connection } = isOpen ? kept : openSocket(server, start.order, out);
-  const transfer: Transfer = { ...start, ...fresh, connection };
+  const isOpen = cached !== null && !cached.dead;
+  const { connection } = isOpen ? cached : openSocket(server, start.order, out);
+  const transfer: Transfer = { ...start, ...progress, connection };
   server.migrations.transfer = transfer;
-  attend(transfer, out);
+  blockOnTarget(transfer, out);
   if (isOpen) sendKeys(server, transfer, out);
 }
 
-function attend({ connection, order }: Transfer, out: Outbox, from = out.now): void {
+/** Blocks the server on the target's connection, so that all other input waits, and restarts the timeout. */
+function blockOnTarget({ connection, order }: Transfer, out: Outbox, from = out.now): void {
   out.attend(connection);
   out.setTimer(TIMER, 0, after(from, milliseconds(order.timeoutMs)));
 }
@@ -80,12 +86,12 @@ export function onMigrationSocket(process: ServerProcess, input: Input, out: Out
   }
   switch (input.type) {
     case 'connected':
-      attend(transfer, out);
+      blockOnTarget(transfer, out);
       return sendKeys(server, transfer, out);
     case 'refused':
     case 'closed':
       markDead(server, input.connection);
-      return onLost(process, transfer, input.type === 'refused' ? WRITING : READING, out);
+      return onConnectionLost(process, transfer, input.type === 'refused' ? WRITE_ERROR : READ_ERROR, out);
     case 'message':
       if (input.message.kind === 'reply') onAnswer(process, transfer, input.message as ReplyMessage, out);
       return;
@@ -93,7 +99,7 @@ export function onMigrationSocket(process: ServerProcess, input: Input, out: Out
   }
 }
 
-// ── Asking ─────────────────────────────────────────────────────────────────────────────────────────────────────
+// ── Sending ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 const valueOf = (server: ServerState, { clientDb }: Transfer, key: string) =>
   findEntry(databaseAt(server.dataset, clientDb), key)?.value ?? '';
@@ -105,25 +111,25 @@ const valueOf = (server: ServerState, { clientDb }: Transfer, key: string) =>
 function serialize(server: ServerState, transfer: Transfer, out: Outbox): void {
   transfer.copied = transfer.keys.reduce((sum, key) => sum + workToCopy(valueOf(server, transfer, key)), 0);
   if (transfer.copied === 0) return;
-  attend(transfer, out, after(out.now, out.spend(timeFor(server.serviceTime, transfer.copied))));
+  blockOnTarget(transfer, out, after(out.now, out.spend(timeFor(server.serviceTime, transfer.copied))));
 }
 
 /** Sends everything at once: AUTH, SELECT if the connection has another database, and each key with its value. */
 function sendKeys(server: ServerState, transfer: Transfer, out: Outbox): void {
   const { order, connection, cause } = transfer;
   const socket = socketTo(server, order);
-  const say = (argv: readonly string[]): void =>
+  const sendCommand = (argv: readonly string[]): void =>
     out.send(connection, createRequest(argv, { exchange: 0, cause }));
   serialize(server, transfer, out);
   transfer.asked = true;
   transfer.preface = [];
   if (order.auth.length > 0) {
     transfer.preface.push('auth');
-    say(['AUTH', ...order.auth]);
+    sendCommand(['AUTH', ...order.auth]);
   }
   if (socket?.db !== order.db) {
     transfer.preface.push('select');
-    say(['SELECT', order.db]);
+    sendCommand(['SELECT', order.db]);
   }
   if (socket) socket.usedAt = out.now;
   const name = server.parameters['cluster-enabled'] ? 'RESTORE-ASKING' : 'RESTORE';
@@ -132,12 +138,16 @@ function sendKeys(server: ServerState, transfer: Transfer, out: Outbox): void {
     const entry = findEntry(databaseAt(server.dataset, transfer.clientDb), key);
     if (entry === null) continue;
     const ttl = entry.expiresAt === null ? 0 : Math.max(1, entry.expiresAt - nowMs);
-    say([name, key, String(ttl), writePayload(entry, server), ...(order.replace ? ['REPLACE'] : [])]);
+    sendCommand([name, key, String(ttl), writePayload(entry, server), ...(order.replace ? ['REPLACE'] : [])]);
   }
 }
 
-// ── Being answered ─────────────────────────────────────────────────────────────────────────────────────────────
+// ── Handling replies ───────────────────────────────────────────────────────────────────────────────────────────
 
+/**
+ * Handles the target's next reply. Those to AUTH and SELECT (`preface`) come first, then one for each key. An
+ * error for AUTH or SELECT (`refused`) fails every key. `objection` keeps the first error, for the client.
+ */
 function onAnswer(
   process: ServerProcess,
   transfer: Transfer,
@@ -148,10 +158,10 @@ function onAnswer(
   const objection = reply.type === 'error' ? reply.text : null;
   if (transfer.preface.shift() !== undefined) transfer.refused ??= objection;
   else onKeyAnswered(process, transfer, transfer.refused ?? objection, aside.cause, out);
-  if (transfer.answered < transfer.keys.length) return attend(transfer, out);
+  if (transfer.answered < transfer.keys.length) return blockOnTarget(transfer, out);
   const socket = socketTo(server, transfer.order);
   if (socket) socket.db = transfer.objection === null ? transfer.order.db : null;
-  finish(process, transfer, transfer.objection === null ? OK : objected(transfer.objection), out);
+  finish(process, transfer, transfer.objection === null ? OK : targetErrorReply(transfer.objection), out);
 }
 
 /**
@@ -185,22 +195,22 @@ function onKeyAnswered(
 // ── Failing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
 /** The error for a refused connection: Redis takes it for open, and then fails to write. */
-const WRITING = error('IOERR error or timeout writing to target instance');
-export const CONNECTING = error('IOERR error or timeout connecting to the client');
-const READING = error('IOERR error or timeout reading to target instance');
-const objected = (text: string): Reply => refusal`ERR Target instance replied with error: ${text}`;
+const WRITE_ERROR = error('IOERR error or timeout writing to target instance');
+export const CONNECT_ERROR = error('IOERR error or timeout connecting to the client');
+const READ_ERROR = error('IOERR error or timeout reading to target instance');
+const targetErrorReply = (text: string): Reply => refusal`ERR Target instance replied with error: ${text}`;
 
 /** M6. Handles a refused or closed connection. If nothing was answered yet, it is opened once more. */
-function onLost(process: ServerProcess, transfer: Transfer, error: Reply, out: Outbox): void {
+function onConnectionLost(process: ServerProcess, transfer: Transfer, error: Reply, out: Outbox): void {
   const { server } = process;
   closeSocket(server, transfer.order, out);
   if (transfer.answered > 0 || !transfer.mayRetry)
-    return finish(process, transfer, failed(transfer, error), out);
+    return finish(process, transfer, failureReply(transfer, error), out);
   transfer.mayRetry = false;
   transfer.asked = false;
   transfer.refused = null;
   transfer.connection = openSocket(server, transfer.order, out).connection;
-  attend(transfer, out);
+  blockOnTarget(transfer, out);
 }
 
 /** M6. Fails the transfer because the target has not answered the connect or the next command in time. */
@@ -209,12 +219,12 @@ export function onMigrationTimeout(process: ServerProcess, out: Outbox): void {
   const { transfer } = server.migrations;
   if (transfer === null) return;
   closeSocket(server, transfer.order, out);
-  finish(process, transfer, failed(transfer, transfer.asked ? READING : CONNECTING), out);
+  finish(process, transfer, failureReply(transfer, transfer.asked ? READ_ERROR : CONNECT_ERROR), out);
 }
 
 /** Returns the reply of a failed transfer. An error of the target comes before one of the connection. */
-const failed = ({ objection }: Transfer, reply: Reply): Reply =>
-  objection === null ? reply : objected(objection);
+const failureReply = ({ objection }: Transfer, reply: Reply): Reply =>
+  objection === null ? reply : targetErrorReply(objection);
 
 /** Answers the client and propagates which keys are gone. Input that has waited is handled next. */
 function finish(process: ServerProcess, transfer: Transfer, reply: Reply, out: Outbox): void {
@@ -222,7 +232,7 @@ function finish(process: ServerProcess, transfer: Transfer, reply: Reply, out: O
   const { moved, clientDb, exchange } = transfer;
   server.migrations.transfer = null;
   out.cancelTimer(TIMER, 0);
-  const lead = out.spend(timeFor(server.serviceTime, transfer.freed));
+  const busyTime = out.spend(timeFor(server.serviceTime, transfer.freed));
   if (moved.length > 0) propagate(server, ['DEL', ...moved], clientDb);
   commitCall(server);
   if (reply.type === 'error') countFailure(server.statistics, 'migrate', reply);
@@ -238,7 +248,7 @@ function finish(process: ServerProcess, transfer: Transfer, reply: Reply, out: O
   }
   const client = server.clients.get(transfer.client);
   if (client !== undefined) {
-    const usec = transfer.copied > 0 ? after(out.now, lead) - transfer.startedAt : client.duration;
+    const usec = transfer.copied > 0 ? after(out.now, busyTime) - transfer.startedAt : client.duration;
     recordMigrate(server, { name: 'migrate', flags: [], argv: transfer.argv, client, usec }, out.now);
     client.writeOffset = server.offset;
     answer(client, reply, { exchange, cause, write: null }, out);

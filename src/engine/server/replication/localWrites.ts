@@ -8,7 +8,8 @@ import type { ServerState } from '../state';
 /** W2. The most deletions on a replica that are remembered. Older ones are forgotten. */
 const MAX_ERASURES = 200;
 
-export const isLocalMark = ({ replid }: Mark): boolean => replid.includes('@');
+/** Whether a mark is that of a write which a writable replica took from a client. Its replid has an `@`. */
+export const isReplicaWriteMark = ({ replid }: Mark): boolean => replid.includes('@');
 
 /** W9. Whether it has taken writes as a replica, since its start and its last full copy. */
 export const hasLocalWrites = ({ local, runId }: ServerState): boolean =>

@@ -8,7 +8,7 @@ import type { ClusterState, NodeState } from '../../cluster/cluster';
 import { failUndoTime } from '../../cluster/failure';
 import { peerAddress } from '../../cluster/links';
 import { FAIL, hasFlag, isVoter, knows } from '../../cluster/table';
-import { hasCut, isCut, isWhole } from '../../kernel/paths';
+import { hasCut, isCut, hasNoCuts } from '../../kernel/paths';
 import { listenerAt } from '../../kernel/state';
 import type { RunState } from '../../kernel/state';
 import { hasSeat } from '../../names';
@@ -75,7 +75,7 @@ const SILENT_AFTER = 500_000;
 
 /** Whether a workload waits for a silent server, or its slot table will send the next request to one. */
 function waitsInVain(run: RunState): boolean {
-  const mayBeSilent = !isWhole(run.paths) || run.processes.some(({ status }) => status === 'frozen');
+  const mayBeSilent = !hasNoCuts(run.paths) || run.processes.some(({ status }) => status === 'frozen');
   return run.processes.some(({ kind, state }, from) => {
     if (kind !== 'workload') return false;
     const { exchanges, nodes, table } = state as ClientState;

@@ -1,7 +1,7 @@
 // Writes whose keys have migrated to another shard. Source: SPEC W6, W14, W16. Boundary: reads only.
 import type { Ledger } from '../../checkers/ledger';
 import { serverAt } from '../../checkers/world';
-import { placeOf } from '../../checkers/write';
+import { dbKeyOf } from '../../checkers/write';
 import type { Write } from '../../checkers/write';
 import { contains } from '../../cluster/slots';
 import type { RunState } from '../../kernel/state';
@@ -21,7 +21,7 @@ export function migratedIn(
   views: readonly ServerView[],
   writes: readonly Write[],
 ): MigratedWrites {
-  const unsettled = new Map(pending.map((write) => [placeOf(write), write]));
+  const unsettled = new Map(pending.map((write) => [dbKeyOf(write), write]));
   const masters = views.filter(({ role, process }) => role === 'master' && process !== 'dead');
   const shardOf = new Map(views.map(({ name, shard }) => [name, shard]));
   const has = ({ index }: ServerView, { db, key }: Write): boolean => {
@@ -31,7 +31,7 @@ export function migratedIn(
   const arrivals = [] as Write[];
   const homes = new Map<number, number>();
   for (const write of writes) {
-    const latest = unsettled.get(placeOf(write)) ?? last.get(placeOf(write)) ?? write;
+    const latest = unsettled.get(dbKeyOf(write)) ?? last.get(dbKeyOf(write)) ?? write;
     const isElsewhere = latest.replid !== write.replid && shardOf.get(latest.by) !== shardOf.get(write.by);
     if (!isElsewhere && !histories.handovers.some(({ slots }) => contains(slots, write.slot))) continue;
     const [home, second] = masters.filter((master) => has(master, write));

@@ -18,7 +18,7 @@ import { findingParts, findingText } from '../../../audit/texts/findings';
 import { allowedFor } from '../reported/answers';
 import { processesOf } from '../reported/lost';
 import type { ReportedDeployment } from '../reported/read';
-import { maker } from '../study/plan';
+import { releaseLabel } from '../study/plan';
 import { urgencyOf } from '../../../audit/advice/findings';
 import { restsOnGuess } from '../../../audit/advice/caveats';
 import type { Gate } from './gate';
@@ -42,7 +42,7 @@ export function reportOf({ reported, audit, results, fix, gate, story }: AuditRe
   return {
     format: 'hashslot audit',
     version: 1,
-    by: maker,
+    by: releaseLabel,
     rules: ruleVersionsOf(model),
     deployment: model.config.deployment,
     managed: topology.managed,
@@ -101,7 +101,7 @@ function verdictIn(audit: Audit, results: readonly LossResult[]) {
   const verdict = verdictOf(model, now, losses, (loss) => fatal.has(loss));
   const summary = verdict.type === 'fatal' ? fatal.get(verdict.loss)?.summary : null;
   const { title, line } = yours.verdict(audit, verdict, summary);
-  const unplaced = verdict.type === 'fatal' ? yours.unplaced(audit) : '';
+  const unplaced = verdict.type === 'fatal' ? yours.unknownPlacementCaveat(audit) : '';
   return {
     type: verdict.type,
     title,

@@ -5,7 +5,7 @@ import type { LogStory } from '../../../audit/logs';
 import { minMastersWithoutReplica, isClusterFailing } from '../../../audit/read';
 import { yours } from '../../../audit/texts/en/panel';
 import type { NoModelError } from '../reported/read';
-import { maker } from '../study/plan';
+import { releaseLabel } from '../study/plan';
 import type { Threshold } from './gate';
 import type { Report } from './report';
 
@@ -41,7 +41,7 @@ function bare(verdict: Report['verdict'], deployment: Report['deployment']): Rep
   return {
     format: 'hashslot audit',
     version: 1,
-    by: maker,
+    by: releaseLabel,
     rules: '',
     deployment,
     managed: null,

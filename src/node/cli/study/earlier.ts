@@ -12,9 +12,13 @@ import type { Study } from './plan';
  * How a kept study compares with the wanted one. `changed` means made with --from, but not for this
  * deployment and loss, as far as can be told.
  */
-export type Likeness = 'same' | 'changed' | 'unrelated';
+export type KeptStudyMatch = 'same' | 'changed' | 'unrelated';
 
-export function likenessOf({ blocks: [first] }: Study, model: Model, { fault, lost, vary }: Trial): Likeness {
+export function compareKeptStudy(
+  { blocks: [first] }: Study,
+  model: Model,
+  { fault, lost, vary }: Trial,
+): KeptStudyMatch {
   const transcript = first?.transcript ?? '';
   const script = parseTranscript(transcript);
   if (isMistake(script) || !/^server /m.test(transcript) || !transcript.includes('\nat 3s workload rate=0\n'))

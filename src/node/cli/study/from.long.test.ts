@@ -10,7 +10,7 @@ import { answersIn } from '../reported/answers';
 import { reportedIn } from '../reported/read';
 import { remarksOn } from '../reported/remarks';
 import { blocksFrom, chooseLost, parseFault } from './from';
-import { maker } from './plan';
+import { releaseLabel } from './plan';
 import { printCsv, printTable } from './print';
 
 const sample = (name: string): string =>
@@ -107,14 +107,19 @@ test('a partition has a block for the clients of each side', () => {
 test('CSV names the rules in a row, unless all servers are Redis 7.0', () => {
   const done = [{ block: 0, seed: 1, outage: 1, writesLost: 0, agreement: 1, elected: [] }];
   const csv = (line: string) =>
-    printCsv({ by: maker, blocks: study(NODES, line).blocks, firstSeed: 1, runs: 1 }, done);
+    printCsv({ by: releaseLabel, blocks: study(NODES, line).blocks, firstSeed: 1, runs: 1 }, done);
   expect(csv('--lose cache-0 --assume version=valkey-9.1')).toContain(',rules of Valkey 9.1,runs,,,,,,1');
   expect(csv('--lose cache-0')).not.toContain('rules of');
 });
 
 test('lost writes are in the table only if the trial can lose any, and always in CSV', () => {
   const done = [{ block: 0, seed: 1, outage: 1, writesLost: 0, agreement: 1, elected: [] }];
-  const of = (line: string) => ({ by: maker, blocks: study(NODES, line).blocks, firstSeed: 1, runs: 1 });
+  const of = (line: string) => ({
+    by: releaseLabel,
+    blocks: study(NODES, line).blocks,
+    firstSeed: 1,
+    runs: 1,
+  });
   expect(printTable(of('--lose cache-0'), done)).not.toContain('writes');
   expect(of('--lose cache-0,cache-2').blocks[0]?.load).toBe('50 writes a second');
   expect(printCsv(of('--lose cache-0'), done)).toContain('acknowledged writes lost');

@@ -3,17 +3,17 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, sep } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { openBook } from './book';
+import { openJournal } from './journal';
 import { headLine, runLine } from './file';
 import { merge } from './merge';
-import { maker, tasksOf } from './plan';
+import { releaseLabel, tasksOf } from './plan';
 import type { FinishedStudyRun, Shard, Study } from './plan';
 
 const folder = mkdtempSync(join(tmpdir(), 'hashslot-study-'));
 afterAll(() => rmSync(folder, { recursive: true }));
 
 const study: Study = {
-  by: maker,
+  by: releaseLabel,
   blocks: [{ setting: '', transcript: 'cluster\nkill n1' }],
   firstSeed: 1,
   runs: 6,
@@ -66,7 +66,7 @@ test('a missing, a doubled and an unfinished shard are named', () => {
 test.each<[string, Partial<Study>]>([
   ['it has 9 runs, not 6', { runs: 9 }],
   ['its first seed is 7, not 1', { firstSeed: 7 }],
-  [`hashslot 2 made it, not ${maker}`, { by: 'hashslot 2' }],
+  [`hashslot 2 made it, not ${releaseLabel}`, { by: 'hashslot 2' }],
   [
     'line 2 of its transcript is “kill n2”, not “kill n1”',
     { blocks: [{ setting: '', transcript: 'cluster\nkill n2' }] },
@@ -131,7 +131,7 @@ test.each([
 
 test('a file that names no version is of an unknown one', () => {
   const path = file('nameless', 1, { count: 1 });
-  writeFileSync(path, readFileSync(path, 'utf8').replace(`"by":"${maker}",`, ''));
+  writeFileSync(path, readFileSync(path, 'utf8').replace(`"by":"${releaseLabel}",`, ''));
   expect(merge([path]).study.by).toBe('an unknown version');
 });
 
@@ -143,12 +143,12 @@ test('two studies in one file are not mixed', () => {
 });
 
 test('a shard of another release with the same rules is resumed, and merges', () => {
-  const earlier = { ...study, by: maker.replace(/[\d.]+,/, '0.1.0,') };
-  expect(earlier.by).not.toBe(maker);
+  const earlier = { ...study, by: releaseLabel.replace(/[\d.]+,/, '0.1.0,') };
+  expect(earlier.by).not.toBe(releaseLabel);
   const shard = { index: 1, count: 3 };
   const path = file('earlier', 1, { of: earlier, without: 1 });
-  const book = openBook(study, shard, { file: path, isPrinted: false, hasHead: false });
-  expect(book.left).toHaveLength(1);
-  for (const run of doneIn(study, shard)) if (run.seed === book.left[0]?.seed) book.add(run);
+  const journal = openJournal(study, shard, { file: path, isPrinted: false, printsHeader: false });
+  expect(journal.left).toHaveLength(1);
+  for (const run of doneIn(study, shard)) if (run.seed === journal.left[0]?.seed) journal.add(run);
   expect(refusal([path, file('b', 2, { of: earlier }), file('c', 3)])).toBe('merged');
 });

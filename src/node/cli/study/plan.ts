@@ -5,6 +5,7 @@ import { version } from '../../../../package.json';
 import { RULES } from '../../../runs/share/rules';
 import type { Outcome } from '../../../runs/study/outcome';
 
+/** One variant of the scenario. A study has one block for each setting that --vary compares. */
 export interface Block {
   /** The compared setting, such as `cluster-node-timeout=2000`, or '' if nothing is compared. */
   readonly setting: string;
@@ -36,14 +37,14 @@ export interface Shard {
 export const MAX_STUDY_RUNS = 1_000_000;
 export const MAX_STUDY_SHARDS = 10_000;
 
-export const WHOLE: Shard = { index: 1, count: 1 };
+/** The shard of a study that is not split: it has all runs. */
+export const SINGLE_SHARD: Shard = { index: 1, count: 1 };
 
-export const maker = `hashslot ${version}, rules ${RULES}`;
+/** The release and rules of this program, as they are recorded in results. */
+export const releaseLabel = `hashslot ${version}, rules ${RULES}`;
 
-/**
- * Whether two makers have the same rules, and so compute the same runs. Each text has the form of `maker`.
- */
-export const hasSameRules = (by: string, other = maker): boolean =>
+/** Whether two labels of the form of `releaseLabel` name the same rules, and so the same results. */
+export const hasSameRules = (by: string, other = releaseLabel): boolean =>
   by.replace(/^.*, rules /, '') === other.replace(/^.*, rules /, '');
 
 /** One run of a study. */

@@ -10,7 +10,7 @@ import { toCsv } from '../../../runs/share/csv';
 import { SERVICE_BY_CLIENTS_SINCE } from '../../../runs/share/rules';
 import { isDefault, namesOf, versionsOfScript } from '../versions';
 import type { Failure } from './limit';
-import { maker, hasSameRules } from './plan';
+import { releaseLabel, hasSameRules } from './plan';
 import type { Block, FinishedStudyRun, Study } from './plan';
 
 interface Row extends Pick<Block, 'setting' | 'load'> {
@@ -86,7 +86,7 @@ export function versionLabel({ by }: Study): readonly string[] {
   if (hasSameRules(by)) return [];
   const isByMasters = Number(/rules (\d+)/.exec(by)?.[1]) < SERVICE_BY_CLIENTS_SINCE;
   return [
-    `Computed by ${by}. This is ${maker}, which may give other results.`,
+    `Computed by ${by}. This is ${releaseLabel}, which may give other results.`,
     ...(isByMasters
       ? [
           'That version counted the time without a working master, not the time in which clients could not write.',

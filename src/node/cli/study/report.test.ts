@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { formOf, saveReport } from './report';
+import { reportPrinterFor, saveReport } from './report';
 import type { FinishedStudyRun, Study } from './plan';
 
 const folder = mkdtempSync(join(tmpdir(), 'hashslot-report-'));
@@ -42,5 +42,5 @@ test.each(['study.md', 'study.html'])('%s', (name) => {
 });
 
 test('another form is refused by name', () => {
-  expect(() => formOf('study.pdf')).toThrow('.html or .md, not study.pdf');
+  expect(() => reportPrinterFor('study.pdf')).toThrow('.html or .md, not study.pdf');
 });

@@ -15,15 +15,17 @@ const forms: Readonly<Record<string, (document: Document) => string>> = {
   '.md': markdownOf,
 };
 
-/**
- * Returns the function that prints a report in a file's format. It throws for other endings, so call it
- * before runs that may take hours.
- */
-export function formOf(file: string): (document: Document) => string {
+/** Returns the function that prints a report in a file's format. It throws for an unknown extension. */
+export function reportPrinterFor(file: string): (document: Document) => string {
   const [ending = ''] = /\.\w+$/.exec(file.toLowerCase()) ?? [];
   const form = forms[ending];
   if (!form) throw new UsageError(`--report takes a file that ends in .html or .md, not ${file}`);
   return form;
+}
+
+/** Throws a usage error for an unknown extension. Call it before runs that may take hours. */
+export function checkReportExtension(file: string): void {
+  reportPrinterFor(file);
 }
 
 const heading = (level: 2 | 3, words: string): Block => ({ kind: 'heading', level, text: words, mark: null });
@@ -62,5 +64,5 @@ export function saveReport(file: string, study: Study, done: readonly FinishedSt
       text('Version', by),
     ],
   };
-  save(file, formOf(file)(document));
+  save(file, reportPrinterFor(file)(document));
 }

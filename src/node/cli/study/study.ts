@@ -1,43 +1,48 @@
-// `hashslot study`: a transcript, or a loss in a reported cluster, under many seeds, and its results.
-// Boundary: puts the other study files together. The metrics are those of src/runs/study, whatever ran where.
+// The command `hashslot study`. It simulates one scenario under many seeds, and prints statistics of the
+// results. The scenario is a transcript, or with --from the failure of servers in a real deployment.
+// Boundary: connects the other files of this folder. The metrics are computed in src/runs/study.
 import { auditOf } from '../../../audit/verdict';
 import type { Instant } from '../../../engine';
 import { copyRun } from '../../../runs/transcript';
 import { UsageError } from '../options';
 import type { Arguments } from '../options';
-import { mustBeWritable, outliveReader, warn, warnIgnored } from '../output';
+import { mustBeWritable, continueAfterBrokenPipe, warn, warnIgnored } from '../output';
 import { readReported } from '../reported/read';
 import { remarksOn } from '../reported/remarks';
 import { runInputOf } from '../runInput';
 import { checkSavedHash } from '../savedRun';
-import { openBook } from './book';
-import type { Book, BookOptions } from './book';
-import { likenessOf } from './earlier';
+import { openJournal } from './journal';
+import type { StudyJournal, JournalOptions } from './journal';
+import { compareKeptStudy } from './earlier';
 import { runLine } from './file';
 import { blocksFrom, chooseLost, parseFault } from './from';
 import { failureIn, keysWarning, unitWarning } from './limit';
 import { merge } from './merge';
 import { readOptions } from './options';
 import type { StudyOptions } from './options';
-import { maker, WHOLE } from './plan';
+import { releaseLabel, SINGLE_SHARD } from './plan';
 import type { FinishedStudyRun, Study } from './plan';
 import { loadLabel, printCsv, printEnd, printFailure, printTable, versionLabel } from './print';
 import { showProgress } from './progress';
-import { formOf, saveReport } from './report';
+import { checkReportExtension, saveReport } from './report';
 import { RefusedActionError, runAll } from './threads';
 import { blocksOf } from './vary';
 
-const INTERRUPTED = 130;
+const EXIT_INTERRUPTED = 130;
 
+/**
+ * Runs `hashslot study`, and returns the exit code: 1 if a run exceeds a limit of --fail, 130 if interrupted,
+ * and otherwise 0. With --merge it runs nothing, and combines the results of shards.
+ */
 export async function study(args: Arguments): Promise<number> {
   const options = readOptions(args);
   const { runs, firstSeed, shard, print } = options;
   const report = args.values.get('report') ?? null;
   if (report !== null) {
-    formOf(report);
+    checkReportExtension(report);
     mustBeWritable(report);
   }
-  if (report !== null || options.limits.length > 0 || args.values.has('keep')) outliveReader();
+  if (report !== null || options.limits.length > 0 || args.values.has('keep')) continueAfterBrokenPipe();
   warn(options.limits.flatMap((limit) => unitWarning(limit) ?? []));
   if (args.flags.has('merge')) {
     warnIgnored(args, ['threads'], '--merge runs nothing');
@@ -48,65 +53,72 @@ export async function study(args: Arguments): Promise<number> {
     return conclude(merged.study, merged.done, options);
   }
   const from = args.values.get('from');
-  const { blocks, remarks, likeness } =
-    from === undefined ? await readTranscript(options) : await readFrom(from, options);
-  const wanted: Study = { by: maker, blocks, remarks, firstSeed, runs };
+  const { blocks, remarks, compareKept } =
+    from === undefined ? await readTranscript(options) : await readDeployment(from, options);
+  const plan: Study = { by: releaseLabel, blocks, remarks, firstSeed, runs };
   const isPrinted = shard !== null || print === 'json';
-  const book = openBook(wanted, shard ?? WHOLE, {
+  const journal = openJournal(plan, shard ?? SINGLE_SHARD, {
     file: args.values.get('keep') ?? null,
     isPrinted,
-    hasHead: shard !== null,
-    likeness,
+    printsHeader: shard !== null,
+    compareKept,
   });
-  const isWhole = await carryOut(wanted, book, options.threads);
-  if (shard) warn(versionLabel(book.study));
-  const code = shard ? 0 : conclude(book.study, book.done(), options);
-  return isWhole ? code : INTERRUPTED;
+  const isComplete = await runRemaining(plan, journal, options.threads);
+  if (shard) warn(versionLabel(journal.study));
+  const code = shard ? 0 : conclude(journal.study, journal.done(), options);
+  return isComplete ? code : EXIT_INTERRUPTED;
 }
 
-type Subject = Pick<Study, 'blocks' | 'remarks'> & Pick<BookOptions, 'likeness'>;
+/**
+ * What is studied. `blocks` has one transcript for each setting that --vary compares, and `remarks` has the
+ * caveats about a real deployment. Both names are keys in the files of --keep and --shard.
+ */
+type StudyInput = Pick<Study, 'blocks' | 'remarks'> & Pick<JournalOptions, 'compareKept'>;
 
-async function readTranscript({ args }: StudyOptions): Promise<Subject> {
+/** Reads the scenario from a transcript or a saved run. */
+async function readTranscript({ args }: StudyOptions): Promise<StudyInput> {
   const { name, text, saved } = await runInputOf(args.files[0] ?? '-', args.values.get('encoding'));
   if (saved) checkSavedHash(name, saved);
   const transcript = saved ? copyRun({ ...saved, end: saved.at as Instant }) : text;
   return { blocks: blocksOf(name, transcript, args.lists.get('vary') ?? []) };
 }
 
-async function readFrom(source: string, { args, limits }: StudyOptions): Promise<Subject> {
+/** Builds the scenario for --from: the deployment that `source` describes, and the failure to try in it. */
+async function readDeployment(source: string, { args, limits }: StudyOptions): Promise<StudyInput> {
   const fault = parseFault(args.values.get('fault'));
   const reported = await readReported([source], args);
   const { name, model } = reported;
   const audit = auditOf(model);
-  const say = (lines: readonly string[]): void => warn(lines.map((line) => `${name}: ${line}`));
+  const warnAboutSource = (lines: readonly string[]): void => warn(lines.map((line) => `${name}: ${line}`));
   const vary = args.lists.get('vary') ?? [];
   const remarks = remarksOn(
     reported,
     audit,
     vary.some((one) => one.startsWith('version=')),
   );
-  say(remarks);
+  warnAboutSource(remarks);
   const lose = (args.values.get('lose') ?? '').split(',').flatMap((word) => word.trim() || []);
   const trial = { fault, lost: chooseLost(audit, fault, lose), vary };
   const blocks = blocksFrom(name, model, trial);
-  if (trial.lost.some((one) => !lose.includes(one))) say([`--lose means ${trial.lost.join(', ')}`]);
+  if (trial.lost.some((one) => !lose.includes(one)))
+    warnAboutSource([`--lose means ${trial.lost.join(', ')}`]);
   if (blocks.every(({ load }) => load === null) && limits.some(({ quantity }) => quantity === 'lost'))
     warn(['no write can be lost in this trial, so --fail counts 0; try --fault power or --fault partition']);
-  return { blocks, remarks, likeness: (earlier) => likenessOf(earlier, model, trial) };
+  return { blocks, remarks, compareKept: (earlier) => compareKeptStudy(earlier, model, trial) };
 }
 
-/** Runs all remaining tasks. Returns false if Ctrl-C or SIGTERM has ended them early. */
-async function carryOut(wanted: Study, book: Book, threads: number): Promise<boolean> {
+/** Runs all remaining tasks. Returns true if all have finished, and false after Ctrl-C or SIGTERM. */
+async function runRemaining(plan: Study, journal: StudyJournal, threads: number): Promise<boolean> {
   const interrupt = new AbortController();
   const stop = (): void => interrupt.abort();
   process.once('SIGINT', stop).once('SIGTERM', stop);
-  const progress = showProgress(book);
+  const progress = showProgress(journal);
   const onDone = (one: FinishedStudyRun): void => {
-    book.add(one);
+    journal.add(one);
     progress.step();
   };
   try {
-    await runAll({ study: wanted, tasks: book.left, threads, onDone }, interrupt.signal);
+    await runAll({ study: plan, tasks: journal.left, threads, onDone }, interrupt.signal);
   } catch (error) {
     throw error instanceof RefusedActionError ? new UsageError(error.message) : error;
   } finally {
@@ -118,19 +130,19 @@ async function carryOut(wanted: Study, book: Book, threads: number): Promise<boo
 
 /** Prints the result, and returns the exit code. */
 function conclude(
-  wanted: Study,
+  plan: Study,
   done: readonly FinishedStudyRun[],
   { args, limits, print }: StudyOptions,
 ): number {
-  const failure = failureIn(wanted, limits, done);
-  if (print === 'json') process.stdout.write(printEnd(wanted, done, failure));
-  else process.stdout.write(print === 'csv' ? printCsv(wanted, done) : printTable(wanted, done));
-  if (print !== 'table') warn([...loadLabel(wanted), ...versionLabel(wanted)]);
+  const failure = failureIn(plan, limits, done);
+  if (print === 'json') process.stdout.write(printEnd(plan, done, failure));
+  else process.stdout.write(print === 'csv' ? printCsv(plan, done) : printTable(plan, done));
+  if (print !== 'table') warn([...loadLabel(plan), ...versionLabel(plan)]);
   warn(keysWarning(limits, done));
   // A spreadsheet has no place for a transcript.
-  if (failure && print === 'csv') process.stderr.write(printFailure(wanted, failure));
-  else if (failure && print === 'table') process.stdout.write(`\n${printFailure(wanted, failure)}`);
+  if (failure && print === 'csv') process.stderr.write(printFailure(plan, failure));
+  else if (failure && print === 'table') process.stdout.write(`\n${printFailure(plan, failure)}`);
   const report = args.values.get('report') ?? null;
-  if (report !== null) saveReport(report, wanted, done);
+  if (report !== null) saveReport(report, plan, done);
   return failure ? 1 : 0;
 }

@@ -1,4 +1,6 @@
-// The commands for clusters and replication that came after Redis 7.0, by group; parse.ts reads them. The descriptions are our own words.
+// The data of COMMAND DOCS for cluster and replication commands added after Redis 7.0, by group.
+// The descriptions are our own words.
+// The notation (@0, =GET, ^7.0.0, ?*+) is explained at the top of ../parse.ts.
 // Source: COMMAND DOCS of Redis 8.8.0 and Valkey 9.1.0. Boundary: for completion, hints and redis-cli's help only.
 import type { ChangeList } from '../../../engine/versions';
 

@@ -1,4 +1,5 @@
-// What COMMAND DOCS says of the commands of the group pubsub; parse.ts reads it. The descriptions are our own words.
+// The data of COMMAND DOCS for the group "pubsub", one command a line. The descriptions are our own words.
+// The notation (@0, =GET, ^7.0.0, ?*+) is explained at the top of ../parse.ts.
 // Source: names, versions, complexities and arguments as Redis 7.0.15 lists them.
 
 export const pubsub = `

@@ -1,5 +1,8 @@
-// Decides which buttons are shown below a lesson step. The first is the main button, which a clicker presses.
-// Pure.
+// Decides which buttons are shown below a lesson step. The first is the main button, which a presenter's
+// remote (a clicker) presses. A step can ask a `question`, play an event in the simulation (`does`), or set a
+// `challenge` with a goal. That is a task, solved with the page's controls, or a puzzle, solved with listed
+// moves.
+// Boundary: pure functions, without labels or handlers.
 import { MAX_PUZZLE_MOVES } from '../../../lessons/format/puzzle';
 import type { Challenge, Puzzle } from '../../../lessons/lesson';
 import { isInvestigation } from './lessons';
@@ -36,7 +39,7 @@ export interface StepButtonContext {
   /** What comes after this step. */
   readonly after: 'step' | 'lesson' | null;
   readonly isPresenting: boolean;
-  /** Whether the student has a number, and is therefore expected to hand in. */
+  /** Whether the student has entered a student number for a class, and is therefore expected to hand in. */
   readonly hasNumber: boolean;
   /** Whether the question was answered in an earlier visit. */
   readonly wasAnswered: boolean;
@@ -52,6 +55,10 @@ function continueButtons({ located, after, hasNumber }: StepButtonContext): Step
   return hasNumber ? ['handIn', next] : [next];
 }
 
+/**
+ * Returns the buttons of a puzzle. `best` is its shortest solution. The phase `answered` means that the page
+ * has played that solution, so the student is offered a try of their own (`yourTurn`).
+ */
 function puzzleButtons(context: StepButtonContext, { hints }: Challenge, { best }: Puzzle): StepButtons {
   const { state, isPresenting } = context;
   const retryButton =
@@ -68,10 +75,11 @@ function puzzleButtons(context: StepButtonContext, { hints }: Challenge, { best 
   return state.moves.length > 0 ? [help, 'undo'] : [help];
 }
 
+/** Returns the buttons of a task. Until it is solved, they offer each hint in turn, and then the solution. */
 function taskButtons(context: StepButtonContext, { hints }: Challenge): StepButtons {
   const { state, hasNumber } = context;
   if (state.isReached) {
-    const mustRepeat = hasNumber && state.phase === 'answered'; // the page has played the solution
+    const mustRepeat = hasNumber && state.phase === 'answered'; // a played solution does not count for the class
     return mustRepeat
       ? ['restart', ...continueButtons({ ...context, hasNumber: false })]
       : continueButtons(context);
@@ -95,7 +103,9 @@ export function chooseStepButtons(context: StepButtonContext): StepButtons {
   if (challenge?.puzzle) return puzzleButtons(context, challenge, challenge.puzzle);
   if (challenge) return taskButtons(context, challenge);
   if (state.phase === 'answered' || (!question && !does)) return continueButtons(context);
+  // `choose` only asks for an answer. `run` plays the event, and `check` reveals the answer if there is no event.
   const main = question && state.chosen === null && !isPresenting ? 'choose' : does ? 'run' : 'check';
+  // In a troubleshooting case, the student switches between the terminal and the question about the cause.
   if (isInvestigation(located)) return state.isDiagnosing ? [main, 'investigate'] : ['diagnose'];
   return question && wasAnswered && after === 'step' && !isPresenting ? [main, 'next'] : [main];
 }

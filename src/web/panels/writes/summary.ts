@@ -1,5 +1,6 @@
-// Derives the Writes tool's summary and its two tables of counts from one ledger answer.
-// Boundary: no texts.
+// Computes the headline and the two tables of counts of the Writes tool. The input is a page of the ledger,
+// the engine's record of acknowledged writes. `LedgerTotals` defines each count.
+// Boundary: no texts. The strings here are keys of texts.
 import type { LedgerPage } from '../../store';
 
 /**
@@ -12,8 +13,8 @@ export function summarizeWrites({ totals: { lost, acknowledged }, atRisk }: Ledg
 }
 
 /**
- * Counts the acknowledged writes by where they are now. Each is in exactly one row. Rare rows are left out
- * while they are empty.
+ * Returns [place, count] rows that say which servers have the acknowledged writes now. Each write is in
+ * exactly one row. Empty rows are left out, except `everywhere` and `masterOnly`.
  */
 export function countWritesByPlace({ totals }: LedgerPage) {
   const places = [
@@ -29,8 +30,10 @@ export function countWritesByPlace({ totals }: LedgerPage) {
 }
 
 /**
- * Counts the durable, outdated and failed writes. These overlap with the counts by place, or were never
- * acknowledged.
+ * Returns [kind, count] rows for the writes that are on a disk (`durable`), whose key has changed since
+ * (`outdated`), and that were never acknowledged (`failed`). The first two overlap with the counts by place.
+ * The label is `othersOutdated` if the first table has a row of superseded writes, which this count leaves
+ * out.
  */
 export const otherWriteCounts = ({ totals, outdated }: LedgerPage) =>
   [

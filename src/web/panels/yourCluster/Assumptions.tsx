@@ -30,7 +30,7 @@ export function DecidingAssumptions({ audit }: Props) {
   // Unknown placement is not mentioned if one server, host or zone already stops the deployment.
   const placementMatters =
     audit.losses.length > 0 && !(audit.verdict.type === 'fatal' && audit.verdict.loss.of !== 'pair');
-  const unplaced = placementMatters ? texts.unplaced(audit) : '';
+  const unplaced = placementMatters ? texts.unknownPlacementCaveat(audit) : '';
   const zones = audit.model.assumptions.filter(({ key }) => key === 'zones' && unplaced !== '');
   const suggestedCommands = [
     ...new Map(

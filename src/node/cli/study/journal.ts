@@ -1,15 +1,16 @@
-// The finished runs of a study while it goes on: printed in the order of their seeds, and kept in a file as they come.
+// The journal of a study: collects the finished runs, prints them in the order of their seeds, and appends
+// them to the file of --keep, from which an interrupted study resumes.
 // Boundary: lines of JSON; file.ts knows their form.
 import { UsageError } from '../options';
 import { warn } from '../output';
-import type { Likeness } from './earlier';
+import type { KeptStudyMatch } from './earlier';
 import { append, headLine, readSaved, runLine, setAside } from './file';
 import { wantedIn } from './merge';
 import type { MergedStudy } from './merge';
 import { differenceOf, inOrder, keyOf, otherSettings, tasksOf, hasSameRules } from './plan';
 import type { FinishedStudyRun, Shard, Study, Task } from './plan';
 
-export interface Book {
+export interface StudyJournal {
   /** The study. It is that of another version if that one has finished all runs. */
   readonly study: Study;
   /** The runs that are still to be done. */
@@ -20,25 +21,25 @@ export interface Book {
   done(): readonly FinishedStudyRun[];
 }
 
-export interface BookOptions {
+export interface JournalOptions {
   /** The file of --keep, or null. */
   readonly file: string | null;
   readonly isPrinted: boolean;
   /** Whether the output begins with the line that names the study. */
-  readonly hasHead: boolean;
+  readonly printsHeader: boolean;
   /**
    * Compares a kept study of another version with this one. It is needed with --from, where transcripts
    * differ even if the command is the same.
    */
-  readonly likeness?: (earlier: Study) => Likeness;
+  readonly compareKept?: (earlier: Study) => KeptStudyMatch;
 }
 
-export function openBook(wanted: Study, shard: Shard, keeping: BookOptions): Book {
-  const { file, isPrinted, hasHead } = keeping;
+export function openJournal(wanted: Study, shard: Shard, options: JournalOptions): StudyJournal {
+  const { file, isPrinted, printsHeader } = options;
   const tasks = tasksOf(wanted, shard);
   const { study, done: before } =
-    file === null ? { study: wanted, done: [] } : resume(file, wanted, shard, keeping);
-  if (hasHead) process.stdout.write(headLine(study, shard));
+    file === null ? { study: wanted, done: [] } : resume(file, wanted, shard, options);
+  if (printsHeader) process.stdout.write(headLine(study, shard));
   const done = new Map(before.map((one) => [keyOf(one), one]));
   const left = tasks.filter((task) => !done.has(keyOf(task)));
   let printed = 0;
@@ -76,7 +77,7 @@ const namesVersion = ({ blocks }: Study): boolean =>
   blocks.some(({ transcript }) => / version=/.test(transcript));
 
 /** The runs that an earlier command has left in the file. It may have been asked for fewer seeds, or for more. */
-function resume(file: string, study: Study, shard: Shard, { likeness }: BookOptions): MergedStudy {
+function resume(file: string, study: Study, shard: Shard, { compareKept }: JournalOptions): MergedStudy {
   const saved = readSaved(file, { isAppendedTo: true });
   const begin = (before: string): void => append(file, before + headLine(study, shard));
   if (!saved) {
@@ -84,11 +85,11 @@ function resume(file: string, study: Study, shard: Shard, { likeness }: BookOpti
     return { study, done: [] };
   }
   const { by, blocks, remarks } = saved.study;
-  const isOfOtherRules = likeness !== undefined && namesVersion(study) && !namesVersion(saved.study);
-  const usual = hasSameRules(by, study.by) ? 'unrelated' : (likeness?.(saved.study) ?? 'unrelated');
-  const like = isOfOtherRules ? 'changed' : usual;
+  const isOfOtherRules = compareKept !== undefined && namesVersion(study) && !namesVersion(saved.study);
+  const usual = hasSameRules(by, study.by) ? 'unrelated' : (compareKept?.(saved.study) ?? 'unrelated');
+  const match = isOfOtherRules ? 'changed' : usual;
   const difference =
-    like === 'unrelated'
+    match === 'unrelated'
       ? differenceOf(study, { ...saved.study, by: study.by })
       : otherSettings(study, saved.study);
   if (difference !== null) throw new UsageError(`--keep ${file} has another study: ${difference}`);
@@ -101,9 +102,9 @@ function resume(file: string, study: Study, shard: Shard, { likeness }: BookOpti
     return { study, done };
   }
   const all = tasksOf(study, shard).length;
-  if (like !== 'changed' && done.length === all) return { study: { ...study, by, blocks, remarks }, done };
+  if (match !== 'changed' && done.length === all) return { study: { ...study, by, blocks, remarks }, done };
   const other = isOfOtherRules ? 'runs by the rules of Redis 7.0' : 'other servers or another loss';
-  const has = like === 'changed' ? other : `${done.length} of ${all} runs`;
+  const has = match === 'changed' ? other : `${done.length} of ${all} runs`;
   warn([
     `${file} has ${has}, made by ${by}. It is kept as ${setAside(file)}, and all runs are computed anew.`,
   ]);
