@@ -175,7 +175,7 @@ describe('the director', () => {
   });
 
   test('passes what is left of a tour’s event after four seconds in one, without a hold', () => {
-    const director = { ...killed(), brief: tourBudgetFor([], 0) };
+    const director = { ...killed(), tourBudget: tourBudgetFor([], 0) };
     updateSituation(director, { waiting: 'detection' }, 1_000_000, 9_000_000);
     expect(directorPace(director)).toBe(FLIGHT_PACE);
     advanceDirector(director, 4000);
