@@ -14,7 +14,7 @@ import type { Parameters } from '../server';
 
 const LONGEST_IP = 45;
 
-/** Where the node really listens. */
+/** Returns the ip, client port and bus port on which this node really listens, whatever it announces. */
 export function ownAddress(out: Outbox): NodeAddress {
   const { ip, port } = out.address('client');
   return { ip, port, cport: out.address('bus').port };
@@ -55,7 +55,11 @@ export function clientAddress(table: Rows, id: number, texts: Pick<Outbox, 'text
   return { ip: clientIp || ip, port: clientPort || port, cport };
 }
 
-/** S28. What this node calls a peer to its clients. Null: the address that the client has used for this node. */
+/**
+ * S28. Returns the ip or host name by which clients are told to reach a node, as
+ * cluster-preferred-endpoint-type says. Null tells a client to use the address that it has used for this
+ * node.
+ */
 export function endpointOf(
   { cluster: { table }, server }: NodeState,
   id: number,

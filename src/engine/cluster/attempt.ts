@@ -7,7 +7,7 @@ import type { NodeState } from './cluster';
 import { note } from './notes';
 import { NOBODY } from './slots';
 
-/** E9. Ends the attempt, if there is one. A master that had paused takes writes again. */
+/** E9. Ends the manual failover under way, if there is one. A master that had paused takes writes again. */
 export function resetManualFailover({ cluster, server }: NodeState, out: Outbox): void {
   const { attempt } = cluster;
   cluster.attempt = null;

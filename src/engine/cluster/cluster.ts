@@ -26,59 +26,78 @@ export interface ClusterState {
   id: number;
   /** The address that its packets show, interned like those of the table: see announce.ts. */
   address: number;
-  /** cluster-announce-ip as it was last obeyed, or empty. */
+  /** The value of cluster-announce-ip that was last applied to this node's address, or empty. */
   announcedIp: string;
   readonly table: PeerTable;
   ownership: Ownership;
   /** The latest change of `ownership`, simulation only: see ownership.ts. */
   transfer: Transfer | null;
-  /** Slots whose owner has stopped claiming them. They still belong to it here, but any master that claims them gets them. */
+  /**
+   * The slots whose owner has stopped claiming them. This node still counts them as that owner's, but gives
+   * them to any master that claims them.
+   */
   unclaimed: SlotSet;
-  /** Open slots: the node that takes over a slot's keys, and the node that gives them away. */
+  /** The slots that are marked as migrating, by slot number, each with the node that takes over its keys. */
   readonly migrating: Map<number, OpenSlot>;
+  /** The slots that are marked as importing, by slot number, each with the node that gives its keys away. */
   readonly importing: Map<number, OpenSlot>;
   /** Atomic slot migrations. Null if this node has known none. */
   migrations: Migrations | null;
-  /** Forgotten ids, and the second of the node's clock until which gossip cannot bring them back. */
+  /**
+   * The bans of forgotten nodes, by interned id: `until` is the second of the node's clock until which gossip
+   * cannot bring that node back.
+   */
   readonly forgotten: Map<number, { readonly until: number; readonly why: NoteNumber }>;
-  /** S31. Peers that answer but have no link of their own, and since when or their last MEET. */
+  /**
+   * S31. The peers that answer pings but have opened no link to this node, by interned id. The value is the
+   * time (ms of the node's clock) at which that was noticed, or at which the peer last got a MEET.
+   */
   oneSided: Map<number, number>;
-  /** S12. Masters whose line in nodes.conf had no shard id, and the one that was made up for them. */
+  /** S12. The shard ids that were made up for masters whose line in nodes.conf had none, by interned id. */
   unlisted: Map<number, string>;
   currentEpoch: number;
   lastVoteEpoch: number;
-  /** Masters with slots, as last counted when the state was updated. */
+  /** The number of masters with slots, as counted when `state` was last updated. */
   size: number;
   state: 'ok' | 'fail';
-  /** On the node's clock, 0 = never: when the state was first updated, and when this node was last in a minority. */
+  /** When the cluster state (ok or fail) was first updated, in ms of the node's clock; 0 = never. */
   firstUpdateAt: number;
+  /** When this node last found itself in a minority, in ms of the node's clock; 0 = never. */
   amongMinorityAt: number;
   election: Election;
   /** A manual failover under way, or null. */
   attempt: Attempt | null;
-  /** By master: when this node last voted for one of its replicas. */
+  /** When this node last voted for a replica of a master (ms of the node's clock), by the master's id. */
   votedAt: Map<number, number>;
-  /** E3. The nodes whose packets say that they have seen their master FAIL. This node says so from then on, until it ends. */
+  /**
+   * E3. The interned ids of the nodes whose latest packet says that they have seen their master FAIL. Once
+   * this node's own id is among them, it stays until the process ends.
+   */
   sawMasterFail: Map<number, true>;
-  /** G12. Its own connections have TCP_NODELAY. */
+  /** G12. Whether the bus connections that this node opens have TCP_NODELAY, so that no packet waits. */
   noDelay: boolean;
   cronTicks: number;
   /** How many nodes were suspected when the last cron began. A heartbeat names at most that many of them. */
   suspectsAtCron: number;
   todo: Todo;
-  /** What a restart will read. */
+  /** The nodes.conf on this node's disk, which a restart will read. */
   conf: NodesConf | null;
-  /** By peer: what it has not acknowledged on our own connection; G12. */
+  /**
+   * G12. By peer id: the TCP acknowledgement that our connection awaits, and the packets that wait for it.
+   */
   unacknowledged: Map<number, PendingAck>;
-  /** Packets by type number. */
+  /** How many bus packets this node has sent of each type. The index is that of `messageTypes`. */
   readonly sent: Float64Array;
   readonly received: Float64Array;
   readonly bytesSent: ByteCounts;
   readonly bytesReceived: ByteCounts;
-  /** The node has restarted from its disk. The times of its peers are set at boot, when the clock is known. */
+  /**
+   * Whether the node was restored from its nodes.conf and has not booted yet. The times of its peers are set
+   * at boot, when the clock is known.
+   */
   loading: boolean;
   readonly why: Whys;
-  /** The header as last sent; made anew when something in it has changed. */
+  /** The header of the last packet that this node sent. It is reused until something in it changes. */
   header: Header | null;
 }
 
@@ -86,7 +105,7 @@ export interface ClusterState {
 export interface NodesConf {
   readonly immutable: true;
   readonly id: number;
-  /** Nodes in handshake are left out of the file. */
+  /** The rows of the table of peers, as the file has them. Nodes in handshake are left out. */
   readonly table: Rows;
   readonly ownership: Ownership;
   readonly migrating: ReadonlyMap<number, OpenSlot>;
@@ -102,11 +121,14 @@ interface ByteCounts {
 
 export interface OpenSlot {
   readonly peer: number;
-  /** The note that explains it. */
+  /** The note that explains why the slot is open. */
   readonly why: NoteNumber;
 }
 
-/** G12. A packet without an answer is acknowledged late. The next packets wait until then. */
+/**
+ * G12. A delayed TCP acknowledgement on a bus connection: a packet that gets no answer is acknowledged only
+ * at `until`, and the next packets wait until then.
+ */
 interface PendingAck {
   readonly until: Instant;
   readonly waiting: BusMessage[];
@@ -114,7 +136,7 @@ interface PendingAck {
 
 /** Work left for the end of the turn. Source: todo_before_sleep. */
 interface Todo {
-  /** Check whether this replica has everything that its paused master had written. */
+  /** Whether to check if this replica has everything that its paused master had written. */
   manual: boolean;
   failover: boolean;
   state: boolean;
@@ -122,15 +144,18 @@ interface Todo {
   save: boolean;
   /** S32. All nodes are to get a PONG. */
   broadcast: boolean;
-  /** C46. Slots that have changed their owner, those of them that this node's shard has lost, and why. */
+  /**
+   * C46. The changes of slot owners in this turn, or null if there were none: `moved` has all slots that
+   * changed their owner, `slots` those that this node's shard has lost, and `why` the note that explains it.
+   */
   left: { readonly moved: SlotSet; readonly slots: SlotSet; readonly why: NoteNumber } | null;
 }
 
 /** E9. A manual failover under way, as each end keeps it. Source: the mf_* fields of clusterState. */
 export interface Attempt {
-  /** When the attempt is given up, on the node's clock. */
+  /** When the manual failover is given up, in ms of the node's clock. */
   readonly endsAt: number;
-  /** On the master: the replica that takes over. On the replica: NOBODY. */
+  /** The interned id of the replica that takes over, as its master keeps it. NOBODY on the replica. */
   readonly replica: number;
   /** On the replica: the master's offset when it paused, or null until the master has told it. */
   masterOffset: number | null;
@@ -142,17 +167,23 @@ export interface Attempt {
 
 /** A replica's attempt to replace its master. Times are the node's clock. Source: the failover_auth_* fields. */
 export interface Election {
-  /** When votes are asked for; 0 = never tried, or E14. the election is over. */
+  /**
+   * When the replica asks for votes, in ms of the node's clock. 0 if it has never tried, or (E14) if the
+   * election is over.
+   */
   startsAt: number;
   asked: boolean;
   expired: boolean;
   rank: number;
-  /** E13. 0 on Redis. */
+  /** E13. How many other shards with a failed master go first: each adds to the delay. Always 0 on Redis. */
   shardRank: number;
   epoch: number;
-  /** The votes for this node. `note` is its own voteCounted. */
+  /** The votes that this replica has counted: each voter's interned id, and the `voteCounted` note. */
   votes: { readonly from: number; readonly note: NoteNumber }[];
-  /** Why this replica does not stand. `age` is the age of its data, `limit` what is allowed. */
+  /**
+   * Why this replica may not stand for election, or null if nothing forbids it. For `dataTooOld`, `age` is
+   * the age of its data and `limit` the greatest age allowed, in ms.
+   */
   refusal: { readonly why: ElectionRefusal; readonly age: number; readonly limit: number } | null;
   scheduled: NoteNumber;
   started: NoteNumber;
@@ -162,11 +193,11 @@ export interface Election {
 interface Whys {
   readonly pfail: Map<number, NoteNumber>;
   readonly fail: Map<number, NoteNumber>;
-  /** Why an owner has its slots. */
+  /** By the interned id of an owner of slots: the note that explains why it has them. */
   readonly claim: Map<number, NoteNumber>;
-  /** Why the state is `fail`. */
+  /** The note that explains why the cluster state is `fail`. */
   down: NoteNumber;
-  /** The latest good news: a slot taken over, a suspicion cleared, a restart. */
+  /** The latest note that may explain a recovery: slots got an owner, a failure was cleared, or a restart. */
   relief: NoteNumber;
 }
 
@@ -246,20 +277,26 @@ export const createCluster = (options: ClusterOptions): ClusterState => ({
 
 // ── The node's clock ───────────────────────────────────────────────────────────────────────────────────────────
 
-/** The node's clock at virtual 0. It is not 0, so that 0 can mean never and a pong can be older than the run. Whole seconds. */
+/**
+ * What the node's clock shows at virtual time 0, in ms; a whole number of seconds. It is not 0, so that 0 can
+ * mean never and a pong can be older than the run.
+ */
 export const CLOCK_BASE_MS = 10_000_000;
 
-/** What mstime() shows, from a base of our own. */
+/** Converts virtual time to the node's clock: milliseconds as mstime() gives them, but from CLOCK_BASE_MS. */
 export const clock = (now: Instant): number => CLOCK_BASE_MS + toMs(now);
 
 // ── Who am I ───────────────────────────────────────────────────────────────────────────────────────────────────
 
 export const iAmMaster = (cluster: ClusterState): boolean => isMaster(cluster.table, cluster.id);
 
-/** The master I copy, or 0. */
+/** Returns the interned id of the master that this node copies, or 0 if there is none. */
 export const myMaster = (cluster: ClusterState): number => masterOf(cluster.table, cluster.id);
 
-/** The node whose slots and config epoch my packets show: my master if I have one, else myself. */
+/**
+ * Returns the id of the node whose slots and config epoch this node's packets show: its master if it has one,
+ * else itself.
+ */
 export const myShard = (cluster: ClusterState): number => myMaster(cluster) || cluster.id;
 
 const NONE_OPEN: Pick<NodesConf, 'migrating' | 'importing'> = { migrating: new Map(), importing: new Map() };

@@ -4,16 +4,19 @@ import type { ConnectionId } from '../kernel/process';
 
 export const NO_CONNECTION = -1 as ConnectionId;
 
-/** Rows are searched for old pongs in blocks of 32. */
+/** The base-2 logarithm of the number of rows in a block: rows are searched for old pongs in blocks of 32. */
 export const BLOCK_BITS = 5;
 
 export interface Columns {
   offset: Float64Array;
-  /** Up to 2^53: SET-CONFIG-EPOCH takes any. */
+  /** Each node's config epoch. It may reach 2^53, because SET-CONFIG-EPOCH takes any number. */
   configEpoch: Float64Array;
-  /** Flags and pong time of a row in one number: see table.ts. */
+  /** Each node's flags and the second of its latest pong, packed in one number: see cluster/table.ts. */
   facts: Int32Array;
-  /** This column and the next four are milliseconds of the node's clock; 0 is never, as in Redis. */
+  /**
+   * When each node's last pong came. This time and the next four are ms of this node's clock; 0 is never, as
+   * in Redis.
+   */
   pongAt: Int32Array;
   pingSent: Int32Array;
   dataReceived: Int32Array;
@@ -22,9 +25,9 @@ export interface Columns {
   link: Int32Array;
   inbound: Int32Array;
   master: Int32Array;
-  /** By block of rows: no row without a pending ping has an older pong than this. */
+  /** For each block of rows, a lower bound (ms) on the last pong of its rows without a pending ping. */
   oldestPong: Int32Array;
-  /** How many it owns. */
+  /** How many slots each node owns. */
   slots: Uint16Array;
 }
 

@@ -12,7 +12,10 @@ import { FAIL, NOFAILOVER, hasFlag, isVoter } from './table';
 
 const LONGEST_STEP_MS = 500;
 const STEPS_PER_TIMEOUT = 30; // 500 ms at the default timeout
-/** A replica without data may not have heard of the better ones yet. */
+/**
+ * The extra delay before the election of a replica without data, which may not have heard of the better
+ * replicas yet.
+ */
 const EMPTY_DELAY_MS = 500;
 
 export const isScaled = (server: ServerState): boolean => traitsOf(server).electionDelay === 'scaled';
@@ -33,7 +36,7 @@ export type Ranks = Pick<Election, 'rank' | 'shardRank'>;
 export const rankDelay = (server: ServerState, { rank, shardRank }: Ranks): number =>
   (2 * rank + shardRank) * delayStep(server);
 
-/** E3. The part for a replica whose offset is 0, ms. */
+/** E3. Returns the extra election delay of a replica whose offset is 0, in ms. Only a scaled delay has it. */
 export const emptyDelay = (server: ServerState): number =>
   isScaled(server) && replicationOffset(server) === 0 ? EMPTY_DELAY_MS : 0;
 

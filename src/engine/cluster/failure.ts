@@ -109,15 +109,18 @@ function clearSuspicion(table: PeerTable, id: number): void {
 interface FailureReport {
   readonly about: number;
   readonly by: number;
-  /** The reporter's own note, simulation only. */
+  /** The reporting node's own note of the failure. A real packet has no such field. */
   readonly why: NoteNumber | undefined;
 }
 
-/** F3. Whether the suspicion of that node counts here. */
+/** F3. Whether node `id` may report failures: any master, or in some versions only a master with slots. */
 export const isReporter = ({ cluster: { table }, server }: NodeState, id: number): boolean =>
   traitsOf(server).reporters === 'voters' ? isVoter(table, id) : isMaster(table, id);
 
-/** F3. Whether gossip of that node is looked at for failures. Valkey counts the reports, or ends one, whoever speaks. */
+/**
+ * F3. Whether this node reads the gossip of node `id` for failures. Redis reads only that of masters. On
+ * Valkey, gossip from any known node makes it count the reports, or end one.
+ */
 export const isHeeded = ({ cluster: { table }, server }: NodeState, id: number): boolean =>
   traitsOf(server).reporters === 'voters' ? knows(table, id) : isMaster(table, id);
 
@@ -150,7 +153,7 @@ function addReport(node: NodeState, { about, by, why }: FailureReport, out: Outb
   }
 }
 
-/** Once the node is FAIL here, further reports change nothing and are not worth a note. */
+/** Notes a failure report, unless the reported node is FAIL here already: further reports change nothing. */
 function noteReport(node: NodeState, { about, by, why }: FailureReport, out: Outbox): NoteNumber {
   const { cluster } = node;
   if (hasFlag(cluster.table, about, FAIL)) return NO_NOTE;
@@ -197,7 +200,10 @@ export function failureReportsOf(node: NodeState, about: number, out: Outbox): n
   return node.cluster.table.reports.get(about)?.by.length ?? 0;
 }
 
-/** Masters that count towards the quorum here: those that reported, and this node if it is a master that suspects. */
+/**
+ * Counts the masters that hold node `about` as failing, for the quorum: those that have reported it, and this
+ * node if it is a master that suspects it.
+ */
 export function accusers(node: NodeState, about: number): number {
   const { cluster } = node;
   const own = isReporter(node, cluster.id) && hasFlag(cluster.table, about, FAILING) ? 1 : 0;

@@ -51,14 +51,14 @@ export interface NodePlacement {
 
 interface FormOptions {
   readonly nodes: readonly NodePlacement[];
-  /** What all nodes have in common. */
+  /** The configuration parameters that all nodes have in common. */
   readonly parameters: Parameters;
   /** Seconds since 1970 at virtual 0. */
   readonly startTime: number;
   intern(text: string): number;
   /** A uniform integer in [0, below). */
   random(below: number): number;
-  /** An open connection between two nodes (by index), each end tagged. */
+  /** Opens a connection between two nodes (by index), with a tag at each end. */
   connect(link: Connect): ConnectionId;
 }
 
@@ -78,7 +78,7 @@ const MEET = messageTypes.indexOf('meet');
 
 interface DealOptions {
   readonly masters: number;
-  /** For each master. */
+  /** How many replicas each master gets. */
   readonly replicas: number;
   /** Config epochs 1, 2, 3 … in the order of the nodes as redis-cli hands them out, or 0 for all nodes. */
   readonly epochs: 'assigned' | 'zero';
@@ -86,7 +86,10 @@ interface DealOptions {
   readonly parameters: Parameters;
 }
 
-/** S14. Masters first, then the replicas of the first master, and so on: as redis-cli deals roles and slots. */
+/**
+ * S14. Assigns roles, slots and epochs to addresses as redis-cli does: masters first, then the replicas of
+ * the first master, and so on.
+ */
 export function deal(
   places: readonly Pick<NodePlacement, 'client' | 'bus'>[],
   { masters, replicas, epochs, version, parameters }: DealOptions,
@@ -100,7 +103,7 @@ export function deal(
   });
 }
 
-/** The states of all nodes, in order. */
+/** Creates the states of all nodes of a settled cluster, in the order of `options.nodes`. */
 export function formCluster(options: FormOptions): NodeState[] {
   const names = options.nodes.map(() => drawId(options.random));
   const ids = names.map((name) => options.intern(name));
@@ -117,7 +120,10 @@ export function formCluster(options: FormOptions): NodeState[] {
   return nodes;
 }
 
-/** S13. All files say the same, so they share it: it is large in a cluster of a thousand nodes. */
+/**
+ * S13. Gives every node its nodes.conf. All files say the same, so they share their table, which is large in
+ * a cluster of a thousand nodes.
+ */
 function writeConf(nodes: readonly NodeState[], common: PeerTable): void {
   eachNode(common, (id) => setPong(common, id, CLOCK_BASE_MS)); // everyone has been heard
   const { members, addresses, hostnames, shardIds, profiles, facts, master, configEpoch, pingSent, pongAt } =
@@ -168,10 +174,16 @@ function ownershipOf({ nodes }: FormOptions, ids: readonly number[]): Ownership 
 const slotCount = ({ slots }: NodePlacement): number =>
   slots.reduce((sum, [first, last]) => sum + last - first + 1, 0);
 
-/** The highest epoch that anybody has heard of. In a cluster that redis-cli made, each node has had one. */
+/**
+ * Returns the initial cluster's current epoch: the highest config epoch of its nodes. In a cluster that
+ * redis-cli made, each node has had one.
+ */
 const currentEpochOf = ({ nodes }: FormOptions): number => Math.max(...nodes.map(({ epoch }) => epoch));
 
-/** S14. redis-cli deals in single precision and rounds each end: 0-5460, 5461-10922, 10923-16383 among three. */
+/**
+ * S14. Divides all slots among these masters as redis-cli does, which computes in single precision and rounds
+ * each end: 0-5460, 5461-10922, 10923-16383 among three.
+ */
 export function dealSlots(masters: readonly number[]): Ownership {
   const each = Math.fround(SLOTS / masters.length);
   const firsts = [0];
@@ -269,7 +281,10 @@ const copied = [
   'slots',
 ] as const;
 
-/** What one node believes: the same, except about itself, and with pong times of its own. */
+/**
+ * Builds one node's table of peers from the common one. It differs in the node's own row, and has pong times
+ * of its own.
+ */
 function ownBelief(
   { nodes, parameters, random }: FormOptions,
   index: number,

@@ -19,7 +19,7 @@ interface FreshOptions {
   readonly parameters: Parameters;
   /** Seconds since 1970 at virtual 0. */
   readonly startTime: number;
-  /** When its first cron comes: a millisecond after a start. At the beginning of a world it is drawn. */
+  /** The time until the node's first cron: a millisecond after a start, and random when a world begins. */
   readonly cronPhase: Duration;
   /** The node has been up for a while when the world begins, and has seen that it is alone. */
   readonly settled?: boolean;

@@ -141,8 +141,9 @@ function gossipSection(
 }
 
 /**
- * What the table can tell of each node. A copy, because one pass over all rows is faster than a hundred
- * draws from a table that no cache has, and because a node that is drawn can be marked in it.
+ * Returns each row's flags and pong second, as gossip tells them. It is a copy, because one pass over all
+ * rows is faster than a hundred draws from a table that no cache has, and because a node that is drawn can be
+ * marked in it.
  */
 function tellable(table: PeerTable): Int32Array {
   const { desk, facts, pending, reports } = table;
@@ -187,7 +188,10 @@ function drawEntries(
   return end;
 }
 
-/** A place below `size` (at most 65,536) for a random word: the upper half of their product, in integers. */
+/**
+ * Scales a random 32-bit word to an index below `size` (at most 65,536): the upper half of their product, in
+ * integers.
+ */
 const scale = (word: number, size: number): number =>
   (Math.imul(word >>> 16, size) + (Math.imul(word & 0xffff, size) >>> 16)) >>> 16;
 

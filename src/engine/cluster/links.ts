@@ -60,7 +60,10 @@ export function connectTo(cluster: ClusterState, id: number, out: Outbox): void 
 const CRON_MS = 100;
 const ATTEMPTS_PER_HALF_TIMEOUT = 10;
 
-/** G2. The attempts that one cron has, and the pause (ms) for a peer when there are none. Null without a limit. */
+/**
+ * G2. Returns the limit on reconnecting: how many attempts one cron may make (`budget`), and how many ms a
+ * peer waits between attempts once these are used up (`pause`). Null if the version has no limit.
+ */
 export function reconnectLimit({
   cluster,
   server,

@@ -11,19 +11,19 @@ export interface Header {
   readonly immutable: true;
   readonly sender: number;
   readonly flags: number;
-  /** Interned `ip:port@cport`. */
+  /** The sender's address, as the interned text `ip:port@cport`. */
   readonly address: number;
-  /** Only heartbeats carry it. Empty if the sender announces none. */
+  /** The sender's host name, or empty if it announces none. Only heartbeats carry it. */
   readonly hostname: string;
-  /** Only heartbeats carry it. Empty from a node of 7.0. */
+  /** The sender's shard id, or empty from a node of 7.0. Only heartbeats carry it. */
   readonly shardId: string;
-  /** Only heartbeats carry it. */
+  /** What the sender announces beside its address and host name. Only heartbeats carry it. */
   readonly profile: Profile;
   readonly currentEpoch: number;
   readonly configEpoch: number;
   readonly offset: number;
   readonly slots: SlotSet;
-  /** The master that the sender copies, or 0. */
+  /** The interned id of the master that the sender copies, or 0. */
   readonly replicaOf: number;
   readonly state: 'ok' | 'fail';
   /** The sender is a master that has paused for a manual failover. */
@@ -33,9 +33,9 @@ export interface Header {
   readonly aside: {
     /** The note that made the sender (or its master) the owner of these slots. */
     readonly claim: NoteNumber;
-    /** The sender's whole map, of which `slots` is a part. A receiver that holds the same map need not compare. */
+    /** The sender's whole map of slot owners. A receiver that holds the same map need not compare `slots`. */
     readonly map: Ownership | null;
-    /** The sender's latest change of it. */
+    /** The latest change in the sender's map of slot owners. */
     readonly transfer: Transfer | null;
   };
 }
@@ -44,7 +44,10 @@ interface BusPacket extends Message {
   readonly header: Header;
 }
 
-/** S30. A forgotten id, for how long it stays so, and the note that explains it (simulation only). */
+/**
+ * S30. A ban on a forgotten node: its interned id, the seconds for which gossip cannot bring it back, and the
+ * note that explains it (simulation only).
+ */
 export interface Ban {
   readonly id: number;
   readonly seconds: number;
@@ -53,7 +56,7 @@ export interface Ban {
 
 export const NO_BANS: readonly Ban[] = [];
 
-/** Heartbeat. `gossip` holds a number for each entry. */
+/** A PING, PONG or MEET packet. `gossip` holds one number for each node it tells of: see `gossipEntry`. */
 export interface Heartbeat extends BusPacket {
   readonly kind: 'ping' | 'pong' | 'meet';
   readonly gossip: readonly number[];

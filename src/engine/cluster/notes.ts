@@ -58,7 +58,10 @@ interface Moving {
 }
 
 export type ClusterNote = NoteBody &
-  /** `silence`: how long the observer has waited (the smaller of ping and data age, as the rule counts it). */
+  /**
+   * A note of the cluster bus. In `pfail`, `silence` is how long the node has waited for its peer (the
+   * smaller of ping and data age, as the rule counts it).
+   */
   (
     | { readonly type: 'pfail'; readonly about: string; readonly silence: Duration }
     | { readonly type: 'pfailCleared'; readonly about: string }
@@ -73,7 +76,10 @@ export type ClusterNote = NoteBody &
         readonly reports: number;
         readonly needed: number;
       }
-    /** `stranger`: another id has answered at its address. */
+    /**
+     * The node has marked `about` FAIL: by a quorum of reports, by another node's FAIL message, or
+     * (`stranger`) because another id has answered at its address.
+     */
     | { readonly type: 'fail'; readonly about: string; readonly by: 'quorum' | 'message' | 'stranger' }
     | { readonly type: 'failCleared'; readonly about: string }
     | {
@@ -81,7 +87,10 @@ export type ClusterNote = NoteBody &
         readonly delay: Duration;
         readonly rank: number;
         readonly offset: number;
-        /** Of a scaled delay: step + random + (2 × rank + shardRank) × step, and 500 ms more with offset 0. */
+        /**
+         * The step of a scaled delay, which is step + random + (2 × rank + shardRank) × step, and 500 ms more
+         * with offset 0.
+         */
         readonly step?: Duration;
         readonly random?: Duration;
         readonly shardRank?: number;
@@ -103,7 +112,10 @@ export type ClusterNote = NoteBody &
         readonly delay: Duration;
         readonly first?: true;
       }
-    /** A master of another shard has that epoch or a later one, so the replica begins anew. */
+    /**
+     * The replica gives up its election in `epoch` and begins anew, because `for`, a master of another shard,
+     * has that epoch or a later one.
+     */
     | { readonly type: 'electionAbandoned'; readonly epoch: number; readonly for: string }
     /** Why a replica of a failed master does not stand; once per reason and failure. */
     | {
@@ -141,7 +153,7 @@ export type ClusterNote = NoteBody &
     | { readonly type: 'updateSent'; readonly to: string; readonly owner: string; readonly epoch: number }
     | { readonly type: 'epochCollision'; readonly with: string; readonly epoch: number }
     | { readonly type: 'epochBumped'; readonly epoch: number; readonly why: EpochReason }
-    /** By CLUSTER SET-CONFIG-EPOCH. */
+    /** The node has got its config epoch from CLUSTER SET-CONFIG-EPOCH. */
     | { readonly type: 'configEpochSet'; readonly epoch: number }
     /** CLUSTER MEET begins a handshake. The other end makes no note of its own before `met`. */
     | { readonly type: 'meetStarted'; readonly address: string }
@@ -151,7 +163,7 @@ export type ClusterNote = NoteBody &
     /** Gossip has told this node about an unknown one. */
     | { readonly type: 'nodeLearned'; readonly about: string; readonly from: string }
     | { readonly type: 'addressUpdated'; readonly about: string; readonly address: string }
-    /** By a command, or because the heartbeat of `from` has told it. */
+    /** The node has forgotten `about`: by a command, or because the heartbeat of `from` has told it to. */
     | { readonly type: 'forgotten'; readonly about: string; readonly from?: string }
     /** A known peer answers but opens no link, so it gets a MEET. */
     | { readonly type: 'meetRepeated'; readonly to: string }
@@ -167,7 +179,7 @@ export type ClusterNote = NoteBody &
     | { readonly type: 'nodeReset'; readonly how: 'soft' | 'hard' }
     /** A node begins to copy another master: by command, or because that master has the slots of its shard. */
     | { readonly type: 'replicates'; readonly master: string; readonly why: 'told' | 'followed' }
-    /** By a person: ADDSLOTS, SETSLOT NODE. */
+    /** A command (ADDSLOTS or SETSLOT NODE) has given these slots to `owner` in this node's map. */
     | { readonly type: 'slotsAssigned'; readonly owner: string; readonly slots: string }
     | { readonly type: 'slotsReleased'; readonly slots: string }
     /** A master has read its data and found keys of slots that it does not own. */
@@ -183,7 +195,9 @@ export type ClusterNote = NoteBody &
     /** The source takes no writes until the target has the slots. */
     | ({ readonly type: 'slotMigrationPaused' } & Moving)
     | ({ readonly type: 'slotsTakenOver'; readonly epoch: number } & Moving)
-    /** Each end notes it by itself. `retries`: this end will try again. */
+    /**
+     * An atomic slot migration has failed. Each end notes that by itself. `retries`: this end will try again.
+     */
     | ({
         readonly type: 'slotMigrationFailed';
         readonly why: MigrationFailure;
@@ -210,7 +224,7 @@ export type ClusterNote = NoteBody &
     | { readonly type: 'writesResumed' }
     /** Keys of slots that went to another node are deleted. */
     | { readonly type: 'keysDeleted'; readonly slots: string; readonly keys: number }
-    /** SETSLOT STABLE: the owner stays. */
+    /** CLUSTER SETSLOT STABLE has closed an open slot. Its owner stays. */
     | { readonly type: 'slotClosed'; readonly slot: number; readonly owner: string }
     | { readonly type: 'clusterDown'; readonly why: 'uncovered' | 'minority' }
     | { readonly type: 'clusterUp' }
@@ -221,7 +235,7 @@ export type ClusterNote = NoteBody &
         readonly ip: string;
         readonly port: number;
       }
-    /** A node's packet for a real server. */
+    /** The node `by` has sent a packet to a real server. `packet` holds its bytes. */
     | {
         readonly type: 'busHeard';
         readonly socket: number;
@@ -229,7 +243,10 @@ export type ClusterNote = NoteBody &
         readonly kind: BusMessage['kind'];
         readonly packet: string;
       }
-    /** A real server's packet that the node is not shown; `frame` also ends the connection. */
+    /**
+     * A real server's packet was refused before it reached a node. The reason `frame` also ends the
+     * connection.
+     */
     | { readonly type: 'busRefused'; readonly socket: number; readonly wrong: BusRefusal }
     | { readonly type: 'busClosed'; readonly socket: number; readonly how: 'refused' | 'closed' }
   );

@@ -20,7 +20,7 @@ interface ReceivedClaim {
   readonly by: number;
   readonly configEpoch: number;
   readonly slots: SlotSet;
-  /** Those of them that it has just been given here. */
+  /** The claimed slots that this node has just given to the claiming master. */
   readonly taken: SlotSet;
   readonly cause: NoteNumber;
 }
@@ -95,7 +95,10 @@ export function inheritOpenSlots(
     for (const [slot, { peer }] of cluster[how]) if (peer === old) redirect(cluster, how, slot, heir, out);
 }
 
-/** M8. Keeps the marks ready for the next full copy. Source: clusterEncodeOpenSlotsAuxField. */
+/**
+ * M8. Stores the marks of open slots in the server, for its next full copy to a replica. Source:
+ * clusterEncodeOpenSlotsAuxField.
+ */
 export function offerOpenSlots({ cluster, server }: NodeState): void {
   if (!traitsOf(server).replicatesOpenSlots) return;
   const marks = (['migrating', 'importing'] as const).flatMap((how) =>

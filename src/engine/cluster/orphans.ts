@@ -105,7 +105,10 @@ function watchOrphans(table: PeerTable, now: number): number {
   return target;
 }
 
-/** The replica with the smallest id among those of the masters with the most. Failed ones count as well. */
+/**
+ * Returns the replica that should move to an orphaned master: the one with the smallest node ID among the
+ * replicas of the masters with `most` working replicas. Failed ones count as well.
+ */
 function candidate({ table, id: self }: ClusterState, most: number, out: Outbox): number {
   const working = workingReplicas(table);
   let first = self;

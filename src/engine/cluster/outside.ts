@@ -11,11 +11,15 @@ import { decode, isUnreadable, showsExtensions } from './wire/decode';
 import { encode } from './wire/encode';
 import type { Wire } from './wire/encode';
 
-/** A flood of made-up names and strangers must not fill the run: packets beyond these limits are refused. */
+/**
+ * How many distinct ids and addresses real servers may use. Packets beyond that are refused, so that a flood
+ * of made-up names cannot fill the run.
+ */
 const MAX_NAMES = 50_000;
+/** How many MEETs real servers may send. Packets beyond that are refused, for the same reason. */
 const MAX_STRANGERS = 10_000;
 
-/** What real servers do. */
+/** What a real server does on a bus socket: open, accept, refuse or close it, or send a packet (`say`). */
 export type OutsideAction =
   | { readonly type: 'open'; readonly socket: number; readonly address: Address; readonly from: string }
   | { readonly type: 'accept' | 'refuse' | 'close'; readonly socket: number }

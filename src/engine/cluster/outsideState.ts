@@ -16,12 +16,16 @@ export interface OutsideState {
   readonly kind: 'outside';
   /** Seconds since 1970 at virtual 0. */
   readonly startTime: number;
-  /** By socket number: odd if the real server has connected, even if one of our nodes has. */
+  /**
+   * The bus connections with real servers, by socket number. The number is odd if the real server has opened
+   * the connection, and even if a simulated node has.
+   */
   readonly links: Map<number, RealLink>;
-  /** The last even socket number in use. */
+  /** The socket number of the latest connection that a simulated node has opened to a real server. */
   sought: number;
-  /** The names that real servers have used, and how many MEETs they have sent. */
+  /** The ids and addresses that real servers have used in packets, each with its interned number. */
   readonly names: Map<string, number>;
+  /** How many MEETs real servers have sent. */
   strangers: number;
 }
 

@@ -115,7 +115,9 @@ function onDirected(
   }
 }
 
-/** S33. Whether the config epoch and the slots in a header count. */
+/**
+ * S33. Whether this node heeds the config epoch and the slots in a header. Some versions ignore a replica's.
+ */
 const isHeard = (server: NodeState['server'], { replicaOf }: Header): boolean =>
   replicaOf === NOBODY || !traitsOf(server).hearsOnlyMasters;
 

@@ -48,7 +48,9 @@ export const flagWords: readonly (readonly [number, string])[] = [
   [NOFAILOVER, 'nofailover'],
 ];
 
-/** A node's view, or what its file has kept of it. */
+/**
+ * The state from which the lines of CLUSTER NODES are printed: a running node's, or that of its nodes.conf.
+ */
 interface NodesReportSource {
   readonly cluster: Pick<NodesConf, 'id' | 'table' | 'ownership' | 'migrating' | 'importing'>;
   readonly server: Pick<ServerState, 'startTimeMs'>;

@@ -46,7 +46,10 @@ function listedReplicas({ cluster, server }: NodeState, master: number, texts: T
   return replicas.toSorted((a, b) => (texts.textOf(a) < texts.textOf(b) ? -1 : 1));
 }
 
-/** S28. Where clients find a node, and then what else is known of its place. */
+/**
+ * S28. Returns a node's entry in CLUSTER SLOTS: endpoint, port and node ID, then a map of its other addresses
+ * and its zone.
+ */
 function nodeReply(node: NodeState, id: number, texts: Texts): Reply {
   const { table } = node.cluster;
   const { ip, port } = clientAddress(table, id, texts);

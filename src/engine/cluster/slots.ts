@@ -87,7 +87,9 @@ export function contains({ bounds }: SlotSet, slot: number): boolean {
   return 2 * low < bounds.length && slot >= (bounds[2 * low] as number);
 }
 
-/** The slot at which a set begins (even `i`) or has ended (odd `i`) with that bound. */
+/**
+ * Returns bound `i` of a set as an edge: a range's first slot (even `i`), or the slot after its last (odd).
+ */
 const edgeAt = ({ bounds }: SlotSet, i: number): number =>
   i < bounds.length ? (bounds[i] as number) + (i % 2) : SLOTS;
 
@@ -114,7 +116,7 @@ export const intersection = (a: SlotSet, b: SlotSet): SlotSet =>
 export const sameSlots = (a: SlotSet, b: SlotSet): boolean =>
   a === b || (a.count === b.count && a.bounds.every((bound, i) => bound === b.bounds[i]));
 
-/** `0-5460,5462`: how notes and pages write a set. */
+/** Formats a set of slots as notes and pages write it: `0-5460,5462`. */
 export function slotsText(set: SlotSet): string {
   const parts: string[] = [];
   eachRange(set, (first, last) => void parts.push(first === last ? `${first}` : `${first}-${last}`));
@@ -123,7 +125,7 @@ export function slotsText(set: SlotSet): string {
 
 // ── Ownership ──────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** The run that holds a slot. */
+/** Returns the index in `firsts` of the range of slots with one owner that holds `slot`. */
 function runOf({ firsts }: Ownership, slot: number): number {
   let low = 0;
   let high = firsts.length - 1;
@@ -144,7 +146,7 @@ export const ownerOf = (ownership: Ownership, slot: number): number =>
 export const lastOfRun = (ownership: Ownership, slot: number): number =>
   lastOf(ownership, runOf(ownership, slot));
 
-/** Calls `visit` for every run, unowned ones too, in order. */
+/** Calls `visit` for every range of consecutive slots with one owner, unowned ranges too, in order. */
 export function eachRun(
   ownership: Ownership,
   visit: (first: number, last: number, owner: number) => void,

@@ -20,12 +20,13 @@ export const MYSELF = 16;
 export const HANDSHAKE = 32;
 export const NOADDR = 64;
 export const MEET = 128;
-/** S24. A master that replicas may move to: it has had a replica, or other masters have some. */
+/** S24. The flag of a master that replicas may move to: it has had a replica, or other masters have some. */
 export const MIGRATE_TO = 256;
 export const NOFAILOVER = 512;
 export const FAILING = PFAIL | FAIL;
-/** Two flags that never leave the node: the row is in use; its outbound link exists (connecting or open). */
+/** The flag of a row that is in use. It is never sent to other nodes. */
 export const KNOWN = 1024;
+/** The flag of a row whose outbound link exists (connecting or open). It is never sent to other nodes. */
 export const LINKED = 2048;
 export const WIRE_FLAGS = KNOWN - 1;
 
@@ -57,7 +58,7 @@ export interface ShardIds {
 
 export const NO_SHARD_IDS: ShardIds = { immutable: true, of: new Map() };
 
-/** The ids of all known nodes, this one included; shared in the same way. */
+/** The interned ids of all known nodes, this one included. Nodes share the list like the address book. */
 export interface Members {
   readonly immutable: true;
   readonly ids: Int32Array;
@@ -89,8 +90,8 @@ interface Handshake {
 }
 
 /**
- * What replica migration needs: the number of masters without a working replica,
- * the most replicas of a master, and our own master's.
+ * The counts for replica migration: `orphans` masters have no working replica, the best-off master has `most`
+ * working replicas, and this node's master has `ours`.
  */
 export interface ReplicaCount {
   readonly orphans: number;
@@ -105,24 +106,24 @@ export interface PeerTable extends Columns {
   shardIds: ShardIds;
   profiles: Profiles;
   readonly desk: Desk;
-  /** Rows with an unanswered ping. */
+  /** The interned ids of the peers with an unanswered ping. */
   pending: number[];
-  /** Rows flagged PFAIL. */
+  /** The interned ids of the peers that are flagged PFAIL. */
   suspects: number[];
   /** How many rows are flagged FAIL. */
   failed: number;
-  /** Rows without an outbound link. */
+  /** The interned ids of the peers to which this node has no outbound link. */
   unlinked: number[];
-  /** By row. Reports are rare, so this is not an array. */
+  /** The failure reports about each node, by interned id. Reports are rare, so this is not an array. */
   reports: Map<number, FailureReports>;
   failedAt: Map<number, number>;
-  /** Rows in handshake. */
+  /** The handshakes under way, by the interned id of the peer's row. */
   handshakes: Map<number, Handshake>;
-  /** By row of a master that has lost its last working replica: since when this node has seen that. */
+  /** By master's id: since when this node has seen it without a working replica, on the node's clock. */
   orphanedAt: Map<number, number>;
-  /** The master of each row that has got one since the table was made, the latest last. */
+  /** Replica id to master id, for each master that was set since the table was made; the latest last. */
   followers: Map<number, number>;
-  /** null when something that it counts has changed. */
+  /** The cached counts for replica migration, or null if they must be counted again. */
   replicaCount: ReplicaCount | null;
 }
 
@@ -167,7 +168,7 @@ export function createTable(members: Members, addresses: AddressBook, desk = cre
 export const knows = (table: PeerTable, id: number): boolean =>
   id < table.facts.length && hasFlag(table, id, KNOWN);
 
-/** What CLUSTER NODES says of each node. */
+/** The part of a table of peers that CLUSTER NODES prints. */
 export type Rows = Pick<
   PeerTable,
   | 'members'
@@ -359,7 +360,7 @@ export function endPing(table: PeerTable, id: number, now: number): void {
   if (now < (table.oldestPong[block] as number)) table.oldestPong[block] = now;
 }
 
-/** Takes one out of a short list, which keeps its order. */
+/** Removes an id from a short list in place, and keeps the order of the others. */
 function takeOut(list: number[], id: number): void {
   for (let i = list.indexOf(id) + 1; i < list.length; i++) list[i - 1] = list[i] as number;
   list.pop();

@@ -37,7 +37,7 @@ interface Claim {
   readonly slots: SlotSet;
   /** The note that gave the claimer these slots, simulation only. */
   readonly why: NoteNumber;
-  /** The latest change of its own map by the sender of the packet, simulation only. */
+  /** The latest change in the map of slot owners of the packet's sender; simulation only. */
   readonly transfer: Transfer | null;
 }
 

@@ -4,7 +4,7 @@
 /** A server or a sentinel in a sentinel's event. A master's `name` is that of its group, and a sentinel's is its id. */
 export interface Instance extends NamedAddress {
   readonly role: 'master' | 'slave' | 'sentinel';
-  /** Of a replica or a sentinel: the master that it belongs to. */
+  /** The master that a replica or a sentinel belongs to. */
   readonly master?: NamedAddress;
 }
 
@@ -16,7 +16,7 @@ interface NamedAddress {
 
 interface Values {
   readonly number: number;
-  /** Has no blank, and is not empty. */
+  /** The value of a field of the kind `word`: a text that has no blank, and is not empty. */
   readonly word: string;
   readonly text: string;
   readonly instance: Instance;
@@ -25,21 +25,25 @@ interface Values {
 export type FieldKind = keyof Values;
 
 export const fieldKinds = {
-  /** The cluster node that the line is about, and the node or sentinel that acts or reports. */
+  /** The node ID of the cluster node that the line is about. */
   node: 'word',
+  /** The ID of the node or sentinel that acts or reports. */
   by: 'word',
-  /** Redis 8.8 has the node's human name here, usually none. Valkey 9.1 has that name, or else host:port. */
+  /**
+   * The name printed after `node`. Redis 8.8 has the node's human name here, usually none. Valkey 9.1 has
+   * that name, or else host:port.
+   */
   nodeName: 'text',
   byName: 'text',
   shard: 'word',
-  /** The writer's own id, as a cluster node or a sentinel. */
+  /** The ID of the cluster node or sentinel that writes the line. */
   id: 'word',
   /** The id of the sentinel that gets a vote. */
   leader: 'word',
   instance: 'instance',
   /** The name by which sentinels know a master. */
   group: 'word',
-  /** host:port. An IPv6 host may have no brackets. */
+  /** An address as host:port. An IPv6 host may have no brackets. */
   address: 'word',
   /** host:port of a replica, or `client id #7` if its address is no longer known. */
   replica: 'text',
@@ -69,20 +73,20 @@ export const fieldKinds = {
   keys: 'number',
   pid: 'number',
   signal: 'number',
-  /** As it is printed: 0.003. */
+  /** A number of seconds, as the text that is printed, such as 0.003. */
   seconds: 'word',
-  /** As ctime prints it, in the server's time zone. */
+  /** A date and time as ctime prints it, in the server's time zone. */
   date: 'text',
-  /** 7.0.15 */
+  /** The server's version number, such as 7.0.15. */
   release: 'word',
   commit: 'word',
-  /** standalone, cluster or sentinel. */
+  /** The mode in which the server runs: standalone, cluster or sentinel. */
   mode: 'word',
   file: 'text',
   folder: 'text',
   /** The error of the system or of the other server, in its words. */
   reason: 'text',
-  /** A part that no reader needs. */
+  /** A variable part of the message that nothing evaluates. */
   detail: 'text',
 } as const satisfies Readonly<Record<string, FieldKind>>;
 

@@ -3,10 +3,13 @@
 import { row } from '../versions';
 import type { Version } from '../versions';
 
-/** `*` is a notice, and `#` a warning. */
+/** The sign before a log message that shows its level: `*` is a notice, and `#` a warning. */
 export type Mark = '*' | '#';
 
-/** The mark in Redis 7.0, Redis 8.8 and Valkey 9.1. `-`: that version has no such line. */
+/**
+ * A line's three level marks, one each for Redis 7.0, Redis 8.8 and Valkey 9.1. `-`: that version has no such
+ * line.
+ */
 type Marks = `${Mark | '-'}${Mark | '-'}${Mark | '-'}`;
 
 export interface Wording<Template extends string = string> {
@@ -21,9 +24,9 @@ export interface Line<Written extends string = string, Read extends string = str
 }
 
 interface Changes<Redis, Valkey, Read> {
-  /** Without it, Redis 8.8 has the first wording. */
+  /** The line's template in Redis 8.8. If it is left out, that version has the wording of 7.0. */
   readonly redis88?: Redis;
-  /** Without it, Valkey has the wording of Redis 8.8, with "primary" for "master". */
+  /** The line's template in Valkey 9.1. If left out, it is that of Redis 8.8, with "primary" for "master". */
   readonly valkey91?: Valkey;
   readonly also?: readonly Read[];
 }

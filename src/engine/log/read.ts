@@ -26,7 +26,7 @@ export const patternsFor = (text: string): readonly Pattern[] =>
 export interface Pattern {
   readonly type: string;
   readonly start: string;
-  /** Each field, with the words after it. */
+  /** The fields of the template in order, each with the fixed text that follows it. */
   readonly fields: readonly { readonly name: string; readonly kind: FieldKind; readonly after: string }[];
 }
 

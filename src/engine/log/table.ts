@@ -27,10 +27,11 @@ export type LogEventType = keyof Table;
 /** Whether the line tells nothing that another line does not. */
 export const isRoutine = (type: LogEventType): boolean => Object.hasOwn(routineLines, type);
 
-/** The fields that any of these templates has, and those that all have. */
+/** The names of the fields that at least one of these templates has. */
 type InAny<Template> = Template extends `${string}{${infer Name}}${infer Rest}`
   ? (Name & FieldName) | InAny<Rest>
   : never;
+/** The names of the fields that every one of these templates has. */
 type InAll<Template, Name = InAny<Template>> = Name extends FieldName
   ? [Template] extends [`${string}{${Name}}${string}`]
     ? Name
@@ -41,13 +42,13 @@ type Fields<Names extends FieldName> = { readonly [Name in Names]: FieldValue<Na
 type WrittenTemplates<Row> = Row extends Line<infer Template> ? Template : never;
 type ReadableTemplates<Row> = Row extends Line<infer Template, infer Other> ? Template | Other : never;
 
-/** An event as it is read. A field is optional if some wording lacks it. */
+/** A log event as it is parsed from a message. A field is optional if some wording lacks it. */
 export type LogEvent<Type extends LogEventType = LogEventType> = {
   [T in Type]: { readonly type: T } & Fields<InAll<ReadableTemplates<Table[T]>>> &
     Partial<Fields<InAny<ReadableTemplates<Table[T]>>>>;
 }[Type];
 
-/** An event as it is written: it has the fields of all three versions. */
+/** A log event from which a message is written: it has the fields of all three versions' wordings. */
 export type FullLogEvent<Type extends LogEventType = LogEventType> = {
   [T in Type]: { readonly type: T } & Fields<InAny<WrittenTemplates<Table[T]>>>;
 }[Type];

@@ -38,7 +38,7 @@ const named = (moment: NodeInRun, id: number) => ({
   nodeName: traitsOf(moment.server).logsNodeAddress ? addressIn(moment, id) : '',
 });
 
-/** The node whose packet is being handled. */
+/** Returns the interned id of the node whose packet is being handled, or 0. */
 const senderOf = ({ input }: NodeMoment): number =>
   (input?.type === 'message' ? (input.message as { header?: Header }).header?.sender : 0) ?? 0;
 

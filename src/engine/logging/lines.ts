@@ -9,18 +9,21 @@ import type { LogRole } from '../machine/log';
 import type { ConnectedClient, ServerState } from '../server/state';
 import type { Version } from '../versions';
 
-/** The instant of a note. Most notes come just before the change that they report. */
+/**
+ * The state at the instant of a note, from which its log lines are made. Most notes come just before the
+ * change that they report.
+ */
 export interface Moment {
   readonly run: RunState;
   readonly server: ServerState;
-  /** What the process is handling. */
+  /** The input, such as a message or a timer, that the process is handling, or null. */
   readonly input: Input | null;
 }
 
-/** A line, or the role that the following lines show. */
+/** What a note adds to a log: a line, or the role that the following lines show. */
 export type LogItem = FullLogEvent | LogMessage | LogRole;
 
-/** The mark and the message. Null if that version has no such line. */
+/** Returns a log line's level mark and message as one text, or null if that version has no such line. */
 export function textOf(line: FullLogEvent | LogMessage, version: Version): string | null {
   const written = 'type' in line ? writeMessage(line, version) : line;
   return written && `${written.mark} ${written.message}`;

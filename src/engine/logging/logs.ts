@@ -11,19 +11,22 @@ export interface LogEntry {
   readonly pid: number;
   readonly role: LogRole;
   readonly unixMs: number;
-  /** The mark and the message. */
+  /** The line's level mark (`*` or `#`) and its message. */
   readonly text: string;
-  /** It tells of an attempt to connect to the master. */
+  /** Whether the line is about a replica's attempt to connect to its master. */
   readonly isAttempt?: boolean;
 }
 
 export interface Log {
   readonly entries: LogEntry[];
-  /** How many were written in all. */
+  /** How many lines were ever written to this log, including those that are no longer kept. */
   total: number;
-  /** How far a start has been logged. `new` and `known`: not at all, and whether a node has found its nodes.conf. */
+  /**
+   * How much of the process's start has been logged. `new` and `known` both mean nothing yet; `known` is a
+   * node that has found its nodes.conf.
+   */
   start: 'new' | 'known' | 'loading' | 'done';
-  /** The latest sync with its master is a full one. */
+  /** Whether the server's latest sync with its master is a full one. */
   isCopying: boolean;
 }
 
@@ -35,7 +38,10 @@ export function openLog(run: RunState, index: number): Log {
   return log;
 }
 
-/** Drops the oldest entries, except those of the present millisecond, which the lab may not have printed yet. */
+/**
+ * Adds an entry to a log, and drops the oldest ones beyond the limit. Those of the present millisecond stay,
+ * because the lab may not have printed them yet.
+ */
 export function append(log: Log, entry: LogEntry): void {
   const { entries } = log;
   log.total += 1;

@@ -216,7 +216,7 @@ class Statements extends Expressions {
   }
 }
 
-/** The longest source, in bytes. */
+/** The greatest length of a source that is compiled, in bytes. */
 const longestSource = 256 * 1024;
 
 /**

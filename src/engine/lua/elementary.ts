@@ -1,7 +1,7 @@
 // Powers, logarithms and angles in fixed-point integers, because Math's own differ between browsers.
 import { scale, split } from './numbers';
 
-/** What one of these functions costs, in steps. */
+/** The steps that a script is charged for one power, logarithm or angle that this file computes. */
 export const seriesSteps = 1000;
 
 const bits = 160n;
@@ -118,7 +118,7 @@ export const asin = (x: number): number =>
   Math.abs(x) < tiny ? x : Math.abs(x) <= 1 ? toNumber(arcsine(x)) : NaN;
 export const acos = (x: number): number => (Math.abs(x) <= 1 ? toNumber(pi / 2n - arcsine(x)) : NaN);
 
-/** e^|x| + sign·e^-|x| */
+/** Returns e^|x| + sign·e^-|x| as a fixed-point number. */
 function both(x: number, sign: bigint): bigint {
   const [fixed, power] = exponential(toFixed(Math.min(Math.abs(x), 720)));
   const grown = fixed << BigInt(power);

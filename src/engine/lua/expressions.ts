@@ -41,14 +41,20 @@ export abstract class Expressions extends Unit {
     this.emit((frame) => void frame.stack.push(value));
   }
 
-  /** Whether the last of a list gives all its values. In parentheses it gives one. */
+  /**
+   * Whether the last expression of a list yields all its values, as a call or `...` does. In parentheses it
+   * yields one.
+   */
   isOpen(node: Ast.Expression | undefined, within?: Call): boolean {
     if (!node || !(isCall(node) || node.type === 'VarargLiteral')) return false;
     const closer = this.tree.closers.get(endOf(node));
     return closer === undefined || (within !== undefined && closer === endOf(within));
   }
 
-  /** Pushes all values of a list. The result tells their number when the code runs. */
+  /**
+   * Compiles a list of expressions so that it pushes all its values. Returns a function that gives their
+   * number when the code runs.
+   */
   list(nodes: readonly Ast.Expression[], within?: Call): (spread: number) => number {
     const isOpen = this.isOpen(nodes.at(-1), within);
     const count = nodes.length;
@@ -56,7 +62,7 @@ export abstract class Expressions extends Unit {
     return isOpen ? (spread) => count - 1 + spread : () => count;
   }
 
-  /** Pushes exactly so many values. */
+  /** Compiles a list of expressions so that it pushes exactly `wanted` values. */
   adjusted(nodes: readonly Ast.Expression[], wanted: number): void {
     const countOf = this.list(nodes);
     if (nodes.length === wanted && !this.isOpen(nodes.at(-1))) return;

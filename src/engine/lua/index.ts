@@ -28,7 +28,10 @@ export { printNumber, toLong } from './numbers';
 export { Table, typeOf } from './values';
 export type { Position, Value } from './values';
 
-/** What outlives a run. It is plain data, which the host keeps and scripts change. */
+/**
+ * The state that lasts from one script's run to the next: the random generator and cjson's settings. It is
+ * plain data, which the host keeps and scripts change.
+ */
 export interface PersistentLuaState {
   readonly random: RandomState;
   readonly json: JsonSettings;
@@ -43,14 +46,14 @@ export type Outcome<T> = Ending<T> & { readonly steps: number };
 
 type Ending<T> =
   | { readonly type: 'returned'; readonly result: T }
-  /** `text` is the error as `tostring` prints it, without metamethods. */
+  /** The script has raised an error. `text` is the error as `tostring` prints it, without metamethods. */
   | {
       readonly type: 'failed';
       readonly error: Value;
       readonly text: string;
       readonly at: Position | undefined;
     }
-  /** A limit was reached, or something is left out. */
+  /** The script was stopped: it has reached a limit, or used something that is not simulated. */
   | {
       readonly type: 'halted';
       readonly reason: Halt['reason'];
@@ -61,7 +64,7 @@ type Ending<T> =
 export class Lua {
   private readonly machine: Machine;
   readonly globals: Table;
-  /** The host counts its own work for a script here. */
+  /** The counter of a script's steps and memory. The host adds its own work for the script to it. */
   readonly meter: Meter;
 
   constructor(lasting: PersistentLuaState = createLasting(), limits: Partial<Limits> = {}) {

@@ -1,11 +1,11 @@
 // What a script may use. All is counted and nothing is timed, so a script stops at the same place everywhere.
 
 export interface Limits {
-  /** Instructions, and the work of library functions in units of about one instruction. */
+  /** The most steps of one script: instructions, and library work in units of about one instruction. */
   readonly steps: number;
-  /** The bytes of all strings, tables and functions that a run makes. Garbage counts too. */
+  /** The most bytes that a script may allocate for strings, tables and functions. Garbage counts too. */
   readonly bytes: number;
-  /** Calls in progress. */
+  /** The most calls that may be in progress at once. */
   readonly depth: number;
 }
 
@@ -15,7 +15,7 @@ export const defaultLimits: Limits = { steps: 20_000_000, bytes: 64 * 1024 * 102
 export const MAX_LEVELS = 200;
 /** Lua 5.1's limit of the arguments and results of a library function. */
 export const MAX_VALUES = 8000;
-/** The nesting of JSON and MessagePack. */
+/** The greatest depth to which JSON and MessagePack data may nest. */
 export const deepestData = 1000;
 
 /** The error that ends a script's run: `pcall` does not catch it. */
@@ -50,7 +50,7 @@ export class Meter {
       throw new Halt('steps', `script exceeded the limit of ${this.limits.steps} steps`);
   }
 
-  /** Counts reading so many bytes in one go. */
+  /** Counts the steps for reading that many bytes in one go: one for every 16. */
   scan(bytes: number): void {
     this.step(Math.floor(bytes / 16));
   }

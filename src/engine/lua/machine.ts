@@ -25,7 +25,7 @@ export interface Program {
   readonly code: Instruction[];
   readonly lines: number[];
   parameters: number;
-  /** The most variables that it has at once. */
+  /** The most local variables that the function has at once. */
   size: number;
 }
 
@@ -65,7 +65,7 @@ export class LuaStackFrame {
   isTailCall = false;
   readonly depth: number;
   readonly caller: LuaStackFrame | undefined;
-  /** Missing while a library function or the host runs. */
+  /** The Lua function that runs in this frame. Undefined while a library function or the host runs. */
   readonly closure: Closure | undefined;
   constructor(caller?: LuaStackFrame, closure?: Closure) {
     this.caller = caller;
@@ -175,7 +175,9 @@ export class Machine {
     this.meter.allocate(8 * count);
   }
 
-  /** The running function, or the caller of a library function. */
+  /**
+   * Returns the source position for an error: in the running Lua function, or in a library function's caller.
+   */
   private blamed(): Position {
     return (
       this.frame.position() ?? this.frame.caller?.position() ?? { chunk: '[C]', source: '=[C]', line: -1 }

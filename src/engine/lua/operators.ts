@@ -78,7 +78,10 @@ const concatenate: Operator = (machine, a, b, origins) => {
   return machine.failOn(x === undefined ? a : b, 'concatenate', origins[x === undefined ? 0 : 1]);
 };
 
-/** The answer of a metamethod that both values share. */
+/**
+ * Calls the metamethod `event` that both values share, and returns its result as a boolean. Returns undefined
+ * if they share none.
+ */
 function ask(machine: Machine, a: Value, b: Value, event: string): boolean | undefined {
   const handler = machine.metamethod(a, event);
   if (handler === undefined || handler !== machine.metamethod(b, event)) return undefined;

@@ -13,9 +13,12 @@ export class BadSyntax extends Error {
 
 export interface Tree {
   readonly body: readonly Statement[];
-  /** The end of each token that a `)` follows → the end of that `)`. The tree itself has no parentheses. */
+  /**
+   * Maps the end offset of each token that a `)` follows to the end offset of that `)`. The tree itself has
+   * no parentheses.
+   */
   readonly closers: ReadonlyMap<number, number>;
-  /** The end of each string → its value. The tree's own strings are blank. */
+  /** The value of each string literal, by its end offset in the source. The tree's own strings are blank. */
   readonly strings: ReadonlyMap<number, string>;
 }
 

@@ -20,11 +20,11 @@ export class Unit {
   readonly program: Program;
   readonly tree: Tree;
   readonly outer: Unit | undefined;
-  /** The names in scope; the index is that of the cell. */
+  /** The names of the local variables in scope. A name's index is that of its cell in the stack frame. */
   readonly locals: string[] = [];
-  /** What a closure takes from the outer function. */
+  /** The function's upvalues by name: the variables of outer functions that its closure captures. */
   readonly captured = new Map<string, { readonly from: Variable; readonly at: number }>();
-  /** The ends of the loops that are open. */
+  /** The labels at the ends of the loops being compiled, the innermost last. `break` jumps there. */
   readonly exits: Label[] = [];
   depth: number;
   line = 1;

@@ -13,8 +13,9 @@ export class Userdata {
 }
 
 export interface Position {
-  /** The chunk's name as errors print it, and in full. */
+  /** The chunk's name as errors print it. */
   readonly chunk: string;
+  /** The chunk's full name. */
   readonly source: string;
   readonly line: number;
 }
@@ -42,7 +43,7 @@ export function typeOf(value: Value): string {
  */
 export class Table {
   metatable: Table | undefined;
-  /** Scripts cannot change it. The host still can, with `set`. */
+  /** Whether scripts are forbidden to change the table. The host still can, with `set`. */
   isReadOnly = false;
   private readonly list: Value[];
   private places: Map<Value, number> | undefined;

@@ -64,11 +64,11 @@ export type SentinelNote = NoteBody &
         readonly votes: number;
         readonly needed: number;
       }
-    /** It has ended itself because of SENTINEL SIMULATE-FAILURE. */
+    /** The sentinel has ended itself because of SENTINEL SIMULATE-FAILURE. */
     | { readonly type: 'simulatedFailure' }
     /**
-     * It does not start because of this line of its sentinel.conf: for a reason in Redis's words, or because the host in it leads
-     * nowhere.
+     * The sentinel does not start because of this line of its sentinel.conf: for a reason in Redis's words,
+     * or because the host in it does not resolve.
      */
     | { readonly type: 'confRefused'; readonly line: string; readonly why?: string }
   );

@@ -4,7 +4,7 @@ import { LLONG_MAX, LLONG_MIN } from '../server/commands/integers';
 
 const ULLONG_MAX = 2n ** 64n - 1n;
 
-/** 64 bits: a number where that is exact, else a bigint. */
+/** A 64-bit integer: a number where that is exact, else a bigint. */
 export type Long = number | bigint;
 
 export function fit(value: bigint): Long {

@@ -36,7 +36,7 @@ export const usualPeriods: Periods = {
   scriptRetryDelay: 30_000,
 };
 
-/** The names of SENTINEL DEBUG, in its order. */
+/** The name of each period in SENTINEL DEBUG, with its field in `Periods`, in that command's order. */
 export const periodNames: readonly (readonly [string, Exclude<keyof Periods, 'immutable'>])[] = [
   ['info-period', 'info'],
   ['ping-period', 'ping'],

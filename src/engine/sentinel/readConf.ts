@@ -11,7 +11,7 @@ import type { ConfFile, Master, SentinelState } from './state';
 import type { Turn } from './turn';
 import { optionNamed } from './options';
 
-/** Q18. A line with which a sentinel does not start, and what it says of it. */
+/** Q18. A line of sentinel.conf that keeps a sentinel from starting, and the error text for it. */
 export interface BadLine {
   readonly line: string;
   readonly why: string;
@@ -130,7 +130,7 @@ function raiseEpoch(sentinel: SentinelState, epoch: Long): void {
 }
 
 interface GroupOption {
-  /** How many words it may have, the name of the group among them. */
+  /** The numbers of words that may follow the option, counting the name of the group. */
   readonly takes: readonly number[];
   read(turn: Turn, master: Master, values: readonly string[]): string | null;
 }

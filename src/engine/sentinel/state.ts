@@ -13,19 +13,20 @@ export type LinkId = number & { readonly kind: 'link' };
 export interface Link {
   readonly id: LinkId;
   owners: number;
-  /** A connection is missing. */
+  /** Whether one of the link's connections, for commands or for pub/sub, is missing. */
   disconnected: boolean;
   /** Number of commands without a reply. */
   pending: number;
   command: ConnectionId | null;
   pubsub: ConnectionId | null;
-  /** How many answers come there before SUBSCRIBE is answered. */
+  /** How many replies (to AUTH and CLIENT SETNAME) the pub/sub connection awaits before that to SUBSCRIBE. */
   introducing: number;
   commandSince: number;
   pubsubSince: number;
   heardAt: number;
-  /** Last reply that shows the process is there (see onPong), and last reply of any kind. */
+  /** When a ping last got a reply that shows that the process is there (see `onPong`), in Unix ms. */
   availableAt: number;
+  /** When a ping last got a reply of any kind, in Unix ms. */
   pongAt: number;
   /** When the oldest ping without a reply was sent, or 0. */
   waitingSince: number;
@@ -50,7 +51,7 @@ export interface InstanceKey {
   readonly id: number;
 }
 
-/** Q16. A host as it was given, and its ip, which is empty while the name leads nowhere. */
+/** Q16. An address with its host as it was given. Its ip is empty while the name does not resolve. */
 export interface HostAddress extends Address {
   readonly host: string;
 }
@@ -82,16 +83,16 @@ export interface Server extends Instance {
   readonly role: 'master' | 'slave';
   infoAt: number;
   info: string | null;
-  /** `none`: its INFO names no role. */
+  /** The role that the server's INFO reports, or `none` if it names no role. */
   roleReported: ReportedRole;
   roleReportedAt: number;
-  /** Q19. Since when it reports that it is in a FAILOVER, or 0. */
+  /** Q19. Since when (Unix ms) the server's INFO has reported a FAILOVER under way, or 0. */
   failingOverSince?: number;
 }
 
 export interface Replica extends Server {
   readonly role: 'slave';
-  /** How long its link to its master has been down, as it says, ms. */
+  /** How long the replica's link to its master has been down, as its INFO says, in ms. */
   masterLinkDown: number;
   masterLinkUp: boolean;
   masterHost: string | null;
@@ -101,8 +102,9 @@ export interface Replica extends Server {
   offset: number;
   announced: boolean;
   promoted: boolean;
-  /** How far it has come in copying the new master. `reconfDone`: it copies it, or it took too long. */
+  /** How far the switch to the new master has come: the order was `sent`, or copying is in progress. */
   reconf: 'none' | 'sent' | 'inprog';
+  /** Whether the replica copies the new master by now, or has taken too long to do so. */
   reconfDone: boolean;
   reconfSentAt: number;
 }
@@ -111,11 +113,12 @@ export interface Replica extends Server {
 export interface Peer extends Instance {
   readonly role: 'sentinel';
   heardHelloAt: number;
-  /** Whether it has said that the master is down, and when it last replied. */
+  /** Whether this other sentinel has said that the master is down. */
   masterDown: boolean;
+  /** When this other sentinel last replied whether the master is down, in Unix ms. */
   answeredAt: number;
   downNote: NoteNumber;
-  /** Its vote, as it says: the id of a sentinel. */
+  /** The id of the sentinel that this other sentinel says it has voted for, or null. */
   leader: string | null;
   leaderEpoch: Long;
   voteNote: NoteNumber;
@@ -141,32 +144,41 @@ export interface Master extends Server {
   authUser: string;
   rebootDownAfter: Long;
   rebootedAt: number;
-  /** It has restarted, and has not answered a ping since. */
+  /** Whether the master has restarted, and has not answered a ping with PONG since. */
   rebooting: boolean;
-  /** What a command is called there, by its name in small letters; both as they were given. */
+  /**
+   * The commands that the group's servers have renamed, by lower-case name: the usual name and the new one,
+   * both as they were given.
+   */
   readonly renamed: Map<string, readonly [name: string, there: string]>;
   configEpoch: Long;
   odown: boolean;
   odownSince: number;
   odownNote: NoteNumber;
-  /** This sentinel's own vote: the id of a sentinel. */
+  /** The id of the sentinel that this sentinel has voted for to lead the group's failover, or null. */
   leader: string | null;
   leaderEpoch: Long;
   voteNote: NoteNumber;
   failover: FailoverState;
   failoverEpoch: Long;
   failoverChangedAt: number;
-  /** When the last attempt began: this sentinel's own, or that of a sentinel that it voted for. */
+  /**
+   * When the last attempt at a failover began: this sentinel's own, or that of a sentinel that it voted for.
+   */
   failoverStartAt: number;
   forced: boolean;
   /** Q19. Whether the failover is a coordinated one, in which the master hands over by itself. */
   coordinated: boolean;
-  /** Q7. SENTINEL FAILOVER has marked it down until the next tick. Observers are not told, since it says nothing about the master. */
+  /**
+   * Q7. Whether SENTINEL FAILOVER has marked the master down until the next tick. Observers are not told,
+   * since it says nothing about the master.
+   */
   markedDown: boolean;
-  /** Name of the chosen replica. */
+  /** The name of the replica that the present failover has chosen to promote, or null. */
   promoted: string | null;
-  /** The last note of the present failover, and the note that explains the present configuration. */
+  /** The latest note of the present failover. */
   failoverNote: NoteNumber;
+  /** The note that explains the group's present configuration. */
   configNote: NoteNumber;
 }
 
@@ -185,7 +197,7 @@ export interface SentinelState {
   currentEpoch: Long;
   readonly masters: Map<string, Master>;
   readonly links: Map<LinkId, Link>;
-  /** The link of each connection. */
+  /** For each open connection: the link that it belongs to, and whether it carries commands or pub/sub. */
   readonly wires: Map<ConnectionId, { readonly link: LinkId; readonly use: 'command' | 'pubsub' }>;
   nextId: number;
   /** Ticks a second, drawn anew at every tick. */
@@ -194,7 +206,10 @@ export interface SentinelState {
   tiltAt: number;
   tilts: number;
   previousAt: number;
-  /** null: its own. An empty one is announced as it is. */
+  /**
+   * The ip that the sentinel announces in its hellos, or null for its real one. An empty text is announced as
+   * it is.
+   */
   announceIp: string | null;
   announcePort: number;
   user: string;
@@ -207,7 +222,7 @@ export interface SentinelState {
   /** L9. The text of the latest event, for the log. */
   eventText: string;
   file: ConfFile;
-  /** The file as a person wrote it. */
+  /** sentinel.conf as a person wrote it, before the sentinel rewrote it. */
   readonly firstFile: ConfFile;
 }
 

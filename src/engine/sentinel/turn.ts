@@ -7,7 +7,7 @@ export interface Turn {
   readonly process: SentinelProcess;
   readonly sentinel: SentinelState;
   readonly out: Outbox;
-  /** Unix time in ms. */
+  /** The present time on the sentinel's clock, as Unix time in ms. */
   readonly now: number;
 }
 

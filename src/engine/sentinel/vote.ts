@@ -10,7 +10,10 @@ import type { Master, SentinelState } from './state';
 import type { Turn } from './turn';
 
 export interface Vote {
-  /** null: none is known any more, though there was one in that epoch. */
+  /**
+   * The id of the sentinel that got the vote. Null if that is no longer known, though there was a vote in
+   * that epoch.
+   */
   readonly leader: string | null;
   readonly epoch: Long;
 }

@@ -3,7 +3,7 @@
 const decimal = /^(?:0|[1-9]\d{0,2})$/;
 const hex = /^[0-9a-f]{1,4}$/i;
 
-/** The address as the system prints it, or null for anything else, such as a host name. */
+/** Returns an IP address in the form that the system prints, or null for other text, such as a host name. */
 export function parseIp(text: string): string | null {
   if (isV4(text)) return text;
   const groups = groupsOf(text);
@@ -38,7 +38,10 @@ function readGroups(text: string): number[] | null {
   return [...plain.map((part) => parseInt(part, 16)), ...(v4 === null ? [] : [a * 256 + b, c * 256 + d])];
 }
 
-/** Lower case, no leading zeros, the first longest run of two or more zero groups as `::`. */
+/**
+ * Formats the eight groups of an IPv6 address: lower case, no leading zeros, and the first longest run of two
+ * or more zero groups as `::`.
+ */
 function printV6(groups: readonly number[]): string {
   const texts = groups.map((group) => group.toString(16));
   let best = { start: -1, length: 1 };

@@ -34,7 +34,10 @@ const shown = (node: NodeState, keys: Reply | null | undefined): Reply[] =>
 
 const plain = (name: string, call: NodeCall): Reply | null => everyCommand.get(name)?.run(call) ?? null;
 
-/** Defines a command that hides stray keys. While there are none, the plain server's command runs. */
+/**
+ * Defines a command that hides the keys of slots that the node's shard neither owns nor imports. `strays` is
+ * their number. While there are none, the plain server's command runs.
+ */
 const hiding = (name: string, run: (call: NodeCall, strays: number) => Reply | null): NodeCommand =>
   command(name, (call: NodeCall) => {
     const strays = countStrays(call.process);

@@ -15,13 +15,13 @@ export type NodeCommand = Command<NodeState>;
 export const subcommand = (name: string, run: (call: NodeCall) => Reply | null): NodeCommand =>
   command(`cluster|${name}`, run);
 
-/** CLUSTER with these subcommands. Its arity forbids a call without one. */
+/** Builds the command CLUSTER from these subcommands. Its arity forbids a call without one. */
 export const clusterCommandOf = (subcommands: readonly NodeCommand[]): NodeCommand => ({
   ...command<NodeState>('cluster', () => wrongArity('cluster')),
   subcommands: Object.fromEntries(subcommands.map((each) => [each.name, each])),
 });
 
-/** The known node with this id, or NOBODY. */
+/** Returns the interned id of the known node whose node ID is `text`, or NOBODY. */
 export function nodeNamed({ process: { cluster }, out }: NodeCall, text: string): number {
   return cluster.table.members.ids.find((id) => out.textOf(id) === text) ?? NOBODY;
 }

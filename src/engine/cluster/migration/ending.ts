@@ -82,7 +82,10 @@ function isNews(task: Task, why: MigrationFailure, stays: boolean): boolean {
   return !stays || why !== task.failure || (task.phase !== 'connecting' && task.phase !== 'opening');
 }
 
-/** Gives up the connection, the child, the pause and the feed, as far as no other task needs them. */
+/**
+ * Frees what an ended task has used: its connection and child and, unless another task needs them, the pause
+ * of writes and the collecting of writes to forward.
+ */
 function release(node: NodeState, task: Task, out: Outbox): void {
   const { cluster, server } = node;
   hangUp(node, task, out);

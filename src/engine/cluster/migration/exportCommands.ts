@@ -19,7 +19,7 @@ import { stateText } from './words';
 
 const ID_LENGTH = 40;
 
-/** The ranges at the beginning of `words`, which all belong to one node; or an error. */
+/** Parses the slot ranges at the beginning of `words`, which must all have one owner, or returns an error. */
 function readRanges(cluster: ClusterState, words: readonly string[]): Range[] | Reply {
   const ranges: Range[] = [];
   let source = NOBODY;
@@ -46,7 +46,7 @@ function readRanges(cluster: ClusterState, words: readonly string[]): Range[] | 
 
 type Order = Pick<Task, 'ranges' | 'peer'>;
 
-/** One `SLOTSRANGE … NODE id` at the beginning of `words`, or an error. */
+/** Parses one `SLOTSRANGE … NODE id` at the beginning of `words`, or returns an error. */
 function readOrder(call: NodeCall, words: readonly string[], earlier: readonly Order[]): Order | Reply {
   const { cluster } = call.process;
   // valkey-cli sends the word with a NUL at its end, which the server's comparison does not see.

@@ -25,7 +25,7 @@ import { stateText } from './words';
 const WRONG_ARITY = wrongArity('cluster|migration');
 const UNKNOWN = error('ERR unknown argument');
 
-/** The ranges in order, neighbours joined; or an error. */
+/** Parses pairs of slots into sorted ranges, with neighbours joined, or returns an error. */
 function readRanges(words: readonly string[]): Range[] | Reply {
   const numbers = words.map(parseSlot).filter((slot) => slot !== null);
   if (numbers.length < words.length) return INVALID_SLOT;

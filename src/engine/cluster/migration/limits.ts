@@ -23,7 +23,10 @@ export const createFlow = (room = 0): Flow => ({
   fullSince: null,
 });
 
-/** A10. The offset up to which the target and the sockets take the writes. */
+/**
+ * A10. Returns how many bytes of a migration's writes have left the source: what the target has read, plus
+ * what fits into the sockets.
+ */
 export const reach = ({ offset, read }: Flow): number => Math.min(offset, read + IN_SOCKETS);
 
 /** A10. The bytes in the source's output buffer. */

@@ -14,11 +14,14 @@ import { reach } from './limits';
 import { enter } from './task';
 import type { Task } from './shapes';
 
-/** The first request. A server that knows no such migration reads only `argv`, and answers with an error. */
+/**
+ * The request with which one end opens a migration. A server that knows no such migration reads only `argv`,
+ * and answers with an error.
+ */
 export interface OpeningRequest extends Request {
   readonly opens: {
     readonly id: string;
-    /** The sender, and which end it is. */
+    /** The interned id of the node that sends the request. */
     readonly node: number;
     readonly end: Task['end'];
     readonly ranges: readonly Range[];

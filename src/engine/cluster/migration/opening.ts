@@ -48,7 +48,10 @@ export function sourceOf(cluster: ClusterState, ranges: readonly Range[], asking
 const isImporting = (task: Task, slots: Task['slots']): boolean =>
   task.end === 'target' && intersection(task.slots, slots).count > 0;
 
-/** A1. What forbids both ends of a migration that the source begins. */
+/**
+ * A1. Returns the error text if this node cannot be either end of a migration that the source begins: it is a
+ * replica, or has open slots. Otherwise null.
+ */
 export function objectionToExport(cluster: ClusterState): string | null {
   if (!iAmMaster(cluster)) return 'Slot migration can only be used on primary nodes.';
   if (cluster.importing.size > 0) return 'Slots are being manually imported';

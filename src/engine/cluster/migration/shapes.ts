@@ -31,8 +31,9 @@ export interface Snapshot {
   readonly immutable: true;
   readonly entries: readonly Entry[];
   readonly commands: readonly (readonly string[])[];
-  /** For each command: the bytes up to its end. For each entry: the same for its last command. */
+  /** For each command, the number of bytes of the snapshot up to its end. */
   readonly ends: readonly number[];
+  /** For each entry, the number of bytes of the snapshot up to the end of its last command. */
   readonly entryEnds: readonly number[];
   readonly startedAt: Instant;
   readonly endsAt: Instant;
@@ -60,36 +61,40 @@ export interface Handover {
 /** A10, A11. The writes since the snapshot began, in bytes. At the target they count what has come. */
 export interface Flow {
   offset: number;
-  /** What has been sent, and the same up to the last whole command. */
+  /** How many bytes of the writes the source has sent. */
   sent: number;
+  /** How many of the sent bytes belong to commands that were sent completely. */
   whole: number;
-  /** What the target has said that it has carried out, and what has left its socket. */
+  /** How many bytes of the writes the target has said that it has carried out. */
   acknowledged: number;
+  /** How many bytes of the writes the target has read from its socket. */
   read: number;
-  /** How much the target keeps during the snapshot. */
+  /** How many bytes of writes the target can keep while it gets the snapshot. */
   readonly room: number;
-  /** When the snapshot began, and when the target first said that it has it. */
+  /** When the snapshot began. */
   begunAt: Instant;
+  /** When the target first said that it has the whole snapshot, or null before that. */
   caughtUpAt: Instant | null;
-  /** Since when more waits than the soft limit allows. */
+  /** Since when the source's output buffer has been over its soft limit, or null if it is not. */
   fullSince: Instant | null;
 }
 
 export interface Task {
-  /** 40 hex digits, the same at both ends. */
+  /** The migration's id: 40 hex digits, the same at both ends. */
   readonly id: string;
-  /** Counts the tasks of this node. */
+  /** The serial number of the task among this node's tasks. */
   readonly number: number;
   readonly end: 'source' | 'target';
-  /** As the reports show them. */
+  /** The slots that migrate, as the ranges that the reports show. */
   readonly ranges: readonly Range[];
   readonly slots: SlotSet;
-  /** The node at the other end. NOBODY if this node knows the task only as a replica. */
+  /** The interned id of the other end. NOBODY if this node knows the task only as a replica. */
   peer: number;
   phase: Phase;
   connection: ConnectionId | null;
-  /** The last error in the server's words, and its kind. */
+  /** The text of the task's last error, in the server's words. */
   error: string;
+  /** The kind of the task's last error, or null if there was none. */
   failure: MigrationFailure | null;
   retries: number;
   readonly createdAt: Instant;
@@ -103,21 +108,21 @@ export interface Task {
   /** How many commands of the snapshot have been sent. */
   sent: number;
   flow: Flow;
-  /** A12. Its connection has become one of the server's clients. */
+  /** A12. Whether the task's connection has become one of the server's clients. */
   isListed: boolean;
   /** At the source: the writes that wait for the end of the snapshot, or for room in the sockets. */
   held: (readonly string[])[];
   arrivals: Arrival[];
-  /** The latest note about it. */
+  /** The latest note about the task. */
   why: NoteNumber;
 }
 
 /** What a node knows of atomic slot migrations. Most nodes never have any. */
 export interface Migrations {
   count: number;
-  /** Those that are not over. */
+  /** The migrations that are not over. */
   current: Task[];
-  /** The newest comes first. */
+  /** The migrations that have ended, the newest first. */
   past: Task[];
   /** The latest import that was completed. */
   handover: Handover | null;

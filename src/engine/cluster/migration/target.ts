@@ -26,7 +26,7 @@ const known: Readonly<Commands<NodeState>> = { library: everyCommand, commands: 
 
 const WINDOW = 1_000_000; // after this many bytes the source learns that they are read, as it would from TCP (ours)
 
-/** A2. What Valkey's source says among the commands. */
+/** A2. The word that Valkey's source sends among the migrated commands for each of these steps. */
 const controlWords: Readonly<Partial<Record<SyncStep, string>>> = {
   alive: 'ACK',
   lastKeys: 'SNAPSHOT-EOF',

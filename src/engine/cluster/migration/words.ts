@@ -56,7 +56,7 @@ export function stateText(server: ServerState, task: Task): string {
 export interface Trouble {
   readonly why: MigrationFailure;
   readonly detail?: string;
-  /** The note of the command that has brought it about. */
+  /** The note of the command that has caused the failure. */
   readonly cause?: NoteNumber;
 }
 

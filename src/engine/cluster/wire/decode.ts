@@ -40,9 +40,9 @@ interface DecodeError {
 }
 
 export interface DecodeContext extends Wire {
-  /** Where the connection comes from or goes to: a packet that announces no address means this one. */
+  /** The ip at the other end of the connection. It stands in if the packet announces no address. */
   readonly ip: string;
-  /** The cause of everything that follows from the packet. */
+  /** The note that is the cause of everything that follows from the packet. */
   readonly cause: NoteNumber;
 }
 

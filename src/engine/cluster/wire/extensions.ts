@@ -11,7 +11,10 @@ const HOSTNAME = 0;
 const NODENAME = 1;
 const BAN = 2;
 const SHARD_ID = 3;
-/** This type and the next two are Valkey's. Redis 8 sends a secret of 40 bytes under this number. */
+/**
+ * The number of Valkey's extension for the ip that clients use. The next two types are Valkey's too. Redis 8
+ * sends a secret of 40 bytes under this number.
+ */
 const CLIENT_IP = 4;
 const CLIENT_PORT = 6;
 const ZONE = 8;

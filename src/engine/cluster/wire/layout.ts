@@ -4,7 +4,7 @@
 export const SIGNATURE = 'RCmb';
 export const VERSION = 1;
 
-/** Offsets in the header. */
+/** The byte offset of each field in a packet's header. */
 export const AT = {
   length: 4,
   version: 8,
@@ -30,12 +30,15 @@ export const ENTRY_AT = { id: 0, pong: 44, ip: 48, port: 94, cport: 96, flags: 9
 
 export const ID_BYTES = 40;
 export const IP_BYTES = 46;
-/** The length and the type of an extension. Its data follow, padded to a multiple of 8 bytes. */
+/**
+ * The size of an extension's head, which has its length and type. The data follow, padded to a multiple of 8
+ * bytes.
+ */
 export const EXTENSION_BYTES = 8;
 /** Offset of the type of an extension. */
 export const EXTENSION_TYPE = 4;
 
-/** Bits of the first byte of marks. */
+/** The bit in the header's first byte of marks by which a master shows that it has paused for a failover. */
 export const PAUSED = 1;
 export const FORCE_ACK = 2;
 export const EXTENDED = 4;

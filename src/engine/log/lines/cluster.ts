@@ -65,19 +65,22 @@ export const clusterLines = {
   migratesToOrphan: line('#**', 'Migrating to orphaned master {node}', {
     valkey91: 'Migrating to orphaned primary {node} ({nodeName}) in shard {shard}',
   }),
-  /** `by` has taken the slots of `node`. */
+  /** The line of a node that has seen a failover: `by` has taken the slots of `node`. */
   failoverSeen: line(
     '-*-',
     'A failover occurred in shard {shard}; node {node} ({nodeName}) lost {count} slot(s) to node {by} ({byName}) with a config epoch of {configEpoch}',
   ),
   masterSeen: line('--*', 'Reconfiguring node {node} ({nodeName}) as primary for shard {shard}'),
-  /** `by` is the master. */
+  /** The line of a node that has learned that `node` is now a replica of the master `by`. */
   replicaSeen: line(
     '--*',
     'Node {node} ({nodeName}) is now a replica of node {by} ({byName}) in shard {shard}',
   ),
 
-  /** A master checks its keys against its slots at startup, and on Valkey also after a promotion. Each line is about one slot. */
+  /**
+   * The line of a master that deletes its keys in another node's slot, one for each slot. A master checks its
+   * keys against its slots at startup, and on Valkey also after a promotion.
+   */
   strayKeysDeleted: line(
     '-**',
     'I have keys for slot {slot}, but the slot is assigned to another node. Deleting keys in the slot.',

@@ -18,7 +18,9 @@ export const electionLines = {
   }),
   electionWon: line('#**', "Failover election won: I'm the new master."),
   epochWon: line('#**', 'configEpoch set to {configEpoch} after successful failover'),
-  /** `node` is the master that the writer replaces. */
+  /**
+   * The line of a replica that makes itself master after a failover. `node` is the master that it replaces.
+   */
   replacesMaster: line(
     '--*',
     'Setting myself to primary in shard {shard} after failover; my old primary is {node} ({nodeName})',

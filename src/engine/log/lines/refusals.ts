@@ -88,7 +88,7 @@ export const refusalLines = {
   aofDamaged: line('###', 'Bad file format reading the append only file{detail}', {
     also: ['Unexpected end of file reading the append only file{detail}'],
   }),
-  /** `count` is the number of the file's format. */
+  /** The line of a server that cannot read an RDB file. `count` is the version of the file's format. */
   rdbTooNew: line('###', "Can't handle RDB format version {count}"),
   loadFailed: line('###', 'Fatal error loading the DB: {reason}. Exiting.', {
     redis88: 'Fatal error loading the DB, check server logs. Exiting.',

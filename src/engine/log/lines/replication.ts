@@ -140,7 +140,9 @@ export const replicationLines = {
     also: ['Disconnecting timedout replica: {replica}'],
   }),
   replicaTimedOutInCopy: line('###', 'Disconnecting timedout replica (full sync): {replica}'),
-  /** The client may be a replica, or any other client. */
+  /**
+   * The line about a client, a replica or any other, that is closed for exceeding its output buffer limit.
+   */
   outputLimitReached: line(
     '###',
     'Client {client} scheduled to be closed ASAP for overcoming of output buffer limits.',

@@ -12,7 +12,7 @@ export const sentinelLines = {
   '+monitor': warning('+monitor {instance} quorum {quorum}'),
   '-monitor': warning('-monitor {instance}'),
   '+reset-master': warning('+reset-master {instance}'),
-  /** `detail` is the option and its value. In old versions, that can be a password. */
+  /** An option of a group was set. `detail` is the option and its value, in old versions even a password. */
   '+set': warning('+set master {group} {host} {port} {detail}'),
   '+slave': notice('+slave {instance}'),
   '+sentinel': notice('+sentinel {instance}'),
@@ -61,9 +61,9 @@ export const sentinelLines = {
     valkey91: '-failover-abort-master-timeout {instance}',
   }),
 
-  /** `detail` is the script's path, the signal and the exit code. */
+  /** A sentinel's script has failed. `detail` is the script's path, the signal and the exit code. */
   '-script-error': warning('-script-error {detail}'),
-  /** `detail` is the script's path and its pid. */
+  /** A sentinel's script has timed out. `detail` is the script's path and its pid. */
   '-script-timeout': warning('-script-timeout {detail}'),
   '+script-child': readOnly('+script-child {pid}'),
   '-script-child': readOnly('-script-child {detail}'),

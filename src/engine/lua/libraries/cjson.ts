@@ -116,7 +116,9 @@ class JsonWriter {
   }
 }
 
-/** Sets one setting from an argument, unless that is nil, and gives the setting. */
+/**
+ * A function that sets one setting of cjson from an argument, unless that is nil, and returns the setting.
+ */
 type Option = (args: Arguments, at: number) => Value;
 
 function settingFunctions(settings: JsonSettings): Library {

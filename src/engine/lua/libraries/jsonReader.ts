@@ -4,7 +4,7 @@ import { Builder, deepestData } from '../limits';
 import type { Table, Value } from '../values';
 
 interface Token {
-  /** T_…, or what is wrong. */
+  /** The kind of JSON token, such as T_NUMBER, or an error text, such as `invalid number`. */
   readonly name: string;
   readonly at: number;
   readonly value?: Value;

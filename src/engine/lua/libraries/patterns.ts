@@ -4,8 +4,9 @@ import { MAX_LEVELS } from '../limits';
 import type { Value } from '../values';
 
 export const none = -1;
-/** The special lengths of a capture that is still open, and of a position capture. */
+/** The special length that marks a capture which is still open. */
 const unfinished = -1;
+/** The special length that marks a position capture, `()`. */
 const position = -2;
 const MAX_CAPTURES = 32;
 

@@ -14,7 +14,7 @@ const absolute = (at: number, text: string) => (at < 0 ? Math.max(0, text.length
 const slice = (text: string, from: number, to: number) =>
   text.slice(Math.max(absolute(from, text), 1) - 1, absolute(to, text));
 
-/** The first argument, paid for as a list of its bytes. */
+/** Returns the first argument as a string, and counts the steps and memory that a list of its bytes takes. */
 function copied(args: Arguments): string {
   const text = args.text(1);
   args.machine.meter.step(2 * text.length);
@@ -64,7 +64,7 @@ function gmatch(args: Arguments): Value[] {
   return [native(args.machine, next)];
 }
 
-/** Adds what replaces a match. */
+/** A function that appends the replacement for the match from `from` to `to` to the result. */
 type Replacer = (from: number, to: number) => void;
 
 function replacerOf(args: Arguments, matcher: Matcher, out: Builder): Replacer {

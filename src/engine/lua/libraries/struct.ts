@@ -8,9 +8,9 @@ import { readFloat, readInteger, writeFloat, writeInteger } from './bytes';
 interface Field {
   readonly letter: string;
   readonly size: number;
-  /** The bytes to skip before it, at an offset. */
+  /** Returns how many bytes of padding align the field if it would begin at that offset. */
   readonly gap: (offset: number) => number;
-  /** Between the field's order of bytes and the most significant first. */
+  /** Converts the field's bytes from its own byte order to big-endian, or back. */
   readonly turn: (bytes: string) => string;
 }
 
