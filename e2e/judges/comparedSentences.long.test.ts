@@ -17,7 +17,7 @@ const both = (name: string, steps: Steps, own: Version = 'redis-7.0') =>
   [scenarioAfter(name, own, steps), scenarioAfter(name, 'valkey-9.1', steps)] as const;
 const between = ([a, b]: readonly [Screen, Screen]) => explainVersionDifference(comparedOf(a), comparedOf(b));
 const said = ({ look }: Screen, isCompared: boolean, words = en) =>
-  chooseSentence(look, words, { keyView: null, ofStep: null, isCompared });
+  chooseSentence(look, words, { keyView: null, stepHeadline: null, isCompared });
 
 const lostDisk: Steps = [[0, kill('n1'), emptied('n1')], [7.8]];
 

@@ -9,22 +9,22 @@ export interface Copy {
 }
 
 /** Which servers have the same value as the key's master. */
-export interface Spread {
+export interface ValueHolders {
   readonly master: string;
   /** The other servers that have it. */
-  readonly others: readonly string[];
+  readonly otherHolders: readonly string[];
   /** A server that ought to have it and does not. */
-  readonly odd: Copy | null;
+  readonly differingCopy: Copy | null;
 }
 
-interface HeldKey extends Spread {
+interface HeldKey extends ValueHolders {
   readonly key: string;
   readonly value: string;
   readonly slot: number | null;
 }
 
 interface WriteAcknowledgement {
-  /** The reply was OK. INCR, HSET and others answer with a number. */
+  /** The reply was OK. INCR, HSET and otherHolders answer with a number. */
   readonly isOk: boolean;
 }
 
@@ -80,7 +80,7 @@ export interface KeyNewsFields {
   readonly expired: Pick<HeldKey, 'key' | 'master'>;
   /** `node` has evicted the key, as its master. */
   readonly evicted: Pick<HeldKey, 'key' | 'master'> & Pick<Copy, 'node'>;
-  readonly absent: Pick<HeldKey, 'key' | 'master' | 'slot' | 'odd'> & WithLackedWrites;
+  readonly absent: Pick<HeldKey, 'key' | 'master' | 'slot' | 'differingCopy'> & WithLackedWrites;
 }
 
 export type KeyNewsType = keyof KeyNewsFields;
@@ -92,7 +92,7 @@ export interface KeyHeadlineText extends HeadlineText {
 }
 
 /** What `node` has replied to the person's last command. `anyNode` is `keyless` in a cluster. `wrote` is the error of a script that has written. */
-export interface Answer {
+export interface QuotedReply {
   readonly type: 'error' | 'wrote' | 'keyless' | 'anyNode' | 'published';
   readonly node: string;
   /** The command's name. */
@@ -154,7 +154,7 @@ export interface KeyTexts {
   };
   readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeyHeadlineText };
   readonly routing: Readonly<Record<CommandRouting['type'], (routing: CommandRouting) => HeadlineText>>;
-  readonly answers: Readonly<Record<Answer['type'], (answer: Answer) => HeadlineText>>;
+  readonly answers: Readonly<Record<QuotedReply['type'], (answer: QuotedReply) => HeadlineText>>;
   readonly chapters: {
     readonly set: (of: SetChapter) => KeyChapterText;
     readonly moved: (

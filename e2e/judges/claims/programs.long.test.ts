@@ -219,7 +219,7 @@ describe('a followed key with several lost writes', () => {
     const { run, look } = screenAfter(lines);
     const view = keyViewOf(key, run.simulation, run.simulation.survey(), new Map());
     const found = keyHeadlineOf(view, look, valueFormatterFor(words));
-    return found && keyNewsText(found.news, words)[found.isAside ? 'aside' : 'line'];
+    return found && keyNewsText(found.news, words)[found.replacesOnlyLine ? 'aside' : 'line'];
   }
 
   test('counts them, from the first to the last', () => {

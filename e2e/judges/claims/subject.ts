@@ -10,7 +10,7 @@ import { processOf } from './headlines/truth';
 
 export function subjectStatement(screen: Screen, keyView: KeyView | null): Statement {
   const { look } = screen;
-  const say = (words: typeof en) => chooseSentence(look, words, { keyView, ofStep: null });
+  const say = (words: typeof en) => chooseSentence(look, words, { keyView, stepHeadline: null });
   const all = [...look.nodes, ...look.sentinels];
   const exists = (name: string): boolean => all.some((node) => node.name === name);
   function check(): string | null {

@@ -34,7 +34,7 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
       justFrom: firstBriefNoteNumber(notes, at),
       recentFrom: firstRecentNoteNumber(notes, at),
     };
-    const { headline, line } = chooseSentence(known, en, { keyView: null, ofStep: null });
+    const { headline, line } = chooseSentence(known, en, { keyView: null, stepHeadline: null });
     const lags = known.nodes.flatMap(({ name, behind }) =>
       behind === null ? [] : `${name}: ${Math.ceil(behind / 1e6)} behind`,
     );

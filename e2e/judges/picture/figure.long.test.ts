@@ -32,7 +32,7 @@ function saidOn({ stores }: Page, words: Catalogue, isEnd: boolean) {
   const ages = { justFrom: firstBriefNoteNumber(notes, at), recentFrom: firstRecentNoteNumber(notes, at) };
   const members = { nodes: nodes.filter(isServer), sentinels: nodes.filter(isSentinel) };
   const known = { run, ring, outlook, cuts, notes, ...members, ...ages, ...runMetricsOf(totals, clients) };
-  const say = (of: RunFacts) => chooseSentence(of, words, { keyView, ofStep: null });
+  const say = (of: RunFacts) => chooseSentence(of, words, { keyView, stepHeadline: null });
   return appendLoss(
     say(known),
     isEnd ? findUnmentionedLoss(known, totals.writesLost - totals.writesRecovered, say) : null,

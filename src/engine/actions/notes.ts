@@ -27,7 +27,7 @@ export const isProcessEnd = ({ type }: { readonly type: string }): boolean =>
  * Whether a note says that a process or a link was taken away. After an added server or a changed message
  * there is nothing to recover from.
  */
-export const isLoss = (note: { readonly type: string }): boolean =>
+export const isProcessOrLinkLoss = (note: { readonly type: string }): boolean =>
   isProcessEnd(note) || note.type === 'frozen' || note.type === 'cut';
 
 /** O17. Whether a note says that the operator, and not a person, has started a process. */

@@ -17,7 +17,8 @@ export function saidAt(
   words: Catalogue,
   isEnd = true,
 ): SentenceWithSubject {
-  const say = (of: RunFacts): SentenceWithSubject => chooseSentence(of, words, { keyView, ofStep: null });
+  const say = (of: RunFacts): SentenceWithSubject =>
+    chooseSentence(of, words, { keyView, stepHeadline: null });
   return appendLoss(say(known), isEnd ? findUnmentionedLoss(known, writesLost, say) : null, words);
 }
 

@@ -5,7 +5,7 @@ import { restAfter } from '../../runs/timeline/results';
 import type { StageView } from '../../scene/stage/view';
 import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
 import type { StillDrawing } from '../../scene/stage/still';
-import { authoredSubject } from '../../story/headline/subjects/authored';
+import { subjectOfAuthorText } from '../../story/headline/subjects/authored';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, ExceededLimit } from './figure';
 import { createFlipbook } from './flipbook';
@@ -55,7 +55,8 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
     const { at, hash } = moment;
     const news = saidAt(moment, words, isEnd);
     const said = authored(news, at, options);
-    const subject = said === news ? news.subject : authoredSubject(said.headline, moment.known, news.subject);
+    const subject =
+      said === news ? news.subject : subjectOfAuthorText(said.headline, moment.known, news.subject);
     const versions = versionsAt(moment);
     if (moment.nodes.length === 0)
       return { at, hash, said, versions, layers: [], patterned: () => [], seen: '' }; // an empty lab

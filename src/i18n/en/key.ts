@@ -1,5 +1,5 @@
 // The followed key, in English.
-import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, Spread } from '../key';
+import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, ValueHolders } from '../key';
 import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
@@ -28,10 +28,14 @@ function lossOf(lacked: LackedWrites | undefined, name = 'it'): string | undefin
 const replicas = (names: readonly string[]): string =>
   names.length > MAX_NAMED_SERVERS ? `${names.length} replicas` : list(names);
 
-function spread({ master, others, odd }: Spread): string {
-  const who = others.length > MAX_NAMED_SERVERS ? `${others.length} other servers` : list(others);
-  const copies = `${who} ${others.length === 1 ? 'has' : 'have'} a copy.`;
-  return sentences(others.length === 0 ? `Only ${master} has this value.` : copies, odd && has(odd));
+function spread({ master, otherHolders, differingCopy }: ValueHolders): string {
+  const who =
+    otherHolders.length > MAX_NAMED_SERVERS ? `${otherHolders.length} other servers` : list(otherHolders);
+  const copies = `${who} ${otherHolders.length === 1 ? 'has' : 'have'} a copy.`;
+  return sentences(
+    otherHolders.length === 0 ? `Only ${master} has this value.` : copies,
+    differingCopy && has(differingCopy),
+  );
 }
 
 const entries = (length: number): string => count(length, 'entry', 'entries');
@@ -80,7 +84,7 @@ export const key: KeyTexts = {
     }),
     behind: (held) => ({
       headline: `${held.master} ${held.isOk ? 'said OK' : 'acknowledged the write'}, and ${held.node} ${held.old === null ? 'does not have the key' : 'still has the old value'}`,
-      line: `${held.key} is ${held.value}. ${spread({ master: held.master, others: held.others, odd: null })}`,
+      line: `${held.key} is ${held.value}. ${spread({ master: held.master, otherHolders: held.otherHolders, differingCopy: null })}`,
     }),
     stale: ({ node, old, master, value }) => ({
       headline: `A stale read from ${node}`,
@@ -126,9 +130,9 @@ export const key: KeyTexts = {
       headline: `${yours(name)} was evicted`,
       line: `${node} was over maxmemory, and removed it to free memory.`,
     }),
-    absent: ({ key: name, master, slot, odd, lacked }) => ({
+    absent: ({ key: name, master, slot, differingCopy, lacked }) => ({
       headline: `${master} has no key ${name}`,
-      line: sentences(lossOf(lacked) ?? slotOf(slot), odd && has(odd)),
+      line: sentences(lossOf(lacked) ?? slotOf(slot), differingCopy && has(differingCopy)),
       aside: lossOf(lacked, name),
     }),
   },

@@ -1,6 +1,6 @@
 // The followed key, in Korean. A key or value may end in any sound, so a noun or 입니다 follows it, never a particle.
 import { josa } from '../josa';
-import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, Spread } from '../key';
+import type { Copy, KeyNewsFields, KeyTexts, LackedWrites, ValueHolders } from '../key';
 import { hasTag } from '../../engine/server/keyspace/slot';
 import { sentences } from '../sentences';
 import { lateLine, otherClientLine } from './clientChapters';
@@ -29,11 +29,12 @@ function lossOf(lacked: LackedWrites | undefined, name = '이'): string | undefi
 const replicas = (names: readonly string[]): string =>
   names.length > MAX_NAMED_SERVERS ? `레플리카 ${names.length}대` : list(names);
 
-function spread({ master, others, odd }: Spread): string {
-  const who = others.length > MAX_NAMED_SERVERS ? `다른 서버 ${others.length}대` : list(others);
+function spread({ master, otherHolders, differingCopy }: ValueHolders): string {
+  const who =
+    otherHolders.length > MAX_NAMED_SERVERS ? `다른 서버 ${otherHolders.length}대` : list(otherHolders);
   return sentences(
-    others.length === 0 ? `이 값은 ${master}에만 있습니다.` : `${who}에도 같은 값이 있습니다.`,
-    odd && has(odd),
+    otherHolders.length === 0 ? `이 값은 ${master}에만 있습니다.` : `${who}에도 같은 값이 있습니다.`,
+    differingCopy && has(differingCopy),
   );
 }
 
@@ -87,7 +88,7 @@ export const key: KeyTexts = {
     }),
     behind: (held) => ({
       headline: `${josa(held.master, '은/는')} ${replyAs(held.isOk)} 응답했지만 ${held.node}에는 ${held.old === null ? '키가 없습니다' : '이전 값이 남아 있습니다'}`,
-      line: `${held.key} 키의 값은 ${held.value}입니다. ${spread({ master: held.master, others: held.others, odd: null })}`,
+      line: `${held.key} 키의 값은 ${held.value}입니다. ${spread({ master: held.master, otherHolders: held.otherHolders, differingCopy: null })}`,
     }),
     stale: ({ node, old, master, value }) => ({
       headline: `${node}에서 오래된 값을 읽었습니다`,
@@ -130,9 +131,9 @@ export const key: KeyTexts = {
       headline: `${name} 키가 축출됐습니다`,
       line: `${josa(node, '이/가')} maxmemory를 넘어 메모리를 확보하려고 이 키를 지웠습니다.`,
     }),
-    absent: ({ key: name, master, slot, odd, lacked }) => ({
+    absent: ({ key: name, master, slot, differingCopy, lacked }) => ({
       headline: `${master}에 ${name} 키가 없습니다`,
-      line: sentences(lossOf(lacked) ?? slotOf(slot), odd && has(odd)),
+      line: sentences(lossOf(lacked) ?? slotOf(slot), differingCopy && has(differingCopy)),
       aside: lossOf(lacked, name),
     }),
   },

@@ -60,7 +60,7 @@ const ours: Readonly<Record<string, string | readonly string[]>> = {
   version: 'redis-8.8',
   masterVersion: 'Valkey 9.1',
 };
-const manyOrCount = /^(?:nodes|replicas|masters|others|yes|heirs|unaware|slots)$/;
+const manyOrCount = /^(?:nodes|replicas|masters|others|otherHolders|yes|heirs|unaware|slots)$/;
 
 /** An object that has whatever is asked of it: lists or figures where its key allows both. */
 const anything = (
@@ -75,7 +75,7 @@ const anything = (
         if (typeof key === 'symbol') return undefined;
         if (key in given) return given[key];
         if (one.test(key)) return name;
-        if (key === 'odd') return { node: name, value: '"Ada"' };
+        if (key === 'differingCopy') return { node: name, value: '"Ada"' };
         if (key === 'also') return { node: name, cause: 'paused', fails: 'reads' };
         if (key === 'awaited') return { node: name, away: 'killed' };
         if (key === 'uneven') return [figure, figure].map((slots) => ({ node: name, slots }));

@@ -2,7 +2,7 @@
 // Boundary: watches a run that the caller drives, and changes nothing in it.
 import { answer } from '../../engine';
 import type { OutageCause, Simulation } from '../../engine';
-import { isLoss } from '../../engine/actions/notes';
+import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Instant, Note } from '../../engine/record';
 import type { Outcome } from './outcome';
 
@@ -76,14 +76,14 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
   };
   return {
     hear({ type, process, at }) {
-      if (!isLoss({ type }) && !turns.has(type)) return;
+      if (!isProcessOrLinkLoss({ type }) && !turns.has(type)) return;
       turned = true;
       for (const side of sides) side.delete(process);
       if (type === promotionIn(simulation)) elected.push(process);
       if (type === 'exited') exiting.add(process);
-      if (isLoss({ type })) lostAt ||= at; // servers that are dead from the start are no loss to recover from
+      if (isProcessOrLinkLoss({ type })) lostAt ||= at; // servers that are dead from the start are no loss to recover from
       if (type === 'clusterDown') down.add(process);
-      else if (type === 'clusterUp' || isLoss({ type })) down.delete(process);
+      else if (type === 'clusterUp' || isProcessOrLinkLoss({ type })) down.delete(process);
     },
     look,
     settledFor: () => (agreedAt === null || cause !== undefined ? -1 : simulation.now - agreedAt),

@@ -21,9 +21,11 @@ export const detailsTargetOf = ({ run, ring, selection }: SelectionState): strin
 
 export type LinkCut = 'none' | 'oneWay' | 'both';
 
+/** Returns in how many directions a link is cut. */
 export const linkCutOf = ({ ways: [there, back] }: SeenLink): LinkCut =>
   there.cut && back.cut ? 'both' : there.cut || back.cut ? 'oneWay' : 'none';
 
+/** Formats ranges of slots as a list for display. */
 export const rangesText = (ranges: readonly Range[]): string =>
   slotsText(ranges.map(([first, last]) => (first === last ? `${first}` : `${first}-${last}`)).join(','));
 
@@ -48,6 +50,7 @@ export interface SlotRangeInfo {
   readonly keys: number | null;
 }
 
+/** Counts the keys in a range of slots. `keys` is a flat list of pairs: a slot, then its number of keys. */
 function countKeysInRange({ keys }: SlotMap, [first, last]: Range): number {
   let sum = 0;
   for (let at = 0; at < keys.length; at += 2) {

@@ -1,9 +1,9 @@
 // Measures, from the notes, how long it took from a master's fault until another node took over. Pure.
-import { isLoss } from '../../engine/actions/notes';
+import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Note, NoteType } from '../state/run';
 
 const mayStartFailover = (note: Note): boolean =>
-  isLoss(note) || note.type === 'manualFailoverStarted' || note.type === 'failoverStarted';
+  isProcessOrLinkLoss(note) || note.type === 'manualFailoverStarted' || note.type === 'failoverStarted';
 /** The notes that decide on a failover: a master was found to have failed, or a failover was requested. */
 const FAILOVER_DECISIONS: ReadonlySet<NoteType> = new Set([
   'fail',
@@ -11,6 +11,7 @@ const FAILOVER_DECISIONS: ReadonlySet<NoteType> = new Set([
   'manualFailoverStarted',
   'failoverStarted',
 ]);
+/** The notes of a promotion, in a cluster and outside one. */
 const FAILOVER_ENDS: ReadonlySet<NoteType> = new Set(['promoted', 'becameMaster']);
 
 /**
@@ -23,12 +24,14 @@ export function failoverTime(notes: readonly Note[], from: number): number | nul
   const before = notes.slice(0, notes.indexOf(end));
   const decision = before.findLast(({ type }) => FAILOVER_DECISIONS.has(type));
   const master = decision && 'about' in decision ? decision.about : null;
-  const hits = (note: Note): boolean =>
+  const affectsMaster = (note: Note): boolean =>
     master === null || (note.type === 'cut' ? [...note.from, ...note.to] : [note.process]).includes(master);
-  const lastEnd = before.findLastIndex(({ type }) => FAILOVER_ENDS.has(type));
+  const previousFailoverIndex = before.findLastIndex(({ type }) => FAILOVER_ENDS.has(type));
+  // The start is the master's last fault. If the master is unknown, any fault since the previous failover counts.
   const start =
     before.findLast(
-      (note, index) => mayStartFailover(note) && hits(note) && (master !== null || index > lastEnd),
+      (note, index) =>
+        mayStartFailover(note) && affectsMaster(note) && (master !== null || index > previousFailoverIndex),
     ) ?? decision;
   return start ? end.at - start.at : null;
 }

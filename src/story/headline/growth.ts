@@ -1,5 +1,5 @@
-// Finds the headline situation while a deployment changes: it gets sentinels, becomes a cluster, gains a
-// replica or loses a master. Pure; i18n has the words.
+// Finds the situation (the data of the headline) during "growth", a change of the deployment: it gets
+// sentinels, becomes a cluster, gains a replica or loses a master. Pure; i18n has the words.
 import type { Note } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
 import type { GrowthSummary } from '../../i18n/growth';
@@ -10,6 +10,7 @@ import type { RunFacts } from '../state/facts';
 
 const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'thawed' || type === 'healed';
 
+/** Whether any server is overloaded or evicting keys now. Such a period is a "strain", and has no end yet. */
 const isStrained = ({ nodes }: RunFacts): boolean =>
   nodes.some(({ strains = [] }) => strains.some(({ to }) => to === null));
 
@@ -17,7 +18,7 @@ const isStrained = ({ nodes }: RunFacts): boolean =>
  * Finds a replica that was just added in a world with a connection pool. There the usual headline is about
  * load, and would not mention it.
  */
-function newReplicaIn(facts: RunFacts): GrowthSummary | null {
+function findNewReplica(facts: RunFacts): GrowthSummary | null {
   const last = facts.run.config.connections > 0 ? facts.notes.findLast(isAction) : undefined;
   if (last?.type !== 'command' || last.argv[0] !== 'REPLICAOF') return null;
   const {
@@ -36,7 +37,10 @@ function newReplicaIn(facts: RunFacts): GrowthSummary | null {
     : null;
 }
 
-function removedMasterIn(facts: RunFacts): GrowthSummary | null {
+/**
+ * Finds a master whose removal was the user's last action and has succeeded, while the cluster is healthy.
+ */
+function findRemovedMaster(facts: RunFacts): GrowthSummary | null {
   const last = facts.notes.findLast(isAction);
   if (last?.type !== 'command' || last.argv[0] !== SCALE_IN || !isAllServed(facts) || isStrained(facts))
     return null;
@@ -46,8 +50,12 @@ function removedMasterIn(facts: RunFacts): GrowthSummary | null {
 
 /** Returns the current step of a change of the deployment, or null if the usual headline applies. */
 export const growthSituationOf = (facts: RunFacts): GrowthSummary | null =>
-  latestGrowthStep(facts) ?? newReplicaIn(facts) ?? removedMasterIn(facts);
+  latestGrowthStep(facts) ?? findNewReplica(facts) ?? findRemovedMaster(facts);
 
+/**
+ * Returns the latest step of a conversion to Sentinel or to a cluster, or null if newer events matter more.
+ * The step is `stopped` if the conversion cannot go on.
+ */
 function latestGrowthStep(facts: RunFacts): GrowthSummary | null {
   const { notes, nodes, run, recentFrom } = facts;
   const growth = nodes.find((node) => node.growth)?.growth;
@@ -55,15 +63,17 @@ function latestGrowthStep(facts: RunFacts): GrowthSummary | null {
   if (!last) return null;
   const { note, summary } = last;
   const away = nodes.flatMap(({ name, process, cutOff }) => (process !== 'up' || cutOff ? name : []));
-  const later = notes.filter((each) => each.n > note.n && isAction(each));
+  const laterActions = notes.filter((each) => each.n > note.n && isAction(each));
   const isServed = isAllServed(facts);
-  if (growth?.step === 'stopping') return later.length === 0 ? summary : null;
+  if (growth?.step === 'stopping') return laterActions.length === 0 ? summary : null;
   if (growth?.isRunning && away.length === 0) return summary;
   if (growth?.step)
-    return growth.isRunning || later.every(isRepair)
+    return growth.isRunning || laterActions.every(isRepair)
       ? { type: 'growth', node: summary.node, step: 'stopped', away, isServed }
       : null;
   const isCurrent =
-    later.length === 0 && away.length === 0 && (note.n >= recentFrom || (isServed && !isStrained(facts)));
+    laterActions.length === 0 &&
+    away.length === 0 &&
+    (note.n >= recentFrom || (isServed && !isStrained(facts)));
   return isCurrent && summary.step !== 'stopped' && facts.atRisk === 0 ? summary : null;
 }

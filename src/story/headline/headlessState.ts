@@ -8,6 +8,10 @@ import type { RunView } from '../state/run';
 import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 
+/**
+ * The input of headlines at the virtual time `at` (µs), with the strip: the timeline's record of outages and
+ * events.
+ */
 export interface HeadlessState extends RunFacts, Pick<RunView, 'strip'> {
   readonly at: number;
 }

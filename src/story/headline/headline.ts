@@ -1,4 +1,6 @@
-// Puts the current situation of a run into words, for any deployment.
+// Puts the current situation of a run into words, for any deployment. A situation is plain data that says
+// what matters most now. Its text is a short `headline` and a `line` of detail below it.
+// Boundary: sentence.ts may replace the result with a reply to a command, or a text about the followed key.
 import type { Catalogue, Cost, SlotlessSituation, HeadlineText, Situation } from '../../i18n';
 import type { LabSituation } from '../../i18n/lab';
 import { isIdleHeal } from '../chapters/gather';
@@ -8,8 +10,8 @@ import { clusterHeadlineTraits, slotlessHeadlineTraits } from './situations/kind
 import type { HeadlineTraits } from './situations/kinds';
 import { labSituationOf, labSubjects } from './lab';
 import type { RunFacts } from '../state/facts';
-import { lossSinceLastFault } from './situations/nodes';
-import { withLossFirst } from './lossFirst';
+import { dataLossSinceLastFault } from './situations/nodes';
+import { withDataLossAsHeadline } from './lossFirst';
 import { withLostZone } from './lostZone';
 import { amendForMissingKeys } from './missingKeys';
 import { slotlessSituationOf } from './slotlessSituation';
@@ -20,25 +22,33 @@ import { lookUpSubject } from './subjects/shared';
 import type { SentenceWithSubject } from './subjects/shared';
 import { slotlessSubjects } from './subjects/slotless';
 
+/** A headline and its line, with their subject and colour. */
 export interface Headline extends SentenceWithSubject {
   readonly tone: Tone;
 }
 
-/** Returns the traits of the headline that would be shown now, such as its tone. */
-export const headlineKindOf = (facts: RunFacts): HeadlineTraits =>
+/** Returns the traits of the current situation's headline, such as its colour and what may replace it. */
+export const headlineTraitsOf = (facts: RunFacts): HeadlineTraits =>
   growthSituationOf(facts)
     ? { tone: 'ink' }
     : facts.run.config.deployment === 'cluster'
       ? clusterHeadlineTraits[clusterSituationOf(facts).type]
       : slotlessHeadlineTraits[slotlessSituationOf(facts).type];
 
+/** Whether the current headline is one that nothing may replace, such as an outage or a failover in progress. */
+export const hasUrgentHeadline = (facts: RunFacts): boolean => headlineTraitsOf(facts).phase === undefined;
+
 /** Returns the headline and the line below it for the current situation, with their tone and subject. */
 export function headlineOf(facts: RunFacts, words: Catalogue): Headline {
   const wording = situationHeadline(withoutIdleHeals(facts), words);
-  const stuck =
+  const stuckLine =
     stuckConnectionsLine(facts, words, 'stalled') ?? stuckConnectionsLine(facts, words, 'refused');
-  if (stuck === null) return wording;
-  return { ...wording, line: `${wording.line} ${stuck}`.trim(), essential: `${wording.headline}. ${stuck}` };
+  if (stuckLine === null) return wording;
+  return {
+    ...wording,
+    line: `${wording.line} ${stuckLine}`.trim(),
+    essential: `${wording.headline}. ${stuckLine}`,
+  };
 }
 
 /**
@@ -53,9 +63,14 @@ function stuckConnectionsLine(facts: RunFacts, words: Catalogue, how: 'stalled' 
   return connections > 0 ? words.served.programs[how](connections, names) : null;
 }
 
+/** Drops the notes of heals that happened while nothing was cut, since they changed nothing. */
 const withoutIdleHeals = (facts: RunFacts): RunFacts =>
   facts.notes.some(isIdleHeal) ? { ...facts, notes: facts.notes.filter((note) => !isIdleHeal(note)) } : facts;
 
+/**
+ * Returns the headline of the first that applies: a change of the deployment, a lab's setup, a cluster, or a
+ * world without slots.
+ */
 function situationHeadline(wholeRun: RunFacts, words: Catalogue): Headline {
   const growth = growthSituationOf(wholeRun);
   if (growth) {
@@ -79,7 +94,7 @@ function situationHeadline(wholeRun: RunFacts, words: Catalogue): Headline {
   if (facts.run.config.deployment === 'cluster') {
     const situation = clusterSituationOf(facts);
     return buildHeadline(words.situations[situation.type], situation, clusterHeadlineTraits[situation.type], {
-      known: facts,
+      facts,
       words,
       subject: lookUpSubject(clusterSubjects, situation, facts),
     });
@@ -90,7 +105,7 @@ function situationHeadline(wholeRun: RunFacts, words: Catalogue): Headline {
     situation,
     slotlessHeadlineTraits[situation.type],
     {
-      known: facts,
+      facts,
       words,
       subject: lookUpSubject(slotlessSubjects, situation, facts),
     },
@@ -107,10 +122,10 @@ function buildHeadline<S extends Situation | SlotlessSituation>(
   situation: S,
   { tone, reassures, yieldsToLoss, namesZone }: HeadlineTraits,
   {
-    known: facts,
+    facts,
     words,
     subject,
-  }: { readonly known: RunFacts; readonly words: Catalogue } & Pick<SentenceWithSubject, 'subject'>,
+  }: { readonly facts: RunFacts; readonly words: Catalogue } & Pick<SentenceWithSubject, 'subject'>,
 ): Headline {
   const describe = (shown: S): SentenceWithSubject =>
     withLostZone(
@@ -119,14 +134,14 @@ function buildHeadline<S extends Situation | SlotlessSituation>(
       facts,
       words,
     );
-  if (yieldsToLoss && lossSinceLastFault(facts))
+  if (yieldsToLoss && dataLossSinceLastFault(facts))
     return {
-      ...withLossFirst(facts, ({ isInHeadline }) => describe({ ...situation, isInHeadline }), words),
+      ...withDataLossAsHeadline(facts, ({ isInHeadline }) => describe({ ...situation, isInHeadline }), words),
       tone: 'failed',
     };
   const wording = describe(situation);
   const amended = amendForMissingKeys(wording, { situation, reassures }, facts, words.initialKeys);
   const { lost, keysLost, atRisk }: Partial<Cost> = 'atRisk' in situation ? situation : {};
-  const isBad = amended !== null || Boolean(lost) || Boolean(keysLost) || Boolean(atRisk);
-  return { ...wording, ...amended, tone: isBad && tone === 'agreed' ? 'failed' : tone };
+  const hasDataTrouble = amended !== null || Boolean(lost) || Boolean(keysLost) || Boolean(atRisk);
+  return { ...wording, ...amended, tone: hasDataTrouble && tone === 'agreed' ? 'failed' : tone };
 }

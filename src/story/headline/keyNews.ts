@@ -1,15 +1,18 @@
-// Finds what there is to say about the followed key, and whether it replaces the headline or only the line
-// below. Pure; i18n has the words.
-import { isAction, isLoss } from '../../engine/actions/notes';
+// Finds the "news" of the followed key: the one fact about it that is most worth saying, such as its value, a
+// stale read or a lost write. Also decides whether that replaces the headline, or only the line below it.
+// Pure; i18n/key.ts explains each type of news.
+// A "copy" is the key on one server. A "fate" is a later event for the user's write, such as a promotion or a
+// loss.
+import { isAction, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Catalogue, HeadlineText } from '../../i18n';
-import type { Copy, KeyNews, KeyHeadlineText, Spread } from '../../i18n/key';
+import type { Copy, KeyNews, KeyHeadlineText, ValueHolders } from '../../i18n/key';
 import type { CopyView, KeyView } from '../../worker/key/keyView';
 import { findCommandEnd, isCommandOnKey, isSetCommand, latestCommandOnKey } from '../key/commands';
 import { isAllServed } from '../state/run';
 import type { Note } from '../state/run';
 import { isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';
-import { headlineKindOf } from './headline';
+import { headlineTraitsOf } from './headline';
 import { withTerminalCommands } from '../key/terminalCommands';
 import { keyText } from '../key/text';
 import type { ValueFormatter } from '../key/text';
@@ -18,6 +21,10 @@ import type { ValueFormatter } from '../key/text';
 export const masterCopyOf = ({ copies, master }: KeyView): CopyView | undefined =>
   copies.find(({ name }) => name === master);
 
+/**
+ * Returns a copy with its value as text. `unlike` is another value in the same sentence, from which the text
+ * should differ.
+ */
 const formatKeyCopy = (
   { name, value }: CopyView,
   format: ValueFormatter,
@@ -27,17 +34,18 @@ const formatKeyCopy = (
   value: value && format(value, unlike),
 });
 
-function copySpreadOf(
+/** Returns the servers that have the same value as the master, and the first one that has another. */
+function valueHoldersOf(
   { copies }: KeyView,
   { name: master, value }: CopyView,
   format: ValueFormatter,
-): Spread {
+): ValueHolders {
   const differing = copies.find(({ differs }) => differs === 'value');
-  const others = copies.filter(({ name, differs }) => name !== master && differs !== 'value');
+  const otherHolders = copies.filter(({ name, differs }) => name !== master && differs !== 'value');
   return {
     master,
-    others: others.map(({ name }) => name),
-    odd: differing ? formatKeyCopy(differing, format, value) : null,
+    otherHolders: otherHolders.map(({ name }) => name),
+    differingCopy: differing ? formatKeyCopy(differing, format, value) : null,
   };
 }
 
@@ -77,6 +85,16 @@ function findStaleCopy({ key, fates, copies }: KeyView, notes: readonly Note[]):
 }
 
 /**
+ * Returns the differing copy if it has an older value or none, although the user's write has had time to
+ * reach it. Otherwise null.
+ */
+function findLaggingCopy({ write, copies }: KeyView, { differingCopy }: ValueHolders): Copy | null {
+  if (!differingCopy || write?.isFresh) return null;
+  const isOlder = copies.find(({ name }) => name === differingCopy.node)?.isEarlier;
+  return isOlder || differingCopy.value === null ? differingCopy : null;
+}
+
+/**
  * Returns the state of the followed key as a piece of news. Null while the key has no running master, since
  * the failover is shown then.
  */
@@ -87,32 +105,48 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], format: ValueFo
   const key = keyText(view.key);
   const master = masterCopy.name;
   const { value } = formatKeyCopy(masterCopy, format);
-  const rival = copies.find(({ isMaster, differs }) => isMaster && differs === 'value');
-  if (rival && masterCopy.isMaster)
-    return { type: 'rivals', key, master, now: value, ...formatKeyCopy(rival, format, masterCopy.value) };
-  const spread = copySpreadOf(view, masterCopy, format);
-  const lost = missingWrites && { lacked: missingWrites };
-  const lacking = describeMissingWrite(view, masterCopy, format);
-  if (lacking || value === null)
-    return lacking ?? { type: 'absent', key, master, slot, odd: spread.odd, ...lost };
-  const fields = { key, value, slot, ...spread };
-  if (!write || !masterCopy.isOwn) return { type: 'holds', ...fields, ...lost };
+  const otherMasterCopy = copies.find(({ isMaster, differs }) => isMaster && differs === 'value');
+  if (otherMasterCopy && masterCopy.isMaster)
+    return {
+      type: 'rivals',
+      key,
+      master,
+      now: value,
+      ...formatKeyCopy(otherMasterCopy, format, masterCopy.value),
+    };
+  const holders = valueHoldersOf(view, masterCopy, format);
+  // Real programs may have written the key too, and lost those writes.
+  const programWrites = missingWrites && { lacked: missingWrites };
+  const missingWrite = describeMissingWrite(view, masterCopy, format);
+  if (missingWrite || value === null)
+    return (
+      missingWrite ?? {
+        type: 'absent',
+        key,
+        master,
+        slot,
+        differingCopy: holders.differingCopy,
+        ...programWrites,
+      }
+    );
+  const fields = { key, value, slot, ...holders };
+  if (!write || !masterCopy.isOwn) return { type: 'holds', ...fields, ...programWrites };
   const { fate } = write;
-  const stale = findStaleCopy(view, notes);
-  if (stale)
+  const staleCopy = findStaleCopy(view, notes);
+  if (staleCopy)
     return {
       type: 'stale',
       ...fields,
-      node: stale.name,
-      old: formatKeyCopy(stale, format, masterCopy.value).value,
+      node: staleCopy.name,
+      old: formatKeyCopy(staleCopy, format, masterCopy.value).value,
     };
-  const isLatest = view.fates.every(({ n }) => n <= (fate?.n ?? 0)); // a later stale read or move ends the news
-  if ((fate?.type === 'promoted' || fate?.type === 'loaded') && fate.node === master && isLatest)
+  // That the write survived is no longer news after a stale read or a move.
+  const isFateLatest = view.fates.every(({ n }) => n <= (fate?.n ?? 0));
+  if ((fate?.type === 'promoted' || fate?.type === 'loaded') && fate.node === master && isFateLatest)
     return { type: fate.type, ...fields };
   if (write.by !== master || write.hasFailed) return { type: 'holds', ...fields };
-  const differing = copies.find(({ name }) => name === spread.odd?.node);
-  if (spread.odd && !write.isFresh && (differing?.isEarlier || spread.odd.value === null))
-    return { type: 'behind', ...fields, isOk: write.isOk, node: spread.odd.node, old: spread.odd.value };
+  const lagging = findLaggingCopy(view, holders);
+  if (lagging) return { type: 'behind', ...fields, isOk: write.isOk, node: lagging.node, old: lagging.value };
   const command = withTerminalCommands(notes).findLast((note) => isCommandOnKey(note, view.key));
   return {
     type: command && isSetCommand(command) && write.causes.includes(command.n) ? 'set' : 'holds',
@@ -120,19 +154,20 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], format: ValueFo
   };
 }
 
+/** The news of the followed key, and where to show it. */
 export interface KeyHeadline {
   readonly news: KeyNews;
   /** Whether the news replaces only the line below the headline. */
-  readonly isAside: boolean;
+  readonly replacesOnlyLine: boolean;
 }
 
 /** Whether the news is part of the outcome of the last fault. */
 function isOutcome({ type }: KeyNews, { write, fates }: KeyView, notes: readonly Note[]): boolean {
-  const since = notes.findLast(isLoss)?.n ?? 0;
-  if (type === 'undone') return (fates.findLast((fate) => fate.type === type)?.n ?? 0) >= since;
+  const lastFaultNumber = notes.findLast(isProcessOrLinkLoss)?.n ?? 0;
+  if (type === 'undone') return (fates.findLast((fate) => fate.type === type)?.n ?? 0) >= lastFaultNumber;
   if (type === 'rivals' || type === 'missed') return true;
   const isFate = type === 'promoted' || type === 'loaded' || type === 'lost';
-  return isFate && (write?.fate?.n ?? 0) > since;
+  return isFate && (write?.fate?.n ?? 0) > lastFaultNumber;
 }
 
 const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === 'healed' || type === 'thawed';
@@ -142,34 +177,37 @@ const isRepair = ({ type }: Note): boolean => type === 'restarted' || type === '
  * failover may come after `endedAt`.
  */
 function isLastIncident(endedAt: number, notes: readonly Note[]): boolean {
-  const beganAt = notes.findLast((note) => isLoss(note) && note.at <= endedAt)?.at ?? endedAt;
+  const beganAt = notes.findLast((note) => isProcessOrLinkLoss(note) && note.at <= endedAt)?.at ?? endedAt;
   const recovery = notes.find(
     (note) => note.at >= beganAt && (isPromotion(note) || note.type === 'restarted'),
   );
   const end = Math.max(endedAt, recovery?.at ?? 0);
-  const isNew = (note: Note): boolean =>
-    isLoss(note) || isPromotion(note) || (isAction(note) && !isRepair(note));
-  return !notes.some((note) => note.at > end && isNew(note));
+  const startsNewEvent = (note: Note): boolean =>
+    isProcessOrLinkLoss(note) || isPromotion(note) || (isAction(note) && !isRepair(note));
+  return !notes.some((note) => note.at > end && startsNewEvent(note));
 }
 
 /**
  * Returns the key's news and where to show it, or null to leave the headline alone. A failover and an outage
- * keep their headlines, and so does a fresh world until the key is used.
+ * keep their headlines, and so does a fresh world until the key is used. kinds.ts explains each `phase`.
  */
 export function keyHeadlineOf(view: KeyView, facts: RunFacts, format: ValueFormatter): KeyHeadline | null {
   const { notes } = facts;
   const news = keyNewsOf(view, notes, format);
-  const phase = news && headlineKindOf(facts).phase;
+  const phase = news && headlineTraitsOf(facts).phase;
   if (!news || !phase) return null;
-  const asHeadline = { news, isAside: false };
+  const asHeadline = { news, replacesOnlyLine: false };
   const command = latestCommandOnKey(notes, view.key);
   const isServed = isAllServed(facts);
+  // The user's last action was a command on the key: show its result once it has ended.
   if (command && isServed) return findCommandEnd(command, notes) ? asHeadline : null;
+  // The master lacks writes of real programs.
   if ('lacked' in news && view.missingWrites) {
     if (phase === 'calm' && isServed) return asHeadline;
-    return isLastIncident(view.missingWrites.endedAt, notes) ? { news, isAside: true } : null;
+    return isLastIncident(view.missingWrites.endedAt, notes) ? { news, replacesOnlyLine: true } : null;
   }
-  if (phase === 'outcome') return isOutcome(news, view, notes) ? { news, isAside: true } : null;
+  // The result of an incident keeps the headline, and the line says what it did to the key.
+  if (phase === 'outcome') return isOutcome(news, view, notes) ? { news, replacesOnlyLine: true } : null;
   const doCopiesDiffer = view.copies.some(({ differs }) => differs === 'value');
   const isUsed = view.write?.value != null || notes.some((note) => isCommandOnKey(note, view.key));
   return isServed && isUsed && (phase === 'calm' || (phase === 'lagging' && doCopiesDiffer))
@@ -184,12 +222,19 @@ export function keyHeadlineOf(view: KeyView, facts: RunFacts, format: ValueForma
 export const keyNewsText = (news: KeyNews, { key }: Catalogue): KeyHeadlineText =>
   (key.news[news.type] as (of: KeyNews) => KeyHeadlineText)(news);
 
-/** Returns the usual sentence with the key's news in place of its line, or of all of it. */
-export function withKeyNews(usual: HeadlineText, found: KeyHeadline | null, words: Catalogue): HeadlineText {
-  if (!found) return usual;
-  const { news, isAside } = found;
+/**
+ * Returns the usual headline and line with the key's news in place of the line, or of both. News of a missing
+ * write is also set as `essential`, the text for places that have room for only one.
+ */
+export function withKeyNews(
+  usual: HeadlineText,
+  keyHeadline: KeyHeadline | null,
+  words: Catalogue,
+): HeadlineText {
+  if (!keyHeadline) return usual;
+  const { news, replacesOnlyLine } = keyHeadline;
   const wording = keyNewsText(news, words);
-  const shown = isAside ? { headline: usual.headline, line: wording.aside ?? usual.line } : wording;
+  const shown = replacesOnlyLine ? { headline: usual.headline, line: wording.aside ?? usual.line } : wording;
   const isMissing = 'lacked' in news || ['lost', 'missed', 'undone'].includes(news.type);
   return isMissing ? { ...shown, essential: wording.aside } : shown;
 }

@@ -1,4 +1,5 @@
-// Finds the headline situations of a lab that is still being set up, and their subjects. Pure.
+// Finds the situations (the data of a headline) of a lab in which the user is still starting servers by hand.
+// Pure; i18n/lab.ts says what each means.
 import type { LabSituation } from '../../i18n/lab';
 import { isAllWritable, isUp, namesOf } from '../state/run';
 import type { NodeView } from '../state/run';
@@ -7,6 +8,7 @@ import { WHOLE_WORLD_SUBJECT } from './subjects/subject';
 import { nodesSubject, requestSubject } from './subjects/shared';
 import type { SubjectTable } from './subjects/shared';
 
+/** The subject of each lab situation: the nodes that the picture emphasises. */
 export const labSubjects: SubjectTable<LabSituation> = {
   empty: () => WHOLE_WORLD_SUBJECT,
   forming: () => WHOLE_WORLD_SUBJECT,
@@ -28,9 +30,12 @@ export function labSituationOf(facts: RunFacts): LabSituation | null {
   if (nodes.length === 0) return { type: 'empty' };
   if (!nodes.every(isUp) || cuts.length > 0 || atRisk > 0) return null;
   if (run.config.deployment === 'cluster') return labClusterSituation(facts);
-  const isApart = nodes.length > 1 && sentinels.length === 0 && nodes.every(({ role }) => role === 'master');
-  const isCalm = isAllWritable(facts) && nodes.filter(({ spare }) => !spare).length === 1;
-  return isApart && isCalm && facts.lost === 0 ? { type: 'apart', nodes: namesOf(nodes) } : null;
+  const areAllUnlinkedMasters =
+    nodes.length > 1 && sentinels.length === 0 && nodes.every(({ role }) => role === 'master');
+  const isOneMasterServing = isAllWritable(facts) && nodes.filter(({ spare }) => !spare).length === 1;
+  return areAllUnlinkedMasters && isOneMasterServing && facts.lost === 0
+    ? { type: 'apart', nodes: namesOf(nodes) }
+    : null;
 }
 
 /**
@@ -42,6 +47,7 @@ const missingMasterAddress = (node: NodeView): string | null => {
   return isUp(node) && master?.includes(':') ? master : null;
 };
 
+/** Finds a replica or sentinel that was started before any master. */
 function findNodeAwaitingMaster({ nodes, sentinels }: RunFacts): LabSituation | null {
   if (nodes.some(({ role }) => role === 'master')) return null;
   const node = [...nodes, ...sentinels].findLast(missingMasterAddress);
@@ -71,6 +77,7 @@ function findSharedNodeId({ nodes, run, cuts }: RunFacts): LabSituation | null {
   return { type: 'sharedId', one: one.name, other: other.name, isStopped: isDead(one) };
 }
 
+/** Finds a cluster that has too few nodes to be created, or has begun to assign slots but is not complete. */
 function labClusterSituation({ nodes, ring, run }: RunFacts): LabSituation | null {
   if (ring.every(({ owner }) => owner === null))
     return nodes.length < 3 ? { type: 'few', nodes: namesOf(nodes) } : null;

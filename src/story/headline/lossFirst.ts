@@ -1,17 +1,21 @@
-// Makes lost data the headline, and moves the usual sentence to the line below. Used where the loss is the
-// outcome, or where the user may see nothing of a world but its headline. Pure.
+// Makes lost data the headline, and moves the usual headline to the line below. Used where the loss is the
+// result of an incident, or where there may be no room for the line. Pure.
 import type { Catalogue } from '../../i18n';
 import type { RunFacts } from '../state/facts';
-import { lossSinceLastFault } from './situations/nodes';
+import { dataLossSinceLastFault } from './situations/nodes';
 import type { SentenceWithSubject } from './subjects/shared';
 
-/** Returns the sentence of `describe`, under a headline about the loss if the latest fault has lost data. */
-export function withLossFirst(
+/**
+ * Returns the text that `describe` makes of the facts. If the latest fault has lost data, the loss becomes
+ * the headline, and that text becomes the line. `describe` then gets `isInHeadline`, so that it need not
+ * repeat the counts.
+ */
+export function withDataLossAsHeadline(
   facts: RunFacts,
   describe: (facts: RunFacts) => SentenceWithSubject,
   { initialKeys }: Catalogue,
 ): SentenceWithSubject {
-  const loss = lossSinceLastFault(facts);
+  const loss = dataLossSinceLastFault(facts);
   if (!loss) return describe(facts);
   const isInHeadline = facts.atRisk === 0 && facts.keysLost === loss.keys && facts.lost === loss.writes;
   const headline = initialKeys.headline(loss);

@@ -1,4 +1,4 @@
-// Names the zone when a headline is about a server that has stopped with its whole zone. Pure.
+// Names the availability zone when a headline is about a server that has stopped with its whole zone. Pure.
 import type { Catalogue } from '../../i18n';
 import { isUp, namesOf } from '../state/run';
 import type { RunFacts } from '../state/facts';
@@ -6,21 +6,23 @@ import { nodesSubject } from './subjects/shared';
 import type { SentenceWithSubject } from './subjects/shared';
 
 /**
- * Adds the zone to a sentence about a server whose whole zone has stopped. The subject always gets the zone;
- * the headline begins with it only if `isNamed`.
+ * Returns the sentence with the zone added, if it is about a dead server whose whole zone is dead while
+ * another zone runs. The subject always gets the zone; the headline begins with it only if `namesZone`.
  */
 export function withLostZone(
   sentence: SentenceWithSubject,
-  isNamed: boolean,
+  namesZone: boolean,
   { nodes, sentinels }: RunFacts,
   words: Catalogue,
 ): SentenceWithSubject {
-  const all = [...nodes, ...sentinels];
+  const processes = [...nodes, ...sentinels];
   const { subject } = sentence;
-  const zone = all.find(({ name, process }) => process === 'dead' && subject.nodes.includes(name))?.zone;
-  const members = zone ? all.filter((node) => node.zone === zone) : [];
-  if (!zone || members.some(({ process }) => process !== 'dead') || !all.some(isUp)) return sentence;
-  if (!isNamed) return { ...sentence, subject: { ...subject, place: zone } };
+  const zone = processes.find(
+    ({ name, process }) => process === 'dead' && subject.nodes.includes(name),
+  )?.zone;
+  const members = zone ? processes.filter((node) => node.zone === zone) : [];
+  if (!zone || members.some(({ process }) => process !== 'dead') || !processes.some(isUp)) return sentence;
+  if (!namesZone) return { ...sentence, subject: { ...subject, place: zone } };
   return {
     ...sentence,
     headline: words.inLostZone(zone.replace(/^zone-/, ''), sentence.headline),

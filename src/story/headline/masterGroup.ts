@@ -6,6 +6,7 @@ import type { NodeView, Note, ServerView } from '../state/run';
 import { absenceReasonOf } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 
+/** The facts of a run without slots, with its acting master picked out. */
 export interface MasterGroup extends RunFacts {
   readonly master: ServerView;
   /** All running replicas, whichever server they replicate. */
@@ -18,6 +19,10 @@ export interface MasterGroup extends RunFacts {
 /** The outage causes that a client meets at the old master until it switches to the new one. */
 export const OLD_MASTER_CAUSES: ReadonlySet<OutageCause> = new Set(['dead', 'frozen', 'readOnly'] as const);
 
+/**
+ * Returns the facts with the acting master, which the engine marks by giving it all slots. Null if there is
+ * no server.
+ */
 export function masterGroupOf(facts: RunFacts): MasterGroup | null {
   const { nodes, ring } = facts;
   const master = nodes.find(({ slots }) => slots.length > 0) ?? nodes[0];
@@ -35,15 +40,15 @@ export function masterGroupOf(facts: RunFacts): MasterGroup | null {
 
 /**
  * Returns the names of the running replicas that no replication chain connects to the master. Only replicas
- * that pass `fits` count as links of a chain.
+ * that pass `isChainLink` count as links of a chain.
  */
 export function detachedReplicaNames(
   { nodes, master, replicas }: MasterGroup,
-  fits: (replica: ServerView) => boolean,
+  isChainLink: (replica: ServerView) => boolean,
 ): readonly string[] {
   const attached = new Set([master.name]);
   for (const name of attached)
-    for (const node of nodes) if (node.master === name && fits(node)) attached.add(node.name);
+    for (const node of nodes) if (node.master === name && isChainLink(node)) attached.add(node.name);
   return namesOf(replicas).filter((name) => !attached.has(name));
 }
 
@@ -55,7 +60,7 @@ export function findStoppedAlike(
   among: readonly NodeView[],
   notes: readonly Note[],
 ): { readonly nodes: readonly NodeView[]; readonly away: AbsenceReason } | null {
-  const gone = among.filter((node) => !isUp(node));
-  const away = gone[0] && absenceReasonOf(gone[0], notes);
-  return away ? { nodes: gone.filter((node) => absenceReasonOf(node, notes) === away), away } : null;
+  const stopped = among.filter((node) => !isUp(node));
+  const away = stopped[0] && absenceReasonOf(stopped[0], notes);
+  return away ? { nodes: stopped.filter((node) => absenceReasonOf(node, notes) === away), away } : null;
 }

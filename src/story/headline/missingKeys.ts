@@ -1,7 +1,8 @@
-// Corrects a sentence that says all is well with the data while initial keys are gone, a move has stranded
-// keys, or a server has just deleted keys at startup. Pure.
-// Boundary: a sentence that reports a cost names the loss itself; this file amends the others.
-import { isLoss } from '../../engine/actions/notes';
+// Corrects a headline that says all is well with the data while keys are missing: initial keys (those that
+// the run began with) are gone, a slot's move has left keys behind ("stranded"), or a server has just deleted
+// keys at startup. Pure.
+// Boundary: a headline that reports an incident's cost names the loss itself; this file amends the others.
+import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { HeadlineText, Situation, SlotlessSituation } from '../../i18n';
 import type { InitialKeysTexts } from '../../i18n/initialKeys';
 import { hasLoss } from '../../i18n/loss';
@@ -43,12 +44,14 @@ function missingKeysLine(situation: AnySituation, facts: RunFacts, texts: Initia
     const holder = relations.lacksWritesOf.find((other) => !isFromOtherShard(other, name, facts));
     if (holder) return texts.lacks(name, holder);
   }
-  const last = nodes.find(({ process, relations }) => process === 'up' && relations.rewritesLastCopy);
-  return last?.master ? texts.lacks(last.master, last.name) : null;
+  const lastCopyHolder = nodes.find(
+    ({ process, relations }) => process === 'up' && relations.rewritesLastCopy,
+  );
+  return lastCopyHolder?.master ? texts.lacks(lastCopyHolder.master, lastCopyHolder.name) : null;
 }
 
 const isIncident = (note: Note): boolean =>
-  isLoss(note) || isPromotion(note) || note.type === 'restarted' || note.type === 'slotOpened';
+  isProcessOrLinkLoss(note) || isPromotion(note) || note.type === 'restarted' || note.type === 'slotOpened';
 
 /**
  * Returns a sentence saying that a master deleted keys at startup. Null if that is no longer the latest
@@ -69,7 +72,11 @@ function deletionAtStart(facts: RunFacts, texts: InitialKeysTexts): Amendment | 
   };
 }
 
-/** Returns the corrected sentence if it would hide missing keys, or null if it can stay as it is. */
+/**
+ * Returns the corrected headline and line if they would hide missing keys, or null if they can stay.
+ * `reassures` says which of the two claims that all is well. The situation `astray` already reports writes at
+ * risk, and is corrected only for stranded keys.
+ */
 export function amendForMissingKeys(
   sentence: HeadlineText,
   {

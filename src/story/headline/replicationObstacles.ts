@@ -25,25 +25,27 @@ const UNREPLICATED_REASONS: readonly WriteLostNote['why'][] = [
 
 /**
  * Returns the kind of obstacle between a master and a replica that the note changes, and whether it begins
- * (true) or ends. Null if it changes none. `usual` is the normal latency plus jitter, in µs.
+ * (true) or ends. Null if it changes none. `normalDelayUs` is the normal latency plus jitter.
  */
 function obstacleChangeOf(
   note: Note,
   master: string,
   replica: string,
-  usual: number,
+  normalDelayUs: number,
 ): [string, boolean] | null {
-  const joins = (from: readonly string[], to: readonly string[]): boolean =>
+  const isBetweenThem = (from: readonly string[], to: readonly string[]): boolean =>
     [master, replica].some((name) => from.includes(name)) &&
     [master, replica].some((name) => to.includes(name));
   switch (note.type) {
     case 'cut':
-      return joins(note.from, note.to) && (!note.oneWay || note.from.includes(master)) ? ['cut', true] : null;
+      return isBetweenThem(note.from, note.to) && (!note.oneWay || note.from.includes(master))
+        ? ['cut', true]
+        : null;
     case 'healed':
-      return note.from.length === 0 || joins(note.from, note.to) ? ['cut', false] : null;
+      return note.from.length === 0 || isBetweenThem(note.from, note.to) ? ['cut', false] : null;
     case 'linkChanged':
-      return joins([note.from], [note.to])
-        ? ['link', note.latency + note.jitter > usual || note.loss > 0]
+      return isBetweenThem([note.from], [note.to])
+        ? ['link', note.latency + note.jitter > normalDelayUs || note.loss > 0]
         : null;
     default:
       if (note.process !== replica) return null;
@@ -66,15 +68,18 @@ export function findReplicationObstacles(
   const servers = nodes.flatMap((node) => (node.role === 'sentinel' ? [] : node));
   const shard = servers.find(({ name }) => name === loss.by)?.shard;
   const holders = notes.filter(({ n }) => loss.causes.includes(n)).map(({ process }) => process);
-  const group = servers
+  const shardNames = servers
     .filter((node) => node.shard === shard || run.config.deployment !== 'cluster')
     .map(({ name }) => name);
-  const isEnd = (note: Note): boolean =>
+  const endsMasterRole = (note: Note): boolean =>
     (isProcessEnd(note) && note.process === loss.by) ||
-    ((note.type === 'promoted' || note.type === 'becameMaster') && group.includes(note.process));
-  const end = Math.min(loss.n, notes.find((note) => note.at >= ackedAt && isEnd(note))?.n ?? Infinity);
-  const found = new Set<Note>();
-  for (const replica of group.filter((name) => name !== loss.by && !holders.includes(name))) {
+    ((note.type === 'promoted' || note.type === 'becameMaster') && shardNames.includes(note.process));
+  const end = Math.min(
+    loss.n,
+    notes.find((note) => note.at >= ackedAt && endsMasterRole(note))?.n ?? Infinity,
+  );
+  const obstacles = new Set<Note>();
+  for (const replica of shardNames.filter((name) => name !== loss.by && !holders.includes(name))) {
     const inForce = new Map<string, Note>();
     for (const note of notes.filter(({ n }) => n < end)) {
       const [kind, begins] =
@@ -82,7 +87,7 @@ export function findReplicationObstacles(
       if (kind && begins && (note.at <= ackedAt || !inForce.has(kind))) inForce.set(kind, note);
       else if (kind && !begins && note.at <= ackedAt) inForce.delete(kind);
     }
-    for (const note of inForce.values()) found.add(note);
+    for (const note of inForce.values()) obstacles.add(note);
   }
-  return [...found].toSorted((a, b) => a.n - b.n);
+  return [...obstacles].toSorted((a, b) => a.n - b.n);
 }

@@ -1,5 +1,5 @@
-// Chooses the sentence above the scene, on the page and in a figure: the answer to a command, news of the
-// followed key, or the usual headline.
+// Chooses the sentence above the scene, on the page and in a figure. A sentence is a short `headline` with a
+// `line` of detail below it. Its subject lists the nodes that the picture emphasises. Pure.
 import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import { findReplyHeadline, replyHeadlineText } from './replyHeadline';
@@ -11,16 +11,17 @@ import { valueFormatterFor } from '../key/text';
 import { WHOLE_WORLD_SUBJECT } from './subjects/subject';
 import { findUserRedirect } from './cluster/operations';
 import type { RunFacts } from '../state/facts';
-import { headlineKindOf, headlineOf } from './headline';
-import { withLossFirst } from './lossFirst';
-import { authoredSubject } from './subjects/authored';
+import { headlineTraitsOf, headlineOf } from './headline';
+import { withDataLossAsHeadline } from './lossFirst';
+import { subjectOfAuthorText } from './subjects/authored';
 import { nodesSubject, requestSubject, lookUpSubject } from './subjects/shared';
 import type { SentenceWithSubject } from './subjects/shared';
 
 interface SentenceOptions {
+  /** The state of the followed key, or null if no key is followed. */
   readonly keyView: KeyView | null;
   /** The headline of a lesson's step, which is shown while nothing else is worth reporting. */
-  readonly ofStep: string | null;
+  readonly stepHeadline: string | null;
   /** Whether a lesson wrote the key, and the reader has done nothing yet. */
   readonly isScripted?: boolean;
   /**
@@ -31,42 +32,93 @@ interface SentenceOptions {
 }
 
 /**
- * Whether the user's command was just redirected because its key has moved ahead of its slot. That says more
- * than the key's value.
+ * Returns the sentence to show above the scene, with its subject. The first that applies wins: the result of
+ * the user's last command, the user's lost keys, the state of the followed key, the run's situation.
  */
-function isKeyRedirectedByAsk(facts: RunFacts): boolean {
-  const redirect = findUserRedirect(facts);
-  return redirect?.type === 'redirected' && redirect.key !== undefined;
-}
-
-/** Returns the sentence to show above the scene, with its subject. */
 export function chooseSentence(
   facts: RunFacts,
   words: Catalogue,
   options: SentenceOptions,
 ): SentenceWithSubject {
-  const { keyView, ofStep, isScripted, isCompared } = options;
-  const showsReply = keyView !== null || ofStep === null;
-  const routing = showsReply ? findRoutingHeadline(facts, keyView?.key ?? null) : null;
+  const { keyView, stepHeadline, isScripted, isCompared } = options;
+  const isLessonStep = stepHeadline !== null;
+  // A command must not displace the headline of a lesson's step, unless that step follows a key.
+  const showsCommandResult = !isLessonStep || keyView !== null;
+  const commandResult = showsCommandResult && commandResultSentence(keyView, facts, words);
+  if (commandResult) return commandResult;
+
+  const listsLostKeys = !isLessonStep && !isScripted && !isCompared;
+  const lostKeys = listsLostKeys && keyView && lostKeysHeadline(keyView, facts, words);
+  if (lostKeys) return lostKeys;
+
+  const usual = situationSentence(facts, words, options);
+  return keyView ? withFollowedKey(usual, keyView, facts, words, options) : usual;
+}
+
+/** Returns the sentence on how the user's last command was routed, or else on its reply. Null if neither fits. */
+function commandResultSentence(
+  keyView: KeyView | null,
+  facts: RunFacts,
+  words: Catalogue,
+): SentenceWithSubject | null {
+  const routing = findRoutingHeadline(facts, keyView?.key ?? null);
   if (routing)
     return { ...words.key.routing[routing.type](routing), subject: routingSubject(routing, facts) };
-  const answer = showsReply ? findReplyHeadline(keyView, facts) : null;
-  if (answer) return { ...replyHeadlineText(answer, words), subject: requestSubject(answer.node) };
-  const lostKeys =
-    keyView && ofStep === null && !isScripted && !isCompared && lostKeysHeadline(keyView, facts, words);
-  if (lostKeys) return lostKeys;
+  const reply = findReplyHeadline(keyView, facts);
+  return reply && { ...replyHeadlineText(reply, words), subject: requestSubject(reply.node) };
+}
+
+/** Returns the sentence on the run's situation, or the lesson's headline if there is nothing to report. */
+function situationSentence(
+  facts: RunFacts,
+  words: Catalogue,
+  { stepHeadline, isCompared }: SentenceOptions,
+): SentenceWithSubject {
   const describe = (current: RunFacts): SentenceWithSubject =>
-    ofStep !== null && headlineKindOf(current).isNoNews
-      ? { headline: ofStep, line: '', subject: authoredSubject(ofStep, current, WHOLE_WORLD_SUBJECT) }
+    stepHeadline !== null && headlineTraitsOf(current).onlyDescribesWorld
+      ? {
+          headline: stepHeadline,
+          line: '',
+          subject: subjectOfAuthorText(stepHeadline, current, WHOLE_WORLD_SUBJECT),
+        }
       : headlineOf(current, words);
-  const usual = isCompared ? withLossFirst(facts, describe, words) : describe(facts);
-  const found = keyView && keyHeadlineOf(keyView, facts, valueFormatterFor(words));
-  if (!found || isKeyRedirectedByAsk(facts)) return usual;
+  // A compared world may show no line, so lost data must be in its headline.
+  return isCompared ? withDataLossAsHeadline(facts, describe, words) : describe(facts);
+}
+
+/**
+ * Whether the user's command was just redirected because its key has migrated ahead of its slot. Only such a
+ * redirect, an ASK, names its key.
+ */
+function wasRedirectedToMigratedKey(facts: RunFacts): boolean {
+  const redirect = findUserRedirect(facts);
+  return redirect?.type === 'redirected' && redirect.key !== undefined;
+}
+
+/**
+ * Returns `usual` with its line, or all of it, replaced by the followed key's "news": its value, or what
+ * became of the user's write. Returns `usual` unchanged if that says more.
+ */
+function withFollowedKey(
+  usual: SentenceWithSubject,
+  keyView: KeyView,
+  facts: RunFacts,
+  words: Catalogue,
+  { isScripted }: SentenceOptions,
+): SentenceWithSubject {
+  const keyHeadline = keyHeadlineOf(keyView, facts, valueFormatterFor(words));
+  if (!keyHeadline || wasRedirectedToMigratedKey(facts)) return usual;
+  // The text for `set` begins "You set", which is false if a lesson wrote the key. `holds` only gives the value.
   const news =
-    isScripted && found.news.type === 'set' ? { ...found.news, type: 'holds' as const } : found.news;
+    isScripted && keyHeadline.news.type === 'set'
+      ? { ...keyHeadline.news, type: 'holds' as const }
+      : keyHeadline.news;
   const keySubject = lookUpSubject(keySubjects, news, facts);
-  const subject = found.isAside
+  const subject = keyHeadline.replacesOnlyLine
     ? { ...usual.subject, ...nodesSubject(usual.subject.nodes, keySubject.nodes) }
     : keySubject;
-  return { ...withKeyNews(usual, { ...found, news }, words), subject: { ...subject, key: keyView.key } };
+  return {
+    ...withKeyNews(usual, { ...keyHeadline, news }, words),
+    subject: { ...subject, key: keyView.key },
+  };
 }

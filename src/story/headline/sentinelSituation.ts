@@ -1,5 +1,9 @@
-// Finds the headline situations about sentinels: what they do about their master, or why they cannot act.
-// Pure; the engine's outlook has the facts, and i18n the words.
+// Finds the situations (the data of a headline) about sentinels: what they do about their master, or why they
+// cannot act. Pure; i18n/slotlessSituation.ts says what each means.
+// The input is a `SentinelOutlook`, the engine's forecast for a master that does not answer: the failover's
+// `step`, its `obstacle` or `delay`, and the sentinels that get no answer (`missedBy`). The obstacle
+// `answers` means that the master answers too many sentinels for a quorum. `readiness` is the same forecast
+// for a healthy master, if it failed now.
 import { isFault } from '../../engine/actions/notes';
 import type { SentinelObstacle, SentinelOutlook } from '../../engine/survey/view';
 import type { SlotlessSituation } from '../../i18n';
@@ -13,6 +17,7 @@ import { findOutage } from './situations/outage';
 const watchingSentinels = ({ sentinels }: MasterGroup): readonly SentinelView[] =>
   sentinels.filter((one) => isUp(one) && one.follows !== null);
 
+/** Whether all watching sentinels are in TILT mode, in which they do not act. */
 const areAllTilted = (group: MasterGroup): boolean =>
   watchingSentinels(group).length > 0 && watchingSentinels(group).every(({ tilt }) => tilt);
 
@@ -31,24 +36,26 @@ export function findSentinelFailover(group: MasterGroup): SlotlessSituation | nu
   const node = outlook.master;
   if (node !== master.name || master.role === 'replica')
     return group.sentinels.some(isUp) ? { type: 'misdirected', node, served, readable } : null;
-  const isEarly = step === 'unnoticed' || step === 'sdown';
-  if (obstacle?.type === 'answers' && (isEarly || step === 'odown')) return null;
+  const isBeforeOdown = step === 'unnoticed' || step === 'sdown';
+  if (obstacle?.type === 'answers' && (isBeforeOdown || step === 'odown')) return null;
   const missingPassword = findMissingAuthPass(group, outlook);
   if (missingPassword) return missingPassword;
   // What keeps a running master from answering its clients says more than the sentinels' suspicion.
-  const cause = findOutage(group, (blocker) => blocker.node === node && blocker.cause === master.condition);
-  if (cause && cause.cause !== 'noReplicas' && (isEarly || obstacle)) return cause;
+  const outage = findOutage(group, (blocker) => blocker.node === node && blocker.cause === master.condition);
+  if (outage && outage.cause !== 'noReplicas' && (isBeforeOdown || obstacle)) return outage;
   const permanentObstacle =
-    obstacle?.type === 'tooFew' || !isEarly ? describeIrreplaceableMaster(group, obstacle, true) : null;
+    obstacle?.type === 'tooFew' || !isBeforeOdown ? describeIrreplaceableMaster(group, obstacle, true) : null;
   if (permanentObstacle) return findIgnoredMaster(group) ?? permanentObstacle;
-  const waits = step === 'sdown' ? delay !== null : delay?.why === 'tilt' && !areAllTilted(group);
-  if (isEarly && !waits) return describeUnansweredMaster(group, outlook);
+  const isHeldUpByDelay = step === 'sdown' ? delay !== null : delay?.why === 'tilt' && !areAllTilted(group);
+  if (isBeforeOdown && !isHeldUpByDelay) return describeUnansweredMaster(group, outlook);
   if (delay) return { type: 'delayed', node, wanted: true, tilt: delay.why === 'tilt', until: delay.until };
   const odownSentinels = watchingSentinels(group).filter(({ verdicts }) =>
     verdicts.some((one) => one.about === node && one.odown),
   );
-  const single = odownSentinels.find(({ name }) => name === outlook.leader) ?? odownSentinels[0];
-  const alone = single && odownSentinels.every(({ quorum }) => quorum === 1) ? single.name : null;
+  const firstOdownSentinel = odownSentinels.find(({ name }) => name === outlook.leader) ?? odownSentinels[0];
+  // With a quorum of 1, one sentinel decides alone.
+  const alone =
+    firstOdownSentinel && odownSentinels.every(({ quorum }) => quorum === 1) ? firstOdownSentinel.name : null;
   const { leader: sentinel, have, need, certain } = outlook;
   return sentinel === null
     ? { type: 'odown', node, alone, soon: certain }
@@ -74,26 +81,29 @@ function findMissingAuthPass(
 
 /** Finds a server that acts as a master while clients still turn to the stopped one. */
 function findIgnoredMaster({ nodes, master, ring, readable }: MasterGroup): SlotlessSituation | null {
-  const rival = nodes.find((node) => isUp(node) && node.claims !== null);
-  return rival && !isUp(master) && ring[0]?.blocker?.node === master.name
-    ? { type: 'ignored', node: rival.name, master: master.name, readable }
+  const actingMaster = nodes.find((node) => isUp(node) && node.claims !== null);
+  return actingMaster && !isUp(master) && ring[0]?.blocker?.node === master.name
+    ? { type: 'ignored', node: actingMaster.name, master: master.name, readable }
     : null;
 }
 
+/**
+ * Describes what the elected leader is doing: selecting a replica, promoting it, or reconfiguring the others.
+ */
 function describeLeaderStep(
   group: MasterGroup,
   { leader, step, replica, forced, obstacle }: SentinelOutlook,
 ): SlotlessSituation {
   // These steps can take minutes, and must not hide an outage that the failover does not explain.
-  const isLong = step === 'reconfiguration' || (forced && obstacle !== null);
+  const isSlowStep = step === 'reconfiguration' || (forced && obstacle !== null);
   const outage =
-    isLong && findOutage(group, ({ node, cause }) => node === replica || !OLD_MASTER_CAUSES.has(cause));
+    isSlowStep && findOutage(group, ({ node, cause }) => node === replica || !OLD_MASTER_CAUSES.has(cause));
   if (outage) return outage;
-  const shown = step === 'promotion' || step === 'reconfiguration' ? step : 'selection';
+  const shownStep = step === 'promotion' || step === 'reconfiguration' ? step : 'selection';
   return {
     type: 'leads',
     sentinel: leader ?? '',
-    step: obstacle ? 'stuck' : shown,
+    step: obstacle ? 'stuck' : shownStep,
     replica: replica ?? '',
     forced,
     atRisk: group.atRisk,
@@ -119,6 +129,10 @@ function describeCoordinatedFailover(
   );
 }
 
+/**
+ * Describes a master that does not answer, before a quorum agrees: not noticed yet, or subjectively down
+ * (sdown).
+ */
 function describeUnansweredMaster(
   group: MasterGroup,
   { step, missedBy, timeout, have, need }: SentinelOutlook,
@@ -148,13 +162,13 @@ function describeUnansweredMaster(
  */
 function haveManualFailoversFailed(group: MasterGroup): boolean {
   const { notes, master, replicas } = group;
-  const since = notes.slice(notes.findLastIndex(isFault) + 1).filter(isStaleReplicaAbort);
+  const abortsSinceFault = notes.slice(notes.findLastIndex(isFault) + 1).filter(isStaleReplicaAbort);
   const all = watchingSentinels(group);
   return (
     !isUp(master) &&
     all.length > 0 &&
     replicas.some((one) => one.master === master.name) &&
-    all.every(({ name }) => since.some(({ process }) => process === name))
+    all.every(({ name }) => abortsSinceFault.some(({ process }) => process === name))
   );
 }
 
@@ -173,12 +187,18 @@ function describeIrreplaceableMaster(
       (obstacle?.type === 'noReplica' ? knownReplicas : knownSentinels) === 0 &&
       notes.some(({ type, process }) => type === '+reset-master' && process === name),
   );
-  const about = { node: master.name, wanted, served, readable, reset };
-  if (obstacle?.type === 'noReplica') return { type: 'noReplica', ...about, unsuitable: obstacle.why };
+  const commonFields = { node: master.name, wanted, served, readable, reset };
+  if (obstacle?.type === 'noReplica') return { type: 'noReplica', ...commonFields, unsuitable: obstacle.why };
   if (obstacle?.type !== 'tooFew') return null;
   if (obstacle.isTooLate || (obstacle.why === 'stopped' && haveManualFailoversFailed(group)))
-    return { type: 'noReplica', ...about, reset: false, unsuitable: 'stale' };
-  return { type: 'tooFew', ...about, shortage: obstacle.why, have: obstacle.have, need: obstacle.need };
+    return { type: 'noReplica', ...commonFields, reset: false, unsuitable: 'stale' };
+  return {
+    type: 'tooFew',
+    ...commonFields,
+    shortage: obstacle.why,
+    have: obstacle.have,
+    need: obstacle.need,
+  };
 }
 
 /** Finds a master that some sentinels cannot reach or have marked down, but too few for a failover. */
@@ -198,15 +218,19 @@ export function findSuspicionBelowQuorum(group: MasterGroup): SlotlessSituation 
   };
 }
 
+/**
+ * Finds stopped sentinels and whether the rest are enough for a failover, or else a sentinel in TILT mode.
+ */
 export function findStoppedOrTiltedSentinel(group: MasterGroup): SlotlessSituation | null {
   const { sentinels, master, notes } = group;
   const readiness = master.prospects?.readiness;
-  const gone = findStoppedAlike(sentinels, notes);
-  if (gone && readiness) {
+  const stopped = findStoppedAlike(sentinels, notes);
+  if (stopped && readiness) {
     const { need, obstacle, delay, certain } = readiness;
     const have = watchingSentinels(group).length;
+    // Null means that their number is enough, but something else may prevent a failover.
     const enough = have < need ? false : obstacle || delay || !certain ? null : true;
-    return { type: 'sentinelAway', nodes: namesOf(gone.nodes), away: gone.away, have, need, enough };
+    return { type: 'sentinelAway', nodes: namesOf(stopped.nodes), away: stopped.away, have, need, enough };
   }
   const tilted = sentinels.find((node) => isUp(node) && node.tilt);
   return tilted ? { type: 'tilt', sentinel: tilted.name } : null;
@@ -223,10 +247,11 @@ export function findUnprotectedMaster(group: MasterGroup): SlotlessSituation | n
 
 /** Finds cuts that leave too few sentinels for a failover. That says more than the cuts themselves. */
 export function findPartitionedSentinels(group: MasterGroup): SlotlessSituation | null {
-  const isShort = group.master.prospects?.readiness?.obstacle?.type === 'tooFew';
-  return isShort && group.cuts.length > 0 && group.atRisk === 0 ? findUnprotectedMaster(group) : null;
+  const areTooFew = group.master.prospects?.readiness?.obstacle?.type === 'tooFew';
+  return areTooFew && group.cuts.length > 0 && group.atRisk === 0 ? findUnprotectedMaster(group) : null;
 }
 
+/** Describes a healthy master that sentinels watch. Null if none does. */
 export function describeWatchedMaster(group: MasterGroup): SlotlessSituation | null {
   const { name: node, prospects } = group.master;
   if (!prospects?.readiness) return null;

@@ -1,7 +1,8 @@
-// Finds the current situation of a cluster, which its headline describes. The first that holds is shown: a
-// failover, why requests fail, what has just happened, then minor trouble. Notes only decide which of several
-// true situations is the most recent. Pure; i18n has the words.
-import { isLoss } from '../../engine/actions/notes';
+// Finds the current situation of a cluster: plain data that says what matters most now, and that the headline
+// puts into words. The first that holds is shown: a failover, why requests fail, what has just happened, then
+// minor trouble. Notes only decide which of several true situations is the most recent. Pure;
+// i18n/situation.ts lists the situations.
+import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { Situation } from '../../i18n';
 import { sinceConversion } from '../chapters/growth';
 import { isAllServed } from '../state/run';
@@ -28,8 +29,9 @@ import type { RunFacts } from '../state/facts';
 import { findOverload, preferLoadSituation } from './situations/load';
 import { findOutage, findHinderedServer } from './situations/outage';
 import { findWrongPassword } from './situations/wrongPassword';
-import { notesSinceLastFault } from './situations/nodes';
+import { notesSinceFaultOrRepair } from './situations/nodes';
 
+/** Returns the cluster's most urgent situation. Notes from before the world became a cluster are ignored. */
 export const clusterSituationOf = (facts: RunFacts): Situation =>
   mostUrgentClusterSituation(sinceConversion(facts));
 
@@ -41,6 +43,10 @@ const mostUrgentClusterSituation = (facts: RunFacts): Situation =>
   findUserRedirect(facts) ??
   preferLoadSituation(preferWritesAtRisk(describeServingCluster(facts), facts), facts);
 
+/**
+ * Finds why requests fail, or returns null if none do. CLUSTERDOWN comes last, since it is usually a
+ * consequence.
+ */
 function findClusterOutage(facts: RunFacts): Situation | null {
   if (isAllServed(facts)) return null;
   return (
@@ -55,18 +61,23 @@ function findClusterOutage(facts: RunFacts): Situation | null {
   );
 }
 
+/**
+ * Returns the situation of a cluster that serves every key. A slot migration ranks high only while it is the
+ * latest event.
+ */
 function describeServingCluster(facts: RunFacts): Situation {
   const { notes, nodes } = facts;
   const isMoveLatest =
-    notes.findLast((note) => isLoss(note) || note.type === 'promoted' || note.type === 'slotOpened')?.type ===
-    'slotOpened';
+    notes.findLast(
+      (note) => isProcessOrLinkLoss(note) || note.type === 'promoted' || note.type === 'slotOpened',
+    )?.type === 'slotOpened';
+  const isAtomicMoveLatest = notesSinceFaultOrRepair(facts).some(({ type }) => type === 'slotSnapshotBegun');
+  const slotOwners = nodes.filter(({ slots }) => slots.length > 0);
   return (
-    findHinderedServer({ ...facts, nodes: nodes.filter(({ slots }) => slots.length > 0) }) ??
+    findHinderedServer({ ...facts, nodes: slotOwners }) ??
     findOverload(facts) ??
     (isMoveLatest ? findOpenSlots(facts) : null) ??
-    (notesSinceLastFault(facts).some(({ type }) => type === 'slotSnapshotBegun')
-      ? findAtomicMigration(facts)
-      : null) ??
+    (isAtomicMoveLatest ? findAtomicMigration(facts) : null) ??
     findResyncLoop(facts) ??
     findWrongPassword(facts) ??
     findJoiningOrLeavingNode(facts) ??

@@ -1,7 +1,9 @@
-// Finds the current situation of a standalone, replicated or Sentinel world, which its headline describes.
-// The first that holds is shown: a failover, why requests fail, what has changed, minor trouble, then calm.
-// The state decides; notes only say how it came about. Pure; i18n has the words.
-import { isLoss } from '../../engine/actions/notes';
+// Finds the current situation of a world without slots (standalone, replicated or Sentinel): plain data that
+// says what matters most now, and that the headline puts into words. The first that holds is shown: a
+// failover, why requests fail, what has changed, minor trouble, then health.
+// The state decides; notes only say how it came about, and their numbers give their order. Pure;
+// i18n/slotlessSituation.ts says what each situation means.
+import { isProcessOrLinkLoss } from '../../engine/actions/notes';
 import type { SlotlessSituation } from '../../i18n';
 import { isUp, namesOf } from '../state/run';
 import type { Note, ServerView } from '../state/run';
@@ -59,6 +61,7 @@ const FINDERS_BY_URGENCY: readonly ((group: MasterGroup) => SlotlessSituation | 
   describeWatchedMaster,
 ];
 
+/** Returns the most urgent situation. Writes at risk, overload or eviction replace a routine one. */
 export function slotlessSituationOf(facts: RunFacts): SlotlessSituation {
   const group = masterGroupOf(facts);
   if (!group) return { type: 'well', afterCut: false, ...incidentCostOf(facts) };
@@ -69,6 +72,7 @@ export function slotlessSituationOf(facts: RunFacts): SlotlessSituation {
   return preferLoadSituation(preferEndangeredWrites(describeHealthyGroup(group), group), facts);
 }
 
+/** Replaces a routine situation with `endangered` while acknowledged writes may still be lost. */
 const preferEndangeredWrites = (situation: SlotlessSituation, { atRisk }: MasterGroup): SlotlessSituation =>
   atRisk > 0 && slotlessHeadlineTraits[situation.type].yieldsToRisk
     ? { type: 'endangered', atRisk }
@@ -99,6 +103,7 @@ function returnNoteNumber(group: MasterGroup, node: ServerView): number {
 
 // ── Clients lack a master, or have two ─────────────────────────────────────────────────────────────────────────
 
+/** Whether the server runs as a master, and is not a spare that was added and never used. */
 const isActiveMaster = (node: ServerView): boolean => isUp(node) && node.role === 'master' && !node.spare;
 
 /**
@@ -116,12 +121,13 @@ function findPendingHandover({
   const { name: node, master: heir } = master;
   if (!isUp(master) || !master.relations.handsOver || heir === null) return null;
   const target = nodes.find(({ name }) => name === heir);
-  const isApart = isCutTowards(cuts, node, heir) || isCutTowards(cuts, heir, node);
-  const away = target && (!isUp(target) || isApart) ? absenceReasonOf(target, notes) : null;
+  const isCutOff = isCutTowards(cuts, node, heir) || isCutTowards(cuts, heir, node);
+  const away = target && (!isUp(target) || isCutOff) ? absenceReasonOf(target, notes) : null;
   const isPromoted = target !== undefined && isActiveMaster(target);
   return { type: 'awaitsHeir', node, heir, away, isPromoted, served, readable };
 }
 
+/** Finds a master that has stopped or has become a replica, with what could bring service back. */
 function findMissingMaster({
   master,
   nodes,
@@ -151,6 +157,7 @@ function findMissingMaster({
   return { type: 'silent', node, away, hope, all: null, awaited };
 }
 
+/** Finds clients that are still configured with an address at which the master is not. */
 function findOutdatedAddress({ ring, master, nodes, readable }: MasterGroup): SlotlessSituation | null {
   const blocker = ring[0]?.blocker;
   const isReplica = nodes.some(
@@ -167,30 +174,45 @@ function findOutdatedAddress({ ring, master, nodes, readable }: MasterGroup): Sl
  */
 function soleWriteTarget({ served, writesTo, nodes, sentinels }: MasterGroup): string | null {
   const [newest] = sentinels.toSorted((a, b) => b.configEpoch - a.configEpoch);
-  const isTaking = served && nodes.some((node) => node.name === writesTo && isActiveMaster(node));
-  return isTaking && (!newest || newest.follows === writesTo) ? writesTo : null;
+  const takesWrites = served && nodes.some((node) => node.name === writesTo && isActiveMaster(node));
+  return takesWrites && (!newest || newest.follows === writesTo) ? writesTo : null;
 }
 
+/**
+ * Finds a second running master. It is `returning` if a sentinel will make it a replica, and otherwise a
+ * split brain. Null if requests fail for another reason than too few replicas.
+ */
 function findRivalMasters(group: MasterGroup): SlotlessSituation | null {
   const { master, nodes, notes, atRisk } = group;
   const masters = nodes.filter(isActiveMaster);
-  const rival = masters.find((node) => node !== master);
+  const secondMaster = masters.find((node) => node !== master);
   const outage = findOutage(group);
-  if (!rival || (outage && (outage.cause !== 'noReplicas' || outage.also))) return null;
-  if (outage || masters.length > 2 || !rival.prospects?.willFollow) {
+  if (!secondMaster || (outage && (outage.cause !== 'noReplicas' || outage.also))) return null;
+  if (outage || masters.length > 2 || !secondMaster.prospects?.willFollow) {
     const refusing = namesOf(masters.filter(({ refusesWrites }) => refusesWrites));
     return { type: 'twoMasters', nodes: namesOf(masters), refusing, used: soleWriteTarget(group), atRisk };
   }
-  const wasChosen = notes.some((note) => note.type === '+selected-slave' && note.about === rival.name);
-  const returned = returnNoteNumber(group, rival);
-  const replaced = lastNoteNumber(group, master, 'becameMaster');
+  const wasChosenBySentinel = notes.some(
+    (note) => note.type === '+selected-slave' && note.about === secondMaster.name,
+  );
+  const returnNumber = returnNoteNumber(group, secondMaster);
+  const replacementNumber = lastNoteNumber(group, master, 'becameMaster');
   const isBack =
-    lastNoteNumber(group, rival, 'restarted', 'thawed') > replaced ||
-    (returned > replaced && wasIsolated(rival.name, returned, group));
-  const how = promotionNoteNumber(group, rival) > 0 && !wasChosen ? 'byHand' : isBack ? 'back' : 'replaced';
-  return { type: 'returning', node: rival.name, master: master.name, how, atRisk };
+    lastNoteNumber(group, secondMaster, 'restarted', 'thawed') > replacementNumber ||
+    (returnNumber > replacementNumber && wasIsolated(secondMaster.name, returnNumber, group));
+  const how =
+    promotionNoteNumber(group, secondMaster) > 0 && !wasChosenBySentinel
+      ? 'byHand'
+      : isBack
+        ? 'back'
+        : 'replaced';
+  return { type: 'returning', node: secondMaster.name, master: master.name, how, atRisk };
 }
 
+/**
+ * Finds why requests fail. If clients have merely not switched to a new master yet, returns its promotion
+ * instead.
+ */
 function findSlotlessOutage(group: MasterGroup): SlotlessSituation | null {
   const { master, nodes, served } = group;
   const outage = findOutage(group);
@@ -201,7 +223,7 @@ function findSlotlessOutage(group: MasterGroup): SlotlessSituation | null {
   return change?.type === 'promoted' ? { ...change, others: [] } : outage;
 }
 
-// ── What has changed since the last loss ───────────────────────────────────────────────────────────────────────
+// ── What has changed since the last fault ──────────────────────────────────────────────────────────────────────
 
 /**
  * Finds what has changed since the last fault: a server has rejoined as a replica, or the master was promoted
@@ -209,14 +231,14 @@ function findSlotlessOutage(group: MasterGroup): SlotlessSituation | null {
  */
 function findRoleChange(group: MasterGroup): SlotlessSituation | null {
   const { master, replicas, notes } = group;
-  const lastFault = notes.findLast(isLoss)?.n ?? 0;
-  const promoted = promotionNoteNumber(group, master);
-  const restarted = lastNoteNumber(group, master, 'restarted');
+  const faultNumber = notes.findLast(isProcessOrLinkLoss)?.n ?? 0;
+  const promotionNumber = promotionNoteNumber(group, master);
+  const restartNumber = lastNoteNumber(group, master, 'restarted');
   const rejoined = replicas.find((node) => {
-    const returned = returnNoteNumber(group, node);
+    const returnNumber = returnNoteNumber(group, node);
     const hasRejoinedLast =
-      returned > Math.max(lastFault, promoted, restarted) &&
-      lastNoteNumber(group, node, 'becameReplica') > returned;
+      returnNumber > Math.max(faultNumber, promotionNumber, restartNumber) &&
+      lastNoteNumber(group, node, 'becameReplica') > returnNumber;
     return hasRejoinedLast && node.master === master.name;
   });
   const cost = incidentCostOf(group);
@@ -228,19 +250,22 @@ function findRoleChange(group: MasterGroup): SlotlessSituation | null {
       linked: receivesMasterWrites(rejoined),
       ...cost,
     };
-  if (promoted > lastFault) {
+  if (promotionNumber > faultNumber) {
     const others = master.prospects?.readiness ? [] : detachedReplicaNames(group, () => true);
     return { type: 'promoted', node: master.name, others, ...failoverCostOf(group) };
   }
-  if (restarted <= lastFault) return null;
+  if (restartNumber <= faultNumber) return null;
   const node = master.name;
+  // The replicas that still have data which the restarted master lacks.
   const keepers = namesOf(
     replicas.filter((one) => one.master === node && one.relations.hasLastCopy && one.condition !== 'loading'),
   );
-  const loaded = notes.find(({ n, type, process }) => n > restarted && type === 'loaded' && process === node);
+  const loaded = notes.find(
+    ({ n, type, process }) => n > restartNumber && type === 'loaded' && process === node,
+  );
   if (loaded?.type === 'loaded')
     return { type: 'back', node, keepers, from: loaded.from, keys: loaded.keys, ...cost };
-  return restarted >= group.justFrom
+  return restartNumber >= group.justFrom
     ? { type: 'starting', node, keepers }
     : { type: 'back', node, keepers, from: null, keys: 0, ...cost };
 }
@@ -250,15 +275,16 @@ function findRoleChange(group: MasterGroup): SlotlessSituation | null {
 const receivesMasterWrites = ({ linkUp, prospects }: ServerView): boolean =>
   linkUp && prospects?.feed !== 'blocked';
 
+/** Finds stopped servers, with the replicas that the master has left. */
 function findStoppedServers(group: MasterGroup): SlotlessSituation | null {
   const { nodes, master, replicas, notes } = group;
-  const gone = findStoppedAlike(nodes, notes);
+  const stopped = findStoppedAlike(nodes, notes);
   return (
-    gone && {
+    stopped && {
       type: 'serverAway',
-      nodes: namesOf(gone.nodes),
-      areReplicas: gone.nodes.every(({ role }) => role === 'replica'),
-      away: gone.away,
+      nodes: namesOf(stopped.nodes),
+      areReplicas: stopped.nodes.every(({ role }) => role === 'replica'),
+      away: stopped.away,
       master: master.name,
       left: replicas.length,
       behind: detachedReplicaNames(group, receivesMasterWrites),
@@ -286,6 +312,7 @@ function findSentinelTroubleOrCut(group: MasterGroup): SlotlessSituation | null 
   return cut?.unreplicated ? cut : trouble;
 }
 
+/** Finds a full resync, a stale read, or replicas that are connecting, get no writes, or lag. */
 function findReplicationTrouble(group: MasterGroup): SlotlessSituation | null {
   const { replicas, master, notes } = group;
   const copying = replicas.find((node) => node.copying !== null && node.prospects?.feed !== 'blocked');
@@ -293,7 +320,7 @@ function findReplicationTrouble(group: MasterGroup): SlotlessSituation | null {
   const read = latestNoteOfType(notes, 'staleRead');
   if (read && read.n >= group.justFrom && !read.context?.hasEvicted)
     return { type: 'staleRead', node: read.from };
-  const unfed = detachedReplicaNames(group, receivesMasterWrites);
+  const withoutWrites = detachedReplicaNames(group, receivesMasterWrites);
   const awaited = findAwaitedFirstSync(replicas);
   const areChainsIntact =
     detachedReplicaNames(group, (node) => node.awaitsCopy || node.connects || receivesMasterWrites(node))
@@ -302,16 +329,20 @@ function findReplicationTrouble(group: MasterGroup): SlotlessSituation | null {
   const connecting = replicas.find(({ connects }) => connects);
   if (connecting?.master && areChainsIntact)
     return { type: 'connecting', node: connecting.name, master: connecting.master };
-  if (unfed.length > 0) return { type: 'unfed', nodes: unfed, master: master.name };
+  if (withoutWrites.length > 0) return { type: 'unfed', nodes: withoutWrites, master: master.name };
   const slow = replicas.filter(({ prospects }) => prospects?.feed === 'slow');
   return slow.length > 0 ? { type: 'lagging', nodes: namesOf(slow) } : null;
 }
 
+/**
+ * Describes a world that is healthy again, with the cost of the incident. Null if nothing has ever failed.
+ */
 function findRecovery(group: MasterGroup): SlotlessSituation | null {
-  const lastFault = group.notes.findLast(isLoss);
+  const lastFault = group.notes.findLast(isProcessOrLinkLoss);
   return lastFault ? { type: 'well', afterCut: lastFault.type === 'cut', ...incidentCostOf(group) } : null;
 }
 
+/** Finds a server that was added, and is not used by other servers or clients yet. */
 function findSpareServer({ nodes }: MasterGroup): SlotlessSituation | null {
   const added = nodes.findLast((node) => node.spare);
   return added ? { type: 'spare', node: added.name } : null;

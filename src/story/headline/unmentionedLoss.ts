@@ -6,7 +6,8 @@ import type { RunFacts } from '../state/facts';
 
 /**
  * Returns the losses that the sentence of `describe` does not mention, or null. A sentence mentions a count
- * if its text changes when that count changes.
+ * if its text changes when that count changes. `writesLost` counts the whole run, and `facts.lost` only the
+ * last incident.
  */
 export function findUnmentionedLoss(
   facts: RunFacts,
@@ -14,17 +15,19 @@ export function findUnmentionedLoss(
   describe: (facts: RunFacts) => HeadlineText,
 ): Loss | null {
   const sentence = JSON.stringify(describe(facts));
-  const unmentioned = (count: 'lost' | 'keysLost' | 'atRisk', all = facts[count]): number =>
-    all > 0 && JSON.stringify(describe({ ...facts, [count]: facts[count] + 1 })) === sentence ? all : 0;
+  const countIfUnmentioned = (count: 'lost' | 'keysLost' | 'atRisk', total = facts[count]): number =>
+    total > 0 && JSON.stringify(describe({ ...facts, [count]: facts[count] + 1 })) === sentence ? total : 0;
   // A sentence about writes at risk or initial keys does not mention the writes that an earlier incident
   // lost. Nor does one that would be the same without them.
-  const isSilent = (): boolean =>
+  const omitsEarlierLoss = (): boolean =>
     facts.atRisk + facts.keysLost > 0 ||
     JSON.stringify(describe({ ...facts, earlierLoss: false })) === sentence;
   const lost =
-    facts.lost === 0 && writesLost > 0 && isSilent() ? writesLost : unmentioned('lost', writesLost);
-  const keysLost = unmentioned('keysLost');
-  const atRisk = unmentioned('atRisk');
+    facts.lost === 0 && writesLost > 0 && omitsEarlierLoss()
+      ? writesLost
+      : countIfUnmentioned('lost', writesLost);
+  const keysLost = countIfUnmentioned('keysLost');
+  const atRisk = countIfUnmentioned('atRisk');
   if (lost + keysLost + atRisk === 0) return null;
   return { lost, keysLost, atRisk, earlierLoss: false, earlierOutage: false };
 }

@@ -1,7 +1,8 @@
-// Explains why the same faults ended differently on two Redis versions. Pure; i18n has the words.
-// Boundary: a rule is named only if the notes show it at work in one run and not in the other. A difference
-// by chance is not explained.
-import { isFault, isLoss } from '../../engine/actions/notes';
+// Explains why the same faults ended differently on two Redis versions, by naming a behaviour (a trait in
+// engine/versions) that only one of them has. Pure; i18n has the words.
+// Boundary: a behaviour is named only if the notes show it at work in one run and not in the other. A
+// difference by chance is not explained.
+import { isFault, isProcessOrLinkLoss } from '../../engine/actions/notes';
 import { traitsOf, versionName, versionsAmong } from '../../engine/versions';
 import type { Traits } from '../../engine/versions';
 import type { Difference } from '../../i18n/compare';
@@ -35,8 +36,9 @@ const promotionIn = ({ notes }: VersionedRun): Note | undefined =>
   notes.find(({ type }) => type === 'promoted' || type === 'becameMaster');
 
 /**
- * Returns the timing of the run's first failover, if the masters agreed on the failure and one election
- * settled it.
+ * Returns the timing of the run's first failover in µs, if the masters agreed on the failure and one election
+ * settled it. `took` is the time from the fault to the promotion `at`, and `waited` from the FAIL to the
+ * election.
  */
 function firstFailoverTiming(side: VersionedRun) {
   const promoted = promotionIn(side);
@@ -53,9 +55,9 @@ function firstFailoverTiming(side: VersionedRun) {
   const suspicions = before.filter(
     (note) => note.type === 'pfail' && note.about === node && note.context?.isMaster && note.n < first.n,
   );
-  const isStranger = failed.by === 'stranger';
+  const hasChangedId = failed.by === 'stranger';
   const took = failoverTime(side.notes, 0) ?? 0;
-  return { node, took, at: promoted.at, waited: election.at - first.at, suspicions, isStranger };
+  return { node, took, at: promoted.at, waited: election.at - first.at, suspicions, hasChangedId };
 }
 
 /**
@@ -69,36 +71,42 @@ const MIN_EXPLAINED_US = 300_000;
 const OUTAGE_TOLERANCE_US = 1_000_000;
 
 /**
- * Whether the runs differ in lost data or in time without service by more than a failover that is `by` µs
+ * Whether the runs differ in lost data or in time without service by more than a failover that is `gapUs`
  * later explains.
  */
-const isOutweighed = (a: VersionedRun, b: VersionedRun, by: number): boolean =>
+const isOutweighed = (a: VersionedRun, b: VersionedRun, gapUs: number): boolean =>
   2 * Math.min(a.lost, b.lost) < Math.max(a.lost, b.lost) ||
-  Math.abs(a.unserved - b.unserved) > 2 * by + OUTAGE_TOLERANCE_US;
+  Math.abs(a.unserved - b.unserved) > 2 * gapUs + OUTAGE_TOLERANCE_US;
 
 /**
  * Explains a different failover time by the election delay, or by the limit on reconnects. The rule must
  * account for at least half of the difference; the rest is the phase of the heartbeats.
  */
 const explainTiming: DifferenceRule = (has, lacks) => {
-  const own = firstFailoverTiming(has);
-  const other = firstFailoverTiming(lacks);
-  if (!own || own.node !== other?.node || own.isStranger || other.isStranger) return null;
-  if (own.at - own.took !== other.at - other.took) return null; // the table counts from different faults
-  const by = Math.abs(own.at - other.at);
-  if (isOutweighed(has, lacks, by)) return null;
+  const withTrait = firstFailoverTiming(has);
+  const withoutTrait = firstFailoverTiming(lacks);
+  if (
+    !withTrait ||
+    withTrait.node !== withoutTrait?.node ||
+    withTrait.hasChangedId ||
+    withoutTrait.hasChangedId
+  )
+    return null;
+  if (withTrait.at - withTrait.took !== withoutTrait.at - withoutTrait.took) return null; // they follow different faults
+  const gapUs = Math.abs(withTrait.at - withoutTrait.at);
+  if (isOutweighed(has, lacks, gapUs)) return null;
   const ifSignificant = (rule: 'electionDelay' | 'limitsReconnects', part: number): Difference | null =>
-    by >= MIN_SHOWN_DIFFERENCE_US && part >= MIN_EXPLAINED_US && 2 * part >= by
-      ? { rule, ...ruleVersionNames(has, lacks), node: own.node, part }
+    gapUs >= MIN_SHOWN_DIFFERENCE_US && part >= MIN_EXPLAINED_US && 2 * part >= gapUs
+      ? { rule, ...ruleVersionNames(has, lacks), node: withTrait.node, part }
       : null;
-  if (own.at < other.at)
+  if (withTrait.at < withoutTrait.at)
     return has.traits.electionDelay === 'scaled' && lacks.traits.electionDelay === 'fixed'
-      ? ifSignificant('electionDelay', other.waited - own.waited)
+      ? ifSignificant('electionDelay', withoutTrait.waited - withTrait.waited)
       : null;
   // Compare the same number of masters, since more may come to suspect the node while the reports travel.
-  const count = Math.min(own.suspicions.length, other.suspicions.length);
-  const late = own.suspicions[count - 1];
-  const early = other.suspicions[count - 1];
+  const count = Math.min(withTrait.suspicions.length, withoutTrait.suspicions.length);
+  const late = withTrait.suspicions[count - 1];
+  const early = withoutTrait.suspicions[count - 1];
   return late?.context?.retryPause !== undefined && early && !lacks.traits.limitsReconnects
     ? ifSignificant('limitsReconnects', late.at - early.at)
     : null;
@@ -110,15 +118,21 @@ function findChangedIdFailovers(has: VersionedRun, lacks: VersionedRun): Differe
   return has.notes.flatMap((failed): Difference[] => {
     if (failed.type !== 'fail' || failed.by !== 'stranger') return [];
     const node = failed.about;
-    const end = has.notes.findLast((note) => note.n < failed.n && note.process === node && isLoss(note));
+    const end = has.notes.findLast(
+      (note) => note.n < failed.n && note.process === node && isProcessOrLinkLoss(note),
+    );
     const since = ({ notes }: VersionedRun) => notes.filter(({ at }) => at >= (end?.at ?? 0));
-    const own = since(has);
-    const other = since(lacks);
-    const election = own.find(({ type, context }) => type === 'electionStarted' && context?.master === node);
-    const isAbout = (note: Note): boolean => note.type === 'fail' && note.about === node;
-    const promoted = own.find(({ type, process }) => type === 'promoted' && process === election?.process);
-    if (!promoted || election?.context?.isManual || other.some(isAbout)) return [];
-    const next = other.find(
+    const withTrait = since(has);
+    const withoutTrait = since(lacks);
+    const election = withTrait.find(
+      ({ type, context }) => type === 'electionStarted' && context?.master === node,
+    );
+    const marksNodeFailed = (note: Note): boolean => note.type === 'fail' && note.about === node;
+    const promoted = withTrait.find(
+      ({ type, process }) => type === 'promoted' && process === election?.process,
+    );
+    if (!promoted || election?.context?.isManual || withoutTrait.some(marksNodeFailed)) return [];
+    const next = withoutTrait.find(
       ({ type, process }) => process === promoted.process && (type === 'fullResync' || type === 'promoted'),
     );
     const isEmptied = next?.type === 'fullResync' && lacks.lost > has.lost;
@@ -126,6 +140,7 @@ function findChangedIdFailovers(has: VersionedRun, lacks: VersionedRun): Differe
   });
 }
 
+/** Explains lost data by a master that came back empty with another ID, and that its replica then copied. */
 const explainEmptiedReplica: DifferenceRule = (has, lacks) =>
   findChangedIdFailovers(has, lacks).findLast((each) => each.rule === 'strangerFails' && each.isEmptied) ??
   null;
@@ -138,18 +153,18 @@ const explainChangedId: DifferenceRule = (has, lacks) => findChangedIdFailovers(
 const explainAbortedFailover: DifferenceRule = (has, lacks) => {
   if (!has.traits.failoverMarksDown || lacks.traits.failoverMarksDown) return null;
   const aborted = has.notes.find(isStaleReplicaAbort);
-  const isOrder = (note: Note): boolean =>
+  const isFailoverCommand = (note: Note): boolean =>
     note.type === 'command' &&
     note.process === aborted?.process &&
     /^SENTINEL FAILOVER /i.test(note.argv.join(' '));
-  const ordered = aborted && has.notes.findLast((note) => note.n < aborted.n && isOrder(note));
-  if (!ordered) return null;
-  const after = lacks.notes.filter(({ at }) => at >= ordered.at);
+  const command = aborted && has.notes.findLast((note) => note.n < aborted.n && isFailoverCommand(note));
+  if (!command) return null;
+  const after = lacks.notes.filter(({ at }) => at >= command.at);
   const choice = after.find(({ type }) => type === '+selected-slave' || type.startsWith('-failover-abort'));
   const promoted = after.find(({ type }) => type === 'becameMaster');
   return promoted &&
     choice?.type === '+selected-slave' &&
-    choice.process === ordered.process &&
+    choice.process === command.process &&
     'about' in aborted
     ? {
         rule: 'failoverMarksDown',
@@ -160,6 +175,7 @@ const explainAbortedFailover: DifferenceRule = (has, lacks) => {
     : null;
 };
 
+/** Explains an atomic slot migration that succeeded on a retry in one run, and failed in the other. */
 const explainMigrationRetry: DifferenceRule = (has, lacks) => {
   const failure = has.notes.find((note) => note.type === 'slotMigrationFailed' && note.retries);
   if (failure?.type !== 'slotMigrationFailed' || lacks.traits.retriesMigration) return null;
@@ -192,12 +208,15 @@ function wasLeftOpen({ notes }: VersionedRun, promoted: Note, slot: number): boo
   return promoted.context?.missesOpenSlot ?? last?.type === 'slotOpened';
 }
 
+/** Explains a promotion after which only one version's new master knew that a slot was being migrated. */
 const explainOpenSlot: DifferenceRule = (has, lacks) => {
-  const own = has.notes.find(({ type, context }) => type === 'promoted' && context?.inherited);
-  const other = lacks.notes.find(({ type, process }) => type === 'promoted' && process === own?.process);
-  if (!own?.context?.inherited || !other || lacks.traits.replicatesOpenSlots) return null;
-  return wasLeftOpen(lacks, other, own.context.inherited.slot)
-    ? { rule: 'replicatesOpenSlots', ...ruleVersionNames(has, lacks), node: own.process }
+  const withTrait = has.notes.find(({ type, context }) => type === 'promoted' && context?.inherited);
+  const withoutTrait = lacks.notes.find(
+    ({ type, process }) => type === 'promoted' && process === withTrait?.process,
+  );
+  if (!withTrait?.context?.inherited || !withoutTrait || lacks.traits.replicatesOpenSlots) return null;
+  return wasLeftOpen(lacks, withoutTrait, withTrait.context.inherited.slot)
+    ? { rule: 'replicatesOpenSlots', ...ruleVersionNames(has, lacks), node: withTrait.process }
     : null;
 };
 

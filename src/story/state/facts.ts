@@ -1,7 +1,7 @@
 // The facts about a run from which headlines are chosen, and helpers on them that all deployments share.
 // Pure.
 import type { ClientView } from '../../engine';
-import { isLoss, isProcessEnd } from '../../engine/actions/notes';
+import { isProcessOrLinkLoss, isProcessEnd } from '../../engine/actions/notes';
 import type { WorkloadView } from '../../engine/survey/view';
 import type { AbsenceReason, Cost, CutLine } from '../../i18n';
 import type { FailoverCost } from '../../i18n/situation';
@@ -202,7 +202,9 @@ export function failoverCostOf(facts: RunFacts, bystanders: readonly ServerView[
   const { notes, outageFrom } = facts;
   if (cost.ongoing || cost.unserved === 0 || outageFrom === undefined) return cost;
   const fault = notes.find(
-    (note) => isLoss(note) && (note.type === 'cut' || !bystanders.some(({ name }) => name === note.process)),
+    (note) =>
+      isProcessOrLinkLoss(note) &&
+      (note.type === 'cut' || !bystanders.some(({ name }) => name === note.process)),
   );
   const beganEarlier = fault !== undefined && fault.at > outageFrom + OVERLAP_US;
   const endedLater = (facts.unexplained ?? 0) > OVERLAP_US;

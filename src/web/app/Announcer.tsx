@@ -4,7 +4,7 @@ import { useEffect, useRef } from 'react';
 import { isAllServed } from '../../story/state/run';
 import type { Chapter } from '../../story/chapters';
 import { chapterText } from '../../story/chapters/text';
-import { headlineKindOf, headlineOf } from '../../story/headline/headline';
+import { headlineTraitsOf, headlineOf } from '../../story/headline/headline';
 import { useChapters, useUpcomingSteps } from '../panels/story/useChapters';
 import { useHeadlineInput } from '../panels/story/useHeadlineInput';
 import { useStore } from '../store';
@@ -26,7 +26,7 @@ function useRecoverySummary(): string {
   const known = useHeadlineInput();
   const words = useWords();
   if (!known || !isAllServed(known)) return '';
-  const { phase, tone } = headlineKindOf(known);
+  const { phase, tone } = headlineTraitsOf(known);
   if (phase !== 'outcome' || tone !== 'agreed') return '';
   const { headline, line } = headlineOf(known, words);
   return `${headline}. ${line}`.replace(/[. ]+$/, '');

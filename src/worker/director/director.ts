@@ -3,7 +3,7 @@
 // A "pace" is virtual seconds per second of wall time, which is real time. A "turning point" is a note with
 // its own headline.
 // Boundary: pure. The caller passes wall time in, so tests can drive it.
-import { isLoss, isAction } from '../../engine/actions/notes';
+import { isProcessOrLinkLoss, isAction } from '../../engine/actions/notes';
 import { isLabName } from '../../engine/names';
 import type { Note } from '../../engine/record';
 import { CALM_PACE, LAB_PACE } from './directorState';
@@ -103,7 +103,7 @@ const isNewTurningPoint = ({ heldTopics }: Director, { type }: Note): boolean =>
 
 const isFailoverNote = ({ situation }: Director, note: Note): boolean =>
   note.type !== 'redirected' &&
-  (isLoss(note) || noteWeightOf(note.type).turns === true || isTurningPointComing(situation));
+  (isProcessOrLinkLoss(note) || noteWeightOf(note.type).turns === true || isTurningPointComing(situation));
 
 /**
  * Whether the note may cause a hold now. Some notes matter only in certain stories, such as redirects and

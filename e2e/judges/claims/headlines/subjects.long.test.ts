@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { headlineOf } from '../../../../src/story/headline/headline';
-import { authoredSubject } from '../../../../src/story/headline/subjects/authored';
+import { subjectOfAuthorText } from '../../../../src/story/headline/subjects/authored';
 import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/headline/subjects/subject';
 import { checkClaims } from '../../checkClaims';
 import { chapterJudge } from '../chapters';
@@ -38,7 +38,7 @@ test.each([
 });
 
 test('an author’s words are about the servers that they name, and not about keys', () => {
-  const subject = authoredSubject(
+  const subject = subjectOfAuthorText(
     'n3의 키: user:n2, n10, n1.',
     screenAfter(cluster).look,
     WHOLE_WORLD_SUBJECT,

@@ -1,5 +1,5 @@
 // The claims of the headline that tells a reply, checked against all notes of the run.
-import type { Answer } from '../../../../src/i18n/key';
+import type { QuotedReply } from '../../../../src/i18n/key';
 import { replyText } from '../../../../src/i18n/wire';
 import { findReplyHeadline, replyHeadlineText } from '../../../../src/story/headline/replyHeadline';
 import type { KeyView } from '../../../../src/worker/key/keyView';
@@ -7,7 +7,7 @@ import type { Screen } from '../../screens';
 import type { Statement } from '../claim';
 import { firstFalse } from '../headlines/truth';
 
-const types: readonly Answer['type'][] = ['error', 'wrote', 'keyless', 'anyNode'];
+const types: readonly QuotedReply['type'][] = ['error', 'wrote', 'keyless', 'anyNode'];
 export const answerKinds = types.map((type) => `answer ${type}`);
 
 /** The commands without a key that clients send in these runs. */

@@ -2,7 +2,7 @@
 import type { Note } from '../../../../src/engine';
 import { keySlot } from '../../../../src/engine/server/keyspace/slot';
 import { catalogue as en } from '../../../../src/i18n/en';
-import type { Copy, KeyNews, KeyNewsFields, KeyNewsType, Spread } from '../../../../src/i18n/key';
+import type { Copy, KeyNews, KeyNewsFields, KeyNewsType, ValueHolders } from '../../../../src/i18n/key';
 import { keyHeadlineOf, keyNewsOf, keyNewsText } from '../../../../src/story/headline/keyNews';
 import {
   SUGGESTED_VALUE,
@@ -49,12 +49,13 @@ import { keyIn } from './truth';
 const has = ({ now }: Truth, { node, value }: Copy): boolean => now.get(node)?.text === value;
 const holders = ({ now }: Truth, value: string | null): string[] =>
   [...now].flatMap(([name, { text }]) => (text === value ? name : []));
-function spreadChecks({ master, others, odd }: Spread, truth: Truth): Checks {
+function spreadChecks({ master, otherHolders, differingCopy }: ValueHolders, truth: Truth): Checks {
   const value = truth.now.get(master)?.text ?? null;
   return {
     'other servers have the value':
-      holders(truth, value).toSorted().join() === [master, ...others].toSorted().join(),
-    'the odd server has something else': !odd || (has(truth, odd) && odd.value !== value),
+      holders(truth, value).toSorted().join() === [master, ...otherHolders].toSorted().join(),
+    'the odd server has something else':
+      !differingCopy || (has(truth, differingCopy) && differingCopy.value !== value),
   };
 }
 
@@ -150,11 +151,11 @@ const claims: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K], truth: Tru
     'the master has it': has(truth, { node: master, value: null }),
     'it has not evicted the key': truth.run.history.evicted.some(({ name }) => name === node),
   }),
-  absent: ({ master, slot, odd }, truth) => ({
+  absent: ({ master, slot, differingCopy }, truth) => ({
     'the person’s value was evicted': !wasJustEvicted(truth, master),
     'the master has it': has(truth, { node: master, value: null }),
     'that is not its slot': isSlot(truth, slot),
-    'the odd server has something else': !odd || has(truth, odd),
+    'the odd server has something else': !differingCopy || has(truth, differingCopy),
   }),
 };
 
@@ -221,12 +222,15 @@ const exactly = (value: ShortValue): string => valueText(value);
 /** The values that one sentence sets against each other. */
 function valuesIn(news: KeyNews | null): ReadonlySet<string | null | undefined> {
   if (!news || !('value' in news)) return new Set();
-  return new Set([news.value, 'now' in news ? news.now : 'old' in news ? news.old : news.odd?.value]);
+  return new Set([
+    news.value,
+    'now' in news ? news.now : 'old' in news ? news.old : news.differingCopy?.value,
+  ]);
 }
 
 function newsChecks(news: KeyNews, view: KeyView, look: Screen['look'], truth: Truth): Checks {
   const isPending = look.outlook.some(({ state }) => state === 'waitingElection' || state === 'waitingVotes');
-  const isHeadline = keyHeadlineOf(view, look, exactly)?.isAside === false;
+  const isHeadline = keyHeadlineOf(view, look, exactly)?.replacesOnlyLine === false;
   const by = 'by' in news ? news.by : news.master;
   return {
     ...(claims[news.type] as (of: typeof news, truth: Truth) => Checks)(news, truth),

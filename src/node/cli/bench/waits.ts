@@ -103,7 +103,7 @@ export function visit(preset: Preset): Visit {
       frame.isWaiting || frame.holding > 0 || frame.at < scriptEndOf(preset.name) ? TICK_MS : CALM_TICK_MS;
     if (!frame.reset && frame.notes.some(({ type }) => noteWeightOf(type).hold > 0)) eventAt = wall;
     if (frame.totals.writesLost > 0 && untilLoss === Infinity) untilLoss = wall - stepAt;
-    const next = chooseSentence(known, catalogue, { keyView: null, ofStep: null }).headline.replaceAll(
+    const next = chooseSentence(known, catalogue, { keyView: null, stepHeadline: null }).headline.replaceAll(
       /\b\d[\d.,]*/g,
       '#',
     );

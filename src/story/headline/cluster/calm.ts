@@ -1,6 +1,8 @@
-// Finds the headline situations of a cluster in which clients can read and write every key: minor trouble, or
-// none. Pure.
-import { isLoss } from '../../../engine/actions/notes';
+// Finds the situation (the data of the headline) of a cluster in which clients can read and write every key:
+// minor trouble, or none. Each `find…` function returns null if its situation does not hold. Pure.
+// A write is "at risk" if it was acknowledged and may still be lost. i18n/situation.ts explains each
+// situation's fields.
+import { isProcessOrLinkLoss } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { SituationOf } from '../../../i18n/situation';
 import { isUp, namesOf } from '../../state/run';
@@ -21,9 +23,9 @@ import {
   isIsolated,
   isSlotOwner,
   findServerByName,
-  notesSinceLastFault,
+  notesSinceFaultOrRepair,
   reachesMaster,
-  lossSinceLastFault,
+  dataLossSinceLastFault,
 } from '../situations/nodes';
 import { describeRedirect } from './operations';
 
@@ -32,9 +34,11 @@ import { describeRedirect } from './operations';
  * more than a server that stopped earlier.
  */
 function hasNewerDataLoss(facts: RunFacts): boolean {
-  const fault = facts.notes.findLast(isLoss);
+  const fault = facts.notes.findLast(isProcessOrLinkLoss);
   const node = findServerByName(facts, fault?.process);
-  return (fault?.type === 'cut' || (node !== undefined && isUp(node))) && lossSinceLastFault(facts) !== null;
+  return (
+    (fault?.type === 'cut' || (node !== undefined && isUp(node))) && dataLossSinceLastFault(facts) !== null
+  );
 }
 
 /**
@@ -42,23 +46,29 @@ function hasNewerDataLoss(facts: RunFacts): boolean {
  * the latest fault.
  */
 export function findMinorTrouble(facts: RunFacts): Situation | null {
-  const isCutLatest = notesSinceLastFault(facts)[0]?.type === 'cut';
-  const stopped = (): Situation | null =>
+  const isCutLatest = notesSinceFaultOrRepair(facts)[0]?.type === 'cut';
+  const findStoppedNodes = (): Situation | null =>
     hasNewerDataLoss(facts)
       ? null
       : (findOrphanedMaster(facts) ?? findAbsentReplicas((node) => !isUp(node), facts));
-  const network = (): Situation | null =>
+  const findNetworkTrouble = (): Situation | null =>
     findAbsentReplicas((node) => isUp(node) && node.failed && isIsolated(facts, node.name), facts) ??
     findCutOffReplica(facts) ??
     findWidestCut(facts);
   return (
     findTwoMasters(facts) ??
-    (isCutLatest ? (network() ?? stopped()) : (stopped() ?? network())) ??
+    (isCutLatest
+      ? (findNetworkTrouble() ?? findStoppedNodes())
+      : (findStoppedNodes() ?? findNetworkTrouble())) ??
     findSuspectedOrUnsynced(facts) ??
     findSeparateNode(facts)
   );
 }
 
+/**
+ * Finds a node that claims slots, but neither knows the cluster nor is known to it. A running one comes
+ * first.
+ */
 function findSeparateNode({ nodes, notes }: RunFacts): Situation | null {
   const candidates = nodes.filter(({ relations }) => relations.isSeparate);
   const node = candidates.find(isUp) ?? candidates[0];
@@ -72,18 +82,19 @@ function findSeparateNode({ nodes, notes }: RunFacts): Situation | null {
  * `among` are considered.
  */
 export function findTwoMasters({ nodes, atRisk }: RunFacts, among = nodes): Situation | null {
-  for (const old of nodes.filter((node) => isUp(node) && !isSlotOwner(node) && claimsSlots(node))) {
-    const slot = old.claims?.[0]?.[0] ?? -1;
+  for (const claimant of nodes.filter((node) => isUp(node) && !isSlotOwner(node) && claimsSlots(node))) {
+    const slot = claimant.claims?.[0]?.[0] ?? -1;
     const owner = among.find(
       (node) => node.claims === null && node.slots.some(([first, last]) => first <= slot && slot <= last),
     );
-    if (owner && old.movesSlotsTo === null && !old.relations.isSeparate)
+    if (owner && claimant.movesSlotsTo === null && !claimant.relations.isSeparate)
       return {
         type: 'twoMasters',
-        node: old.name,
+        node: claimant.name,
         master: owner.name,
-        isReplaced: old.relations.replaced,
-        takesWrites: owner.clusterState === 'fail' && old.clusterState === 'ok' && old.condition === null,
+        isReplaced: claimant.relations.replaced,
+        takesWrites:
+          owner.clusterState === 'fail' && claimant.clusterState === 'ok' && claimant.condition === null,
         atRisk,
       };
   }
@@ -92,7 +103,7 @@ export function findTwoMasters({ nodes, atRisk }: RunFacts, among = nodes): Situ
 
 /**
  * Finds a master whose last replica is the only stopped server and is already suspected, while another master
- * has several replicas.
+ * has several replicas. Replica migration may then move one of those over.
  */
 function findOrphanedMaster({ nodes }: RunFacts): Situation | null {
   const [stopped, another] = nodes.filter((one) => !isUp(one));
@@ -113,21 +124,28 @@ function findOrphanedMaster({ nodes }: RunFacts): Situation | null {
  */
 function findAbsentReplicas(isGone: (node: ServerView) => boolean, facts: RunFacts): Situation | null {
   const { nodes, notes } = facts;
-  const gone = nodes.filter((node) => !isSlotOwner(node) && !node.relations.isSeparate && isGone(node));
-  const last = notesSinceLastFault(facts)[0]?.process;
-  const first = gone.find(({ name }) => name === last) ?? gone[0];
-  if (!first) return null;
+  const absent = nodes.filter((node) => !isSlotOwner(node) && !node.relations.isSeparate && isGone(node));
+  const lastFaultNode = notesSinceFaultOrRepair(facts)[0]?.process;
+  const latest = absent.find(({ name }) => name === lastFaultNode) ?? absent[0];
+  if (!latest) return null;
   const owners = new Set(namesOf(nodes.filter((node) => isSlotOwner(node) && isUp(node))));
   const isReplica = ({ master }: ServerView): boolean => owners.has(master ?? '');
-  const reason = absenceReasonOf(first, notes);
-  const alike = gone.filter(
-    (node) => absenceReasonOf(node, notes) === reason && isReplica(node) === isReplica(first),
+  const reason = absenceReasonOf(latest, notes);
+  const absentAlike = absent.filter(
+    (node) => absenceReasonOf(node, notes) === reason && isReplica(node) === isReplica(latest),
   );
-  const masters = [...new Set(alike.filter(isReplica).flatMap(({ master }) => master ?? []))];
+  const masters = [...new Set(absentAlike.filter(isReplica).flatMap(({ master }) => master ?? []))];
   const alone = !nodes.some(
-    (node) => isUp(node) && !alike.includes(node) && masters.includes(node.master ?? ''),
+    (node) => isUp(node) && !absentAlike.includes(node) && masters.includes(node.master ?? ''),
   );
-  return { type: 'replicaAway', nodes: namesOf(alike), away: reason, masters, alone, atRisk: facts.atRisk };
+  return {
+    type: 'replicaAway',
+    nodes: namesOf(absentAlike),
+    away: reason,
+    masters,
+    alone,
+    atRisk: facts.atRisk,
+  };
 }
 
 /** How far a cut-off replica must lag before the headline mentions it. */
@@ -136,7 +154,9 @@ const MIN_CUT_REPLICA_LAG_US = 1_000_000;
 /** Finds a replica that lacks writes because of a cut from its master, if that is the only cut. */
 function findCutOffReplica(facts: RunFacts): Situation | null {
   const cut = findWidestCut(facts);
-  if (!cut || cut.more || cut.oneWay || cut.from.length !== 1 || cut.to.length !== 1) return null;
+  if (!cut) return null;
+  const isSingleLinkCut = !cut.more && !cut.oneWay && cut.from.length === 1 && cut.to.length === 1;
+  if (!isSingleLinkCut) return null;
   const ends = facts.nodes.filter((node) => isUp(node) && [...cut.from, ...cut.to].includes(node.name));
   const master = ends.find(isSlotOwner)?.name;
   const node = ends.find((one) => one.master === master && (one.behind ?? 0) >= MIN_CUT_REPLICA_LAG_US);
@@ -145,10 +165,11 @@ function findCutOffReplica(facts: RunFacts): Situation | null {
 
 /** Whether redis-cli has created the cluster, and no fault or repair has followed. */
 const isJustCreated = (facts: RunFacts): boolean =>
-  notesSinceLastFault(facts).some(({ context }) => context?.isCreating);
+  notesSinceFaultOrRepair(facts).some(({ context }) => context?.isCreating);
 
 const SECOND = 1_000_000;
 
+/** Finds the replicas whose link to their master is slow or lossy, and the one that is furthest behind. */
 function findLaggingReplicas({ nodes, notes }: RunFacts): SituationOf<'lagging'> | null {
   const slow = latestNoteOfType(notes, 'linkChanged')
     ? nodes.filter(({ name, master }) => hasSlowLink(name, notes, master))
@@ -168,13 +189,17 @@ function findLaggingReplicas({ nodes, notes }: RunFacts): SituationOf<'lagging'>
  */
 function describeSuspects(suspects: readonly ServerView[], facts: RunFacts): Situation {
   const slow = findLaggingReplicas(facts);
-  const isEnd = (name: string) => slow?.replicas.includes(name) || slow?.masters.includes(name);
+  const isOnSlowLink = (name: string) => slow?.replicas.includes(name) || slow?.masters.includes(name);
   return slow &&
-    suspects.every(({ name, failed, suspectedBy }) => !failed && [name, ...suspectedBy].every(isEnd))
+    suspects.every(({ name, failed, suspectedBy }) => !failed && [name, ...suspectedBy].every(isOnSlowLink))
     ? slow
     : { type: 'doubted', nodes: namesOf(suspects) };
 }
 
+/**
+ * Finds running nodes that are flagged PFAIL or FAIL, or else a replica whose link is down although it can
+ * reach its master.
+ */
 function findSuspectedOrUnsynced(facts: RunFacts): Situation | null {
   const { nodes } = facts;
   const suspects = nodes.filter((node) => isUp(node) && node.state !== 'up');
@@ -211,22 +236,22 @@ export function findWorkloadRedirect(facts: RunFacts): Situation | null {
   if (atRisk > 0 || isJustRepaired(facts)) return null;
   const note = latestNoteOfType(notes, 'redirected');
   if (!note || note.n < justFrom || note.at < OPENING_US || note.context?.isRetry) return null;
-  const isByPerson = notes.some(
+  const isByUser = notes.some(
     ({ n, type }) => (type === 'typed' || type === 'command') && note.causes.includes(n),
   );
-  return isByPerson ? null : describeRedirect(facts, note, true);
+  return isByUser ? null : describeRedirect(facts, note, true);
 }
 
 /**
- * Replaces the situation with `astray` if writes are at risk, or were lost with a moved slot. That matters
- * more than a cluster that works.
+ * Returns the situation `astray` (writes are at risk, or were lost with a moved slot) if that holds, and
+ * otherwise the given one. Such writes matter more than a cluster that works.
  */
 export function preferWritesAtRisk(situation: Situation, facts: RunFacts): Situation {
   const { notes, lost, atRisk } = facts;
   const last = latestNoteOfType(notes, 'writeLost', 'slotOpened');
-  const wentWithSlot =
+  const wereLostWithSlot =
     situation.type === 'openSlot' && lost > 0 && last?.type === 'writeLost' && last.why === 'slotGone';
-  return wentWithSlot || (atRisk > 0 && clusterHeadlineTraits[situation.type].yieldsToRisk)
+  return wereLostWithSlot || (atRisk > 0 && clusterHeadlineTraits[situation.type].yieldsToRisk)
     ? { type: 'astray', ...incidentCostOf(facts) }
     : situation;
 }
@@ -235,29 +260,36 @@ export function preferWritesAtRisk(situation: Situation, facts: RunFacts): Situa
 export function describeHealthyCluster(facts: RunFacts): Situation {
   const { nodes, notes, unserved, lost, keysLost, atRisk } = facts;
   // After slots have moved, an earlier outage would read as the cost of the move.
-  const move = notesSinceLastFault(facts).find(
+  const move = notesSinceFaultOrRepair(facts).find(
     ({ type }) => type === 'slotOpened' || type === 'slotSnapshotBegun',
   );
-  const hasMovedOn = move !== undefined && move.at > (facts.lastOutageFrom ?? Infinity);
+  const haveSlotsMovedSinceOutage = move !== undefined && move.at > (facts.lastOutageFrom ?? Infinity);
   const hasRecovered =
     facts.earlierLoss ||
     lost + keysLost + atRisk > 0 ||
-    (!hasMovedOn && (notes.some(isLoss) || (unserved > 0 && facts.run.config.formed)));
+    (!haveSlotsMovedSinceOutage &&
+      (notes.some(isProcessOrLinkLoss) || (unserved > 0 && facts.run.config.formed)));
   const slow = findLaggingReplicas(facts);
-  if (slow && (!hasRecovered || notesSinceLastFault(facts)[0]?.type === 'linkChanged')) return slow;
+  if (slow && (!hasRecovered || notesSinceFaultOrRepair(facts)[0]?.type === 'linkChanged')) return slow;
   const resynced = findFinishedResync(facts);
   if (resynced) return resynced;
   if (hasRecovered) return { type: 'recovered', ...incidentCostOf(facts) };
-  const counts = new Map(nodes.filter(isSlotOwner).map(({ name }) => [name, 0]));
+  const replicaCounts = new Map(nodes.filter(isSlotOwner).map(({ name }) => [name, 0]));
   const mastersOfReplicas = nodes.flatMap(({ master }) =>
-    master !== null && counts.has(master) ? master : [],
+    master !== null && replicaCounts.has(master) ? master : [],
   );
-  for (const master of mastersOfReplicas) counts.set(master, (counts.get(master) ?? 0) + 1);
-  const each = new Set(counts.values()).size === 1 ? mastersOfReplicas.length / counts.size : null;
-  const size = { masters: counts.size, replicas: mastersOfReplicas.length };
+  for (const master of mastersOfReplicas) replicaCounts.set(master, (replicaCounts.get(master) ?? 0) + 1);
+  const replicasPerMaster =
+    new Set(replicaCounts.values()).size === 1 ? mastersOfReplicas.length / replicaCounts.size : null;
+  const size = { masters: replicaCounts.size, replicas: mastersOfReplicas.length };
   if (!isJustCreated(facts) || mastersOfReplicas.length === 0)
-    return { type: 'quiet', ...size, each, stops: outageScopeOf(nodes.filter(isSlotOwner)) };
-  const waiting = nodes.filter(({ master, linkUp }) => counts.has(master ?? '') && !linkUp).length;
+    return {
+      type: 'quiet',
+      ...size,
+      each: replicasPerMaster,
+      stops: outageScopeOf(nodes.filter(isSlotOwner)),
+    };
+  const waiting = nodes.filter(({ master, linkUp }) => replicaCounts.has(master ?? '') && !linkUp).length;
   return { type: 'ready', ...size, waiting };
 }
 
@@ -266,6 +298,10 @@ export function describeHealthyCluster(facts: RunFacts): Situation {
  * (`own`). The others stop if they require full coverage, or are no longer a majority.
  */
 function outageScopeOf(owners: readonly ServerView[]): SituationOf<'quiet'>['stops'] {
-  const strict = owners.filter(({ needsCoverage }) => needsCoverage).length;
-  return owners.length < 3 || strict === owners.length ? 'all' : strict === 0 ? 'own' : 'some';
+  const requiringCoverage = owners.filter(({ needsCoverage }) => needsCoverage).length;
+  return owners.length < 3 || requiringCoverage === owners.length
+    ? 'all'
+    : requiringCoverage === 0
+      ? 'own'
+      : 'some';
 }

@@ -1,5 +1,8 @@
-// Finds the headline situations in which a cluster's master does not answer: how far its failover has come,
-// or why there will be none. Pure.
+// Finds the situation (the data of the headline) of a cluster in which a master does not answer: how far its
+// failover has come, or why there will be none. Pure.
+// The input is an `Outlook`, the engine's forecast for one such master. Its `state` is the current step or
+// obstacle, `silence` is why the master does not answer, and `have` of `need` counts what is still missing,
+// such as votes.
 import { wasNever } from '../../../i18n';
 import type { Situation } from '../../../i18n';
 import { isAllServed, isUp, namesOf } from '../../state/run';
@@ -58,22 +61,22 @@ export function findClusterFailover(facts: RunFacts): Situation | null {
   const outlooks = facts.outlook
     .filter(isFailoverShown)
     .toSorted((a, b) => FAILOVER_PRIORITY[a.state] - FAILOVER_PRIORITY[b.state]);
-  for (const first of outlooks) {
-    const master = findServerByName(facts, first.master);
+  for (const outlook of outlooks) {
+    const master = findServerByName(facts, outlook.master);
     // The replica has taken over behind a cut. To the other nodes a replica is missing, and the master is
     // unchanged.
     const splitBrain =
-      master && isUp(master) && first.state === 'uncertain' && findTwoMasters(facts, [master]);
+      master && isUp(master) && outlook.state === 'uncertain' && findTwoMasters(facts, [master]);
     if (splitBrain && isAllServed(facts)) return splitBrain;
     if (splitBrain) continue;
-    const alike = outlooks.filter(({ state }) => state === first.state);
-    const found =
+    const sameState = outlooks.filter(({ state }) => state === outlook.state);
+    const situation =
       master &&
-      (findStrandedSlots(first, master, facts) ??
-        findForgottenMaster(first, master, facts) ??
-        describeFailoverStep(first, master, alike, facts) ??
-        describeFailoverObstacle(first, alike, facts));
-    if (found) return found;
+      (findStrandedSlots(outlook, master, facts) ??
+        findForgottenMaster(outlook, master, facts) ??
+        describeFailoverStep(outlook, master, sameState, facts) ??
+        describeFailoverObstacle(outlook, sameState, facts));
+    if (situation) return situation;
   }
   return null;
 }
@@ -107,15 +110,16 @@ function findForgottenMaster({ state }: Outlook, master: ServerView, facts: RunF
   if (isUp(master) || !isSlotOwner(master) || state === 'waitingVotes' || state === 'noReplica') return null;
   const voters = nodes.filter((one) => isUp(one) && isSlotOwner(one));
   const unaware = namesOf(voters.filter(({ relations }) => relations.lacks.includes(node)));
-  const by = unaware.filter((name) =>
+  const forgottenBy = unaware.filter((name) =>
     notes.some((note) => note.type === 'forgotten' && note.process === name && note.about === node),
   );
-  if (voters.length < needed || voters.length - by.length >= needed) return null;
+  const isForgettingDecisive = voters.length >= needed && voters.length - forgottenBy.length < needed;
+  if (!isForgettingDecisive) return null;
   return {
     type: 'forgotten',
     node,
     away: absenceReasonOf(master, notes),
-    by,
+    by: forgottenBy,
     refused: failingRequestsOf([node], facts),
   };
 }
@@ -123,45 +127,52 @@ function findForgottenMaster({ state }: Outlook, master: ServerView, facts: RunF
 const mastersIn = (some: readonly Outlook[]): readonly string[] => some.map(({ master }) => master);
 
 /**
- * Describes the current step of a failover that is making progress, or returns null. `alike` are the outlooks
- * of all masters in the same state.
+ * Describes the current step of a failover that is making progress, or returns null. `sameState` are the
+ * outlooks of all masters in the same state, which share one headline.
  */
 function describeFailoverStep(
-  first: Outlook,
+  outlook: Outlook,
   master: ServerView,
-  alike: readonly Outlook[],
+  sameState: readonly Outlook[],
   facts: RunFacts,
 ): Situation | null {
-  const { master: node, replica, have, need, state, silence } = first;
+  const { master: node, replica, have, need, state, silence } = outlook;
   switch (state) {
     case 'unnoticed':
     case 'suspected':
     case 'uncertain':
-      if (!first.willFail) return null;
+      if (!outlook.willFail) return null;
       if (master.failed)
         return findSuccessor(master, facts)
           ? null
           : { type: 'undecided', node, refused: failingRequestsOf([node], facts) };
       return master.state === 'suspected'
-        ? describeSuspectedMaster(first, master, facts)
-        : describeUnnoticedMaster(first, master, facts);
+        ? describeSuspectedMaster(outlook, master, facts)
+        : describeUnnoticedMaster(outlook, master, facts);
     case 'waitingElection': {
-      const rivals = facts.nodes.filter((one) => one.master === node && isUp(one));
-      const candidate = alike.length === 1 && rivals.length === 1 ? replica : null;
-      const unaware = alike.flatMap((one) => (one.isUnaware ? (one.replica ?? []) : []));
+      const runningReplicas = facts.nodes.filter((one) => one.master === node && isUp(one));
+      const candidate = sameState.length === 1 && runningReplicas.length === 1 ? replica : null;
+      const unaware = sameState.flatMap((one) => (one.isUnaware ? (one.replica ?? []) : []));
       return {
         type: 'failed',
         ...(unaware.length > 0 && { unaware }),
-        nodes: mastersIn(alike),
+        nodes: mastersIn(sameState),
         candidate,
-        busy: alike.length === 1 && silence === 'busy' && !master.ending,
+        busy: sameState.length === 1 && silence === 'busy' && !master.ending,
       };
     }
     case 'waitingVotes': {
-      const nodes = alike.flatMap((one) => one.replica ?? []);
-      const masters = mastersIn(alike);
-      const yes = findServerByName(facts, replica)?.election?.voters ?? [];
-      return { type: 'asksVotes', nodes, masters, need, yes, refused: failingRequestsOf(masters, facts) };
+      const nodes = sameState.flatMap((one) => one.replica ?? []);
+      const masters = mastersIn(sameState);
+      const voters = findServerByName(facts, replica)?.election?.voters ?? [];
+      return {
+        type: 'asksVotes',
+        nodes,
+        masters,
+        need,
+        yes: voters,
+        refused: failingRequestsOf(masters, facts),
+      };
     }
     case 'retry':
       return replica !== null && have < need ? { type: 'retry', node, replica, have, need } : null;
@@ -172,17 +183,17 @@ function describeFailoverStep(
 
 /** Describes why a failover cannot happen, or returns null if nothing rules it out. */
 function describeFailoverObstacle(
-  first: Outlook,
-  alike: readonly Outlook[],
+  outlook: Outlook,
+  sameState: readonly Outlook[],
   facts: RunFacts,
 ): Situation | null {
-  const { master: node, have, need, state } = first;
-  const replica = first.replica ?? '';
-  const group = (some: readonly Outlook[]) => ({
+  const { master: node, have, need, state } = outlook;
+  const replica = outlook.replica ?? '';
+  const mastersAndRefusals = (some: readonly Outlook[]) => ({
     nodes: mastersIn(some),
     refused: failingRequestsOf(mastersIn(some), facts),
   });
-  const { refused } = group([first]);
+  const { refused } = mastersAndRefusals([outlook]);
   switch (state) {
     case 'newAddresses': {
       const moved = facts.nodes.filter((one) => isUp(one) && one.relations.addressUnknown);
@@ -191,10 +202,10 @@ function describeFailoverObstacle(
         : null;
     }
     case 'noQuorum':
-      return { type: state, ...group(alike.filter((one) => one.have === have)), have, need };
+      return { type: state, ...mastersAndRefusals(sameState.filter((one) => one.have === have)), have, need };
     case 'minority':
     case 'noReplica':
-      return { type: state, ...group(alike) };
+      return { type: state, ...mastersAndRefusals(sameState) };
     case 'replicaCutOff':
       return { type: state, node, replica, have, need, refused };
     case 'dataTooOld':
@@ -235,10 +246,11 @@ function describeUnnoticedMaster(
   };
 }
 
+/** Describes a master that some nodes have flagged PFAIL, with the count of reports towards a FAIL. */
 function describeSuspectedMaster({ silence, need }: Outlook, master: ServerView, facts: RunFacts): Situation {
   const { name: node, suspicions: have, busyWith: command } = master;
   const network = isIsolated(facts, node) ? 'isolated' : 'partly';
   const how = isUp(master) ? (silence === 'busy' ? 'busy' : network) : 'stopped';
-  const isReached = isSlotOwner(master) && isUp(master) && isAllServed(facts);
-  return { type: 'suspected', node, how, command, have, need, atRisk: isReached ? facts.atRisk : 0 };
+  const isReachedByClients = isSlotOwner(master) && isUp(master) && isAllServed(facts);
+  return { type: 'suspected', node, how, command, have, need, atRisk: isReachedByClients ? facts.atRisk : 0 };
 }

@@ -1,5 +1,6 @@
-// Finds the headline situations that commands cause in a cluster: a manual failover, moving slots, a reset or
-// new node, a command to the wrong server. Pure.
+// Finds the situations (the data of a headline) that commands cause in a cluster: a manual failover, moving
+// slots, a reset or new node, a command to the wrong server. Each `find…` function returns null if its
+// situation does not hold. Pure.
 import { isAction } from '../../../engine/actions/notes';
 import { isClientName } from '../../../engine/names';
 import type { Situation } from '../../../i18n';
@@ -12,7 +13,7 @@ import {
   claimsSlots,
   isSlotOwner,
   findServerByName,
-  notesSinceLastFault,
+  notesSinceFaultOrRepair,
   serverOwnsSlot,
 } from '../situations/nodes';
 import { failingRequestsOf } from './service';
@@ -52,18 +53,18 @@ export function findUserRedirect(facts: RunFacts): Situation | null {
 }
 
 /**
- * Describes a MOVED or ASK redirect, or returns null if its target no longer has the slot. `learns` says
- * whether the client keeps a slot table.
+ * Describes a MOVED or ASK redirect, or returns null if its target no longer has the slot. The result names
+ * the key only if the redirecting node still owns the slot, which means that the key has moved ahead of it.
  */
 export function describeRedirect(
   facts: RunFacts,
   { process: by, to, how, slot, context }: Redirect,
-  learns: boolean,
+  keepsSlotTable: boolean,
 ): Situation | null {
   const target = findServerByName(facts, to);
   const isStillTrue =
     how === 'ASK' ? target?.relations.importing.includes(slot) : serverOwnsSlot(target, slot);
-  const client = context?.isFollowed ? 'follows' : learns ? 'learns' : 'stops';
+  const client = context?.isFollowed ? 'follows' : keepsSlotTable ? 'learns' : 'stops';
   const [key] = (serverOwnsSlot(findServerByName(facts, by), slot) && context?.keys?.map(keyText)) || [];
   return isStillTrue ? { type: 'redirected', by, to, how, slot, client, ...(key && { key }) } : null;
 }
@@ -93,6 +94,7 @@ export function findAtomicMigration(facts: RunFacts): Situation | null {
   return null;
 }
 
+/** Whether the node runs, knows only itself, and claims no slots. */
 const isBlankNode = (node: ServerView): boolean => isUp(node) && node.knows === 1 && !claimsSlots(node);
 
 /**
@@ -101,40 +103,49 @@ const isBlankNode = (node: ServerView): boolean => isUp(node) && node.knows === 
  */
 export function findResetMaster(facts: RunFacts): Situation | null {
   const { nodes, notes, ring } = facts;
-  const soft = nodes.find((node) => isBlankNode(node) && isSlotOwner(node));
-  if (soft)
+  const softReset = nodes.find((node) => isBlankNode(node) && isSlotOwner(node));
+  if (softReset)
     return {
       type: 'reset',
-      node: soft.name,
+      node: softReset.name,
       how: 'soft',
-      heir: forcedFailoverCandidate(soft, soft.name, facts),
+      heir: forcedFailoverCandidate(softReset, softReset.name, facts),
     };
-  if (
-    ring.every(({ owner }) => owner !== null) ||
-    !nodes.some((node) => isUp(node) && node.knows > 1 && node.relations.freeSlots.length === 0)
-  )
-    return null;
+  // A hard reset gives the node a new ID. Its slots then have no owner, but the others still list the old ID.
+  const hasUnownedSlots = ring.some(({ owner }) => owner === null);
+  const hasMemberWithFullTable = nodes.some(
+    (node) => isUp(node) && node.knows > 1 && node.relations.freeSlots.length === 0,
+  );
+  if (!hasUnownedSlots || !hasMemberWithFullTable) return null;
   const resets = notes.filter(
     (note) =>
       (note.type === 'nodeReset' && note.how === 'hard') ||
       (note.type === 'restarted' && note.disk === 'empty'),
   );
-  const [hard, another] = nodes.filter(({ name }) => resets.some(({ process }) => process === name));
-  return hard && !another && isBlankNode(hard)
-    ? { type: 'reset', node: hard.name, how: 'hard', heir: forcedFailoverCandidate(hard, null, facts) }
+  const [hardReset, another] = nodes.filter(({ name }) => resets.some(({ process }) => process === name));
+  return hardReset && !another && isBlankNode(hardReset)
+    ? {
+        type: 'reset',
+        node: hardReset.name,
+        how: 'hard',
+        heir: forcedFailoverCandidate(hardReset, null, facts),
+      }
     : null;
 }
 
 /**
  * Returns the replica that a forced failover would promote in place of a reset master. Null if the cluster
- * has any other trouble.
+ * has any other trouble. `masterName` is the master that the replica follows, or null if that master's ID is
+ * gone.
  */
 function forcedFailoverCandidate(
-  old: ServerView,
-  follows: string | null,
+  resetMaster: ServerView,
+  masterName: string | null,
   { nodes, cuts }: RunFacts,
 ): string | null {
-  const others = nodes.filter((node) => node !== old && (isSlotOwner(node) || node.role === 'replica'));
+  const others = nodes.filter(
+    (node) => node !== resetMaster && (isSlotOwner(node) || node.role === 'replica'),
+  );
   const isHealthy = ({
     relations: { takesCommands, slowTo, lacks, addressUnknown, mustWait, freeSlots },
     knows,
@@ -145,7 +156,7 @@ function forcedFailoverCandidate(
     !mustWait &&
     slowTo.length + lacks.length + freeSlots.length === 0;
   if (cuts.length > 0 || !others.every(isHealthy) || others.filter(isSlotOwner).length < 2) return null;
-  return others.find(({ role, master }) => role === 'replica' && master === follows)?.name ?? null;
+  return others.find(({ role, master }) => role === 'replica' && master === masterName)?.name ?? null;
 }
 
 /** Whether the node was reset, and the others have forgotten it. */
@@ -181,7 +192,7 @@ function lastJoinedMaster(recentNotes: readonly Note[], facts: RunFacts): Server
 
 /** Finds a server without slots that was just added, or has just left. */
 export function findJoiningOrLeavingNode(facts: RunFacts): Situation | null {
-  const recentNotes = notesSinceLastFault(facts);
+  const recentNotes = notesSinceFaultOrRepair(facts);
   const joined = lastJoinedMaster(recentNotes, facts);
   if (joined) return { type: 'newcomer', node: joined.name, step: 'joined' };
   const [lastFault] = recentNotes;
@@ -201,10 +212,10 @@ export function findJoiningOrLeavingNode(facts: RunFacts): Situation | null {
 
 /** Finds slots that have no owner. */
 export function findUnownedSlots(facts: RunFacts): Situation | null {
-  const free = facts.ring.filter(({ blocker }) => blocker?.cause === 'noOwner');
-  if (free.length === 0) return null;
-  const count = free.reduce((sum, { first, last }) => sum + last - first + 1, 0);
-  const [only] = free.length === 1 ? free : [];
+  const unowned = facts.ring.filter(({ blocker }) => blocker?.cause === 'noOwner');
+  if (unowned.length === 0) return null;
+  const count = unowned.reduce((sum, { first, last }) => sum + last - first + 1, 0);
+  const [only] = unowned.length === 1 ? unowned : [];
   const range = only ? ([only.first, only.last] as const) : null;
   const refusing = facts.ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
   const down = [...new Set(refusing.flatMap(({ blocker }) => blocker?.node ?? []))];

@@ -1,5 +1,6 @@
-// Finds the headline situations that say what a fault, a repair or a command has led to in a cluster. Each
-// holds only while the nodes' state still shows it. Pure.
+// Finds the situations (the data of a headline) that say what a fault, a repair or a command has led to in a
+// cluster, such as a promotion. Notes say what happened, and a note's `n` is its number in the run's log. A
+// situation holds only while the nodes' state still shows it. Pure.
 import { isAction } from '../../../engine/actions/notes';
 import type { Situation } from '../../../i18n';
 import type { LongCommand } from '../../../i18n/situation';
@@ -17,7 +18,7 @@ import {
   claimsSlots,
   isSlotOwner,
   findServerByName,
-  notesSinceLastFault,
+  notesSinceFaultOrRepair,
   reachesMaster,
 } from '../situations/nodes';
 import { failingRequestsOf } from './service';
@@ -25,7 +26,7 @@ import { failingRequestsOf } from './service';
 /** Returns the nodes that were promoted since the last fault and are still masters. */
 function newlyPromotedMasters(facts: RunFacts): ServerView[] {
   const names = new Set(
-    notesSinceLastFault(facts).flatMap(({ type, process }) => (type === 'promoted' ? process : [])),
+    notesSinceFaultOrRepair(facts).flatMap(({ type, process }) => (type === 'promoted' ? process : [])),
   );
   return facts.nodes.filter(
     (node) => names.has(node.name) && isUp(node) && isSlotOwner(node) && claimsSlots(node),
@@ -40,14 +41,17 @@ export function findSwitchover(facts: RunFacts): Situation | null {
   const blockingNodes = [
     ...new Set(facts.ring.flatMap(({ blocker }) => (blocker ? [blocker.node] : []))),
   ].map((name) => findServerByName(facts, name));
-  const old = blockingNodes.find((node) => node && node.relations.replaced && !isSlotOwner(node));
-  const isUnaware = (node: ServerView | undefined): boolean =>
+  const oldMaster = blockingNodes.find((node) => node && node.relations.replaced && !isSlotOwner(node));
+  const hasOutdatedTable = (node: ServerView | undefined): boolean =>
     node?.downBecause === 'uncovered' && !node.relations.agrees && node.relations.freeSlots.length === 0;
-  if (!blockingNodes.every((node) => (node === old && old !== undefined) || isUnaware(node))) return null;
-  const isFresh = (latestNoteOfType(facts.notes, 'promoted')?.n ?? 0) >= facts.justFrom;
-  if (blockingNodes.some((node) => node !== old))
-    return isFresh ? { type: 'switchover', nodes, old: null } : null;
-  return old ? { type: 'switchover', nodes, old: old.name } : null;
+  if (
+    !blockingNodes.every((node) => (node === oldMaster && oldMaster !== undefined) || hasOutdatedTable(node))
+  )
+    return null;
+  const isJustPromoted = (latestNoteOfType(facts.notes, 'promoted')?.n ?? 0) >= facts.justFrom;
+  if (blockingNodes.some((node) => node !== oldMaster))
+    return isJustPromoted ? { type: 'switchover', nodes, old: null } : null;
+  return oldMaster ? { type: 'switchover', nodes, old: oldMaster.name } : null;
 }
 
 /**
@@ -61,15 +65,15 @@ function lastSlotActionNumber(recentNotes: readonly Note[]): number {
 
 /** Finds the latest promotion or change of master since the last fault that is still in effect. */
 export function findFaultOutcome(facts: RunFacts): Situation | null {
-  const recentNotes = notesSinceLastFault(facts);
+  const recentNotes = notesSinceFaultOrRepair(facts);
   const masters = newlyPromotedMasters(facts);
-  const from = lastSlotActionNumber(recentNotes);
-  for (const note of recentNotes.filter(({ n }) => n > from).toReversed()) {
-    const found =
+  const slotActionNumber = lastSlotActionNumber(recentNotes);
+  for (const note of recentNotes.filter(({ n }) => n > slotActionNumber).toReversed()) {
+    const situation =
       note.type === 'promoted'
         ? describePromotion(note, masters, facts)
         : describeMasterChange(note, masters, facts);
-    if (found) return found;
+    if (situation) return situation;
   }
   return null;
 }
@@ -94,14 +98,21 @@ export function replacedMasterOf(name: string, facts: RunFacts): string | null |
 /** Returns the running replica that has taken over since this master was marked FAIL. */
 export function findSuccessor({ name }: ServerView, facts: RunFacts): ServerView | undefined {
   const { notes } = facts;
-  const cleared = notes.findLast((note) => note.type === 'failCleared' && note.about === name)?.n ?? 0;
-  const failure = notes.find((note) => note.n > cleared && note.type === 'fail' && note.about === name);
+  const clearedNoteNumber =
+    notes.findLast((note) => note.type === 'failCleared' && note.about === name)?.n ?? 0;
+  const failure = notes.find(
+    (note) => note.n > clearedNoteNumber && note.type === 'fail' && note.about === name,
+  );
   const promoted = notes.filter(({ type, n }) => type === 'promoted' && n > (failure?.n ?? Infinity));
   return promoted
     .flatMap(({ process }) => findServerByName(facts, process) ?? [])
     .findLast((node) => replacedMasterOf(node.name, facts) === name && isUp(node) && claimsSlots(node));
 }
 
+/**
+ * Describes a manual or automatic promotion with its cost. Null unless the node is among `masters`, the newly
+ * promoted ones.
+ */
 function describePromotion(
   { process: node }: Note,
   masters: readonly ServerView[],
@@ -110,8 +121,8 @@ function describePromotion(
   if (!namesOf(masters).includes(node)) return null;
   const origin = promotionOrigin(node, facts);
   const master = replacedMasterOf(node, facts);
-  const bystanders = facts.nodes.filter((one) => isSlotOwner(one) && !masters.includes(one));
-  const cost = failoverCostOf(facts, bystanders);
+  const otherMasters = facts.nodes.filter((one) => isSlotOwner(one) && !masters.includes(one));
+  const cost = failoverCostOf(facts, otherMasters);
   if (master && (origin?.type === 'manualFailoverStarted' || origin?.context?.isManual))
     return { type: 'handedOver', node, master, ...cost };
   const busy = longCommandOf(findServerByName(facts, master), origin?.n ?? 0, facts);
@@ -142,6 +153,10 @@ function longCommandOf(
   return hasRestarted ? null : { node: master.name, command: period.command };
 }
 
+/**
+ * Describes a note in which a node got another master, or its manual failover timed out. Null for other
+ * notes, and if the change is no longer in effect.
+ */
 function describeMasterChange(
   note: Note,
   promoted: readonly ServerView[],
@@ -161,10 +176,12 @@ function describeMasterChange(
   if (type === 'manualFailoverTimedOut') return { type: 'notHandedOver', node, master };
   if (note.master !== master || !reachesMaster(facts, view)) return null;
   if (type === 'replicaMigrated') return { type: 'follows', node, master, left: note.from };
+  // The user has sent CLUSTER REPLICATE; those that redis-cli sends while it creates the cluster do not count.
   if (type === 'replicates')
     return note.why === 'told' && !note.context?.isCreating
       ? { type: 'follows', node, master, left: null }
       : null;
+  // What remains is a demoted master: it gave away its last slot, or was replaced in an earlier failover.
   if (note.context?.isDrained) return { type: 'drained', node, master };
   if (namesOf(promoted).includes(master) || !promotionOrigin(master, facts)) return null;
   if (facts.notes.some(({ type: later, n }) => later === 'slotOpened' && n > note.n)) return null;
@@ -173,7 +190,7 @@ function describeMasterChange(
 
 /** Returns the nodes that came back with the last restart, thaw or heal. */
 function returnedNodeNames(facts: RunFacts): readonly string[] {
-  const [lastFault] = notesSinceLastFault(facts);
+  const [lastFault] = notesSinceFaultOrRepair(facts);
   if (lastFault?.type === 'restarted' || lastFault?.type === 'thawed') return [lastFault.process];
   const cut = latestNoteOfType(facts.notes, 'cut');
   return lastFault?.type === 'healed' && cut
@@ -183,7 +200,7 @@ function returnedNodeNames(facts: RunFacts): readonly string[] {
 
 /** F6. Whether a master with slots has come back before the other nodes are allowed to clear its FAIL. */
 function isKeptFailed(node: ServerView, facts: RunFacts): boolean {
-  const backAt = notesSinceLastFault(facts)[0]?.at ?? Infinity;
+  const backAt = notesSinceFaultOrRepair(facts)[0]?.at ?? Infinity;
   return (
     node.failed &&
     isSlotOwner(node) &&
@@ -202,9 +219,10 @@ export function findReturningNode(facts: RunFacts): Situation | null {
   for (const node of facts.nodes) {
     if (!names.has(node.name) || !isUp(node) || node.cutOff || node.condition !== null) continue;
     const refused = failingRequestsOf([], facts);
-    const waits = node.downBecause === 'waiting' ? 'waits' : null;
-    const doubt = isKeptFailed(node, facts) ? 'kept' : 'doubted';
-    const how = claimsSlots(node) && !isSlotOwner(node) ? 'claims' : node.state === 'up' ? waits : doubt;
+    const waitingPhase = node.downBecause === 'waiting' ? 'waits' : null;
+    const flaggedPhase = isKeptFailed(node, facts) ? 'kept' : 'doubted';
+    const how =
+      claimsSlots(node) && !isSlotOwner(node) ? 'claims' : node.state === 'up' ? waitingPhase : flaggedPhase;
     if (how && (refused === 'none' || claimsSlots(node)))
       return { type: 'returning', node: node.name, how, refused };
   }

@@ -1,29 +1,34 @@
 // Describes which requests a cluster refuses, for its headlines. Pure.
+// `ring` lists the ranges of slots. A range is `served` if writes to it succeed; its `blocker` says why
+// writes fail, and its `readBlocker` why reads do.
 import type { RefusedRequests, Situation } from '../../../i18n';
 import { isAllServed, isUp, namesOf } from '../../state/run';
 import type { RunFacts } from '../../state/facts';
 import { claimsSlots } from '../situations/nodes';
 
-/** Returns which requests fail now. `masters` are the masters that the headline is about. */
+/**
+ * Classifies the requests that fail now; `RefusedRequests` explains each result. `masters` are the masters
+ * that the headline is about, and the result is `own` if exactly their slots fail.
+ */
 export function failingRequestsOf(masters: readonly string[], facts: RunFacts): RefusedRequests {
   const { ring, nodes } = facts;
-  const down = ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
-  const isDown = nodes.every(
+  const clusterDownRanges = ring.filter(({ blocker }) => blocker?.cause === 'clusterDown');
+  const areOtherMastersDown = nodes.every(
     (node) =>
       !isUp(node) || !claimsSlots(node) || node.clusterState === 'fail' || masters.includes(node.name),
   );
   if (ring.every(({ served }) => !served)) {
-    const refuses = down.length > 0 && isDown;
-    if (ring.every(({ readBlocker }) => readBlocker)) return refuses ? 'all' : 'everyRequest';
+    const isClusterDown = clusterDownRanges.length > 0 && areOtherMastersDown;
+    if (ring.every(({ readBlocker }) => readBlocker)) return isClusterDown ? 'all' : 'everyRequest';
     if (ring.some(({ readBlocker }) => readBlocker)) return 'someReads';
-    return refuses ? 'writes' : 'everyKey';
+    return isClusterDown ? 'writes' : 'everyKey';
   }
-  const ownSegments = ring.filter(({ owner }) => masters.includes(owner ?? ''));
+  const rangesOfMasters = ring.filter(({ owner }) => masters.includes(owner ?? ''));
   const failing = ring.filter(({ served }) => !served);
   if (
-    ownSegments.length > 0 &&
-    ownSegments.length === failing.length &&
-    ownSegments.every(({ blocker, readBlocker }) => blocker && readBlocker)
+    rangesOfMasters.length > 0 &&
+    rangesOfMasters.length === failing.length &&
+    rangesOfMasters.every(({ blocker, readBlocker }) => blocker && readBlocker)
   )
     return 'own';
   return isAllServed(facts) ? 'none' : 'some';

@@ -1,20 +1,24 @@
-// The traits of each kind of headline: its colour, and what may replace it. Pure.
-// Boundary: situation.ts and slotlessSituation.ts decide when each is shown, and i18n has the words.
+// The traits of each type of situation's headline: its colour, and what may replace or amend it. A headline
+// has a `line` of detail below it. Pure.
+// Boundary: situation.ts and slotlessSituation.ts decide when each is shown. i18n/situation.ts and
+// i18n/slotlessSituation.ts say what each type means.
 import type { Situation, SlotlessSituation } from '../../../i18n';
 import type { Tone } from './tone';
 
 export interface HeadlineTraits {
   readonly tone: Tone;
   /**
-   * The phase of an incident, which decides what news of the followed key may be shown. A kind without one is
-   * never replaced by such news.
+   * What the headline reports: that nothing is wrong (`calm`), that replication is slow or cut (`lagging`),
+   * the result of an incident (`outcome`), or a state that goes on (`lasting`). That decides which texts
+   * about the user's keys and commands may replace it.
+   * An urgent headline, such as an outage or a failover in progress, has no phase and is never replaced.
    */
   readonly phase?: 'calm' | 'lagging' | 'outcome' | 'lasting';
   /** Which part claims that every key can be used or that nothing was lost: the line, or the headline too. */
   readonly reassures?: 'line' | 'headline';
-  /** The sentence only describes the world, so a lesson may show its own. */
-  readonly isNoNews?: true;
-  /** While writes are at risk, a sentence about them is shown instead of this one. */
+  /** The headline reports no event or trouble, so a lesson may show its own instead. */
+  readonly onlyDescribesWorld?: true;
+  /** While acknowledged writes may still be lost, a headline about them is shown instead of this one. */
   readonly yieldsToRisk?: true;
   /** A new loss of data takes the headline, and this sentence moves to the line. */
   readonly yieldsToLoss?: true;
@@ -24,12 +28,13 @@ export interface HeadlineTraits {
 
 const loadKinds = {
   strained: { tone: 'failed', phase: 'lasting' },
-  balanced: { tone: 'ink', phase: 'calm', isNoNews: true },
+  balanced: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true },
 } as const;
 
+/** The traits for each situation of a cluster. */
 export const clusterHeadlineTraits: Readonly<Record<Situation['type'], HeadlineTraits>> = {
   ...loadKinds,
-  quiet: { tone: 'ink', phase: 'calm', reassures: 'headline', isNoNews: true },
+  quiet: { tone: 'ink', phase: 'calm', reassures: 'headline', onlyDescribesWorld: true },
   ready: { tone: 'agreed', phase: 'calm' },
   unformed: { tone: 'ink' },
   unowned: { tone: 'failed' },
@@ -91,9 +96,10 @@ export const clusterHeadlineTraits: Readonly<Record<Situation['type'], HeadlineT
   clusterDown: { tone: 'failed' },
 };
 
+/** The traits for each situation of a standalone, replicated or Sentinel world. */
 export const slotlessHeadlineTraits: Readonly<Record<SlotlessSituation['type'], HeadlineTraits>> = {
   ...loadKinds,
-  watched: { tone: 'ink', phase: 'calm', isNoNews: true, yieldsToRisk: true },
+  watched: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true, yieldsToRisk: true },
   unwatched: { tone: 'suspected', phase: 'lasting' },
   noPassword: { tone: 'suspected' },
   connecting: { tone: 'ink', phase: 'lasting' },
@@ -113,8 +119,8 @@ export const slotlessHeadlineTraits: Readonly<Record<SlotlessSituation['type'], 
   ignored: { tone: 'failed' },
   tilt: { tone: 'redirected' },
   returning: { tone: 'ink', phase: 'outcome' },
-  alone: { tone: 'ink', phase: 'calm', reassures: 'headline', isNoNews: true, yieldsToRisk: true },
-  copied: { tone: 'ink', phase: 'calm', isNoNews: true, yieldsToRisk: true },
+  alone: { tone: 'ink', phase: 'calm', reassures: 'headline', onlyDescribesWorld: true, yieldsToRisk: true },
+  copied: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true, yieldsToRisk: true },
   silent: { tone: 'failed', namesZone: true },
   oldAddress: { tone: 'failed' },
   noMaster: { tone: 'failed' },

@@ -1,6 +1,7 @@
-// Finds the headline situations about load and memory, in any deployment. Pure; the engine decides when a
-// strain (overload or eviction) begins and ends.
-import { isLoss } from '../../../engine/actions/notes';
+// Finds the situations (the data of a headline) about load and memory, in any deployment. A "strain" is a
+// period in which a server is overloaded or evicts keys, and a "remedy" is what the user tries against it,
+// such as more memory. Pure; the engine decides when a strain begins and ends.
+import { isProcessOrLinkLoss } from '../../../engine/actions/notes';
 import type { Strain } from '../../../engine/survey/view';
 import type { Situation, SlotlessSituation } from '../../../i18n';
 import type { Futility, LoadSituation, Remedy } from '../../../i18n/load';
@@ -9,6 +10,7 @@ import { latestNoteOfType } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 import { remedyAttemptOf } from '../../chapters/remedies';
 
+/** The remedies that concern each kind of strain, and the reasons why one may be futile. */
 const REMEDIES_BY_STRAIN: Readonly<Record<Strain['kind'], readonly (Remedy | Futility)[]>> = {
   overload: ['faster', 'replicas', 'master', 'noSpeed', 'noWrites', 'oneKey'],
   eviction: ['larger', 'master', 'noMemory', 'noRoom'],
@@ -22,47 +24,51 @@ export function findStrainedServers(
   { nodes, notes, run }: RunFacts,
   kind: Strain['kind'],
 ): LoadSituation | null {
-  const all = nodes.filter((node) => currentStrainOf(node, kind));
-  const strains = all.flatMap((node) => currentStrainOf(node, kind) ?? []);
+  const strainedNodes = nodes.filter((node) => currentStrainOf(node, kind));
+  const strains = strainedNodes.flatMap((node) => currentStrainOf(node, kind) ?? []);
   const [first] = strains;
   if (!first) return null;
   const hotKey = strains.every((strain) => strain.hotKey === first.hotKey) ? first.hotKey : null;
-  const since = Math.min(...strains.map(({ from }) => from));
+  const sinceUs = Math.min(...strains.map(({ from }) => from));
   const last = notes.findLast(({ context }) => context?.shortage);
-  const tried = last && last.at >= since ? remedyAttemptOf(last, notes, run.config) : null;
-  const futile = tried?.futile && REMEDIES_BY_STRAIN[kind].includes(tried.futile) ? tried.futile : null;
-  const remedy = tried && REMEDIES_BY_STRAIN[kind].includes(tried.remedy) ? tried.remedy : null;
-  return { type: 'strained', kind, nodes: namesOf(all), hotKey, remedy, futile };
+  const attempt = last && last.at >= sinceUs ? remedyAttemptOf(last, notes, run.config) : null;
+  const futile = attempt?.futile && REMEDIES_BY_STRAIN[kind].includes(attempt.futile) ? attempt.futile : null;
+  const remedy = attempt && REMEDIES_BY_STRAIN[kind].includes(attempt.remedy) ? attempt.remedy : null;
+  return { type: 'strained', kind, nodes: namesOf(strainedNodes), hotKey, remedy, futile };
 }
 
 /** Finds a server that has evicted many keys at once, unless a fault or a remedy has followed. */
 function findMassEviction(facts: RunFacts): LoadSituation | null {
   const situation = findStrainedServers(facts, 'eviction');
   if (situation?.type !== 'strained') return null;
-  const since = facts.notes.findLast((note) => isLoss(note) || note.context?.shortage)?.at ?? 0;
+  const sinceUs =
+    facts.notes.findLast((note) => isProcessOrLinkLoss(note) || note.context?.shortage)?.at ?? 0;
   for (const node of facts.nodes) {
-    const found = currentStrainOf(node, 'eviction')?.massEviction;
-    if (found && found.at >= since)
-      return { ...situation, nodes: [node.name], evicted: found.evicted, kept: found.kept };
+    const massEviction = currentStrainOf(node, 'eviction')?.massEviction;
+    if (massEviction && massEviction.at >= sinceUs)
+      return { ...situation, nodes: [node.name], evicted: massEviction.evicted, kept: massEviction.kept };
   }
   return null;
 }
 
 export const findOverload = (facts: RunFacts): LoadSituation | null => findStrainedServers(facts, 'overload');
 
+/** Describes servers that cope with their load, and the strain that a remedy has just ended, if any. */
 function describeBalancedLoad({ nodes, notes, run, readFrom = 'master' }: RunFacts): LoadSituation {
   const masters = namesOf(nodes.filter(({ slots }) => slots.length > 0));
   const linkedReplicas = nodes.filter(
     (node) => isUp(node) && node.linkUp && masters.includes(node.master ?? ''),
   );
   const changedAt = notes.findLast((note) => note.type === 'workloadChanged' && !note.readFrom)?.at ?? 0;
-  const ended = nodes.flatMap(({ strains = [] }) => strains).toSorted((a, b) => (b.to ?? 0) - (a.to ?? 0))[0];
+  const lastEndedStrain = nodes
+    .flatMap(({ strains = [] }) => strains)
+    .toSorted((a, b) => (b.to ?? 0) - (a.to ?? 0))[0];
   return {
     type: 'balanced',
     masters,
     isAboutMemory: isAboutMemory(run.config, nodes),
     readers: readFrom === 'master' ? 0 : linkedReplicas.length,
-    cured: ended?.isCured && (ended.to ?? 0) > changedAt ? ended.kind : null,
+    cured: lastEndedStrain?.isCured && (lastEndedStrain.to ?? 0) > changedAt ? lastEndedStrain.kind : null,
   };
 }
 
@@ -104,13 +110,13 @@ export function preferLoadSituation<S extends Situation | SlotlessSituation>(
   const isJoining =
     JOINING_SITUATIONS.has(type) ||
     (situation.type === 'outage' && situation.cause === 'loading' && situation.fails === 'none');
-  const isPast =
+  const isRecoveredWithoutLoss =
     (type === 'recovered' || type === 'well') && latestNoteOfType(facts.notes, 'writeLost') === undefined;
-  const isGoodNews = isCalm || isPast || type === 'promoted' || type === 'handedOver';
+  const isGoodNews = isCalm || isRecoveredWithoutLoss || type === 'promoted' || type === 'handedOver';
   const eviction = isGoodNews && facts.atRisk + facts.keysLost + facts.lost === 0 && findMassEviction(facts);
   if (eviction) return eviction;
-  if (facts.atRisk + facts.keysLost > 0 || !(isCalm || isPast || (isJoining && facts.lost === 0)))
-    return situation;
+  const isRoutine = isCalm || isRecoveredWithoutLoss || (isJoining && facts.lost === 0);
+  if (facts.atRisk + facts.keysLost > 0 || !isRoutine) return situation;
   const hasTraffic = hasConnectionPool(facts.run.config) && (facts.rate ?? 0) > 0;
   return (
     findStrainedServers(facts, 'eviction') ?? (isCalm && hasTraffic ? describeBalancedLoad(facts) : situation)

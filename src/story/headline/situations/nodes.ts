@@ -1,9 +1,10 @@
 // Helpers on the nodes and notes of a run that several headline situations share. Pure.
-import { isFault, isLoss } from '../../../engine/actions/notes';
+import { isFault, isProcessOrLinkLoss } from '../../../engine/actions/notes';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
 import type { RunFacts } from '../../state/facts';
 
+/** Whether the node owns slots according to the cluster, that is, in the tables of the running nodes. */
 export const isSlotOwner = ({ slots }: ServerView): boolean => slots.length > 0;
 /** Whether the node owns slots according to its own slot table. */
 export const claimsSlots = ({ slots, claims }: ServerView): boolean => (claims ?? slots).length > 0;
@@ -40,17 +41,17 @@ const isFaultOrRepair = (note: Note): boolean =>
  * Returns the notes from the last fault or repair on, including that note. Returns all notes if there was
  * none.
  */
-export const notesSinceLastFault = ({ notes }: RunFacts): readonly Note[] =>
+export const notesSinceFaultOrRepair = ({ notes }: RunFacts): readonly Note[] =>
   notes.slice(Math.max(0, notes.findLastIndex(isFaultOrRepair)));
 
 /**
  * Returns the counts of lost keys and writes, with 0 for one that has not grown since the latest fault. Null
  * if neither has.
  */
-export function lossSinceLastFault({ nodes, notes, lost, keysLost }: RunFacts) {
-  const from = notes.findLast(isLoss)?.at ?? 0;
-  const keys = nodes.some(({ keyLosses }) => keyLosses?.some(({ at }) => at >= from)) ? keysLost : 0;
-  const writes = notes.some(({ type, at }) => type === 'writeLost' && at >= from) ? lost : 0;
+export function dataLossSinceLastFault({ nodes, notes, lost, keysLost }: RunFacts) {
+  const faultAt = notes.findLast(isProcessOrLinkLoss)?.at ?? 0;
+  const keys = nodes.some(({ keyLosses }) => keyLosses?.some(({ at }) => at >= faultAt)) ? keysLost : 0;
+  const writes = notes.some(({ type, at }) => type === 'writeLost' && at >= faultAt) ? lost : 0;
   return keys + writes > 0 ? { keys, writes } : null;
 }
 

@@ -1,5 +1,6 @@
-// Finds why requests fail, or why a server is under strain, in any deployment. Pure; the engine has the
-// causes, and i18n the words.
+// Finds why requests fail, or what slows a server down, in any deployment. Pure; i18n has the words.
+// The engine gives each range of slots in `ring` a `blocker` while writes to it fail, and a `readBlocker`
+// while reads do. A blocker has a cause and a node.
 import type { Blocker } from '../../../engine/survey/view';
 import type { Outage } from '../../../i18n';
 import { chainedReplicasOf } from '../../state/servers';
@@ -8,17 +9,20 @@ import { absenceReasonOf, isCutTowards } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 
 /**
- * Describes why requests fail, or returns null if none do. It takes the first blocker that passes `fits`,
+ * Describes why requests fail, or returns null if none do. It takes the first blocker that passes `filter`,
  * looking at writes before reads.
  */
-export function findOutage(facts: RunFacts, fits: (blocker: Blocker) => boolean = () => true): Outage | null {
+export function findOutage(
+  facts: RunFacts,
+  filter: (blocker: Blocker) => boolean = () => true,
+): Outage | null {
   const { ring } = facts;
-  for (const side of ['blocker', 'readBlocker'] as const) {
-    const first = ring.flatMap((segment) => segment[side] ?? []).find(fits);
+  for (const blockerField of ['blocker', 'readBlocker'] as const) {
+    const first = ring.flatMap((segment) => segment[blockerField] ?? []).find(filter);
     if (!first) continue;
-    const affected = ring.filter((one) => isSameBlocker(one[side], first));
-    const both = affected.filter(({ blocker, readBlocker }) => blocker && readBlocker);
-    const fails = both.length > 0 ? 'both' : side === 'blocker' ? 'writes' : 'reads';
+    const affected = ring.filter((one) => isSameBlocker(one[blockerField], first));
+    const failingBothWays = affected.filter(({ blocker, readBlocker }) => blocker && readBlocker);
+    const fails = failingBothWays.length > 0 ? 'both' : blockerField === 'blocker' ? 'writes' : 'reads';
     const allKeys = ring.every(
       ({ blocker, readBlocker }) => !blocker === (fails === 'reads') && !readBlocker === (fails === 'writes'),
     );
@@ -29,19 +33,26 @@ export function findOutage(facts: RunFacts, fits: (blocker: Blocker) => boolean 
           : [],
       ),
     );
-    const others = both.flatMap((one) => one[side === 'blocker' ? 'readBlocker' : 'blocker'] ?? []);
-    const [second] = others.some((one) => isSameBlocker(one, first)) ? [] : others;
-    const found: Outage = {
+    const oppositeBlockers = failingBothWays.flatMap(
+      (one) => one[blockerField === 'blocker' ? 'readBlocker' : 'blocker'] ?? [],
+    );
+    const [secondCause] = oppositeBlockers.some((one) => isSameBlocker(one, first)) ? [] : oppositeBlockers;
+    const outage: Outage = {
       ...outageDetails(first, facts),
       fails,
       allKeys,
       alsoUnreachable: otherUnreachable.size,
-      ...(second && {
-        also: { ...outageDetails(second, facts), fails: side === 'blocker' ? 'reads' : 'writes', allKeys },
+      ...(secondCause && {
+        also: {
+          ...outageDetails(secondCause, facts),
+          fails: blockerField === 'blocker' ? 'reads' : 'writes',
+          allKeys,
+        },
       }),
     };
-    const onlyAnswers = side === 'blocker' && otherUnreachable.size === 0 && losesOnlyAnswers(first, facts);
-    return onlyAnswers ? { ...found, onlyAnswers } : found;
+    const onlyAnswers =
+      blockerField === 'blocker' && otherUnreachable.size === 0 && losesOnlyAnswers(first, facts);
+    return onlyAnswers ? { ...outage, onlyAnswers } : outage;
   }
   return null;
 }
@@ -49,6 +60,7 @@ export function findOutage(facts: RunFacts, fits: (blocker: Blocker) => boolean 
 const isSameBlocker = (a: Blocker | null | undefined, b: Blocker): boolean =>
   a?.cause === b.cause && a.node === b.node;
 
+/** Whether a one-way cut lets the client's requests through, and drops only the replies. */
 const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: RunFacts): boolean =>
   cause === 'unreachable' &&
   client !== null &&
@@ -62,16 +74,17 @@ const losesOnlyAnswers = ({ cause, client, node }: Blocker, { cuts }: RunFacts):
  */
 export function findHinderedServer(facts: RunFacts): Outage | null {
   for (const { name: node, process, condition, diskStalled } of facts.nodes) {
-    const isStrain =
+    const isSlowedDown =
       condition === 'busy' ||
       (condition === 'overloaded' && !hasConnectionPool(facts.run.config)) ||
       condition === 'loading';
-    const cause = isStrain ? condition : diskStalled && process === 'up' ? 'diskStalled' : null;
+    const cause = isSlowedDown ? condition : diskStalled && process === 'up' ? 'diskStalled' : null;
     if (cause) return { ...outageDetails({ cause, node }, facts), fails: 'none', allKeys: false };
   }
   return null;
 }
 
+/** Returns what the text of an outage needs to know about the blocking node, such as its long command. */
 function outageDetails(
   { cause, node }: Pick<Blocker, 'cause' | 'node'>,
   { nodes, sentinels, notes }: RunFacts,

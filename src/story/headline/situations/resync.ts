@@ -1,7 +1,7 @@
 // Describes a replica that catches up, in any deployment: whether its resync is partial or full, and why.
 // Pure.
 import type { ResyncSituation } from '../../../i18n/resync';
-import { findServerByName, notesSinceLastFault, reachesMaster } from './nodes';
+import { findServerByName, notesSinceFaultOrRepair, reachesMaster } from './nodes';
 import { latestNoteOfType } from '../../state/facts';
 import type { RunFacts } from '../../state/facts';
 
@@ -23,7 +23,7 @@ export function describeFullResync(node: string, master: string, { notes }: RunF
 export function findFinishedResync(facts: RunFacts): ResyncSituation | null {
   const { unserved, lost, keysLost, atRisk, earlierLoss } = facts;
   if (unserved + lost + keysLost + atRisk > 0 || earlierLoss) return null;
-  const recentNotes = notesSinceLastFault(facts);
+  const recentNotes = notesSinceFaultOrRepair(facts);
   // R29. After a change of version, the server may have loaded a full copy that the old version left on its
   // disk.
   if (latestNoteOfType(recentNotes, 'restarted')?.version) return null;

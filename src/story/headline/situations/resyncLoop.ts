@@ -5,7 +5,7 @@ import type { RunFacts } from '../../state/facts';
 
 /**
  * Finds a replica whose full resync keeps failing, or that cannot read its master's RDB format. The result
- * says nothing about requests, so call `outageOf` first.
+ * says nothing about requests, so call `findOutage` first.
  */
 export function findResyncLoop({ nodes }: RunFacts): RepeatedCopy | UnreadableCopy | null {
   for (const { name: node, master, copyLoop, version, keys } of nodes) {

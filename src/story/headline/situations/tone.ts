@@ -2,8 +2,10 @@
 // asking for votes, green for agreed and served.
 import type { SummaryType } from '../../../i18n/chapters';
 
+/** A named colour. `ink` is the normal text colour, and `quiet` a muted one. */
 export type Tone = 'ink' | 'quiet' | 'failed' | 'suspected' | 'asking' | 'agreed' | 'redirected';
 
+/** The default tone for each type of chapter. i18n/chapters.ts says what each type means. */
 const tones: Readonly<Record<SummaryType, Tone>> = {
   action: 'failed',
   loaded: 'agreed',
@@ -68,6 +70,10 @@ const tones: Readonly<Record<SummaryType, Tone>> = {
 /** The actions that are repairs. Unlike other actions, they are not red. */
 const REPAIR_ACTIONS = new Set(['thawed', 'restarted', 'emptied']);
 
+/**
+ * Returns the tone of a chapter from its summary, the data that its text is made from. A few fields override
+ * the type's default: a planned stop or a repair is not red, for example.
+ */
 export function toneOfSummary(summary: {
   readonly type: SummaryType;
   readonly did?: string;

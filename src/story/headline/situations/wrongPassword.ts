@@ -2,6 +2,7 @@
 import type { WrongPassword } from '../../../i18n/situation';
 import type { RunFacts } from '../../state/facts';
 
+/** Finds the first replica whose `masterauth` is not its master's password, or returns null. */
 export function findWrongPassword({ nodes }: RunFacts): WrongPassword | null {
   const node = nodes.find(({ relations, master }) => relations.wrongPassword && master !== null);
   return node?.master ? { type: 'wrongPassword', node: node.name, master: node.master } : null;

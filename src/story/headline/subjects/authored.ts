@@ -8,7 +8,7 @@ import { nodesSubject } from './shared';
  * Returns the subject of an author's text: the servers and sentinels that it names, in its order, followed by
  * `current`, the subject of what is happening meanwhile.
  */
-export function authoredSubject(text: string, { nodes, sentinels }: RunFacts, current: Subject): Subject {
+export function subjectOfAuthorText(text: string, { nodes, sentinels }: RunFacts, current: Subject): Subject {
   const all = new Set([...nodes, ...sentinels].map(({ name }) => name));
   const named = (text.match(/\w+(?:[-.:]\w+)*/g) ?? []).filter((word) => all.has(word));
   return named.length > 0 ? { ...current, ...nodesSubject(named, current.nodes) } : current;

@@ -1,4 +1,5 @@
-// The subject of each headline of a cluster. The nodes that the headline names come first. Pure.
+// The subject of each headline of a cluster: the nodes, link and kind of message that the picture emphasises.
+// The nodes that the headline names come first. Pure.
 import type { Situation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
 import { WHOLE_WORLD_SUBJECT } from './subject';
@@ -18,11 +19,13 @@ import {
 } from './shared';
 import type { SubjectTable } from './shared';
 
-const voters = ({ nodes }: RunFacts) => namesOf(nodes.filter((node) => isUp(node) && isSlotOwner(node)));
+const votingMasters = ({ nodes }: RunFacts) =>
+  namesOf(nodes.filter((node) => isUp(node) && isSlotOwner(node)));
 
 const replicasOf = (masters: readonly string[], { nodes }: RunFacts) =>
   namesOf(nodes.filter(({ master }) => masters.includes(master ?? '')));
 
+/** Returns a subject with new masters, the masters that they replaced, and the redirects to them. */
 const promotionSubject = (nodes: readonly string[], facts: RunFacts): Subject => ({
   ...nodesSubject(nodes, ...nodes.map((name) => replacedMasterOf(name, facts))),
   message: 'redirect',
@@ -30,6 +33,7 @@ const promotionSubject = (nodes: readonly string[], facts: RunFacts): Subject =>
 
 const gossipSubject: typeof nodesSubject = (...names) => ({ ...nodesSubject(...names), message: 'gossip' });
 
+/** Returns a subject with the two ends of a migration, followed by those of any other. */
 function slotMoveSubject(
   { from, to }: { from: string | null; to: string | null },
   { nodes }: RunFacts,
@@ -38,11 +42,16 @@ function slotMoveSubject(
   return { ...nodesSubject(from, to, all), message: 'migration' };
 }
 
+/** Returns the subject of a migration in which keys are travelling, so their link is emphasised too. */
 const slotTransferSubject: typeof slotMoveSubject = ({ from, to }, facts) => ({
   ...slotMoveSubject({ from, to }, facts),
   ...(from && to && { link: [from, to] }),
 });
 
+/**
+ * The function that returns the subject, for each type of situation. i18n/situation.ts explains the types and
+ * their fields.
+ */
 export const clusterSubjects: SubjectTable<Situation> = {
   ...sharedSubjects,
   quiet: () => WHOLE_WORLD_SUBJECT,
@@ -60,15 +69,15 @@ export const clusterSubjects: SubjectTable<Situation> = {
   suspected: ({ node }, facts) =>
     nodesSubject(
       node,
-      voters(facts).filter((name) => findServerByName(facts, node)?.suspectedBy.includes(name)),
+      votingMasters(facts).filter((name) => findServerByName(facts, node)?.suspectedBy.includes(name)),
     ),
   failed: ({ nodes }, facts) => nodesSubject(nodes, replicasOf(nodes, facts)),
   undecided: ({ node }) => nodesSubject(node),
   stranded: ({ heir, node }) => nodesSubject(heir, node),
-  asksVotes: ({ nodes, masters }, facts) => voteSubject(nodes, masters, voters(facts)),
-  retry: ({ replica, node }, facts) => voteSubject(replica, node, voters(facts)),
+  asksVotes: ({ nodes, masters }, facts) => voteSubject(nodes, masters, votingMasters(facts)),
+  retry: ({ replica, node }, facts) => voteSubject(replica, node, votingMasters(facts)),
   newAddresses: ({ nodes }) => nodesSubject(nodes),
-  noQuorum: ({ nodes }, facts) => nodesSubject(nodes, voters(facts)),
+  noQuorum: ({ nodes }, facts) => nodesSubject(nodes, votingMasters(facts)),
   minority: ({ nodes }) => nodesSubject(nodes),
   noReplica: ({ nodes }, facts) => nodesSubject(nodes, replicasOf(nodes, facts)),
   replicaCutOff: ({ replica, node }) => nodesSubject(replica, node),

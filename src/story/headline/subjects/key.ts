@@ -1,6 +1,7 @@
-// The subject of each kind of news about the followed key, apart from the key itself. Pure.
+// The subject of each headline about the followed key or a command's routing: the nodes, link and kind of
+// message that the picture emphasises. The caller adds the key itself. Pure.
 import { keySlot } from '../../../engine/server/keyspace/slot';
-import type { KeyNews, CommandRouting, Spread } from '../../../i18n/key';
+import type { KeyNews, CommandRouting, ValueHolders } from '../../../i18n/key';
 import { latestActionOrPromotion } from '../../key/commands';
 import { serverOwnsSlot } from '../situations/nodes';
 import type { RunFacts } from '../../state/facts';
@@ -8,27 +9,42 @@ import { nodesSubject, replicationLinkSubject, requestSubject } from './shared';
 import type { SubjectTable } from './shared';
 import type { Subject } from './subject';
 
-const copies = ({ master, odd, others }: Spread) => requestSubject(master, odd?.node, others);
+/** Returns a subject with the key's master, a server whose value differs, and those with the same value. */
+const holdersSubject = ({ master, differingCopy, otherHolders }: ValueHolders) =>
+  requestSubject(master, differingCopy?.node, otherHolders);
 
+/**
+ * The function that returns the subject, for each type of fact ("news") about the followed key. `master` is
+ * the key's current master. `nodesSubject` emphasises only nodes; `requestSubject` also highlights clients'
+ * requests, and `replicationLinkSubject` the link from `master` to the replica `node`.
+ */
 export const keySubjects: SubjectTable<KeyNews> = {
-  set: copies,
-  holds: copies,
+  // The user has just set the key, or it simply has a value.
+  set: holdersSubject,
+  holds: holdersSubject,
+  // A replica has not received the user's write yet.
   behind: replicationLinkSubject,
+  // The user has read an old value from a replica.
   stale: (news) => ({ ...replicationLinkSubject(news), message: 'request' }),
-  rivals: ({ master, node }) => nodesSubject(master, node),
+  // Two masters have different values (split brain).
+  rivals: ({ master, node: otherMaster }) => nodesSubject(master, otherMaster),
+  // The write has survived a failover, or a restart.
   promoted: ({ master }) => nodesSubject(master),
   loaded: ({ master }) => nodesSubject(master),
-  lost: ({ master, by }) => nodesSubject(master, by),
-  missed: ({ master, by }) => nodesSubject(master, by),
+  // The master lacks an acknowledged write. It is gone for good, or (`missed`) may still be on another server.
+  lost: ({ master, by: acknowledgedBy }) => nodesSubject(master, acknowledgedBy),
+  missed: ({ master, by: acknowledgedBy }) => nodesSubject(master, acknowledgedBy),
+  // The master lacks what a script wrote before it failed.
   undone: ({ master }) => nodesSubject(master),
+  // The master has no such key.
   expired: ({ master }) => nodesSubject(master),
-  evicted: ({ node, master }) => nodesSubject(node, master),
-  absent: ({ master, odd }) => requestSubject(master, odd?.node),
+  evicted: ({ node: evictedBy, master }) => nodesSubject(evictedBy, master),
+  absent: ({ master, differingCopy }) => requestSubject(master, differingCopy?.node),
 };
 
 /**
- * Returns the subject of a routing headline: its node, and the servers that own or import the slots of the
- * command's keys.
+ * Returns the subject of a headline that explains where the user's last command went: the server that
+ * answered, and the servers that own or import the slots of the command's keys.
  */
 export function routingSubject({ node }: CommandRouting, { nodes, notes }: RunFacts): Subject {
   const slots = latestActionOrPromotion(notes)?.context?.keys?.map(keySlot) ?? [];

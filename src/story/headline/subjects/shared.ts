@@ -1,4 +1,5 @@
-// Builders for the tables of subjects, and the rows for the situations that all deployments share. Pure.
+// Functions that build a subject (the nodes, link and kind of message that the picture emphasises for a
+// headline), and the subjects of the situations that all deployments share. Pure.
 import type { HeadlineText, Situation } from '../../../i18n';
 import type { Subject } from './subject';
 import type { RunFacts } from '../../state/facts';
@@ -15,13 +16,19 @@ export type SubjectTable<S extends { readonly type: string }> = {
 
 type Names = readonly (string | null | undefined | readonly string[])[];
 
+/**
+ * Returns a subject with these nodes, in order. Lists are flattened; duplicates and missing names are
+ * dropped.
+ */
 export const nodesSubject = (...names: Names): Subject => ({
   nodes: [...new Set(names.flatMap((name) => name ?? []))],
 });
+/** Returns a subject with these nodes that also highlights clients' requests and their replies. */
 export const requestSubject = (...names: Names): Subject => ({
   ...nodesSubject(...names),
   message: 'request',
 });
+/** Returns a subject with these nodes that also highlights the messages of an election. */
 export const voteSubject = (...names: Names): Subject => ({ ...nodesSubject(...names), message: 'vote' });
 
 interface ReplicaAndMaster {
@@ -34,6 +41,7 @@ export const replicationLinkSubject = ({ node, master }: ReplicaAndMaster): Subj
   ...nodesSubject(node, master),
   link: [master, node],
 });
+/** Returns the subject for a replication link that also highlights the messages of a resync. */
 export const resyncSubject = (pair: ReplicaAndMaster): Subject => ({
   ...replicationLinkSubject(pair),
   message: 'sync',
@@ -63,6 +71,7 @@ export const writesAtRiskSubject = (_: unknown, { nodes }: RunFacts): Subject =>
     ),
   );
 
+/** The rows that the tables for a cluster and for a world without slots have in common. */
 export const sharedSubjects: SubjectTable<Extract<Situation, { type: SharedSituationType }>> = {
   cutLine({ from, to }) {
     const [here] = from;

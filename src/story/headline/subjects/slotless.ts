@@ -1,5 +1,5 @@
-// The subject of each headline of a standalone, replicated or Sentinel world. The nodes that the headline
-// names come first. Pure.
+// The subject of each headline of a standalone, replicated or Sentinel world: the nodes, link and kind of
+// message that the picture emphasises. The nodes that the headline names come first. Pure.
 import type { SlotlessSituation } from '../../../i18n';
 import { isUp, namesOf } from '../../state/run';
 import { WHOLE_WORLD_SUBJECT } from './subject';
@@ -17,12 +17,16 @@ import {
 import type { SubjectTable } from './shared';
 
 const runningSentinelNames = ({ sentinels }: RunFacts) => namesOf(sentinels.filter(isUp));
-const replicas = ({ nodes }: RunFacts) => namesOf(nodes.filter(({ role }) => role === 'replica'));
+const replicaNames = ({ nodes }: RunFacts) => namesOf(nodes.filter(({ role }) => role === 'replica'));
 const masterWatchedBy = (sentinel: string, { sentinels }: RunFacts) =>
   sentinels.find(({ name }) => name === sentinel)?.follows;
 const sentinelsSuspecting = (node: string, { nodes }: RunFacts) =>
   nodes.find(({ name }) => name === node)?.suspectedBy;
 
+/**
+ * The function that returns the subject, for each type of situation. i18n/slotlessSituation.ts explains the
+ * types and their fields.
+ */
 export const slotlessSubjects: SubjectTable<SlotlessSituation> = {
   ...sharedSubjects,
   watched: () => WHOLE_WORLD_SUBJECT,
@@ -45,7 +49,7 @@ export const slotlessSubjects: SubjectTable<SlotlessSituation> = {
       ? voteSubject(sentinel, masterWatchedBy(sentinel, facts), runningSentinelNames(facts))
       : nodesSubject(sentinel, replica, masterWatchedBy(sentinel, facts)),
   tooFew: ({ node }, { sentinels }) => nodesSubject(node, namesOf(sentinels)),
-  noReplica: ({ node }, facts) => nodesSubject(node, replicas(facts)),
+  noReplica: ({ node }, facts) => nodesSubject(node, replicaNames(facts)),
   delayed: ({ node }, facts) => nodesSubject(node, runningSentinelNames(facts)),
   misdirected: ({ node }, facts) => nodesSubject(node, runningSentinelNames(facts)),
   sentinelAway: ({ nodes }) => nodesSubject(nodes),

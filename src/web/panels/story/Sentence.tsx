@@ -12,7 +12,7 @@ import { useWords } from '../../ui/words';
 import { writesStillLost } from '../../../story/state/facts';
 import type { RunFacts } from '../../../story/state/facts';
 import { chooseSentence } from '../../../story/headline/sentence';
-import { authoredSubject } from '../../../story/headline/subjects/authored';
+import { subjectOfAuthorText } from '../../../story/headline/subjects/authored';
 import type { SentenceWithSubject } from '../../../story/headline/subjects/shared';
 import { WHOLE_WORLD_SUBJECT } from '../../../story/headline/subjects/subject';
 import { findUnmentionedLoss, appendLoss } from '../../../story/headline/unmentionedLoss';
@@ -32,16 +32,16 @@ export function useHeadline(isEnd: boolean): SentenceWithSubject | null {
   const authored = useAuthorOptions((direction) => direction.headline);
   const known = useHeadlineInput();
   const writesLost = useRunLive(({ totals }) => writesStillLost(totals));
-  const { headline: ofStep, question, isFixed, isAsking, isStoryHidden } = useLessonStepDisplay();
+  const { headline: stepHeadline, question, isFixed, isAsking, isStoryHidden } = useLessonStepDisplay();
   const keyView = useRunState((state) => state.keyView);
-  const own = authored ?? (isFixed ? (ofStep ?? '') : null);
+  const own = authored ?? (isFixed ? (stepHeadline ?? '') : null);
   if (!known) return own === null ? null : { headline: own, line: '', subject: WHOLE_WORLD_SUBJECT };
   const say = (of: RunFacts): SentenceWithSubject =>
-    chooseSentence(of, words, { keyView, ofStep, isScripted, isCompared });
+    chooseSentence(of, words, { keyView, stepHeadline, isScripted, isCompared });
   // While a lesson hides the story, the computed headline and its subject would reveal the fault to be found.
   const news = isStoryHidden ? { headline: '', line: '', subject: WHOLE_WORLD_SUBJECT } : say(known);
   const headline = own ?? news.headline;
-  const asked = () => authoredSubject(`${headline} ${question}`, known, news.subject);
+  const asked = () => subjectOfAuthorText(`${headline} ${question}`, known, news.subject);
   if (own !== null || isAsking) return { headline, line: '', subject: asked() };
   const told = question && news.subject.nodes.length === 0 ? { ...news, subject: asked() } : news;
   return isEnd ? appendLoss(told, findUnmentionedLoss(known, writesLost, say), words) : told;
