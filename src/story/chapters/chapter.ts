@@ -5,9 +5,11 @@ import type { LoadSummary } from '../../i18n/load';
 import type { Note, NoteType } from '../state/run';
 import { inOrder } from '../../engine/names';
 
+/** One step of the story: notes that belong together, with the summary from which their sentence is made. */
 export interface Chapter {
   /** An identifier that stays the same while the chapter grows. */
   readonly key: string;
+  /** The virtual time (µs) that the story shows for the chapter. */
   readonly at: number;
   /** The chapter's notes. Empty for a server's condition and for lost initial keys, which make no notes. */
   readonly notes: readonly Note[];
@@ -42,8 +44,10 @@ export type ChapterSummarizer<K extends NoteChapterType> = (
   chapter: DraftChapter,
   scripted: ReadonlySet<number>,
 ) => Omit<SummaryOf<K>, 'type'> | null;
+/** A table with the function that summarizes each of the chapter types `T`. */
 export type ChapterSummarizers<T extends NoteChapterType> = { readonly [K in T]: ChapterSummarizer<K> };
 
+/** Returns the chapter's notes that have one of these types. */
 export const notesOfType = <K extends NoteType>(
   { notes }: DraftChapter,
   ...types: readonly K[]
@@ -53,5 +57,6 @@ export const hasNoteOfType = ({ notes }: DraftChapter, type: NoteType): boolean 
   notes.some((note) => note.type === type);
 /** Returns the names without duplicates, in natural order: n2 before n10. */
 export const distinctNames = (names: readonly string[]): string[] => [...new Set(names)].toSorted(inOrder);
+/** Returns the names of the processes that made these notes, without duplicates and in natural order. */
 export const processesOf = (notes: readonly Note[]): string[] =>
   distinctNames(notes.map(({ process }) => process));

@@ -1,23 +1,29 @@
 // Defines a note's place in the story: which chapter it goes into, and whether it may start that chapter.
 import type { DraftChapter, NoteChapterType } from './chapter';
 
+/** The chapter that a note should go into, identified by its type and by what it is about. */
 export interface ChapterPlace {
   readonly type: NoteChapterType;
+  /** What the chapter is about, usually a process's name. It may be empty. */
   readonly about: string;
   /**
    * How the note enters: `joins` needs an open chapter, `begins` always makes a new one, and `opens` makes
    * one only if none is open.
    */
   readonly how: 'joins' | 'opens' | 'begins';
-  /** What the chapter is about from this note on. */
+  /** The new `about` that an open chapter gets when this note joins it. */
   readonly renames?: string;
 }
 
 /** The possible chapters of a note. It goes into the first that accepts it. */
 export type PlaceCandidates = ChapterPlace | null | readonly (ChapterPlace | null)[];
 
+/** Returns the place of a note that joins the open chapter of this kind, or begins one if none is open. */
 export const opens = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'opens' });
+/** Returns the place of a note that can only join an open chapter of this kind. */
 export const joins = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'joins' });
+/** Returns the place of a note that always begins a new chapter. */
 export const begins = (type: NoteChapterType, about = ''): ChapterPlace => ({ type, about, how: 'begins' });
+/** Returns the place that joins this chapter, or null if there is none. */
 export const joinsChapter = (chapter: DraftChapter | undefined): ChapterPlace | null =>
   chapter ? joins(chapter.type, chapter.about) : null;

@@ -6,12 +6,13 @@ import type { GatherState } from './gatherState';
 import { begins, joins, opens } from './chapterPlace';
 import type { ChapterPlace, PlaceCandidates } from './chapterPlace';
 
+/** Returns the note number of the user's command that caused this note, as a string, or '' if none did. */
 export const causingCommandId = ({ causes }: Note, { asked }: GatherState): string =>
   `${causes.find((cause) => asked.has(cause)) ?? ''}`;
 
 /**
- * Places a redirect. All redirects of a user's command get a chapter, but those of a workload only if they
- * matter to the story.
+ * Chooses the chapter for a MOVED or ASK redirect. All redirects of a user's command get a chapter, but those
+ * of a workload only if they matter to the story.
  */
 export function redirectPlace(
   note: NoteOf<'redirected' | 'redirectFollowed'>,
@@ -28,15 +29,15 @@ export function redirectPlace(
 }
 
 /**
- * Places a note with its command if a later command has been sent since. A chapter of its own would seem to
- * belong to that later command.
+ * Returns the chapter of the command with the note number `command` if the user has sent a later command
+ * since, or else null. A new chapter would seem to belong to that later command.
  */
 const ifOvertaken = (command: string, { asked }: GatherState): ChapterPlace | null =>
   `${[...asked].at(-1)}` !== command ? joins('asked', command) : null;
 
 /**
- * Places a reply with its command. It gets its own chapter if a redirect, and no other command, came between
- * them.
+ * Chooses the chapter for a reply, usually that of its command. It gets its own chapter if a redirect, and no
+ * other command, came between them.
  */
 export function replyPlace(note: Note, state: GatherState): PlaceCandidates {
   const command = causingCommandId(note, state);
@@ -49,8 +50,8 @@ export function replyPlace(note: Note, state: GatherState): PlaceCandidates {
 }
 
 /**
- * Places the note that a client gave up, in the same way as a reply. For a workload's request it is in no
- * chapter.
+ * Chooses the chapter for the note that a client gave up on a command, in the same way as for a reply. For a
+ * workload's request it is in no chapter.
  */
 export function gaveUpPlace(note: Note, state: GatherState): PlaceCandidates {
   const command = causingCommandId(note, state);
@@ -61,5 +62,9 @@ export function gaveUpPlace(note: Note, state: GatherState): PlaceCandidates {
 /** Matches the errors that, while nodes are missing, only repeat what the story has already said. */
 const EXPECTED_ERRORS = /^(?:CLUSTERDOWN|TRYAGAIN|READONLY|LOADING)/;
 
+/**
+ * Chooses the chapter for an error reply: one for each error code. Returns null for an error that is expected
+ * while nodes are stopped or isolated.
+ */
 export const errorPlace = (error: string, state: GatherState): PlaceCandidates =>
   areAllNodesReachable(state) || !EXPECTED_ERRORS.test(error) ? opens('refused', error.split(' ')[0]) : null;

@@ -6,7 +6,9 @@ import type { Chapter } from './chapter';
 import { namesCutFromClients, EMPTY_FORECAST, serversOf, forecastOfSteps } from './forecastTypes';
 import type { StepForecast, ForecastInput } from './forecastTypes';
 
-/** The states that lead to a new master, the most advanced first. */
+/**
+ * The states of a failed master's outlook in which a failover is still on its way, the most advanced first.
+ */
 const FAILOVER_PROGRESS_STATES: readonly Outlook['state'][] = [
   'waitingVotes',
   'waitingElection',
@@ -87,8 +89,8 @@ function maySplitVotes(master: string, { nodes, cuts }: ForecastInput): boolean 
 }
 
 /**
- * Whether redis-cli is running. The end of a slot move raises the target's epoch, perhaps above that of its
- * successor.
+ * Whether redis-cli --cluster is running, and so may change config epochs. The end of a slot move raises the
+ * target's epoch, perhaps above that of its successor.
  */
 const mayRaiseEpochs = ({ notes }: ForecastInput): boolean =>
   notes.findLast(({ type }) => type === 'operatorSaid' || type === 'operatorDone')?.type === 'operatorSaid';
@@ -147,6 +149,7 @@ function forecastAfterPromotion(chapters: readonly Chapter[], now: ForecastInput
     : EMPTY_FORECAST;
 }
 
+/** Predicts the remaining steps of a cluster's most advanced failover, and what rules one out. */
 export function forecastCluster(chapters: readonly Chapter[], now: ForecastInput): StepForecast {
   const { outlook } = now;
   const [first] = [

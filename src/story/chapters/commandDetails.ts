@@ -63,8 +63,8 @@ function lateAnswers(notes: readonly Note[]): ReadonlyMap<number, LateAnswer> {
 }
 
 /**
- * Returns the node that answered a client's command without a key. With a key, the key decides that; without
- * one, the client has picked it.
+ * Returns the name of the node that answered the chapter's command, if a client sent it and it has no key.
+ * The client picks the node for such a command, whereas a key's slot decides it for others.
  */
 function keylessAnswerer({ notes }: Chapter): string | undefined {
   const [command] = notes;
@@ -72,6 +72,10 @@ function keylessAnswerer({ notes }: Chapter): string | undefined {
   return command.context?.isKeyless ? notes.findLast((note) => note.type === 'reply')?.from : undefined;
 }
 
+/**
+ * Adds to the chapter of each user's command whether another client than before sent it, which node answered
+ * it if it has no key, and whether the answer was late.
+ */
 export function withCommandDetails(chapters: readonly Chapter[], notes: readonly Note[]): readonly Chapter[] {
   const answers = lateAnswers(notes);
   let client: string | null = null;

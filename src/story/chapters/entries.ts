@@ -15,7 +15,7 @@ export interface StoryEntry {
   readonly key: string;
   readonly of: Chapter | KeyEvent;
   readonly weight: EntryWeight;
-  /** Set if the entry is shown as the user's SET of the followed key. */
+  /** The details of the user's SET of the followed key, if this entry is shown as that SET. */
   readonly set?: SetChapter;
 }
 
@@ -97,6 +97,7 @@ function withSet(entries: readonly StoryEntry[], asked: Chapter, set: SetChapter
   });
 }
 
+/** Returns the items of the story's list: the chapters, merged with the events of the followed key `view`. */
 export function storyEntriesOf(
   chapters: readonly Chapter[],
   view: KeyView | null,
@@ -113,7 +114,10 @@ export function storyEntriesOf(
   }, plain);
 }
 
-/** The most recent steps that stay unfolded. A Sentinel failover has this many, so it is shown whole. */
+/**
+ * How many of the latest intermediate steps the story's list shows before it folds older ones away. A
+ * Sentinel failover has this many, so it is shown whole.
+ */
 const MAX_UNFOLDED_STEPS = 5;
 
 /**

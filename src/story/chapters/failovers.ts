@@ -76,6 +76,7 @@ const summarizePromotion = ({ about, notes: [note] }: DraftChapter) => ({
   undeleted: undeletedIn(note),
 });
 
+/** The function that computes the summary for each type of chapter in a cluster or Sentinel failover. */
 export const failoverSummarizers = {
   election: summarizeElection,
   minority: summarizeClusterDown,

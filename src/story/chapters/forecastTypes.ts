@@ -4,22 +4,25 @@ import type { UpcomingStep, BlockedStep } from '../../i18n/chapters';
 import type { NodeView, RunInfo, RunView, ServerView } from '../state/run';
 
 /**
- * The steps that are still to come in the story (`ahead`), and the obstacle that rules out a failover
- * (`never`).
+ * A prediction of how the story goes on: the steps that are still to come, or why no failover will happen.
  */
 export interface StepForecast {
+  /** The steps that are still to come, the next one first. */
   readonly ahead: readonly UpcomingStep[];
-  /** The server that the steps are about: the one to replace, and later its successor. */
+  /** The name of the server that the steps are about: the one to replace, and later its successor. */
   readonly about: string | null;
+  /** The obstacle that rules out a failover, or null if none is known. */
   readonly never: BlockedStep | null;
   /** Whether the next step has to wait for a new attempt, which can take minutes. */
   readonly isDelayed: boolean;
 }
 
+/** The state of a run from which the next steps of the story are predicted. */
 export interface ForecastInput extends Pick<RunView, 'nodes' | 'outlook' | 'ring' | 'cuts' | 'notes'> {
   readonly run: Pick<RunInfo, 'config' | 'preset'>;
 }
 
+/** The forecast that predicts nothing. */
 export const EMPTY_FORECAST: StepForecast = { ahead: [], about: null, never: null, isDelayed: false };
 
 /** Builds a forecast about a server from its steps, leaving out those that are `false`. */

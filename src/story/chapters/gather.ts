@@ -36,8 +36,8 @@ const CLOSED_BY_PROMOTION: readonly NoteChapterType[] = [
   'copied',
 ];
 /**
- * The chapters about consequences, which close at each fault or repair so that they can be reported again. A
- * repair also closes those about beliefs.
+ * The types of chapter that report a consequence of a fault. They close at each fault or repair, so that they
+ * can be reported again. A repair also closes the types in `BELIEF_CHAPTERS`.
  */
 const CONSEQUENCE_CHAPTERS: readonly NoteChapterType[] = [
   'lost',

@@ -5,6 +5,10 @@ import { hasSeat } from '../../engine/names';
 import type { Note } from '../state/run';
 import type { DraftChapter, NoteChapterType } from './chapter';
 
+/**
+ * What the notes so far have shown, as far as it decides the chapter of the next note. Nodes are given by
+ * name.
+ */
 export interface GatherState {
   /** The chapters that notes may still join, by `openChapterKey`, the oldest first. */
   readonly open: Map<string, DraftChapter>;
@@ -24,12 +28,19 @@ export interface GatherState {
   readonly declared: Set<string>;
   /** The nodes whose FAIL the story has reported, as long as nothing has cleared it. */
   readonly agreed: Set<string>;
-  /** Whether the user has acted, and whether a command has moved slots. */
+  /**
+   * What has happened so far: `acted` once the user has taken an action other than changing the workload, and
+   * `resharded` once a slot has been opened, assigned or taken over.
+   */
   readonly past: Set<'acted' | 'resharded'>;
-  /** The nodes that have taken over since the last new fault, and the masters that sentinels have replaced. */
+  /** The nodes that have been promoted to master since the last new fault. */
   readonly successors: Set<string>;
+  /** The masters that sentinels have replaced, until they become replicas. */
   readonly replaced: Set<string>;
-  /** The replica that each leader has promoted, until the leader's own +switch-master. */
+  /**
+   * The replica that each leading sentinel has promoted, by that sentinel's name, until its own
+   * +switch-master.
+   */
   readonly announced: Map<string, string>;
   /** The note numbers of the user's commands. */
   readonly asked: Set<number>;
@@ -37,9 +48,11 @@ export interface GatherState {
   readonly byHand: Set<number>;
   /** The numbers of the notes that set up the preset, and of those that they caused. */
   readonly setUp: Set<number>;
+  /** The instants (µs) of the preset's own actions. */
   readonly scripted: ReadonlySet<number>;
 }
 
+/** Creates the state before the first note. `scripted` has the instants (µs) of the preset's own actions. */
 export const initialGatherState = (scripted: ReadonlySet<number>): GatherState => ({
   open: new Map(),
   stopped: new Set(),
@@ -59,6 +72,7 @@ export const initialGatherState = (scripted: ReadonlySet<number>): GatherState =
   scripted,
 });
 
+/** Returns the key under which a chapter is kept in `GatherState.open`. */
 export const openChapterKey = ({ type, about }: Pick<DraftChapter, 'type' | 'about'>): string =>
   `${type} ${about}`;
 
@@ -91,6 +105,7 @@ export const isSetupNote = ({ setUp, scripted }: GatherState, note: Note): boole
   (SETUP_NOTE_TYPES.has(note.type) && scripted.has(note.at) && !isStoryCommand(note)) ||
   note.causes.some((cause) => setUp.has(cause));
 
+/** Whether no node is dead, frozen or cut off from the majority. */
 export const areAllNodesReachable = ({ stopped, isolated }: GatherState): boolean =>
   stopped.size === 0 && isolated.size === 0;
 

@@ -6,11 +6,13 @@ import type { RunFacts } from '../state/facts';
 
 type ConversionStepNote = Extract<Note, { readonly type: 'conversionStep' }>;
 
+/** One step by which a world gets sentinels or becomes a cluster: its note, and the summary for its text. */
 export interface GrowthEvent {
   readonly note: Note;
   readonly summary: GrowthSummary;
 }
 
+/** Whether the note marks the moment at which the world became a cluster. */
 export const isConversion = (note: Note): boolean =>
   note.type === 'clientsReconfigured' && note.sentinels === 0;
 
@@ -36,6 +38,9 @@ function summarizeConversionStep(
   return { ...base, step, unserved: since('unserved'), hasLost: since('lost') > 0 };
 }
 
+/**
+ * Finds the steps by which the world got sentinels or became a cluster, including an interrupted conversion.
+ */
 export function growthEvents(notes: readonly Note[]): GrowthEvent[] {
   const events = [] as GrowthEvent[];
   const steps = [] as ConversionStepNote[];

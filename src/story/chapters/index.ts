@@ -97,8 +97,8 @@ function isPartOfSetting({ notes: [note] }: Chapter, notes: readonly Note[]): bo
 }
 
 /**
- * Adds to a chapter of lost writes when their server stopped being a master. It loses its own writes only
- * some time after that.
+ * Adds `masterUntil` to a chapter of lost writes: the time at which the server that had them stopped being a
+ * master. It loses its own writes only some time after that. Other chapters are returned unchanged.
  */
 function withDemotionTime(chapter: Chapter, notes: readonly Note[]): Chapter {
   const { summary, at } = chapter;

@@ -17,6 +17,10 @@ const isHealthyMember = (node: ServerView): boolean =>
   !node.relations.listsStaleId &&
   node.relations.slowTo.length + node.relations.resendsTo.length === 0;
 
+/**
+ * Predicts whether a master that has just joined is ready for slots, or still waits for gossip. Returns null
+ * if none is joining, or the cluster is not healthy.
+ */
 export function forecastJoin({ nodes, notes, cuts, ring, outlook }: ForecastInput): StepForecast | null {
   const members = serversOf(nodes).filter(({ knows, relations }) => knows > 1 || relations.stillListed);
   const newcomer = findJoiningMaster(members);

@@ -14,6 +14,7 @@ import type { ChapterText } from './text';
 import { withTerminalCommands } from '../key/terminalCommands';
 import { keyText, valueFormatterFor, valueText } from '../key/text';
 
+/** Whether the chapter is about a user's command on the followed key. */
 export const isKeyChapter = ({ summary, notes }: Chapter, { key }: KeyView): boolean =>
   summary.type === 'asked' && withTerminalCommands(notes).some((note) => isCommandOnKey(note, key));
 
@@ -46,11 +47,13 @@ export function setChapterOf(chapter: Chapter, view: KeyView, allNotes: readonly
   };
 }
 
+/** Returns the title and line for the user's SET of the followed key. */
 export const setChapterText = (set: SetChapter, words: Catalogue): ChapterText => words.key.chapters.set(set);
 
 export const isScriptEvent = (event: KeyEvent): event is FailedScriptEvent =>
   event.type === 'failed' || event.type === 'undone';
 
+/** Returns the title and line for an event of the followed key `name`, such as its expiry or a lost write. */
 export function keyEventText(event: KeyEvent, name: string, words: Catalogue): ChapterText {
   const { chapters } = words.key;
   const key = keyText(name);

@@ -31,6 +31,10 @@ const isMainNote = ({ type }: DraftChapter, note: Note): boolean =>
   MAIN_NOTE_TYPES[type]?.includes(note.type) === true &&
   (type !== 'suspected' || note.context?.isMaster === true);
 
+/**
+ * Whether a main note comes more than `MAX_EVENT_SPREAD_US` after the chapter's first one, and so may not
+ * join it.
+ */
 export function isTooLateForChapter(chapter: DraftChapter, note: Note): boolean {
   const first = isMainNote(chapter, note) && chapter.notes.find((each) => isMainNote(chapter, each));
   return first ? note.at - first.at > MAX_EVENT_SPREAD_US : false;

@@ -58,6 +58,9 @@ function continuesMigrationStep(note: NoteOf<MigrationNote>, first: Note): boole
   }
 }
 
+/**
+ * Summarizes one step of an atomic slot migration: it has begun, has handed the slots over, or has stopped.
+ */
 export const summarizeMigration: ChapterSummarizer<'migration'> = (chapter: DraftChapter) => {
   const [first] = notesOfType(
     chapter,

@@ -13,8 +13,12 @@ import type { StepForecast, ForecastInput } from './forecast';
 
 /** Which opening paragraph applies: a preset's own, or else the general one for a kind of world. */
 export interface OpeningChoice {
+  /** The kind of world whose general paragraph applies, or null if none does. */
   readonly kind: StartKind | null;
-  /** The preset, as long as it is unchanged, so that its own paragraph is true. */
+  /**
+   * The name of the preset whose own paragraph applies. Null without a preset, or once a change has made its
+   * paragraph untrue.
+   */
   readonly preset: PresetName | null;
 }
 
@@ -71,6 +75,7 @@ function unchangedLoadPreset({ run }: OpeningInput): PresetName | null {
   return isSame && parameters?.['maxmemory'] === run.config.parameters['maxmemory'] ? preset.name : null;
 }
 
+/** Chooses the paragraph that opens the story. `coming` is the forecast of its next steps. */
 export function chooseOpening(
   chapters: readonly Chapter[],
   coming: StepForecast,
@@ -82,6 +87,7 @@ export function chooseOpening(
     : { kind: null, preset: null };
 }
 
+/** Returns the text of the chosen opening in a language, or null if the story has none. */
 export const openingParagraph = (
   { kind, preset }: OpeningChoice,
   { scenarios, chapters }: Catalogue,

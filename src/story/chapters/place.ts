@@ -17,8 +17,8 @@ import type { ChapterPlace, PlaceCandidates } from './chapterPlace';
 import { causingCommandId, errorPlace, gaveUpPlace, redirectPlace, replyPlace } from './clientPlaces';
 
 /**
- * Places an action on a process. Actions of the same kind share a chapter if they have the same source: the
- * user, the scenario or chaos.
+ * Chooses the chapter for an action on a process. Actions of the same kind share a chapter if they have the
+ * same source: the user, the scenario or chaos.
  */
 const actionPlace = (note: Note, { scripted }: GatherState): ChapterPlace =>
   opens(
@@ -42,8 +42,8 @@ const isAlreadyReported = (
 ): boolean => context?.isReplaced === true && declared.has(about);
 
 /**
- * Places a PFAIL. An isolated node suspects all others, so its notes join the chapter in which it loses the
- * majority.
+ * Chooses the chapter for a note that one node suspects another (PFAIL). An isolated node suspects all
+ * others, so its notes join the chapter in which it loses the majority.
  */
 function pfailPlace({ process, about, context }: NoteOf<'pfail'>, { isolated }: GatherState): ChapterPlace {
   if (context?.symptom === 'oldAddress') return opens('oldAddress');
@@ -75,8 +75,8 @@ const clearedPlace = (
 ];
 
 /**
- * Places a clusterDown note. It joins the chapter of a reset if the node knows no master, and that of a FAIL
- * if the FAIL caused it.
+ * Chooses the chapter for a clusterDown note. It joins the chapter of a reset if the node knows no master,
+ * and that of a FAIL if the FAIL caused it.
  */
 function downPlace(
   { why, process, causes, context }: NoteOf<'clusterDown'>,
@@ -90,8 +90,8 @@ function downPlace(
 }
 
 /**
- * Places a clusterUp note. It gets its own chapter if the node's refusal had one, or if a master still
- * refused after "Clients follow", which reads as the end of an outage.
+ * Chooses the chapter for a clusterUp note. It gets its own chapter if the node's refusal had one, or if a
+ * master still refused after the chapter "Clients follow", which reads as the end of an outage.
  */
 function upPlace({ process, context }: NoteOf<'clusterUp'>, state: GatherState): PlaceCandidates {
   if (state.refusing.has(process)) return opens('resumed', 'uncovered');
@@ -101,8 +101,8 @@ function upPlace({ process, context }: NoteOf<'clusterUp'>, state: GatherState):
 }
 
 /**
- * Returns the `about` of the chapter in which all replicas of a master wait. It passes to the first replica
- * that asks for votes.
+ * Returns the `about` key of the one chapter in which all replicas of the note's master wait for an election.
+ * The chapter later passes to the first replica that asks for votes.
  */
 const electionWaitKey = ({ context }: Note): string => `replicas of ${context?.master}`;
 
@@ -117,7 +117,8 @@ const placeWithCause = (type: NoteChapterType, { causes }: Note, state: GatherSt
 const MAX_ORDER_DELAY_US = 1_000_000;
 
 /**
- * Places a note in the chapter of a sentinel's +fix-slave-config for this node that has yet to take effect.
+ * Returns the place in the open chapter in which a sentinel has just told this replica to follow the right
+ * master (+fix-slave-config), or null if there is none that has yet to take effect.
  */
 const correctionPlace = (node: string, { at }: Note, state: GatherState): ChapterPlace | null =>
   joinsChapter(
@@ -149,7 +150,8 @@ function assignedPlace(note: NoteOf<'slotsAssigned'>, state: GatherState): Place
 }
 
 /**
- * Places the end of redis-cli --cluster in the open slot move, unless that move was made entirely by hand.
+ * Chooses the chapter for the note that redis-cli --cluster has ended: that of the open slot move. Returns
+ * null if there is none, or if that move was made entirely by hand.
  */
 function operatorEndPlace(_: Note, { open, byHand }: GatherState): ChapterPlace | null {
   const chapter = open.get(openChapterKey(joins('moved')));
@@ -158,8 +160,8 @@ function operatorEndPlace(_: Note, { open, byHand }: GatherState): ChapterPlace 
 }
 
 /**
- * Places a +switch-master. The leader has named the new master since the promotion, so its own switch begins
- * no chapter.
+ * Chooses the chapter for a sentinel's +switch-master. The failover's leader has named the new master since
+ * the promotion, so its own switch begins no chapter.
  */
 function switchPlace(
   { process, to }: NoteOf<'+switch-master'>,
@@ -170,7 +172,10 @@ function switchPlace(
   return open.get(openChapterKey(place))?.notes.some((note) => note.process === process) ? place : null;
 }
 
-/** Places a lost write. All writes that are lost in one instant share a chapter, whatever their reasons. */
+/**
+ * Chooses the chapter for a lost write. All writes that are lost in one instant share a chapter, whatever
+ * their reasons.
+ */
 const lostPlace = ({ at, why, process }: NoteOf<'writeLost'>, state: GatherState): PlaceCandidates => [
   joinsChapter(latestOpenChapter(state, 'lost', ({ notes }) => notes[0].at === at)),
   opens('lost', why === 'copiedOver' ? `${why} ${process}` : why),

@@ -3,11 +3,15 @@ import type { Futility, Remedy } from '../../i18n/load';
 import { parseMemorySize } from '../state/memorySize';
 import type { Note, RunInfo } from '../state/run';
 
-/** A remedy that the user has tried. `futile` says why it cannot help, and is null if it can. */
+/** An action with which the user has tried to relieve an overloaded or full server. */
 export interface RemedyAttempt {
   readonly remedy: Remedy;
-  /** The new capacity, in requests per second or in bytes. */
+  /**
+   * The server's new capacity: requests per second for `faster`, bytes of maxmemory for `larger`, and
+   * otherwise 0.
+   */
   readonly amount: number;
+  /** Why the remedy cannot help, or null if it can. */
   readonly futile: Futility | null;
 }
 

@@ -10,14 +10,19 @@ export interface CauseTree {
   readonly because: readonly CauseTree[];
 }
 
+/** One note in a chain that leads from an effect back through its main causes. */
 export interface ChainStep {
   readonly note: Note;
   /** The note's other causes, apart from the next step of the chain. */
   readonly besides: readonly CauseTree[];
+  /** How many resync attempts in a row had this step. It is 1 for a step that did not repeat. */
   readonly times: number;
 }
 
-/** The most notes that one resync attempt has in a chain. */
+/**
+ * The most notes that one attempt at a full resync is expected to have. Longer repeating sequences are not
+ * folded.
+ */
 const MAX_ATTEMPT_NOTES = 8;
 
 const isRepeat = (one: ChainStep, other?: ChainStep): boolean =>

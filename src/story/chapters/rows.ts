@@ -3,6 +3,7 @@
 import type { Note } from '../state/run';
 import { inOrder } from '../../engine/names';
 
+/** One row in a list of notes: a note, with its repetitions folded into it. */
 export interface FoldedNoteRow {
   readonly note: Note;
   /** How often the note repeated for the same process before the next important note. */

@@ -10,8 +10,13 @@ export const scriptedInstants = ({
   setUp = [],
 }: Pick<RunInfo, 'preset' | 'setUp'>): ReadonlySet<number> => new Set([...scriptOf(preset), ...setUp]);
 
+/**
+ * Returns who caused the note's action: chaos, the scenario (`world`) or the user (`you`). `scripted` has the
+ * instants (µs) of the scenario's actions.
+ */
 export const actorOf = (note: Note, scripted: ReadonlySet<number>): ChapterActor =>
   'by' in note && note.by === 'chaos' ? 'chaos' : scripted.has(note.at) ? 'world' : 'you';
 
+/** Whether the note records an action of the scenario's script, and not one of the user or of chaos. */
 export const isScenarioAction = (note: Note, scripted: ReadonlySet<number>): boolean =>
   isAction(note) && actorOf(note, scripted) === 'world';

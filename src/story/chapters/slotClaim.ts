@@ -22,6 +22,7 @@ export function settlesSlotClaim(note: Note, { notes: [claim, decision] }: Draft
     : note.process === claim.context?.rival && note.owner === claim.process;
 }
 
+/** Summarizes a claim to a slot that another master owns: it is still open, was rejected, or was accepted. */
 export const summarizeSlotClaim: ChapterSummarizer<'claimed'> = ({ notes: [claim, decision] }) => {
   if (claim.type !== 'slotsAssigned' || !claim.context?.rival) return null;
   const base = { node: claim.process, slot: Number.parseInt(claim.slots, 10), rival: claim.context.rival };

@@ -5,6 +5,7 @@ import { whoOf } from '../../i18n/who';
 import type { Chapter } from './chapter';
 import type { ChapterSummary } from '../../i18n/chapters';
 
+/** The words of a chapter: its title, and the line that explains it. */
 export interface ChapterText {
   readonly title: string;
   readonly line: string;

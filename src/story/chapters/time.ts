@@ -32,5 +32,9 @@ function isTitleEvent(note: Note, summary: ChapterSummary): boolean {
   }
 }
 
+/**
+ * Returns the time to show for a chapter: that of the first note which its title describes, or else of its
+ * first note.
+ */
 export const chapterTimeOf = ({ notes }: DraftChapter, summary: ChapterSummary): Note['at'] =>
   (notes.find((note) => isTitleEvent(note, summary)) ?? notes[0]).at;

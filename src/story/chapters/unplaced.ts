@@ -1,4 +1,5 @@
 // The types of note that belong to no chapter.
+/** The types of note that are put into no chapter, as entries for the table in chapters/place.ts. */
 export const notesWithoutChapter = {
   conversionStep: null, // growth.ts tells these two
   clientsReconfigured: null,

@@ -7,10 +7,11 @@ import type { Note } from '../state/run';
 import { findCommandEnd, lastRedirectTarget } from './commands';
 import type { FieldInput } from './fieldInput';
 
+/** The feedback that is shown under the stage's command field. */
 export interface FieldReply {
   readonly text: string;
   readonly isError: boolean;
-  /** The text is a returned value, so it may be truncated. */
+  /** Whether `text` is a value that the command returned, and so may be truncated. */
   readonly isValue?: boolean;
 }
 

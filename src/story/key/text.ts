@@ -23,8 +23,10 @@ export function keyTextWithin(key: string, letters: number): string {
   return /^[^\s\\]+$/.test(text) ? text : `"${text}"`;
 }
 
+/** Formats a key for display, truncated to the usual length. */
 export const keyText = (key: string): string => keyTextWithin(key, MAX_SHOWN_KEY_CHARS);
 
+/** Formats the name of a command for display, in upper case, from its arguments. */
 export const commandName = ([name = '']: readonly string[]): string =>
   keyText(name.replace(/[a-z]/g, (letter) => letter.toUpperCase()));
 

@@ -28,6 +28,10 @@ import { isUp } from '../state/run';
 import type { Range, ServerView } from '../state/run';
 import type { MenuTarget } from '../state/targets';
 
+/**
+ * The state from which context menus are built: that for offers, plus the run's preset, processes and past
+ * actions.
+ */
 export interface MenuContext extends OfferContext {
   readonly preset: string | null;
   readonly processes: readonly string[];

@@ -23,6 +23,7 @@ const settingsByDeployment: Readonly<Record<Config['deployment'], readonly Setti
   cluster: ['nodeTimeout', 'coverage', 'minReplicas', 'disk', 'memory', 'speed'],
 };
 
+/** Returns the names of the world-wide settings that this kind of deployment has. */
 export const settingsIn = ({ deployment }: OfferContext): readonly SettingName[] =>
   settingsByDeployment[deployment];
 
@@ -63,6 +64,7 @@ const choices: Readonly<Record<SettingName, (context: OfferContext) => SettingVa
   speed: () => choicesForParameter('command-time', REAL_COMMAND_TIME, 5000, 10_000),
 };
 
+/** Returns the values among which the user can choose for a world-wide setting. */
 export const settingChoices = (name: SettingName, context: OfferContext): SettingValues[] =>
   choices[name](context);
 

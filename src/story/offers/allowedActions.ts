@@ -11,6 +11,7 @@ import type { Offer, OfferContext } from './offer';
 import { offersForNode, offersForWorld } from './offers';
 import { hasSeat, withoutConnection } from '../../engine/names';
 
+/** An action that a figure's author lets the reader take with a button. */
 export interface AllowedAction {
   readonly action: Action;
   /** The node beside which the action's button is shown, or null. */

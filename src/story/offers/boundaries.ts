@@ -10,13 +10,15 @@ interface OwnedSlotRun {
   readonly length: number;
 }
 
+/** The point on the ring or the slot bar at which the slots of two masters meet. */
 export interface SlotBoundary {
-  /** The first slot of `after`. */
+  /** The number of the first slot after the boundary. */
   readonly at: number;
   readonly before: OwnedSlotRun;
   readonly after: OwnedSlotRun;
 }
 
+/** A move of `count` slots between the masters named `from` and `to`. */
 export interface SlotMove {
   readonly from: string;
   readonly to: string;
@@ -45,6 +47,7 @@ export function slotBoundariesOf(ring: readonly Segment[], isClosed = true): Slo
   });
 }
 
+/** Whether two boundaries are at the same slot, and between the same masters. */
 export const isSameBoundary = (a: SlotBoundary, b: SlotBoundary): boolean =>
   a.at === b.at && a.before.owner === b.before.owner && a.after.owner === b.after.owner;
 
@@ -84,6 +87,7 @@ export function halfSlotRunAt(slot: number, ring: readonly Segment[]): HalfSlotR
   return { from, range: slot < middle ? [first, middle - 1] : [middle, end - 1] };
 }
 
+/** Returns the move that gives this half of a master's run of slots to the master named `to`. */
 export const moveOfHalf = ({ from, range }: HalfSlotRun, to: string): SlotMove => ({
   from,
   to,

@@ -2,6 +2,7 @@
 import { ALL_SERVERS, isSentinelName, isZoneName, isForSentinels } from '../../engine/names';
 import type { Action } from '../../engine/record';
 
+/** Builds the action that sends one command to all servers. */
 export const broadcastCommand = (...argv: readonly string[]): Action => ({
   type: 'command',
   id: ALL_SERVERS,

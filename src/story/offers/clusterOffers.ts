@@ -36,8 +36,9 @@ const membersOf = ({ servers }: OfferContext): readonly ServerView[] =>
   servers.filter((node) => !knowsNoOtherNode(node) || hasSlots(node) || node.relations.stillListed);
 
 /**
- * Whether redis-cli --cluster can work with this member. It connects to every member, skips a dead replica,
- * and hangs or fails on any other trouble.
+ * Whether redis-cli --cluster can work with this member. It connects to every member and skips a dead one
+ * without slots. It hangs or fails on one that is slow, cut off, locked or busy, or that disagrees with the
+ * others.
  */
 function isOperable(node: ServerView): boolean {
   const { process, condition, cutOff, state, relations } = node;

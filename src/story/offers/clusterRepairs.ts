@@ -118,6 +118,7 @@ export function assignSlotsOffers(node: ServerView, { ring }: OfferContext): rea
 const complementRanges = (ranges: readonly Range[]): Range[] =>
   [...ranges, [16_384]].map(([next], at): Range => [(ranges[at - 1]?.[1] ?? -1) + 1, next - 1]);
 
+/** Offers CLUSTER SETSLOT STABLE for all slots that this master is migrating or importing. */
 export function closeSlotsOffers(node: ServerView): readonly Offer[] {
   const actions = [...node.relations.migrating, ...node.relations.importing].map((slot) =>
     commandActionFor(node, 'CLUSTER', 'SETSLOT', `${slot}`, 'STABLE'),

@@ -13,12 +13,15 @@ type OfferContextInput = Pick<RunView, 'nodes' | 'ring' | 'cuts'> &
   };
 
 /**
- * Clears the `overloaded` condition. With a connection pool the queue is in the client, so the server still
- * answers its peers and the user in time.
+ * Returns the node without its `overloaded` condition, for a world with a connection pool. The queue is then
+ * in the client, so the server still answers its peers and the user in time.
  */
 const withoutQueue = (node: NodeView): NodeView =>
   isServer(node) && node.condition === 'overloaded' ? { ...node, condition: null } : node;
 
+/**
+ * Builds the context from which all offers are made, out of a run's current nodes, slots, cuts and workload.
+ */
 export function offerContextOf({
   nodes: rawNodes,
   ring,

@@ -65,6 +65,10 @@ const takesWrites = (node: ServerView, { deployment }: OfferContext): boolean =>
   (deployment !== 'sentinel' || hasSlots(node) || node.cutOff) &&
   (deployment !== 'cluster' || (hasSlots(node) && node.claims === null && node.clusterState === 'ok'));
 
+/**
+ * Returns a server's offers about durability: a write with WAIT, min-replicas-to-write, persistence and
+ * maxmemory.
+ */
 export function durabilityOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!acceptsCommands(node)) return [];
   const hasReplicas = isMaster(node) && replicasOf(node, context).length > 0;

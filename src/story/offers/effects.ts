@@ -15,6 +15,7 @@ export interface OfferEffects {
   readonly joins: (node: NodeView) => boolean;
 }
 
+/** Returns predicates that say which nodes an offer touches, wakes or reconnects, without carrying it out. */
 export function offerEffectsOf({ kind, who, whom }: Offer, { isolated }: OfferContext): OfferEffects {
   const isNamed = ({ name, zone }: NodeView): boolean => who === '*' || name === who || zone === who;
   const isHealing = kind === 'healAll' || kind === 'heal' || kind === 'healLink';

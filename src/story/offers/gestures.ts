@@ -162,9 +162,9 @@ export function replicaDropRefusal(
 }
 
 /**
- * Returns whether sentinels would undo an offer that gives a replica another master, or null if they would
- * not. They point each replica that they know at their own master: they `will` if nothing hinders them, and
- * otherwise they `may`.
+ * Says whether sentinels would undo an offer that gives a replica another master. They point each replica
+ * that they know at their own master: the result is `will` if nothing hinders them, and otherwise `may`. It
+ * is null without sentinels, or if the offer names their master.
  */
 export function sentinelUndoRisk({ who, whom }: Offer, context: OfferContext): 'will' | 'may' | null {
   const { sentinels, servers, nodes, cuts } = context;

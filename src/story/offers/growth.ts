@@ -15,6 +15,7 @@ const MIN_CLUSTER_MASTERS = 3;
 export const growthStateOf = ({ servers }: OfferContext): ServerView['growth'] =>
   servers.find(({ growth }) => growth)?.growth;
 
+/** Returns the offer that makes an idle or new server a replica of this master. */
 export function newReplicaOffer(master: ServerView, context: OfferContext): Offer {
   const { name, start } = findOrAddServer(context);
   const joining: Action =

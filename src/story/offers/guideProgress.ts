@@ -13,6 +13,7 @@ import type { Offer, OfferContext } from './offer';
 import { lifecycleOffers, offersForNode, offersForWorld } from './offers';
 import { matchesStep } from './ranking';
 
+/** The facts from which a person's progress through a scenario's guide is computed. */
 export interface GuideProgress {
   /** The name of the run's scenario, or null if it is none. */
   readonly preset: string | null;
@@ -20,7 +21,10 @@ export interface GuideProgress {
   readonly notes: readonly Note[];
 }
 
-/** Counts a person's presses so far. Actions at the same instant are one press, and reading or writing keys is none. */
+/**
+ * Counts the steps that a person has taken so far. Actions at the same instant count as one press of a
+ * button. The scenario's script, terminal input and clients' commands do not count.
+ */
 export function countPresses({ preset, notes }: GuideProgress): number {
   const script = scriptOf(preset);
   const isPress = (note: Note): boolean =>
@@ -41,7 +45,10 @@ export function countStepsLeft(context: OfferContext, progress: GuideProgress): 
   return (guide?.steps.length ?? 1) - countPresses(progress);
 }
 
-/** Whether the scenario has shown its point: all keys are served again after its first step. The lab never ends. */
+/**
+ * Whether a scenario is finished: all keys are served, and the person has taken at least one step of its
+ * guide. A guide with a goal must have reached it, and one without steps needs none. The lab never ends.
+ */
 export function hasScenarioEnded(context: OfferContext, progress: GuideProgress): boolean {
   const guide = guideOf(progress.preset);
   if (!guide || isLabScenario(progress.preset) || context.blockers.length > 0) return false;
@@ -58,7 +65,10 @@ function chooseMasterToKill(context: OfferContext): string | null {
   return (withReplica ?? masters[0])?.name ?? null;
 }
 
-/** Whether the note records an action that ends the opening. Changing a link or using a terminal does not. */
+/**
+ * Whether the note records an action after which `openingKill` suggests nothing. Changing a link or using a
+ * terminal does not count.
+ */
 const endsOpening = (note: Note): boolean =>
   isAction(note) && note.type !== 'linkChanged' && note.type !== 'typed' && note.type !== 'hungUp';
 
@@ -78,8 +88,9 @@ export function openingKill(context: OfferContext, { notes, preset }: GuideProgr
 }
 
 /**
- * Returns the kill that the scenario is about, until it or a failover has happened. Unlike `openingKill`, it outlasts
- * other changes that a teacher makes first. A guide with a goal is not about one kill.
+ * Returns the offer for the kill that the scenario's guide begins with, or null once it or a failover has
+ * happened. Unlike `openingKill`, it outlasts other changes that a teacher makes first. It is also null
+ * during an outage, and for a guide with a goal, which is not about one kill.
  */
 export function pendingGuideKill(context: OfferContext, { preset, notes }: GuideProgress): Offer | null {
   const guide = guideOf(preset);
@@ -99,7 +110,10 @@ export function isScriptAhead(now: number, timeline: readonly TimedAction[], pre
   return now < (timeline.findLast(({ at }) => script.has(at))?.at ?? 0);
 }
 
-/** The longest time for which a clicker waits for the servers to react, since some waits never end. */
+/**
+ * How long after the last action a presentation clicker keeps playing while the servers react. It needs a
+ * limit, since some waits never end.
+ */
 const MAX_REACTION_US = 30_000_000;
 
 /** The time that a command needs to reach its server. Before that, the same action would be suggested again. */

@@ -37,6 +37,7 @@ export function shouldSuggestSet(view: KeyView, context: OfferContext, notes: re
   );
 }
 
+/** A suggested read of the followed key from the replica named `node`, with the commands to send there. */
 export interface ReplicaRead {
   readonly node: string;
   /**
@@ -74,6 +75,7 @@ export function suggestReplicaRead(view: KeyView, context: OfferContext): Replic
   };
 }
 
+/** A suggested move of the followed key's slot to the master named `to`, with the action that does it. */
 export interface KeyMove {
   readonly slot: number;
   readonly to: string;
@@ -104,8 +106,8 @@ export function keyMasterKillOffer(view: KeyView | null, context: OfferContext):
 }
 
 /**
- * Returns the kill for the red button. It is shown until the user causes a fault, and again after each
- * command on the key.
+ * Returns the offer to kill the followed key's master if the stage should show it as a button now, or else
+ * null. It is shown until the user causes a fault, and again after each command on the key.
  */
 export function keyPrompt(view: KeyView | null, context: OfferContext, notes: readonly Note[]): Offer | null {
   const isDue = view && (latestCommandOnKey(notes, view.key) !== null || !notes.some(isFault));
@@ -113,8 +115,8 @@ export function keyPrompt(view: KeyView | null, context: OfferContext, notes: re
 }
 
 /**
- * Adjusts the suggested offers so that a kill hits the key's master. The kill is dropped while the red button
- * shows it.
+ * Returns the suggested offers `next` with any kill replaced by that of the followed key's master. The kill
+ * is dropped while the stage's own button shows it (`keyPrompt`), and right after a command on the key.
  */
 export function withKeyKill(
   next: readonly Offer[],

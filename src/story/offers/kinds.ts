@@ -5,8 +5,8 @@ import type { OfferGroup, OfferKind } from '../../i18n/offers';
 interface OfferTraits {
   readonly group: OfferGroup;
   /**
-   * The offer's priority. A node's menu shows `first` (repairs) and `often`. Lists put all kinds with a
-   * priority in the order of the rows, and the others last.
+   * How often a user wants this kind of offer, which decides its order. A node's menu shows `first` (repairs)
+   * and `often`. Lists put the kinds with a value in the order of `offerKinds`, and the others last.
    */
   readonly wanted?: 'first' | 'often' | 'seldom';
   /** The offer destroys the data in memory, or all data. Its button is red. */
@@ -15,10 +15,14 @@ interface OfferTraits {
   readonly isFault?: true;
   /** The offer changes no role, no vote and no link between members. */
   readonly isInert?: true;
-  /** The offer is only a suggestion, and is withheld until the last change of load has shown its effect. */
+  /**
+   * The offer changes the load or relieves it. It is only a suggestion, and is withheld until the last change
+   * of load has shown its effect.
+   */
   readonly isAboutLoad?: true;
 }
 
+/** The traits of each kind of offer. The order of the rows is the order in lists (`offerRankOf`). */
 export const offerKinds: Readonly<Record<OfferKind, OfferTraits>> = {
   restart: { group: 'process', wanted: 'first' },
   thaw: { group: 'process', wanted: 'first' },

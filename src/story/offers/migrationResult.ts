@@ -20,6 +20,10 @@ interface FinishedMigration {
   readonly isDone: boolean;
 }
 
+/**
+ * The combined result of the atomic slot migrations that one command started. It is `done` only if all
+ * succeeded.
+ */
 export interface AtomicMigrationResult {
   /** The number of the note with which the migration began. */
   readonly n: number;
@@ -27,7 +31,10 @@ export interface AtomicMigrationResult {
   readonly state: 'done' | 'failed';
   /** The number of slots that have a new owner. */
   readonly slots: number;
-  /** The number of keys in the snapshots, counted as for a move by the operator. */
+  /**
+   * The number of keys in the snapshots of the migrations that succeeded, counted as for a move by the
+   * operator.
+   */
   readonly keys: number;
   readonly moves: readonly FinishedMigration[];
 }
@@ -37,6 +44,7 @@ const isMigrationStart = (note: Note): note is MigrationStartNote => note.type =
 const isMigrationStep = (note: Note): note is MigrationStepNote =>
   note.type === 'slotSnapshotBegun' || note.type === 'slotsTakenOver' || note.type === 'slotMigrationFailed';
 
+/** Parses `100-200` or `100` into the first and the last slot of a range. */
 export function parseSlotRangeWord(word: string): FinishedMigration['ranges'][number] {
   const [first = 0, last = first] = word.split('-').map(Number);
   return [first, last];

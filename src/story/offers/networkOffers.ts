@@ -8,9 +8,11 @@ const cutFrom = (name: string, { cuts }: OfferContext): readonly string[] => [
   ...new Set(cuts.flatMap(({ from, to }) => (from.includes(name) ? to : to.includes(name) ? from : []))),
 ];
 
+/** Builds the offer to heal the cut between two named processes. */
 export const healLinkOffer = (who: string, whom: string): Offer =>
   createOffer('healLink', { who, whom }, { type: 'heal', from: [who], to: [whom] });
 
+/** Builds the offer to heal all cut links of the named node. */
 export const reconnectNodeOffer = (who: string): Offer =>
   createOffer('heal', { who }, { type: 'heal', from: [who], to: ['*'] });
 
@@ -28,6 +30,9 @@ export function healOffers({ name }: NodeView, context: OfferContext): readonly 
   return [reconnectNodeOffer(name)];
 }
 
+/**
+ * Offers to cut a node off from all other processes, unless it is dead or has nothing left to be cut from.
+ */
 export function cutOffOffers(
   { name, cutOff, process }: NodeView,
   { nodes, isolated, config, hasPrograms }: OfferContext,
@@ -38,6 +43,7 @@ export function cutOffOffers(
     : [];
 }
 
+/** Offers to give each slowed link of a node the world's usual latency, jitter and loss again. */
 export function restoreLinkOffers({ name, relations }: NodeView, { config }: OfferContext): readonly Offer[] {
   if (!config) return [];
   const { latency, jitter, loss } = config;

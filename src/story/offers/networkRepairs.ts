@@ -47,6 +47,10 @@ function findMasterToReconnectFirst(
   );
 }
 
+/**
+ * Returns the offer to heal the network: for a master that must return first, for the one cut link, or else
+ * for all cuts. It is empty if no cut matters.
+ */
 export function networkRepairOffers(context: OfferContext): readonly Offer[] {
   const { nodes } = context;
   const cuts = cutsThatMatter(context);

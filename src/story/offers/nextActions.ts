@@ -19,51 +19,58 @@ import type { Offer, OfferContext } from './offer';
 import { rankOffers } from './ranking';
 import { removesSettledServer, nextScalingSteps } from './scaling';
 
-/** The state of the run on which every decision depends. */
+/** The state of a run from which `nextActions` decides what to offer. */
 export interface NextActionState extends GuideProgress {
   readonly context: OfferContext;
-  /** The followed key, if there is one. */
+  /** The state of the key that the user follows, or null if there is none. */
   readonly keyView: KeyView | null;
-  /** The servers are still reacting to the last change. */
+  /** Whether the servers are still reacting to the last change. */
   readonly isWaiting: boolean;
-  /** The run comes from `hashslot serve`. */
+  /** Whether the run comes from `hashslot serve`. */
   readonly isServed: boolean;
-  /** The served run has ended, and takes no more actions. */
+  /** Whether a run from `hashslot serve` has ended, and takes no more actions. */
   readonly isOver: boolean;
 }
 
-/** Asks for the row of buttons below the story. */
+/** The argument with which `nextActions` is asked for the row of buttons below the story. */
 export interface StoryPlace {
   readonly place: 'story';
-  /** The story has a chapter beyond the usual traffic. */
+  /** Whether the story has a chapter beyond routine client traffic. */
   readonly hasBegun: boolean;
-  /** The story expects no step that the servers take by themselves. */
+  /** Whether the story expects no step that the servers take by themselves. */
   readonly isAtRest: boolean;
-  /** The story has a chapter about an action of the person, so there is something to replay. */
+  /** Whether the story has a chapter about an action of the person, so that there is something to replay. */
   readonly hasPersonActed: boolean;
   readonly isScriptAhead: boolean;
   readonly isPlaying: boolean;
 }
 
-/** Asks for the one button beside a node on the stage. */
+/** The argument with which `nextActions` is asked for the one button beside a node on the stage. */
 export interface StagePlace {
   readonly place: 'stage';
-  /** The page shows the story. A figure has none, so its stage also offers remedies and the steps of a new server. */
+  /**
+   * Whether the page shows the story. A figure has none, so its stage also offers remedies and the steps of a
+   * new server.
+   */
   readonly hasStory: boolean;
-  /** A lesson, an audit's verdict or a slide leads the person with buttons of its own. */
+  /**
+   * Whether a lesson, an audit's verdict or a slide leads the person with buttons of its own. The stage then
+   * shows none.
+   */
   readonly hasOtherGuide: boolean;
 }
 
-/** Asks what the next press of a presentation clicker does. */
+/** The argument with which `nextActions` is asked what the next press of a presentation clicker does. */
 export interface ClickerPlace {
   readonly place: 'clicker';
   readonly isRunGoingOn: boolean;
-  /** A press may take an action. Otherwise it only plays the run. */
+  /** Whether a press may take an action. Otherwise it only plays the run. */
   readonly mayAct: boolean;
-  /** The presentation ends when nothing is left to do. Otherwise a press plays on. */
+  /** Whether the presentation ends when nothing is left to do. Otherwise a press plays on. */
   readonly mayEnd: boolean;
 }
 
+/** A button below the story: an offer, a suggestion for the followed key, the next topic, or a replay. */
 export type StoryButton =
   | { readonly type: 'offer'; readonly offer: Offer; readonly isPrimary: boolean }
   | { readonly type: 'readKey'; readonly key: string; readonly read: ReplicaRead }
@@ -72,11 +79,12 @@ export type StoryButton =
   | { readonly type: 'nextTopic' }
   | { readonly type: 'replay' };
 
+/** The one button that the stage shows beside a node, with the offer that it carries out. */
 export interface StageButton {
   readonly offer: Offer;
   /** The name of the node beside which the button is shown. */
   readonly node: string;
-  /** The offer is a kill, so the button is red. */
+  /** Whether the offer is a kill, so that the button is red. */
   readonly isKill: boolean;
 }
 
@@ -133,7 +141,10 @@ function storyOffers(state: NextActionState, { isScriptAhead }: StoryPlace): rea
   return mayGrow ? [...offers, ...nextGrowthOffers(context)] : offers;
 }
 
-/** A change of load or members waits until the last one has shown its effect. An unfinished `make-cluster` may continue. */
+/**
+ * Whether an offer may be shown while the last change has yet to take effect in a world about load. Changes
+ * of load or members must wait, but an unfinished `make-cluster` may continue.
+ */
 const isAllowedWhileLoadSettles = (offer: Offer): boolean =>
   (offer.kind === 'makeCluster' && offer.amount > 0) ||
   !(isLoadOffer(offer) || isInOfferGroup('members', offer));
@@ -152,7 +163,10 @@ function stageButton(state: NextActionState, { hasStory, hasOtherGuide }: StageP
   return { offer, node: node?.name ?? offer.who, isKill: !step };
 }
 
-/** Returns the step that continues `make-cluster`, relieves an overloaded server, or brings a new server in. */
+/**
+ * Returns the offer for the stage's button where no story is shown, as in a figure. It continues
+ * `make-cluster`, relieves an overloaded server, or brings a new server in.
+ */
 function stepInFigure({ context, isWaiting }: NextActionState): Offer | undefined {
   if (growthStateOf(context)?.step) return rankOffers(context, null)[0];
   if (isWaiting && hasConnectionPool(context.config)) return undefined;

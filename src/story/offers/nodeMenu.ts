@@ -7,8 +7,13 @@ import { isLoadOffer, isInOfferGroup } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { topOffersForNode, offersForNode } from './offers';
 
+/** How many entries a node's menu has by default, not counting those that remove the node. */
 export const USUAL_NODE_MENU_ENTRIES = 4;
 
+/**
+ * Returns the entries of a node's menu: up to `count` repairs and common offers, then those that remove the
+ * node. A `count` below the default leaves the last kind out.
+ */
 export function nodeMenuOffers(
   node: NodeView,
   context: OfferContext,

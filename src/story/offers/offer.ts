@@ -38,19 +38,21 @@ export interface OfferContext extends Pick<RunView, 'ring' | 'cuts'>, WorkloadSe
   readonly compared?: ComparedWorld;
 }
 
-/**
- * The other world of a comparison. `own` and `other` are the letters of the two worlds, and `context` is the
- * other's.
- */
+/** The second of two worlds that are compared side by side. */
 export interface ComparedWorld {
+  /** The letter that labels the world in which the offer is made. */
   readonly own: string;
+  /** The letter that labels the other world. */
   readonly other: string;
+  /** The state of the other world. */
   readonly context: OfferContext;
   /** The version that the other world has, or is upgraded to. Set only when two clusters are compared. */
   readonly version?: Version;
 }
 
+/** Whether the offer destroys the data in a server's memory, or all its data. */
 export const isDestructiveOffer = ({ kind }: Offer): boolean => offerKinds[kind].isGrave === true;
+/** Whether the offer changes the traffic or data, or is a remedy for overload or full memory. */
 export const isLoadOffer = ({ kind }: Offer): boolean => offerKinds[kind].isAboutLoad === true;
 export const isInOfferGroup = (group: OfferGroup, { kind }: Offer): boolean =>
   offerKinds[kind].group === group;
@@ -67,6 +69,7 @@ export interface OfferDetails {
 const nameOf = (node: NodeView | string | null | undefined): string =>
   typeof node === 'string' ? node : (node?.name ?? '');
 
+/** Builds an offer from its kind, the names and number in its text, and its actions in order. */
 export const createOffer = (
   kind: OfferKind,
   { who, whom, amount = 0 }: OfferDetails,
@@ -90,6 +93,7 @@ export const operatorAction = (...argv: readonly string[]): Action => ({
   argv,
   answers: ['yes'],
 });
+/** Casts a number of microseconds to the engine's `Duration` type. */
 export const micros = (us: number): Duration => us as Duration;
 
 /**
@@ -143,6 +147,7 @@ export function hasReachableMaster(node: NodeView, context: OfferContext): boole
   const master = node.role === 'replica' ? serverNamed(context, node.master) : undefined;
   return master !== undefined && isUpAndReachable(master, context);
 }
+/** Returns the servers that replicate this node directly, whether they run or not. */
 export const replicasOf = ({ name }: NodeView, { servers }: OfferContext): readonly ServerView[] =>
   servers.filter(({ master }) => master === name);
 /** Whether `other` has acknowledged writes, in memory or on disk, that `node` lacks. */

@@ -47,6 +47,10 @@ function warnsInOther(
   return !(isOwnFault && isDeliberateFault(same, other)) && !isOfferSafe(same, other);
 }
 
+/**
+ * Returns the label of an offer's button. It warns of data loss unless the offer is known to be safe or is a
+ * deliberate fault, and names the world if only one of two compared worlds is at risk.
+ */
 export function offerText(offer: Offer, context: OfferContext, texts: OfferTexts): string {
   const name = texts.names[offer.kind](offer);
   const { compared } = context;

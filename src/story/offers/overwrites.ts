@@ -11,6 +11,7 @@ interface PossibleOverwrite {
   readonly losers: readonly ServerView[];
 }
 
+/** Returns all servers of the node's shard, including the node itself. */
 export const serversInShardOf = (node: ServerView, { servers }: OfferContext): readonly ServerView[] =>
   servers.filter(({ shard }) => shard === node.shard);
 

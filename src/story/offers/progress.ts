@@ -17,6 +17,7 @@ type ReshardStatus = AnswerTo<{ readonly kind: 'reshard' }>;
 /** How many slots must have moved before the remaining time is estimated. */
 const MIN_SLOTS_FOR_ESTIMATE = 20;
 
+/** Returns the status line of a slot move: its progress and the time left, or how it ended. */
 export function reshardText(
   { state, slots, total, keys, argv, timeLeft = 0 }: ReshardStatus,
   texts: GestureTexts,
@@ -37,7 +38,7 @@ export const reshardPausedText = (
   texts: GestureTexts,
 ): string | null => (total === null && slots === 0 && !echoed ? texts.paused : null);
 
-/** A move whose estimated total time exceeds this gets a hint. */
+/** The estimated total duration above which a slot move's status says that it is slow. */
 const SLOW_RESHARD_US = 300_000_000;
 
 const isSlowReshard = ({ slots, total, timeLeft = 0 }: ReshardStatus): boolean =>

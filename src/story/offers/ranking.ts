@@ -39,7 +39,9 @@ import { areReplicasStale, repointOffers } from './slotlessOffers';
 import { spareOffers } from './spare';
 
 const MAX_SUGGESTIONS = 2;
-/** The number of repairs that are checked for safety. A thousand nodes may need far more. */
+/**
+ * The most repair offers that are checked for safety and ranked. A thousand nodes may need far more repairs.
+ */
 const MAX_EXAMINED_REPAIRS = 16;
 
 /** Returns a test for offers that have the same kind and target as this step. */
@@ -171,11 +173,17 @@ function stuckFailoverOffers(context: OfferContext): readonly Offer[] | null {
     : [...abortFailoverOffers(master, context), ...repair];
 }
 
-/** Whether this is a world about load in which every server has slots or a master. Its servers need no further steps. */
+/**
+ * Whether the workload has a connection pool, as in the scenarios about load, and every server has slots or a
+ * link to its master. No scaling steps are suggested then.
+ */
 const isLoadWorldComplete = ({ config, servers }: OfferContext): boolean =>
   hasConnectionPool(config) && servers.every((node) => hasSlots(node) || node.linkUp);
 
-/** Returns remedies if only load or memory makes requests fail. In a calm world about load, it suggests more traffic or data. */
+/**
+ * Returns the remedies for overload or full memory, or none if requests fail for another cause. In a healthy
+ * world with a connection pool, it suggests more traffic or data.
+ */
 function loadSuggestions(context: OfferContext, isScriptAhead: boolean): readonly Offer[] {
   const { blockers, servers, config } = context;
   if (blockers.some(({ cause }) => cause !== 'overloaded' && cause !== 'outOfMemory')) return [];
@@ -198,7 +206,10 @@ function makeClusterSuggestions(context: OfferContext): readonly Offer[] | null 
   ]);
 }
 
-/** Suggests how a healthy world grows: first the problem of its present deployment, then the remedy. */
+/**
+ * Returns the suggestions of a scenario in which one server grows into a cluster: first a kill or an overload
+ * that shows the limit of the present deployment, then the step to the next one.
+ */
 function growthSuggestions(context: OfferContext): readonly Offer[] {
   const master = actingMaster(context);
   const loadOffers = loadSuggestions(context, false);

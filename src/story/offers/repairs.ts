@@ -44,6 +44,7 @@ import { strayServerOffers, isCutFromClientsAndReplicas, replaceMasterOffers } f
 
 const MAX_REPAIR_CANDIDATES = 8;
 
+/** Offers to restart a dead node, or to thaw a frozen one. */
 export const reviveOffers = (node: NodeView): readonly Offer[] =>
   lifecycleOffers(node).filter(({ kind }) => kind === 'restart' || kind === 'thaw');
 

@@ -22,8 +22,9 @@ import {
 
 const MAX_RESCUE_CANDIDATES = 8;
 
-/** A replica with writes that no master has (`keeper`), and the master that would overwrite them. */
+/** A replica with writes that no master has, and the master that would overwrite them. */
 interface EndangeredCopy {
+  /** The replica that has the last copy of the writes. */
   readonly keeper: ServerView;
   readonly master: ServerView;
 }
@@ -38,8 +39,8 @@ function hasStaleLink(node: ServerView, context: OfferContext): boolean {
 }
 
 /**
- * Whether another replica has taken over with all of the keeper's writes, although the keeper has not heard
- * of that yet.
+ * Whether another replica has become master with all writes of the replica `keeper`, which has not heard of
+ * that yet.
  */
 const isKeptBySuccessor = (keeper: ServerView, { servers }: OfferContext): boolean =>
   servers.some(

@@ -247,13 +247,16 @@ const SAFETY_CHECKS: Readonly<Partial<Record<OfferKind, SafetyCheck>>> = {
 };
 
 /**
- * Whether the offer itself keeps all writes. Other trouble may still set off a failover, which `isOfferSafe` also
- * rules out.
+ * Whether the offer's own actions are known to keep all acknowledged writes. A remaining fault, such as a
+ * cut, may still set off a failover, which `isOfferSafe` also rules out.
  */
 export const isOfferItselfSafe = (offer: Offer, context: OfferContext): boolean =>
   SAFETY_CHECKS[offer.kind]?.(offer, context) ?? false;
 
-/** Whether the offer is known to keep all writes, and leaves no trouble that could set off a failover. */
+/**
+ * Whether the offer is known to keep all acknowledged writes, and leaves no fault that could set off a
+ * failover.
+ */
 export const isOfferSafe = (offer: Offer, context: OfferContext): boolean =>
   isOfferItselfSafe(offer, context) &&
   (offerKinds[offer.kind].isInert ||

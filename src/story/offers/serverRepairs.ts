@@ -7,6 +7,7 @@ import type { Offer, OfferContext } from './offer';
 
 const DEFAULT_MAXCLIENTS = '10000'; // Redis's default of maxclients
 
+/** Offers to end a server's pause, with CLIENT UNPAUSE or FAILOVER ABORT. */
 export function unpauseOffers(node: ServerView, { deployment }: OfferContext): readonly Offer[] {
   if (node.condition !== 'paused' || !acceptsCommands(node)) return [];
   if (node.pausedBy === 'command')
@@ -55,6 +56,7 @@ export function unlockOffers(node: ServerView, { config }: OfferContext): readon
     : [createOffer('reboot', { who: node }, { type: 'kill', id }, { type: 'restart', id })];
 }
 
+/** Offers to set `masterauth` to the master's password on a replica that has a wrong one. */
 export function masterauthOffers(node: ServerView): readonly Offer[] {
   const { wrongPassword, masterPassword } = node.relations;
   if (!wrongPassword || !acceptsCommands(node)) return [];

@@ -17,6 +17,7 @@ export const MOVE_SLOTS = 'move-slots';
  */
 export const SCALE_OUT = 'scale-out';
 
+/** Whether these arguments of redis-cli --cluster ask for an atomic slot migration. */
 export const isAtomicMove = (argv: readonly string[]): boolean =>
   argv.includes('--cluster-use-atomic-slot-migration');
 
@@ -44,8 +45,12 @@ export function actionShellLine(action: Action, context: OfferContext): string {
   return `${cliProgramName(context.config)} --cluster ${words.join(' ')}`;
 }
 
+/** The shell commands that a slot move stands for. */
 export interface MoveShellLines {
-  /** The slot that the lines move, for a move by hand. They are repeated for each other slot. */
+  /**
+   * The one slot that the lines move as an example, if the move is made by hand, or else null. The same lines
+   * would be repeated for each other slot.
+   */
   readonly slot: number | null;
   readonly lines: readonly string[];
 }

@@ -18,6 +18,7 @@ import type { Offer, OfferContext } from './offer';
 
 const FAILOVER_TIMEOUT_MS = '5000'; // ms until FAILOVER gives up
 const DEFAULT_REPLICA_PRIORITY = '100'; // Redis's default of replica-priority
+/** Returns the name under which the sentinels watch the master. */
 export const sentinelMasterName = ({ config }: OfferContext): string => config?.masterName ?? 'mymaster';
 
 /**
@@ -74,6 +75,7 @@ function replicationSubtree(
 
 const replicaOfNoOne = (node: ServerView) => commandActionFor(node, 'REPLICAOF', 'NO', 'ONE');
 
+/** Offers REPLICAOF NO ONE for a replica, if its role can be changed now. */
 export const detachOffers = (node: ServerView, context: OfferContext): readonly Offer[] =>
   isReplica(node) && node.master !== null && canChangeRole(node, context)
     ? [createOffer('detach', { who: node, whom: node.master }, replicaOfNoOne(node))]
@@ -254,6 +256,7 @@ export function failoverByHandOffers(node: ServerView, context: OfferContext): r
   ];
 }
 
+/** Returns the offers that make a sentinel force a failover, or watch a master again. */
 export const sentinelRoleOffers = (sentinel: SentinelView, context: OfferContext): readonly Offer[] => [
   ...sentinelFailoverOffers(sentinel, context),
   ...monitorOffers(sentinel, context),
@@ -273,6 +276,7 @@ export const switchOverOffers = (node: ServerView, context: OfferContext): reado
       )
     : [];
 
+/** Offers REPLICAOF for each running server that this one could follow without forming a cycle. */
 export function followOffers(node: ServerView, context: OfferContext): readonly Offer[] {
   if (!canChangeRole(node, context)) return [];
   const subtree = replicationSubtree(node, context);

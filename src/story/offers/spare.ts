@@ -1,4 +1,5 @@
-// The suggestions of a guide that waits for a replica to migrate. The usual restart would prevent that migration. Pure.
+// Chooses what to suggest in a scenario that kills a replica, waits for a spare replica to migrate to its
+// master, and then kills that master. The usual suggestion, a restart, would prevent the migration. Pure.
 import { isAllServed, isUp } from '../state/run';
 import type { Suggestion } from '../state/guide';
 import { replicasOf, serverNamed } from './offer';
@@ -6,8 +7,10 @@ import type { Offer, OfferContext } from './offer';
 import { lifecycleOffers } from './offers';
 
 /**
- * Suggests nothing until the orphaned master has a replica again, and then its kill. Returns null if the run has gone another way.
- * The guide's `steps` name the lost replica first, and then its master.
+ * Returns the offer to kill the master that lost its replica, once it has a connected one again, and an empty
+ * list until then. The guide's `steps` name the lost replica first, and then its master.
+ * Returns null if the usual suggestions apply: that replica is not dead or has another master, or there is a
+ * cut, an outage or another stopped server.
  */
 export function spareOffers(context: OfferContext, steps: readonly Suggestion[]): readonly Offer[] | null {
   const { servers, cuts } = context;

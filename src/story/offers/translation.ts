@@ -7,6 +7,7 @@ import type { Note, ServerView } from '../state/run';
 import { operatorAction } from './offer';
 import { MOVE_SLOTS } from './shellLines';
 
+/** The state of one of two compared clusters, as far as translating an action between them needs it. */
 export interface ComparedCluster {
   /** The version that the world has, or is upgraded to. */
   readonly version: Version;

@@ -8,15 +8,17 @@ type Names = readonly string[];
 type Pair = readonly [string, string];
 type IsCut = (from: string, to: string) => boolean;
 
-/** A partition around a group of nodes. */
+/** The line that a network partition draws around a group of nodes, with what still gets across it. */
 export interface PartitionBorder {
+  /** The names of the nodes inside the border. */
   readonly inside: Names;
   /** The nodes that the inside is cut from, or null for all other nodes. */
   readonly against: Names | null;
   /** The links across the border that still work. */
   readonly open: readonly Pair[];
-  /** Whether messages get in, and whether they get out, not counting the `open` links. */
+  /** Whether messages from outside get in, not counting the `open` links. */
   readonly letsIn: boolean;
+  /** Whether messages from inside get out, not counting the `open` links. */
   readonly letsOut: boolean;
 }
 
@@ -29,7 +31,7 @@ export interface NetworkPartition {
   readonly links: readonly Pair[];
 }
 
-/** The most links that are shown one by one. More would be hard to tell apart. */
+/** The most links that are drawn one by one. More would be hard to tell apart. */
 const MAX_SINGLE_LINKS = 3;
 
 /** Returns a function that tests whether the cuts drop a message from one process to another. */
@@ -135,8 +137,8 @@ function computePartition(cuts: readonly Cut[], names: Names, voters: Names): Ne
 
 const NO_PARTITION: NetworkPartition = { walled: new Set(), borders: [], links: [] };
 /**
- * Caches the division for each list of cuts. Computing it looks at every pair of nodes, and cuts seldom
- * change.
+ * The cached `NetworkPartition` for each list of cuts. Computing one looks at every pair of nodes, and cuts
+ * seldom change.
  */
 const partitionCache = new WeakMap<
   readonly Cut[],

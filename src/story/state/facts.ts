@@ -26,6 +26,7 @@ export type RunFacts = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
 /** The current settings of the workload. Empty if there is no workload. */
 export type WorkloadSettings = Partial<Pick<WorkloadView, 'rate' | 'keys' | 'readFrom'>>;
 
+/** Returns the rate, key count and read target of the first client with a workload, or {} if none has one. */
 export function workloadSettingsOf(clients: readonly ClientView[]): WorkloadSettings {
   const workload = clients.find((client) => client.workload)?.workload;
   return workload ? { rate: workload.rate, keys: workload.keys, readFrom: workload.readFrom } : {};
@@ -84,7 +85,9 @@ const firstNoteWithin =
   (notes: readonly Note[], at: number): number =>
     notes[notes.findLastIndex((note) => at - note.at >= us) + 1]?.n ?? Infinity;
 
+/** Returns the number of the first note that is less than a second old, or Infinity if there is none. */
 export const firstBriefNoteNumber = firstNoteWithin(BRIEF_NOTICE_US);
+/** Returns the number of the first note that is less than five seconds old, or Infinity if there is none. */
 export const firstRecentNoteNumber = firstNoteWithin(REPLY_NOTICE_US);
 
 type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
@@ -93,6 +96,7 @@ type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
 export const latestNoteOfType = <K extends Note['type']>(notes: readonly Note[], ...types: readonly K[]) =>
   notes.findLast((note): note is NoteOf<K> => (types as readonly string[]).includes(note.type));
 
+/** Whether the note says that a replica has become a master, in a cluster or outside one. */
 export const isPromotion = ({ type }: Note): boolean => type === 'promoted' || type === 'becameMaster';
 
 /**

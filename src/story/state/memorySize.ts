@@ -15,5 +15,8 @@ export function parseMemorySize(text: string): number {
   return Number(digits) * (units[unit] ?? 1);
 }
 
+/**
+ * Formats bytes for `maxmemory`, in the largest unit that divides them: `16mb`, `900kb` or a plain number.
+ */
 export const formatMemorySize = (bytes: number): string =>
   bytes % (1 << 20) === 0 ? `${bytes / (1 << 20)}mb` : bytes % 1024 === 0 ? `${bytes / 1024}kb` : `${bytes}`;

@@ -30,12 +30,15 @@ export type {
 export type { FlightKind } from '../../worker/protocol';
 export type { Exchange, Hop } from '../../worker/messages/formatRequest';
 
+/**
+ * What identifies the open run: its number, preset, configuration and seed, with the names of its processes.
+ */
 export interface RunInfo {
   /** The run's position among those opened on this page, counted from 1. */
   readonly number: number;
   /** The preset's name, or null when the configuration came from elsewhere. */
   readonly preset: string | null;
-  /** The instants of the actions that only recreate a pasted state. */
+  /** The instants (µs) of the actions that only recreate the state of a pasted deployment. */
   readonly setUp?: readonly number[];
   readonly config: Config;
   readonly seed: number;
@@ -43,6 +46,10 @@ export interface RunInfo {
   readonly processes: readonly string[];
 }
 
+/**
+ * What the page shows of a run at one instant: its nodes, slots, expected failovers, cuts, notes and
+ * timeline.
+ */
 export interface RunView {
   /**
    * The servers and sentinels, in the order of their indexes. An unchanged node keeps its object identity, so
@@ -57,6 +64,7 @@ export interface RunView {
   readonly strip: TimelineStrip;
 }
 
+/** Whether the node's process runs: it is neither dead nor frozen. */
 export const isUp = ({ process }: NodeView): boolean => process === 'up';
 export const namesOf = (nodes: readonly NodeView[]): readonly string[] => nodes.map(({ name }) => name);
 

@@ -4,11 +4,15 @@
 // that instant
 // - a range of slots: `slots 0-5460`
 
-/** A message in flight, as it is drawn. One that is held up by a cut has no arrival yet. */
+/**
+ * A message in flight that the user has clicked on the stage. Its ends are process names, and its times are
+ * in µs.
+ */
 export interface PickedMessage {
   readonly from: string;
   readonly to: string;
   readonly sentAt: number;
+  /** When the message arrives, or NaN while a cut holds it up. */
   readonly arrivesAt: number;
 }
 
@@ -27,12 +31,18 @@ interface LinkOrMessageSelection {
  */
 const GENERATED_NAME = /^(?:[cnpstw]s?\d+|op|clients|outside)$/;
 
+/** Returns the selection string for the link between two processes, such as `n1-n2`. */
 export const linkName = (a: string, b: string): string =>
   `${a}${GENERATED_NAME.test(a) && GENERATED_NAME.test(b) ? '-' : '~'}${b}`;
 
+/**
+ * Returns the selection string for a message, such as `n1>n2@1500`. `rank` tells apart messages on one link
+ * that arrive at the same instant.
+ */
 export const messageName = ({ from, to, arrivesAt }: Omit<PickedMessage, 'sentAt'>, rank = 0): string =>
   `${from}>${to}@${arrivesAt}${rank > 0 ? `#${rank}` : ''}`;
 
+/** Returns the selection string for a range of slots, such as `slots 0-5460`. */
 export const slotsName = (first: number, last: number): string => `slots ${first}-${last}`;
 
 /** Parses a selection that names a link or a message. Returns null for any other selection. */

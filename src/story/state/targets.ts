@@ -4,9 +4,11 @@ import { parseLinkOrMessage, parseSlotSelection } from './selectionNames';
 
 /** The thing that a context menu is opened for. */
 export type MenuTarget =
-  /** A key's name is a byte string. A disk has the name of its server. */
+  /**
+   * A client, a key, a disk or a zone. A key's name is a byte string, and a disk has the name of its server.
+   */
   | { readonly kind: 'client' | 'key' | 'disk' | 'zone'; readonly name: string }
-  /** A node is a target only in views that have no room for its actions beside it. */
+  /** A server or sentinel. It is a target only in views that have no room for its actions beside it. */
   | { readonly kind: 'node'; readonly name: string }
   | { readonly kind: 'link'; readonly from: string; readonly to: string }
   | { readonly kind: 'slots'; readonly first: number; readonly last: number }
