@@ -38,8 +38,8 @@ export const countOtherFatalPairs = ({ losses }: Audit, loss: Loss): number =>
 export const promotesEmpty = ({ ruling }: Loss): boolean => ruling.rule === 'emptyHeir';
 
 /**
- * Whether all data may be lost: for an `emptyHeir` ruling, the pasted output shows no data on a replica that
- * would be promoted. It is true for any other ruling.
+ * Whether a ruling may cost all of a shard's data. For an `emptyHeir` ruling, that is so if the pasted output
+ * shows no data on a replica that would be promoted. It is true for any other ruling.
  */
 export const mayLoseAll = ({ layout }: Audit, ruling: Ruling): boolean =>
   ruling.rule !== 'emptyHeir' ||
@@ -70,8 +70,8 @@ const countPairs = (losses: readonly Loss[]): number =>
   losses.reduce((sum, { of, cases }) => sum + (of === 'pair' ? cases.length : 0), 0);
 
 /**
- * Whether the verdict names trouble that is not in the model, so that the listed losses describe the
- * deployment after its repair.
+ * Whether the table of losses ignores the problem that the verdict names: a symptom or a second master, which
+ * the model lacks. The losses then describe the deployment after its repair.
  */
 export const lossesOmitVerdict = ({ verdict, losses }: Audit): boolean =>
   losses.length > 0 && ('symptom' in verdict || verdict.type === 'twoMasters');
@@ -86,8 +86,8 @@ export const restsOnGuess = ({ deciding, model, now }: Audit): boolean =>
   !(isFatalRuling(now) && model.topology.clusterState === 'fail');
 
 /**
- * Returns the servers about which an assumption really assumes something. Those whose state the pasted output
- * shows are left out, unless the user has answered.
+ * Returns the names of the servers to list with an assumption. Those whose state the pasted output shows are
+ * left out, unless the user has answered.
  */
 export const assumedNamesOf = ({ names, shown = [], isAnswered }: Assumption): Names =>
   isAnswered ? names : names.filter((name) => !shown.includes(name));
@@ -132,8 +132,8 @@ export const sentinelsMissingMaster = ({ model }: Audit): Names =>
   );
 
 /**
- * Returns the real target of a slot move if the ruling names a stand-in for it, or else null. `name` is null
- * if no pasted output lists that node.
+ * Returns the real target of an open slot if the ruling names a server that the model has made up in its
+ * place, or else null. `name` is null if no pasted output lists the real target.
  */
 export function realMoveTargetOf(
   { model }: Audit,

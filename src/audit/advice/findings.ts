@@ -85,8 +85,8 @@ export function adviceOnFinding(finding: Finding): Advice {
 }
 
 /**
- * The urgency label of a finding: its severity, or `unjudged` for trouble that cannot be judged. Such trouble
- * is not labelled a risk, since it may be an outage now.
+ * The urgency label of a finding: its severity, or `unjudged` for a symptom whose effect the rules cannot
+ * tell. That is not labelled a risk, since it may be an outage now.
  */
 export type Urgency = Severity | 'unjudged';
 

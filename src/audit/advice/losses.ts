@@ -62,9 +62,12 @@ const isOwnerAway = ({ model, now }: Audit): boolean =>
   (mayHaveOwners(model) ||
     model.config.servers.some(({ name, master }) => master === null && model.dead.includes(name)));
 
-/** The rulings for which the order of promoting and restarting is the whole advice. */
+/** The kinds of ruling whose advice says only in which order to promote a replica and restart the master. */
 const recoveryOnlyRules: readonly Ruling['rule'][] = ['open', 'noMajority', 'noReplica', 'overdue'];
-/** The rulings for which the order of promoting and restarting comes before the usual advice. */
+/**
+ * The kinds of ruling whose advice first says in which order to promote and restart, and then gives their
+ * usual steps.
+ */
 const recoveryFirstRules: readonly Ruling['rule'][] = ['minReplicas', 'openSlot', 'unowned'];
 
 function adviceOnRuling(audit: Audit, ruling: Ruling, cases: Cases): AdviceSteps {

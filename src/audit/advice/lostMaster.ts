@@ -39,15 +39,16 @@ export function keepStoppedSteps(recovery: Recovery, master?: string): AdviceSte
 }
 
 /**
- * Returns the step that rescues the files of a lost master's lost replicas. With `areBetter` it is the whole
- * advice. Otherwise it comes before the master's restart.
+ * Returns the advice step that saves the data files of a dead master's dead replicas. If they are better than
+ * the master's (`areBetter`), it says to start the replicas first, and is the whole advice. Otherwise it says
+ * to copy their files before the master's restart.
  */
 export const replicaFilesStep = ({ master, replicas, areBetter }: ReplicaFiles): AdviceStep =>
   areBetter ? ['startReplicasFirst', master, replicas] : ['copyReplicaFiles', master, replicas];
 
 /**
- * Returns the warning that SENTINEL FAILOVER does harm on Valkey, or false if the versions of all sentinels
- * are known and not just assumed.
+ * Returns the advice step that warns of SENTINEL FAILOVER on Valkey, where it does harm. `told` says how many
+ * sentinels have their version in the pasted output. If all do, it returns false.
  */
 export const valkeyWarningStep = (told: KnownSentinelVersions = 'none'): AdviceStep | false =>
   told !== 'all' && (told === 'none' ? 'notOnValkey' : 'onlyOnKnownSentinel');

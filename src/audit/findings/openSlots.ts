@@ -21,7 +21,7 @@ type MoveRepair = Pick<
 interface Move {
   readonly from: string;
   readonly to: string;
-  /** Further targets of the same slots. */
+  /** The names of further masters, besides `to`, that are targets of the same slots. */
   readonly others: readonly string[];
   readonly slots: number[];
   readonly stranded?: Finding<'openSlots'>['stranded'];

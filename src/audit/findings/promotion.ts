@@ -12,7 +12,8 @@ import { canElect, runningReplicasOf, dataMeasureOf, namesOf } from './ruleFacts
 import type { RuleFacts } from './ruleFacts';
 
 /**
- * A replica counts as far behind if it lacks more bytes than this, or more than half of its master's offset.
+ * The replication lag in bytes above which a replica is too far behind to be promoted without a check. A
+ * replica that lacks more than half of its master's offset is, too.
  */
 const FAR_BEHIND_BYTES = 1024 * 1024;
 
@@ -44,7 +45,8 @@ function mayHoldCopyOf(facts: RuleFacts, replica: string, master: string): boole
 }
 
 /**
- * Whether the pasted output shows that `heir` has data, is not far behind, and has no less than its rivals.
+ * Whether the pasted output shows that the replica `heir` can be promoted safely: it has data, is not far
+ * behind its master, and has no less than the other replicas (`rivals`).
  */
 function isPromotionSafe(facts: RuleFacts, heir: string, rivals: readonly string[], master: string): boolean {
   const { reported } = facts;

@@ -54,8 +54,8 @@ export const noReplica: FindingRule = (facts) => {
 };
 
 /**
- * Returns `{ mayTakeBack: true }` if one of these dead masters could raise its epoch for an open slot when it
- * starts, as on Valkey. Otherwise it returns false.
+ * Returns the finding field `{ mayTakeBack: true }` if one of these dead masters could win its slots back
+ * when it starts, by raising its epoch for an open slot, as on Valkey. Otherwise it returns false.
  */
 export const takeBackFlag = ({ model }: RuleFacts, dead: readonly string[]) =>
   dead.some((name) => traitsIn(model.config, name).replicatesOpenSlots) && ({ mayTakeBack: true } as const);

@@ -64,7 +64,8 @@ export const namesOf = (servers: readonly { readonly name: string }[]): Names =>
   servers.map(({ name }) => name);
 
 /**
- * Whether this value was only assumed, and neither reported nor answered. Findings do not judge such a value.
+ * Whether the model's value for `key` is only assumed: it is not in the pasted output, and the user has not
+ * given it. Findings do not judge such a value.
  */
 export const isAssumed = ({ model }: RuleFacts, key: AssumptionKey): boolean =>
   model.assumptions.some((one) => one.key === key && !one.isAnswered);

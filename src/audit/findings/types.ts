@@ -32,7 +32,7 @@ export type StuckReason =
 /** Why a replica protects no slots: its master is unknown, has no slots, or is a replica itself. */
 export type UnfitReason = 'noMaster' | 'noSlots' | 'ofReplica';
 
-/** Replicas that cannot be promoted, and those of their `masters` that have no other replica that can. */
+/** Replicas that cannot be promoted, and those of their masters that have no other replica that can be. */
 interface BarredReplicas {
   readonly replicas: Names;
   readonly masters: Names;
@@ -70,7 +70,7 @@ export interface FindingData {
     readonly files?: ReplicaFiles;
     /** The master's possible addresses, if it is known only by its id. */
     readonly addresses?: Names;
-    /** Set if even the best replica has never synced. */
+    /** Set if even the best replica has never synced, so that promoting it may lose all keys. */
     readonly mayBeEmpty?: true;
   };
   /** Other nodes still assign the slots to a node id that no process has any more. */
@@ -79,9 +79,9 @@ export interface FindingData {
     readonly slots: readonly SlotRange[];
     readonly replicas: Names;
     readonly mayBeEmpty?: true;
-    /** The servers that run outside the cluster with keys of these slots. Set if no replica runs. */
+    /** If no replica runs, the servers that run outside the cluster with keys of these slots. */
     readonly holders?: Names;
-    /** The replicas that are down. Set if no replica runs. */
+    /** If no replica runs, the names of the master's dead replicas. */
     readonly down?: Names;
     /** Set if the old id is also flagged `fail`. */
     readonly isFailed?: true;
@@ -119,9 +119,12 @@ export interface FindingData {
     readonly to: string;
     readonly gone: boolean;
     readonly unreachable: Names;
-    /** Whether running masters serve all slots, so that the `unreachable` masters need no promotion. */
+    /**
+     * Whether all keys are served and the `unreachable` masters have no slots and no part in the move, so
+     * that they need no promotion.
+     */
     readonly areSlotless?: boolean;
-    /** Set if the replicas of both sides have the marks too (M8). */
+    /** Set if the replicas of both sides have the MIGRATING and IMPORTING marks too (M8). */
     readonly isReplicated?: true;
     /**
      * The master that has replaced the target, and has the moved keys. It is null while the old target is
@@ -138,9 +141,9 @@ export interface FindingData {
      * source sends (R27).
      */
     readonly isUndone?: true;
-    /** Further masters that may have keys of the slots. */
+    /** The names of further masters, besides `from` and `to`, that may have keys of the slots. */
     readonly others?: Names;
-    /** The masters whose keys the commands take away, other than the source. */
+    /** The masters, other than `from`, from which the finding's commands move keys away. */
     readonly drained?: Names;
     /** Set if the source no longer has the slots, so that the commands only clear marks. */
     readonly isLeftover?: true;
@@ -162,7 +165,7 @@ export interface FindingData {
     readonly recovery?: Recovery | null;
     /** Set if a sentinel runs, but its version may refuse a late SENTINEL FAILOVER. */
     readonly cannotForce?: true;
-    /** The former master, which was handing over to this one with FAILOVER. */
+    /** The name of the former master, if it was handing over to the dead one with FAILOVER. */
     readonly handsOver?: string;
   };
   /** A partition: `servers` run, but cannot reach a majority of the masters. */
@@ -174,9 +177,7 @@ export interface FindingData {
     readonly alone: Names;
     /** The key counts of the masters for which the pasted output has one. */
     readonly keyCounts?: readonly { readonly name: string; readonly keys: number }[];
-    /**
-     * The masters that may have keys, while running sentinels name another master and so will demote them.
-     */
+    /** The masters that may have keys and will be demoted, since running sentinels name another master. */
     readonly demoted?: Names;
     /** The one of `demoted` with the most keys, if it has more than the sentinels' master. */
     readonly fullest?: string;
@@ -194,9 +195,7 @@ export interface FindingData {
     readonly replaced?: Names;
     /** The old ids of servers that have a new one, and may run outside the cluster. */
     readonly oldIds?: Names;
-    /**
-     * Set on Valkey, where a replaced master that was importing a slot may raise its epoch when it starts.
-     */
+    /** Set if a master in `replaced` may win slots back at its start by raising its epoch, as on Valkey. */
     readonly mayTakeBack?: true;
   };
   readonly unfitReplica: {
@@ -237,8 +236,9 @@ export interface FindingData {
     readonly cause: WriteRefusal;
     readonly areMasters: boolean;
   };
-  /** This finding and the next match the verdicts of the same names. */
+  /** A server reports that it does not serve, and the rest of the output does not show why. */
   readonly reportedDown: { readonly symptom: Symptom };
+  /** A sign of trouble that the model does not cover, so that the current state cannot be judged. */
   readonly unexplained: { readonly symptom: Symptom };
   readonly managed: { readonly service: ManagedService };
 
@@ -280,8 +280,8 @@ export interface FindingData {
     readonly running: number;
   };
   /**
-   * Shards with no more replicas than they need. `heirs` are the replicas that ask for `needed` while their
-   * masters ask for fewer.
+   * Shards that would fall below min-replicas-to-write (`needed`) after losing one server. `heirs` are the
+   * replicas that have this value while their masters have a lower one.
    */
   readonly noSpareReplica: { readonly masters: Names; readonly needed: number; readonly heirs?: Names };
   /** Servers that save nothing to disk. `servers` is absent if that is true of all. */
@@ -289,8 +289,8 @@ export interface FindingData {
   readonly eviction: { readonly policy: string };
   readonly nodeTimeout: { readonly ms: number };
   /**
-   * A risky validity factor. A replica whose data is older than `ageMs` is not elected. If that is null, any
-   * replica can be.
+   * A risky cluster-replica-validity-factor. A replica whose data is older than `ageMs` is not elected. If
+   * that is null, any replica can be.
    */
   readonly validityFactor: { readonly factor: number; readonly ageMs: number | null };
   readonly fullCoverage: object;
@@ -343,7 +343,7 @@ export interface PromotionCheck {
   /** The replicas whose dump.rdb may be a full copy that they could not read. */
   readonly mayHoldCopy?: Names;
   readonly masterOffset: number | null;
-  /** Whether too few masters run for the command to work. */
+  /** Whether too few masters run for the promotion `command` to get its votes. */
   readonly needsVotes: boolean;
 }
 
@@ -358,7 +358,7 @@ export type Finding<Type extends FindingType = FindingType> = {
      * fixing one finding. The list is empty if no command is safe, and the advice then says what to do.
      */
     readonly commands: readonly CommandStep[];
-    /** The provider in whose console this is fixed. The finding has no commands then. */
+    /** The managed service, such as ElastiCache, in whose console this is fixed. It has no commands then. */
     readonly provider?: ManagedService;
     /** Set if the remedy must wait until nothing is failing. The finding has no commands then. */
     readonly isDeferred?: true;
@@ -375,7 +375,7 @@ export type Finding<Type extends FindingType = FindingType> = {
     readonly isMixed?: true;
     /** The client program that the finding's texts name, if it is not redis-cli. */
     readonly cli?: Cli;
-    /** How many sentinels have reported their version. It is set only for a dead master, if any has. */
+    /** Whether some or all sentinels have reported their version. Set only for `masterDown`, if any has. */
     readonly sentinelsTold?: KnownSentinelVersions;
     /**
      * The check that a promotion needs first. The commands then only query, and the promotion depends on the

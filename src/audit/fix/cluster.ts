@@ -14,8 +14,9 @@ import { spreadReplicas } from './spreadReplicas';
 const MIN_MASTERS = 3;
 
 /**
- * The orders in which to search. Moving replicas first often brings one to where a master is needed. Choosing
- * masters first avoids moves that a failover makes unnecessary.
+ * The sequences of planning passes to try on a cluster, each of which gives one plan. Moving replicas first
+ * often brings one to where a master is needed. Choosing masters first avoids moves that a failover makes
+ * unnecessary.
  */
 const searchOrders = [
   [spreadReplicas, spreadMasters, spreadReplicas],

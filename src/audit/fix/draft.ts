@@ -8,9 +8,12 @@ import type { FailureDomains, FailureDomain } from './domains';
 
 export interface DraftNode {
   readonly name: string;
-  /** The node's domains whose loss the plan must survive, the smallest first. */
+  /**
+   * The failure domains (server, host, zone) that contain the node and whose loss the plan must survive, the
+   * smallest first.
+   */
   readonly domains: readonly FailureDomain[];
-  /** The largest of `domains`. */
+  /** The largest failure domain in `domains`, such as the node's zone, or undefined if there is none. */
   readonly top: FailureDomain | undefined;
   readonly minReplicas: number;
   readonly canTakeOver: boolean;
@@ -23,7 +26,9 @@ export interface DraftShard {
 
 export interface FixDraft {
   readonly shards: readonly DraftShard[];
-  /** Masters without slots, and their replicas. */
+  /**
+   * The servers that protect no slots, and so are free to move: masters without slots, and their replicas.
+   */
   readonly idle: Set<DraftNode>;
   /** How many masters may be lost at once while a majority remains. */
   readonly mostMasters: number;

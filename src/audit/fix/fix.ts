@@ -72,8 +72,8 @@ export interface Domain {
 /** Something that a deployment lacks, or that blocks a plan, and that the fix's commands cannot supply. */
 export type FixShortage =
   /**
-   * More replicas are needed. `masters` is empty if any master can have them, and `outside` is empty if any
-   * other host will do.
+   * `count` more replicas are needed for the `masters`, outside the hosts or zones in `outside`. `masters` is
+   * empty if any master can have them, and `outside` is empty if any other host will do.
    */
   | {
       readonly type: 'replica';
@@ -97,7 +97,9 @@ export type FixShortage =
     }
   /** The plan needs a sync of `replica` from `master`, which would fail. */
   | { readonly type: 'copy'; readonly replica: string; readonly master: string; readonly why: SyncObstacle }
-  /** The plan would hand the shard of `master` back to an older version. */
+  /**
+   * The plan would promote the replica `heir`, whose version is or may be older than that of its `master`.
+   */
   | {
       readonly type: 'olderHeir';
       readonly heir: string;

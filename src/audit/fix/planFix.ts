@@ -26,8 +26,8 @@ interface Plan {
 }
 
 /**
- * The search budget, as servers times tries. A small cluster tries to save each fatal domain separately, and
- * a large one only a few.
+ * The limit on extra searches that each try to save one more fatal host, zone or server. Divided by the
+ * number of servers, it gives how many are made, so a small cluster tries each and a large one only a few.
  */
 const SEARCH_BUDGET = 2000;
 

@@ -7,7 +7,10 @@ import type { FailureDomain } from './domains';
 import { moveReplica } from './draft';
 import type { FixDraft, DraftNode, DraftShard } from './draft';
 
-/** The largest guarded domain that a server is in, or the server itself if it is in none. */
+/**
+ * The largest failure domain of a server whose loss the plan must survive, or the server itself if it is in
+ * none.
+ */
 type Place = FailureDomain | DraftNode;
 const placeOf = (node: DraftNode): Place => node.top ?? node;
 
@@ -49,8 +52,9 @@ export function reassignAllReplicas(draft: FixDraft): void {
 }
 
 /**
- * Returns a sum of `maxPerPlace` over all shards for which there are enough servers, as close as possible to
- * today's. Returns undefined if there is none.
+ * Returns a total for the shards' limits of servers in one place (`Quota.most`) for which there are enough
+ * servers, as close as possible to `today`, or undefined if there is none. `sizes` has the number of servers
+ * in each place, and `survivors` is how many each shard must keep after a loss.
  */
 const feasibleQuotaSum = (sizes: readonly number[], shards: number, survivors: number, today: number) =>
   Array.from({ length: shards * (survivors - 1) + 1 }, (_, more) => shards + more)

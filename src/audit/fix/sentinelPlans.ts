@@ -17,8 +17,8 @@ import { unusableServersIn } from './draft';
 const MIN_SENTINELS = 3;
 const DEFAULT_PRIORITY = 100;
 /**
- * How many servers are tried as the master. Each is judged several times, and among this many places one will
- * do.
+ * The most servers that the planner tries as the new master. Each try is judged several times, and this many
+ * are enough to find one in a suitable host or zone.
  */
 const MAX_CANDIDATES = 12;
 

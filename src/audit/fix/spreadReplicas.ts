@@ -17,8 +17,8 @@ interface MoveCandidate {
 }
 
 /**
- * From how many domains candidates are tried. Servers in one domain do the same for a shard, so a few
- * represent all.
+ * The most failure domains (hosts or zones) from which the planner tries servers as a shard's new replica.
+ * Servers in one domain do the same for a shard, so a few represent all.
  */
 const MAX_CANDIDATE_DOMAINS = 4;
 

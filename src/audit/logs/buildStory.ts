@@ -15,11 +15,17 @@ import type { ProcessHistory, ResolvedFact } from './factIndex';
 import type { LogOutcome, StoryProcess, ClockSkew, LogStory, StoryEvent } from './types';
 import { clusterAddressesOf, watchedAddressesOf, watchedNodesInLogs, withWatchedNodes } from './watchedNodes';
 
-/** The same fact in several logs becomes one event if the times are this close. */
+/** The longest time between two logs' reports of the same fact at which they still become one event. */
 const SAME_EVENT_MS = 3000;
-/** A smaller difference between clocks is ignored, since it cannot change the story. */
+/**
+ * The difference between two processes' clocks up to which no skew is reported, since it cannot change the
+ * story.
+ */
 const MIN_CLOCK_SKEW_MS = 100;
-/** A vote that is logged later than this after its request reveals clock skew. Time zones differ by more. */
+/**
+ * The longest plausible time from a request for votes to the logged vote. A longer one is reported as clock
+ * skew. Time zones differ by more.
+ */
 const MAX_VOTE_DELAY_MS = 10 * 60_000;
 const DAY_MS = 86_400_000;
 
@@ -163,8 +169,8 @@ function resolveFacts(
 type PossibleDuplicates = ReturnType<typeof findPossibleDuplicates>;
 
 /**
- * Removes what one log reports about other processes, if those may be the writers that report the same thing
- * themselves.
+ * Returns a group of equal facts without those by processes that other logs only mention, if these may be the
+ * unidentified writers that report the same thing themselves.
  */
 function withoutDuplicateReports(
   group: readonly ResolvedFact[],

@@ -11,7 +11,9 @@ export interface LogDiagramRow {
   readonly tone: RowTone;
   /** The indexes of the lanes where the event happens, or where its arrow begins. */
   readonly dots: readonly number[];
-  /** The arrowheads. `way` is 1 for one that points right, and -1 for left. */
+  /**
+   * The arrowheads, each with the index of its lane. `way` is 1 for one that points right, and -1 for left.
+   */
   readonly tips: readonly { readonly lane: number; readonly way: number }[];
   /** The leftmost and the rightmost lane of the arrow, or null if there is no arrow. */
   readonly span: readonly [number, number] | null;

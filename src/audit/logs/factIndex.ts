@@ -28,17 +28,20 @@ export interface ResolvedFact extends Readonly<ElectionResult> {
 /** A number of keys from a log, with the name of the server that had them. */
 export interface ResolvedKeyCount extends KeyCount {
   readonly name: string;
-  /** Whether the server was a master before this start. Null if the log has no earlier run. */
+  /**
+   * Whether the server was a master before the start at which it had these keys. Null if the log has no
+   * earlier run.
+   */
   readonly wasMaster: boolean | null;
 }
 
 /** The summary of all runs of one process. */
 export interface ProcessHistory {
-  /** The time of the last line that shows it running. */
+  /** The time (ms) of the last log line that shows the process running. */
   readonly wroteAt: number;
   /** Whether its last start found its port or its file in use, while the run before it has not ended. */
   readonly isStartedTwice: boolean;
-  /** The times of its successful restarts. */
+  /** The times (ms) of the process's successful restarts. */
   readonly restarts: ReadonlySet<number>;
   readonly warnings: readonly LoggedWarning[];
   readonly keyCounts: readonly ResolvedKeyCount[];

@@ -103,7 +103,9 @@ export type EventCause =
   | 'sentinel'
   | 'command';
 
-/** The kinds of outcome that mean trouble at the end of the logs, the most serious first. */
+/**
+ * The kinds of outcome which mean that something is still broken when the logs end, the most serious first.
+ */
 const lastingOutcomeKinds = [
   'backEmpty',
   'emptied',
@@ -159,7 +161,9 @@ export const outcomeKinds = [
 
 export type OutcomeKind = (typeof outcomeKinds)[number];
 
-/** Whether an outcome is trouble that lasts until the end of the logs. */
+/**
+ * Whether an outcome says that something is still broken when the logs end, such as a master that is down.
+ */
 export const isLastingTrouble = ({
   kind,
   isLasting,

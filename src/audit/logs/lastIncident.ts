@@ -3,14 +3,14 @@
 import { toneOfEvent } from './kinds';
 import type { LogStory } from './types';
 
-/** A story with at most this many events is shown in full. */
+/** The most events that a log story may have and still be shown in full. */
 const SHORT_STORY_EVENTS = 15;
 const MAX_INCIDENT_EVENTS = 60;
 const QUIET_MS = 30 * 60_000;
 
 /**
- * Returns how many events at the end of the story belong to the last incident, which begins after the quiet
- * period before the last trouble.
+ * Returns how many events at the end of the story belong to its last incident. That begins after the last
+ * quiet half hour before the last failure, promotion or lost link.
  */
 export function lastIncidentLength({ events }: LogStory): number {
   if (events.length <= SHORT_STORY_EVENTS) return events.length;

@@ -73,7 +73,10 @@ export interface LogFact extends FactDraft {
   /** The position of its last line in the log, which orders facts of the same millisecond. */
   order: number;
   readonly lines: QuotedLine[];
-  /** How many facts the run had when this one last repeated. */
+  /**
+   * The length of the run's list of facts when this one last repeated. Facts from this index on have come
+   * since.
+   */
   known: number;
 }
 
@@ -120,7 +123,10 @@ export function createProcessRun(input: object, label: string, pid: number, at: 
     id: null as ProcessRef | null,
     host: null as string | null,
     facts: [] as LogFact[],
-    /** The latest fact with each key since the last change of master. A new fact may be a repeat of it. */
+    /**
+     * The latest fact of each kind, subject and cause since the last change of master. A new fact that is
+     * equal in these may be merged into it as a repeat.
+     */
     twins: new Map<string, LogFact>(),
     /** The other processes that its lines mention, with their roles. */
     mentions: new Map<ProcessRef, ProcessRole | null>(),
@@ -129,23 +135,17 @@ export function createProcessRun(input: object, label: string, pid: number, at: 
     marks: new Map<string, ClockMark>(),
     /** The address of the master from which each replication id was received. */
     copied: new Map<string, ProcessRef>(),
-    /**
-     * The times at which it asked its master to sync. The next field has the requests that it got from
-     * replicas.
-     */
+    /** The sync requests that this process sent as a replica: the time, and its master's address. */
     asked: [] as { readonly at: number; readonly other: ProcessRef }[],
+    /** The sync requests that this process got as a master: the time, and the replica's address. */
     wasAsked: [] as { readonly at: number; readonly other: ProcessRef }[],
-    /**
-     * The address of each master that a sentinel watches, by name. The next field has the time until which it
-     * watched each earlier address.
-     */
+    /** The address of each master that this sentinel watches, by the master's name. */
     watched: new Map<string, ProcessRef>(),
+    /** The time until which this sentinel watched each earlier address of a master. */
     formerlyWatched: new Map<ProcessRef, number>(),
-    /**
-     * The epochs whose election it won. The next field has, for each epoch, a candidate that is known to have
-     * got a vote.
-     */
+    /** The epochs whose election this process won. */
     won: new Set<number>(),
+    /** For each epoch, the id of a candidate that is known to have got a vote. */
     votes: new Map<number, ProcessRef>(),
 
     // The remaining fields are the context in which the next lines are read.
@@ -165,7 +165,7 @@ export function createProcessRun(input: object, label: string, pid: number, at: 
     report: null as { readonly pid: number; readonly at: number } | null,
     isManual: false,
     failed: new Set<ProcessRef>(),
-    /** The nodes that it has seen fail or has voted for. */
+    /** The ids of the cluster nodes that this process has seen fail or has voted for. */
     involved: new Set<ProcessRef>(),
     unsaved: new Set<'rdb' | 'aof'>(),
     /** A fact that waits for the next line to complete it. */
@@ -190,11 +190,14 @@ export const isFailedStart = ({ hasStart, isReady, role, facts }: ProcessRun): b
 
 export const MAX_QUOTED_LINES = 10;
 /**
- * The longest gap after which the same trouble counts as a repeat. By default, a sentinel repeats a failover
- * after six minutes.
+ * The longest gap after which an equal fact is merged into the earlier one as a repeat. By default, a
+ * sentinel repeats a failover after six minutes.
  */
 const REPEAT_MS = 15 * 60_000;
-/** Trouble that returns within this time counts as a repeat, even if it had ended in between. */
+/**
+ * The gap below which a problem that returns is merged into its earlier fact, even if it had ended in
+ * between.
+ */
 const FLAP_MS = 60_000;
 const ECHO_MS = 1000;
 

@@ -51,8 +51,8 @@ const MAX_OTHER_LINES = 50_000;
 const MAX_QUOTED_LENGTH = 600;
 const LINES_PER_STEP = 2000;
 /**
- * With more role changes than this, each within a second of the last, the text probably mixes the logs of
- * several servers.
+ * The most role changes, each within a second of the last, that one server's log may have. With more, the
+ * text probably mixes the logs of several servers.
  */
 const MAX_ROLE_FLIPS = 3;
 
@@ -73,7 +73,7 @@ function createScanState(input: LogInput) {
     others: [] as { readonly number: number; readonly text: string }[],
     signs: new Map<string, string>(),
     /**
-     * Whether the line is inside a crash report. Its INFO and CLUSTER NODES show the moment of the crash, and
+     * Whether the scan is inside a crash report. Its INFO and CLUSTER NODES show the moment of the crash, and
      * not the present state.
      */
     isInReport: false,

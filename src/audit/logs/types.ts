@@ -36,20 +36,26 @@ export interface EventSummary {
   readonly by: readonly string[];
   readonly about: string | null;
   readonly cause: EventCause | null;
-  /** A system error, the error code of a reply, a signal or a host name. It may be empty. */
+  /**
+   * The event's detail from its log line: a system error, the error code of a reply, a signal or a host name.
+   * It may be empty.
+   */
   readonly detail: string;
   readonly count: number;
-  /** Whether the processes in `by` have different counts. `count` is then the largest. */
+  /**
+   * Whether the event happened more often to some processes in `by` than to others. `count` is then the
+   * largest number.
+   */
   readonly isUneven: boolean;
 }
 
 export interface StoryEvent extends EventSummary {
   readonly at: number;
-  /** The time of its last repeat. */
+  /** The time (ms) at which the event last repeated. */
   readonly until: number;
   /** The first log lines that report it. */
   readonly lines: readonly QuotedLine[];
-  /** The name of the built-in scenario that shows the same thing. */
+  /** The name of the built-in scenario that shows this kind of event, or null if none does. */
   readonly scenario: string | null;
 }
 
@@ -106,7 +112,10 @@ export interface LogFinding extends Partial<FindingCounts> {
     | 'emptyCopy';
   readonly name?: string;
   readonly names?: readonly string[];
-  /** The time of its line, or the start of a duration that ends at `to`. */
+  /**
+   * The time (ms) that the sentence mentions: that of a log line, or the start of a duration that ends at
+   * `to`.
+   */
   readonly from?: number;
   readonly to?: number;
 }
@@ -126,7 +135,10 @@ export interface LoggedWarning {
 export interface LogOutcome {
   readonly kind: OutcomeKind;
   readonly names: readonly string[];
-  /** The master of a replica, or the master that was replaced. */
+  /**
+   * The name of the other process in the outcome: the master of a replica, or the master that was replaced.
+   * Null if there is none.
+   */
   readonly other: string | null;
   readonly evidence: readonly EventSummary[];
   readonly findings: readonly LogFinding[];
@@ -134,9 +146,12 @@ export interface LogOutcome {
   readonly warnings: readonly LoggedWarning[];
   /** How a process that is down has ended. If set, it becomes the title. */
   readonly end?: 'crashed' | 'startFailed';
-  /** Whether this trouble lasts until the end of the logs. By default, its kind decides. */
+  /** Whether the problem still exists when the logs end. If absent, the outcome's kind decides. */
   readonly isLasting?: boolean;
-  /** The number of failovers, events or slots. */
+  /**
+   * The number in the outcome's sentence: of failovers for a series of them, of events for `calm`, and of
+   * slots for stray keys.
+   */
   readonly count?: number;
   readonly lineCount?: number;
   /** Whether times are printed with their date, because the logs span several days. */
@@ -165,17 +180,20 @@ export interface LogStory {
   readonly events: readonly StoryEvent[];
   /** The summary, with the most serious outcome first. That one is the headline. */
   readonly outcomes: readonly [LogOutcome, ...LogOutcome[]];
-  /** Whether the logs end in trouble. */
+  /** Whether something is still broken when the logs end, according to the first outcome. */
   readonly isOpen: boolean;
   readonly skew: ClockSkew | null;
-  /** The names of the logs that no id, address or port ties to a process that other logs mention. */
+  /**
+   * The display names of the processes that wrote a log, but that no id, address or port ties to a process
+   * which other logs mention.
+   */
   readonly unplaced: readonly string[];
   /** The names of the processes whose log is certainly not among those given. */
   readonly missing: readonly string[];
   /** The number of lines, not counting empty ones and command output. */
   readonly lineCount: number;
   readonly unknownCount: number;
-  /** The first of the lines that were not understood. */
+  /** The first few lines that were not understood. `unknownCount` counts them all. */
   readonly unknown: readonly QuotedLine[];
   readonly flaws: readonly InputFlaw[];
   /** The addresses of the masters that sentinels watch at the end. */

@@ -46,7 +46,10 @@ export interface ServerSighting {
   readonly slots: readonly SlotRange[] | null;
   readonly epoch: number | null;
   readonly state: Server['state'];
-  /** The later of ping-sent and pong-recv. Only CLUSTER NODES has it. */
+  /**
+   * The later of the timestamps ping-sent and pong-recv in the server's line of CLUSTER NODES. Other outputs
+   * have none.
+   */
   readonly heardAtMs?: number;
   /** How long the link to its master has been down. Only SENTINEL replicas has it. */
   readonly linkDownMs?: number | undefined;
@@ -56,8 +59,8 @@ export interface ServerSighting {
    */
   readonly failoverFlag?: 'promoted' | 'attaching';
   /**
-   * Set if CLUSTER SHARDS reports this replica as loading while its master has written nothing, so that this
-   * may be wrong.
+   * Set if CLUSTER SHARDS reports this replica as loading while its master has written nothing. It may then
+   * be in sync after all.
    */
   readonly mayBeLoading?: true;
   /**
@@ -65,7 +68,7 @@ export interface ServerSighting {
    * replicas is a guess.
    */
   readonly isOwnerGuessed?: true;
-  /** Set if it has the flag `noaddr`, even where `state` is `fail`. */
+  /** Set if CLUSTER NODES flags the server as `noaddr`, even where `state` is `fail`. */
   readonly hasNoAddress?: true;
   /** Set if CLUSTER NODES lists this replica with `-` for its master. */
   readonly isMasterForgotten?: true;
@@ -74,18 +77,21 @@ export interface ServerSighting {
   readonly migrating: readonly OpenSlotSighting[];
   readonly importing: readonly OpenSlotSighting[];
   readonly offset: number | null;
-  /** Whether the server says this about itself, which outweighs what others say. */
+  /** Whether the output is the server's own, which outweighs what others say about it. */
   readonly isOwn: boolean;
   /** Set if it answers a sentinel's pings with errors. */
   readonly answersErrors?: true;
-  /** Whether this comes from a file, which may be older than the other outputs. */
+  /**
+   * Whether the sighting comes from saved data such as a configuration file, which may be older than the
+   * other outputs.
+   */
   readonly isSaved: boolean;
   readonly link: Server['link'];
   readonly settings: Settings;
   readonly zone: string | null;
-  /** The name under which sentinels watch it or its master. */
+  /** The master name, such as `mymaster`, under which sentinels watch this server or its master. */
   readonly group: string | null;
-  /** The address in the prompt or title above the output. */
+  /** The address of the server that printed the output, from the prompt or title above it. */
   readonly askedAs: OutputOwner | null;
 }
 
@@ -98,7 +104,9 @@ export interface OpenSlotSighting {
 /** The fields of one INFO or CLUSTER INFO. Finding its server may take all other outputs. */
 export interface InfoReply {
   readonly line: number;
-  /** The address in the title or prompt above it. */
+  /**
+   * The address of the server that printed the INFO, from the title or prompt above it, or null without one.
+   */
   readonly owner: OutputOwner | null;
   readonly fields: ReadonlyMap<string, string>;
   /** Set if the INFO has the Keyspace heading, below which an empty server prints nothing. */
@@ -147,9 +155,9 @@ export type ScanItem =
       readonly line: number;
       readonly runId: string | null;
       readonly isDown: boolean;
-      /** The age of its last hello message. */
+      /** The ms since this sentinel's last hello message, from `last-hello-message`. */
       readonly helloMs?: number | null;
-      /** Whether it has sent a hello message since it last answered a ping, and so runs. */
+      /** Whether this sentinel has sent a hello message since it last answered a ping, and so runs. */
       readonly isHeard?: boolean;
       readonly group: string | null;
     })
@@ -168,7 +176,7 @@ export type ScanItem =
       readonly downForMs?: number | null;
       /** Whether the master answers pings, and has `role-reported slave`. */
       readonly reportsReplica?: boolean;
-      /** The failover-state, if the master has the flag failover_in_progress. */
+      /** The value of the master's field `failover-state`, if it has the flag failover_in_progress. */
       readonly failoverState?: string | undefined;
     }
   | {

@@ -38,21 +38,30 @@ export interface Topology {
   readonly sentinels: readonly Sentinel[];
   /** The master that the sentinels watch, with their settings for it. */
   readonly watched: WatchedMaster | null;
-  /** The cluster nodes that sentinels watch as their master. The topology has nothing else about such sentinels. */
+  /**
+   * The names of the cluster nodes that sentinels watch as their master. The topology has nothing else about
+   * such sentinels.
+   */
   readonly watchedNodes?: Names;
   /** The parameters of redis.conf whose server is unknown. They apply to all. */
   readonly settings: Settings;
   /** The cluster_state in CLUSTER INFO. It is `fail` if any reply says so. */
   readonly clusterState: 'ok' | 'fail' | null;
-  /** The counts of a CLUSTER INFO that shows trouble, if no output gives slots to a server. */
+  /**
+   * The slot and node counts of a CLUSTER INFO that shows an outage or a missing replica. Set only if no
+   * output gives slots to a server.
+   */
   readonly counts?: ClusterCounts;
-  /** The output whose list lacks masters, so that their slots only seem to have no owner. */
+  /**
+   * The command whose pasted output seems to lack some masters, so that their slots only seem to have no
+   * owner.
+   */
   readonly partial?: 'CLUSTER NODES' | 'CLUSTER SHARDS';
   readonly partition?: Partition;
   readonly migrations?: readonly SlotMigration[];
   /**
-   * True if each sentinel has answered, or CKQUORUM counts all as usable. False if the only lists of
-   * sentinels are empty.
+   * Whether all sentinels are known to run: true if each has answered, or CKQUORUM counts all as usable.
+   * False if the only lists of sentinels are empty, and absent if it is unknown.
    */
   readonly areSentinelsHeard?: boolean;
   readonly earlier?: EarlierPastes;
@@ -97,11 +106,11 @@ export interface VersionSign {
 /** The outputs from before the latest paste that still count. */
 export interface EarlierPastes {
   readonly sources: readonly SourceName[];
-  /** The outputs about roles or health that are from before a change. */
+  /** The kinds of output about roles or health that were pasted before a change, and so may be outdated. */
   readonly doubted: readonly SourceName[];
-  /** The doubted kinds of output that a later paste has too, from another server. */
+  /** The kinds of output in `doubted` that a later paste has too, from another server. */
   readonly renewed: readonly SourceName[];
-  /** Whether a later output has another address for a pod than its table. */
+  /** Whether a later output has another address for a pod than the pasted `kubectl get pods` does. */
   readonly hasMovedPods: boolean;
   /** Whether some replicas are known only from before a failover. */
   readonly hasRecalledReplicas: boolean;
@@ -109,9 +118,9 @@ export interface EarlierPastes {
 
 /** A cluster whose nodes run, but cannot reach each other. */
 export interface Partition {
-  /** The servers that reach no majority of the masters, by their own CLUSTER NODES. */
+  /** The names of the servers that reach no majority of the masters, by their own CLUSTER NODES. */
   readonly cutOff: readonly string[];
-  /** Whether no view in the text reaches a majority. */
+  /** Whether no node whose CLUSTER NODES was pasted reaches a majority of the masters. */
   readonly isTotal: boolean;
   /** The addresses at which nodes run now, if they are listed at other ones. */
   readonly addresses: readonly NodeAddress[];
@@ -152,7 +161,7 @@ export interface Server extends Placement {
   /** The IP address, or '' if it is unknown (`noaddr`, or a node that has not learned its own). */
   readonly ip: string;
   readonly port: number;
-  /** The bus port, if it is not the port + 10,000. */
+  /** The cluster bus port. Null if it is the usual port + 10,000, or unknown. */
   readonly busPort: number | null;
   readonly hostname: string | null;
   readonly role: 'master' | 'replica';
@@ -169,12 +178,13 @@ export interface Server extends Placement {
   readonly state: 'ok' | 'fail?' | 'fail' | 'noaddr' | 'handshake' | 'unreachable';
   /** Set if it has the state `fail` and also the flag `noaddr`: no process has its id any more. */
   readonly hasNoAddress?: true;
-  /** Set if one node names its master, and another does not know that master. */
+  /** Set if this is a replica whose master one node names, while another node does not know that master. */
   readonly isMasterForgotten?: true;
   /** Set if only a refused connection names it. It is assumed to be a replica that the sentinels count. */
   readonly isOnlyRefused?: true;
-  /** The slots that it is giving to another server. `importing` has those that it is getting. */
+  /** The slots that this server is migrating to another one. */
   readonly migrating: readonly OpenSlot[];
+  /** The slots that this server is importing from another one. */
   readonly importing: readonly OpenSlot[];
   /** The replication offset, if an output has it. */
   readonly offset: number | null;
@@ -183,7 +193,10 @@ export interface Server extends Placement {
    * lags.
    */
   readonly link: 'up' | 'down' | null;
-  /** How long that link has been down, by its INFO or the sentinels. It is -1 if it has never been up. */
+  /**
+   * How long the replica's link to its master has been down, by its INFO or the sentinels. It is -1 if the
+   * link has never been up, and null if no output says.
+   */
   readonly linkDownSeconds: number | null;
   /** Whether kubectl shows that its pod does not run, or that the pod's node is not ready. */
   readonly isPodDown: boolean;
@@ -208,9 +221,12 @@ export interface ServerUsage {
   readonly clients?: number;
   /** The number of keys, from INFO keyspace or DBSIZE. */
   readonly keys?: number;
-  /** The value of connected_slaves. */
+  /** The number of connected replicas, from connected_slaves in INFO. */
   readonly replicas?: number;
-  /** The value of min_slaves_good_slaves, which is printed only while min-replicas-to-write is above 0. */
+  /**
+   * The number of replicas that count for min-replicas-to-write, from min_slaves_good_slaves. INFO prints it
+   * only while that setting is above 0.
+   */
   readonly goodReplicas?: number;
 }
 
@@ -274,7 +290,8 @@ export interface OpenSlot {
   /** The other end of the move: a server's name, an id that no server has, or `?`. */
   readonly other: string;
   /**
-   * Set if only a replica shows the mark. A SETSLOT that failed with NOREPLICAS leaves none at the master.
+   * Set if only a replica's line of CLUSTER NODES shows this open slot. A SETSLOT that failed with NOREPLICAS
+   * leaves no mark at the master.
    */
   readonly isAtReplica?: true;
 }
@@ -288,12 +305,15 @@ export interface Sentinel extends Placement {
   readonly quorum?: number;
   readonly downAfterMs?: number;
   /**
-   * How many sentinels it knows, itself included. It is set only if one is down, and the count is known to be
-   * its own.
+   * How many sentinels this one knows, itself included. It is set only if a sentinel is down, and the count
+   * is known to be this one's own.
    */
   readonly known?: number;
   readonly abstains?: Abstention;
-  /** Set if its own reply flags the running master as down, and the sentinel of each such reply is known. */
+  /**
+   * Set if this sentinel flags the master as down although it runs. It is set only if each reply with that
+   * flag can be tied to its sentinel.
+   */
   readonly missesMaster?: true;
 }
 
@@ -322,11 +342,14 @@ export interface WatchedMaster {
   readonly parallelSyncs: number | null;
   /** Whether a failover has promoted this master, and is still pointing the replicas at it. */
   readonly isReconfiguring?: boolean;
-  /** The longest `s-down-time` of the master. */
+  /** How long the master has been flagged as down: the longest `s-down-time` in any reply. */
   readonly downForMs?: number;
   /** Whether the sentinels flag the master as down, although the outputs show that it runs. */
   readonly isUnreached?: boolean;
-  /** The distinct values among the sentinels, with numbers in rising order. It is set only if they differ. */
+  /**
+   * The different quorums, timeouts and masters that the sentinels report, with numbers in rising order. It
+   * is set only if they disagree.
+   */
   readonly differing?: {
     readonly quorums: readonly number[];
     readonly downAfterMs: readonly number[];

@@ -50,7 +50,10 @@ export interface ReportFix {
 
 export interface ReportAssumption {
   readonly text: string;
-  /** The key for `--assume`, or '' if the assumption cannot be changed. */
+  /**
+   * The key by which the command line's `--assume` option changes this assumption, or '' if it cannot be
+   * changed.
+   */
   readonly key: string;
   /** The command whose output would replace the assumption, or ''. */
   readonly ask: string;
@@ -82,7 +85,7 @@ export interface ReportServer {
   readonly host: string;
   readonly isDead: boolean;
   readonly role: 'master' | 'replica' | 'sentinel';
-  /** The master of a replica, and otherwise ''. */
+  /** The name of the server's master if it is a replica, and otherwise ''. */
   readonly master: string;
   readonly address: string;
   readonly slots: string;

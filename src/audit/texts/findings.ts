@@ -20,7 +20,7 @@ export interface FindingDescription {
 }
 
 export interface FindingText extends FindingDescription {
-  /** What to do. It is shown above the commands, if there are any. */
+  /** The advice on how to fix the problem. It is shown above the commands, if there are any. */
   readonly todo: string;
 }
 
@@ -37,11 +37,13 @@ export interface FixTexts {
   /** Says what a command does. `FindingTexts.where` says where it is typed. */
   readonly step: (step: FixStep) => string;
   readonly missing: (missing: FixShortage) => string;
-  /** The note below the steps of a fix with `pausesMigration`. */
+  /** The note about turning replica migration off, shown below the steps of a fix with `pausesMigration`. */
   readonly migration: string;
-  /** The text that replaces the summary of a needless fix, if trials have shown a loss to be fatal. */
+  /**
+   * The text that replaces "no fix is needed" if simulated trials have shown a loss to be fatal after all.
+   */
   readonly byTrials: string;
-  /** The heading above the losses in the fix's `fatal`. */
+  /** The heading above the losses that would still stop the deployment after the fix (`Fix.fatal`). */
   readonly stillFatal: string;
 }
 

@@ -22,7 +22,7 @@ export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionText
   readonly nothing: (refusal: NoTopology) => string;
   /** Says what was read, such as "6 servers from your CLUSTER NODES, judged by the rules of Redis 7.0". */
   readonly from: (servers: number, model: Pick<Model, 'config' | 'topology'>) => string;
-  /** The question for the version, if no pasted output gives it. */
+  /** The label that asks the user for the servers' version, if no pasted output gives it. */
   readonly whichVersion: string;
   readonly notKept: string;
   readonly another: string;
@@ -37,7 +37,7 @@ export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionText
     readonly logs: string;
   };
 
-  /** The two lines in the middle of the ring. */
+  /** Returns the two lines in the middle of the ring diagram that say which loss is being shown. */
   readonly centre: (loss: Loss, fault: Fault) => { readonly title: string; readonly line: string };
   readonly present: { readonly title: string; readonly line: string };
   /** The labels on the stage for a process that does not answer, and for a link that does not work. */
@@ -45,7 +45,7 @@ export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionText
   readonly back: string;
   /** The heading of the row for a deployment that does not serve now. */
   readonly now: string;
-  /** The text that replaces the other rows during an outage. */
+  /** The text that is shown in place of the table of losses while the deployment has an outage. */
   readonly noRows: string;
   readonly how: string;
   readonly faults: Readonly<Record<Fault, string>>;
@@ -67,9 +67,9 @@ export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionText
   readonly both: string;
   readonly running: (done: number, wanted: number) => string;
   readonly stop: string;
-  /** The caption above the dots, each of which is a run. */
+  /** The caption of the chart of outage durations, which has a dot for each trial run. */
   readonly outages: string;
-  /** The label below the dots of runs that did not recover. */
+  /** The label in the chart of outage durations for the runs in which service never came back. */
   readonly never: string;
 
   /** The label for choosing servers to lose together. */
@@ -95,7 +95,7 @@ export interface AuditPanelTexts extends VerdictTexts, LossTexts, AssumptionText
   /** The label before the assumptions that decide the verdict. */
   readonly assumed: string;
   readonly guessed: string;
-  /** The label before the commands whose output would settle them. */
+  /** The label before the commands whose output would replace the assumptions that decide the verdict. */
   readonly toBeSure: string;
   readonly more: string;
   readonly moreLead: string;

@@ -36,7 +36,10 @@ export interface VerdictTexts {
   readonly unknownPlacementCaveat: (audit: Audit) => string;
   /** Says what an operator can do about the current state, or '' if the deployment serves. */
   readonly remedyNow: (audit: Audit) => string;
-  /** Warns that the losses leave out the trouble that the verdict names, or returns '' if they do not. */
+  /**
+   * Returns the warning that the table of losses ignores the problem which the verdict names, or '' if it
+   * does not.
+   */
   readonly lossesCaveat: (audit: Audit) => string;
   /** Says in one sentence what the simulation leaves out, for a user who plays on from the verdict. */
   readonly unsimulated: (facts: readonly UnsimulatedFact[]) => string;
@@ -95,7 +98,8 @@ export function withDataLoss(
 }
 
 /**
- * Makes current `trouble`, if there is any, the headline of a verdict. The old headline moves into the line.
+ * Returns a verdict's sentences with `trouble`, a sentence about a present problem such as an unsynced
+ * replica, as the headline. The old headline moves into the line. If `trouble` is false, nothing changes.
  */
 export const withTroubleFirst = (said: VerdictSentences, trouble: string | false): VerdictSentences =>
   trouble ? { title: trouble, line: `${said.title}. ${said.line}` } : said;

@@ -47,18 +47,21 @@ export interface RestartRow {
 export interface LossRows {
   readonly losses: readonly LossRow[];
   readonly restarts: readonly RestartRow[];
-  /** The rows for crashes, which decide the verdict whichever fault is shown. */
+  /** The rows of losses by a crash. They decide the verdict, whichever kind of fault the table shows. */
   readonly crashes: readonly LossRow[];
 }
 
 /** What the user has chosen for the table of losses: the fault, and optional changes to try. */
 export interface LossQuestion {
   readonly fault: Fault;
-  /** The servers that the user has selected to fail together. */
+  /** The names of the servers that the user has selected to fail together. */
   readonly chosen: readonly string[];
-  /** Another `cluster-node-timeout` or `down-after-milliseconds` to try. */
+  /**
+   * The `cluster-node-timeout` or `down-after-milliseconds` that the user wants to compare with the real one,
+   * or null.
+   */
   readonly timeoutMs: number | null;
-  /** Another version to try, for all servers. */
+  /** The version that the user wants to try on all servers for comparison, if any. */
   readonly version?: Version | null;
 }
 

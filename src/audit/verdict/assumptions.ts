@@ -54,69 +54,94 @@ export type AssumptionKey =
   | SettingKey
   /** Whether a server that restarts has its data: yes or no. */
   | 'persistence'
-  /** The number of replicas or sentinels, if no output lists them all. */
+  /** The number of replicas, if no output lists them all. */
   | 'replicas'
+  /** The number of sentinels, if no output lists them all. */
   | 'sentinels'
-  /**
-   * The load in trials: requests a second (half of them writes), replica lag, and the duration of a restart.
-   */
+  /** The requests per second in trials, half of which are writes. */
   | 'rate'
+  /** How far replicas lag behind their master in trials. */
   | 'lag-ms'
+  /** How long a server takes to restart in trials. */
   | 'restart-ms'
-  /** `names` have no known host, so each address counts as one. */
+  /**
+   * The assumption that each address is a host of its own, for the servers in `Assumption.names`, whose host
+   * is unknown.
+   */
   | 'hosts'
-  /** `names` have no known zone. The value is the pattern that finds zones in names and addresses. */
+  /**
+   * The pattern that finds zones in names and addresses, for the servers in `Assumption.names`, whose zone is
+   * unknown.
+   */
   | 'zones'
-  /** `names` printed no settings, and get those of the others. */
+  /**
+   * The assumption that the servers in `Assumption.names`, which printed no settings, have those of the
+   * others.
+   */
   | 'same-settings'
   /**
-   * The sentinels differ in quorum or down-after-milliseconds, and one whose own value is unknown has the
-   * highest.
+   * The assumption that a sentinel whose own quorum or down-after-milliseconds is unknown has the highest
+   * one, where the sentinels differ.
    */
   | 'same-sentinels'
   /**
-   * The output's format leaves out servers that are down. It is assumed that there are no others, and the
-   * slots and masters of `names` are inferred.
+   * The assumption that there are no further servers, although the output's format leaves out those that are
+   * down. The slots and masters of the servers in `Assumption.names` are inferred.
    */
   | 'unlisted'
   /**
-   * `names` have refused a connection. They are assumed to be the replicas that the sentinels count but no
-   * output lists.
+   * The assumption that the addresses which refused a connection (`Assumption.names`) are the replicas that
+   * the sentinels count but no output lists.
    */
   | 'refused'
   /**
-   * Missing or damaged lines of the output change nothing. The value is the kind of symptom that shows the
-   * gap, or `damaged`.
+   * The assumption that missing or damaged lines of the output change nothing. The value is the kind of
+   * symptom that shows the gap, or `damaged`.
    */
   | 'complete'
   /**
-   * The settings that the value lists do no harm. The model does not use them, but they could stop the
-   * service or a failover.
+   * The assumption that the settings which its value lists do no harm. The model does not use them, but they
+   * could stop the service or a failover.
    */
   | 'harmless'
-  /** nodes.conf is up to date. A replica that moves to another master does not save it at once. */
+  /**
+   * The assumption that a pasted nodes.conf is up to date. A replica that moves to another master does not
+   * save it at once.
+   */
   | 'saved'
-  /** Outputs that were pasted before the latest one still hold. The value names them. */
+  /** The assumption that outputs which were pasted before the latest one still hold. The value names them. */
   | 'earlier'
-  /** Pods that have got new addresses since their table was pasted are still on the same nodes. */
+  /**
+   * The assumption that pods which have got new addresses since their table was pasted are still on the same
+   * Kubernetes nodes.
+   */
   | 'moved-pods'
   /**
-   * The value is a dead master that exists only in the model. It replaces the lost target of a move, which is
-   * in `names` if an output lists it.
+   * The assumption of a dead master that exists only in the model, and whose name is the value. It replaces
+   * the lost target of a slot move, which is in `Assumption.names` if an output lists it.
    */
   | 'stand-in'
-  /** No slot is being moved, other than those in the output. */
+  /** The assumption that no slot is being moved, other than those in the output. */
   | 'open-slots'
-  /** The output has no config epochs, or equal ones, so the model numbers them. */
+  /**
+   * The assumption of config epochs that the model has numbered itself, since the output has none, or equal
+   * ones.
+   */
   | 'epochs'
-  /** The version of `names`, or of all servers, if no output gives their release. */
+  /**
+   * The version that is assumed for the servers in `Assumption.names`, or for all, if no output gives their
+   * release.
+   */
   | 'version'
   /**
-   * The version of masters with an older replica that is empty and has no link, as after a copy that it could
-   * not read.
+   * The version that is assumed for masters with an older replica that is empty and has no link, as after a
+   * copy that it could not read.
    */
   | 'master-version'
-  /** The value lists releases that are not simulated. They follow the nearest `rules`. */
+  /**
+   * The assumption that the releases in its value, which are not simulated, behave like the nearest simulated
+   * versions (`Assumption.rules`).
+   */
   | 'release';
 
 /**
@@ -132,7 +157,7 @@ export interface Assumption {
   readonly key: AssumptionKey;
   readonly value: string;
   readonly input: AnswerInput;
-  /** The servers that the assumption is about. It is empty if it is about all. */
+  /** The names of the servers that the assumption is about. It is empty if it is about all. */
   readonly names: readonly string[];
   /** Whether the value is the user's own answer. */
   readonly isAnswered: boolean;
@@ -141,22 +166,35 @@ export interface Assumption {
    * replace the facts.
    */
   readonly isGuess: boolean;
-  /** Set if the output that would be requested is already there, and does not fill the gap. */
+  /**
+   * Set if the output that the audit would ask for has been pasted already, and still leaves the value open.
+   */
   readonly isUntold?: true;
-  /** The evidence for an assumed `version`, if there is any. */
+  /**
+   * The kind of evidence that an assumed `version` rests on, if any: a sign in the output, or the versions of
+   * other servers.
+   */
   readonly by?: VersionSign['by'] | 'others' | 'someOthers';
   /**
    * The running servers among `names` that replicate or have replicas, for an assumed `version`. Their
    * versions may differ unnoticed.
    */
   readonly unasked?: readonly string[];
-  /** Those of `names` about which the output leaves no doubt. */
+  /**
+   * The servers among `names` whose state the pasted output does show, so that nothing is assumed about them.
+   */
   readonly shown?: readonly string[];
-  /** The simulated version that is used for each release in the value of `release`. */
+  /** For the assumption `release`, the simulated version that is used for each release in its value. */
   readonly rules?: readonly Version[];
-  /** Other likely values. If one of them changes the verdict, the assumption counts as deciding. */
+  /**
+   * Other likely values for the assumption. If one of them changes the verdict, the assumption is listed in
+   * `Audit.deciding`.
+   */
   readonly alternatives: readonly string[];
-  /** The command whose output fills the gap. `on` is null for any server, or for a shell. */
+  /**
+   * The command whose output would replace the assumption, or null if none would. Its `on` is null for any
+   * server, or for a shell.
+   */
   readonly ask: CommandStep | null;
 }
 

@@ -6,8 +6,8 @@ import type { DeploymentLayout } from './layout';
 import type { Model } from './model';
 
 /**
- * A master counts as empty if half of the others have this many times more keys per slot. Clients write to it
- * at once, so it may have a few.
+ * The ratio of keys per slot by which half of the other masters must exceed a master for it to count as
+ * empty. Clients write to an emptied master at once, so it may have a few keys.
  */
 const NEARLY_EMPTY_FACTOR = 20;
 

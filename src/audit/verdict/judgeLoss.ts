@@ -28,7 +28,8 @@ export type Ruling =
       /** A key that is equal for losses that play out the same way. */
       readonly kind: string;
       /**
-       * Set if min-replicas-to-write is met only when a spare replica moves, so that it may also stay down.
+       * Set if the shard meets min-replicas-to-write only once a spare replica migrates to it, so that it may
+       * also stay down.
        */
       readonly isUncertain?: true;
     }
@@ -49,7 +50,7 @@ export type Ruling =
       readonly masters: Names;
       readonly slots: number;
       readonly all: boolean;
-      /** The running replicas of these masters, and what bars each. */
+      /** The running replicas of these masters, each with the reason why it cannot be promoted. */
       readonly barred: readonly { readonly name: string; readonly why: PromotionBarrier }[];
     }
   /** Sentinels promote one of `heirs`, which have never synced, or a cluster elects one that is empty. Service returns, without the data. */
@@ -59,10 +60,14 @@ export type Ruling =
       readonly rule: 'minReplicas';
       readonly masters: Names;
       readonly need: number;
-      /** The replicas that ask for `need`, if the lost master or another candidate asks for fewer. */
+      /**
+       * The replicas whose min-replicas-to-write is `need`, if the lost master or another candidate has a
+       * lower one.
+       */
       readonly heirs?: Names;
       /**
-       * Set if a replica that accepts writes may be promoted instead, or one of another master may migrate.
+       * Set if the outage is not certain: a replica that accepts writes may be promoted instead, or one of
+       * another master may migrate.
        */
       readonly isChance?: true;
       /** Set if `masters` lose a replica by migration to a master that has none left. */
@@ -70,7 +75,7 @@ export type Ruling =
     }
   /** These masters are flagged `noaddr`. They are never marked as failed, and so never replaced. */
   | { readonly rule: 'noAddress'; readonly masters: Names; readonly slots: number }
-  /** The rules allow a failover, and none has come in `ms`. */
+  /** The rules allow a failover of `masters`, but they have been down for `ms` and none has happened. */
   | { readonly rule: 'overdue'; readonly masters: Names; readonly ms: number }
   /** The master runs, and the sentinels flag it as down. */
   | { readonly rule: 'unreached'; readonly masters: Names }

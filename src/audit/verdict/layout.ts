@@ -37,7 +37,7 @@ export function canTakeOver(server: PlacedServer, config: Config): boolean {
 
 /** A deployment with the lookup tables that the rules use. */
 export interface DeploymentLayout extends DeploymentState {
-  /** The processes that vote in a failover: the masters with slots, or the sentinels. */
+  /** The names of the processes that vote in a failover: the masters with slots, or the sentinels. */
   readonly voters: ReadonlySet<string>;
   /** How many votes a failover needs. */
   readonly need: number;
@@ -48,15 +48,24 @@ export interface DeploymentLayout extends DeploymentState {
   readonly needs: ReadonlyMap<string, number>;
   /** Masters to which clients write, by name. */
   readonly serving: ReadonlyMap<string, PlacedServer>;
-  /** The serving masters, plus those that are being given their first slot. */
+  /**
+   * The masters that can receive writes, by name: those in `serving`, plus those that are being given their
+   * first slot.
+   */
   readonly written: ReadonlyMap<string, PlacedServer>;
   /** Replicas by the name of their master. */
   readonly replicas: ReadonlyMap<string, readonly PlacedServer[]>;
   readonly masterOf: ReadonlyMap<string, string>;
   readonly unowned: number;
-  /** Masters that refuse writes before any loss. */
+  /**
+   * The masters that have fewer replicas in sync than min-replicas-to-write, and so refuse writes before any
+   * loss.
+   */
   readonly short: Names;
-  /** Whether some server needs two or more replicas, so that one migrating away could stop its writes. */
+  /**
+   * Whether some server has a min-replicas-to-write above 1, so that one replica migrating away could stop
+   * its writes.
+   */
   readonly needsSeveral: boolean;
 }
 

@@ -58,7 +58,10 @@ export type ModelRefusal =
       /** Set if sentinels watch the cluster node in the output. */
       readonly isWatchedNode?: true;
       readonly partial?: NonNullable<Topology['partial']>;
-      /** The trouble that CLUSTER INFO shows by itself. */
+      /**
+       * The slot and node counts of a pasted CLUSTER INFO, if they show an outage or a missing replica by
+       * themselves.
+       */
       readonly counts?: ClusterCounts;
     }
   /** Only configuration files were pasted, and a server would refuse to start with one of them. */

@@ -181,8 +181,9 @@ export function partitionScenarios(
 }
 
 export interface RollingRestart extends TrialScenario {
-  /** How many shards the trial restarts, and how many there are. */
+  /** The number of shards that the trial restarts. */
   readonly shards: number;
+  /** The number of shards that the deployment has. */
   readonly allShards: number;
   /**
    * Whether a master without persistence is back before a replica has replaced it, so that its replicas copy
@@ -191,15 +192,15 @@ export interface RollingRestart extends TrialScenario {
   readonly emptiesMaster: boolean;
   /** Servers that come back as replicas of a master whose full copy they cannot read. */
   readonly stranded: Names;
-  /** Whether the stranded servers are certain to need that full copy. */
+  /** Whether the servers in `stranded` are certain to need a full sync, which they could not read. */
   readonly needCopies: boolean;
 }
 
 /** The time within which a restarted server has rejoined the others and finished its full sync. */
 const REJOIN_MS = 15_000;
 /**
- * The margin on top of a restart's duration. Other nodes count a server's silence from its last reply, and
- * may need a second to reconnect.
+ * The margin that is added to a restart's duration for the time in which other nodes miss the server. They
+ * count its silence from its last reply, and may need a second to reconnect.
  */
 const RECONNECT_MS = 3000;
 

@@ -22,13 +22,16 @@ export interface SentinelHealth {
   readonly downAfters: ReadonlyMap<string, number>;
   /** Whether the master runs, although the sentinels flag it as down. */
   readonly isUnreached: boolean;
-  /** Set if the master has been down for `ms`, and none of these eligible replicas has replaced it yet. */
+  /**
+   * The overdue failover, or null if there is none: the master has been down for `ms`, and none of these
+   * eligible `replicas` has replaced it yet.
+   */
   readonly overdue: { readonly ms: number; readonly replicas: Names } | null;
 }
 
 /**
- * A failover counts as overdue after this long. One takes seconds, but after a failed one, sentinels wait for
- * twice the failover-timeout, which is six minutes by default.
+ * How long a master may be down before its Sentinel failover counts as overdue. One takes seconds, but after
+ * a failed one, sentinels wait for twice the failover-timeout, which is six minutes by default.
  */
 const OVERDUE_MS = 30_000;
 

@@ -12,7 +12,7 @@ import { usableSentinels } from './symptoms';
 import type { ModelVersions } from './versions';
 
 export interface ModelSettings {
-  /** Fields of the world, such as the node timeout. */
+  /** The settings that are fields of the simulated world's `Config`, such as the node timeout, by name. */
   readonly fields: Readonly<Record<string, number | boolean>>;
   readonly shared: Settings;
   /** The settings in which a server differs from `shared`, by its name. */
@@ -32,7 +32,10 @@ const number = (min: number, max: number): AnswerInput => ({ type: 'number', min
 const commonDefaults = {
   'min-replicas-to-write': { value: '0', input: number(0, 999), alternatives: ['1', '2'] },
 };
-/** The default to assume if INFO shows that min-replicas-to-write is set. It does not show the value. */
+/**
+ * The value to assume for min-replicas-to-write, with its alternatives, if INFO shows that it is set. INFO
+ * does not show the value.
+ */
 const minReplicasSetDefaults = {
   'min-replicas-to-write': { value: '1', input: number(1, 999), alternatives: ['2'] },
 };

@@ -9,11 +9,11 @@ import { sentinelName } from './members';
 /** A fact in the pasted output that the simulated run does not reproduce. */
 export type UnsimulatedFact =
   | { readonly what: 'refusal'; readonly cause: WriteRefusal; readonly names: Names }
-  /** The reason why these sentinels do not vote. In the run, they abstain for another reason. */
+  /** These sentinels do not vote in the run either, but for another reason than the real one. */
   | { readonly what: 'abstention'; readonly names: Names }
   /**
-   * The reason why these replicas do not sync, or have not taken over. The run uses a cut, or a link that
-   * broke long ago.
+   * These replicas do not sync, or have not taken over, for a reason that is not simulated. The run uses a
+   * cut, or a link that broke long ago.
    */
   | { readonly what: 'unsynced' | 'barred'; readonly names: Names }
   /**
@@ -21,7 +21,10 @@ export type UnsimulatedFact =
    */
   | { readonly what: 'unfailed'; readonly names: Names }
   | { readonly what: 'managed'; readonly service: ManagedService }
-  /** Trouble that the output reports but does not explain. `sign` may be ''. */
+  /**
+   * A symptom that the output reports but does not explain. `sign` is its evidence, such as an error code,
+   * and may be ''.
+   */
   | { readonly what: 'symptom'; readonly sign: string }
   | { readonly what: 'addresses' | 'partition' | 'secondMaster' | 'unreached' };
 

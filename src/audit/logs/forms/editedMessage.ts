@@ -14,7 +14,7 @@ import { parseMessageOfAnyVersion } from './olderFormats';
 const REMARK = / (?:<-+(?![->])|<==|<<|←|⬅|\/\/ |# )/;
 const ELLIPSIS = / ?(?:…|\[?\.\.\.\]?|>)$/;
 const MAX_WORDS = 60;
-/** A clipped message with fewer characters is not parsed. */
+/** The fewest characters that a log message whose end was cut off needs in order to be parsed. */
 const MIN_CLIPPED_LENGTH = 18;
 /** The numeric fields that a clipped message may lack, since the story does not depend on them. */
 const OPTIONAL_FIELDS = new Set([

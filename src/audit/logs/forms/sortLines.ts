@@ -12,7 +12,9 @@ import { parseMessageOfAnyVersion } from './olderFormats';
  * containers, so it does not identify a process.
  */
 export const MAX_CONTAINER_PID = 100;
-/** If time goes back by more than this, another log may have begun. */
+/**
+ * The largest step back in time between two lines of one log. After a larger one, another log may have begun.
+ */
 export const TIME_JUMP_MS = 1000;
 /**
  * Returns how many of these steps from line to line may go against the main direction before the text counts
@@ -20,8 +22,8 @@ export const TIME_JUMP_MS = 1000;
  */
 const maxReversedSteps = (steps: number): number => Math.min(0.35 * steps, 0.15 * steps + 3);
 /**
- * The limit for lines without a timestamp. Further ones are dropped, since very short lines would fill the
- * memory.
+ * The most lines without a timestamp that the sorter keeps. Further ones are dropped, since very short lines
+ * would fill the memory.
  */
 const MAX_UNSTAMPED_LINES = 2_000_000;
 

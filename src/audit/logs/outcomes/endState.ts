@@ -5,7 +5,10 @@ import { evidenceOf, isLater, latestFact, factsSince } from '../factIndex';
 import type { FactIndex, ResolvedFact } from '../factIndex';
 import type { LogFinding, LogOutcome } from '../types';
 
-/** Lines that are at most this far apart count as being about the same trouble. */
+/**
+ * The longest time between two log lines that are still taken to be about the same incident, such as a stop
+ * signal and the shutdown.
+ */
 export const SAME_TROUBLE_MS = 60_000;
 export const START_KINDS: readonly StoryEventKind[] = ['started', 'restarted'];
 export const END_KINDS: readonly StoryEventKind[] = ['stopped', 'crashed', 'startFailed'];
@@ -45,7 +48,7 @@ export interface Absence {
   readonly ends: readonly ResolvedFact[];
   /** The facts from other logs that suspect it or mark it as failed. */
   readonly marks: readonly ResolvedFact[];
-  /** Whether it still logged a line after the last of these marks, and has not ended. */
+  /** Whether the process still logged a line after the last fact in `marks`, and has not ended. */
   readonly writes: boolean;
 }
 

@@ -68,8 +68,8 @@ function warningOutcomes({ processes, life }: EndState, found: readonly LogOutco
 }
 
 /**
- * Returns the outcome for logs in which no other was found: `unclear` if they show some trouble, and
- * otherwise `calm`.
+ * Returns the outcome for logs in which no other was found: `unclear` if they show a failure, a suspicion, an
+ * election or a lost replica, and otherwise `calm`. `count` is the number of events.
  */
 function fallbackOutcome({ facts, span, did }: EndState, lineCount: number, count: number): LogOutcome {
   // Valkey logs that it is in a minority until the cluster has been created.

@@ -151,7 +151,7 @@ export function localTroubleOutcomes({ did }: EndState, { name }: StoryProcess):
 }
 
 /**
- * Returns the outcomes for trouble that is over: crashes, failed starts, restarts and silences after which
+ * Returns the outcomes for problems that are over: crashes, failed starts, restarts and silences after which
  * the process was seen again.
  */
 export function recoveryOutcomes(ending: EndState): LogOutcome[] {

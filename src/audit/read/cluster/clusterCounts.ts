@@ -14,8 +14,9 @@ export const minMastersWithoutReplica = ({ nodes, masters }: ClusterCounts): num
   nodes < masters ? 0 : Math.max(0, 2 * masters - nodes);
 
 /**
- * Returns the counts of the CLUSTER INFO that shows the worst trouble, if any does. A lone node without slots
- * is skipped, since it says nothing about a cluster.
+ * Returns the counts of the first CLUSTER INFO that shows the cluster down, or else failed or unowned slots,
+ * or else a master without a replica. Undefined if none does. A lone node without slots is skipped, since it
+ * says nothing about a cluster.
  */
 export function findTroubledClusterCounts(infos: readonly InfoReply[]): ClusterCounts | undefined {
   const all = infos

@@ -5,7 +5,7 @@ import type { ScanItem, InfoReply, ServerSighting } from '../scanItems';
 
 /** One output of CLUSTER NODES: the cluster as one node sees it. */
 export interface ClusterView {
-  /** The line with `myself`. */
+  /** What the output says about the node that printed it, in the line with the flag `myself`. */
   readonly own: ServerSighting;
   readonly nodes: readonly ServerSighting[];
   /** The CLUSTER INFO replies between this view and the next. */

@@ -26,8 +26,9 @@ const serverAt = (
 ): ServerSighting | undefined => servers[find({ host, port }) ?? -1];
 
 /**
- * With more untitled INFOs, none is matched, since each is compared with each node and each other INFO. So
- * many usually come from a script, which writes titles.
+ * The most INFO outputs without a title that are matched to cluster nodes. With more, none is matched, since
+ * each is compared with each node and each other INFO. So many usually come from a script, which writes
+ * titles.
  */
 const MAX_UNTITLED_INFOS = 300;
 

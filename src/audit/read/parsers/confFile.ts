@@ -16,8 +16,8 @@ import type { ConfigDirective, ScanItem, ParseResult } from '../scanItems';
 import { parseOutputOwner } from '../text/title';
 
 /**
- * A file is recognised only if one of its first so many directives is specific to Redis. `port` and `dir`
- * could belong to any program.
+ * How many directives are searched for one that is specific to Redis, before a text is rejected as a
+ * configuration file. `port` and `dir` could belong to any program.
  */
 const MAX_GENERIC_DIRECTIVES = 30;
 

@@ -101,7 +101,10 @@ export function withoutReportedErrors(
   return found.filter((one) => one.type !== 'unread' || one.why !== 'error' || !reported.has(one.line));
 }
 
-/** Patterns for the log events that mean trouble, the most serious first. */
+/**
+ * Patterns for the log messages that report a failure, such as an aborted failover, a node marked as down or
+ * a lost link, the most serious first.
+ */
 const troubleLogPatterns: readonly RegExp[] = [
   /-failover-abort-(?:no-good-slave|not-elected|slave-timeout)|\+failover-end-for-timeout|Currently unable to failover/,
   /\+odown|Cluster state changed: fail|Unable to AUTH to (?:MASTER|PRIMARY)|Background saving error|Error writing to the AOF|Out Of Memory|crashed by signal/,

@@ -130,8 +130,8 @@ export interface ListedReplica {
 }
 
 /**
- * A replica with more lag counts as out of sync. It normally acknowledges every second, and this is the
- * default of min-replicas-max-lag.
+ * The highest `lag` in a master's INFO at which a replica still counts as in sync. It normally acknowledges
+ * every second, and this is the default of min-replicas-max-lag.
  */
 const MAX_LAG_SECONDS = 10;
 

@@ -22,8 +22,8 @@ const commandsByStarter = {
 } as const;
 
 /**
- * The most lines of one record. It has at most two for each of 12 names, and an error may contain line
- * breaks.
+ * The most lines that one migration may take in a pasted reply. It has at most two for each of its 12 fields,
+ * and an error may contain line breaks.
  */
 const MAX_RECORD_LINES = 32;
 const MAX_SEARCHED_LENGTH = 400;

@@ -65,7 +65,7 @@ export function withLaterHealth(
 
 /**
  * Describes the outputs from earlier pastes that still count. The result is empty if the text was pasted at
- * once. `recalled` are outputs that were removed, but whose replicas still count.
+ * once. `recalled` are the kinds of output that a later paste has removed, but whose replicas still count.
  */
 export function describeEarlierPastes(
   found: readonly ScanItem[],

@@ -1,5 +1,5 @@
-// Keeps a server's settings in a comment line when a later paste removes the output that showed them, since
-// they outlast a change of roles.
+// Keeps a server's settings in a `# Known from an older …` comment line when a later paste removes the output
+// that showed them, since they outlast a change of roles. Settings read back from such a line are "recalled".
 // Boundary: it writes and reads these lines. servers/facts.ts lets any output of a running server override
 // them.
 import type { PastedLine } from '../text/cleanLines';
@@ -19,7 +19,8 @@ export interface RecalledSettings {
 }
 
 /**
- * The settings to keep, which INFO and SENTINEL replicas show. `nofailover` is not among them, since a newer
+ * The names of the Redis settings whose values are saved in a comment line when a later paste removes the
+ * INFO or SENTINEL replicas output that showed them. The flag `nofailover` needs no saving, since a newer
  * CLUSTER NODES has it again.
  */
 const lastingSettings = ['replica-priority', 'maxmemory', 'maxmemory-policy', 'appendonly'];
@@ -29,8 +30,9 @@ const addressOf = ({ ip, hostname, port }: Server): string =>
   ip || hostname ? `${ip || hostname}:${port}` : '?';
 
 /**
- * Returns the comment lines that keep the settings which would be lost: those in `before` that differ in what
- * is `left` of the old text, and that the `later` paste does not have.
+ * Returns a `# Known from an older …` line for each server that would lose settings when an output of the
+ * kind `source` is removed. `before` are the servers as the old text shows them, `left` as it shows them
+ * without that output, and `later` as the new paste does.
  */
 export function formatRecalledSettings(
   source: SourceName,
@@ -67,8 +69,9 @@ export const parseRecalledSettings = (lines: readonly PastedLine[]): readonly Re
   });
 
 /**
- * Returns sightings for the replicas that the sentinels count but no output lists, taken from the recalled
- * servers. Sentinels keep their replicas through a failover.
+ * Returns sightings for the replicas that the sentinels count but no output lists any more, with the kinds of
+ * output that once showed them. They are taken from the `# Known from an older …` lines (`recalled`), since
+ * sentinels keep their replicas through a failover.
  */
 export function recalledReplicas(
   recalled: readonly RecalledSettings[],

@@ -80,8 +80,8 @@ const slotCountIn = (found: readonly ScanItem[]): number =>
   );
 
 /**
- * Views that are closer in time count as simultaneous. A script asks one node after the other within this
- * time.
+ * The time between the latest pings in two CLUSTER NODES outputs below which they count as simultaneous. A
+ * script asks one node after the other within this time.
  */
 const SAME_INSTANT_MS = 3000;
 

@@ -15,8 +15,8 @@ type SentinelGroupState = Pick<Topology, 'servers' | 'sentinels' | 'watched'>;
 type WatchItem = ServerGroup['watches'][number];
 
 /**
- * A sentinel whose last hello message is older counts as silent. That is five of the messages that it sends
- * every 2 s for each master.
+ * The age of a sentinel's last hello message above which it counts as silent. That is five of the messages
+ * that it sends every 2 s for each master.
  */
 const MAX_HELLO_AGE_MS = 10_000;
 

@@ -19,15 +19,18 @@ interface ReplicaCandidate {
   readonly ip: string | undefined;
   readonly runId: string | undefined;
   /**
-   * The lists that contain it: INFOs by their first line, and the sentinels' list. No list has a server
-   * twice.
+   * The lists of replicas in which this one appears: a master's INFO, given by its first line number, or the
+   * sentinels' list. No list has a server twice.
    */
   readonly lists: readonly (number | 'sentinels')[];
 }
 
 type AliasPair = readonly [alias: ReplicaCandidate, other: ReplicaCandidate];
 
-/** Further replicas are not compared, since each is compared with all others. */
+/**
+ * The most replicas that are checked for being aliases of each other. It is limited since each is compared
+ * with all others.
+ */
 const MAX_COMPARED_REPLICAS = 100;
 
 /** Returns the group with each replica's aliases merged, and a symptom if that involved a guess. */

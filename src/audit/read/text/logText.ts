@@ -45,8 +45,8 @@ export const isGzip = (bytes: Uint8Array): boolean => bytes[0] === 0x1f && bytes
 // oxlint-disable-next-line no-control-regex -- the first bytes of files
 const ARCHIVE = /^(?:[^]{257}ustar[\0 ]|BZh\d1AY|\xfd7zXZ|\(\xb5\/\xfd)/;
 /**
- * A larger file is read as UTF-8. Guessing its encoding would take too much memory, and only a log may be so
- * large.
+ * The size of the largest file whose encoding is guessed. A larger one is read as UTF-8: guessing would take
+ * too much memory, and only a log may be so large.
  */
 const MAX_ENCODING_GUESS_BYTES = 16 * 1024 * 1024;
 
