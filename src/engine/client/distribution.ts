@@ -4,7 +4,7 @@ import type { distributions } from '../actions/ranges';
 
 export type Distribution = (typeof distributions)[number];
 
-/** A uniform integer in [0, below). */
+/** A function that draws a uniform random integer in [0, below). */
 export type Draw = (below: number) => number;
 
 const FULL = 0x1_0000_0000;
@@ -37,7 +37,7 @@ const letterName = (number: number): string =>
 const nameIn = (distribution: Distribution, number: number): string =>
   (distribution === 'tagged' ? taggedName : distribution === 'alphabet' ? letterName : keyName)(number);
 
-/** The first so many keys of a workload. */
+/** Returns the names of the first `count` keys of a workload with this distribution. */
 export const keyNames = (distribution: Distribution, count: number): readonly string[] =>
   Array.from({ length: count }, (_, number) => nameIn(distribution, number));
 
@@ -65,7 +65,10 @@ export function nextKey(
   }
 }
 
-/** V5. The key that gets far more requests than any other, with its share of them. */
+/**
+ * V5. Returns the key that gets far more requests than any other, with its share of them (0…1). Null if there
+ * is no such key.
+ */
 export function hottestKey(
   distribution: Distribution,
   { keys, octaves }: { readonly keys: number; readonly octaves: readonly number[] },

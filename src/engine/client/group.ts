@@ -10,7 +10,10 @@ import { ownLink } from './state';
 import type { ClientState, Exchange } from './state';
 import { writeOf } from './values';
 
-/** C74. Writes go to the master; reads go to the master, to a replica, or to either. -1 while no server is known. */
+/**
+ * C74. Returns the index in the client's `nodes` of the server that gets a command, or -1 while none is
+ * known. Writes go to the master; reads go to the master, to a replica, or to either.
+ */
 export function memberFor(
   { readFrom }: ClientState,
   group: ClientGroup,
@@ -26,7 +29,10 @@ export function memberFor(
 
 const MAX_TRACKED_WRITES = 10_000;
 
-/** C76. A client that reads from replicas can tell by its own writes how old a reply is. */
+/**
+ * C76. Detects stale reads in a workload that reads from replicas. It records each acknowledged SET, and
+ * counts and notes a GET that returns an older value.
+ */
 export function watchAge(client: ClientState, exchange: Exchange, reply: Reply, out: Outbox): void {
   const { group } = client;
   if (group === null || client.readFrom === 'master' || client.kind !== 'workload') return;

@@ -11,18 +11,21 @@ export interface Sentinel extends Address {
 /** The state of the search for the master. Sentinels are asked in turn, and the server that they name must confirm the answer. */
 interface Search {
   step: 'address' | 'role' | 'pause';
-  /** Index of the sentinel or server that is being asked. */
+  /**
+   * The index of the connection to the sentinel or server that is being asked (see `linkAt`), or -1 in a
+   * pause.
+   */
   asked: number;
 }
 
 /** What a client knows of one master and its replicas. */
 export interface ClientGroup {
-  /** Index in the client's nodes, or -1 while the master is not known. */
+  /** The master's index in the client's `nodes`, or -1 while the master is not known. */
   master: number;
   replicas: number[];
-  /** Empty if the master never changes. */
+  /** The sentinels that the client asks for the master. Empty if the master never changes. */
   sentinels: readonly Sentinel[];
-  /** The name by which they know the master. */
+  /** The name by which the sentinels know the master, such as `mymaster`. */
   readonly name: string;
   /** Index of the sentinel to ask next. */
   next: number;
@@ -35,7 +38,7 @@ export interface ClientGroup {
 }
 
 export interface GroupOptions {
-  /** How many of the seeds belong to the group: the master, then its replicas. */
+  /** How many of the client's first known nodes (`ClientOptions.seeds`) are the master and its replicas. */
   readonly members: number;
   readonly sentinels: readonly Sentinel[];
   readonly name?: string | undefined;

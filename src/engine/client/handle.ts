@@ -196,7 +196,7 @@ function onMessage(client: ClientState, node: number, message: ServerMessage, ou
   if (exchange) onAnswer(client, exchange, message, out);
 }
 
-/** C75. A reply to the search for a master. */
+/** C75. Passes a reply about the master's address, a server's role or the replicas to its handler. */
 function onGroupAnswer(
   client: ClientState,
   waiter: number,

@@ -21,7 +21,10 @@ export function firstKey(argv: readonly string[]): string | null {
 /** The most keys of one command that a picture has room for. */
 const MAX_SHOWN_KEYS = 8;
 
-/** The first distinct keys. One of another slot is always among them, since it is the reason for a CROSSSLOT. */
+/**
+ * Returns a command's distinct keys, at most MAX_SHOWN_KEYS. If they span slots, one of another slot than the
+ * first is always among them, since it is the reason for a CROSSSLOT.
+ */
 export function keysOf(argv: readonly string[]): string[] {
   const command = specOf(argv[0] ?? '');
   const found = command ? findKeys(subcommandOf(command, argv[1]), argv) : [];
@@ -38,7 +41,7 @@ export function keysOf(argv: readonly string[]): string[] {
 /** Whether the command may change something. */
 export const isWrite = (argv: readonly string[]): boolean => mayWrite(specOf(argv[0] ?? ''));
 
-/** Whether a replica may answer it, too. */
+/** Whether a command only reads, so that a replica may answer it. */
 export const isRead = (argv: readonly string[]): boolean =>
   specOf(argv[0] ?? '')?.flags.includes('readonly') === true;
 

@@ -7,7 +7,10 @@ import { createRequest } from '../server/resp';
 import type { ClientState, KnownNode, Link } from './state';
 import { SESSIONS, createLink } from './state';
 
-/** Values in `waiting` for requests that are not exchanges. Exchanges are numbered from 1. */
+/**
+ * The entry in `Link.waiting` for a CLUSTER SLOTS request. Such entries mark requests that the client sends
+ * by itself, and are below 1, where the numbers of exchanges begin.
+ */
 export const SLOTS_ANSWER = 0;
 export const ASKING_ANSWER = -1;
 export const MULTI_ANSWER = -2;
@@ -93,13 +96,16 @@ export function forgetConnection(link: Link): number[] {
   return waiting;
 }
 
-/** C21. Closes the connection, because a late reply would be taken for the reply to the next request. */
+/**
+ * C21. Closes a link's connection, and returns the requests that waited there. A late reply would otherwise
+ * be taken for the reply to the next request.
+ */
 export function closeLink(link: Link, out: Outbox): number[] {
   if (link.connection !== null) out.close(link.connection);
   return forgetConnection(link);
 }
 
-/** C25. Any known node except `but`, if there is another. */
+/** C25. Returns the index of a random known node, other than `but` if there is another. */
 export function randomNode(client: ClientState, but: number, out: Outbox): number {
   const others = but < 0 ? client.nodes.length : client.nodes.length - 1;
   if (others < 1) return 0;

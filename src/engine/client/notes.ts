@@ -4,10 +4,10 @@ import type { NoteBody } from '../kernel/process';
 import type { Reply } from '../server/reply';
 
 export type ClientNote = NoteBody &
-  /** The final reply to a person's command. Replies to a workload are counted, not noted. */
-  /** C95. Noted at the master. Without sentinels, the clients now speak to a cluster. */
+  /** C95. The clients now use so many sentinels, or with 0 a cluster. It is noted at the master. */
   (
     | { readonly type: 'clientsReconfigured'; readonly sentinels: number }
+    /** The final reply to a person's command. Replies to a workload are counted, not noted. */
     | { readonly type: 'reply'; readonly from: string; readonly reply: Reply }
     /** A push: a published message, a further reply to SUBSCRIBE, an invalidation. */
     | { readonly type: 'pushed'; readonly from: string; readonly reply: Reply }
@@ -18,7 +18,9 @@ export type ClientNote = NoteBody &
         readonly from: string;
         readonly reply: Reply;
       }
-    /** A program that copies a server is sent some of its file or its stream, or a sign of life: byte for byte. */
+    /**
+     * Raw replication bytes for a real program that acts as a replica: the RDB file, commands, or a newline.
+     */
     | {
         readonly type: 'socketCopied';
         readonly socket: number;

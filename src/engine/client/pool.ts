@@ -10,18 +10,23 @@ import type { ClientState, Exchange, Pool, QueuedRequest } from './state';
 /** The timer for requests that wait for a pooled connection. Its key is the node. */
 export const POOL_TIMER = 'pool';
 
-/** The first index of a pooled connection. */
+/** The first key in `ClientState.sessions` that belongs to a pooled connection. */
 const POOLED = SESSIONS + (1 << 20);
 
 const indexOf = (node: number, place: number): number => POOLED + node * MAX_CONNECTIONS + place;
 
-/** The connections of that node that have been used so far. */
+/**
+ * Returns the keys in `ClientState.sessions` of that node's pooled connections that have been used so far.
+ */
 export const connectionsOf = ({ pool, sessions }: ClientState, node: number): number[] =>
   Array.from({ length: pool?.size ?? 0 }, (_, place) => indexOf(node, place)).filter((at) =>
     sessions.has(at),
   );
 
-/** The first connection without a request, or -1. */
+/**
+ * Returns the key in `ClientState.sessions` of the node's first pooled connection without a request, and adds
+ * that connection if it is new. -1 if all are busy.
+ */
 export function freeConnection(client: ClientState, { size }: Pool, node: number): number {
   for (let index = indexOf(node, 0), end = index + size; index < end; index++) {
     const link = client.sessions.get(index);

@@ -10,14 +10,15 @@ export interface Counts {
 
 /** What is known of the program on one connection: its name, its library and its counts. */
 export interface Caller extends Counts {
-  /** From CLIENT SETNAME or HELLO, and from CLIENT SETINFO, also if the server does not know that. Empty without one. */
+  /** The connection's name from CLIENT SETNAME or HELLO, or empty. */
   name: string;
+  /** The library's name from CLIENT SETINFO, also if the server does not know that command, or empty. */
   library: string;
-  /** Its replies may have errors inside. */
+  /** Whether the program has sent EXEC, so that its array replies may have errors inside. */
   hasTransactions: boolean;
-  /** Its errors when its last transaction began. */
+  /** The value of `errors` when the program's last transaction began. */
   errorsAtMulti: number;
-  /** It has got READONLY, and no write has been acknowledged since. */
+  /** Whether the program has got a READONLY error, and has had no write acknowledged since. */
   isRefused: boolean;
 }
 
@@ -38,7 +39,9 @@ const LONGEST_NAME = 60;
  */
 export const MAX_COUNTED_NAMES = 100;
 
-/** Reads a command for what it says about its connection. */
+/**
+ * Counts a program's command, and learns from it the connection's name, its library, or that it uses EXEC.
+ */
 export function hearCommand(caller: Caller, argv: readonly string[]): void {
   caller.requests += 1;
   const [command = '', first = '', second = '', third = ''] = argv;

@@ -13,7 +13,10 @@ export function say(exchange: Exchange, note: ClientNote, out: Outbox): NoteNumb
   return tell({ ...note, causes: [exchange.request.aside.cause, ...(note.causes ?? [])] }, out);
 }
 
-/** Makes a note about a node in trouble. The search for a master repeats itself, too, so it also notes a trouble once. */
+/**
+ * Notes an error, a timeout or a lost connection at a node, and returns the note's number. A workload and the
+ * search for a master repeat themselves, so there the same failure is noted once, and then gives null.
+ */
 export function sayTrouble(client: ClientState, on: Link, note: ClientNote, out: Outbox): NoteNumber | null {
   const link = ownLink(client, on);
   const once = client.kind === 'workload' || (client.group?.search ?? null) !== null;

@@ -13,8 +13,12 @@ import type { ClientState, KnownNode } from './state';
 
 const SWITCH = '+switch-master';
 
-/** Indexes of the connections to sentinels: the first one for questions, and the one with the subscription. */
+/**
+ * The key in `ClientState.sessions` of the connection on which the first sentinel is asked. The others
+ * follow.
+ */
 const QUESTIONS = SESSIONS + (1 << 18);
+/** The key in `ClientState.sessions` of the connection that subscribes to +switch-master at a sentinel. */
 export const LISTENING = SESSIONS + (1 << 19);
 
 export const ADDRESS_ANSWER = -3;

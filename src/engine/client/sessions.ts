@@ -43,7 +43,7 @@ export const waitsForTransaction = (client: ClientState, exchange: Exchange, nod
   isOpen(client, TRANSACTION) &&
   nodeAt(client, TRANSACTION) === node;
 
-/** The node that a connection belongs to. */
+/** Returns the index in the client's `nodes` of the server to which the connection with this index leads. */
 export function nodeAt(client: ClientState, index: number): number {
   if (index < SESSIONS) return index;
   const { ip, port } = linkAt(client, index);

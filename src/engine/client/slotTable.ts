@@ -11,8 +11,8 @@ import type { ClientState, Link, TableRange } from './state';
 /** The pause between refreshes of the table after a MOVED: one refresh is enough for many of them. */
 export const MOVED_PAUSE = milliseconds(100);
 /**
- * The pause between refreshes after trouble: the nodes may need a while to agree, and asking more often does
- * not help.
+ * The least time between refreshes of the slot table after an error, a timeout or a lost connection. The
+ * nodes may need a while to agree, and asking more often does not help.
  */
 export const TROUBLE_PAUSE = seconds(1);
 
@@ -42,7 +42,7 @@ export function refreshTable(
   out.setTimer('refresh', 0, after(out.now, client.timeout));
 }
 
-/** C23. The reply to CLUSTER SLOTS. An empty one is ignored. */
+/** C23. Replaces the client's slot table by a reply to CLUSTER SLOTS. An empty reply is ignored. */
 export function onSlots(client: ClientState, from: Link, reply: Reply, cause: NoteNumber, out: Outbox): void {
   client.refreshing = -1;
   out.cancelTimer('refresh', 0);

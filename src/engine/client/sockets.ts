@@ -26,23 +26,26 @@ import type { PendingCommands } from './waits';
 
 export interface Socket {
   readonly number: number;
-  /** Name and address of the server that it was opened to. */
+  /** The name of the server that the connection was opened to, such as n1. */
   readonly to: string;
   readonly address: Address;
   readonly connection: ConnectionId;
   readonly caller: Caller;
   /** Its commands without an answer, the oldest first. For observers. */
   readonly unanswered: SocketCommand[];
-  /** C96. Since when its commands wait. */
+  /** C96. When the connection's unanswered commands were sent, to measure how long they wait. */
   readonly pending: PendingCommands;
-  /** C82. What its frozen server has yet to send. Null if replies leave early: see actions/unsent.ts. */
+  /**
+   * C82. The messages that the frozen server has yet to send on this connection. Null unless the connection
+   * was opened with early=no: see actions/unsent.ts.
+   */
   readonly unsent: UnsentMessage[] | null;
 }
 
 export interface UnsentMessage {
   /** The message, or null for the end of the connection. */
   readonly message: Message | null;
-  /** When it would have arrived without the freeze. */
+  /** When the message would have arrived if its server had not been frozen, in virtual µs. */
   readonly arrivesAt: number;
 }
 
@@ -60,17 +63,17 @@ const MAX_UNANSWERED_COMMANDS = 10_000;
 
 export interface SocketsState {
   readonly kind: 'sockets';
-  /** By the number that the opener chose: 1 … 2³⁰. */
+  /** The open connections of real programs, by the number that the opener chose: 1 … 2³⁰. */
   readonly sockets: Map<number, Socket>;
-  /** What connections that have ended met with, by their name. */
+  /** The requests, redirects and errors of the connections that have ended, summed by the program's name. */
   readonly ended: Map<string, Counts>;
-  /** By the first word of the error. */
+  /** The number of error replies, by the first word of the error. */
   readonly errorsBy: Map<string, number>;
   /** The command that the last reply has answered. */
   answered: SocketCommand | null;
-  /** C96. The longest wait that has ended, in µs. */
+  /** C96. The longest time that a command has waited for its reply, in µs. Only waits that are over count. */
   longestWait: number;
-  /** C96. The longest wait that has ended with its connection, in µs. */
+  /** C96. The longest time that a command has waited until its connection ended without a reply, in µs. */
   longestUnansweredWait: number;
   requests: number;
   redirects: number;
@@ -94,7 +97,10 @@ export const createSockets = (): SocketsState => ({
   writesAcknowledged: 0,
 });
 
-/** What the process is asked to do. `open` has the address, because only the run knows names. */
+/**
+ * An action on a real program's connection: open it, send a command or malformed bytes, or close it. `open`
+ * has the address, because only the run knows names.
+ */
 export type SocketAction =
   | {
       readonly type: 'open';

@@ -19,48 +19,63 @@ export interface KnownNode extends Address {
 
 /** A node as the client knows it, with the client's one connection to it. */
 export interface Link extends Address {
-  /** For notes only. The address if no name is known. */
+  /** The node's name, such as n1, or its address if no name is known. It is used only in notes. */
   name: string;
   connection: ConnectionId | null;
-  /** Requests without a reply, in the order of sending, as RESP has no numbers: exchanges, or values of links.ts. */
+  /**
+   * The requests that await a reply, in the order of sending, as RESP has no request ids. Each is the number
+   * of an exchange, or a marker such as SLOTS_ANSWER.
+   */
   waiting: number[];
   /** When it last replied, or when a request was sent while none was waiting. */
   heardAt: Instant;
   /** The last CLIENT REPLY on this connection, which decides whether the next command gets a reply. */
   replies: 'on' | 'off' | 'skip';
-  /** The trouble with this node that a workload has noted since its last good reply, so that it is noted once. */
+  /**
+   * The last failure noted for this node, as an error's text or a note's type, so that a workload notes it
+   * once. A good reply resets it to ''.
+   */
   trouble: string;
-  /** A stale read was noted for this connection. It is noted once. */
+  /** Whether a stale read has been noted for this connection, which is done only once. */
   stale: boolean;
   /** C74. READONLY was sent on this connection. */
   isReadOnly: boolean;
-  /** C90. Of a connection in a pool: the index of its node. */
+  /** C90. The index in `ClientState.nodes` of this connection's node. Only pooled connections have it. */
   readonly node?: number;
-  /** V8. Of a node: the workload's requests that it has answered well, their time from being due to the reply (µs), and the failed ones. */
+  /** V8. How many requests this node has answered without an error. */
   answered: number;
+  /** V8. The total time of the `answered` requests from being due to their reply, in µs. */
   responseTime: number;
+  /** V8. How many requests that were meant for this node have failed. */
   failed: number;
 }
 
 /** One command from its first request until its final reply. */
 export interface Exchange {
   readonly number: number;
-  /** When it is sent again after trouble, its cause is that trouble. */
+  /**
+   * The message with the command. On a retry, a request without a cause gets the failure's note as its cause.
+   */
   request: Request;
   /** Slot of its first key, or -1. */
   readonly slot: number;
   readonly askedAt: Instant;
-  /** null if there is no timeout, and while it waits in a pool to be sent for the first time. */
+  /**
+   * When the command times out. Null without a timeout, and while it waits in a pool for its first sending.
+   */
   deadline: Instant | null;
   /** The connection that it needs: the pool's, or one that other commands must not share. */
   readonly purpose: 'pool' | 'transaction' | 'listening' | 'shardListening';
-  /** The client has sent it by itself, to subscribe again. The reply is not noted. */
+  /** Whether the client has sent the command by itself, to subscribe again. Its reply is not noted. */
   readonly quiet: boolean;
   /** Index of the node (or session) that is being asked, or -1 during a pause. */
   node: number;
   /** Index of the node that it was last sent to or queued for, or -1. */
   target: number;
-  /** V9. The node that should answer it, by the table or a redirect, or -1. A retry at just any node does not change it. */
+  /**
+   * V9. The index of the node that should answer, by the slot table or a redirect, or -1. A retry at just any
+   * node does not change it.
+   */
   meantFor: number;
   /** How often it was sent. */
   attempts: number;
@@ -77,15 +92,16 @@ export interface Exchange {
 export interface Workload {
   rate: number;
   keys: number;
-  /** Share of reads, 0…1. */
+  /** The share of the requests that are reads, 0…1. */
   reads: number;
   distribution: Distribution;
-  /** Shorter values are padded to so many bytes. */
+  /** The size in bytes to which shorter values are padded. */
   valueSize: number;
-  /** Only for a Zipf distribution, else empty. */
+  /** The cached result of `zipfOctaves(keys)` for a Zipf distribution, and else empty. */
   octaves: readonly number[];
-  /** Requests are due at `since` + k/rate. `due` counts those that have been due. */
+  /** When the workload began with its present settings. The k-th request is due k/rate seconds later. */
   since: Instant;
+  /** How many requests have been scheduled since `since`. */
   due: number;
   writes: number;
 }
@@ -103,7 +119,7 @@ export interface QueuedRequest {
 export interface Pool {
   readonly size: number;
   readonly timeout: Duration;
-  /** By node, the oldest first. */
+  /** The requests that wait for a connection, by the index of their node, the oldest first. */
   readonly queues: Map<number, QueuedRequest[]>;
 }
 
@@ -111,8 +127,9 @@ export interface Pool {
 interface ClientTransaction {
   /** The transaction's node, or -1 while none has been chosen. */
   node: number;
-  /** The person has sent MULTI. `held`: the client has not sent it to a node yet. */
+  /** Whether the person has sent MULTI. */
   multi: boolean;
+  /** Whether the client holds that MULTI back, and has not sent it to a node yet. */
   held: boolean;
   /** How many commands have been sent to the node. */
   commands: number;
@@ -134,7 +151,7 @@ interface OldTable {
   readonly ranges: readonly TableRange[];
 }
 
-/** Indexes from here on are those of sessions, not of nodes. */
+/** The first connection index that is a key of `ClientState.sessions`. Lower ones are indexes in `nodes`. */
 export const SESSIONS = 1 << 20;
 
 export interface ClientState {
@@ -142,7 +159,10 @@ export interface ClientState {
   readonly kind: 'client' | 'plain' | 'workload';
   readonly timeout: Duration;
   readonly nodes: Link[];
-  /** Connections beside the pool, by index: sessions.ts. */
+  /**
+   * The further connections, for transactions, subscriptions, sentinels and the pool, by an index from
+   * SESSIONS on.
+   */
   readonly sessions: Map<number, Link>;
   transaction: ClientTransaction | null;
   readonly listening: ClientSubscriptions;
@@ -150,40 +170,48 @@ export interface ClientState {
   table: Int16Array;
   /** V12. The table before its last correction. Only for a picture. */
   oldTable: OldTable | null;
-  /** In the order of their deadlines, because all have the same timeout. */
+  /** The commands in flight, in the order of their deadlines, because all have the same timeout. */
   readonly exchanges: Exchange[];
   /** The deadline timer is armed. */
   watching: boolean;
   /** Index of the node that was asked for CLUSTER SLOTS, or -1. */
   refreshing: number;
   refreshedAt: Instant | null;
-  /** Only without a cluster, and not in a plain client. */
+  /** What the client knows of the master and its replicas. Null in a cluster, and in a plain client. */
   group: ClientGroup | null;
   readFrom: ReadFrom;
   /** In a cluster: the replicas of each master, as indexes in `nodes`. */
   replicas: Map<number, readonly number[]>;
   readonly workload: Workload | null;
   pool: Pool | null;
-  /** V9. The workload's latest requests and failures: see trace.ts. */
+  /**
+   * V9. The workload's recently ended requests, as a flat list of ENTRY numbers each: see client/trace.ts.
+   */
   readonly trace: number[];
-  /** V9. The last master that the sentinels have named, or -1. */
+  /** V9. The index in `nodes` of the last master that the sentinels have named, or -1. */
   lastMaster: number;
-  /** The latest note about trouble or a redirect. It is the cause of what the client then does by itself. */
+  /**
+   * The number of the latest note about a failure, a redirect or a new master. It is the cause of what the
+   * client then does by itself.
+   */
   why: NoteNumber;
   requests: number;
   redirects: number;
   errors: number;
-  /** Counted by the first word of the error, or by the reason why there was no reply. */
+  /**
+   * The number of failed commands, by the first word of the error, or by the reason why there was no reply.
+   */
   readonly errorsBy: Map<string, number>;
-  /** Commands that write, by their specification. The ledger has their fate. */
+  /** How many write commands the client has sent. The ledger records what became of them. */
   writesSent: number;
   writesAcknowledged: number;
   /** C65. Its last write was made in a transaction. */
   wroteInTransaction: boolean;
-  /** C22. The node that has acknowledged its last write, or -1. */
+  /** C22. The index of the node that has acknowledged the client's last write, or -1. */
   wroteAt: number;
-  /** For the ledger: when the command was sent that this input has answered, and the writes that have failed with this input. */
+  /** When the most recently answered command was begun. The ledger reads it. */
   answeredFrom: Instant;
+  /** The writes that have failed during the current input. The ledger reads them. */
   readonly failed: FailedWrite[];
 }
 
@@ -195,7 +223,7 @@ export interface FailedWrite {
   readonly why: string;
 }
 
-/** C95. The order for another deployment. Without sentinels, that is a cluster. */
+/** C95. The action that switches a client to these sentinels, or to a cluster if there are none. */
 export interface Reconfiguration {
   readonly type: 'reconfigure';
   readonly master: KnownNode;
@@ -285,7 +313,10 @@ export function createClient({
   };
 }
 
-/** The node's own link, which keeps what is known of it, for one of its pooled connections. */
+/**
+ * Returns the node's entry in `nodes` for a pooled connection, since that keeps what is known of the node.
+ * Any other link is returned as it is.
+ */
 export const ownLink = (client: ClientState, link: Link): Link =>
   link.node === undefined ? link : (client.nodes[link.node] as Link);
 

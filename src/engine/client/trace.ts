@@ -1,7 +1,7 @@
 // The workload's requests that have ended in the last moment, for a picture. Source: SPEC V9. Boundary: no decision reads it.
 import type { ClientState, Exchange } from './state';
 
-/** How long an entry is kept at least, µs. */
+/** How long an ended request stays in the workload's trace at least, in µs. */
 export const TRACED_US = 1_000_000;
 /** The most requests a second that the trace keeps. */
 export const MAX_TRACED_RATE = 1000;
@@ -14,7 +14,7 @@ export const ENTRY = 7;
 type TracedRequest = Pick<Exchange, 'number' | 'askedAt' | 'meantFor' | 'slot'> &
   Partial<Pick<Exchange, 'request'>>;
 
-/** The workload sends only GET and SET. */
+/** Whether a request of the workload is a read. The workload sends only GET and SET. */
 export const isGet = (request: TracedRequest['request']): boolean => request?.argv[0] === 'GET';
 
 const GOLDEN_RATIO = 0.618_033_988_749_895;

@@ -3,7 +3,7 @@
 import { PRELOADED } from '../server/keyspace/dataset';
 
 const FILL = '.';
-/** The name of each write takes this many bytes of a shared text. */
+/** The bytes that each write's name, such as `write-7`, takes in the text from which values are sliced. */
 const STRIDE = 16;
 const WRITES_PER_TEXT = 4096;
 
@@ -19,9 +19,9 @@ interface Writer {
 const nameOf = (write: number, size: number): string => `write-${write}`.padEnd(size, FILL);
 
 /**
- * K70. A value begins with the number of its write, so that a later read shows which write survived. It is a slice of one
- * text that names many writes, and JavaScript engines do not copy a slice. A name joined to a shared padding would be
- * copied as soon as anything read it.
+ * K70. Returns the value for the workload's latest write. It begins with the write's number, so that a later
+ * read shows which write survived. It is a slice of one text that names many writes, and JavaScript engines
+ * do not copy a slice. A name joined to a shared padding would be copied as soon as anything read it.
  */
 export function latestValue(writer: Writer): string {
   const { writes, valueSize } = writer;
@@ -40,5 +40,5 @@ export function latestValue(writer: Writer): string {
 export const writeOf = (value: string | null | undefined): number =>
   Number(/^write-(\d+)(?:\.|$)/.exec(value ?? '')?.[1] ?? 0);
 
-/** W12. All keys of time 0 share this one value. */
+/** W12. Returns the value that all preloaded keys share, padded to `size` bytes. */
 export const preloadedValue = (size: number): string => PRELOADED.padEnd(size, FILL);

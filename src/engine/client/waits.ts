@@ -11,7 +11,7 @@ interface Batch {
 }
 
 export interface PendingCommands {
-  /** The oldest comes first. */
+  /** The connection's unanswered commands, in batches, the oldest first. */
   readonly batches: Batch[];
   /** When the latest blocking command was answered or due. The commands behind it did not wait for the server before that. */
   unblockedAt: number;

@@ -13,7 +13,7 @@ const OPEN = 2;
 
 /** What one direction of a connection holds back while a cut swallows it. */
 export interface HeldSegments {
-  /** First transmission of the oldest segment: the retransmission schedule counts from here. */
+  /** When the oldest held segment was first sent, in µs. The retransmission schedule counts from here. */
   readonly since: number;
   readonly messages: Message[];
   /**
@@ -32,11 +32,11 @@ export interface HeldSegments {
 export interface Connections {
   count: number;
   free: number[];
-  /** CELLS for each connection, see below. */
+  /** The packed table, with CELLS integers for each connection. The constants below give their layout. */
   cells: Int32Array;
-  /** The key is connection * 2 + sending end. */
+  /** The segments that a cut holds back, by connection * 2 + sending end. */
   held: Map<number, HeldSegments>;
-  /** Messages sent while connecting. */
+  /** The messages that were sent before the connect has succeeded, by connection. */
   waiting: Map<number, Message[]>;
   /** The address that the client end asked for, if it is outside the run. */
   sought: Map<number, Address>;
@@ -63,7 +63,7 @@ const PENDING = 64;
  */
 const ACCEPTED = 0x4000_0000;
 
-/** The server end of a connection to an address where no process listens. */
+/** The process index for the server end of a connection to an address where no process listens. */
 export const NO_PROCESS = 0xffff;
 const HIGH = 0x1_0000_0000;
 const FIRST_CAPACITY = 64;
@@ -77,7 +77,10 @@ export const createConnections = (): Connections => ({
   sought: new Map(),
 });
 
-/** A new row. The server end counts as gone until the server accepts. */
+/**
+ * Adds a connection that is still connecting, and returns its row. The server end counts as gone until the
+ * server accepts.
+ */
 export function addConnection(table: Connections, client: number, server: number, port: Port): number {
   const id = table.free.pop() ?? table.count++;
   const at = id * CELLS;

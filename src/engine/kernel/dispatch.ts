@@ -39,7 +39,7 @@ export interface Dispatcher {
   readonly behaviours: Behaviours;
   readonly watch: Watch;
   readonly out: WritableOutbox;
-  /** By process: its kind and behaviour, as they were looked up last. */
+  /** A cache of each process's kind and behaviour, by process index. */
   readonly latest: { readonly kind: string; readonly behaviour: Behaviour<unknown> }[];
 }
 

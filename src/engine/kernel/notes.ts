@@ -13,7 +13,7 @@ export type KernelNote = DoneNote | SocketNote | BusNote;
 type DoneNote = Done &
   (
     | { readonly type: 'killed' | 'unplugged' | 'frozen' | 'thawed' }
-    /** `address` is there if it is not the old one. */
+    /** A process was started again. `address` is set only if it has a new one. */
     | {
         readonly type: 'restarted';
         readonly disk?: 'empty';
@@ -32,7 +32,7 @@ type DoneNote = Done &
         readonly type: 'healed';
         readonly from: readonly string[];
         readonly to: readonly string[];
-        /** There was no such cut. */
+        /** True if there was no such cut, so that the heal changed nothing. */
         readonly idle?: boolean;
       }
     | {

@@ -93,7 +93,10 @@ function cancelTimer(run: RunState, index: number, timer: string, key: number): 
     process.overdue = process.overdue.filter((due) => due.timer !== timer || due.key !== key);
 }
 
-/** The note of the action that keeps these two from hearing each other: on the peer, on the path, or on this process itself. */
+/**
+ * Returns the number of the note whose action keeps two processes from hearing each other: one on the peer,
+ * on the path, or on this process itself. NO_NOTE if there is none.
+ */
 function blame(run: RunState, self: number, peer: number): NoteNumber {
   if (peer === -1) return NO_NOTE;
   const other = processAtIndex(run, peer);

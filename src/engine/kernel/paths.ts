@@ -3,7 +3,10 @@
 import type { NoteNumber } from './process';
 import { NO_NOTE } from './process';
 
-/** Durations in µs; `loss` is the probability that one segment is lost, `duplicate` that it comes twice. */
+/**
+ * The quality of the network from one process to another. Durations are in µs. `loss` is the probability that
+ * a segment is lost, and `duplicate` that it comes twice.
+ */
 export interface Path {
   readonly latency: number;
   readonly jitter: number;
@@ -13,11 +16,13 @@ export interface Path {
 
 export interface Paths {
   readonly usual: Path;
-  /** Processes that are on the same machine as every other one, so that only a person puts something between them. */
+  /**
+   * The indexes of the processes that reach all others without latency or loss, unless a person sets a path.
+   */
   readonly nearby: Set<number>;
-  /** Directed pair -> path set by a person, and the note of that action. */
+  /** The paths that a person has set, each with the note of that action, by `pair(from, to)`. */
   readonly special: Map<number, Path & { readonly note: NoteNumber }>;
-  /** Directed pair -> note of the cut that swallows it. */
+  /** The directions that are cut, by `pair(from, to)`, each with the number of the cut's note. */
   readonly cuts: Map<number, NoteNumber>;
   /** Processes whose machine has no power: nothing comes from there, and nothing gets there. */
   readonly dark: Set<number>;
@@ -88,7 +93,10 @@ export function setPath(paths: Paths, from: number, to: number, path: Path, note
   paths.special.set(pair(from, to), { ...path, note });
 }
 
-/** The latest action that swallows or worsens the traffic between two processes, in either direction. */
+/**
+ * Returns the number of the note of the latest cut between two processes, in either direction, or else of the
+ * latest change of their path. NO_NOTE if there is neither.
+ */
 export function blamePath(paths: Paths, a: number, b: number): NoteNumber {
   const cut = Math.max(paths.cuts.get(pair(a, b)) ?? NO_NOTE, paths.cuts.get(pair(b, a)) ?? NO_NOTE);
   if (cut !== NO_NOTE) return cut as NoteNumber;

@@ -30,7 +30,7 @@ export interface Message {
   readonly immutable: true;
   readonly kind: string;
   readonly bytes: number;
-  /** C94. So many of its bytes do not enter the hash of the run. */
+  /** C94. How many of the message's `bytes` are left out of the run's hash. */
   readonly unhashed?: number;
 }
 

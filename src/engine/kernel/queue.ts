@@ -1,7 +1,7 @@
 // The event queue: two binary heaps of slot numbers over typed arrays, ordered by (time, sequence number), so equal
 // instants keep the order in which they were asked for. Events are data, never functions: they can be copied and compared.
 
-/** A heap of slot numbers, the earliest first. */
+/** A binary heap of events, the earliest first. Each is a slot: an index into the arrays of the `Queue`. */
 export interface Heap {
   size: number;
   slots: Int32Array;
@@ -13,10 +13,11 @@ export interface Queue {
   /** When the event that was taken last was due. */
   now: number;
   /**
-   * Events that were due within SOON when they were queued, and all others.
-   * So a packet need not sink through a thousand timers.
+   * The events that were due within SOON when they were queued. They have their own heap, so that a packet
+   * need not sink through a thousand timers.
    */
   readonly soon: Heap;
+  /** The events that are not in `soon`. */
   readonly later: Heap;
   free: Int32Array;
   freeCount: number;
@@ -38,7 +39,10 @@ export interface QueuedEvent {
 }
 
 const FIRST_CAPACITY = 256;
-/** Microseconds: longer than most packets take, shorter than most timers. The order of the events does not depend on it. */
+/**
+ * The delay in µs below which an event goes into the heap `soon`: longer than most packets take, shorter than
+ * most timers. The order of the events does not depend on it.
+ */
 const SOON = 10_000;
 
 export function createQueue(): Queue {
@@ -129,7 +133,7 @@ function siftUp({ at, order }: Queue, heap: Heap, slot: number): void {
   slots[hole] = slot;
 }
 
-/** Puts a slot in the place of the one that was first. */
+/** Replaces the heap's first event by the one in `slot`, and moves that down to its place. */
 function siftDown({ at, order }: Queue, { slots, size }: Heap, slot: number): void {
   const time = at[slot] as number;
   const rank = order[slot] as number;

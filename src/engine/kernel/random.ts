@@ -1,7 +1,10 @@
 // Seeded counter-based streams: a draw is a hash of (stream key, counter), so one more draw from one stream changes no other.
 // Source: the finalizer of MurmurHash3 as the mixer. Integers only, equal in every engine.
 
-/** `key` identifies the stream, `mixed` is the mixed key that most draws need, and `counter` counts the draws. */
+/**
+ * A seeded stream of random numbers. `key` identifies it, `mixed` caches the hash of `key` that most draws
+ * need, and `counter` counts the draws.
+ */
 export interface Stream {
   readonly name: string;
   readonly key: number;
@@ -50,6 +53,9 @@ export function drawHex40(stream: Stream): string {
   return text;
 }
 
-/** Number `index` in [0, 1) of a seed, for choices outside the run. It draws from no stream of a process. */
+/**
+ * Returns a pseudo-random number in [0, 1) that depends only on `seed` and `index`, for choices outside the
+ * run. It draws from no stream of a process.
+ */
 export const seededShare = (seed: number, index: number): number =>
   drawBelow(createStream(seed, index, 'outside'), 1_000_000) / 1_000_000;

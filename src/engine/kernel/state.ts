@@ -12,9 +12,9 @@ import type { Stream } from './random';
 import type { Timer } from './timers';
 import { createStream } from './random';
 
-/** What a connection has that the process has not read yet: neighbouring inputs of the backlog. */
+/** The unread input of one connection, as a count of neighbouring entries in its process's `backlog`. */
 export interface ReceiveBuffer {
-  /** Null for a single input without a connection. */
+  /** The connection's number, or null for a single input without a connection. */
   readonly connection: number | null;
   inputs: number;
   /** N21. Bytes of its first message that the last round has read already. */
@@ -25,11 +25,13 @@ export interface ProcessRecord {
   readonly name: string;
   /** The name that its notes carry if it speaks for another process (the plain client at a node), or null. */
   readonly alias: string | null;
-  /** Which behaviour runs it. */
+  /** The kind of process, which is the key of its behaviour in `Behaviours`. */
   readonly kind: string;
   addresses: Readonly<Record<Port, Address>>;
   status: 'up' | 'frozen' | 'dead';
-  /** Counts starts; timers and inputs of an earlier life are void. */
+  /**
+   * The process's generation, which grows each time it ends. Timers and inputs of an earlier one are void.
+   */
   life: number;
   state: unknown;
   /** The current setting of each timer. */
@@ -37,20 +39,24 @@ export interface ProcessRecord {
   /** Input that waits while the process is frozen or busy, see turns.ts. */
   backlog: Input[];
   overdue: { readonly timer: string; readonly key: number }[];
-  /** The process is busy until then. */
+  /** The instant until which the process is busy, in µs. */
   busyUntil: number;
-  /** All the time that it has spent, up to `busyUntil`. */
+  /** The total time for which the process has been busy, up to `busyUntil`, in µs. */
   busyTime: number;
-  /** N7. The only connection that it attends to, or EVERYBODY. */
+  /** N7. The number of the only connection whose input the process handles now, or EVERYBODY. */
   attending: number;
   /** A WAKE event for the waiting input is queued. */
   waking: boolean;
-  /** How many inputs of the backlog belong to the current round, and how many overdue timers come after it. */
+  /** How many inputs at the front of `backlog` belong to the current round of the process's event loop. */
   round: number;
+  /** How many overdue timers fire after the current round. */
   timersDue: number;
-  /** The rest of the backlog, in its order. */
+  /** The inputs of `backlog` after the current round, grouped by connection, in their order. */
   buffers: ReceiveBuffer[];
-  /** In the order of their first draws. There are so few that a linear search is the fastest. */
+  /**
+   * The process's random streams, in the order of their first draws. They are so few that a linear search is
+   * the fastest.
+   */
   readonly streams: Stream[];
   network: Stream;
   /** The note of the latest kill or freeze of this process. */
@@ -58,7 +64,7 @@ export interface ProcessRecord {
 }
 
 export interface Chaos {
-  /** Actions a minute. */
+  /** How many random actions chaos performs a minute. */
   readonly rate: number;
   readonly may: readonly string[];
   readonly note: NoteNumber;
@@ -78,7 +84,10 @@ export interface RunState {
   /** A hash over every delivery, in two 32-bit lanes. */
   hash: [number, number];
   timerStamp: number;
-  /** How long the current input has kept its process busy so far. What it sends leaves that much later. 0 between inputs. */
+  /**
+   * How long the current input has kept its process busy so far, in µs. What the process sends leaves that
+   * much later. 0 between inputs.
+   */
   lead: number;
   /** The process that handles the current input has asked to end. */
   exiting: boolean;
@@ -86,13 +95,13 @@ export interface RunState {
   readonly connections: Connections;
   readonly paths: Paths;
   readonly processes: ProcessRecord[];
-  /** "ip:port" -> process index. */
+  /** The index of the process that listens at each "ip:port". */
   readonly listening: Map<string, number>;
   readonly texts: string[];
   readonly interned: Map<string, number>;
   /** N15. The process that receives connections to bus ports that no process of the run has, or -1. */
   outside: number;
-  /** Interned id -> process index. */
+  /** The index of the process that has claimed each interned node ID. */
   readonly claims: Map<number, number>;
   /** C78. The server that a person has pointed the clients at, or null. */
   endpoint: Endpoint | null;

@@ -13,9 +13,9 @@ export interface MessageInFlight {
   readonly connection: number;
   readonly end: End;
   readonly arrivesAt: number;
-  /** Its place in the queue. */
+  /** The index of the message's event in the arrays of the event queue. */
   readonly slot: number;
-  /** null for the end of the connection. */
+  /** The message, or null if it is the close of the connection (a FIN) that is under way. */
   readonly message: Message | null;
 }
 
@@ -42,7 +42,7 @@ function collect(queue: Queue, { slots, size }: Heap, found: MessageInFlight[]):
   }
 }
 
-/** N6. The message never arrives; those behind it do. */
+/** N6. Drops a message that is under way. Those behind it still arrive. */
 export function drop({ queue }: RunState, { slot }: MessageInFlight): void {
   queue.kind[slot] = LOST;
 }

@@ -10,7 +10,10 @@ import type { ProcessRecord, ReceiveBuffer, RunState } from './state';
 /** The value of `attending` while a process attends to all connections alike. */
 export const EVERYBODY = -1;
 
-/** The time limit of a process that attends to one connection. This timer fires meanwhile, all others wait. */
+/**
+ * The name of the timer that limits how long a process attends to one connection. It fires meanwhile, while
+ * all other timers wait.
+ */
 export const ATTENTION = 'attention';
 
 /**

@@ -11,11 +11,11 @@ import type { Instant } from './time';
 export interface Watch {
   note: ((n: NoteNumber, at: Instant, process: string, body: NoteBody) => void) | null;
   sent: OnSend | null;
-  /** After each handled input; for checkers. */
+  /** Called after a process has handled an input. The checkers use it. */
   handled: ((process: ProcessIndex, input: Input) => void) | null;
-  /** A message has reached its process, which may be too busy to read it. */
+  /** Called when a message has reached its process, which may be too busy to read it. */
   delivered?: ((to: ProcessIndex, message: Message) => void) | undefined;
-  /** Before a handler with its input, and after it with null. */
+  /** Called before a process handles an input, with that input, and afterwards with null. */
   handling?: ((process: ProcessIndex, input: Input | null) => void) | undefined;
   /** Makes the system calls for a process. Only the lab and the operator have any. */
   system?: (caller: ProcessIndex) => unknown;

@@ -48,7 +48,7 @@ interface ConfParserState {
   readonly parameters: Parameters;
   readonly kept: Record<string, string> & { dir: string };
   readonly sentinelLines: ConfLine[];
-  /** Of the password in the line of the default user. That line outweighs requirepass. */
+  /** The password hash in the config's `user default` line, or ''. That line outweighs requirepass. */
   userHash: string;
   hasSave: boolean;
   includes: number;

@@ -7,9 +7,11 @@ import { stockFilesOf } from './stockFiles';
 export const HOME = '/home/user';
 /** The most files and directories together. */
 export const MAX_FILES = 500;
-/** The most characters in one file, in all files, and in a path. */
+/** The most characters in one file. */
 export const MAX_FILE_SIZE = 200_000;
+/** The most characters in all files together. */
 export const MAX_TOTAL_SIZE = 2_000_000;
+/** The most characters in a path. */
 export const MAX_PATH = 255;
 
 /** The error of a file operation, as strerror says it. */
@@ -29,7 +31,10 @@ export interface File {
   readonly immutable: true;
   readonly kind: 'file';
   readonly text: string;
-  /** In a server's data file: the saved data, which never changes. A copy keeps it, and writing to the file loses it. */
+  /**
+   * The saved data, if this is a server's data file. It never changes. A copy of the file keeps it, and
+   * writing to the file loses it.
+   */
   readonly holds?: object;
   /** The pids of the servers that append to the file. They go on after it is moved, but do not write to a copy. */
   readonly openedBy?: readonly number[];
@@ -79,10 +84,12 @@ export function installStockFiles(files: Files, version: Version): void {
     if (!files.has(`${folder}/${file}`)) writeFile(files, `${folder}/${file}`, text);
 }
 
-/** Where a Mac has its packages: with Apple's processors, and with Intel's. */
+/** Homebrew's root folders on a Mac: with Apple's processors, and with Intel's. */
 export const HOMEBREW = ['/opt/homebrew', '/usr/local'] as const;
 
-/** Fills the folder etc there, unless it exists. */
+/**
+ * Creates `prefix`/etc with the stock configuration files as Homebrew names them, unless that folder exists.
+ */
 export function installHomebrewFiles(files: Files, prefix: string, version: Version): void {
   const folder = `${prefix}/etc`;
   if (files.has(folder)) return;
@@ -92,7 +99,7 @@ export function installHomebrewFiles(files: Files, prefix: string, version: Vers
     writeFile(files, `${folder}/${file.replace('sentinel', sentinel)}`, text);
 }
 
-/** The absolute path without `.`, `..` and a last slash. `~` is the shell's affair. */
+/** Returns the absolute form of a path, without `.`, `..` and a last slash. It leaves `~` to the shell. */
 export function resolvePath(cwd: string, path: string): string {
   const parts: string[] = [];
   for (const part of (path.startsWith('/') ? path : `${cwd}/${path}`).split('/')) {

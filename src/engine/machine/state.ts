@@ -6,14 +6,16 @@ import { createFiles } from './files';
 import type { Files } from './files';
 import type { Launch, Signal } from './system';
 
-/** The most servers and sentinels in one deployment, and processes of any kind in the whole run. */
+/** The most servers and sentinels in one deployment of the lab. */
 export const MAX_SERVERS = 100;
+/** The most processes of any kind in a run of the lab. */
 export const MAX_PROCESSES = 2000;
 
 /** What a server knows of the files in its append-only directory. */
 export interface AofFiles {
-  /** The numbers in the names of the base and of the incremental file, or 0 before the first one. */
+  /** The sequence number in the name of the base file, or 0 before the first one. */
   baseSeq: number;
+  /** The sequence number in the name of the incremental file, or 0 before the first one. */
   incrSeq: number;
   /** The snapshot in the base. */
   base: object | null;
@@ -21,7 +23,10 @@ export interface AofFiles {
   nextBase: object | null;
   /** How many appended bytes the incremental file had when it was last brought up to date. */
   flushedBytes: number;
-  /** `loaded`: the server has started from these files, and is about to append to them. */
+  /**
+   * Whether the server appends to these files (`open`), does not (`closed`), or has started from them and is
+   * about to (`loaded`).
+   */
   state: 'loaded' | 'open' | 'closed';
 }
 
@@ -32,18 +37,21 @@ export interface Instance {
   readonly pid: number;
   readonly launch: Launch;
   readonly settings: Settings;
-  /** The process that hears of its log and its end, or null. */
+  /** The index of the process that is told of this server's log lines and of its end, or null. */
   readonly parent: number | null;
   readonly startedAt: number;
   /** How many entries of its process's log have been printed. */
   logged: number;
   readonly aof: AofFiles;
-  /** How it is about to end by itself, or the signal that ends it. */
+  /**
+   * How the server ends: by a shutdown, by a failure, or by this signal. It is 'KILL' until another way is
+   * known.
+   */
   ending: 'shutdown' | 'failure' | Signal;
   hasEnded: boolean;
   /** When it was last sent a signal to end, in µs. A busy server handles that a little later. */
   signalledAt?: number;
-  /** What it had saved when its files were written last. */
+  /** The server's saved data for each kind of file when the lab last wrote that file, to detect changes. */
   readonly written: Record<'rdb' | 'aof' | 'nodes' | 'conf', object | null>;
 }
 
@@ -54,7 +62,7 @@ export interface Machine {
   /** L11. The latest settings of each server without a cluster, by its port. They outlast its deployment. */
   readonly plainServers: Map<number, Settings>;
   nextPid: number;
-  /** L4. The configuration as it follows the servers. */
+  /** L4. The world's present configuration, which is derived from the servers that have been started. */
   followed: { readonly immutable: true; readonly config: Config };
 }
 

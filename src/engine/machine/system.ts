@@ -20,9 +20,12 @@ export interface Launch {
   /** The arguments, without the program's name. */
   readonly argv: readonly string[];
   readonly cwd: string;
-  /** The note of the typed line. */
+  /** The number of the note of the typed line that starts the program. */
   readonly cause: NoteNumber;
-  /** T19. Set if that line was typed in an earlier release. */
+  /**
+   * T19. The rules version (4 to 7) of the earlier release in which that line was typed, whose behaviour it
+   * keeps. Undefined for today's shell.
+   */
   readonly shellRules?: number | undefined;
 }
 
@@ -38,20 +41,27 @@ export interface IgnoredSnapshot {
 export type LaunchResult = {
   readonly lines: readonly string[];
   readonly peers?: readonly string[];
-  /** Set if the server starts empty beside a snapshot with keys, because appendonly is on. */
+  /**
+   * The server's port and its snapshot file, if it starts empty although that has keys, because appendonly is
+   * on.
+   */
   readonly ignoredSnapshot?: IgnoredSnapshot;
 } &
-  /** It is over: an error, `--version`, or a server that has daemonized (status 0). No notice follows. A start that failed has the pid of its log, and `untold` is a reason that no log has. */
+  /**
+   * The program has ended: with an error, after `--version`, or as a server that has daemonized (status 0).
+   * No notice follows. A failed start has the `pid` of its log lines, and `untold` is its reason if that is
+   * in no log.
+   */
   (
     | { readonly type: 'exited'; readonly status: number; readonly pid?: number; readonly untold?: string }
-    /** It runs as the caller's child. Whether the caller waits for it is the caller's affair. */
+    /** The program runs as the caller's child. The caller decides whether to wait for it. */
     | { readonly type: 'running'; readonly pid: number }
   );
 
 /** A notice of a child's output or end, for the process that started it. */
 export type ChildNotice = { readonly type: 'child'; readonly pid: number } & (
   | { readonly event: 'printed'; readonly lines: readonly string[] }
-  /** `status` is as `$?` has it: 128 plus the number of the signal, if one ended the child. */
+  /** The child has ended. `status` is as in `$?`: 128 plus the number of the signal, if one ended it. */
   | { readonly event: 'ended'; readonly status: number; readonly signal: Signal | null }
 );
 
@@ -59,17 +69,17 @@ export interface ProcessInfo {
   readonly pid: number;
   /** The name that pgrep, pkill and killall match. */
   readonly program: Program;
-  /** As Redis sets it: `redis-server *:7000 [cluster]`. */
+  /** The process title, as Redis sets it: `redis-server *:7000 [cluster]`. */
   readonly title: string;
   readonly kind: 'server' | 'node' | 'sentinel';
   readonly port: number;
   readonly isReplica: boolean;
   readonly hasKeys: boolean;
-  /** Empty if it asks for none. */
+  /** The password that the server asks of clients, or empty for none. */
   readonly password: string;
   readonly state: 'running' | 'stopped';
   readonly daemonized: boolean;
-  /** Unix time in seconds. */
+  /** When the process started, in Unix seconds. */
   readonly startedAt: number;
 }
 

@@ -10,7 +10,10 @@ const SWAPS_PER_NODE = 500;
 
 interface Score {
   readonly sum: number;
-  /** Indexes of replicas that stand badly. */
+  /**
+   * The indexes of replicas that share a host with their master or with another of its replicas, one for each
+   * such group.
+   */
   readonly offenders: readonly number[];
 }
 
@@ -75,8 +78,8 @@ function trySwap(nodes: FoundNode[], chance: (below: number) => number): boolean
 }
 
 /**
- * Returns a generator for many draws from one of the operator's stream (redis-cli seeds its own likewise). A
- * linear congruence is enough.
+ * Returns a random generator for many draws, seeded by one draw from the operator's stream (redis-cli seeds
+ * its own likewise). A linear congruential generator is enough.
  */
 function chanceFrom(seed: number): (below: number) => number {
   let state = seed >>> 0;

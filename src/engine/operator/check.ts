@@ -15,7 +15,7 @@ import { cliName, rolesOf } from './words';
 
 export interface CheckResult {
   readonly ok: boolean;
-  /** Something was reported that must be mended before slots may be moved. */
+  /** Whether the check found disagreement, an open slot or an uncovered slot. Slots may then not be moved. */
   readonly errors: boolean;
 }
 

@@ -41,8 +41,8 @@ export function* fixCoverage(
 }
 
 /**
- * The size of a batch. A program is run again over its outcomes for every new one, so long work is done in
- * batches.
+ * How many slots one sub-program examines or covers. A program is replayed from its start after each reply,
+ * so long work is done in batches.
  */
 const BATCH = 64;
 
@@ -97,7 +97,7 @@ export function* coverBatch({ held, masters, options }: Programs['coverBatch']['
 
 interface UncoveredSlot {
   readonly slot: number;
-  /** Those that have keys of it, or the one that is to have it. */
+  /** The masters that have keys of the slot, or if none has, the one that is chosen as its owner. */
   readonly nodes: readonly FoundNode[];
   readonly masters: readonly FoundNode[];
   readonly options: Options;

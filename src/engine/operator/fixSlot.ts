@@ -13,7 +13,10 @@ interface OpenSlot extends FixSlot {
   readonly owner: FoundNode;
   readonly migrating: readonly FoundNode[];
   readonly importing: readonly FoundNode[];
-  /** Both as they were found, for whoever reads that it cannot be fixed. */
+  /**
+   * The addresses of the migrating and of the importing nodes before any change, for the message that the
+   * slot cannot be fixed.
+   */
   readonly found: { readonly migrating: string; readonly importing: string };
   readonly changes: SlotChange[];
 }

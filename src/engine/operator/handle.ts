@@ -1,5 +1,6 @@
-// An operator as a process: it carries out one command line at a time, a wish after the other, over connections like anybody's.
-// Source: SPEC chapter O; redis-cli --cluster. Boundary: what it wishes for is in the programs.
+// The operator as a process: it runs one command line at a time, step by step, over ordinary client
+// connections.
+// Source: SPEC chapter O; redis-cli --cluster. Boundary: the programs decide which steps to take.
 import type { Address, Behaviour, ConnectionId, Input, NoteNumber, Outbox } from '../kernel/process';
 import { after, seconds } from '../kernel/time';
 import type { ReplyMessage } from '../server/messages';
@@ -16,12 +17,12 @@ type Order =
   | {
       readonly type: 'operate';
       readonly argv: readonly string[];
-      /** What stood before --cluster. */
+      /** The arguments of redis-cli before --cluster. */
       readonly ahead?: readonly string[];
       readonly version: Version;
       readonly answers?: readonly string[];
       readonly conversion?: ConversionOrder;
-      /** Somebody is there to be asked. */
+      /** True if a person is at a terminal, so that a question waits for an answer. */
       readonly interactive?: true;
     }
   | { readonly type: 'answer'; readonly text: string }
@@ -108,7 +109,7 @@ function giveUp(state: OperatorState, out: Outbox): void {
   onLost(state, awaiting, 'Connection timed out', out);
 }
 
-/** Goes on with the innermost job until it has to wait for somebody. */
+/** Runs the operator's jobs, the innermost first, until one has to wait or all have ended. */
 function proceed(state: OperatorState, out: Outbox): void {
   for (let job = state.jobs.at(-1); job !== undefined; job = state.jobs.at(-1)) {
     const ended = advance(state, job, out);
@@ -121,7 +122,10 @@ function proceed(state: OperatorState, out: Outbox): void {
   }
 }
 
-/** Runs the job again over what it knows, then on; null when it has to wait. */
+/**
+ * Replays a job's program over its recorded outcomes, and runs it on from there. Returns null when it has to
+ * wait.
+ */
 function advance(state: OperatorState, job: Job, out: Outbox): { readonly result: unknown } | null {
   const program = start(job.program, job.input);
   let next = program.next();

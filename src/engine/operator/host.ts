@@ -5,7 +5,10 @@ import type { Version } from '../versions';
 
 export const CLUSTER_MASTERS = 3;
 
-/** `stopping`: the old processes end · `joining`: they run as nodes · `copying`: the cluster serves, and replicas sync. */
+/**
+ * The phase of `make-cluster`. `stopping`: the old processes end · `joining`: they run as nodes · `copying`:
+ * the cluster serves, and replicas sync · `moving`: slots move to their masters.
+ */
 export type ConversionStep = 'stopping' | 'joining' | 'copying' | 'moving' | 'done';
 
 /** The addresses of each shard, its master first. The first shard has the old master. */
@@ -20,15 +23,20 @@ export interface OldDeployment {
 
 export interface ConversionOrder {
   readonly version: Version;
-  /** A plan, if an earlier attempt has started the nodes. */
+  /** The deployment to convert, or the planned shards if an earlier attempt has already started the nodes. */
   readonly from: OldDeployment | ShardPlan;
 }
 
 export interface Host {
-  /** The old master has ended by its SHUTDOWN. A kill closes the connection in the same way. */
+  /**
+   * Whether the old master has ended by its SHUTDOWN. The connection cannot tell, since a kill closes it,
+   * too.
+   */
   hasSaved(): boolean;
-  /** Starts all servers in cluster mode, and reconfigures the clients. A text says why it does not. */
+  /**
+   * Starts all servers in cluster mode, and reconfigures the clients. Returns the shards, or why it cannot.
+   */
   startNodes(): ShardPlan | string;
-  /** `slots` are those that have to move. */
+  /** Reports the phase that `make-cluster` has reached. `slots` is the number of slots that have to move. */
   report(step: ConversionStep, slots: number): void;
 }

@@ -25,7 +25,7 @@ export interface LoadedCluster {
   /** The node that was asked first, then those that it knows, in its order; only those that answered, except in O15. */
   readonly nodes: readonly FoundNode[];
   readonly unreachableMasters: number;
-  /** Those that did not answer, if they are among the nodes. */
+  /** The node IDs of those among `nodes` that did not answer. Only `del-node` keeps such nodes (O15). */
   readonly silent: readonly string[];
 }
 

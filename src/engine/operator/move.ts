@@ -170,8 +170,8 @@ function adviceOn(replies: readonly (Reply | null)[]): string {
 }
 
 /**
- * The size of a batch. A program is run again over its outcomes for every new one, so long work is done in
- * batches.
+ * How many slots one sub-program moves. A program is replayed from its start after each reply, so long work
+ * is done in batches.
  */
 const BATCH = 64;
 

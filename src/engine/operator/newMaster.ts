@@ -48,7 +48,10 @@ export function* planScaleOut({
   return { target, others, moves };
 }
 
-/** The end that begins an atomic migration, or null if slots have to move key by key. */
+/**
+ * Returns whether the source or the target begins an atomic slot migration between servers of these versions.
+ * Null if slots have to move key by key.
+ */
 export const starterBetween = (
   source: Version | undefined,
   target: Version | undefined,

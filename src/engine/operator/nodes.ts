@@ -6,11 +6,11 @@ import { SLOTS } from '../server/keyspace/slot';
 export interface FoundNode extends Address {
   readonly id: string;
   readonly busPort: number;
-  /** Without `myself`. */
+  /** The node's flags in CLUSTER NODES, such as `master` or `fail`, without `myself`. */
   readonly flags: readonly string[];
   /** Id of its master, `-` when that is not known, or null for a master. */
   readonly replicates: string | null;
-  /** Slots by its own view: first and last of each run. */
+  /** The ranges of slots that the node owns by its own view. */
   readonly slots: readonly (readonly [first: number, last: number])[];
   readonly migrating: readonly OpenSlot[];
   readonly importing: readonly OpenSlot[];
@@ -18,11 +18,11 @@ export interface FoundNode extends Address {
 
 export interface OpenSlot {
   readonly slot: number;
-  /** Id of the node at the other end. */
+  /** The node ID of the node to which the slot migrates, or from which it is imported. */
   readonly other: string;
 }
 
-/** A slot that is to go from where it is. */
+/** One slot that a reshard is to move, with the master that has it now. */
 export interface ReshardItem {
   readonly source: FoundNode;
   readonly slot: number;
@@ -89,7 +89,7 @@ const openSlots = (words: readonly string[], arrow: string): OpenSlot[] =>
       return { slot: Number(slot), other };
     });
 
-/** The first and last slot of each run. */
+/** Groups ascending slots into ranges of consecutive ones. */
 export function runsOf(slots: Iterable<number>): [first: number, last: number][] {
   const runs: [number, number][] = [];
   for (const slot of slots) {
@@ -100,7 +100,7 @@ export function runsOf(slots: Iterable<number>): [first: number, last: number][]
   return runs;
 }
 
-/** `[0-5460],[6000]`: the runs of a set of slots. */
+/** Formats slots as redis-cli prints them: `[0-5460],[6000]`. */
 export const slotsText = (slots: Iterable<number>): string =>
   runsOf(slots)
     .map(([first, last]) => (first === last ? `[${first}]` : `[${first}-${last}]`))
@@ -137,7 +137,10 @@ export function leastReplicated(
   return least;
 }
 
-/** All slots with their owners as one text, the same for every order of lines; null when nobody has a slot. */
+/**
+ * Returns the slots and their owners in a CLUSTER NODES text as one string, for comparing the views of nodes.
+ * The order of the lines does not matter. Null if no node has a slot.
+ */
 export function signatureOf(text: string): string | null {
   const owners = text
     .split('\n')

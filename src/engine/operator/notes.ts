@@ -5,7 +5,10 @@ import type { ConversionStep } from './host';
 export type OperatorNote = NoteBody &
   (
     | { readonly type: 'operatorSaid'; readonly text: string }
-    /** O17. `node` is the old master. `slots` have to move, and `isAtomic` says how. */
+    /**
+     * O17. `make-cluster` has reached a phase. `node` is the old master's name, `slots` the number of slots
+     * to move, and `isAtomic` whether they move by atomic migration.
+     */
     | {
         readonly type: 'conversionStep';
         readonly step: ConversionStep;
@@ -13,7 +16,7 @@ export type OperatorNote = NoteBody &
         readonly slots?: number;
         readonly isAtomic?: boolean;
       }
-    /** O14. The exit code is 0 if it went well and else 1, unless `exit` says otherwise. */
+    /** O14. The operator's command has ended. Its exit code is `exit`, or else 0 if `ok` and 1 if not. */
     | { readonly type: 'operatorDone'; readonly ok: boolean; readonly exit?: number }
   );
 

@@ -11,12 +11,12 @@ export interface CommandLine {
   readonly argv: readonly string[];
   /** The arguments before --cluster. */
   readonly ahead?: readonly string[];
-  /** The version of the client. */
+  /** The version of redis-cli itself. */
   readonly version: Version;
 }
 
 export interface Options {
-  /** The version of the client. */
+  /** The version of redis-cli itself. */
   readonly version: Version;
   readonly subcommand: string;
   readonly args: readonly string[];
@@ -41,9 +41,12 @@ export interface Options {
   readonly onlyReplicas: boolean;
   readonly fromUser: string | null;
   readonly fromPassword: string | null;
-  /** What AUTH is given on every connection; nothing: it is not said. */
+  /**
+   * The arguments of the AUTH on every connection: a password, perhaps after a user. Empty if no AUTH is
+   * sent.
+   */
   readonly login: readonly string[];
-  /** Something to say before it begins, or nothing. */
+  /** The warning about a password on the command line, which redis-cli prints first, or ''. */
   readonly warning: string;
   readonly verbose: boolean;
 }
@@ -141,7 +144,7 @@ const presets: Omit<Options, 'version'> = {
 
 export const defaultOptions = (version: Version): Options => ({ ...presets, version });
 
-/** Number of arguments; negative: at least that many. */
+/** The number of arguments of each --cluster subcommand. A negative one means at least that many. */
 const arities: Readonly<Record<string, number>> = {
   check: -1,
   info: -1,

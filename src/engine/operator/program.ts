@@ -1,6 +1,7 @@
-// What an operator does, as programs: generators that yield one wish at a time and get its outcome back.
-// A program keeps no state of its own: it is run again from its beginning over the outcomes so far, so that a checkpoint
-// holds only those. Whatever it is handed is read-only. Source: the shape of redis-cli's cluster manager, one command at a time.
+// The operator's work as programs: generators that yield one step at a time and get its outcome back.
+// A program keeps no state of its own: it is run again from its beginning over the outcomes so far, so that a
+// checkpoint holds only those. Whatever it is handed is read-only. Source: the shape of redis-cli's cluster
+// manager, one command at a time.
 import type { Address } from '../kernel/process';
 import type { Reply } from '../server/reply';
 import type { ConversionOrder, ConversionStep, ShardPlan } from './host';
@@ -22,14 +23,16 @@ export type Step =
   | { readonly type: 'sleep'; readonly seconds: number }
   /** An integer in [0, below) → number. redis-cli seeds its generator with the time: within a second it draws the same. */
   | { readonly type: 'draw'; readonly below: number }
-  /** So many characters at most of the line that the person typed, its end included; null when nobody types → string | null. */
+  /**
+   * Reads at most `most` characters of the typed line, with its end → string, or null if there is no input.
+   */
   | { readonly type: 'read'; readonly most: number }
   /** redis-cli ends here, with exit code 1. */
   | { readonly type: 'exit' }
-  /** The calls of host.ts → their results. */
+  /** Calls the method of `Host` with this name → its result. */
   | { readonly type: 'hasSaved' | 'startNodes' }
   | { readonly type: 'report'; readonly step: ConversionStep; readonly slots: number }
-  /** A part of the work that is remembered by its result alone → that result. */
+  /** Runs a sub-program, of which only the result is recorded → that result. */
   | { readonly type: 'run'; readonly program: ProgramName; readonly input: unknown };
 
 export type Program<Result> = Generator<Step, Result, unknown>;
@@ -40,7 +43,9 @@ export interface Programs {
   moveRange: { input: CommandLine; result: Ending };
   scaleOut: { input: CommandLine; result: Ending };
   scaleIn: { input: CommandLine; result: Ending };
-  /** A text says why it cannot work. */
+  /**
+   * Plans the removal of the master at `at`. The result is the plan, or a text that says why it cannot work.
+   */
   planScaleIn: { input: { readonly at: Address; readonly options: Options }; result: ScaleInPlan | string };
   removeNodes: { input: { readonly plan: ScaleInPlan; readonly version: Version }; result: null };
   makeCluster: { input: ConversionOrder; result: Ending };
@@ -60,15 +65,17 @@ export interface Programs {
     input: { readonly at: Address; readonly entry: Address; readonly options: Options };
     result: ScaleOutPlan | null;
   };
-  /** true, or why the new master cannot take slots. */
+  /** Waits until all nodes know a new master. The result is true, or why it cannot take slots. */
   awaitNewMaster: { input: ScaleOutPlan; result: string | true };
-  /** Reads one node; null: it cannot be read, and that has been said where redis-cli says it. */
+  /** Reads one node. The result is null if that fails, after the error that redis-cli would print. */
   loadNode: { input: LoadNode; result: LoadedNode | null };
-  /** How the node there sees all slots, as one text to compare; null when it does not answer or knows none. */
+  /**
+   * Reads a node's view of all slot owners, as one text to compare. Null if it does not answer or knows none.
+   */
   signature: { input: { readonly at: Address }; result: string | null };
   /** Waits for the nodes to agree, but not for ever → whether they do. */
   awaitJoin: { input: { readonly nodes: readonly Address[]; readonly version: Version }; result: boolean };
-  /** true, or how many slots had moved when one failed. */
+  /** Moves a batch of slots. The result is true, or how many slots had moved when one failed. */
   moveBatch: { input: MoveSlots; result: number | true };
   migrateRanges: { input: MigrateRanges; result: string | true };
   watchMigration: { input: MigrateRanges; result: string | true | null };
@@ -104,16 +111,17 @@ export interface Programs {
 }
 export type ProgramName = keyof Programs;
 
-/** Whether it went well. O14: 'failedWithZero' did not, although the exit code is 0. */
+/** Whether an operator's command succeeded. O14: 'failedWithZero' is a failure whose exit code is 0. */
 export type Ending = boolean | 'failedWithZero';
 
 export interface MigrateRanges {
   readonly source: FoundNode;
   readonly target: FoundNode;
-  /** The ranges as the source prints them, and the number of their slots. */
+  /** The slot ranges as the source prints them, such as `0-2 7-7`. */
   readonly text: string;
+  /** The number of slots in these ranges. */
   readonly count: number;
-  /** Says a dot for each look at it. */
+  /** Whether a dot is printed each time the migration is polled. */
   readonly dots: boolean;
 }
 
@@ -125,12 +133,12 @@ export interface ScaleOutPlan {
 }
 
 export interface SlotMove extends Share {
-  /** The end that begins an atomic migration. With null, the slots move key by key. */
+  /** Which of the two masters begins an atomic migration. With null, the slots move key by key. */
   readonly starter: 'source' | 'target' | null;
 }
 
 export interface ScaleInPlan {
-  /** The replicas, then their master. */
+  /** The nodes to remove: the replicas, then their master. */
   readonly leaving: readonly FoundNode[];
   readonly staying: readonly FoundNode[];
   readonly moves: readonly (SlotMove & { readonly target: FoundNode })[];
@@ -138,7 +146,10 @@ export interface ScaleInPlan {
 
 export interface LoadNode {
   readonly at: Address;
-  /** The node that was named first must be a cluster node, and names its friends. One that is to join must be empty as well. */
+  /**
+   * Why the node is read. `first`: it was named on the command line, must be a cluster node, and lists the
+   * others. `friend`: it is one of those. `newcomer`: it is to join, and must be an empty cluster node.
+   */
   readonly as: 'first' | 'friend' | 'newcomer';
 }
 
@@ -156,18 +167,18 @@ export interface FixResult {
   readonly changes: readonly SlotChange[];
 }
 
-/** A slot, and which of the masters have keys of it: their places among them. */
+/** A slot, with the masters that have keys of it, as indexes in the list of masters. */
 export interface SlotKeyHolders {
   readonly slot: number;
   readonly holders: readonly number[];
 }
 
 export interface OwnersFound {
-  /** Slots that still have several owners. */
+  /** How many of the searched slots still have several owners. */
   readonly several: number;
   /** Whether the last slot with several owners has one now; null: there was none. */
   readonly fixed: boolean | null;
-  /** One could not be fixed, and the search ends there. */
+  /** Whether a slot could not be fixed, which ends the search. */
   readonly failed: boolean;
 }
 
@@ -178,9 +189,9 @@ export interface MoveSlot {
   /** Every master, so that each can be told who has the slot now. */
   readonly masters: readonly FoundNode[];
   readonly options: Options;
-  /** Says each slot and a dot for each key. */
+  /** Whether a line is printed for the slot, with a dot for each key. */
   readonly verbose: boolean;
-  /** Moves keys only: no slot is opened and nobody is told. */
+  /** Whether only the keys move, without any CLUSTER SETSLOT to open the slot or to announce its owner. */
   readonly cold: boolean;
 }
 
@@ -189,9 +200,9 @@ export interface MoveSlots {
   readonly target: FoundNode;
   readonly masters: readonly FoundNode[];
   readonly options: Options;
-  /** Of rebalance: one mark for each slot instead of a line. */
+  /** Whether progress is printed as a `#` for each slot instead of a line, as `rebalance` does. */
   readonly marks: boolean;
-  /** Not even the marks are printed. */
+  /** True if the `#` for each slot is not printed either. */
   readonly quiet?: true;
 }
 

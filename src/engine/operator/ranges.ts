@@ -10,7 +10,7 @@ import type { MoveSlots, Program, Programs } from './program';
 export interface SlotRanges {
   readonly source: FoundNode;
   readonly items: readonly ReshardItem[];
-  /** `0-2 7-7`, as GETSLOTMIGRATIONS prints them. */
+  /** The slot ranges as GETSLOTMIGRATIONS prints them, such as `0-2 7-7`. */
   readonly text: string;
 }
 
@@ -24,8 +24,8 @@ export function rangesBySource(all: readonly ReshardItem[]): SlotRanges[] {
 
 export const POLL_SECONDS = 0.1;
 /**
- * How often one wait polls. A program is run again over its outcomes for every new one, so a long wait is
- * several short ones.
+ * How many times one sub-program polls a migration. A program is replayed from its start after each reply, so
+ * a long wait is several short ones.
  */
 export const POLLS = 64;
 

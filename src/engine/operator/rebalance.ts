@@ -16,7 +16,7 @@ import { traitsOf } from '../versions';
 interface Share {
   readonly node: FoundNode;
   readonly weight: number;
-  /** Slots it has too many, or, below 0, too few. */
+  /** How many slots the master has beyond its share. It is negative if the master has too few. */
   balance: number;
 }
 

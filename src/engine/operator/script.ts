@@ -66,7 +66,10 @@ export function* awaitReply({ at, all, argv, signs, lack }: Programs['awaitReply
   }
 }
 
-/** Repeats the command at each server until lines of its reply begin with all the signs. */
+/**
+ * Polls each server with the command `line` until each of `signs` begins a line of its reply. If that takes
+ * too long, the program ends, and `lack` says what is missing.
+ */
 export function* awaitAll(
   all: readonly Address[],
   line: string,

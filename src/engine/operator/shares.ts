@@ -5,7 +5,7 @@ import type { FoundNode } from './nodes';
 
 export interface Share {
   readonly source: FoundNode;
-  /** In order. */
+  /** The ranges of slots that the source gives away, in ascending order. */
   readonly ranges: readonly Range[];
 }
 
@@ -28,7 +28,9 @@ export function planShares(sources: readonly FoundNode[], target: FoundNode): Sh
     });
 }
 
-/** The average of the target and the masters that give, rounded up. */
+/**
+ * Returns how many slots each giving master keeps: the average of the target and those masters, rounded up.
+ */
 function slotsKept(counts: readonly number[], own: number): number {
   const level = Math.ceil(counts.reduce((sum, count) => sum + count, own) / (counts.length + 1));
   const giving = counts.filter((count) => count >= level);

@@ -22,36 +22,38 @@ const ownPrograms: ReadonlyMap<string | undefined, ProgramName> = new Map([
   [MAKE_CLUSTER, 'makeCluster'],
 ]);
 
-/** The program for a word that is ours, and no subcommand of redis-cli. */
+/**
+ * Returns the program for one of Hashslot's own commands, such as `scale-out`, or null for any other word.
+ */
 export const ownProgram = (word: string | undefined): ProgramName | null => ownPrograms.get(word) ?? null;
 
 export interface Job {
   readonly program: ProgramName;
   readonly input: unknown;
-  /** The outcome of every wish so far, in order. */
+  /** The outcome of each step that the program has yielded so far, in order. */
   readonly outcomes: unknown[];
 }
 
 export interface OperatorState {
   readonly kind: 'operator';
-  /** The innermost is last; none = at rest. */
+  /** The stack of running programs, the innermost last. It is empty while the operator is idle. */
   jobs: Job[];
-  /** What the person will type when asked; with nothing left somebody who is there is waited for. */
+  /** The lines that answer the next questions. When none is left, an interactive operator waits for one. */
   answers: string[];
   /** What is left of the line that was typed last. */
   unread: string;
   interactive: boolean;
-  /** It waits for an answer to this. */
+  /** Whether the operator waits for the person to answer `question`. */
   asks: boolean;
   question: string;
-  /** Text that has no line end yet. */
+  /** The operator's output that has no line end yet. */
   line: string;
   readonly connections: Map<string, { readonly to: Address; readonly id: ConnectionId }>;
-  /** Whose answer it waits for. */
+  /** The connection whose reply or connect the operator waits for, or null. */
   awaiting: ConnectionId | null;
-  /** What chance has given in this second. */
+  /** The latest random number and its virtual second. Like redis-cli, all draws in that second reuse it. */
   drawn: { readonly second: number; readonly value: number } | null;
-  /** The note of the action that began it. */
+  /** The number of the note of the action that began the running command. */
   cause: NoteNumber;
 }
 

@@ -8,7 +8,7 @@ interface Entry {
 }
 
 interface Table {
-  /** The newest of a bucket comes first. */
+  /** The entries by hash bucket. In each bucket, the newest comes first. */
   buckets: Entry[][];
   used: number;
 }
@@ -26,10 +26,13 @@ function insert(table: Table, entry: Entry): void {
 const has = ({ buckets }: Table, { key, hash }: Entry): boolean =>
   buckets[hash & (buckets.length - 1)]?.some((other) => other.key === key) === true;
 
-/** The keys in the order of the table, after they have been put in one after the other; each once. */
+/**
+ * Returns the distinct keys in the order in which redis-cli's hash table iterates them, once all are
+ * inserted.
+ */
 export function tableOrder(keys: readonly string[], ownBucketFirst = false): string[] {
   let table = createTable(SMALLEST);
-  /** It grows: each key that comes moves one bucket to the larger one. */
+  /** The table that is being rehashed into, or null. Each inserted key moves one bucket there. */
   let larger: Table | null = null;
   let next = 0;
   for (const key of keys) {
@@ -61,7 +64,7 @@ function moveBucket(from: Table, to: Table, at: number): number {
   return at + 1;
 }
 
-/** Four words of 64 bits, the lower half of each first. */
+/** The initial state of SipHash: four words of 64 bits, the lower half of each first. */
 const START = [
   0x70736575, 0x736f6d65, 0x6e646f6d, 0x646f7261, 0x6e657261, 0x6c796765, 0x79746573, 0x74656462,
 ] as const;

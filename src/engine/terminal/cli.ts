@@ -207,7 +207,10 @@ function onInput(session: Session, input: Input, out: Outbox): Outcome {
   }
 }
 
-/** A session that is ready for a line takes it from its pipe, if it has one. */
+/**
+ * Continues a redis-cli session after the outcome `first`. While it is ready for a line, it runs the next one
+ * that is piped in. A session that exits is finished.
+ */
 export function goOn(context: Context, session: Session, first: Outcome): void {
   let outcome = first;
   while (outcome === 'prompt' && session.script !== null) {

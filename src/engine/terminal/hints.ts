@@ -77,11 +77,11 @@ export const hintOnDaemon = (why: string): string =>
 export const hintOnIgnoredSnapshot = ({ port, file }: IgnoredSnapshot): string =>
   `hint: ${port} starts empty. With appendonly yes, it ignores the keys in ${file}. To load them, stop it with SHUTDOWN NOSAVE, start it with --appendonly no, and then run CONFIG SET appendonly yes.`;
 
-/** A word as the shell must get it. */
+/** Quotes a word for the shell, unless it needs no quotes. */
 export const quoted = (word: string): string =>
   /^[\w.:-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
 
-/** redis-cli with the options that reach a running master, or null if there is none. */
+/** Returns a redis-cli command line that connects to a running master, or null if there is none. */
 export function cliForMaster(system: System): string | null {
   const master = system
     .processes()

@@ -14,11 +14,13 @@ export type TerminalNote = NoteBody &
         readonly prompt: string;
         /** The version of the client that shows the prompt, unless that is redis-cli 7.0. */
         readonly version?: Version;
-        /** Instead of a prompt: this server runs in the foreground, and so many lines wait for its end. */
+        /** The name of the server program that runs in the foreground, so that there is no prompt. */
         readonly server?: string;
+        /** How many typed lines wait for the end of that server. */
         readonly waiting?: number;
-        /** Instead of a prompt: this file is open in the editor, with this text. */
+        /** The file that is open in the editor, so that there is no prompt. */
         readonly file?: string;
+        /** The text of that file. */
         readonly text?: string;
       }
     /** A server's reply to `argv`, or a push. */
@@ -26,7 +28,7 @@ export type TerminalNote = NoteBody &
         readonly type: 'answered';
         readonly argv: readonly string[];
         readonly reply: Reply;
-        /** How it is printed, if an option asks for another way than the usual one. */
+        /** The output mode of redis-cli, such as raw or csv, unless it is the usual one. */
         readonly output?: Output;
       }
     /** Lines that the shell or a program prints, without the last line end. */

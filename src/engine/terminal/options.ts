@@ -14,7 +14,7 @@ import type { Version } from '../versions';
 
 export interface SessionOptions extends LineRules {
   readonly immutable: true;
-  /** The version of the client. */
+  /** The version of redis-cli itself. */
   readonly version: Version;
   readonly to: Address;
   /** Whether it follows redirects: -c. */
@@ -22,22 +22,25 @@ export interface SessionOptions extends LineRules {
   readonly resp3: boolean;
   readonly db: number;
   readonly login: readonly string[];
-  /** The command to carry out, and how often. Without one redis-cli shows a prompt. */
+  /** The command to carry out. If it is empty, redis-cli shows a prompt. */
   readonly argv: readonly string[];
+  /** -r: how often the command is sent. */
   readonly repeat: number;
-  /** Set only if their options are given. */
+  /** The output mode: raw, csv or a kind of JSON. It is absent for the usual format of a terminal. */
   readonly output?: Output;
   /** -i: pause after each command, µs. */
   readonly interval?: Duration;
   /** --scan: the command is SCAN, repeated with each cursor that it returns. */
   readonly scans?: true;
-  /** The keys of that SCAN are measured instead of printed. */
+  /**
+   * Which of --bigkeys, --memkeys and --hotkeys is given. The scanned keys are then measured, not printed.
+   */
   readonly searches?: SearchMode;
 }
 
 type CliStart =
   | { readonly type: 'session'; readonly options: SessionOptions; readonly warning: string | null }
-  /** The words after --cluster, and those before it. */
+  /** redis-cli starts an operator. `argv` has the words after --cluster, and `ahead` those before it. */
   | { readonly type: 'cluster'; readonly argv: readonly string[]; readonly ahead: readonly string[] }
   /** redis-cli only prints this text and ends. */
   | { readonly type: 'said'; readonly text: string; readonly status: number };
@@ -74,9 +77,9 @@ interface OptionParserState extends LineRules {
   readonly searches: Set<string>;
   pattern: string | null;
   count: number | null;
-  /** -4 and -6. The lab has only IPv4. */
+  /** Which of the options -4 and -6 are given. The lab has only IPv4. */
   readonly families: Set<string>;
-  /** -x */
+  /** Whether -x is given, which makes the piped input the command's last argument. */
   takesInput: boolean;
   password: string | null;
   user: string | null;

@@ -25,7 +25,7 @@ export const endsDocument = (line: string, delimiter: string): boolean =>
   line.replace(/^\t+/, '') === delimiter;
 
 export interface CliLine {
-  /** Null for the prompt `redis>`. */
+  /** The server's address in the pasted prompt, or null for the prompt `redis>`. */
   readonly to: Address | null;
   readonly db: number;
   readonly command: string;
@@ -42,7 +42,10 @@ export function afterCliPrompt(line: string): CliLine | null {
 const OF_SENTINEL =
   /^(?:monitor|down-after-|failover-timeout|parallel-syncs|auth-|announce-|resolve-|deny-|known-|sentinel-|master-reboot-|[\w-]+-(?:script|epoch)$)/;
 
-/** What to say if the line belongs in a file. Commands of the same name are mostly written in capitals. */
+/**
+ * Returns the advice to print if a typed line belongs in redis.conf or sentinel.conf, or else null. Commands
+ * of the same name are mostly written in capitals.
+ */
 export function adviceOnConfig(line: string, version: Version): string | null {
   const [name = '', first, second] = line.trim().split(/[ \t]+/, 3);
   if (first === undefined) return null;

@@ -13,9 +13,9 @@ import { limits } from './sh/limits';
 import { parse } from './sh/parse';
 
 export interface PastedCommands {
-  /** The last one has no line end, and stays in the field. */
+  /** The pasted lines without the output. The last one has no line end, and so stays in the input field. */
   readonly lines: readonly string[];
-  /** Lines of output, without empty ones. */
+  /** How many lines of output were removed, not counting empty ones. */
   readonly skipped: number;
 }
 

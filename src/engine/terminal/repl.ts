@@ -6,7 +6,9 @@ import type { Outcome } from './session';
 import type { Session, TerminalState } from './state';
 import { cliName } from '../operator/words';
 
-/** T3. A line at redis-cli's prompt. */
+/**
+ * T3. Handles a line at redis-cli's prompt: one of its own commands, such as `quit`, or one for the server.
+ */
 export function onCommandLine(state: TerminalState, session: Session, line: string, out: Outbox): Outcome {
   const words = splitArguments(line);
   if (words === null) print('Invalid argument(s)', session, out);
@@ -31,7 +33,7 @@ export function onCommandLine(state: TerminalState, session: Session, line: stri
   return 'prompt';
 }
 
-/** help is never sent to the server, not even after a repeat count. */
+/** Begins to send a command `repeat` times. `help` is never sent, not even after a repeat count. */
 const ask = (
   state: TerminalState,
   session: Session,
@@ -43,7 +45,10 @@ const ask = (
     ? 'prompt'
     : takeUp(state, session, { why: 'command', argv, repeat }, out);
 
-/** `:set hints` changes only the screen, so there is nothing to do for it here. */
+/**
+ * Handles a line that begins with a colon, and prints an error for all but `:set hints` and `:set nohints`.
+ * Those change only the screen, so they do nothing here.
+ */
 function setPreference(session: Session, word: string, value: string, out: Outbox): Outcome {
   if (!/^:set$/i.test(word) || value === '')
     print(`unknown ${cliName(session.options)} internal command '${word}'`, session, out);

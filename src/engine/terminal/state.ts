@@ -18,7 +18,7 @@ import type { Version } from '../versions';
 export interface Job {
   /** Why it runs: redis-cli begins, a command was typed, or it reconnects (`connect`, or Ctrl-C while listening). */
   readonly why: 'begin' | 'command' | 'connect';
-  /** Empty unless the job is a command. */
+  /** The command to send. It is empty unless `why` is 'command'. */
   readonly argv: readonly string[];
   readonly repeat: number;
   /** How often the command is still to be sent. */
@@ -35,34 +35,40 @@ export interface Job {
     | 'pause'
     | 'listen'
     | 'monitor';
-  /** The redirect was an ASK, so ASKING comes first. */
+  /** Whether the last redirect was an ASK, so that ASKING is sent first. */
   asking: boolean;
   /** When the command was given; null if its time is not measured. */
   readonly since: Instant | null;
-  /** For the stage: the number of this exchange in the terminal, and the note of the line. */
+  /** The number of this command among the terminal's commands, for the stage. 0 if the job has no command. */
   readonly exchange: number;
+  /** The number of the note of the typed line. */
   readonly cause: NoteNumber;
 }
 
-/** One redis-cli. */
+/** The state of one running redis-cli, other than with --cluster. */
 export interface Session {
   readonly kind: 'session';
   readonly options: SessionOptions;
   to: Address;
   resp3: boolean;
-  /** The database to select on each connection, the one in use, and the one before MULTI. */
+  /** The database to select on each new connection. */
   wantedDb: number;
+  /** The database that is in use. */
   db: number;
+  /** The database that was in use before MULTI. */
   dbBeforeMulti: number;
   inMulti: boolean;
   /** SHUTDOWN has been sent, so a closed connection is expected. */
   shutdown: boolean;
-  /** none: not connected · open · lost: the server has closed the connection, which shows when the next command is sent. */
+  /**
+   * The state of the connection. `none`: not connected. `lost`: the server has closed it, which shows when
+   * the next command is sent.
+   */
   context: 'none' | 'open' | 'lost';
   connection: ConnectionId | null;
-  /** Pushes that came while it did not read. */
+  /** The push messages that came while redis-cli was not reading. They are shown with the next reply. */
   readonly unread: Reply[];
-  /** null while it waits for a line. */
+  /** What the session is doing, or null while it waits for a line. */
   job: Job | null;
   /** The lines that are piped in, and how many it has read. Null if it reads the keyboard. */
   script: {
@@ -71,7 +77,10 @@ export interface Session {
   } | null;
   /** The state of --bigkeys, --memkeys or --hotkeys, or null. */
   readonly search: Search | null;
-  /** It was opened by a line that was pasted with redis-cli's prompt. A line for the shell ends it. */
+  /**
+   * Whether a line that was pasted with redis-cli's prompt has opened the session. A line for the shell ends
+   * it.
+   */
   implied: boolean;
   /** Its connection was refused or lost. */
   failed: boolean;
@@ -87,9 +96,9 @@ export interface Draft {
   readonly text: string;
   /** The line that ends an open here-document. */
   readonly delimiter: string | null;
-  /** Without those of here-documents. */
+  /** The number of the command's lines so far, without those of here-documents. */
   readonly lines: number;
-  /** It was pasted with its prompt, so its next lines may have theirs. */
+  /** Whether the command was pasted with a shell's prompt, so that its next lines may have one, too. */
   readonly hadPrompt: boolean;
   readonly cause: NoteNumber;
 }
@@ -104,7 +113,7 @@ export interface TerminalState {
   /** T16. The world's version, which redis-cli and redis-server have. */
   readonly version: Version;
   open: boolean;
-  /** The last one that is not in the background has the keyboard. */
+  /** The shell's running jobs. The last one that is not in the background has the keyboard. */
   jobs: ShellJob[];
   jobsBegun: number;
   programs: RunningProgram[];
@@ -114,9 +123,14 @@ export interface TerminalState {
   inConfig: boolean;
   /** Lines that nothing has read yet. */
   typed: TypedLine[];
-  /** T19. The shell rules of the latest line that was read. */
+  /**
+   * T19. The `shellRules` of the latest line that was read: set only if it was typed in an earlier release.
+   */
   shellRules?: number | undefined;
-  /** L11. What a refused node has last given advice on: a plain server's pid, and its databases besides 0. */
+  /**
+   * L11. What the last advice on importing keys was about, so that it is not repeated: the pid of a server
+   * without a cluster, and its databases besides 0, joined by commas.
+   */
   importAdviceTopic?: string;
   /** The prompt for the next line has been shown. */
   prompted: boolean;
@@ -130,7 +144,7 @@ export interface TerminalState {
     readonly ports: readonly number[];
   };
   exchanges: number;
-  /** Counted as for clients. */
+  /** How many write commands the terminal's redis-cli sessions have begun. */
   writesSent: number;
   /** The note of the latest line. */
   cause: NoteNumber;

@@ -172,7 +172,10 @@ function interruptJob(context: Context): void {
   stopJob(context);
 }
 
-/** The text on the line where Ctrl-C is typed. The next prompt comes below it. */
+/**
+ * Returns the prompt, question or unfinished output of a program, on whose line Ctrl-C is typed. The next
+ * prompt comes below it.
+ */
 function unfinishedOf(program: RunningProgram): string {
   if (program.kind === 'session') return program.job === null ? promptOf(program) : '';
   if (program.kind === 'benchmark') return '';

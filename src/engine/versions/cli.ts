@@ -7,7 +7,7 @@ const NEW_ROLES = { master: 'primary', masters: 'primaries', slave: 'replica', s
 export const cliTraits = {
   /** How the names of the programs begin: valkey-server, valkey-cli. */
   programPrefix: row('redis', 'redis', 'valkey'),
-  /** Of the builds that were measured, as --version and the log name it. */
+  /** The Git commit of the measured build, as --version and the log print it. Null if it names none. */
   buildCommit: row(null, '46690297', '30d80890'),
   /** What the client and the log call the roles. The client's options take both spellings. */
   roleWords: row<Readonly<Record<keyof typeof OLD_ROLES, string>>>(OLD_ROLES, OLD_ROLES, NEW_ROLES),
@@ -21,7 +21,10 @@ export const cliTraits = {
   createsSmallClusters: row(false, false, true),
   /** O14. Slots are planned as ranges for each source, and may move atomically. A failed move ends with exit code 0. */
   movesRanges: row(false, false, true),
-  /** O5. Beginnings of the source's errors that do not matter once the target has the slot. */
+  /**
+   * O5. The beginnings of the errors that redis-cli ignores when it sends the source of a moved slot its last
+   * SETSLOT. They do not matter once the target has the slot.
+   */
   toleratedAtSource: row<readonly string[]>(
     ['ERR Please use SETSLOT only with masters.'],
     ['ERR Please use SETSLOT only with masters.'],
@@ -54,14 +57,17 @@ export const cliTraits = {
   benchmarkSpreadsOverSlots: row(false, true, true),
   /** L8. The log has routine events as notices, names the listener's type, and has the mode before the node's id. */
   logsRoutineAsNotice: row(false, true, true),
-  /** L8. The letter of the log's lines before the server has begun. */
+  /** L8. The role letter in the log's lines before the server has begun to serve. */
   firstLogRole: row('C', 'C', 'M'),
-  /** L8. What stands before the release in an error of the configuration. */
+  /** L8. The word before the release number in the heading FATAL CONFIG FILE ERROR. */
   nameInConfError: row('Redis', 'Redis', 'Version'),
   /** L9. A log line has a node's address after its id. */
   logsNodeAddress: row(false, false, true),
   /** L8. An unknown directive may be a module's, so the server gives up only when no module has taken it. */
   defersUnknownDirectives: row(false, true, false),
-  /** L8. Later versions replace nodes.conf when they save it, and their lock stays on the old file. */
+  /**
+   * L8. Whether a running node keeps its nodes.conf locked against a second one. Later versions replace the
+   * file when they save it, and their lock stays on the old file.
+   */
   keepsNodesConfLocked: row(true, false, false),
 } as const;

@@ -16,16 +16,22 @@ export const commandTraits = {
   touchesUntrimmedList: row(true, true, false),
   /** K22. A key that is given an expiry in the past counts as expired, and not as deleted. */
   expiresAtOnce: row(false, false, true),
-  /** U13. LPOS and LREM refuse the one number that has no opposite. */
+  /** U13. Whether LPOS and LREM refuse the least 64-bit integer, which cannot be negated. */
   refusesLeastLong: row(false, true, true),
   /** U13. BITCOUNT and BITPOS read their range before they look at the key. */
   checksBitRangeFirst: row(false, true, true),
   /** U13. BITCOUNT takes a start without an end. */
   countsBitsToEnd: row(false, false, true),
 
-  /** K68. What `+` means to XREAD: the last entry that is there, or the last id, which may have been deleted. */
+  /**
+   * K68. What the id `+` means to XREAD: the last entry that is there, or the last id, which may have been
+   * deleted. Null if `+` has no such meaning.
+   */
   readsLast: row(null, 'entry', 'id'),
-  /** K68. What XREAD asks for if an id is missing. Null: the error names neither the command nor `>`. */
+  /**
+   * K68. The words with which XREAD's "Unbalanced list of streams" error asks for an id. Null for the old
+   * text, which names neither XREADGROUP nor `>`.
+   */
   unbalancedWords: row(null, "an ID, '+', or '$'", "an ID or '$'"),
   /** K68. XSETID refuses an id before a deleted one, and XADD says why no sequence number is left. */
   checksStreamIds: row(false, true, true),

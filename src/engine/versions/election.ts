@@ -2,13 +2,16 @@
 import { row } from './names';
 
 export const electionTraits = {
-  /** G2. A peer that refuses connections is not tried at every cron. */
+  /**
+   * G2. Whether a node limits its reconnects, so that a peer that refuses connections is not tried at every
+   * cron.
+   */
   limitsReconnects: row(false, false, true),
-  /** G3. A node is FAIL as soon as another id answers at its address. */
+  /** G3. Whether a peer is marked FAIL as soon as a node with another ID answers at its address. */
   strangerFails: row(false, false, true),
   /** G5. A heartbeat may name its own receiver. */
   gossipsAboutReceiver: row(true, false, false),
-  /** G12. Its own bus connections have TCP_NODELAY. */
+  /** G12. Whether the bus connections that a node opens have TCP_NODELAY. */
   busNoDelay: row(false, false, true),
   /** F3, F4. Whose suspicion counts: any master's, or only that of a master with slots. */
   reporters: row('masters', 'masters', 'voters'),
@@ -16,7 +19,7 @@ export const electionTraits = {
   coarseReports: row(false, false, true),
   /** F4. Which master counts the reports when it begins to suspect: none, the only one with slots, or each with slots. */
   countsOwnSuspicion: row('never', 'alone', 'always'),
-  /** E1. The replica of a failed master without slots stands, too. */
+  /** E1. Whether a replica stands for election also if its failed master has no slots. */
   electsWithoutSlots: row(false, false, true),
   /** E3, E4, E13. The delay of an election: in fixed steps, or scaled to the node timeout, with a shard rank, and none for the best. */
   electionDelay: row('fixed', 'fixed', 'scaled'),
@@ -24,9 +27,12 @@ export const electionTraits = {
   electsInSameTurn: row(false, false, true),
   /** E14. An election ends with another node's win, a promotion, another master or a manual failover, not only with time. */
   resetsElection: row(false, false, true),
-  /** E6. Node timeouts between two votes about the same master. */
+  /** E6. How many node timeouts a master waits between two votes about the same failed master. */
   votePause: row(2, 2, 0),
-  /** E6. A restarted master votes while it still waits for news (S9). */
+  /**
+   * E6. Whether a restarted master votes during its start delay, while its cluster state is still `fail`
+   * (S9).
+   */
   votesWhileStarting: row(true, true, false),
   /** E6. A vote that is refused for a stale claim is followed by an UPDATE. */
   correctsCandidates: row(false, false, true),

@@ -13,9 +13,12 @@ export const identityTraits = {
   image: row('redis:7.0', 'redis:8.8', 'valkey/valkey:9.1'),
   /** The image loads modules by arguments. CONFIG REWRITE saves them, and a server does not start if it gets one twice. */
   imageLoadsModules: row(false, true, false),
-  /** Heartbeat extensions that came after the fork. Two dialects misread each other. */
+  /**
+   * Whose heartbeat extensions from after the fork the version uses, or null for none. Nodes of two dialects
+   * misread each other.
+   */
   busDialect: row(null, 'redis', 'valkey'),
-  /** The lists that hold for the version. A later one overrides an earlier one. */
+  /** The lists of differences from 7.0 that apply to the version. A later one overrides an earlier one. */
   changeLists: row<readonly ChangeList[]>([], ['both', 'redis'], ['both', 'valkey']),
   /** U6. `redis_version` of INFO, by which clients decide what they may ask. */
   redisRelease: row('7.0.15', '8.8.0', '7.2.4'),
@@ -27,7 +30,9 @@ export const identityTraits = {
   ),
   /** U6. What ACL LIST says of the default user, after its password. */
   defaultUserRules: row('~* &* +@all', 'sanitize-payload ~* &* +@all', 'sanitize-payload ~* &* alldbs +@all'),
-  /** U8. How the error for a missing ACL file calls the server. */
+  /**
+   * U8. The product's name, with a space, in the error for a missing ACL file. Empty if the error names none.
+   */
   refusesAclFileAs: row('Redis ', 'Redis ', ''),
   /** U7. The filters of CLIENT KILL: six, also MAXAGE, or many more, which CLIENT LIST takes, too. */
   clientFilters: row('six', 'maxage', 'many'),
@@ -47,7 +52,7 @@ export const identityTraits = {
   namesCommandInTransaction: row(false, false, true),
   /** U13. A timeout whose end does not fit into 64 bits is an error. */
   refusesEndlessTimeout: row(false, true, true),
-  /** U8. What is wrong with a number of bytes beyond 64 bits: nothing, or that it is no memory value. */
+  /** U8. Whether a memory parameter refuses a number of bytes that does not fit into 64 bits. */
   refusesEndlessMemory: row(false, false, true),
   /** U8. The parameters that CONFIG SET refuses while data are being loaded. */
   notSetWhileLoading: row<readonly string[]>(
@@ -55,7 +60,10 @@ export const identityTraits = {
     ['dir', 'repl-diskless-load'],
     ['appendonly', 'dir', 'repl-diskless-load'],
   ),
-  /** U9. The commands that a cluster refuses by name if they mean another database. To the others it is out of range. */
+  /**
+   * U9. The commands that a cluster node refuses with an error of their own if they name another database.
+   * The others say that it is out of range.
+   */
   refusedForDatabases: row<readonly string[]>(['select', 'move', 'copy'], ['select', 'move'], []),
   /** U9. In a cluster the parameter `databases` becomes 1. */
   cutsDatabases: row(false, true, false),
@@ -65,11 +73,17 @@ export const identityTraits = {
   keepsEmptyQueue: row(false, false, true),
   /** U6. A slow log with a length of 0 is left as it is. */
   freezesSlowlogAtZero: row(false, true, true),
-  /** U10. A command that waits is counted when it ends; an error then counts as this. Null: when it begins. */
+  /**
+   * U10. Whether the error of a blocked command counts as a failed or a rejected call in the statistics. Such
+   * a command is counted when it ends, but with null when it begins.
+   */
   countsWaitedError: row(null, 'failed', 'rejected'),
   /** U6. LATENCY LATEST also has the sum and the number of an event's samples. */
   sumsLatencies: row(false, false, true),
-  /** U6. Where LATENCY DOCTOR sends the reader. Null: nowhere, and it does not call them Dave when all is well. */
+  /**
+   * U6. The URL of the manual that LATENCY DOCTOR names. With null it names none, and does not call the
+   * reader Dave when all is well.
+   */
   latencyManual: row(
     'https://redis.io/topics/latency-monitor',
     'https://redis.io/docs/latest/operate/oss_and_stack/management/optimization/latency-monitor',

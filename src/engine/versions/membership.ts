@@ -14,13 +14,18 @@ export const membershipTraits = {
   countsMigrations: row(false, true, false),
   /** S12. `cluster_size` until the state is first updated. */
   firstClusterSize: row(1, 0, 0),
-  /** S22. The order of GETKEYSINSLOT. On the newer servers it is a hash table's, which is this for a few keys on Valkey. */
+  /**
+   * S22. Whether GETKEYSINSLOT lists the oldest key first, and not the newest. The newer servers have a hash
+   * table's order, which on Valkey is this one for a few keys.
+   */
   listsOldestKeyFirst: row(false, false, true),
-  /** S15. How CLUSTER MEET words a wrong port. */
+  /**
+   * S15. The word after "Invalid" in the error of CLUSTER MEET for a wrong port, with its space, or empty.
+   */
   portWord: row('TCP ', '', ''),
   /** S15. CLUSTER MEET checks the range of each port by itself. */
   checksMeetPorts: row(false, false, true),
-  /** S30. Heartbeats carry the forgotten ids. */
+  /** S30. Whether heartbeats carry the node IDs of CLUSTER FORGET, so that other nodes forget them, too. */
   spreadsForget: row(false, true, true),
   /** S31. A peer that answers but does not connect gets a MEET. */
   meetsAgain: row(false, false, true),
@@ -32,7 +37,10 @@ export const membershipTraits = {
   hearsOnlyMasters: row(false, false, true),
   /** S6. A node follows the new owner of its slots by shard id, and does not try to continue another shard's history. */
   followsByShardId: row(false, false, true),
-  /** S6. The replicas also delete the keys of a lost slot, with this command. */
+  /**
+   * S6. The command with which a master has its replicas delete the keys of a slot that it has lost. Null if
+   * it sends none.
+   */
   lostKeysDeletion: row(null, 'DEL', 'UNLINK'),
   /** S23. REPLICATE of the present master does nothing. */
   keepsSameMaster: row(false, false, true),

@@ -2,15 +2,21 @@
 import { row } from './names';
 
 export const migrationTraits = {
-  /** A1. The end that is told to begin an atomic slot migration. Each has its own commands and words. */
+  /**
+   * A1. Whether the source or the target gets the command that begins an atomic slot migration. Each has its
+   * own commands and words. Null if the version has no such migration.
+   */
   migrationStarter: row(null, 'target', 'source'),
   /** A7. A migration that has failed stays, and its target tries again every second. */
   retriesMigration: row(false, true, false),
   /** A2. The kind of child that writes the snapshot of slots. One of kind `rdb` is not killed when its reader goes. */
   slotSnapshotChild: row('rdb', 'rdb', 'slots'),
-  /** A2. That child sends its bytes in pieces of this size. */
+  /** A2. The size in bytes of the pieces in which the child process sends a snapshot of slots. */
   slotSnapshotPiece: row(1, 1, 16_384),
-  /** A2. It writes a collection of up to this many elements as RESTORE, and a larger one as commands. */
+  /**
+   * A2. The most elements of a collection that a snapshot of slots has as one RESTORE. A larger one is
+   * written as commands.
+   */
   restoresSlotKeysUpTo: row(0, 512, 0),
   /** A10, A11. The target reads the writes during the snapshot, and afterwards tells at every cron how many it has carried out. */
   acknowledgesSlotStream: row(false, true, false),

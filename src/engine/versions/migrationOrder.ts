@@ -10,7 +10,7 @@ interface End {
 }
 
 export interface Order {
-  /** The server that is told. */
+  /** The name of the server that gets the command, such as n1. It is not its node ID. */
   readonly id: string;
   readonly argv: readonly string[];
 }

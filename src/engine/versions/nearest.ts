@@ -7,21 +7,24 @@ import type { Traits } from './traits';
 
 export interface Release {
   readonly product: Traits['product'];
-  /** 100 × major + minor: 704 is 7.4. */
+  /** The release as one number, 100 × major + minor: 704 is 7.4. */
   readonly number: number;
 }
 
 /**
- * The release at which Valkey forked: Valkey 7.2 is Redis 7.2 under another name. Both brought shard ids and
- * the ban that spreads, which 7.0 lacks.
+ * The release at which Valkey forked, as a `Release.number`: Valkey 7.2 is Redis 7.2 under another name. Both
+ * brought shard ids, and a CLUSTER FORGET that spreads by gossip, which 7.0 lacks.
  */
 export const FORK = 702;
-/** The release from which the two have rules and heartbeats of their own. */
+/** The release (8.0) from which Redis and Valkey have rules and heartbeats of their own. */
 const APART = 800;
 /** The first major version that only Valkey has. */
 const ONLY_VALKEY = 9;
 
-/** Reads `Valkey 8.1.3`, `redis-8`, `v7.2`, `valkey`. Without a minor number it is the simulated one of that major, else 0. */
+/**
+ * Parses a release such as `Valkey 8.1.3`, `redis-8`, `v7.2` or `valkey`, or returns null. A missing minor
+ * number is that of the simulated release with that major number, or else 0.
+ */
 export function parseRelease(text: string): Release | null {
   const [, name, major, minor] =
     /^(redis|valkey)?[\s:@_-]*(?:v?(\d{1,2})(?:[._-](?:x|(\d{1,2})(?:\.(?:\d+|x))?(?:-[a-z][\w.-]*)?))?)?$/.exec(

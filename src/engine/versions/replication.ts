@@ -6,7 +6,7 @@ export const replicationTraits = {
   streamReadSize: row(40_954, 40_954, 511_850),
   /** R27. The RDB version of its files, full copies and DUMP payloads. */
   rdbFormat: row(10, 14, 80),
-  /** R27. It reads its own format, and those of Redis up to this one. */
+  /** R27. The highest RDB version of Redis that the server reads, besides its own format. */
   readsRdbUpTo: row(10, 14, 11),
   /** R28. The format of a full copy for a replica that has not announced a version which reads the master's own. */
   fallbackRdbFormat: row(null, null, 11),
@@ -51,7 +51,10 @@ export const replicationTraits = {
   severalSentinelOptions: row(false, true, true),
   /** Q20. Names and passwords are quoted in sentinel.conf, and control characters in names are refused. */
   guardsSentinelConf: row(false, true, false),
-  /** Q20. The name of that option in sentinel.conf. The one of 7.0 is understood by all. */
+  /**
+   * Q20. The name in sentinel.conf of the option master-reboot-down-after-period. All versions understand the
+   * name of 7.0.
+   */
   rebootOption: row(
     'master-reboot-down-after-period',
     'master-reboot-down-after-period',

@@ -51,7 +51,7 @@ const valkey91: Readonly<Record<ScriptError, string>> = {
 export const scriptTraits = {
   /** J8. The texts of errors. %s stands for the command. */
   scriptErrors: row(redis70, redis88, valkey91),
-  /** J8. The table with `call`, as errors name it. `redis` is always there, too. */
+  /** J8. The name of the Lua table with `call`, as errors print it. `redis` is always there, too. */
   scriptTable: row('redis', 'redis', 'server'),
   /** J8. Lua is a module. A shebang names it in any case, errors lack the SHA-1, and commands are routed first and have the caller's address. */
   hasScriptEngines: row(false, false, true),

@@ -23,14 +23,16 @@ export interface BenchmarkOptions {
   readonly requests: number;
   readonly clients: number;
   readonly pipeline: number;
-  /** How many values RANDOM takes. Null leaves it as it is. */
+  /**
+   * The number of different values that replace __rand_int__ (-r). With null, the placeholder stays as it is.
+   */
   readonly keyspace: number | null;
   readonly valueBytes: number;
   readonly isQuiet: boolean;
-  /** The command was given on the line. */
+  /** Whether a command was given on the command line, instead of the standard tests. */
   readonly isCustom: boolean;
   readonly isCluster: boolean;
-  /** What replaces TAG, by slot. The list is empty without --cluster. */
+  /** The hash tag that replaces {tag} to reach each slot, by slot. The list is empty without --cluster. */
   readonly slotTags: readonly string[];
   /** Whether the command may have Valkey's placeholders. */
   readonly hasMorePlaceholders: boolean;

@@ -31,7 +31,7 @@ const SETTINGS = ['save', 'appendonly'] as const;
 /** The `aside` of a request that is not drawn. The stage shows the load, but not each request. */
 const UNSEEN = { exchange: 0, cause: NO_NOTE } as const;
 
-/** The exit status, or null while it goes on. */
+/** The benchmark's exit status, or null while it goes on. */
 type Status = number | null;
 
 export function startBenchmark(call: Call): Wait {

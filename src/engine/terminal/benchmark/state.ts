@@ -5,19 +5,20 @@ import type { BenchmarkOptions } from './options';
 /** A server that gets requests: the one on the command line, or with --cluster each master. */
 export interface Target {
   readonly to: Address;
-  /** The node's id and its ranges of slots. Both are empty without --cluster. */
+  /** The server's node ID. It is empty without --cluster. */
   readonly id: string;
+  /** The server's ranges of slots. The list is empty without --cluster. */
   readonly slots: readonly (readonly [first: number, last: number])[];
-  /** The settings that the report shows. */
+  /** The server's configuration parameters that the report shows, by name. */
   readonly settings: Map<string, string>;
 }
 
 export interface BenchmarkClient {
   /** An index into the benchmark's targets. */
   readonly target: number;
-  /** The next reply is that of AUTH. */
+  /** Whether the next reply on this connection is that of AUTH. */
   logsIn: boolean;
-  /** The replies that its pipeline still waits for. */
+  /** How many replies this client's pipeline still waits for. */
   pending: number;
   sentAt: Instant;
 }
@@ -25,7 +26,10 @@ export interface BenchmarkClient {
 export interface Benchmark {
   readonly kind: 'benchmark';
   readonly options: BenchmarkOptions;
-  /** Before the tests, it asks a cluster for its masters, and each target for its settings. */
+  /**
+   * What the benchmark is doing: it asks a cluster for its masters, asks each target for its settings, or
+   * runs the tests.
+   */
   phase: 'topology' | 'settings' | 'tests';
   targets: readonly Target[];
   /** The index of the running test. */

@@ -44,7 +44,10 @@ function readNamed(call: Call, name: string, deviceBytes?: number) {
   return name === '-' ? { text: takeInput(call) } : readFile(filesFor(call, call.name), pathOf(call, name));
 }
 
-/** Hands over each file, or the input if none is named; of a device, so many bytes. Returns 1 if a file could not be read. */
+/**
+ * Calls `use` with the text of each named file, or of the input if none is named. A device gives
+ * `deviceBytes` bytes. Returns the exit status: 1 if a file could not be read.
+ */
 export function eachText(
   call: Call,
   names: readonly string[],

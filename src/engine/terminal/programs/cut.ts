@@ -4,7 +4,7 @@ import { refuse, spend } from '../sh/limits';
 import { complain, eachText, print, readOptions } from './call';
 import type { Call } from './call';
 
-/** A part of a list such as 1,3-5,7-. Null if it is none. */
+/** Parses one item of a list such as 1,3-5,7-. Returns null if it is invalid. */
 function rangeOf(text: string): { readonly first: number; readonly last: number } | null {
   if (!/^(?:\d+(?:-\d*)?|-\d+)$/.test(text)) return null;
   const [from, to = from] = text.split('-');

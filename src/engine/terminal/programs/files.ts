@@ -7,7 +7,7 @@ import { refuse, spend } from '../sh/limits';
 import { complain, pathOf, print, readOptions } from './call';
 import type { Call } from './call';
 
-/** Steps for a search through all files. */
+/** The cost of a search through the file system, in steps of `limits.steps` for each file. */
 const SEARCH = 10;
 
 /** Whether a path ends in . or .. */

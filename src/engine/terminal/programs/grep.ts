@@ -39,7 +39,7 @@ export function grep(call: Call): number {
   return status === 0 ? Number(found === 0) : 2;
 }
 
-/** The numbers of the lines to print, in order. */
+/** Returns the indexes of the matching lines and of their context lines (-B, -A), in order. */
 function around(hits: readonly boolean[], { before, after }: Record<'before' | 'after', number>): number[] {
   const lines: number[] = [];
   for (const [at, isHit] of hits.entries()) {

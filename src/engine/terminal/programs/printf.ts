@@ -83,7 +83,10 @@ function asText(printing: PrintfState, { letter, precision }: Conversion): Conve
 const signOf = (isNegative: boolean, flags: string): string =>
   isNegative ? '-' : (['+', ' '].find((sign) => flags.includes(sign)) ?? '');
 
-/** The groups of the pattern at the start of the value. Anything after them is an error. */
+/**
+ * Matches a number at the start of an argument, and returns the pattern's groups. Anything after it is
+ * reported as an invalid number.
+ */
 function readNumber(printing: PrintfState, value: string, pattern: RegExp): readonly (string | undefined)[] {
   const [taken = '', ...groups] = pattern.exec(value) ?? [];
   if (taken !== value) printing.status = complain(printing.call, `${value}: invalid number`);

@@ -19,7 +19,10 @@ export function echo(call: Call): number {
   return print(call, unescaped(call, text, /\\(?:x[\da-fA-F]{1,2}|0[0-7]{0,3}|[abefnrtv\\cuUE])/g) + end);
 }
 
-/** Replaces what `escapes` finds, since each program knows other ones. */
+/**
+ * Replaces the backslash escapes in a text by their characters. The pattern `escapes` finds them, since each
+ * program knows other ones.
+ */
 export const unescaped = ({ name }: Call, text: string, escapes: RegExp): string =>
   text.replaceAll(escapes, (escape) => {
     const letter = escape.charAt(1);

@@ -53,7 +53,10 @@ export function skipConstruct(scanner: Scanner, keyword: string, skip: Skipper):
   return true;
 }
 
-/** $((…)) without comparisons, logic and assignments. Their signs are replaced by one that means nothing. */
+/**
+ * Evaluates $((…)) as the shell of rules 4 did: without comparisons, logic and assignments. Their operators
+ * are replaced by an invalid one.
+ */
 export function evaluateSums(text: string, variables: Variables): string {
   const tokens = text.match(/\w+|\+\+|--(?! *\d)|\*\*|[^ \t\r\n]/g) ?? [];
   try {

@@ -30,7 +30,7 @@ export interface Findings {
   readonly mode: SearchMode;
   readonly version: Version;
   readonly summaryHeading: string;
-  /** By DBSIZE. */
+  /** The number of keys in the database, as DBSIZE has reported it. */
   total: number;
   sampled: number;
   keyBytes: number;

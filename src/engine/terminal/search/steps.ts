@@ -13,8 +13,9 @@ type Command = readonly string[];
 export interface Search extends Findings {
   readonly options: SessionOptions;
   step: 'count' | 'scan' | 'types' | 'sizes';
-  /** The pipeline of this step, and its replies so far. */
+  /** The commands of the present step, which are sent as one pipeline. */
   commands: readonly Command[];
+  /** The replies to `commands` so far. */
   readonly replies: Reply[];
   cursor: string;
   scans: number;
@@ -24,7 +25,7 @@ export interface Search extends Findings {
 export interface Progress {
   readonly lines?: readonly string[];
   readonly errors?: readonly string[];
-  /** After `pause`, the commands wait for the time of -i. */
+  /** What the session does next: send the search's commands, send them after the time of -i, or end. */
   readonly next: 'send' | 'pause' | 'done' | 'failed';
 }
 

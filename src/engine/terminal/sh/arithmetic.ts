@@ -9,7 +9,9 @@ export interface Variables {
 interface Reader {
   readonly tokens: readonly string[];
   at: number;
-  /** Null in the part that &&, || or ?: leaves out. */
+  /**
+   * The shell's variables. Null while reading an operand that &&, || or ?: skips, so that it has no effect.
+   */
   variables: Variables | null;
 }
 

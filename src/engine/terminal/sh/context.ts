@@ -61,7 +61,10 @@ export function abandon(context: Context, status: number): void {
   scopeOf(context).status = status;
 }
 
-/** Runs `work`. A refusal is shown on the screen, whatever is redirected, and ends the job's line. */
+/**
+ * Runs `work`, and returns false if it throws a `ShellRefusal`. That is shown on the screen, whatever is
+ * redirected, and ends the job's line.
+ */
 export function guarded(context: Context, work: () => void): boolean {
   try {
     work();
@@ -84,7 +87,10 @@ export function filesFor(context: Context, what: string): Files {
   return files;
 }
 
-/** T20. Homebrew's folders appear when a command names them, so that earlier lines find the files that they found. */
+/**
+ * T20. Creates Homebrew's etc folder when a word of a command names it. It is not there before, so that the
+ * lines of earlier runs find the same files as they did.
+ */
 export function provideFiles(context: Context, words: readonly string[]): void {
   const { terminal, job, out } = context;
   if (isBefore(7, job) || !systemOf(out)) return;
@@ -93,7 +99,7 @@ export function provideFiles(context: Context, words: readonly string[]): void {
       installHomebrewFiles(filesFor(context, prefix), prefix, terminal.version);
 }
 
-/** Shows whole lines. */
+/** Prints lines on the terminal's screen, after any output that has no line end yet. */
 export function say({ terminal, job, out }: Context, lines: string): void {
   note(out, { type: 'printed', text: terminal.unfinished + lines, causes: [job.cause] });
   terminal.unfinished = '';

@@ -3,16 +3,18 @@ import type { Instant, NoteNumber } from '../../kernel/process';
 import { HOME } from '../../machine/files';
 import type { Node, Word } from './syntax';
 
-/** What a subshell gets a copy of. */
+/** The environment of a shell: its directory, variables, options and $?. A subshell gets a copy. */
 export interface Scope {
   cwd: string;
-  /** With `!`, the pid of the latest background job. */
+  /** The shell's variables by name. The one named `!` is the pid of the latest background job. */
   readonly variables: Map<string, string>;
-  /** The names that a script gets. */
+  /** The names of the exported variables, which a script inherits. */
   exported: readonly string[];
-  /** set -e, set -u and set -o pipefail */
+  /** Whether `set -e` is on, so that a failed command ends the script. */
   exitsAtError: boolean;
+  /** Whether `set -u` is on, so that an unset variable is an error. */
   refusesUnset: boolean;
+  /** Whether `set -o pipefail` is on, so that a pipe fails if any stage does. */
   failsPipes: boolean;
   status: number;
 }
@@ -35,9 +37,9 @@ export type Sink =
   | { readonly to: 'buffer'; readonly index: number };
 
 export interface Streams {
-  /** The index of a buffer, or null for the keyboard. */
+  /** The standard input: an index in the job's `buffers`, or null for the keyboard. */
   readonly input: number | null;
-  /** It takes the keyboard's place, after `< /dev/zero`. */
+  /** The device that is read instead of the keyboard, as after `< /dev/zero`. */
   readonly device?: string;
   readonly output: Sink;
   readonly errors: Sink;
@@ -45,40 +47,55 @@ export interface Streams {
 
 export const TERMINAL: Streams = { input: null, output: { to: 'screen' }, errors: { to: 'screen' } };
 
-/** `name` is $0, and `args` are $1 and so on. A typed line has the depth 0. */
+/**
+ * A running script. `name` is $0, and `args` are $1 and so on. `depth` counts nested scripts: 0 for a typed
+ * line.
+ */
 export interface Script {
   readonly immutable: true;
   readonly name: string;
-  /** $BASH_SOURCE */
+  /** The path of the script's file, which is $BASH_SOURCE. */
   readonly file: string;
   readonly args: readonly string[];
   readonly depth: number;
 }
 
-/** A node that has begun. When it ends, the job's buffers and scopes are cut back to these lengths. */
+/**
+ * A node of the syntax tree that is running. When it ends, the job's buffers and scopes are cut back to the
+ * lengths `buffers` and `scopes`.
+ */
 export interface ShellStackFrame {
   readonly node: Node;
   streams: Streams;
   script: Script;
   readonly buffers: number;
   readonly scopes: number;
-  /** The next item, stage or value of the loop. In `if` and `while`, it is odd while the condition runs. */
+  /**
+   * The index of the next item of a list, stage of a pipe or value of a loop. In `if` and `while`, it is odd
+   * while the condition runs.
+   */
   at: number;
-  /** A command first runs its substitutions, one after the other. */
+  /** The command's words and substitutions while those run, one after the other. Null before and after. */
   expansion: Expansion | null;
-  /** $? before the first of them, and after each. A pipe keeps those of its stages here, and `while` that of its body. */
+  /**
+   * Saved exit statuses: $? before the command's first substitution, and after each. A pipe keeps those of
+   * its failed stages here, and `while` that of its body.
+   */
   readonly statuses: number[];
   /** When `time` began. */
   since?: Instant;
-  /** Its words, once they are expanded. */
+  /** The command's expanded words, or null until they are expanded. */
   values: { readonly immutable: true; readonly all: readonly string[] } | null;
 }
 
 export interface Expansion {
   readonly immutable: true;
-  /** After brace expansion. */
+  /** The command's words after brace expansion. */
   readonly words: readonly Word[];
-  /** The output of each is in the buffer of the same number, counted from the frame's first. */
+  /**
+   * The command's $(…) substitutions. The n-th writes into the n-th buffer after those that the job had
+   * before.
+   */
   readonly substitutions: readonly Node[];
 }
 
@@ -91,21 +108,21 @@ export interface FollowedFile {
 
 export type Wait =
   | { readonly for: 'redis-cli' | 'redis-benchmark' }
-  /** `status` is $? afterwards. */
+  /** The job sleeps. `status` becomes $? afterwards. */
   | { readonly for: 'sleep'; readonly seconds: number; readonly status: number }
-  /** This start is tried again when its timer fires. */
+  /** The job waits for servers to shut down. It tries to start this program again when its timer fires. */
   | { readonly for: 'shutdown'; readonly name: string; readonly args: readonly string[] }
   | { readonly for: 'server'; readonly program: string; readonly pid: number }
-  /** `shown` is the name in the latest heading. */
+  /** The job runs `tail -f`. `shown` is the file's name in the latest heading. */
   | { readonly for: 'tail'; readonly files: readonly FollowedFile[]; shown: string }
   | { readonly for: 'editor'; readonly path: string; readonly text: string };
 
 export interface ShellJob {
-  /** The key of its timers. */
+  /** The job's number in its terminal, which is also the key of its timers. */
   readonly id: number;
   /** Its number, as in `kill %1`, and its pid once that is known; null in the foreground. */
   background: { readonly number: number; pid: number | null } | null;
-  /** The innermost is last. */
+  /** The stack of the syntax nodes that are running, the innermost last. */
   frames: ShellStackFrame[];
   /** The scopes of the subshells that it is in. Without one, it uses the terminal's scope. */
   readonly scopes: Scope[];
@@ -115,17 +132,25 @@ export interface ShellJob {
   /** The streams of the program that it waits for. */
   streams: Streams;
   steps: number;
-  /** T19. Set if its line was typed in an earlier release. */
+  /**
+   * T19. The rules version (4 to 7) of the earlier release in which the job's line was typed, whose shell
+   * behaviour it keeps. Undefined for today's shell.
+   */
   readonly shellRules: number | undefined;
-  /** The note of its line. */
+  /** The number of the note of the typed line that began the job. */
   readonly cause: NoteNumber;
 }
 
-/** A typed line, or what runs for it. */
+/**
+ * Anything that carries the `shellRules` of a typed line: the line itself, its job, or a program's options.
+ */
 export interface LineRules {
   readonly shellRules?: number | undefined;
 }
 
-/** T19. Whether the line was typed in a release before those rules. */
+/**
+ * T19. Whether a line was typed in a release whose rules version is below `rules`, and so keeps the older
+ * behaviour.
+ */
 export const isBefore = (rules: number, { shellRules }: LineRules): boolean =>
   shellRules !== undefined && shellRules < rules;

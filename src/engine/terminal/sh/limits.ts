@@ -2,22 +2,25 @@
 // Boundary: a message is a byte string, so our own words are ASCII.
 
 export const limits = {
-  /** Bytes of one command with its continuation lines and here-documents. */
+  /** The most bytes of one command, with its continuation lines and here-documents. */
   text: 256 * 1024,
-  /** Lines of one command, without its here-documents. */
+  /** The most lines of one command, without its here-documents. */
   lines: 500,
-  /** Levels of loops, brackets and substitutions. */
+  /** The deepest nesting of loops, brackets and substitutions. */
   depth: 32,
-  /** Levels of scripts that call scripts. */
+  /** The deepest nesting of scripts that call scripts. */
   scripts: 16,
-  /** Words of one command or loop, after expansion. */
+  /** The most words of one command or loop, after expansion. */
   words: 100_000,
-  /** Bytes of one variable, of one command's words, and of what one command writes into a pipe. */
+  /** The most bytes of one variable, of one command's words, and of what one command writes into a pipe. */
   bytes: 4 * 1024 * 1024,
-  /** Steps of one command line. A command takes STEPS_PER_COMMAND, a byte that is read, written or matched takes one. */
+  /**
+   * The work budget of one command line, in steps. A command takes STEPS_PER_COMMAND, and a byte that is
+   * read, written or matched takes one.
+   */
   steps: 40_000_000,
   variables: 200,
-  /** Background jobs of one window. Servers do not count. */
+  /** The most background jobs of one window. Servers do not count. */
   jobs: 32,
 } as const;
 

@@ -28,7 +28,7 @@ interface HereDocument {
   readonly delimiter: string;
   readonly quoted: boolean;
   readonly stripsTabs: boolean;
-  /** Filled in at the end of the line. */
+  /** The here-document's text as word segments. It is filled in once the command's line has ended. */
   readonly parts: WordSegment[];
 }
 

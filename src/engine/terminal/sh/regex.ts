@@ -74,7 +74,10 @@ export function compile(pattern: string, { syntax, ignoresCase, whole }: RegexOp
 const hex = (byte: string): string => `\\x${byte.charCodeAt(0).toString(16).padStart(2, '0')}`;
 const asByte = (byte: string): string => `[${hex(byte)}]`;
 
-/** Operators as in an extended expression, and everything that matches one byte as a class of JavaScript. */
+/**
+ * Splits a pattern into tokens. Operators are spelled as in an extended expression, and whatever matches one
+ * byte as a JavaScript character class.
+ */
 function tokensOf(pattern: string, syntax: 'basic' | 'extended'): string[] {
   const written =
     pattern.match(/\[\^?\]?(?:\[:\w+:\]|\[(?!:\w+:\])|[^[\]])*\]|\\?\{(?:\d+,?\d*|,\d+)\\?\}|\\[^]|[^]/g) ??

@@ -103,7 +103,7 @@ export function readQuoted(scanner: Scanner, end: '"' | ''): Word {
   }
 }
 
-/** What begins with $ or `, or null. */
+/** Reads a variable, a command substitution or $((…)). Returns null if none begins here. */
 function readExpansion(scanner: Scanner, quoted: boolean): WordSegment | null {
   if (take(scanner, /\$\(\(/y))
     return { type: 'arithmetic', parts: nested(scanner, () => readArithmetic(scanner)), quoted };
@@ -131,7 +131,7 @@ function readExpansion(scanner: Scanner, quoted: boolean): WordSegment | null {
   return literal('');
 }
 
-/** The rest of ${NAME:-…}. */
+/** Reads the default value in ${NAME:-…}, up to and including the closing brace. */
 function readDefault(scanner: Scanner, quoted: boolean): Word {
   const parts: WordSegment[] = [];
   while (!take(scanner, /\}/y)) {

@@ -4,9 +4,9 @@
 /** A piece of a word. A quoted one is not split into words, and has no patterns or braces. */
 export type WordSegment = { readonly quoted: boolean } & (
   | { readonly type: 'text'; readonly text: string }
-  /** `otherwise` is what follows in ${NAME:-…}. */
+  /** A variable, as in $NAME. `otherwise` is the default value in ${NAME:-…}. */
   | { readonly type: 'variable'; readonly name: string; readonly otherwise?: DefaultValue }
-  /** $(…) and `…` */
+  /** A command substitution: $(…) or `…`. */
   | { readonly type: 'output'; readonly body: Node }
   | { readonly type: 'arithmetic'; readonly parts: Word }
 );
@@ -14,15 +14,19 @@ export type WordSegment = { readonly quoted: boolean } & (
 export type Word = readonly WordSegment[];
 
 export interface DefaultValue {
-  /** With the colon, an empty value counts as none. With =, the variable is set. */
+  /**
+   * The operator in ${NAME:-…}. With the colon, an empty value counts as none. With =, the variable is set.
+   */
   readonly how: '-' | ':-' | '=' | ':=';
   readonly word: Word;
 }
 
 export interface Redirect {
-  /** 0 is the input, 1 the output, 2 the errors. */
+  /** The file descriptor that is redirected: 0 is the input, 1 the output, 2 the errors. */
   readonly fd: number;
-  /** The word is a path, after >& a number, and after << the text itself. */
+  /**
+   * The redirection's operator. `word` is a path, but after >& a descriptor, and after << the text itself.
+   */
   readonly how: '>' | '>>' | '>&' | '<' | '<<';
   readonly word: Word;
 }
@@ -41,9 +45,12 @@ export type Command = {
   | { readonly type: 'for'; readonly name: string; readonly body: Node }
   | { readonly type: 'subshell'; readonly body: Node }
   | { readonly type: 'group'; readonly body: Node }
-  /** `elif` is another `if` in `otherwise`. */
+  /** An `if` command. `otherwise` is its `else` branch, and for `elif` another `if`. */
   | { readonly type: 'if'; readonly condition: Node; readonly body: Node; readonly otherwise?: Node }
-  /** `first` is the condition of the first round, which differs only in for ((…)). */
+  /**
+   * A `while`, `until` or `for ((…))` loop. `first` is the condition of the first round, which differs only
+   * in the last kind.
+   */
   | {
       readonly type: 'while';
       readonly isUntil: boolean;
@@ -51,7 +58,7 @@ export type Command = {
       readonly condition: Node;
       readonly body: Node;
     }
-  /** The words are the subject and then the patterns. Each pattern has a body. */
+  /** A `case` command. Its `words` are the subject and then the patterns, and each pattern has a body. */
   | { readonly type: 'case'; readonly bodies: readonly Node[] }
 );
 
@@ -67,7 +74,7 @@ export type Node =
   | Command
   | { readonly immutable: true; readonly type: 'list'; readonly items: readonly Item[] }
   | { readonly immutable: true; readonly type: 'pipe'; readonly stages: readonly Node[] }
-  /** `isPortable` is -p. */
+  /** A command that is run by `time`. `isPortable` is the option -p. */
   | { readonly immutable: true; readonly type: 'time'; readonly isPortable: boolean; readonly body: Node }
   | { readonly immutable: true; readonly type: 'background' | 'not'; readonly body: Node };
 
