@@ -38,11 +38,13 @@ export interface BridgeOptions {
   readonly seed: number;
   /** The address on which servers listen. */
   readonly host: string;
-  /** The port of the control; 0 = any that is free, null = none. */
+  /**
+   * The port of the HTTP control API. With 0 the system picks a free one, and with null there is no such API.
+   */
   readonly control: number | null;
   /** Whether nodes also listen on their bus ports, and connect to those of real servers. */
   readonly bus?: boolean;
-  /** The page, which the control serves, too. */
+  /** The handler for the files of the built page, which the HTTP control port serves, too. */
   readonly site?: Site | undefined;
 }
 
@@ -61,11 +63,11 @@ export interface Bridge extends ControlledBridge {
   readonly host: string;
   /** Returns the address of each process by name: n1 → 127.0.0.1:7000. */
   addresses(): Readonly<Record<string, string>>;
-  /** Address of the control, or null. */
+  /** The address of the HTTP control API, or null without one. */
   readonly control: string | null;
   /** Carries out an action at once; `at` is its instant in µs. */
   act(action: Action): { readonly at: number } | { readonly error: string };
-  /** The number of the first note since the latest action of `act` began. */
+  /** Returns the number of the first note since the latest call of `act` began. */
   lastActed(): number;
   state(): {
     readonly at: number;
@@ -80,11 +82,11 @@ export interface Bridge extends ControlledBridge {
   timeline(): string | null;
   /** Returns the text of `timeline` in pieces. The servers go on between them. */
   timelineInPieces(): AsyncIterable<string> | null;
-  /** Microseconds since the beginning. */
+  /** Returns the run's virtual time, in µs since its beginning. */
   now(): number;
   /** What an observer sees now. */
   survey(): Survey;
-  /** When clients could not be served. */
+  /** Returns for how long, and in which periods, clients could not be served. */
   service(): Service;
   /** Lets so many microseconds pass without waiting for them, or fewer if `isDone` says so. */
   skip(us: number, isDone?: () => boolean): Promise<void>;

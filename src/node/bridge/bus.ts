@@ -11,19 +11,21 @@ import type { WallClock } from './clock';
 import { cutPackets } from './packets';
 import { setImmediate } from './realTime';
 
-/** The connection to a server that does not read ends when more bytes than this wait for it. */
+/**
+ * The most bytes that may wait for a real server to read them on the bus. Beyond that, its connection ends.
+ */
 const OUTPUT_LIMIT = 32 * 1024 * 1024;
 
 interface Wire {
   readonly number: number;
   readonly socket: Socket;
-  /** The part of a packet that has arrived. */
+  /** The received bytes that make no whole packet yet. */
   rest: Buffer;
 }
 
 export interface Buses {
   readonly host: string;
-  /** Set before the first connection is accepted. */
+  /** The clock that drives the run. It is null only at first, and set before a connection is accepted. */
   clock: WallClock | null;
   readonly servers: Map<string, Server>;
   readonly wires: Map<number, Wire>;
@@ -85,7 +87,10 @@ function admit(buses: Buses, name: string, socket: Socket): void {
   if (act(buses, { type: 'bus', does: 'open', socket: number, to: name, from }) !== null) socket.destroy();
 }
 
-/** N15. Connects for a node, and tells it whether the connection is open or was refused. */
+/**
+ * N15. Opens a real bus connection for a simulated node, and tells the node whether it is open or was
+ * refused.
+ */
 function seek(buses: Buses, number: number, ip: string, port: number): void {
   if (isIP(ip) === 0 || port === 0) {
     setImmediate(() => act(buses, { type: 'bus', does: 'refuse', socket: number }));

@@ -49,23 +49,32 @@ export interface WallClock {
   readonly clocks: typeof machine;
   readonly simulation: Simulation;
   readonly timeline: Timeline;
-  /** When virtual 0 was, in ms of a clock that only goes forward. */
+  /** The instant of virtual 0, in ms of the monotonic clock. Skips and slips move it. */
   began: number;
-  /** Virtual 0 in ms since 1970, if the servers are to have the machine's time. Null = the run is one of another day. Skips and slips move both. */
+  /**
+   * The instant of virtual 0 in ms since 1970, if the servers are to have the machine's time. Null if the run
+   * is set on another day. Skips and slips move it.
+   */
   epoch: number | null;
   stopped: boolean;
   /** Whether `MAX_CATCH_UP_TURNS` were not enough to catch up, and the run has not been in time since. */
   isOverloaded: boolean;
-  /** Since when no turn has done all that was due, or null; and when the clock last slipped, or -Infinity. */
+  /**
+   * Since when no turn has done all that was due, in ms of the monotonic clock. Null while the run keeps up.
+   */
   lateSince: number | null;
+  /**
+   * When the run last gave up catching up with real time (a slip), in ms of the monotonic clock, or
+   * -Infinity.
+   */
   slippedAt: number;
   timer: NodeJS.Timeout | null;
-  /** When the timer ends. */
+  /** When `timer` fires, in ms of the monotonic clock. */
   timerAt: number;
   immediate: NodeJS.Immediate | null;
-  /** When the latest action came, or -Infinity. */
+  /** When the latest action came, in ms of the monotonic clock, or -Infinity. */
   askedAt: number;
-  /** Whether a client waits for a reply to that action. */
+  /** Whether a client still waits for a reply to the latest action. */
   isAsked: boolean;
   /** Why the latest refused action was refused. */
   refused: Refusal;

@@ -16,14 +16,14 @@ import { setImmediate } from './realTime';
 
 const MAX_BODY = 8 * 1024 * 1024;
 
-/** What the control needs of a bridge. */
+/** The part of a bridge that the HTTP control API uses. */
 export interface ControlledBridge {
   readonly seed: number;
   readonly notes: Notes;
   act(action: Action): { readonly at: number } | { readonly error: string };
   /** The reason behind the latest error of `act`. */
   lastRefusal(): Refusal;
-  /** Returns what becomes JSON. */
+  /** Returns the run's present state, which GET /state sends as JSON. */
   state(): object;
   /** Returns the session's transcript in pieces, or null when the session is too long. */
   timelineInPieces(): AsyncIterable<string> | null;
@@ -38,7 +38,7 @@ interface ControlOptions {
   readonly site: Site | undefined;
 }
 
-/** An answer that ends the request. */
+/** The status and body of an HTTP response that ends the request. */
 interface Answer {
   readonly status: number;
   readonly body: unknown;
@@ -192,7 +192,9 @@ function stream(
   return null;
 }
 
-/** A longer piece than this ends the turn. */
+/**
+ * The length of a piece of a note's JSON line above which the stream pauses for one turn of the event loop.
+ */
 const LONG = 10_000;
 
 /**

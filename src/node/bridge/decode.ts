@@ -27,7 +27,7 @@ export interface Decoder {
   argv: string[];
   /** The bytes that `argv` takes. */
   held: number;
-  /** Arguments that are missing of the present command; 0 between commands. */
+  /** How many arguments of the present command have yet to arrive; 0 between commands. */
   left: number;
   /** The length of the present argument in bytes; -1 = it has not arrived. */
   bulk: number;
@@ -91,7 +91,7 @@ interface Place {
   at: number;
 }
 
-/** The error's text: one line on the wire. */
+/** Returns the text of a protocol error, on one line, as the wire needs it. */
 const saying = (what: string): string => `ERR Protocol error: ${what.replaceAll(/[\r\n]/g, ' ')}`;
 const wrong = (what: string): DecodedCommand => ({ error: saying(what) });
 const stranger = (what: string): DecodedCommand => ({ stranger: saying(`unauthenticated ${what}`) });

@@ -3,8 +3,9 @@
 import { encode } from './encode';
 import type { Reply } from './encode';
 
-/** The most items and bytes that are encoded in one turn. */
+/** The most items of a reply that are encoded in one turn of the event loop. */
 const ITEMS = 1000;
+/** The most bytes of a reply that are encoded in one turn of the event loop. */
 const BYTES = 512 * 1024;
 
 type LongReply = NonNullable<Extract<Reply, { readonly type: 'set' }>['long']>;
@@ -16,7 +17,10 @@ interface AggregateContent {
   readonly items: Iterable<Reply>;
 }
 
-/** The replies in a reply, with its mark; null if there are none. A map has a pair for each of its items. */
+/**
+ * Returns the items of an array, set, push or map, with its RESP type mark and length. Null for other
+ * replies. A map's length counts pairs.
+ */
 function insideOf(reply: Reply): AggregateContent | null {
   const long = 'long' in reply ? reply.long : undefined;
   if (long) return { mark: reply.type === 'set' ? '~' : '*', length: long.length, items: allOf(long) };

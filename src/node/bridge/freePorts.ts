@@ -15,7 +15,10 @@ const BUS_OFFSET = 10_000;
 const HIGHEST = 54_000;
 /** How often another port is tried. Some systems give only ports above HIGHEST for a long time. */
 const TRIES = 8;
-/** Where a row of ports is looked for: with its bus ports, it is below those that systems give to connections. */
+/**
+ * The range in which consecutive free ports are looked for. With their bus ports, they are below those that
+ * systems give to outgoing connections.
+ */
 const ROWS = { from: 10_000, to: 20_000 };
 
 /**

@@ -10,31 +10,40 @@ import type { Intake } from './unread';
 /** The connection of a real client. */
 export interface Line {
   readonly number: number;
-  /** The server that it is connected to. */
+  /** The name of the server that the client is connected to, such as n1. */
   readonly to: string;
   readonly socket: Socket;
   readonly decoder: Decoder;
   readonly intake: Intake;
   /** Whether so many bytes arrived at once that more are likely to follow. */
   isInBurst: boolean;
-  /** The replies that go out after this turn, or when the socket has room, as byte strings, and their length. */
+  /** The encoded replies that go out after this turn, or when the socket has room, as byte strings. */
   out: string[];
+  /** The number of bytes in `out`. */
   length: number;
   /** When the latest reply came, in µs of the run. */
   repliedAt: number;
   /** A long reply that goes out in many turns, and what has to wait behind it. */
   readonly later: (Reply | string)[];
-  /** How much of that reply has gone out. It counts for the server's limit until all of it has. */
+  /**
+   * How many bytes of the long reply in `later` have been encoded. They count for the server's output limit
+   * until all of it has gone out.
+   */
   said: number;
   /** Ends the connection once everything has gone out. Null while the server keeps it open. */
   end: (() => void) | null;
   /** How many bytes may wait for the client to read them. */
   limit: number;
-  /** Whether more than `limit` waited when the latest reply came, and that reply was not the only one. */
+  /**
+   * Whether more than `limit` bytes waited when the latest reply came, and that reply was not the only one.
+   */
   isCrowded: boolean;
   /** When its socket last became full, in ms of the steady clock. */
   blockedAt: number;
-  /** C88. Since when more waits than the soft limit allows, in ms of the wall clock. */
+  /**
+   * C88. Since when the waiting output has been over the soft limit of client-output-buffer-limit, in Unix
+   * ms. Null while it is not.
+   */
   fullSince: number | null;
   /** The commands that arrive while the bridge carries out a MIGRATE for it; null otherwise. */
   kept: DecodedCommand[] | null;
@@ -42,7 +51,10 @@ export interface Line {
   hungUp: boolean;
   /** How many commands have no reply yet. */
   owed: number;
-  /** The bridge's own wait for a reply, which comes after `left` - 1 others. */
+  /**
+   * The callback for the reply to a command that the bridge itself has sent on this connection, or null. That
+   * reply comes after `left` - 1 others.
+   */
   asker: { left: number; readonly done: (reply: Reply | null) => void } | null;
 }
 
@@ -52,22 +64,26 @@ export interface Ports {
   isInside: (host: string, port: number) => boolean;
   /** The command that gives keys to a server outside. */
   readonly restore: Restore;
-  /** Set before the first connection is accepted. */
+  /** The clock that drives the run. It is null only at first, and set before a connection is accepted. */
   clock: WallClock | null;
   readonly servers: Map<string, Server>;
   readonly lines: Map<number, Line>;
-  /** Connections with replies to send after this turn, and those that are not read at present. */
+  /** The connections with replies to send after this turn. */
   readonly written: Set<Line>;
+  /** The connections that are not read at present. */
   readonly paused: Set<Line>;
   /** Connections with commands that have no reply yet. */
   readonly asking: Set<Line>;
-  /** Connections over their soft limit. */
+  /** The connections whose waiting output is over the soft limit of client-output-buffer-limit. */
   readonly full: Set<Line>;
   /** How many connections have been accepted. */
   admitted: number;
-  /** Grows with every connection, every arrival of bytes and every reply. */
+  /**
+   * A counter of all connections, arrivals of bytes and replies. A skip watches it to see if clients are
+   * quiet.
+   */
   traffic: number;
-  /** Grows with every arrival that is a burst. */
+  /** A counter of the reads that were so large that more bytes are likely to follow. */
   bursts: number;
 }
 

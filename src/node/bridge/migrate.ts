@@ -111,7 +111,7 @@ const failed = (text: string): Reply => ({ type: 'error', text });
 
 interface DumpedKey {
   readonly key: string;
-  /** Milliseconds left, or 0. */
+  /** The key's remaining time to live in ms, as RESTORE takes it: 0 if it does not expire. */
   readonly ttl: string;
   readonly payload: string;
 }

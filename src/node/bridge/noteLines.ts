@@ -24,7 +24,7 @@ export function* lineOf(note: Note, seed: number): Generator<string> {
 interface LongList {
   readonly name: string;
   readonly length: number;
-  /** The same note with a part of the list. */
+  /** Returns a copy of the note in which the long list has only the items from `from` up to `to`. */
   readonly part: (from: number, to: number) => Note;
 }
 

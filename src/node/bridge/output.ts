@@ -17,11 +17,11 @@ import { nextTurn, steadyMs, unixMs } from './realTime';
  * those before it.
  */
 export const OUTPUT_LIMIT = 32 * 1024 * 1024;
-/** A client counts as not reading after this time. */
+/** How long a client's socket must stay full before the client counts as not reading. */
 const DEAF_AFTER_MS = 2000;
-/** The limit for a client that does read. */
+/** The most bytes that may wait for a client that does read. Beyond that, it is disconnected, too. */
 const READER_LIMIT = 256 * 1024 * 1024;
-/** The size of one write. Its drain shows that the client reads. */
+/** The size in bytes up to which pieces are joined into one write. Its drain shows that the client reads. */
 const PORTION = 1024 * 1024;
 const BUFFER = 16 * 1024; // replies up to here are not counted for client-output-buffer-limit: PROTO_REPLY_CHUNK_BYTES
 /** The longest time between two replies that go out together. */

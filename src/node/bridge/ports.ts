@@ -19,7 +19,7 @@ import { OUTPUT_LIMIT, flush, put, putBytes, writeRest } from './output';
 import { clearTimeout, setImmediate, setTimeout } from './realTime';
 import { createIntake, endSocket, isReset, onArrived } from './unread';
 
-/** The output limit for a real program that replicates a server. */
+/** The most bytes that may wait for a real program that replicates a server. */
 const COPY_LIMIT = 256 * 1024 * 1024;
 
 const BURST = 16 * 1024; // bytes in one read

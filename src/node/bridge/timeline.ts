@@ -7,13 +7,14 @@ import { deflateRaw, inflateRaw, inflateRawSync } from 'node:zlib';
 import type { TimedAction } from '../../engine/record';
 import { nextTurn } from './realTime';
 
-/** The most actions and bytes that are packed and unpacked at once: a few milliseconds' work. */
+/** The most actions that are packed or unpacked at once: a few milliseconds' work. */
 const BATCH = 1000;
+/** The size in bytes from which the latest actions are packed, even if they are fewer than BATCH. */
 const BATCH_BYTES = 256 * 1024;
 /** How many actions a reader gets in one turn. Printing an action takes longer than unpacking it. */
 const READ_AT_ONCE = 200;
 const FASTEST = { level: 1 };
-/** The limits of a session that is kept. Its transcript must fit into one string. */
+/** The most actions of a session that is kept. Its transcript must fit into one string. */
 const MAX_ACTIONS = 2_000_000;
 const MAX_BYTES = 128 * 1024 * 1024; // before packing
 
@@ -27,8 +28,9 @@ export interface Timeline {
   readonly packed: Batch[];
   latest: TimedAction[];
   latestBytes: number;
-  /** Totals, before packing. */
+  /** The number of all actions of the session. */
   actions: number;
+  /** The estimated size of all actions, before packing. */
   bytes: number;
   /** Whether the session became too long, so that it cannot be replayed. */
   overflowed: boolean;
@@ -116,7 +118,10 @@ export interface Cursor {
   offset: number;
 }
 
-/** The actions from a place to the end of its batch; the place moves on. Null when the session was too long. */
+/**
+ * Returns the actions from a cursor to the end of its batch, and advances the cursor. Null when the session
+ * was too long.
+ */
 export async function readFrom(
   { packed, latest, overflowed }: Timeline,
   cursor: Cursor,

@@ -11,13 +11,13 @@ interface Option {
 }
 
 export interface Command {
-  /** Each way to call it, after its name. */
+  /** The usage lines of the help: the arguments after the command's name, for each way to call it. */
   readonly usage: readonly string[];
   readonly help: string;
   readonly files?: AllowedArguments['files'];
   /** The options by name. The key `NAME` allows any other option with a value. */
   readonly options: Readonly<Record<string, Option>>;
-  /** Advice for options that it does not have. */
+  /** The advice to print for an option that people expect but the command lacks, by the option's name. */
   readonly instead?: Readonly<Record<string, string>>;
 }
 

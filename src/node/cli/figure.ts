@@ -225,7 +225,7 @@ function widthIn(value: string | undefined): number | undefined {
   return width;
 }
 
-/** The address of the site's first page. */
+/** Parses the value of --site into the URL of the site's first page, or throws. Null without that option. */
 function siteIn(value: string | undefined): string | null {
   if (value === undefined) return null;
   if (!/^https?:\/\//i.test(value) || !URL.canParse(value))
@@ -235,7 +235,10 @@ function siteIn(value: string | undefined): string | null {
   return origin + (/(?:\/|\.html)$/.test(pathname) ? pathname : `${pathname}/`);
 }
 
-/** The link, the Markdown and the element, with an empty line between them. */
+/**
+ * Returns the code that embeds a figure: its link, its Markdown and its HTML element, with empty lines
+ * between.
+ */
 async function codeFor(
   { run, transcript }: FigureInput,
   { words, theme, at, from, follow, view, only, headline, mesh, bare, width }: ChosenFigureOptions,

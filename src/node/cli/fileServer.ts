@@ -14,7 +14,10 @@ export interface Options {
   readonly port?: number;
   /** The path under which the folder appears. It begins and ends with a slash. */
   readonly base?: string;
-  /** Gets the path of a missing file, from the folder. The request waits for it, and then looks again. */
+  /**
+   * A callback that may build a missing file, given its path in the folder. The request waits for it, and
+   * then looks for the file again.
+   */
   readonly buildMissing?: (path: string) => Promise<void>;
 }
 

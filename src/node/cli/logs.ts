@@ -63,7 +63,10 @@ function isUnreadableLog({ text }: Input): boolean {
   return read && 'why' in read && (read.why === 'log' || read.why === 'nothing');
 }
 
-/** The story of the logs, if there are any, and the other texts. */
+/**
+ * Separates the logs from the other inputs. Returns the story of the logs, or null without any, and the other
+ * inputs as `state`.
+ */
 export function logsIn(inputs: readonly Input[]): { story: LogStory | null; state: readonly Input[] } {
   const all = inputs.some(({ text }) => looksLikeLog(text)) ? scanned(inputs) : [];
   if (all.every(({ runs }) => runs.length === 0)) {

@@ -13,7 +13,7 @@ export interface AllowedArguments {
   readonly files: number | 'any';
   readonly flags: readonly string[];
   readonly values: readonly string[];
-  /** Those of the values that may come several times. */
+  /** The names of the options in `values` that may be given several times. */
   readonly repeated?: readonly string[];
   /** What to do instead of an option that people expect, but that does not exist. */
   readonly instead?: ReadonlyMap<string, string>;

@@ -24,7 +24,10 @@ type Level = (typeof levels)[number];
 export interface Threshold {
   /** The level of --fail-on. Null means every server, and the hosts and zones that are known. */
   readonly level: Level | null;
-  /** Whether every gap counts, not only those that leave no basis for a verdict. */
+  /**
+   * Whether --strict is given: all that could not be judged counts, not only what leaves no basis for a
+   * verdict.
+   */
   readonly isStrict: boolean;
 }
 
@@ -83,8 +86,8 @@ function failuresIn(audit: Audit, results: readonly LossResult[]): readonly stri
 }
 
 /**
- * Returns the gaps from trouble that the model does not explain, and from guesses that only more text can
- * replace.
+ * Returns what cannot be judged because the model does not explain a reported fault, or rests on a guess that
+ * only more text can replace.
  */
 function gapsInEvidence(audit: Audit): readonly Gap[] {
   const guesses = audit.deciding.filter(({ isGuess, alternatives }) => isGuess && alternatives.length === 0);

@@ -77,7 +77,10 @@ const client = `
   const tell = (promise) => promise.then((value) => { console.log(JSON.stringify(value ?? null)); process.exit(); });
 `;
 
-/** How long PINGs to a port wait beside a request, which is the source of a promise. */
+/**
+ * Measures how long PINGs to the port `at` wait during another request. `question` is JavaScript source for
+ * that request's promise.
+ */
 async function beside(name: string, at: number, question: string): Promise<Measurement[]> {
   const waits = await program<number[]>(`tell(pings(${at}, () => ${question}))`);
   waits.sort((a, b) => a - b);

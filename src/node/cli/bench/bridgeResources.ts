@@ -43,7 +43,7 @@ function held(): number {
   return heapUsed + external;
 }
 
-/** The share of a core since then, in percent of `ms`. */
+/** Returns the processor time that this process has used since `before`, in percent of `ms`. */
 function shareSince(before: NodeJS.CpuUsage, ms: number): number {
   const { user, system } = process.cpuUsage(before);
   return (user + system) / 10 / ms;
@@ -60,7 +60,9 @@ function hundredNodesAlone(): number {
   return shareSince(before, MEASURE_MS);
 }
 
-/** The share of a core, and how late the run was in 99 of 100 samples. */
+/**
+ * Measures a bridge with a hundred nodes: its share of a core, and the 99th percentile of the run's lateness.
+ */
 export async function hundredNodes(): Promise<Measurement[]> {
   const bridge = await start(HUNDRED, await freePorts(100));
   try {
@@ -112,7 +114,10 @@ export async function thousandConnections(): Promise<Measurement[]> {
   }
 }
 
-/** The most memory that a client takes which asks for much and reads nothing, until it is disconnected. */
+/**
+ * Measures the bridge's peak memory for a client that asks for much and reads nothing, until it is
+ * disconnected.
+ */
 export async function deafProgram(): Promise<Measurement[]> {
   const port = await freePorts();
   const bridge = await start({ deployment: 'standalone' }, port);

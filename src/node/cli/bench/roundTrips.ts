@@ -10,7 +10,7 @@ const ROUNDS = 40; // for each server
 const ASKED = 500; // GETs in a round
 const WARM_UP = 10; // rounds that do not count
 
-/** Prints the median of all rounds for each port, in µs. */
+/** Returns the source of a client program that prints the median round trip for each port, in µs. */
 const client = (ports: readonly number[]): string => `
   const { connect } = require('node:net');
   const median = (list) => list.sort((a, b) => a - b)[list.length >> 1];

@@ -11,13 +11,13 @@ import type { FixedRun } from './runs';
 
 const PROCESSES = 5;
 
-/** The variable in which a child process gets its job. */
+/** The name of the environment variable in which a child process gets its job. */
 export const JOB = 'HASHSLOT_BENCH_JOB';
 
 interface Job {
   /** The name of a fixed run. */
   readonly name: string;
-  /** The built `hashslot/engine` of another version. */
+  /** The path of another version's built `hashslot/engine`, to time that instead of this one. */
   readonly engine?: string;
 }
 

@@ -21,7 +21,9 @@ export function answersIn({ lists, values }: Pick<Arguments, 'lists' | 'values'>
   return Object.fromEntries(answers);
 }
 
-/** The values that `--assume` takes for it, or null if only more text can change it. */
+/**
+ * Describes the values that `--assume` takes for an assumption. Null if only more input text can change it.
+ */
 export function allowedFor({ input, names }: Assumption): string | null {
   switch (input.type) {
     case 'servers':

@@ -7,7 +7,7 @@ import { drawOperation } from './operations';
 import { QUIET_US, drawTimeline } from './faultPlan';
 import type { FaultPlan } from './faultPlan';
 
-/** Directives that every redis.conf gets. */
+/** Draws the random redis.conf directives that all nodes of a cluster get. */
 const drawParameters = (chance: Chance): Readonly<Record<string, string>> => ({
   'enable-debug-command': 'local',
   appendonly: pick(chance, ['no', 'no', 'yes']) ?? 'no',
@@ -18,7 +18,9 @@ const drawParameters = (chance: Chance): Readonly<Record<string, string>> => ({
   'cluster-allow-replica-migration': pick(chance, ['yes', 'yes', 'no']) ?? 'yes',
 });
 
-/** How long the plan waits before its `fix`, which is enough after the worst faults. */
+/**
+ * The time from the end of the faults to the plan's `--cluster fix`, which is enough after the worst ones.
+ */
 const FIX_AFTER_US = 20_000_000;
 
 export function drawClusterPlan(seed: number, chance: Chance): FaultPlan {

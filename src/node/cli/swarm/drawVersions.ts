@@ -8,7 +8,9 @@ import type { Chance } from './faults';
 
 export interface DrawnVersions {
   readonly config: Partial<Config>;
-  /** The version beside 7.0, or of all servers. */
+  /**
+   * The version other than 7.0 that was drawn. All servers have it, or some have it or get it at a restart.
+   */
   readonly newer: Version;
   /**
    * Turns some restarts into upgrades, and returns other actions unchanged. There are no downgrades: 7.0

@@ -17,11 +17,11 @@ export function chanceFrom(seed: number): Chance {
 
 export interface Scene {
   readonly chance: Chance;
-  /** The processes that faults may hit; in a cluster, the spare node is the last. */
+  /** The names of the processes that faults may hit. In a cluster, the spare node is the last. */
   readonly nodes: readonly string[];
   readonly dead: Set<string>;
   readonly frozen: Set<string>;
-  /** Links that differ from the others, as `n1 n2`. */
+  /** The links that a fault has made slow or lossy, each as two names: `n1 n2`. */
   readonly slow: Set<string>;
   cut: boolean;
   /** Whether a restart may find an empty disk. In a cluster, such a node would never find back to the others. */

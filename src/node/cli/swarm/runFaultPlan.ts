@@ -11,7 +11,7 @@ import type { FaultPlan } from './faultPlan';
 export interface Failure {
   readonly seed: number;
   readonly why: string;
-  /** Replays the run up to its failure: the configuration that was drawn, and every action. */
+  /** The transcript that replays the run up to its failure: the drawn configuration, and every action. */
   readonly transcript: string;
 }
 

@@ -19,7 +19,7 @@ export const ask = (scene: Scene, ...argv: readonly string[]): Action => ({
   argv,
 });
 
-/** What people do to any server. */
+/** The functions that each draw a random action for any server, such as a save, a pause or a shutdown. */
 export const chores: readonly ((scene: Scene) => Action)[] = [
   (scene) => ask(scene, 'DEBUG', 'SLEEP', String(scene.chance(30) / 10)),
   (scene) => ask(scene, 'CLIENT', 'PAUSE', String(scene.chance(2000)), anyOf(scene, ['WRITE', 'ALL'])),
@@ -32,7 +32,7 @@ export const chores: readonly ((scene: Scene) => Action)[] = [
   (scene) => end(scene, ['SHUTDOWN', anyOf(scene, ['SAVE', 'NOSAVE', 'NOW'])]),
 ];
 
-/** What people do to servers that copy one another. */
+/** The functions that each draw a random command about replication, such as REPLICAOF, FAILOVER or WAIT. */
 export const moves: readonly ((scene: Scene) => Action)[] = [
   (scene) => ask(scene, 'REPLICAOF', 'NO', 'ONE'),
   (scene) => ask(scene, 'REPLICAOF', ...addressOf(anyOf(scene, scene.nodes))),
@@ -57,7 +57,7 @@ function end(scene: Scene, argv: readonly string[]): Action {
   return { type: 'command', id, argv };
 }
 
-/** Directives that every redis.conf gets. */
+/** Draws the random redis.conf directives that all servers without a cluster get. */
 export const drawServerParameters = (
   chance: Chance,
   timeoutS: number,
