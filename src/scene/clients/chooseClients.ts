@@ -13,7 +13,10 @@ export interface ClientContent {
   readonly name: string | null;
   /** The alternative titles of the card, each as lines, the best first. */
   readonly labels: readonly (readonly string[])[];
-  /** Whether this client sent the featured request, which has rays. Other clients show their last command. */
+  /**
+   * Whether this client sent the featured request, the one drawn with arrows. Other clients show their last
+   * command.
+   */
   readonly isSender: boolean;
   readonly command: Exchange | null;
   /** Whether the reply names its server, because other clients may have asked a different one. */

@@ -8,12 +8,15 @@ import type { Exchange, StageInput } from '../diagram/input';
 
 type ClientSlotTable = NonNullable<FormattedClient['table']>;
 
-/** A table with more cells is not shown, since their names would not fit. */
+/**
+ * The largest number of slot ranges with which a client's slot table is shown. With more, the names would not
+ * fit.
+ */
 const MAX_TABLE_CELLS = 7;
 
 /**
- * A request that is sent up to this long after a correction of the table counts as the retry that belongs to
- * it.
+ * The longest time after a correction of a client's slot table in which a request counts as the retry after
+ * that redirect.
  */
 const RETRY_US = 200_000;
 

@@ -23,8 +23,8 @@ export const arrowWordings = (
 ): readonly string[] => (isBlocked ? texts.missingVote : texts.says(kind, about && displayName(about)));
 
 /**
- * With more arrows than this, the failure reports are dropped, and then the "no answer" arrows. The suspect's
- * label counts both.
+ * The number of message arrows above which some are dropped: first the failure reports, and then the "no
+ * answer" arrows. The suspected node's label counts both.
  */
 const MAX_MESSAGE_ARROWS = 6;
 

@@ -60,14 +60,17 @@ const BOX_GAP_PX = 8; // px between a box and its node or label
 const STAGE_MARGIN_PX = 6; // px between a box and the edge of the stage
 const CROWN_HEIGHT_RADII = 0.6; // height above a node, in radii
 const SELECTION_RING_PX = 6; // px around a selected node
-/** A box that is wider than this share of the stage goes to the stage's top or bottom, not beside a node. */
+/**
+ * The largest share of the stage's width that a box beside a node may take. A wider one goes to the stage's
+ * top or bottom.
+ */
 const MAX_WIDTH_SHARE = 0.6;
 
 /** The cost of covering one px² of a node, a label or the ring. */
 const coverCosts = { node: 20, label: 5, ring: 1 };
 /** The extra cost of a position that is not under the label, in px² of covered ring. */
 const OFF_LABEL_COST = 4000;
-/** The extra cost of a position that hides the node's replies or data, in the same unit. */
+/** The extra cost of a position that hides the node's replies or data, in px² of covered ring. */
 const HIDDEN_REPLY_COST = 8000;
 
 const boxWithCrown = (seat: Circle): Box => {
@@ -177,8 +180,8 @@ const isOnStage = (box: Box, { width, height }: PlacementLayout): boolean =>
   box.bottom <= height - STAGE_MARGIN_PX;
 
 /**
- * A box up to this height counts as a button, px. Unlike a menu, it may move away from its node, on a grid of
- * the step below.
+ * The largest height at which a box counts as a button. Unlike a menu, a button may move away from its node,
+ * in steps of `SEARCH_STEP_PX`.
  */
 const MAX_BUTTON_HEIGHT_PX = 60;
 const SEARCH_STEP_PX = 8;

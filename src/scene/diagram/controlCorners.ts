@@ -17,7 +17,7 @@ interface CornerLayout extends Size {
   readonly labels: ReadonlyMap<string, { readonly box: Box }>;
 }
 
-/** The limits of the key field's size in px, including its margin to the edges of the stage. */
+/** The key field's largest width, including its margin to the edge of the stage, as in the next two sizes. */
 const MAX_FIELD_WIDTH_PX = 266;
 const MIN_FIELD_WIDTH_PX = 154;
 const FIELD_HEIGHT_PX = 58;

@@ -7,10 +7,14 @@ import { REPLY_ARRIVAL_US } from '../../worker/messages/requestTracker';
 import type { Exchange, Hop, StageInput } from './input';
 
 export interface FeaturedRequest {
-  /** The generation of the input from which the request was taken. */
+  /**
+   * The `generation` of the stage input that had this request. That counter changes with each jump in time or
+   * to another run.
+   */
   readonly generation: number;
-  /** `latest` is all that is known of the request. `shown` is the part that has been revealed so far. */
+  /** The featured request with all hops that are known so far, or null if there is none. */
   readonly latest: Exchange | null;
+  /** The featured request with only the steps that have been revealed on screen so far. */
   readonly shown: Exchange | null;
   /** The wall ms since the last step was revealed. */
   readonly age: number;
@@ -35,8 +39,8 @@ const stepDurationsMs: Readonly<Record<Hop['how'], number>> = {
   disconnected: 900,
 };
 /**
- * The rays are hidden if no other request follows for this long, wall ms. That happens when virtual time
- * almost stands still.
+ * The wall time after which a request's rays (arrows) are hidden if no other request follows. That happens
+ * when virtual time almost stands still.
  */
 const RAY_TIMEOUT_MS = 4000;
 

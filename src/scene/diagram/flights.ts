@@ -20,7 +20,10 @@ export interface FlightRecord {
   readonly from: string;
   readonly to: string;
   readonly kind: MessageDotKind;
-  /** The node that has failed, or the master that a server is told to follow. */
+  /**
+   * The name of the node that the message is about: the failed one, or the master that a server is told to
+   * follow. Otherwise null.
+   */
   readonly about: string | null;
   /** When it was sent, in µs of virtual time. */
   readonly sentAt: number;
@@ -67,9 +70,9 @@ export const maxMessagesByGroup: Readonly<Record<MessageGroup, number>> = {
   data: 16,
 };
 
-/** From this many nodes on, messages are drawn small, and counters replace single votes. */
+/** The number of nodes from which messages are drawn as small dots, and counters replace single votes. */
 const MIN_NODES_FOR_SMALL_DOTS = 20;
-/** From this many nodes on, only messages that decide something are drawn, and only a dozen at once. */
+/** The number of nodes from which only messages that decide something are drawn, and only a dozen at once. */
 const MIN_NODES_FOR_FEW_DOTS = 100;
 const MAX_DOTS_IN_HUGE_CLUSTER = 12;
 

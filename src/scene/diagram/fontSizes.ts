@@ -8,11 +8,9 @@ export interface FontSizes {
   readonly title: number;
   /** The font size of a label's other lines, px. */
   readonly facts: number;
-  /**
-   * The font size of monospaced text, such as pills, lags and slot numbers, px. `line` is the line height of
-   * labels.
-   */
+  /** The font size of monospaced text, such as replies, lags and slot numbers, px. */
   readonly mono: number;
+  /** The line height of labels, px. */
   readonly line: number;
   /** The minimum font size, px. Only a slide sets it. */
   readonly least?: number;

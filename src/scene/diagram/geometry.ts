@@ -27,10 +27,9 @@ export interface RingGeometry extends Point {
   readonly ring: number;
   /** The radius of the slot ring's inner edge. */
   readonly ringInner: number;
-  /**
-   * `road` is the radius of the circular track on which bus messages run. `lane` is half the track's width.
-   */
+  /** The radius of the circular track on which the messages of the cluster bus run. */
   readonly road: number;
+  /** Half the width of that track. */
   readonly lane: number;
   /** The radius of the circle on which the nodes are placed. */
   readonly nodes: number;

@@ -1,6 +1,7 @@
 // The input from which every view draws its picture. It is close to a Frame, with the texts and the state of
 // the page added by the panel that owns the stage.
-// Source: Latest in src/web/store. Boundary: types only; nothing here knows React, the store or a language.
+// Source: LatestFrame in src/web/store. Boundary: types only; nothing here knows React, the store or a
+// language.
 import type { Theme } from '../../runs/share/query';
 import type { StageTexts } from '../../i18n/stage';
 import type { Cut, DataView, Exchange, NodeView, Segment, RunInfo } from '../../story/state/run';
@@ -41,7 +42,7 @@ export interface StageInput {
   readonly isLive?: boolean;
   /** Virtual seconds per wall second. */
   readonly speed: number;
-  /** The number of the note at which the director holds the picture, or 0. */
+  /** The number of the note at which the director has paused playback for a moment, or 0 if it has not. */
   readonly holding: number;
   /** A counter that grows with every jump to another run or instant, so that earlier messages are dropped. */
   readonly generation: number;
@@ -54,13 +55,16 @@ export interface StageInput {
    */
   readonly nodes: readonly NodeView[];
   readonly ring: readonly Segment[];
-  /** The packed metrics, such as offset and lag, by process index (see Latest.metrics). */
+  /**
+   * The metrics of all processes, such as offset and lag, packed by process index. diagram/metrics.ts reads
+   * them.
+   */
   readonly metrics: Float64Array;
   /** The keys and writes to draw. Without this, the picture shows none. */
   readonly data?: DataView | null;
   /**
-   * The packed messages on the wire (see Latest.flights). A message that is listed again is not started
-   * twice.
+   * The messages on the wire, packed as numbers that diagram/flights.ts decodes. A message that is listed
+   * again is not started twice.
    */
   readonly flights: Float64Array;
   /** The workload's latest requests: see worker/frames/packedRequests.ts. */
@@ -75,13 +79,13 @@ export interface StageInput {
   readonly highlight: readonly string[];
   /** The nodes on which processes disagree; empty unless a panel shows it. */
   readonly disputed: readonly string[];
-  /** A hypothetical loss to show. Its text replaces the client. */
+  /** A hypothetical loss of servers to show. Its text is drawn in place of the clients. */
   readonly whatIf?: WhatIf | null;
   /** Whether to hide the nodes' conditions, because a student is to find the fault. */
   readonly hidesConditions?: boolean;
   /** The maximum radius of the ring, px. It keeps the rings of two compared worlds the same size. */
   readonly largestRing?: number;
-  /** The box that a button of the page covers. */
+  /** The bounds of the suggested action's button on the stage, so that replies are placed elsewhere. */
   readonly covered?: Box | null;
   /** The processes that a figure is about. Flow draws no others, and the ring dims the others. */
   readonly only?: readonly string[] | null;
@@ -106,7 +110,7 @@ export interface StageInput {
   readonly texts: StageTexts;
 }
 
-/** The tile of Flow that was clicked, as it was at that moment. */
+/** The tile (a rectangle for writes) that the user has clicked in Flow, as it was at that moment. */
 export interface PickedTile {
   readonly strip: string;
   readonly key: string;
@@ -116,9 +120,12 @@ export interface PickedTile {
 
 export interface FollowedKeyChip {
   readonly node: string;
-  /** The alternative texts of the chip, the longest first. */
+  /**
+   * The alternative texts of the chip, the box with the followed key's value at this server, the longest
+   * first.
+   */
   readonly wordings: readonly string[];
-  /** The text of the value alone. Absent if the chip has a TTL to show, too. */
+  /** The text of the key's value alone, without the key's name. Absent if the key has a TTL to show, too. */
   readonly value?: string;
   /** Whether this copy differs from the one on the key's master. */
   readonly differs: boolean;
@@ -132,22 +139,27 @@ export interface StageKey {
   readonly name?: string;
   /** The names of all followed keys, if there are several. */
   readonly names?: readonly string[];
-  /** The slot to mark on the ring. */
+  /** The followed key's hash slot, which the picture marks. Null outside a cluster. */
   readonly slot: number | null;
   readonly master: string | null;
   readonly chips: readonly FollowedKeyChip[];
-  /** The keys that the person wrote last: those that still exist, and those that were lost. */
+  /** The keys that the user wrote last and that still exist, each with its master. */
   readonly kept?: readonly OwnKey[];
+  /** The keys among those that the user wrote last whose last write was lost, each with its master. */
   readonly lost?: readonly LostKey[];
 }
 
 export interface WhatIf {
   /** The servers and sentinels that are marked as lost. */
   readonly names: readonly string[];
-  /** The two lines of text in the middle of the stage, such as "what if" and "zone a is lost". */
+  /** The first line of text in the middle of the stage, such as "what if". */
   readonly title: string;
+  /** The second line of that text, which names the loss, such as "zone a is lost". */
   readonly line: string;
-  /** The texts to show instead of "dead" and "cut". */
+  /**
+   * The labels that replace "dead" (`silent`) and "cut" (`unlinked`) for a pasted deployment, whose causes
+   * are unknown.
+   */
   readonly symptoms?: { readonly silent: string; readonly unlinked: string };
 }
 

@@ -10,10 +10,9 @@ export interface LabelPosition {
    * Whether the label is left or right of its node. It then keeps its distance when the node changes size.
    */
   readonly beside: boolean;
-  /**
-   * The anchor point: `x` is where the lines start, are centred or end, and `y` is the middle of all lines.
-   */
+  /** The x at which the label's lines start, are centred or end, depending on `anchor`. */
   readonly x: number;
+  /** The y of the middle of all lines. */
   readonly y: number;
   /** The maximum width of a line before it touches something, px. */
   readonly extent: number;

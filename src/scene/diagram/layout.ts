@@ -13,7 +13,7 @@ export interface NodePosition extends Circle {
    * slots.
    */
   readonly front: boolean;
-  /** The names of its neighbours on both sides. */
+  /** The names of the nodes next to this one, on both sides. */
   readonly beside: readonly string[];
 }
 
@@ -23,7 +23,10 @@ export interface NodePosition extends Circle {
  */
 type DetailLevel = 'labels' | 'nodes' | 'bands';
 
-/** The area that belongs to a node: a drop anywhere in it counts, and the node's button stands in it. */
+/**
+ * The hit area of a node that is drawn as a box. A drag may be dropped anywhere in it, and the node's action
+ * button is placed in it.
+ */
 interface NodeTarget {
   readonly name: string;
   readonly box: Box;
@@ -35,20 +38,20 @@ export interface Layout {
   readonly seats: ReadonlyMap<string, NodePosition>;
   readonly labels: ReadonlyMap<string, LabelPosition>;
   readonly detail: DetailLevel;
-  /** `head` is the length of arrowheads, px. `dotScale` scales the dots of messages. */
+  /** The length of arrowheads, px. */
   readonly head: number;
+  /** The factor by which the dots of messages are scaled. */
   readonly dotScale: number;
   /** Returns the path of a replication link. In views other than the ring, heartbeats take it too. */
   route(from: NodePosition, to: NodePosition, layout: this): Path;
   /** Returns the path that a message's arrow must take between two nodes, or null if any curve will do. */
   lane?(from: NodePosition, to: NodePosition, layout: this): Path | null;
   readonly track?: Track;
-  /**
-   * What buttons and arrows must not cover besides nodes and labels: boxes, arrows (as rows of small
-   * circles), and the ring.
-   */
+  /** The boxes, other than nodes and labels, that buttons and message arrows must not cover. */
   readonly taken?: readonly Box[];
+  /** The view's own arrows, as rows of small circles, which the suggested action's button avoids. */
   readonly arrows?: readonly Circle[];
+  /** The ring's centre and radii, in the view that has a ring. Buttons and message arrows avoid it. */
   readonly geometry?: RingGeometry;
   /** The bounds of the slot bar, in a view that has one. Slot 0 is at its left edge. */
   readonly bar?: Box;
@@ -87,9 +90,10 @@ export const arrowAndDotSizes = (r: number): Pick<Layout, 'head' | 'dotScale'> =
   dotScale: r / 32.6,
 });
 
-/** From this many nodes on, only some have labels. From the second limit on, nodes are mere dots. */
+/** The number of nodes from which only the important ones get a label. */
 export const MIN_NODES_FOR_FEW_LABELS = 20;
 
+/** The number of nodes from which they are drawn as mere dots. */
 export const MIN_NODES_FOR_DOTS = 100;
 
 /**

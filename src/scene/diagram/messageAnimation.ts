@@ -26,16 +26,15 @@ export interface MessageDot {
   readonly about: string | null;
   readonly shard: number;
   path: Path;
-  /**
-   * `progress` is the fraction of its path that the dot has covered. `trackExit` is the fraction at which it
-   * leaves the track.
-   */
+  /** The fraction of its path that the dot has covered, 0…1. */
   progress: number;
+  /** The fraction of its path at which the dot leaves the track that bus messages share. */
   trackExit: number;
   /** The fraction of its path at which a lost message stops. */
   stopsAt: number;
-  /** `travelMs` is the wall time for the whole path. `shownMs` is the wall time since the dot started. */
+  /** The wall time that the dot takes for its whole path. */
   travelMs: number;
+  /** The wall time since the dot started. */
   shownMs: number;
   /** The wall ms since a lost message stopped and began to fade. */
   fading: number;
@@ -58,8 +57,9 @@ export interface MessageDot {
 /** The mutable state of the animation: all moving messages, and what they need of the last input. */
 export interface MessageAnimation {
   movers: MessageDot[];
-  /** The keys of the messages in the current and the previous input, so that none is started twice. */
+  /** The keys of the messages in the current input. They are kept so that no dot is started twice. */
   currentKeys: Set<string>;
+  /** The keys of the messages in the previous input. */
   previousKeys: Set<string>;
   lastFlights: Float64Array | null;
   at: number;
@@ -72,18 +72,16 @@ export interface MessageAnimation {
   voting: boolean;
 }
 
-/** A message in flight is drawn at least this far along the track from its sender, radians. */
+/** The minimum angle along the track between a message in flight and its sender, radians. */
 const MIN_START_ANGLE = 0.5;
 /** How long a lost message takes to fade out at the cut, wall ms. */
 const LOST_FADE_MS = 700;
 const ROUTINE_FADE_MS = 350;
-/** With reduced motion, a message stays on the track at least this long, wall ms. */
+/** The minimum wall time for which a message stays on the track under reduced motion. */
 const MIN_STILL_MS = 1200;
-/**
- * In a live run, a message that decides something travels this long, wall ms. It is dropped when its arrival
- * is longer ago than the second limit, µs.
- */
+/** The wall time for which a deciding message, such as a vote, travels on screen in a served run. */
 const LIVE_TRAVEL_MS = 450;
+/** The virtual time after its arrival at which such a message's dot is dropped. */
 const MAX_LIVE_DELAY_US = 1_000_000;
 
 export const createMessageAnimation = (): MessageAnimation => ({

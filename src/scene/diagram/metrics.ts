@@ -3,8 +3,8 @@
 import type { NodeMetrics, ServerView } from './input';
 
 /**
- * The number of values for each process: offset, lag, keys, memory, staleness, and five of load. It equals
- * METRIC_STRIDE of worker/protocol.ts.
+ * The number of values for each process in the packed metrics: offset, lag, keys, memory, staleness, and five
+ * of load. It equals METRIC_STRIDE of worker/frameTypes.ts.
  */
 export const metricStride = 10;
 

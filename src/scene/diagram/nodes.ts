@@ -60,13 +60,14 @@ interface MarkedNodesRequest extends NodesRequest {
 /** The texts from which a node's label is built. */
 interface LabelText {
   readonly status: Status | WatchStatus;
-  /** The alternative texts for the role, the longest first. The same goes for `state`. */
+  /** The alternative texts for the node's role, the longest first. */
   readonly role: readonly string[];
+  /** The alternative texts for the node's state, the longest first. */
   readonly state: readonly string[];
   /** Whether the role already says the most important thing: the node is dead, or a candidate. */
   readonly isToldByRole?: boolean;
   readonly keys?: KeyCount | null;
-  /** The text for its rank or epoch, while it has a rival. */
+  /** The text for the rank or epoch that decides between this node and a rival. Absent if it has no rival. */
   readonly rivalry?: string | undefined;
   /** The alternative texts below a long name while all is well. The default is the shortest role. */
   readonly brief?: readonly string[];

@@ -10,8 +10,8 @@ import type { PlacementLayout, Size, BoxPosition } from './boxPlacement';
 /** The spacing of the positions that are tried, and the margin to the edge of the stage, px. */
 const GRID_STEP_PX = 4;
 /**
- * On a stage lower than this, px, the button is nearly as large as the ring, and so is near several nodes
- * wherever it is.
+ * The stage height below which the suggested action's button is nearly as large as the ring, and so is near
+ * several nodes wherever it is.
  */
 const TINY_STAGE_HEIGHT_PX = 160;
 

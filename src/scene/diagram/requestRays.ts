@@ -24,8 +24,8 @@ export const rayTones: Readonly<Record<RayKind, Tone>> = {
 };
 
 /**
- * Returns the rays of one hop, the outgoing one first. `again` is a request that follows a redirect, or has
- * succeeded.
+ * Returns the kinds of the rays (arrows) of one hop, the outgoing one first. The kind `again` is a request
+ * that follows a redirect, or has succeeded.
  */
 function rayKindsOf({ how }: Hop, followsRedirect: boolean): readonly RayKind[] {
   switch (how) {

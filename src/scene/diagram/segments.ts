@@ -134,7 +134,7 @@ export function migrationShapes({ nodes }: StageInput, isBand: boolean): Migrati
 
 export interface SegmentShape {
   readonly key: string;
-  /** The value of `selection` when this segment is selected. */
+  /** The segment's name, as the stage input's `selection` has it when this segment is selected. */
   readonly name: string;
   /** The owner's shard, or -1 if the slots have no owner. */
   readonly shard: number;

@@ -51,12 +51,14 @@ export interface NodeLabel {
   /** The box that is reserved for the label. It stays the same while the label's numbers change. */
   readonly kept?: Box;
   readonly anchor: TextAnchor;
-  /**
-   * The anchor point: `x` is where the lines start, are centred or end, and `y` is the middle of all lines.
-   */
+  /** The x at which the label's lines start, are centred or end, depending on `anchor`. */
   readonly x: number;
+  /** The y of the middle of all lines. */
   readonly y: number;
-  /** The first line says what the node is. A second says its most important state, if there is one. */
+  /**
+   * The label's lines of text. The first says what the node is, and a second its most important state, if
+   * any.
+   */
   readonly lines: readonly LabelLine[];
   /** Whether both lines are one wrapped phrase, and so both have the font of the first. */
   readonly isWrapped?: boolean;
@@ -83,7 +85,10 @@ export interface NodeShape {
   readonly usage?: { readonly load: number; readonly memory: number };
   /** How many requests a second fail because of this node. */
   readonly failing: number;
-  /** The clockwise rotation of the crown in degrees, if a neighbour is in its usual place. */
+  /**
+   * The clockwise rotation of a master's crown in degrees. It is set if a neighbouring node would hide the
+   * crown.
+   */
   readonly crownTurn?: number;
   readonly role: NodeView['role'];
   readonly process: NodeView['process'];
@@ -95,7 +100,10 @@ export interface NodeShape {
   readonly watch: SentinelWatch | null;
   readonly suspectedBy: number;
   readonly needed: number;
-  /** How many suspect the node, and how many must for it to fail. Null once they have agreed. */
+  /**
+   * How many processes suspect the node, and how many must for it to count as failed. Null once they have
+   * agreed.
+   */
   readonly doubt: Doubt | null;
   /** The countdown that is running for the node, drawn as an arc that fills. */
   readonly timer: Timer | null;
@@ -133,10 +141,10 @@ export interface NodeShape {
 
 /** The replication arrow from a master to one replica. */
 export interface LinkShape {
-  /** The replica's name. */
+  /** The name of the replica, which identifies the arrow. */
   readonly key: string;
   readonly master: string;
-  /** The value of `selection` when this link is selected. */
+  /** The link's name, as the stage input's `selection` has it when this link is selected. */
   readonly name: string;
   readonly shard: number;
   readonly state: 'follows' | 'behind' | 'copying' | 'parted';
@@ -145,13 +153,13 @@ export interface LinkShape {
   readonly recedes: boolean;
   /** Whether the network is cut between master and replica. */
   readonly isCut: boolean;
-  /**
-   * SVG path data. `way` is the whole line from master to replica, `shaft` its dotted part, `copied` the
-   * solid part that shows the progress of a resync, and `head` the arrowhead.
-   */
+  /** The SVG path data of the whole line from master to replica. */
   readonly way: string;
+  /** The SVG path data of the line's dotted part. */
   readonly shaft: string;
+  /** The SVG path data of the line's solid part, which shows the progress of a resync. */
   readonly copied: string;
+  /** The SVG path data of the arrowhead. */
   readonly head: string;
   /** The position of the link's mark, and the direction of the line there in degrees. */
   readonly middle: Point & { readonly turn: number };
@@ -177,12 +185,13 @@ export interface CutShape {
    */
   readonly kind: 'border' | 'partial' | 'link' | 'open' | 'fence';
   readonly names: readonly string[];
-  /** SVG path data. `path` is the line, with gaps for labels, and `area` is the region within a border. */
+  /** The SVG path data of the cut's line, with gaps for labels. */
   readonly path: string;
+  /** The SVG path data of the region within a border. */
   readonly area?: string;
   /** Whether the line has so many turns that it must be drawn thin. */
   readonly fine: boolean;
-  /** The angles at which the line crosses the track. */
+  /** The angles at which the cut's line crosses the ring's track of bus messages, radians. */
   readonly crossings: readonly number[];
   readonly signs: readonly CutIcon[];
   readonly words: (Point & { readonly text: string }) | null;
@@ -243,7 +252,10 @@ export interface ChipShape {
   readonly isEmpty: boolean;
   /** Whether the chip belongs to the key's master, from which a new value spreads to the others. */
   readonly isSource: boolean;
-  /** The key as bytes. Set only at its master, and only if nothing else there names it. */
+  /**
+   * The followed key's name, as bytes. Set only on its master's chip, and only if nothing else there names
+   * it.
+   */
   readonly key?: string;
   readonly box: Box;
 }
@@ -284,7 +296,10 @@ export interface TextShape extends Point {
   readonly isMono?: boolean;
   /** The name of the zone, if the text is a zone's title. */
   readonly zone?: string;
-  /** The kind of writes that the text counts, if it is a pile's text. */
+  /**
+   * The kind of writes that the text counts, if it is a count of a server's unreplicated, endangered or lost
+   * writes.
+   */
   readonly pile?: 'unreplicated' | 'atRisk' | 'lost';
 }
 
@@ -305,10 +320,9 @@ export interface SlotTableCell {
 }
 
 export interface ClientShape {
-  /**
-   * `name` is the client that a click on the card selects. `names` are all clients that the card represents.
-   */
+  /** The name of the client that a click on the card selects. */
   readonly name: string | null;
+  /** The names of all clients that the card represents. */
   readonly names: readonly string[];
   readonly spoken: string;
   readonly selected: boolean;

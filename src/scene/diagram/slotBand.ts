@@ -8,8 +8,9 @@ import type { Layout } from './layout';
 export interface SlotBand {
   /** Whether the band is a ring, so that slot 0 follows the last slot. */
   readonly isClosed: boolean;
-  /** The band's thickness, and the width of one slot along it, px. */
+  /** The band's thickness, px. */
   readonly thickness: number;
+  /** The width of one slot along the band, px. */
   readonly slotWidth: number;
   /** Returns the point on the band's middle line where a slot begins, and the band's rotation there. */
   placeOf(slot: number): Point & { readonly angle: number };

@@ -33,10 +33,9 @@ export interface StatusContext {
   /** Whether the processes have more than one version. */
   readonly isMixed: boolean;
   readonly nodes: ReadonlyMap<string, NodeView>;
-  /**
-   * `owners` maps each shard to the master that has its slots. `segments` maps each master to its segments.
-   */
+  /** The name of the master that has each shard's slots, by shard. */
   readonly owners: ReadonlyMap<number, string>;
+  /** The slot segments of each master, by its name. */
   readonly segments: ReadonlyMap<string | null, readonly Segment[]>;
   /** The nodes that are cut off from the largest side of the network. */
   readonly walled: ReadonlySet<string>;

@@ -4,7 +4,7 @@
 import type { ServerView, StageInput, Status } from './input';
 
 /**
- * Whether a master's only trouble is a cut link to a replica. The replica's label says that, and the master
+ * Whether a master's only problem is a cut link to a replica. The replica's label says that, and the master
  * still serves.
  */
 const lacksReplica = ({ role }: ServerView, { kind }: Status): boolean =>

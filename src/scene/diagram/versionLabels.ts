@@ -5,7 +5,8 @@ import type { NodeView } from './input';
 const versionNumberOf = ({ version }: NodeView): string => versionName(version).replace(/^\S+ /, '');
 
 /**
- * On a stage lower than this, px, a label with both role and version would reach the buttons in the corners.
+ * The minimum stage height at which a label has both role and version. On a lower stage it would reach the
+ * buttons in the corners.
  */
 const MIN_HEIGHT_FOR_ROLE_PX = 300;
 

@@ -21,7 +21,7 @@ const arrowStyles: Readonly<Record<ArrowKind, readonly [name: string, tone: Tone
 };
 
 const growTiming = { duration: 450, ease: easeOut };
-/** The label appears when the arrow has grown to this fraction of its length. */
+/** The fraction of its length that a growing arrow must have reached before its label appears. */
 const LABEL_FROM_SHARE = 0.6;
 
 function drawArrowUpTo(group: Element, { path }: ArrowShape, share: number, headSize: number): void {

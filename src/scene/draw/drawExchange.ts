@@ -37,7 +37,7 @@ function drawRayUpTo(group: SVGGElement, ray: RayShape, share: number, headSize:
   if (share > 0.05) setAttribute(group.querySelector('.hs-head'), 'd', arrowHead(end, before, headSize));
 }
 
-/** From this font size on, px, rays are drawn with thicker lines. */
+/** The font size from which the arrows of requests are drawn with thicker lines. */
 export const THICK_LINES_FROM_PX = 18;
 
 const isDrawn = (element: SVGGElement) => element.dataset['drawn'] === 'yes';

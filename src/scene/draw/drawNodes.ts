@@ -31,7 +31,10 @@ const checkPath = 'M-4.4,0.2L-1.3,3.5L4.6,-3.2';
 
 // ── Arcs and ballots ───────────────────────────────────────────────────────────────────────────────────────
 
-/** If more votes than this are needed, the separate arcs and ballots become one progress arc. */
+/**
+ * The largest number of needed votes that are drawn as separate arcs or ballots. More become one progress
+ * arc.
+ */
 const MAX_VOTE_MARKS = 4;
 const arcRadius = 35.6;
 
@@ -148,7 +151,7 @@ function updateBody(group: Group, shape: NodeShape, minFontSize?: number): void 
     .attr('data-filled', ({ filled }) => `${filled}`);
 }
 
-/** A condition's icon is never smaller than on a node of this radius, px. */
+/** The node radius below which a condition's icon stops shrinking with its node. */
 const MIN_ICON_NODE_RADIUS_PX = 19;
 
 /** Draws the icon of a node's condition on its lower rim, on the side away from the label. */

@@ -7,10 +7,14 @@ import type { StreamShape } from '../signs/traffic';
 import { setAttributes, setAttribute, setTextContent } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
 
-/** With more streams than this, all streams of one colour share an element. */
+/**
+ * The largest number of request streams that each get an SVG element. With more, those of one colour share
+ * one.
+ */
 const MAX_SEPARATE_STREAMS = 12;
-/** The diameters of a request's dot, and of the hole in a read's dot, em. */
+/** The diameter of a request's dot. */
 const DOT_EM = 0.44;
+/** The diameter of the hole in the dot of a read. */
 const HOLE_EM = 0.25;
 
 /** Returns SVG path data that draws a dot at each point, as a line of zero length with a round cap. */

@@ -162,7 +162,7 @@ const scaleOf = (layout: Layout, { weight }: Palette, crowded: boolean): number 
 export interface DotPaintOptions {
   readonly layout: Layout;
   readonly crowded: boolean;
-  /** The current selection, which may name a message. */
+  /** The name of what is selected on the stage, or null. If it is a message, its dot gets a ring. */
   readonly picked: string | null;
 }
 

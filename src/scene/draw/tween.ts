@@ -8,7 +8,7 @@ export interface TweenTiming {
   readonly ease?: (share: number) => number;
 }
 
-/** The cubic ease-out curve: fast at first, and slow at the end. The default below is slow at both ends. */
+/** The cubic ease-out curve, from 0…1 to 0…1: fast at first, and slow at the end. */
 export const easeOut = (share: number): number => 1 - (1 - share) ** 3;
 const easeInOut = (share: number): number => (share < 0.5 ? 4 * share ** 3 : 1 - 4 * (1 - share) ** 3);
 

@@ -292,7 +292,10 @@ function cardsOn(placed: PlacedClients, exchange: Exchange | null, request: Flow
   });
 }
 
-/** Returns the cards, arrows and reply pills of all clients, and the node that the shown request `asked`. */
+/**
+ * Returns the cards, arrows and reply pills of all clients. `asked` in the result names the node that got the
+ * shown request.
+ */
 export function flowClientShapes(request: FlowSceneRequest) {
   const { input, layout, exchange, quiet } = request;
   const asked = exchange?.hops.findLast(({ to }) => layout.seats.has(to))?.to ?? '';

@@ -14,7 +14,7 @@ import { isLostTile, countWrites } from './stretches';
 /** The duration of a tile's animation, in real milliseconds. */
 const TILE_TRAVEL_MS = 320;
 const RESYNC_TRAVEL_MS = 1200;
-/** A tile's scale on its way from the clients. */
+/** The factor by which a new write's tile is shrunk while it travels from the clients to its server. */
 const TRAVEL_SCALE = 0.34;
 /** The share of the animation after which a tile from the clients reaches its node. */
 const AT_NODE_SHARE = 0.7;

@@ -11,7 +11,10 @@ import { MAX_SERVER_ROWS } from './rows';
 import { flowScene } from './scene';
 import type { FlowScene } from './shapes';
 
-/** The heights in px that add up to the height of a small figure. */
+/**
+ * The parts of a bare figure's height in px: its margin, each row, and the extra for sentinels and for a
+ * partition.
+ */
 const heights = { margin: 30, row: 90, sentinels: 60, partition: 50 } as const;
 
 export const flow: StageView<FlowLayout, FlowScene> = {

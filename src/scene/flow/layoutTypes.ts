@@ -24,11 +24,12 @@ export interface PlacedIsland {
   readonly sentinels: readonly string[];
 }
 
-/** The clients of one island, and the box in which they are drawn. */
+/** The clients on one island (side of a partition), and the box in which they are drawn. */
 export interface PlacedClients {
   readonly names: readonly string[];
-  /** The servers that these clients write to. `nodes` is all nodes of the island. */
+  /** The names of the servers that these clients write to. */
   readonly masters: readonly string[];
+  /** The names of all nodes on the island. */
   readonly nodes: readonly string[];
   readonly box: Box;
 }

@@ -4,19 +4,18 @@
 import type { TilesView } from '../../story/state/run';
 
 export interface StripRuler extends Pick<TilesView, 'pace' | 'isPartial'> {
-  /** The length of a full strip. */
+  /** The length of a full strip (a server's row of tiles), px. */
   readonly room: number;
-  /**
-   * The length of a tile in a bar of many writes. `named` is that of a tile with a key, and `fold` that of
-   * the tile that counts older writes.
-   */
+  /** The length of one tile in a bar of many writes, px. */
   readonly cell: number;
+  /** The length of a tile that shows a key's name, px. */
   readonly named: number;
+  /** The length of the tile that counts older writes, px. */
   readonly fold: number;
 }
 
 export interface StripScale {
-  /** Returns where the strip's first `writes` writes end. */
+  /** Returns the distance from the strip's start to the end of its first `writes` writes, px. */
   at(writes: number): number;
   /** The number of oldest writes that have no tile of their own. */
   readonly bundled: number;
@@ -24,9 +23,15 @@ export interface StripScale {
 
 /** The linear part of the scale: this many writes fill this share of a strip. Later ones approach its end. */
 const LINEAR_PART = { writes: 500, share: 0.62 };
-/** An extra share for roughly the first few writes, so that a small number is visible. */
+/**
+ * The `share` of a strip that is set aside for roughly its first `writes` writes, so that a small number is
+ * visible.
+ */
 const FIRST_WRITES_BONUS = { writes: 15, share: 0.08 };
-/** However long a run lasts, its latest writes are drawn as wide as if only this many had come before. */
+/**
+ * The number of writes that are assumed to precede the latest ones when their width is computed, however many
+ * really did. It keeps them visible in a long run.
+ */
 const LATEST_WRITES_OFFSET = 240;
 
 /** Returns the share of a strip that a number of writes fills. It is the same in every run. */

@@ -30,7 +30,7 @@ export interface TileShape extends Point {
   readonly valueOn?: string;
   /** Whether the tile is a single write, which is animated on its own. */
   readonly isSingle: boolean;
-  /** Whether a resync has just sent it. */
+  /** Whether a resync has just sent the tile's writes to this server. */
   readonly isSent: boolean;
   readonly hasDot: boolean;
   readonly isPicked: boolean;
@@ -47,18 +47,16 @@ export interface StripShape {
   readonly spoken: string;
   readonly box: Box;
   readonly tiles: readonly TileShape[];
-  /** The x at which the scale of its writes ends. Lost writes may be drawn beyond it. */
+  /** The x at which the strip's writes end. Lost writes may be drawn beyond it. */
   readonly end: number;
   /**
    * The outline around the writes in the replication backlog, while one of the server's replicas catches up.
    */
   readonly backlog: Box | null;
   readonly catchUp: NonNullable<TileRow['catchUp']>['kind'] | null;
-  /**
-   * The server from whose strip new tiles come. For a master it is null, and they come along `inlet`, the
-   * arrow from the clients.
-   */
+  /** The name of the server from whose strip new tiles come. Null for a master. */
   readonly source: string | null;
+  /** The two ends of the arrow from the clients, along which a master's new tiles come. */
   readonly inlet: readonly [Point, Point] | null;
 }
 

@@ -7,22 +7,29 @@ import type { FontSizes } from '../diagram/fontSizes';
 export interface FlowSizes {
   /** Whether labels go between node and strip. On a narrow stage they go above the strip. */
   readonly isWide: boolean;
-  /** The left and right edges of an island. `left` and `right` are those of its clients and rows. */
+  /** The x of the left and right edges of an island, the background box of one side of a partition. */
   readonly outer: readonly [left: number, right: number];
+  /** The x of the left edge of an island's contents, which are its clients and rows. */
   readonly left: number;
+  /** The x of the right edge of those contents. */
   readonly right: number;
-  /** The width of a client; 0 if there is no room for one. */
+  /** The width of the clients' box; 0 if there is no room for it. */
   readonly client: number;
-  /** The x of the nodes' middle. `master` and `replica` are the radii of a master and of any other node. */
+  /** The x of the servers' centres. */
   readonly node: number;
+  /** The radius of a master. */
   readonly master: number;
+  /** The radius of any other node. */
   readonly replica: number;
-  /** The x at which labels begin. `lines` is how many lines they have. */
+  /** The x at which the servers' labels begin. */
   readonly label: number;
+  /** The number of lines in a label. */
   readonly lines: number;
-  /** The x at which strips begin. `tile` is the side of a tile, and `gap` the gap between two. */
+  /** The x at which the strips (rows of tiles) begin. */
   readonly strip: number;
+  /** The side length of a tile. */
   readonly tile: number;
+  /** The gap between two tiles. */
   readonly gap: number;
   /** The gap between a strip and the label above it. */
   readonly lift: number;
@@ -42,11 +49,9 @@ export interface SentinelColumn {
 
 /** What Flow's columns must have room for. */
 export interface ColumnContents {
-  /**
-   * The width of the word in a client's box, in px. `radius` is that of a node with room for the longest
-   * name.
-   */
+  /** The width of the text in the clients' box, in px. */
   readonly word: number;
+  /** The radius of a node that has room for the longest name, in px. */
   readonly radius: number;
   readonly hasSentinels: boolean;
   readonly hasRedirects: boolean;

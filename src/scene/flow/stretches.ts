@@ -9,7 +9,10 @@ import type { StripRuler } from './scale';
 export interface Stretch {
   /** The stretch's writes, as one tile for each state. */
   tiles: readonly Tile[];
-  /** `single`: one write. `fold`: the oldest of few writes, or the initial keys. `bar`: many writes. */
+  /**
+   * What the stretch shows: one write (`single`), the oldest of few writes or the initial keys (`fold`), or
+   * many writes (`bar`).
+   */
   readonly kind: 'single' | 'fold' | 'bar';
   left: number;
   right: number;
@@ -19,7 +22,7 @@ export interface Stretch {
 const MIN_STRETCH_PX = 11;
 /** The largest share of a strip that lost writes may take from the others. */
 const MAX_LOST_SHARE = 0.65;
-/** The number of keys that a merged tile keeps. */
+/** The largest number of key names that are kept when two tiles merge. The newest stay. */
 const MAX_MERGED_KEYS = 3;
 
 export const isLostTile = ({ state }: Pick<Tile, 'state'>): boolean =>

@@ -15,9 +15,13 @@ import { isLostTile, wasSentByResync, separateLostWrites, stretchesOf } from './
 import type { Stretch } from './stretches';
 import { valueTiles } from './valueTiles';
 
-/** The minimum share of a stretch that one state gets beside others. */
+/**
+ * The minimum share of a stretch's width for the writes of one state, when several states are side by side.
+ */
 const MIN_STATE_SHARE = 0.2;
-/** The share of a strip's height that is left above lost writes. */
+/**
+ * The share of a strip's height for the writes that replaced lost ones. The lost writes are drawn below them.
+ */
 const HEIGHT_ABOVE_LOST = 0.42;
 /** The largest share of a strip that the initial keys take, for each pace of writes. */
 const MAX_INITIAL_SHARE = { few: 0.45, surge: 0.45, many: 0.2 };

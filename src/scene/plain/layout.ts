@@ -25,7 +25,8 @@ const RADIUS = { master: 25, replica: 21, sentinel: 15 };
 /** The distances from the left edge to the centres of the nodes, and to the strips of tiles. */
 const INSET = { node: 48, strip: 86 };
 /**
- * The servers whose tiles are always asked for, so that the tour's next world has them in its first frame.
+ * The names of the servers whose tiles are always requested from the worker, so that the tour's next world
+ * has them in its first frame.
  */
 const FIRST_SERVERS = ['n1', 'n2'];
 const TILE = { height: 30, gap: 4 };

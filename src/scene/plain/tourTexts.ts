@@ -1,4 +1,4 @@
-// Simplifies the stage's texts for a tour: they name roles and trouble, but few numbers. A single server is
+// Simplifies the stage's texts for a tour: they name roles and faults, but few numbers. A single server is
 // not called a master.
 import type { TourTexts } from '../../i18n/tour';
 import type { StageTexts, StateKind } from '../diagram/input';

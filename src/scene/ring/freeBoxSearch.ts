@@ -26,7 +26,10 @@ interface Search {
   readonly taken: readonly Box[];
   readonly around: RingObstacles;
   readonly reach: number;
-  /** Whether the box is also pushed back from the top and the bottom of the stage. */
+  /**
+   * Whether a candidate box that would cross the stage's top or bottom is moved back inside, as it always is
+   * at the sides.
+   */
   readonly slides?: boolean;
   readonly suits?: (box: Box) => boolean;
 }

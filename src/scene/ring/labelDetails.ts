@@ -13,8 +13,8 @@ import { mastersRefusingRequests } from '../diagram/requests';
 export type LabelDetails = Pick<RingLabelWording, 'lines' | 'chip'>;
 
 /**
- * The limit on piles of writes in all labels together. More would hide a crowded picture; the accessible
- * descriptions list them all.
+ * The largest number of counts of unreplicated, endangered or lost writes in all labels together. More would
+ * hide a crowded picture; the accessible descriptions list them all.
  */
 const MAX_LABEL_PILES = 6;
 const MAX_VALUE_CHIPS = 12;

@@ -33,7 +33,7 @@ interface Place {
 }
 
 export interface PlacedRingLabel extends Place {
-  /** The index of the chosen wording in the claim's `sizes`. */
+  /** The index of the label's chosen wording in `LabelClaim.sizes`. */
   readonly wording: number;
 }
 
@@ -49,13 +49,19 @@ interface Round {
 /** Returns the maximum label width in px. A label across much of a small stage seems to belong to no node. */
 const widestOn = ({ width }: RingLayout): number => Math.max(width / 3, Math.min(125, width * 0.55));
 
-/** Directions from a node in 24ths of a turn: to its side first, then more and more above and below it. */
+/**
+ * The directions from a node in which a label is tried, in 24ths of a turn: to its side first, then more and
+ * more above and below it.
+ */
 const STEPS = [6, 5, 7, 4, 8, 12, 0, 3, 9, 2, 10, 1, 11];
 /** The distance of a label from the stage's edge, in px. */
 const MARGIN = 4.5;
 /** The minimum distance between two labels, in px. */
 const APART = 3;
-/** The distances to try, in px beyond the usual gap. Further away, a label seems to belong to no node. */
+/**
+ * The distances from its node at which a label is tried, in px beyond the usual gap. Further away, it would
+ * seem to belong to no node.
+ */
 const NEAR = [-5, 3, 12];
 /** The distance (px) beyond which a node cannot be in a label's way. */
 const SIGHT = 480;

@@ -17,7 +17,7 @@ import type { RingLayout, RingNodePosition } from './shapes';
 import { MIN_NODE_REACH, geometryOf, limitRingRadius, trackSize } from './ringGeometry';
 import type { RingLayoutRequest } from './ringGeometry';
 
-/** The number of nodes from which they are painted as cells of a band. */
+/** The number of nodes from which the ring paints them on a canvas, as cells of a band. */
 const MIN_NODES_FOR_BANDS = 300;
 
 /** The radius in px of the dots that approximate an arrow in collision tests. */
@@ -130,10 +130,16 @@ function labelOptionsFor({ nodes, width, height }: RingLayoutRequest): readonly 
   ];
 }
 
-/** The padding around the drawing (px) when there are no labels, but a port may have to go below its node. */
+/**
+ * The padding around the drawing when there are no labels, but a lab server's name (its port) may have to go
+ * below its node.
+ */
 const PORT_PADDING_PX = 21;
 
-/** The width (px) to keep beside the track on a phone, for a range of slots or a short state. */
+/**
+ * The width to keep free beside the ring's track on a phone, for a label with a range of slots or a short
+ * state.
+ */
 const SIDE_ROOM_PX = 76;
 
 /**

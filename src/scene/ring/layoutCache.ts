@@ -55,7 +55,7 @@ const areNearTheirSlots = (nodes: readonly NodeView[], angles: NodeAngles, slotA
     return !arc || angleOutsideArc(arc, angles.get(node.name) ?? 0) < MAX_SPOKE_ANGLE;
   });
 
-/** The largest number of labels in a crowd. */
+/** The largest number of nodes that are chosen for a label when there is no room to label all. */
 const MAX_NOTABLE_NODES = 9;
 
 /**

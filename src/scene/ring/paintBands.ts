@@ -41,10 +41,13 @@ interface BandCell {
   readonly name: string;
   readonly shard: number;
   readonly front: boolean;
-  /** The cell's extent: `from` and `to` in radians, `inner` and `outer` in px from the ring's middle. */
+  /** The angle at which the node's cell begins, in radians. */
   readonly from: number;
+  /** The angle at which the cell ends, in radians. */
   readonly to: number;
+  /** The distance of the cell's inner edge from the ring's middle, in px. */
   readonly inner: number;
+  /** The distance of the cell's outer edge from the ring's middle, in px. */
   readonly outer: number;
 }
 

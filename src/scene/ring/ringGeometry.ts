@@ -38,7 +38,7 @@ export const ZONE_MARGIN = 1.3;
 export const MIN_NODE_REACH = 0.07;
 /** The radius of the smallest master that has room for its name, in px. */
 const MIN_MASTER_RADIUS_PX = 12.5;
-/** The ring's largest radius as a share of the stage's height, which is what six nodes get. */
+/** The ring's largest radius, as a share of the stage's height. A ring of six nodes has this size. */
 const MAX_RADIUS_OF_HEIGHT = 1 / 2.9;
 /** The ring's largest radius, in px. */
 const MAX_RING_RADIUS_PX = 380;

@@ -13,7 +13,7 @@ export interface RingNodePosition extends NodePosition {
 export interface RingLayout extends Layout {
   readonly geometry: RingGeometry;
   readonly seats: ReadonlyMap<string, RingNodePosition>;
-  /** The radius that the ring would have without `largestRing`, px. */
+  /** The radius that the ring would have without the limit `StageInput.largestRing`, px. */
   readonly fullRadius: number;
 }
 
@@ -31,7 +31,7 @@ export interface SpokeShape {
 
 /** A small tag that names a node's zone or host. `x` and `y` are its middle. */
 export interface TagShape extends Point {
-  /** The node's name. It is empty for the sample tag in the legend, whose meaning is in `legend`. */
+  /** The name of the tag's node. It is empty for the sample tag in the legend. */
   readonly name: string;
   readonly legend: string;
   readonly text: string;

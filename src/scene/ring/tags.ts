@@ -87,8 +87,8 @@ function sizeOf(
 type Lanes = (content: TagContent) => readonly number[];
 
 /**
- * The largest number of tags of many kinds that may be scattered off the track. More would be a cloud of
- * numbers.
+ * The largest number of tags that may be scattered off the track, if they have more than four different
+ * texts. More would be a cloud of numbers.
  */
 const MAX_SCATTERED_TAGS = 60;
 const anyLane = [0, 1.2, -1.2, 2.4, -2.4, 0.6, -0.6, 1.8, -1.8, 3];

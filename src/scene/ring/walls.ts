@@ -21,7 +21,10 @@ type UnlabelledWall = Omit<CutShape, 'words'> & { readonly text: string };
 
 const degrees = (angle: number): number => (angle * 180) / Math.PI;
 const MAX_LISTED_NAMES = 3;
-/** The number of lobes above which a border is drawn with a thin line. */
+/**
+ * The largest number of separate groups of adjacent nodes for which a cut's line is bold. With more, it is
+ * thin.
+ */
 const MAX_BOLD_LOBES = 8;
 
 /** Returns the zone that consists of exactly these nodes, or null. */

@@ -60,12 +60,12 @@ export interface SequenceLayout {
 
 /** The line height of a label, em. */
 export const ROW_LABEL_LINE_EM = 1.2;
-/** A label is cut after this many lines. Only a long key or value needs more. */
+/** The largest number of lines in a row's label; the rest is cut off. Only a long key or value needs more. */
 const MAX_LABEL_LINES = 4;
 const ARROW_SLOPE_PX = 3;
 const TIP_GAP_PX = 5;
 const MIN_TIP_GAP_PX = 1;
-/** The arrow of a message that has not arrived ends at this fraction of its way. */
+/** The fraction of the way to its receiver at which the arrow of an undelivered message ends. */
 const UNDELIVERED_SHARE = 0.62;
 
 const goesRight = ({ from, to }: ArrowRow, lanes: readonly Lane[]): boolean =>

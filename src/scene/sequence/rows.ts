@@ -32,8 +32,9 @@ interface RowBase {
 
 export interface ArrowRow extends RowBase {
   readonly type: 'arrow';
-  /** The ids of the sender's and the receiver's lanes. */
+  /** The id of the sender's lane. */
   readonly from: string;
+  /** The id of the receiver's lane. */
   readonly to: string;
   readonly tone: RowTone;
   readonly fate: 'arrived' | 'underWay' | 'lost';

@@ -25,14 +25,17 @@ export interface SequenceExcerpt {
 }
 
 const MAX_SEQUENCE_ROWS = 200;
-/** A gap of at least this length gets a row for the wait. With a known reason, a quarter of it is enough. */
+/**
+ * The shortest gap between two rows that gets a row for the wait. If its reason is known, a quarter of it is
+ * enough.
+ */
 const LONG_GAP_US = 2_000_000;
 /**
- * A message counts as late if it takes this long, or if a cut has held it back. Its arrow slopes down to its
- * arrival.
+ * The travel time from which a message counts as late, as does one that a cut has held back. A late message's
+ * arrow slopes down to its arrival.
  */
 const LATE_MESSAGE_US = 1_000_000;
-/** A replica schedules its election within this time, which is two of its cron ticks. */
+/** The time within which a replica schedules its election: two of its cron ticks. */
 const SCHEDULED_WITHIN_US = 200_000;
 
 /**

@@ -26,11 +26,9 @@ export interface ShardGrid {
  * needs seven masters.
  */
 const MAX_SHOWN_SHARDS = { usual: 6, heavy: 8 } as const;
-/**
- * Sort keys that put the columns of sentinels, and of servers outside the deployment, after those of all
- * shards.
- */
+/** The sort key that puts the sentinels' column after those of all shards. */
 const SENTINEL_GROUP = 1e6;
+/** The sort key that puts servers outside the deployment last. */
 const OUTSIDER_GROUP = 2e6;
 
 /** Returns the names of the nodes that must be visible, most important first. */

@@ -7,7 +7,7 @@ import type { GaugeKind } from './shapes';
 export const KEY_LINE_EM = 1.9;
 export const KEY_HEIGHT_EM = 1.6;
 const CLIENT_HEIGHT = 1.9;
-/** The height of a client's card with a second line, such as a slot table. */
+/** The height of a client's card with a second line, such as a slot table, in em. */
 const TALL_CLIENT_HEIGHT = 3.4;
 export const CARD_PADDING_EM = 0.45;
 export const LABEL_LINE_EM = 1.3;
@@ -24,16 +24,16 @@ export interface CardHeader {
   readonly lines: number;
 }
 
-/** The height of a gauge with its text, and of its bar alone. */
+/** The height of a gauge in em: with its text (`full`), and as a bar alone (`thin`). */
 export const gaugeHeights = { full: 2.1, thin: 0.75 } as const;
 export type GaugeSize = keyof typeof gaugeHeights;
 
 export interface ShardsHeights {
   readonly head: CardHeader;
-  /** The height of everything above the bar: the clients, and the pins below them. */
+  /** The height of everything above the slot bar, in em: the clients, and the pins (key names) below them. */
   readonly pins: number;
   readonly bar: number;
-  /** The distance from the bar to the first row. */
+  /** The distance from the slot bar to the first row of cards, in em. */
   readonly funnel: number;
   /** The height of the clients' cards, or 0 if there is no room for them. */
   readonly client: number;

@@ -22,8 +22,9 @@ export interface NodeCard extends GridCell {
   readonly box: Box;
   /** The box of each gauge. A thin gauge has only its bar, and no text. */
   readonly gauges: readonly { readonly kind: GaugeKind; readonly box: Box; readonly isThin: boolean }[];
-  /** The box for keys. `lines` is how many lines of keys it holds. */
+  /** The area of the card in which its keys are drawn. */
   readonly keys: Box;
+  /** The number of lines of keys that fit in that area. */
   readonly lines: number;
   /** Whether its label is below its node, with its keys centred. */
   readonly isStacked: boolean;
@@ -38,12 +39,15 @@ export interface ShardsLayout extends Layout {
   readonly grid: Box;
   /** The gaps between two columns (`x`) and between two rows (`y`), in px. Lines run there. */
   readonly gap: Point;
-  /** The box for the line of pins. `client` is the one for the clients. Both are null on a low stage. */
+  /** The box for the pins, the key names above the slot bar. Null on a low stage. */
   readonly pins: Box | null;
+  /** The box for the clients' cards. Null on a low stage. */
   readonly client: Box | null;
   /** Whether traffic is heavy, so that servers show queues. */
   readonly isHeavy: boolean;
-  /** The number of servers for the comparison with sharding by a modulo, or 0 if it is not shown. */
+  /**
+   * The number of masters, if the picture marks the keys that sharding by a modulo would move. Otherwise 0.
+   */
   readonly modulo: number;
   /** The number of nodes that are left out for lack of room. */
   readonly hidden: number;
@@ -57,11 +61,9 @@ export interface KeyShape extends Pick<PlacedKey, 'key' | 'state' | 'from' | 'to
   /** The shard that owns the key's slot. In an open slot, that need not be the shard of its server. */
   readonly shard: number;
   readonly isPinned: boolean;
-  /**
-   * Whether the key was lost with the person's last write to it. `isOlder` means that it fell back to an
-   * older value instead.
-   */
+  /** Whether the key was lost with the user's last write to it. */
   readonly isLost: boolean;
+  /** Whether the key fell back to an older value when the user's last write to it was lost. */
   readonly isOlder: boolean;
   readonly box: Box;
 }
@@ -72,8 +74,9 @@ export interface SquaresShape extends Point {
   readonly shard: number;
   /** The server from which new squares fly in: its master, or the source of a migration. */
   readonly source: string | null;
-  /** The number of squares. Each represents `keysEach` keys, and the last one may represent fewer. */
+  /** The number of squares. */
   readonly count: number;
+  /** The number of keys that each square represents. The last one may represent fewer. */
   readonly keysEach: number;
   /** How many of the last squares are drawn hollow, because sharding by a modulo would move their keys. */
   readonly hollow: number;

@@ -16,11 +16,14 @@ const SQUARE_SPACINGS_EM = [0.95, 0.75, 0.6] as const;
 const MIN_SQUARE_CAPACITY = 10;
 const MAX_SQUARES = 250;
 /**
- * The scale leaves this much room for the expected keys, so that it stays the same while keys arrive and
- * move.
+ * The factor by which the scale of the squares exceeds the expected number of keys, so that it stays the same
+ * while keys arrive and move.
  */
 const HEADROOM = 1.1;
-/** The expected keys are ignored if they exceed the current ones by more than this factor. */
+/**
+ * The largest ratio of expected to current keys for which the scale of the squares allows for the expected
+ * ones.
+ */
 const MAX_EXPECTED_GROWTH = 5;
 /** The width (em) reserved for a label, so that the squares beside it stay in place when its text changes. */
 const LABEL_WIDTH_EM = 7.6;

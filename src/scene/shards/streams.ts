@@ -11,9 +11,11 @@ import { cardOf } from './routes';
 import type { ShardsScene } from './shapes';
 import { slotX } from './slots';
 
-/** The share of the trip to the grid after which a request reaches the bar. */
+/** The share of a request's trip from the client to the grid of cards after which it reaches the slot bar. */
 const SHARE_TO_BAR = 0.55;
-/** The share of the whole trip after which a request for a lower row reaches the grid. */
+/**
+ * The share of its whole trip after which a request for a card in a lower row reaches the top of the grid.
+ */
 const SHARE_TO_GRID = 0.6;
 
 export function shardsStreamTo(

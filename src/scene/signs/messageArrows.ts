@@ -32,8 +32,9 @@ interface ArrowSurroundings extends Typography {
   readonly scene: Scene;
   readonly texts: StageTexts;
   readonly circles: readonly Circle[];
-  /** The obstacles. An arrow's line avoids `labels`, and its text avoids all `boxes`. */
+  /** The boxes of labels, which an arrow's line avoids. */
   readonly labels: readonly Box[];
+  /** The boxes that an arrow's text avoids. */
   readonly boxes: readonly Box[];
   /**
    * The boxes that a text covers only if nothing else is free. On a dead server's card, it would seem to
@@ -63,7 +64,10 @@ const costs = {
 };
 const MAX_REPORT_COST = 550;
 const DOT_PX = 6;
-/** To clear a node's label, an arrow's text may be lifted above its line by this share of half its height. */
+/**
+ * The furthest that an arrow's text may be lifted above its line to clear a node's label, as a share of half
+ * its height.
+ */
 const MAX_LABEL_LIFT = 0.7;
 /** How much of an arrow's line should stay visible beside its text, em. */
 const MIN_VISIBLE_LINE_EM = 3;

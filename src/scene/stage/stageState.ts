@@ -44,8 +44,9 @@ export interface StageState<L extends Layout = Layout, S extends Scene<L> = Scen
   showcase: FeaturedRequest;
   /** Whether the rays of the featured request are hidden. */
   quiet: boolean;
-  /** When the last scene was made, and when the last input came, in wall ms. */
+  /** The wall time at which the last scene was made, in ms. */
   drawnAt: number;
+  /** The wall time at which the last input came, in ms. */
   updatedAt: number;
 }
 
@@ -69,11 +70,14 @@ export const createStageState = <L extends Layout, S extends Scene<L>>(
   updatedAt: 0,
 });
 
-/** The throttle for redrawing when only metrics have changed, as offsets do with every write, wall ms. */
+/**
+ * The minimum wall time between two redraws when only metrics have changed, as offsets do with every write.
+ */
 const METRICS_THROTTLE_MS = 240;
 
 /**
- * The shorter throttle while a countdown runs. It is not used with many nodes, whose scene is slow to make.
+ * The minimum wall time between two such redraws while a node's countdown runs. It is not used with many
+ * nodes, whose scene is slow to make.
  */
 const COUNTDOWN_THROTTLE_MS = 60;
 

@@ -23,7 +23,8 @@ const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyCompon
 };
 
 /**
- * The Share dialog for pasted logs. Their story covers the run on screen, so the dialog shares that story.
+ * The lazy loaded Share dialog for the story of pasted logs. That story covers the run on screen, so it is
+ * what gets shared.
  */
 const logStoryShareDialog = lazyDialog('share', () =>
   import('../panels/share/LogStoryShareDialog').then((share) => share.LogStoryShareDialog),

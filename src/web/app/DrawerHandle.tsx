@@ -33,5 +33,5 @@ export function DrawerHandle({ open, onMove }: DrawerHandleProps) {
   );
 }
 
-/** A shorter movement counts as a tap. */
+/** The shortest movement of the handle that counts as a drag. A shorter one is a tap. */
 const MIN_DRAWER_DRAG_PX = 12;

@@ -40,8 +40,8 @@ const ComparedRunSwitch = lazyComponent(
 interface TabsProps {
   readonly shown: PanelName;
   /**
-   * The first tab. In a case to diagnose, the story would give the cause away, so this tab leads back to the
-   * lesson.
+   * The panel that the first tab opens. It is the lesson while the student diagnoses a case, since the story
+   * would give the cause away.
    */
   readonly home: 'story' | 'lesson';
 }

@@ -27,8 +27,9 @@ import type { FirstRun } from '../ui/pageUrl';
 import { lessonLoader } from '../ui/lessonLoader';
 import { resumeAfterReload } from './resumeAfterReload';
 
-/** What the page needs from startup for its first render. `first` is the catalogue of texts. */
+/** What the page needs from startup for its first render. */
 export interface StartupResult {
+  /** The catalogue of texts in the language with which the page starts. */
   readonly first: Catalogue;
   /** The URL parameters with invalid values, for which the defaults are used. */
   readonly fallen: readonly QueryProblem[];

@@ -20,10 +20,12 @@ import type { StageViewName } from '../../runs/share/query';
 export interface StepFigure extends StepPicture {
   /** The step's number in the whole lesson, from 1. The picture's files are named after it. */
   readonly step: number;
-  /**
-   * The run, encoded as in the hash of a share link. `until` is the time at which the figure pauses, if any.
-   */
+  /** The step's run, encoded as in the hash of a share link. */
   readonly run: string;
+  /**
+   * The time at which the live figure pauses, as the text of its `until` attribute. Null if the step takes no
+   * time.
+   */
   readonly until: string | null;
   readonly follows?: string | null;
   readonly view: StageViewName;
@@ -53,10 +55,13 @@ export interface Article {
   readonly figures: readonly StepFigure[];
   /** The solution of each step's challenge, as moves in the playground. */
   readonly solutions: readonly (readonly SolutionStep[])[];
-  /** The lesson's position among the `count` lessons, from 1. `before` and `next` are its neighbours. */
+  /** The lesson's position in the list of lessons, from 1. */
   readonly place: number;
+  /** The number of lessons in that list. */
   readonly count: number;
+  /** The previous lesson in the list, or null for the first. */
   readonly before: LessonLink | null;
+  /** The next lesson in the list, or null for the last. */
   readonly next: LessonLink | null;
 }
 

@@ -7,13 +7,15 @@ import { stageViews } from '../../scene/views';
 import type { StepSnapshot } from './stepSnapshots';
 
 export interface StepPicture {
-  /** The headline above the scene. `line` is the secondary text below it. */
+  /** The headline above the scene. */
   readonly headline: string;
+  /** The secondary text below the headline. */
   readonly line: string;
   /** The picture's alt text, which describes the nodes as their labels do. */
   readonly seen: string;
-  /** The SVG for wide screens. `narrow` is the one for phones. */
+  /** The picture as SVG text, for wide screens. */
   readonly wide: string;
+  /** The picture as SVG text, for phones. */
   readonly narrow: string;
 }
 

@@ -15,8 +15,9 @@ import { defaultView } from '../../runs/share/defaultView';
 import type { StageViewName } from '../../runs/share/query';
 
 export interface StepSnapshot extends Seen {
-  /** The run up to the end of the step. `from` is the instant at which the step began. */
+  /** The run up to the end of the step: its config, seed and timeline. */
   readonly triple: Triple;
+  /** The instant at which the step began. */
   readonly from: Instant;
   /** The key that the step follows. */
   readonly follows: string | null;

@@ -41,8 +41,9 @@ export interface Cursor {
 
 export interface EditorProblem {
   readonly severity: 'error' | 'warning';
-  /** The line number. Both it and the column count from 1. */
+  /** The number of the problem's line, counted from 1. */
   readonly line: number;
+  /** The problem's column, counted from 1. */
   readonly column: number;
   readonly message: string;
 }

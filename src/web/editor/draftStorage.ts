@@ -10,7 +10,7 @@ import type { ExampleName } from '../gallery/examples';
 import type { Draft } from './draft';
 
 export interface SavedDraft extends Draft {
-  /** A random id of this version. Every edit gets a new one. */
+  /** A random id of this version of the draft. Every edit gets a new one. */
   readonly id: string;
   /** The gallery example that this draft is. An edit clears it. */
   readonly example?: ExampleName;
@@ -32,7 +32,7 @@ type StorageGetter = () => Pick<Storage, 'getItem' | 'setItem'>;
 
 const TAB_DRAFT_KEY = 'hashslot.figure';
 const DRAFT_LIST_KEY = 'hashslot.figures';
-/** The most drafts that are saved. Edited and unchanged drafts each have this limit. */
+/** The largest number of drafts that are saved. Edited and unchanged drafts each have this limit. */
 export const MAX_DRAFTS = 50;
 
 /** Returns a draft with a new id, marked as unchanged. */

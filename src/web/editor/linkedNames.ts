@@ -13,7 +13,10 @@ interface Range {
 interface LinkedName {
   readonly name: Range;
   readonly others: readonly Range[];
-  /** The name when typing began. The other occurrences show it while the typed text is not a valid name. */
+  /**
+   * The server's name when typing began. Its other occurrences show it while the typed text is not a valid
+   * name.
+   */
   readonly original: string;
 }
 

@@ -29,7 +29,10 @@ function successorsOf(name: string, before: readonly string[], after: readonly s
   return after.includes(name) ? [name, ...inItsPlaces.filter(isNew)] : inItsPlaces;
 }
 
-/** The most keys that fit in a picture. */
+/**
+ * The largest number of keys up to which new keys are added to the `follow` option. More do not fit in a
+ * picture.
+ */
 const MAX_FOLLOWED_KEYS = 4;
 
 /** Returns the options with the keys, servers and marks of the run `before` replaced by those of `after`. */

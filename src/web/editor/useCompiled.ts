@@ -10,7 +10,8 @@ import type { CompiledTranscript } from './compile';
 import type { Draft } from './draft';
 
 /**
- * The debounce delay: shorter than the pause between two words, and longer than a held key's repeat interval.
+ * The delay between an edit and compiling the text. It is shorter than the pause between two words, and
+ * longer than a held key's repeat interval.
  */
 const DEBOUNCE_MS = 60;
 

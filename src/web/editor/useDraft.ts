@@ -15,9 +15,9 @@ import type { EditKind, SavedDraft } from './draftStorage';
 import { drafts, useEditorTexts } from './editorContext';
 
 interface OpenDraftState extends InitialDraft {
-  /** Counts the opened drafts. It is the React key that gives each a new text field. */
+  /** The number of drafts opened so far. It is the React key that gives each a new text field. */
   readonly opening: number;
-  /** The name of the file that was refused. */
+  /** The name of the file that could not be opened as a draft, for the error message. */
   readonly file?: string;
 }
 

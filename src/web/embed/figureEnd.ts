@@ -22,9 +22,13 @@ const LOOP_AFTER_MS = 4000;
 /** The state with which one run's end is found and enforced. */
 interface EndTracker {
   readonly until: Query['until'];
-  /** The instant at which the event of `until` happened, or null while that is unknown. */
+  /**
+   * The instant of the event that the figure's `until` parameter names, in µs. Null while that is unknown.
+   */
   found: number | null;
-  /** The instant of the reader's last action, or -1. Only later notes can match `until`. */
+  /**
+   * The instant of the reader's last action in µs, or -1. Only later notes can match the `until` parameter.
+   */
   lastActionAt: number;
   /** Whether playback has already stopped at the end. Going back in time resets it. */
   isPassed: boolean;

@@ -4,8 +4,9 @@
 import { controls, useStore } from '../store';
 import type { LatestFrame, State } from '../store';
 
-/** The limits of a glide's duration, in real seconds. */
+/** The shortest real time that a glide (the playback of one span of the run) takes. */
 const MIN_GLIDE_SECONDS = 1.2;
+/** The longest real time that a glide takes. */
 const MAX_GLIDE_SECONDS = 3;
 
 interface Glide {

@@ -4,7 +4,10 @@
 // element.
 import type { MessageToHost } from '../player/messages';
 
-/** Fields and menus keep their keys. */
+/**
+ * Matches the text fields and menus whose key presses are not forwarded to the host page, except a clicker's
+ * keys.
+ */
 const TEXT_INPUT_SELECTOR = 'input, select, textarea, [contenteditable], .popover';
 /**
  * The keys that a presentation clicker sends. They always go to the host page, since the time track has other

@@ -2,7 +2,9 @@
 // enough of it is visible.
 import { controls, useStore } from '../store';
 
-/** Autoplay starts when half of the iframe is visible, or this much of a tall one. */
+/**
+ * The visible height from which a tall iframe starts autoplay. Any iframe starts when half of it is visible.
+ */
 const MIN_VISIBLE_PX = 280;
 
 const visibility = { isVisible: true, isMostlyVisible: false, keepAwakeCount: 0 };

@@ -5,7 +5,8 @@
 /** The rule for which URLs get a prerendered screen. */
 export interface UrlRule {
   /**
-   * The parameters that the URL may have, among those that choose a run, each with its only allowed value.
+   * The run-choosing parameters (`BootOptions.parameters`) that the URL may have, each with its only allowed
+   * value.
    */
   readonly allows: Readonly<Record<string, string>>;
   /** The parameters of which the URL must have at least one. */
@@ -19,7 +20,10 @@ export interface BootOptions {
   readonly languages: readonly string[];
 }
 
-/** Starts the page. It gets the two functions below as arguments, since each is inlined separately. */
+/**
+ * Starts the page before its bundles have arrived. It gets `showFirstScreen` and `fitPicture` as arguments,
+ * since each function is inlined separately.
+ */
 export function boot(
   { parameters, screens, languages }: BootOptions,
   showScreen: typeof showFirstScreen,

@@ -5,9 +5,9 @@ import { SERVICE_WORKER, VERSION_META } from '../../runs/share/siteFiles';
 import { lockVersion, isWorkerHosted, isVersionCached, uninstall } from './versions';
 
 export interface OfflineState {
-  /** How far this tab's version is saved, or null if offline use is unavailable. */
+  /** The state of caching this tab's version of the site, or null if offline use is unavailable. */
   readonly status: 'saving' | 'ready' | 'failed' | null;
-  /** Whether a newer version has been saved. */
+  /** Whether a newer version of the site has been cached. */
   readonly hasUpdate: boolean;
 }
 
@@ -18,7 +18,10 @@ interface SiteCopy {
   readonly report: (change: Partial<OfflineState>) => void;
 }
 
-/** The delay between the first frame and the first check, so that the page's own downloads go first. */
+/**
+ * The delay between the first frame and the first check of the service worker's registration, so that the
+ * page's own downloads go first.
+ */
 const FIRST_CHECK_DELAY_MS = 1500;
 const CHECK_EVERY_MS = 3_600_000;
 

@@ -70,7 +70,7 @@ export class HashslotPlayer extends HTMLElement {
   #source: FigureSource | null = null;
   #state: FigureState | null = null;
   #shouldLoad = false;
-  /** The source or failure that was applied last, as JSON, to detect a change. */
+  /** The figure's source (query and hash) or failure that was applied last, as JSON, to detect a change. */
   #appliedJson = '';
   /** The reason why there is no run. It is cleared when the attributes change or a run becomes ready. */
   #failure: string | null = null;

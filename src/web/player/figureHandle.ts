@@ -6,7 +6,7 @@ import type { Totals } from './types';
 /** The state that the iframe reports whenever it may have changed. */
 export interface FigureState {
   readonly totals: Totals;
-  /** The totals, formatted for use in a sentence. */
+  /** The run's totals by name, such as `writesLost`, formatted for use in a sentence. */
   readonly numbers: Readonly<Record<string, string | undefined>>;
   readonly headline: string;
   /** Whether the figure is paused at each mark of the author's run, by the mark's name. */

@@ -5,7 +5,7 @@ export interface Happening {
   /** The note's type, as in a transcript, such as `promoted`. */
   readonly type: string;
   readonly process: string;
-  /** The process that it is about, or ''. */
+  /** The name of the process that the note is about, or ''. */
   readonly about: string;
   /** The time, in simulated seconds. */
   readonly at: number;
@@ -18,7 +18,7 @@ export interface Happening {
 export type ReplyValue = string | number | boolean | null | readonly ReplyValue[];
 
 export interface CommandReply {
-  /** The server that answered. */
+  /** The name of the server that answered. */
   readonly from: string;
   /** The reply as redis-cli prints it. */
   readonly text: string;
@@ -32,25 +32,24 @@ export interface Totals {
   readonly writesAcknowledged: number;
   readonly writesLost: number;
   readonly writesAtRisk: number;
-  /** Missing writes whose key was overwritten or deleted later. */
+  /** The number of missing writes whose key was overwritten or deleted later. */
   readonly writesReplaced: number;
   /** The number of error replies, by their first word. */
   readonly errors: Readonly<Record<string, number>>;
-  /** The longest time in which some slot took no writes, and the current one, in simulated seconds. */
+  /** The longest time in which some slot took no writes, in simulated seconds. */
   readonly longestPause: number;
+  /** The length of the current such pause, in simulated seconds. */
   readonly currentPause: number;
-  /**
-   * The highest load and memory use of any server, from 0 to 1: the share of the last two seconds in which it
-   * worked, and the share of its `maxmemory` in use.
-   */
+  /** The highest load of any server, from 0 to 1: the share of the last two seconds in which it worked. */
   readonly highestLoad: number;
+  /** The highest share of its `maxmemory` that any server uses, from 0 to 1. */
   readonly highestMemoryShare: number;
   /**
    * The workload's average response time over the last two seconds, in simulated seconds. It is 0 without any
    * reply.
    */
   readonly responseTime: number;
-  /** The workload's requests that wait for a server now. */
+  /** The number of the workload's requests that wait for a server now. */
   readonly requestsWaiting: number;
   /** The sum of `evicted_keys` in INFO. */
   readonly keysEvicted: number;

@@ -43,8 +43,9 @@ export interface SiteHeaderOptions {
   readonly section: Section;
   /** Returns the path of the same page in another language. The default is the first page of its section. */
   readonly translation?: (language: Language) => string | undefined;
-  /** The HTML of the page's own controls, before the logo and after the search button. */
+  /** The HTML of the page's own controls that go before the logo. */
   readonly before?: string;
+  /** The HTML of the page's own controls that go after the search button. */
   readonly after?: string;
 }
 

@@ -16,13 +16,11 @@ export interface Passage {
   /** The passage's title: its heading, or the first cell of its row. */
   readonly name: string;
   readonly text: string;
-  /** Other names, which count like a match in `name`. */
+  /** Other names for the passage's subject. A match in one counts like a match in `name`. */
   readonly synonyms?: readonly string[];
-  /**
-   * The error codes and message fragments that a glossary term explains. `shownBy` is the URL of what shows
-   * the term.
-   */
+  /** The error codes and message fragments that the passage explains, if it is a glossary term. */
   readonly errors?: readonly string[];
+  /** The URL of the lesson, figure or scenario that demonstrates the glossary term. */
   readonly shownBy?: string;
 }
 
@@ -101,7 +99,9 @@ const explainsError = ({ errors = [] }: Passage, query: string): boolean =>
 
 /** The smallest share of the query that a result must contain. */
 const MIN_COVERAGE = 0.4;
-/** Longer queries, such as pasted logs, are cut to this many words. */
+/**
+ * The largest number of words of a query that are searched for. A longer one, such as a pasted log, is cut.
+ */
 const MAX_QUERY_WORDS = 24;
 
 /** Returns the passages that match a query, best first: by closeness and kind, and then by score. */

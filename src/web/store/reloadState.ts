@@ -12,7 +12,9 @@ import type { RunStores } from './stores';
 export interface ReloadState {
   readonly first: KeptRun;
   readonly second: KeptRun | null;
-  /** The branch that the second run shows, or null if it is a separate world. */
+  /**
+   * The id of the first run's branch that the second run shows, or null if the second is a separate world.
+   */
   readonly compared: number | null;
   readonly setUp: readonly number[] | undefined;
   /** Whether the person had left a lesson step to experiment. */

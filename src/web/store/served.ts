@@ -19,8 +19,8 @@ import { frames, useStore } from './stores';
 const lastServed: { opening: Opening | null; over: ServedConnection['over'] } = { opening: null, over: null };
 
 /**
- * Backpressure: reading pauses while this many actions are still to be replayed, so a paused or hidden tab
- * takes nothing more from the servers.
+ * The number of actions still to be replayed at which reading the stream pauses. This backpressure keeps a
+ * paused or hidden tab from taking more from the servers.
  */
 const MAX_UNREPLAYED_ACTIONS = 20_000;
 const WAIT_MS = 50;

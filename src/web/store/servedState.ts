@@ -10,11 +10,14 @@ export interface ServedConnection {
   readonly over: 'ended' | 'missed' | 'tooLong' | 'absent' | null;
   /** Whether the picture lags seconds behind the servers. */
   readonly isBehind: boolean;
-  /** Why the latest action was not sent. */
+  /**
+   * Why the latest action was not sent to the servers: the page showed the `past`, its picture lagged
+   * `behind`, or the stream was `over`. Null if it was sent.
+   */
   readonly notSent: 'past' | 'behind' | 'over' | null;
   /**
-   * The master to which the latest action redirected the simulated clients, or null. Real programs do not
-   * follow.
+   * The name of the master to which the latest action redirected the simulated clients, or null. Real
+   * programs do not follow.
    */
   readonly repointed: string | null;
 }

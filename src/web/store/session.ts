@@ -19,27 +19,30 @@ export interface Opening extends AuthoredFields {
    * them from both worlds.
    */
   readonly repeated?: readonly TimedAction[];
-  /** If set, a person's commands do not drop the actions of `timeline` that still lie ahead. */
+  /** Whether the actions of `timeline` that still lie ahead are kept when a person sends a command. */
   readonly isScheduled?: true;
   readonly preset: string | null;
-  /** The rules number of the link or file from which the run was opened. It decides the default view. */
+  /**
+   * The version of the simulation rules that is stored in the run's link or file. It decides the default
+   * view.
+   */
   readonly storedRules?: number;
   /** The instants of the actions that only recreate a pasted state, and that no person performed. */
   readonly setUp?: readonly number[];
   /**
-   * The messages that are held back until the full world opens. Set only for an interim world that still
-   * lacks some of its faults.
+   * The messages to the worker that are held back until the full world opens. Set only for an interim world
+   * of the audit that still lacks some of its faults.
    */
   readonly postponed?: RunMessage[];
   /** All branches of a resumed run. They replace `timeline`. */
   readonly branches?: SavedBranches;
-  /** When a person last acted in those branches: see `State`. */
+  /** When a person last acted in the resumed run, in Unix milliseconds. */
   readonly actedAt?: number;
   /** The step of a lesson that the run shows. */
   readonly lesson?: LessonPlace;
-  /** Set if this is the growing run of `hashslot serve`. */
+  /** The stream of `hashslot serve`, if this is its growing run. */
   readonly served?: ServedRun;
-  /** Set if this run is a fallback: the URL asked for a served run, but no servers were found. */
+  /** Whether this run is a fallback: the URL asked for a served run, but no servers were found. */
   readonly isStandIn?: true;
 }
 
@@ -48,11 +51,9 @@ export const MAX_PICTURE_LAG_US = 3_000_000;
 
 /** The run of `hashslot serve` as far as the page has read it. served.ts updates it. */
 export interface ServedRun {
-  /**
-   * All actions so far, including those of real programs. No action that is still to come is earlier than
-   * `until`.
-   */
+  /** All actions so far, including those of real programs. */
   readonly actions: TimedAction[];
+  /** The virtual time (µs) up to which `actions` is complete: no action that is still to come is earlier. */
   until: number;
   /** The servers' virtual time (µs) at their last report. */
   now: number;

@@ -52,21 +52,22 @@ export type Problem =
 export interface Settings {
   readonly theme: Theme;
   readonly lang: 'auto' | Language;
-  /** Whether heartbeats are drawn. */
+  /** Whether the stage draws heartbeat messages. */
   readonly heartbeats: boolean;
   readonly motion: 'auto' | 'full' | 'reduced';
-  /** Which panels are open, by the panels' own names. */
+  /** Whether each panel is open, by the panel's name. */
   readonly panels: Readonly<Record<string, boolean>>;
   /** The width of the panel beside the scene in px; null: the default. */
   readonly panelWidth: number | null;
-  /** Whether single keys are shortcuts. */
+  /** Whether keys that type a single character act as keyboard shortcuts. */
   readonly shortcuts: boolean;
 }
 
 /** The note that the person is pointing at, and the processes to highlight for it. */
 export interface Highlight {
-  /** The note's number. `at` is when it was made (µs). */
+  /** The note's number. */
   readonly note: number;
+  /** The virtual time of the note, in µs. */
   readonly at: number;
   readonly processes: readonly string[];
 }
@@ -82,9 +83,12 @@ export interface SharedRunInfo {
   readonly hints?: readonly LineHint[];
   /** An action in the file that matches no process, if there is one. */
   readonly idle?: IdleLine | null;
-  /** The version of the simulation rules under which it was made: see share/rules.ts. */
+  /** The version of the simulation rules under which the run was made: see runs/share/rules.ts. */
   readonly rules: number;
-  /** Whether the run has the same hash as when it was shared. */
+  /**
+   * Whether the run has the same hash as when it was shared: not checked yet, the same, another, or
+   * impossible to check.
+   */
   readonly verdict: 'pending' | 'same' | 'other' | 'unknown';
 }
 
@@ -129,25 +133,25 @@ export interface State extends RunView {
    */
   readonly speed: number;
   readonly director: boolean;
-  /** The number of the note at which the director is holding the picture, or 0. */
+  /** The number of the note at which the director has paused playback for a moment, or 0 if it has not. */
   readonly holding: number;
-  /** Whether a turning point will come without any further action. */
+  /** Whether a turning point of the story will come without any further action. */
   readonly coming: boolean;
   /** Whether a turning point, or the end of a copy or an operation, is still to come. */
   readonly isWaiting: boolean;
   readonly selection: string | null;
   readonly highlight: Highlight | null;
-  /**
-   * The followed key, as bytes. `isLessonKey` is whether a lesson chose it, and `keyView` is its state in the
-   * run.
-   */
+  /** The followed key, as bytes, or null if none is followed. */
   readonly followed: string | null;
+  /** Whether a lesson chose the followed key. */
   readonly isLessonKey: boolean;
+  /** The state of the followed key in the run, such as its slot and its copies. */
   readonly keyView: KeyView | null;
   /** The keys of what is being typed in the key field, as bytes. */
   readonly draftKeys: readonly string[];
-  /** The process whose beliefs the stage shows, or null for the true state. `belief` computes them. */
+  /** The name of the process whose beliefs the stage shows, or null for the true state. */
   readonly as: string | null;
+  /** The function that turns a frame into that process's beliefs. */
   readonly belief: Belief | null;
   /**
    * The names of the nodes about which running processes disagree. They are queried only while a panel shows
@@ -165,7 +169,7 @@ export interface State extends RunView {
   readonly presenting: boolean;
   /** Whether another run is shown beside this one. */
   readonly comparing: boolean;
-  /** The branch of this run that is shown beside it. Null if nothing, or another world, is compared. */
+  /** The id of this run's branch that is shown beside it. Null if nothing, or another world, is compared. */
   readonly compared: number | null;
 }
 
@@ -186,7 +190,7 @@ export interface LiveValues {
 /** Everything that the stage draws, once per frame. Arrays are replaced, never changed. */
 export interface LatestFrame extends LiveValues {
   readonly run: number;
-  /** The hash of the run at this instant, if the frame has one: see protocol.ts. */
+  /** The hash of the run at this instant, or null while some events of that instant have yet to happen. */
   readonly hash: string | null;
   /** True for the first frame of a run and after every jump in time: moving messages must be dropped. */
   readonly reset: boolean;
@@ -198,12 +202,12 @@ export interface LatestFrame extends LiveValues {
   readonly outlook: readonly Outlook[];
   readonly exchanges: readonly Exchange[];
   readonly clientDetails?: readonly FormattedClient[];
-  /** New notes that the page shows. */
+  /** The notes that are new in this frame, as far as the page shows them. */
   readonly fresh: readonly Note[];
-  /** The metrics of all processes, METRIC_STRIDE numbers each: see protocol.ts. */
+  /** The metrics of all processes, METRIC_STRIDE numbers each: see worker/frameTypes.ts. */
   readonly metrics: Float64Array;
   readonly data: DataView | null;
-  /** The messages in flight, FLIGHT_STRIDE numbers each: see protocol.ts. */
+  /** The messages in flight, FLIGHT_STRIDE numbers each: see worker/frameTypes.ts. */
   readonly flights: Float64Array;
   /** The workload's latest requests: see worker/frames/packedRequests.ts. */
   readonly requests?: Float64Array;

@@ -30,8 +30,9 @@ interface WorkerRecovery {
   /** Terminates the current worker, if it still runs, and stops watching it. */
   stopWorker: () => void;
   startedAt: number;
-  /** The run whose workers died soon after starting. `crashCount` is how many did in a row. */
+  /** The number of the run whose workers died soon after starting. */
   run: number;
+  /** How many of that run's workers have died so in a row. */
   crashCount: number;
   /** The `open` messages of the current worker, until it has caught up with their instant. */
   pendingOpens: readonly OpenMessage[];

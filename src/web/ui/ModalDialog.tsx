@@ -10,7 +10,10 @@ interface Props {
   readonly wide?: boolean;
   readonly className?: string;
   readonly title: string;
-  /** Replaces the usual close handler, for a dialog that dialogs.tsx does not manage. */
+  /**
+   * Called when the dialog closes, in place of the usual handler. It is for a dialog that ui/dialogs.tsx does
+   * not manage.
+   */
   readonly onClose?: () => void;
   readonly children: ReactNode;
 }

@@ -19,7 +19,7 @@ export interface SequenceInput {
   readonly sequence: Sequence;
   readonly shards: ShardByServer;
   readonly words: Catalogue;
-  /** The `order` of the arrow that was pressed, or null. The rows after it are drawn faint. */
+  /** The `order` field of the row whose arrow was pressed, or null. The rows after it are drawn faint. */
   readonly picked: number | null;
   readonly theme: StageTheme;
 }

@@ -31,10 +31,10 @@ import { topOffersForNode, offersForNode } from '../../../story/offers/offers';
 import { offerText } from '../../../story/offers/offerText';
 import { useOfferContext } from './useOfferContext';
 
-/** On a stage narrower than this, the menu is a row at the bottom, and has fewer entries. */
+/** The stage width below which a node's menu is a row at the bottom, with fewer entries. */
 const ROW_MENU_BELOW_PX = 560;
 const ROW_MARGIN_PX = 6;
-/** Returns how many offers a node's menu lists on a stage of this width, in px. */
+/** Returns how many offers a node's menu lists on a stage that is `width` px wide. */
 export const menuEntryCount = (width: number): number =>
   width < 350 ? 2 : width < ROW_MENU_BELOW_PX ? 3 : USUAL_NODE_MENU_ENTRIES;
 

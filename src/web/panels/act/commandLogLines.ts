@@ -30,7 +30,7 @@ export function linesAboutServer(server: string | null, lines: readonly SaidLine
 export const replySenderLabel = (line: SaidLine, before: SaidLine | undefined): string | null =>
   line.type === 'answered' && !(before?.type === 'sent' && before.to === line.by) ? line.by : null;
 
-/** Commands and replies above this size are shortened. The reply to INFO ALL fits. */
+/** The size above which a command or a reply is shortened in the command log. The reply to INFO ALL fits. */
 const MAX_LOG_LINE_BYTES = 20_000;
 
 const sum = (sizes: readonly number[]): number => sizes.reduce((all, size) => all + size, 0);

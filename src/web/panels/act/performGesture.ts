@@ -23,15 +23,17 @@ import { frames } from '../../store';
 import { useAtomicMoves } from '../../store/atomicMoves';
 import { performOffer, performAndFocus } from './performOffer';
 
-/** A replica that the user has just given another master. `line` is the command that was sent. */
+/** A replica that the user has just given another master. */
 export interface MovedReplica {
   readonly offer: Offer;
+  /** The command line that was sent for it. */
   readonly line: string;
-  /** The replica's master before the gesture. */
+  /** The name of the replica's master before the gesture. */
   readonly former: string | null;
   readonly undoing: ReturnType<typeof sentinelUndoRisk>;
-  /** The number of the run. `at` is the time of the last frame before the gesture, in µs. */
+  /** The number of the run in which the gesture was made. */
   readonly run: number;
+  /** The virtual time of the last frame before the gesture, in µs. */
   readonly at: number;
 }
 

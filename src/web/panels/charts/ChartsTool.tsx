@@ -12,9 +12,11 @@ import { useWords } from '../../ui/words';
 const chartKinds = ['requests', 'errors', 'responseTime', 'load', 'behind'] as const;
 type ChartKind = (typeof chartKinds)[number];
 const CHART_HEIGHT_PX = 64;
-/** The load chart is shown only if the load (0 to 1) reaches this value. */
+/** The server load (0 to 1) that a run must reach for the load chart to be shown. */
 const MIN_CHARTED_LOAD = 0.1;
-/** While the run plays, it is sampled again once its length has grown by this factor, plus one second. */
+/**
+ * The factor by which a playing run's length must grow, plus one second, before the charts sample it again.
+ */
 const RESAMPLE_GROWTH_FACTOR = 1.2;
 /**
  * The debounce delay after an action. Sampling starts an engine, so it waits until a drag of the Traffic

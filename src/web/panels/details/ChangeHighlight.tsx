@@ -43,7 +43,7 @@ export function useValueBeforeNote<T>(value: T): T {
 }
 
 interface Props {
-  /** The text that is compared. */
+  /** The text to show. It is highlighted if it differs from what it was before the latest note. */
   readonly value: string;
   /** What to render in place of `value`. */
   readonly children?: ReactNode;

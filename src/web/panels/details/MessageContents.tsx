@@ -8,8 +8,9 @@ import { parseTypedNumber } from '../../ui/parseTypedNumber';
 import { useWords } from '../../ui/words';
 
 const US_PER_MS = 1000;
-/** The range of delays that the engine accepts. */
+/** The shortest delay of a message that the engine accepts. */
 const MIN_DELAY_MS = 0.001;
+/** The longest delay of a message that the engine accepts. */
 const MAX_DELAY_MS = 600_000;
 
 interface Props {

@@ -27,9 +27,9 @@ import type { DrawnStill } from './useStill';
 interface Props {
   readonly source: FigureInput;
   readonly options: Options;
-  /** The instant of the still, in µs, or null for the end of the figure. */
+  /** The instant that the still picture shows, in µs, or null for the end of the figure. */
   readonly at: number | null;
-  /** Whether a newer source is being computed. */
+  /** Whether a newer run is being computed, which will replace `source`. */
   readonly isPending?: boolean;
   /** A message that says why the preview is out of date, such as a mistake in the text. */
   readonly outdated?: string | null;

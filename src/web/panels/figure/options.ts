@@ -25,7 +25,7 @@ export const withOptionsChange = (options: Options, change: OptionsChange): Opti
 
 /** The run and the transcript that a figure is made from. */
 export interface FigureInput {
-  /** The run, which ends at its `at`. */
+  /** The figure's run. It ends at the instant `run.at`. */
   readonly run: SharedRun;
   /** The run's transcript, or null if it exceeds the limits of a figure's transcript. */
   readonly transcript: string | null;
@@ -49,8 +49,9 @@ export interface ResolvedOptions {
   readonly width: number;
   readonly theme: FigureTheme;
   readonly language: Language;
-  /** The start of the span that the figure plays. Both it and `until` are in µs. */
+  /** The start of the span that the figure plays, in µs. */
   readonly from: number;
+  /** The end of that span, in µs. */
   readonly until: number;
 }
 

@@ -8,8 +8,8 @@ import type { SlotBand } from '../../../scene/diagram/slotBand';
 import { useWords } from '../../ui/words';
 
 /**
- * On the slot bar, a boundary shows a permanent grip if the ranges on both sides are at least this wide. It
- * would cover a narrower one.
+ * The width that the ranges on both sides of a boundary need for it to show a permanent grip on the slot bar.
+ * The grip would cover a narrower range.
  */
 const MIN_RANGE_FOR_GRIP_PX = 20;
 const SLOTS_PER_PAGE_KEY = 256;
@@ -30,7 +30,7 @@ interface Props {
   /** The number of slots by which the boundary is moved, or null while it is not being moved. */
   readonly by: number | null;
   readonly isShown: boolean;
-  /** The id of the element that explains the keys. */
+  /** The id of the element that explains the handle's keyboard keys. */
   readonly help: string;
   readonly onMove: (by: number) => void;
   readonly onEnd: (isConfirmed: boolean) => void;

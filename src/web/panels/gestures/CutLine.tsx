@@ -18,9 +18,9 @@ interface CutLineState {
   readonly isDropped: boolean;
 }
 
-/** A line shorter than this is taken for an accident, and cuts nothing. */
+/** The length of the shortest drawn line that cuts the network. A shorter one is taken for an accident. */
 const MIN_CUT_LINE_PX = 40;
-/** A drag that starts this close to a node moves that node instead of drawing a line. */
+/** The smallest radius around a node in which a drag moves that node instead of drawing a line. */
 const NODE_HIT_RADIUS_PX = 12;
 
 function startCutLineDrag(

@@ -60,7 +60,7 @@ interface DragInput {
 
 /** The hit radius around a boundary or a small node, for each kind of pointer. */
 const HIT_RADIUS_PX = { mouse: 12, finger: 22 };
-/** A boundary that is dragged less than this snaps back to where it was. */
+/** The shortest drag that moves a slot boundary. After a shorter one, it snaps back. */
 const SNAP_BACK_PX = 2;
 
 function seatNear(at: Point, { seats }: Layout, minRadius: number): string | null {

@@ -6,7 +6,7 @@ import type { Layout } from '../../../scene/diagram/layout';
 import { findFreeCorner } from '../../../scene/diagram/boxPlacement';
 import type { PlacementLayout } from '../../../scene/diagram/boxPlacement';
 
-/** A stage narrower than this has no free corner. */
+/** The smallest stage width at which the progress box may go in a corner. A narrower stage has none free. */
 const MIN_WIDTH_FOR_CORNER_PX = 700;
 /** The usual size of the box in a corner, in px. */
 const cornerBoxSize = { width: 250, height: 100 };

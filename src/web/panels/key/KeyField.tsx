@@ -17,7 +17,7 @@ import type { FieldInput } from '../../../story/key/fieldInput';
 import { controls, front, useStore } from '../../store';
 import { useWords } from '../../ui/words';
 
-/** The longest input. The followed key has to fit into a URL. */
+/** The largest number of characters in the key field, since the followed key has to fit into a URL. */
 const MAX_LINE_LENGTH = 1000;
 
 /** The width that the full placeholder needs. A narrower corner of the stage gets the short one. */
@@ -40,7 +40,9 @@ function StopFollowingButton({ name, onStop }: { readonly name: string; readonly
   );
 }
 
-/** Shows the reply, and reports its height in px so that the stage's red button can keep clear of it. */
+/**
+ * Shows the reply, and reports its height in px so that the suggested action's button can keep clear of it.
+ */
 function Reply({
   reply,
   onHeight,

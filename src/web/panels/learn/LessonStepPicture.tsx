@@ -20,10 +20,9 @@ import { TourStage } from './TourStage';
 import { useStepTimeRange } from './useLesson';
 import type { StageViewName } from '../../../runs/share/query';
 
-/**
- * The smallest stages, in px, on which all labels fit: for a tour's ring, and for any picture of a lesson.
- */
+/** The smallest stage, in px, on which all labels of a tour's ring fit. */
 const MIN_RING_STAGE_SIZE = { width: 380, height: 400 };
+/** The smallest stage, in px, on which all labels of any lesson's picture fit. */
 const MIN_LESSON_STAGE_SIZE = { width: 760, height: 540 };
 /** The font size of an unscaled stage. */
 const STAGE_FONT_PX = 12;

@@ -12,7 +12,7 @@ import { glossaries } from '../../../i18n/glossaries';
 /** The Markdown link reference definitions of the open lesson. */
 export const LinkDefinitionsContext = createContext('');
 
-/** Links open in a new tab, so that the run is not lost. */
+/** The attributes that make a link open in a new tab, so that the run is not lost. */
 const newTab = { target: '_blank', rel: 'noreferrer' };
 const tagsWithoutTerms = new Set(['a', 'strong']);
 

@@ -21,8 +21,8 @@ const ANY_SERVER = '';
 const SKIP_SECONDS = 5;
 
 /**
- * Holds the server that gets the commands. It changes only if the student chooses another, or if it stops
- * before the first command. Start again resets it.
+ * Holds the name of the server that gets the terminal's commands. It changes only if the student chooses
+ * another, or if it stops before the first command. The "Start again" button resets it.
  */
 function useTargetServer(follows: boolean, subject: string | undefined) {
   const nodes = useRunState((state) => state.nodes);

@@ -42,7 +42,8 @@ function usePlainWords() {
 }
 
 /**
- * The prerendered picture from the HTML. It is used once, as a placeholder until the first frame is drawn.
+ * Holds the tour's prerendered picture from the HTML until it is taken. It is used once, as a placeholder
+ * until the first frame is drawn.
  */
 const unusedPrerenderedStill = [prerenderedTourPicture];
 

@@ -22,8 +22,8 @@ import { saveStepsDone } from './progress';
 import { updateStepState, stepStateAt } from './stepState';
 
 /**
- * How long before a step's event playback starts. A replay shows the calm before it. The first play goes back
- * only far enough for the director to see the first action.
+ * How long before a step's first action playback starts: for a replay (`again`), which shows the calm before
+ * it, and for the `first` play, which goes back only far enough for the director to see that action.
  */
 const LEAD_US = { again: 300_000, first: 1 };
 

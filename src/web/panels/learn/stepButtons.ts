@@ -36,7 +36,7 @@ export type StepButton =
 export interface StepButtonContext {
   readonly located: LocatedStep;
   readonly state: StepState;
-  /** What comes after this step. */
+  /** What comes after this step: another step, the next lesson, or nothing (null). */
   readonly after: 'step' | 'lesson' | null;
   readonly isPresenting: boolean;
   /** Whether the student has entered a student number for a class, and is therefore expected to hand in. */

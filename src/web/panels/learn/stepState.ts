@@ -9,13 +9,13 @@ import { recordFirstAnswer, recordSolutionSeen, ensureStoredWork, studentWorkSto
 
 export interface StepState {
   /**
-   * `asked`: the step waits for the student. `playing`: its event, solution or move plays. `answered`: the
-   * result is shown.
+   * The step's phase. `asked`: it waits for the student. `playing`: its event, solution or move plays.
+   * `answered`: the result is shown.
    */
   readonly phase: 'asked' | 'playing' | 'answered';
   /** The index of the chosen answer. */
   readonly chosen: number | null;
-  /** In a case: whether the question is shown in place of the terminal. */
+  /** Whether a case (a fault to diagnose) shows its question in place of the terminal. */
   readonly isDiagnosing: boolean;
   /** The number of hints that have been revealed. */
   readonly hints: number;
@@ -32,19 +32,19 @@ export interface StepState {
   readonly isGoalUnmet: boolean;
   /** Whether the right answer did not come true in this run. Lessons hold under most seeds, but not all. */
   readonly hasOtherOutcome: boolean;
-  /** In a puzzle: the indexes of the moves so far. */
+  /** The indexes of the puzzle moves that have been made so far. */
   readonly moves: readonly number[];
-  /** In a puzzle: a move that waits for the playing one to end. */
+  /** The index of a puzzle move that waits for the playing one to end, or null. */
   readonly queued: number | null;
-  /** In a puzzle: the moves from a friend's challenge link. */
+  /** The indexes of the puzzle moves in a friend's challenge link, or null without such a link. */
   readonly challengeMoves: readonly number[] | null;
   /** Whether Skip was pressed for the last move, perhaps before it began to play. */
   readonly isSkipped: boolean;
   /** Whether the moves are a replayed solution, and not the player's own. */
   readonly isReplay: boolean;
-  /** The moves that Back has undone, with the next one to redo first. */
+  /** The indexes of the puzzle moves that Back has undone, with the next one to redo first. */
   readonly undone: readonly number[];
-  /** In a case: the server that got the student's last command. */
+  /** The name of the server that got the student's last command in a case. */
   readonly server?: string;
 }
 

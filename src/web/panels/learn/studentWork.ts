@@ -13,7 +13,7 @@ import type { LessonPlace } from '../../store';
 const STORAGE_KEY = 'hashslot.work';
 
 export interface SolvedRun {
-  /** The run as a link, as codec.ts prints it. */
+  /** The run that solved the task, as a link that runs/share/codec.ts prints. */
   readonly link: string;
   readonly seed: number;
   /** The version of the lesson in which it was solved. */
@@ -31,7 +31,7 @@ interface StepWork {
 }
 
 export interface StudentWork {
-  /** A random id, new for each student. */
+  /** The student's id, which is random and new for each student. */
   readonly by: string;
   /** The student number under which this work is done. */
   readonly number: number | null;
@@ -79,7 +79,10 @@ function load(): StudentWork | null {
 }
 
 export const studentWorkStore = createStore<StudentWork>(() => load() ?? emptyWork());
-/** Whether the last write has failed, so that the page has newer work than localStorage. */
+/**
+ * The state of the storage. `isBehind` is whether the last write failed, so that the page has newer work than
+ * localStorage.
+ */
 const storage = { isBehind: false };
 const latestWork = (): StudentWork => (storage.isBehind ? null : load()) ?? studentWorkStore.getState();
 

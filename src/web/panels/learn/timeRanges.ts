@@ -118,7 +118,7 @@ export async function lastMoveTimeRange(
 }
 
 interface SolutionRange extends LessonTimeRange {
-  /** How long each line of the solution takes. */
+  /** The virtual time that each line of the solution takes, in µs. */
   readonly lengths: readonly number[];
 }
 

@@ -19,7 +19,10 @@ interface LoadedLesson {
   readonly lesson: Lesson | ShareRefusal | null;
 }
 
-/** Loads the lesson of a place. Null while it is loading. */
+/**
+ * Loads the lesson that `place` names, in the page's language. Returns null while it is loading. In the
+ * result, `lesson` is null for an unknown name, and a refusal for a bad link.
+ */
 export function useLesson(place: LessonPlace | null): LoadedLesson | null {
   const { id = '', seed = null } = place ?? {};
   const { language } = useWords();
@@ -32,13 +35,17 @@ export function useLesson(place: LessonPlace | null): LoadedLesson | null {
 }
 
 /**
- * Returns the seed of the run on the page. It differs from the student number if that was entered in the
- * middle of a step.
+ * Returns the seed with which to compute a step's times: that of the open run (`runSeed`), or else the
+ * student number (the place's `seed`). They differ if the number was entered in the middle of a step. Null if
+ * there is no student number, so that the lesson's own seed applies.
  */
 const seedOnPage = ({ seed }: LessonPlace, runSeed: number | undefined): number | null =>
   seed === null ? null : (runSeed ?? seed);
 
-/** Returns the time range of a step's event. Null while it is computed, or if the step cannot be played. */
+/**
+ * Returns where the actions of a lesson step begin and end in the run. Null while that is being computed, or
+ * if the step's transcript has a mistake.
+ */
 export function useStepTimeRange(
   located: LocatedStep | undefined,
   place: LessonPlace,

@@ -26,7 +26,10 @@ import { useFrozenOnHover } from '../act/useFrozenOnHover';
 import { useOfferContext } from '../act/useOfferContext';
 import { TrafficSlider } from '../traffic/TrafficSlider';
 
-/** A client's menu keeps this distance from the click, so that the client's slot table stays visible. */
+/**
+ * The horizontal distance between the click and a client's menu, so that the client's slot table stays
+ * visible.
+ */
 const CLIENT_CLEARANCE_PX = 94;
 const MAX_NAMES_IN_TITLE = 6;
 

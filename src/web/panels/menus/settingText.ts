@@ -4,7 +4,7 @@ import type { SettingName, SettingValues } from '../../../i18n/menus';
 import { parseMemorySize } from '../../../story/state/memorySize';
 
 const KB = 1024;
-/** A server that needs at most this long for a command is described as having real speed. */
+/** The longest time per command at which a server is described as having real speed. */
 const MAX_REALISTIC_COMMAND_US = 10;
 
 export function settingText(name: SettingName, values: SettingValues, words: Catalogue): string {

@@ -8,7 +8,7 @@ import { NumberField, SelectField, ActionButton, parseFieldValue } from './formC
 interface Props {
   readonly texts: NetworkTexts;
   readonly names: readonly string[];
-  /** The defaults of the whole network, to which the link can be reset. */
+  /** The whole network's default conditions, to which the link can be reset. */
   readonly defaults: {
     readonly latency: number;
     readonly jitter: number;

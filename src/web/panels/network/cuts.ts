@@ -3,7 +3,9 @@ import type { Action } from '../../../engine/record';
 
 export interface CutSides {
   readonly a: readonly string[];
-  /** The second side. Empty means all other processes. */
+  /**
+   * The names of the processes on the second side of the cut. Empty means all processes that are not in `a`.
+   */
   readonly b: readonly string[];
   readonly way: 'both' | 'to' | 'from';
 }

@@ -1,4 +1,4 @@
-// The large button of a slide, which a clicker presses with Page Down. Each press plays one beat, and the last one opens the next topic.
+// The large Next button of Present mode, and the Page Down and Page Up keys of a presentation clicker.
 import { useLayoutEffect } from 'react';
 import { topicAfter } from '../../../runs/share/topics';
 import { isDestructiveOffer } from '../../../story/offers/offer';
@@ -11,7 +11,10 @@ import { goBackOneStep, openNextTopic } from './topicNavigation';
 import { useClickerPress } from './useClickerPress';
 import { usePressHandler } from './usePressHandler';
 
-/** A clicker cannot move the focus, so its keys work in fields and menus, too. Only a dialog keeps them, to scroll. */
+/**
+ * Calls `forward` on Page Down and `back` on Page Up. A clicker cannot move the focus, so the keys work in
+ * fields and menus too. They are ignored while a dialog is open, which needs them to scroll.
+ */
 function useClicker(forward: () => void, back: () => void): void {
   useLayoutEffect(() => {
     const onKey = (event: KeyboardEvent) => {
@@ -28,6 +31,10 @@ function useClicker(forward: () => void, back: () => void): void {
   });
 }
 
+/**
+ * The button that advances a presentation. A press plays to the story's next turning point, after taking the
+ * offered action if there is one. The last press opens the next topic. If `mayAct` is false, it only plays.
+ */
 export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const { labels, offers, topics } = useWords();
   const context = useOfferContext();

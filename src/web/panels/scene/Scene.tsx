@@ -1,4 +1,5 @@
-// The scene with the sentence above it, error messages, and offers beside their node.
+// The component that shows one run: its headline, error notices, the stage (or a view that replaces it), and
+// the controls over the stage, such as action buttons, context menus and the key field.
 import { closeMenu, useMenu } from '../../store/menu';
 import { useCallback, useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
@@ -30,23 +31,34 @@ import { KeyField } from '../key/KeyField';
 const BeliefsBanner = lazyComponent(() => import('../details').then((module) => module.BeliefsBanner), null);
 
 interface Props {
-  /** Invalid values in the address, which count as not given. */
+  /** The URL parameters whose values were invalid, so that their defaults are used. A notice lists them. */
   readonly fallen: readonly QueryProblem[];
-  /** The name of this world, if there are two. */
+  /**
+   * The content above the headline: this world's name during a comparison, or the notices of a served run.
+   */
   readonly name?: ReactNode;
-  /** What people may do in it: anything, nothing (the world beside the page's own), or some lines of a transcript. */
+  /**
+   * The actions that the user may take: all (true, the default), none (false, as in the compared world), or
+   * only those in these transcript lines.
+   */
   readonly acts?: boolean | readonly string[];
-  /** Messages and links can be selected, since the page has details to show. */
+  /**
+   * Whether the page has a side panel with the story and Details, so that messages and links can be selected.
+   * True by default; false in an embedded figure.
+   */
   readonly looks?: boolean;
-  /** It has the field for a key. */
+  /** Whether to show the key field, the text input for a command or a key to follow. */
   readonly field?: boolean;
-  /** Another view of the run, in the place of the ring. */
+  /** An element to show in place of the stage, such as a figure's sequence diagram or terminal. */
   readonly view?: ReactNode;
-  /** What the stage draws, if the person has no choice. */
+  /** The view that the stage must draw. If absent, it draws the user's choice, or the run's default view. */
   readonly picture?: StageViewName;
-  /** A figure's own, in place of those about a run that a person has brought. */
+  /**
+   * The notices of an embedded figure. They replace the playground's notices about shared runs and the output
+   * limit.
+   */
   readonly notices?: ReactNode;
-  /** A figure stands at its end, so the sentence names what was lost. */
+  /** Whether an embedded figure has reached its end. The headline then also mentions lost writes. */
   readonly isEnd?: boolean;
 }
 
@@ -59,7 +71,11 @@ const pageNotices = (
 
 const isSentinel = ({ role }: { readonly role: string }): boolean => role === 'sentinel';
 
-/** A verdict and the beliefs of one process are drawn on the stage only. */
+/**
+ * Returns the element that replaces the stage: the `view` prop, or the sequence diagram if the user has
+ * chosen it. Otherwise null. The choice is ignored while a lesson hides the story, and for an audit's verdict
+ * or one process's beliefs, which only the stage can draw.
+ */
 function useView({ view, looks = true }: Props): ReactNode {
   const isChosen = useStore(
     (state) => state.view === 'sequence' && state.verdict === null && state.as === null,
@@ -68,7 +84,10 @@ function useView({ view, looks = true }: Props): ReactNode {
   return view ?? (isChosen && looks && !isStoryHidden ? <SequenceView looks /> : null);
 }
 
-/** A verdict is drawn on the ring only. */
+/**
+ * Returns the name of the view that the stage draws: the `picture` prop, else the user's choice, else the
+ * default. It is always the ring while an audit's verdict is shown, since no other view draws that.
+ */
 function useStageView({ picture }: Props): StageViewName {
   const chosen = useStore(({ view }) => (view === 'sequence' ? null : view));
   const opened = useStore((state) => state.opened); // only the page's own store has it
@@ -79,13 +98,19 @@ function useStageView({ picture }: Props): StageViewName {
   return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usual) : 'ring'));
 }
 
-/** A stage without the field may still leave room for it: to be level with the other world, or for the "+" below cards. */
+/**
+ * Whether the stage must leave room for controls even if it has no key field: in the compared world, to be
+ * level with the main one, and in Shards, for the "+" button below the cards.
+ */
 function useHasControls(view: StageViewName, isBeside: boolean, acts: Props['acts']): boolean {
   const presenting = useStore((state) => state.presenting);
   return view === 'shards' ? !presenting && (isBeside || acts === true) : isBeside;
 }
 
-/** Lessons, figures and a pasted cluster's verdict have only the menus of nodes. */
+/**
+ * Whether the stage has context menus for things other than nodes. Lessons, embedded figures, the compared
+ * world and an audit's verdict have none.
+ */
 function useHasMenus({ acts = true, looks = true }: Props): boolean {
   const isFree = useStore(
     ({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && verdict === null,
@@ -98,18 +123,25 @@ const TargetMenu = lazyComponent(
   null,
 );
 
-/** Another run or view has other things. */
+/**
+ * Renders the open context menu, if any. It closes the menu when the run or the view changes, since its
+ * target may be gone.
+ */
 function Menus() {
   const shown = useStore(({ run, view }) => `${run?.number} ${view}`);
   useEffect(() => closeMenu, [shown]);
   return useMenu((menu) => menu !== null) && <TargetMenu />;
 }
 
-/** The node whose menu is open. */
+/**
+ * Holds the name of the node whose menu is open (`pressed`), or null. `onPress` toggles a node's menu, and
+ * `close` closes it.
+ */
 function usePressed() {
   const [pressed, press] = useState<string | null>(null);
   const close = useCallback(() => press(null), []);
-  // A case has no menus. A press during it must not open one when it is solved.
+  // A lesson's case, which hides the story, has no menus. A press during it must not open one once it is
+  // solved.
   const onPress = useCallback(
     (name: string | null) =>
       press((old) => (old === name || useLessonStepDisplay.getState().isStoryHidden ? null : name)),
@@ -118,7 +150,10 @@ function usePressed() {
   return { pressed, close, onPress };
 }
 
-/** Measured before the first layout, so that the ring does not shrink when the field gets a row. */
+/**
+ * Returns the scene's width in px when it mounts, and the ref callback that measures it. This decides before
+ * the first layout whether the key field needs its own row, so that the ring does not shrink afterwards.
+ */
 function useFirstWidth() {
   const [firstWidth, setFirstWidth] = useState(innerWidth);
   const measure = useCallback((scene: HTMLElement | null) => {
@@ -127,7 +162,10 @@ function useFirstWidth() {
   return { firstWidth, measure };
 }
 
-/** The layout, with the field and its reply among what the red button should leave in sight. */
+/**
+ * Returns the layout with the key field and its reply added to the boxes that the suggested action's button
+ * must not cover. `reply` is the reply's height in px.
+ */
 function withField(
   layout: Layout & Pick<PlacementLayout, 'shown'>,
   reply: number,
@@ -140,6 +178,7 @@ function withField(
   return { ...layout, shown: [...(layout.shown ?? []), { node: null, box }] };
 }
 
+/** Shows one run: the headline, notices, the stage and the controls over it. */
 export function Scene(props: Props) {
   const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
   const view = useView(props);

@@ -1,4 +1,6 @@
-// The stage: gives the diagram its place and passes every frame to it, past React. The view decides what it draws.
+// The React component that mounts the live diagram of a run. It passes each frame from the store straight to
+// the diagram, without a React render.
+// Boundary: the view (Ring, Shards or Flow) decides what is drawn.
 import { stageMenus, withoutRemovedServers } from './stageMenus';
 import { closeMenu } from '../../store/menu';
 import { useEffect, useMemo, useRef, useState } from 'react';
@@ -28,6 +30,9 @@ import type { StageViewName } from '../../../runs/share/query';
 
 const reducedMotionQuery = matchMedia('(prefers-reduced-motion: reduce)');
 
+/**
+ * Whether animations are reduced: by the user's setting or, if that is `auto`, by the system's preference.
+ */
 export const isMotionReduced = (motion: State['settings']['motion']): boolean =>
   motion === 'reduced' || (motion === 'auto' && reducedMotionQuery.matches);
 
@@ -67,7 +72,7 @@ function buildStageInput(
   };
 }
 
-/** What changes the picture without a new frame. */
+/** The keys of the store's state whose change redraws the picture even without a new frame. */
 const redrawKeys = [
   'selection',
   'highlight',
@@ -79,16 +84,27 @@ const redrawKeys = [
 ] as const;
 
 interface Props {
+  /**
+   * Whether the page has the Details panel. If so, a click selects a message, and removed servers are not
+   * drawn.
+   */
   readonly looks: boolean;
+  /** The name of the view to draw. */
   readonly name: StageViewName;
+  /** Whether the picture must leave room for the page's controls, such as the key field. */
   readonly hasField: boolean;
+  /** Whether a click on something other than a node opens a context menu. */
   readonly hasMenus?: boolean;
-  /** Boxes beside nodes need the layout, and the node that was pressed. */
+  /** Called with the diagram's layout, so that the caller can place buttons and menus beside nodes. */
   readonly onLayout: (layout: Layout) => void;
+  /** Called with the name of what the user has selected on the stage, or with null to close a node's menu. */
   readonly onPress: (name: string | null) => void;
 }
 
-/** Between two runs it stays as it was, so that the picture does. */
+/**
+ * Whether the run is a cluster, and so has slots. While no run is open, it keeps the last answer, so that the
+ * picture does not change.
+ */
 function useHasSlots(): boolean {
   const deployment = useRunState(({ run }) => run?.config.deployment);
   const [last, setLast] = useState(deployment ?? 'cluster');
@@ -96,11 +112,17 @@ function useHasSlots(): boolean {
   return (deployment ?? last) === 'cluster';
 }
 
-/** A bare figure goes from one picture to the next, without the instants on the way. */
+/**
+ * Whether frames are not drawn now, because a bare figure (a small one between paragraphs) is seeking. It
+ * shows only the instant at which the seek ends.
+ */
 const isSkippingFrames = ({ state }: RunStores): boolean =>
   useAuthorOptions.getState().isBare && state.getState().isJumping;
 
-/** Calls `update` whenever the picture may have changed. Returns the function that ends this. */
+/**
+ * Calls `update` with the latest frame whenever the picture may have changed. `generation` grows when the
+ * messages on screen must be dropped. Returns the unsubscribe function.
+ */
 function subscribeToPicture(
   stores: RunStores,
   update: (latest: LatestFrame, generation: number) => void,
@@ -133,12 +155,16 @@ function subscribeToPicture(
   return () => stops.forEach((stop) => stop());
 }
 
-/** Closes the menu first, since closing it afterwards would clear the selection. */
+/**
+ * Pauses the run and selects a clicked message. It closes the context menu first, since closing it afterwards
+ * would clear the selection.
+ */
 const selectMessage: typeof pauseAtMessage = (message) => {
   closeMenu();
   pauseAtMessage(message);
 };
 
+/** Creates the diagram of one view in a <div>, and keeps it up to date until it unmounts. */
 function DiagramHost({
   view,
   looks,
@@ -189,7 +215,10 @@ function DiagramHost({
 let views: Readonly<Record<StageViewName, StageView>> | null = null;
 const loadViews = () => import('../../../scene/views').then(({ stageViews }) => (views = stageViews));
 
-/** The other views are loaded when one is first shown. While they cannot be, the ring stands in. */
+/**
+ * Lazy loads the views other than the ring, and then draws the named one. If they cannot be loaded, it draws
+ * the ring.
+ */
 function LazyViewHost(props: Props) {
   const stores = useRunStores();
   const { value, isMissing } = useLazyImport(loadViews, views);
@@ -197,5 +226,6 @@ function LazyViewHost(props: Props) {
   return value || isMissing ? <DiagramHost {...props} view={value?.[props.name] ?? ring} /> : null;
 }
 
+/** Draws the run live in the named view. */
 export const Stage = (props: Props) =>
   props.name === ring.name ? <DiagramHost {...props} view={ring} /> : <LazyViewHost {...props} />;

@@ -1,4 +1,4 @@
-// The sequence diagram is loaded when it is first shown.
+// Exports the sequence diagram as a lazy component, and the controls that choose a view.
 import { lazyComponent } from '../../ui/lazyComponent';
 
 export const SequenceView = lazyComponent(() =>

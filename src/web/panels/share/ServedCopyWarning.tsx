@@ -10,7 +10,7 @@ import { formatMinutes } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 
 interface Props {
-  /** The copy to share. Undefined while it is being made. */
+  /** The copy of the served run that will be shared. Undefined while it is being made. */
   readonly run: SharedRun | undefined;
   readonly serversAt: number;
   readonly catchUp: () => void;

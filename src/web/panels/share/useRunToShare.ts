@@ -18,9 +18,11 @@ interface RunToShare {
    * placeholder.
    */
   readonly shared: Replay | null;
-  /** The time of a served run's servers when the copy was requested. */
+  /**
+   * The virtual time of a served run's servers when its copy was requested, in µs. It is 0 for other runs.
+   */
   readonly serversAt: number;
-  /** Makes the copy again, at the servers' present. */
+  /** Copies a served run again, up to the servers' present time. */
   readonly catchUp: () => void;
 }
 

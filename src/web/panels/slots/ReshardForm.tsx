@@ -15,8 +15,9 @@ interface Props {
   /** The masters that can receive slots, including those that have none. */
   readonly masters: readonly string[];
   readonly onMove: (move: SlotMoveRequest) => void;
-  /** `children` is rendered before the Move button, and `after` after it. */
+  /** The content to render before the Move button. */
   readonly children: ReactNode;
+  /** The content to render after the Move button. */
   readonly after: ReactNode;
 }
 

@@ -60,7 +60,10 @@ export function summarizeOwnership({ runs, keys }: SlotMap, nodes: readonly Serv
 export interface SlotMoveRequest {
   readonly from: string;
   readonly count: number;
-  /** The range in which the source's slots move. Null means its `count` lowest slots. */
+  /**
+   * The slot range to move, as far as the master `from` owns it. Null means that master's `count` lowest
+   * slots.
+   */
   readonly range: Range | null;
   readonly to: string;
 }

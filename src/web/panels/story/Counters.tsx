@@ -103,7 +103,9 @@ function WritesCounter({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   );
 }
 
-/** Reads get their own outage counter when their outage differs from that of writes by at least this much. */
+/**
+ * The smallest difference between the outages of reads and of writes at which reads get their own counter.
+ */
 const MIN_OUTAGE_DIFFERENCE_US = 500_000;
 
 /** Whether a counter has reached a minute or six digits, and so needs a smaller font. */

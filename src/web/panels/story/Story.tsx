@@ -27,7 +27,7 @@ const ProgramsSummary = lazyComponent(
   null,
 );
 
-/** Up to this many voters are listed by name. More are only counted. */
+/** The largest number of voters that are listed by name. More are only counted. */
 const MAX_NAMED_VOTERS = 5;
 
 /** Lists the masters that have voted and those that have not, while an election is open. */

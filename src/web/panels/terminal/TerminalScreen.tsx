@@ -50,7 +50,7 @@ export interface TerminalInputHandle {
 
 interface Props {
   readonly screen: Screen;
-  /** The name of the process that it is connected to. */
+  /** The terminal's title in its accessible labels, such as the name of the connected process. */
   readonly name: string;
   /** Whether the user has just opened the terminal. The input then takes the focus. */
   readonly isNew: boolean;
@@ -61,7 +61,9 @@ interface Props {
   readonly input?: Ref<TerminalInputHandle> | undefined;
   readonly texts: TerminalTexts;
   readonly playing: boolean;
-  /** The key of the last line that Ctrl-L has cleared. Only later lines are shown. */
+  /**
+   * The `key` (a growing number) of the last output line that Ctrl-L has cleared. Only later lines are shown.
+   */
   readonly clearedTo: number;
   readonly clear: () => void;
   readonly type: (line: string) => void;

@@ -9,7 +9,7 @@ export interface LineEditorState {
   readonly text: string;
   /** The position in the history: 1 is the latest line, and 0 is a new line. */
   readonly historyIndex: number;
-  /** The new line as it was before ↑ was pressed. */
+  /** The unsent text that was in the input before ↑ replaced it with a line from the history. */
   readonly draft: string;
   /** The Tab completions, and the index of the one shown. The last entry is the line as it was typed. */
   readonly completion: { readonly all: readonly string[]; readonly at: number } | null;

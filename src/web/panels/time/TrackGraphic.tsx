@@ -32,10 +32,11 @@ const tones = {
  */
 export interface TrackRefs {
   readonly head: RefObject<SVGGElement | null>;
-  /** `known` spans the time computed so far, and `ahead` the part of it after the playhead. */
+  /** The rectangle that spans the time computed so far. */
   readonly known: RefObject<SVGRectElement | null>;
+  /** The rectangle that spans the computed time after the playhead. */
   readonly ahead: RefObject<SVGRectElement | null>;
-  /** Spans the whole length of the run, including time that is not yet computed. */
+  /** The rectangle that spans the whole length of the run, including time that is not yet computed. */
   readonly reach: RefObject<SVGRectElement | null>;
 }
 

@@ -38,8 +38,9 @@ export const offeredRun = createStore<KeptRun | null>(() => null);
 export const storageNotice = createStore<'none' | 'shown' | 'closed'>(() => 'none');
 
 /**
- * Set while the page offers to return to the run of `hashslot serve`. `before` is the saved run that was on
- * offer when it was left. A served run is not saved: store/served.ts holds it.
+ * The store for the page's offer to return to the run of `hashslot serve`; null while there is none. `before`
+ * is the saved run that was on offer when the served one was left. A served run is not saved: store/served.ts
+ * holds it.
  */
 export const servedOffer = createStore<{ readonly before: KeptRun | null } | null>(() => null);
 

@@ -15,7 +15,10 @@ interface BranchPair {
   readonly parting: number;
 }
 
-/** The comparison starts this long before the branches diverge, to show that they are alike until then. */
+/**
+ * The virtual time by which a comparison starts before the branches diverge, to show that they are alike
+ * until then.
+ */
 const LEAD_US = 300_000;
 
 /** Opens another branch beside the current one, and plays both from just before they diverge. */

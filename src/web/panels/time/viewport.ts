@@ -87,7 +87,7 @@ export const visibleMarks = (
 export const MARK_RADIUS = 6;
 /** How far a mark's dot extends to each side, including its outline. */
 const MARK_HALF_WIDTH_PX = MARK_RADIUS + 1;
-/** An outage with less than this many uncovered pixels would not be noticed. */
+/** The smallest uncovered width at which an outage on the track counts as visible between the dots. */
 const MIN_VISIBLE_PX = 3;
 
 /**

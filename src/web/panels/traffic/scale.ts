@@ -2,11 +2,11 @@
 import { SLOW_US } from '../../../runs/share/traffic';
 
 const SECOND_US = 1_000_000;
-/** The slider's range ends at the rate that fully loads this many servers. */
+/** The number of servers that the slider's highest request rate loads fully. */
 const SATURATED_SERVERS = 6;
-/** The highest rate that a world can begin with. */
+/** The highest request rate that a world can begin with, in requests a second. */
 const MAX_INITIAL_RATE = 10_000;
-/** The slider has at least this many steps. The step size is a power of ten. */
+/** The smallest number of steps of the Traffic slider. The step size is a power of ten. */
 const MIN_SLIDER_STEPS = 30;
 
 /**

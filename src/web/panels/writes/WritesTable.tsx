@@ -16,9 +16,14 @@ type LedgerEntry = LedgerPage['rows'][number];
 
 /** The two optional lines of text below a write. */
 interface WriteFate {
-  /** Which server acknowledged the write. Null unless the master lacks it. */
+  /**
+   * The sentence that says which server acknowledged the write. Null unless the current master lacks the
+   * write.
+   */
   readonly server: string | null;
-  /** Why the write failed or was lost, or why its value is gone. */
+  /**
+   * The sentence that says why the write failed or was lost, or why its value is gone. Null if none applies.
+   */
   readonly end: string | null;
 }
 

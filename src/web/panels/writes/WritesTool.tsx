@@ -19,8 +19,8 @@ import { otherWriteCounts, countWritesByPlace, summarizeWrites } from './summary
 
 const ROWS_PER_PAGE = 100;
 /**
- * The initial length of the list when writes were lost. It is short because the list is then above the
- * totals.
+ * The number of writes that are listed at first if some were lost. It is small because the list is then above
+ * the totals.
  */
 const INITIAL_LOST_ROWS = 10;
 const LEDGER_POLL_MS = 500;

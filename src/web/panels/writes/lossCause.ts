@@ -14,7 +14,10 @@ type Row = Pick<LedgerPage['rows'][number], 'at' | 'by' | 'lost' | 'lostAt' | 'i
 
 /** How a master was related to its successor when it acknowledged a write. */
 export interface WriteLossCause {
-  /** `cutOff`: a network cut separated the two. `replaced`: the successor had already been promoted. */
+  /**
+   * The master's situation at that time. `cutOff`: a network cut separated it from its successor. `replaced`:
+   * the successor had already been promoted.
+   */
   readonly was: 'cutOff' | 'replaced';
   readonly successor: string;
 }

@@ -11,7 +11,10 @@ import { saveTextFile } from './auditExports';
 
 interface Props {
   readonly audit: Audit;
-  /** The loss of this row. If the verdict names another, smaller one, both are compared. */
+  /**
+   * The loss of servers that this row is about. If the verdict names another, smaller loss, the fix's effect
+   * is shown for both.
+   */
   readonly loss: Loss;
 }
 

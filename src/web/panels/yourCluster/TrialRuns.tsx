@@ -13,7 +13,7 @@ interface Props {
   /** The transcript of the row's trial, or undefined if the row is not measured. */
   readonly transcript: string | undefined;
   readonly summary: Summary | null;
-  /** More buttons. */
+  /** Further buttons, to show after those that play a run. */
   readonly children?: ReactNode;
 }
 

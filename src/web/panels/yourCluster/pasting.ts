@@ -21,7 +21,10 @@ export interface RefusedText {
 export interface PasteDecision {
   readonly effect: PasteEffect;
   readonly taken: ParsedDeployment | RefusedText;
-  /** The alternative: the new text alone if it was added, or both texts if it replaced the earlier one. */
+  /**
+   * The deployment that the opposite choice would give: the new text alone if it was added, or both texts if
+   * it replaced the earlier one.
+   */
   readonly other: ParsedDeployment | null;
 }
 

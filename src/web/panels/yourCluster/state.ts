@@ -15,7 +15,7 @@ export type AuditTab = (typeof auditTabs)[number];
 export interface LastPaste {
   readonly effect: PasteEffect;
   readonly before: ParsedDeployment;
-  /** The key of the deployment before the paste. */
+  /** The id that the deployment had in the browser's history before the paste. */
   readonly key: string;
   readonly other: ParsedDeployment | null;
 }
@@ -39,24 +39,25 @@ export interface YourClusterState {
     readonly story: Reader.LogStory;
     readonly reader: typeof Reader;
   } | null;
-  /** The latest files that yielded nothing, unless the story of the logs lists them. */
+  /** The flaws of the latest files that yielded no log lines, unless the story of the logs lists them. */
   readonly unread: Reader.LogStory['flaws'];
   /** The progress of parsing logs, from 0 to 1, or null while none are being parsed. */
   readonly progress: number | null;
   readonly question: LossQuestion;
   readonly rows: LossRows;
   readonly summaries: SummariesByTranscript;
-  /** The key of the row whose details are shown. */
+  /** The key of the expanded row in the list of losses, or null. */
   readonly open: string | null;
   /** Whether saved files have the real names and addresses. */
   readonly hasNames: boolean;
-  /** How many runs of the trials have finished, out of `runsWanted`. */
+  /** The number of simulated runs that the trials have finished. */
   readonly runsDone: number;
+  /** The number of runs that the trials need in all. */
   readonly runsWanted: number;
   readonly isRunning: boolean;
   /** Whether a run that the user wants to watch is being computed. */
   readonly isPreparing: boolean;
-  /** The error with which a run failed. */
+  /** The message of the error with which a simulated run failed, or null. */
   readonly failure: string | null;
 }
 

@@ -4,7 +4,9 @@ import { usePopover } from './Popover';
 
 interface MenuProps {
   readonly className?: string;
-  /** Entries only. Headings, hints and fields go beside the menu, in the same popover. */
+  /**
+   * The menu's entries, and nothing else. Headings, hints and fields go beside the menu, in the same popover.
+   */
   readonly children: ReactNode;
 }
 
@@ -17,7 +19,10 @@ export function Menu({ className = '', children }: MenuProps) {
 }
 
 interface MenuItemProps extends ButtonHTMLAttributes<HTMLButtonElement> {
-  /** Null disables the entry, which keeps its place and can still take the focus. */
+  /**
+   * Called when the entry is chosen. Null disables the entry, which keeps its place and can still take the
+   * focus.
+   */
   readonly onChoose: (() => void) | null;
   /** Whether the popover stays open, for an entry that leads to other entries. */
   readonly keepsOpen?: boolean;

@@ -28,13 +28,13 @@ export const usePopover = (): PopoverControls => useContext(PopoverContext);
 export const isPopoverOpen = (): boolean => document.querySelector('.popover:not([hidden])') !== null;
 
 export interface PopoverProps extends HTMLAttributes<HTMLDivElement> {
-  /** The accessible name. */
+  /** The popover's accessible name. */
   readonly label: string;
-  /** Null hides the popover, whose content keeps its state. */
+  /** The control that has opened the popover. Null hides the popover, whose content keeps its state. */
   readonly opener: Opener | null;
   readonly anchor: Anchor | null;
   readonly side?: Side;
-  /** Whether it holds more than menu entries, such as fields. Tab then goes through its controls. */
+  /** Whether the popover holds more than menu entries, such as fields. Tab then goes through its controls. */
   readonly isDialog?: boolean;
   readonly onClose: () => void;
 }

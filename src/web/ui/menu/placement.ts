@@ -12,9 +12,9 @@ interface Size {
   readonly height: number;
 }
 
-/** The distance to the anchor, and to the edges of the viewport. */
+/** A popover's distance to its anchor, and to the edges of the viewport. */
 const GAP_PX = 6;
-/** In a low viewport, a popover covers its anchor rather than shrink below this height. */
+/** The smallest height to which a popover shrinks. In a lower viewport, it covers its anchor instead. */
 const MIN_HEIGHT_PX = 240;
 
 function positionAt(anchor: Box, side: Side, { width, height }: Size, viewport: Size) {

@@ -48,7 +48,7 @@ function SubmissionSummary({ submission: { task, goal, isOtherSeed } }: { readon
 interface LinkProps {
   readonly address: string;
   readonly place: LessonPlace;
-  /** Whether the number in the field differs from the one in the link. */
+  /** Whether the student number in the input field differs from the one in the hand-in link. */
   readonly isStale: boolean;
   /**
    * Whether nothing was answered or solved, as when the next student opens the dialog to begin. Such a link

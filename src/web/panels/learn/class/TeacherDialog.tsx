@@ -79,8 +79,8 @@ const withLinks = (text: string, links: readonly string[]): string =>
   [text, ...links.filter((link) => !text.includes(link))].join('\n').trimStart();
 
 /**
- * Scrolls to the results. After a device's links are added, they are below fields that the teacher has not
- * used.
+ * A ref callback that scrolls the results into view. After the links stored on this device are added, the
+ * results are below fields that the teacher has not used.
  */
 const scrollToResults = (element: HTMLElement | null): void => element?.scrollIntoView({ block: 'start' });
 

@@ -16,7 +16,7 @@ export type TextFieldState = readonly [value: string, set: (value: string) => vo
 interface FieldProps {
   readonly label: string;
   readonly text: TextFieldState;
-  /** The height of a text area. Without it, the field is a one-line input. */
+  /** The number of rows of a text area. If absent, the field is a one-line input. */
   readonly rows?: number;
   readonly help?: string;
   readonly isWrong?: boolean;

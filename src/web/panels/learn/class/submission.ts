@@ -26,7 +26,7 @@ export interface Submission {
 }
 
 interface SubmissionInput {
-  /** The lesson as written, before the seed has rotated its servers. */
+  /** The lesson as its author wrote it, before the seed has changed which servers it names. */
   readonly lesson: Lesson;
   readonly place: LessonPlace;
   readonly work: StudentWork;
