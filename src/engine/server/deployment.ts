@@ -13,7 +13,10 @@ export type RouteVerdict =
       readonly slot: number;
       readonly address: string;
       readonly to: string;
-      /** Why the slot is there, or on its way there. NO_NOTE if it has been there from the beginning. */
+      /**
+       * The note that explains why the slot is at that node, or on its way there. NO_NOTE if it has been
+       * there from the beginning.
+       */
       readonly cause: NoteNumber;
     }
   | { readonly type: 'crossslot' }
@@ -50,7 +53,9 @@ export interface BlockedQuery {
   readonly readsOnly: boolean;
 }
 
-/** What all servers without a cluster have in common: no other nodes, and every key is here. */
+/**
+ * The parts of a deployment that all servers without a cluster share: no other nodes, and every key is here.
+ */
 export const withoutCluster = {
   busConnections: (): number => 0,
   publish: (): void => undefined,

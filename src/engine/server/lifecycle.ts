@@ -43,7 +43,7 @@ export interface ServerOptions {
   /** Seconds since 1970 at virtual 0. */
   readonly startTime?: number;
   readonly serviceTime?: ServiceTime;
-  /** What an earlier life has left on the disk. */
+  /** The files that the server has left on its disk before this start. */
   readonly disk?: Disk;
 }
 

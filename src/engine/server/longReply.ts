@@ -14,7 +14,7 @@ interface Text {
 /** The texts of a long reply. */
 export interface LongList {
   readonly length: number;
-  /** On the wire, judged by the first texts. */
+  /** The reply's size on the wire in bytes, estimated from its first texts. */
   readonly bytes: number;
   readonly part: (from: number, to: number) => Text[];
 }

@@ -8,16 +8,19 @@ import type { Reply } from './reply';
 export interface Request extends Message {
   readonly kind: 'request';
   readonly argv: readonly string[];
-  /** C83. The bytes that came are no command. This is the error for the answer, after which the connection ends. */
+  /** C83. The protocol error to answer, if the bytes that came are no command. The connection then ends. */
   readonly malformed?: string;
   readonly aside: {
-    /** The client's exchange that it belongs to. The answer repeats this number. */
+    /** The number by which the client matches the answer to this request. The answer repeats it. */
     readonly exchange: number;
     /** The note that led to the request, or 0. */
     readonly cause: NoteNumber;
     /** C80. What a real program calls itself; empty if it has not said. */
     readonly program?: string;
-    /** R33. How much of the stream a replica reads during its copy. A real master learns it when its socket is full. */
+    /**
+     * R33. How many bytes of the stream a replica reads during its copy. A real master learns that when its
+     * socket is full.
+     */
     readonly room?: number;
   };
 }
@@ -25,9 +28,9 @@ export interface Request extends Message {
 export interface WriteAside extends Mark {
   readonly db: number;
   readonly key: string;
-  /** Left out if it has only given that key a whole new value. */
+  /** The write's changes to keys. Left out if it has only given `key` a whole new value. */
   readonly changes?: readonly Change[];
-  /** It has exchanged two databases, so clients no longer find their keys. */
+  /** Whether the write has exchanged two databases, so that clients no longer find their keys. */
   readonly swaps?: true;
 }
 
@@ -50,7 +53,7 @@ export interface PushMessage extends Message {
   readonly kind: 'push';
   readonly reply: Reply;
   readonly aside: {
-    /** The note that explains it, or 0. */
+    /** The note that explains the message, or 0. */
     readonly cause: NoteNumber;
   };
 }
@@ -71,9 +74,12 @@ export interface StreamMessage extends Message {
 /** A part of the stream that will not change. Checkpoints share it, and so do a master and its replicas. */
 export interface BacklogBlock {
   readonly immutable: true;
-  /** Its commands, compressed: a backlog that fills for hours takes less than on a real server. */
+  /**
+   * The block's commands, compressed, so that a backlog that fills for hours takes less memory than on a real
+   * server.
+   */
   readonly packed: string;
-  /** K70. Their long arguments, which are not copied into `packed`. */
+  /** K70. The long arguments of the block's commands, which are not copied into `packed`. */
   readonly long: readonly string[];
   readonly bytes: number;
 }
@@ -87,7 +93,7 @@ export interface SnapshotMessage extends Message {
   readonly size: number | null;
   /** R27. The RDB version, which the first bytes show. */
   readonly format: number;
-  /** The file itself, with the last part only. */
+  /** The whole RDB file in the message with the last part, and null in all earlier ones. */
   readonly file: RdbFile | null;
 }
 

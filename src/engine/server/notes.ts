@@ -6,7 +6,7 @@ export type ServerNote = NoteBody &
   (
     | { readonly type: 'replicaLinkUp'; readonly master: string; readonly offset: number }
     | { readonly type: 'replicaLinkDown'; readonly master: string }
-    /** From the replica, when the copy starts. `bytes` is the size of the snapshot. */
+    /** A replica's note that a full copy from `master` starts. `bytes` is the size of the snapshot. */
     | {
         readonly type: 'fullResync';
         readonly master: string;
@@ -39,14 +39,17 @@ export type ServerNote = NoteBody &
         readonly to: string;
         readonly copy: boolean;
       }
-    /** The target has refused a key, or did not answer in time. */
+    /** MIGRATE has failed: the target has refused a key, or did not answer in time. */
     | { readonly type: 'migrationFailed'; readonly to: string; readonly error: string }
     /** FAILOVER: the master pauses writes until a replica has everything; or it has given up and goes on as before. */
     | { readonly type: 'failoverStarted' | 'failoverAborted' }
     /** A master has become a replica by REPLICAOF or FAILOVER. */
     | { readonly type: 'becameReplica'; readonly master: string }
     | { readonly type: 'becameMaster' }
-    /** An RDB file has taken the place of dump.rdb; the append-only file has a new base. */
+    /**
+     * `saved`: an RDB file has taken the place of dump.rdb. `aofRewritten`: the append-only file has a new
+     * base.
+     */
     | { readonly type: 'saved' | 'aofRewritten'; readonly keys: number; readonly bytes: number }
     /** From a server that has found data on its disk, at the end of its start. */
     | { readonly type: 'loaded'; readonly from: 'rdb' | 'aof'; readonly keys: number }
@@ -54,7 +57,7 @@ export type ServerNote = NoteBody &
     | { readonly type: 'replicasCounted'; readonly replicas: number; readonly offset: number }
     /** The process has ended by itself: by SHUTDOWN, by a crash, or at its start, because it cannot read its file. */
     | { readonly type: 'exited'; readonly how: 'shutdown' | 'crash' | 'unreadable' }
-    /** From the node that answers MOVED or ASK. */
+    /** A node has answered MOVED or ASK, and so sent a client to the node `to`. */
     | {
         readonly type: 'redirected';
         readonly slot: number;

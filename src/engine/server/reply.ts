@@ -7,10 +7,13 @@ import type { LongList } from './longReply';
 export type Reply =
   | { readonly type: 'simple'; readonly text: string }
   | { readonly type: 'error'; readonly text: string }
-  /** `digits` is set if the number is too large for `value` to be exact. */
+  /** An integer reply. `digits` is set if the number is too large for `value` to be exact. */
   | { readonly type: 'integer'; readonly value: number; readonly digits?: string }
   | { readonly type: 'bulk'; readonly value: string | null }
-  /** `long`: the items are made when they are read. `settled`: they have been converted to the client's protocol already. */
+  /**
+   * An array reply. With `long`, the items are made when they are read. `settled`: they have been converted
+   * to the client's protocol already.
+   */
   | {
       readonly type: 'array';
       readonly items: readonly Reply[] | null;
@@ -21,11 +24,11 @@ export type Reply =
   | { readonly type: 'null' }
   | { readonly type: 'map'; readonly pairs: readonly (readonly [Reply, Reply])[] }
   | { readonly type: 'set'; readonly items: readonly Reply[]; readonly long?: LongList }
-  /** `text` is the number as it is printed. */
+  /** A floating-point reply of RESP3. `text` is the number as it is printed. */
   | { readonly type: 'double'; readonly text: string }
   | { readonly type: 'boolean'; readonly value: boolean }
   | { readonly type: 'verbatim'; readonly format: string; readonly text: string }
-  /** Only a script gives one. */
+  /** A big number of RESP3. Only a script returns one. */
   | { readonly type: 'bigNumber'; readonly text: string }
   /** A message that answers no request. In RESP2 it is an array. */
   | { readonly type: 'push'; readonly items: readonly Reply[] }
@@ -40,7 +43,7 @@ export type Reply =
 export const simple = (text: string): Reply => ({ type: 'simple', text });
 export const error = (text: string): Reply => ({ type: 'error', text });
 export const integer = (value: number): Reply => ({ type: 'integer', value });
-/** A 64-bit integer, exact however large. */
+/** Returns the reply for a 64-bit integer, exact however large. */
 export const long = (value: bigint): Reply => {
   const near = Number(value);
   return Number.isSafeInteger(near) ? integer(near) : { type: 'integer', value: near, digits: String(value) };
@@ -48,7 +51,7 @@ export const long = (value: bigint): Reply => {
 export const bulk = (value: string | null): Reply => ({ type: 'bulk', value });
 export const array = (items: readonly Reply[] | null): Reply => ({ type: 'array', items });
 export const OK: Reply = simple('OK');
-/** No array: in RESP2 one of length -1. */
+/** The nil array reply, which in RESP2 is an array of length -1. */
 export const NULL_ARRAY: Reply = array(null);
 export const NULL: Reply = { type: 'null' };
 export const map = (pairs: readonly (readonly [Reply, Reply])[]): Reply => ({ type: 'map', pairs });
@@ -63,7 +66,7 @@ export const verbatim = (text: string): Reply => ({ type: 'verbatim', format: 't
 export const documents = (names: readonly string[]): Reply => ({ type: 'documents', names, resp3: true });
 export const push = (items: readonly Reply[]): Reply => ({ type: 'push', items });
 
-/** The replies after a conversion. Most lists are of texts, which stay as they are, so a long one is not copied. */
+/** Converts each item of a reply. If no item changes, as in most lists of texts, the list is not copied. */
 function converted(items: readonly Reply[], convert: (item: Reply) => Reply): readonly Reply[] {
   let copy: Reply[] | undefined;
   // Each item is converted once. Twice would double the work at each level of a nested answer.

@@ -33,11 +33,11 @@ import type { Version } from '../versions';
 export interface ConnectedClient {
   readonly connection: ConnectionId;
   readonly from: Address;
-  /** Counts connections, from 1. */
+  /** The client id that CLIENT LIST shows. The server numbers its connections from 1. */
   readonly id: number;
   readonly since: Instant;
   lastInteraction: Instant;
-  /** The connection that carries our own master's stream. Its commands are never refused. */
+  /** Whether this connection carries our own master's stream. Its commands are never refused. */
   readonly isMaster: boolean;
   name: string;
   /** The database that it has selected. */
@@ -49,51 +49,51 @@ export interface ConnectedClient {
   readonly: boolean;
   /** The client has sent ASKING, which counts for the next command. */
   asking: boolean;
-  /** Set by CLIENT REPLY. The next command turns `skipNext` into `skip`. */
+  /** Whether commands are answered (CLIENT REPLY). The next command turns `skipNext` into `skip`. */
   replies: 'on' | 'off' | 'skipNext' | 'skip';
   /** Full name of the latest command, for CLIENT LIST. */
   lastCommand: string;
-  /** The longest reply of the last five seconds, and since when that is. Source: buf_peak. */
+  /** The size in bytes of the longest reply since `peakSince`, for five seconds. Source: buf_peak. */
   peak: number;
   peakSince: Instant;
   /** How long the latest command took, µs: the time before its waiting, if it has to wait. */
   duration: number;
-  /** CLIENT NO-EVICT. */
+  /** Whether the client has set CLIENT NO-EVICT. */
   noEvict: boolean;
   /** CLIENT NO-TOUCH: its commands do not count as an access to their keys. */
   noTouch: boolean;
-  /** CLIENT CAPA redirect: outside a cluster it follows REDIRECT. */
+  /** Whether the client has sent CLIENT CAPA redirect: outside a cluster it follows REDIRECT. */
   followsRedirects: boolean;
-  /** CLIENT SETINFO. */
+  /** The name of the client's library, as CLIENT SETINFO has set it. */
   libraryName: string;
   libraryVersion: string;
-  /** For CLIENT LIST: its requests, their bytes, and those of what it was sent. */
+  /** How many requests the client has sent, for CLIENT LIST. */
   requests: number;
   bytesIn: number;
   bytesOut: number;
   monitor: boolean;
-  /** null when CLIENT TRACKING is off. */
+  /** The client's options of CLIENT TRACKING, or null if that is off. */
   tracking: TrackingState | null;
   /** The connection ends after the answer. */
   closing: boolean;
-  /** The stream's offset after its latest command. WAIT waits for that. */
+  /** The replication offset after the client's latest command. WAIT waits for that. */
   writeOffset: number;
-  /** null outside MULTI. */
+  /** The transaction that the client has begun with MULTI, or null. */
   transaction: Transaction | null;
   /** It has ever sent MULTI or WATCH. */
   hasTransacted: boolean;
   watching: WatchedKey[];
   /** A watched key has changed, so EXEC will answer nil. Source: CLIENT_DIRTY_CAS. */
   overtaken: boolean;
-  /** Null if the client waits for nothing. */
+  /** What the client is blocked on, or null if it waits for nothing. */
   blocked: BlockReason | null;
   /** Requests that it has sent while it was blocked. */
   unread: Request[];
-  /** C86. Its SHUTDOWN has waited and was given up: 7.0.15 does not survive what it says next. */
+  /** C86. Whether its waiting SHUTDOWN was cancelled. 7.0.15 does not survive its next command. */
   isFatal: boolean;
-  /** Null if there are none. */
+  /** The channels and patterns that the client has subscribed to, or null if there are none. */
   subscriptions: Subscriptions | null;
-  /** What we know of it as our replica. Null if it is none. */
+  /** The master's record of this client as a replica, or null if the client is no replica. */
   replica: AttachedReplica | null;
   migration?: MigrationClient;
 }
@@ -113,52 +113,58 @@ export interface MigrationClient {
 /** One of our replicas, as its master keeps it. Source: the slave fields of struct client. */
 export interface AttachedReplica {
   /**
-   * handshake: before PSYNC · waitStart, waitEnd: for a copy to be begun, to be made · sendBulk: it is sent from the disk ·
-   * waitChannel, beside: its copy has another connection, and this one waits for the stream, or gets it.
+   * The replica's phase of synchronisation. handshake: before PSYNC · waitStart, waitEnd: it waits for a copy
+   * to be begun, to be made · sendBulk: the copy is sent from the disk · waitChannel, beside: its copy has
+   * another connection, and this one waits for the stream, or gets it.
    */
   state: 'handshake' | 'waitStart' | 'waitEnd' | 'sendBulk' | 'waitChannel' | 'beside' | 'online';
-  /** R33, R34. It can take a copy on a second connection, and keep so many bytes of the stream meanwhile. */
+  /** R33, R34. The bytes of stream it can buffer during a copy. Set if it takes a second connection. */
   room?: number;
-  /** This is such a second connection. */
+  /** Whether this is a replica's second connection, which carries only the full copy. */
   isRdbChannel?: boolean;
-  /** The client id of the other connection. */
+  /** The client id of the same replica's other connection, if its copy uses two. */
   partner?: number;
   /** R36. The offset up to which it has synced its append-only file. */
   syncedOffset?: number;
-  /** What it has announced with REPLCONF; 0 and empty before. */
+  /** The port that the replica has announced with REPLCONF, or 0. */
   listeningPort: number;
+  /** The ip that the replica has announced with REPLCONF, or empty. */
   announcedIp: string;
   /** R28. The release that it has named in REPLCONF version. */
   release?: string;
-  /** It understands a copy whose size is not known beforehand, and the name of the history in the answer to PSYNC. */
+  /** Whether the replica understands a copy whose size is not known beforehand. */
   eof: boolean;
+  /** Whether the replica understands a replication id in the answer to PSYNC. */
   psync2: boolean;
-  /** It has said SYNC: it is not told of histories and acknowledges nothing. */
+  /** Whether the replica has sent SYNC, not PSYNC: it learns no history and acknowledges nothing. */
   isOld: boolean;
-  /** REPLCONF rdb-only and rdb-filter-only: it wants no stream, or no keys. */
+  /** Whether the replica wants only a copy, and no stream (REPLCONF rdb-only). */
   rdbOnly: boolean;
+  /** Whether the replica wants a copy without keys (REPLCONF rdb-filter-only). */
   withoutKeys: boolean;
   ackOffset: number;
   ackAt: Instant;
-  /** The copy that it gets, and how many bytes have been sent. */
+  /** The RDB file that the replica gets as its full copy, or null. */
   file: RdbFile | null;
+  /** How many bytes of `file` have been sent. */
   sent: number;
   /** It is online, and gets the stream after its first acknowledgement. */
   startsOnAck: boolean;
-  /** The stream since its copy was taken. Null if nothing is held back. */
+  /** The stream messages that are held back for the replica, as during its copy. Null if none are. */
   held: StreamMessage[] | null;
-  /** It has got a part of the stream since its copy, and has not read all of that. */
+  /** Whether the stream is held back because the replica has not read all that it was sent. */
   isBehind: boolean;
-  /** Where the stream stood when it began to be kept for it or sent to it. */
+  /** The replication offset from which the stream has been kept for this replica, or sent to it. */
   from: number;
-  /** Since when more waits for it than the soft limit of its output buffer allows; null = it does not. */
+  /** Since when the replica's output buffer has been over its soft limit, or null if it is not. */
   fullSince: Instant | null;
 }
 
 /** Our link to the master that we copy. Source: the repl_* fields of struct redisServer. */
 export interface MasterLink {
-  /** The address as it was given, perhaps with a host name, and the one that the name resolved to. */
+  /** The master's address as it was given, perhaps with a host name. */
   readonly address: Address;
+  /** The address that `address` has resolved to. */
   at: Address;
   state: 'connect' | 'connecting' | 'handshake' | 'transfer' | 'connected';
   connection: ConnectionId | null;
@@ -190,7 +196,7 @@ export interface MasterLink {
     readonly bytes: number;
     size: number;
     read: number;
-    /** R31. It has arrived, and waits for the cron. */
+    /** R31. The RDB file, once it has fully arrived and waits for the cron to load it. */
     file?: RdbFile;
   } | null;
   /** R33, R34. The second connection, until the copy is read. `connection` is null once the copy has arrived. */
@@ -199,21 +205,26 @@ export interface MasterLink {
     readonly request: readonly string[];
     answersDue: number;
   } | null;
-  /** The stream that has come before the copy is read, and its bytes. */
+  /** The parts of the stream that have come before the copy is read, and wait for it. */
   early: Input[];
   earlyBytes: number;
-  /** R35. For INFO: attempts to connect since the link was lost, and in all; since when it is up; earlier seconds without it. */
+  /** R35. The attempts to connect since the link was lost, for INFO. */
   attempts: number;
+  /** R35. The attempts to connect in all, for INFO. */
   allAttempts: number;
   upSince: Instant;
+  /** R35. The seconds that the link was down before `upSince`, in total, for INFO. */
   secondsDown: number;
-  /** C39. For CLIENT LIST, once the link is up: its number, since when, and the latest command. */
+  /** C39. The client id under which CLIENT LIST shows the link, once it is up. */
   clientId: number;
   connectedAt: Instant;
   lastCommand: string;
-  /** The data can be continued: our own history, or the master's up to our offset. Source: cached_master. */
+  /**
+   * Whether the replica may ask for a partial resync: its data are its own history, or the master's up to its
+   * offset. Source: cached_master.
+   */
   continues: boolean;
-  /** R29. It has given up its place in the stream for a copy that it could not read. */
+  /** R29. Whether the replica shows offset 0, having given up its place, as for an unreadable copy. */
   hasLostOffset?: boolean;
   /** What has come of the stream and waits for the end of a pause. */
   unread: StreamMessage[];
@@ -223,9 +234,9 @@ export interface MasterLink {
 
 /** A coordinated failover. Source: the failover_* fields of struct redisServer. */
 export interface Failover {
-  /** In the words of INFO. */
+  /** The phase of the FAILOVER, in the words of INFO. */
   readonly state: 'waiting-for-sync' | 'in-progress';
-  /** Null = the first replica that has everything. */
+  /** The replica that is to take over, or null for the first one that has all writes. */
   readonly target: Address | null;
   readonly force: boolean;
   readonly until: Instant | null;
@@ -253,12 +264,13 @@ interface LaunchInfo {
 
 export interface ServerState {
   launched?: LaunchInfo;
-  /** M8. What the cluster wants in each RDB file. */
+  /** M8. The cluster node's migrating and importing slots, which go into each RDB file. */
   openSlots?: OpenSlots;
-  /** It changes only between two lives. */
+  /** The version of Redis or Valkey that the server runs. It changes only while the server is down. */
   version: Version;
-  /** The parameters at the moment, and those of the configuration file, which the next start reads. */
+  /** The configuration parameters that are in effect now. */
   parameters: Parameters;
+  /** The configuration file, which the next start reads. */
   configFile: {
     readonly immutable: true;
     readonly parameters: Readonly<Parameters>;
@@ -275,7 +287,7 @@ export interface ServerState {
   address: Address;
   /** Milliseconds since 1970 at virtual 0. */
   readonly startTimeMs: number;
-  /** 40 hex digits, new at every start; empty from a crash to the next boot. */
+  /** The run id: 40 hex digits, new at every start; empty from a crash to the next boot. */
   runId: string;
   replid: string;
   replid2: string;
@@ -283,11 +295,11 @@ export interface ServerState {
   secondOffset: number;
   /** Bytes of the replication stream produced or, on a replica, carried out. */
   offset: number;
-  /** For the ledger: changes that were made without a backlog, which the offset does not count. */
+  /** For the ledger: how many changes were made without a backlog, which the offset does not count. */
   unheard: number;
-  /** For the ledger: what the data set lacks of its history. */
+  /** For the ledger: the records of keys that left the data set outside its replication history. */
   erased: readonly Erasure[];
-  /** For the ledger: what the data set has beside its history. */
+  /** For the ledger: the last mark of each series of writes that it took as a writable replica. */
   local: readonly Mark[];
   backlog: Backlog | null;
   /** R23. The replication buffer has got another block since the output buffers were looked at. */
@@ -296,14 +308,15 @@ export interface ServerState {
   selected: number | null;
   /** The database that our master's stream has selected. */
   selectedByMaster: number;
-  /** Commands that are not sent yet: first those of the current call, then those of the current turn. */
+  /** The changes of the current command, which are not passed to the replicas and the AOF yet. */
   propagating: PropagatedChange[];
+  /** The commands that the current turn has added to the stream, and that are not sent yet. */
   unsent: (readonly string[])[];
-  /** A2. The changes since the source of an atomic slot migration last looked. Null if this server is no source. */
+  /** A2. The writes that an atomic slot migration has yet to forward. Null if this is no source. */
   exported: (readonly string[])[] | null;
-  /** A2. The target of such a migration carries out commands that its replicas get as they came. */
+  /** A2. Whether it is applying a migration's commands, which its replicas get as they came. */
   isRelaying?: boolean;
-  /** Changes made to the data set, as in `server.dirty`. */
+  /** The count of changes to the data set, as in Redis's `server.dirty`. */
   dirty: number;
   dataset: Dataset;
   /** K22. Events of keys that subscribers have not been told yet. */
@@ -328,19 +341,20 @@ export interface ServerState {
   readonly latency: Map<string, LatencyEvent>;
   /** A shutdown that waits for the replicas. */
   shutdown: Shutdown | null;
-  /** Set by DEBUG SET-ACTIVE-EXPIRE. */
+  /** Whether the cron deletes expired keys. DEBUG SET-ACTIVE-EXPIRE sets it. */
   activeExpire: boolean;
   serviceTime: ServiceTime;
-  /** N18. Memory that data from before time 0 takes. */
+  /** N18. The bytes of memory that data from before time 0 take, beside the simulated keys. */
   earlierBytes?: number;
-  /** J1. Missing until the first script is loaded. */
+  /** J1. The server's cache of Lua scripts. Missing until the first script is loaded. */
   scripts?: Scripts;
   /** K26. The best keys to evict that samples have shown. */
   evictionPool?: readonly Candidate[];
-  /** W15. For the ledger: those of the last instant that had any. */
+  /** W15. For the ledger: the evictions of the latest instant that had any. */
   evictions?: readonly Eviction[];
-  /** How many clients are replicas of ours, and how many of those have little lag. */
+  /** How many clients are replicas of this server. */
   replicas: number;
+  /** How many of the replicas have little lag. */
   goodReplicas: number;
   /** The FAILOVER that is under way. */
   failover: Failover | null;
@@ -350,12 +364,14 @@ export interface ServerState {
   earlyPeak?: number;
   /** How often replicationCron has run. */
   replicationLoops: number;
-  /** How many replicas asked for a full copy, could continue where they had stopped, and could not. */
+  /** How many times a replica has got a full resync. */
   syncFull: number;
+  /** How many requests for a partial resync were accepted. */
   syncPartialOk: number;
+  /** How many requests for a partial resync were refused. */
   syncPartialErr: number;
   noReplicasSince: Instant;
-  /** null on a master. */
+  /** The link to the master that this server copies, or null on a master. */
   master: MasterLink | null;
   readonly cronPhase: Duration;
   cronLoops: number;
@@ -367,6 +383,6 @@ export interface ServerState {
   keyspaceHits: number;
   keyspaceMisses: number;
   expiredKeys: number;
-  /** The greatest use of memory that the cron has seen. */
+  /** The greatest use of memory that the cron has seen, in bytes. */
   peakMemory: number;
 }

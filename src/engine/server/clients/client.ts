@@ -68,7 +68,7 @@ export const listedClients = ({ clients }: ServerState): ConnectedClient[] =>
     ];
   });
 
-/** A12. The connections of a migration that count as replicas. */
+/** A12. Counts the connections of slot migrations that are listed as replicas. */
 export const countExports = (clients: Iterable<ConnectedClient>): number =>
   [...clients].filter(({ migration }) => migration?.type === 'replica').length;
 

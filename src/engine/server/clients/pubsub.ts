@@ -13,7 +13,7 @@ import { join, leave } from './touch';
 /** The three kinds of subscription, each under the names that Redis has for it. */
 export type SubscriptionKind = keyof PubSub & keyof Subscriptions;
 
-/** The prefix of subscribe, unsubscribe and message. */
+/** For each kind of subscription, the letter before `subscribe`, `unsubscribe` and `message` in replies. */
 const prefixes: Readonly<Record<SubscriptionKind, string>> = {
   channels: '',
   patterns: 'p',
@@ -81,7 +81,7 @@ export function unsubscribeAll(server: ServerState, client: ConnectedClient): vo
 export interface PublishedMessage {
   readonly channel: string;
   readonly message: string;
-  /** SPUBLISH: only to subscribers of the shard channel. */
+  /** Whether it was sent with SPUBLISH, and so goes only to subscribers of the shard channel. */
   readonly sharded: boolean;
   /** The note that led to the publishing. */
   readonly cause: NoteNumber;

@@ -44,7 +44,10 @@ const secretsByCommand: ReadonlyMap<string, (words: readonly string[]) => number
   Object.entries(secrets),
 );
 
-/** The places of the values behind some options. `values` says how many each option has. */
+/**
+ * Returns the positions in `words` of the values of the `wanted` options. `values` says how many values each
+ * option has.
+ */
 function behind(
   words: readonly string[],
   from: number,

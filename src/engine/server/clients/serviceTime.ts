@@ -8,8 +8,8 @@ import type { Reply } from '../reply';
 export interface ServiceTime {
   readonly immutable: true;
   /**
-   * For any command, in microseconds: about 100,000 commands a second, as
-   * one core of an ordinary machine does over a network.
+   * The time that every command takes, in microseconds. The usual one gives about 100,000 commands a second,
+   * as one core of an ordinary machine does over a network.
    */
   readonly command: number;
   /** How many elements a command goes through in a millisecond: KEYS on a million keys takes a quarter of a second. */

@@ -20,7 +20,7 @@ export type Side = 'LEFT' | 'RIGHT';
 const NIL = bulk(null);
 
 interface PopResult {
-  /** The outermost element comes first. */
+  /** The elements that were popped, the outermost first. */
   readonly elements: readonly string[];
   readonly rest: List;
 }

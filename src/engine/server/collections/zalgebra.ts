@@ -22,7 +22,7 @@ type Aggregate = 'SUM' | 'MIN' | 'MAX';
 
 interface Input {
   readonly sources: readonly Source[];
-  /** Where the options begin. */
+  /** The index of the argument at which the options begin. */
   readonly at: number;
 }
 

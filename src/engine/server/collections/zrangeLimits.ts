@@ -68,8 +68,9 @@ export function memberRange(min: string, max: string, reverse = false): Range | 
 }
 
 /**
- * From the first member above the lower limit to the next one above the upper limit; in
- * reverse from the other end. Source: zzlFirstInLexRange.
+ * Returns the ranks of a lexicographic range as a walk through a listpack finds them: from the first member
+ * above the lower limit to the next one above the upper limit; in reverse from the other end. Source:
+ * zzlFirstInLexRange.
  */
 function readThrough(
   zset: SortedSet,

@@ -18,7 +18,10 @@ import { listpackLimits, scoreReply } from './zsets';
 type ServerCall = Call<ServerProcess>;
 type By = 'rank' | 'score' | 'member';
 
-/** What a command's name fixes. Null means that an option decides. */
+/**
+ * The options of ZRANGE that a command's name implies, as in ZREVRANGEBYSCORE. Null means that an option
+ * decides.
+ */
 interface Form {
   readonly by: By | null;
   readonly reverse: boolean | null;
@@ -31,7 +34,7 @@ interface Options {
   readonly reverse: boolean;
   readonly withScores: boolean;
   readonly offset: number;
-  /** Negative = no limit. */
+  /** The most members to return (the count of LIMIT). Negative = no limit. */
   readonly limit: number;
 }
 

@@ -103,7 +103,7 @@ function setbit(call: ServerCall): Reply {
   return integer(before);
 }
 
-/** How many bits an index counts, or null for another word. */
+/** Returns the bits in one unit of an index: 8 for the word BYTE, 1 for BIT, and null for any other word. */
 const unitOf = (word = 'BYTE'): number | null =>
   word.toUpperCase() === 'BYTE' ? 8 : word.toUpperCase() === 'BIT' ? 1 : null;
 

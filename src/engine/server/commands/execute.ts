@@ -217,7 +217,7 @@ function carryOut<P extends ServerProcess>(
   return reply !== null;
 }
 
-/** The call of EXEC or EVAL, which can carry out other commands. */
+/** Returns a copy of the call that can carry out other commands, as EXEC and EVAL need. */
 function containing<P extends ServerProcess>(call: Call<P>, deployment: Deployment<P>): Call<P> {
   const whole: Call<P> = {
     ...call,

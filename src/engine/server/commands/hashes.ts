@@ -16,7 +16,7 @@ import { readTyped, storeTyped, writeTyped } from './typed';
 
 type ServerCall = Call<ServerProcess>;
 
-/** A command that only reads. `nothing` is the answer if the key does not exist. */
+/** Makes a command that only reads a hash. `nothing` is the answer if the key does not exist. */
 const reading =
   (answer: (hash: Hash, argv: readonly string[]) => Reply, nothing?: Reply) =>
   (call: ServerCall): Reply => {
@@ -29,7 +29,7 @@ const valueOf = (hash: Hash, field = ''): Reply => bulk(fieldValue(hash, field))
 
 interface Change {
   readonly event?: string;
-  /** Each counts as one change. */
+  /** The fields of the hash that have changed. Each counts as one change. */
   readonly fields: readonly string[];
   /** The command that the replicas get, if not the one that came. */
   readonly form?: readonly string[];

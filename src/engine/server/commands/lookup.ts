@@ -14,14 +14,17 @@ import type { Command } from './table';
 export interface FoundCommand<P extends ServerProcess> {
   readonly command: Command<P>;
   readonly name: string;
-  /** J5. Its flags are those of a script's shebang. */
+  /** J5. Whether the command's flags have been replaced by those of its script's shebang. */
   readonly isDeclared?: true;
 }
 
 /** The parts of a deployment in which commands are found. */
 export type Commands<P extends ServerProcess> = Pick<Deployment<P>, 'commands' | 'library' | 'mode'>;
 
-/** What workloads send all the time, and what no deployment replaces: found without lowering the case of the word. */
+/**
+ * The lower-case names of the commands that workloads send all the time, and that no deployment replaces.
+ * They are found without lowering the case of the word.
+ */
 const usual: ReadonlyMap<string, string> = new Map([
   ['GET', 'get'],
   ['SET', 'set'],

@@ -29,7 +29,7 @@ interface Options {
   readonly replace: boolean;
   /** ABSTTL: the time is an instant, not a duration. */
   readonly absolute: boolean;
-  /** Seconds since the last access. */
+  /** The option IDLETIME: the seconds since the key's last access, or null if it was not given. */
   readonly idle: number | null;
   readonly frequency: number | null;
 }

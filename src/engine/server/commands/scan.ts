@@ -24,7 +24,7 @@ export interface ScanOptions {
   /** How many elements one call goes through, at least. */
   readonly count: number;
   readonly matches: (text: string) => boolean;
-  /** In lower case; null = any type. */
+  /** The type of value that the option TYPE asks for, in lower case; null = any type. */
   readonly type: string | null;
 }
 

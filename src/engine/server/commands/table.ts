@@ -14,7 +14,7 @@ import type { ConnectedClient, ServerProcess } from '../state';
 
 /** What a command may need from the deployment. */
 export interface Reports<P extends ServerProcess> {
-  /** The kind of server, if it holds no data. */
+  /** `sentinel` on a sentinel, which holds no data. Missing on any other server. */
   readonly mode?: 'sentinel';
   /** Lines for INFO (# Cluster). */
   infoCluster(process: P): readonly string[];
@@ -26,8 +26,9 @@ export interface Reports<P extends ServerProcess> {
   parametersSet(process: P, names: readonly ParameterName[], out: Outbox): void;
   /** C45. A client has published something here. Sends it to the other nodes of a cluster. */
   publish(process: P, published: PublishedMessage, out: Outbox): void;
-  /** E15. Only in a cluster: whether this is a master with slots, and its last deed if it is to hand over as it shuts down. */
+  /** E15. Whether this is a master with slots. Only a cluster node has this. */
   hasVote?(process: P): boolean;
+  /** E15. Tells a replica to take over from this master as it shuts down. Only a cluster node has this. */
   handOver?(process: P, cause: NoteNumber, out: Outbox): void;
   /** A8. A client is about to empty the data set with this command. */
   flushed?(process: P, command: string, cause: NoteNumber, out: Outbox): void;
@@ -48,9 +49,9 @@ export interface Call<P extends ServerProcess> {
   readonly script: RunningScript | null;
   /** The note that led to the request, or 0. */
   readonly cause: NoteNumber;
-  /** The client's exchange that it belongs to. A later answer repeats this number. */
+  /** The number by which the client matches the answer to its request. A later answer repeats it. */
   readonly exchange: number;
-  /** R33. What the request says of a replica's room for the stream. */
+  /** R33. How many bytes of the stream the requesting replica can buffer during a copy; otherwise 0. */
   readonly room: number;
   /** The command is part of a transaction or a script, so it may not wait. */
   readonly denyBlocking: boolean;
@@ -62,7 +63,7 @@ export interface Call<P extends ServerProcess> {
   time: number;
   /** J7. Microseconds that the commands of its script have spent. */
   timeInside: number;
-  /** C94. The bytes of its answer that the hash leaves out. */
+  /** C94. How many bytes of the answer are left out of the run's hash, because they are measured values. */
   unhashed: number;
   /** S34. The first key by which it was routed, or null. */
   routedKey: string | null;
@@ -70,12 +71,12 @@ export interface Call<P extends ServerProcess> {
   hasCountedErrors: boolean;
   /** C7. The first key that it has changed, or null. */
   wrote: string | null;
-  /** For the ledger: it has exchanged two databases. */
+  /** For the ledger: whether the command has exchanged two databases. */
   hasSwapped: boolean;
   readonly changes: Change[];
   /** The note that explains the answer, or 0. */
   because: NoteNumber;
-  /** C45. Sent directly after the answer: further confirmations of one SUBSCRIBE. */
+  /** C45. The replies to send directly after the answer: further confirmations of one SUBSCRIBE. */
   further: Reply[];
 }
 
@@ -84,9 +85,12 @@ export interface Command<P extends ServerProcess> {
   /** Number of arguments with the name itself; negative: at least that many. */
   readonly arity: number;
   readonly flags: readonly CommandFlag[];
-  /** First key, last key (negative: from the end), step; all 0 without one. */
+  /**
+   * The positions of the keys among the arguments: first, last (negative: from the end) and step. All are 0
+   * for a command without keys.
+   */
   readonly keys: KeyRange;
-  /** For a command whose keys are not all in that range. */
+  /** Returns the keys among the arguments. Only a command whose keys are not all in `keys` has this. */
   keysOf?(argv: readonly string[]): string[];
   readonly subcommands?: Readonly<Record<string, Command<P>>>;
   run(this: void, call: Call<P>): Reply | null;

@@ -17,7 +17,7 @@ const NOT_A_FLOAT = error('ERR timeout is not a float or out of range');
 const decimal = /^[+-]?(?:\d+\.?\d*|\.\d+)(?:e[+-]?\d+)?$/i;
 const infinite = /^[+-]?inf(?:inity)?$/i;
 
-/** The timeout of BLPOP and its relatives. */
+/** Parses a timeout in seconds, as in BLPOP and its relatives, into milliseconds, or returns an error. */
 export function readTimeoutSeconds(call: ServerCall, text: string): number | Reply {
   if (infinite.test(text)) return checked(call, text.startsWith('-') ? -Infinity : Infinity);
   if (/^(?:\d{1,20}|0x[\da-f]+)$/i.test(text)) return checked(call, BigInt(text) * 1000n);
@@ -26,7 +26,7 @@ export function readTimeoutSeconds(call: ServerCall, text: string): number | Rep
   return checked(call, Math.ceil(Number((Number(text) * 1000).toPrecision(15))));
 }
 
-/** The timeout of WAIT, XREAD, CLIENT PAUSE and others. */
+/** Parses a timeout in milliseconds, as in WAIT, XREAD and CLIENT PAUSE, or returns an error. */
 export function readTimeoutMs(call: ServerCall, text: string): number | Reply {
   const ms = parseLong(text);
   return ms === null ? error('ERR timeout is not an integer or out of range') : checked(call, ms);

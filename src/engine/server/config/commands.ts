@@ -87,7 +87,7 @@ function valueOf(server: ServerState, given: string): string | undefined {
 
 interface Change {
   readonly given: string;
-  /** Null if Redis has the parameter and it is not simulated. */
+  /** The parameter that is set, or null if Redis has the parameter and it is not simulated. */
   readonly name: ParameterName | null;
   readonly text: string;
 }
@@ -119,12 +119,12 @@ export function objectionTo(server: ServerState, argv: readonly string[]): strin
 }
 
 interface Values {
-  /** A value, and its digits if a double cannot hold it exactly. */
+  /** The new value of each simulated parameter, with its digits if a double cannot hold it exactly. */
   readonly values: ReadonlyMap<
     ParameterName,
     { readonly value: ParameterValue; readonly digits: string | null }
   >;
-  /** X3. Those that change nothing here. */
+  /** X3. The values of parameters that are accepted and change nothing in the simulation, by name. */
   readonly kept: Readonly<Record<string, string>>;
 }
 

@@ -4,15 +4,18 @@
 import type { ChangeList } from '../../versions';
 
 interface DefinitionBase {
-  /** A second name that Redis has for it. */
+  /** A second name that Redis has for the parameter. */
   readonly alias?: string;
-  /** CONFIG REWRITE writes the second name. */
+  /** Whether CONFIG REWRITE writes the parameter under its alias. */
   readonly writesAlias?: true;
-  /** It is read when the server starts, and cannot be changed later. */
+  /** Whether the parameter is only read when the server starts, and cannot be changed later. */
   readonly immutable?: true;
-  /** For tests of the server itself: a pattern does not find it. */
+  /** Whether patterns of CONFIG GET skip the parameter, which is meant for tests of the server itself. */
   readonly hidden?: true;
-  /** Only the versions with this list have it. In the others a flag is off, and anything else has its default. */
+  /**
+   * Which newer servers have the parameter: Redis, Valkey or both. In the other versions a flag is off, and
+   * anything else has its default.
+   */
   readonly since?: ChangeList;
 }
 
@@ -23,21 +26,24 @@ export type Definition = DefinitionBase &
         readonly preset: number;
         readonly min: bigint;
         readonly max: bigint;
-        /** What becomes of values beyond these bounds. */
+        /** The bounds to which a value is clamped after it has been accepted. */
         readonly cap?: readonly [least: number, most: number];
       }
     | { readonly kind: 'flag'; readonly preset: boolean }
-    /** `words` in the order in which the error names them. */
+    /** A parameter that takes one of `words`. They are in the order in which the error names them. */
     | { readonly kind: 'choice'; readonly preset: string; readonly words: readonly string[] }
-    /** Several of the words at once, as one text; `default` = none. */
+    /** A parameter that takes several of `words` at once, as one text; `default` = none. */
     | { readonly kind: 'duties'; readonly preset: string; readonly words: readonly string[] }
-    /** Pairs of seconds and changes, as one text; empty = no save points. */
+    /** A parameter with save points: pairs of seconds and changes, as one text; empty = none. */
     | { readonly kind: 'save'; readonly preset: string }
-    /** Letters for kinds of keyspace events; empty = none. */
+    /** A parameter that takes `letters` for kinds of keyspace events; empty = none. */
     | { readonly kind: 'events'; readonly preset: string; readonly letters: string }
-    /** Numbers from 0 to 100. */
+    /** A parameter that lists percentiles: numbers from 0 to 100. */
     | { readonly kind: 'percentiles'; readonly preset: string }
-    /** Groups of four: a class of clients, its hard limit, its soft limit, and seconds. */
+    /**
+     * A parameter with output buffer limits, in groups of four: a class of clients, its hard limit, its soft
+     * limit, and seconds.
+     */
     | { readonly kind: 'limits'; readonly preset: string }
     | { readonly kind: 'hostname' | 'endpoint' | 'ipv4' | 'nodename' | 'text'; readonly preset: string }
   );

@@ -46,7 +46,7 @@ interface ConfigFileSource {
 
 export const BAD_USER = "Error in user declaration '~*': Syntax error";
 
-/** How the line of a user names its password; '' for none. */
+/** Returns a password as a user's line in the file has it: `#` and its SHA-256, or '' for none. */
 export const hashOf = (password: string): string => (password === '' ? '' : `#${sha256(password)}`);
 
 /** X4. The line for the default user. */

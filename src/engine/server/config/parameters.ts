@@ -256,8 +256,9 @@ function readLimits(given: string, before: string): string | Objection {
 }
 
 export interface OutputLimit {
-  /** In bytes: at any time, and for longer than `seconds`. 0 = any number. */
+  /** The bytes that a client's output buffer may never reach; 0 = no limit. */
   readonly hard: number;
+  /** The bytes that the output buffer may not hold for longer than `seconds`; 0 = no limit. */
   readonly soft: number;
   readonly seconds: number;
 }

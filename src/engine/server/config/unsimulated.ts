@@ -114,7 +114,10 @@ export function unsimulatedValue(
   return isObjection(value) ? preset : value;
 }
 
-/** Why a value with the mark ! is refused, where that is not plain. */
+/**
+ * The reason for refusing another value of a parameter that config/unsimulatedTable.ts marks with `!`, by
+ * name. Only those have one where it is not obvious.
+ */
 const reasons: Readonly<Record<string, string>> = {
   port: 'the world says on which port a server listens',
   'cluster-port': 'the world says on which port the bus listens',

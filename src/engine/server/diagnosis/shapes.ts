@@ -4,7 +4,7 @@
 export interface SlowCommand {
   readonly immutable: true;
   readonly id: number;
-  /** Seconds since 1970. */
+  /** When the command ran, in seconds since 1970. */
   readonly at: number;
   readonly usec: number;
   readonly argv: readonly string[];
@@ -20,17 +20,17 @@ export interface Slowlog {
 
 /** The longest event of one second. */
 interface LatencySample {
-  /** Seconds since 1970. */
+  /** When the event happened, in seconds since 1970. */
   readonly at: number;
   readonly ms: number;
 }
 
 export interface LatencyEvent {
   max: number;
-  /** The sum of all its times, in milliseconds. */
+  /** The sum of all recorded durations of this latency event, in milliseconds. */
   sum: number;
   count: number;
-  /** The oldest first. */
+  /** The event's samples, at most one for each second, the oldest first. */
   samples: readonly LatencySample[];
 }
 
@@ -55,13 +55,13 @@ export interface SlotUsage {
 /** C92. A server's traffic in bytes, since the start or CONFIG RESETSTAT. */
 export interface Traffic {
   input: number;
-  /** Without the `bytesOut` of clients that are still connected. */
+  /** The bytes sent, not counting the `bytesOut` of clients that are still connected. */
   output: number;
   replInput: number;
   replOutput: number;
-  /** The number of commands from our master's stream. */
+  /** How many commands of its master's stream the server has carried out. */
   applied: number;
-  /** The oldest comes first. */
+  /** The latest samples of the totals, from which rates are computed. The oldest comes first. */
   readonly samples: Sample[];
   readonly slots: Map<number, SlotUsage>;
 }
@@ -81,7 +81,7 @@ export interface Times {
   busy: number;
   /** The part of `busy` in which it has slept, or waited for its disk. */
   asleep: number;
-  /** The work of children that have ended. */
+  /** The processor time of child processes that have ended, in microseconds. */
   children: number;
 }
 

@@ -12,13 +12,20 @@ import type { Value } from './value';
 
 export type { Entry, StringEncoding } from './entry';
 
-/** Neighbouring slots. Only those with keys are kept. The entries of a slot are in the order of their creation. */
+/**
+ * The keys of a group of 64 neighbouring slots. Only slots with keys are kept. The entries of a slot are in
+ * the order of their creation.
+ */
 export interface SlotGroup {
   readonly immutable: true;
-  /** A bit for each of the first and of the last 32 slots, set if it has keys. The bits below a slot's own give its place. */
+  /**
+   * A bit for each of the group's first 32 slots, set if it has keys. The number of set bits below a slot's
+   * own is its index in `slots`.
+   */
   readonly low: number;
+  /** A bit for each of the group's last 32 slots, set if it has keys. */
   readonly high: number;
-  /** A slot with one key, as most have, is just its entry. */
+  /** The keys of each slot that has any, in order. A slot with one key, as most have, is just its entry. */
   readonly slots: readonly (Entry | Slot)[];
 }
 
@@ -26,7 +33,10 @@ interface Slot {
   readonly entries: readonly Entry[];
   /** The hash of each key, if there are so many that a search should not look at all keys. */
   readonly hashes: readonly number[] | null;
-  /** The entries before these. So a new key copies only a few, and all of them are joined once in a while. */
+  /**
+   * The slot's older entries, or null. They are kept apart so that a new key copies only a few, and all are
+   * joined once in a while.
+   */
   readonly earlier: Slot | null;
 }
 
@@ -36,8 +46,9 @@ export interface Database {
   index: Table<null>;
   /** The expiries of all keys that have one, in the order of the expire cycle. */
   expires: Table<number>;
-  /** K3. Where the expire cycle goes on, and the mean time in milliseconds that it has seen left. */
+  /** K3. The place in `expires` at which the active expire cycle goes on. */
   expireCursor: number;
+  /** K3. The mean time to live that the expire cycle has seen, in milliseconds. */
   averageTtl: number;
   /** K25. The bytes of all keys and values. */
   bytes: number;
@@ -50,9 +61,12 @@ export interface Database {
    * part of the entries, because a read must cost nothing.
    */
   accessed: Uint32Array;
-  /** K27. By row, once an LFU policy has counted: how often a key is used. 0 stands for the frequency of a new key. */
+  /**
+   * K27. Each key's LFU counter by its `row`, relative to that of a new key. Missing until an LFU policy has
+   * counted.
+   */
   uses?: Uint32Array;
-  /** Rows of keys that are gone. */
+  /** The indexes in `accessed` that deleted keys have left free. */
   freeRows: number[];
 }
 

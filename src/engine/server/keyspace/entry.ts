@@ -7,17 +7,17 @@ export type StringEncoding = 'raw' | 'embstr' | null;
 export interface Entry {
   readonly key: string;
   readonly value: Value;
-  /** Milliseconds since 1970, or null if the key does not expire. */
+  /** When the key expires, in milliseconds since 1970, or null if it does not. */
   readonly expiresAt: number | null;
   readonly encoding: StringEncoding;
-  /** Its place in the database's `accessed`, as long as the key exists. */
+  /** The key's index in the database's `accessed`, for as long as the key exists. */
   readonly row: number;
 }
 
 /** K26. Keys that were evicted at one place in the server's history. */
 export interface Eviction {
   readonly immutable: true;
-  /** µs */
+  /** The virtual time of the eviction, in microseconds. */
   readonly at: number;
   readonly mark: { readonly replid: string; readonly offset: number; readonly unheard: number };
   readonly keys: readonly Pick<Candidate, 'db' | 'key'>[];

@@ -48,7 +48,10 @@ export function evict(server: ServerState, out: Outbox, incoming = 0): void {
   if (server.keyEvents.length > 0) tellKeyEvents(server, null, out);
 }
 
-/** Neighbours in the hash table from a random place on, without the keys of an import. */
+/**
+ * Samples up to `count` keys to evict: neighbours in the hash table from a random place on, without the keys
+ * of an import.
+ */
 function sample(server: ServerState, db: number, count: number, out: Outbox): Entry[] {
   const database = databaseAt(server.dataset, db);
   const table = evictableIn(server, database);

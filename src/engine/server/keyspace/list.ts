@@ -26,8 +26,9 @@ export const elementsOf = ({ items }: List): string[] => itemsOf(items);
 
 export interface Search {
   readonly fromTail?: boolean;
-  /** It ends after that many matches, or after comparing that many elements. */
+  /** The number of matches after which the search ends. */
   readonly matches: number;
+  /** The most elements that the search compares. */
   readonly compared?: number;
 }
 

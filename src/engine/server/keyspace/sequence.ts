@@ -4,12 +4,13 @@
 /** A node of the tree, and so also a whole list. Its leaves are all equally deep. */
 export interface Sequence<T> {
   readonly immutable: true;
-  /** The number of elements below this node, and the last one, which a search compares. */
+  /** The number of elements below this node. */
   readonly length: number;
+  /** The last element below this node, which a search compares. */
   readonly last: T | null;
   /** The elements of a leaf. */
   readonly items: readonly T[];
-  /** The nodes below any other node. None is empty. */
+  /** The child nodes of a node that is no leaf. None of them is empty. */
   readonly parts: readonly Sequence<T>[];
 }
 
@@ -141,7 +142,10 @@ export function splice<T>(
 
 interface Insertion<T> {
   readonly items: readonly T[];
-  /** At an end of the sequence more is likely to follow, so nodes are filled there. In the middle each gets some room. */
+  /**
+   * Where in the sequence the items are inserted. At an end more is likely to follow, so nodes are filled
+   * there. In the middle each gets some room.
+   */
   readonly growsAt: 'start' | 'middle' | 'end';
 }
 

@@ -8,24 +8,27 @@ import type { StreamId } from './streamId';
 
 export interface StreamEntry {
   readonly id: StreamId;
-  /** Field, value, field, value … */
+  /** The entry's names and values in turn: field, value, field, value … */
   readonly fields: readonly string[];
-  /** It keeps its room until its whole node goes. */
+  /** Whether the entry is deleted. It keeps its room until its whole node goes. */
   readonly deleted?: true;
 }
 
 export interface StreamNode {
-  /** The id and the names of the fields that its entries are written relative to. */
+  /** The id that the ids of the node's entries are written relative to. */
   readonly id: StreamId;
+  /** The names of the fields that the node's entries are written relative to. */
   readonly names: readonly string[];
   readonly entries: readonly StreamEntry[];
-  /** How many of them are not deleted. */
+  /** How many of the node's entries are not deleted. */
   readonly live: number;
-  /** What the entries take in the listpack. */
+  /** The bytes that the node's entries take in the listpack. */
   readonly bytes: number;
 }
 
-/** Groups and consumers are sorted by their names, pending entries by their ids. */
+/**
+ * An item of a list that is sorted by `key`: the name of a group or consumer, or the id of a pending entry.
+ */
 export interface KeyedItem {
   readonly key: string;
 }
@@ -39,16 +42,16 @@ export interface PendingEntry extends KeyedItem {
 
 interface Consumer extends KeyedItem {
   readonly seenAt: number;
-  /** K69. When it last got an entry, or -1. */
+  /** K69. When the consumer last got an entry, in milliseconds since 1970, or -1 if never. */
   readonly activeAt: number;
   readonly pending: Sequence<PendingEntry>;
 }
 
 export interface ConsumerGroup extends KeyedItem {
   readonly lastId: StreamId;
-  /** Null if it is not known. */
+  /** How many of the stream's entries the group has read, or null if that is not known. */
   readonly entriesRead: number | null;
-  /** Those of all its consumers. */
+  /** The entries that were delivered to any consumer of the group, and are not yet acknowledged. */
   readonly pending: Sequence<PendingEntry>;
   readonly consumers: Sequence<Consumer>;
 }
@@ -59,7 +62,7 @@ export interface Stream {
   readonly encoding: 'stream';
   readonly nodes: Sequence<StreamNode>;
   readonly length: number;
-  /** Of all nodes. */
+  /** The bytes that the entries of all nodes take in their listpacks. */
   readonly bytes: number;
   readonly lastId: StreamId;
   readonly maxDeletedId: StreamId;
@@ -203,7 +206,7 @@ export function deleteEntry(stream: Stream, id: StreamId): Stream {
 }
 
 export interface TrimOptions {
-  /** MAXLEN or MINID. */
+  /** What to keep: that many entries (MAXLEN), or the entries from that id on (MINID). */
   readonly keep: number | StreamId;
   readonly isApproximate: boolean;
   /** The most entries to remove; 0 = no limit. */

@@ -4,7 +4,10 @@ import { EMPTY, countBefore, itemAt, put, sequenceOf, slice, splice } from './se
 import type { Sequence } from './sequence';
 
 export interface TableEntry<V> {
-  /** 32 bits: the hash with its bits reversed, counted from FIRST_PLACE. */
+  /**
+   * The entry's position in scan order: its key's 32-bit hash with the bits reversed, counted from
+   * FIRST_PLACE.
+   */
   readonly place: number;
   readonly key: string;
   readonly value: V;
@@ -56,7 +59,7 @@ export function removeFromTable<V>(table: Table<V>, key: string): Table<V> {
 export const tableOf = <V>(entries: readonly TableEntry<V>[]): Table<V> =>
   sequenceOf(entries.toSorted((a, b) => a.place - b.place || (a.key < b.key ? -1 : 1)));
 
-/** The index of a key, whether it is there or not. */
+/** Returns the index that a key has in the table, or would have if it were added. */
 const indexFor = <V>(table: Table<V>, place: number, key: string): number =>
   countBefore(table, isBefore(place, key));
 

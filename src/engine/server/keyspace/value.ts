@@ -43,7 +43,7 @@ export interface SortedSet {
   readonly type: 'zset';
   readonly encoding: 'listpack' | 'skiplist';
   readonly scores: Table<number>;
-  /** By score, then by member. */
+  /** The members with their scores, sorted by score, then by member. */
   readonly order: Sequence<TableEntry<number>>;
   readonly bytes: number;
 }

@@ -4,9 +4,9 @@ import type { Address, ConnectionId, NoteNumber } from '../../kernel/process';
 import type { Instant } from '../../kernel/time';
 
 export interface Migrations {
-  /** Kept for the next MIGRATE to the same `host:port`. */
+  /** The connections to targets by `host:port`, kept for the next MIGRATE to the same target. */
   readonly sockets: Map<string, Socket>;
-  /** While there is a transfer, all other input waits. */
+  /** The MIGRATE that is under way, or null. While there is one, all other input waits. */
   transfer: Transfer | null;
 }
 
@@ -34,32 +34,34 @@ export interface Order {
 export interface Transfer {
   readonly order: Order;
   readonly target: Address;
-  /** The client: its connection, the exchange, the note that led to the request, and its database. */
+  /** The connection of the client that has sent MIGRATE. */
   readonly client: ConnectionId;
   readonly exchange: number;
   readonly cause: NoteNumber;
   readonly clientDb: number;
-  /** The command, and when it began: for the slow log. */
+  /** The words of the MIGRATE command, for the slow log. */
   readonly argv: readonly string[];
   readonly startedAt: Instant;
-  /** C60. The work of serializing the keys, and of freeing those that have moved. */
+  /** C60. The work of serializing the keys, counted in elements. */
   copied: number;
+  /** C60. The work of freeing the keys that have moved, counted in elements. */
   freed: number;
-  /** In the order of sending. */
+  /** The keys to move, in the order of sending. */
   readonly keys: readonly string[];
   connection: ConnectionId;
   /** The connection is open, and all commands have been sent. */
   asked: boolean;
-  /** Answers that come before those about the keys. */
+  /** The answers to AUTH and SELECT that are still due. They come before those about the keys. */
   preface: ('auth' | 'select')[];
-  /** The error that answered AUTH or SELECT. */
+  /** The text of the error with which the target has answered AUTH or SELECT, or null. */
   refused: string | null;
-  /** How many keys have been answered, and which of them have moved. */
+  /** For how many keys the target has answered. */
   answered: number;
+  /** The keys that have moved to the target. */
   readonly moved: string[];
-  /** The first error of the target. */
+  /** The text of the target's first error, or null. */
   objection: string | null;
-  /** A kept connection may have been closed long ago, so one more attempt is allowed. */
+  /** Whether a lost connection may be opened once more, since a kept one may have been closed long ago. */
   mayRetry: boolean;
 }
 

@@ -65,7 +65,7 @@ export function readListpack(text: string): string[] | null {
 
 interface ListpackElement {
   readonly element: string;
-  /** Without the length at its end. */
+  /** The bytes that the element takes in the listpack, without the length field at its end. */
   readonly length: number;
 }
 

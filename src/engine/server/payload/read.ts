@@ -22,7 +22,7 @@ import { readZiplist } from './ziplist';
 /** The value, or what is wrong: the payload itself, or its content. */
 export type PayloadResult = { readonly value: Value } | { readonly wrong: 'checksum' | 'format' };
 
-/** The first format that has a type. */
+/** Returns the first RDB version that has this type of value, or 0 if all versions that are read have it. */
 const formatWith = (type: number): number =>
   type < TYPES.setListpack ? 0 : type < TYPES.streamOf88 ? 11 : 14;
 

@@ -9,7 +9,7 @@ import type { Dataset } from '../keyspace/dataset';
 export interface Mark {
   readonly replid: string;
   readonly offset: number;
-  /** Changes that were made without a backlog, which the offset does not count. */
+  /** How many changes were made without a backlog, which the offset does not count. */
   readonly unheard: number;
 }
 
@@ -21,15 +21,15 @@ export interface Change {
   readonly db: number;
   readonly key: string;
   readonly leaves: 'value' | 'nothing' | 'noKeys';
-  /** It has changed a part of a value that was there, or its expiry. */
+  /** Whether the command has changed a part of an existing value, or its expiry. */
   readonly adds?: true;
-  /** It would have added to a value, but found none. */
+  /** Whether a command that adds to a value has found none, and created the key. */
   readonly creates?: true;
   /** The key is deleted because its collection has lost its last element. */
   readonly empties?: true;
-  /** The key is deleted because its value has moved there. */
+  /** The database and key to which the value has moved, if that is why this key is deleted. */
   readonly to?: Pick<Change, 'db' | 'key'>;
-  /** The key has exchanged its value, or its lack of one, with the same key of that database. */
+  /** The number of the database with whose same key this key has exchanged its value, or its lack of one. */
   readonly swappedWith?: number;
 }
 
@@ -41,11 +41,11 @@ export interface Erasure {
   readonly immutable: true;
   readonly upTo: Mark;
   readonly slots: readonly number[] | null;
-  /** The keys that those slots had, if the server evicts. Their other keys were gone before. */
+  /** The keys that the erased slots still had, if the server evicts. Their other keys were gone before. */
   readonly held?: ReadonlySet<string>;
-  /** Where the deletions end, if they are in the stream. */
+  /** The place in the replication stream at which the deletions end, if they were sent to the replicas. */
   readonly told?: Mark;
-  /** The stream has one TRIMSLOTS for them, which not every replica knows. */
+  /** Whether the stream has the deletions as one TRIMSLOTS, which not every replica knows. */
   readonly isTrim?: boolean;
   /** What a client has deleted on a writable replica: `0 key` for a key of database 0, and `0` for all its keys. */
   readonly deleted?: ReadonlySet<string>;
@@ -74,9 +74,9 @@ export interface RdbFile {
   readonly keys: number;
   readonly bytes: number;
   readonly history: SavedHistory | null;
-  /** M8. Only a replica that gets the file as a full copy reads them. */
+  /** M8. The master's open slots. Only a replica that gets the file as a full copy reads them. */
   readonly openSlots?: OpenSlots;
-  /** V13. Absent in a file that the world began with. */
+  /** V13. When the snapshot was taken. Absent in a file that the world began with. */
   readonly takenAt?: Instant;
   readonly aside: Extent;
 }
@@ -84,11 +84,12 @@ export interface RdbFile {
 /** The format of a base that was written without aof-use-rdb-preamble. Every version reads it. */
 export const PLAIN_COMMANDS = 0;
 
-/** V13. The end of an append-only file. Only for a picture. */
+/** V13. The latest commands of an append-only file, with their counts. They are kept only to be drawn. */
 export interface AofTail {
   readonly immutable: true;
-  /** How many commands were ever appended, and how many of them a rewrite has replaced by the base. */
+  /** How many commands were ever appended to the file. */
   readonly total: number;
+  /** How many of the appended commands a rewrite has replaced by the base. */
   readonly rewritten: number;
   readonly latest: readonly (readonly string[])[];
 }
@@ -107,13 +108,14 @@ export interface AppendOnlyFile {
   /** The number of changes that were appended. */
   readonly changes: number;
   readonly tail: AofTail;
-  /** R38. The offset at which its last part began, plus the bytes of that part; and the offset at which it was closed. */
+  /** R38. The replication offset at which the file's last part began, plus the bytes of that part. */
   readonly countedOffset: number;
+  /** R38. The replication offset at which the file was closed, or null if the file does not record one. */
   readonly endOffset: number | null;
   readonly aside: Extent;
 }
 
-/** What is left when the process is gone. */
+/** The data files on a server's disk, which are left when the process is gone. */
 export interface Disk {
   readonly immutable: true;
   readonly rdb: RdbFile | null;
@@ -126,50 +128,61 @@ export interface Disk {
 export interface Child {
   readonly immutable: true;
   readonly type: 'rdb' | 'aof' | 'slots';
-  /** What goes to the sockets of replicas, or to the target of migrating slots, leaves no file on the disk. */
+  /**
+   * Where the child writes. What goes to the sockets of replicas, or to the target of migrating slots, leaves
+   * no file on the disk.
+   */
   readonly target: 'disk' | 'replicas' | 'slots';
   readonly file: RdbFile;
   readonly startedAt: Instant;
   readonly endsAt: Instant;
-  /** server.dirty when the child began. */
+  /** The server's count of changes (`server.dirty`) when the child began. */
   readonly dirty: number;
-  /** It was told to end. The cron notices that it has. */
+  /** Whether the child was killed. It counts as running until the cron notices that it has ended. */
   readonly isKilled: boolean;
 }
 
 interface Aof {
-  /** waitRewrite: the file was turned on, and counts once its first base has been written. */
+  /**
+   * Whether the append-only file is in use. `waitRewrite`: it was turned on, and counts once its first base
+   * has been written.
+   */
   state: 'off' | 'on' | 'waitRewrite';
-  /** The values of INFO: aof_current_size, aof_base_size. */
+  /** The size of the append-only file in bytes: aof_current_size in INFO. */
   currentBytes: number;
+  /** The size in bytes from which growth is measured for the next rewrite: aof_base_size in INFO. */
   rewriteBase: number;
   baseFormat: number;
   baseKeys: number;
   baseBytes: number;
-  /** Bytes since the base was written, and since the current rewrite began. */
+  /** The bytes that were appended since the base was written. */
   appendedBytes: number;
+  /** The bytes that were appended since the current rewrite began. */
   appendedSinceFork: number;
   changes: number;
   changesSinceFork: number;
   tail: AofTail;
-  /** `tail.total` when the current rewrite began. */
+  /** How many commands had been appended (`tail.total`) when the current rewrite began. */
   totalAtFork: number;
-  /** server.dirty at the end of the last turn. */
+  /** The server's count of changes (`server.dirty`) when the file was last written, at the end of a turn. */
   dirtySeen: number;
   /** Bytes that were appended in this turn. */
   buffered: number;
   /** The database that the file has selected. */
   selected: number | null;
-  /** What is on the platter, if that is less than what has been written. Null = everything. */
+  /** The file as of its last fsync, if more has been written since. Null if all of it is synced. */
   synced: AppendOnlyFile | null;
-  /** The time of the latest sync, in whole seconds. */
+  /** The time of the latest fsync, in whole seconds since 1970. */
   syncedAt: number;
   /** R36. The replication offset up to which the server knows that it has synced. */
   syncedOffset: number;
-  /** R38. As in the file. */
+  /** R38. The replication offset at which the file's last part began, plus the bytes of that part. */
   countedOffset: number;
   endOffset: number | null;
-  /** D14. The file as last written, while a background fsync hangs and later writes have to wait; and since when they wait. */
+  /**
+   * D14. The file as last written, while a background fsync hangs and later writes have to wait. `since` is
+   * when they began to wait. Null if no fsync hangs.
+   */
   unwritten: {
     readonly immutable: true;
     readonly file: AppendOnlyFile;
@@ -186,8 +199,9 @@ export interface LoadingState {
   readonly bytes: number;
   readonly startedAt: Instant;
   readonly takes: Duration;
-  /** How many bytes are in memory at the end of the current part, and when that is. */
+  /** How many bytes of the file will be in memory at `readUntil`. */
   loaded: number;
+  /** When the part that is being read will be in memory. */
   readUntil: Instant;
   /** Input that has to wait until everything is read: from the bus of a starting node, or from the stream of a master. */
   held: Input[];
@@ -210,13 +224,14 @@ export interface Persistence {
   child: Child | null;
   aof: Aof;
   loading: LoadingState | null;
-  /** As they were read last: every server asks for them ten times a second. */
+  /** The parsed parameter `save`. It is cached, because every server needs it ten times a second. */
   savePoints: SavePoints;
-  /** In whole seconds since 1970. */
+  /** When the server last saved dump.rdb, or else started, in whole seconds since 1970. */
   lastSave: number;
   lastSaveTry: number;
-  /** How many seconds the last ones took; -1 = none so far. */
+  /** How many seconds the last background save took; -1 = none so far. */
   lastSaveTook: number;
+  /** How many seconds the last rewrite of the append-only file took; -1 = none so far. */
   lastRewriteTook: number;
   /** How many children were forked. A copy to sockets counts, too. */
   forks: number;
@@ -225,12 +240,18 @@ export interface Persistence {
   saveScheduled: boolean;
   rewriteScheduled: boolean;
   keysLoaded: number;
-  /** V13. The file that this life began with, when it had been read, and server.dirty then. */
+  /**
+   * V13. The kind of file that the server loaded at its start, when it had read it, and its count of changes
+   * (`server.dirty`) then. Null if it loaded none.
+   */
   loaded: { readonly from: 'rdb' | 'aof'; readonly at: Instant; readonly dirty: number } | null;
   keysExpired: number;
-  /** D14. Until then the disk writes nothing to the platter. */
+  /** D14. The time until which the disk is stalled, so that no fsync completes. */
   stalledUntil: Instant;
-  /** For the ledger: the place in the history of the data that this life began with. Null = there were none. */
+  /**
+   * For the ledger: the place in the history of the data that the server loaded at its start. Null if it
+   * loaded none.
+   */
   restored: Mark | null;
 }
 
@@ -284,7 +305,7 @@ export const createPersistence = (disk: Disk, startedAt: number): Persistence =>
   restored: null,
 });
 
-/** M8. The marks of a cluster node, each with the interned id of the other end. */
+/** M8. The migrating and importing slots of a cluster node, each with the interned id of the other end. */
 export interface OpenSlots {
   readonly immutable: true;
   readonly marks: readonly (readonly [how: 'migrating' | 'importing', slot: number, peer: number])[];

@@ -5,23 +5,27 @@ import { respBytes } from '../resp';
 
 export interface Backlog {
   blocks: BacklogBlock[];
-  /** The begun block, in pieces. Texts never change, so checkpoints share them. */
+  /**
+   * The packed commands of the block that is not full yet, in pieces. Texts never change, so checkpoints
+   * share them.
+   */
   tail: string[];
-  /** The long arguments of those pieces. */
+  /** The long arguments of the commands in `tail`, which are not copied into it. */
   long: string[];
-  /** The last command of those pieces. */
+  /** The last command in `tail`, against which the next one is packed. */
   last: readonly string[];
-  /** The messages after it, which are not packed yet. */
+  /** The stream messages after those in `tail`, which are not packed yet. */
   latest: StreamMessage[];
   tailBytes: number;
   /** Offset of the first byte that is kept. */
   firstByte: number;
   /** How many bytes are kept. */
   length: number;
-  /** Bytes in `blocks` that come before the first one that is kept. */
+  /** The bytes at the start of `blocks` that have been trimmed, and come before `firstByte`. */
   spare: number;
-  /** What each block of the server's replication buffer holds, and the room that the last one has left. */
+  /** How many bytes each block of a real server's replication buffer would hold. */
   sizes: number[];
+  /** The bytes that are still free in the last block of `sizes`. */
   room: number;
 }
 
@@ -219,9 +223,12 @@ function stretch(squeezed: string, long: readonly string[]): (readonly string[])
   return commands;
 }
 
-/** The limit below which two numbers fit into one character. Larger ones follow separately. */
+/**
+ * The limit below which an argument's two lengths (shared beginning and rest) are packed into one character.
+ * Larger ones follow separately.
+ */
 const SMALL = 15;
-/** Stands in place of the two numbers: the argument is the next of the long ones. */
+/** The code that replaces an argument's two lengths if the argument is the next one in `long`. */
 const IN_LONG = SMALL * SMALL + 1;
 /** K70. From this length on, the backlog shares an argument with the data set. */
 const LONG_ARGUMENT = 128;

@@ -18,7 +18,7 @@ const FOR_EVER = Number.MAX_SAFE_INTEGER as Instant;
 export interface FailoverOrder {
   readonly target: Address | null;
   readonly force: boolean;
-  /** Milliseconds; 0 = no limit. */
+  /** How long the FAILOVER may wait for a replica, in milliseconds; 0 = no limit. */
   readonly timeout: number;
 }
 

@@ -8,7 +8,7 @@ import type { MasterLink, ServerState } from '../state';
 import { readStream } from './replica';
 import type { Receiver } from './replica';
 
-/** What a pause of writes lets pass. */
+/** The commands of the master's stream that a replica carries out even while writes are paused. */
 const harmless: ReadonlySet<string> = new Set(['ping', 'replconf', 'select']);
 
 /**

@@ -52,7 +52,7 @@ export function introduceChannel(server: ServerState, link: MasterLink, out: Out
   for (const argv of requests) askOnChannel(link, argv, out);
 }
 
-/** AUTH, if there is a password. */
+/** Returns the commands with which a replica logs in at its master: one AUTH, or none without a password. */
 export function loginOf({ parameters: { masterauth, masteruser } }: ServerState): (readonly string[])[] {
   if (masterauth === '') return [];
   return [masteruser === '' ? ['AUTH', masterauth] : ['AUTH', masteruser, masterauth]];

@@ -69,7 +69,7 @@ export function linkOf(server: ServerState): MasterLink {
 /** What happens to received data. The caller passes it in, because commands and full copies import this file. */
 export interface Receiver {
   carryOut(server: ServerState, commands: StreamMessage['commands'], out: Outbox): void;
-  /** C87. What a pause lets pass of it, or null. */
+  /** C87. Returns the part of a stream message that may run during a pause, or null. */
   untilPause(server: ServerState, link: MasterLink, message: StreamMessage): StreamMessage | null;
   onSnapshot(server: ServerState, message: Extract<ServerMessage, { kind: 'snapshot' }>, out: Outbox): void;
   /** R18. The target of a failover has answered. Returns whether the link may go on. */

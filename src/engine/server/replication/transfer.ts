@@ -21,7 +21,9 @@ import { copyFormat, traitsOf } from '../../versions';
 import { awaitPartner, mainChannelOf, pairsAtOnce } from './channels';
 import { sendToReplica } from '../diagnosis/usage';
 
-/** R10. 100 MB/s, a copy between two machines of one rack; Redis sets no limit (ours). */
+/**
+ * R10. The speed of a full copy: 100 MB/s, as between two machines of one rack. Redis sets no limit (ours).
+ */
 export const BYTES_PER_US = 100;
 const CHUNK_US = microseconds(100_000); // this much time of the transfer is one message
 export const SOCKETS_TIMER = 'copy';
@@ -175,7 +177,9 @@ const fileEnd = ({ bytes }: RdbFile, sent: number, out: Outbox): Instant =>
 interface SnapshotChunk {
   readonly upTo: number;
   readonly isLast: boolean;
-  /** The size as announced before the first byte. Null if an end mark follows instead. */
+  /**
+   * The whole file's size in bytes, as announced before the first one. Null if an end mark follows instead.
+   */
   readonly size: number | null;
 }
 

@@ -21,9 +21,9 @@ type ServerCall = Call<ServerProcess>;
 interface Section {
   readonly name: string;
   readonly title: string;
-  /** Printed by INFO without arguments. */
+  /** Whether INFO without arguments prints the section. */
   readonly usual: boolean;
-  /** Only the versions with this list have it. */
+  /** Which newer servers have the section: Redis, Valkey or both. Missing if every version has it. */
   readonly since?: ChangeList;
   lines(reported: ReportContext): readonly string[];
 }

@@ -15,9 +15,9 @@ interface MemoryUse {
   readonly startup: number;
   readonly backlog: number;
   readonly clients: number;
-  /** The total without the overhead. */
+  /** The bytes that keys and values take, without the server's overhead. */
   readonly dataset: number;
-  /** Hash tables of keys and of expiries, by database. */
+  /** The bytes of the hash tables of keys (`main`) and of expiries, for each database. */
   readonly tables: readonly { readonly main: number; readonly expires: number }[];
 }
 

@@ -11,7 +11,7 @@ import { unixTime } from '../persistence/clock';
 import type { ConnectedClient, ServerState } from '../state';
 import { inSeconds } from './usage';
 
-/** By the name of a field: the lines that take its place, given its value. */
+/** By the name of a field of INFO: a function from its line in 7.0 to the lines that take its place. */
 type Changes = Readonly<Record<string, (line: string, reported: ReportContext) => readonly string[]>>;
 type Change = Changes[string];
 

@@ -51,7 +51,10 @@ const states = {
 
 const countUnpaired = ({ unpaired = [] }: ServerState): number => unpaired.length;
 
-/** R35. The state of a connection that gets the stream beside a copy, and the last field of a replica. */
+/**
+ * R35. Returns two texts of a replica's line in INFO that differ by version: the state of a connection that
+ * gets the stream beside a copy, and the line's last field.
+ */
 function channelWords(
   server: ServerState,
   { replica }: AttachedClient,
@@ -69,7 +72,7 @@ const inBlocks = (bytes: number, block: number): number =>
   Math.ceil(bytes / (block - BLOCK_OVERHEAD_BYTES)) * block;
 const BLOCK_OVERHEAD_BYTES = 24;
 
-/** R35. The stream that a replica keeps during a copy. */
+/** R35. Returns the lines of INFO about the buffer in which a replica keeps the stream during a copy. */
 function bufferLines(server: ServerState, { earlyBytes, attempts, allAttempts }: MasterLink): string[] {
   if (traitsOf(server).copyChannel === null) return [];
   const [name, block] = pairsAtOnce(server)

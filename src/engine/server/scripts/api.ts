@@ -17,7 +17,7 @@ interface Host {
   readonly lua: Lua;
   readonly server: ServerState;
   readonly running: RunningScript;
-  /** Microseconds of the run. */
+  /** The virtual time of the run, in microseconds. */
   readonly now: number;
   readonly carryOut: (argv: readonly string[]) => Reply;
 }

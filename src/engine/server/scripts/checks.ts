@@ -40,7 +40,7 @@ export function refuseScript(
 export interface Setting<P extends ServerProcess> {
   readonly deployment: Deployment<P>;
   readonly wasOutOfMemory: boolean;
-  /** The one slot of scripts with a shebang, once it is known. */
+  /** The one slot that the keys of a request's scripts with a shebang must be in, once it is known. */
   slot?: number;
 }
 

@@ -103,7 +103,7 @@ export const failureOf = (text: string, from?: Table): Failure => ({
 export class Answer {
   readonly failures: Failure[] = [];
   private readonly lua: Lua;
-  /** The script's own, which decides what becomes of booleans. */
+  /** The version of RESP that the script has chosen, which decides what becomes of booleans. */
   private readonly protocol: 2 | 3;
   private readonly format: (value: number) => string;
   constructor(lua: Lua, protocol: 2 | 3, format: (value: number) => string) {

@@ -9,14 +9,14 @@ import type { ServerProcess, ServerState } from '../state';
 /** What the server's work costs a script: in steps, unless the name says bytes. */
 export const costs = {
   command: 200,
-  /** An element that a command goes through, or a key that it changes. */
+  /** The steps for each element that a command goes through, or key that it changes. */
   element: 20,
-  /** An argument, or an item of a reply. */
+  /** The steps for each argument of a command, or item of a reply. */
   item: 8,
   itemBytes: 64,
-  /** A status or an error. */
+  /** The steps for a status or error reply. */
   line: 40,
-  /** Printing a number that is not a small integer. */
+  /** The steps for printing a number that is not a small integer. */
   fraction: 200,
   report: 10_000,
 } as const;
@@ -37,7 +37,10 @@ const bytesOf: Cost = (values) => values.reduce((sum, value) => sum + valueBytes
 
 const each = (names: string, cost: Cost) => names.split(' ').map((name) => [name, cost] as const);
 
-/** Commands that may do much more than their arguments, their answer and their count of elements show. */
+/**
+ * The extra cost in steps, by name, of commands that may do much more than their arguments, their answer and
+ * their count of elements show.
+ */
 const heavy: ReadonlyMap<string, Cost> = new Map([
   ...each('bitop dump', bytesOf),
   ...each('lcs', ([a = '', b = '']) => (valueBytes(a) * valueBytes(b)) / 4),

@@ -9,17 +9,19 @@ import type { Script } from './shapes';
  */
 export interface RunningScript {
   readonly script: Script;
-  /** The client that has sent the script, and the one in whose name its commands run. */
+  /** The client that has sent the script. */
   readonly caller: ConnectedClient;
+  /** The client in whose name the script's commands run. */
   readonly client: ConnectedClient;
   readonly meter: Meter;
   readonly keys: readonly string[];
   readonly isReadOnly: boolean;
-  /** It has passed the checks for a write, so nothing stops it halfway. */
+  /** Whether a write of the script has passed the checks. From then on nothing stops it halfway. */
   hasWritten: boolean;
-  /** It has called a read command before any write. */
+  /** Whether the script has called a read command before any write. */
   hasReadFirst: boolean;
-  /** Where its changes go: redis.set_repl. */
+  /** Whether the script's changes go to the append-only file, as redis.set_repl says. */
   toFile: boolean;
+  /** Whether the script's changes go to the replicas, as redis.set_repl says. */
   toReplicas: boolean;
 }

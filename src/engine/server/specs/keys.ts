@@ -5,7 +5,7 @@ import type { CommandSpec, KeySpec } from './parse';
 
 export interface KeyArgument {
   readonly position: number;
-  /** What the command does to it: `RW`, `access`, `delete` … */
+  /** The flags that say what the command does to the key: `RW`, `access`, `delete` … */
   readonly flags: readonly string[];
 }
 

@@ -11,7 +11,9 @@ export type CommandFlag =
   | ('skip_monitor' | 'skip_slowlog' | 'asking' | 'fast' | 'no_auth' | 'no_mandatory_keys' | 'allow_busy')
   | ('no_async_loading' | 'no_multi' | 'movablekeys' | 'module' | 'skip_commandlog');
 
-/** First key, last key (negative: from the end), step; all 0 without one. */
+/**
+ * The positions of a command's keys: first, last (negative: from the end) and step. All are 0 without keys.
+ */
 export type KeyRange = readonly [first: number, last: number, step: number];
 
 /** Where a command's keys are. */
@@ -24,8 +26,8 @@ export interface KeySpec {
     | { readonly type: 'unknown' };
   readonly find:
     /**
-     * `last` counts from the first key, or from the end if it is negative. A `limit` of 2
-     * means the first half of the arguments that are left.
+     * Keys in a range of arguments. `last` counts from the first key, or from the end if it is negative. A
+     * `limit` of 2 means the first half of the arguments that are left.
      */
     | { readonly type: 'range'; readonly last: number; readonly step: number; readonly limit: number }
     /** A number of keys, then the keys. */
@@ -35,7 +37,10 @@ export interface KeySpec {
 }
 
 export interface CommandSpec {
-  /** In lower case, unless a module adds it. A subcommand has its container's name in front: `config|get`. */
+  /**
+   * The command's name, in lower case unless a module adds it. A subcommand has its container's name in
+   * front: `config|get`.
+   */
   readonly name: string;
   /** Number of arguments with the name itself; negative: at least that many. */
   readonly arity: number;

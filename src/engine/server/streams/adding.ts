@@ -39,12 +39,12 @@ function nodeLimits({ process: { server } }: ServerCall): NodeLimits {
 
 interface Options {
   keep: TrimOptions['keep'] | null;
-  /** Where that stands among the arguments. */
+  /** The index of the argument that holds the value of MAXLEN or MINID. */
   keepAt: number;
   isApproximate: boolean;
   limit: number | null;
   creates: boolean;
-  /** The first argument that is no option. */
+  /** The index of the first argument that is no option. */
   end: number;
 }
 

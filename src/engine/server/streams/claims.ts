@@ -24,7 +24,9 @@ const readNumber = (text: string, what: string, name: string): number | Reply =>
 interface Claim {
   readonly consumer: string;
   deliveredAt: number;
-  /** Negative: counted as usual. */
+  /**
+   * The count of deliveries to give each claimed entry. If it is negative, deliveries are counted as usual.
+   */
   deliveries: number;
   onlyIds: boolean;
 }

@@ -15,7 +15,7 @@ export interface OpenGroup {
   readonly call: ServerCall;
   readonly key: string;
   readonly stream: Stream;
-  /** Replaced at each change, and stored by `closeGroup`. */
+  /** The consumer group as the command has changed it so far. `closeGroup` stores it. */
   group: ConsumerGroup;
 }
 

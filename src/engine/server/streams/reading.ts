@@ -42,7 +42,7 @@ const NEW_WITHOUT_GROUP = error(
 const KEY_GONE = error('UNBLOCKED the stream key no longer exists');
 const GROUP_GONE = error('NOGROUP the consumer group this client was blocked on no longer exists');
 
-/** What a client that has waited gets at most, if it has given no COUNT. */
+/** The most entries that a client gets after it has waited, if it has given no COUNT. */
 const COUNT_AFTER_WAITING = 1000;
 
 interface ReadOptions {
