@@ -13,7 +13,7 @@ export type Block =
       readonly kind: 'heading';
       readonly level: 2 | 3;
       readonly text: string;
-      /** A coloured word before the text. */
+      /** The coloured word before a heading's text, or null. */
       readonly mark: Mark | null;
     }
   /** A paragraph, with a word in bold before it unless that is ''. */

@@ -100,7 +100,9 @@ export interface Catalogue {
   readonly language: Language;
   readonly labels: Labels;
   readonly notes: NoteTexts;
-  /** Texts of worlds without slots, of the chooser and of the form. */
+  /**
+   * The texts for deployments without a cluster, for the menu that chooses a deployment, and for its form.
+   */
   readonly slotless: SlotlessTexts;
   readonly lab: LabTexts;
   readonly initialKeys: InitialKeysTexts;
@@ -137,20 +139,23 @@ export interface Catalogue {
   readonly start: StartTexts;
   readonly tour: TourTexts;
   readonly embed: EmbedTexts;
-  /** The reader as the subject: `you`. Empty in a language that leaves it out. */
+  /** The word for the user as the subject of a sentence: `you`. Empty in a language that leaves it out. */
   readonly you: string;
-  /** The client that is connected to one server. */
+  /** Names the client that is connected to one server: "n1’s client". */
   readonly clientOf: (server: string) => string;
   readonly chaos: string;
-  /** The subject of what a preset's script does. */
+  /**
+   * The words for who performs the actions of a scenario's script, as the subject of a sentence: "an
+   * operator".
+   */
   readonly scenario: string;
-  /** The subject of a sentence; empty if there is none. */
+  /** Turns a name into the subject of a sentence about a note. Empty if the sentence has none. */
   readonly subject: (who: string) => string;
-  /** A whole sentence from subject and rest, for screen readers. */
+  /** Joins a subject and a note's text into a whole sentence, for screen readers. */
   readonly whole: (who: string, what: string) => string;
   /** The other processes to which the same happened: "n3, n4 and n5 too". */
   readonly also: (others: readonly string[]) => string;
-  /** A length of virtual time in µs, as people read it: 716 ms, 2.0 s, 1 min 5 s. */
+  /** Formats a duration of virtual time, given in µs: 716 ms, 2.0 s, 1 min 5 s. */
   readonly length: (us: number) => string;
   readonly number: (n: number) => string;
   readonly masters: (n: number) => string;
@@ -158,13 +163,16 @@ export interface Catalogue {
   readonly role: Readonly<Record<NodeView['role'], string>>;
   readonly state: Readonly<Record<NodeView['state'], string>>;
   readonly process: Readonly<Record<NodeView['process'], string>>;
-  /** The state with its numbers: "suspected by 1 of 2 needed". */
+  /** Words a node's state with its numbers: "suspected by 1 of 2 needed". */
   readonly stateOf: (node: NodeView) => string;
-  /** `0–5460`, or that it has none. */
+  /** Formats a server's slot ranges, such as `0–5460`, or says that it has none. */
   readonly slotsOf: (server: ServerView) => string;
 }
 
-/** Messages for errors. */
+/**
+ * The page's own error messages: for a crash of the simulation, a worker that has stopped or cannot start, a
+ * refused action, and an invalid setting or URL parameter. Redis's error replies are not among them.
+ */
 export interface TroubleTexts {
   readonly panic: string;
   readonly panicHelp: string;

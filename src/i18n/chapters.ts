@@ -56,9 +56,9 @@ export type ChapterSummary =
       readonly who: readonly string[];
       readonly by: ChapterActor;
       readonly hasMoved: boolean;
-      /** The name of the version as which they came back, if that is another one. */
+      /** The name of the Redis or Valkey version on which the processes restarted, if it has changed. */
       readonly version?: string;
-      /** The server has lost power, and there is no other server or sentinel. */
+      /** Whether the server has lost power while there is no other server or sentinel. */
       readonly isAlone: boolean;
     }
   /** What a restarted process got back from its disk. */
@@ -67,21 +67,21 @@ export type ChapterSummary =
       readonly node: string;
       readonly from: 'rdb' | 'aof';
       readonly keys: number;
-      /** How many of the keys it has deleted at once, because it does not own their slots. */
+      /** How many of the loaded keys the server deleted at once, because it does not own their slots. */
       readonly deleted?: number;
     }
   | {
       readonly type: 'ended';
       readonly node: string;
       readonly how: 'shutdown' | 'crash' | 'unreadable';
-      /** The process is not gone yet. */
+      /** What the exiting process is still doing, if it is not gone yet. */
       readonly ending?: ExitActivity;
       readonly isPlanned?: true;
     }
   | ({ readonly type: 'cut'; readonly by: ChapterActor } & Cut)
   | { readonly type: 'healed'; readonly by: ChapterActor; readonly isWhole: boolean }
   | { readonly type: 'repointed'; readonly node: string }
-  /** Any other action: the text of its note is used. */
+  /** The chapter for any other action. It uses the text of the action's note. */
   | { readonly type: 'did'; readonly outcome: FixOutcome | null; readonly isScripted?: true }
   | {
       readonly type: 'condition';
@@ -96,10 +96,10 @@ export type ChapterSummary =
   | {
       readonly type: 'suspected';
       readonly node: string;
-      /** Only the masters: suspicions of replicas do not count. */
+      /** The names of the masters that suspect the node. Suspicions of replicas do not count. */
       readonly by: readonly string[];
       readonly silence: number;
-      /** G2. The first of them tries to reconnect only after such a pause, µs. */
+      /** The µs that the first suspecting master waits between attempts to reconnect (G2). */
       readonly retryPause?: number;
     }
   | {
@@ -107,7 +107,7 @@ export type ChapterSummary =
       readonly node: string;
       readonly by: readonly string[];
       readonly was: 'suspected' | 'failed' | 'down';
-      /** The nodes had marked a master with slots FAIL, which lasts two node timeouts at least. */
+      /** Whether the node was a master with slots, which stays marked FAIL for two node timeouts at least. */
       readonly wasKept: boolean;
     }
   /** The processes `by` look for another process at an address that it no longer has. */
@@ -123,17 +123,19 @@ export type ChapterSummary =
   | {
       readonly type: 'election';
       readonly node: string;
-      /** `asked`: something else has ended the election before it was won or had expired. */
+      /** The election's phase. `asked`: something else ended it before it was won or had expired. */
       readonly step: 'waits' | 'asks' | 'asked' | 'won' | 'expired';
       readonly delay: number;
       readonly yes: readonly string[];
       readonly need: number;
       readonly unanswered: readonly string[];
-      /** The masters that did not know it when it asked. */
+      /** The names of the masters that did not know the candidate when it asked for votes. */
       readonly strangers?: readonly string[];
-      /** E3. It asked without a delay. E13. It waits for other shards. E14. It starts anew because of that master's epoch. */
+      /** Set if the replica asked for votes without a delay (E3). */
       readonly isFirst?: true;
+      /** Set if the replica lets the elections of other shards go first (E13). */
       readonly yields?: true;
+      /** The master whose epoch makes the replica start its election anew (E14). */
       readonly winner?: string;
     }
   | {
@@ -166,12 +168,10 @@ export type ChapterSummary =
       readonly type: 'replaced';
       readonly node: string;
       readonly master: string;
-      /** `converted`: by the order of a sentinel. */
+      /** Why the master was replaced. `converted` means by the order of a sentinel. */
       readonly how: 'failed' | 'planned' | 'drained' | 'converted';
     }
-  /**
-   * Nodes that see no majority. `overAt` is when the last stopped refusing, in µs, or null if one died first.
-   */
+  /** Nodes see no majority. `overAt` (µs) is when the last stopped refusing; null if one died first. */
   | ({ readonly type: 'minority'; readonly overAt?: number | null } & RefusingNodes)
   | ({ readonly type: 'uncovered'; readonly overAt?: null } & RefusingNodes)
   /** Masters that saw no majority and went on refusing after clients had followed a failover, or the nodes of an `uncovered` chapter. */
@@ -206,7 +206,7 @@ export type ChapterSummary =
       readonly type: 'lead';
       readonly node: string;
       readonly yes: readonly string[];
-      /** `asked`: the attempt was interrupted. */
+      /** The phase of a sentinel's bid to lead the failover. `asked` means that it was interrupted. */
       readonly step: 'asks' | 'won' | 'asked' | 'expired';
     }
   | { readonly type: 'forced'; readonly by: string; readonly master: string }
@@ -229,7 +229,7 @@ export type ChapterSummary =
       readonly node: string;
       readonly from: string | null;
       readonly master: string;
-      /** The sentinel that has ordered it, because the replica copied another server. */
+      /** The sentinel that ordered the replica to follow `master`, because it copied another server. */
       readonly by?: string;
     }
   | ResyncSummary
@@ -242,15 +242,15 @@ export type ChapterSummary =
   | {
       readonly type: 'lost';
       readonly reasons: readonly LossReason[];
-      /** The server that had the last copy, if it has copied over all of them. */
+      /** The server that had the last copy of the lost writes and dropped them all in a resync, or null. */
       readonly copier: string | null;
-      /** The master that it copied, if that had acknowledged them and then restarted from a file without them. */
+      /** The master of `copier`, if it acknowledged the writes and restarted from a file without them. */
       readonly restarted: string | null;
       /** When `copier` last stopped being a master, in µs, if it had acknowledged the writes itself. */
       readonly masterUntil: number | null;
       readonly before: number;
       readonly writes: number;
-      /** How many further writes were lost here, and are back. */
+      /** How many further writes were lost in this chapter, but have been recovered since. */
       readonly recovered?: number;
     }
   | MigrationSummary
@@ -260,7 +260,7 @@ export type ChapterSummary =
       readonly to: readonly string[];
       readonly step: 'opened' | 'moving' | 'done';
       readonly hasFailed: boolean;
-      /** redis-cli was killed during this move. */
+      /** Set if redis-cli was killed during this move of slots. */
       readonly isStopped?: true;
       /** The µs from the chapter's time to the end of redis-cli. Absent for a very short move. */
       readonly took?: number;
@@ -272,7 +272,7 @@ export type ChapterSummary =
       readonly type: 'claimed';
       readonly node: string;
       readonly slot: number;
-      /** The master that had the slot, or the one that has won it. */
+      /** The other master that claims the slot: its previous owner, or the one that has won it. */
       readonly rival: string;
       readonly step: 'claims' | 'accepted' | 'rejected';
     }
@@ -292,7 +292,7 @@ export type ChapterSummary =
       readonly type: 'asked';
       readonly who: string;
       readonly command: string;
-      /** A cut keeps clients from `who`. The command came from redis-cli on its machine. */
+      /** Whether the command came from redis-cli on the machine of `who`, as a cut keeps clients out. */
       readonly isLocal: boolean;
       readonly slot: number | null;
       readonly reply: string | null;
@@ -366,7 +366,7 @@ export interface BlockedStep {
   readonly node: string;
   readonly have: number;
   readonly need: number;
-  /** Not all sentinels have the quorum `need`. */
+  /** Whether the sentinels have different quorums, so that `need` is not that of all. */
   readonly differs?: boolean;
 }
 
@@ -382,16 +382,16 @@ export interface ChapterTexts {
   readonly never: Readonly<
     Record<BlockedStep['why'], (never: BlockedStep) => { readonly title: string; readonly line: string }>
   >;
-  /** The first chapter: the world at its start. */
+  /** The text of the story's first chapter, for each kind of world. */
   readonly start: Readonly<Record<StartKind, OpeningText>>;
-  /** An instant of the run: 8.6 s, 1:05. */
+  /** Formats an instant of the run, given in µs: 8.6 s, 1:05. */
   readonly at: (us: number) => string;
   /** The button that plays again from just before the last action. */
   readonly replay: string;
-  /** The button that shows the folded steps, and folds them again. */
+  /** The button that shows the story's folded steps. `fewerSteps` folds them again. */
   readonly moreSteps: (count: number) => string;
   readonly fewerSteps: string;
-  /** Below a vote: the nodes that have voted, and those that have not answered. */
+  /** Says below an election that a node has voted yes: "n2 says yes". */
   readonly saidYes: (node: string) => string;
   readonly notAnswered: (node: string) => string;
   /** The count of votes, which is shown if there are too many nodes to name. */

@@ -13,8 +13,9 @@ export interface ChartTexts {
   readonly behind: string;
   /** The label for the peak of a count: "at most 12". */
   readonly most: (value: number) => string;
-  /** The label for the peak of an average time, given in µs. `highest` is that for a percentage. */
+  /** The label for the peak of an average time, given in µs. */
   readonly longest: (us: number) => string;
+  /** The label for the peak of a percentage: "up to 80 %". */
   readonly highest: (percent: number) => string;
   /**
    * The label for a peak in seconds that is sampled now and then, so that the true peak may lie between two

@@ -4,7 +4,10 @@ import type { JudgedWork, Remark, WorkVerdict } from '../lessons/class/verdict';
 export type UnjudgedVerdict = Exclude<WorkVerdict, { readonly kind: 'judged' }>;
 
 export interface ClassTexts {
-  /** The number that the teacher has given to the student, and who is using this browser. */
+  /**
+   * The texts about the number that the teacher has given to the student, and about who is using this
+   * browser.
+   */
   readonly student: {
     readonly number: string;
     readonly offer: string;
@@ -42,7 +45,7 @@ export interface ClassTexts {
     readonly tooLong: string;
     readonly kept: string;
   };
-  /** The links that were handed in on this device. */
+  /** The texts of the list of links that were handed in on this device. */
   readonly device: {
     readonly heading: (count: number) => string;
     readonly add: string;
@@ -86,7 +89,10 @@ export interface ClassTexts {
     readonly numbers: (range: string) => string;
     readonly notListed: string;
     readonly missing: string;
-    /** Replaces `missing` while some links have no known owner. */
+    /**
+     * The remark for a student without a link, in place of "nothing handed in", while some links have no
+     * known owner.
+     */
     readonly maybeMissing: string;
     readonly unlinked: (line: number) => string;
   };

@@ -4,7 +4,10 @@ import type { Variant } from '../runs/share/variants';
 
 /** The rule that has made two versions end differently. `has` names the version with that rule, `lacks` the other. */
 export type Difference = { readonly has: string; readonly lacks: string } &
-  /** `isEmptied`: without the rule, the replica copied the empty server, and data was lost. */
+  /**
+   * The details of each rule. With `isEmptied`, the replica copied the empty server on the version without
+   * the rule, and data was lost.
+   */
   (
     | { readonly rule: 'strangerFails'; readonly node: string; readonly isEmptied: boolean }
     | { readonly rule: 'replicatesOpenSlots'; readonly node: string }
@@ -24,9 +27,9 @@ export interface CompareTexts {
   readonly leadServed: string;
   /** The suggested pairs: what each one asks, and what to look at. */
   readonly pairs: Readonly<Record<PairName, { readonly title: string; readonly text: string }>>;
-  /** Heading: the present world on another version. */
+  /** The heading of the choices that compare the present world with itself on another version. */
   readonly version: string;
-  /** Heading: the present world with one setting changed. */
+  /** The heading of the choices that compare the present world with itself with one setting changed. */
   readonly setting: string;
   readonly settingHelp: string;
   readonly variants: Readonly<Record<Variant, string>>;
@@ -35,8 +38,9 @@ export interface CompareTexts {
   readonly start: string;
   readonly running: string;
   readonly stop: string;
-  /** The accessible name of the table of metrics, and of its first column. */
+  /** The accessible name of the table that compares the metrics of both worlds. */
   readonly metrics: string;
+  /** The name of that table's first column: "Metric". */
   readonly metric: string;
   readonly whose: string;
   /** Formats µs as seconds, the one unit of all times in a comparison. */

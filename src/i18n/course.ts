@@ -1,19 +1,20 @@
 // What a chapter about a person's command adds if the command took an unusual course.
 
 export interface LateAnswer {
-  /** When the answer came, and how long after the command, in µs. */
+  /** The instant (µs) at which the reply came. */
   readonly at: number;
+  /** The µs from the command to its reply. */
   readonly took: number;
-  /** The first word of the error that made the client try again. */
+  /** The first word of the error that made the client try again, or null if there was none. */
   readonly retriedAfter: string | null;
-  /** The last of the later commands for the same key that had their results first. */
+  /** The text of the last command on the same key that was sent later but answered earlier, or null. */
   readonly overtakenBy: string | null;
 }
 
 export interface Course {
   /** The client that sent the command, if the command before it went through a different one. */
   readonly otherClient?: string;
-  /** The node that answered a client's command without a key. It speaks for itself alone. */
+  /** The name of the node that answered a command without a key. Such a reply is true only of that node. */
   readonly answeredBy?: string;
   readonly late?: LateAnswer;
 }

@@ -1,6 +1,6 @@
 // The words for data in the picture: keys, writes that only a master has, lost writes, memory and disk. Boundary: types only.
 
-/** Several wordings, the longest first. Each is a list of lines. */
+/** The alternative wordings of one label, the longest first. Each is a list of lines. */
 export type Wordings = readonly (readonly string[])[];
 
 export interface DataTexts {
@@ -12,13 +12,14 @@ export interface DataTexts {
   /** The label beside the mark of a hot key. `hotKey` is the full text, for screen readers. */
   readonly hot: string;
   hotKey(key: string, slot: number, percent: number): string;
-  /** The lines of a label that adds up several losses. */
+  /** Adds "in all" to the lines of a label that sums up several losses. */
   inAll(lines: readonly string[]): readonly string[];
   readonly memory: string;
   readonly disk: string;
   readonly empty: string;
   readonly file: Readonly<Record<'rdb' | 'aof', string>>;
-  /** The label under the memory. `unsynced` is the one under the disk. */
+  /** The label under a server's memory: "3 changes not saved". */
   unsaved(changes: number): string;
+  /** The label under a server's disk: "3 changes not fsynced". */
   unsynced(changes: number): string;
 }

@@ -67,8 +67,9 @@ export interface DetailsTexts {
     readonly waitsUntil: (clock: string, rank: number) => string;
     readonly votes: (votes: number, needed: number, epoch: number) => string;
     readonly behind: (seconds: string) => string;
-    /** The texts that replace the seconds where no lag is measured. */
+    /** The text in place of a replica's lag in seconds, where none is measured: "lacks writes". */
     readonly lacksWrites: string;
+    /** The text in place of the lag of a replica without keys: "is empty". */
     readonly hasNoKeys: string;
     readonly followsOld: string;
     readonly ownWrites: string;
@@ -114,7 +115,7 @@ export interface DetailsTexts {
     readonly see: (name: string) => string;
     readonly asSeen: (name: string) => string;
     readonly leave: string;
-    /** The number of facts on which processes disagree. */
+    /** Says on how many facts the processes disagree. */
     readonly differ: (n: number) => string;
     readonly matrix: string;
     readonly who: string;
@@ -141,11 +142,9 @@ export interface DetailsTexts {
     readonly by: string;
     readonly delay: string;
     readonly wrongDelay: (least: string, most: string) => string;
-    /**
-     * Says that only a person drops or duplicates a message, and no network would. `tcp` says what TCP
-     * allows.
-     */
+    /** Says that only a person drops or duplicates a message, and no network would. */
     readonly byHand: string;
+    /** Says that TCP can only delay a message, and that later messages wait for it. */
     readonly tcp: string;
     readonly message: string;
     /** Describes a heartbeat whose gossip flags nodes as PFAIL or FAIL. */
@@ -179,7 +178,7 @@ export interface DetailsTexts {
     readonly state: Readonly<Record<SeenConnection['state'], string>>;
     readonly knows: (name: string, of: string) => string;
     readonly flags: string;
-    /** Marks the connection that the node opened itself. */
+    /** The label of the bus connection that the node opened itself. */
     readonly own: string;
     readonly connected: string;
     readonly disconnected: string;

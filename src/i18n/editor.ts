@@ -68,11 +68,14 @@ export interface EditorTexts {
     readonly gap: (slots: number) => string;
   };
   readonly warning: string;
-  /** The hints for an empty first line, and for any other empty line. */
+  /** The editor's hint for an empty first line of a transcript. */
   readonly firstLine: string;
+  /** The editor's hint for any other empty line. */
   readonly nextLine: string;
   readonly howTo: string;
-  /** Replaces `howTo` while the transcript has no mark. */
+  /**
+   * The editor's help on how to add a headline, shown in place of `howTo` while the transcript has no mark.
+   */
   readonly howToMark: string;
   readonly syntax: SyntaxTexts;
 }

@@ -14,7 +14,7 @@ import timing from '../../e2e/redis/timing/recorded.json';
 /** Why a reply differs from a real server's, and will not change. */
 type DifferenceReason = keyof typeof differences;
 
-/** Counts of the last recorded comparison. */
+/** The version and the counts of the last recorded comparison of simulated replies with a real server's. */
 export const comparison = { version, scenarios, replies, differing, awaited: awaited.length } as const;
 
 /** Commands that are not simulated; `@stream` stands for a whole category. */

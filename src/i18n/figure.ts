@@ -12,7 +12,10 @@ export interface FigureTexts {
   readonly choices: {
     readonly serversAndKeys: string;
     readonly servers: string;
-    /** Replaces `servers` for the ring, which does not hide the other servers but dims them. */
+    /**
+     * The label of the ring's choice of servers: "Servers to highlight". The ring dims the others, and does
+     * not hide them.
+     */
     readonly serversInRing: string;
     readonly keys: string;
     readonly keysHint: string;
@@ -49,7 +52,7 @@ export interface FigureTexts {
     readonly cancel: string;
     readonly saved: (file: string) => string;
     readonly mermaidCopied: string;
-    /** Which form suits which kind of host. */
+    /** The advice on which export format suits which kind of site, such as SVG for GitHub. */
     readonly which: string;
   };
   readonly codes: {
@@ -61,7 +64,7 @@ export interface FigureTexts {
     readonly tooLarge: string;
     readonly plays: string;
     readonly loops: string;
-    /** The option `animate` of a code block. */
+    /** The label of the choice that sets a code block's option `animate`. */
     readonly animates: string;
     readonly actions: string;
   };

@@ -5,12 +5,13 @@ import type { CatchUp, WriteState } from '../engine/survey/view';
 interface StorageTexts {
   readonly memory: readonly string[];
   readonly titles: Readonly<Record<'rdb' | 'aof', readonly string[]>>;
-  /** The labels of the arrow to each file. `loaded` is that of the arrow back. */
+  /** The labels of the arrow from memory to each file: "now and then", "every write". */
   readonly written: Readonly<Record<'rdb' | 'aof', string>>;
+  /** The label of the arrow from a file back to memory: "loaded at restart". */
   readonly loaded: readonly string[];
   readonly noFile: string;
   age(seconds: number): string;
-  /** What the append-only file has before the commands that are listed. */
+  /** The label for the keys that the append-only file has before its listed commands: "base: 3 keys". */
   base(keys: number): string;
   earlier(commands: number): string;
   unsynced(commands: number): readonly string[];
@@ -22,7 +23,7 @@ export interface FlowTexts {
   readonly sameClients: readonly string[];
   /** The label of a cut between two groups of servers. */
   cut(oneWay: boolean): string;
-  /** The caption above the strips, which says what their tiles mean. */
+  /** The caption above the servers' rows of tiles, which says what the tiles mean: "writes, oldest first". */
   readonly scale: string;
   readonly storage: StorageTexts;
   /** The label of the tile of the initial keys, the longest wording first. */
@@ -36,19 +37,24 @@ export interface FlowTexts {
    * first.
    */
   readonly promoted: readonly string[];
-  /** The accessible name of a strip. */
+  /** The accessible name of a server's row of write tiles. */
   strip(server: string): string;
-  /** What a click on a tile says. With `isOpen` there are more writes than that. */
+  /**
+   * Says how many writes and initial keys a clicked tile represents. With `isOpen`, there are more writes
+   * than that.
+   */
   bundle(writes: number, initialKeys: number, isOpen: boolean): string;
   readonly states: Readonly<Record<WriteState, string>>;
-  /** The state of a sentinel that gets its answers. */
+  /** The state label of a sentinel that gets its answers: "watches n1". */
   watches(master: string): string;
-  /** The titles of boxes: a zone or host in which nothing runs, and the servers outside the cluster. */
+  /** The title of the box of a zone or host in which nothing runs. */
   lostPlace(place: string): string;
+  /** The title of the box of the servers that are not in the cluster. */
   readonly outside: string;
   /** The lines of the label on a group of servers whose master no client can reach. */
   readonly noClients: readonly string[];
-  /** The label of the servers that share a row, and how many of them are drawn. */
+  /** The label of the remaining servers, which share one row. */
   others(count: number, areMasters: boolean): string;
+  /** Says how many of the servers that share a row are drawn: "5 shown". */
   shown(count: number): string;
 }

@@ -25,8 +25,9 @@ export interface GestureRefusal {
 
 export interface GestureTexts {
   readonly add: string;
-  /** The accessible name of the slider between two masters' slots. `boundaryAt` is its value at rest. */
+  /** The accessible name of the slider between two masters' slots. */
   readonly boundary: (before: string, after: string) => string;
+  /** The value text of the slider between two masters' slots while it is at rest: "at slot 5461". */
   readonly boundaryAt: (slot: number) => string;
   readonly keys: string;
   readonly preview: (count: number, from: string, to: string) => string;

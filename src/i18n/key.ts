@@ -2,7 +2,7 @@
 import type { Course } from './course';
 import type { HeadlineText } from './situation';
 
-/** The value of a key on a server; null if it has none. */
+/** One server's copy of a key. `value` is null if the server lacks the key. */
 export interface Copy {
   readonly node: string;
   readonly value: string | null;
@@ -11,9 +11,9 @@ export interface Copy {
 /** Which servers have the same value as the key's master. */
 export interface ValueHolders {
   readonly master: string;
-  /** The other servers that have it. */
+  /** The names of the other servers that have the same value as the key's master. */
   readonly otherHolders: readonly string[];
-  /** A server that ought to have it and does not. */
+  /** A server whose copy of the key differs from the master's, with its value, or null. */
   readonly differingCopy: Copy | null;
 }
 
@@ -24,7 +24,7 @@ interface HeldKey extends ValueHolders {
 }
 
 interface WriteAcknowledgement {
-  /** The reply was OK. INCR, HSET and otherHolders answer with a number. */
+  /** Whether the write's reply was OK. INCR, HSET and others answer with a number. */
   readonly isOk: boolean;
 }
 
@@ -46,14 +46,16 @@ interface MissingKeyWrite extends WriteAcknowledgement {
 /** The writes of real programs that the key's master lacks. */
 export interface LackedWrites {
   readonly client: string | null;
-  /** The servers that acknowledged the writes, and the times of the first and the last write, in µs. */
+  /** The names of the servers that acknowledged the writes. */
   readonly by: readonly string[];
+  /** The instant (µs) of the first of the writes. */
   readonly firstAt: number;
+  /** The instant (µs) of the last of the writes. */
   readonly lastAt: number;
   readonly count: number;
-  /** How many of them count as lost. */
+  /** How many of the writes that the master lacks count as lost. */
   readonly lost: number;
-  /** Whether there may be more such writes. */
+  /** Whether the master may lack more writes than `count`. */
   readonly isPartial: boolean;
 }
 
@@ -73,7 +75,7 @@ export interface KeyNewsFields {
   readonly promoted: HeldKey;
   readonly loaded: HeldKey;
   readonly lost: MissingKeyWrite;
-  /** The value may still be somewhere, but not on the key's master. */
+  /** The case in which the key's master lacks the user's write, although the value may still be elsewhere. */
   readonly missed: MissingKeyWrite;
   /** The master lacks the write of a script that has failed. */
   readonly undone: Pick<MissingKeyWrite, 'key' | 'master' | 'now'>;
@@ -91,7 +93,10 @@ export interface KeyHeadlineText extends HeadlineText {
   readonly aside?: string | undefined;
 }
 
-/** What `node` has replied to the person's last command. `anyNode` is `keyless` in a cluster. `wrote` is the error of a script that has written. */
+/**
+ * The reply of `node` to the user's last command, for a headline. The type `keyless` is for a command without
+ * a key, `anyNode` for the same in a cluster, and `wrote` for the error of a script that has written.
+ */
 export interface QuotedReply {
   readonly type: 'error' | 'wrote' | 'keyless' | 'anyNode' | 'published';
   readonly node: string;
@@ -100,17 +105,21 @@ export interface QuotedReply {
   readonly reply: string;
 }
 
-/** What the slots of its keys mean for the person's last command. Keys are text. */
+/**
+ * The slots of the keys in the user's last command, and where that sent it, for a headline. Keys are text.
+ */
 export interface CommandRouting {
   readonly type: 'placed' | 'tagged' | 'several' | 'together' | 'crossSlot' | 'tryAgain';
   /** The server that has answered, or else the slot's owner. */
   readonly node: string;
   readonly command: string;
-  /** The first key, the part of it that is hashed, and its slot. */
+  /** The command's first key. */
   readonly key: string;
+  /** The part of the first key that is hashed. */
   readonly tag: string;
+  /** The slot of the first key. */
   readonly slot: number;
-  /** The first key in another slot, if there is one. */
+  /** The command's first key in another slot than `key`, or else `key` itself. */
   readonly other: string;
 }
 
@@ -139,7 +148,7 @@ export interface KeyTexts {
   readonly field: {
     readonly name: string;
     readonly hint: string;
-    /** The hint for a narrow field. */
+    /** The short hint for the key field, used where the field is narrow. */
     readonly shortHint: string;
     readonly following: (key: string) => string;
     readonly stop: (key: string) => string;

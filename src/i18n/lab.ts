@@ -8,11 +8,11 @@ export type LabSituation =
   | { readonly type: 'waiting'; readonly node: string; readonly address: string }
   /** All servers run, and none copies another. */
   | { readonly type: 'apart'; readonly nodes: readonly string[] }
-  /** Running nodes without slots, too few for redis-cli. */
+  /** The running cluster nodes have no slots, and are too few for `redis-cli --cluster create`. */
   | { readonly type: 'few'; readonly nodes: readonly string[] }
   /** Slots have been given out, and the cluster has never served all of them. */
   | { readonly type: 'forming' }
-  /** Two cluster nodes have loaded the same nodes.conf. `isStopped` is said of `one`. */
+  /** Two cluster nodes have loaded the same nodes.conf. `isStopped` says whether the node `one` is dead. */
   | {
       readonly type: 'sharedId';
       readonly one: string;

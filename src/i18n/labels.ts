@@ -36,10 +36,9 @@ export interface Labels {
     /** The message in place of something that could not be loaded. */
     readonly missing: string;
     readonly missingPiece: (piece: string) => string;
-    /**
-     * The message in place of a component that has thrown. `failedTitle` is the title, if that was a dialog.
-     */
+    /** The message in place of a component that has thrown. */
     readonly failed: string;
+    /** The title in place of a dialog that has thrown. */
     readonly failedTitle: string;
     readonly tryAgain: string;
     readonly reload: string;

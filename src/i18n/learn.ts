@@ -3,10 +3,13 @@ import type { Fact } from '../engine';
 import type { LessonGroup } from '../lessons/order';
 
 export interface PuzzleTexts {
-  /** The length of a puzzle in the list: its fewest moves. */
+  /** Gives a puzzle's length in the list of lessons, as its fewest moves: "3 moves". */
   readonly length: (moves: number) => string;
   readonly score: (made: number, fewest: number) => string;
-  /** What a tap does. The names are null if every server has a move. */
+  /**
+   * Tells the player what tapping a server does in a puzzle. `names` are the servers with a move, or null for
+   * all.
+   */
   readonly tap: Readonly<Record<'kill' | 'toggle' | 'menu', (names: readonly string[] | null) => string>>;
   readonly wait: (seconds: number) => string;
   readonly noneAt: (server: string) => string;
@@ -17,12 +20,13 @@ export interface PuzzleTexts {
   readonly solved: (moves: number) => string;
   readonly shorter: (fewest: number) => string;
   readonly tryFewer: string;
-  /** The button that copies the link, and the name of its field. */
+  /** The button that copies a link to the player's solution: "Challenge a friend". */
   readonly challenge: string;
+  /** The name of the field with the link to the player's solution. */
   readonly link: string;
   readonly copied: string;
   readonly notCopied: string;
-  /** The challenge that the reader of such a link sees. */
+  /** The challenge for the reader of a link with a friend's solution: "can you beat 3 moves?" */
   readonly dare: (moves: number, canBeBeaten: boolean) => string;
   readonly watch: string;
   readonly wrongLink: string;
@@ -35,7 +39,7 @@ export interface PuzzleTexts {
 export interface LearnTexts {
   readonly groups: Readonly<Record<LessonGroup, string>>;
   readonly puzzle: PuzzleTexts;
-  /** The name of a step's chips. */
+  /** The accessible name of the group of commands that a step suggests. */
   readonly commands: string;
   /** The link below the list that opens the table of a class. */
   readonly forTeachers: string;
@@ -47,23 +51,26 @@ export interface LearnTexts {
   readonly stepGone: string;
   readonly lessons: string;
   readonly scenarios: string;
-  /** The first entry of the list. */
+  /** The first entry of the list of lessons, which names the lesson to take next. */
   readonly upNext: (title: string) => string;
   readonly nextLesson: string;
-  /** The button that opens the step's run in the playground. `backTo` leads back. */
+  /** The button that opens the step's run in the playground. */
   readonly playground: string;
+  /** The button that leads from the playground back to the tour, lesson or puzzle. */
   readonly backTo: Readonly<Record<'tour' | 'lesson' | 'puzzle', string>>;
   readonly allLessons: string;
   readonly step: (step: number, all: number) => string;
   readonly back: string;
   readonly next: string;
-  /** The button of a step that does not name it. */
+  /** The default label of the button that plays a step: "Run it and see". */
   readonly run: string;
-  /** The label of that button before an answer is chosen. `check` is the one for a question of knowledge. */
+  /** The label of a step's main button until an answer is chosen. */
   readonly choose: string;
+  /** The label of the button that checks the answer to a question of knowledge. */
   readonly check: string;
-  /** The buttons of a case that lead from the terminal to the question, and back. */
+  /** The button of a troubleshooting case that leads from the terminal to the question: "Name the cause". */
   readonly diagnose: string;
+  /** The button of a troubleshooting case that leads from the question back to the terminal. */
   readonly investigate: string;
   readonly toEnd: string;
   readonly again: string;
@@ -86,12 +93,15 @@ export interface LearnTexts {
   readonly reloaded: string;
   readonly hint: string;
   readonly tabs: { readonly task: string; readonly hint: (n: number) => string; readonly solution: string };
-  /** The name of a command's button in a hint. */
+  /** The name of the button in a hint that puts a command into the terminal. */
   readonly insert: string;
   readonly showOneWay: string;
-  /** Replaces `showOneWay` when the student would lose a try. */
+  /**
+   * The label of the button that shows the solution, if that restarts the task and so discards the student's
+   * try.
+   */
   readonly restartAndShow: string;
-  /** The steps in a solution, and the button that plays it. */
+  /** The instruction before a command in a shown solution: "Type:". */
   readonly type: string;
   readonly typeAndWait: string;
   readonly awaitFailover: string;
@@ -106,7 +116,7 @@ export interface LearnTexts {
   readonly failed: (fact: string | null) => string;
   /** Says that the run does not count, because the student has acted before the task began. */
   readonly astray: string;
-  /** Replaces the praise after the solution was played. */
+  /** The message after the page has played the solution, in place of the praise: "That was one way." */
   readonly played: string;
   readonly over: string;
   readonly repeat: string;
@@ -120,10 +130,10 @@ export interface LearnTexts {
   readonly held: (server: string) => string;
   readonly skip: (seconds: number) => string;
   readonly reached: string;
-  /** Replaces `reached` while the goal no longer holds. */
+  /** Says that the student reached the goal earlier, but that it no longer holds. */
   readonly reachedEarlier: string;
   readonly startAgain: string;
   readonly fact: (fact: Fact) => string;
-  /** A fact that holds now, as a sentence. */
+  /** Words a fact that holds now as a sentence. */
   readonly standing: (fact: Fact, isCluster: boolean) => string;
 }

@@ -19,23 +19,24 @@ export type LoadSituation =
       readonly type: 'strained';
       readonly remedy: Remedy | null;
       readonly futile: Futility | null;
-      /** The keys of the only node, after a mass eviction. */
+      /** How many keys the one server in `nodes` has dropped in a mass eviction. */
       readonly evicted?: number;
+      /** How many keys that server has kept after the mass eviction. */
       readonly kept?: number;
     })
   | {
       readonly type: 'balanced';
       readonly masters: readonly string[];
-      /** The world is about memory, and not about load. */
+      /** Whether the world is about running out of memory, and not about load. */
       readonly isAboutMemory: boolean;
       /** How many replicas get reads. */
       readonly readers: number;
-      /** The strain that has been cured since the workload last changed. */
+      /** The kind of strain, such as overload, that has ended since the workload last changed, or null. */
       readonly cured: Strain['kind'] | null;
     };
 
 export type LoadSummary =
-  /** One change of the workload, or all those of one drag. */
+  /** The chapter about a change of the workload, or about all changes from one drag of the Traffic slider. */
   | ({ readonly type: 'traffic'; readonly by: 'you' | 'chaos' | 'world' } & (
       | { readonly change: 'more' | 'less' | 'keys'; readonly amount: number }
       | { readonly change: 'hot'; readonly amount?: undefined }
@@ -47,9 +48,12 @@ export type LoadSummary =
       readonly remedy: Remedy;
       /** The servers that were changed or added. */
       readonly nodes: readonly string[];
-      /** The requests a second, or the bytes, of each server. Zero if they differ. */
+      /**
+       * Each server's new capacity: requests a second for `faster`, and maxmemory in bytes for `larger`. Zero
+       * if the servers differ, and for other remedies.
+       */
       readonly amount: number;
-      /** A new master has got its share of the slots. */
+      /** Whether the new master has got its share of the slots. */
       readonly isDone?: boolean;
       readonly futile: Futility | null;
     };

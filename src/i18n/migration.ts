@@ -17,12 +17,17 @@ interface MovingSlots {
 }
 
 export type MigrationSummary = MovingSlots & { readonly type: 'migration' } &
-  /** `keys` are those of the snapshot, null before it has begun. */
+  /**
+   * The step that the migration has reached. In `begun`, `keys` counts the keys of the snapshot, and is null
+   * before that starts.
+   */
   (
     | { readonly step: 'begun'; readonly keys: number | null }
-    /** `dropped`: the keys that the source has dropped since, if any. */
+    /** The target has taken over the slots. `dropped` counts the keys that the source has deleted since. */
     | { readonly step: 'handedOver'; readonly epoch: number; readonly dropped: number }
-    /** `node` is the end that has stopped first. `retries`: the target was going to try again. */
+    /**
+     * The migration has stopped, first at `node`. `retries` says whether the target was going to try again.
+     */
     | {
         readonly step: 'stopped';
         readonly node: string;
@@ -33,6 +38,6 @@ export type MigrationSummary = MovingSlots & { readonly type: 'migration' } &
 
 export interface MigrationSituation extends Omit<MovingSlots, 'slots'> {
   readonly type: 'migrating';
-  /** The target's last attempt has failed. */
+  /** Whether the target is trying the migration again, because its last attempt has failed. */
   readonly isRetrying: boolean;
 }

@@ -8,7 +8,7 @@ export type AbsenceReason = 'killed' | 'unplugged' | 'exited' | 'frozen' | 'cutO
 export interface Outage {
   readonly type: 'outage';
   readonly cause: OutageCause;
-  /** The process at which requests fail. Empty if the cause is no process. */
+  /** The name of the process at which requests fail. Empty if the cause is no process. */
   readonly node: string;
   /** The number of other servers that the same client needs and cannot reach. */
   readonly alsoUnreachable?: number;
@@ -21,19 +21,20 @@ export interface Outage {
   readonly fails: 'both' | 'writes' | 'reads' | 'none';
   /** The second outage, if `both` fail, but reads and writes for different causes or at different servers. */
   readonly also?: Outage;
-  /** The failure is the same for every key. */
+  /** Whether requests fail in the same way for every key. */
   readonly allKeys: boolean;
   /** How a dead process ended. */
   readonly away: AbsenceReason | null;
-  /** The long command of a busy server, and the hot key of an overloaded one. */
+  /** The long command that keeps the server busy, or null. */
   readonly command: string | null;
+  /** The hot key that overloads the server, or null. */
   readonly key: string | null;
-  /** The server is busy or loading only until its process ends. */
+  /** What an exiting server is still doing, if it is busy or loading only until its process ends. */
   readonly ending?: ExitActivity;
   /** The maxmemory-policy of a server that is out of memory. */
   readonly policy?: string;
   readonly pausedBy: ServerView['pausedBy'];
-  /** The pause is for writes: a read waits only behind a write of its connection. */
+  /** Whether the server has paused only writes. A read then waits only behind a write of its connection. */
   readonly onlyWrites?: boolean;
   /** A replica that min-replicas-to-write does not count, because it copies another replica. */
   readonly chained?: { readonly node: string; readonly master: string };

@@ -5,7 +5,7 @@ interface Pair {
 }
 
 interface FullCopy extends Pair {
-  /** The replica had asked for writes that were no longer in the master's backlog. */
+  /** Whether the replica had asked for writes that were no longer in the master's backlog. */
   readonly isPastBacklog?: boolean | undefined;
 }
 
@@ -22,6 +22,9 @@ export type ResyncSummary =
       readonly attempts: number;
       /** How often the master has closed the connection at client-output-buffer-limit. */
       readonly drops: number;
-      /** The replica could not read a copy of this RDB version. `dropped`: its data went first. */
+      /**
+       * Set if the replica could not read the master's full copy. `format` is its RDB version, and `dropped`
+       * says whether the replica had deleted its own data first.
+       */
       readonly unreadable?: { readonly format: number; readonly dropped: boolean };
     });

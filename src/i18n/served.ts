@@ -1,6 +1,9 @@
 // What the page says while it shows the run of `hashslot serve`, and of real programs in any run.
 export interface ServedTexts {
-  /** The mark in the time bar: the picture is the present, is on its way there, or is the past. */
+  /**
+   * The labels of the time bar's indicator of whether the picture follows the servers: "Live", "Behind", "Go
+   * live".
+   */
   readonly mark: Readonly<Record<'live' | 'behind' | 'goLive' | 'ended' | 'tooLong', string>>;
   /** The sentence above a picture that is on its way to the present, or to the instant at which a run was shared. */
   readonly catchingUp: {
@@ -9,9 +12,9 @@ export interface ServedTexts {
     readonly reading: (percent: number) => string;
     readonly line: (at: string, now: string) => string;
   };
-  /** Why the picture has stopped for good. */
+  /** The messages that say why the page no longer follows the servers of `hashslot serve`. */
   readonly over: Readonly<Record<'ended' | 'missed' | 'tooLong' | 'absent', string>>;
-  /** Why an action was not sent to the servers. */
+  /** The messages that say why an action was not sent to the servers. */
   readonly notSent: Readonly<Record<'past' | 'behind' | 'over', string>>;
   /** The message after the clients were pointed at another master. */
   readonly repointed: (master: string) => string;
@@ -33,13 +36,13 @@ export interface ServedTexts {
     readonly errorReply: string;
   };
   readonly share: {
-    /** Says that a copy is shared. It is shown only while the servers run. */
+    /** Says that sharing hands on only a copy of the served run. It is shown only while the servers run. */
     readonly copy: string;
     readonly data: string;
     /** The warning for servers that have another address than loopback, or names that a person gave them. */
     readonly names: string;
     readonly waiting: (at: string, now: string) => string;
-    /** Says that the copy ends before the servers' present time. */
+    /** Says that the shared copy of the run ends before the servers' present time. */
     readonly earlier: (at: string, now: string) => string;
     readonly present: string;
     readonly link: string;

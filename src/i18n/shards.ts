@@ -1,8 +1,9 @@
 // The words that only Shards has. In each list, the longest wording comes first.
 
 export interface ShardsTexts {
-  /** The labels on a segment of the slot bar. */
+  /** The label on a segment of the slot bar whose slots are not served. */
   readonly unserved: string;
+  /** The label on a segment of the slot bar whose slots have no owner. */
   readonly noOwner: string;
   readonly slow: string;
   /**
@@ -12,15 +13,17 @@ export interface ShardsTexts {
   pin(hashed: string, slot: number, owner: string | null): readonly string[];
   /** The title above the slot bar while it has no pin. */
   readonly bar: string;
-  /** The labels of the target and of the source of an open slot. */
+  /** The label of the server that is importing a slot: "takes slot 7". */
   takes(slot: number): readonly string[];
+  /** The label of the server that a slot is migrating from: "still owns slot 7". */
   gives(slot: number): readonly string[];
   /** The label of the target of an atomic migration, before the switch. */
   readonly copies: readonly string[];
   /** Counts the keys beyond those that a server shows by name. */
   more(keys: number): readonly string[];
-  /** The titles of gauges, from a server's command time in µs (0 leaves it out) and its maxmemory in bytes. */
+  /** The title of a server's load gauge. `commandTime` is in µs, and 0 leaves it out. */
   load(commandTime: number): readonly string[];
+  /** The title of a server's memory gauge. `limit` is its maxmemory in bytes. */
   memory(limit: number, isEvicting: boolean): readonly string[];
   /** Formats a share from 0 to 1 as a percentage. */
   percent(share: number): string;

@@ -4,15 +4,15 @@ import type { LineHint, ShareRefusal } from '../runs/share/refusal';
 
 export interface ShareTexts {
   readonly title: string;
-  /** What is shared: "The run as it is at 00:04.212, with 3 actions and seed 7." */
+  /** Describes the run that is shared: "The run as it is at 00:04.212, with 3 actions and seed 7." */
   readonly what: (clock: string, actions: number, seed: number) => string;
   readonly computing: string;
   readonly hash: (hash: string, rules: number) => string;
   /** The label of the choice whether the names and addresses of one's own servers are shared. */
   readonly names: string;
   /**
-   * The texts about the link of a pasted cluster: with the loss of its verdict, without one, and for the
-   * person who opens it.
+   * The texts which say that the link of an audited cluster lacks the audit's verdict: for a link that plays
+   * a failure, for one with only the servers, and for the person who opens it.
    */
   readonly verdict: {
     readonly report: string;
@@ -24,7 +24,7 @@ export interface ShareTexts {
   readonly local: string;
   /** The button that opens the editor, and a hint on what one gets there. */
   readonly figure: { readonly make: string; readonly hint: string };
-  /** The editor under Tools, where it opens without the run. */
+  /** The name and the hint of the figure editor's entry under Tools, where it opens without the run. */
   readonly editor: { readonly name: string; readonly hint: string };
   readonly link: {
     readonly heading: string;
@@ -36,7 +36,9 @@ export interface ShareTexts {
     readonly tooLong: string;
     readonly plays: string;
   };
-  /** The link that opens a lesson at its first step. */
+  /**
+   * The labels of the choice to share a link that opens the lesson at its first step, in place of the run.
+   */
   readonly lesson: {
     readonly what: string;
     readonly lesson: string;
@@ -53,7 +55,7 @@ export interface ShareTexts {
     readonly open: string;
     /** Says that a file can also be dropped on the page. */
     readonly hint: string;
-    /** Shown while a file is held over the page. */
+    /** The message that is shown while a file is dragged over the page. */
     readonly drop: string;
     /** Says that a file cannot be opened. `name` is empty when the text was pasted. */
     readonly refused: (name: string) => string;

@@ -12,9 +12,12 @@ import type { ResyncSituation } from './resync';
  */
 export interface HeadlineText {
   readonly headline: string;
-  /** One or two short sentences: what it means, or what to look at. */
+  /** The line below the headline: one or two short sentences on what it means, or what to look at. */
   readonly line: string;
-  /** Shown alone where only one text has room: a followed key's missing writes, or connections that wait. */
+  /**
+   * The text to show alone where only one has room. It reports a followed key's missing writes, or
+   * connections that wait.
+   */
   readonly essential?: string | undefined;
 }
 
@@ -47,9 +50,9 @@ export interface CutLine {
   readonly from: readonly string[];
   readonly to: readonly string[];
   readonly oneWay: boolean;
-  /** There are other cuts. */
+  /** Whether other cuts are in force besides this one. */
   readonly more: boolean;
-  /** Clients can read and write all keys. */
+  /** Whether clients can still read and write all keys. */
   readonly served: boolean;
   readonly atRisk: number;
   /** A master that takes writes, and is cut off from all its running replicas. */
@@ -68,8 +71,9 @@ export interface UnreadableCopy {
   readonly type: 'unreadableCopy';
   readonly node: string;
   readonly master: string;
-  /** The versions' names, as in "Redis 7.0". */
+  /** The name of the replica's version, such as "Redis 7.0". */
   readonly version: string;
+  /** The name of the master's version. */
   readonly masterVersion: string;
   readonly isEmpty: boolean;
 }
@@ -106,18 +110,19 @@ export interface Cost {
   readonly unserved: number;
   /** How many ended outages `unserved` adds up. */
   readonly outages: number;
-  /** Writes still fail, so `unserved` is not final. */
+  /** Whether writes still fail, so that `unserved` is not final. */
   readonly ongoing: boolean;
-  /** Acknowledged writes that are certainly lost. */
+  /** The number of acknowledged writes that are certainly lost. */
   readonly lost: number;
-  /** Keys of time 0 that were lost in the whole run. */
+  /** The number of preloaded keys that were lost in the whole run. */
   readonly keysLost: number;
-  /** Acknowledged writes that may still be lost. */
+  /** The number of acknowledged writes that may still be lost. */
   readonly atRisk: number;
-  /** The counters show more, because they include earlier incidents. */
+  /** Whether the run had time without service before this incident, so that its counter shows more. */
   readonly earlierOutage: boolean;
+  /** Whether writes from before this incident are lost too, so that the run's counter shows more. */
   readonly earlierLoss: boolean;
-  /** The headline counts all that is lost, so the line does not. */
+  /** Whether the headline already counts all that is lost, so that the line below it does not. */
   readonly isInHeadline?: boolean | undefined;
 }
 
@@ -135,7 +140,7 @@ export type Situation =
       readonly masters: number;
       readonly replicas: number;
       readonly each: number | null;
-      /** The keys that stop with a master that is not replaced. `some`: the masters' settings differ. */
+      /** Which keys fail if a master is not replaced: `all`, its `own`, or `some` if settings differ. */
       readonly stops: 'all' | 'own' | 'some';
     }
   /**
@@ -148,7 +153,7 @@ export type Situation =
   | {
       readonly type: 'unowned';
       readonly count: number;
-      /** The slots' range, if they are one. */
+      /** The range of the slots without an owner, or null if they are not one range. */
       readonly range: Range | null;
       /** The masters that refuse their other keys too. With `reads`, they also refuse reads. */
       readonly down: readonly string[];
@@ -185,7 +190,7 @@ export type Situation =
       readonly nodes: readonly string[];
       readonly away: AbsenceReason;
       readonly partly: boolean;
-      /** A shell has more servers to stop or start, so nothing is promised. */
+      /** Whether a shell has more servers to stop or start, so that the text predicts nothing. */
       readonly scripted: boolean;
       readonly timeout: number | null;
       readonly atRisk: number;
@@ -260,7 +265,7 @@ export type Situation =
    */
   | { readonly type: 'dataTooOld'; readonly node: string; readonly replica: string; readonly never: boolean }
   | { readonly type: 'forbidden'; readonly node: string; readonly replica: string }
-  /** The masters `by` have run CLUSTER FORGET on it, and too few others can vote for its replica. */
+  /** The masters `by` have run CLUSTER FORGET on `node`, and too few others can vote for its replica. */
   | {
       readonly type: 'forgotten';
       readonly node: string;
@@ -332,7 +337,10 @@ export type Situation =
     }
   /** A replica has a new master. `left` is the one that it followed before, if it changed by itself. */
   | { readonly type: 'follows'; readonly node: string; readonly master: string; readonly left: string | null }
-  /** The client `learns` the new place of the key, `follows` as redis-cli -c does, or `stops` at the error. */
+  /**
+   * A client got MOVED or ASK. It `learns` the key's new place, `follows` as redis-cli -c does, or `stops` at
+   * the error.
+   */
   | {
       readonly type: 'redirected';
       readonly by: string;
@@ -358,7 +366,10 @@ export type Situation =
       readonly alone: boolean;
       readonly atRisk: number;
     }
-  /** No replica of `node` runs, and `master` has `count`. `isDue`: they count the delay of a migration. */
+  /**
+   * The master `node` has no running replica, while `master` has `count`. With `isDue`, a spare one is
+   * waiting to migrate.
+   */
   | {
       readonly type: 'orphaned';
       readonly node: string;

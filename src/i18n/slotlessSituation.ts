@@ -28,7 +28,7 @@ interface Count {
   readonly need: number;
 }
 
-/** A master that does not answer the sentinels `by`. That is null for all that run. */
+/** A master that does not answer the sentinels `by`. `by` is null if it answers no running sentinel. */
 interface MissedMaster extends WithNodeName {
   readonly by: readonly string[] | null;
   readonly atRisk: number;
@@ -75,11 +75,11 @@ interface SentinelSituationFields {
     readonly tilt: boolean;
   };
   readonly sdown: MissedMaster & Count;
-  /** The master answers so many other sentinels, and no quorum of `need` comes together. */
+  /** The master still answers `answered` sentinels, so fewer than the quorum `need` hold it down. */
   readonly noQuorum: WithNodeName & {
     readonly by: readonly string[];
     readonly answered: number;
-    /** A sentinel that it answers has a lower quorum. */
+    /** Whether a sentinel that the master still answers has a lower quorum than `need`. */
     readonly differs: boolean;
     readonly need: number;
   };
@@ -97,7 +97,10 @@ interface SentinelSituationFields {
     readonly forced: boolean;
     readonly atRisk: number;
   };
-  /** SENTINEL FAILOVER … COORDINATED, up to the promotion. `ballot`: it is not elected yet. */
+  /**
+   * A SENTINEL FAILOVER … COORDINATED is under way, up to the promotion. `ballot` counts the sentinel's votes
+   * until it is elected.
+   */
   readonly coordinated: {
     readonly sentinel: string;
     readonly replica: string | null;
@@ -105,7 +108,7 @@ interface SentinelSituationFields {
   };
   readonly tooFew: IrreplaceableMaster & Count & { readonly shortage: Shortage };
   readonly noReplica: IrreplaceableMaster & { readonly unsuitable: UnsuitableReplicaReason };
-  /** No attempt begins before `until`, µs. */
+  /** The sentinels begin no failover attempt before the instant `until` (µs). */
   readonly delayed: WithNodeName & {
     readonly wanted: boolean;
     readonly tilt: boolean;
@@ -152,7 +155,9 @@ interface ServerSituationFields {
   readonly silent: WithNodeName & {
     readonly away: AbsenceReason;
     readonly hope: 'restart' | 'hand' | 'sentinel' | 'none';
-    /** All servers, if there are several and all went away like that. */
+    /**
+     * The names of all servers, if there are several and all are away for the same reason. Otherwise null.
+     */
     readonly all: readonly string[] | null;
     /** Another server that does not run, if clients use its address instead of the master's. */
     readonly awaited: (WithNodeName & { readonly away: AbsenceReason }) | null;
@@ -161,7 +166,7 @@ interface ServerSituationFields {
   readonly oldAddress: WithNodeName & {
     readonly master: string;
     readonly readable: boolean;
-    /** The server runs as a replica, and may never have been the master. */
+    /** Whether the server at that address runs as a replica. It may never have been the master. */
     readonly isReplica: boolean;
   };
   /** The server that should be the master is a replica. `isLast`: no other master runs. */
@@ -185,7 +190,10 @@ interface ServerSituationFields {
   readonly twoMasters: {
     readonly nodes: readonly string[];
     readonly refusing: readonly string[];
-    /** The one that takes the writes of all clients, unless the sentinels have replaced it. */
+    /**
+     * The name of the master that takes the writes of all clients. Null if there is none, or the sentinels
+     * have replaced it.
+     */
     readonly used: string | null;
     readonly atRisk: number;
   };

@@ -99,21 +99,24 @@ export type WatchKind =
 
 export interface WatchStatus {
   readonly kind: WatchKind;
-  /** With `linkCut`, the other ends; with `dead`, the master that has taken its place. */
+  /**
+   * The names of the processes that the status mentions: for `linkCut` the other ends, and for `dead` the
+   * master that has taken the server's place.
+   */
   readonly others: readonly string[];
 }
 
 export interface Status extends NodeMetrics, StatedLag, Omit<WatchStatus, 'kind'> {
   readonly kind: StateKind;
   readonly doubt: Doubt | null;
-  /** Why writes to its slots fail, or to some of them. */
+  /** Why writes to some or all of the server's slots fail, or null if they do not. */
   readonly blocker: Blocker | null;
-  /** Reads fail there, too. */
+  /** Whether reads of the server's slots fail as well as writes. */
   readonly readsFail?: boolean;
   readonly timer?: Timer | null;
 }
 
-/** A countdown at one instant, µs. */
+/** The progress of a countdown at one instant: `elapsed` of `length` µs have passed. */
 export interface Timer extends Pick<Countdown, 'kind'> {
   readonly elapsed: number;
   readonly length: number;
@@ -124,9 +127,9 @@ export type TimerTexts = Readonly<Record<Timer['kind'], (timer: Timer) => readon
 
 export interface NodeMetrics {
   readonly offset: number;
-  /** Bytes behind the master; null if unknown. */
+  /** How many bytes the replica is behind its master; null if unknown. */
   readonly lag: number | null;
-  /** Age of the oldest acknowledged write that it lacks, µs; null if unknown. */
+  /** The age (µs) of the oldest acknowledged write that the replica lacks; null if unknown. */
   readonly behind: number | null;
 }
 
@@ -158,7 +161,7 @@ export type BlockerLabels = Readonly<
 
 export type StateText = (server: ServerView, status: Status) => readonly string[];
 
-/** Texts for sentinels; see StageTexts. */
+/** The texts for a sentinel on the stage: its accessible name, its role and its state. */
 export interface SentinelTexts {
   name(sentinel: SentinelView, status: WatchStatus): string;
   role(sentinel: SentinelView): string;
@@ -183,9 +186,11 @@ export interface StageTexts {
   readonly shards: ShardsTexts;
   /** The texts for sentinels. Absent in deployments without them. */
   readonly sentinel?: SentinelTexts;
-  /** Accessible names of a piece of the ring, of the client in the middle and of a replication arrow. */
+  /** The accessible name of a segment of the slot ring. */
   segment(slots: Range, owner: string | null, isServed: boolean): string;
+  /** The accessible name of the client in the middle of the stage. */
   client(name: string): string;
+  /** The accessible name of a replication arrow. */
   link(master: string, replica: string): string;
   /** Ends the name of a piece of the ring that serves only reads, or only writes. */
   readonly partly: Readonly<Record<'readOnly' | 'writeOnly', string>>;
@@ -193,11 +198,13 @@ export interface StageTexts {
   slot(slot: number): string;
   /** The label in the middle while no request is shown. */
   readonly idle: string;
-  /** The labels in the middle for a request that is refused, and for a read that returns an old value. */
+  /** The label in the middle of the stage for a request that is refused. */
   readonly refused: string;
+  /** The label in the middle of the stage for a read that got an old value from the server `from`. */
   stale(from: string): string;
-  /** The labels in the middle for a script that has ended with an error: before any write, and after one. */
+  /** The label in the middle of the stage for a script that has failed before any write. */
   readonly scriptFailed: string;
+  /** The label in the middle of the stage for a script that has failed after a write. */
   readonly wroteAndFailed: string;
   /** The label in the middle for a client that asks a sentinel for the master. */
   readonly seeks: string;
@@ -216,15 +223,15 @@ export interface StageTexts {
   readonly refusing: readonly string[];
   readonly missingVote: readonly string[];
   arrowTo(receiver: string, words: string): string;
-  /**
-   * The labels of the rank, which decides between two replicas, and of the epoch, which decides between two
-   * masters.
-   */
+  /** The label of a replica's rank, which decides between two replicas: "rank 1". */
   rank(rank: number): string;
+  /** The label of a master's epoch, which decides between two masters: "epoch 7". */
   epoch(epoch: number): string;
   /** The label for the number of requests that fail in a second. */
   failing(requests: number): readonly string[];
-  /** The legend of the tags on the track. Null is left out, and '' gives the word alone. */
+  /**
+   * The label of a zone or a host: "zone a · host 10.0.0.1". Null is left out, and '' gives the word alone.
+   */
   place(zone: string | null, host: string | null): string;
   /** The label on the wall of a cut, of two words at most. */
   cut(oneWay: boolean): string;

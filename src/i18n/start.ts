@@ -5,11 +5,13 @@ export interface StartTexts {
   /** The message after a person has pressed something, while the engine loads. */
   readonly loading: string;
   readonly tooOld: (least: Readonly<Record<'safari' | 'firefox' | 'chrome', number>>) => string;
-  /** The message for a script that did not arrive, or broke. */
+  /** The message for a page that could not start, because its JavaScript did not load or threw. */
   readonly failed: string;
   /** The message for an element that finds no embed.html at this URL. */
   readonly noSite: (address: string) => string;
-  /** The short form of `noSite`, beside a link in the text. */
+  /**
+   * The short message beside a link in the text whose figure finds no embed.html: "the site does not answer".
+   */
   readonly noAnswer: string;
   /** The messages for an element that cannot read the transcript at this URL. */
   readonly noFile: Readonly<Record<'unreachable' | 'page', (address: string) => string>> & {

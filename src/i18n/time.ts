@@ -6,15 +6,16 @@ type Step = 'note' | 'message' | 'cron';
 
 export interface TimeTexts {
   readonly timeline: string;
-  /** The playhead's position; `mark` is what happened there. */
+  /** Words the playhead's position, as `at` of `end`. `mark` is what happened there, or empty. */
   readonly value: (at: string, end: string, mark: string) => string;
   readonly marks: Readonly<Record<MarkLabel, (who: string) => string>>;
   readonly you: (act: string) => string;
   readonly unserved: string;
   readonly undo: string;
   readonly redo: string;
-  /** The button for rare actions, and its accessible name. */
+  /** The label of the time bar's button for rare actions: "More". */
   readonly more: string;
+  /** The accessible name of the "More" button of the time bar. */
   readonly moreOfTime: string;
   readonly restart: string;
   readonly restartHelp: string;

@@ -12,9 +12,9 @@ export interface WhyTexts {
   /** The heading above the actions that kept a lost write from the replicas. */
   readonly hindrances: string;
   readonly conditions: string;
-  /** The instant for which the conditions hold. */
+  /** Says for which instant the listed conditions hold: "as it is at 04.212". */
   readonly asOf: (stamp: string) => string;
-  /** Shown when the chain of causes does not end with a person. */
+  /** Says that no earlier cause is recorded, if the chain of causes does not end with a person. */
   readonly nobody: string;
   /**
    * Replaces `nobody` if the chain ends with a note that has a text of its own. Returns null for other notes.

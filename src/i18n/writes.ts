@@ -4,7 +4,7 @@
 type Place = 'everywhere' | 'someReplicas' | 'masterOnly' | 'otherMaster' | 'elsewhere' | 'superseded';
 
 export interface WritesTexts {
-  /** The summary of the acknowledged writes is one of `none`, `safe`, `lost` and `atRisk`. */
+  /** The summary while no write has been acknowledged. Later it is `safe`, `lost` or `atRisk`. */
   readonly none: string;
   readonly safe: (writes: number) => string;
   readonly lost: (writes: number) => string;
@@ -22,7 +22,7 @@ export interface WritesTexts {
   readonly metrics: Readonly<
     Record<'acknowledged' | 'lost', string> & Record<'requests' | 'redirects', (count: number) => string>
   >;
-  /** The lost writes, counted by key and by sender. */
+  /** The labels of the tables that count the lost writes by key and by sender. */
   readonly tally: Readonly<
     Record<'byKey' | 'byConnection' | 'byClient' | 'eachKey', string> &
       Record<'others' | 'forgotten', (count: number) => string>
@@ -31,15 +31,18 @@ export interface WritesTexts {
   readonly place: Readonly<
     Record<Place | 'lost' | 'durable' | 'outdated' | 'othersOutdated' | 'failed', string>
   >;
-  /** Why writes that the master lacks are not lost, and what harm they may have done. */
+  /**
+   * Explains that writes whose key was overwritten, deleted or has expired do not count as lost, and what
+   * harm they may have done.
+   */
   readonly superseded: string;
-  /** The name of the list of those writes. */
+  /** The name of the list of writes that the master lacks, but whose key was replaced or has expired. */
   readonly supersededList: string;
   /** The heading of the counts that are not about where writes are. */
   readonly others: string;
   /** Says that so many of the oldest writes have no row any more. */
   readonly forgotten: (writes: number) => string;
-  /** What has happened to the key of a write. */
+  /** The labels for what has happened to a write's key since, such as "Overwritten since". */
   readonly since: Readonly<Record<'overwritten' | 'gone' | 'superseded', string>>;
   readonly list: string;
   readonly shown: (shown: string, all: string) => string;

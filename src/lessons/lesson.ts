@@ -27,27 +27,30 @@ export interface Part {
   readonly steps: readonly Step[];
 }
 
-/** One step on the page: something to read, perhaps a question, then the button, the scene's answer, and why. */
+/**
+ * One step of a lesson: text to read, perhaps a question, a button that plays the step's event (its `do`
+ * block), and an explanation.
+ */
 export interface Step {
   /**
    * The step's stable name, the same in every version and language. A part goes by the name of its first
    * step.
    */
   readonly name: string | null;
-  /** The line on which it begins, from 1. */
+  /** The line of the lesson's file on which the step begins, from 1. */
   readonly line: number;
   /**
-   * The headline above the scene until the event begins. Without a question, the run's own headline for a
-   * change comes first.
+   * The headline above the scene until the step's `do` block is played. Without a question, the run's own
+   * headline for a change comes first.
    */
   readonly headline: string | null;
-  /** The headline once the event is over. */
+  /** The headline once the step's `do` block has been played. */
   readonly outcome?: string;
-  /** Passages of Markdown, as written. markdown.ts reads them. */
+  /** The step's text, as passages of unparsed Markdown. lessons/format/markdown.ts parses them. */
   readonly text: readonly string[];
   /** The key that the scene follows from this step to the end of its part, as text. */
   readonly follows?: string;
-  /** Whether the event is shown as a sequence diagram. */
+  /** Whether the step's `do` block is shown as a sequence diagram. */
   readonly isSequence?: boolean;
   /**
    * The step's view, unless it is the ring. Without a `view:` of its own, it has that of the step before it
@@ -87,7 +90,7 @@ export interface Answer {
   readonly name: string | null;
   readonly text: string;
   readonly isRight: boolean;
-  /** Why one might think so. A student who has chosen it reads this afterwards. */
+  /** The explanation of why this answer may seem right. A student who has chosen it reads it afterwards. */
   readonly why?: string;
   /**
    * Facts to check the answer by, if any. After the step, all hold if it is right, and at least one fails if
@@ -108,7 +111,7 @@ export interface Challenge {
   /** The facts that must all hold at the same instant. */
   readonly goal: readonly WrittenFact[];
   readonly hints: readonly string[];
-  /** One way to reach the goal. There may be others. */
+  /** The transcript lines of one way to reach the goal. There may be others. */
   readonly solution: Block;
   /** Buttons that the student gets besides those that the solution needs. */
   readonly buttons?: readonly Button[];
@@ -140,8 +143,9 @@ export interface DeadEnd {
 export interface WrittenFact {
   readonly text: string;
   readonly fact: Fact;
-  /** Its position in the file, from 1. */
+  /** The line of the lesson's file on which the fact is written, from 1. */
   readonly line: number;
+  /** The column at which the fact begins, from 1. */
   readonly column: number;
 }
 

@@ -30,7 +30,7 @@ export const puzzleNames: readonly string[] = lessonGroups.flatMap(({ group, nam
   group === 'puzzles' ? names : [],
 );
 
-/** The groups that have any of these entries. */
+/** Sorts entries into the lesson groups by their names, and leaves out the empty groups. */
 export const grouped = <T extends { readonly name: string }>(entries: readonly T[]) =>
   lessonGroups
     .map(({ group, names }) => ({

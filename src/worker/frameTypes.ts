@@ -89,14 +89,16 @@ export interface RequestHop {
 export interface Frame {
   readonly at: number;
   readonly playing: boolean;
-  /** Virtual seconds per wall second right now. The director chooses it while it is on. */
+  /**
+   * The current playback speed, in virtual seconds per wall second. The director chooses it while it is on.
+   */
   readonly speed: number;
   readonly director: boolean;
   /** Set while the clock follows the present of a served run. */
   readonly isLive?: true;
   /** Whether the engine is behind schedule, so that the next tick may be sent at once. */
   readonly behind: boolean;
-  /** The number of the note at which playback is holding, or 0. */
+  /** The number of the note for which the director has slowed or stopped playback, or 0. */
   readonly holding: number;
   /** Whether a turning point will come without another action. */
   readonly coming: boolean;
@@ -115,15 +117,18 @@ export interface Frame {
    * all the time, and are in `metrics`.
    */
   readonly nodes: readonly NodeView[];
-  /** The slot ring, or null if it has not changed. The same holds for `outlook` and `cuts`. */
+  /** The slot ring, or null if it has not changed since the last frame. */
   readonly ring: readonly Segment[] | null;
+  /** Whether each failing master will be replaced, or null if that has not changed since the last frame. */
   readonly outlook: readonly Outlook[] | null;
+  /** The network partitions in force, or null if they have not changed since the last frame. */
   readonly cuts: readonly Cut[] | null;
   readonly clients: readonly ClientView[];
   readonly totals: Totals;
   readonly metrics: Float64Array;
   /**
-   * Where the data is. It is sent a few times a second, whenever a node changes, and with every paused frame.
+   * Where the keys and writes are stored. It is sent a few times a second, whenever a node changes, and with
+   * every paused frame.
    */
   readonly data?: DataView;
   /**
@@ -144,8 +149,9 @@ export interface Frame {
   readonly end: number;
   /** The hash of the run at `at`, or null while some events of that instant have yet to happen. */
   readonly hash: string | null;
-  /** The data of the timeline strip, or null if it has not changed. The same holds for `branches`. */
+  /** The data of the timeline strip, or null if it has not changed since the last frame. */
   readonly strip: TimelineStrip | null;
+  /** The run's branches, or null if they have not changed since the last frame. */
   readonly branches: BranchList | null;
   /**
    * The action that Undo would take back, sent alone if nothing else in the branches has changed. The
@@ -166,10 +172,14 @@ export interface TimelineStrip {
     readonly at: number;
     readonly kind: 'action' | 'fault' | 'mended' | 'pfail' | 'fail' | 'election' | 'promoted' | 'lost';
     /**
-     * The number of the mark's note, and the process that it is about. They are 0 and '' for an action that
-     * is not a fault, or that lies ahead. A server condition has no note either.
+     * The number of the mark's note. It is 0 for an action that is not a fault or that lies ahead, and for a
+     * server condition.
      */
     readonly n: number;
+    /**
+     * The names of the processes that the mark is about. It is '' for an action that is not a fault, or that
+     * lies ahead.
+     */
     readonly who: string;
     /** The mark's label. The mark of a plain action has none. */
     readonly says?: MarkLabel;

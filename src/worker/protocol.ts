@@ -179,7 +179,7 @@ export type FromWorker =
       readonly type: 'seen';
       readonly run: RunNumber;
       readonly answer: Answer | null;
-      /** Replaces `answer` in the reply to a query for the totals. */
+      /** The clients' totals, if the query asked for them. They replace `answer`. */
       readonly totals?: ClientTotals;
     }
   /** Reports what percentage of a transcript's lines has run. */

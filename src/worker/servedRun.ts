@@ -10,7 +10,7 @@ export interface ServedRun {
   readonly actions: TimedAction[];
   /** The actions without those of real programs, which are too many to send with frames. */
   acted: readonly TimedAction[];
-  /** Every action before this instant is known. */
+  /** The instant (µs) before which all actions of the served run are known. */
   until: number;
   /** Whether the run has ended, so that no more actions will come. */
   isOver: boolean;

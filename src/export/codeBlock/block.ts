@@ -19,10 +19,10 @@ import type { Attributes, MarkedRun } from './pictures';
 export const LANGUAGE = 'hashslot';
 
 export interface Block {
-  /** What follows ```hashslot in its line. */
+  /** The code block's info string: the options after ```hashslot in its opening line. */
   readonly info: string;
   readonly transcript: string;
-  /** The locale of its page. */
+  /** The locale of the page that has the code block. */
   readonly locale?: string | undefined;
 }
 
@@ -30,12 +30,16 @@ export interface EmbeddedFigure {
   readonly script: string;
   readonly player: Attributes;
   readonly image: Attributes;
-  /** The `<source>` elements before it: the stills for screens, or moving pictures. */
+  /**
+   * The attributes of each `<source>` element before the `<img>`: the stills for screens, or moving pictures.
+   */
   readonly sources: readonly Attributes[];
   /** The figure's run, against which links to it are checked. It ends where the still is drawn. */
   readonly run: MarkedRun;
   readonly query: Query;
-  /** What is odd in its transcript, or has gone wrong in its run. */
+  /**
+   * The warnings about probable mistakes in the figure's transcript, and about what went wrong in its run.
+   */
   readonly warnings: readonly Mistake[];
   /**
    * Returns the figure with its moving pictures, if `animate` asks for them. Drawing is slow, and has to wait
@@ -133,7 +137,7 @@ function embed(
   return figure;
 }
 
-/** Why a figure has to be live from the start, or must not move. */
+/** Returns why a figure cannot begin as a moving picture, as words for a warning, or null if it can. */
 function obstacleIn(
   { player: { loading = 'click' }, query }: EmbeddedFigure,
   hasSteps: boolean,

@@ -12,7 +12,10 @@ import type { EmbeddedFigure } from './block';
 import type { Attributes } from './pictures';
 
 export const LINK = 'hashslot-link';
-/** The class of the box around a figure and its steps. The figure stays in sight within it. */
+/**
+ * The CSS class of the box around a figure and the paragraphs that direct it on scrolling (its steps). The
+ * figure stays in sight within it.
+ */
 export const STEPS = 'hashslot-steps';
 
 export interface Link {

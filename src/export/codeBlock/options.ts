@@ -5,7 +5,10 @@ export interface PluginOptions {
   readonly src?: string;
   /** The language of blocks that name none: `en` or `ko`. Without it, a still is English and a live figure follows the browser. */
   readonly lang?: string;
-  /** Blocks play a moving picture, and load the simulator on a click. A block opts out with `animate=no`. */
+  /**
+   * Whether blocks play a moving picture, and load the simulator on a click. A block opts out with
+   * `animate=no`.
+   */
   readonly animate?: boolean;
   /** @internal Keeps moving pictures between builds. */
   readonly cache?: PictureCache;

@@ -94,7 +94,10 @@ function firstSlot(index: number, masters: number): number {
   return Math.round(Math.fround(Math.fround(cursor + each) - 1)) + 1;
 }
 
-/** Settings that are written even at their default: Redis's own is 15 s, and that of a world is shorter. */
+/**
+ * The settings that compose.yaml gets even at the simulation's default. Redis's own node timeout is 15 s, and
+ * that of a world is shorter.
+ */
 const always: readonly string[] = ['cluster-node-timeout'];
 const inCluster = [
   'cluster-node-timeout',

@@ -7,22 +7,22 @@ export type Directives = Readonly<Record<string, string>>;
 
 export interface ExportedServer extends Pick<PlacedServer, 'name' | 'master' | 'slots' | 'epoch'> {
   readonly version: Version;
-  /** The node through which it joins its cluster. Null if it has met no other. */
+  /** The name of the node that this server meets to join its cluster. Null if it has met no other. */
   readonly peer: string | null;
-  /** Its lines of redis.conf, without those that the file decides. */
+  /** The server's redis.conf directives, without those that compose.yaml sets itself, such as the port. */
   readonly settings: Directives;
 }
 
 export interface ExportedSentinel {
   readonly name: string;
   readonly version: Version;
-  /** The server that it monitors, or null. */
+  /** The name of the master that the sentinel monitors, or null. */
   readonly master: string | null;
   /** The quorum, and the other options of SENTINEL SET. */
   readonly settings: Directives;
 }
 
-/** Something on the screen that the real servers of compose.yaml will not have. */
+/** Something in the simulated run that the real servers of compose.yaml will not have. */
 export type Omission =
   | { readonly type: 'keys' | 'workload' | 'network' | 'speed' | 'zones' | 'chaos' | 'operation' }
   /** Stopped processes, removed servers or omitted settings, by name. */

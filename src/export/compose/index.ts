@@ -19,11 +19,11 @@ export interface Home {
   readonly steps: readonly string[];
 }
 
-/** What a pasted text did not show. */
+/** The assumptions that compose.yaml notes, for what the pasted output of real servers did not show. */
 export interface Guesses {
   /** The names of the guessed settings. Each gets a comment where it is set. */
   readonly settings: readonly string[];
-  /** The comment at the top. */
+  /** The lines of the comment at the top of compose.yaml. */
   readonly lines: readonly string[];
 }
 
@@ -87,7 +87,10 @@ const head = (comments: readonly string[]): string => `# A world of Hashslot as 
 ${comments.map((line) => `${comment(line)}\n`).join('')}name: hashslot
 `;
 
-/** Values that can be changed without an editor: ENDPOINT=ip docker compose up. */
+/**
+ * The directives whose value in compose.yaml is an environment variable, so that they can be changed without
+ * an editor: ENDPOINT=ip docker compose up.
+ */
 const variables: Directives = { 'cluster-preferred-endpoint-type': '"${ENDPOINT:-hostname}"' };
 
 const wordsOf = (directives: Directives): readonly string[] =>

@@ -21,7 +21,10 @@ export interface FigureOptions {
   readonly from?: number;
   /** The followed key, or several with spaces between them, as bytes. */
   readonly follow?: string | null;
-  /** The processes to draw. This and the next options mean the same as the URL parameters of those names. */
+  /**
+   * The names of the processes to draw. This, `headline`, `mesh` and `bare` mean the same as the URL
+   * parameters of those names.
+   */
   readonly only?: readonly string[] | null;
   /**
    * The author's headline. In a still, it replaces those of marks. In a moving figure, it is shown where they
@@ -42,7 +45,7 @@ export interface Figure {
   readonly height: number;
   /** The headline. For a moving figure, it is the last one. */
   readonly title: string;
-  /** For the alt attribute of an image: what happens, and the result. */
+  /** The text for an image's alt attribute: what happens, and the result. */
   readonly alt: string;
   /** A sequence diagram as Mermaid text. */
   readonly mermaid?: string;
@@ -59,7 +62,7 @@ export interface MovingFigure extends Figure {
 export interface AnimationStill {
   /** The instant that is shown, µs of virtual time. */
   readonly at: number;
-  /** How long it is shown. */
+  /** How long this image of the animation is shown, in ms. */
   readonly ms: number;
   /** Returns this image as an SVG file of its own. */
   readonly svg: () => string;

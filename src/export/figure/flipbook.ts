@@ -16,7 +16,10 @@ interface Piece {
   readonly frames: number[];
 }
 
-/** The elements of one layer, in an order that agrees with each frame: one that has changed its place is written again. */
+/**
+ * Merges one layer's SVG elements from all animation frames into one list, each with the frames that show it.
+ * The order agrees with each frame, so an element that has changed its place is listed again.
+ */
 function piecesOf(frames: readonly (readonly string[])[]): Piece[] {
   const pieces: Piece[] = [];
   for (const [frame, texts] of frames.entries()) {

@@ -65,7 +65,7 @@ export const viewNames = Object.keys(views) as ViewName[];
 /** Returns the view to use for a moving figure. A sequence diagram does not move, and gets another. */
 export const movingView = (view?: ViewName) => views[stageViewIn(view)];
 
-/** The view of a figure that names none. */
+/** Returns the view for a figure that names none. It stays the same across releases. */
 export const releasedView = (run: FigureRun, follow: string | null = null): StageViewName =>
   defaultView({ ...run, follow }, 'released');
 

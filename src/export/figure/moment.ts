@@ -11,7 +11,10 @@ import type { SentenceWithSubject } from '../../story/headline/subjects/shared';
 import { findUnmentionedLoss, appendLoss } from '../../story/headline/unmentionedLoss';
 import type { Moment } from './watch';
 
-/** At its end, a figure names the losses that the page's sentence leaves to the counters. */
+/**
+ * Returns the headline and its second line for a moment. At the figure's end (`isEnd`), it adds the losses
+ * that the page would leave to its counters.
+ */
 export function saidAt(
   { known, keyView, writesLost }: Moment,
   words: Catalogue,
@@ -25,7 +28,10 @@ export function saidAt(
 export const versionsAt = ({ nodes, known }: Moment): string =>
   versionNames(nodes.length > 0 ? nodes : [known.run.config]);
 
-/** A figure has no view switch, but leaves the same corner free, so that its labels stand where they do on the page. */
+/**
+ * The bounds (px) of the corner where the page has its view switch. A figure has none, but leaves it free so
+ * that labels are placed as on the page.
+ */
 const emptyCorner = { left: 0, right: 250, top: 0, bottom: 24 } as const;
 
 export function inputFrom(
@@ -64,7 +70,10 @@ export function inputFrom(
   };
 }
 
-/** What the nodes are, as their labels and chips say. */
+/**
+ * Describes the picture in words for alt text: a sentence for each node, from its labels, contents and key
+ * chips.
+ */
 export const seenIn = ({ nodes }: Scene, input: StageInput): string =>
   nodes
     .flatMap(({ name, label, contents = [] }) => {

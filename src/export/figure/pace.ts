@@ -21,19 +21,23 @@ export interface Beat {
  * hundredths.
  */
 const TICK_MS = 50;
-/** In a wait, the clock and the client's request change this often. */
+/** How often the image changes while the run only waits, to update the clock and the client's request. */
 const WAIT_MS = 800;
 /** How often the image changes while requests are drawn as dots. */
 const DOTS_MS = 100;
-/** How long the first image is held, so that it can be read, and how long the last one stays. */
+/** How long the first image of a moving figure is held, so that it can be read. */
 const FIRST_MS = 1200;
+/** How long the last image of a moving figure stays. */
 const LAST_MS = 4000;
-/** A wait in which nothing happens is cut to this length. */
+/** The longest that a moving figure shows a wait in which nothing happens. */
 const IDLE_MS = 1600;
 /** The time to read a mark's headline. */
 const readingMs = (headline: string): number => Math.min(LAST_MS, 1200 + TICK_MS * headline.length);
 
-/** Where a figure that ends at `end` starts by default. */
+/**
+ * Returns the instant (µs) at which a figure that ends at `end` starts by default: shortly before its first
+ * action.
+ */
 export const startOf = ({ timeline, view }: FigureRun, end: number): number =>
   leadIn(
     timeline.filter(({ at, action }) => at <= end && action.type !== 'socket' && !view?.setUp?.includes(at)),

@@ -17,7 +17,7 @@ import type { Moment, Watcher } from './watch';
 import type { Work } from './work';
 import { PATTERN_CSS } from '../../scene/draw/streamPatterns';
 
-/** The description of a moving figure names the first headlines and the last one. */
+/** The most headlines in the description of a moving figure. It names the first ones and the last one. */
 const MAX_DESCRIBED_HEADLINES = 10;
 
 interface Shot extends Pick<StillDrawing, 'layers' | 'patterned'>, Pick<Moment, 'at' | 'hash'> {

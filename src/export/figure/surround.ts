@@ -10,8 +10,9 @@ import { VirtualSvgElement } from '../../scene/draw/virtualSvg';
 import type { FigureOptions } from './figure';
 import { wrapText } from '../../scene/diagram/wrap';
 
-/** The default widths, px: that of a README's text, and that of a phone. */
+/** The default width of a figure, px: that of a README's text. */
 const WIDTH = 760;
+/** The width of a narrow figure, px: that of a phone. It is the default for a bare figure. */
 export const NARROW = 350;
 const FOOT = 30;
 /** The height of a bare figure's header, px: two lines, as on a page. */

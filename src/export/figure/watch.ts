@@ -23,7 +23,7 @@ export interface WatchedRun {
   readonly view?: { readonly setUp?: readonly number[] };
 }
 
-/** What a page holds of a run that is paused at an instant. */
+/** The state of a run that is paused at an instant, with everything that is needed to draw it. */
 export interface Moment extends Pick<
   StageInput,
   'at' | 'nodes' | 'metrics' | 'data' | 'flights' | 'requests' | 'exchanges' | 'clientDetails'
@@ -38,9 +38,12 @@ export interface Moment extends Pick<
 export interface Watcher {
   /** Jumps to an instant, and returns its state. `timeline` replaces the run's own from now on. */
   momentAt(at: number, timeline?: readonly TimedAction[]): Work<Moment>;
-  /** The data of the last moment, with what a view wants. */
+  /** Returns the last moment's `data` again, with the optional data that a view wants. */
   dataWith(wanted: DataWanted): Work<Moment['data']>;
-  /** Goes to an instant, from which the director plays until another. Each step after it is a frame of that. */
+  /**
+   * Starts playing from `from` to `until` (µs) at the director's speed, and returns the first frame. Each
+   * later step of the work gets the next frame.
+   */
   play(from: number, until: number): Work<Frame>;
 }
 

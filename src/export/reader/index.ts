@@ -22,7 +22,7 @@ export type Options = Readonly<Record<string, string>>;
 export interface WrittenFigure {
   readonly text: string;
   readonly options: Options;
-  /** How many lines of its file come before the text. */
+  /** How many lines of the source file come before the transcript `text`. */
   readonly linesBefore?: number;
   /** Why the options of a code block could not be read. */
   readonly wrongOption?: ShareRefusal;

@@ -41,7 +41,7 @@ import { inLostZone } from './said';
 /** Returns the subject of a sentence, which is empty for `-`: the network and the run itself. */
 const subject = (who: string): string => (who === '-' ? '' : who);
 
-/** Subjects that are not names, at the beginning of a sentence. */
+/** The capitalised forms of subjects that are not names, such as "You", for the beginning of a sentence. */
 const begins: Readonly<Record<string, string>> = {
   you: 'You',
   chaos: 'Chaos',

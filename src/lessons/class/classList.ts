@@ -70,7 +70,7 @@ interface Headings {
   readonly separator: string;
   readonly row: number;
   readonly columns: readonly (Column | null)[];
-  /** How many of its cells have a text. */
+  /** How many cells of the heading row are not empty. */
   readonly filled: number;
 }
 

@@ -6,7 +6,7 @@ import { nameWordsIn } from './beside';
 export interface Author {
   readonly beside: string;
   readonly number: number | null;
-  /** A random mark of the student's browser. Older links have none. */
+  /** A random ID of the student's browser. Older links have none. */
   readonly by?: string | undefined;
 }
 
@@ -21,7 +21,7 @@ export interface SubmittedRun extends Author {
 
 export interface Likeness {
   readonly kind: 'copied' | 'again' | 'sameSeed' | 'sameBrowser' | 'sameName';
-  /** The earlier row, from 1. */
+  /** The number, from 1, of the earlier row of the class table that this submission resembles. */
   readonly row: number;
 }
 

@@ -15,7 +15,10 @@ import type { RubricPart } from '../rubric';
 
 export interface GoalRemark {
   readonly kind:
-    /** The run does not begin as the part does: another world, or its own actions are missing. */
+    /**
+     * The handed-in run has another world than the lesson's part. With `otherBeginning`, it lacks the part's
+     * own actions.
+     */
     | 'otherWorld'
     | 'otherBeginning'
     /**
@@ -24,7 +27,7 @@ export interface GoalRemark {
      */
     | 'otherHash'
     | 'otherRules'
-    /** The goal has a number that was counted differently then. */
+    /** The goal uses a quantity, such as `outage`, that was counted differently under the link's rules. */
     | 'otherMeaning';
 }
 
@@ -83,8 +86,8 @@ export async function play(
 }
 
 /**
- * Quantities that can no longer be computed as they were before service was judged by clients. `unserved`
- * still can.
+ * The quantities in goals that can no longer be computed as they were before `SERVICE_BY_CLIENTS_SINCE`.
+ * `unserved` still can.
  */
 const redefined: ReadonlySet<string> = new Set(['outage', 'at-risk']);
 

@@ -7,20 +7,26 @@ import type { SharedRun } from '../../runs/share/run';
 import { isName } from '../format/names';
 
 export interface Task {
-  /** The name of a lesson of the page; OWN for one from a link or a file. */
+  /** The name of the built-in lesson, or `OWN` for a teacher's lesson from a link or a file. */
   readonly lesson: string;
   readonly version: number;
   /** The name of the task's step, or the position of its part, from 1. */
   readonly part: string | number;
-  /** The answer (its name, or from 0) that was chosen for each question of the lesson, in order; null: none. */
+  /**
+   * The student's answer to each question of the lesson, in order: its name, its index from 0, or null if
+   * none was chosen.
+   */
   readonly said: readonly (string | number | null)[];
   /** The checksum that identifies a teacher's own lesson. */
   readonly fingerprint?: string;
-  /** A random mark of the student's browser. Links of earlier releases have none, and their number is the seed of their run. */
+  /**
+   * A random ID of the student's browser. Links of earlier releases have none, and their student number is
+   * the seed of their run.
+   */
   readonly by?: string;
   /** The number that the student has entered. */
   readonly number?: number;
-  /** Another number, under which this browser gave some of the answers. */
+  /** An earlier student number, under which this browser gave some of the answers. */
   readonly formerNumber?: number;
   /** The step, from 1, at which work without a run of a task was handed in. */
   readonly leftAt?: number;

@@ -10,10 +10,13 @@ import { ownersOf } from './owners';
 import type { LineWithoutLink } from './owners';
 
 export interface PastedLink extends Owner {
-  /** The line of the text, from 1. In an export as JSON, the message. */
+  /**
+   * The number of the pasted line that has the link, from 1. In a chat's JSON export, it is the number of the
+   * message.
+   */
   readonly line: number;
   readonly task: Task | null;
-  /** The run, as codec.ts reads it. */
+  /** The link's hash, which encodes the run: see runs/share/codec.ts. */
   readonly link: string;
 }
 
@@ -30,12 +33,15 @@ const LINK = new RegExp(`(?:#|%(?:25)*23)([dj]\\d{1,3}${COLON}([0-9a-z]{0,6})(?:
 const LAST_LINK = new RegExp(`${LINK.source}\\s*$`, 'i');
 const HANDED = '[?&](?:handed)(?:=|%(?:25)*3d)';
 const WITHIN = '[^\\s"\'<>()[\\]|,;]';
-/** A word with a link in it, and with what a program has added after the payload. */
+/**
+ * Matches a whole URL that has a run or `handed=` in it, with any parameters that a program has added after
+ * the payload.
+ */
 const ADDRESS = new RegExp(
   `(?<!${WITHIN})${WITHIN}*(?:${LINK.source}(?:&${WITHIN}*)?|${HANDED}${WITHIN}*)`,
   'gi',
 );
-/** An address from its query to its payload. */
+/** Matches a handed-in URL from `handed=` to the first character of its payload. */
 const HEAD = /[?&]handed=[^\s#]{1,999}#[dj]\d{1,3}(?::|%3a)[0-9a-z]{1,6}\.[\w-]/i;
 
 export interface PastedList {

@@ -5,7 +5,10 @@ import { nameWordsIn } from './beside';
 export interface Student {
   readonly name: string;
   readonly number: number | null;
-  /** The school's number. A link that has it is this student's, but no link needs to have it. */
+  /**
+   * The student ID that the school has issued. A link with this number is this student's, but no link needs
+   * to have it.
+   */
   readonly id?: number | undefined;
 }
 
@@ -15,12 +18,12 @@ export interface NumberRange {
 }
 
 export interface Roster {
-  /** The numbers that were given out. */
+  /** The range of student numbers that the teacher gave out, or null. */
   readonly numbers: NumberRange | null;
   readonly students?: readonly Student[];
 }
 
-/** What a row says about its student. */
+/** The name and the student number by which a handed-in row is matched with a student. */
 interface RowSignature {
   readonly beside: string;
   readonly number: number | null;
@@ -78,7 +81,7 @@ export function isGivenOut(number: number | null, { numbers, students = [] }: Ro
 
 export interface MissingStudents {
   readonly students: readonly Student[];
-  /** Numbers that no link has, and no listed student. */
+  /** The student numbers that were given out, but that no link and no listed student has. */
   readonly numbers: readonly NumberRange[];
 }
 

@@ -13,8 +13,9 @@ export interface QuestionTally {
   readonly question: string;
   readonly right: number;
   readonly unanswered: number;
-  /** The wrong answers that were chosen most often, and by how many students each. */
+  /** The wrong answers that were chosen most often. There are several in a tie. */
   readonly mostWrong: readonly string[];
+  /** How many students chose each answer in `mostWrong`. */
   readonly mostWrongCount: number;
 }
 

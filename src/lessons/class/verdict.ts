@@ -259,7 +259,10 @@ async function judgeRun(
   };
 }
 
-/** The number under which the task was done. A puzzle's run does not show it. */
+/**
+ * Returns the student number under which a task was done, which is the run's seed. A puzzle has a fixed seed,
+ * so there it is the link's number.
+ */
 const numberOfRun = ({ number }: Task, part: RubricPart, { seed }: SharedRun): number =>
   hasFixedSeed(part) ? (number ?? seed) : seed;
 
@@ -283,7 +286,10 @@ async function playTask(
   return { goal: stepsIn(rubric).some(({ goal }) => goal) ? 'missed' : 'none', own: [], remarks: [] };
 }
 
-/** What the student's page has noted in the link. */
+/**
+ * Returns the remarks that follow from a link's own fields, such as unfinished work or a solution that was
+ * seen. `doneAs` is the student number of the run.
+ */
 function notesOf(task: Task, doneAs: number, steps: number, isComplete: boolean): readonly Remark[] {
   const { leftAt, number, formerNumber } = task;
   const notes: readonly (Remark | false)[] = [

@@ -38,7 +38,9 @@ export interface Draft {
   readonly names: Readonly<Record<'steps' | 'answers', Set<string>>>;
   readonly summary: string[];
   readonly parts: OpenPart[];
-  /** The passages to which the next prose belongs. */
+  /**
+   * The list of passages to which the parser appends the next prose, such as the summary or a step's text.
+   */
   into: string[];
   /** The passage that the previous segment left open: the last one of `into`. */
   open: Passage | null;
@@ -46,7 +48,7 @@ export interface Draft {
 
 export interface Passage {
   readonly into: string[];
-  /** The indentation of its first line. */
+  /** The indentation of the passage's first line. */
   readonly indent: number;
   readonly nextLine: number;
 }

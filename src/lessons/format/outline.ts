@@ -39,7 +39,7 @@ const oneLine: ReadonlySet<string> = new Set(
   'blank rule title part name follow view mesh compare style slider story rotate'.split(' '),
 );
 
-/** A line with its marker, and the lines that continue it. */
+/** A piece of a lesson's file: a line with its kind of marker, and the lines that continue it. */
 export interface Segment {
   readonly marker: (typeof markers)[number][0] | 'text';
   /** The number of its first line, from 1. */

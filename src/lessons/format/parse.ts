@@ -75,7 +75,7 @@ function readWithPosition(draft: Draft, segment: Segment): void {
   }
 }
 
-/** The line of a step that has nothing yet. */
+/** The placeholder for the line number of a step that has no content yet. */
 const UNKNOWN = 0;
 
 const emptyStep = (line: number): OpenStep => ({
@@ -294,7 +294,7 @@ function isBlockName(name: string, label: string): boolean {
   );
 }
 
-/** The word without each of its letters in turn, and whole. */
+/** Returns every spelling of a word with one letter left out, and the word itself. */
 const shortened = (word: string): readonly string[] =>
   Array.from({ length: word.length + 1 }, (_, i) => word.slice(0, i) + word.slice(i + 1));
 

@@ -24,7 +24,10 @@ export function readMoves(segment: Segment): OpenPuzzle {
   return { waitUs, moves };
 }
 
-/** The positions of the solution's moves among all. */
+/**
+ * Converts the lines of a puzzle's solution to indexes into `moves`. Throws if a line is not one of the
+ * moves.
+ */
 export function bestOf(moves: readonly Button[], { line, lines }: Block): readonly number[] {
   const best: number[] = [];
   for (let i = 0; i < lines.length && best.length <= MAX_PUZZLE_MOVES; i++) {

@@ -2,7 +2,10 @@
 // Boundary: values; with its own seed, a lesson is as it was written.
 import { TranscriptSyntaxError } from '../../runs/transcript/script';
 
-/** Lists of names. Each name takes the place of the one before it. */
+/**
+ * The lists of process names from a lesson's `rotate:` line. A student's seed shifts the names within each
+ * list.
+ */
 export type Rotation = readonly (readonly string[])[];
 
 const NAME = /\b[ns][1-9]\d*\b/g;
@@ -41,7 +44,10 @@ export function placesFor(seed: number | null, world: readonly string[]): number
   return (seed ?? own) - own;
 }
 
-/** A copy of plain data with other names in its texts. The names of steps and answers stay: they are stored. */
+/**
+ * Returns a copy of plain data in whose texts each process name is shifted by `places` in its list. The names
+ * of steps and answers stay: they are stored.
+ */
 export function rotate<T>(data: T, rotation: Rotation, places: number): T {
   const next = new Map(
     rotation.flatMap((list) => list.map((name, i) => [name, list.at((i + places) % list.length)] as const)),
@@ -61,7 +67,7 @@ interface RotatableLesson {
   readonly parts: readonly { readonly world: { readonly lines: readonly string[] } }[];
 }
 
-/** The lesson as the student with this seed has it. */
+/** Returns the lesson with its process names rotated for the student with this seed. */
 export function lessonFor<T extends RotatableLesson>(lesson: T, seed: number | null): T {
   const { rotation, parts } = lesson;
   return rotation ? rotate(lesson, rotation, placesFor(seed, parts[0]?.world.lines ?? [])) : lesson;

@@ -4,13 +4,13 @@ import type { Mistake, Script } from '../../runs/transcript';
 import type { Block, Part, Puzzle } from '../lesson';
 
 export interface ScriptExtent {
-  /** How many steps have been done. */
+  /** How many of the part's steps the transcript includes. */
   readonly steps: number;
   /** Whether to add the solution of the last step, if that is a challenge. */
   readonly solved?: boolean;
-  /** The moves to add, if the last step is a puzzle. */
+  /** The puzzle moves to append, as indexes into the puzzle's `moves`, if the last step is a puzzle. */
   readonly moves?: readonly number[];
-  /** Replaces the seed in the lesson, except in a puzzle: in a class, each student may have one. */
+  /** The seed that replaces the lesson's own, except in a puzzle. In a class, each student may have one. */
   readonly seed?: number;
 }
 
@@ -55,7 +55,10 @@ export function scriptOfBlocks(blocks: readonly Block[]): Script | Mistake {
 export const lengthOf = (part: Part, upto: ScriptExtent): number =>
   sum(blocksOf(part, upto).map(({ lines }) => lines.length));
 
-/** The line of the file for a line of the transcript: a mistake may come only when it is carried out. */
+/**
+ * Converts a line number of a part's transcript to the line of the lesson's file, for a mistake that shows
+ * only when it is carried out.
+ */
 export const lineOf = (part: Part, upto: ScriptExtent, line: number): number =>
   lineInFile(blocksOf(part, upto), line);
 
@@ -68,7 +71,10 @@ function lineInFile(blocks: readonly Block[], line: number): number {
   return blocks[0]?.line ?? 1;
 }
 
-/** How many lines of the transcript come before each step, and in all: `instants` of a finished run say when these are. */
+/**
+ * Returns how many transcript lines come before each step of a part, and last their total. The `instants` of
+ * a finished run turn these into times.
+ */
 export function beginnings(part: Part): readonly number[] {
   const lengths = part.steps.map(({ does }) => does?.lines.length ?? 0);
   return [0, ...lengths].map((_, i) => part.world.lines.length + sum(lengths.slice(0, i)));

@@ -18,7 +18,9 @@ export interface ScreenLine {
 }
 
 export interface Screen {
-  /** t1, or c1 for the commands of a client. */
+  /**
+   * The name of the process whose screen this is: a terminal such as t1, or a simulated client such as c1.
+   */
   readonly name: string;
   lines: ScreenLine[];
   /** The prompt that waits for a line; null while a program runs. */
@@ -34,7 +36,7 @@ export interface Screen {
   hints: boolean;
   /** Whether the screen has shown the hint on why a server that is cut off answers. */
   hasExplainedCut?: boolean;
-  /** Whether the last answer came from a node that is only waiting before it serves. */
+  /** Whether the last reply was CLUSTERDOWN from a node that is only waiting before it serves. */
   wasTooEarly?: boolean;
   /** Whether the terminal's window has been closed. */
   closed: boolean;
@@ -44,7 +46,7 @@ export interface Screen {
 /** The screens by name, in the order in which they first showed something. */
 export type Screens = Map<string, Screen>;
 
-/** Texts that a screen shows and that no run contains. */
+/** The functions that supply command help to a screen. The run's notes do not contain these texts. */
 export interface Texts {
   /** The lines of HELP for a topic. The prompt tells a sentinel from a server, since their commands differ. */
   help(topic: readonly string[], prompt: string, client?: Version): readonly string[];

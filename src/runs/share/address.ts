@@ -12,7 +12,7 @@ import { RULES } from './rules';
 import type { SharedRun } from './run';
 import type { SharedView } from './sharedView';
 
-/** The fields of a query that name a run. */
+/** The URL parameters that say which run the page opens. */
 export const namingFields = [
   'scenario',
   'deployment',
@@ -26,7 +26,10 @@ export const namingFields = [
   'moves',
 ] as const satisfies readonly (keyof Query)[];
 
-/** The directive that every page allows, so that no URL needs to name it. */
+/**
+ * The redis.conf directive that is ignored when worlds are compared. Every page allows DEBUG, so no URL needs
+ * to name it.
+ */
 const ALLOWED = 'enable-debug-command';
 
 function plainConfig(given: unknown): Config | null {

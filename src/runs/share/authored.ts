@@ -45,8 +45,8 @@ export function authoredOf(script: Script, instants: readonly number[]): Authore
 }
 
 /**
- * Returns the author's fields that still hold for a run that departs from the author's at `parting`. A mark
- * there ends the last headline.
+ * Returns the author's fields that still hold for a run that departs from the author's at the instant
+ * `parting` (µs). Later marks are dropped, and a new mark at that instant ends the last headline.
  */
 export function authoredUpTo(authored: AuthoredFields | undefined, parting: number): AuthoredFields {
   if (parting === Infinity) return authoredIn(authored);
@@ -108,7 +108,10 @@ export function readAuthored(input: Readonly<Record<string, unknown>>): Authored
   return authoredIn({ marks, end, ...(isAuthored === true && { isAuthored }) });
 }
 
-/** Returns the mark, or what was expected. */
+/**
+ * Parses a mark from JSON. Returns the mark, or a text that says what was expected. `before` are the earlier
+ * marks.
+ */
 function readMark(input: unknown, before: readonly Mark[]): Mark | string {
   const { name, at, headline = null } = (input ?? {}) as Readonly<Record<string, unknown>>;
   if (typeof name !== 'string' || !isMarkName(name) || before.some((mark) => mark.name === name))

@@ -101,7 +101,10 @@ function unescaped(input: string): string {
   return text.replace(/\s+/g, '');
 }
 
-/** Why a payload is no run: its end is missing, and perhaps something was added there; or a character within is wrong. */
+/**
+ * Returns why a link's payload is invalid: `cutShort` if its end is missing, even if other text follows, or
+ * `damaged` if a character within is wrong. `need` is the length that the link states.
+ */
 function damage(rest: string, need: number): ShareRefusal {
   const [own = ''] = /^[\w-]*/.exec(rest) ?? [];
   const isWhole = /^(?:[\w-]*[^\w&-])?[\w-]+$/.test(rest.slice(0, need)) && rest.length >= need;

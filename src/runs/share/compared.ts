@@ -30,7 +30,7 @@ export interface RunStart {
   readonly from: number;
 }
 
-/** The settings that every deployment has. Both worlds share them. */
+/** The names of the settings that every deployment has, and that two compared worlds share. */
 const ground = [
   'version',
   'zones',
@@ -46,7 +46,7 @@ const ground = [
   'cluster-require-full-coverage',
   'repl-ping-replica-period',
 ] as const;
-/** How long a process may be silent before it counts as down, by the name that each deployment has for it. */
+/** The name of each deployment's setting for how long a process may be silent before it counts as down. */
 const patience = { cluster: 'cluster-node-timeout', sentinel: 'down-after-milliseconds' } as const;
 const isPatient = (deployment: Config['deployment']): deployment is keyof typeof patience =>
   Object.hasOwn(patience, deployment);
@@ -54,8 +54,8 @@ const isPatient = (deployment: Config['deployment']): deployment is keyof typeof
 type ScriptedStart = Pick<RunStart, 'preset' | 'timeline'> & { readonly config: unknown };
 
 /**
- * Returns the versions with which the world's preset gives this world. A preset's script may depend on the
- * version, and so may its servers.
+ * Returns the Redis or Valkey versions on which the world's preset has this world's version and script. A
+ * preset's script may depend on the version, and so may its servers.
  */
 export function versionsOfPreset({ preset: name, config, timeline }: ScriptedStart): readonly Version[] {
   const preset = presetNamed(name ?? '');

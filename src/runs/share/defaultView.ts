@@ -12,13 +12,13 @@ export interface ViewTopic {
   /** The actions that an author has written. A person's own actions never change the view. */
   readonly timeline?: readonly TimedAction[] | undefined;
   readonly follow?: string | null | undefined;
-  /** The rules number of the link or file from which the run was opened. */
+  /** The engine's rules number (`RULES`) that is stored in the link or file from which the run was opened. */
   readonly storedRules?: number | undefined;
 }
 
 /**
- * Returns the view for a run that names none. `best` is the one that suits the topic. A figure keeps the one
- * that it was `released` with.
+ * Returns the view for a run that names none. With `rule` set to `best`, it is the view that suits the topic.
+ * With `released`, it is the one that published figures have had, and must keep.
  */
 export function defaultView(
   {

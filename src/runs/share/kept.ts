@@ -14,12 +14,12 @@ export interface KeptRun
   extends AuthoredFields, Pick<SharedRun, 'rules' | 'config' | 'seed' | 'at' | 'hash'> {
   readonly preset: string | null;
   readonly current: number;
-  /** How many of the first branch's actions came with the world. */
+  /** How many of the first branch's actions came from the preset or link, and not from the user. */
   readonly given: number;
   readonly branches: readonly PrintedBranch[];
   /** When a person last acted in the run, in Unix milliseconds. Releases before 1.1 did not record that. */
   readonly actedAt?: number;
-  /** The world that it was compared with. */
+  /** The second run, if the user was comparing two worlds. */
   readonly beside?: KeptRun;
 }
 

@@ -24,7 +24,10 @@ interface KnownNames {
   readonly names: ReadonlySet<string>;
   readonly ips: ReadonlySet<string>;
   readonly ports: ReadonlyMap<string, string>;
-  /** Names, hosts, zones and free-text settings that cannot be taken for an ordinary word or a number. */
+  /**
+   * Maps server names, hosts, zones and free-text settings to their aliases. It has only those that cannot be
+   * taken for an ordinary word or a number.
+   */
   readonly telling: ReadonlyMap<string, string>;
   /** Maps the SHA of each script in which a name was hidden to its new SHA. */
   readonly scripts: Map<string, string>;

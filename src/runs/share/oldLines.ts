@@ -8,20 +8,29 @@ import { isMistake } from '../transcript/script';
 import { printTimed } from '../transcript/timed';
 import type { Line, Script, Triple } from '../transcript/script';
 
-/** The latest rules that changed what a typed line does. */
+/** The latest rules number (`RULES`) with which the simulated shell changed what a typed line does. */
 const LATEST_SHELL_RULES = 8;
 
-/** Marks a typed line with the rules of its run. The shell is the same under rules 2 to 4. */
+/**
+ * Returns a `type` action from an older run with `shellRules` set to that run's rules number, so that the
+ * shell acts as it did then. Other actions stay as they are. The shell is the same under rules 2 to 4.
+ */
 export function asTypedUnder(rules: number, action: Action): Action {
   if (action.type !== 'type' || action.shellRules !== undefined || rules >= LATEST_SHELL_RULES) return action;
   return { ...action, shellRules: Math.max(4, rules) };
 }
 
-/** Before rules 6, the clients of a cluster read from masters, whatever `read-from` said. */
+/**
+ * Returns the config with which a run of an older rules number behaves as it did then. Before rules 6, the
+ * clients of a cluster read from masters, whatever `read-from` said.
+ */
 export const asConfiguredUnder = (rules: number, config: Config): Config =>
   rules < 6 && config.deployment === 'cluster' ? { ...config, 'read-from': 'master' } : config;
 
-/** The transcript as that run would have begun with it: with its seed, and the shell of its first typed line. */
+/**
+ * Returns `script` as it would have begun a stored run: with that run's seed, and with the `shellRules` of
+ * its first typed line.
+ */
 export function asBegunIn({ seed, timeline }: Pick<Triple, 'seed' | 'timeline'>, script: Script): Script {
   const rules = timeline.map(({ action }) => action).find((action) => action.type === 'type')?.shellRules;
   const { config } = script.world;
@@ -33,7 +42,10 @@ export function asBegunIn({ seed, timeline }: Pick<Triple, 'seed' | 'timeline'>,
   return { ...script, world: { config, seed }, lines };
 }
 
-/** Matches the typed lines that may do something else since those rules. A new hint does not count. */
+/**
+ * Patterns for the typed shell lines whose effect may have changed, each with the rules number of the change.
+ * A new hint does not count.
+ */
 const CHANGED_LINES: readonly { readonly since: number; readonly pattern: RegExp }[] = [
   // New programs, options and paths, and the ways to write a null byte, which $(...) now drops.
   {
@@ -68,8 +80,9 @@ function lineUnder(rules: number, { statement, show }: Line): string | null {
 }
 
 /**
- * A stored transcript of rules 6 or later, as a text that does the same today. Most stay as they are. If one names anything
- * that the shell has got since, all its typed lines are marked, because one line may run what another has written.
+ * Rewrites a transcript that was stored under the rules number `rules` (6 or later), so that it does the same
+ * today. Most stay as they are. If one uses anything that the shell has gained since, all its typed lines get
+ * `shellRules`, because one line may run what another has written.
  */
 export function asWrittenUnder(rules: number, text: string): string {
   const script = rules >= LATEST_SHELL_RULES ? null : parseTranscript(text);

@@ -43,7 +43,10 @@ export const presetNames: readonly PresetName[] = presets.map(({ name }) => name
 export const presetNamed = (name: string): Preset | null =>
   presetsWithLab.find((preset) => preset.name === name) ?? null;
 
-/** The preset with so many keys at time 0, and a workload that uses them all. Null leaves it as it is. */
+/**
+ * Returns the preset with `preload` keys at time 0, and a workload that uses them all. With null, it is
+ * unchanged.
+ */
 export const preloaded = (preset: Preset, preload: number | null): Preset =>
   preload === null
     ? preset
@@ -57,7 +60,7 @@ export const runsOn = (preset: Preset | null, version: Version): boolean =>
 export const ownVersion = ({ config, isUpgrade }: Preset): Version =>
   isUpgrade ? NEWEST_VERSION : (config.version ?? DEFAULT_VERSION);
 
-/** The preset on that version. Null leaves it as it is. */
+/** Returns the preset adapted to a Redis or Valkey version. Without a version, it is unchanged. */
 export function versioned(preset: Preset, version: Version | null | undefined): Preset {
   if (!version) return preset;
   if (preset.isAtomic) {
@@ -72,13 +75,16 @@ export function versioned(preset: Preset, version: Version | null | undefined): 
 
 // Which settings stay when another world takes the place of this one or stands beside it: see compared.ts.
 
-/** The same world, but its masters soon refuse writes that would reach no replica. */
+/**
+ * The name of the comparison with the same world plus `min-replicas-to-write 1`, whose masters soon refuse
+ * writes that would reach no replica.
+ */
 export const GUARDED = 'guarded';
 /** The name of what a world can be compared with. A version means the same world on that version. */
 export type ComparisonName = PresetName | typeof GUARDED | Version;
 export const comparables: readonly ComparisonName[] = [...presetNames, GUARDED, ...versions];
 
-/** The settings of clients. */
+/** The names of the config fields that describe the clients and their workload. */
 const work = [
   'rate',
   'keys',
@@ -92,7 +98,8 @@ const work = [
   'pool-timeout',
 ] as const;
 /**
- * The directives for durability and memory. Rules such as min-replicas-to-write are not among them: they are what is compared.
+ * The redis.conf directives for durability and memory, which a compared world takes over from the first.
+ * Rules such as min-replicas-to-write are not among them: they are what is compared.
  */
 export const kept = ['save', 'appendonly', 'appendfsync', 'maxmemory', 'maxmemory-policy'];
 

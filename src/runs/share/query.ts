@@ -31,15 +31,16 @@ export const stageViewIn = (view?: string | null): StageViewName =>
   stageViewNames.find((name) => name === view) ?? 'ring';
 export const views = [...stageViewNames, 'sequence', 'terminal', 'key'] as const;
 export type View = (typeof views)[number];
-/** The name of a lesson, and the short form of its address: `?tour`. */
+/** The name of the tour's lesson, which is also the URL parameter that opens it: `?tour`. */
 export const TOUR = 'tour';
 export { OUTCOME };
-/** The value of `headline` for a figure without one. */
+/** The value of the URL parameter `headline` that hides a figure's headline. */
 export const NO_HEADLINE = 'none';
 export const MIN_SPEED = 1 / 1000;
 export const MAX_SPEED = 100;
-/** The limits of a figure's width, in px. */
+/** The smallest width that a figure may be given, in px. */
 export const MIN_WIDTH = 320;
+/** The largest width that a figure may be given, in px. */
 export const MAX_WIDTH = 1600;
 export const MAX_START_US = 3_600_000_000; // an hour: the engine has to compute all of it before the first picture
 
@@ -54,7 +55,7 @@ export interface Query {
   readonly seed: number | null;
   /** How many keys the scenario begins with. */
   readonly preload: number | null;
-  /** Virtual seconds per wall second. */
+  /** The playback speed, in virtual seconds per wall second. */
   readonly speed: number | null;
   readonly theme: Theme | null;
   readonly lang: Language | null;
@@ -73,9 +74,9 @@ export interface Query {
   readonly view: View | null;
   /** Which controls of the time bar a figure shows. */
   readonly controls: (typeof controlSets)[number] | null;
-  /** The lines of a transcript that readers of a figure may use. */
+  /** The actions that readers of a figure may take, each as a transcript line such as `kill n1`. */
   readonly actions: readonly string[] | null;
-  /** A process that is selected from the start. */
+  /** The name of the process that is selected from the start, such as n1. */
   readonly selected: string | null;
   /** The key or keys to follow, as bytes. followedKeys.ts tells them apart. */
   readonly follow: string | null;
@@ -83,7 +84,7 @@ export interface Query {
   readonly field: boolean | null;
   /** Whether a figure has the Traffic slider. */
   readonly traffic: boolean | null;
-  /** The processes that a figure is about. */
+  /** The names of the servers to which a figure is limited, such as n1 and n4. */
   readonly only: readonly string[] | null;
   /** The author's headline, or `NO_HEADLINE`. */
   readonly headline: string | null;
@@ -93,8 +94,9 @@ export interface Query {
   readonly mesh: boolean | null;
   /** The greatest width of a figure, px. */
   readonly width: number | null;
-  /** The lesson to open, by its name, and one of its steps, from 1. */
+  /** The name of the lesson to open. */
   readonly lesson: string | null;
+  /** The step of the lesson to open: its number from 1, or its name. */
   readonly step: number | string | null;
   /** A solution of that step's puzzle: positions among its moves, from 0. The address counts from 1. */
   readonly moves: readonly number[] | null;
@@ -104,7 +106,7 @@ export interface Query {
 export interface QueryProblem {
   readonly field: string;
   readonly value: string;
-  /** The allowed values, as the message lists them. */
+  /** The values that this URL parameter allows, as text for the error message. */
   readonly allowed: string;
   /** The version that is used instead, if the value is a release that is not simulated. */
   readonly nearest?: Version;

@@ -18,14 +18,17 @@ export const limits = {
   marks: 200,
   /** The most characters in a mark's headline. */
   headline: 300,
-  /** The length from which chats and mail programs begin to break links, so that the page offers a file. */
+  /**
+   * The length of a link, in characters, from which chats and mail programs begin to break it, so that the
+   * page offers a file.
+   */
   comfortable: 8000,
   /** The latest instant of a run. It is a month, which takes seven hours at the highest speed. */
   instantUs: 30 * 86_400 * 1_000_000,
 } as const;
 
 export type ShareRefusal =
-  /** A link without its end. */
+  /** The link's end is missing: its payload has `have` of `need` characters. */
   | { readonly why: 'cutShort'; readonly have: number; readonly need: number }
   /** A link with a wrong checksum, or with content of the wrong form. */
   | { readonly why: 'damaged' }
@@ -41,7 +44,7 @@ export type ShareRefusal =
   | { readonly why: 'notText'; readonly reason: NotTextReason }
   /** The browser could not read the file: it is a folder, or gone. */
   | { readonly why: 'unreadable' }
-  /** A file that stops being JSON there. */
+  /** The file is not valid JSON. `line` and `column` say where the first error is. */
   | { readonly why: 'wrongJson'; readonly line: number; readonly column: number }
   /** A transcript with a line that cannot be read or carried out. */
   | {

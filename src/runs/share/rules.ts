@@ -3,10 +3,16 @@
 
 export const RULES = 8;
 
-/** Before these rules, a slot counted as served while its master was up, whatever clients got. */
+/**
+ * The first rules number under which a slot counts as served by what clients get. Before, it counted as
+ * served while its master was up.
+ */
 export const SERVICE_BY_CLIENTS_SINCE = 4;
 
-/** The rules of release 1.0.0. A run that was stored with these or earlier ones opens in its scenario's `formerView`. */
+/**
+ * The rules number of release 1.0.0. A run that was stored with this or a lower one opens in its scenario's
+ * `formerView`.
+ */
 export const FORMER_VIEWS_UNTIL = 7;
 
 /**

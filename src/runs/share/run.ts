@@ -18,7 +18,7 @@ import { readView } from './sharedView';
 import type { SharedView } from './sharedView';
 
 export interface SharedRun extends AuthoredFields {
-  /** The engine's rules when it was shared: see rules.ts. */
+  /** The engine's rules number (`RULES` in runs/share/rules.ts) at the time when the run was shared. */
   readonly rules: number;
   readonly config: Config;
   readonly seed: number;
@@ -29,7 +29,7 @@ export interface SharedRun extends AuthoredFields {
   /** The run's hash at that instant, or null. */
   readonly hash: string | null;
   readonly view: SharedView;
-  /** The world that is compared with it; both share one clock. */
+  /** The second run, if two worlds are compared. Both share one clock. */
   readonly beside?: SharedRun;
 }
 

@@ -4,7 +4,7 @@ import { MAX_SPEED, MIN_SPEED } from './query';
 
 export interface SharedView {
   readonly playing: boolean;
-  /** Virtual seconds per wall second. */
+  /** The playback speed, in virtual seconds per wall second. */
   readonly speed: number;
   readonly director: boolean;
   readonly selection: string | null;
@@ -12,7 +12,10 @@ export interface SharedView {
   readonly as?: string;
   /** The open panels, by name. */
   readonly panels: readonly string[];
-  /** The instants (µs) of the actions that only bring about a pasted state. They are not a person's. */
+  /**
+   * The instants (µs) of the actions that only recreate the state of a pasted deployment. They are not the
+   * user's actions.
+   */
   readonly setUp?: readonly number[];
   /** The followed key, written as in the query of a link. Only a file has it. */
   readonly follow?: string;
@@ -42,7 +45,10 @@ export function readView(input: unknown): SharedView {
 
 const isInstant = (at: unknown): at is number => Number.isSafeInteger(at);
 
-/** Returns the field of a view that lists the set-up instants of a run, each once. */
+/**
+ * Returns `{ setUp }` without duplicate instants, to spread into a `SharedView`. It is empty if none are
+ * given.
+ */
 export const setUpIn = (setUp?: readonly number[]): Pick<SharedView, 'setUp'> =>
   setUp ? { setUp: [...new Set(setUp)] } : {};
 

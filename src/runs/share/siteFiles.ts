@@ -3,7 +3,10 @@
 /** The file name of the service worker. A host turns offline use off by deleting this file. */
 export const SERVICE_WORKER = 'hashslot-sw.js';
 
-/** The header that our local servers send in place of the service worker. */
+/**
+ * The HTTP header with which our local servers answer a request for the service worker, to say that they have
+ * none.
+ */
 export const NO_SERVICE_WORKER = 'hashslot-no-service-worker';
 
 /**
@@ -12,8 +15,9 @@ export const NO_SERVICE_WORKER = 'hashslot-no-service-worker';
  */
 export const ASSET_MARK = 'hashslot';
 
-/** The `<meta>` elements of index.html that have the version of the build, and the address of the single file. */
+/** The name of the `<meta>` element that has the version of the build. */
 export const VERSION_META = 'hashslot-version';
+/** The name of the `<meta>` element of index.html that has the address of the page as a single file. */
 export const SINGLE_FILE_META = 'hashslot-single-file';
 
 /** The `<meta>` element of index.html that has the address of the manual, if this copy of the site has one. */
@@ -25,7 +29,10 @@ export const EDITOR_META = 'hashslot-editor';
 /** The `<meta>` element of index.html that lists the modules which the page may load later. */
 export const LAZY_MODULES_META = 'hashslot-parts';
 
-/** An attribute of the tags in index.html that are true only where the whole site is published. Each has a line of its own. */
+/**
+ * The attribute that marks the tags of index.html which apply only where the whole site is published. Each
+ * has a line of its own, so that `hashslot site` can remove it.
+ */
 export const WHOLE_SITE = 'data-whole-site';
 
 /** An attribute of the header's link to the manual. It has a line of its own, which a copy without the manual leaves out. */

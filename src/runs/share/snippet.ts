@@ -8,7 +8,7 @@ export interface SnippetOptions {
   /** The address of the page in the browser. The embed is beside it. */
   readonly page: string;
   readonly query: Partial<Omit<Query, 'problems'>> | URLSearchParams;
-  /** A run as codec.ts writes it, in place of a scenario. */
+  /** The run as the hash of a link (runs/share/codec.ts), to embed in place of a scenario. */
   readonly link?: string | null;
   /** The lines of a transcript, in place of `link` and a scenario. Only the element takes them. */
   readonly transcript?: readonly string[];

@@ -5,7 +5,7 @@ import type { TimedAction } from '../../engine/record';
 /** The command time in µs from which a server counts as slowed. */
 export const SLOW_US = 1000;
 
-/** The rates that these actions set. */
+/** Returns the request rates that the `workload` actions among `actions` set. */
 export const ratesIn = (actions: readonly TimedAction[]): number[] =>
   actions.flatMap(({ action }) => (action.type === 'workload' ? (action.rate ?? []) : []));
 

@@ -7,7 +7,7 @@ import type { ShareRefusal } from './refusal';
 import { RULES } from './rules';
 
 const HEAD = /^# f1 rules (\d{1,4})\n/;
-/** The rules number of a link that names none. */
+/** The engine's rules number (`RULES`) that is assumed for a transcript link that names none. */
 const FIRST_RULES = 6;
 
 export const printTranscriptLink = (transcript: string): Promise<string | null> =>

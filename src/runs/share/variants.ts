@@ -16,8 +16,8 @@ const parameters = ({ parameters: own }: Config, more: Config['parameters']): Pa
 });
 
 /**
- * The changes of the configuration, in the order in which they are offered. Null means that one does not
- * apply.
+ * The one-setting variants of a world, in the order in which they are offered. Each returns the config fields
+ * to change, or null if it does not apply.
  */
 const changes = {
   guarded: (config) => (config.replicas > 0 ? parameters(config, guard) : null),

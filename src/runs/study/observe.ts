@@ -51,7 +51,10 @@ export function observe(simulation: Simulation, isGossipOnly: boolean): Observer
   const exiting = new Set<string>();
   /** Nodes that hold the cluster to be down: while there is one, tables need not be compared. */
   const down = new Set<string>();
-  /** The sides of the last dispute, without the nodes that have changed since. Comparing all tables after each note is cubic. */
+  /**
+   * The groups of nodes that last disagreed on who serves what, without the nodes that have changed since. It
+   * is a cache, since comparing all tables after each note is cubic.
+   */
   let sides: readonly Set<string>[] = [];
   let turned = true;
   let cause: OutageCause | undefined;
@@ -148,7 +151,10 @@ function lostIn(simulation: Simulation): number {
   return writesLost + writesAtRisk;
 }
 
-/** The sides of one dispute among running nodes about who serves what. Empty if there is none. */
+/**
+ * Returns the running nodes that disagree on slots or the cluster's state, as one set of names for each
+ * opinion. Empty if all agree.
+ */
 function disputeIn(simulation: Simulation): readonly Set<string>[] {
   if (simulation.config.deployment !== 'cluster') return [];
   const seen = simulation.read((run) => answer({ kind: 'disputes' }, { ...run, notes: [] }));

@@ -15,8 +15,9 @@ export interface Course {
 export interface Sample {
   /** The end of the interval that the sample covers, µs. */
   readonly at: number;
-  /** Requests and errors of clients, counted in the busiest second that ends in the interval. */
+  /** The number of client requests in the busiest second that ends in the interval. */
   readonly requests: number;
+  /** The highest number of client errors in a second that ends in the interval. */
   readonly errors: number;
   /** The workload's average response time over two seconds, µs; null without any reply. */
   readonly responseTime: number | null;

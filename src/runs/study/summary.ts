@@ -17,13 +17,13 @@ export interface Metric {
 
 export interface Summary {
   readonly runs: number;
-  /** Runs in which some slot was not served at the end. */
+  /** The number of runs in which some slot was not served at the end. */
   readonly stuck: number;
   readonly outage: Metric;
   /** The outage of reads. Absent if it equals that of writes in every run. */
   readonly readOutage?: Metric;
   readonly lost: Metric;
-  /** The initial keys that were lost. Absent if the world has none. */
+  /** The distribution of the number of initial keys that a run lost. Absent if the world has none. */
   readonly keysLost?: Metric;
   readonly agreement: Metric;
   /** In how many runs each server took over; in the order of their names. */

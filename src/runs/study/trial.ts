@@ -12,7 +12,10 @@ export interface Trial {
   outcome(): Outcome;
 }
 
-/** µs of agreement after which no election is still under way. */
+/**
+ * The µs for which all processes must have agreed before a trial may end early. No election is under way
+ * after that.
+ */
 const SETTLED = 500_000;
 
 /**
@@ -60,7 +63,10 @@ function isImmediateCommand(line: string): boolean {
   return tuning === undefined ? OPENS_SLOT.test(line) : Number(downAfterMs) >= RECONNECT_MS;
 }
 
-/** µs for an ack that is overdue to count, and for a spare replica to move (R17, S25). */
+/**
+ * The extra µs that a trial waits under min-replicas-to-write, so that an overdue ack counts and a spare
+ * replica can move (R17, S25).
+ */
 const REPLICA_COUNT_SETTLES = 10_000_000;
 
 /**

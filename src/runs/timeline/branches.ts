@@ -9,8 +9,9 @@ export interface Branch {
   readonly parent: number | null;
   /** A name that a person gave it, or empty. */
   readonly name: string;
-  /** How many of its first actions it shares with its parent, and the instant where it left the parent. */
+  /** How many of its first actions the branch shares with its parent. */
   readonly shared: number;
+  /** The instant (µs) at which the branch left its parent. */
   readonly forkedAt: number;
   readonly actions: readonly TimedAction[];
   /**
@@ -31,7 +32,7 @@ export interface Branches {
   /** All branches. The first is the one with which the run was opened. */
   readonly all: readonly Branch[];
   readonly current: number;
-  /** How many of the first branch's actions came with the world, from a preset or a link. */
+  /** How many of the first branch's actions came from the preset or link, and not from the user. */
   readonly given: number;
   readonly redo: readonly RedoPoint[];
 }
@@ -88,14 +89,17 @@ export function partingOf(a: readonly TimedAction[], b: readonly TimedAction[]):
   return Math.min(a[shared]?.at ?? Infinity, b[shared]?.at ?? Infinity);
 }
 
-/** Adds an action at the end of the current branch. */
+/**
+ * Returns the tree with `actions` as the current branch's whole list, after an action was appended. It clears
+ * the redo stack.
+ */
 export const grow = (branches: Branches, actions: readonly TimedAction[]): Branches => ({
   ...branches,
   all: changed(branches, { actions, undone: false }),
   redo: [],
 });
 
-/** The actions that came with the world. */
+/** Returns the actions that came from the preset or link, and not from the user. */
 const givenOf = ({ all, given }: Branches): readonly TimedAction[] => all[0]?.actions.slice(0, given) ?? [];
 
 const isUntouched = (branches: Branches, { actions }: Pick<Branch, 'actions'>): boolean =>
@@ -122,7 +126,10 @@ function withNew(
   return { ...branches, all: [...branches.all, added], current: id };
 }
 
-/** Whether the current branch may change from this action on: neither the world nor another branch has it in common. */
+/**
+ * Whether the current branch's actions from `index` on may be changed, because no other branch shares them.
+ * It is never true of the first branch.
+ */
 export function isOwnFrom(branches: Branches, index: number): boolean {
   const { id, parent, shared } = currentOf(branches);
   const isShared = branches.all.some((other) => other.parent === id && other.shared > index);
@@ -155,7 +162,10 @@ export function undo(
   return { ...withNew(branches, { shared, forkedAt: last.at, actions, undone: true }), redo };
 }
 
-/** Goes to the world as it was opened. The actions of people stay on their branch. */
+/**
+ * Switches to a branch with only the actions that the run was opened with. The user's actions stay on their
+ * branch.
+ */
 export function restart(branches: Branches, at: number): Branches {
   const from = currentOf(branches);
   if (isUntouched(branches, from)) return branches;
@@ -195,7 +205,10 @@ export function switchTo(branches: Branches, id: number): Branches {
 
 const MAX_BRANCH_NAME_LENGTH = 60;
 
-/** Names a branch. A name keeps it, even when undoing made it. */
+/**
+ * Returns the tree with a branch renamed. A branch that an undo created is no longer dropped once it has a
+ * name.
+ */
 export const rename = (branches: Branches, id: number, name: string): Branches => ({
   ...branches,
   all: branches.all.map((branch) =>

@@ -12,11 +12,17 @@ import type { Player } from './player';
 
 export interface BranchingState {
   branches: Branches;
-  /** The notes of branches that are not played at present, and how far each was known. */
+  /**
+   * The note log of each branch that is not being played, by branch id, with the latest instant (µs) that it
+   * has reached.
+   */
   readonly left: Map<number, { readonly log: NoteLog; readonly end: number }>;
 }
 
-/** The limit for the logs of branches that are not played. If one is dropped, running again makes its notes again. */
+/**
+ * The memory budget for the note logs of branches that are not being played. Replaying a branch recreates a
+ * dropped log.
+ */
 const LEFT_BYTES = 16 * 1024 * 1024;
 
 export const createBranching = (branches: Branches): BranchingState => ({ branches, left: new Map() });
@@ -86,14 +92,19 @@ export function redoOn(player: Player, branching: BranchingState): number | null
   return before.at;
 }
 
-/** Goes to the world as it was opened, to be run to an instant. The branch that was left is kept. */
+/**
+ * Restarts the run with only the actions that it was opened with, and returns `at`, the instant to run on to.
+ * The branch that was left is kept.
+ */
 export function restartOn(player: Player, branching: BranchingState, at: number): number {
   const branches = restart(branching.branches, player.simulation.now);
   if (branches !== branching.branches) settle(player, branching, branches, at);
   return at;
 }
 
-/** Goes to another timeline of the same world, to be run to an instant. No branch of before stays. */
+/**
+ * Replaces all branches by another timeline of the same world, and returns `at`, the instant to run on to.
+ */
 export function replaceTimelineOn(
   player: Player,
   branching: BranchingState,
@@ -110,7 +121,10 @@ export function replaceTimelineOn(
   return at;
 }
 
-/** Goes to another branch at the same instant; null when there is no such branch. */
+/**
+ * Switches to the branch `id`, and returns the present instant, to run on to. Returns null if there is no
+ * such other branch.
+ */
 export function switchOn(player: Player, branching: BranchingState, id: number): number | null {
   const branches = switchTo(branching.branches, id);
   if (branches === branching.branches) return null;

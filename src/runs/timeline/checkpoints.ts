@@ -7,11 +7,12 @@ import { sizeOf } from './size';
 export interface TimelinePlace {
   readonly at: number;
   readonly state: Checkpoint;
-  /**
-   * How many actions it contains, and the last of them. Branches share action objects, so this tells which branches pass
-   * through it.
-   */
+  /** How many actions had been carried out at this checkpoint. */
   readonly applied: number;
+  /**
+   * The last action before this checkpoint, or null. Branches share action objects, so this tells which
+   * branches pass through it.
+   */
   readonly last: TimedAction | null;
   /** The number of the last note before it. */
   readonly notes: number;
@@ -27,7 +28,10 @@ export interface Checkpoints {
 }
 
 export const DENSE_EVERY_US = 5_000_000;
-/** How long the end of a run is in which all checkpoints are kept, since most jumps go only a little back. */
+/**
+ * The length of the latest stretch of a run in which all checkpoints are kept, since most jumps go only a
+ * little back.
+ */
 const DENSE_FOR_US = 60_000_000;
 const MINUTE_US = 60_000_000;
 const BUDGET_BYTES = 64 * 1024 * 1024;

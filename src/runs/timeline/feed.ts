@@ -6,7 +6,7 @@ import type { TimedAction } from '../../engine/record';
 export const LIVE = 'live';
 
 export type FeedLine =
-  /** The first line. */
+  /** The first line of the feed: the served run's config and seed. */
   | { readonly type: 'world'; readonly config: Config; readonly seed: number }
   /** The next actions, if any. No later one is before `until`. The servers are at `now`. */
   | {
@@ -15,5 +15,5 @@ export type FeedLine =
       readonly until: number;
       readonly now: number;
     }
-  /** The last line, if the session has outgrown what is kept of it. */
+  /** The last line of the feed, if the served run has become too long to be stored. */
   | { readonly type: 'tooLong' };

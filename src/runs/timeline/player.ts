@@ -23,7 +23,7 @@ export interface Player {
   readonly simulation: PlayedSimulation;
   /** Every action, with those that are still ahead after a jump back. */
   actions: readonly TimedAction[];
-  /** How many of them have been carried out. */
+  /** How many of `actions` have been carried out. */
   applied: number;
   /** The latest instant that was reached. */
   end: number;
@@ -83,7 +83,10 @@ export const timelineOf = ({ simulation, actions }: Player): Timeline => ({
   actions,
 });
 
-/** Whether part of the future is known already. */
+/**
+ * Whether the player is before the end of its run: it has already reached a later instant, or recorded
+ * actions lie ahead.
+ */
 export const isInPast = ({ simulation, actions, applied, end }: Player): boolean =>
   simulation.now < end || applied < actions.length;
 
@@ -174,7 +177,10 @@ const gridAfter = (at: number): number => (Math.floor(at / DENSE_EVERY_US) + 1) 
 /** How much earlier a jump begins, so that the listener hears the events of the target instant itself. */
 const LEAD_US = 50_000;
 
-/** The checkpoint from which to run to an instant; all these runs pass through it. */
+/**
+ * Returns the checkpoint from which to run to the instant `at`, or null. Each timeline in `ways` must pass
+ * through it.
+ */
 export const placeFor = ({ checkpoints }: Player, at: number, ...ways: readonly (readonly TimedAction[])[]) =>
   placeBefore(checkpoints, Math.max(0, at - LEAD_US), ...ways);
 

@@ -10,7 +10,10 @@ import { TranscriptSyntaxError } from './script';
 import type { Token } from './script';
 import { takesTheRest, writingOf } from './values';
 
-/** Verbs that are not the type of their action, and the kind of process that they take. */
+/**
+ * The transcript verbs that differ from the type of their action, each with that type and the kinds of
+ * process that it takes.
+ */
 const verbs: Readonly<Record<string, { readonly type: string; readonly of?: string }>> = {
   client: { type: 'command', of: 'c' },
   node: { type: 'command', of: 'ns#*' },
@@ -75,7 +78,10 @@ interface Line {
   readonly text: string;
   readonly tokens: readonly Token[];
   readonly end: number;
-  /** The kind of process, where it is narrower than in the table: `client` takes clients only. */
+  /**
+   * The kinds of process that the verb takes, as first letters, if fewer than the table of actions allows:
+   * `c` for `client`.
+   */
   readonly of?: string;
   readonly listed: readonly string[];
 }
@@ -124,7 +130,7 @@ function readRest(field: Field, [first]: readonly Token[], { text, end }: Line):
 
 interface ActionParserState {
   readonly row: ActionRow;
-  /** Fields by the name in a line, which may differ from the name in the action. */
+  /** Maps the name of each `name=value` field, as a line spells it, to its name in the action. */
   readonly named: ReadonlyMap<string, string>;
   readonly action: Record<string, unknown>;
 }

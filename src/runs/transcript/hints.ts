@@ -6,10 +6,16 @@ import { isIdleDirective } from '../../engine/directives';
 import { isIdlePair } from './directiveValues';
 import { lacksMasterauth } from './login';
 
-/** Why a line never ran. `what` is the line that it waited behind, its terminal, or the time of the transcript's end. */
+/**
+ * Why a transcript line never ran. A hint's `what` is then the line that it waited behind, its terminal, or
+ * the time of the transcript's end.
+ */
 type UnrunReason = 'behind' | 'unclosed' | 'late';
 
-/** What went wrong in the run. `what` is the error, the operator's reason, the line that a mark shows, or the awaited note. */
+/**
+ * What went wrong while a transcript ran. A hint's `what` is then the error, the operator's reason, the line
+ * that a mark shows, or the awaited note.
+ */
 type RunProblem = 'command' | 'operator' | 'mark' | 'missed';
 
 export interface Hint {
@@ -31,9 +37,12 @@ export interface Hint {
   readonly what: string;
   /** How many other lines never ran for the same reason. */
   readonly more?: number;
-  /** How long a line waited for its note. */
+  /** How long a `run until=NOTE` line waited in vain, as text such as `2s`. */
   readonly within?: string;
-  /** The note that means the same in this world. */
+  /**
+   * The note type to wait for instead, if this deployment has another name for the awaited one: `+sdown` for
+   * `pfail`.
+   */
   readonly instead?: string;
 }
 
@@ -54,7 +63,8 @@ const anywhere: readonly Check[] = [
 ];
 
 /**
- * Longer lines are not checked: they are not typed by hand, and patterns could overflow the stack on them.
+ * The length of the longest line that is checked for hints. Longer ones are not typed by hand, and patterns
+ * could overflow the stack on them.
  */
 const MAX_LINE_LENGTH = 256 * 1024;
 
@@ -120,7 +130,7 @@ export const hintsOnWorld = ([world, ...settings]: readonly Word[]): readonly Hi
 export const hintsOnConfig = (config: Config): readonly Hint[] =>
   lacksMasterauth(config) ? [{ column: 1, why: 'masterauth', what: 'masterauth' }] : [];
 
-/** Notes that only a cluster has, and their counterparts. */
+/** For each other deployment, maps a cluster's note types to those that mean the same there. */
 const counterparts: Partial<Record<Config['deployment'], Readonly<Record<string, string>>>> = {
   sentinel: { promoted: 'becameMaster', pfail: '+sdown', fail: '+odown', voted: '+vote-for-leader' },
   replication: { promoted: 'becameMaster' },

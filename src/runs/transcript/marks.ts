@@ -5,14 +5,19 @@ import { parseTime } from './quantities';
 import { TranscriptSyntaxError } from './script';
 import type { Line, Script, Token } from './script';
 
-/** The value of `until` that means the instant when nothing more happens by itself. */
+/**
+ * The keyword in a figure's option `until=outcome`, which ends playback once the run has settled after its
+ * last event. No mark may have this name.
+ */
 export const OUTCOME = 'outcome';
 
 export interface Mark {
   readonly name: string;
   /** The mark's instant, µs. */
   readonly at: number;
-  /** The author's words from here to the next mark. */
+  /**
+   * The headline that the author wrote for the time from this mark to the next, or null if the mark has none.
+   */
   readonly headline: string | null;
 }
 

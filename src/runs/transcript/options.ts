@@ -29,11 +29,13 @@ type SpelledOptions = {
 export type WorldOptions = Pick<World, TypedOptionName> &
   SpelledOptions &
   Partial<Record<Exclude<Directive, keyof World>, Scalar>> & {
-    /** The same seed and the same actions at the same instants make the same run. Default: 1. */
+    /**
+     * The random seed. The same seed and the same actions at the same instants make the same run. Default: 1.
+     */
     readonly seed?: number;
     /** Short for cluster-node-timeout. A number is in milliseconds. Default: 5000. */
     readonly 'node-timeout'?: number | string;
-    /** Directives of redis.conf can also be given here. */
+    /** Directives of redis.conf by name, as an alternative to giving them among the other options. */
     readonly parameters?: Readonly<Record<string, Scalar | undefined>>;
     /** The servers one by one: as objects, or as the `server …` lines of a transcript. */
     readonly servers?: string | readonly (string | GivenServer)[];

@@ -6,7 +6,10 @@ import type { Hint } from './hints';
 import type { LineHint, Script } from './script';
 
 const SETTING = /client-output-buffer-limit((?:[ \t,="'\\]+[a-z]+(?:[ \t,]+\d\w*){3}){1,9})/gi;
-/** What CONFIG GET prints when only the limit for replicas was chosen. */
+/**
+ * Matches the value of client-output-buffer-limit with Redis's defaults for normal and pubsub clients, as
+ * CONFIG GET prints it when only the limit for replicas was chosen.
+ */
 const STOCK = /^normal 0 0 0 (?:slave|replica) .* pubsub 33554432 8388608 60$/;
 
 /**
@@ -41,7 +44,10 @@ export function outputLimitsOfAction(action: Action): readonly Hint[] {
 /** The amount of undelivered messages from which a real server's output buffer would begin to matter. */
 const PILE_BYTES = 1_000_000;
 
-/** Gives one hint when much has been published to subscribers that it cannot reach. Flights cost time, so others are not watched. */
+/**
+ * Returns a listener, and the list to which it adds one hint once a megabyte of published messages could not
+ * reach subscribers. Listening costs time, so it does nothing in a transcript without SUBSCRIBE.
+ */
 export function watchSubscribers(
   { lines }: Script,
   presentLine: () => number,

@@ -1,7 +1,10 @@
 // A packet of the bus as one word: base64 of its bytes, with each run of equal bytes as its length and the byte. A packet is
 // mostly zeros, so this is a tenth of its size. Boundary: the engine says what the bytes mean.
 
-/** Marks a run: its length (4 … 255) and the byte follow. A mark among the bytes is written as a run, too. */
+/**
+ * The escape byte of the run-length encoding: a count (4 … 255) and the repeated byte follow it. This byte
+ * itself is always encoded that way.
+ */
 const MARK = '\xa5';
 const MIN_RUN_LENGTH = 4;
 const MAX_RUN_LENGTH = 255;

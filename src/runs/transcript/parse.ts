@@ -118,7 +118,10 @@ function placeInList({ error }: WrongSetting, listed: readonly ListedServer[], t
   };
 }
 
-/** Action types whose line is sent word by word. In a terminal, the shell reads it first. */
+/**
+ * The action types whose transcript line is sent word by word as a command. A terminal's line is not: the
+ * shell reads it first.
+ */
 const sends: ReadonlySet<string> = new Set(['command', 'operate']);
 
 function hintsAbout({ number, text, statement }: Line): readonly LineHint[] {

@@ -51,7 +51,7 @@ export interface FinishedTranscript {
   readonly hash: string;
   /** When each line of the transcript had been carried out. */
   readonly instants: readonly Instant[];
-  /** How many actions of the timeline had been carried out by then. */
+  /** For each line of the transcript, how many actions of the timeline had been carried out after it. */
   readonly acted: readonly number[];
   /** Notes for which a line waited in vain. */
   readonly missed: readonly MissedNote[];
@@ -73,7 +73,7 @@ interface PendingCommandLine {
   answered: boolean;
   /** How many replies are still to come. */
   replies: number;
-  /** Why the client gave up without an answer. */
+  /** Why the client gave up without an answer, or null if it has not. */
   gaveUp: string | null;
 }
 
@@ -88,15 +88,21 @@ interface TranscriptRunState {
   /** The arguments of commands, by the number of their note: how redis-cli prints some replies depends on the command. */
   readonly commands: Map<NoteNumber, readonly string[]>;
   lastCommand: NoteNumber | null;
-  /** The latest command of an operator that has finished. */
+  /** The number of the `command` note of the operator's latest finished command, or null. */
   lastDone: NoteNumber | null;
   waiting: PendingCommandLine | null;
-  /** The note until which time passes. */
+  /**
+   * The note type that a `run until=NOTE` line is waiting for, and whether it has come. Null if no line
+   * waits.
+   */
   awaited: { readonly type: string; came: boolean } | null;
   readonly missed: MissedNote[];
   readonly typing: TypingState;
   readonly warnings: Warnings;
-  /** How many waits the seed has chosen so far. */
+  /**
+   * How many `run for=` lines with a range have had their length drawn from the seed. It is the index of the
+   * next draw.
+   */
   ranges: number;
 }
 

@@ -55,7 +55,7 @@ export interface Mistake {
   readonly line: number;
   /** The column, from 1. */
   readonly column: number;
-  /** What was expected there, or the refusal. */
+  /** The error message: what the parser expected there, or why the action was refused. */
   readonly message: string;
 }
 
@@ -70,7 +70,7 @@ export const describeMistake = (mistake: Mistake): string =>
  */
 export class TranscriptSyntaxError extends Error {
   readonly column: number;
-  /** The line's number, if it is not the one that is read. */
+  /** The number of the line with the error, or null if that is the line being parsed. */
   readonly line: number | null;
   constructor(column: number, message: string, line: number | null = null) {
     super(message);

@@ -6,9 +6,14 @@ import type { Mistake } from './script';
 import { isFirstWord, tidyLine } from './tidyText';
 
 const MAX_LINE_LENGTH = 300;
-/** Longer transcripts get no suggestion, since the text is parsed again for each candidate. */
+/**
+ * The length of the longest transcript that gets a suggestion. The text is parsed again for each candidate.
+ */
 const MAX_TEXT_LENGTH = 256 * 1024;
-/** A longer error message only lists all valid words, so the suggestion replaces it. */
+/**
+ * The length of the longest error message that is kept before a suggestion. A longer one only lists all valid
+ * words.
+ */
 const MAX_REASON_LENGTH = 140;
 /** Matches a line that begins like a Redis command: a common one, or any word in capitals. */
 const COMMAND = /^(?:[A-Z]{3,}|[mh]?[sg]et|del|incr|expire|[lr]push|[sz]add|ping|info)(?!\S)/;

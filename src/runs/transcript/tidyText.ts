@@ -8,7 +8,7 @@ import { isWorldWord } from './world';
 export const isFirstWord = (word: string): boolean =>
   isVerb(word) || isWorldWord(word) || ['run', 'mark', 'at', 'server'].includes(word);
 
-/** A longer line is data, and is not tidied: patterns could be slow on it. */
+/** The length of the longest line that is tidied. A longer one is data, and patterns could be slow on it. */
 const MAX_LINE_LENGTH = 2000;
 const SPACES = /[\u00a0\u2000-\u200a\u202f\u205f\u3000]/g;
 /**

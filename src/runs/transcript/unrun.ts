@@ -6,9 +6,9 @@ import type { LineHint } from './script';
 interface Typist {
   /** The lines that are typed, but that the shell has not read yet. */
   waiting: { readonly number: number; readonly text: string }[];
-  /** The numbers of the lines of the latest command. */
+  /** The transcript's line numbers of the latest shell command, which may span several lines. */
   command: number[];
-  /** Whether the shell waits for more of that command. */
+  /** Whether the shell waits for more lines of the latest command, as after an unclosed quote. */
   isOpen: boolean;
 }
 

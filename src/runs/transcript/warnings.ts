@@ -33,8 +33,12 @@ interface SentLine {
   readonly line: number;
   /** Whether the command is the operator's `check`, whose verdict is a result and not a failure. */
   readonly isCheck: boolean;
-  /** What the operator has said: why it stops, or else its last line. */
+  /** The last line in which redis-cli --cluster has said why it stops, or null. */
   reason: string | null;
+  /**
+   * The last line, other than a blank one, that redis-cli --cluster has printed. It is used if there is no
+   * `reason`.
+   */
   last: string;
 }
 
@@ -42,7 +46,7 @@ export interface Warnings {
   readonly hints: LineHint[];
   /** The commands that were sent, by the number of their note. */
   readonly sent: Map<NoteNumber, SentLine>;
-  /** The command that has no note yet. */
+  /** The line whose command is being sent and has no `command` note yet, or null. */
   sending: SentLine | null;
   /** The marks that no action has followed yet. */
   marks: { readonly line: number; readonly at: Instant }[];

@@ -14,7 +14,7 @@ import type { Situation } from './situation';
 import { FLIGHT_PACE, STILL_PACE, VOTE_PACE } from './weight';
 import { noteWeightOf } from './weights';
 
-/** The pace at the start of a run, from which it accelerates. The first 20 ms take two seconds. */
+/** The playback speed at the start of a run, from which it accelerates. The first 20 ms take two seconds. */
 const OPENING_PACE = 1 / 20_000;
 /** While time accelerates, the pace doubles after this many wall ms. */
 const DOUBLING_MS = 200;
@@ -45,18 +45,20 @@ const OPERATION_PACE = 12;
 const OPERATION_DOUBLING_MS = 800;
 const MAX_PACE = 100;
 /**
- * Between these two times after a turning point, holds shrink to a tenth. The aim is that no headline stays
- * for 5 s while more is to come.
+ * The wall ms of waiting after a turning point from which slow-motion holds shrink. The aim is that no
+ * headline stays for 5 s while more is to come.
  */
 const TURN_HURRY_FROM_MS = 1500;
+/** The wall ms of waiting after a turning point at which holds have shrunk to a tenth. */
 const TURN_HURRY_FULL_MS = 3000;
 /** Once a wait has lasted this many wall ms since a turning point, its pace keeps doubling. */
 const PATIENCE_MS = 2400;
 const IMPATIENT_DOUBLING_MS = 200;
 /** The longest wait for a returning master, whatever the settings are: three of Sentinel's INFO periods. */
 const MAX_RETURN_WAIT_MS = 30_000;
-/** While a story's age grows from the first value to the second, holds shrink to a quarter. */
+/** The wall ms after the user's last action from which slow-motion holds shrink. */
 const HURRY_FROM_MS = 12_500;
+/** The wall ms after the user's last action at which holds have shrunk to a quarter. */
 const HURRY_FULL_MS = 17_000;
 /** The share of its hold that a note gets if the same type was already shown for another process. */
 const REPEATED_HOLD_SHARE = 0.35;

@@ -5,54 +5,59 @@ import type { Situation } from './situation';
 
 export interface Director {
   nodeTimeoutMs: number;
-  /** The pace while nothing happens. */
+  /** The playback speed (virtual seconds per wall second) while nothing happens. */
   idlePace: number;
   situation: Situation;
-  /** The pace to accelerate to between holds. It is chosen once for each wait. */
+  /** The playback speed to accelerate to between slow-motion holds. It is chosen once for each wait. */
   cruisePace: number;
   /** Whether the run is waiting for something that will come. */
   isWaiting: boolean;
-  /** The instant at which play will pause (virtual µs), and the pace towards it while nothing is expected. */
+  /** The instant at which play will pause (virtual µs), or Infinity. */
   pauseAt: number;
+  /** The playback speed towards `pauseAt` while nothing is expected. */
   calmPace: number;
-  /**
-   * The current hold: its note's number (0 for none), its weight, the wall ms left, and whether time is
-   * stopped.
-   */
+  /** The number of the note at which playback is in slow motion (the current hold), or 0 for none. */
   holdNote: number;
+  /** The wall ms that the current hold's note asked for. Only a note that asks for more replaces it. */
   holdWeight: number;
+  /** The wall ms of slow motion that are left in the current hold. */
   holdLeftMs: number;
+  /** Whether virtual time stops completely during the current hold. */
   isTimeStopped: boolean;
-  /** The pace from which time accelerates after the last hold, and the wall ms since that hold ended. */
+  /** The playback speed from which time accelerates after the last slow-motion hold. */
   resumePace: number;
+  /** The wall ms since the last slow-motion hold ended. */
   sinceHoldMs: number;
-  /**
-   * The wall ms since the user's last action, and the instant (virtual µs) of that action or of the last
-   * hold.
-   */
+  /** The wall ms since the user's last action. */
   storyAgeMs: number;
+  /** The instant (virtual µs) of the user's last action, or of the last note that caused a hold. */
   changedAt: number;
-  /** The wall ms spent waiting since that action, or since the last turning point. */
+  /** The wall ms spent waiting since the user's last action, or since the last turning point. */
   waitedMs: number;
   /**
-   * The node that was promoted in this story, and whether the story includes a user's command. Both decide
-   * which redirects are worth a hold.
+   * The name of the node that was promoted since the user's last action, or null. A redirect to it is worth
+   * slow motion.
    */
   promoted: string | null;
+  /**
+   * Whether the current story, which began with the user's last action, includes a user's command. Its
+   * redirects are worth slow motion.
+   */
   hasUserCommand: boolean;
   /**
-   * The note types that have caused a hold in this story, alone and with the process that they were about.
+   * The note types that have caused slow motion since the user's last action, each alone and with the process
+   * that it was about.
    */
   readonly heldTopics: Set<string>;
-  /** The total wall ms, and its value when each kind of redirect last caused a hold. */
+  /** The total wall ms for which the director has run. */
   totalWallMs: number;
+  /** The value of `totalWallMs` when each kind of redirect last caused slow motion. */
   readonly redirects: Map<'MOVED' | 'ASK', number>;
-  /**
-   * The instant at which a scenario's script ends, whether the script sets the pace now, and the wall ms
-   * since its last new headline.
-   */
+  /** The instant (virtual µs) at which a scenario's script ends. */
   scriptEnd: number;
+  /** Whether the time budget of a scenario's script sets the playback speed now. */
   isScripted: boolean;
+  /** The wall ms since the last new headline of a scenario's script. */
   headlineAgeMs: number;
   hasWorkload: boolean;
   /**
@@ -63,9 +68,9 @@ export interface Director {
   tourBudget: TourBudget | null;
 }
 
-/** The pace while nothing happens: slow enough to watch a few heartbeats a second. */
+/** The default playback speed while nothing happens: slow enough to watch a few heartbeats a second. */
 export const CALM_PACE = 1 / 4;
-/** The pace in the lab and under load: real time, which a tutorial's waits also assume. */
+/** The playback speed in the lab and under load: real time, which a tutorial's waits also assume. */
 export const LAB_PACE = 1;
 export const createDirector = (nodeTimeoutMs: number, idlePace = CALM_PACE): Director => ({
   nodeTimeoutMs,

@@ -37,9 +37,11 @@ export interface FramingState {
   /** The timeline strip of the current branch. */
   strip: StripLog;
   survey: Survey | null;
-  /** The wall ms since the survey was made, since the strip was sent, and since the data was sent. */
+  /** The wall ms since the cached survey was made. */
   surveyAge: number;
+  /** The wall ms since a frame last carried the timeline strip. */
   stripAge: number;
+  /** The wall ms since a frame last carried `data`. */
   dataAge: number;
   /** The totals that were last sent with the data. Their `writesAtRisk` is the sum over that data. */
   dataTotals: Totals | null;

@@ -35,7 +35,7 @@ export interface OwnWrite {
    * where it was acknowledged.
    */
   readonly places: readonly WritePosition[];
-  /** When the reply arrived, and the notes that caused it. It is null until then. */
+  /** The number, instant and causes of the note with which the reply arrived. It is null until then. */
   readonly answered: Pick<Note, 'n' | 'at' | 'causes'> | null;
   /**
    * Set if a script made the write and then failed. An error acknowledges nothing, so the ledger does not
@@ -48,7 +48,7 @@ export interface OwnWrite {
   readonly isUndone?: boolean;
   readonly delivery: WriteDelivery;
   readonly fate: WriteFate | null;
-  /** The note of the last command that has read the value since the write. */
+  /** The note number of the last command that has read the value since the write. */
   readonly read?: Note['n'];
   /** Whether the write's master has ended, and no server has loaded or taken over the key since. */
   readonly isAway?: boolean;

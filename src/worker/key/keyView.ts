@@ -68,8 +68,9 @@ export interface KeyView {
   readonly among?: { readonly text: string; readonly keys: readonly string[] };
   /** The key's slot, or null outside a cluster. */
   readonly slot: number | null;
-  /** The part of the key that decides its slot, and the CRC16 of that. */
+  /** The part of the key that decides its slot: its hash tag, or else the whole key. */
   readonly hashed: string;
+  /** The CRC16 of `hashed`. */
   readonly crc: number;
   /** The server that answers for the key, even if it is dead. */
   readonly master: string | null;

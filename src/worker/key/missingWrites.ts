@@ -5,12 +5,11 @@ import type { KeyCopy, LedgerRow, Simulation, Survey } from '../../engine';
 import { CLIENTS } from '../../engine/names';
 
 export interface MissingWrites {
-  /**
-   * The servers that acknowledged the writes, and the instants (µs) of the first and the last
-   * acknowledgement.
-   */
+  /** The names of the servers that acknowledged the writes. */
   readonly by: readonly string[];
+  /** The instant (µs) of the first acknowledgement. */
   readonly firstAt: number;
+  /** The instant (µs) of the last acknowledgement. */
   readonly lastAt: number;
   readonly count: number;
   /** The name of the connection, if there is only one write and the name is short. */
@@ -22,7 +21,10 @@ export interface MissingWrites {
   readonly lost: number;
   /** The instant (µs) of the last acknowledgement or loss. */
   readonly endedAt: number;
-  /** Whether there may be more: the ledger has dropped rows, or a replaced master may still accept writes. */
+  /**
+   * Whether more writes may be missing than are counted: the ledger has dropped rows, or a replaced master
+   * may still accept writes.
+   */
   readonly isPartial: boolean;
 }
 

@@ -35,22 +35,21 @@ export interface TrackedRequest {
 export interface RequestTracker {
   /** The requests that may still change, by id. */
   readonly open: Map<number, TrackedRequest>;
-  /**
-   * `own` is the user's last command. `latest` is the other request that changed last. `notable` is the last
-   * of those that was redirected or read a stale value.
-   */
+  /** The user's last command, or null. */
   own: TrackedRequest | null;
+  /** The request that changed last, apart from the user's command. */
   latest: TrackedRequest | null;
+  /** The last request, apart from the user's command, that was redirected or read a stale value. */
   notable: TrackedRequest | null;
-  /** The process whose notes report on `own`. */
+  /** The name of the process whose notes report on the user's last command (`own`). */
   speaker: string;
   /** When each process last died or froze. */
   readonly stoppedAt: Map<string, number>;
   /**
    * When each process last changed its role or state, and when the cuts did (under the key `NETWORK_KEY`).
-   * `lastChangeAt` is the latest of these.
    */
   readonly changedAt: Map<string, number>;
+  /** The latest instant in `changedAt`. */
   lastChangeAt: number;
   /** When a server last started. */
   lastStartAt: number;

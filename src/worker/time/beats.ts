@@ -18,8 +18,9 @@ export interface ClickerBeat {
    * promotion, the beat waits for the other replicas.
    */
   pausesOn: 'fault' | 'promotion' | 'other';
-  /** The instant of the latest action, and whether a command on a key awaits its reply. */
+  /** The instant (µs) of the latest action. */
   actedAt: number;
+  /** Whether a command on a key has been sent in this beat, so that the beat waits for its reply. */
   awaitsReply: boolean;
   /**
    * The instant from which the run counts as settled. It is a little after the last wait, since one wait

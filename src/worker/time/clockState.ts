@@ -45,8 +45,9 @@ export interface PlaybackState {
   isLive: boolean;
   /** The fast-forward in progress, if any. */
   fastForward: FastForward | null;
-  /** The beat of the current clicker press, and the instants at which earlier presses began. */
+  /** What the current press of a presentation clicker is playing, or null. */
   beat: ClickerBeat | null;
+  /** The instants (µs) at which earlier clicker presses began. */
   beatStarts: number[];
   /** The instant at which play pauses once, or Infinity. */
   pauseAt: number;
@@ -57,10 +58,11 @@ export interface PlaybackState {
   /** Set by a note or a message to end the current time slice. */
   shouldStop: boolean;
   /**
-   * The note that a step stopped at, and its weight. Of several notes at one instant, it is the one with most
+   * The number of the note that a step stopped at. Of several notes at one instant, it is the one with most
    * weight.
    */
   steppedTo: number;
+  /** The playback weight of the note `steppedTo`. */
   stepWeight: number;
   /** The run whose note playback is holding at. */
   holder: OpenRun | null;

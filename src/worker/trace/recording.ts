@@ -19,7 +19,7 @@ export interface RecordedNote extends EventStamp {
   readonly by: number | null;
   readonly via: RecordedMessage | null;
   readonly causes: readonly RecordedNote[];
-  /** The messages that were sent in the same turn. */
+  /** The messages that the process sent while handling the input that led to this note. */
   readonly batch: readonly RecordedMessage[];
   /** The message that the note is about: a lost write, a client's master lookup, or a full sync. */
   readonly request: RecordedMessage | null;
@@ -30,11 +30,13 @@ export interface RecordedNote extends EventStamp {
 export interface Recording {
   /** The followed keys, as byte strings. */
   readonly keys: readonly string[];
-  /** The notes that the page shows, by number, and those about the followed key. */
+  /** The recorded notes that the page shows, by number. */
   readonly shown: Map<number, RecordedNote>;
+  /** The recorded notes about the followed key. */
   readonly aboutKey: RecordedNote[];
-  /** The user's commands, and the workload's writes to the followed key. */
+  /** The messages with the user's commands. */
   readonly typed: RecordedMessage[];
+  /** The messages with the workload's writes to the followed key. */
   readonly keyWrites: RecordedMessage[];
   /** The first write whose replication each cut has held back, by the number of the cut's note. */
   readonly heldWrites: Map<number, RecordedMessage>;

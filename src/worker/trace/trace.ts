@@ -14,7 +14,10 @@ interface TraceSearch extends MeaningContext {
   readonly messages: Map<RecordedMessage, string | null>;
 }
 
-/** Note types that are not followed as causes, since they only say that there was trouble before. */
+/**
+ * Note types that a trace does not follow as causes, since they only report earlier client errors, redirects
+ * or changes of cluster state.
+ */
 const backgroundNoteTypes: ReadonlySet<NoteType> = new Set([
   'clientError',
   'clientRefused',

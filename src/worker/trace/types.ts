@@ -25,8 +25,9 @@ export interface RecordedMessage extends EventStamp {
   /** When the message should arrive, or null while a cut holds it back. */
   dueAt: number | null;
   arrived: Arrival | null;
-  /** The receiver's answer to this message, and the notes that it made while handling it. */
+  /** The receiver's answer to this message. */
   answer?: RecordedMessage;
+  /** The notes that the receiver made while handling this message. */
   notes?: Note[];
   /** The messages that the sender sent while handling the same input, including this one. */
   readonly batch: readonly RecordedMessage[];

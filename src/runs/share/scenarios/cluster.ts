@@ -69,7 +69,10 @@ const serversWithSpare = Array.from({ length: 7 }, (_, i): PlacedServer => ({
   parameters: {},
 }));
 
-/** One key for each master, then two keys in one command: without a hash tag, and with one. */
+/**
+ * The commands that demonstrate hash tags: a SET for each master, then an MGET of two keys without a hash
+ * tag, and one with it.
+ */
 const hashTagCommands = [
   'SET name Ada',
   'SET cart book',
