@@ -32,13 +32,19 @@ export const directiveNames = (): string[] =>
     ...new Set(versions.flatMap((version) => [...namesAndAliasesOf(version), ...allUnsimulatedOf(version)])),
   ].toSorted();
 
-/** X3. Whether a line of redis.conf is accepted and changes nothing here. The default is no change. */
+/**
+ * X3. Whether a line of redis.conf is accepted, but has no effect on the simulation. A line that sets a
+ * parameter that is not simulated to its default has none.
+ */
 export function isIdleDirective(name: string, value: string): boolean {
   const version = readerOf(name, value);
   return version !== undefined && parameterNamed(name, version) === null && isIdle(name, value, version);
 }
 
-/** Whether the line says what the oldest version that has the parameter does without it. */
+/**
+ * Whether a line of redis.conf sets its parameter to the default, in the oldest version that accepts the
+ * line.
+ */
 export function isDefaultDirective(name: string, value: string): boolean {
   const version = readerOf(name, value);
   if (version === undefined) return false;

@@ -2,7 +2,10 @@
 // Any other name is that of a server in a world that lists them. Boundary: the form of names; the run knows who exists.
 
 export const isClientName = (name: string): boolean => /^c\d+$/.test(name);
-/** N20. The client that has the cuts of the workload. */
+/**
+ * N20. The name of the client that takes over the workload's cuts with each command, so that a person's
+ * command goes no further than the workload's.
+ */
 export const BESIDE_WORKLOAD = 'c0';
 export const isTerminalName = (name: string): boolean => /^t\d+$/.test(name);
 export const isWorkloadName = (name: string): boolean => /^w\d+$/.test(name);
@@ -21,8 +24,8 @@ export const isPortName = (name: string): boolean => /^[1-9]\d{3,4}$/.test(name)
 export const isLabName = (name: string): boolean => isPortName(name.replace(/^s/, ''));
 export const isZoneName = (name: string): boolean => /^z(?:[1-9]\d?|one-.+)$/.test(name);
 /**
- * Whether a name is neither a server's nor a sentinel's: also t1 a window, op the operator, p1 the connection
- * of a command to n1.
+ * Whether a name belongs to something other than a server or sentinel, such as a client, a zone, a terminal
+ * (t1), the operator (op), or the client that carries a person's commands to n1 (p1).
  */
 const isOther = (name: string): boolean =>
   /^(?:(?:[coptwz]|ps)\d+(?:#\d+)?|p:.*|op|clients|outside|zone-.*|\*|)$/.test(name);

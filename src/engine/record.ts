@@ -52,131 +52,171 @@ export interface SlotShare {
 }
 
 export interface Inheritance {
-  /** The open slots of a replica that is promoted: how many, and the first with the other end of its move. */
+  /**
+   * The migrating or importing slots that a promoted replica has inherited: their number, and the first of
+   * them with the name of the node at the other end of its move.
+   */
   readonly inherited?: {
     readonly count: number;
     readonly slot: number;
     readonly how: 'migrating' | 'importing';
     readonly other: string;
   };
-  /** It has no open slot, but another node is moving one to or from its old master. */
+  /**
+   * Set if the promoted replica has no open slot, although another node is moving one to or from its old
+   * master.
+   */
   readonly missesOpenSlot?: true;
 }
 
 /** What was true when a note was made, beyond its own values. Each type of note has only the fields that its chapter needs. */
 export interface NoteContext extends Inheritance {
-  /** The numbers of processes in the world. `nodes` counts servers and sentinels. */
+  /** The number of servers and sentinels in the world. */
   readonly nodes?: number;
   readonly sentinels?: number;
   readonly clients?: number;
   readonly shortage?: Shortage;
-  /** Keys have been evicted, so a missing value need not be a sign of lag. */
+  /** Set on a stale read if some server has evicted keys. A missing value then need not be a sign of lag. */
   readonly hasEvicted?: true;
-  /** Real programs have connected. */
+  /** Set if real programs have connected to the run. */
   readonly hasPrograms?: true;
-  /** The node deletes the keys at its start, right after it has loaded this many. */
+  /** On `keysDeleted` at a node's start: the number of keys that it has loaded just before. */
   readonly keysLoaded?: number;
-  /** No cut is left. */
+  /** On `healed`: whether no cut is left. */
   readonly isWhole?: boolean;
-  /** Of the note's process. */
+  /** Whether the note's process is a master. On `clusterUp`, only a master with slots counts. */
   readonly isMaster?: boolean;
   readonly master?: string;
   readonly allowsReads?: boolean;
-  /** G2. How long it waits between attempts to connect to the peer that it suspects, µs. */
+  /** G2. On `pfail`: how long the node waits between attempts to connect to the suspected peer, µs. */
   readonly retryPause?: number;
-  /** Why it holds another process down. */
+  /** What makes the note's process, a node or a sentinel, consider another process down. */
   readonly symptom?: 'silence' | 'oldAddress' | 'error' | 'isReplica' | 'pausedAll' | 'pausedWrites';
-  /** A cut is between a sentinel and the process that it holds down, or between a client and the node that is given a command. */
+  /**
+   * Whether a cut separates a sentinel from the process that it considers down or, on `command`, some client
+   * from the node that gets the command.
+   */
   readonly isCutOff?: boolean;
-  /** A sentinel has the server that it holds down among its replicas. */
+  /** On `+sdown`: whether the sentinel lists the server that is down as a replica. */
   readonly isListedAsReplica?: boolean;
-  /** A command names no key. */
+  /** On `command`: whether the command names no key. */
   readonly isKeyless?: boolean;
-  /** The server that has answered a terminal's command on a key. */
+  /** The name of the server that has answered a terminal's command on a key. */
   readonly answeredBy?: string;
-  /** The server that has answered a terminal although it is cut off. */
+  /**
+   * The name of the server that has answered a terminal, if cuts separate it from a client or from all its
+   * peers.
+   */
   readonly cutOffServer?: string;
-  /** A terminal got CLUSTERDOWN from a node that only waits before it serves. */
+  /** Whether a terminal got CLUSTERDOWN from a node that only waits out a delay before it serves. */
   readonly isTooEarly?: boolean;
-  /** The slots that a failover leaves with the failed `master`, and whether they keep the note's process down. */
+  /** The number of slots that a failover leaves with the failed master, whose name is in `master`. */
   readonly stranded?: number;
+  /** Whether the `stranded` slots keep the note's node down, by cluster-require-full-coverage. */
   readonly staysDown?: boolean;
-  /** Until then the note's process keeps this FAIL on a master with slots, even if that answers. µs. */
+  /**
+   * On `fail`: the virtual time (µs) until which the node keeps the FAIL flag on a master with slots, even if
+   * that answers again.
+   */
   readonly keptUntil?: number;
-  /** The node that is no longer FAIL is a master with slots, in the table of the note's process. */
+  /** On `failCleared`: whether the cleared node is a master with slots, in the table of the note's node. */
   readonly hasSlots?: boolean;
-  /** The masters that it counts, and how many of them report a failure. */
+  /** The number of masters among which the note's node needs a majority, on `fail` and `clusterDown`. */
   readonly masters?: number;
+  /** On `fail`: how many masters have reported the failure. */
   readonly reports?: number;
   /** The quorum of a sentinel, if the note is about its master. */
   readonly quorum?: number;
-  /** Another sentinel has another quorum. */
+  /** Whether some other sentinel has a different quorum for the same master. */
   readonly quorumsDiffer?: boolean;
-  /** Another running sentinel already counts this master as down. */
+  /** On `+sdown`: whether another running sentinel already considers this master down. */
   readonly othersAgree?: boolean;
-  /** Of the running masters that a candidate asks, those that do not have it in their tables. */
+  /** The names of the running masters that a candidate asks for a vote, but that do not know it. */
   readonly strangers?: readonly string[];
-  /** The masters with slots in the table of a candidate or a client. */
+  /** The names of the masters with slots, in the table of a candidate or a client. */
   readonly owners?: readonly string[];
-  /** The failover was asked for by a command. */
+  /** Whether a command has asked for the failover. */
   readonly isManual?: boolean;
-  /** The replica holds its master FAIL, so it needs no order to stand for election. */
+  /**
+   * On `manualFailoverTimedOut`: whether the replica has flagged its master FAIL, and so stands for election
+   * without a command.
+   */
   readonly isMasterFailed?: boolean;
-  /** A node without slots has met its first peer. */
+  /** On `met`: whether the node has no slots, and has just met its first peer. */
   readonly isNewcomer?: boolean;
-  /** A master has given its last slot away. */
+  /** On `demoted`: whether the master steps down because it has given its last slot away. */
   readonly isDrained?: boolean;
-  /** redis-cli has ended because a replica refused SETSLOT, and no slot is left open. */
+  /** Whether redis-cli has ended because a replica refused SETSLOT, and no slot is left open. */
   readonly isRefusedByReplica?: boolean;
   /** The masters with the most and the fewest slots then, if a rebalance would move some. */
   readonly uneven?: readonly [most: SlotShare, fewest: SlotShare];
   /** A key that the old master has deleted with a long command, and that the new one still has. */
   readonly undeleted?: string;
-  /** The number of a full copy among those that have begun in a row. */
+  /** On `fullResync`: which full copy in a row this is for the replica, from 1. */
   readonly attempt?: number;
-  /** A full copy is needed because what the replica lacks has left the master's backlog. */
+  /** Set if a full copy is needed because what the replica lacks has left the master's backlog. */
   readonly isPastBacklog?: true;
-  /** A partial resync goes on under another replication id, as after a failover. */
+  /** Set if a partial resync goes on under another replication ID, as after a failover. */
   readonly isRenamed?: true;
   /** The number of acknowledged writes that were lost before this one. */
   readonly lostBefore?: number;
-  /** The owner of a slot until now. Empty if only an outdated table names one. */
+  /** On `slotsAssigned`: the name of the slot's previous owner. Empty if only an outdated table names one. */
   readonly previousOwner?: string;
-  /** Another master that still has the slot in its own table. */
+  /** On `slotsAssigned`: the name of another master that still owns the slot by its own table. */
   readonly rival?: string;
-  /** The node loses slots of its own to a higher config epoch. */
+  /** On `slotsUpdated`: whether the node loses slots of its own to a higher config epoch. */
   readonly isOutranked?: boolean;
   /** The totals of the run at a step of `make-cluster`: µs without service, and lost writes and initial keys. */
   readonly cost?: { readonly unserved: number; readonly lost: number };
-  /** redis-cli --cluster is at work. */
+  /** On `slotsAssigned`: whether a `redis-cli --cluster` is running. */
   readonly isOperating?: boolean;
   /** The slot of a command's first key. */
   readonly slot?: number;
-  /** Its distinct keys, in a cluster. Of an ASK: the key that a person reads, if the target has it. */
+  /**
+   * The distinct keys of a command, only in a cluster. On an ASK redirect: the key that a person reads, if
+   * the target has it.
+   */
   readonly keys?: readonly string[];
-  /** The target of a redirect has the highest claim to the slot, is not handing it over, and is at that address. */
+  /**
+   * Whether the target of a redirect really owns the slot: it has the highest claim, is not handing the slot
+   * over, and is at that address.
+   */
   readonly isOwner?: boolean;
-  /** A workload knew the target of a MOVED, and tried another node only because a request had failed. */
+  /**
+   * Whether a workload knew the target of a MOVED, and tried another node only because a request had failed.
+   */
   readonly isRetry?: boolean;
-  /** Real programs are connected, and a note has caused the request: unless a person did, one of them sent it. */
+  /**
+   * Whether a redirected request may be a real program's: programs are connected, and a note has caused the
+   * request. Unless a person sent it, one of them did.
+   */
   readonly isProgram?: boolean;
-  /** The redirect goes to a redis-cli that was started with -c. */
+  /** Whether the redirect goes to a redis-cli that was started with -c, and so follows it. */
   readonly isFollowed?: boolean;
-  /** redis-cli --cluster create is at work. */
+  /** On `replicates`: whether `redis-cli --cluster create` is running. */
   readonly isCreating?: boolean;
-  /** A workload still waits for a silent server, or has one in its slot table. */
+  /** Whether a workload still waits for a server that does not answer, or has one in its slot table. */
   readonly isWaiting?: boolean;
-  /** A person's client has found the master with nothing to send, while a workload runs. */
+  /**
+   * On `foundMaster`: whether the note's process is a person's client with nothing to send, while a workload
+   * runs.
+   */
   readonly isIdle?: boolean;
-  /** A person's client has made the note while real programs are connected. */
+  /** Whether the note's process is a person's client, while real programs are connected. */
   readonly isOnlooker?: boolean;
-  /** Of the nodes that a client is sent to, those whose cluster state is `fail`. */
+  /**
+   * The names of the nodes whose cluster state is `fail`, among those that a redirect or a slot table sends a
+   * client to.
+   */
   readonly refusing?: readonly string[];
-  /** What became of the connection at the only try of a command. */
+  /** On `gaveUp` after a single attempt: whether the command's connection was closed or refused. */
   readonly connection?: 'closed' | 'refused';
-  /** A replica has taken over from the node that is suspected or declared failed. */
+  /** Whether a replica has already taken over from the node that is suspected or declared failed. */
   readonly isReplaced?: boolean;
-  /** Of the masters that the note names to a workload, those from which a workload is cut off. */
+  /**
+   * The names of the masters from which a workload is cut off, among those that a redirect or a slot table
+   * sends a client to.
+   */
   readonly barred?: readonly string[];
   /** The replicas that a sentinel knows, and why it may not promote them. */
   readonly unfit?: readonly UnfitReplica[];
@@ -200,11 +240,11 @@ export interface Flight {
 export interface Listener {
   note?(note: Note): void;
   flight?(flight: Flight): void;
-  /** A message has reached its process. A frozen or busy one reads it later. */
+  /** Called when a message has reached its process. A frozen or busy process reads it later. */
   readonly delivered?: (to: ProcessIndex, message: Message) => void;
   /** Called before a process handles an input, and with null afterwards. Notes and flights in between come of that input. */
   readonly handling?: (process: ProcessIndex, input: Input | null) => void;
-  /** Notes come with their `context`. This changes nothing in the run. */
+  /** Whether notes are passed with their `context`. This changes nothing in the run. */
   readonly withContext?: boolean;
 }
 
@@ -212,14 +252,20 @@ export type ProcessStatus = 'up' | 'frozen' | 'dead';
 export type { Duration, Instant, Message, NoteNumber, ProcessIndex };
 export type { MigrationFailure } from './cluster/notes';
 
-/** What the servers lacked when a person acted. */
+/**
+ * Whether the servers were overloaded or out of memory when a person changed the workload or tried a remedy,
+ * such as a scale-out.
+ */
 export interface Shortage {
   readonly isOverloaded: boolean;
-  /** A master evicts keys or refuses writes. */
+  /** Whether a master is at its maxmemory, and so evicts keys or refuses writes. */
   readonly isFull: boolean;
   readonly hotKey: string | null;
-  /** The workload's writes alone are more than all masters together can answer. */
+  /** Whether the workload's writes alone are more than all masters together can answer. */
   readonly isWriteBound: boolean;
-  /** Of the server that the action is about, before it. */
+  /**
+   * The maxmemory, in bytes, that the action's server had before the action. 0 if it had no limit, or the
+   * action is about no server.
+   */
   readonly maxmemory: number;
 }

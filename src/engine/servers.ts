@@ -10,21 +10,27 @@ export interface PlacedServer {
   readonly ip: string;
   readonly port: number;
   readonly bus: number;
-  /** The server that it copies, or null for a master. */
+  /** The name of the server that it replicates, or null for a master. */
   readonly master: string | null;
   /** First and last slot of each range. Only masters of a cluster have any. */
   readonly slots: readonly (readonly [first: number, last: number])[];
   /** Config epoch of a master. Its replicas show the same. */
   readonly epoch: number;
-  /** Null without zones. */
+  /** The name of the server's zone, or null without zones. */
   readonly zone: string | null;
-  /** The machine that it runs on. Null: its IP address stands for the machine. It changes nothing in a run. */
+  /**
+   * The name of the machine that the server runs on, or null if its IP address identifies the machine. It
+   * changes nothing in a run.
+   */
   readonly host: string | null;
-  /** Seconds for which a replica has been without its master at time 0, or that it has `never` synced. Without it, it is in sync. */
+  /**
+   * How many seconds a replica has been without its master at time 0, or `never` if it has never synced.
+   * Absent if it is in sync.
+   */
   readonly unlinked?: number | 'never';
   /** A `maxmemory`, in bytes, that data from before time 0 has used up. */
   readonly full?: number;
-  /** Without it, the world's. */
+  /** The server's own version. If absent, it runs the world's. */
   readonly version?: Version;
   /** Lines of redis.conf that only this server has. */
   readonly parameters: Readonly<Record<string, string>>;
@@ -38,7 +44,7 @@ const isName = (name: string): boolean => /^\w[\w.-]{0,39}$/.test(name) && hasSe
 const LAST_SLOT = 16_383;
 const BUS_OFFSET = 10_000;
 
-/** What a caller may leave out. */
+/** An entry of a server list as a caller gives it: only the name is required. */
 export type GivenServer = Pick<PlacedServer, 'name'> & Partial<PlacedServer>;
 
 interface ServerDefaults {
@@ -47,7 +53,7 @@ interface ServerDefaults {
   readonly deployment: string;
 }
 
-/** Fills in what is missing, and returns the first mistake. */
+/** Checks a list of servers, and fills in the defaults. Returns the complete list, or the first mistake. */
 export function parseServers(
   given: readonly unknown[],
   usual: ServerDefaults,

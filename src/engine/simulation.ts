@@ -49,7 +49,10 @@ export interface Checkpoint {
   readonly state: unknown;
 }
 
-/** What a reader of the run gets. Readers must not change it. */
+/**
+ * The state and the present configuration of a run, as `Simulation.read` passes them on. They must not be
+ * changed.
+ */
 export interface ReadableRun {
   readonly run: RunState;
   readonly config: Config;
@@ -60,7 +63,10 @@ export interface Simulation {
   readonly config: Config;
   readonly seed: number;
   readonly now: Instant;
-  /** Names in the order of their indexes: n1 … nN, then clients. Grows when a client is first mentioned. */
+  /**
+   * The names of all processes, by index: n1 … nN, then clients. The list grows when a client is first
+   * mentioned.
+   */
   readonly processes: readonly string[];
   /** Carries out an action, after every event up to now. One that makes no sense (kill of a dead node) returns a refusal. */
   act(action: Action): Refusal;
@@ -73,13 +79,13 @@ export interface Simulation {
   checkpoint(): Checkpoint;
   restore(checkpoint: Checkpoint): void;
   survey(): Survey;
-  /** Where keys and writes are. It needs the servers of a survey. */
+  /** Returns where the keys and writes are. `servers` must come from a survey of the same instant. */
   data(servers: Survey['nodes']): DataView;
   /** The messages that are on the wire now. */
   flights(): readonly Flight[];
-  /** Whether the whole ring of a survey is served, at a fraction of its cost. */
+  /** Whether clients can write to every slot now. It is much cheaper than a survey. */
   isServed(): boolean;
-  /** What clients get now, and for how long they got nothing. */
+  /** Returns whether and why requests fail now, and the outages so far. */
   service(): Service;
   /** Hands the run to a pure reader: see insight/. */
   read<T>(reader: (seen: ReadableRun) => T): T;
@@ -89,11 +95,14 @@ export interface Simulation {
   ledgerRows(wanted: RowsWanted): readonly LedgerRow[];
   /** All remembered rows in the order of their end, including writes that were never acknowledged. */
   wholeLedger(): readonly LedgerRow[];
-  /** Sixteen hex digits over every delivery and every stream's counter. */
+  /**
+   * Returns a fingerprint of the run so far: sixteen hex digits over every delivered message and every random
+   * stream's counter.
+   */
   hash(): string;
   /** Replaces the listener; null removes it. */
   listen(listener: Listener | null): void;
-  /** The promises broken so far. Only a run created with `checkers` looks for them. */
+  /** Returns the invariants that were broken so far. Only a run created with `checkers` looks for them. */
   violations(): readonly Violation[];
   /** The plain state, for checkers and tests. They must not change it. */
   readonly state: RunState;
@@ -101,7 +110,10 @@ export interface Simulation {
 
 export interface CreateOptions {
   readonly listener?: Listener | null;
-  /** Checks the promises at every step and notes each broken one as `violation`: pass `promises`. */
+  /**
+   * The invariant checks to run at every step, such as `promises` of checkers/promises.ts. Each broken
+   * invariant makes a note `violation`.
+   */
   readonly checkers?: PromiseChecks | null;
 }
 
@@ -305,7 +317,7 @@ function record(n: NoteNumber, at: Instant, process: string, body: NoteBody): No
   return note as Note;
 }
 
-/** Each cause once, in order, without NO_NOTE. */
+/** Returns the numbers of a note's causes: each once, ascending, and without NO_NOTE. */
 function causesOf({ causes }: NoteBody): readonly NoteNumber[] {
   if (!causes) return [];
   if (causes.length === 1) return causes[0] === 0 ? [] : causes.slice();

@@ -51,7 +51,10 @@ type Make = (chance: Stream) => Action;
 const members = (run: RunState): ProcessRecord[] =>
   run.processes.filter(({ kind }) => isServer(kind) || kind === 'sentinel');
 
-/** Offers the action for each process in one of these states. */
+/**
+ * Returns a function that lists chaos's choices for one type of action: one for each server or sentinel whose
+ * status is among `states`.
+ */
 const toThose =
   (type: 'kill' | 'restart' | 'freeze' | 'thaw', ...states: readonly ProcessRecord['status'][]) =>
   (run: RunState): Make[] =>
@@ -96,7 +99,8 @@ function changedLink({ paths, processes }: RunState, from: string, to: string): 
 }
 
 /**
- * A failover by command: sent to a replica in a cluster, to a sentinel if there are sentinels, else to a master with replicas.
+ * Lists chaos's choices for a failover by command: sent to a replica in a cluster, to a sentinel if there are
+ * sentinels, else to a master with replicas.
  */
 function failovers(run: RunState): Make[] {
   const asked = (names: readonly string[], ...argv: readonly string[]): Make[] =>

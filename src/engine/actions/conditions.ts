@@ -145,5 +145,5 @@ function disk(context: Context, action: Extract<Action, { type: 'disk' }>): Refu
   return null;
 }
 
-/** One function for each type of action. */
+/** The handlers of the actions that change the network, a processor or a disk, by action type. */
 export const conditions = { cut, heal, link, cpu, disk } as const;

@@ -14,13 +14,18 @@ export interface Context {
   readonly run: RunState;
   readonly loop: Loop;
   readonly config: Config;
-  /** Set when chaos or the operator acts and not a person: who acts, and the note that began it. */
+  /**
+   * Who acts if it is not a person, chaos or the operator, with the note that set it going. Null for a
+   * person.
+   */
   readonly actor: Actor | null;
   clientFor(id: string): number | null;
   workload(): number;
   /** Makes the next node and returns its index. */
   addNode(version: Version): number;
-  /** The master around which that deployment can be built, or why none can. */
+  /**
+   * Returns the master that would get sentinels or become a cluster, or why the world cannot grow that way.
+   */
   masterToGrow(into: 'sentinel' | 'cluster'): SeenServer | ActionRefusal;
   /** Returns the names of the processes in a zone. */
   membersOf(zone: string): readonly string[];

@@ -4,7 +4,7 @@ import type { ConversionStep } from '../operator/host';
 import { operatorsIn } from './operator';
 
 export interface Conversion {
-  /** The index of the old master. */
+  /** The process index of the server that was the master before `make-cluster`. */
   readonly master: number;
   /** The number of replicas for each master. */
   readonly replicas: number;

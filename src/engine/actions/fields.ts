@@ -14,39 +14,45 @@ import {
 import type { Quantity } from './ranges';
 import { versions } from '../versions';
 
-/** What chaos may do. */
+/** The kinds of action that chaos may choose from. */
 export const chaosActions = ['kill', 'restart', 'cut', 'heal', 'freeze', 'thaw', 'link', 'failover'] as const;
 
 type Value =
   | Quantity
-  /** Either false or left out. */
+  /** An option that can only be switched off, such as `disk=no`: its value is false, or it is left out. */
   | { readonly kind: 'no' }
-  /** One process, given the first letters that its name may have; or a side of a cut, where * means every other process. */
+  /** The name of one process. `of` lists the first letters that the name may have. */
   | { readonly kind: 'process'; readonly of: string }
+  /** One side of a cut: a list of names, in which * means every other process. */
   | { readonly kind: 'side' }
   /** Byte strings: a command's arguments, typed answers, one line, one message, one packet, an address. */
   | { readonly kind: 'argv' | 'answers' | 'line' | 'quoted' | 'packet' | 'address' };
 
 export type Field = Value & {
   readonly optional?: true;
-  /** Written in a transcript line without its name. Processes and byte strings always are. */
+  /**
+   * Set if a transcript line gives the value without `name=`. Processes and byte strings are always given so.
+   */
   readonly bare?: true;
 };
 
 export interface ActionRow {
   readonly takes: Readonly<Record<string, Field>>;
-  /** At least one of the optional values is required. */
+  /** Set if the action needs at least one of its optional values. */
   readonly some?: true;
   /** The type of the note that it makes. Unless the note is declared elsewhere, it has the values of the action. */
   readonly note?: string;
-  /** Not a fault: requests are served as before. */
+  /** Set if the action does not count as a fault: requests are served as before. */
   readonly harmless?: true;
 }
 
 const may = <const F extends Value>(field: F) => ({ ...field, optional: true }) as const;
 const bare = <const F extends Value>(field: F) => ({ ...field, bare: true }) as const;
 
-/** A zone (z1) stands for every process in it; op is the operator. */
+/**
+ * The `id` field of the actions on a process, such as kill. A zone (z1) means every process in it; op is the
+ * operator.
+ */
 const member = { id: { kind: 'process', of: 'nscwzo' } } as const;
 const server = { id: { kind: 'process', of: 'n' } } as const;
 const terminal = { id: { kind: 'process', of: 't' } } as const;
@@ -64,8 +70,9 @@ export const actionTable = {
   /** Cuts the power of the machine. Unlike after a kill, the peers get no close, and unsynced data is lost. */
   unplug: { takes: member, note: 'unplugged' },
   /**
-   * With disk=no the disk is empty: the data is lost, and a cluster node loses nodes.conf and so its identity (SPEC D13).
-   * With ip, port or bus the process comes back at that address. With version it comes back as that one: an upgrade.
+   * Starts a process that has ended. With disk=no the disk is empty: the data is lost, and a cluster node
+   * loses nodes.conf and so its identity (SPEC D13). With ip, port or bus the process comes back at that
+   * address. With version it comes back as that one: an upgrade.
    */
   restart: {
     takes: {
@@ -81,7 +88,7 @@ export const actionTable = {
   freeze: { takes: member, note: 'frozen' },
   thaw: { takes: member, note: 'thawed' },
   cut: { takes: { from: side, to: side, oneWay: { kind: 'flag' } }, note: 'cut' },
-  /** Without sides, heals every cut. */
+  /** Removes the cuts between two sides or, without sides, every cut. */
   heal: { takes: { from: may(side), to: may(side) }, note: 'healed' },
   link: {
     takes: {
@@ -107,7 +114,7 @@ export const actionTable = {
     note: 'cpuChanged',
     harmless: true,
   },
-  /** The disk syncs nothing for that long. */
+  /** Stalls a server's disk: it syncs nothing for the time `stall`. */
   disk: { takes: { ...server, stall: time(1, 10 * MINUTE) }, note: 'diskStalled' },
   /** Changes one message that is under way, given its number. `by` is the length of a delay. */
   tamper: {
@@ -145,16 +152,21 @@ export const actionTable = {
   /** Gives all clients the address of this server as their master. Only without a cluster and without sentinels. */
   repoint: { takes: server, note: 'repointed', harmless: true },
   /**
-   * `id` is a client (c1: follows redirects), a node (n1: follows none) or another connection to it (n1#2).
+   * Sends a Redis command. `id` is a client (c1: follows redirects), a node (n1: follows none) or another
+   * connection to it (n1#2).
    * With *, it goes to all running servers; a SENTINEL command goes to all running sentinels.
-   * With wait=no there is no timeout, however late the reply comes. With reuse=no, `node` opens a new connection.
+   * With wait=no there is no timeout, however late the reply comes. With reuse=no, `node` opens a new
+   * connection.
    */
   command: {
     takes: { id: { kind: 'process', of: 'nsc*' }, argv, wait: may(no), reuse: may(no) },
     note: 'command',
     harmless: true,
   },
-  /** The words after `redis-cli --cluster`, and the answers to its questions. Killing op interrupts it. */
+  /**
+   * Has the operator run `redis-cli --cluster` with the words `argv`, and give `answers` to its questions.
+   * Killing op interrupts it.
+   */
   operate: {
     takes: { argv, answers: may({ kind: 'answers' }) },
     note: 'command',
@@ -171,8 +183,9 @@ export const actionTable = {
   },
   /** Saves the file that vi or nano has open in a terminal, and closes the editor. */
   save: { takes: { ...terminal, text: { kind: 'line' } }, harmless: true },
-  /** Ctrl-C in a terminal, and closing its window. */
+  /** Presses Ctrl-C in a terminal. */
   interrupt: { takes: terminal, harmless: true },
+  /** Closes a terminal's window. */
   hangup: { takes: terminal, note: 'hungUp', harmless: true },
 
   /**
@@ -227,7 +240,10 @@ type Given<T, Time> = {
   readonly [K in keyof T as T[K] extends { optional: true } ? never : K]: ValueOf<T[K], Time>;
 } & { readonly [K in keyof T as T[K] extends { optional: true } ? K : never]?: ValueOf<T[K], Time> };
 
-/** The row 'socket open' becomes { type: 'socket', does: 'open' }. */
+/**
+ * The fields that identify an action, from its key in the table: 'socket open' becomes { type: 'socket',
+ * does: 'open' }.
+ */
 type Named<K> = K extends `${infer T} ${infer D}`
   ? { readonly type: T; readonly does: D }
   : { readonly type: K };
@@ -239,7 +255,10 @@ export type ActionOf<Time> = {
   [K in keyof Table]: Flat<Named<K> & Given<Table[K]['takes'], Time>>;
 }[keyof Table];
 
-/** Notes that have the values of their action, without its id. */
+/**
+ * The union of the notes that only repeat the values of their action, without its id. `Declared` are the note
+ * types that are declared elsewhere.
+ */
 export type PlainNote<Declared, Time> = {
   [K in keyof Table]: Table[K] extends { note: infer N }
     ? N extends Declared

@@ -6,7 +6,10 @@ import { actionTable } from './fields';
 import type { ActionRow } from './fields';
 
 const rows: readonly (readonly [string, ActionRow])[] = Object.entries(actionTable);
-/** Actions on a connection come from a program: a client at a socket, or a real server on the bus. */
+/**
+ * Whether an action of this type comes from a real program: a client at a socket, or a real server on the
+ * bus.
+ */
 const isProgram = (action: string): boolean => /^(?:socket|bus) /.test(action);
 const notesOf = (wanted: (row: readonly [string, ActionRow]) => boolean): ReadonlySet<string | undefined> =>
   new Set(rows.filter(wanted).map(([, { note }]) => note));
@@ -16,9 +19,12 @@ const ofPrograms = notesOf(([action]) => isProgram(action));
 const harmless = notesOf(([, row]) => row.harmless === true);
 
 export const isAction = (note: Pick<Note, 'type'>): boolean => ofPeople.has(note.type) && !isByOperator(note);
-/** Notes that nothing in the run has caused. */
+/** Whether a note records an action of a person or a real program, which nothing in the run has caused. */
 export const isFromOutside = (note: Note): boolean => isAction(note) || ofPrograms.has(note.type);
-/** Notes of faults and of their repair: a person takes something away or gives it back. */
+/**
+ * Whether a note records a fault or its repair: an action by which a person takes something away or gives it
+ * back.
+ */
 export const isFault = (note: Note): boolean => isAction(note) && !harmless.has(note.type);
 
 export const isProcessEnd = ({ type }: { readonly type: string }): boolean =>

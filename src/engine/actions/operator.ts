@@ -11,7 +11,7 @@ import type { Refusal } from './refusals';
 
 export const OPERATOR = 'op';
 
-/** Each redis-cli --cluster: the operator's, and those of terminals. */
+/** Returns the state of each `redis-cli --cluster`: the operator's, and those in terminals. */
 export function operatorsIn({ processes }: RunState): OperatorState[] {
   return processes.flatMap(({ kind, state }) => {
     if (kind === 'operator') return [state as OperatorState];

@@ -5,7 +5,7 @@
 export type Quantity =
   | { readonly kind: 'integer'; readonly min: number; readonly max: number; readonly unit?: 'us' }
   | { readonly kind: 'number'; readonly min: number }
-  /** 0 to 1, written as a percentage. */
+  /** A share from 0 to 1, which is written as a percentage. */
   | { readonly kind: 'fraction' }
   | { readonly kind: 'word'; readonly words: readonly string[] }
   | { readonly kind: 'words'; readonly words: readonly string[] }
@@ -22,11 +22,12 @@ export const MINUTE = 60_000_000;
 export const time = (min: number, max = Infinity) => ({ kind: 'integer', unit: 'us', min, max }) as const;
 export const count = (min: number, max = Infinity) => ({ kind: 'integer', min, max }) as const;
 export const share = { kind: 'fraction' } as const;
-/** The time that every command takes at a server, and how many elements a slow command handles in a millisecond. */
+/** The allowed range of the time that every command takes at a server. */
 export const commandTime = time(0, MINUTE);
+/** The allowed range of how many elements a slow command handles in a millisecond. */
 export const elementsPerMs = count(1, 1_000_000);
 
-/** A value that is not allowed. */
+/** The error for a field of a configuration or an action whose value is not allowed. */
 export interface ConfigError {
   readonly field: string;
   readonly value: string;

@@ -42,9 +42,12 @@ export function waitingAt({ processes }: RunState, socket: number): number {
   return backlog.filter((input) => input.type === 'message' && input.connection === found?.connection).length;
 }
 
-/** C88. What the server at the other end allows on this connection, in bytes and seconds. 0 = any number. */
+/**
+ * C88. The size and time limits that a server sets for a real program's connection, in bytes and seconds. 0
+ * means no limit.
+ */
 export interface SocketLimits extends OutputLimit {
-  /** The longest argument. */
+  /** The most bytes that one argument of a command may have (proto-max-bulk-len). */
   readonly argument: number;
 }
 

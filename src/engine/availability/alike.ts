@@ -8,14 +8,17 @@ import type { Caller } from './attempt';
 import { stretchFrom } from './cluster';
 import type { Stretch } from './cluster';
 
-/** The ring, cut wherever a map changes its owner. Both arrays are by slot. */
+/**
+ * The slots, split into pieces wherever one of the nodes' slot maps changes its owner. Both arrays are
+ * indexed by slot.
+ */
 interface Pieces {
   readonly maps: readonly Ownership[];
-  /** The last slot of the piece. */
+  /** For each slot, the last slot of its piece. */
   readonly lasts: Uint16Array;
   /**
-   * The kind of the piece. Two pieces are of one kind if each map gives them the same owner, and ends a run
-   * with both or with neither.
+   * For each slot, a number for the kind of its piece. Two pieces are of one kind if each map gives them the
+   * same owner, and ends a slot range with both or with neither.
    */
   readonly kinds: Uint16Array;
 }
@@ -46,7 +49,7 @@ function cut(maps: readonly Ownership[]): Pieces {
   return { maps, lasts, kinds };
 }
 
-/** The latest pieces that were cut with this map as the first. */
+/** A cache of the latest `Pieces`, kept by the first of the slot maps that they were made from. */
 const latestWith = perMap((): { pieces?: Pieces } => ({}));
 
 function piecesOf(clusters: readonly ClusterState[]): Pieces {
@@ -58,12 +61,15 @@ function piecesOf(clusters: readonly ClusterState[]): Pieces {
 }
 
 /**
- * The number of runs in a slot map from which the cache pays. With fewer in every map, it is faster to look
- * at each stretch.
+ * The number of slot ranges in a slot map above which the cache pays. With fewer in every map, it is faster
+ * to trace a request for each range.
  */
 const MANY_RUNS = 1000;
 
-/** Returns `stretchFrom` for this caller. It holds until the run changes. */
+/**
+ * Returns a function that says, for a slot, whether this client's request would fail, and up to which slot
+ * the same holds. It is valid until the run changes.
+ */
 export function stretchesFor(caller: Caller): (slot: number) => Stretch {
   const { run, client } = caller;
   const isScattered = run.processes.some(
@@ -80,7 +86,10 @@ export function stretchesFor(caller: Caller): (slot: number) => Stretch {
       [...migrating.keys()].flatMap((slot) => [lasts[slot - 1], lasts[slot]]),
     ),
   );
-  /** The cached verdicts, by kind, and by the node that the client asks first. */
+  /**
+   * The cached reasons why a request fails (null if it succeeds), by kind of piece, and by the node that the
+   * client asks first.
+   */
   const verdicts: (Blocker | null | undefined)[][] = [];
   return (slot) => {
     const last = lasts[slot] as number;

@@ -19,7 +19,7 @@ import type { Episode } from './condition';
 /** A client that wants to write or read. */
 export interface Caller {
   readonly run: RunState;
-  /** Its process, or -1 for the assumed client of a world without clients. */
+  /** The client's process index, or -1 for the client that is assumed in a world without clients. */
   readonly index: number;
   /**
    * The client's state. Null for the assumed client and for real programs, which know all addresses and
@@ -28,9 +28,9 @@ export interface Caller {
   readonly client: ClientState | null;
   readonly writes: boolean;
   readonly timeout: number;
-  /** The requirepass of the world's start. */
+  /** The requirepass that the world's servers had at time 0, or ''. */
   readonly password: string;
-  /** Each server's present episode, by process index. */
+  /** Each server's present condition, such as busy or paused, by process index. Null if it has none. */
   readonly episodes: readonly (Episode | null)[];
   /** The processes that are cut off from `*`, and so from the assumed client. */
   readonly isolated: ReadonlySet<number>;
@@ -44,7 +44,7 @@ export const blocker = ({ run, index }: Caller, cause: OutageCause, at: number):
     run.processes[at]?.busyUntil === Infinity && { isEnding: true }),
 });
 
-/** The process at the other end of the link, or -1. */
+/** Returns the index of the process at the other end of a client's link, or -1. */
 export const peerOf = (run: RunState, link: Link): number =>
   link.connection === null ? listenerAt(run, link) : processAt(run.connections, link.connection, SERVER);
 
@@ -58,7 +58,9 @@ export function roundTrip({ latency, jitter, loss }: Path): number {
   return time;
 }
 
-/** Why no bytes would get to the process and back in time. */
+/**
+ * Returns why no bytes would get from the client to the process with index `at` and back in time, or null.
+ */
 export function networkCause(caller: Caller, at: number, link: Link | null): OutageCause | null {
   const { run, index, timeout, isolated } = caller;
   const { paths, connections } = run;
@@ -105,7 +107,7 @@ function admissionCause(
   return requirepass === password && processAtIndex(run, index).kind === 'client' ? null : 'noAuth';
 }
 
-/** Why the server would not even look at the key of a request. */
+/** Returns why a request would fail before the server with index `at` looks at its key, or null. */
 export function contactCause(caller: Caller, at: number, link: Link | null): OutageCause | null {
   const cause = networkCause(caller, at, link);
   if (cause !== null) return cause;
@@ -140,7 +142,7 @@ export function commandCause(
   return writes || isBehind || pausedNow(server) === 'all' ? 'paused' : null;
 }
 
-/** Errors that a client passes on to its application. It tries no other server. */
+/** The errors that a client passes on to its application, without trying another server. */
 const final: ReadonlySet<OutageCause> = new Set([
   'outOfMemory',
   'noReplicas',
@@ -148,12 +150,13 @@ const final: ReadonlySet<OutageCause> = new Set([
   'maxClients',
   'masterDown',
 ]);
-/** Answers that come at once and make a client look elsewhere. */
+/** The causes of failure that a client learns of at once, and that make it try another server. */
 const prompt: ReadonlySet<OutageCause> = new Set(['clusterDown', 'readOnly', 'oldAddress', 'redirectLoop']);
 
 /**
- * C25. Whether a client's trouble with a node is out of date. Trouble makes it refresh its slot table. If it
- * has not done so lately, the trouble is over, or it no longer asks there.
+ * C25. Whether a failure that a client has recorded for a node (its link's `trouble`) is out of date. Each
+ * failure makes it refresh its slot table. If it has not done so lately, the failures are over, or it no
+ * longer asks there.
  */
 const isTroubleOld = ({ table, refreshedAt, timeout }: ClientState, now: number): boolean =>
   table.length > 0 && refreshedAt !== null && now - refreshedAt > timeout + TROUBLE_PAUSE;

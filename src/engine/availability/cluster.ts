@@ -13,7 +13,10 @@ import { blocker, commandCause, contactCause, peerOf, staysAt } from './attempt'
 import type { Caller } from './attempt';
 import { LONG_WAIT } from './condition';
 
-/** The verdict for the slots from the one that was asked for up to `last`. */
+/**
+ * Why requests fail (`blocker`, null if they succeed) for the slots from the one that was asked for up to
+ * `last`.
+ */
 export interface Stretch {
   readonly last: number;
   readonly blocker: Blocker | null;
@@ -30,7 +33,7 @@ const claims = ({ cluster }: NodeState, slot: number): boolean =>
 const linkTo = ({ run, client }: Caller, at: number): Link | null =>
   client?.nodes.find((link) => link.connection !== null && peerOf(run, link) === at) ?? null;
 
-/** The last slot that the node treats like this one. */
+/** Returns the last slot of the range from `slot` on that the node routes in the same way. */
 function lastAlike({ cluster }: NodeState, slot: number): number {
   let last = lastOfRun(cluster.ownership, slot);
   if (cluster.migrating.size > 0)
@@ -44,7 +47,10 @@ function routingCause(caller: Caller, node: NodeState, at: number, link: Link | 
   return contactCause(caller, at, link) ?? (node.cluster.state === 'ok' || mayRead ? null : 'clusterDown');
 }
 
-/** What a node that claims the slot would do. M4: while the slot migrates, a new key belongs to the other end. */
+/**
+ * Returns why a request would fail at a node that claims the slot, or null. M4: while the slot migrates, a
+ * new key belongs to the other end.
+ */
 function atClaimant(caller: Caller, at: number, slot: number, link: Link | null): Blocker | null {
   const node = nodeAt(caller.run, at) as NodeState;
   const cause = routingCause(caller, node, at, link) ?? commandCause(caller, at, link);
@@ -91,7 +97,10 @@ function whyNotFound(run: RunState, { server: { parameters } }: NodeState, at: n
   return listenerAt(run, { ip, port }) === at ? 'oldAddress' : 'announcedAddress';
 }
 
-/** The first node that the client would ask. Returns null if the client would look elsewhere. */
+/**
+ * Returns the outcome of a request at the first node that the client would ask. Null if the client would go
+ * on to another.
+ */
 function firstTry(caller: Caller, slot: number): Stretch | null {
   const { run, client } = caller;
   const link = client?.nodes[client.table[slot] ?? -1] ?? null;

@@ -14,16 +14,21 @@ import type { NodeState } from '../cluster/cluster';
 export const LONG_WAIT = 100_000;
 /** The fewest waiting requests that count as a queue, however long each of them takes. */
 const MIN_QUEUE_LENGTH = 8;
-/** A pool's queue is long from so many requests on. A server that keeps up has a shorter one by chance. */
+/**
+ * The number of requests in the workload's pool from which a server counts as overloaded. A server that keeps
+ * up has a shorter queue by chance.
+ */
 const LONG_POOL_QUEUE = 16;
 
 /** A period in which a server has one condition. */
 export interface Episode {
   readonly immutable: true;
   readonly condition: ServerCondition;
-  /** The instant from which it counts. A wait of unknown length counts once it is long. */
+  /**
+   * The virtual time from which the condition counts, µs. A wait of unknown length counts once it is long.
+   */
   readonly from: number;
-  /** The end of a disk's stall, else Infinity. */
+  /** When a stalled disk recovers, µs. Infinity for every other condition. */
   readonly until: number;
   /** The command that keeps the server busy, in capitals, or null. */
   readonly command: string | null;
@@ -73,7 +78,7 @@ function isOverloaded(
   return length * serviceTime.command >= limit && queueTime(process, limit) >= limit;
 }
 
-/** Why it would refuse a write whose turn has come. */
+/** Returns why the server would refuse a write whose turn has come, or null. */
 export function refusalOf(server: ServerState): ServerCondition | null {
   if (isOutOfMemory(server)) return 'outOfMemory';
   return lacksReplicas(server) ? 'noReplicas' : null;
@@ -112,7 +117,10 @@ function conditionOf(
   return refusal === null || takesNoKeys(process) ? null : refusal;
 }
 
-/** The episode after an input, or after an action if `input` is null. Returns `before` itself if it goes on. */
+/**
+ * Returns a server's episode after an input, or after an action if `input` is null. That is `before` itself
+ * if it goes on, and null if the server is well or dead.
+ */
 export function nextEpisode(
   process: ProcessRecord,
   moment: Moment,

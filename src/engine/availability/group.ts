@@ -14,7 +14,10 @@ import { blocker, commandCause, contactCause, networkCause, peerOf, staysAt } fr
 import type { Caller } from './attempt';
 import { serverOf } from './condition';
 
-/** The server at which a request ends, or -1, and why it fails there. */
+/**
+ * The outcome of a request: the process index of the server at which it ends, or -1, and why it fails there,
+ * or null.
+ */
 export interface Attempt {
   readonly at: number;
   readonly blocker: Blocker | null;
@@ -58,7 +61,7 @@ function atFixedAddress(caller: Caller, address: Address & { readonly name: stri
 const sentinelsIn = ({ processes }: RunState): number[] =>
   processes.flatMap(({ kind }, index) => (kind === 'sentinel' ? [index] : []));
 
-/** C75. The first server that a sentinel names and that says it is a master. */
+/** C75. Tries the request at the first server that a sentinel names and that says it is a master. */
 function bySentinels(caller: Caller): Attempt {
   const { run, client } = caller;
   const known = client?.group?.sentinels.map((address) => listenerAt(run, address)) ?? sentinelsIn(run);

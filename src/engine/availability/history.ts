@@ -13,7 +13,7 @@ interface Period extends Omit<PastCondition, 'overAt'> {
   readonly to: number | null;
   /** Whether it ended because the server got better, not because it died or something worse came. */
   readonly recovered: boolean;
-  /** The first key of a long DEL. */
+  /** The first key of the DEL that kept the server busy in this period. Null for any other period. */
   readonly deletes: string | null;
 }
 

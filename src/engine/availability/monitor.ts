@@ -25,29 +25,36 @@ export interface Monitor {
   /** L1. Whether outages count yet. False in a lab until it has served for the first time. */
   isSetUp: boolean;
   readonly timeout: number;
-  /** The requirepass of the world's start. */
+  /** The requirepass that the world's servers had at time 0, or ''. */
   readonly password: string;
   hasPool: boolean;
   writes: Outages;
   reads: Outages;
-  /** Why writes fail, and a slot at which they do. The next check begins there. */
+  /** Why writes fail now, or null if they succeed. */
   blocker: Blocker | null;
+  /** A slot at which writes last failed. The next check begins there. */
   slot: number;
   readonly episodes: (Episode | null)[];
   readonly histories: (History | null)[];
   /**
-   * The processes that the assumed client cannot reach, and without a cluster the master that it is connected
-   * to.
+   * The indexes of the processes that are cut off from the client that is assumed in a world without clients.
    */
   readonly isolated: Set<number>;
+  /** Without a cluster: the master to which the assumed client of a world without clients is connected. */
   master: Endpoint;
-  /** L4. After a failover by hand, a client process may be given another address than the assumed client has. */
+  /**
+   * L4. Whether `master` may differ from the address that a new client process would get, as after a failover
+   * by hand in the lab.
+   */
   mayDiffer: boolean;
   changedAt: number;
   checkAt: number;
 }
 
-/** V4. Besides at each change, service is checked so often: during an outage, for a while after a change, and at rest. µs. */
+/**
+ * V4. The intervals at which service is checked, besides at each change, µs: during an outage, for a while
+ * after a change, and at rest.
+ */
 const EVERY = { outage: 10_000, unsettled: LONG_WAIT, settled: 1_000_000 } as const;
 /**
  * The most processes of a world that is checked more often during an outage. Such a check looks at every
@@ -109,7 +116,10 @@ export function callersIn(
 export const readsElsewhere = (callers: readonly Caller[]): boolean =>
   callers.some(({ client }) => client !== null && client.readFrom !== 'master');
 
-/** The worst that one of the callers gets from a slot on. It holds until the run changes. */
+/**
+ * Returns a function that says, for a slot, why one of these clients' requests would fail, if any would, and
+ * up to which slot the same holds. It is valid until the run changes.
+ */
 export function worstFor(
   { isCluster, master }: Monitor,
   callers: readonly Caller[],

@@ -4,9 +4,9 @@ export type Period = readonly [from: number, to: number];
 export interface Outages {
   readonly immutable: true;
   readonly ended: readonly Period[];
-  /** The sum of those that have ended, µs. */
+  /** The total length of the outages that have ended, µs. */
   readonly total: number;
-  /** The beginning of the present one, or null. */
+  /** When the present outage began, µs, or null without one. */
   readonly since: number | null;
 }
 
@@ -23,7 +23,10 @@ export function record(outages: Outages, isDown: boolean, now: number): Outages 
 
 export const totalAt = ({ total, since }: Outages, now: number): number => total + now - (since ?? now);
 
-/** The beginning of the first ended period that is no part of an earlier total. */
+/**
+ * Returns when the first ended outage began that came after the first `earlier` µs of outage time. Undefined
+ * if there is none.
+ */
 export function firstAfter({ ended }: Outages, earlier: number): number | undefined {
   let sum = 0;
   return ended.find(([from, to]) => (sum += to - from) > earlier)?.[0];

@@ -19,7 +19,10 @@ import type { Write } from './write';
 import { serverNamed, unixMsIn } from './world';
 import type { ObservedWorld, SeenServer } from './world';
 
-/** W5. The most pending writes. If there are more, the oldest are settled unseen. */
+/**
+ * W5. The most writes in `Ledger.pending`. Beyond that, the oldest are settled without checking that the
+ * replicas have them.
+ */
 const MAX_PENDING_WRITES = 10_000;
 
 interface AcknowledgedCommand extends Pick<Write, 'by' | 'client' | 'sentAt'> {
@@ -58,7 +61,10 @@ export function acknowledge(
   return writes;
 }
 
-/** Whether the server that took `write` had another by then. A replica's own marks do not name its master's history. */
+/**
+ * Returns a test of whether the server that took `write` had another write by then. A replica's own marks do
+ * not name its master's history.
+ */
 function hadBefore(ledger: Ledger, world: ObservedWorld, write: Write): (other: Write) => boolean {
   const server = serverNamed(world, write.by)?.server ?? NOTHING;
   const stream = { replid: server.replid, offset: write.offset, unheard: server.unheard };
@@ -82,13 +88,13 @@ function deletesData(ledger: Ledger, write: Write): boolean {
 }
 
 /**
- * The last change of each key. It adds only if all of them do. The key that the write is known by comes first,
- * unless the write has only read it, as COPY does.
+ * Returns one change for each key of a write: the last one, which has `adds` only if all changes of that key
+ * do. The key that the write is known by comes first, unless the write has only read it, as COPY does.
  */
 function changesOf({ db, key, changes }: WriteAside): readonly Change[] {
   const named: Change = { db, key, leaves: 'value' };
   if (!changes) return [named];
-  /** By db key: the first change that does not add. */
+  /** By database and key: the first change that replaces or deletes the whole value. */
   const replaced = new Map<string, Change>();
   for (const each of changes)
     if (!each.adds && !replaced.has(dbKeyOf(each))) replaced.set(dbKeyOf(each), each);

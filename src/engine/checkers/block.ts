@@ -14,12 +14,18 @@ export interface Block {
   /** Number of the first row; the others follow without a gap. */
   readonly first: number;
   readonly keys: readonly string[];
-  /** The sender of each row. Null if no real program has written. */
+  /**
+   * For each row, the real program's connection and command that sent it, or null. Null as a whole if no row
+   * has one.
+   */
   readonly senders: readonly (Sender | null)[] | null;
-  /** The other keys of each row. Null if no write has several keys. */
+  /**
+   * For each row, the keys that the write has changed besides its first, or null. Null as a whole if no write
+   * has several keys.
+   */
   readonly furtherKeys: readonly (readonly string[] | null)[] | null;
   readonly origins: readonly Origin[];
-  /** For each row the index of its origin. The other columns hold the row's numbers. */
+  /** For each row, the index of its entry in `origins`. */
   readonly originOf: Column;
   readonly at: Column;
   /** Time between sending and acknowledgement, µs. */

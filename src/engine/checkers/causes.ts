@@ -12,7 +12,7 @@ import type { SeenServer, ObservedWorld } from './world';
 import type { WriteLossReason } from './row';
 import type { Write } from './write';
 
-/** Copies that are gone, and the note that explains how. */
+/** A server's loss of copies of its data, with the number of the note that caused it. */
 export interface ExplainedDeparture extends Departure {
   readonly note: NoteNumber;
 }
@@ -20,7 +20,10 @@ export interface ExplainedDeparture extends Departure {
 /** What the search for causes needs to remember. */
 export interface CauseHistory {
   departures: readonly PastDeparture[];
-  /** By server name: the latest note by which it started again or gave up keys, and how many writes were acknowledged by then. */
+  /**
+   * By server name: the number of the latest note by which it restarted or gave up keys, and how many writes
+   * were acknowledged by then.
+   */
   readonly upheavals: Map<string, { readonly note: NoteNumber; readonly writes: number }>;
   /** By process index: the last period in which a server could not talk to most of the others, µs. */
   readonly apart: Map<number, { readonly immutable: true; readonly from: number; readonly to: number }>;
@@ -50,7 +53,10 @@ export function rememberDeparture(past: CauseHistory, { index, way, note, had }:
   past.departures = [...past.departures, latest].slice(-MAX_DEPARTURES);
 }
 
-/** W4. The notes by which copies of the write went, and how the server began whose data replaced the last copy. */
+/**
+ * W4. Returns the numbers of the notes that caused a write's loss: those by which its copies went, and the
+ * restart or reset of the master whose data replaced the last copy.
+ */
 export function causesOf(
   { departures, upheavals }: CauseHistory,
   histories: Histories,
@@ -90,13 +96,13 @@ export function watchSides({ apart }: CauseHistory, world: ObservedWorld, pendin
   }
 }
 
-/** Facts about a departure that are the same for all of its writes. */
+/** Facts about a server's loss of copies that are the same for all the writes in them. */
 export interface Circumstances {
   readonly gone: ExplainedDeparture;
   readonly at: SeenServer;
-  /** The server that it copies, by the configured address. */
+  /** The master that the server replicates, by its configured address, or null. */
   readonly source: SeenServer | null;
-  /** Another running server might have had the writes. */
+  /** Whether another running server might have had the writes. */
   readonly hadCompany: boolean;
   /** The other servers that run. */
   readonly others: readonly SeenServer[];

@@ -3,7 +3,7 @@
 /** Whole numbers or null, stored as their distance from the smallest one. */
 export interface Column {
   readonly base: number;
-  /** The distances from `base`, with `none` for null. Null if all are the same. */
+  /** Each value's distance from `base`, with `none` for a null value. Null if all values are the same. */
   readonly above: Uint8Array | Uint16Array | Uint32Array | Float64Array | null;
   readonly none: number;
 }

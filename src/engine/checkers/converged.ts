@@ -93,7 +93,10 @@ function unlinked({ name, node }: SeenNode, byId: ReadonlyMap<number, SeenNode>)
   return isLinked ? null : `${name} has no link to ${master.name}`;
 }
 
-/** S6. Nodes that copy a replica, and the id of that replica's master. Perhaps only a person's command can end that. */
+/**
+ * S6. Returns the name of each running node that replicates a replica, with the node ID of that replica's
+ * master. Perhaps only a person's command can end that.
+ */
 export function subReplicas(
   world: ObservedWorld & { readonly texts: readonly string[] },
 ): [string, string][] {

@@ -21,7 +21,10 @@ interface CopySighting extends Extent {
   readonly isMaster: boolean;
   readonly aof: ServerState['persistence']['aof']['state'];
   readonly configFile: ServerState['configFile'];
-  /** Copies that are on the disk, but not in memory. */
+  /**
+   * How much of the write history the server's files have that memory does not follow: one entry for each
+   * file.
+   */
   readonly files: readonly Extent[];
 }
 
@@ -34,14 +37,16 @@ export type Sightings = (CopySighting | null)[];
  */
 export type Way = 'ended' | 'disk' | 'copied' | 'slots' | 'reset' | 'deleted';
 
-/** Copies that a server no longer has. */
+/**
+ * A server's loss of copies of its data, in memory or on disk: which server, in what way, and what they had.
+ */
 export interface Departure {
   readonly index: number;
   readonly way: Way;
   readonly had: readonly Extent[];
-  /** The disk before the change, if only copies on the disk are gone. */
+  /** The server's disk before the change, if only copies on the disk are gone. Otherwise null. */
   readonly disk: Disk | null;
-  /** R29. A full copy that it could not read, and that is gone as well. */
+  /** R29. The file of a full copy that the server could not read, if that is gone as well. */
   readonly unread?: RdbFile;
 }
 
@@ -62,7 +67,7 @@ export const isAmong = (
       each.local.length === local.length,
   );
 
-/** Every copy that a server has. */
+/** Returns how much of the write history each of a server's copies has: its memory first, then its files. */
 export function extentsOf(server: ServerState): readonly Extent[] {
   const memory = memoryOf(server);
   return memory === null ? filesOf(server) : [memory, ...filesOf(server)];
@@ -91,7 +96,10 @@ function nextFiles(server: ServerState): readonly (RdbFile | AppendOnlyFile)[] {
   return isFollowing || disk.aof === null ? [] : [disk.aof];
 }
 
-/** W3. A full copy that it could not read (R29), once it goes on as a master without it. Until then an upgrade would load it. */
+/**
+ * W3. Returns the file of a full copy that the server could not read (R29), once it goes on as a master
+ * without it, or else null. Until then an upgrade would load it.
+ */
 export function forsakenFile(server: ServerState): RdbFile | null {
   const { rdb } = server.persistence.disk;
   return rdb && server.runId !== '' && server.master === null && !readsFormat(server, rdb.format)
@@ -106,7 +114,9 @@ export function allFilesOf({ persistence: { aof, disk } }: ServerState): readonl
   );
 }
 
-/** A copy with its keys. */
+/**
+ * One copy of a server's data, in memory or in a file: how much of the write history it has, and its keys.
+ */
 export interface Store {
   readonly extent: Extent;
   readonly dataset: Dataset;
@@ -120,7 +130,10 @@ export function storesOf(server: ServerState): readonly Store[] {
   return extent === null ? files : [{ extent, dataset }, ...files];
 }
 
-/** W3. Looks at a server after it may have changed. Usually its history has only grown, and nothing is gone. */
+/**
+ * W3. Records a server's state in `sightings` after it may have changed, and returns the copies that it has
+ * lost since. Usually its history has only grown, and the result is null.
+ */
 export function sight(
   sightings: Sightings,
   histories: Histories,

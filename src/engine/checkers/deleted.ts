@@ -57,7 +57,10 @@ export function wasDeleted(
 const wasEvictedFromSlot = ({ gone, at }: Circumstances, write: Write): boolean =>
   gone.way === 'slots' && wasGoneFromSlot(at.server, write);
 
-/** The data that are gone. Empty if their keys went one by one, with their slots or by command. */
+/**
+ * Returns the data sets that the server has just lost. Empty if their keys went one by one, with their slots
+ * or by command.
+ */
 function dataOf({ circumstances: { gone, at }, memories }: DeletionContext): readonly Dataset[] {
   const { disk, index, way, unread } = gone;
   if (way === 'slots' || (way === 'deleted' && memories[index] === at.server.dataset)) return [];

@@ -69,7 +69,10 @@ export function forgetDrained(ledger: DrainedLedger, last: Write): void {
   store(ledger, dbKey, ledger.drained.get(dbKey)?.filter((each) => each.last.number !== last.number) ?? []);
 }
 
-/** The writes that count together with this one, if it is undone. Null unless it has emptied a collection that is remembered. */
+/**
+ * Returns the earlier writes of the collection that this write has emptied. They are lost with it if it is
+ * undone. Null unless it has emptied a collection that is remembered.
+ */
 export function writesBefore({ drained }: DrainedLedger, write: Write): readonly Write[] | null {
   const all = write.empties && drained.get(dbKeyOf(write));
   return all?.find(({ last }) => last.number === write.number)?.before ?? null;

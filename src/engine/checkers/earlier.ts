@@ -12,7 +12,7 @@ import type { Write } from './write';
 export interface EarlierWrites {
   /** The writes by database and key, in the order of acknowledgement. */
   readonly writes: Map<string, Write[]>;
-  /** How many have been added since they were last folded. */
+  /** How many writes have been added since `foldEarlier` last merged them. */
   added: number;
 }
 
@@ -57,7 +57,10 @@ function positionOf(writes: readonly Write[], number: number): number {
   return low;
 }
 
-/** W5. How many writes are added between two foldings. With more keys than that, it is one for each key. */
+/**
+ * W5. How many writes must be added before `foldEarlier` merges them again. With more keys than that, it
+ * waits for one write per key.
+ */
 const FOLD_AFTER = 10_000;
 
 /**

@@ -10,9 +10,11 @@ import { dbKeyOf } from './write';
 
 export interface EvictionRecord {
   readonly immutable: true;
-  /** The server's name, the instant in µs, and what it had then. */
+  /** The name of the server that evicted the key. */
   readonly by: string;
+  /** When the key was evicted, µs. */
   readonly at: number;
+  /** How much of the write history the server had at the eviction. */
   readonly had: Extent;
 }
 

@@ -4,12 +4,12 @@ import type { FailedWrite } from '../client/state';
 import type { LedgerRow } from './row';
 import type { ObservedWorld } from './world';
 
-/** W10. How many failures are remembered, and how many make a block. */
+/** W10. How many writes that were never acknowledged are remembered. They are stored in blocks of `BLOCK`. */
 export const MAX_REMEMBERED_FAILURES = 5000;
 const BLOCK = 250;
 
 interface Failure extends FailedWrite {
-  /** When its client gave up, µs, and the client's name. */
+  /** When the client gave up on the write, µs. */
   readonly at: number;
   readonly client: string;
 }
@@ -22,7 +22,7 @@ interface Block {
 export interface Failures {
   blocks: Block[];
   open: Failure[];
-  /** All failures since the start, forgotten ones included. */
+  /** The number of failed writes since the start, forgotten ones included. */
   count: number;
 }
 

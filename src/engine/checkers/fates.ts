@@ -11,7 +11,7 @@ import type { Histories } from './histories';
 import { mastersIn, nodesOf, ownersIn, serversOf } from './world';
 import type { SeenServer, ObservedWorld } from './world';
 
-/** What decides whether a master keeps its place. */
+/** The tests that predict whether a cluster's master will be replaced, and by which replica. */
 interface Succession {
   /** Whether the others will replace this master if some replica can take over. */
   isInTrouble(master: SeenServer): boolean;

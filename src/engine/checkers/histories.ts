@@ -8,12 +8,15 @@ import type { Arrival, Handover } from '../cluster/migration/shapes';
 import { contains } from '../cluster/slots';
 
 interface Parent extends Mark {
-  /** The child continues the parent's offsets, so a server with less of the child also has less of the parent. */
+  /**
+   * Whether the child history continues this parent's offsets, so that a server with less of the child also
+   * has less of the parent.
+   */
   readonly shared: boolean;
 }
 
 export interface Histories {
-  /** By replid: the history before it, and up to where that belongs to it. */
+  /** By replication ID: the history that it continues, and the point at which it branched off. */
   readonly parents: Map<string, Parent>;
   /** W14. The atomic slot migrations that have been completed, in their order. */
   readonly handovers: Handover[];

@@ -48,12 +48,16 @@ interface Turn {
     | SentinelNote['type'];
   readonly process: string;
   readonly note: NoteNumber;
-  /** Epoch of a vote. */
+  /** The epoch that the note names, as for a vote, or 0. */
   readonly epoch: number;
-  /** The server that acknowledged a write or took a key over, or the node that was voted for. */
+  /**
+   * The name of the server that acknowledged a write or took a key over, or of the process that was voted
+   * for.
+   */
   readonly by: string;
-  /** How many replicas WAIT counted, and at which offset. */
+  /** On `replicasCounted`: how many replicas WAIT counted. */
   readonly replicas: number;
+  /** On `replicasCounted`: the replication offset that WAIT waited for. */
   readonly offset: number;
 }
 
@@ -62,9 +66,12 @@ export interface CheckerState {
   /** The state of the invariant checks, or null if only the ledger is kept. */
   readonly promises: Promises | null;
   turns: Turn[];
-  /** P7. Processes that were promoted with another shard's data, because they had not yet copied their new master. */
+  /**
+   * P7. The indexes of the nodes that were promoted with another shard's data, because they had not yet
+   * copied their new master.
+   */
   readonly strangers: number[];
-  /** A process has noted its end, but may still be at work. */
+  /** Whether some process has noted its exit, but may still be doing its last work. */
   ending: boolean;
   /** Time of the next check of all processes, µs. */
   sweepAt: number;
@@ -105,8 +112,8 @@ interface TurnBody {
 }
 
 /**
- * W11. The notes after which a write may be where no client looks for it, although all servers run and
- * replicate.
+ * W11. The types of notes after which a write may be where no client looks for it, although all servers run
+ * and replicate.
  */
 const upheavals: ReadonlySet<string> = new Set([
   'slotOpened',
@@ -127,12 +134,15 @@ const upheavals: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * W18. The notes after which a master has other data at once. Slots move one by one, so other upheavals wait
- * for the next sweep.
+ * W18. The types of notes after which a master has other data at once, so lost writes may be back. Slots move
+ * one by one, so the other notes in `upheavals` wait for the next sweep.
  */
 const bringData: ReadonlySet<string> = new Set(['loaded', 'promoted', 'becameMaster']);
 
-/** Remembers notes about decisions. */
+/**
+ * Records what a note means for the checkers. A note about a decision, such as a vote, is queued to be judged
+ * when its handler has returned.
+ */
 export function onNote(state: CheckerState, note: NoteNumber, process: string, body: NoteBody): void {
   if (upheavals.has(body.type)) {
     state.ledger.isShaken = true;
@@ -262,7 +272,7 @@ function sweep(state: CheckerState, { world, say, checks }: Watch): void {
 interface HandledInput {
   readonly input: Input | null;
   readonly sentAt: number | null;
-  /** That command, if a real program has sent it. */
+  /** The command that the input answers, if a real program has sent it. Otherwise null. */
   readonly asked: SocketCommand | null;
 }
 

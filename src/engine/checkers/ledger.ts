@@ -29,18 +29,23 @@ import type { ObservedWorld, SeenServer } from './world';
 
 export interface Ledger {
   acknowledged: number;
-  /** The writes that have ever been lost, and how often one was: a write that has come back can be lost again (W18). */
+  /** The number of writes that have ever been lost, each counted once. */
   lost: number;
+  /** The number of times that a write was lost. A write that has come back can be lost again (W18). */
   losses: number;
   readonly recoveries: Recoveries;
-  /** Acknowledged writes that swapped databases, or deleted keys other than those written by hand. What they deleted is not lost (W3). */
+  /**
+   * The number of acknowledged writes that swapped databases, or deleted keys other than those written by
+   * hand. What they deleted is not lost (W3).
+   */
   deleted: number;
   readonly lostBy: Record<WriteLossReason, number>;
   preloaded: InitialKeysState;
-  /** W13. Lost writes by the server that had the last copy, and when the last one was lost, µs. */
+  /** W13. The number of lost writes, by the name of the server that had the last copy. */
   readonly lostOn: Map<string, number>;
+  /** When the last write was lost, µs. */
   lastLossAt: number;
-  /** Writes have been lost at more than one instant. */
+  /** Whether writes have been lost at more than one instant. */
   hasLostAgain: boolean;
   readonly rows: Rows;
   readonly failures: Failures;
@@ -51,19 +56,28 @@ export interface Ledger {
   pending: Write[];
   /** By database and key: settled deletions, which an older copy may still undo. */
   readonly deletions: Map<string, Write>;
-  /** How many entries of `deletions` and `drained` were left at the last look. */
+  /** How many entries of `deletions` and `drained` were left when `forgetFinal` last pruned them. */
   deletionsLeft: number;
-  /** How many entries the last search for vanished keys has left. */
+  /** How many entries the ledger had left when `forgetVanished` last pruned it. */
   entriesLeft: number;
-  /** W11. Since the last search, something has happened that may have left writes where no client looks for them. */
+  /**
+   * W11. Whether something has happened, since the last search for writes at risk, that may have left writes
+   * where no client looks for them.
+   */
   isShaken: boolean;
-  /** By database and key: the last write that every server concerned has. */
+  /**
+   * By database and key: the last settled write. A write is settled once its master and all running replicas
+   * have it.
+   */
   readonly last: Map<string, Write>;
   readonly earlier: EarlierWrites;
   /** By database and key: emptied collections that an older copy still has. */
   readonly drained: Map<string, readonly DrainedCollection[]>;
   readonly evicted: Map<string, EvictionRecord>;
-  /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
+  /**
+   * By database and key: where a key that MIGRATE has sent is in the target's history, until the old owner
+   * has the reply.
+   */
   readonly handed: Map<string, HandoverMark>;
   /** By number: writes that no server has, but that are still under way, and the note to make if they do not arrive. */
   readonly adrift: Map<number, LostWrite>;

@@ -103,7 +103,7 @@ function lossOf({ histories, past }: Ledger, circumstances: Circumstances, write
   return { immutable: true, write, process: circumstances.at.name, why, causes };
 }
 
-/** Whether any server has a write, in memory or on its disk. */
+/** Returns a test of whether any server has a write, in memory or on its disk. */
 function keeping(ledger: Ledger, world: ObservedWorld): (write: Write) => boolean {
   const copies = serversOf(world).flatMap(({ server }) =>
     extentsOf(server).map((extent) => ({ extent, memory: memoryOf(server) })),
@@ -121,7 +121,10 @@ function keeping(ledger: Ledger, world: ObservedWorld): (write: Write) => boolea
     copies.some(({ extent, memory }) => isAmong(ledger, extent, write) && !isLeftover(memory, write));
 }
 
-/** W5. Whether a server still has the write under another key, because only a replica has renamed its value. */
+/**
+ * W5. Returns a test of whether a server still has a write under another key, because only a replica has
+ * renamed its value.
+ */
 function keepingTwin(ledger: Ledger, world: ObservedWorld): (write: Write) => boolean {
   const twinsOf = twinsIn(ledger);
   const stores = serversOf(world).flatMap(({ server }) => storesOf(server));

@@ -6,7 +6,7 @@ import type { Write } from './write';
 export interface MissingWrite {
   readonly write: Write;
   readonly why: WriteLossReason;
-  /** The server that had the last copy. */
+  /** The name of the server that had the last copy. */
   readonly process: string;
   /** How many losses had been counted before the event that lost it. */
   readonly lossesBefore: number;

@@ -11,6 +11,8 @@ export type CheckerNote = NoteBody &
         readonly offset: number;
         readonly why: WriteLossReason;
       }
-    /** A promise of the model is broken. That is a fault in Hashslot, never in what the learner did. */
+    /**
+     * An invariant of the simulation is broken. That is a fault in Hashslot, never in what the learner did.
+     */
     | { readonly type: 'violation'; readonly rule: string; readonly detail: string }
   );

@@ -24,7 +24,7 @@ interface Share {
   readonly dataset: Dataset;
 }
 
-/** Keys whose last copy was on that server. */
+/** A loss of initial keys: how many, and the process index of the server that had their last copy. */
 export interface KeyLoss {
   readonly immutable: true;
   readonly index: number;
@@ -33,7 +33,7 @@ export interface KeyLoss {
   readonly keys: number;
 }
 
-/** Keys that were in a copy which that server no longer has. */
+/** Initial keys that were in a copy which the server with that index no longer has. They may be lost. */
 interface MissingInitialKeys {
   readonly immutable: true;
   readonly index: number;
@@ -43,11 +43,14 @@ interface MissingInitialKeys {
 
 export interface InitialKeysState {
   shares: readonly Share[];
-  /** Where a key is in the history of the last server that it was migrated to. Null for a key that is lost. */
+  /**
+   * By initial key that has migrated, come back or been lost: its position in the history of the last server
+   * that got it, or null while it is lost.
+   */
   readonly places: Map<string, (WriteMark & { readonly immutable: true }) | null>;
   /** The losses so far. One whose keys have all come back stays here, with no keys. */
   readonly losses: KeyLoss[];
-  /** For each lost key, the index of its loss. */
+  /** For each lost key, the index of its entry in `losses`. */
   readonly lostKeys: Map<string, number>;
   /** Keys that no server has, but that are still under way. */
   readonly adrift: MissingInitialKeys[];
@@ -89,7 +92,9 @@ interface InitialKeysLedger {
   readonly preloaded: InitialKeysState;
   readonly histories: Histories;
   readonly evicted: Map<string, EvictionRecord>;
-  /** Where a key is in the history of a MIGRATE's target, until the owner has the reply. */
+  /**
+   * By key: where a key that MIGRATE has sent is in the target's history, until the old owner has the reply.
+   */
   readonly handed: ReadonlyMap<string, Mark>;
 }
 
@@ -132,7 +137,7 @@ export function hasLastKeys(
 
 interface InitialKeysContext {
   readonly world: ObservedWorld;
-  /** By process index: the data before the present event. */
+  /** Each server's data before the present event, by process index. */
   readonly memories: readonly (Dataset | undefined)[];
   /** Whether a client is known to have written or deleted the key. */
   readonly isWritten: (key: string) => boolean;
@@ -222,7 +227,9 @@ export function recoverKeys(
   }
 }
 
-/** Slots go one by one. What a server loses within so long is one loss, µs. */
+/**
+ * The time within which the initial keys that one server loses count as one loss, µs. Slots go one by one.
+ */
 const ONE_LOSS_US = 1_000_000;
 
 function record({ losses }: InitialKeysState, loss: KeyLoss): void {
@@ -231,7 +238,10 @@ function record({ losses }: InitialKeysState, loss: KeyLoss): void {
   else losses[losses.length - 1] = { ...last, keys: last.keys + loss.keys };
 }
 
-/** The keys with their first value in the data that went. Keys that went one by one are looked up in the data of time 0. */
+/**
+ * Returns the initial keys that still had their first value in the copies that are gone. Keys that went one
+ * by one are looked up in the data of time 0.
+ */
 function keysTaken(
   { preloaded, histories }: InitialKeysLedger,
   looking: InitialKeysContext,

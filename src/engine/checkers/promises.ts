@@ -27,7 +27,10 @@ export interface Violation {
   readonly detail: string;
 }
 
-/** What each node was last seen with. It is forgotten when the node gets another id. */
+/**
+ * A node's slots and epochs at its last check, for comparison at the next. It is forgotten when the node gets
+ * another ID.
+ */
 interface Memory {
   readonly id: number;
   ownership: Ownership;
@@ -36,7 +39,10 @@ interface Memory {
   lastVoteEpoch: number;
   /** Epoch of its last `voted` note. */
   voted: number;
-  /** A config epoch that was taken without votes, or under which slots were given by hand. P1 does not cover it. */
+  /**
+   * The node's last config epoch that it took without votes, or under which it was given slots by hand; -1 if
+   * none. P1 does not cover it.
+   */
   byHand: number;
   /** Config epochs in its table, by node id; 0 for nodes that it does not know. */
   epochs: Float64Array;
@@ -113,7 +119,7 @@ const tellOf =
   (process, rule, detail) =>
     report(promises, world, process, { rule, detail }, say);
 
-/** P10, P11. Checks a note by which a sentinel has bound itself. */
+/** P10, P11. Checks a sentinel's note about a vote, an election or a new configuration. */
 const checkWatcher = (promises: Promises, world: ObservedWorld, note: SentinelNote, say: NoteEmitter): void =>
   checkSentinelNote(promises.watchers, world, note, tellOf(promises, world, say));
 
@@ -331,7 +337,7 @@ function report(
   say(process, { type: 'violation', rule, detail });
 }
 
-/** The checks as one value, so that a run without them does not carry their code. */
+/** All invariant checks as one value, so that a run without them does not carry their code. */
 export const promises = {
   create: createPromises,
   checkAfter,

@@ -30,8 +30,8 @@ export function stopsIn<T>(
   const isServing = ({ index }: SeenServer): boolean => alone.has(index);
 
   /**
-   * A cache for `heirs`. While a master is in trouble, any server may take a slot, except those of working
-   * shards that do not import it.
+   * A cache for `heirs`, by importing slot, or null for all other slots. While a slot's owner does not serve
+   * it, any server may take it, except those of working shards that do not import it.
    */
   const known = new Map<number | null, T>();
   const heirs = (slot: number): T => {

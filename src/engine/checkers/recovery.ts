@@ -16,7 +16,9 @@ import type { Write } from './write';
 /** W18. The most lost writes that are remembered for recovery. Later ones stay lost. */
 const MAX_REMEMBERED_LOSSES = 100_000;
 
-/** The lost writes that have not come back. */
+/**
+ * Counts the lost writes that have not come back. With `since`, it leaves out that many of the first losses.
+ */
 export function stillLost({ losses, recoveries }: Ledger, since = 0): number {
   let lost = losses - since;
   for (const { lossesBefore, writes } of recoveries.groups.values())

@@ -43,7 +43,10 @@ export function followRenamings(ledger: RenameLedger, { row, changes, had }: Ren
 
 /** For each value that was there before the changes, and has moved: where it was, and where it is in the end. */
 function movesIn(changes: readonly Change[]): { readonly from: string; readonly to: Place }[] {
-  /** By place: the origin of the value that is there now, or null if that is a new value or none. */
+  /**
+   * By database and key: where the value that is there now was at first. `from` is null for a new value, or
+   * none.
+   */
   const origins = new Map<string, { readonly from: string | null; readonly to: Place }>();
   const flushed = new Set<number>();
   const sourceOf = (place: Place): string | null => {

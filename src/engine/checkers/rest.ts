@@ -71,7 +71,10 @@ function strayKeyIn(world: ObservedWorld, strangers: readonly number[]): string 
   return null;
 }
 
-/** A key whose slot this master, by its own table, neither owns nor imports. */
+/**
+ * Returns a key that this master stores although, by its own table, it neither owns nor imports the slot.
+ * Null if there is none.
+ */
 export function strayKey({ cluster, server }: SeenServer): string | null {
   if (cluster === null || !iAmMaster(cluster)) return null;
   for (const { key } of entriesIn(databaseAt(server.dataset, 0))) {

@@ -74,7 +74,10 @@ export function eachAtRiskOn(
   });
 }
 
-/** The age by which a write is usually settled, µs. */
+/**
+ * The age by which the replicas usually have a write, µs. An older pending write starts a search for writes
+ * at risk.
+ */
 const OVERDUE_US = 1_000_000;
 
 /**
@@ -140,7 +143,10 @@ function riskInCalm(ledger: Ledger, world: ObservedWorld): (write: Write) => boo
   return riskIn(ledger, world, keeping);
 }
 
-/** What the servers show: their memory or, if the process has ended, the files of their next start. */
+/**
+ * Returns the data that these servers would serve: their memory or, if the process has ended, the files of
+ * their next start.
+ */
 const shownBy = (group: readonly SeenServer[]): readonly Store[] =>
   group.flatMap(({ server }) => storesOf(server).slice(0, server.runId === '' ? undefined : 1));
 

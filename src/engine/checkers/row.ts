@@ -22,9 +22,9 @@ export interface LedgerRow {
   readonly number: number | null;
   /** Virtual time at which its client got the reply, or gave up, µs. */
   readonly at: number;
-  /** When it was sent, if that is known. */
+  /** Virtual time at which it was sent, µs, or null if that is unknown. */
   readonly sentAt: number | null;
-  /** For a real program, the name of its connection, if that has one. */
+  /** The name of the client that sent it. For a real program, the name of its connection, if that has one. */
   readonly client: string;
   /**
    * The beginning of a real program's command, in redis-cli's quoting. For a script or EXEC, the keys that it
@@ -35,12 +35,16 @@ export interface LedgerRow {
   readonly key: string;
   readonly by: string;
   readonly offset: number | null;
-  /** Names of the servers that have applied it to the data in their memory, and of those where it would survive a power cut. */
+  /** The names of the servers that have applied it to the data in their memory. */
   readonly on: readonly string[];
+  /** The names of the servers on which it would survive a power cut. */
   readonly durableOn: readonly string[];
   readonly lost: WriteLossReason | null;
   readonly lostAt: number | null;
-  /** Why it was never acknowledged. */
+  /**
+   * Why it was never acknowledged: the first word of an error, or `timeout`, `unreachable` or `hops`. Null if
+   * it was acknowledged.
+   */
   readonly failed: string | null;
 }
 

@@ -16,17 +16,17 @@ import type { LedgerRow, RowsWanted, WriteLossReason } from './row';
 import { dbKeyOf } from './write';
 import type { Write } from './write';
 
-/** W8. How many rows are remembered, and how many make a block. */
+/** W8. How many rows of acknowledged writes the ledger remembers. They are stored in blocks of `BLOCK`. */
 export const MAX_LEDGER_ROWS = 20_000;
 const BLOCK = 500;
-/** W8. How many rows of lost writes are kept beyond those. */
+/** W8. How many rows of lost writes are kept after they have dropped out of the last `MAX_LEDGER_ROWS`. */
 const MAX_OLDER_LOSSES = 100_000;
 
 export interface Loss {
   readonly immutable: true;
   readonly why: WriteLossReason;
   readonly at: number;
-  /** The server that had the last copy. */
+  /** The name of the server that had the last copy. */
   readonly on: string;
 }
 
@@ -34,7 +34,10 @@ interface OlderLoss extends Loss {
   readonly write: Write;
 }
 
-/** W7. Each write that is not lost is in exactly one of the first five places. `LedgerTotals` explains them. */
+/**
+ * W7. The numbers of writes by where they are stored. Each write that is not lost counts in exactly one of
+ * the first five fields. `LedgerTotals` explains them.
+ */
 export interface Places {
   everywhere: number;
   someReplicas: number;
@@ -61,7 +64,7 @@ export interface Rows {
   open: Write[];
   /** The lost writes, by their number. */
   readonly losses: Map<number, Loss>;
-  /** Counts of the rows that have been dropped, as they were at that moment. */
+  /** Where the writes of the dropped rows were stored, counted at the moment when each was dropped. */
   readonly folded: Places;
   foldedRows: number;
   /** The number of dropped rows, by replid. */
@@ -270,8 +273,9 @@ export function supersededIn(
   return new Set(notLost.filter(isSuperseded).map(({ number }) => number));
 }
 
-/** How many rows are remembered, and one of them by its position. */
+/** Returns how many rows the ledger remembers. */
 export const rowCount = ({ blocks, open }: Rows): number => blocks.length * BLOCK + open.length;
+/** Returns the remembered write at that position, from 0 for the oldest. */
 export function rowAt({ blocks, open }: Rows, place: number): Write | undefined {
   const block = blocks[Math.floor(place / BLOCK)];
   return block ? unpackWrite(block, place % BLOCK) : open[place - blocks.length * BLOCK];

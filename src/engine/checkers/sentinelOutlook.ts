@@ -32,16 +32,25 @@ type Misconfiguration = 'sameId' | 'otherName' | 'authPass' | 'sentinelPass';
 
 /** Why the master will not be replaced. */
 export type SentinelObstacle =
-  /** Only `have` sentinels miss the master (none, if it is back), and the quorum is `need`. */
+  /**
+   * Too few sentinels find the master unresponsive: only `have` (none, if it is back), and the quorum is
+   * `need`.
+   */
   | { readonly type: 'answers'; readonly have: number; readonly need: number }
-  /** Too few run and watch it, can talk to each other, or know each other. `agree`: they still reach the quorum (ODOWN). */
+  /**
+   * Too few sentinels run and watch the master, can talk to each other, or know each other. `agree`: they
+   * still reach the quorum (ODOWN).
+   */
   | {
       readonly type: 'tooFew';
       readonly why: 'stopped' | 'split' | 'unknown' | Misconfiguration;
       readonly have: number;
       readonly need: number;
       readonly agree: boolean;
-      /** Q8. More of them would not help: the replicas are too far behind for those that run, and for any that starts. */
+      /**
+       * Q8. Set if more sentinels would not help: the replicas are too far behind for those that run, and for
+       * any that starts.
+       */
       readonly isTooLate?: true;
     }
   | { readonly type: 'noReplica'; readonly why: UnsuitableReplicaReason }
@@ -49,7 +58,10 @@ export type SentinelObstacle =
   | { readonly type: 'replicaLost' };
 
 export interface SentinelOutlook {
-  /** The server that is being replaced, or would be. Null if no server is at the address that the sentinels watch. */
+  /**
+   * The name of the server that is being replaced, or would be. Null if no server is at the address that the
+   * sentinels watch.
+   */
   readonly master: string | null;
   readonly step: SentinelStep;
   /** Whether it is a SENTINEL FAILOVER, which needs neither agreement nor votes. */
@@ -59,18 +71,35 @@ export interface SentinelOutlook {
    * itself.
    */
   readonly coordinated?: true;
-  /** The candidate with the most votes, or the leader; and the replica that it has chosen. */
+  /**
+   * The name of the sentinel that leads the failover, or of the candidate with the most votes. Null without
+   * one.
+   */
   readonly leader: string | null;
+  /** The name of the replica that the leader has chosen, or null. */
   readonly replica: string | null;
-  /** Sentinels that hold the master down, and the lowest quorum among those that miss it. From the election on: votes. */
+  /** How many sentinels consider the master down. From the election on: how many votes `leader` has. */
   readonly have: number;
+  /**
+   * The lowest quorum among the sentinels that count towards `have`, or soon will. From the election on: the
+   * votes needed.
+   */
   readonly need: number;
-  /** Running sentinels that get no valid answer from the master, or hear that it is a replica, even if they do not know yet. */
+  /**
+   * The names of the running sentinels that get no valid answer from the master, or hear that it is a
+   * replica, even if they do not know yet.
+   */
   readonly missedBy: readonly string[];
-  /** Their down-after-milliseconds in µs, if it is the same for all and nothing else makes them wait. */
+  /**
+   * The down-after-milliseconds of the sentinels in `missedBy`, in µs. Null if it differs among them, or
+   * something else makes them wait.
+   */
   readonly timeout: number | null;
   readonly obstacle: SentinelObstacle | null;
-  /** No new attempt begins before then (µs): twice failover-timeout after the last one, or at the end of TILT. */
+  /**
+   * A wait before the next attempt, or null. It lasts `until` (µs) twice failover-timeout after the last
+   * attempt, or the end of TILT. `isLong`: more than 10 s are left.
+   */
   readonly delay: { readonly why: 'retry' | 'tilt'; readonly until: number; readonly isLong: boolean } | null;
   /**
    * Whether the outcome is certain. False if timing decides, as with a busy server, a slow link or a cut that
@@ -240,7 +269,10 @@ function attemptOf(
   return { ...led, replica: nameAt(run, at), obstacle: isLost ? { type: 'replicaLost' } : null };
 }
 
-/** Time enough for a master to start, and for the sentinels to hear it again, µs. */
+/**
+ * The wait from which a delayed failover counts as long, µs: time enough for the master to start, and for the
+ * sentinels to hear it again.
+ */
 const LONG_DELAY = 10_000_000;
 
 type Forecast = Pick<SentinelOutlook, 'obstacle' | 'delay' | 'certain'>;

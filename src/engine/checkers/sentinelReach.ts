@@ -106,7 +106,10 @@ export function peersOf(
   return [...new Map(peers.map((each) => [each.sentinel.myId, each])).values()];
 }
 
-/** Q8. Why no replica is suitable. Of several reasons, that of the replica that comes closest counts. */
+/**
+ * Q8. The reasons why a sentinel can promote no replica, the nearest miss first. Of several replicas, the one
+ * with the earliest reason counts.
+ */
 const reasons = [
   'priority', // replica-priority 0
   'stale', // it lost its link more than ten times down-after before the master was down

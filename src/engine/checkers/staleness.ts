@@ -131,5 +131,5 @@ export function headOf(
   return head;
 }
 
-/** Ends the search if servers copy each other in a circle. */
+/** The most steps along a chain of replicas. It ends the search if servers copy each other in a circle. */
 const MAX_CHAIN_LENGTH = 100;

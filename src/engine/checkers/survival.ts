@@ -27,7 +27,10 @@ export interface Survival {
   readonly lost: Map<string, Write>;
   /** By key and version: how many more times a SET was carried out than acknowledged. */
   readonly unanswered: Map<string, number>;
-  /** By process index, for servers that may evict: their count and their keys after their last input. */
+  /**
+   * By process index, for servers that may evict: their `evicted_keys` counter and their keys after their
+   * last input.
+   */
   readonly caches: Map<number, { readonly evicted: number; readonly keys: readonly Table<null>[] }>;
 }
 
@@ -87,14 +90,14 @@ export function noteEvictions({ written, caches }: Survival, { index, server }: 
 export interface Copy {
   readonly name: string;
   readonly dataset: Dataset;
-  /** The server, if the copy is in its memory. */
+  /** The server's state if the copy is its memory, or null for a file. */
   readonly server: ServerState | null;
 }
 
 /** How many keys one check looks at: all of a small world, and a part of a large one. So its time does not grow with the keys. */
 const MAX_KEYS_PER_CHECK = 2000;
 
-/** The keys that have waited longest. They go to the end of the line. */
+/** Returns the entries that have waited longest for a check, and moves them to the end of the map. */
 function nextInLine(line: Map<string, Write>): [dbKey: string, write: Write][] {
   const next: [string, Write][] = [];
   for (const each of line) {

@@ -10,9 +10,12 @@ import type { Watcher } from './sentinelReach';
 import { mastersIn, serversOf } from './world';
 import type { SeenServer } from './world';
 
-/** What people have done, which the servers do not remember. */
+/**
+ * Which servers of a world without a cluster were chosen as master, or added and never used. The servers do
+ * not remember that.
+ */
 export interface Choices {
-  /** Servers that were promoted, or that clients were pointed at; the latest last. */
+  /** The names of the servers that were promoted, or that clients were pointed at; the latest last. */
   preferred: readonly string[];
   /** Added servers that have had nothing to do with the others yet. */
   readonly spares: Set<string>;
@@ -54,7 +57,10 @@ function withoutDemoted(run: RunState, servers: readonly SeenServer[]): readonly
   return isCycle ? servers.filter((seen) => seen !== watched) : servers;
 }
 
-/** The replicas that may be promoted, or else the master that stays. */
+/**
+ * Returns the servers whose data the sentinels will keep: the replicas that may be promoted, or else the
+ * master that stays. Null without sentinels, or if neither exists.
+ */
 function bySentinels(run: RunState, servers: readonly SeenServer[]): readonly SeenServer[] | null {
   const watchers = watchersIn(run);
   const newest = newestOf(watchers);

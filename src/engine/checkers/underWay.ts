@@ -17,7 +17,10 @@ import { NO_SLOTS, contains, union } from '../cluster/slots';
 import { keySlot } from '../server/keyspace/slot';
 
 export interface WritesInFlight {
-  /** By process index: what replicas will have when they have read it. */
+  /**
+   * By a replica's process index: how much of the write history it will have once it has read what is under
+   * way.
+   */
   readonly extents: ReadonlyMap<number, Extent>;
   /** Whether the key is on its way to another node: by MIGRATE, or with slots that their target is about to take. */
   readonly brings: (key: string) => boolean;
@@ -31,7 +34,10 @@ export interface Arrival {
 
 export function underWay(world: ObservedWorld): WritesInFlight {
   const extents = new Map(unreadCopies(world).map(({ to, file }) => [to, file.aside]));
-  /** By process index: where the stream ends that it will get. It may come before the full copy that it follows (R33). */
+  /**
+   * By a replica's process index: the offset at which the replication stream under way to it ends. That
+   * stream may come before the full copy that it follows (R33).
+   */
   const ends = new Map<number, number>();
   const keys = new Set<string>();
   let slots = NO_SLOTS;
@@ -92,7 +98,10 @@ export function* arrivals(world: ObservedWorld): Generator<Arrival> {
     for (const message of messages) yield* onLine(world, Math.floor(key / 2), (key % 2) as End, message);
 }
 
-/** The stream that a replica keeps during a full copy (R33) or a pause (C87). It goes with the connection. */
+/**
+ * Yields the messages of the replication stream that a replica buffers during a full copy (R33) or a pause
+ * (C87). They are lost if the connection closes.
+ */
 function* keptBy(
   { queue }: ObservedWorld,
   to: number,

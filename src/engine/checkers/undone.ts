@@ -96,13 +96,19 @@ export function undoneIn(ledger: Ledger, nowMs: number, remaining: RemainingCopi
   };
 }
 
-/** What the writes to one key say about it. */
+/** What the writes to one key say about which of its removals are undone, if only some copies remain. */
 interface Turns {
   /** The number of the last remaining write that has replaced the value, or 0. What an earlier write removed has not come back. */
   readonly replacedBy: number;
-  /** Missing writes that have emptied a collection which the remaining copies had, even if those have emptied it again. */
+  /**
+   * The writes that no remaining copy has, and that led to emptying a collection which those copies had, even
+   * if they have emptied it again.
+   */
   readonly draining: ReadonlySet<Write>;
-  /** Missing writes that have emptied a collection which another master had emptied before, whatever copies remain. */
+  /**
+   * The writes that no remaining copy has, and that led to emptying a collection which another master had
+   * emptied before, whatever copies remain.
+   */
   readonly repeated: ReadonlySet<Write>;
 }
 
@@ -122,7 +128,10 @@ interface WritesOfKey {
   readonly drained: readonly DrainedCollection[] | undefined;
 }
 
-/** The first of these writes, if they end by emptying a collection that was there before them. */
+/**
+ * Returns the leading writes of `missing`, if they end by emptying a collection that was there before them.
+ * Otherwise none.
+ */
 function drainingIn(missing: readonly Write[], pending: readonly Write[], nowMs: number): readonly Write[] {
   const run = missing.slice(0, missing.findIndex(isWhole) + 1);
   const first = run[0];
@@ -169,7 +178,7 @@ function turnsOf(
   };
 }
 
-/** W5. So many settled deletions are remembered without a look at whether they can still be undone. */
+/** W5. How many settled deletions the ledger keeps before it checks whether they can still be undone. */
 const FEW_DELETIONS = 1000;
 
 /** W5. Forgets the deletions that no older copy can undo. It looks again when their number has doubled. */

@@ -11,7 +11,7 @@ import type { ObservedWorld } from './world';
 import { dbKeyOf, rankOf } from './write';
 import type { Write } from './write';
 
-/** W5. So many entries are kept without a search. */
+/** W5. How many entries the ledger keeps before it searches for keys that no copy has. */
 const FEW_ENTRIES = 10_000;
 
 const entriesIn = ({ last, earlier, evicted, handed, rows }: Ledger): number =>

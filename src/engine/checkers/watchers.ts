@@ -57,7 +57,10 @@ export const selfWatchers = (world: ObservedWorld): string[] =>
     )
     .map(({ name }) => name);
 
-/** What each sentinel was last seen with. It outlives restarts, because sentinel.conf has it. */
+/**
+ * A sentinel's epochs and failover times at its last check, for comparison at the next. It outlives restarts,
+ * because sentinel.conf has the epochs.
+ */
 interface Memory {
   /** The sentinel's id. With another id it is another sentinel. */
   readonly id: string;
@@ -76,7 +79,7 @@ export interface Watchers {
   readonly memory: Map<number, Memory>;
   /** `group epoch` -> name of the sentinel that was elected. */
   readonly leaders: Map<string, string>;
-  /** P10. Some sentinel had to forget the others, and may need fewer of them for a majority. */
+  /** P10. Whether some sentinel had to forget the others, and may need fewer of them for a majority. */
   forgot: boolean;
 }
 
@@ -86,7 +89,9 @@ export const createWatchers = (): Watchers => ({
   forgot: false,
 });
 
-/** Reports a breach. */
+/**
+ * A function that reports a broken invariant of the sentinels: at which process, which rule of SPEC, and how.
+ */
 export type BreachReporter = (process: string, rule: 'P10' | 'P11' | 'P12', detail: string) => void;
 
 function memoryOf(watchers: Watchers, { index, life, sentinel }: SeenSentinel): Memory {
@@ -152,7 +157,7 @@ export interface SentinelNote {
     | '-monitor';
   readonly process: string;
   readonly epoch: number;
-  /** The sentinel that it voted for. */
+  /** On `+vote-for-leader`: the name of the sentinel that got the vote. */
   readonly by: string;
 }
 

@@ -20,7 +20,7 @@ export interface ObservedWorld {
     readonly alias: string | null;
     readonly kind: string;
     readonly status: 'up' | 'frozen' | 'dead';
-    /** How often it has ended. */
+    /** How often the process has ended so far. */
     readonly life: number;
     readonly state: unknown;
     /** The note of the action or event that last ended or stopped it. */
@@ -113,7 +113,10 @@ export const nodeNamed = (world: ObservedWorld, name: string): SeenNode | null =
     world.processes.findIndex((process) => process.name === name),
   );
 
-/** The master of each server: for a node by its own table, for any other server by the configured address. */
+/**
+ * Returns a function that finds a server's master: for a node by its own table, for any other server by the
+ * configured address.
+ */
 export function mastersIn(servers: readonly SeenServer[]): (seen: SeenServer) => SeenServer | null {
   const byId = new Map(servers.map((seen) => [seen.cluster?.id ?? NOBODY, seen]));
   const place = ({ ip, port }: { readonly ip: string; readonly port: number }): string => `${ip}:${port}`;
@@ -133,8 +136,8 @@ export function whoCopiesWhom(world: ObservedWorld): [name: string, master: stri
 }
 
 /**
- * The owner of a slot: the claim with the highest config epoch in running nodes' tables.
- * Without a cluster the first running master owns everything.
+ * A look-up of a slot's owner: the claim with the highest config epoch in running nodes' tables. Without a
+ * cluster the first running master owns everything.
  */
 interface Owners {
   of(slot: number): SeenServer | null;

@@ -23,9 +23,9 @@ export interface Beliefs {
   readonly kind: 'beliefs';
   readonly at: number;
   readonly as: string;
-  /** Its index in the process table. */
+  /** The process index of the believer, whose name is `as`. */
   readonly index: number;
-  /** Only the nodes that it knows. */
+  /** The servers that this process knows, as it believes them to be. */
   readonly nodes: readonly ServerView[];
   readonly sentinels: readonly SentinelView[];
   readonly ring: readonly Segment[];
@@ -92,7 +92,7 @@ function ofNode(run: RunState, seen: SeenNode, { nodes }: Survey): HeldBeliefs {
 
 type Slots = ReadonlyMap<number, readonly Range[]>;
 
-/** Values that a node does not know of others. */
+/** The neutral values for the fields of another server's view that a process cannot know. */
 const unknown = {
   process: 'up',
   claims: null,

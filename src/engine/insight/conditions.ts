@@ -1,12 +1,12 @@
 // The conditions under which something happens, and whether they are met, as whyNot.ts reports them. Boundary: types only.
 import type { Note, ProcessStatus } from '../record';
 
-/** A master that a candidate counts. */
+/** A master with slots whose vote a replica needs in an election, and how it has answered. */
 export interface Voter {
   readonly name: string;
-  /** Its vote, or the rule by which it refused; null if there is no note of either. */
+  /** The note of its vote or of its refusal. Null if there is neither. */
   readonly word: Extract<Note, { type: 'voted' | 'voteRefused' }> | null;
-  /** The truth about its process, which the candidate does not know. */
+  /** Whether its process is really up, frozen or dead, which the candidate does not know. */
   readonly status: ProcessStatus;
 }
 

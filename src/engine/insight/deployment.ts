@@ -32,9 +32,12 @@ export interface DeploymentSnapshot {
   readonly settings: ReadonlyMap<string, Config['parameters']>;
   /** For each sentinel, the words after `sentinel` in each such line of its sentinel.conf. */
   readonly sentinelLines: ReadonlyMap<string, readonly (readonly string[])[]>;
-  /** For each node that has joined others, the first one that it knows and that knows it. */
+  /**
+   * By the name of each node that has joined others: the name of the first node that it knows and that knows
+   * it.
+   */
   readonly peers: ReadonlyMap<string, string>;
-  /** An action has changed the latency or the loss of some link. */
+  /** Whether an action has changed the latency or the loss of some link. */
   readonly hasChangedLinks: boolean;
   readonly hasChaos: boolean;
 }

@@ -32,9 +32,11 @@ export interface SeenDisk {
     readonly startedAt: number;
     readonly endsAt: number;
   } | null;
-  /** Keys in memory, and how many a restart would find after a kill or a power cut. */
+  /** The number of keys in the server's memory. */
   readonly inMemory: number;
+  /** How many keys a restart would find after a kill. */
   readonly afterKill: number;
+  /** How many keys a restart would find after a power cut. */
   readonly afterOutage: number;
 }
 

@@ -21,7 +21,7 @@ export type HealthOpinion = 'ok' | 'pfail' | 'fail' | 'none' | 'myself' | 'sdown
 
 interface Suspicions {
   readonly by: string;
-  /** Its verdict on each process, in the order of `about`. */
+  /** The verdict of the process `by` on each process, in the order of `Disputes.about`. */
   readonly holds: readonly HealthOpinion[];
 }
 

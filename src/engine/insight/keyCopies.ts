@@ -34,7 +34,7 @@ export interface KeyCopy {
   readonly name: string;
   readonly stored: StoredKeyValue | null;
   readonly isMaster: boolean;
-  /** The server that it copies, if there is one. */
+  /** The name of the server that it replicates, or null. */
   readonly follows: string | null;
   /** Whether it is a master that takes the key for its own, rightly or not. */
   readonly claims: boolean;
@@ -45,7 +45,7 @@ export interface KeyCopy {
   readonly redirectsReads: boolean;
   /** The replication ID. Null for a writable replica, which may have values that are in no master's history. */
   readonly history: string | null;
-  /** The node to which it is moving the key's slot. */
+  /** The name of the node to which this server is migrating the key's slot, or null. */
   readonly movesTo: string | null;
   /**
    * Whether it has evicted the key in this instant. The ledger knows that only when the input has been
@@ -64,7 +64,9 @@ function storedIn({ status, server }: SeenServer, key: string, now: number): Sto
   return { value, until: expiresAt === null ? null : (expiresAt - server.startTimeMs) * 1000 + 999 };
 }
 
-/** The key on the process with that index. */
+/**
+ * Returns the key's value and expiry on the server with that process index. Null if a read would not find it.
+ */
 export function storedAt(run: ObservedWorld, index: number, key: string): StoredKeyValue | null {
   const seen = serverAt(run, index);
   return seen && storedIn(seen, key, run.now);
@@ -120,8 +122,9 @@ const byFirst = ([a = '']: readonly string[], [b = '']: readonly string[]): numb
   Number(a > b) - Number(a < b);
 
 /**
- * Items, members, fields with values, members with scores, or ids with their fields.
- * Sets and hashes are sorted, since two servers may keep them in different orders.
+ * Returns a collection's elements, each as a list of strings: items, members, fields with values, members
+ * with scores, or IDs with their fields. Sets and hashes are sorted, since two servers may keep them in
+ * different orders.
  */
 export function elementsOf(value: Exclude<Value, string>): readonly (readonly string[])[] {
   switch (value.type) {

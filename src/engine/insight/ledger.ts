@@ -33,9 +33,12 @@ export interface LedgerPage {
   readonly at: number;
   readonly totals: LedgerTotals;
   readonly atRisk: number;
-  /** W12. Lost initial keys, which have no rows. */
+  /** W12. The number of lost initial keys. They have no rows. */
   readonly keysLost: number;
-  /** How many of the remembered writes have a `since`, without the replaced ones. */
+  /**
+   * How many remembered writes have had their key overwritten or removed since, not counting those with
+   * `isReplaced`.
+   */
   readonly outdated: number;
   readonly rows: readonly WriteRow[];
 }

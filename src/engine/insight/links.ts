@@ -42,19 +42,19 @@ export interface SeenWay {
   readonly duplicate: number;
   readonly cut: boolean;
   readonly underWay: number;
-  /** Messages that wait behind a cut. */
+  /** The number of messages that are held back, as behind a cut, until TCP resends them. */
   readonly held: number;
 }
 
 export interface SeenConnection {
-  /** The process that opened the connection. */
+  /** The name of the process that opened the connection. */
   readonly from: string;
   readonly to: string;
   /**
    * What the connection is for. `unused`: that process has given it up, and no longer knows what it was for.
    */
   readonly what: 'unused' | 'bus' | 'replication' | 'migrate' | 'command' | 'pubsub' | 'client';
-  /** `closing`: one end has closed it. */
+  /** The state of the connection. `closing`: one end has closed it. */
   readonly state: 'connecting' | 'open' | 'closing';
 }
 

@@ -12,7 +12,7 @@ export interface SeenLog {
   readonly kind: 'log';
   readonly at: number;
   readonly lines: readonly string[];
-  /** How many it has written in all. */
+  /** How many lines the process has logged in all, including those that are no longer in `lines`. */
   readonly total: number;
 }
 

@@ -12,16 +12,17 @@ export interface LossesQuestion {
 
 interface Share {
   readonly name: string;
-  /** The database of a key, else 0. */
+  /** The key's database if `name` is a key, or 0 if it is a client. */
   readonly db: number;
   readonly writes: number;
 }
 
 interface Tally {
-  /** The names with the most lost writes, the largest first. */
+  /** The keys or clients with the most lost writes, the largest count first. */
   readonly top: readonly Share[];
-  /** How many more names there are, and how many writes have one of them. */
+  /** How many further keys or clients have lost writes. */
   readonly others: number;
+  /** How many lost writes belong to a key or client that is not in `top`. */
   readonly otherWrites: number;
 }
 
@@ -31,7 +32,7 @@ export interface Losses {
   readonly byKey: Tally;
   readonly hasFurtherKeys: boolean;
   readonly byClient: Tally;
-  /** Lost writes without a row, which are in neither tally. */
+  /** The number of lost writes whose rows the ledger has dropped. They are in neither tally. */
   readonly forgotten: number;
 }
 

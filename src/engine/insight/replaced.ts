@@ -13,12 +13,13 @@ export interface ReplacedQuestion {
 }
 
 export interface DroppedHistory {
-  /** The server that had the last copies, and the number of the note that led to their end. */
+  /** The name of the server that had the last copies of these writes. */
   readonly node: string;
+  /** The number of the note that led to the end of these writes' last copies. */
   readonly note: number;
   /** How many writes went, or null once the ledger has forgotten rows. */
   readonly writes: number | null;
-  /** One of them looks like the taking of a lock. */
+  /** Whether one of these writes looks like the taking of a lock. */
   readonly hasLock: boolean;
 }
 

@@ -15,39 +15,46 @@ import type { QueriedRun } from './queriedRun';
 
 export interface ReshardQuestion {
   readonly kind: 'reshard';
-  /** A later `--cluster fix` counts as part of the move. */
+  /** Whether a later `--cluster fix` counts as part of the move. */
   readonly withFixes?: boolean;
 }
 
 export interface ReshardProgress {
   readonly kind: 'reshard';
-  /** The number of the command's note, and its words. */
+  /** The number of the note of the operator's command line. */
   readonly n: number;
   readonly argv: readonly string[];
   readonly state: 'running' | 'done' | 'stopped' | 'failed';
   readonly endedAt: number | null;
-  /** The slots and keys that have moved. */
+  /** How many slots have moved so far. */
   readonly slots: number;
+  /** How many keys have moved so far. */
   readonly keys: number;
   /** How many slots are to move. Null while the operator still reads the cluster, and after its end. */
   readonly total: number | null;
-  /** After a failure, the last error that it printed, or ''. */
+  /** After a failure, the last error that redis-cli printed. Otherwise ''. */
   readonly error: string;
-  /** After a failure, an end of its last move that went down while it ran. */
+  /**
+   * After a failure, the source or target of the last move, if its process ended while the command ran.
+   * Otherwise null.
+   */
   readonly down: DownEnd | null;
-  /** In a move by hand: the first slot with keys, and the keys of its first MIGRATE. Null if none is sent. */
+  /**
+   * In a move by hand, a scale-out or -in, or make-cluster: the first slot with keys, and the keys of its
+   * first MIGRATE. Null if none is sent.
+   */
   readonly migrated: MigratedBatch | null;
-  /** What the operator has asked for so far, only in a scale-out. */
+  /** The meetings and slot moves that the operator has started so far, only in a scale-out. */
   readonly sent?: OperatorRequests;
   /** The commands that make-cluster and scale-in have printed. */
   readonly echoed?: readonly string[];
-  /** The time that the rest of a move key by key takes at its speed so far, µs. */
+  /** An estimate of the time that a key-by-key move still needs at its speed so far, µs. */
   readonly timeLeft?: number;
 }
 
-/** What the operator has asked for so far. */
+/** The meetings and slot moves that the operator has started so far. */
 interface OperatorRequests {
-  /** The addresses of CLUSTER MEET. */
+  /** The addresses that the operator has sent in CLUSTER MEET. */
   readonly met: readonly string[];
   /** Each atomic migration, and the first slot that has moved with keys by MIGRATE. */
   readonly moves: readonly {
@@ -71,7 +78,7 @@ interface MigratedBatch {
 const moves = ([first, , subcommand]: readonly string[]): boolean =>
   ownProgram(first) !== null || subcommand === 'reshard' || subcommand === 'rebalance';
 
-/** The programs during which the outermost job has its plan. */
+/** The operator's subprograms that run only once the outermost job has decided which slots to move. */
 const planned: ReadonlySet<ProgramName> = new Set([
   'moveBatch',
   'migrateRanges',
@@ -106,7 +113,7 @@ const errorIn = (line: string): string | undefined =>
 /** O14. The slots and keys of the atomic migrations that the command has begun and that have succeeded. */
 function movedAtomically(since: readonly Note[], n: number): { slots: number; keys: number } {
   const moved = { slots: 0, keys: 0 };
-  /** By the latest note of each migration: the keys of its snapshot. */
+  /** By the number of each migration's latest note: how many keys its snapshot has. */
   const keysBy = new Map([[n, 0]]);
   for (const note of since) {
     const keys = note.causes.map((cause) => keysBy.get(cause)).find((each) => each !== undefined);
@@ -159,7 +166,7 @@ function downEnd(during: readonly Note[], n: Note['n']): DownEnd | null {
   return down ? { name: down.process, end: down.process === ends[0] ? 'source' : 'target' } : null;
 }
 
-/** Keys of one MIGRATE, unless --cluster-pipeline says otherwise. */
+/** How many keys one MIGRATE carries, unless --cluster-pipeline says otherwise. */
 const PIPELINE = 10;
 
 const optionIn = (argv: readonly string[], option: string): string | null =>

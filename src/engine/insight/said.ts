@@ -4,7 +4,7 @@ import type { Note, NoteContent } from '../record';
 import { OPERATOR, canInterrupt } from '../actions/operator';
 import type { QueriedRun } from './queriedRun';
 
-/** Asks for the last `count` lines. */
+/** A query for the last `count` lines of people's commands and the replies to them. */
 export interface SaidQuestion {
   readonly kind: 'said';
   readonly count: number;
@@ -31,7 +31,7 @@ export interface SaidPage {
   readonly lines: readonly SaidLine[];
   /** How many remembered lines there are in all. */
   readonly all: number;
-  /** The operator's redis-cli --cluster is at work. */
+  /** Whether the operator's `redis-cli --cluster` is running. */
   readonly busy: boolean;
 }
 

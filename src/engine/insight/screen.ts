@@ -3,7 +3,10 @@
 import type { Note, NoteType } from '../record';
 import type { QueriedRun } from './queriedRun';
 
-/** Asks for the notes after that number. If time has been turned back to before it, asks for all. */
+/**
+ * A query for the notes that terminals and clients show, after the note with the number `after`. If time has
+ * been turned back to before that note, it asks for all.
+ */
 export interface ScreenQuestion {
   readonly kind: 'screen';
   readonly after: number;
@@ -12,7 +15,7 @@ export interface ScreenQuestion {
 export interface ScreenPage {
   readonly kind: 'screen';
   readonly at: number;
-  /** False if the notes continue where the previous answer ended. */
+  /** Whether `notes` replaces all earlier answers. False if they continue where the previous answer ended. */
   readonly whole: boolean;
   /** Number of the run's latest note. */
   readonly last: number;

@@ -13,7 +13,7 @@ export interface SettingsQuestion {
 export interface SeenSetting {
   readonly parameter: string;
   readonly value: string;
-  /** The default. */
+  /** The parameter's default value in this server's version. */
   readonly usual: string;
   /** The value in redis.conf, if it differs. The next start reads it. */
   readonly inFile: string | null;

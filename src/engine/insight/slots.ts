@@ -15,7 +15,7 @@ export interface SlotsQuestion {
 export interface SlotMap {
   readonly kind: 'slots';
   readonly at: number;
-  /** The whole ring in order. `owner` is null if there is none. */
+  /** All slots as ranges, in order, each with its owner's name, or null without an owner. */
   readonly runs: readonly { readonly first: number; readonly last: number; readonly owner: string | null }[];
   /** Number of keys in each slot that has some: slot, count, slot, count … */
   readonly keys: readonly number[];
@@ -27,7 +27,7 @@ export interface OpenSlot {
   readonly slot: number;
   readonly at: string;
   readonly how: 'migrating' | 'importing';
-  /** The node at the other end. */
+  /** The name of the node at the other end of the migration. */
   readonly peer: string;
 }
 

@@ -21,7 +21,9 @@ export interface StreamTail {
   readonly offset: number;
   /** Offset of the backlog's first byte; null without a backlog. */
   readonly firstByte: number | null;
-  /** The newest first. `offset` is the stream's offset after the command. */
+  /**
+   * The last commands in the backlog, the newest first. `offset` is the stream's offset after the command.
+   */
   readonly commands: readonly { readonly offset: number; readonly argv: readonly string[] }[];
   readonly replicas: readonly {
     readonly name: string;

@@ -15,7 +15,7 @@ interface WatchedRow {
   readonly role: AnyInstance['role'];
   /** The flags as SENTINEL prints them, without the role: `s_down,o_down`. */
   readonly flags: string;
-  /** The last valid reply to a ping, ms ago. */
+  /** The time since the instance's last valid reply to a ping, ms. */
   readonly okPing: number;
   /** For a replica: its link to its master, offset and priority. */
   readonly replica: { readonly linkUp: boolean; readonly offset: number; readonly priority: number } | null;

@@ -9,7 +9,10 @@ export interface WhyQuestion {
   readonly note: number;
 }
 
-/** A note and its causes, the main line first. Each note appears only once. */
+/**
+ * A note with the tree of its causes. The first entry of `because` is the main line, which explains most.
+ * Each note appears only once.
+ */
 export interface Cause {
   readonly note: Note;
   readonly because: readonly Cause[];
@@ -52,7 +55,10 @@ function notesByNumber(notes: readonly Note[]): NoteLookup {
   };
 }
 
-/** The number of steps from a note back to an action; 0 if there is none. */
+/**
+ * A function that counts the notes on the longest line of causes from a note back to an action; 0 if there is
+ * none.
+ */
 type Length = (note: Note) => number;
 
 function lengthsOf(byNumber: NoteLookup): Length {

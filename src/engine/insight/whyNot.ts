@@ -144,7 +144,7 @@ function attempt({ name, cluster, node }: SeenNode, looked: QueriedRun): readonl
 const isWordOf = (note: Note, voter: string): note is NonNullable<Voter['word']> =>
   note.process === voter && (note.type === 'voted' || note.type === 'voteRefused');
 
-/** Every master that the candidate counts, and its vote or refusal in that epoch. */
+/** Returns every master with slots in the candidate's table, with its vote or refusal in that epoch. */
 function votersOf(candidate: string, epoch: number, { run, notes }: QueriedRun): readonly Voter[] {
   const seen = nodeNamed(run, candidate);
   if (!seen) return [];

@@ -23,12 +23,15 @@ export type State = (typeof states)[number];
 /** The word that stands for any master before `has`, so that a goal does not give away which one. */
 export const ANY_MASTER = 'master';
 
-/** How busy and how full a server is now. Without a name, each is the highest of any running server. */
+/**
+ * The names of the counts that say how busy and how full a server is now. In a fact that names no server,
+ * each means the highest value of any running server.
+ */
 export const gauges = ['load', 'memory-share', 'response-time', 'waiting', 'evicting'] as const;
 export type Gauge = (typeof gauges)[number];
 export const isGauge = (count: string): count is Gauge => (gauges as readonly string[]).includes(count);
 
-/** What can be counted: in the whole run, and of one server. Besides these, notes are counted by their type. */
+/** The names of what a fact can count in the whole run. Besides these, notes are counted by their type. */
 export const quantities = [
   'lost',
   'at-risk',
@@ -52,7 +55,10 @@ export const quantities = [
   'failing',
   ...gauges,
 ] as const;
-/** What `unserved` meant up to rules 3: slots without a working master. Work handed in then is still marked by it. */
+/**
+ * The name of the count of slots without a working master, which is what `unserved` meant up to rules 3. Work
+ * that was handed in then is still graded by it.
+ */
 export const UNSERVED_BY_MASTERS = 'unserved-by-masters';
 export const quantitiesOfServers = [
   'keys',
@@ -77,7 +83,10 @@ export type Fact =
       readonly name: string;
       readonly state: State;
       readonly of: string | null;
-      /** With `has`: the key has this string as its value, or has another value. */
+      /**
+       * For the state `has`: a string to compare the key's value with, and whether they must be equal or
+       * differ.
+       */
       readonly value?: { readonly text: string; readonly isEqual: boolean };
     }
   /**

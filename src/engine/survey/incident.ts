@@ -10,7 +10,7 @@ import type { RunState } from '../kernel/state';
 import { isFailingOver } from '../sentinel/state';
 import type { OutageCause } from './view';
 
-/** How long writes to a slot have failed at a process for a cause, µs. */
+/** One cause for which writes to a slot have failed at a process, and for how long in all (`lasted`, µs). */
 interface Blockage {
   readonly cause: OutageCause;
   readonly node: string | null;
@@ -19,18 +19,18 @@ interface Blockage {
 }
 
 export interface Incident {
-  /** The totals when it began. */
+  /** The run's totals when the incident began: µs without service, ended outages, and lost writes. */
   before: { readonly unserved: number; readonly outages: number; readonly lost: number };
-  /** When a server last failed, returned or changed its role. */
+  /** When a server last failed, returned or changed its role, µs. */
   changedAt: number;
-  /** The beginning of the last outage that has been assigned to an incident. */
+  /** When the last outage that was assigned to an incident began, µs. Null before the first. */
   outageAt: number | null;
-  /** The lost writes when all was last served. */
+  /** The number of writes that had been lost at the last instant without an outage. */
   lostBeforeOutage: number;
   /** The causes for which writes have failed in this incident, up to `countedAt`. */
   blockages: Blockage[];
   countedAt: number;
-  /** The servers that were promoted in it. */
+  /** The names of the servers that were promoted in this incident. */
   heirs: string[];
 }
 
@@ -55,7 +55,7 @@ const beginnings: ReadonlySet<string> = new Set([
   'manualFailoverStarted',
 ]);
 
-/** Notes of the later steps of an incident, which may interrupt the service once more. */
+/** The types of notes that continue an incident, and may interrupt the service once more. */
 const steps: ReadonlySet<string> = new Set([
   'promoted',
   'becameMaster',
@@ -66,7 +66,10 @@ const steps: ReadonlySet<string> = new Set([
   'healed',
 ]);
 
-/** An outage that begins so soon after a step or another outage is part of the same incident, µs. */
+/**
+ * The longest gap after a step of an incident, or after an outage, for which a new outage is still part of
+ * that incident, µs.
+ */
 const FOLLOWS_WITHIN = 500_000;
 
 function begin(incident: Incident, { total, ended }: Outages): void {

@@ -74,7 +74,9 @@ export function followLab(run: RunState, monitor: Monitor, { spares, copied }: R
     if (seen) spares.delete(seen.name);
 }
 
-/** The address of a master that has not been started. */
+/**
+ * Returns the address of a replica's master as `awaits`, if no server has been started there. Otherwise null.
+ */
 export function awaitedBy(
   run: RunState,
   { server: { master } }: SeenServer,

@@ -101,7 +101,7 @@ export interface Observers {
   onNote(n: NoteNumber, process: string, body: NoteBody): void;
   onHandled(process: number, input: Input): void;
   onAct(action: Action, isRefused: boolean): void;
-  /** L1. Makes a change to processes, perhaps within the handling of an input, whose own notes are judged afterwards. */
+  /** L1. Runs `change`, which alters processes, maybe amid an input. That input's notes are judged later. */
   onChange<T>(change: () => T): T;
   /** Called after the run has been restored to another instant. */
   onRestored(): void;
@@ -236,7 +236,7 @@ function followNote(
   onNote(state.checkers, n, process, body);
 }
 
-/** The promises that this run has broken. Always empty if the run was created without checkers. */
+/** Returns the invariants that this run has broken. Empty if the run was created without checkers. */
 export const violations = (run: RunState): readonly Violation[] => violationsOf(stateOf(run).checkers);
 
 /** P6 to P8, for a cluster that has converged. Returns what is wrong, or true. */
@@ -285,11 +285,12 @@ function followCuts(run: RunState, config: Config, action: Extract<Action, { typ
 }
 
 export interface Service {
-  /** How long some client could not write to some slot, and could not read from one, µs. */
+  /** The total time in which some client could not write to some slot, µs. */
   readonly missing: number;
+  /** The total time in which some client could not read from some slot, µs. */
   readonly missingReads: number;
   readonly readsFail: boolean;
-  /** Since when writes fail and why, or null. */
+  /** When the present outage of writes began, µs, or null without one. `blocker` has its cause. */
   readonly since: number | null;
   readonly blocker: Blocker | null;
   /** The earlier periods in which writes failed. */
@@ -336,7 +337,7 @@ export const ledgerRows = (run: RunState, wanted: RowsWanted): readonly LedgerRo
 export const outdatedWrites = (run: RunState): ReadonlyMap<number, KeyFateSinceWrite> =>
   outdatedIn(ledgerOf(run), run, masterWithoutSlots(run));
 
-/** W7. The writes that are not on the master, but replaced or expired anyway. */
+/** W7. Returns the numbers of the writes that the master lacks, but that were replaced or have expired. */
 export const supersededWrites = (run: RunState): ReadonlySet<number> =>
   supersededIn(ledgerOf(run), run, masterWithoutSlots(run));
 

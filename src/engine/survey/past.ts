@@ -12,21 +12,26 @@ import { isWorkloadName } from '../names';
 import type { SentinelNote } from '../sentinel/notes';
 
 export interface PastEvents {
-  /** Masters in whose place another was promoted or chosen, until they take another role. */
+  /** The names of the masters in whose place another was promoted or chosen, until they take another role. */
   readonly replaced: Set<string>;
   /** Servers that were promoted and have not ended since. */
   readonly promoted: Set<string>;
-  /** Cluster replicas that caught up with their paused master, unless a later order or election has nothing to do with that. */
+  /**
+   * The names of the cluster replicas that have caught up with their paused master in a manual failover. A
+   * new manual failover or an ordinary election removes the name.
+   */
   readonly caughtUp: Set<string>;
   /** Processes whose last exit was a crash. */
   readonly crashed: Set<string>;
-  /** Processes that have ended since one was last added. */
+  /** The names of the processes that have ended since the last note `added`. */
   readonly ended: Set<string>;
   /** Processes whose last end was a SHUTDOWN. */
   readonly shutDown: Set<string>;
   /** Replicas whose master has ended since they were told to copy it. */
   readonly outlived: Set<string>;
-  /** The first address of each process that has ended once. No other process can have moved. */
+  /**
+   * The first client address of each process that has ever ended, by name. No other process can have moved.
+   */
   readonly firstAddresses: Map<string, Address>;
   /** When each server last acknowledged a write that came from no workload, µs. */
   readonly writtenAt: Map<string, number>;

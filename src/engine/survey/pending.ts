@@ -34,7 +34,10 @@ export interface StuckRequest {
 /** The age from which a request counts as stuck, µs. A younger one may just be on its way. */
 const STUCK_AFTER = 100_000;
 
-/** The latest request that waits at one of these servers, or whose connection one of them has refused. */
+/**
+ * Returns the workload's latest request that is stuck at one of the named servers, or whose connection one of
+ * them has refused. Null if there is none.
+ */
 export function stuckRequest(
   { processes, now }: RunState,
   servers: ReadonlySet<string>,

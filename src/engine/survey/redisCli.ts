@@ -99,7 +99,9 @@ export function isRefusedByReplica({ processes }: RunState, last: Note | null): 
   });
 }
 
-/** The default of --cluster-threshold. */
+/**
+ * The share by which a master's slot count may differ from an even one: the default of --cluster-threshold.
+ */
 const TOLERATED = 0.02;
 
 /** The masters with the most and the fewest slots in their own tables, if one is too far from an even share. */

@@ -96,7 +96,10 @@ function isLocked(process: ProcessRecord): boolean {
   return server.parameters.requirepass !== '' || countClients(server) + bus >= server.parameters.maxclients;
 }
 
-/** The requirepass of its master, if its masterauth differs from it. */
+/**
+ * Returns the requirepass of a replica's master, if the replica has no link and its masterauth differs.
+ * Otherwise null.
+ */
 function missingPassword(run: RunState, process: ProcessRecord): string | null {
   const { master, parameters } = serverOf(process);
   if (process.status !== 'up' || !master || master.state === 'connected' || master.transfer !== null)

@@ -47,10 +47,13 @@ function freeShard(shards: Shards, least: number): number {
   return shard;
 }
 
-/** Notes of a node that begins to copy another master. */
+/** The types of the notes by which a node begins to replicate another master. */
 const moves: readonly string[] = ['demoted', 'replicates', 'replicaMigrated'];
 
-/** Returns the index of a process whose shard may have changed. */
+/**
+ * Updates `shards` for a note. Returns the index of the note's process if its shard may have changed, or else
+ * null.
+ */
 export function followShard(
   shards: Shards,
   run: RunState,

@@ -7,7 +7,7 @@ import type { RunState } from '../kernel/state';
 export interface BelievedRange {
   readonly first: number;
   readonly last: number;
-  /** The owner of the range, or null if the client knows none. */
+  /** The name of the range's owner, or null if the client knows none. */
   readonly server: string | null;
 }
 

@@ -20,7 +20,7 @@ const areApart = ({ paths }: RunState, a: ServerView, b: ServerView): boolean =>
   isCut(paths, b.index, a.index) ||
   (a.nodeTimeout > 0 && roundTrip(pathBetween(paths, a.index, b.index)) >= a.nodeTimeout);
 
-/** The running servers that cannot talk with some other running server. */
+/** Counts the running or frozen servers that cannot talk with some other such server. */
 export function countCutOff(run: RunState, servers: readonly ServerView[]): number {
   const running = servers.filter(({ process }) => process !== 'dead');
   return running.filter((a) => running.some((b) => a !== b && areApart(run, a, b))).length;
@@ -49,7 +49,10 @@ const openSlotsOf = ({ migrating, importing, ownership, id }: ClusterState): rea
   ...importing.keys(),
 ];
 
-/** The slots that a running node has open for a move, or for which two running nodes name different owners. */
+/**
+ * Counts the slots that are migrating or importing, or whose owner differs in the tables of two nodes that
+ * are not dead.
+ */
 export function countUnsettled(run: RunState): number {
   const clusters = nodesOf(run).flatMap(({ status, cluster }) => (status === 'dead' ? [] : [cluster]));
   const open = new Set(clusters.filter(iAmMaster).flatMap(openSlotsOf));

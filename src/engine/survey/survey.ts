@@ -131,7 +131,7 @@ function observe(run: RunState, config: Config): Survey {
   };
 }
 
-/** The views of servers without a cluster, each by itself. */
+/** Returns the views of the servers in a world without a cluster. `master` is the acting master's index. */
 function serverViews(run: RunState, config: Config, master: number): ServerAlone[] {
   const servers = serversOf(run);
   const masterOf = mastersIn(servers);
@@ -253,7 +253,7 @@ function ownView(run: RunState, seen: SeenServer, master: SeenServer | null, lea
   };
 }
 
-/** What running nodes hold against another: which suspect it, how many of these are masters with slots, whether one says FAIL. */
+/** The running nodes that flag one node PFAIL or FAIL. `voters` counts the masters with slots among them. */
 interface Doubt {
   readonly by: string[];
   voters: number;

@@ -27,12 +27,13 @@ export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relatio
 /** A server or a sentinel; `role` tells which. */
 export type NodeView = ServerView | SentinelView;
 
-/** What the others hold against a process. */
+/** Which other processes suspect a process of being down, and the resulting state. */
 export interface Doubts {
   /** Names of running nodes that hold it PFAIL or FAIL in their own table, or of running sentinels that hold it down. */
   readonly suspectedBy: readonly string[];
-  /** How many of them count (masters with slots, or sentinels), and how many are needed. */
+  /** How many of `suspectedBy` count towards a failure: masters with slots, or sentinels. */
   readonly suspicions: number;
+  /** How many suspicions make a failure: a majority of the masters with slots, or the quorum. */
   readonly needed: number;
   /** The first that applies: failed, suspected, dead, frozen, up. */
   readonly state: 'failed' | 'suspected' | 'dead' | 'frozen' | 'up';
@@ -46,11 +47,11 @@ interface ProcessView extends Doubts, MessagesView {
   readonly address: string; // 127.0.0.1:7000
   readonly process: 'up' | 'frozen' | 'dead';
   readonly version: Version;
-  /** z1 …, or null where the world has no zones. */
+  /** The name of its zone, such as z1, or null if the world has no zones. */
   readonly zone: string | null;
   /** The machine on which the world's list has it, by name or IP address. Null if no list has it. */
   readonly host: string | null;
-  /** A cut separates it from at least one other process. */
+  /** Whether a cut separates it from at least one other process. */
   readonly cutOff: boolean;
   readonly relations: Relations;
 }
@@ -62,8 +63,9 @@ export interface ServerView extends ProcessView {
   readonly master: string | null;
   /** Number of its shard, from 0, which decides its colour. */
   readonly shard: number;
-  /** Its row in the shard, from 0, which it keeps while it belongs to it; and the most rows that the shard has had. */
+  /** Its row within its shard in the picture, from 0. It keeps the row while it belongs to the shard. */
   readonly row?: number;
+  /** The most rows that its shard has had. */
   readonly rows?: number;
   readonly configEpoch: number;
   readonly currentEpoch: number;
@@ -77,67 +79,66 @@ export interface ServerView extends ProcessView {
   /** W9. Age of the oldest acknowledged write that it lacks, µs; null for masters, dead servers, and during a full copy. */
   readonly behind: number | null;
   /**
-   * W9. Why a replica's `lag` and `behind` are no ordinary lag. Either it does not follow a living master
-   * that acts for its group: it follows a replaced master, or lacks the last write that its dead master
-   * acknowledged, or neither. Or it has taken writes of its own, or lacks those that its master took as a
-   * replica.
+   * W9. Why a replica's `lag` and `behind` are no ordinary lag, or null. `followsOld`: its master was
+   * replaced. `lacksWrites`: it lacks its dead master's last write, or writes that its master took as a
+   * replica. `ownWrites`: it has taken writes itself. `unled`: it follows no living, acting master.
    */
   readonly unmeasured?: 'followsOld' | 'lacksWrites' | 'ownWrites' | 'unled' | null;
   readonly linkUp: boolean;
-  /** A running master that refuses writes because too few replicas keep up (min-replicas-to-write). */
+  /** Whether it is a running master that refuses writes because of min-replicas-to-write. */
   readonly refusesWrites: boolean;
   /** Whether it is over maxmemory. Unlike `condition`, this also holds for a node without slots. */
   readonly outOfMemory?: boolean;
   /** Its maxmemory-policy, only while it is out of memory. */
   readonly maxmemoryPolicy?: string;
-  /**
-   * Why it is slow or refuses; null unless its process is up. With `busy`, `busyWith` is the command in
-   * capitals, if a client has sent it.
-   */
+  /** Why it is slow or refuses requests. Null if it is well, or its process is not up. */
   readonly condition: ServerCondition | null;
+  /** With the condition `busy`: the command in capitals, if a client has sent it. */
   readonly busyWith: string | null;
-  /** With `overloaded`, a key that a third of its waiting requests ask for. With `paused`, the reason. */
+  /** With the condition `overloaded`: a key that a third of its waiting requests ask for, or null. */
   readonly hotKey: string | null;
+  /** With the condition `paused`: what has paused it. */
   readonly pausedBy: 'command' | 'failover' | 'shutdown' | 'slotMigration' | null;
-  /** Its last work, from its `exited` note until the process is gone. */
+  /** What the process does between its `exited` note and its end. Absent at other times. */
   readonly ending?: ExitActivity;
-  /** Its latest conditions, the present one included. */
+  /** The latest periods in which it was slow or refused requests, the present one included. */
   readonly history?: readonly PastCondition[];
   /** W12. When (µs) it lost the last copy of initial keys, and of how many. */
   readonly keyLosses?: readonly { readonly at: number; readonly keys: number }[];
   /** W18. How many of the writes that it lost are back, for each event. An event is known by the number of losses before it. */
   readonly recoveries?: readonly { readonly lossesBefore: number; readonly writes: number }[];
-  /** Its disk syncs nothing. It may go on serving meanwhile. */
+  /** Whether its disk syncs nothing at present. It may go on serving meanwhile. */
   readonly diskStalled: boolean;
-  /** Its link has never been up, and nothing is wrong: it shakes hands, or its master has yet to begin the copy. */
+  /** Whether this replica's link is new and healthy, and its first full copy has yet to begin. */
   readonly awaitsCopy?: boolean;
-  /** Like `awaitsCopy`, for a replica with a history of its own, while it shakes hands. */
+  /** Whether this replica is in the handshake of a new, healthy link, and may not need a full copy. */
   readonly connects?: boolean;
   /** Progress of a full copy, 0…1, or null. */
   readonly copying: number | null;
-  /** Its repeated full copies. Set from the second in a row on, also between the attempts. */
+  /** This replica's loop of failing full copies, or null. It stays set between the attempts. */
   readonly copyLoop: CopyLoop | null;
   readonly clusterState: 'ok' | 'fail';
   /** S7 to S10. Why a running master that claims slots has the state `fail`. M3: a slot that it imports misses a failover. */
   readonly downBecause: 'minority' | 'uncovered' | 'openImport' | 'waiting' | null;
   /** Its cluster-require-full-coverage. */
   readonly needsCoverage?: boolean;
-  /** The node to which one of its slots is being moved. */
+  /** The name of the node to which one of its slots is being moved, or null. */
   readonly movesSlotsTo: string | null;
-  /** redis-cli is carrying out that move. Otherwise the slot is only open. Absent without a move. */
+  /** Whether redis-cli is moving a slot to `movesSlotsTo`. False if it is only open; absent without one. */
   readonly isResharded?: boolean;
   readonly migrations?: readonly MigrationView[];
   /** Its present cluster-node-timeout, µs; 0 without a cluster. */
   readonly nodeTimeout: number;
   /** How many nodes it knows, itself included; 0 without a cluster. */
   readonly knows: number;
-  /** Some running node holds it FAIL, or some running sentinel holds it odown. */
+  /** Whether some running node has flagged it FAIL, or some running sentinel ODOWN. */
   readonly failed: boolean;
   readonly keys: number;
   /** Bytes in use, as INFO estimates them. */
   readonly memory: number;
-  /** The limit of its memory, 0 for none; and the time that every command takes there, µs. */
+  /** Its maxmemory in bytes, or 0 for no limit. */
   readonly maxmemory: number;
+  /** The time that every command takes on this server, µs. */
   readonly commandTime: number;
   readonly load: LoadView;
   /** Whether it has evicted keys in the last two seconds, and is still full. */
@@ -145,21 +146,21 @@ export interface ServerView extends ProcessView {
   readonly strains?: readonly Strain[];
   readonly election: ElectionView | null;
   readonly countdown?: Countdown;
-  /** A sentinel has chosen it as the next master. */
+  /** Whether a sentinel has chosen it as the next master. */
   readonly chosen: boolean;
   /**
    * Whether the sentinels will replace it. Set only on the acting master, and null while they have nothing to
    * do.
    */
   readonly sentinelOutlook: SentinelOutlook | null;
-  /** Without a cluster: it was added, and has had nothing to do with the other servers or the clients. */
+  /** Whether it was added to a world without a cluster, and no server or client has used it yet. */
   readonly spare: boolean;
   readonly scaling?: ScalingProgress | null;
-  /** Whether the world can grow. Only one server has it: see growth.ts. */
+  /** Whether the world can get sentinels or become a cluster. Set on one server: see survey/growth.ts. */
   readonly growth?: GrowthView;
   /** What a crash or a failover would mean for it. Absent in a cluster. */
   readonly prospects?: Prospects;
-  /** C78. Clients are configured with its present address. Absent where a cluster or sentinels tell them the master. */
+  /** C78. Whether clients are configured with its present address. Absent with a cluster or sentinels. */
   readonly isEndpoint?: boolean;
   /** In the lab: the address of its master, if no server is there. */
   readonly awaits?: string;
@@ -188,7 +189,7 @@ export interface Prospects {
 
 /** A full copy that starts again and again. */
 export interface CopyLoop {
-  /** How many have begun. */
+  /** How many full copies have begun in a row. */
   readonly attempts: number;
   /** What ended the last that failed: client-output-buffer-limit, a format that the replica cannot read, or a closed link. */
   readonly cause: 'outputLimit' | 'format' | 'linkLost';
@@ -198,17 +199,21 @@ export interface CopyLoop {
 export interface Segment {
   readonly first: number;
   readonly last: number;
-  /** The node with the highest claim, or null if no node claims it. */
+  /** The name of the node whose claim has the highest config epoch, or null if none claims the range. */
   readonly owner: string | null;
   readonly shard: number;
-  /** V1. Every client would get its write acknowledged, though perhaps by a master that is being replaced. */
+  /** V1. Whether every client's write would be acknowledged, if only by a master that is being replaced. */
   readonly served: boolean;
-  /** Why writes fail, and why reads do. Each is absent while they succeed. */
+  /** Why writes to these slots fail. Absent while they succeed. */
   readonly blocker?: Blocker;
+  /** Why reads of these slots fail. Absent while they succeed. */
   readonly readBlocker?: Blocker;
 }
 
-/** No process in `from` can send to one in `to`. Unless it is one way, `from` is the smaller side. Cuts do not overlap. */
+/**
+ * A network partition: no process named in `from` can send to one in `to`. Unless it is one way, `from` is
+ * the smaller side. Cuts do not overlap.
+ */
 export interface Cut {
   readonly from: readonly string[];
   readonly to: readonly string[];
@@ -216,8 +221,9 @@ export interface Cut {
 }
 
 /**
- * Whether the slots of a master will be taken over if nothing changes, or why not. There is one for each master that does not run,
- * that a majority misses, or that a cut or new addresses keep from a majority. One cut link or a short command makes none.
+ * A forecast of whether a master's slots will be taken over if nothing changes, or why not. There is one for
+ * each master that does not run, that a majority cannot reach, or that a cut or new addresses keep from a
+ * majority. One cut link or a short command makes none.
  */
 export interface Outlook {
   readonly master: string;
@@ -241,20 +247,22 @@ export interface Outlook {
     | 'uncertain';
   /** Why other masters get no answer from it. Null if they do. */
   readonly silence: 'dead' | 'frozen' | 'busy' | 'cut' | 'slowLink' | 'newAddress' | null;
-  /** Some node misses it; enough masters miss it, and can tell one node, for a FAIL. Either may have happened already. */
+  /** Whether some node will suspect the master, or already does. */
   readonly willSuspect: boolean;
+  /** Whether enough masters will suspect it, and can tell one node, for a FAIL. That may have happened. */
   readonly willFail: boolean;
-  /** The failover depends on a node that is busy or slow, so an answer or a vote may come too late. */
+  /** Whether the failover depends on a busy or slow node, so an answer or a vote may come too late. */
   readonly mayStall: boolean;
-  /** The election may be lost, and the replica's data will be too old for another. */
+  /** Whether the replica may lose the election, and then have data too old for another. */
   readonly mayRunOut: boolean;
   readonly replica: string | null;
-  /** That replica has missed the FAIL message, or gets it late. */
+  /** Set if `replica` has missed the FAIL message, or gets it late. */
   readonly isUnaware?: true;
   /** The earliest time (µs) of the next step, if the rules fix one. */
   readonly due: number | null;
-  /** The numbers of the missing condition: `have` of `need` (reachable masters, votes …). */
+  /** The present value of what `state` depends on, such as reachable masters, votes or the data's age. */
   readonly have: number;
+  /** The threshold that `have` is compared with. */
   readonly need: number;
 }
 
@@ -264,16 +272,15 @@ export type { ClientView, ProgramView };
 export interface LedgerTotals {
   readonly sent: number;
   readonly acknowledged: number;
-  /** The writes that were sent and never acknowledged: answered with an error, or given up. */
+  /** The number of writes that were sent and never acknowledged: answered with an error, or given up. */
   readonly failed: number;
   readonly lost: number;
   readonly lostBy: Readonly<Record<LossReason, number>>;
-  /**
-   * The writes applied by the key's owner and all its running replicas, at least one; by the owner and some
-   * other servers; by the owner alone.
-   */
+  /** How many writes are on the key's owner and on all its running replicas, at least one. */
   readonly everywhere: number;
+  /** How many writes are on the key's owner and on some other servers, but not `everywhere`. */
   readonly someReplicas: number;
+  /** How many writes are on the key's owner alone. */
   readonly masterOnly: number;
   /** The writes that are not on a running owner, but on another server, on a disk or in flight. */
   readonly elsewhere: number;
@@ -292,8 +299,9 @@ export interface Totals {
   readonly redirects: number;
   readonly errors: number;
   readonly writesAcknowledged: number;
-  /** The writes that have ever been lost, and how many of them are back (W18). */
+  /** The number of writes that have ever been lost, including those that are back. */
   readonly writesLost: number;
+  /** W18. How many of the lost writes are back. */
   readonly writesRecovered: number;
   /** W12. Initial keys that were lost before any client wrote them, and are not back. */
   readonly keysLost: number;
@@ -303,11 +311,13 @@ export interface Totals {
   readonly missRatio: number;
   /** W11. Acknowledged writes that will be lost if things go on as they are. */
   readonly writesAtRisk: number;
-  /** V4. Virtual time during which some client could not write to some slot, and could not read from one, µs. */
+  /** V4. The total virtual time during which some client could not write to some slot, µs. */
   readonly unserved: number;
+  /** V4. The total virtual time during which some client could not read from some slot, µs. */
   readonly unreadable: number;
-  /** The parts of `unserved` and of the writes that are still lost since the last fault, outage or change of master began (`incident.ts`). */
+  /** The part of `unserved` in the last incident: since the last fault, outage or change of master began. */
   readonly unservedInIncident: number;
+  /** How many of the writes that were lost in the last incident (survey/incident.ts) are still lost. */
   readonly lostInIncident: number;
   /** How many ended outages `unservedInIncident` adds up. */
   readonly outagesInIncident: number;
@@ -328,7 +338,7 @@ export interface SentinelView extends ProcessView {
   readonly tilt: boolean;
   /** Name of the process that it considers the master, or null if it watches none. */
   readonly follows: string | null;
-  /** Its ping to that process is overdue. */
+  /** Whether its ping to the master in `follows` is overdue. */
   readonly isUnanswered?: boolean;
   /** Its verdicts on the servers and sentinels that it holds down. */
   readonly verdicts: readonly SentinelVerdict[];
@@ -336,9 +346,9 @@ export interface SentinelView extends ProcessView {
   readonly knownReplicas: number;
   /** How many other sentinels it knows. */
   readonly knownSentinels: number;
-  /** Its last vote, with the sentinel's name. */
+  /** Its last vote for a failover leader: that sentinel's name, and the epoch. Null if it has none. */
   readonly vote: { readonly for: string; readonly epoch: number } | null;
-  /** The failover that it leads, or stands for. */
+  /** The failover that this sentinel leads, or seeks votes to lead. Null without one. */
   readonly failover: SentinelFailoverView | null;
 }
 
@@ -349,7 +359,10 @@ interface SentinelVerdict {
 }
 
 interface SentinelFailoverView {
-  /** Redis's name: wait_start, select_slave, send_slaveof_noone, wait_promotion, reconf_slaves, update_config. */
+  /**
+   * The step, by Redis's name: wait_start, select_slave, send_slaveof_noone, wait_promotion, reconf_slaves or
+   * update_config.
+   */
   readonly state: string;
   readonly epoch: number;
   readonly votes: number;
@@ -366,8 +379,8 @@ export interface Survey {
   readonly cuts: readonly Cut[];
   readonly clients: readonly ClientView[];
   readonly totals: Totals;
-  /** A person's redis-cli --cluster is at work, as the operator or in a terminal. */
+  /** Whether a person's `redis-cli --cluster` is running, as the operator or in a terminal. */
   readonly operating: boolean;
-  /** V10. The effect of a change of the workload, or of a remedy, has yet to show. */
+  /** V10. Whether a change of the workload, or a remedy for overload, has yet to show its effect. */
   readonly isSettling?: boolean;
 }

@@ -173,7 +173,7 @@ function formServers(
   ];
 }
 
-/** The world as its list says. */
+/** Creates the states of the servers at time 0 from the explicit list in `config.servers`. */
 function formListed(
   config: Config,
   run: RunState,

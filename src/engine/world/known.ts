@@ -34,7 +34,10 @@ export function knownBy(run: RunState, config: Config): Omit<ClientOptions, 'kin
   return { seeds, group, slotTable: new Int16Array(0), ...settingsOf(config) };
 }
 
-/** L4. A master, one that is copied if there is one, and the replicas. */
+/**
+ * L4. Returns the names and addresses that a new client of the lab knows: first a master, if possible one
+ * with a replica, then all replicas.
+ */
 export function placesInLab(run: RunState): Required<KnownNode>[] {
   const servers = serversOf(run);
   const masterOf = mastersIn(servers);
@@ -94,7 +97,10 @@ function replicasIn(run: RunState, config: Config): Map<number, readonly number[
 export const poolOf = (config: Config): ClientOptions['pool'] =>
   config.connections > 0 ? { size: config.connections, timeout: config['pool-timeout'] } : undefined;
 
-/** S28. The place of an owner as CLUSTER SLOTS gives it. If it is none of the known ones, it is one more. */
+/**
+ * S28. Returns the index in `seeds` of a slot owner's address, as CLUSTER SLOTS gives it. An unknown address
+ * is appended first.
+ */
 function seedFor(
   run: RunState,
   { addresses, state }: ProcessRecord,

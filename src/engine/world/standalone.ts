@@ -69,24 +69,27 @@ export interface PlacedCopy {
 
 interface ReplicationOptions {
   readonly servers: readonly PlacedCopy[];
-  /** Seconds since 1970 at virtual 0. */
+  /** Unix time in seconds at virtual time 0. */
   readonly startTime: number;
   /** A uniform integer in [0, below). */
   random(below: number): number;
-  /** An open connection between two servers (by index), each end tagged. */
+  /** Creates an open connection between two servers, given by their indexes, and returns its ID. */
   connect(link: Connect): ConnectionId;
 }
 
-/** A further server of such a world. It copies no master. */
+/** Creates the state of a new server without a cluster. It replicates no master. */
 export const freshStandalone = (options: FreshServerOptions): StandaloneState => ({
   kind: 'server',
   server: freshServer(options),
 });
 
-/** The length of one `ping`, which the master has sent by the time its replicas have joined. */
+/**
+ * The replication offset at time 0: the length of one `ping`, which the master has sent by the time its
+ * replicas have joined.
+ */
 const FIRST_OFFSET = 14;
 
-/** The first server is the master; the others copy it. */
+/** Places a server at each address: the first as the master, the others as its replicas. */
 export const copiesOfFirst = (
   addresses: readonly Address[],
   parameters: Parameters,
@@ -94,7 +97,10 @@ export const copiesOfFirst = (
 ): PlacedCopy[] =>
   addresses.map((address, index) => ({ address, version, parameters, master: index === 0 ? null : 0 }));
 
-/** R14. Masters and their replicas, settled: the first `ping` is sent and acknowledged. A master without any has no history yet. */
+/**
+ * R14. Creates the states of masters and their replicas at time 0, in sync: the first `ping` is sent and
+ * acknowledged. A master without replicas has no history yet.
+ */
 export function formReplication(options: ReplicationOptions): StandaloneState[] {
   const { servers } = options;
   const states = servers.map((_, index) => settled(options, index));
@@ -110,7 +116,7 @@ export function formReplication(options: ReplicationOptions): StandaloneState[] 
   return states;
 }
 
-/** The master at the top of a chain. */
+/** Returns the index of the master at the top of a server's chain of replicas. */
 function firstAbove(servers: readonly PlacedCopy[], index: number): number {
   const above = servers[index]?.master ?? null;
   return above === null ? index : firstAbove(servers, above);

@@ -49,7 +49,7 @@ export const membersOf = (run: RunState, config: Config, zone: string): string[]
     (isServer(kind) || kind === 'sentinel') && zoneOf(config, name) === zone ? [name] : [],
   );
 
-/** N11. A side of a cut, with zones and * replaced by the names of their processes. */
+/** N11. Returns the process names of one side of a cut, with zones and * expanded. */
 export function namesOf(
   run: RunState,
   config: Config,

@@ -21,7 +21,7 @@ import { pathOf, rdbText, store } from './dataFiles';
 /** What an incremental file holds. */
 interface IncrFileContent {
   readonly immutable: true;
-  /** The snapshot that its commands continue. */
+  /** The base snapshot to which the file's commands apply, or null without one. */
   readonly base: object | null;
   readonly result: AppendOnlyFile;
 }
@@ -52,7 +52,10 @@ const usesOldLayout = ({ shellRules }: Pick<Launch, 'shellRules'>): boolean =>
 
 // ── Writing ────────────────────────────────────────────────────────────────────────────────────────────────────
 
-/** Opens and closes the files when the server does. `closed` is their content if the server has just stopped appending. */
+/**
+ * Opens and closes the AOF files on the lab's machine when the server does. `closed` is their content if the
+ * server has just stopped appending.
+ */
 export function followAof(
   run: RunState,
   files: Files,
@@ -155,7 +158,7 @@ function closeIncr(files: Files, instance: Instance): void {
 interface ManifestLine {
   readonly name: string;
   readonly seq: number;
-  /** The base, or an incremental file. */
+  /** The kind of file that the line lists: `b` for the base, `i` for an incremental file. */
   readonly type: 'b' | 'i';
 }
 

@@ -17,6 +17,8 @@ export function rdbText(format: number): string {
 export const pathOf = (settings: Settings, parameter: string): string =>
   resolvePath(settings.dir, valueIn(settings, parameter));
 
-/** Writes a file that holds saved data. Its text is only for people. */
+/**
+ * Writes a data file on the lab's machine. `holds` is the saved data, and `text` only what people see of it.
+ */
 export const store = (files: Files, path: string, text: string, holds: object): unknown =>
   put(files, path, { immutable: true, kind: 'file', text, holds });

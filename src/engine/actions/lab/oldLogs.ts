@@ -11,7 +11,10 @@ import type { LogEntry } from '../../logging/logs';
 const OF_RULES_4 =
   /^. (?:(?:oO0|\w+ version=|Running mode|Sentinel ID|Node configuration loaded|No cluster configuration|Ready to accept|Cluster state changed|\w+ is now ready to exit|[+-][a-z]).*|\w+ MODE enabled|User requested shutdown\.{3}|\w+ \S+ crashed by signal: 11)/;
 
-/** Lines about keys in slots that the node does not own. */
+/**
+ * Matches the log lines that releases before rules 8 did not print: those about keys in slots that the node
+ * does not own.
+ */
 const SINCE_RULES_8 = /^. (?:I have keys for|Deleting keys in dirty slot) /;
 
 /**

@@ -70,7 +70,7 @@ export function roleOf(run: RunState, { index }: Instance): LogRole {
   return isReplica((processAtIndex(run, index).state as ServerProcess).server) ? 'S' : 'M';
 }
 
-/** What --version and --help print. */
+/** Returns the line that a server prints for --version. */
 export function versionLine(launch: Launch): string {
   const { product, release } = traitsOf(launch);
   return `${product} server v=${release} sha=${commitOf(launch)}:0 malloc=libc bits=64 build=0`;

@@ -37,7 +37,10 @@ export interface LabHost {
 export interface Lab {
   systemFor(caller: number): System;
   onNote(process: string, body: NoteBody): void;
-  /** To be called after each event and action. */
+  /**
+   * Brings the lab's configuration, files and terminals up to date with its servers. Call it after each event
+   * and action.
+   */
   settle(): void;
 }
 

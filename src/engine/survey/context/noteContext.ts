@@ -168,7 +168,7 @@ const assignment: Reader<'slotsAssigned'> = (run, note) => {
   };
 };
 
-/** The master of a running replica. */
+/** Returns a context with the name of the named replica's master. Empty unless it is a running replica. */
 function copiedMaster(run: RunState, name: string): NoteContext {
   const replica = run.processes.find((each) => each.name === name && each.status === 'up');
   const link = (replica?.state as Partial<ServerProcess> | undefined)?.server?.master;

@@ -4,7 +4,10 @@ import { ownerOf } from '../../cluster/slots';
 import type { RunState } from '../../kernel/state';
 import type { NoteContext } from '../../record';
 
-/** The node that has the slot in its own table: the owner that the claimant knew, or else any that runs. */
+/**
+ * Returns a context that names another node which still owns the slot by its own table. That is `known`, the
+ * owner that the claimant knew, or any node that is not dead if `known` is empty.
+ */
 export function rivalOf({ processes }: RunState, claimant: string, known: string, slot: number): NoteContext {
   const rival = processes.find(({ name, status, state }) => {
     if (name === claimant || (known === '' ? status === 'dead' : name !== known)) return false;

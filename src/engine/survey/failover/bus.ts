@@ -64,7 +64,7 @@ export function busOf(run: RunState, nodes: readonly SeenNode[]): Bus {
   }
   const canFind = (a: SeenNode, b: SeenNode): boolean => hasAddress(a, b) || hasAddress(b, a);
 
-  /** The nodes that know or will learn its address, and pass it on. */
+  /** Returns the running nodes that know or will learn this node's address, and can pass it on by gossip. */
   function guidesOf(node: SeenNode): readonly SeenNode[] {
     const found =
       guides.get(node) ??

@@ -17,7 +17,7 @@ import type { Countdown, Outlook, ServerView, Survey } from '../view';
 
 /** The age from which a ping counts as unanswered, µs. A younger one may just be on its way. */
 const UNANSWERED = 100_000;
-/** E3. The longest delay of an election for each rank, with one cron, µs. */
+/** E3. The longest delay of an election for each step of a replica's rank, including one cron tick, µs. */
 const DELAY_PER_RANK = 1_100_000;
 
 const earliest = (all: readonly Countdown[]): Countdown | null =>

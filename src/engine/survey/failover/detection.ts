@@ -15,9 +15,11 @@ import type { Outlook } from '../view';
 export interface Cluster {
   readonly run: RunState;
   readonly bus: Bus;
-  /** The nodes that run; the masters among them; and those that have slots. */
+  /** The nodes whose process is up. */
   readonly running: readonly SeenNode[];
+  /** The running masters, without replaced ones that are about to step down. */
   readonly masters: readonly SeenNode[];
+  /** The running masters that have slots. */
   readonly voters: readonly SeenNode[];
   readonly need: number;
   /** The number of masters that a node can talk to. */
@@ -32,16 +34,16 @@ export interface Cluster {
 export interface Detection extends Pick<Outlook, 'silence' | 'willSuspect' | 'willFail'> {
   /** Whether a node gets no answer from the master, for long enough to suspect it. */
   readonly misses: (node: SeenNode) => boolean;
-  /** How many masters miss it. */
+  /** How many masters get no answer from that master for long enough to suspect it. */
   readonly accusers: number;
   /**
-   * Whether some node may collect enough reports after all: by the majority in its own table, or over slow
-   * links.
+   * Whether some node may still collect enough failure reports to flag the master FAIL: by the majority in
+   * its own table, or over slow links.
    */
   mayFail(): boolean;
 }
 
-/** E3. The longest time from FAIL to the first request for votes, with two crons, µs. */
+/** E3. The longest time from FAIL to the first request for votes, including two cron ticks, µs. */
 export const ELECTION_DELAY = 1_200_000;
 const FOUR_CRONS = 400_000;
 
@@ -59,7 +61,7 @@ function isBusyTooLong(run: RunState, owner: SeenNode, observer: SeenNode): bool
   );
 }
 
-/** F3. Whether the report of that master counts there. */
+/** F3. Whether `node` counts a failure report of the master that is the second argument. */
 const counts = (node: SeenNode, { cluster }: SeenNode): boolean =>
   traitsOf(node.server).reporters === 'masters' || isVoter(cluster.table, cluster.id);
 

@@ -10,8 +10,9 @@ import type { RunState } from '../../kernel/state';
 
 export interface ElectionRecord {
   readonly epoch: number;
-  /** The master that it would replace: its id and its name. */
+  /** The interned node ID of the master that the candidate would replace. */
   readonly master: number;
+  /** The name of the master that the candidate would replace. */
   readonly about: string | undefined;
   /** The answer of each master that the request was sent to, by name. */
   readonly answers: Map<string, 'none' | 'yes' | VoteRefusal>;

@@ -175,8 +175,8 @@ function verdictOf(failure: Failure, views: readonly ServerView[]): CandidacyVer
 }
 
 /**
- * Returns the verdict for a running master that too few masters miss. Null means that it is well: no earlier
- * FAIL has begun an election, and it keeps its own majority.
+ * Returns the verdict for a running master that too few masters suspect for a FAIL. Null means that it is
+ * well: no earlier FAIL has begun an election, and it keeps its own majority.
  */
 function whileRunning(failure: Failure): CandidacyVerdict | null {
   const { bus, voters, owner, view, need, accusers, silence } = failure;

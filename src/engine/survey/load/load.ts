@@ -12,10 +12,15 @@ const EVERY_US = 250_000;
 /** How many samples are kept. They span two seconds. */
 const SAMPLES = 9;
 const SECOND = 1_000_000;
-/** After a change, the load is an average of at least so many samples. */
+/**
+ * The fewest samples over which the load is averaged, shortly after the workload or a server's speed has
+ * changed.
+ */
 const MIN_LOAD_SAMPLES = 3;
 
-/** The places of a process's counters in a sample. */
+/**
+ * The position of the busy time among a process's counters in a sample. The next constants place the others.
+ */
 const BUSY = 0;
 const ANSWERED = 1;
 const RESPONSE_TIME = 2;
@@ -27,7 +32,7 @@ interface Sample {
   readonly immutable: true;
   readonly at: number;
   readonly counters: Float64Array;
-  /** The workload's failed requests, also those that reached no server. */
+  /** How many of the workload's requests have failed so far, including those that reached no server. */
   readonly errors: number;
   /** The last key that each server has evicted since the sample before. */
   readonly evicted: readonly EvictedKey[];
@@ -73,7 +78,7 @@ export function takeSample(meter: Meter, run: RunState): void {
   meter.dueAt = now - (now % EVERY_US) + EVERY_US;
 }
 
-/** The workload's requests that fail in a second. */
+/** Returns how many of the workload's requests fail per second, averaged over the samples. */
 export function failureRate({ samples }: Meter): number {
   const first = samples[0];
   const last = samples.at(-1);

@@ -3,7 +3,7 @@ import { serverOf } from '../../availability/condition';
 import { isServer } from '../../checkers/world';
 import type { RunState } from '../../kernel/state';
 
-/** The sums of `keyspace_misses`, and of hits and misses. */
+/** A sample of key lookups, summed over all servers: `keyspace_misses`, and hits plus misses (`all`). */
 export interface Lookups {
   readonly misses: number;
   readonly all: number;

@@ -43,7 +43,7 @@ export function shortageAt(run: RunState, note: Note): Shortage | null {
   };
 }
 
-/** The strains of all servers so far, without the cost of a survey. */
+/** Returns each server's periods of overload and eviction so far, without the cost of a survey. */
 export function strainsIn(run: RunState) {
   const servers = [...strainsOf(run).servers].map(([index, { strains }]) => ({
     name: run.processes[index]?.name ?? '',

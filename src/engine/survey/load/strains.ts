@@ -16,24 +16,40 @@ import type { Strain } from '../view';
 
 const SECOND = 1_000_000;
 const MAX_STRAINS = 20;
-/** An overload begins with so many waiting requests, or with fewer beside another overload. */
+/**
+ * The numbers of waiting requests at which an overload begins: `long` by itself, and `beside` while another
+ * server has a long queue.
+ */
 const QUEUE = { long: 30, beside: 8 } as const;
-/** How long a shorter queue must last to begin an overload, and how long the queue must be gone to end it. */
+/**
+ * How long a queue below `QUEUE.long` must last to begin an overload, and how long a queue must be gone to
+ * end one, µs.
+ */
 const LASTING = 3 * SECOND;
-/** How long the queue must be gone to end an overload, shortly after a change. */
+/**
+ * How long the queue must be gone to end an overload, shortly after a change of the workload or a remedy, µs.
+ */
 const RELIEF = SECOND / 2;
-/** A server is no longer full below this share of maxmemory. */
+/** The share of maxmemory from which a server counts as full. */
 const FULL = 0.95;
 const MASS_EVICTION_US = 10 * SECOND;
-/** The time in which a change shows its effect: in a calm world, on a queue, and on a full server. */
+/**
+ * How long a change of the workload or a remedy needs to show its effect, µs: while all is well (`calm`),
+ * during an overload (`queue`), and during evictions (`memory`).
+ */
 const SETTLES = { calm: 5 * SECOND, queue: 3 * SECOND, memory: 2 * SECOND } as const;
 
 interface StrainTracker {
-  /** The server's latest strains. The array is replaced when it changes, since surveys share it. */
+  /**
+   * The server's latest periods of overload or eviction. The array is replaced when it changes, since surveys
+   * share it.
+   */
   strains: readonly Strain[];
-  /** The last samples with a queue and without one, and the last in which the queue fitted the overload's `hotKey`. */
+  /** The time of the last sample in which the server had a queue, µs. */
   queuedAt: number;
+  /** The time of the last sample in which the server had no queue, µs. */
   freeAt: number;
+  /** The time of the last sample in which its queue was short, or still had the overload's `hotKey`, µs. */
   sameKeyAt: number;
   evicted: number;
   massEvictedAt: number;
@@ -43,7 +59,10 @@ export interface Strains {
   /** The strains by process index, only for servers that have had a queue or an eviction. */
   readonly servers: Map<number, StrainTracker>;
   changedAt: number;
-  /** The instant until which the effect of the last change is awaited. */
+  /**
+   * The virtual time until which the last change of the workload, or the last remedy, may still take effect,
+   * µs.
+   */
   settlesAt: number;
   lookups: readonly Lookups[];
 }

@@ -11,7 +11,9 @@ import { meterOf, monitorOf } from '../observers';
 
 /** A server is slow from this command time on, µs. */
 const SLOW_US = 1000;
-/** The time for one second's requests from which a server counts as having much to do, µs. */
+/**
+ * The time that one second's requests must take at the slowest server for the workload to count as heavy, µs.
+ */
 const MUCH_US = 100_000;
 
 export function isHeavy(run: RunState): boolean {

@@ -26,7 +26,7 @@ const KEYS_OF_OPEN_SLOT = 10;
 /** The most open slots whose keys are looked up. A broken script may leave thousands open. */
 const OPEN_SLOTS_READ = 32;
 
-/** The keys that have crossed recently, the latest first. */
+/** Returns the keys that have migrated to another server recently, the latest first. */
 export const crossedIn = (
   run: RunState,
   { migrations }: Trails,

@@ -3,7 +3,7 @@ import { entriesIn } from '../../server/keyspace/dataset';
 import { crc16 } from '../../server/keyspace/slot';
 import type { ServerState } from '../../server/state';
 
-/** How many of its keys get another remainder when the last of so many masters joins. */
+/** Counts the server's keys whose `CRC16 mod N` changes when N grows from `masters - 1` to `masters`. */
 export const movedByModulo = ({ dataset }: ServerState, masters: number): number =>
   dataset.databases
     .flatMap(entriesIn)

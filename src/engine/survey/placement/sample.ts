@@ -5,9 +5,9 @@ import { keyCount } from '../../server';
 import type { ServerState } from '../../server';
 import { databaseAt, findEntry, keysIn, slotEntries, slotsWithKeys } from '../../server/keyspace/dataset';
 
-/** Up to so many keys of a server are all named. */
+/** The most keys that a server can have for the picture to still name each of them. */
 export const FEW_KEYS = 24;
-/** So many keys stand for an atomic migration. */
+/** How many sample keys the picture shows of an atomic slot migration. */
 export const SAMPLED = 4;
 
 export const hasKey = ({ dataset }: ServerState, key: string): boolean =>

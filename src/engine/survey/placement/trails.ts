@@ -17,9 +17,12 @@ interface Ends {
 
 /** A migration from one server to another, over any number of slots. */
 export interface Trail extends Ends {
-  /** The last keys that have crossed, and typed ones before them. The latest is at the end. */
+  /**
+   * The last keys that have migrated, preceded by older ones that a person has typed. The latest is at the
+   * end.
+   */
   keys: string[];
-  /** The slot that it has worked on last, or null after an atomic migration. */
+  /** The slot that the migration has worked on last, or null after an atomic migration. */
   slot: number | null;
   activeAt: number;
 }
@@ -72,7 +75,10 @@ function rememberTyped({ typed }: Trails, argv: readonly string[]): void {
   }
 }
 
-/** The keys of a trail that are still news: all while it goes on and for a moment after, and then those in open slots. */
+/**
+ * Returns the keys of a migration that are still shown: all while it goes on and for a moment after, and then
+ * only those in open slots.
+ */
 export function recentKeys(run: RunState, { from, to, keys, slot, activeAt }: Trail): string[] {
   if (run.now - activeAt < TRAIL_US) return keys;
   const source = nodeNamed(run, from);

@@ -10,8 +10,8 @@ const isClear = ({ paths }: RunState, from: number, to: number): boolean =>
   !isCut(paths, from, to) && pathBetween(paths, from, to).loss === 0;
 
 /**
- * Whether the master has no reason to refuse this replica. A handshake that fails begins again and again, so
- * only such a one counts.
+ * Whether the master (the second argument) has no reason to refuse this replica. A handshake that fails
+ * begins again and again, so only one that will succeed counts as a new link.
  */
 function willBeAccepted({ server }: SeenServer, { server: source }: SeenServer): boolean {
   const { requirepass, maxclients } = source.parameters;
@@ -23,7 +23,10 @@ function willBeAccepted({ server }: SeenServer, { server: source }: SeenServer):
   );
 }
 
-/** A link that has never been up, and has nothing in its way: still at its handshake, or accepted by the master. */
+/**
+ * Returns how far a new replication link is: still at its handshake, or accepted by the master. Null if the
+ * link has been up before, if its copy has begun, or if something is in its way.
+ */
 function newLinkOf(
   run: RunState,
   replica: SeenServer,

@@ -16,8 +16,8 @@ import { ledgerOf } from '../observers';
 import type { NodeView, ServerView, Survey } from '../view';
 
 /**
- * The writes that have outlived their last copy and are still on their way to a replica, by its process
- * index.
+ * The acknowledged writes that no server has any more, but that are still on their way to a replica, by that
+ * replica's process index.
  */
 export type AwaitedWrites = ReadonlyMap<number, readonly Write[]>;
 
@@ -51,8 +51,9 @@ export function rewritesLastCopy(run: RunState, index: number): boolean {
 }
 
 /**
- * For each server, the names of those that have acknowledged writes that it lacks, or are about to get some.
- * A replica that receives its master's stream counts as behind that master, so the answer does not change with each write.
+ * Returns a function that names, for a server, the others that have or are about to get acknowledged writes
+ * that it lacks. A replica that receives its master's stream counts as behind that master, so the answer does
+ * not change with each write.
  */
 export function lackedWritesIn(
   run: RunState,
@@ -78,7 +79,10 @@ export function lackedWritesIn(
     for (let next = streamOf(node); next && !above.has(next); next = streamOf(next)) above.add(next);
     return above.has(node) ? undefined : [...above][0];
   }
-  /** By shard, the servers that may have more than any other. */
+  /**
+   * By shard number: the servers that may have acknowledged writes which no other server of the shard has.
+   * They receive no master's replication stream, or have taken writes as writable replicas.
+   */
   const sources = new Map<number, ServerView[]>();
   for (const node of nodes)
     if (!feederOf(node) || hasLocalWrites(stateOf(node)))

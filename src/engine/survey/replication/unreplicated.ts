@@ -8,7 +8,7 @@ import type { RunState } from '../../kernel/state';
 import { ledgerOf } from '../observers';
 import type { ServerView, UnreplicatedWrites } from '../view';
 
-/** A write takes up to this long to reach a replica, µs. */
+/** The longest time that a write usually takes to reach a replica, µs. A younger write is not reported. */
 const USUAL_LAG_US = 50_000;
 
 /** Masters with a living server in their shard, but without a replica that keeps up. */
@@ -30,7 +30,7 @@ function exposedMasters(views: readonly ServerView[]): ServerView[] {
 
 interface Search {
   readonly master: SeenServer;
-  /** The servers that may have some of its writes. */
+  /** The other servers that may have some of this master's writes. */
   readonly others: readonly SeenServer[];
   writes: number;
   oldestAt: number;

@@ -8,7 +8,10 @@ import type { RunState } from '../../kernel/state';
 import type { ServerState } from '../../server';
 import type { Prospects } from '../view';
 
-/** The delay from which a replica falls behind visibly, µs. With any packet loss it does, too. */
+/**
+ * The latency from which the path from a master to its replica counts as slow, µs. With any packet loss it
+ * does, too.
+ */
 const SLOW = 50_000;
 
 /**

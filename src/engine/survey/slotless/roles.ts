@@ -13,9 +13,12 @@ import type { Monitor } from '../../availability/monitor';
 import type { ServerView } from '../view';
 
 export interface Roles extends Choices {
-  /** The master that each server was last told to copy since its start, or null for none. */
+  /**
+   * By server name: the name of the master that it was last told to replicate since its start, or null if it
+   * was made a master.
+   */
   readonly told: Map<string, string | null>;
-  /** The server that a sentinel promoted last. */
+  /** The name of the server that a sentinel promoted last, or null. */
   promoted: string | null;
   /** L4. The servers of a lab that have had a replica. */
   readonly copied: Set<string>;

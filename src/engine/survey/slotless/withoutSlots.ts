@@ -4,7 +4,7 @@
 import { noRelations } from '../noRelations';
 import type { Doubts, Range, SentinelView, ServerView, Survey } from '../view';
 
-/** A process by itself, without the values that depend on the others. */
+/** A server's view without the fields that depend on other processes: suspicions, slots and promotion. */
 export type ServerAlone = Omit<ServerView, keyof Doubts | 'slots' | 'claims' | 'failed' | 'chosen'>;
 type SentinelAlone = Omit<SentinelView, keyof Doubts | 'relations'>;
 

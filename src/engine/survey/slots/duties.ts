@@ -32,7 +32,10 @@ export const reshardedSlots = (run: RunState): MoveSlot[] =>
     .flatMap(({ jobs }) => jobs)
     .flatMap(({ program, input }) => (program === 'moveSlot' ? (input as MoveSlot) : []));
 
-/** The move of each source, by process index. Between two slots, only redis-cli knows that the move goes on. */
+/**
+ * Returns, by the process index of each node that a slot is leaving, the target and whether redis-cli is
+ * moving it. Between two slots, only redis-cli knows that the move goes on.
+ */
 export function slotMoves(run: RunState, nodes: readonly SeenNode[]): ReadonlyMap<number, SlotMove> {
   const moves = new Map<number, SlotMove>();
   const add = (source: number | undefined, target: number | undefined, isResharded: boolean): void =>

@@ -50,7 +50,7 @@ function coverageOf(
   const freeSlots: Range[] = [];
   let right = 0;
   let wrong = 0;
-  /** By owner: how many of its ranges lie before this run. */
+  /** By the owner's node ID: how many of its true slot ranges begin before the range being visited. */
   const passed: number[] = [];
   eachRun(ownership, (first, last, id) => {
     if (id === NOBODY) return void freeSlots.push([first, last]);
@@ -72,7 +72,7 @@ function rangesOf(ownership: Ownership, owner: number): Range[] {
   return ranges;
 }
 
-/** The masters about which some node has voted within two node timeouts. */
+/** Returns the node IDs of the masters for whose replacement some node has voted within two node timeouts. */
 function votedAbout(nodes: readonly SeenNode[], now: number): Set<number> {
   const ids = new Set<number>();
   for (const { cluster, node } of nodes)
@@ -152,7 +152,10 @@ const openSlotsOf = (seen: SeenNode, nodes: readonly SeenNode[]): Partial<Relati
   hasLeftKeys: hasLeftKeys(seen, nodes),
 });
 
-/** What a dead or frozen node holds against others: in its table, and in the packets that it has yet to read. */
+/**
+ * Returns the names of the nodes that a dead or frozen node considers failed or suspect: by its table, and by
+ * the packets that it has yet to read. Empty for a running node.
+ */
 function verdictsOf(
   run: RunState,
   { index, status, cluster: { table } }: SeenNode,

@@ -15,7 +15,7 @@ interface Run {
 }
 
 export interface Claims {
-  /** The whole ring in order; neighbours differ in owner. */
+  /** All slots as ranges, in order. Neighbouring ranges have different owners. */
   readonly runs: readonly Readonly<Run>[];
   readonly slots: ReadonlyMap<number, readonly Range[]>;
   /** How many different owners there are. */

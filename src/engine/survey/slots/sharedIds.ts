@@ -7,7 +7,10 @@ import { addressOf } from '../../cluster/table';
 const lists = ({ cluster: { table } }: SeenNode, { cluster: { id, address } }: SeenNode): boolean =>
   addressOf(table, id) === address;
 
-/** The node that stands for each id: a living one, then the one that most running nodes list, then the first. */
+/**
+ * Returns the node that represents each node ID. Of several with one ID, it prefers a living one, then the
+ * one that most running nodes list, then the first.
+ */
 export function holdersOf(nodes: readonly SeenNode[]): ReadonlyMap<number, SeenNode> {
   const rank = (seen: SeenNode): number =>
     (seen.status === 'dead' ? 0 : nodes.length) +

@@ -9,12 +9,17 @@ import type { CatchUp, Places, TileRow } from '../view';
 import type { Holder } from './holders';
 import type { Shard } from './shard';
 
-/** On a working link, a smaller lag is only a write on its way, µs. */
+/**
+ * The lag above which a replica on a working link is shown as behind, µs. Less is only a write on its way.
+ */
 const LAG_US = 500_000;
 /** What a resync has sent is shown for so long, µs. */
 const SHOWN_US = 3_000_000;
 
-/** Returns the range of places from the first to the last of the holder's writes that pass the test. */
+/**
+ * Returns the range of positions, in the shard's sequence of writes, from the first to the last of the
+ * holder's writes that pass the test. Null if none does.
+ */
 function placesOf(shard: Shard, holder: Holder, test: (write: Write) => boolean): Places | null {
   let from = Infinity;
   let to = 0;

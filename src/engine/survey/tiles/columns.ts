@@ -2,12 +2,15 @@
 import type { CatchUps } from './catchUp';
 import type { Span } from './shard';
 
-/** Among few writes, so many before each break have a column of their own. */
+/** How many writes before each of a span's `breaks` get a column of their own, while writes come slowly. */
 const SINGLES = 24;
 /** A backlog of up to so many writes is shown write by write. */
 const SHORT_BACKLOG = 8;
 
-/** The first place of each column, and the first that matters. */
+/**
+ * Returns the position in the shard's sequence of writes at which each column of tiles begins (`starts`), and
+ * the first position that is worth showing now (`news`).
+ */
 export function columnsOf({ from, end, breaks }: Span, catchUps: CatchUps, areFew: boolean) {
   const starts = new Set([0, ...breaks]);
   let news = from;

@@ -25,11 +25,14 @@ export interface Holder {
   readonly isDisk: boolean;
   readonly isDead: boolean;
   readonly has: Extent | null;
-  /** What it should have: the data of its master, or of the memory above a disk. For a dead process, what it had. */
+  /**
+   * The data that this copy should have: those of its master or, for a single server's disk, of its memory.
+   * For a dead process, what it had. Null if nothing is expected.
+   */
   readonly expected: Extent | null;
-  /** The copies that it has lost. */
+  /** The data sets that this server once had, and has lost. */
   readonly had: readonly Extent[];
-  /** Whether it takes writes, or receives them. */
+  /** Whether the server gets new writes: as a running master, or over a working replication link. */
   readonly grows: boolean;
 }
 

@@ -25,7 +25,7 @@ export type TileReader = (
 
 /** The most writes a second on one master that an eye can follow. */
 const FEW_PER_SECOND = 3;
-/** A surge is measured over so many writes for each master. */
+/** How many of the latest writes, per master, are used to measure whether the pace is a `surge`. */
 const SAMPLE = 40;
 
 function paceOf({ rate, reads, masters }: Config, writes: readonly Write[]): TilesView['pace'] {

@@ -11,7 +11,10 @@ import type { ServerView } from '../view';
 export interface MigratedWrites {
   /** Writes that MIGRATE has taken along, with their marks in the target's history. */
   readonly arrivals: readonly Write[];
-  /** The one shard whose master has the key now, by the number of a write that may have left its shard. */
+  /**
+   * By the number of a write that may have migrated: the number of the only shard whose master has its key
+   * now.
+   */
   readonly homes: ReadonlyMap<number, number>;
 }
 

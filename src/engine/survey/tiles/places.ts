@@ -12,7 +12,7 @@ export type Sequence = readonly [Write, ...Write[]];
 
 export interface History {
   readonly writes: Sequence;
-  /** The place of the first one. */
+  /** The position of the first of these writes in the shard's sequence of writes. */
   readonly start: number;
 }
 

@@ -4,7 +4,7 @@ import type { NoteBody } from '../../kernel/process';
 interface Resync {
   readonly immutable: true;
   readonly isFull: boolean;
-  /** Where a partial resync began, or where the full copy ends. */
+  /** The replication offset at which a partial resync began, or at which a full copy ends. */
   readonly offset: number;
 }
 

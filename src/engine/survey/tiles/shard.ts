@@ -9,33 +9,41 @@ import type { History, Sequence } from './places';
 
 /** Writes that are lost or at risk. */
 export interface Troubles {
-  /** The server in whose row each at-risk write counts, by the number of the write. */
+  /** By the number of a write at risk: the name of the server in whose row of tiles it is shown. */
   readonly atRisk: ReadonlyMap<number, string>;
   /** The number of at-risk writes by server, including those whose rows are forgotten. */
   readonly atRiskOn: ReadonlyMap<string, number>;
 }
 
 export interface HeldHistory extends History {
-  /** For each holder and write, 1 if it has the write; and for each write, how many have it. */
+  /** For each of the shard's holders, a flag for each write: 1 if the holder has it. */
   readonly held: readonly Uint8Array[];
+  /** For each write, how many holders have it. */
   readonly copies: Uint16Array;
-  /** For each write that is lost or at risk, the server in whose row it counts. */
+  /** For each lost write, the name of the server in whose row of tiles it is shown. */
   readonly lostOn: readonly (string | undefined)[];
+  /** For each write at risk, the name of the server in whose row of tiles it is shown. */
   readonly atRiskOn: readonly (string | undefined)[];
 }
 
 export interface Span {
-  /** The earliest place that matters now, and the one after the last. */
+  /** The earliest position in the shard's sequence of writes that is worth showing now. */
   readonly from: number;
+  /** The position after the shard's last write. */
   readonly end: number;
-  /** Where histories begin and end, where a copy ends, and around the writes that are lost or at risk. */
+  /**
+   * The positions at which a new column must begin: where histories begin and end, where a copy ends, and
+   * around the writes that are lost or at risk.
+   */
   readonly breaks: readonly number[];
 }
 
 export interface Shard {
   readonly holders: readonly Holder[];
   readonly histories: readonly HeldHistory[];
-  /** The latest history that began with a promotion, while that is news. */
+  /**
+   * The latest history that began with a promotion, while its first write is recent or writes are at risk.
+   */
   readonly promoted: HeldHistory | undefined;
   readonly span: Span;
 }

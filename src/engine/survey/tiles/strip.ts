@@ -30,7 +30,10 @@ interface TileStripContext {
   readonly troubles: Troubles;
   readonly shard: Shard;
   readonly homes: MigratedWrites['homes'];
-  /** The first place of each column after that of the initial keys. */
+  /**
+   * The position in the shard's sequence of writes at which each column begins, except that of the initial
+   * keys.
+   */
   readonly starts: readonly number[];
   /** How many keys a tile names. */
   readonly keys: number;

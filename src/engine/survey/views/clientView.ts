@@ -13,12 +13,15 @@ export interface ClientView {
   readonly redirects: number;
   /** Without a cluster: name of the master that it writes to, or the address if no server is there. Null while it looks for one, and in a cluster. */
   readonly master: string | null;
-  /** Reads that missed a write of the same client, and the greatest age of such a write when it was missed, µs. */
+  /** How many of its reads have missed an earlier write of the same client. */
   readonly staleReads: number;
+  /** The greatest age that a write of this client had when one of its reads missed it, µs. */
   readonly stalest: number;
   /** The settings of the workload. Other clients have none. */
   readonly workload?: WorkloadView;
-  /** The real programs, by the name of their connections. Only `clients` has them. */
+  /**
+   * The counters of real programs, one entry for each connection name. Only the process `clients` has them.
+   */
   readonly programs?: readonly ProgramView[];
 }
 
@@ -35,16 +38,17 @@ export interface ClientTotals {
   readonly writesReplaced: number;
   /** Error replies by their first word, without those that libraries expect. */
   readonly errors: Readonly<Record<string, number>>;
-  /** The longest time in which some slot took no writes, and the one that is not over, or 0. In microseconds. */
+  /** The longest time in which some slot took no writes. In microseconds. */
   readonly longestPause: number;
+  /** How long some slot has now been taking no writes, or 0. In microseconds. */
   readonly currentPause: number;
-  /**
-   * The highest of any server, 0 to 1: the share of the last two seconds in which it worked, and the share of
-   * its `maxmemory` in use.
-   */
+  /** The highest load of any server, 0 to 1: the share of the last two seconds in which it worked. */
   readonly highestLoad: number;
+  /** The highest share of its `maxmemory` that any server has in use, 0 to 1. */
   readonly highestMemoryShare: number;
-  /** The workload's average in the last two seconds, or 0 without any reply. In microseconds. */
+  /**
+   * The workload's average response time in the last two seconds, or 0 without any reply. In microseconds.
+   */
   readonly responseTime: number;
   /** The workload's requests that wait for a server now. */
   readonly requestsWaiting: number;

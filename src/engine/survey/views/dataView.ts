@@ -3,7 +3,7 @@ import type { EvictedKey } from './loadView';
 import type { PlacementView, PlacementWanted } from './placementView';
 import type { StorageView } from './storageView';
 
-/** What a view needs besides the usual data. */
+/** The optional parts of `DataView` that a view asks for. */
 export interface DataWanted {
   readonly tiles?: TilesWanted;
   readonly placement?: PlacementWanted;
@@ -26,13 +26,15 @@ export interface DataView {
   readonly lost: readonly (Writes & { readonly keys: number })[];
   /** The disk of a single server; null in other worlds. */
   readonly disk: DiskView | null;
-  /** `lost` adds up the losses of several instants. */
+  /** Whether writes were lost at more than one instant, so that `lost` adds up several events. */
   readonly hasLostAgain: boolean;
-  /** The workload uses a pool, or some server is slow or has much to do. */
+  /** Whether the workload is heavy: it uses a connection pool, or some server is slow or has much to do. */
   readonly isHeavy?: boolean;
   /** The world's `maxmemory` at time 0, as in redis.conf. */
   readonly initialMaxmemory?: string;
-  /** The optional views, each present only if it was asked for. */
+  /**
+   * The writes of each server as tiles. It and the next three are present only if `DataWanted` asks for them.
+   */
   readonly tiles?: TilesView;
   readonly placement?: PlacementView;
   readonly evictions?: readonly EvictedKey[];
@@ -40,7 +42,7 @@ export interface DataView {
 }
 
 export interface WritesAtRisk extends Writes {
-  /** The server runs without keys: they are in the full copy that it could not read (R27). */
+  /** Set if the server runs without keys, because they are in the full copy that it could not read (R27). */
   readonly isOnDisk?: true;
 }
 
@@ -58,16 +60,17 @@ export interface Writes {
 
 /** Writes that this master has acknowledged, and that no other server has. */
 export interface UnreplicatedWrites extends Writes {
-  /** There may be older ones, whose rows the ledger has dropped. */
+  /** Whether there may be further, older such writes, whose rows the ledger has dropped. */
   readonly isPartial: boolean;
 }
 
 export interface DiskView {
   readonly name: string;
-  /** The file that a start after a kill would read, and the keys in it. */
+  /** The kind of file that a start after a kill would read, or null if there is none. */
   readonly file: 'rdb' | 'aof' | null;
+  /** The number of keys in the file that a start after a kill would read. */
   readonly keys: number;
-  /** Changes since the snapshot; with an append-only file, changes that wait for fsync. */
+  /** The number of changes since the snapshot or, with an append-only file, of those that wait for fsync. */
   readonly pending: number;
 }
 
@@ -86,18 +89,21 @@ export interface TilesWanted {
 
 /** The writes of one column that have the same state. */
 export interface Tile {
-  /** Where its column begins in the history; -1 for the initial keys. */
+  /**
+   * The position in the shard's sequence of writes at which the tile's column begins; -1 for the initial
+   * keys.
+   */
   readonly place: number;
   readonly state: WriteState;
   readonly writes: number;
   readonly initialKeys: number;
   /** The keys of its latest writes, as bytes. */
   readonly keys: readonly string[];
-  /** Written since a promotion that is still news. */
+  /** Whether some of its writes went to a master that was promoted recently, or beside writes at risk. */
   readonly isPromoted: boolean;
 }
 
-/** The writes from one place up to, but without, another. */
+/** A range of positions in a shard's sequence of writes, from `from` up to but not including `to`. */
 export interface Places {
   readonly from: number;
   readonly to: number;
@@ -114,12 +120,15 @@ export type CatchUp =
 
 export interface TileRow {
   readonly name: string;
-  /** The second row of a single server. */
+  /** Whether this row shows the disk of a single server, and not its memory. */
   readonly isDisk: boolean;
   readonly tiles: readonly Tile[];
-  /** The first place that matters now. Before it, the copies of this shard agree, or nothing has changed for long. */
+  /**
+   * The first position in the shard's sequence of writes that is worth showing now. Before it, the shard's
+   * copies agree, or nothing has changed for long.
+   */
   readonly news: number;
-  /** W17. The writes in its backlog, while one of its replicas catches up. */
+  /** W17. The range of writes in this master's backlog, only while one of its replicas catches up. */
   readonly backlog?: Places;
   readonly catchUp?: CatchUp;
 }
@@ -131,9 +140,9 @@ export interface TilesView {
    * began with few, and now gets many.
    */
   readonly pace: 'few' | 'surge' | 'many';
-  /** The longest key of all remembered writes, unless there are `many`. */
+  /** The longest key of all remembered writes. Empty if `pace` is `many`. */
   readonly longestKey: string;
   readonly hasInitialKeys: boolean;
-  /** There are more writes than the tiles say, because the ledger has dropped their rows. */
+  /** Whether there are more writes than the tiles count, because the ledger has dropped their rows. */
   readonly isPartial: boolean;
 }

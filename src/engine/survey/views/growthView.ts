@@ -3,12 +3,13 @@ import type { Refusal } from '../../actions/refusals';
 import type { ConversionStep } from '../../operator/host';
 
 export interface GrowthView {
-  /** Why `add sentinels` and `make-cluster` would be refused now. */
+  /** Why `add sentinels` would be refused now, or null if it would work. */
   readonly noSentinels: Refusal;
+  /** Why `make-cluster` would be refused now, or null if it would work. */
   readonly noCluster: Refusal;
-  /** Where `make-cluster` is, or has left the cluster unfinished. */
+  /** The step that `make-cluster` has reached, also if it has left the cluster unfinished. Otherwise null. */
   readonly step: ConversionStep | null;
   readonly isRunning: boolean;
-  /** A process has ended since the world last grew. */
+  /** Whether some process has ended since one was last added. */
   readonly hasHadFailure: boolean;
 }

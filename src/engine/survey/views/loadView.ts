@@ -5,11 +5,15 @@ import type { ReadFrom, distributions } from '../../actions/ranges';
 export interface LoadView {
   /** The share of the time in which it works, 0…1. */
   readonly share: number;
-  /** From when a request of the workload is due until its reply, µs. Null without any reply. */
+  /**
+   * The average time from when a request of the workload is due until its reply, µs. Null without any reply.
+   */
   readonly responseTime: number | null;
-  /** The workload's requests that it has answered well, those that have failed, and evicted keys: each in a second. */
+  /** How many of the workload's requests it answers successfully per second. */
   readonly answered: number;
+  /** How many of the workload's requests to it fail per second. */
   readonly failed: number;
+  /** How many keys it evicts per second. */
   readonly evicted: number;
   /** The workload's requests that wait for it now: in the pool, on the wire, or in its input. */
   readonly waiting: number;
@@ -25,14 +29,13 @@ export interface WorkloadView {
 }
 
 export interface TracedRequest {
-  /**
-   * When it was due and when it failed, µs. `failedAt` is -1 unless the client has counted it as an error.
-   */
+  /** When the workload was due to send the request, µs. */
   readonly dueAt: number;
+  /** When the request failed, µs, or -1 unless the client has counted it as an error. */
   readonly failedAt: number;
   /** Whether it has failed in an outage that has ended. */
   readonly isOver: boolean;
-  /** The process that has answered it, or should have; -1 if the client knows none. */
+  /** The index of the process that has answered it, or should have; -1 if the client knows none. */
   readonly server: number;
   readonly slot: number;
   readonly isRead: boolean;
@@ -55,9 +58,15 @@ export interface Strain {
   readonly from: number;
   /** When it ended, or null while it lasts. */
   readonly to: number | null;
-  /** Whether it ended because the server got better, and not because it stopped or its trouble changed. */
+  /**
+   * Whether it ended because the server got better, and not because the server stopped, its hot key changed,
+   * or an outage drained its queue.
+   */
   readonly isCured: boolean;
   readonly hotKey: string | null;
-  /** Between two samples, it has evicted more keys than it has kept. The counts include the evictions since. */
+  /**
+   * Set if the server has evicted more keys between two load samples than it has kept: when (µs), and both
+   * counts. The counts include the evictions since.
+   */
   readonly massEviction?: { readonly at: number; readonly evicted: number; readonly kept: number };
 }

@@ -22,6 +22,6 @@ export interface MessagesView {
   readonly sent?: readonly SentMessage[];
   /** Why this master has not answered a request for its vote. */
   readonly refusedVote?: VoteRefusal;
-  /** The other processes in its table. */
+  /** The names of the other processes that this node or sentinel knows. */
   readonly peers?: readonly string[];
 }

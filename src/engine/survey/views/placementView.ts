@@ -2,7 +2,7 @@
 
 export interface PlacementWanted {
   readonly servers: readonly string[];
-  /** Counts the keys that `CRC16 mod N` would move when the Nth master joins. */
+  /** A number of masters, N. It asks how many keys `CRC16 mod N` would move when the Nth master joins. */
   readonly modulo?: number;
 }
 
@@ -17,16 +17,17 @@ export interface PlacedKey {
    * recent migration has taken it away.
    */
   readonly state: 'stored' | 'sending' | 'copy' | 'gone';
-  /** The other end of its present or recent migration. */
+  /** The name of the server that the key is migrating to, or has just migrated to. */
   readonly to?: string;
+  /** The name of the server that a present or recent migration has brought the key from. */
   readonly from?: string;
-  /** Why it matters now, if it does. */
+  /** Why the key is singled out, if it is: a person has typed it, it is the followed key, or it migrates. */
   readonly reason?: 'typed' | 'followed' | 'migration';
 }
 
 export interface ServerKeys {
   readonly name: string;
-  /** The number of keys in its memory, copies included. */
+  /** The number of keys in its memory, including those that an unfinished atomic migration has brought. */
   readonly count: number;
   /** All keys while they are few, else those that matter, up to a limit. Their order stays from one instant to the next. */
   readonly keys: readonly PlacedKey[];
@@ -46,11 +47,15 @@ export interface PlacementView {
   readonly open: readonly MovingSlot[];
   /** The slots that redis-cli is moving. It opens each a moment later, and closes it a moment earlier. */
   readonly resharded: readonly number[];
-  /** Some server has or will have too many keys to name them all. */
+  /** Whether some server has or will have too many keys to name them all. */
   readonly hasManyKeys: boolean;
-  /** The share of one of the first masters in the initial keys, or in those of the workload. */
+  /**
+   * How many keys each master can expect: the initial keys or, if there are more, the workload's, divided by
+   * the configured number of masters.
+   */
   readonly expectedKeys: number;
-  /** The evicted keys and the miss ratio, as in `Totals`. */
+  /** The sum of `evicted_keys` in INFO, over all servers. */
   readonly keysEvicted: number;
+  /** The share of the latest reads that have found no key, 0…1. */
   readonly missRatio: number;
 }

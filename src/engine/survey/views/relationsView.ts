@@ -3,20 +3,27 @@ import type { Version } from '../../versions';
 
 export type Range = readonly [first: number, last: number];
 
-/** How a process stands to the others, and to a person who wants to command it. */
+/**
+ * Facts about a server or sentinel from which labels and offers are chosen: how it relates to the other
+ * processes, and whether it would take a person's command.
+ */
 export interface Relations {
-  /** A replica of it was promoted, and it has not taken another role since. */
+  /** Whether another server was promoted in this master's place, and it has not taken another role since. */
   readonly replaced: boolean;
   /** Whether this replica's master has ended at least once since it was told to copy it. */
   readonly outlivedMaster: boolean;
-  /** N19. Its first address, if it has another one now; and whether a running peer still looks for it at an old one. */
+  /** N19. Its first address, if it has restarted at another one. Otherwise null. */
   readonly movedFrom: { readonly ip: string; readonly port: number } | null;
+  /** N19. Whether a running peer still looks for it at an old address. */
   readonly addressUnknown: boolean;
-  /** In a cluster, the first few of those peers. */
+  /** In a cluster: the names of the first few running nodes that still have an old address for it. */
   readonly unawarePeers: readonly string[];
-  /** The processes to which its link is much slower, or loses much more, than the usual one. */
+  /** The names of the processes to which its link is much slower, or loses much more, than the usual link. */
   readonly slowTo: readonly string[];
-  /** The first few processes that it can reach again, but to which TCP has not sent what it holds yet. */
+  /**
+   * The names of the first few processes that it can reach again, but to which TCP has yet to retransmit
+   * data.
+   */
   readonly resendsTo: readonly string[];
   /** How many connections of real programs wait for its answer, while it is frozen or cut off from them, or TCP has yet to resend. */
   readonly stalledConnections: number;
@@ -25,13 +32,13 @@ export interface Relations {
    * replica.
    */
   readonly refusedConnections: number;
-  /** redis-cli --cluster is at work on its cluster. */
+  /** Whether a `redis-cli --cluster` is running anywhere in the world. */
   readonly operated: boolean;
-  /** A shell has yet to run a command that stops, starts or promotes some server. */
+  /** Whether a shell has yet to run a command that stops, starts or promotes some server. */
   readonly scripted: boolean;
   /** Whether this sentinel's auth-pass differs from its master's requirepass. */
   readonly lacksAuthPass: boolean;
-  /** Its machine has no power, so a connection to it is not even refused. */
+  /** Whether its machine has no power, so that a connection to it is not even refused. */
   readonly dark: boolean;
   /** Whether it turns new connections away, by requirepass or maxclients. */
   readonly locked: boolean;
@@ -39,7 +46,7 @@ export interface Relations {
   readonly hasPassword: boolean;
   /** Whether this replica has no link, and its masterauth differs from its master's requirepass. */
   readonly wrongPassword: boolean;
-  /** With `wrongPassword`, that requirepass. */
+  /** The requirepass of this replica's master if `wrongPassword` is set, or else empty. */
   readonly masterPassword: string;
   /**
    * Whether it could not read a full copy, and has had no link since. Its dump.rdb has writes that its memory
@@ -60,17 +67,25 @@ export interface Relations {
    * writes.
    */
   readonly outweighsEndpoint: boolean;
-  /** The servers of its shard that have acknowledged writes that it lacks. A replica that keeps up always names its master. */
+  /**
+   * The names of the servers of its shard that have acknowledged writes which it lacks. A replica that keeps
+   * up always names its master.
+   */
   readonly lacksWritesOf: readonly string[];
-  /** A replica whose append-only file is about to be rewritten, and has data that will then be gone. */
+  /**
+   * Whether this replica's append-only file is about to be rewritten, and holds the last copy of some data.
+   */
   readonly rewritesLastCopy: boolean;
-  /** Acknowledged writes that their master no longer has are on their way to it. It drops them if it leaves that master. */
+  /**
+   * Whether acknowledged writes that their master no longer has are on their way to this replica. It drops
+   * them if it leaves that master.
+   */
   readonly awaitsWrites: boolean;
   /** Its replica-priority. Sentinels prefer the lowest, and never promote a replica with 0. */
   readonly priority: number;
-  /** The master that this dead server's redis.conf names. */
+  /** The name of the master that this dead server's redis.conf makes it replicate. Otherwise null. */
   readonly startsAsReplicaOf: string | null;
-  /** A pause holds back writes, and lets reads through. */
+  /** Whether the server is paused for writes only, and still answers reads. */
   readonly pausesOnlyWrites: boolean;
   /** The slots that this replica's table gives its master, if that master's node ID no longer exists. */
   readonly orphanedSlots: readonly Range[];
@@ -80,38 +95,62 @@ export interface Relations {
   readonly roleChangeWaits: boolean;
   /** Whether it takes part in a CLUSTER FAILOVER, or carries out a SENTINEL FAILOVER. */
   readonly manualFailover: boolean;
-  /** Its FAILOVER is not over, although it may be a replica already. */
+  /**
+   * Whether a FAILOVER command that this server has got is still in progress. It may be a replica already.
+   */
   readonly handsOver: boolean;
-  /** Without a cluster: its share of the workload's writes and of those just typed. Null if that cannot be known. */
+  /**
+   * Without a cluster: how many of the present writes go to this server, counting the workload's and those
+   * just typed. Null if that cannot be known.
+   */
   readonly writers: 'all' | 'some' | 'none' | null;
   /** D8. Whether it is dead, and its child still writes dump.rdb. A start now would load the older file. */
   readonly childStillSaves: boolean;
-  /** Without a cluster: some client takes it for the master, or awaits an answer that may still name it. */
+  /**
+   * Whether some client takes this server for the master, or is still asking who the master is, and may be
+   * told this one.
+   */
   readonly isRemembered: boolean;
-  /** Q8. The replica that this sentinel would choose now. */
+  /** Q8. The name of the replica that this sentinel would promote now, or null. */
   readonly wouldPromote: string | null;
-  /** The first few members of the cluster that this node does not know, if it knows others. */
+  /**
+   * The names of the first few members of the cluster that this node does not know. Empty if it knows no
+   * other node.
+   */
   readonly lacks: readonly string[];
-  /** Heartbeats still spread a CLUSTER FORGET of it, so a node that meets it forgets it again. */
+  /**
+   * Whether heartbeats still spread a CLUSTER FORGET of this node, so a node that meets it forgets it again.
+   */
   readonly isBanned: boolean;
   /** Whether it knows no other node, but is still in a member's table, as after CLUSTER RESET. */
   readonly stillListed: boolean;
-  /** The node has slots by its own table only, and neither it nor the cluster knows the other. It may be dead. */
+  /**
+   * Whether the node has slots by its own table only, and neither it nor the cluster knows the other. It may
+   * be dead.
+   */
   readonly isSeparate: boolean;
-  /** Its table has a master whose id no node has any more, as after a restart with an empty disk. */
+  /** Whether its table has a master whose ID no node has any more, as after a restart with an empty disk. */
   readonly listsLostMaster: boolean;
-  /** Its table has a lost id at the address of a running node, and it has not noticed yet that another node answers there. */
+  /**
+   * Whether its table has an ID that no node has any more at the address of a running node, and it has not
+   * noticed yet that another node answers there.
+   */
   readonly listsStaleId: boolean;
-  /** The slots without an owner in its own table, and those that it migrates or imports. */
+  /** The slots that have no owner in this node's own table. */
   readonly freeSlots: readonly Range[];
+  /** The slots that it is migrating. */
   readonly migrating: readonly number[];
+  /** The slots that it is importing. */
   readonly importing: readonly number[];
   /**
    * Whether it has lost each slot that it migrates before the keys had moved. Only its replicas still have
    * these keys.
    */
   readonly hasLeftKeys: boolean;
-  /** The keys that this running master has of another's slot, and that no client finds. */
+  /**
+   * The first slot of another master in which this running master has keys that no client finds. Null if
+   * there is none.
+   */
   readonly stranded: StrandedSlotKeys | null;
   /**
    * Whether this master has keys of an open or unowned slot, which `--cluster fix` may delete or leave
@@ -126,29 +165,34 @@ export interface Relations {
    */
   readonly standsOnceCopied: boolean;
   /**
-   * The first few nodes that this dead or frozen node calls failed, and suspect, in its table or its unread
-   * packets.
+   * The names of the first few nodes that this dead or frozen node considers failed, by its table or its
+   * unread packets.
    */
   readonly heldFailed: readonly string[];
+  /** The names of the first few nodes that this dead or frozen node suspects, found as for `heldFailed`. */
   readonly heldSuspect: readonly string[];
-  /** Its table gives every slot to the owner that the ring shows. */
+  /** Whether this node's table gives every slot to its true owner, the one in `Survey.ring`. */
   readonly agrees: boolean;
   /**
-   * E5, E6. Whether this replica must wait for an election: its role, its last election or the last vote
-   * about its master is too recent. Or it is about to wait for one by itself.
+   * E5, E6. Whether an election of this replica could not succeed at once: it has only just become a replica,
+   * or its last election or the last vote about its master is too recent. Also true if it is about to begin
+   * an election delay by itself.
    */
   readonly mustWait: boolean;
-  /** S25. The master without a replica to which this replica, or another spare one, is about to migrate. */
+  /**
+   * S25. The name of the master without a replica to which this replica, or another spare one, is about to
+   * migrate.
+   */
   readonly spareFor: string | null;
 }
 
 /** An atomic slot migration, as one of its ends believes it to be. */
 export interface MigrationView {
   readonly end: 'source' | 'target';
-  /** The node at the other end. */
+  /** The name of the node at the other end. */
   readonly peer: string;
   readonly slots: readonly (readonly [first: number, last: number])[];
-  /** `retrying`: it has failed at this target, which tries again. */
+  /** The phase of the migration. `retrying`: it has failed at this target, which tries again. */
   readonly step: 'starting' | 'copying' | 'paused' | 'retrying';
   /** At the source: the part of the snapshot that is written, from 0 to 1 in hundredths. */
   readonly share: number;
@@ -157,8 +201,8 @@ export interface MigrationView {
 interface StrandedSlotKeys {
   readonly slot: number;
   readonly owner: string;
-  /** How many of the keys the owner lacks. */
+  /** How many of this master's keys in the slot the owner lacks. */
   readonly keys: number;
-  /** Some other key of the slot is on both. */
+  /** Whether some other key of the slot is on both this master and the owner. */
   readonly hasTwins: boolean;
 }

@@ -46,10 +46,16 @@ export type OutageCause =
 
 export interface Blocker {
   readonly cause: OutageCause;
-  /** The process at which the request fails. It need not be the owner: a client may still wait at an old master or a sentinel. */
+  /**
+   * The name of the process at which the request fails, or null. It need not be the owner: a client may still
+   * wait at an old master or a sentinel.
+   */
   readonly node: string | null;
-  /** The first client that is affected; null for the assumed client of a world without clients. */
+  /**
+   * The name of the first client that is affected. Null in a world without clients, where one is only
+   * assumed.
+   */
   readonly client: string | null;
-  /** That process does its last work before it exits. */
+  /** Set if the process in `node` is about to exit, and does its last work. */
   readonly isEnding?: true;
 }

@@ -9,11 +9,13 @@ export interface KeySample {
 
 export interface AofView {
   readonly baseKeys: number;
-  /** The commands after the base, and how many at their end a power cut would lose. */
+  /** The number of commands in the append-only file after its base. */
   readonly commands: number;
+  /** How many commands at the end of the append-only file a power cut would lose. */
   readonly unsynced: number;
-  /** The last commands that a power cut would leave, and the last that it would lose. */
+  /** The last few commands that a power cut would leave in the file, each as its words. */
   readonly safeTail: readonly (readonly string[])[];
+  /** The last few commands that a power cut would lose, each as its words. */
   readonly unsafeTail: readonly (readonly string[])[];
 }
 
