@@ -92,7 +92,10 @@ export function buttonsOf(part: Part, task: Task): readonly TaskButton[] {
 export const typedIn = (part: Part, task: Task): readonly Action[] =>
   inputsOf(part, task).flatMap((input) => (input?.type === 'type' ? input.action : []));
 
-/** Whether a task shows a terminal. One with the slider does so only if something is to be typed. */
+/**
+ * Whether a task shows a terminal. A task with the Traffic slider has one only if it offers command chips, or
+ * if its solution types something.
+ */
 export const hasTerminal = (part: Part, task: Task): boolean =>
   !task.hasSlider || task.chips !== undefined || typedIn(part, task).length > 0;
 

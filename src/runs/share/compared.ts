@@ -30,8 +30,11 @@ export interface RunStart {
   readonly from: number;
 }
 
-/** The names of the settings that every deployment has, and that two compared worlds share. */
-const ground = [
+/**
+ * The config keys that every deployment has. A comparison copies their values from the first world to the
+ * second.
+ */
+const sharedSettings = [
   'version',
   'zones',
   'latency',
@@ -125,7 +128,7 @@ export function otherWorld(choice: ComparisonName, world: RunStart): RunStart | 
   const rush = script.filter(({ action }) => action.type === 'workload');
   return {
     config: {
-      ...picked(first, ground),
+      ...picked(first, sharedSettings),
       ...other.config,
       ...workOf(first),
       ...(patient && { [patience[deployment]]: first[patience[first.deployment]] }),

@@ -31,7 +31,10 @@ const loadKinds = {
   balanced: { tone: 'ink', phase: 'calm', onlyDescribesWorld: true },
 } as const;
 
-/** The traits for each situation of a cluster. */
+/**
+ * Gives each situation of a cluster its headline's tone, and the flags that decide which other headlines may
+ * replace it.
+ */
 export const clusterHeadlineTraits: Readonly<Record<Situation['type'], HeadlineTraits>> = {
   ...loadKinds,
   quiet: { tone: 'ink', phase: 'calm', reassures: 'headline', onlyDescribesWorld: true },
