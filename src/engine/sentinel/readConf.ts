@@ -1,4 +1,4 @@
-// sentinel.conf read at boot: first what concerns the sentinel itself, then the groups, then what is known of them.
+// Parses sentinel.conf at boot, in three passes: the sentinel's own settings, the `monitor` lines, and the rest.
 // Source: SPEC Q11, Q18; loadServerConfigFromString, loadSentinelConfigFromQueue, sentinelHandleConfiguration.
 // Boundary: of the server's own parameters nothing is obeyed, since no command of a sentinel changes them.
 import { splitArguments } from '../server/quoting';
@@ -22,6 +22,10 @@ interface Line {
   readonly words: readonly string[];
 }
 
+/**
+ * Loads sentinel.conf into the state of the sentinel in `turn`. Returns the bad line that keeps it from
+ * starting, or null on success.
+ */
 export function readConf(turn: Turn): BadLine | null {
   const lines: Line[] = [];
   for (const text of textsIn(turn.sentinel.file)) {

@@ -1,5 +1,6 @@
-// The topics of the catalogue, in the order of "next question". Each scenario names its topic in its own row.
-// Boundary: i18n has the questions.
+// Lists the catalogue's topics, each a question about Redis with its scenarios and lessons. The button that opens
+// the next topic follows this order. A scenario names its topic in its own definition.
+// Boundary: the texts of the questions are in i18n.
 import { scenarioNamed, scenarioNames, scenarios } from './scenarios';
 import type { PresetName } from './scenarios';
 import type { Thumbnail, TopicName } from './scenarios/scenario';

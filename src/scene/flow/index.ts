@@ -12,31 +12,43 @@ import { flowScene } from './scene';
 import type { FlowScene } from './shapes';
 
 /**
- * The parts of a bare figure's height in px: its margin, each row, and the extra for sentinels and for a
- * partition.
+ * The parts of the height of a bare figure (the picture alone, embedded in a document), in px: its margin,
+ * each row, and the extra for sentinels and for a network partition.
  */
 const heights = { margin: 30, row: 90, sentinels: 60, partition: 50 } as const;
 
+/** The Flow view, as the functions that the stage calls to lay it out, draw it and hit-test it. */
 export const flow: StageView<FlowLayout, FlowScene> = {
   name: 'flow',
+  // Asks the worker for the extra data that this layout shows: the tiles, and with a disk row the storage.
   wants: ({ tiles, disk }) => ({ tiles, ...(disk && { storage: true }) }),
   createLayout: createFlowLayout,
   scene: flowScene,
   draw: drawFlow,
+  // Returns the route of the dots that show the requests to a server.
   streamTo: flowStreamTo,
-  targets: ({ texts, storage, nodes }, letters) => [
-    ...zoneTargets(texts, letters),
-    ...storage.flatMap(({ kind, box }) => (kind === 'disk' ? { kind, name: nodes[0]?.name ?? '', box } : [])),
-    ...storage.flatMap(({ held, box }) => (held ? ({ kind: 'key', name: held.key, box } as const) : [])),
-  ],
+  // Returns the hit targets: the zones' labels, the disk, and the keys in memory.
+  targets({ texts, storage, nodes }, typography) {
+    // A disk is drawn only in a world with a single server, and its target has that server's name.
+    const onlyServer = nodes[0]?.name ?? '';
+    const disks = storage.flatMap(({ kind, box }) =>
+      kind === 'disk' ? { kind, name: onlyServer, box } : [],
+    );
+    const keys = storage.flatMap(({ held: storedKey, box }) =>
+      storedKey ? ({ kind: 'key', name: storedKey.key, box } as const) : [],
+    );
+    return [...zoneTargets(texts, typography), ...disks, ...keys];
+  },
+  // Returns the boxes that the labels of arrows must not overlap.
   occupied: flowOccupiedBoxes,
-  bareHeight({ nodes, data, isParted }) {
+  // Returns the height of a bare figure in px, which is the same at every width.
+  bareHeight({ nodes, data, isParted: hasPartition }) {
     const rows = Math.min(MAX_SERVER_ROWS, nodes.filter(isServer).length) + (data?.disk ? 1 : 0);
     return (
       heights.margin +
       heights.row * Math.max(1, rows) +
       (nodes.some(isSentinel) ? heights.sentinels : 0) +
-      (isParted ? heights.partition : 0)
+      (hasPartition ? heights.partition : 0)
     );
   },
 };

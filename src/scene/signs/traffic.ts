@@ -24,6 +24,7 @@ export interface StreamCourse {
    * `at`.
    */
   readonly failures: (share: number, lane: number) => Point;
+  /** The maximum number of crosses, if there is no room for all. */
   readonly mostCrosses?: number;
   /** Whether the dots pass over slots of their own colour, and so need an outline. */
   readonly crossesSlots?: boolean;
@@ -46,7 +47,10 @@ export interface StreamShape {
 /** How long a request's dot travels, in µs of virtual time. */
 export const REQUEST_DOT_TRAVEL_US = 1_000_000;
 
-/** Returns a request's offset across its stream, -0.5…0.5. It looks random, but is fixed for each request. */
+/**
+ * Returns a request's offset across its stream, -0.5…0.5. It looks random, but is a hash of `dueAt`, the time
+ * in µs at which the workload was due to send the request.
+ */
 const laneOf = ({ dueAt }: TracedRequest): number => ((dueAt * 37) % 101) / 100 - 0.5;
 
 /** The positions of the crosses, in the order in which they are used: along the stream, and across it. */
@@ -60,26 +64,39 @@ const crossPlaces = [
   [0.75, -0.9],
 ] as const;
 
+/** Scales the share of failed requests, so that all crosses show once about three quarters fail, or sooner. */
+const FAILURE_EMPHASIS = 1.3;
+
 /**
  * Returns the positions of a stream's crosses. Their number shows roughly how much of it fails; the node has
  * the exact rate.
  */
 function crossesOf(requests: readonly TracedRequest[], course: StreamCourse, now: number): Point[] {
+  // `failedAt` is -1 for a request that has not failed.
   const failed = requests.filter(({ failedAt }) => failedAt >= 0).length;
   const sent = requests.filter(({ dueAt }) => now - dueAt < REQUEST_DOT_TRAVEL_US).length;
   const maxCrosses = course.mostCrosses ?? crossPlaces.length;
   const count = Math.min(
     maxCrosses,
     failed,
-    Math.ceil((1.3 * maxCrosses * failed) / Math.max(failed, sent, 1)),
+    Math.ceil((FAILURE_EMPHASIS * maxCrosses * failed) / Math.max(failed, sent, 1)),
   );
   return crossPlaces.slice(0, count).map(([share, lane]) => course.failures(share, lane));
 }
 
-function isStopped(node: ServerView, { ring, cuts, processes }: StageInput): boolean {
+/**
+ * Whether no request gets through to a server: it is not running, a network cut separates it from the
+ * workload's client, or its cluster is down and refuses even reads.
+ */
+function isServerUnavailable(node: ServerView, { ring, cuts, processes }: StageInput): boolean {
   if (node.process !== 'up') return true;
-  const client = node.cutOff ? (processes.findLast(isWorkloadName) ?? '') : null;
-  if (client !== null && createCutTest(cuts)(client, node.name)) return true;
+  // `cutOff` says only that one of the network's `cuts` separates the server from some process.
+  if (node.cutOff) {
+    const client = processes.findLast(isWorkloadName) ?? '';
+    const isCutBetween = createCutTest(cuts);
+    if (isCutBetween(client, node.name)) return true;
+  }
+  // `ring` lists the ranges of slots. A range's `readBlocker` is the reason why its reads fail, if they do.
   return (
     node.clusterState === 'fail' &&
     ring.some(({ shard, readBlocker }) => shard === node.shard && readBlocker !== undefined)
@@ -93,21 +110,25 @@ export function streamShapes(
 ): StreamShape[] {
   const byServer = requestsByServer(input);
   if (byServer.size === 0) return [];
-  const isFailing = input.ring.some(({ blocker }) => blocker);
+  // A range of slots has a `blocker` while writes to it fail.
+  const hasOutage = input.ring.some(({ blocker }) => blocker);
   return input.nodes.flatMap((node) => {
-    const requests = byServer.get(node.index)?.filter(({ isOver }) => !isOver || isFailing);
+    // Requests that failed in an outage that has ended (`isOver`) are hidden once all writes succeed again.
+    const requests = byServer.get(node.index)?.filter(({ isOver }) => !isOver || hasOutage);
     const course = requests && isServer(node) && courseTo(node.name);
     if (!course) return [];
-    const stopped = isStopped(node, input);
+    const isStopped = isServerUnavailable(node, input);
     const dots = requests.flatMap((request) => {
       const share = (input.at - request.dueAt) / REQUEST_DOT_TRAVEL_US;
-      const end = stopped || request.failedAt >= 0 ? course.stop : 1;
-      return request.rank < course.mostRate && share < end
+      const end = isStopped || request.failedAt >= 0 ? course.stop : 1;
+      // Ranks are assigned so that the requests with a rank below n are an even sample of n a second.
+      const isSampled = request.rank < course.mostRate;
+      return isSampled && share < end
         ? { ...course.at(share, laneOf(request), request.slot), isRead: request.isRead }
         : [];
     });
     const crosses = crossesOf(requests, course, input.at);
-    return { server: node.name, shard: node.shard, course, dots, crosses, isStopped: stopped };
+    return { server: node.name, shard: node.shard, course, dots, crosses, isStopped };
   });
 }
 

@@ -1,4 +1,7 @@
-// One request of a client: found, checked, queued or carried out, answered. Then the waiting clients that it has made ready.
+// Executes a client's request: looks the command up, checks it, queues or runs it, and sends the reply. It then
+// serves the blocked clients (BLPOP and the like) whose keys the command has filled.
+// A message's `aside` is the simulation's metadata, which real Redis does not send: `exchange` is the request
+// id that the reply repeats, and `cause` is the note (an event of the run) that led to the message.
 // Source: SPEC C2 to C7, C31, C48, C60; processCommand, call. Boundary: the checks are in checks.ts.
 import type { Outbox } from '../../kernel/process';
 import { NO_NOTE } from '../../kernel/process';
@@ -57,11 +60,14 @@ export function execute<P extends ServerProcess>(
     client.unread.push(request);
     return;
   }
-  if (client.isFatal && traitsOf(process.server).afterFailedShutdown === 'hangs') return;
-  if (client.isFatal && traitsOf(process.server).afterFailedShutdown === 'crash')
+  // C86. After a client's waiting SHUTDOWN was cancelled, some versions hang or crash on its next command.
+  const shutdownBug = client.isFatal ? traitsOf(process.server).afterFailedShutdown : null;
+  if (shutdownBug === 'hangs') return;
+  if (shutdownBug === 'crash')
     return out.exit(note(out, { type: 'exited', how: 'crash', causes: [request.aside.cause] }));
   if (request.malformed !== undefined) {
-    if (request.malformed.startsWith(FOR_STRANGERS) && isKnown(process, client)) return;
+    const isAuthenticated = isKnown(process, client);
+    if (isAuthenticated && request.malformed.startsWith(UNAUTHENTICATED_ERROR_PREFIX)) return;
     countError(process.server.statistics, error(request.malformed));
     answerPlainly(client, error(request.malformed), request.aside.exchange, out);
     return closeClient(process.server, client, out);
@@ -73,10 +79,11 @@ export function execute<P extends ServerProcess>(
   const { newMaster } = process.server.blocking;
   if (newMaster !== null) sendWaitingAway(process.server, newMaster, out);
   serveReady(process, out, deployment);
-  if (client.lastCommand === 'config|set') evict(process.server, out); // K26
+  // K26. CONFIG SET may have lowered `maxmemory`, so keys are evicted at once.
+  if (client.lastCommand === 'config|set') evict(process.server, out);
   if (client.closing) return closeClient(process.server, client, out);
   if (client.blocked !== null) return;
-  client.replies = afterOne[client.replies];
+  client.replies = nextReplyMode[client.replies];
   // ASKING and CLIENT CACHING count for one command. They stay if that command was queued.
   if (client.transaction !== null) return;
   if (client.lastCommand !== 'asking') client.asking = false;
@@ -84,13 +91,13 @@ export function execute<P extends ServerProcess>(
 }
 
 /** C85. The beginning of the protocol errors that apply only to clients that have not authenticated. */
-const FOR_STRANGERS = 'ERR Protocol error: unauthenticated ';
+const UNAUTHENTICATED_ERROR_PREFIX = 'ERR Protocol error: unauthenticated ';
 
 /**
  * C56. A client's reply mode after one more command. CLIENT REPLY SKIP applies to the one answer after its
  * own.
  */
-const afterOne = { on: 'on', off: 'off', skipNext: 'skip', skip: 'on' } as const;
+const nextReplyMode = { on: 'on', off: 'off', skipNext: 'skip', skip: 'on' } as const;
 
 /** Carries out what clients have sent while they waited, once that has ended. Source: processUnblockedClients. */
 export function readUnread<P extends ServerProcess>(
@@ -111,6 +118,7 @@ export function readUnread<P extends ServerProcess>(
   }
 }
 
+/** Looks up and checks a request's command, and then rejects, postpones, queues or runs it. */
 function processCommand<P extends ServerProcess>(
   process: P,
   client: ConnectedClient,
@@ -120,15 +128,19 @@ function processCommand<P extends ServerProcess>(
 ): void {
   const { exchange } = request.aside;
   const found = findCommand(deployment, process.server, request.argv);
-  client.lastCommand = isReply(found) ? 'NULL' : found.name;
-  if (!isKnown(process, client) && traitsOf(process.server).asksPasswordFirst) {
-    if (isReply(found)) return reject(process.server, client, { reply: NOAUTH, exchange }, out);
+  // The lookup returns an error reply for a command that does not exist.
+  const isUnknownCommand = isReply(found);
+  const isAuthenticated = isKnown(process, client);
+  client.lastCommand = isUnknownCommand ? 'NULL' : found.name;
+  if (!isAuthenticated && traitsOf(process.server).asksPasswordFirst) {
+    if (isUnknownCommand) return reject(process.server, client, { reply: NOAUTH, exchange }, out);
     if (!hasFlag(found, 'no_auth'))
       return reject(process.server, client, { reply: NOAUTH, exchange, found }, out);
   }
-  if (isReply(found)) return reject(process.server, client, { reply: found, exchange }, out);
-  const wrong = wrongNumber(found, request.argv);
-  if (wrong !== null) return reject(process.server, client, { reply: wrong, exchange, found }, out);
+  if (isUnknownCommand) return reject(process.server, client, { reply: found, exchange }, out);
+  const arityError = wrongNumber(found, request.argv);
+  if (arityError !== null) return reject(process.server, client, { reply: arityError, exchange, found }, out);
+  // R33. `room` is how many bytes of the replication stream a replica can buffer during its full sync.
   const { cause, room = 0 } = request.aside;
   const call = createCall({
     process,
@@ -140,27 +152,29 @@ function processCommand<P extends ServerProcess>(
     cause,
     room,
   });
+  // J5. A script is checked by the flags that its shebang declares, not by those of EVAL.
   const declared = asDeclared(found, process.server, request.argv);
-  const asked = { call, found: declared, queued: queuedOf(found, call, deployment), deployment };
-  if (awaitsNewMaster(asked)) return postpone(process.server, client, request);
-  const refused = refuse(asked);
+  const context = { call, found: declared, queued: queuedOf(found, call, deployment), deployment };
+  if (awaitsNewMaster(context)) return postpone(process.server, client, request);
+  const refused = refuse(context);
   if (refused !== null) return reject(process.server, client, { ...refused, exchange, found }, out);
-  if (isPaused(asked)) return postpone(process.server, client, request);
+  if (isPaused(context)) return postpone(process.server, client, request);
   const endMeasuring = measureSlot(call);
-  if (client.transaction === null || atOnce.has(found.name)) carryOut(call, found, deployment);
+  if (client.transaction === null || unqueuedCommands.has(found.name)) runAndReply(call, found, deployment);
   else queue(client, client.transaction, request, out);
   endMeasuring?.();
 }
 
 /** C41. The commands that run at once after MULTI. All others are queued for EXEC. */
-const atOnce: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
+const unqueuedCommands: ReadonlySet<string> = new Set(['exec', 'discard', 'multi', 'watch', 'quit', 'reset']);
 
 /**
  * C41. Queues a command for EXEC, and answers QUEUED. A transaction that will fail anyway keeps no more
  * commands.
  */
 function queue(client: ConnectedClient, { queue, spoilt }: Transaction, request: Request, out: Outbox): void {
-  if (!spoilt && !client.overtaken) queue.push(request);
+  const hasWatchedKeyChanged = client.overtaken;
+  if (!spoilt && !hasWatchedKeyChanged) queue.push(request);
   answerPlainly(client, simple('QUEUED'), request.aside.exchange, out);
 }
 
@@ -177,40 +191,44 @@ interface Rejection extends Partial<CommandRefusal> {
 function reject(server: ServerState, client: ConnectedClient, rejection: Rejection, out: Outbox): void {
   const { reply, exchange, found, cause = NO_NOTE, redirected = false } = rejection;
   const { transaction } = client;
-  let said = reply;
+  let finalReply = reply;
   if (found?.name === 'exec') {
     discardTransaction(server, client);
     if (!redirected && reply.type === 'error')
-      said = error(`${EXECABORT}: ${reply.text.replace(/^ERR /, '')}`);
+      finalReply = error(`${EXECABORT}: ${reply.text.replace(/^ERR /, '')}`);
   } else if (transaction !== null) transaction.spoilt = true;
-  countRefusal(server.statistics, found?.name ?? null, said);
-  answer(client, said, { exchange, cause, write: null }, out);
+  countRefusal(server.statistics, found?.name ?? null, finalReply);
+  answer(client, finalReply, { exchange, cause, write: null }, out);
 }
 
-const asRequested = ({ argv, aside: { exchange, cause } }: Request) => ({ argv, exchange, cause });
+const callFieldsOf = ({ argv, aside: { exchange, cause } }: Request) => ({ argv, exchange, cause });
 
 /** C7, C60. Runs a command, spends the time that it takes, and answers. False if there is no answer yet. */
-function carryOut<P extends ServerProcess>(
-  call: Call<P>,
+function runAndReply<P extends ServerProcess>(
+  plainCall: Call<P>,
   found: FoundCommand<P>,
   deployment: Deployment<P>,
 ): boolean {
+  const hasInnerCommands = found.name === 'exec' || runsScript(found.name);
+  const call = hasInnerCommands ? withInnerCommands(plainCall, deployment) : plainCall;
   const { client, out, process, exchange } = call;
   const { server } = process;
-  const whole = found.name === 'exec' || runsScript(found.name) ? containing(call, deployment) : call;
   const { offset } = server;
   if (traitsOf(server).holdsOwnMessages) server.pubsub.running = client.connection;
-  const reply = run(whole, found);
+  const reply = run(call, found);
   server.pubsub.running = null;
-  const isLocal = whole.wrote !== null && server.master !== null && !client.isMaster;
-  const mark = isLocal ? markLocalWrite(server, whole.changes, out.now) : server;
+  // `because` is the note that explains the reply. C94: measured values in a reply stay out of the run's hash.
+  const { wrote: writtenKey, because: replyCause, unhashed: unhashedBytes } = call;
+  const isWriteOnReplica = writtenKey !== null && server.master !== null && !client.isMaster;
+  // Any other write takes its position from the server, once `commitCall` has advanced the offset.
+  const position = isWriteOnReplica ? markLocalWrite(server, call.changes, out.now) : server;
   commitCall(server);
   if (server.persistence.stalledUntil > out.now) waitForDisk(server, out);
   if (server.offset !== offset || !traitsOf(server).waitsForOwnWrite) client.writeOffset = server.offset;
   if (reply !== null) {
-    const write = whole.wrote === null ? null : writeOf(mark, whole, whole.wrote);
-    answer(client, reply, { exchange, cause: whole.because, write }, out, whole.unhashed);
-    for (const further of whole.further) pushTo(client, further, out);
+    const write = writtenKey === null ? null : describeWrite(position, call, writtenKey);
+    answer(client, reply, { exchange, cause: replyCause, write }, out, unhashedBytes);
+    for (const further of call.further) pushTo(client, further, out);
   }
   if (server.pubsub.own.length > 0) sendOwnMessages(server, client, out);
   if (server.caches.own.length > 0) tellOwnChanges(server, client, out);
@@ -218,24 +236,34 @@ function carryOut<P extends ServerProcess>(
 }
 
 /** Returns a copy of the call that can carry out other commands, as EXEC and EVAL need. */
-function containing<P extends ServerProcess>(call: Call<P>, deployment: Deployment<P>): Call<P> {
-  const whole: Call<P> = {
+function withInnerCommands<P extends ServerProcess>(call: Call<P>, deployment: Deployment<P>): Call<P> {
+  const outer: Call<P> = {
     ...call,
-    carryOut: (queued) => runQueued(whole, queued, deployment),
+    carryOut: (queued) => runQueued(outer, queued, deployment),
     inScript: commandsOfScripts({ deployment, wasOutOfMemory: isOutOfMemory(call.process.server) }, run),
   };
-  return whole;
+  return outer;
 }
 
-function writeOf({ replid, offset, unheard }: Mark, call: Call<ServerProcess>, key: string): WriteAside {
+/**
+ * Describes a write for the ledger, which tracks whether acknowledged writes survive. The `Mark` is its position
+ * in the replication history; `unheard` counts the changes that the offset omits, as there was no backlog.
+ */
+function describeWrite(
+  { replid, offset, unheard }: Mark,
+  call: Call<ServerProcess>,
+  key: string,
+): WriteAside {
   const { changes, client } = call;
   const write = { db: client.db, key, replid, offset, unheard };
-  const isPlain = changes.every(
+  // The changes are left out if they only give `key` a whole new value. `leaves` is what remains under a key.
+  const isPlainSet = changes.every(
     (each) =>
       each.leaves === 'value' && !each.adds && !each.creates && each.key === key && each.db === client.db,
   );
-  const whole = isPlain ? write : { ...write, changes };
-  return call.hasSwapped ? { ...whole, swaps: true } : whole;
+  const record = isPlainSet ? write : { ...write, changes };
+  // `swaps` marks a write that has exchanged two databases (SWAPDB).
+  return call.hasSwapped ? { ...record, swaps: true } : record;
 }
 
 /** C42. Runs one command of a transaction. Its changes and further answers count as those of EXEC. */
@@ -246,37 +274,39 @@ function runQueued<P extends ServerProcess>(
 ): Reply | null {
   const found = findCommand(deployment, exec.process.server, queued.argv);
   if (isReply(found)) return found;
-  const call = createCall({ ...exec, ...asRequested(queued), denyBlocking: true });
+  const call = createCall({ ...exec, ...callFieldsOf(queued), denyBlocking: true });
   const reply = run(call, found);
-  adopt(exec, call);
+  adopt(exec, call); // adds the written key, the changes and the further replies to those of EXEC
   exec.unhashed += call.unhashed;
   return reply;
 }
 
+/** Runs a command, spends its time, and updates the statistics. Returns null if there is no reply to send now. */
 function run<P extends ServerProcess>(call: Call<P>, found: FoundCommand<P>): Reply | null {
   const { argv, client, out } = call;
   const { server } = call.process;
   const { serviceTime, statistics } = server;
-  const { dirty: before, dataset } = server;
+  const { dirty: dirtyBefore, dataset } = server;
   statistics.errorsBefore = statistics.errorReplies;
   if (call.readyKey === null) server.commandsProcessed += 1;
   out.spend(serviceTime.command as Duration);
   const reply = found.command.run(call);
   if (server.keyEvents.length > 0) tellKeyEvents(server, call.script?.caller ?? client, out);
   // A FLUSHALL that saves leaves `dirty` at 0, as it may have been before.
-  if ((server.dirty !== before || server.dataset !== dataset) && hasFlag(found, 'write'))
-    call.wrote ??= writtenKey(call, keysOf(found.command, argv));
+  const hasChangedData = server.dirty !== dirtyBefore || server.dataset !== dataset;
+  if (hasChangedData && hasFlag(found, 'write'))
+    call.wrote ??= findWrittenKey(call, keysOf(found.command, argv));
   if (server.dataset !== dataset && hasFlag(found, 'write')) call.changes.push(...flushesOf(dataset, server));
   const work = workOf(call.work, argv, reply);
-  const more = (timeFor(serviceTime, work) + call.time) as Duration;
-  if (more > 0) out.spend(more);
+  const extraTime = (timeFor(serviceTime, work) + call.time) as Duration;
+  if (extraTime > 0) out.spend(extraTime);
   if (!call.hasCountedErrors) countError(statistics, reply);
   const done = {
     name: found.name,
     flags: found.command.flags,
     argv,
     client,
-    usec: serviceTime.command + more + call.timeInside,
+    usec: serviceTime.command + extraTime + call.timeInside,
   };
   if (call.readyKey === null) {
     recordCall(server, done, out.now);
@@ -285,8 +315,8 @@ function run<P extends ServerProcess>(call: Call<P>, found: FoundCommand<P>): Re
   return reply;
 }
 
-/** C7. The first of the keys that exists afterwards. RENAME leaves only its second one. */
-const writtenKey = ({ client, process }: Call<ServerProcess>, keys: readonly string[]): string => {
+/** C7. Returns the first of a command's keys that exists afterwards. RENAME leaves only its second one. */
+const findWrittenKey = ({ client, process }: Call<ServerProcess>, keys: readonly string[]): string => {
   const database = keys.length > 1 ? databaseAt(process.server.dataset, client.db) : null;
   return keys.find((key) => database === null || findEntry(database, key) !== null) ?? keys[0] ?? '';
 };
@@ -319,11 +349,13 @@ export function serveReady<P extends ServerProcess>(
 ): void {
   const { server } = process;
   if (server.blocking.ready.length === 0) return;
-  // A key that has run out since it became ready serves nobody.
+  // A key that has expired since it became ready is deleted, and unblocks no client.
   const expire = (db: number, key: string): void => {
     const entry = server.master === null ? findEntry(databaseAt(server.dataset, db), key) : null;
-    if (entry === null || !hasRunOut(entry, unixTimeMs(server, after(out.now, out.spend(0 as Duration)))))
-      return;
+    if (entry === null) return;
+    // `spend` returns how long this turn has taken so far, so spending 0 only reads that time.
+    const elapsed = out.spend(0 as Duration);
+    if (!hasRunOut(entry, unixTimeMs(server, after(out.now, elapsed)))) return;
     deleteExpired({ process, client: { db } }, key);
     commitCall(server);
   };
@@ -334,14 +366,15 @@ export function serveReady<P extends ServerProcess>(
       retry: (client, { request }, key) => {
         const found = findCommand(deployment, process.server, request.argv);
         if (isReply(found)) return true;
-        const asked = asRequested(request);
-        const call = createCall({ process, reports: deployment, client, out, ...asked, readyKey: key });
-        if (!traitsOf(server).repeatsWaitingCommand) return carryOut(call, found, deployment);
+        const fields = callFieldsOf(request);
+        const call = createCall({ process, reports: deployment, client, out, ...fields, readyKey: key });
+        if (!traitsOf(server).repeatsWaitingCommand) return runAndReply(call, found, deployment);
         const again = { call, found, queued: [], deployment };
-        const refused = refuse(again); // U11, M7
+        // U11, M7. Newer versions check the command again, and may now refuse or pause it.
+        const refused = refuse(again);
         if (refused !== null) endWaitingWith(server, client, refused.reply, out, refused.cause);
         else if (isPaused(again)) client.unread.unshift(request);
-        else return carryOut(call, found, deployment);
+        else return runAndReply(call, found, deployment);
         return true;
       },
     },

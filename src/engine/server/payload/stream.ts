@@ -1,4 +1,5 @@
-// A stream as an RDB file has it. Source: SPEC K67; rdbSaveObject, rdbLoadObject, streamValidateListpackIntegrity.
+// Serializes and parses a Redis stream in the RDB format.
+// Source: SPEC K67; rdbSaveObject, rdbLoadObject, streamValidateListpackIntegrity.
 // Boundary: write.ts and read.ts know lengths and strings, and hand them in.
 import { parseLong } from '../commands/integers';
 import { itemsOf } from '../keyspace/sequence';
@@ -41,6 +42,10 @@ const rawId = (id: StreamId): string => bigEndian(msOf(id), 8) + bigEndian(seqOf
 const listpackOf = (node: StreamNode): string =>
   writeListpack([...headElements(node), ...node.entries.flatMap((entry) => entryElements(node, entry))]);
 
+/**
+ * Serializes a stream in the RDB format, and returns it as a byte string: its entries, its ids and counters,
+ * and its consumer groups. `length` and `text` encode a number and a string.
+ */
 export function writeStream(stream: Stream, { length, text }: Writer): string {
   const id = (value: StreamId): string => length(msOf(value)) + length(seqOf(value));
   const all = <T>(items: Sequence<T>, write: (item: T) => string): string =>

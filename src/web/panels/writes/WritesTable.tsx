@@ -12,6 +12,15 @@ import { findWriteLossCause } from './lossCause';
 
 const wideColumns = ['client', 'by', 'sentAt', 'durable'] as const;
 
+/**
+ * A write in the ledger, the run's record of client writes. The server `by` acknowledged it, and the servers
+ * `on` have it in memory. Four fields say what may have become of it:
+ * - `failed`: why it was never acknowledged.
+ * - `lost`: why it was lost after it had been acknowledged.
+ * - `isReplaced`: the master lacks it, but it does not count as lost, since its key was later overwritten or
+ *   deleted, or has expired. The texts call this `superseded`.
+ * - `since`: what has happened to its key since, if the write is not lost but its value is no longer there.
+ */
 type LedgerEntry = LedgerPage['rows'][number];
 
 /** The two optional lines of text below a write. */
@@ -39,22 +48,24 @@ interface Props {
 }
 
 /**
- * Returns a function that describes what became of a write. The notes are read only if `hasMissingWrites` is
- * set.
+ * Returns a function that describes what became of a write. It subscribes to the notes (the events of the
+ * run) only if `hasMissingWrites` is set.
  */
 function useFateOf(texts: WritesTexts, hasMissingWrites: boolean): (row: LedgerEntry) => WriteFate {
   const { why } = useWords().reading.ledger;
   const notes = useRunState((state) => (hasMissingWrites ? state.notes : null));
   return (row) => {
-    const { by, failed, lost, since, isReplaced } = row;
-    const outdated = isReplaced ? texts.place.superseded : since && texts.since[since];
-    const origin = notes && findWriteLossCause(row, notes);
-    const server = origin
-      ? texts.acknowledgedWhile[origin.was](by, origin.successor)
+    const { by, failed, lost, since: keyFate, isReplaced } = row;
+    const whyValueIsGone = isReplaced ? texts.place.superseded : keyFate && texts.since[keyFate];
+    // `was` says whether the master was cut off from its successor, or had already been replaced by it.
+    const lossCause = notes && findWriteLossCause(row, notes);
+    const server = lossCause
+      ? texts.acknowledgedWhile[lossCause.was](by, lossCause.successor)
       : texts.acknowledgedBy(by);
+    const whyLost = lost === null ? null : texts.lostBecause(why[lost]);
     return {
       server: isMissingOnMaster(row) ? server : null,
-      end: failed !== null ? texts.failed(failed) : lost !== null ? texts.lostBecause(why[lost]) : outdated,
+      end: failed === null ? (whyLost ?? whyValueIsGone) : texts.failed(failed),
     };
   };
 }
@@ -68,15 +79,18 @@ function FateLines({ server, end }: WriteFate) {
   );
 }
 
+/** Shows a write's key. If a real program sent the write, its name and command are shown below. */
 function KeyAndCommand({ row: { key, db, client, command } }: { readonly row: LedgerEntry }) {
   const { served } = useWords();
+  // A real program that has not named its connection has the shared client name `CLIENTS`.
+  const programName = client === CLIENTS ? served.programs.unnamed : client;
   return (
     <>
       {commandText([key])}
       {db !== null && db > 0 && <span className="muted"> db {db}</span>}
       {command !== undefined && (
         <small>
-          {client === CLIENTS ? served.programs.unnamed : client}: {readable(echoedLine(command))}
+          {programName}: {readable(echoedLine(command))}
         </small>
       )}
     </>
@@ -126,6 +140,10 @@ function Body({ rows, texts, hasCopies }: Props & { readonly hasCopies: boolean 
   ));
 }
 
+/**
+ * Lists writes with their time, key and fate. The column of the servers that have each write is left out if
+ * all of them are lost, or replaced and on no server.
+ */
 export function WritesTable({ rows, texts }: Props) {
   const hasCopies = rows.some(({ lost, isReplaced, on }) => (isReplaced ? on.length > 0 : lost === null));
   const columns = hasCopies ? (['time', 'key', 'on'] as const) : (['time', 'key'] as const);
