@@ -118,6 +118,18 @@ for (const { name, opener, address = PAUSED, viewport, prepare } of menus)
     await expectUsualClosing(page, opener(page));
   });
 
+test('a click opens a menu with no entry focused, also after the keyboard was used', async ({ page }) => {
+  await openPage(page, PAUSED);
+  for (const opener of [server, button('Tools'), button('More')]) {
+    await opener(page).press('Enter');
+    await page.keyboard.press('Escape');
+    await opener(page).click();
+    await page.keyboard.press('ArrowDown');
+    await expect(controlsOf(popoverOn(page)).first()).toBeFocused();
+    await page.keyboard.press('Escape');
+  }
+});
+
 test('a form in a popover closes like a menu, and its fields keep their keys', async ({ page }) => {
   await page.goto('editor/');
   const opener = button('Text')(page);

@@ -2,7 +2,7 @@
 // Tab, and a click or focus outside. It does not use the Popover API, which Safari 16 and Firefox 115 lack.
 import { createContext, useContext, useEffectEvent, useLayoutEffect, useRef } from 'react';
 import type { HTMLAttributes, RefObject } from 'react';
-import { isKeyboardFocus } from '../focus';
+import { isLastInputKey } from './lastInput';
 import { focusInside, handleMenuKey, tabLeaves } from './navigation';
 import { placePopover } from './placement';
 import type { Anchor, Side } from './placement';
@@ -63,21 +63,12 @@ function usePlacement(ref: PopoverRef, anchor: Anchor | null, side: Side): void 
 
 /** Moves the focus into the popover when it opens, and again when a render has removed the focused entry. */
 function useFocusInside(ref: PopoverRef, isOpen: boolean): void {
-  const byKeyboard = useRef(false);
   useLayoutEffect(() => {
-    const popover = ref.current;
-    if (!popover || !isOpen) return;
-    byKeyboard.current = isKeyboardFocus();
-    focusInside(popover, byKeyboard.current);
-    const listening = new AbortController();
-    const { signal } = listening;
-    for (const type of ['keydown', 'pointerdown'])
-      popover.addEventListener(type, () => (byKeyboard.current = type === 'keydown'), { signal });
-    return () => listening.abort();
+    if (ref.current && isOpen) focusInside(ref.current, isLastInputKey());
   }, [ref, isOpen]);
   useLayoutEffect(() => {
     const isFocusLost = document.hasFocus() && document.activeElement === document.body;
-    if (ref.current && isOpen && isFocusLost) focusInside(ref.current, byKeyboard.current);
+    if (ref.current && isOpen && isFocusLost) focusInside(ref.current, isLastInputKey());
   });
 }
 
