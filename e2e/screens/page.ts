@@ -31,7 +31,7 @@ export const landmarks: Landmarks = {
   world: '.scene, .lesson-picture',
   control: 'button, a[href], input, select, textarea',
   needed: `.question label, [data-move], ${STEP_BUTTON}, ${SUGGESTION}, ${TRAFFIC}`,
-  overlay: 'dialog, [role="dialog"], [role="menu"], [popover]',
+  overlay: 'dialog, [role="dialog"], .popover',
   scrolls: '.terminal-window, pre, [role="log"]',
   scrollsVertically:
     '.sequence, .panels[data-panel="story"], .lesson-list, dialog.worlds, .lesson-pane:has(.solution), html:has(.gallery, .workspace)',

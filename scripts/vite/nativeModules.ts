@@ -17,7 +17,8 @@ const folders = [
 ];
 
 /** Tests replace these, or what they import. */
-const mocked = /^src\/(?:worker\/(?:page\/(?:start|study|background)|worker)|lessons\/versions)\.ts$/;
+const mocked =
+  /^src\/(?:worker\/(?:page\/(?:startEngine|study|backgroundJobs)|worker)|lessons\/versions)\.ts$/;
 
 const isModule = (path: string): boolean => /(?<!\.d|\.test)\.ts$/.test(path) && !mocked.test(path);
 

@@ -188,7 +188,7 @@ test('by keyboard alone: choose, reach a sentinel, kill it', async ({ page }) =>
   await expect(page.locator('[data-node]')).toHaveCount(6);
   await node(page, 's1').focus();
   await page.keyboard.press('Enter');
-  await button(page, 'Kill s1').focus();
+  await menuItem(page, 'Kill s1').focus();
   await page.keyboard.press('Enter');
   await expect(node(page, 's1')).toHaveAttribute('data-process', 'dead');
   await expect(sentence(page)).toContainText('The other two are enough', told);

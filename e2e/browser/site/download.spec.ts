@@ -205,7 +205,7 @@ test('an engine that takes minutes to arrive is fetched once, and opens what was
   const engines: string[] = [];
   let arrive = (): void => undefined;
   const arrival = new Promise<void>((resolve) => (arrive = resolve));
-  await page.route(/assets\/(?:worker|onPage)-/, async (route) => {
+  await page.route(/assets\/(?:worker|mainThreadEngine)-/, async (route) => {
     engines.push(route.request().url());
     await arrival;
     await route.continue();
@@ -235,5 +235,5 @@ test('at 400 kbit/s the page starts in a worker, and fetches each file once @nig
   const paths = link.sent.map(({ path }) => path);
   expect(page.workers()).toHaveLength(1);
   expect(paths).toEqual([...new Set(paths)]);
-  expect(paths.join()).not.toContain('onPage');
+  expect(paths.join()).not.toContain('mainThreadEngine');
 });

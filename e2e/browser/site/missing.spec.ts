@@ -181,10 +181,10 @@ test('the table of a class that did not arrive comes with a reload', async ({ pa
 });
 
 test('an engine that did not arrive is asked for again', async ({ page, complaints }) => {
-  await page.route(/assets\/onPage-/, (route) => route.fulfill({ status: 404 }));
+  await page.route(/assets\/mainThreadEngine-/, (route) => route.fulfill({ status: 404 }));
   await page.goto(`${world}&worker=off`);
   await expect(missing(page)).toBeVisible();
-  await page.unroute(/assets\/onPage-/);
+  await page.unroute(/assets\/mainThreadEngine-/);
   await click(page);
   await firstFrame(page);
   complaints.splice(0);
