@@ -23,14 +23,18 @@ function cellOf(value: unknown): string | null {
   return typeof value === 'string' || typeof value === 'number' ? `\`${value}\`` : null;
 }
 
-const rowsIn = (file: string): string[][] =>
-  [...readFileSync(`src/engine/versions/${file}.ts`, 'utf8').matchAll(TRAIT)].flatMap(
-    ([, rules = '', meaning = '', name]) => {
-      const cells = versions.flatMap((version) => cellOf(traitsOf({ version })[name as keyof Traits]) ?? []);
-      const isShown = cells.length === versions.length && cells.every((cell) => /^\S{1,29}$/.test(cell));
-      return isShown ? [[meaning, ...cells, rules]] : [];
-    },
+/** Reads a file of traits, with each doc comment joined into one line. */
+const readTraits = (file: string): string =>
+  readFileSync(`src/engine/versions/${file}.ts`, 'utf8').replaceAll(/\n +\*(?=[ /])(\/)?/g, (_, end) =>
+    end ? ' */' : '',
   );
+
+const rowsIn = (file: string): string[][] =>
+  [...readTraits(file).matchAll(TRAIT)].flatMap(([, rules = '', meaning = '', name]) => {
+    const cells = versions.flatMap((version) => cellOf(traitsOf({ version })[name as keyof Traits]) ?? []);
+    const isShown = cells.length === versions.length && cells.every((cell) => /^\S{1,29}$/.test(cell));
+    return isShown ? [[meaning, ...cells, rules]] : [];
+  });
 
 const sections = Object.entries(files).map(([file, title]) =>
   paragraphs(`## ${title}`, table(['trait', ...versions.map(versionName), 'rule'], rowsIn(file))),
