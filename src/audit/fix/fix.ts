@@ -114,7 +114,7 @@ export type FixShortage =
       readonly from: number;
       readonly to: number;
     }
-  /** These sentinels are dead, and count towards the majority until the others forget them. */
+  /** The dead sentinels that count towards the majority until the others forget them. */
   | { readonly type: 'reset'; readonly names: Names; readonly watched: string }
   /**
    * These replicas have a master that no node knows. Running ones can be given a master, and those that are

@@ -55,7 +55,9 @@ export type Ruling =
     }
   /** Sentinels promote one of `heirs`, which have never synced, or a cluster elects one that is empty. Service returns, without the data. */
   | { readonly rule: 'emptyHeir'; readonly masters: Names; readonly heirs: Names }
-  /** These shards are left with fewer than `need` replicas, so they refuse writes (min-replicas-to-write). */
+  /**
+   * The shards that are left with fewer than `need` replicas, and so refuse writes (min-replicas-to-write).
+   */
   | {
       readonly rule: 'minReplicas';
       readonly masters: Names;
@@ -73,7 +75,7 @@ export type Ruling =
       /** Set if `masters` lose a replica by migration to a master that has none left. */
       readonly byMigration?: true;
     }
-  /** These masters are flagged `noaddr`. They are never marked as failed, and so never replaced. */
+  /** The masters with the flag `noaddr`, which are never marked as failed, and so never replaced. */
   | { readonly rule: 'noAddress'; readonly masters: Names; readonly slots: number }
   /** The rules allow a failover of `masters`, but they have been down for `ms` and none has happened. */
   | { readonly rule: 'overdue'; readonly masters: Names; readonly ms: number }

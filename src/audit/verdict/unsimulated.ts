@@ -9,7 +9,7 @@ import { sentinelName } from './members';
 /** A fact in the pasted output that the simulated run does not reproduce. */
 export type UnsimulatedFact =
   | { readonly what: 'refusal'; readonly cause: WriteRefusal; readonly names: Names }
-  /** These sentinels do not vote in the run either, but for another reason than the real one. */
+  /** The sentinels that abstain in both the real deployment and the run, but for different reasons. */
   | { readonly what: 'abstention'; readonly names: Names }
   /**
    * These replicas do not sync, or have not taken over, for a reason that is not simulated. The run uses a

@@ -80,7 +80,7 @@ export interface ConnectedClient {
   writeOffset: number;
   /** The transaction that the client has begun with MULTI, or null. */
   transaction: Transaction | null;
-  /** It has ever sent MULTI or WATCH. */
+  /** Whether the client has ever sent MULTI or WATCH. */
   hasTransacted: boolean;
   watching: WatchedKey[];
   /** A watched key has changed, so EXEC will answer nil. Source: CLIENT_DIRTY_CAS. */
@@ -148,7 +148,7 @@ export interface AttachedReplica {
   file: RdbFile | null;
   /** How many bytes of `file` have been sent. */
   sent: number;
-  /** It is online, and gets the stream after its first acknowledgement. */
+  /** Whether the replica is online, and gets the stream only after its first acknowledgement. */
   startsOnAck: boolean;
   /** The stream messages that are held back for the replica, as during its copy. Null if none are. */
   held: StreamMessage[] | null;
