@@ -96,6 +96,7 @@ describe.for(browsers)('$name', { timeout: 3 * patience.timeout }, (browser) => 
     await open(`${paused}&speed=10`);
     await failOver();
     await page.click('.play', 'Pause');
+    await page.find('.play', 'Play'); // the link of a run that is still playing opens playing
     const link = await sharedLink();
     const hash = await expectSameHashInNode(link);
     await open(link);
