@@ -4,10 +4,12 @@ import { create } from '../../engine';
 import type { Simulation } from '../../engine';
 import type { Note } from '../../engine/record';
 import { keySlot } from '../../engine/server/keyspace/slot';
+import { figureOf } from '../../export/figure';
 import { beatsOf, startOf } from '../../export/figure/pace';
 import type { Beat } from '../../export/figure/pace';
 import { watch } from '../../export/figure/watch';
 import { carryOut } from '../../export/figure/work';
+import { catalogue as en } from '../../i18n/en';
 import { headlineAt, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
 import { exampleNames, readExample } from './examples';
 import type { ExampleName } from './examples';
@@ -127,11 +129,19 @@ const claims: Readonly<Record<ExampleName, Readonly<Record<string, Partial<Facts
     'The master dies, and c is lost': { roles: ['dead', 'master'], keys: ['a b'], writesLost: 1 },
   },
   resync: {
-    'Partial resync: only what was missed': { resyncs: ['partialResync'], keys: ['a b c d e', 'a b c d e'] },
-    'The gap is longer than the backlog': { keys: ['a b c d e f g h i j k l m n o p q', 'a b c d e f g'] },
+    'Partial resync: only what was missed': {
+      resyncs: ['partialResync'],
+      keys: ['a b c d e f g h i j', 'a b c d e f g h i j'],
+    },
+    'The gap is longer than the backlog': {
+      keys: ['a b c d e f g h i j k l m n o p q r s t u v w x', 'a b c d e f g h i j k l'],
+    },
     'Full resync: a copy of everything': {
       resyncs: ['partialResync', 'fullResync'],
-      keys: ['a b c d e f g h i j k l m n o p q r s', 'a b c d e f g h i j k l m n o p q r s'],
+      keys: [
+        'a b c d e f g h i j k l m n o p q r s t u v w x y',
+        'a b c d e f g h i j k l m n o p q r s t u v w x y',
+      ],
     },
   },
   sentinel: {
@@ -199,3 +209,16 @@ describe.for(exampleNames)('%s', (name) => {
     expect(Object.fromEntries(asked)).toEqual(claim);
   });
 });
+
+test.for([
+  ['partial', /caught up: only \d writes were sent/],
+  ['gap', /the gap reaches beyond the backlog/],
+  ['full', /full copy: everything was sent/],
+] as const)(
+  'at the mark %s of the resync, the note at the replica agrees with the headline',
+  ([mark, note]) => {
+    const figure = embedExample(readExample('resync', 'en'), 'en').run;
+    const at = figure.marks.find(({ name }) => name === mark)?.at;
+    expect(figureOf(figure, { words: en, view: 'flow', bare: true, width: 760, at }).svg).toMatch(note);
+  },
+);
