@@ -24,6 +24,12 @@ function abbreviateByDifference(names: readonly string[]): readonly string[] {
   );
 }
 
+/** Returns a name's initials and numbers: M for master, M1 for master1, RM for redis-master. */
+const initialsOf = (name: string): string =>
+  splitName(name)
+    .map((part) => (/^\d/.test(part) ? part : part.slice(0, 1).toUpperCase()))
+    .join('');
+
 /**
  * Returns a unique short mark for each name: 0 for cache-0, 11 for 10.57.88.11. One strategy for all names is
  * preferred. Otherwise each name gets the first mark that no other has, and the rest are numbered: #7.
@@ -34,10 +40,14 @@ export function abbreviateNames(
 ): ReadonlyMap<string, string> {
   const marks = new Map(names.flatMap((name) => (name.length > maxLength ? [] : [[name, name] as const])));
   const longNames = names.filter((name) => !marks.has(name));
+  const initials = longNames.map(initialsOf);
   const strategies = [
+    // A single long name differs from no other, and its number alone would say little.
+    ...(longNames.length === 1 ? [initials] : []),
     longNames.map((name) => numbersOf(name).at(-1) ?? ''),
     abbreviateByDifference(longNames),
     longNames.map((name) => numbersOf(name).at(-2) ?? ''),
+    initials,
     longNames.map((name) => name.slice(0, 3)),
   ];
   const taken = new Set(marks.values());

@@ -76,6 +76,14 @@ describe('marks', () => {
     ['redis-leader-0 redis-leader-1 redis-follower-0', 'l0 l1 f0'],
     ['prod-0001-001 prod-0001-002 prod-0002-001', '1-1 1-2 2-1'],
     ['11-6379 12-6379 12-6380 s1', '11 12 380 s1'],
+    ['master A B', 'M A B'],
+    ['master1 A B', 'M1 A B'],
+    ['Master-A n2', 'MA n2'],
+    ['redis-master n2', 'RM n2'],
+    ['master master-2', 'M M2'],
+    ['Master-A Master-B A B', 'MA MB A B'],
+    ['primary replica-1 replica-2', 'p r1 r2'],
+    ['10.0.1.11 s1', '11 s1'],
   ])('of %s are %s', (names, marks) => {
     expect([...abbreviateNames(names.split(' ')).values()].join(' ')).toBe(marks);
   });
