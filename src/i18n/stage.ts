@@ -174,7 +174,8 @@ export interface StageTexts {
   readonly stage: string;
   /** The accessible name of a server: its role and state, without numbers that change. */
   serverName(server: ServerView, status: Status): string;
-  role(server: ServerView, standing: ServerRoleLabel): string;
+  /** The role in a label. `replicaOf` is a replica whose label must name the server that it copies. */
+  role(server: ServerView, standing: ServerRoleLabel | 'replicaOf'): string;
   /**
    * The wordings of a server's state, the longest first. The first one with room is used. Empty if there is
    * nothing to say.

@@ -254,8 +254,8 @@ export const stage: StageTexts = {
   role: (node, standing) =>
     inZone(
       node,
-      standing === 'replica'
-        ? node.master === null || node.zone !== null
+      standing === 'replica' || standing === 'replicaOf'
+        ? node.master === null || (node.zone !== null && standing === 'replica')
           ? 'replica'
           : `replica of ${node.master}`
         : roles[standing],

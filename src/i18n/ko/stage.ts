@@ -255,8 +255,10 @@ export const stage: StageTexts = {
   role: (node, standing) =>
     inZone(
       node,
-      standing === 'replica' && node.master !== null && node.zone === null
-        ? `${node.master}의 ${role.replica}`
+      standing === 'replica' || standing === 'replicaOf'
+        ? node.master === null || (node.zone !== null && standing === 'replica')
+          ? role.replica
+          : `${node.master}의 ${role.replica}`
         : roles[standing],
     ),
   state: withTimer(states, timers),

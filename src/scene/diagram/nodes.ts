@@ -27,6 +27,7 @@ import type {
   WatchStatus,
 } from './input';
 import {
+  copiesAnotherThanMaster,
   suspicionCountOf,
   isFailoverCandidate,
   isUsualStatus,
@@ -66,6 +67,8 @@ interface LabelText {
   readonly state: readonly string[];
   /** Whether the role already says the most important thing: the node is dead, or a candidate. */
   readonly isToldByRole?: boolean;
+  /** Whether the longest role names the server that a replica copies, since that is not the master. */
+  readonly namesMaster?: boolean;
   readonly keys?: KeyCount | null;
   /** The text for the rank or epoch that decides between this node and a rival. Absent if it has no rival. */
   readonly rivalry?: string | undefined;
@@ -160,7 +163,9 @@ function describeServer(
     // While a student looks for the fault, the only master whose label names no slots would give it away.
     const isMasked = input.hidesConditions && isCluster && fields.crowned;
     const status: Status = isMasked ? { ...actualStatus, kind: 'serves' } : actualStatus;
-    const shownStanding = standing === 'master' ? masterStanding(node, context, input) : standing;
+    const namesMaster = standing === 'replica' && copiesAnotherThanMaster(node, context);
+    const shownStanding =
+      standing === 'master' ? masterStanding(node, context, input) : namesMaster ? 'replicaOf' : standing;
     const isToldByRole = standing === 'dead' || standing === 'candidate';
     const migrationRole = fields.look === 'master' ? migrationRoleText(node, input) : undefined;
     const role = [node, { ...node, master: null }].map(
@@ -175,6 +180,7 @@ function describeServer(
       rivalry: rivalry && texts[rivalry.by](rivalry.value),
       role: [...new Set(role)],
       isToldByRole,
+      ...(namesMaster && { namesMaster, brief: [...new Set(role)] }),
       state: texts.state(node, status),
       keys: omitsZero && node.keys === 0 ? null : keyCountOf(node, input),
     };
@@ -216,13 +222,13 @@ function describeSentinel(
  * number of keys, for lack of room.
  */
 function withVersion(text: LabelText, node: NodeView, { labels, height }: Layout): LabelText {
-  const short = text.role.at(-1) ?? '';
-  const roles = rolesWithVersion(short, node, height);
+  const { brief = text.role.slice(-1) } = text;
+  const roles = rolesWithVersion(brief, node, height);
   const isOneLine = labels.get(node.name)?.lines === 1;
   return {
     ...text,
     role: [...roles, ...text.role],
-    brief: [...roles, short],
+    brief: [...roles, ...brief],
     ...(isOneLine && { keys: null }),
   };
 }
@@ -292,9 +298,8 @@ function nodeWithTexts(
     caption,
     label: null,
   };
-  const { status, keys, rivalry, isToldByRole, brief = text.role.slice(-1) } = text;
-  const titles = titlesOf(seat, text.role, request);
-  return { shape, status, keys, rivalry, isToldByRole, titles, roles: brief, states: text.state };
+  const { role: roles, state: states, brief = roles.slice(-1), ...rest } = text;
+  return { ...rest, shape, titles: titlesOf(seat, roles, request), roles: brief, states };
 }
 
 /**
@@ -336,7 +341,10 @@ export const withSpokenChips = (nodes: readonly NodeShape[], key: StageKey | nul
   });
 
 /** A node's shape with the alternative texts for its label. Each list has the longest text first. */
-export interface NodeWithTexts extends Pick<LabelText, 'status' | 'keys' | 'rivalry' | 'isToldByRole'> {
+export interface NodeWithTexts extends Pick<
+  LabelText,
+  'status' | 'keys' | 'rivalry' | 'isToldByRole' | 'namesMaster'
+> {
   readonly shape: NodeShape;
   /** The short texts for its role, without its name. */
   readonly roles: readonly string[];

@@ -156,6 +156,15 @@ export function standingOf(node: ServerView, context: StatusContext): ServerRole
 }
 
 /**
+ * Whether a replica outside a cluster copies another replica or a second master, and not the acting master.
+ */
+export function copiesAnotherThanMaster({ master }: ServerView, context: StatusContext): boolean {
+  const source = context.nodes.get(master ?? '');
+  if (context.slotted || !source || !isServer(source)) return false;
+  return ['replica', 'second', 'spare'].includes(standingOf(source, context));
+}
+
+/**
  * Returns what is wrong with a running server itself, or null. That takes priority over what the others
  * conclude from it.
  */

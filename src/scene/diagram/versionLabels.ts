@@ -14,8 +14,14 @@ const MIN_HEIGHT_FOR_ROLE_PX = 300;
  * Returns the alternative texts that name a node's version, the longest first: with its role, alone, and as a
  * bare number.
  */
-export const rolesWithVersion = (role: string, node: NodeView, stageHeight: number): readonly string[] => [
-  ...(stageHeight < MIN_HEIGHT_FOR_ROLE_PX ? [] : [`${role} · ${versionName(node.version)}`]),
+export const rolesWithVersion = (
+  roles: readonly string[],
+  node: NodeView,
+  stageHeight: number,
+): readonly string[] => [
+  ...(stageHeight < MIN_HEIGHT_FOR_ROLE_PX
+    ? []
+    : roles.map((role) => `${role} · ${versionName(node.version)}`)),
   versionName(node.version),
   versionNumberOf(node),
 ];

@@ -137,7 +137,8 @@ function slotOwnerWordings(
 function healthyWordings(node: NodeWithTexts, { isSubject, isBrief }: LabelEmphasis): RingLabelWording[] {
   const { shape, titles, roles, states, keys } = node;
   const { counted, plain } = firstLineChoices(node);
-  if (isBrief && !needsName(node)) return tightWordings([quietLines(...titles.slice(-1))]);
+  if (isBrief && !needsName(node))
+    return tightWordings((node.namesMaster ? titles : titles.slice(-1)).map((title) => quietLines(title)));
   const below = oneLineChoices('quiet', isLongName(shape.name) ? roles : states);
   const count = oneLineChoices('quiet', keys ? [keys.text] : []);
   return [

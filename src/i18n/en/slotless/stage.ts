@@ -7,7 +7,6 @@ import {
   states as inCluster,
   inZone,
   lagNoteOf,
-  roles,
   stage as cluster,
   state,
   steadyStates,
@@ -121,7 +120,7 @@ export const stage: StageTexts = {
       ],
     ),
   sentinel,
-  role: (node, standing) => inZone(node, standing === 'replica' ? 'replica' : roles[standing]),
+  role: (node, standing) => cluster.role(standing === 'replica' ? { ...node, master: null } : node, standing),
   state: withTimer(states, timers),
   segment: (_, owner, isServed) =>
     `all keys, ${owner === null ? 'no owner' : `owner ${owner}`}${isServed ? '' : ', not served'}`,

@@ -9,7 +9,6 @@ import {
   inZone,
   lagNoteOf,
   role,
-  roles,
   stage as cluster,
   state,
   steadyStates,
@@ -109,7 +108,7 @@ export const stage: StageTexts = {
       ],
     ),
   sentinel,
-  role: (node, standing) => inZone(node, roles[standing]),
+  role: (node, standing) => cluster.role(standing === 'replica' ? { ...node, master: null } : node, standing),
   state: withTimer(states, timers),
   segment: (_, owner, isServed) =>
     `모든 키, ${owner === null ? '담당 노드 없음' : `${owner} 담당`}${isServed ? '' : ', 서비스 중단'}`,
