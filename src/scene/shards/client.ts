@@ -27,7 +27,8 @@ const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
 /**
  * Returns the points of the path from the top of the grid to a server's card, or none if it has no card. It
- * goes straight down, or past the cards above it on the client's side.
+ * goes straight down, or past the cards above it on the client's side. With zones, masters are in lower rows
+ * too. Each path then runs left of its column, like that shard's replication, so no two shards share a gap.
  */
 export function pathToCard(server: string, layout: ShardsLayout): Point[] {
   const card = cardOf(server, layout);
@@ -44,8 +45,9 @@ export function pathToCard(server: string, layout: ShardsLayout): Point[] {
           { x, y: box.top },
         ];
   }
-  const [edge, side] = middleOf(box) > middleOf(grid) + 1 ? [box.left, -1] : [box.right, 1];
-  const lane = Math.min(gap.x, layout.width - edge);
+  const isLeft = layout.zones.length > 0 || middleOf(box) > middleOf(grid) + 1;
+  const [edge, side] = isLeft ? [box.left, -1] : [box.right, 1];
+  const lane = Math.min(gap.x, isLeft ? edge : layout.width - edge);
   const x = edge + (side * lane) / 2;
   const level = box.top + Math.max(20, gap.x);
   return [

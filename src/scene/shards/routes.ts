@@ -9,6 +9,8 @@ import type { Path } from '../diagram/paths';
 import type { CardArrowShape, NodeCard, ShardsLayout } from './shapes';
 
 const CORNER_RADIUS_PX = 7;
+/** The least distance between a line and the stage's left edge, which would clip it. */
+const MIN_EDGE_DISTANCE_PX = 1.5;
 
 /** Returns a polyline with its corners rounded. */
 export const withRoundCorners = (points: readonly Point[]): Point[] =>
@@ -60,7 +62,7 @@ function routeWithinColumn(from: CardEndpoint, to: CardEndpoint, layout: ShardsL
   }
   // Sentinels use their right side, because the lines to their master are on the left.
   const [edge, side] = from.shard < 0 ? [from.box.right, 1] : [from.box.left, -1];
-  const x = edge + side * layout.gap.x * 0.6;
+  const x = Math.max(MIN_EDGE_DISTANCE_PX, edge + side * layout.gap.x * 0.6);
   return [
     { x: edge, y: from.y },
     { x, y: from.y },
