@@ -2,6 +2,7 @@
 import { clock } from '../../i18n';
 import type { HeadlineText } from '../../i18n';
 import { restAfter } from '../../runs/timeline/results';
+import { isKeylessRun } from '../../scene/diagram/keyCounts';
 import type { StageView } from '../../scene/stage/view';
 import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
 import type { StillDrawing } from '../../scene/stage/still';
@@ -41,10 +42,22 @@ function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions
  * Returns the functions that draw single moments of a figure, and print them as a file. `height` is that of
  * the stage, px.
  */
-function createStudio(options: FigureOptions, watcher: Watcher, height: number, view: StageView) {
+function createStudio(
+  run: FigureRun,
+  options: FigureOptions,
+  watcher: Watcher,
+  height: number,
+  view: StageView,
+) {
   const { words, theme = 'light', only } = options;
   const width = widthOf(options);
   const isBare = options.bare === true;
+  const settings = {
+    only,
+    isBare,
+    hasMesh: options.mesh === true,
+    isKeyless: isKeylessRun(run.config, run.timeline),
+  };
   const printer = stagePrinter(theme);
   const draw = createStillRenderer({ width, height }, printer, view);
   /**
@@ -60,7 +73,7 @@ function createStudio(options: FigureOptions, watcher: Watcher, height: number, 
     const versions = versionsAt(moment);
     if (moment.nodes.length === 0)
       return { at, hash, said, versions, layers: [], patterned: () => [], seen: '' }; // an empty lab
-    const input = { ...inputFrom(moment, words, subject), only, isBare, hasMesh: options.mesh === true };
+    const input = { ...inputFrom(moment, words, subject), ...settings };
     const first = draw(input);
     const wanted = view.wants?.(first.scene.layout);
     const { layers, patterned, scene } = wanted
@@ -98,7 +111,7 @@ const stamped = ({ at, said }: Shot): string => `${clock(at)} ${said.headline}`;
 function* stillOf(run: FigureRun, options: FigureOptions, view: StageView): Work<Figure> {
   const watcher = watch(run, options.follow ?? null);
   const moment = yield* watcher.momentAt(options.at ?? run.at);
-  const { shoot, sheet } = createStudio(options, watcher, stageHeight(run, moment, options, view), view);
+  const { shoot, sheet } = createStudio(run, options, watcher, stageHeight(run, moment, options, view), view);
   const shot = yield* shoot(moment);
   const { size, still } = sheet(headHeight(shot.said, options));
   const { headline, line } = shot.said;
@@ -121,7 +134,7 @@ function* movingOf(
   const from = Math.min(until, options.from ?? startOf(run, until));
   const watcher = watch(run, options.follow ?? null);
   const end = yield* watcher.momentAt(until);
-  const { shoot, sheet } = createStudio(options, watcher, stageHeight(run, end, options, view), view);
+  const { shoot, sheet } = createStudio(run, options, watcher, stageHeight(run, end, options, view), view);
   if (end.nodes.length > movingLimits.nodes) return { exceeds: 'nodes' };
   // Queues and evictions change all the time anyway.
   const hasDots = view.moving !== undefined && end.data?.isHeavy === true;

@@ -95,6 +95,8 @@ export interface StageInput {
   readonly showsModulo?: boolean;
   /** Whether this is a bare figure: a small one between paragraphs. */
   readonly isBare?: boolean;
+  /** Whether this is a figure whose run never has a key. Its labels count none. */
+  readonly isKeyless?: boolean;
   /** The followed key. */
   readonly key?: StageKey | null;
   /** The keys of the command that is being typed in the key field, as bytes. */

@@ -1,4 +1,5 @@
 // The number of keys in a master's label. Boundary: pure; each view decides whether it has room.
+import type { Config, TimedAction } from '../../engine';
 import { keyCountFromMetrics } from './metrics';
 import { isServer } from '../../story/state/servers';
 import type { LabelLine } from './shapes';
@@ -19,13 +20,13 @@ export const widestCountLike = (count: number, minimum: number): number =>
 
 /**
  * Returns the text for a master's number of keys. Null for other nodes, and for a master that is dead or
- * loading, and so could not answer DBSIZE.
+ * loading, and so could not answer DBSIZE. Also null in a figure whose run has no keys.
  */
 export function keyCountOf(
   node: NodeView,
-  { data, metrics, texts }: Pick<StageInput, 'data' | 'metrics' | 'texts'>,
+  { data, metrics, texts, isKeyless }: Pick<StageInput, 'data' | 'metrics' | 'texts' | 'isKeyless'>,
 ): KeyCount | null {
-  if (!data || !isServer(node) || node.role !== 'master') return null;
+  if (!data || isKeyless || !isServer(node) || node.role !== 'master') return null;
   if (node.process === 'dead' || node.condition === 'loading') return null;
   const keys = keyCountFromMetrics(node, metrics);
   return { text: texts.data.keys(keys), widest: texts.data.keys(widestCountLike(keys, 9999)) };
@@ -37,3 +38,33 @@ export function keyCountOf(
  */
 export const withKeyCount = ([title]: readonly string[], count?: KeyCount | null): LabelLine[] =>
   count ? [{ text: `${title} · ${count.text}`, tone: 'ink', aside: ` · ${count.text}` }] : [];
+
+/** The actions that cannot create a key: faults, repairs and new servers. */
+const keylessActionTypes: ReadonlySet<TimedAction['action']['type']> = new Set([
+  'kill',
+  'unplug',
+  'restart',
+  'freeze',
+  'thaw',
+  'cut',
+  'heal',
+  'link',
+  'cpu',
+  'disk',
+  'add',
+  'repoint',
+] as const);
+
+/** Common commands that cannot create a key. */
+const KEYLESS_COMMAND =
+  /^(?:cluster|sentinel|replicaof|slaveof|failover|config|info|role|ping|get|shutdown)$/i;
+
+/** Whether a run certainly never has a key: it has no initial keys, no workload, and no action that may write. */
+export const isKeylessRun = ({ rate, preload }: Config, timeline: readonly TimedAction[]): boolean =>
+  !rate &&
+  !preload &&
+  timeline.every(({ action }) =>
+    action.type === 'command'
+      ? KEYLESS_COMMAND.test(action.argv[0] ?? '')
+      : keylessActionTypes.has(action.type),
+  );

@@ -65,7 +65,8 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
     const slow = status.kind === 'overloaded' ? loadStates(shape.name, request) : null;
     return { ...worded, keys: null, states: [...(slow ?? []), ...states] };
   }
-  const isCounted = count !== undefined && (count > 0 || shape.slots !== '' || states.length === 0);
+  const isCounted =
+    count !== undefined && !input.isKeyless && (count > 0 || shape.slots !== '' || states.length === 0);
   return {
     ...worded,
     shape: { ...shape, slots: '' },

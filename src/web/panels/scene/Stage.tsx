@@ -16,6 +16,7 @@ import { requestViewData } from '../../store/dataRequests';
 import { useLazyImport } from '../../ui/lazyComponent';
 import type { StageView } from '../../../scene/stage/view';
 import { createDiagram } from '../../view/diagram';
+import { isKeylessRun } from '../../../scene/diagram/keyCounts';
 import type { Layout } from '../../../scene/diagram/layout';
 import type { StageInput } from '../../../scene/diagram/input';
 import { useRunState, useRunStores } from '../../ui/runStores';
@@ -63,6 +64,7 @@ function buildStageInput(
     key,
     only,
     isBare,
+    isKeyless: isBare && now.run !== null && isKeylessRun(now.run.config, now.strip.actions),
     hasMesh,
     showsModulo,
     largestRing,
