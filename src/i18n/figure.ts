@@ -9,6 +9,8 @@ export interface FigureTexts {
   readonly tooManyNodes: (most: number) => string;
   readonly tooLong: string;
   readonly emptySequence: string;
+  /** Warns of the zones and hosts that the picture does not show, given as their titles. */
+  readonly omittedPlaces: (titles: readonly string[]) => string;
   readonly choices: {
     readonly serversAndKeys: string;
     readonly servers: string;

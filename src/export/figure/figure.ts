@@ -51,6 +51,8 @@ export interface Figure {
   readonly mermaid?: string;
   /** Whether a sequence diagram has no rows. */
   readonly isEmpty?: boolean;
+  /** The titles of the zones and hosts that the last picture does not show, such as "zone a". */
+  readonly omittedPlaces?: readonly string[];
   /** The hash of the run at its last instant. */
   readonly hash: string | null;
 }

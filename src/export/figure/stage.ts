@@ -12,6 +12,7 @@ import type { Figure, FigureOptions, FigureRun, MovingFigure, ExceededLimit } fr
 import { createFlipbook } from './flipbook';
 import { authored, footHeight, surroundOf, headHeight, paragraphOf, widthOf } from './surround';
 import { inputFrom, saidAt, seenIn, versionsAt } from './moment';
+import { omittedPlacesIn } from './omittedPlaces';
 import { beatsOf, restingOnResults, startOf } from './pace';
 import { watch } from './watch';
 import type { Moment, Watcher } from './watch';
@@ -25,6 +26,7 @@ interface Shot extends Pick<StillDrawing, 'layers' | 'patterned'>, Pick<Moment, 
   readonly said: HeadlineText;
   readonly seen: string;
   readonly versions: string;
+  readonly omittedPlaces?: Figure['omittedPlaces'];
 }
 
 const USUAL_HEIGHT = 440;
@@ -35,7 +37,13 @@ function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions
   const nodes = last.nodes.filter(({ name }) => only?.includes(name) ?? true);
   const isParted = run.timeline.some(({ action }) => action.type === 'cut' && !action.oneWay);
   const isEmpty = run.timeline.length === 0 && !run.config.rate && !run.config.preload;
-  return view.bareHeight({ nodes, data: last.data, isParted, isEmpty });
+  return view.bareHeight({
+    nodes,
+    deployment: last.known.run.config.deployment,
+    data: last.data,
+    isParted,
+    isEmpty,
+  });
 }
 
 /**
@@ -79,7 +87,8 @@ function createStudio(
     const { layers, patterned, scene } = wanted
       ? draw({ ...input, data: yield* watcher.dataWith(wanted) })
       : first;
-    return { at, hash, said, versions, layers, patterned, seen: seenIn(scene, input) };
+    const omittedPlaces = omittedPlacesIn(scene, input, view);
+    return { at, hash, said, versions, layers, patterned, omittedPlaces, seen: seenIn(scene, input) };
   }
   /**
    * Returns the figure's size, and functions that print its texts and files. `head` is the room above the
@@ -116,7 +125,14 @@ function* stillOf(run: FigureRun, options: FigureOptions, view: StageView): Work
   const { size, still } = sheet(headHeight(shot.said, options));
   const { headline, line } = shot.said;
   const alt = paragraphOf(headline, options.bare ? shot.seen : line);
-  return { ...size, svg: still(shot), title: headline, alt, hash: shot.hash };
+  return {
+    ...size,
+    svg: still(shot),
+    title: headline,
+    alt,
+    hash: shot.hash,
+    omittedPlaces: shot.omittedPlaces,
+  };
 }
 
 /** The shots at which the headline changes. */
@@ -169,6 +185,7 @@ function* movingOf(
     title: last.said.headline,
     alt: paragraphOf(...turns.map(({ said }) => said.headline), last.said.line),
     hash: end.hash,
+    omittedPlaces: last.omittedPlaces,
     frames: shots.map((shot) => ({ at: shot.at, ms: shot.ms, svg: () => still(shot) })),
   };
 }

@@ -11,6 +11,8 @@ export const figure: FigureTexts = {
   tooLong: 'This is too much for a moving picture. Under Time range, choose a later start or an earlier end.',
   emptySequence:
     'The diagram is empty: it leaves out heartbeats. Add a command or a fault before this instant.',
+  omittedPlaces: (titles) =>
+    `The picture leaves out ${titles.join(', ')}. It shows zones before hosts, and only those that fit and tell servers apart. Try another view, or fewer servers.`,
   choices: {
     serversAndKeys: 'Servers and keys',
     servers: 'Servers to show',

@@ -11,6 +11,8 @@ export const figure: FigureTexts = {
   tooLong: '애니메이션으로 만들기에는 내용이 너무 많습니다. “구간”에서 시작과 끝 사이를 줄이세요.',
   emptySequence:
     '하트비트는 그리지 않으므로 다이어그램이 비어 있습니다. 이 시점 앞에 명령이나 장애를 추가하세요.',
+  omittedPlaces: (titles) =>
+    `그림에서 빠진 항목: ${titles.join(', ')}. 호스트보다 존을 먼저 그리며, 공간이 있고 서버를 구분할 수 있을 때만 그립니다. 보기를 바꾸거나 서버를 줄여 보세요.`,
   choices: {
     serversAndKeys: '서버와 키',
     servers: '표시할 서버',

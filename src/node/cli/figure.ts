@@ -78,6 +78,10 @@ export async function figure(args: Arguments): Promise<number> {
   if (isTooMuch(made)) throw new UsageError(tooMuch[made.exceeds]);
   if (made.isEmpty)
     warn(['the sequence diagram is empty, since it leaves out heartbeats; add a command or a fault']);
+  if (made.omittedPlaces?.length)
+    warn([
+      `the picture leaves out ${made.omittedPlaces.join(', ')}, since it shows zones before hosts, and only those that fit and tell servers apart; try --view flow with --bare, or --only`,
+    ]);
   if (
     options.mesh &&
     options.view === 'ring' &&

@@ -11,7 +11,15 @@ export interface NodeGroup {
   readonly members: readonly string[];
 }
 
-export function nodeGroupsOf(input: StageInput): NodeGroup[] {
+/** Whether a host has a name, and not only its address. */
+export const isNamedHost = (host: string): boolean => !/[.:]/.test(host);
+
+/** The most hosts that get a box although each has only one node. A bare figure has no such limit. */
+const MAX_SINGLE_NODE_HOSTS = 3;
+
+export function nodeGroupsOf(
+  input: Pick<StageInput, 'nodes' | 'deployment' | 'whatIf' | 'isBare'>,
+): NodeGroup[] {
   const outside = input.deployment === 'cluster' ? [...nonMemberNames(input.nodes, input.deployment)] : [];
   const inside = input.nodes.filter(({ name }) => !outside.includes(name));
   const groupedBy = (kind: 'zone' | 'host'): NodeGroup[] => {
@@ -24,9 +32,9 @@ export function nodeGroupsOf(input: StageInput): NodeGroup[] {
   };
   const zones = groupedBy('zone');
   const hosts = groupedBy('host');
-  // A single host tells nothing apart. Hosts with one node each are drawn only if they are few, and an author
-  // has named them.
-  const areNamed = !input.whatIf && hosts.length <= 3 && hosts.every(({ name }) => !/[.:]/.test(name));
+  // A single host tells nothing apart. Hosts with one node each are drawn only if an author has named them.
+  const hasRoom = input.isBare || hosts.length <= MAX_SINGLE_NODE_HOSTS;
+  const areNamed = !input.whatIf && hasRoom && hosts.every(({ name }) => isNamedHost(name));
   const showsHosts = hosts.length > 1 && (areNamed || hosts.some(({ members }) => members.length > 1));
   return [
     ...(zones.length > 1 || !showsHosts ? zones : hosts),

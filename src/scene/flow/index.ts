@@ -1,5 +1,6 @@
 // Flow, the view that answers "who has this write?": a row for each server, with its latest writes as tiles.
 import { zoneTargets } from '../diagram/targets';
+import { nodeGroupsOf } from '../diagram/zones';
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { StageView } from '../stage/view';
 import { flowOccupiedBoxes } from './overlaps';
@@ -13,9 +14,9 @@ import type { FlowScene } from './shapes';
 
 /**
  * The parts of the height of a bare figure (the picture alone, embedded in a document), in px: its margin,
- * each row, and the extra for sentinels and for a network partition.
+ * each row, and the extra for sentinels, for a sentinel in a zone without servers, and for a partition.
  */
-const heights = { margin: 30, row: 90, sentinels: 60, partition: 50 } as const;
+const heights = { margin: 30, row: 90, sentinels: 60, sentinelApart: 70, partition: 50 } as const;
 
 /** The Flow view, as the functions that the stage calls to lay it out, draw it and hit-test it. */
 export const flow: StageView<FlowLayout, FlowScene> = {
@@ -41,14 +42,20 @@ export const flow: StageView<FlowLayout, FlowScene> = {
   },
   // Returns the boxes that the labels of arrows must not overlap.
   occupied: flowOccupiedBoxes,
+  placesShown: ({ layout }) => layout.zones.map(({ name }) => name),
   // Returns the height of a bare figure in px, which is the same at every width.
-  bareHeight({ nodes, data, isParted: hasPartition }) {
+  bareHeight({ nodes, deployment, data, isParted }) {
+    const sentinels = new Set(nodes.filter(isSentinel).map(({ name }) => name));
+    const sentinelsApart = nodeGroupsOf({ nodes, deployment, isBare: true }).flatMap(({ members }) =>
+      members.every((name) => sentinels.has(name)) ? members : [],
+    );
     const rows = Math.min(MAX_SERVER_ROWS, nodes.filter(isServer).length) + (data?.disk ? 1 : 0);
     return (
       heights.margin +
       heights.row * Math.max(1, rows) +
-      (nodes.some(isSentinel) ? heights.sentinels : 0) +
-      (hasPartition ? heights.partition : 0)
+      (sentinels.size > 0 ? heights.sentinels : 0) +
+      heights.sentinelApart * Math.min(MAX_SERVER_ROWS, sentinelsApart.length) +
+      (isParted ? heights.partition : 0)
     );
   },
 };

@@ -40,6 +40,10 @@ export const ring: StageView<RingLayout, RingScene> = {
     paint: paintBands,
     nodeAt: (point, { layout }) => (layout.detail === 'bands' ? bandNodeAt(point, layout) : null),
   },
+  placesShown: ({ zones, tags }) => [
+    ...zones.flatMap(({ zone, title }) => (title ? zone : [])),
+    ...tags.flatMap(({ places = [] }) => places),
+  ],
   bareHeight: () => 380,
 };
 

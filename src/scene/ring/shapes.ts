@@ -33,6 +33,8 @@ export interface SpokeShape {
 export interface TagShape extends Point {
   /** The name of the tag's node. It is empty for the sample tag in the legend. */
   readonly name: string;
+  /** The names of the zone and the host that the tag stands for. The legend has none. */
+  readonly places?: readonly string[];
   readonly legend: string;
   readonly text: string;
   readonly size: number;

@@ -128,7 +128,8 @@ function arrangeTags(
         );
       });
     if (!at) return null;
-    tags.push({ name, text, size, ...at, ...sized, lost: false, legend: '' });
+    const places = [content.zone, content.host].filter((place) => place !== null);
+    tags.push({ name, text, places, size, ...at, ...sized, lost: false, legend: '' });
   }
   return tags;
 }

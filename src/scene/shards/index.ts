@@ -36,5 +36,6 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
       request.input.data?.evictions?.length ? { ...before, evicted: evictedShapes(request) } : null,
     draw: drawEvicted,
   },
+  placesShown: ({ layout }) => layout.zones.map(({ name }) => name),
   bareHeight: ({ nodes, isEmpty }) => (isEmpty && nodes.length <= 6 ? 300 : 380),
 };

@@ -74,11 +74,16 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
     draw(layers: Layers, scene: S, brush: DrawOptions): void;
   };
   readonly backdrop?: Backdrop<S>;
+  /** Returns the names of the zones and hosts that the scene shows with a box, a border or a tag. */
+  placesShown?(scene: S): readonly string[];
   /**
    * Returns the stage's height in a bare figure, px, which is the same at every width. web/player/bareFigure.ts has
    * the same numbers.
    */
   bareHeight(
-    world: Pick<StageInput, 'nodes' | 'data'> & { readonly isParted: boolean; readonly isEmpty: boolean },
+    world: Pick<StageInput, 'nodes' | 'deployment' | 'data'> & {
+      readonly isParted: boolean;
+      readonly isEmpty: boolean;
+    },
   ): number;
 }

@@ -171,6 +171,12 @@ test.each([
   ).toContain(warning);
 });
 
+test('the command line warns of hosts that the picture leaves out', async () => {
+  const servers = 'server M zone=a host=box1\nserver R master=M zone=b host=box2';
+  const { warnings } = await draw(fileWith(`~~~hashslot view=flow\nreplication\n${servers}\n~~~`));
+  expect(warnings).toContain('leaves out host box1, host box2');
+});
+
 test('a link that names no rules keeps the shell of rules 6', async () => {
   const text = 'lab\n$ printf a';
   expect(await importDraft(`#${await printTranscriptLink(text)}`)).toHaveProperty('text', text);

@@ -86,6 +86,18 @@ function Preview({ drawn, animation: { frame, tooMuch }, isBusy, outdated }: Pre
   );
 }
 
+/** Warns of the zones and hosts that the picture leaves out. It is below the picture, so it covers nothing. */
+function OmittedPlacesWarning({ drawn }: Pick<PreviewProps, 'drawn'>) {
+  const texts = useFigureTexts();
+  const titles = drawn?.figure.omittedPlaces ?? [];
+  if (titles.length === 0) return null;
+  return (
+    <p className="figure-warning" role="alert">
+      {texts.omittedPlaces(titles)}
+    </p>
+  );
+}
+
 /** Holds the form of embed code whose panel is open. `copy` opens a form and copies its code, or closes it. */
 function useEmbedCode(
   settled: () => Promise<DrawnStill>,
@@ -136,6 +148,7 @@ export function FigureMaker({ source, options, isPending = false, site, onChange
         animation={animation}
         isBusy={!isCurrent || (animation.isOn && !animation.frame)}
       />
+      <OmittedPlacesWarning drawn={drawn} />
       <TimeBar
         {...choice}
         at={animation.frame?.at ?? at}

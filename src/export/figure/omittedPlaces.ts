@@ -1,0 +1,25 @@
+// Finds the zones and hosts that a figure does not show, so that its author can be warned. Pure.
+import { zoneName } from '../../i18n/stage';
+import type { StageInput } from '../../scene/diagram/input';
+import type { Scene } from '../../scene/diagram/shapes';
+import { isNamedHost } from '../../scene/diagram/zones';
+import type { StageView } from '../../scene/stage/view';
+
+/**
+ * Returns the titles, such as "zone a", of the zones and named hosts that neither the view nor a label shows.
+ * Only the nodes that the figure is about count.
+ */
+export function omittedPlacesIn(scene: Scene, { nodes, only, texts }: StageInput, view: StageView): string[] {
+  const shown = new Set(view.placesShown?.(scene));
+  const labelParts = new Set(
+    scene.nodes.flatMap(({ label }) => label?.lines.flatMap(({ text }) => text.split(' · ')) ?? []),
+  );
+  const wanted = nodes.filter(({ name }) => only?.includes(name) ?? true);
+  const zones = wanted.flatMap(({ zone }) =>
+    zone === null || shown.has(zone) || shown.has(zoneName(zone)) ? [] : texts.place(zoneName(zone), null),
+  );
+  const hosts = wanted.flatMap(({ host }) =>
+    host === null || !isNamedHost(host) || shown.has(host) ? [] : texts.place(null, host),
+  );
+  return [...new Set([...zones, ...hosts])].filter((title) => !labelParts.has(title));
+}
