@@ -11,11 +11,9 @@ import type { SeenServer } from '../checkers/world';
 import type { Config } from '../config';
 import type { Loop } from '../kernel/loop';
 import type { Input, NoteBody, NoteNumber } from '../kernel/process';
-import { cutProcesses } from '../kernel/paths';
 import type { RunState } from '../kernel/state';
 import { configNow } from '../machine/state';
 import { followLab, followWrite } from './lab';
-import { indexOf } from '../actions/context';
 import type { Action } from '../record';
 import {
   hasPrograms,
@@ -29,7 +27,7 @@ import { pastConditions } from '../availability/history';
 import { firstAfter, totalAt } from '../availability/outages';
 import type { Period } from '../availability/outages';
 import { turns } from '../availability/turns';
-import { EVERYBODY, namesOf } from '../world/zones';
+import { followIsolation } from './isolation';
 import { followDeployment } from './redeployment';
 import { followCopies } from './replication/copyLoops';
 import type { CopyLoops } from './replication/copyLoops';
@@ -53,6 +51,8 @@ import { createPast, followPast, isWrite } from './past';
 import type { PastEvents } from './past';
 import { followPause, pastPauses } from './pauses';
 import type { Pauses } from './pauses';
+import { createKeyCounts, sampleKeyCounts } from './placement/keyCounts';
+import type { KeyCounts } from './placement/keyCounts';
 import { createTrails, followTrails } from './placement/trails';
 import type { Trails } from './placement/trails';
 import { createRows, followRow } from './rows';
@@ -91,6 +91,7 @@ interface ObserverState {
   readonly shards: Shards;
   readonly rows: Rows;
   readonly trails: Trails;
+  readonly keyCounts: KeyCounts;
   readonly pauses: Pauses;
   readonly meter: Meter;
   readonly strains: Strains;
@@ -124,6 +125,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     shards,
     rows: createRows(shards, config),
     trails: createTrails(),
+    keyCounts: createKeyCounts(config),
     pauses: new Map(),
     meter: createMeter(),
     strains: createStrains(),
@@ -195,6 +197,7 @@ export function createObservers(
 
 function sampleLoad(run: RunState): void {
   takeSample(meterOf(run), run);
+  sampleKeyCounts(keyCountsOf(run), run);
   followStrains(strainsOf(run), run, monitorOf(run));
 }
 
@@ -251,6 +254,7 @@ export const scalingsOf = (run: RunState): Scalings => stateOf(run).scalings;
 export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
 export const resyncsOf = (run: RunState): Resyncs => stateOf(run).resyncs;
 export const trailsOf = (run: RunState): Trails => stateOf(run).trails;
+export const keyCountsOf = (run: RunState): KeyCounts => stateOf(run).keyCounts;
 export const meterOf = (run: RunState): Meter => stateOf(run).meter;
 export const strainsOf = (run: RunState): Strains => stateOf(run).strains;
 export const electionsOf = (run: RunState): Elections => stateOf(run).elections;
@@ -271,16 +275,10 @@ export function historyOf(run: RunState, index: number): PastCondition[] {
 export const monitorOf = (run: RunState): Monitor => stateOf(run).monitor;
 export const cutsOf = (run: RunState): readonly Cut[] => stateOf(run).network.cuts;
 
-/** V1. Updates the cuts after a `cut` or `heal`. A `*` includes the assumed client. */
+/** V1. Updates the cuts after a `cut` or `heal`. */
 function followCuts(run: RunState, config: Config, action: Extract<Action, { type: 'cut' | 'heal' }>): void {
   const state = stateOf(run);
-  const { isolated } = state.monitor;
-  const { from = [], to = [] } = action;
-  const opposite = from.includes(EVERYBODY) ? to : to.includes(EVERYBODY) ? from : [];
-  for (const name of namesOf(run, config, opposite, []))
-    isolated[action.type === 'cut' ? 'add' : 'delete'](indexOf(run, name));
-  const cut = cutProcesses(run.paths);
-  for (const index of isolated) if (!cut.has(index)) isolated.delete(index);
+  followIsolation(state.monitor, run, config, action);
   state.network = { immutable: true, cuts: cutsIn(run) };
 }
 

@@ -69,6 +69,22 @@ function drawHollowSquares(layer: Layer, squares: readonly SquaresShape[]): void
     });
 }
 
+/**
+ * Shows that the scale has changed: the old squares shrink into the room that their keys now take, and fade.
+ */
+function shrinkOldSquares(layer: Layer, before: SquaresShape, now: SquaresShape): void {
+  const path = layer.append('path').node();
+  if (!path) return;
+  setAttributes(path, { ...attributesOf(before), transform: moveTo(now) });
+  const lastSize = Math.sqrt(before.keysEach / now.keysEach);
+  const shrink = (share: number): void =>
+    setAttributes(path, {
+      transform: `${moveTo(now)} scale(${1 + (lastSize - 1) * share})`,
+      opacity: 1 - share,
+    });
+  tween(path, 'shrink', { duration: 3 * MOVE_DURATION_MS }, shrink, () => path.remove());
+}
+
 const lastDrawnSquares = new WeakMap<Element, SquaresShape>();
 
 export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: DrawOptions): void {
@@ -91,6 +107,7 @@ export function drawSquares(layer: Layer, { squares }: ShardsScene, brush: DrawO
       const from = squares.find((other) => other.server === source);
       if (from && !brush.still && previousCount < count)
         flySquares(layer, shape, previousCount, { from, to: shape });
+      if (before && before.keysEach < keysEach && !brush.still) shrinkOldSquares(layer, before, shape);
       if (before?.hollow === 0 && shape.hollow > 0 && !brush.still)
         scatterMovedSquares(layer, shape, squares);
     })

@@ -3,6 +3,8 @@
 // pins. Under heavy traffic, the keys go first.
 // Boundary: all lengths are in em of a label.
 import type { GaugeKind } from './shapes';
+import { maxBandHeight, noSquareRoom, squareRooms } from './squareRoom';
+import type { SquareRoom } from './squareRoom';
 
 export const KEY_LINE_EM = 1.9;
 export const KEY_HEIGHT_EM = 1.6;
@@ -42,6 +44,7 @@ export interface ShardsHeights {
   readonly gap: number;
   /** The size of the gauges in the first row, and in the other rows. */
   readonly gauges: readonly [GaugeSize, GaugeSize];
+  readonly squares: SquareRoom;
   /** The number of lines for keys in each row. */
   readonly keyLines: readonly number[];
   readonly unused: number;
@@ -56,6 +59,10 @@ export interface HeightConstraints {
   readonly hasZones: boolean;
   readonly isHeavy: boolean;
   readonly hasWorkload: boolean;
+  /** Whether there are so many keys that squares represent them. */
+  readonly hasSquares: boolean;
+  /** Whether the cards name any keys. */
+  readonly hasNames: boolean;
   /** The gauges that each server has. */
   readonly gauges: readonly GaugeKind[];
 }
@@ -64,7 +71,7 @@ export interface HeightConstraints {
  * One candidate set of heights. `lines` is the number of lines for keys that must fit, in all rows together.
  */
 type PreferredHeights = Pick<ShardsHeights, 'pins' | 'funnel' | 'gauges'> &
-  Partial<Pick<ShardsHeights, 'client' | 'arrows'>> & { readonly lines: number };
+  Partial<Pick<ShardsHeights, 'client' | 'arrows' | 'squares'>> & { readonly lines: number };
 
 export const cardHeaderHeight = ({ r, isStacked, lines }: CardHeader): number =>
   0.25 + r * (CROWN_TOP_RADII + 1.25) + (isStacked ? lines * LABEL_LINE_EM : 0) + 0.25;
@@ -87,14 +94,13 @@ function heightLeftForKeys(
   constraints: HeightConstraints,
   rows: number,
   head: CardHeader,
-  { pins, funnel, gauges: [first, others] }: PreferredHeights,
+  { pins, funnel, gauges: [first, others], squares = noSquareRoom }: PreferredHeights,
 ): number {
   const above =
     funnel + zoneTitleHeight(constraints) + pins + (constraints.isSlotted ? sectionHeights.bar : 0);
   const gauges = constraints.gauges.length * (gaugeHeights[first] + (rows - 1) * gaugeHeights[others]);
-  return (
-    constraints.height - above - gauges - rows * cardHeaderHeight(head) - (rows - 1) * rowGap(constraints)
-  );
+  const cards = rows * (cardHeaderHeight(head) + squares.height);
+  return constraints.height - above - gauges - cards - (rows - 1) * rowGap(constraints);
 }
 
 const minimalHeights: PreferredHeights = {
@@ -135,23 +141,55 @@ function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Height
 }
 
 /**
- * Returns the first candidate that fits, with the best header for it and the height that is `left`. If none
- * fits, it returns the last.
+ * Returns the candidates with each place for the squares, best first. Names then need only one line in a row,
+ * and the squares are left out only to keep the names, or if nothing else fits.
  */
-const firstFitting = (
+function withSquareRooms(
   candidates: readonly PreferredHeights[],
-  constraints: HeightConstraints,
+  { hasSquares, hasNames, cardWidth }: HeightConstraints,
   rows: number,
-) =>
-  candidates
+): readonly PreferredHeights[] {
+  if (!hasSquares) return candidates;
+  const rooms = squareRooms(cardWidth);
+  const withRooms = candidates.flatMap((candidate) =>
+    // A candidate with lines to spare is a generous one, which is not worth cramped squares.
+    (candidate.lines > rows ? rooms.slice(0, 1) : rooms).map((squares) => ({
+      ...candidate,
+      squares,
+      lines: hasNames ? Math.min(candidate.lines, rows) : 0,
+    })),
+  );
+  return [
+    ...[...withRooms, ...(hasNames ? candidates : [])].filter(({ lines }) => lines > 0),
+    ...[...withRooms, ...candidates].filter(({ lines }) => lines === 0),
+  ];
+}
+
+/**
+ * Returns the first candidate that fits, with the best header for it and the height that is `left` for names.
+ * If none fits, it returns the last. A band of squares grows into the height that the candidate does not need.
+ */
+function firstFitting(candidates: readonly PreferredHeights[], constraints: HeightConstraints, rows: number) {
+  const headers = headerCandidates(constraints);
+  const { squares = noSquareRoom, ...fitting } = withSquareRooms(candidates, constraints, rows)
     .flatMap((candidate) =>
-      headerCandidates(constraints).map((head) => ({
+      // Squares beside the label need the width that the smallest header leaves.
+      headers.slice(candidate.squares?.place === 'beside' ? -1 : 0).map((head) => ({
         ...candidate,
         head,
         left: heightLeftForKeys(constraints, rows, head, candidate),
       })),
     )
     .reduce((best, next) => (best.left >= best.lines * KEY_LINE_EM ? best : next));
+  const spare = (fitting.left - fitting.lines * KEY_LINE_EM) / rows;
+  const growth =
+    squares.place === 'band' ? Math.min(spare, maxBandHeight(constraints.cardWidth) - squares.height) : 0;
+  return {
+    ...fitting,
+    squares: { ...squares, height: squares.height + growth },
+    left: fitting.left - rows * growth,
+  };
+}
 
 /**
  * Returns the candidate heights for a run with a workload, best first. The client stays as long as it can, in
@@ -208,16 +246,21 @@ function usualHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
     pins,
     funnel,
     gauges,
+    squares,
     left,
     client = 0,
     arrows = 0,
   } = firstFitting([...candidates, minimalHeights], constraints, rows);
-  const keyLines = keyLinesOf(Math.max(0, Math.floor(left / KEY_LINE_EM)), rows, constraints);
-  const rest = Math.max(0, left - KEY_LINE_EM * keyLines.reduce((sum, lines) => sum + lines));
+  const linesBelowSquares = constraints.hasNames ? rows + (constraints.cardWidth < 14 ? rows : 1) : 0;
+  const maxLines = squares.place === 'none' ? Infinity : linesBelowSquares;
+  const lines = Math.min(maxLines, Math.max(0, Math.floor(left / KEY_LINE_EM + 0.001)));
+  const keyLines = keyLinesOf(lines, rows, constraints);
+  const rest = Math.max(0, left - KEY_LINE_EM * keyLines.reduce((sum, each) => sum + each));
   const extraSpacing = Math.min(1, rest / (rows + 2.5));
   return {
     head,
     keyLines,
+    squares,
     gauges,
     pins: pins + (client > 0 ? extraSpacing : 0),
     bar: constraints.isSlotted ? sectionHeights.bar + extraSpacing / 2 : 0,
@@ -244,13 +287,14 @@ function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
     { ...minimalHeights, pins, funnel: 2.6 },
     { ...minimalHeights, pins },
   ];
-  const { head, gauges, left, ...candidate } = firstFitting(candidates, constraints, rows);
+  const { head, gauges, squares, left, ...candidate } = firstFitting(candidates, constraints, rows);
   const lines = Math.max(candidate.lines, Math.min(rows > 1 ? 1 : 2, Math.floor((left - 4) / KEY_LINE_EM)));
   const rest = Math.max(0, left - lines * KEY_LINE_EM);
   const extraSpacing = Math.min(1.5, rest / (rows + 6));
   return {
     head,
     gauges,
+    squares,
     keyLines: Array.from({ length: rows }, (_, row) => (row === 0 ? lines : 0)),
     pins: candidate.pins + 4 * extraSpacing,
     bar: constraints.isSlotted ? sectionHeights.bar : 0,

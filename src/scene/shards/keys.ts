@@ -148,16 +148,6 @@ export interface CardContents {
   readonly keys: KeyShape[];
   readonly chips: ChipShape[];
   readonly texts: TextShape[];
-  /** The area of the card that the key names leave free. */
-  readonly free: readonly Box[];
-}
-
-function freeAreaIn({ keys: room, lines }: NodeCard, taken: readonly Box[], em: number): Box[] {
-  const whole = { ...room, bottom: room.top + lines * KEY_LINE_EM * em };
-  const last = taken.at(-1);
-  if (!last) return [whole];
-  const below = { ...whole, top: last.top + KEY_LINE_EM * em };
-  return [below.bottom - below.top > em ? below : { ...whole, top: last.top, left: last.right + em / 2 }];
 }
 
 /**
@@ -167,13 +157,14 @@ function freeAreaIn({ keys: room, lines }: NodeCard, taken: readonly Box[], em: 
 function namedKeys(
   serverKeys: ServerKeys,
   node: NodeShape,
-  { input, layout }: ShardsSceneRequest,
+  { squares }: NodeCard,
+  { input }: ShardsSceneRequest,
 ): readonly PlacedKey[] {
   const { hasManyKeys, open = [], resharded = [] } = input.data?.placement ?? {};
   // If no squares show the migration, names do.
   const isMoveNamed = (key: PlacedKey): boolean =>
     node.role === 'master' &&
-    (!hasSquares(layout) || (resharded.length === 0 && open.some(({ slot }) => slot === key.slot)));
+    (!squares || (resharded.length === 0 && open.some(({ slot }) => slot === key.slot)));
   const named = serverKeys.keys.filter(
     (key) => !hasManyKeys || (key.reason === 'migration' ? isMoveNamed(key) : key.reason !== undefined),
   );
@@ -211,20 +202,14 @@ export function cardContents(
   request: ShardsSceneRequest,
 ): CardContents {
   const { input, type } = request;
-  const { name: server, label, votes, ballots, process } = node;
+  const { name: server, label, process } = node;
   const serverKeys = input.data?.placement?.servers.find(({ name }) => name === server);
-  if (!serverKeys || process === 'dead') return { count: null, keys: [], chips: [], texts: [], free: [] };
+  if (!serverKeys || process === 'dead') return { count: null, keys: [], chips: [], texts: [] };
   const { count } = serverKeys;
   // Evicted keys leave along the last line.
   const isEvicting = input.data?.evictions?.some((each) => each.server === server);
-  const left =
-    votes && ballots === 1 ? node.x + node.r * (0.45 * Math.min(4, votes.need) + 0.2) : fullCard.keys.left;
-  const card = {
-    ...fullCard,
-    keys: { ...fullCard.keys, left },
-    lines: Math.max(0, fullCard.lines - (isEvicting ? 1 : 0)),
-  };
-  const keys = namedKeys(serverKeys, node, request);
+  const card = { ...fullCard, lines: Math.max(0, fullCard.lines - (isEvicting ? 1 : 0)) };
+  const keys = namedKeys(serverKeys, node, card, request);
   const total = input.texts.data.keys(count);
   const isCountInLabel = label?.lines.some(({ text }) => text.endsWith(total));
   const tailsOf = (shown: readonly CardItem[]): readonly string[] => {
@@ -239,7 +224,6 @@ export function cardContents(
   const end = boxes[items.length];
   return {
     count,
-    free: freeAreaIn(card, boxes, type.facts),
     keys: placed.flatMap(({ key, text, box }) =>
       key ? { ...keyAt(node, key, request), text, box, isPinned: pinned.includes(key.key) } : [],
     ),
@@ -253,10 +237,3 @@ export function cardContents(
       : [],
   };
 }
-
-/**
- * Whether keys are drawn as squares. They are not under heavy traffic with a memory gauge, which shows the
- * amount instead.
- */
-export const hasSquares = ({ isHeavy, cards }: ShardsSceneRequest['layout']): boolean =>
-  !isHeavy || !cards.some(({ gauges }) => gauges.some(({ kind }) => kind === 'memory'));

@@ -26,13 +26,15 @@ import type { CardHeader, ShardsHeights } from './heights';
 import { memoryWidthShare } from './memoryLimits';
 import { routeBetweenCards } from './routes';
 import type { NodeCard, GaugeKind, ShardsLayout } from './shapes';
+import { SQUARE_BAND_MARGIN_EM } from './squareRoom';
 
 /**
  * Widths in em. `least` is the narrowest column with its gap, and `heavy` the same under heavy traffic,
  * without keys. `card` is the widest card among several; `single` and `small` are the widest and narrowest
- * card in a single column. `zones` is for zone names at the left.
+ * card in a single column. `zones` is for zone names at the left, and `label` is the narrowest label
+ * that has squares beside it.
  */
-const widthsInEm = { least: 7, heavy: 5, card: 25, single: 34, small: 17, zones: 6.5 } as const;
+const widthsInEm = { least: 7, heavy: 5, card: 25, single: 34, small: 17, zones: 6.5, label: 7.6 } as const;
 
 /**
  * Returns the part of the stage that the page's controls leave free, less room for the lines below the last
@@ -80,6 +82,12 @@ function horizontalLayout(
   return { names: zoneNamesWidth, gap, card, left, right: left + width };
 }
 
+/** Returns the distance from a card's left edge to the middle of a node that has its label beside it, in em. */
+const nodeInset = (r: number): number => r * 1.5 - 0.15;
+/** Returns the distance from a card's left edge to a label beside its node, in em. */
+const labelInset = (r: number): number => nodeInset(r) + r * 1.48;
+const nodeMiddleFromTop = (r: number): number => 0.25 + r * CROWN_TOP_RADII;
+
 function nodePositionIn(
   { box }: NodeCard,
   node: NodeView,
@@ -92,30 +100,41 @@ function nodePositionIn(
     shard: shardOf(node),
     front,
     beside: [],
-    x: isStacked ? (box.left + box.right) / 2 : box.left + (r * 1.5 - 0.15) * em,
-    y: box.top + (0.25 + r * CROWN_TOP_RADII) * em,
+    x: isStacked ? (box.left + box.right) / 2 : box.left + nodeInset(r) * em,
+    y: box.top + nodeMiddleFromTop(r) * em,
     r: (front ? r : Math.max(0.92, r * 0.8)) * em,
   };
 }
 
 function labelIn(
-  { box: card }: NodeCard,
+  { box: card, squares }: NodeCard,
   seat: NodePosition,
   { r, isStacked, lines }: CardHeader,
   em: number,
 ): LabelPosition {
   const half = (lines * LABEL_LINE_EM * em) / 2;
   const y = seat.y + (isStacked ? r * 1.25 * em + half : 0);
-  const left = isStacked ? card.left + 1 : seat.x + r * 1.48 * em;
-  const box = { left, right: card.right - 3, top: y - half, bottom: y + half };
+  const left = isStacked ? card.left + 1 : card.left + labelInset(r) * em;
+  const right = squares && squares.top < y ? squares.left : card.right;
+  const box = { left, right: right - 3, top: y - half, bottom: y + half };
   const [anchor, x] = isStacked ? (['middle', seat.x] as const) : (['start', left] as const);
   return { anchor, x, y, box, lines, beside: !isStacked, extent: box.right - left };
 }
 
 const isHeavy = ({ data, whatIf }: StageInput): boolean => data?.isHeavy === true && !whatIf;
 
-const expectsSquares = (input: StageInput): boolean =>
-  !(isHeavy(input) && gaugesIn(input).includes('memory')) && input.data?.placement?.hasManyKeys === true;
+/** Whether squares represent the keys. Until the worker has counted them, a workload is taken to have many. */
+const hasSquares = (input: StageInput): boolean => input.data?.placement?.hasManyKeys ?? hasWorkload(input);
+
+/**
+ * Whether the cards need lines for names beside their squares: for a person's keys, for those of a slot that a
+ * person migrates by hand, or for evicted keys.
+ */
+function hasNames(input: StageInput): boolean {
+  const { hasTypedKeys = false, open = [], resharded = [] } = input.data?.placement ?? {};
+  const isMigratedByHand = open.length > 0 && resharded.length === 0;
+  return hasTypedKeys || Boolean(input.key) || isMigratedByHand || gaugesIn(input).includes('memory');
+}
 
 /** Returns the gauges that the cards show. There are none for a student who is to find a fault. */
 function gaugesIn(input: StageInput): GaugeKind[] {
@@ -134,7 +153,7 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
   const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
   const gauges = gaugesIn(input);
   // Below a single row, the arrows of a migration would cross the caption.
-  const hasLineForScale = shown === columns.length && expectsSquares(input);
+  const hasLineForScale = shown === columns.length && hasSquares(input);
   const roomWith = (hasZones: boolean) => {
     const x = horizontalLayout(stage, Math.max(1, columns.length), hasZones, request);
     const captionHeight = (shown < wanted || hasLineForScale) && !input.hasField ? LABEL_LINE_EM : 0;
@@ -150,6 +169,8 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
       hasArrows,
       isHeavy: isHeavy(input),
       hasWorkload: hasWorkload(input),
+      hasSquares: hasSquares(input),
+      hasNames: hasNames(input),
       gauges,
     };
   };
@@ -169,7 +190,8 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
 }
 
 function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: number) {
-  const { unused, pins, bar, funnel, head, gap, keyLines } = heights;
+  const { unused, pins, bar, funnel, head, gap, keyLines, squares } = heights;
+  const fixedHeight = cardHeaderHeight(head) + squares.height + gap;
   const top = stage.top + unused * em * 0.35;
   const barBottom = top + (pins + bar) * em;
   const gaugeIn = (row: number): number => gaugeHeights[heights.gauges[row === 0 ? 0 : 1]];
@@ -178,10 +200,7 @@ function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: 
     em *
       keyLines
         .slice(0, row)
-        .reduce(
-          (y, lines, at) => y + cardHeaderHeight(head) + gauges * gaugeIn(at) + lines * KEY_LINE_EM + gap,
-          funnel,
-        );
+        .reduce((y, lines, at) => y + fixedHeight + gauges * gaugeIn(at) + lines * KEY_LINE_EM, funnel);
   const pinsTop =
     top + (pins - KEY_HEIGHT_EM - heights.arrows - (pins - heights.client > 2.1 ? 0.8 : 0.4)) * em;
   return {
@@ -197,21 +216,40 @@ function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: 
   };
 }
 
-/** Returns the boxes in a card below its header: the gauges, each `height` em high, and then the keys. */
-function cardInterior(box: Box, head: CardHeader, kinds: readonly GaugeKind[], height: number, em: number) {
+/** Returns the area for squares at the right of a card's label, which keeps the larger part of the width. */
+function areaBesideLabel(card: Box, { r, lines }: CardHeader, em: number): Box {
+  const labelLeft = card.left + labelInset(r) * em;
+  const right = card.right - CARD_PADDING_EM * em;
+  const top = card.top + (nodeMiddleFromTop(r) - (lines * LABEL_LINE_EM) / 2) * em;
+  const left = labelLeft + Math.max(widthsInEm.label * em, 0.6 * (right - labelLeft));
+  return { left, right, top, bottom: top + lines * LABEL_LINE_EM * em };
+}
+
+/** Returns the boxes in a card: the gauges, each `height` em high, then the squares, and then the keys' names. */
+function cardInterior(
+  box: Box,
+  { head, squares }: ShardsHeights,
+  kinds: readonly GaugeKind[],
+  height: number,
+  em: number,
+) {
   const pad = (box.right - box.left < 14 * em ? CARD_PADDING_EM / 2 : CARD_PADDING_EM * 1.5) * em;
   const top = box.top + (cardHeaderHeight(head) - 0.1) * em;
   const span = {
     left: box.left + Math.max(pad, CARD_PADDING_EM * em),
     right: box.right - Math.max(pad, CARD_PADDING_EM * em),
   };
+  const bandTop = top + kinds.length * height * em;
+  const keysTop = bandTop + squares.height * em;
+  const band = { ...span, top: bandTop, bottom: keysTop - SQUARE_BAND_MARGIN_EM * em };
   return {
+    squares: { band, beside: areaBesideLabel(box, head, em), none: null }[squares.place],
     gauges: kinds.map((kind, at) => ({
       kind,
       box: { ...span, top: top + at * height * em, bottom: top + (at + 1) * height * em },
       isThin: height === gaugeHeights.thin,
     })),
-    keys: { ...box, left: box.left + pad, right: box.right - pad, top: top + kinds.length * height * em },
+    keys: { ...box, left: box.left + pad, right: box.right - pad, top: keysTop },
   };
 }
 
@@ -227,7 +265,7 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
     return {
       ...cell,
-      ...cardInterior(box, head, gauges, y.gaugeIn(cell.row), em),
+      ...cardInterior(box, heights, gauges, y.gaugeIn(cell.row), em),
       box,
       lines: keyLines[cell.row] ?? 0,
       isStacked: head.isStacked,
@@ -295,7 +333,8 @@ function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly 
     input.viewSwitch,
     input.showsModulo,
     memoryWidthShare(input),
-    expectsSquares(input),
+    hasSquares(input),
+    hasNames(input),
     isHeavy(input),
     hasWorkload(input),
     gaugesIn(input).length,

@@ -138,7 +138,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),
       ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),
       ...layout.cards.flatMap((card) => card.gauges.map(({ box }) => box)),
-      ...squares.flatMap(({ server }) => cardOf(server, layout)?.keys ?? []),
+      ...squares.flatMap(({ server }) => cardOf(server, layout)?.squares ?? []),
       ...notes.map((text) => textBox(text, request)),
     ],
   };

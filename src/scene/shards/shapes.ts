@@ -22,7 +22,9 @@ export interface NodeCard extends GridCell {
   readonly box: Box;
   /** The box of each gauge. A thin gauge has only its bar, and no text. */
   readonly gauges: readonly { readonly kind: GaugeKind; readonly box: Box; readonly isThin: boolean }[];
-  /** The area of the card in which its keys are drawn. */
+  /** The area for the squares that represent its keys. Null if keys are few, or if there is no room. */
+  readonly squares: Box | null;
+  /** The area of the card in which its keys are named. */
   readonly keys: Box;
   /** The number of lines of keys that fit in that area. */
   readonly lines: number;

@@ -5,7 +5,7 @@ import type { RunState } from '../../kernel/state';
 import { keysEvictedIn } from '../load/load';
 import { missRatioOf } from '../load/misses';
 import { reshardedSlots } from '../slots/duties';
-import { strainsOf, trailsOf } from '../observers';
+import { keyCountsOf, strainsOf, trailsOf } from '../observers';
 import type { PlacementView, PlacementWanted } from '../view';
 import { keysOn } from './keys';
 import { chooseMigrants, crossedIn } from './migrants';
@@ -60,10 +60,13 @@ export function createPlacementReader(): PlacementReader {
         ...(modulo > 1 && { movedByModulo: movedByModulo(seen.server, modulo) }),
       }));
     const expectedKeys = config ? expectedKeysIn(run, config) : 0;
+    const { planned, peak } = keyCountsOf(run);
     return {
       servers: shown,
       hasManyKeys: expectedKeys > FEW_KEYS || shown.some(({ count }) => count > FEW_KEYS),
-      expectedKeys,
+      hasTypedKeys: trails.typed.size > 0,
+      plannedKeys: planned,
+      peakKeys: Math.max(peak, ...shown.map(({ count }) => count)),
       keysEvicted: keysEvictedIn(run),
       missRatio: missRatioOf(strainsOf(run).lookups),
       open: underWay.open,

@@ -49,11 +49,12 @@ export interface PlacementView {
   readonly resharded: readonly number[];
   /** Whether some server has or will have too many keys to name them all. */
   readonly hasManyKeys: boolean;
-  /**
-   * How many keys each master can expect: the initial keys or, if there are more, the workload's, divided by
-   * the configured number of masters.
-   */
-  readonly expectedKeys: number;
+  /** Whether a person's commands have named any key so far. */
+  readonly hasTypedKeys: boolean;
+  /** The number of keys that each of the first masters has at the start, or gets from the first workload. */
+  readonly plannedKeys: number;
+  /** The largest number of keys that one server has had so far. */
+  readonly peakKeys: number;
   /** The sum of `evicted_keys` in INFO, over all servers. */
   readonly keysEvicted: number;
   /** The share of the latest reads that have found no key, 0…1. */

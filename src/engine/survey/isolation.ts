@@ -1,0 +1,24 @@
+// Follows which processes a cut has separated from the assumed client. Source: SPEC V1.
+// Boundary: changes only an observer's memory.
+import { indexOf } from '../actions/context';
+import type { Monitor } from '../availability/monitor';
+import type { Config } from '../config';
+import { cutProcesses } from '../kernel/paths';
+import type { RunState } from '../kernel/state';
+import type { Action } from '../record';
+import { EVERYBODY, namesOf } from '../world/zones';
+
+/** Updates the isolated processes after a `cut` or `heal`. A `*` includes the assumed client. */
+export function followIsolation(
+  { isolated }: Monitor,
+  run: RunState,
+  config: Config,
+  action: Extract<Action, { type: 'cut' | 'heal' }>,
+): void {
+  const { from = [], to = [] } = action;
+  const opposite = from.includes(EVERYBODY) ? to : to.includes(EVERYBODY) ? from : [];
+  for (const name of namesOf(run, config, opposite, []))
+    isolated[action.type === 'cut' ? 'add' : 'delete'](indexOf(run, name));
+  const cut = cutProcesses(run.paths);
+  for (const index of isolated) if (!cut.has(index)) isolated.delete(index);
+}
