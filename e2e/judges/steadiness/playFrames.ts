@@ -1,0 +1,167 @@
+// Plays a run on a page without a browser, and records the geometry of each frame of a view on three stages.
+import { catalogue } from '../../../src/i18n/en';
+import { estimateTextWidth, fontSizesFor } from '../../../src/scene/diagram/fontSizes';
+import type { StageInput } from '../../../src/scene/diagram/input';
+import type { Layout } from '../../../src/scene/diagram/layout';
+import type { Scene } from '../../../src/scene/diagram/shapes';
+import { stageKeyOf } from '../../../src/scene/diagram/stageKey';
+import type { StageView } from '../../../src/scene/stage/view';
+import { chooseSentence } from '../../../src/story/headline/sentence';
+import { firstBriefNoteNumber, firstRecentNoteNumber, runMetricsOf } from '../../../src/story/state/facts';
+import { isSentinel, isServer, nonMemberNames } from '../../../src/story/state/servers';
+import { stageInputOf } from '../../../src/web/store/stageInput';
+import { create } from '../../../src/engine';
+import { receiveMessage } from '../../../src/web/store/receive';
+import { defaultSettings } from '../../../src/web/store/state';
+import { createRunStores } from '../../../src/web/store/stores';
+import type { RunStores } from '../../../src/web/store/stores';
+import { createHost } from '../../../src/worker/host';
+import type { FromWorker } from '../../../src/worker/protocol';
+import type { Triple } from '../picture/page';
+import type { FrameGeometry, JudgedFrame } from './compareFrames';
+
+const stages = [
+  { name: 'desktop', width: 1060, height: 670, theme: 'auto', hasField: true },
+  { name: 'projector', width: 1280, height: 540, theme: 'slide', hasField: false },
+  { name: 'phone', width: 390, height: 480, theme: 'auto', hasField: true },
+] as const;
+
+const FRAME_US = 700_000;
+const MAX_EVENT_STEPS = 8;
+
+export interface JudgedView<L extends Layout, S extends Scene<L>> {
+  readonly view: StageView<L, S>;
+  geometryOf(scene: S): FrameGeometry;
+}
+
+export interface RunToPlay extends Triple {
+  /** The instant at which the run ends, in µs. */
+  readonly end: number;
+}
+
+export interface StageRecording {
+  readonly stage: string;
+  readonly frames: (JudgedFrame & { readonly at: number; readonly isVote: boolean })[];
+}
+
+function layoutReasonsOf(input: StageInput, { boxes }: FrameGeometry, { timeline }: Triple): string {
+  const { at, nodes, deployment, cuts, key, subject } = input;
+  const isFolded = boxes.size < nodes.length;
+  return JSON.stringify([
+    timeline.filter((action) => action.at <= at).length,
+    deployment,
+    nodes.map((node) => [node.name, isServer(node) && deployment === 'cluster' ? node.shard : 0]),
+    [...nonMemberNames(nodes, deployment)],
+    cuts,
+    key?.names ?? key?.name,
+    // A picture without room for all nodes keeps the headline's subject and the faulty nodes in sight.
+    isFolded && [subject?.nodes, key?.master, nodes.map(({ state }) => state === 'up')],
+  ]);
+}
+
+/** Opens a run in the page's real worker and store. Each function returns once its frame has arrived. */
+function openRun(triple: Triple) {
+  const stores = createRunStores(defaultSettings);
+  const lastFrame = { isBehind: false };
+  function post(message: FromWorker): void {
+    if (message.type === 'panic') throw new Error(message.error);
+    if (message.type === 'frame') lastFrame.isBehind = message.frame.behind;
+    receiveMessage(stores, message, null);
+  }
+  const host = createHost({ post, create, wall: { now: () => 0, sliceMs: 60, share: 0 } });
+  function send(message: Parameters<typeof host.receive>[0]): void {
+    host.receive(message);
+    do host.receive({ type: 'tick', run: 1, elapsed: 100 });
+    while (lastFrame.isBehind);
+  }
+  send({ type: 'open', run: 1, ...triple, from: 1000 });
+  send({ type: 'pause', run: 1 });
+  return { stores, send };
+}
+
+/** Returns what the headline is about, which a view may keep in sight. */
+function subjectOf({ state, live }: RunStores): StageInput['subject'] {
+  const { run, nodes, notes, keyView, ...rest } = state.getState();
+  const { at, totals, clients } = live.getState();
+  if (!run) return undefined;
+  const facts = {
+    ...rest,
+    ...runMetricsOf(totals, clients),
+    run,
+    notes,
+    at,
+    nodes: nodes.filter(isServer),
+    sentinels: nodes.filter(isSentinel),
+    justFrom: firstBriefNoteNumber(notes, at),
+    recentFrom: firstRecentNoteNumber(notes, at),
+  };
+  return chooseSentence(facts, catalogue, { keyView, stepHeadline: null }).subject;
+}
+
+const isFailingOver = ({ nodes }: StageInput): boolean =>
+  nodes
+    .filter(isServer)
+    .some(({ role, state, election }) => election || (role === 'master' && state === 'suspected'));
+
+function inputOf(stores: RunStores): StageInput {
+  const state = stores.state.getState();
+  const latest = stores.frames.current();
+  if (!latest) throw new Error('no frame has arrived');
+  const texts = state.run?.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
+  return {
+    ...stageInputOf(state, latest, { texts, generation: 1, reducedMotion: false }),
+    key: stageKeyOf(state.keyView, catalogue),
+    subject: subjectOf(stores),
+  };
+}
+
+/** Goes through a run at steady intervals, and from event to event during a failover, so that votes are seen. */
+export function playFrames<L extends Layout, S extends Scene<L>>(
+  { end, ...triple }: RunToPlay,
+  { view, geometryOf }: JudgedView<L, S>,
+): StageRecording[] {
+  const { stores, send } = openRun(triple);
+  const recorders = stages.map(({ name, theme, hasField, ...size }) => {
+    const layoutOf = view.createLayout();
+    const typography = { type: fontSizesFor(size.width, theme), measure: estimateTextWidth };
+    const recording: StageRecording = { stage: name, frames: [] };
+    function sceneOf(given: StageInput): S {
+      const input = { ...given, hasField, settings: { ...given.settings, theme } };
+      const layout = layoutOf({ input, size, ...typography });
+      return view.scene({
+        input,
+        layout,
+        exchange: input.exchanges.at(-1) ?? null,
+        quiet: false,
+        ...typography,
+      });
+    }
+    return { recording, sceneOf };
+  });
+  let lastWanted = '';
+  let eventSteps = 0;
+  for (let input = inputOf(stores); input.at < end; input = inputOf(stores)) {
+    const scenes = recorders.map(({ sceneOf }) => sceneOf(input));
+    const wanted = scenes[0] && view.wants?.(scenes[0].layout);
+    if (wanted && JSON.stringify(wanted) !== lastWanted) {
+      lastWanted = JSON.stringify(wanted);
+      send({ type: 'want', run: 1, wanted });
+      continue;
+    }
+    scenes.map(geometryOf).forEach((geometry, index) => {
+      const frames = recorders[index]?.recording.frames ?? [];
+      frames.push({
+        ...geometry,
+        at: input.at,
+        isVote: input.nodes.some((node) => isServer(node) && node.election?.phase === 'waitingVotes'),
+        peakAmount: Math.max(frames.at(-1)?.peakAmount ?? 0, ...geometry.amounts.values()),
+        layoutReasons: layoutReasonsOf(input, geometry, triple),
+        roles: JSON.stringify([input.ring.map(({ owner }) => owner), input.nodes.map(({ role }) => role)]),
+      });
+    });
+    if (isFailingOver(input) && eventSteps++ < MAX_EVENT_STEPS)
+      send({ type: 'step', run: 1, by: 'event', back: false });
+    else send({ type: 'seek', run: 1, at: input.at + FRAME_US });
+  }
+  return recorders.map(({ recording }) => recording);
+}

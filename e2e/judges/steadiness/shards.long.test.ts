@@ -1,0 +1,116 @@
+// Shards holds still: from one frame to the next, no card moves and no square changes its scale without a reason.
+import { expect, test } from 'vitest';
+import { sweep } from '../../../scripts/seeds';
+import { parseConfig } from '../../../src/engine';
+import type { Config } from '../../../src/engine';
+import { presetFor } from '../../../src/runs/share/presets';
+import type { PresetName } from '../../../src/runs/share/presets';
+import { shards } from '../../../src/scene/shards';
+import type { ShardsScene } from '../../../src/scene/shards/shapes';
+import { actionOf, randomRun } from '../randomRun';
+import { unexplainedChanges } from './compareFrames';
+import type { FrameGeometry } from './compareFrames';
+import { playFrames } from './playFrames';
+import type { RunToPlay, StageRecording } from './playFrames';
+
+const SECOND = 1_000_000;
+
+function geometryOf({ cards, squares }: ShardsScene): FrameGeometry {
+  const boxes = new Map(cards.map(({ name, box }) => [name, box]));
+  const marks = squares.map(({ server, keysEach, x, y, columns, pitch }) => {
+    const { left = 0, top = 0 } = boxes.get(server) ?? {};
+    const placement = `${columns} columns of ${pitch.toFixed(1)} px at ${Math.round(x - left)},${Math.round(y - top)}`;
+    return [server, { unit: keysEach, placement }] as const;
+  });
+  const amounts = cards.flatMap(({ name, count }) => (count === null ? [] : [[name, count] as const]));
+  return { boxes, marks: new Map(marks), amounts: new Map(amounts) };
+}
+
+const play = (run: RunToPlay): StageRecording[] => playFrames(run, { view: shards, geometryOf });
+
+/** Returns the first few unexplained changes on each stage. */
+const findingsIn = (recordings: readonly StageRecording[]): string[] =>
+  recordings.flatMap(({ stage, frames }) =>
+    frames
+      .flatMap((frame, at) =>
+        unexplainedChanges(frames[at - 1] ?? frame, frame).map(
+          (change) => `${stage}, ${frame.at / SECOND} s: ${change}`,
+        ),
+      )
+      .slice(0, 3),
+  );
+
+/** Returns a scenario's run with further actions, each given with its second. */
+function scenario(name: PresetName, seconds: number, ...actions: [number, string][]): RunToPlay {
+  const { config, seed, timeline } = presetFor(name);
+  const added = actions.map(([at, line]) => ({ at: at * SECOND, action: actionOf(line) }));
+  return {
+    config: parseConfig(config) as Config,
+    seed,
+    timeline: [...timeline, ...added] as RunToPlay['timeline'],
+    end: seconds * SECOND,
+  };
+}
+
+const failover = scenario('three-masters', 11, [1, 'kill n1']);
+const runs: Record<string, RunToPlay> = {
+  'a failover': failover,
+  'a failover with a followed key': scenario(
+    'three-masters',
+    11,
+    [0.5, 'client c1 SET pet cat'],
+    [1, 'kill n1'],
+  ),
+  'a cluster that fills': {
+    ...failover,
+    config: { ...failover.config, preload: 0, rate: 100 },
+    timeline: [],
+  },
+  'a server that grows into a cluster': scenario(
+    'grow',
+    11,
+    [1, 'add'],
+    [1.5, 'node n2 REPLICAOF 127.0.0.1 7000'],
+    [4, 'operator make-cluster'],
+    [8, 'add'],
+    [9, 'operator scale-out'],
+  ),
+  'heavy traffic': scenario('hot-key', 10),
+  'a new master under heavy traffic': scenario('scale-out', 12, [7, 'add'], [7, 'operator scale-out']),
+  'too much data': scenario('too-big', 24, [16, 'node n1 CONFIG SET maxmemory 14mb']),
+};
+
+test.for(Object.entries(runs))('%s holds still, with squares of one scale on every server', ([name, run]) => {
+  const recordings = play(run);
+  expect(findingsIn(recordings)).toEqual([]);
+  for (const { stage, frames } of recordings) {
+    const units = frames.flatMap(({ marks }) => [...marks.values()].map(({ unit }) => unit));
+    const withoutSquares = frames.flatMap(({ at, amounts, marks }) =>
+      [...amounts.keys()].flatMap((server) => (marks.has(server) ? [] : `${server} at ${at / SECOND} s`)),
+    );
+    expect([...new Set(units)], stage).toHaveLength(1);
+    expect(withoutSquares, stage).toEqual([]);
+    expect(frames.some(({ isVote }) => isVote)).toBe(name.includes('failover'));
+  }
+});
+
+test('the scale grows when the data outgrows it, and stays when the fullest server dies', () => {
+  const pairs = Array.from({ length: 1500 }, (_, at) => `{b}${at} 1`).join(' ');
+  const recordings = play(
+    scenario('three-masters', 4, [1, `node n1 MSET ${pairs}`], [2, 'kill n4'], [2, 'kill n1']),
+  );
+  expect(findingsIn(recordings)).toEqual([]);
+  for (const { frames } of recordings) {
+    const [first = NaN, ...later] = new Set(frames.flatMap(({ marks }) => marks.get('n2')?.unit ?? []));
+    expect(later.map((unit) => unit > first)).toEqual([true]);
+    expect(frames.at(-1)?.marks.get('n2')?.unit).toBe(later[0]);
+  }
+});
+
+test.for(sweep(40, 3))('a random run holds still: seed %i', (seed) => {
+  const run = randomRun(seed, { profile: seed % 2 === 0 ? 'plain' : 'data' });
+  const { config } = run.simulation;
+  const end = 20 * SECOND;
+  while (run.simulation.now < end && run.step(end));
+  expect(findingsIn(play({ config, seed, timeline: run.timeline, end }))).toEqual([]);
+});
