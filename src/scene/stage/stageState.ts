@@ -217,7 +217,9 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
   else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {
     const occupied = [...view.occupied(scene, { type, measure }), ...controlBoxes(input, scene.layout)];
     const before = continuesLast ? staging.arrows : [];
-    staging.arrows = arrowShapes(messages, { scene, texts: input.texts, type, measure, occupied, before });
+    staging.arrows =
+      view.arrows?.(messages, scene, input, letters) ??
+      arrowShapes(messages, { scene, texts: input.texts, type, measure, occupied, before });
   }
   followArrows(motion, staging.arrows);
 }

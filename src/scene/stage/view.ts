@@ -11,6 +11,8 @@ import type { Scene } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/input';
 import type { HitTarget } from '../diagram/targets';
 import type { Typography } from '../diagram/fontSizes';
+import type { ArrowMessage } from '../diagram/arrowMessages';
+import type { ArrowShape } from '../signs/messageArrows';
 import type { StreamCourse } from '../signs/traffic';
 
 export interface ViewLayoutRequest extends Typography {
@@ -55,6 +57,11 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
   };
   /** Returns the route of the requests to a server, or null if the server gets no stream. */
   streamTo(server: string, scene: S, letters: Typography): StreamCourse | null;
+  /**
+   * Returns the arrows of messages, in a view that has lanes for them. In other views, signs/messageArrows.ts
+   * chooses their curves.
+   */
+  arrows?(messages: readonly ArrowMessage[], scene: S, input: StageInput, letters: Typography): ArrowShape[];
   /**
    * Returns the boxes of the view's texts and shapes besides nodes, labels, chips and replies. The labels of
    * arrows avoid them.
