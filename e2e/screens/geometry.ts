@@ -91,8 +91,20 @@ export interface Drawing {
   }[];
 }
 
+/** The lines of one picture, the things that they may not cross, and its captions. */
+export interface Contents {
+  readonly lines: readonly { readonly name: string; readonly points: readonly Point[] }[];
+  /** Texts, squares and tiles. `owner` is the name of the line whose own words a text is. */
+  readonly obstacles: readonly { readonly name: string; readonly box: Box; readonly owner: string | null }[];
+  /** The texts that count something of one server. */
+  readonly captions: readonly { readonly name: string; readonly server: string; readonly box: Box }[];
+  /** The area of each server in Shards and Flow. */
+  readonly rows: readonly { readonly server: string; readonly box: Box }[];
+}
+
 export interface Geometry {
   readonly drawings: readonly Drawing[];
+  readonly contents: readonly Contents[];
   readonly subjects: readonly SubjectItem[];
   /** The message, link or key that a headline is about, where its picture lacks it. */
   readonly missing: readonly string[];

@@ -2,7 +2,7 @@
 import { expect, test } from 'vitest';
 import { devices } from './devices';
 import type { Device } from './devices';
-import type { Box, Clip, Cover, Geometry, TextItem } from './geometry';
+import type { Box, Clip, Contents, Cover, Geometry, TextItem } from './geometry';
 import { judge } from './rules';
 import type { Circumstances } from './rules';
 
@@ -49,6 +49,7 @@ const found = (screen: Partial<Geometry>, circumstances?: Circumstances, device:
       subjects: [],
       missing: [],
       drawings: [],
+      contents: [],
       picture: box(0, 0, 640, 300),
       ...screen,
     },
@@ -139,4 +140,28 @@ test('an arrow runs from its sender to its receiver, through its own words', () 
   expect(withArrows({ ...vote, from: 'n2', to: 'n1' })).toContain('arrow inside');
   expect(withArrows({ ...vote, words: null })).toBe('arrow inside');
   expect(withArrows(vote, { ...vote, points: through(90) })).toContain('label inside');
+});
+
+const withContents = (contents: Partial<Contents>): string =>
+  found({ contents: [{ lines: [], obstacles: [], captions: [], rows: [], ...contents }] });
+
+test("an arrow may cross its own words and touch an edge, but not cross another thing's text or tiles", () => {
+  const lines = [{ name: 'the vote', points: [{ x: 50, y: 106 }] }];
+  const tile = { name: 'a tile', box: box(0, 100), owner: null };
+  expect(withContents({ lines, obstacles: [tile] })).toBe('crossing inside');
+  expect(withContents({ lines, obstacles: [{ ...tile, owner: 'the request' }] })).toBe('crossing inside');
+  expect(withContents({ lines, obstacles: [{ ...tile, owner: 'the vote' }] })).toBe('');
+  expect(withContents({ lines, obstacles: [{ ...tile, box: box(49, 100) }] })).toBe('');
+});
+
+test("a caption must not reach into another server's row", () => {
+  const rows = [
+    { server: 'n1', box: box(0, 0, 390, 40) },
+    { server: 'n2', box: box(0, 60, 390, 40) },
+  ];
+  const withCaptionAt = (top: number) =>
+    withContents({ rows, captions: [{ name: '3 writes lost', server: 'n1', box: box(200, top) }] });
+  expect(withCaptionAt(14)).toBe('');
+  expect(withCaptionAt(44)).toBe('');
+  expect(withCaptionAt(55)).toBe('caption inside');
 });

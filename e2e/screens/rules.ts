@@ -1,4 +1,5 @@
 // What is wrong with a screen, from its geometry alone. Pure.
+import { judgeContents } from './crossings';
 import type { Device } from './devices';
 import {
   TOLERANCE_PX,
@@ -25,6 +26,8 @@ export const kinds = [
   'subject',
   'label',
   'arrow',
+  'crossing',
+  'caption',
 ] as const;
 
 export interface Finding {
@@ -172,7 +175,7 @@ export interface Circumstances {
 }
 
 export const judge = (
-  { texts, needed, picture, subjects, missing, drawings }: Geometry,
+  { texts, needed, picture, subjects, missing, drawings, contents }: Geometry,
   device: Device,
   { isTextOnly, trail = [] }: Circumstances = {},
 ): Finding[] => [
@@ -182,5 +185,6 @@ export const judge = (
   ...(picture ? subjects.flatMap((subject) => judgeSubject(subject, picture)) : []),
   ...(picture ? missing.map((name) => notDrawn(name, picture)) : []),
   ...drawings.flatMap(judgeOwners).map((fault) => ({ ...fault, isInPicture: true })),
+  ...contents.flatMap(judgeContents).map((fault) => ({ ...fault, isInPicture: true })),
   ...judgeTexts(texts, device),
 ];

@@ -3,6 +3,7 @@
 import { ALWAYS_LABELLED_COUNT } from '../../../src/scene/diagram/bystanders';
 import { clipped, hasArea, intersection, union } from '../geometry';
 import type { Box, Clip, Cover, Geometry, Item, Landmarks, SubjectItem, TextItem } from '../geometry';
+import { contentsOf } from './contents';
 import { drawingOf } from './drawings';
 import { signsOf } from './signs';
 
@@ -269,20 +270,24 @@ export function collect(marks: Landmarks): Geometry {
       .filter((surface) => shown.some((box) => isAbove(surface, element, box)));
     return { name, boxes, clips, covers: above.map((surface) => coverOf(surface, element, marks)) };
   };
-  const textOf = ({ element, name, lines }: Piece): TextItem => {
-    const fontPx = parseFloat(getComputedStyle(element).fontSize) * scaleOf(element);
-    return {
-      ...itemOf(element, name, lines.map((line) => inkOf(line, fontPx)).filter(hasArea)),
-      block: blocks.indexOf(blockOf(element)),
-      fontPx,
-      isInPicture: element.closest(marks.picture) !== null,
-    };
-  };
+  const measured = pieces
+    .map(({ element, name, lines }) => {
+      const fontPx = parseFloat(getComputedStyle(element).fontSize) * scaleOf(element);
+      return { element, name, fontPx, boxes: lines.map((line) => inkOf(line, fontPx)).filter(hasArea) };
+    })
+    .filter(({ boxes }) => boxes.length > 0);
+  const textOf = ({ element, name, fontPx, boxes }: (typeof measured)[number]): TextItem => ({
+    ...itemOf(element, name, boxes),
+    block: blocks.indexOf(blockOf(element)),
+    fontPx,
+    isInPicture: element.closest(marks.picture) !== null,
+  });
   return withAllHittable(() => ({
-    texts: pieces.map(textOf).filter(({ boxes }) => boxes.length > 0),
+    texts: measured.map(textOf),
     needed: rendered(marks.needed).map((element) => itemOf(element, nameOf(element), [boxOf(element)])),
     picture: pictureBox(marks),
     drawings: rendered('.hs-stage').map(drawingOf),
+    contents: rendered('.hs-stage').map((stage) => contentsOf(stage, measured)),
     missing: missingSigns(marks),
     subjects: subjectsIn(marks, pieces, (node) => itemOf(node, '', [boxOf(node)])),
   }));
