@@ -41,12 +41,10 @@ export interface Ledger {
   deleted: number;
   readonly lostBy: Record<WriteLossReason, number>;
   preloaded: InitialKeysState;
-  /** W13. The number of lost writes, by the name of the server that had the last copy. */
+  /** W13. The number of lost writes, by the name of the server that acknowledged them. */
   readonly lostOn: Map<string, number>;
-  /** When the last write was lost, µs. */
-  lastLossAt: number;
-  /** Whether writes have been lost at more than one instant. */
-  hasLostAgain: boolean;
+  /** When the first and the last of those writes were lost, µs, by the same names. */
+  readonly lossTimes: Map<string, { readonly first: number; readonly last: number }>;
   readonly rows: Rows;
   readonly failures: Failures;
   readonly histories: Histories;
@@ -107,8 +105,7 @@ export const createLedger = (): Ledger => ({
   },
   preloaded: noPreloaded(),
   lostOn: new Map(),
-  lastLossAt: 0,
-  hasLostAgain: false,
+  lossTimes: new Map(),
   rows: createRows(),
   failures: createFailures(),
   histories: createHistories(),

@@ -170,21 +170,23 @@ function settle(ledger: Ledger, world: ObservedWorld, losses: readonly LostWrite
     const { by, key, offset, number, folded = 0 } = write;
     if (!ledger.rows.losses.has(number)) {
       count(ledger, loss, 1, world.now);
-      markLost(ledger.rows, write, { why, at: world.now, on: process });
+      markLost(ledger.rows, write, { why, at: world.now, on: by });
       say(process, { type: 'writeLost', by, key, offset, why, causes });
     }
     count(ledger, loss, folded, world.now);
     loseFolded(ledger.rows, folded);
-    missing.push({ write, why, process, lossesBefore });
+    missing.push({ write, why, process, by, lossesBefore });
   }
   rememberMissing(ledger, world, missing);
 }
 
-function count(ledger: Ledger, { write, why, process }: LostWrite, writes: number, now: number): void {
+function count(ledger: Ledger, { write, why }: LostWrite, writes: number, now: number): void {
   if (writes === 0) return;
-  ledger.lostOn.set(process, (ledger.lostOn.get(process) ?? 0) + writes);
-  ledger.hasLostAgain ||= ledger.lost > 0 && now > ledger.lastLossAt;
-  ledger.lastLossAt = now;
+  const { lostOn, lossTimes } = ledger;
+  const { by } = write;
+  const earlier = lostOn.has(by) ? lossTimes.get(by) : undefined;
+  lossTimes.set(by, { first: earlier?.first ?? now, last: now });
+  lostOn.set(by, (lostOn.get(by) ?? 0) + writes);
   ledger.losses += writes;
   if (!ledger.recoveries.numbers.has(write.number)) ledger.lost += writes;
   ledger.lostBy[why] += writes;

@@ -8,6 +8,8 @@ export interface MissingWrite {
   readonly why: WriteLossReason;
   /** The name of the server that had the last copy. */
   readonly process: string;
+  /** The name of the server at which the loss is counted (W13). */
+  readonly by: string;
   /** How many losses had been counted before the event that lost it. */
   readonly lossesBefore: number;
 }

@@ -119,7 +119,11 @@ function recover(ledger: Ledger, places: Iterable<string>, find: (write: Write) 
   ledger.isShaken = true;
 }
 
-function uncount(ledger: Ledger, { write, why, process, lossesBefore }: MissingWrite, writes: number): void {
+function uncount(
+  ledger: Ledger,
+  { write, why, process, by, lossesBefore }: MissingWrite,
+  writes: number,
+): void {
   if (writes === 0) return;
   const { numbers, groups } = ledger.recoveries;
   const name = `${process} ${lossesBefore}`;
@@ -131,7 +135,7 @@ function uncount(ledger: Ledger, { write, why, process, lossesBefore }: MissingW
     writes: (groups.get(name)?.writes ?? 0) + writes,
   });
   ledger.lostBy[why] -= writes;
-  const left = (ledger.lostOn.get(process) ?? 0) - writes;
-  if (left > 0) ledger.lostOn.set(process, left);
-  else ledger.lostOn.delete(process);
+  const left = (ledger.lostOn.get(by) ?? 0) - writes;
+  if (left > 0) ledger.lostOn.set(by, left);
+  else ledger.lostOn.delete(by);
 }

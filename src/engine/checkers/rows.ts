@@ -26,7 +26,7 @@ export interface Loss {
   readonly immutable: true;
   readonly why: WriteLossReason;
   readonly at: number;
-  /** The name of the server that had the last copy. */
+  /** The name of the server that acknowledged the write. */
   readonly on: string;
 }
 

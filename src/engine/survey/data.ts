@@ -11,12 +11,12 @@ import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
 import { withLabFiles } from './labDisk';
-import { atRiskOf, ledgerOf } from './observers';
+import { atRiskOf, incidentOf, ledgerOf } from './observers';
 import { isHeavy } from './load/traffic';
 import { unreplicatedWrites } from './replication/unreplicated';
 import type { DataView, DiskView, HotKey, ServerView } from './view';
 
-/** Losses are shown until there has been none for so long, µs. */
+/** A server's losses are shown until it has had none for so long, µs. */
 const LOSS_SHOWN_US = 60_000_000;
 
 /**
@@ -28,7 +28,6 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
   const [first] = servers;
   const isSlotted = Boolean(first?.cluster);
   return {
-    hasLostAgain: ledgerOf(run).hasLostAgain,
     isHeavy: isHeavy(run),
     hot: isSlotted ? hotKeyIn(run) : null,
     unreplicated: unreplicatedWrites(run, servers, views),
@@ -37,7 +36,7 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
       writes,
       ...(runsEmpty(name, views) && { isOnDisk: true }),
     })),
-    lost: lossesIn(run),
+    ...recentLosses(run),
     disk: first && servers.length === 1 && !isSlotted ? diskOf(run, first) : null,
   };
 }
@@ -47,16 +46,25 @@ const runsEmpty = (name: string, views: readonly ServerView[]): boolean =>
     (view) => view.name === name && view.process === 'up' && view.keys === 0 && view.relations.refusedCopy,
   );
 
-function lossesIn(run: RunState): DataView['lost'] {
-  const { lostOn, lastLossAt, preloaded } = ledgerOf(run);
-  if (run.now - Math.max(lastLossAt, preloaded.losses.at(-1)?.at ?? 0) >= LOSS_SHOWN_US) return [];
-  const piles = new Map([...lostOn].map(([name, writes]) => [name, { name, writes, keys: 0 }]));
-  for (const { index, keys } of preloaded.losses) {
+/** W13. Returns the losses of each server whose last loss is recent, and is not from before the latest fault. */
+function recentLosses(run: RunState): Pick<DataView, 'lost' | 'hasLostAgain'> {
+  const { lostOn, lossTimes, preloaded } = ledgerOf(run);
+  const piles = new Map(
+    [...lostOn].map(([name, writes]) => [name, { writes, keys: 0, last: lossTimes.get(name)?.last ?? 0 }]),
+  );
+  for (const { index, keys, at } of preloaded.losses.filter((loss) => loss.keys > 0)) {
     const { name } = processAtIndex(run, index);
-    const pile = piles.get(name) ?? { name, writes: 0, keys: 0 };
-    piles.set(name, { ...pile, keys: pile.keys + keys });
+    const pile = piles.get(name) ?? { writes: 0, keys: 0, last: at };
+    piles.set(name, { ...pile, keys: pile.keys + keys, last: Math.max(pile.last, at) });
   }
-  return [...piles.values()].filter(({ writes, keys }) => writes + keys > 0);
+  const lost = [...piles]
+    .filter(([, { last }]) => last >= incidentOf(run).faultAt && run.now - last < LOSS_SHOWN_US)
+    .map(([name, { writes, keys }]) => ({ name, writes, keys }));
+  const hasLostAgain = lost.some(({ name, writes }) => {
+    const times = lossTimes.get(name);
+    return writes > 0 && times?.first !== times?.last;
+  });
+  return { lost, hasLostAgain };
 }
 
 /** W12, W18. Returns a server's lost initial keys and recovered writes. Each list is absent while it is empty. */

@@ -23,6 +23,8 @@ export interface Incident {
   before: { readonly unserved: number; readonly outages: number; readonly lost: number };
   /** When a server last failed, returned or changed its role, µs. */
   changedAt: number;
+  /** When a fault last began an incident, µs. */
+  faultAt: number;
   /** When the last outage that was assigned to an incident began, µs. Null before the first. */
   outageAt: number | null;
   /** The number of writes that had been lost at the last instant without an outage. */
@@ -37,6 +39,7 @@ export interface Incident {
 export const createIncident = (): Incident => ({
   before: { unserved: 0, outages: 0, lost: 0 },
   changedAt: 0,
+  faultAt: 0,
   outageAt: null,
   lostBeforeOutage: 0,
   blockages: [],
@@ -145,6 +148,7 @@ export function followIncident(
       ? !(isServed ? isFaultAnswered(run) : isResumed(writes))
       : isServed && beginnings.has(type);
   if (begins) begin(incident, writes);
+  if (begins && beginnings.has(type)) incident.faultAt = run.now;
   if (begins || steps.has(type)) incident.changedAt = run.now;
   if (type !== 'promoted' && type !== 'becameMaster') return;
   if (!incident.heirs.includes(process)) incident.heirs.push(process);

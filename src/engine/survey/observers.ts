@@ -249,6 +249,7 @@ export const whatIsWrongAtRest = (run: RunState): true | string =>
 const stateOf = (run: RunState): ObserverState => run.observed as ObserverState;
 export const pastOf = (run: RunState): PastEvents => stateOf(run).past;
 export const ledgerOf = (run: RunState): Ledger => stateOf(run).checkers.ledger;
+export const incidentOf = (run: RunState): Incident => stateOf(run).incident;
 export const rolesOf = (run: RunState): Roles => stateOf(run).roles;
 export const scalingsOf = (run: RunState): Scalings => stateOf(run).scalings;
 export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;

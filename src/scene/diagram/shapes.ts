@@ -260,6 +260,17 @@ export interface ChipShape {
   readonly box: Box;
 }
 
+/** The sign for a server's lost writes: struck tiles and a caption. */
+export interface LossShape {
+  readonly server: string;
+  /** How many writes and initial keys are lost. */
+  readonly count: number;
+  readonly box: Box;
+  readonly tiles: readonly Box[];
+  /** The caption, with the position of its left end and its font size. */
+  readonly caption: Point & { readonly text: string; readonly size: number };
+}
+
 /** A line of the gossip mesh, between two nodes of which at least one knows the other. */
 export interface MeshLine {
   readonly names: readonly [string, string];
@@ -280,6 +291,8 @@ export interface Scene<L extends Layout = Layout> {
   readonly rays: readonly RayShape[];
   readonly pills: readonly PillShape[];
   readonly chips: readonly ChipShape[];
+  /** The signs for lost writes. The stage draws them for every view. */
+  readonly losses?: readonly LossShape[];
   /** The boxes of the view's own shapes that buttons must not cover, if the layout does not list them. */
   readonly taken?: readonly Box[];
 }

@@ -122,14 +122,16 @@ function riskClauses(name: string, { atRisk }: DataView, screen: Screen): Clause
 }
 
 function lossClauses({ lost }: DataView, { run }: Screen): Clauses {
-  const noted = run.notes.filter(({ type }) => type === 'writeLost');
+  const noted = run.notes.flatMap((note) => (note.type === 'writeLost' ? note.by : []));
   const { writesLost, writesRecovered } = run.simulation.survey().totals;
+  const hidden = noted.filter((by) => lost.every(({ name }) => name !== by));
+  const shown = lost.reduce((sum, { writes }) => sum + writes, 0);
+  const total = writesLost - writesRecovered;
   return {
-    'they add up to the lost writes':
-      lost.reduce((sum, { writes }) => sum + writes, 0) === writesLost - writesRecovered,
-    'they were lost there':
+    'they add up to the lost writes': hidden.length > 0 ? shown <= total : shown === total,
+    'that server acknowledged them':
       ledgerOf(run.simulation.state).recoveries.numbers.size > 0 ||
-      lost.every(({ name, writes }) => writes >= noted.filter(({ process }) => process === name).length),
+      lost.every(({ name, writes }) => writes >= noted.filter((by) => by === name).length),
   };
 }
 

@@ -20,13 +20,13 @@ export interface DataView {
    */
   readonly atRisk: readonly WritesAtRisk[];
   /**
-   * The losses, by the server that had the last copy. They add up to all lost writes and initial keys, or are
-   * empty long after the last loss.
+   * The recent losses (W13): writes by the server that acknowledged them, and initial keys by the server that
+   * had their last copy.
    */
   readonly lost: readonly (Writes & { readonly keys: number })[];
   /** The disk of a single server; null in other worlds. */
   readonly disk: DiskView | null;
-  /** Whether writes were lost at more than one instant, so that `lost` adds up several events. */
+  /** Whether an entry of `lost` adds up writes that were lost at more than one instant. */
   readonly hasLostAgain: boolean;
   /** Whether the workload is heavy: it uses a connection pool, or some server is slow or has much to do. */
   readonly isHeavy?: boolean;

@@ -1,0 +1,123 @@
+// The sign for a loss, which is the same in every view: a few struck tiles and a caption, at the server that
+// acknowledged the lost writes.
+// Boundary: pure. A view chooses the sign's place, and draw/drawLosses.ts draws it.
+import { writePilesIn } from './dataTexts';
+import type { WritePile } from './dataTexts';
+import type { Typography } from './fontSizes';
+import type { Box } from './geometry';
+import type { StageInput, StageTexts } from './input';
+import type { TextAnchor } from './labels';
+import type { LossShape } from './shapes';
+
+const MAX_TILES = 3;
+const TILE_SIZE_EM = 0.95;
+const TILE_GAP_EM = 0.22;
+const CAPTION_GAP_EM = 0.42;
+/** The count for whose caption `lossSignSize` leaves room. A larger count gets fewer tiles or words. */
+const TYPICAL_COUNT = 888;
+
+/** One server's lost writes and initial keys. */
+export interface ServerLoss extends Pick<WritePile, 'name' | 'writes' | 'keys'> {
+  /** The alternative captions, the longest first. */
+  readonly captions: readonly string[];
+}
+
+const joinLines = (wordings: WritePile['wordings']): string[] => wordings.map((lines) => lines.join(' '));
+
+/** Returns the losses to show, by the name of the server that acknowledged the writes. */
+export function lossesByServer({ data, texts }: Pick<StageInput, 'data' | 'texts'>): Map<string, ServerLoss> {
+  const piles = data ? writePilesIn(data, texts).filter(({ kind }) => kind === 'lost') : [];
+  return new Map(
+    piles.map(({ name, writes, keys, wordings }) => {
+      const shorter = [...texts.data.lost(writes, keys), ...texts.data.lost(writes + keys, 0).slice(-1)];
+      const captions = [...new Set(joinLines([...wordings.slice(0, 1), ...shorter]))];
+      return [name, { name, writes, keys, captions }];
+    }),
+  );
+}
+
+const tilesWidth = (tiles: number, em: number): number =>
+  (tiles * TILE_SIZE_EM + (tiles - 1) * TILE_GAP_EM) * em;
+
+const signWidth = (tiles: number, caption: string, { type, measure }: Typography): number =>
+  tilesWidth(tiles, type.facts) + CAPTION_GAP_EM * type.facts + measure(caption, 'strong', type.facts);
+
+/**
+ * Returns the room to reserve for a sign of one line, px. It does not depend on the run. The `full` form has
+ * three tiles and "123 writes lost", and the `short` one has one tile and "123 lost".
+ */
+export function lossSignSize(form: 'full' | 'short', texts: StageTexts, typography: Typography) {
+  const captions = joinLines(texts.data.lost(TYPICAL_COUNT, 0));
+  const caption = captions.at(form === 'full' ? 0 : -1) ?? '';
+  return {
+    width: Math.ceil(signWidth(form === 'full' ? MAX_TILES : 1, caption, typography)),
+    height: typography.type.line,
+  };
+}
+
+interface SignVariant {
+  readonly tiles: number;
+  readonly caption: string;
+  /** Whether the caption stands below the tiles, and not beside them. */
+  readonly isStacked: boolean;
+  readonly width: number;
+}
+
+/** Lists the ways to draw a loss, the best first. Tiles are given up before words are. */
+function variantsOf({ writes, keys, captions }: ServerLoss, typography: Typography): SignVariant[] {
+  const { type, measure } = typography;
+  const tiles = Math.min(MAX_TILES, writes + keys);
+  return captions.flatMap((caption) => {
+    const inOneLine = Array.from({ length: tiles }, (_, dropped) => ({
+      tiles: tiles - dropped,
+      caption,
+      isStacked: false,
+      width: signWidth(tiles - dropped, caption, typography),
+    }));
+    const width = Math.max(tilesWidth(tiles, type.facts), measure(caption, 'strong', type.facts));
+    return inOneLine.toSpliced(1, 0, { tiles, caption, isStacked: true, width });
+  });
+}
+
+const anchorShares: Readonly<Record<TextAnchor, number>> = { start: 0, middle: 0.5, end: 1 };
+
+/**
+ * Fits a loss's sign into the room that a view has reserved for it, centred vertically. A room of two lines
+ * lets the caption stand below the tiles. If nothing fits, the narrowest form is returned.
+ */
+export function fitLossSign(
+  loss: ServerLoss,
+  room: Box,
+  anchor: TextAnchor,
+  typography: Typography,
+): LossShape {
+  const { facts: em, line } = typography.type;
+  const roomWidth = room.right - room.left;
+  const hasTwoLines = room.bottom - room.top >= 2 * line - 1;
+  const variants = variantsOf(loss, typography).filter(({ isStacked }) => hasTwoLines || !isStacked);
+  const { tiles, caption, isStacked, width } =
+    variants.find((variant) => variant.width <= roomWidth) ??
+    variants.reduce((narrowest, variant) => (variant.width < narrowest.width ? variant : narrowest));
+  const share = anchorShares[anchor];
+  const left = room.left + (roomWidth - width) * share;
+  const height = isStacked ? 2 * line : line;
+  const top = (room.top + room.bottom - height) / 2;
+  const tileSize = TILE_SIZE_EM * em;
+  const tilesLeft = left + (isStacked ? (width - tilesWidth(tiles, em)) * share : 0);
+  const tilesTop = top + (line - tileSize) / 2;
+  return {
+    server: loss.name,
+    count: loss.writes + loss.keys,
+    box: { left, top, right: left + width, bottom: top + height },
+    tiles: Array.from({ length: tiles }, (_, index) => {
+      const x = tilesLeft + index * (tileSize + TILE_GAP_EM * em);
+      return { left: x, top: tilesTop, right: x + tileSize, bottom: tilesTop + tileSize };
+    }),
+    caption: {
+      text: caption,
+      size: em,
+      x: left + (isStacked ? 0 : tilesWidth(tiles, em) + CAPTION_GAP_EM * em),
+      y: top + height - line / 2,
+    },
+  };
+}
