@@ -40,7 +40,7 @@ export const topics: TopicTexts = {
     dead: 'A dead server',
     sentinel: 'A sentinel',
     replication: 'Replication, from master to replica',
-    requests: 'Requests: writes are filled, reads hollow',
+    requests: 'Requests (a hollow dot is a read)',
     failures: 'Requests that fail',
     cut: 'A cut in the network',
     arc: 'The slots of one shard',

@@ -35,7 +35,7 @@ export const topics: TopicTexts = {
     dead: '종료된 서버',
     sentinel: '센티널',
     replication: '복제(마스터 → 레플리카)',
-    requests: '요청(채운 점은 쓰기, 빈 점은 읽기)',
+    requests: '요청(빈 점은 읽기)',
     failures: '실패한 요청',
     cut: '네트워크 단절',
     arc: '샤드 하나의 슬롯',

@@ -3,6 +3,7 @@
 import { pathThrough, roundToTenth, pointTowards } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
+import { REQUEST_DOT_EM } from '../signs/traffic';
 import type { StreamShape } from '../signs/traffic';
 import { setAttributes, setAttribute, setTextContent } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
@@ -12,10 +13,10 @@ import type { DrawOptions, Layer } from './drawHelpers';
  * one.
  */
 const MAX_SEPARATE_STREAMS = 12;
-/** The diameter of a request's dot. */
-const DOT_EM = 0.44;
 /** The diameter of the hole in the dot of a read. */
-const HOLE_EM = 0.25;
+const HOLE_EM = 0.24;
+/** How many straight pieces make each side of a lane. */
+const LANE_STEPS = 20;
 
 /** Returns SVG path data that draws a dot at each point, as a line of zero length with a round cap. */
 export const dotsPath = (dots: readonly Point[]): string =>
@@ -37,17 +38,17 @@ function barPath({ course: { at, stop } }: StreamShape, em: number): string {
   return pathThrough([-0.5, 0.5].map((lane) => pointTowards(at(stop, lane), middle, -em * 0.3)));
 }
 
-/** Draws the labels of streams, and a fixed line along each stream that has a label. */
+/** Returns the outline of a stream's lane, up to its server or to the bar that blocks it. */
+function lanePath({ course: { at, stop }, isStopped }: StreamShape): string {
+  const side = (lane: number): Point[] =>
+    Array.from({ length: LANE_STEPS + 1 }, (_, step) =>
+      at(((isStopped ? stop : 1) * step) / LANE_STEPS, lane),
+    );
+  return `${pathThrough([...side(-0.5), ...side(0.5).toReversed()])}Z`;
+}
+
 function drawStreamLabels(layer: Layer, streams: readonly StreamShape[], em: number): void {
-  const labelled = streams.flatMap(({ label, course, shard }) => (label ? { ...label, course, shard } : []));
-  layer
-    .selectAll<SVGPathElement, unknown>('path.hs-stream-line')
-    .data(labelled)
-    .join((enter) => enter.insert('path', 'g'))
-    .each(function place({ course, shard }) {
-      const d = pathThrough(Array.from({ length: 41 }, (_, step) => course.at(step / 40, 0)));
-      setAttributes(this, { class: `hs-stream-line ${hueClass(shard)}`, fill: 'none', d });
-    });
+  const labelled = streams.flatMap(({ label }) => label ?? []);
   layer
     .selectAll<SVGTextElement, unknown>('text')
     .data(labelled)
@@ -74,25 +75,26 @@ export function drawTraffic(
     .data([...groups], ([key]) => key)
     .join((enter) => {
       const group = enter.insert('g', 'text');
-      for (const part of ['casing', 'requests', 'reads', 'stop', 'failures'])
+      for (const part of ['request-lane', 'casing', 'requests', 'reads', 'stop', 'failures'])
         group.append('path').attr('class', `hs-${part}`);
       return group;
     })
     .each(function place([key, groupStreams]) {
-      const [casing = null, requests = null, reads = null, stop = null, failures = null] = this.children;
-      const d = dotsPath(groupStreams.flatMap(({ dots }) => dots));
-      const stopped = mergesByColour
-        ? []
-        : groupStreams.filter(({ isStopped, dots }) => isStopped && dots.length > 0);
+      const [lane = null, casing = null, requests = null, reads = null, stop = null, failures = null] =
+        this.children;
+      const dots = groupStreams.flatMap((stream) => stream.dots);
+      const coloured = dots.filter(({ isOverSlots }) => !isOverSlots);
+      const stopped = mergesByColour ? [] : groupStreams.filter(({ isStopped }) => isStopped);
       setAttribute(this, 'class', `hs-stream ${hueClass(groupStreams[0]?.shard ?? 0)}`);
       setAttribute(this, 'data-stream', mergesByColour ? null : key);
+      setAttribute(lane, 'd', mergesByColour ? '' : groupStreams.map(lanePath).join(''));
       setAttributes(casing, {
-        d: groupStreams[0]?.course.crossesSlots ? d : '',
-        'stroke-width': em * DOT_EM + 2.5,
+        d: dotsPath(dots.filter(({ isOverSlots }) => isOverSlots)),
+        'stroke-width': em * REQUEST_DOT_EM,
       });
-      setAttributes(requests, { d, 'stroke-width': em * DOT_EM });
+      setAttributes(requests, { d: dotsPath(coloured), 'stroke-width': em * REQUEST_DOT_EM });
       setAttributes(reads, {
-        d: dotsPath(groupStreams.flatMap(({ dots }) => dots.filter(({ isRead }) => isRead))),
+        d: dotsPath(coloured.filter(({ isRead }) => isRead)),
         'stroke-width': em * HOLE_EM,
       });
       setAttributes(stop, {

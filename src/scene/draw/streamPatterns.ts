@@ -2,6 +2,7 @@
 // requests. Single dots would need a keyframe for each move.
 import { pathThrough } from '../diagram/geometry';
 import { pathLength, measurePath } from '../diagram/paths';
+import { REQUEST_DOT_EM, dotRows } from '../signs/traffic';
 import type { StreamShape } from '../signs/traffic';
 import { setAttributes } from './drawHelpers';
 import type { DrawOptions, Layer } from './drawHelpers';
@@ -18,7 +19,7 @@ export const PATTERN_CSS =
 
 function patternOf({ course, dots, isStopped }: StreamShape): { d: string; gap: number } {
   const end = isStopped ? course.stop : 1;
-  const rows = (dots.length > 6 ? [0, -0.36, 0.36] : [0]).map((lane, row) =>
+  const rows = (dots.length > 6 ? dotRows : [0]).map((lane, row) =>
     Array.from({ length: STEPS + 1 }, (_, step) => course.at((end * (step || row * 0.4)) / STEPS, lane)),
   );
   const idealGap = rows.reduce((sum, row) => sum + pathLength(measurePath(row)), 0) / dots.length;
@@ -35,12 +36,15 @@ export function drawStreamPatterns(layer: Layer, streams: readonly StreamShape[]
     drawTraffic(group, [stream], brush);
     if (stream.dots.length === 0) continue;
     const { d, gap } = patternOf(stream);
-    for (const part of stream.course.crossesSlots ? ['.hs-casing', '.hs-requests'] : ['.hs-requests'])
+    for (const part of stream.course.overSlots ? ['.hs-casing', '.hs-requests'] : ['.hs-requests'])
       setAttributes(group.select<SVGPathElement>(part).node(), {
         d,
         'stroke-dasharray': `0 ${gap}`,
         'stroke-dashoffset': 0,
       });
+    // A pattern cannot change its colour on the way, so its dots get an outline that shows over the slots.
+    if (stream.course.overSlots)
+      group.select('.hs-casing').attr('stroke-width', brush.type.facts * REQUEST_DOT_EM + 2);
     const reads = stream.dots.filter(({ isRead }) => isRead).length;
     // In a stream of both reads and writes, only some of the dots are hollow.
     const readGap =

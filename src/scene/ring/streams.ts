@@ -24,6 +24,6 @@ export function ringStreamTo(server: string, { layout, walls }: RingScene): Stre
     stop: shareAt(isFenced ? fenceRadius(geometry) : ringInner - 5),
     failures: (share, lane) => at(shareAt(ring + share * (end - ring)), lane * 1.15),
     mostRate: ring * 0.7,
-    crossesSlots: true,
+    overSlots: [shareAt(ringInner), shareAt(ring)],
   };
 }

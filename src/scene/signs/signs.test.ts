@@ -1,16 +1,17 @@
 // A failover has the same streams and the same arrows in every view.
 import { describe, expect, test } from 'vitest';
 import { catalogue } from '../../i18n/en';
+import { distance } from '../diagram/geometry';
 import { meshLines } from '../diagram/mesh';
 import type { StageInput } from '../diagram/input';
 import { createStageState, updateStageState } from '../stage/stageState';
 import { trafficAfter } from '../testdata/afterTranscript';
-import { estimateTextWidth } from '../diagram/fontSizes';
+import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import type { StageView } from '../stage/view';
 import { flow } from '../flow';
 import { ring } from '../ring';
 import { shards } from '../shards';
-import { freezeStreams } from './traffic';
+import { REQUEST_DOT_EM, freezeStreams } from './traffic';
 
 const calm = 'cluster masters=3 replicas=1 rate=90 cluster-node-timeout=3000 seed=7; run until=2s';
 const killed = `${calm}; kill n1`;
@@ -53,6 +54,12 @@ describe.for<StageView>([ring, shards, flow])('$name', (view) => {
     });
   });
 
+  test('just after the promotion, nothing is left of the outage', () => {
+    const { streams, crossed, arrows } = drawn(`${killed}; run until=promoted; run for=200ms`, view);
+    expect(streams.map(({ server }) => server)).toEqual(['n2', 'n3', 'n4']);
+    expect([...crossed, ...arrows]).toEqual([]);
+  });
+
   test('[V11] silence and reports give way to requests, these to votes, and the promotion ends them', () => {
     const arrowsAt = (note: string) => drawn(`${killed}; run until=${note}`, view).arrows;
     expect(arrowsAt('fail')).toEqual(
@@ -82,6 +89,32 @@ describe.for<StageView>([ring, shards, flow])('$name', (view) => {
     expect(masters.labelOf('n1')).toMatch(/master.*epoch 1/);
     expect(masters.labelOf('n4')).toMatch(/master.*epoch 7/);
   });
+});
+
+test.for<StageView>([ring, flow])(
+  'dots do not touch each other in $name, however many requests there are',
+  (view) => {
+    const { streams } = drawn('standalone rate=900 seed=7; run until=2s', view);
+    const dots = streams.flatMap((stream) => stream.dots);
+    const gaps = dots.flatMap((dot, index) => dots.slice(index + 1).map((other) => distance(dot, other)));
+    expect(dots.length).toBeGreaterThan(10);
+    expect(Math.min(...gaps)).toBeGreaterThan(REQUEST_DOT_EM * fontSizesFor(1060, 'auto').facts);
+  },
+);
+
+test.for([
+  [calm, false],
+  [`${killed}; run until=electionStarted`, false],
+  ['replication replicas=1 rate=50 read-from=any; run until=3s', true],
+  ['replication replicas=1 rate=50 min-replicas-to-write=1; run until=2s; kill n2; run for=2s', true],
+] as const)('reads look different only where they are the subject: %s', ([transcript, isDifferent]) => {
+  const dots = drawn(transcript).streams.flatMap((stream) => stream.dots);
+  expect(dots.some(({ isRead }) => isRead)).toBe(isDifferent);
+});
+
+test('a master keeps its lane between two requests', () => {
+  const { streams } = drawn('cluster masters=3 replicas=0 rate=1 seed=7; run until=2500ms');
+  expect(streams.map(({ server }) => server)).toEqual(['n1', 'n2', 'n3']);
 });
 
 test('[V11] a vote that a cut prevents is seen to be missing', () => {

@@ -1,10 +1,11 @@
-// Computes the streams that show the workload: a dot for each sampled request, and crosses for failures at
-// the server that causes them. Pure.
+// Computes the streams that show the workload: a lane to each server with dots for sampled requests, and
+// crosses for failures at the server that causes them. Pure.
 // Boundary: a view says where a stream runs. A dot starts with its request, but travels far longer than the
 // real one.
 import { isWorkloadName } from '../../engine/names';
 import type { TracedRequest } from '../../engine/survey/view';
 import { createCutTest } from '../../story/state/cuts';
+import { measurePath, pathLength } from '../diagram/paths';
 import type { Point } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
@@ -26,8 +27,8 @@ export interface StreamCourse {
   readonly failures: (share: number, lane: number) => Point;
   /** The maximum number of crosses, if there is no room for all. */
   readonly mostCrosses?: number;
-  /** Whether the dots pass over slots of their own colour, and so need an outline. */
-  readonly crossesSlots?: boolean;
+  /** The fractions of the way between which the dots pass over slots of their own colour, and so turn white. */
+  readonly overSlots?: readonly [from: number, to: number];
   /** The maximum number of requests a second that all streams together show. */
   readonly mostRate: number;
 }
@@ -36,7 +37,8 @@ export interface StreamShape {
   readonly server: string;
   readonly shard: number;
   readonly course: StreamCourse;
-  readonly dots: readonly (Point & { readonly isRead?: boolean })[];
+  /** The dots. `isRead` is only set while the difference between reads and writes is the subject. */
+  readonly dots: readonly (Point & { readonly isRead?: boolean; readonly isOverSlots?: true })[];
   /** The text "reads" or "writes", shown where the two go to different servers. */
   readonly label?: Point & { readonly text: string };
   readonly crosses: readonly Point[];
@@ -47,11 +49,72 @@ export interface StreamShape {
 /** How long a request's dot travels, in µs of virtual time. */
 export const REQUEST_DOT_TRAVEL_US = 1_000_000;
 
+/** The diameter of a request's dot. */
+export const REQUEST_DOT_EM = 0.42;
+/** The offsets of a lane's rows across the stream. Successive places for dots take them in turn. */
+export const dotRows = [-0.32, 0, 0.32] as const;
+/** The distance along a stream from one place for a dot to the next, which is in another row. */
+const DOT_PITCH_EM = 0.32;
+const LENGTH_SAMPLES = 8;
+
+/** Returns how many dots fit on a course. It is rounded, so that the dots stay when the length changes a little. */
+function placesOn({ at }: StreamCourse, em: number): number {
+  const points = Array.from({ length: LENGTH_SAMPLES + 1 }, (_, step) => at(step / LENGTH_SAMPLES, 0));
+  return 6 * Math.max(1, Math.round(pathLength(measurePath(points)) / (6 * DOT_PITCH_EM * em)));
+}
+
+interface DotOptions {
+  readonly now: number;
+  readonly em: number;
+  readonly isStopped: boolean;
+  readonly marksReads: boolean;
+}
+
 /**
- * Returns a request's offset across its stream, -0.5…0.5. It looks random, but is a hash of `dueAt`, the time
- * in µs at which the workload was due to send the request.
+ * Returns a stream's dots. Time is divided into intervals that each have one place in the lane, so dots never
+ * overlap. The first sampled request of an interval takes its place.
  */
-const laneOf = ({ dueAt }: TracedRequest): number => ((dueAt * 37) % 101) / 100 - 0.5;
+function dotsOf(
+  requests: readonly TracedRequest[],
+  course: StreamCourse,
+  { now, em, isStopped, marksReads }: DotOptions,
+): StreamShape['dots'] {
+  const intervalUs = REQUEST_DOT_TRAVEL_US / placesOn(course, em);
+  const byInterval = new Map<number, TracedRequest>();
+  for (const request of requests) {
+    const interval = Math.floor(request.dueAt / intervalUs);
+    // Ranks are assigned so that the requests with a rank below n are an even sample of n a second.
+    if (request.rank < course.mostRate && request.dueAt < (byInterval.get(interval)?.dueAt ?? Infinity))
+      byInterval.set(interval, request);
+  }
+  return [...byInterval].flatMap(([interval, { failedAt, slot, isRead }]) => {
+    const share = (now - interval * intervalUs) / REQUEST_DOT_TRAVEL_US;
+    if (share >= (isStopped || failedAt >= 0 ? course.stop : 1)) return [];
+    const row = dotRows[interval % dotRows.length] ?? 0;
+    const isOverSlots = course.overSlots && share > course.overSlots[0] && share < course.overSlots[1];
+    return {
+      ...course.at(share, row, slot),
+      ...(marksReads && { isRead }),
+      ...(isOverSlots && { isOverSlots }),
+    };
+  });
+}
+
+/**
+ * Whether reads should look different from writes: replicas serve reads, one key is hot, or writes are
+ * refused while reads work.
+ */
+function isReadingTheSubject(input: StageInput): boolean {
+  const byServer = requestsByServer(input);
+  // The requests of a master that has just become a replica include writes.
+  const servesOnlyReads = ({ index }: { readonly index: number }): boolean =>
+    byServer.get(index)?.every(({ isRead }) => isRead) === true;
+  return (
+    Boolean(input.data?.hot) ||
+    input.ring.some(({ blocker, readBlocker }) => blocker && !readBlocker) ||
+    input.nodes.some((node) => node.role === 'replica' && node.process === 'up' && servesOnlyReads(node))
+  );
+}
 
 /** The positions of the crosses, in the order in which they are used: along the stream, and across it. */
 const crossPlaces = [
@@ -103,30 +166,30 @@ function isServerUnavailable(node: ServerView, { ring, cuts, processes }: StageI
   );
 }
 
-/** Returns a stream for each server that has requests. `courseTo` gives its route, or null for no stream. */
+/**
+ * Returns a stream for each server that has requests. `courseTo` gives its route, or null for no stream. The
+ * masters of a cluster keep their lanes between two requests. Once an outage has ended, its failures and the
+ * stream to the master that was lost are no longer shown.
+ */
 export function streamShapes(
   input: StageInput,
+  em: number,
   courseTo: (server: string) => StreamCourse | null,
 ): StreamShape[] {
   const byServer = requestsByServer(input);
   if (byServer.size === 0) return [];
   // A range of slots has a `blocker` while writes to it fail.
   const hasOutage = input.ring.some(({ blocker }) => blocker);
+  const owners = new Set(input.deployment === 'cluster' ? input.ring.map(({ owner }) => owner) : []);
+  const marksReads = isReadingTheSubject(input);
   return input.nodes.flatMap((node) => {
-    // Requests that failed in an outage that has ended (`isOver`) are hidden once all writes succeed again.
-    const requests = byServer.get(node.index)?.filter(({ isOver }) => !isOver || hasOutage);
-    const course = requests && isServer(node) && courseTo(node.name);
-    if (!course) return [];
+    const requests = byServer.get(node.index)?.filter(({ isOver }) => !isOver || hasOutage) ?? [];
+    if (!isServer(node) || (requests.length === 0 && !owners.has(node.name))) return [];
     const isStopped = isServerUnavailable(node, input);
-    const dots = requests.flatMap((request) => {
-      const share = (input.at - request.dueAt) / REQUEST_DOT_TRAVEL_US;
-      const end = isStopped || request.failedAt >= 0 ? course.stop : 1;
-      // Ranks are assigned so that the requests with a rank below n are an even sample of n a second.
-      const isSampled = request.rank < course.mostRate;
-      return isSampled && share < end
-        ? { ...course.at(share, laneOf(request), request.slot), isRead: request.isRead }
-        : [];
-    });
+    const isAbandoned = isStopped && !hasOutage && node.role === 'master';
+    const course = !isAbandoned && courseTo(node.name);
+    if (!course) return [];
+    const dots = dotsOf(requests, course, { now: input.at, em, isStopped, marksReads });
     const crosses = crossesOf(requests, course, input.at);
     return { server: node.name, shard: node.shard, course, dots, crosses, isStopped };
   });

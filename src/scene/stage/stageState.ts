@@ -203,7 +203,7 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
 ): void {
   const { view, motion } = staging;
   const letters = { type, measure };
-  const streams = streamShapes(input, (server) => view.streamTo(server, scene, letters));
+  const streams = streamShapes(input, type.facts, (server) => view.streamTo(server, scene, letters));
   staging.streams = withStreamLabels(
     continuesLast && input.settings.reducedMotion ? freezeStreams(staging.streams, streams) : streams,
     { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },

@@ -53,7 +53,7 @@ export function requestsIn(run: RunState): TracedRequest[] {
       requests.push({
         dueAt,
         failedAt,
-        isOver: failedAt >= 0 && failedAt <= resumedAt,
+        isOver: failedAt >= 0 && dueAt <= resumedAt,
         server: serverAt(node),
         slot,
         isRead,

@@ -33,7 +33,7 @@ export interface TracedRequest {
   readonly dueAt: number;
   /** When the request failed, µs, or -1 unless the client has counted it as an error. */
   readonly failedAt: number;
-  /** Whether it has failed in an outage that has ended. */
+  /** Whether it has failed, and was due before the end of the last outage. Its retries may have lasted longer. */
   readonly isOver: boolean;
   /** The index of the process that has answered it, or should have; -1 if the client knows none. */
   readonly server: number;
