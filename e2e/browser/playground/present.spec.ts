@@ -59,6 +59,8 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
     'n4 asks for votes',
     'vote has arrived',
     'n4 is the new master',
+    'sends the client to n4',
+    'n4 is the new master',
   ]) {
     await page.keyboard.press('PageDown');
     await expect(page.locator('.sentence')).toContainText(event);
@@ -70,8 +72,10 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   await expect(page.locator('.present-next')).toHaveText('Bring n1 back');
   expect(await page.locator('.sentence').textContent()).toContain('without service');
   expect(await page.locator('.stage').boundingBox()).toEqual(box);
-  await page.keyboard.press('PageUp');
-  await expect(page.locator('.sentence')).toContainText('vote has arrived');
+  for (const event of ['sends the client to n4', 'n4 is the new master', 'vote has arrived']) {
+    await page.keyboard.press('PageUp');
+    await expect(page.locator('.sentence')).toContainText(event);
+  }
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
 
   await page.keyboard.press('b');

@@ -7,13 +7,21 @@ import { isSentinel, isServer } from '../../../src/story/state/servers';
 import { isRunGoingOn } from '../../../src/story/offers/guideProgress';
 import { nextActions } from '../../../src/story/offers/nextActions';
 import { offerContextOf } from '../../../src/story/offers/context';
-import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../src/story/state/facts';
+import {
+  failoverRedirectAt,
+  runMetricsOf,
+  firstBriefNoteNumber,
+  firstRecentNoteNumber,
+} from '../../../src/story/state/facts';
 import { chooseSentence } from '../../../src/story/headline/sentence';
 import { openPage } from './page';
 
 const MAX_PRESSES = 30;
 
-/** The sentence at each rest, with the seconds by which replicas lag, forwards and backwards. The first is that of the opening. */
+/**
+ * Returns the picture at each stop, and its sentence with the seconds by which replicas lag, forwards and
+ * backwards. The first is that of the opening.
+ */
 export function clickThrough({ name: preset, seed, timeline, from, ...given }: Preset) {
   const config = parseConfig(given.config) as Config;
   const page = openPage({ config, seed, timeline }, Math.max(from, 1000));
@@ -33,6 +41,7 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
       sentinels: nodes.filter(isSentinel),
       justFrom: firstBriefNoteNumber(notes, at),
       recentFrom: firstRecentNoteNumber(notes, at),
+      failoverRedirect: failoverRedirectAt(notes, at, config),
     };
     const { headline, line } = chooseSentence(known, en, { keyView: null, stepHeadline: null });
     const lags = known.nodes.flatMap(({ name, behind }) =>
@@ -41,6 +50,7 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
     return [headline, line, ...lags].join(' / ');
   }
   const forwards = [sentence()];
+  const pictures = [page.picture()];
   while (forwards.length <= MAX_PRESSES) {
     const seen = look();
     const { isWaiting } = state.getState();
@@ -59,7 +69,8 @@ export function clickThrough({ name: preset, seed, timeline, from, ...given }: P
     page.press(...actions.map((action) => ({ type: 'act', action }) as const), { type: 'skip' });
     while (state.getState().playing) page.press();
     forwards.push(sentence());
+    pictures.push(page.picture());
   }
   const backwards = forwards.slice(1).map(() => (page.press({ type: 'skip', back: true }), sentence()));
-  return { forwards, backwards, hasEnded: forwards.length <= MAX_PRESSES };
+  return { forwards, backwards, pictures, hasEnded: forwards.length <= MAX_PRESSES };
 }

@@ -15,7 +15,12 @@ import { chanceFrom } from '../../../src/node/cli/swarm/faults';
 import { escapeHtml } from '../../../src/runs/share/escapeHtml';
 import { isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
 import { isSentinel, isServer } from '../../../src/story/state/servers';
-import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../src/story/state/facts';
+import {
+  failoverRedirectAt,
+  runMetricsOf,
+  firstBriefNoteNumber,
+  firstRecentNoteNumber,
+} from '../../../src/story/state/facts';
 import { chooseSentence } from '../../../src/story/headline/sentence';
 import type { RunFacts } from '../../../src/story/state/facts';
 import { findUnmentionedLoss, appendLoss } from '../../../src/story/headline/unmentionedLoss';
@@ -29,7 +34,11 @@ function saidOn({ stores }: Page, words: Catalogue, isEnd: boolean) {
   const { run, nodes, ring, outlook, cuts, notes, keyView } = stores.state.getState();
   const { at, totals, clients } = stores.live.getState();
   if (!run) throw new Error('no run is open');
-  const ages = { justFrom: firstBriefNoteNumber(notes, at), recentFrom: firstRecentNoteNumber(notes, at) };
+  const ages = {
+    justFrom: firstBriefNoteNumber(notes, at),
+    recentFrom: firstRecentNoteNumber(notes, at),
+    failoverRedirect: failoverRedirectAt(notes, at, run.config),
+  };
   const members = { nodes: nodes.filter(isServer), sentinels: nodes.filter(isSentinel) };
   const known = { run, ring, outlook, cuts, notes, ...members, ...ages, ...runMetricsOf(totals, clients) };
   const say = (of: RunFacts) => chooseSentence(of, words, { keyView, stepHeadline: null });

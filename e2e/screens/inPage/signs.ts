@@ -9,7 +9,6 @@ const messages: Readonly<Record<NonNullable<Subject['message']>, readonly Sign[]
     ['the client', '.hs-client'],
     ['the request', '.hs-ray, .hs-requests'],
   ],
-  redirect: [],
   gossip: [],
   vote: [['the vote', '.hs-ballots > g, .hs-arcs > path, [data-arrow^="vote"]']],
   sync: [['the sync', '.hs-link']],

@@ -88,7 +88,9 @@ export function restingOnResults(beats: readonly Beat[], restOf: (at: number) =>
   const durations = new Map(beats.map(({ at, ms }) => [at, ms]));
   for (const { at, ms } of beats.slice(1)) {
     const rest = ms < HELD_MS ? at : restOf(at);
-    if (rest > at) durations.set(at, TICK_MS).set(rest, (durations.get(rest) ?? 0) + ms - TICK_MS);
+    if (rest <= at) continue;
+    const movedMs = ms - TICK_MS;
+    durations.set(at, (durations.get(at) ?? ms) - movedMs).set(rest, (durations.get(rest) ?? 0) + movedMs);
   }
   return [...durations].map(([at, ms]) => ({ at, ms })).toSorted((a, b) => a.at - b.at);
 }

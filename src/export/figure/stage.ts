@@ -1,7 +1,7 @@
 // A view of the stage as a figure, still or moving. Each frame of a moving one is the still of its instant, but for its streams.
 import { clock } from '../../i18n';
 import type { HeadlineText } from '../../i18n';
-import { restAfter } from '../../runs/timeline/results';
+import { restAfter, restAroundRedirect } from '../../runs/timeline/results';
 import { isKeylessRun } from '../../scene/diagram/keyCounts';
 import type { StageView } from '../../scene/stage/view';
 import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
@@ -164,7 +164,9 @@ function* movingOf(
   const restOf = (at: number): number =>
     restAfter(at, end.known.notes, [...run.timeline, ...(options.marks ?? [])]);
   const lastAt = options.at ?? restOf(until);
-  const beats = restingOnResults(paced, (at) => Math.min(lastAt, restOf(at)));
+  const beats = restingOnResults(paced, (at) =>
+    Math.min(lastAt, restAroundRedirect(at, restOf(at), end.known.notes, end.known.run.config)),
+  );
   const shots: (Shot & { readonly ms: number })[] = [];
   for (const { at, ms } of beats)
     shots.push({ ...(yield* shoot(yield* watcher.momentAt(at), at === lastAt)), ms });

@@ -3,6 +3,7 @@ import type { Config, TimedAction } from '../../engine';
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { StageInput } from '../../scene/diagram/input';
 import {
+  failoverRedirectAt,
   runMetricsOf,
   firstBriefNoteNumber,
   firstRecentNoteNumber,
@@ -101,6 +102,7 @@ function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
     ...runMetricsOf(frame.totals, frame.clients),
     justFrom: firstBriefNoteNumber(notes, at),
     recentFrom: firstRecentNoteNumber(notes, at),
+    failoverRedirect: failoverRedirectAt(notes, at, config),
   };
   const exchanges = formatExchanges(frame.exchanges, view?.setUp);
   const writesLost = writesStillLost(frame.totals);

@@ -1,6 +1,7 @@
 // Where a picture that is held should rest: after the news of a promotion or a write has arrived. Pure.
-import type { Note } from '../../engine';
+import type { Config, Note } from '../../engine';
 import { isAction } from '../../engine/actions/notes';
+import { failoverProgressOf, redirectStepEnd } from './failoverRedirect';
 
 /** The µs within which other nodes hear of a promotion, and clients try again. */
 export const NEWS_US = 110_000;
@@ -13,8 +14,17 @@ const results: ReadonlySet<Note['type']> = new Set([
   'reply',
 ] as const);
 
+/** The notes of other successes. A picture rests after them only where its author has set no mark. */
+const recoveries: ReadonlySet<Note['type']> = new Set([
+  'clusterUp',
+  'failCleared',
+  'demoted',
+  'replicaLinkUp',
+  'operatorDone',
+] as const);
+
 /**
- * Returns the instant at which to pause: a little after `at` if a promotion or a reply happens exactly then,
+ * Returns the instant at which to pause: a little after `at` if a success or a reply happens exactly then,
  * or else `at`. It stays before `others`, the actions and marks of the run.
  */
 export function restAfter(
@@ -22,7 +32,20 @@ export function restAfter(
   notes: readonly Note[],
   others: readonly { readonly at: number }[],
 ): number {
-  const result = notes.findLast((note) => note.at === at && results.has(note.type));
+  const isMarked = others.some((other) => other.at === at);
+  const result = notes.findLast(
+    (note) => note.at === at && (results.has(note.type) || (!isMarked && recoveries.has(note.type))),
+  );
   if (!result || notes.some((note) => note.at === at && note.n > result.n && isAction(note))) return at;
   return Math.min(at + NEWS_US, ...others.flatMap((other) => (other.at > at ? other.at - 1 : [])));
+}
+
+/**
+ * Returns the instant (µs) at which a moving figure holds the picture of `at`, given the `rest` after it. A
+ * promotion is held before the redirect that follows it, and that redirect once it has been followed.
+ */
+export function restAroundRedirect(at: number, rest: number, notes: readonly Note[], config: Config): number {
+  const { redirect } = failoverProgressOf(notes.filter((note) => note.at <= rest));
+  if (!redirect || redirect.at < at) return rest;
+  return redirect.at === at ? redirectStepEnd(redirect, config) : redirect.at;
 }

@@ -180,32 +180,17 @@ export function stepBadge({ from, to, stepAt = 0.5 }: RayShape, { mono }: FontSi
 const SENTINEL_LOOKUP_NUMBER = 0;
 
 /**
- * Whether one of the hops is the MOVED that the headline is about: a redirect to the server that was just
- * promoted.
- */
-function redirectsToNewMaster(
-  hops: readonly Hop[],
-  { subject, nodes }: Pick<StageInput, 'subject' | 'nodes'>,
-): boolean {
-  if (subject?.message !== 'redirect') return false;
-  const address = nodes.find(({ name }) => name === subject.nodes[0])?.address;
-  return hops.some(({ how, answer }) => how === 'moved' && answer.endsWith(` ${address}`));
-}
-
-/**
  * Returns the request if it should be drawn with rays and text, else null. A request of the workload is only
  * a dot in its stream, unless the headline is about it. CLIENT SETNAME is left out, since the client's card
  * shows the new name.
  */
 export function requestToDraw(
   exchange: Exchange | null,
-  { subject, nodes, requests, hidesConditions }: StageInput,
+  { subject, requests, hidesConditions }: StageInput,
 ): Exchange | null {
   if (/^CLIENT SETNAME /i.test(exchange?.text ?? '') && exchange?.hops.at(-1)?.how === 'ok') return null;
   if (!exchange || !requests || hidesConditions || !isWorkloadName(exchange.client)) return exchange;
-  return subject?.message === 'request' || redirectsToNewMaster(exchange.hops, { subject, nodes })
-    ? exchange
-    : null;
+  return subject?.message === 'request' ? exchange : null;
 }
 
 /**
@@ -218,10 +203,9 @@ const mutesRequests = ({ nodes, message }: Subject = WHOLE_WORLD_SUBJECT): boole
 /** Whether the request is drawn without text, because the headline is about something else. */
 export const isRequestMuted = (
   { client, hops, number }: Exchange,
-  { subject, nodes }: Pick<StageInput, 'subject' | 'nodes'>,
+  { subject }: Pick<StageInput, 'subject'>,
 ): boolean =>
   mutesRequests(subject) &&
-  !redirectsToNewMaster(hops, { subject, nodes }) &&
   (isTrafficName(client) ||
     number === SENTINEL_LOOKUP_NUMBER ||
     hops.length === 0 ||

@@ -5,7 +5,12 @@ import { notesOfCurrentDeployment } from '../../worker/frames/noteFilter';
 import { markConditions, recordOutages, stripForFrame } from '../../worker/frames/strip';
 import type { StripLog } from '../../worker/frames/strip';
 import type { RunView } from '../state/run';
-import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../state/facts';
+import {
+  failoverRedirectAt,
+  runMetricsOf,
+  firstBriefNoteNumber,
+  firstRecentNoteNumber,
+} from '../state/facts';
 import type { RunFacts } from '../state/facts';
 
 /**
@@ -43,6 +48,7 @@ export function createStateReader(
       ...runMetricsOf(totals, clients),
       justFrom: firstBriefNoteNumber(notes, simulation.now),
       recentFrom: firstRecentNoteNumber(notes, simulation.now),
+      failoverRedirect: failoverRedirectAt(notes, simulation.now, simulation.config),
     };
   };
 }

@@ -10,6 +10,7 @@ import {
   describeHealthyCluster,
   findWorkloadRedirect,
   findMinorTrouble,
+  preferFailoverRedirect,
   preferWritesAtRisk,
 } from './cluster/calm';
 import { findClusterFailover, findMissingCluster } from './cluster/failover';
@@ -33,7 +34,7 @@ import { notesSinceFaultOrRepair } from './situations/nodes';
 
 /** Returns the cluster's most urgent situation. Notes from before the world became a cluster are ignored. */
 export const clusterSituationOf = (facts: RunFacts): Situation =>
-  mostUrgentClusterSituation(sinceConversion(facts));
+  preferFailoverRedirect(mostUrgentClusterSituation(sinceConversion(facts)), facts);
 
 const mostUrgentClusterSituation = (facts: RunFacts): Situation =>
   findMissingCluster(facts) ??

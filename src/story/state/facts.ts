@@ -1,10 +1,12 @@
 // The facts about a run from which headlines are chosen, and helpers on them that all deployments share.
 // Pure.
-import type { ClientView } from '../../engine';
+import type { ClientView, Config } from '../../engine';
 import { isProcessOrLinkLoss, isProcessEnd } from '../../engine/actions/notes';
 import type { WorkloadView } from '../../engine/survey/view';
 import type { AbsenceReason, Cost, CutLine } from '../../i18n';
 import type { FailoverCost } from '../../i18n/situation';
+import { failoverProgressOf, redirectOnScreen } from '../../runs/timeline/failoverRedirect';
+import type { RedirectNote } from '../../runs/timeline/failoverRedirect';
 import { isAllServed, isAllWritable } from './run';
 import type { NodeView, Note, SentinelView, ServerView, RunInfo, RunView, Totals } from './run';
 import { hasSeat } from '../../engine/names';
@@ -21,6 +23,8 @@ export type RunFacts = Pick<RunView, 'ring' | 'outlook' | 'cuts' | 'notes'> & {
    * that long.
    */
   readonly recentFrom: number;
+  /** The first redirect to a new master, during the few milliseconds in which it is shown. */
+  readonly failoverRedirect?: RedirectNote | null;
 } & RunMetrics;
 
 /** The current settings of the workload. Empty if there is no workload. */
@@ -89,6 +93,10 @@ const firstNoteWithin =
 export const firstBriefNoteNumber = firstNoteWithin(BRIEF_NOTICE_US);
 /** Returns the number of the first note that is less than five seconds old, or Infinity if there is none. */
 export const firstRecentNoteNumber = firstNoteWithin(REPLY_NOTICE_US);
+
+/** Returns the first redirect to a new master if it is shown at this instant, or else null. */
+export const failoverRedirectAt = (notes: readonly Note[], at: number, config: Config): RedirectNote | null =>
+  redirectOnScreen(failoverProgressOf(notes), at, config);
 
 type NoteOf<K extends Note['type']> = Extract<Note, { readonly type: K }>;
 

@@ -3,6 +3,13 @@
 // instant.
 // Boundary: listens to the run, and changes nothing in it.
 import type { Flight, Note, Simulation, Survey } from '../../engine';
+import {
+  noFailoverRequest,
+  failoverRequestOnScreen,
+  trackFailoverNote,
+  trackFailoverRequest,
+} from './failoverRequest';
+import type { FailoverRequest } from './failoverRequest';
 import { recordDelivery, recordRequest, clientDetailsOf } from './clientRecords';
 import type { ClientRecords } from './clientRecords';
 import {
@@ -43,6 +50,7 @@ export interface Traffic {
   readonly flights: FlightSampler;
   requests: RequestTracker;
   clients: ClientRecords;
+  failover: FailoverRequest;
   exchanges: FeaturedRequestPicker;
   /** Whether the run is seeking to another instant. No samples are taken meanwhile. */
   jumping: boolean;
@@ -56,6 +64,7 @@ export function createTraffic(names: Traffic['names']): Traffic {
     flights: createFlightSampler(places),
     requests: createRequestTracker(),
     clients: new Map(),
+    failover: noFailoverRequest,
     exchanges: createFeaturedRequestPicker(),
     jumping: true,
   };
@@ -66,6 +75,7 @@ export function onTrafficFlight(traffic: Traffic, flight: Flight): void {
   if (Math.max(flight.from, flight.to) >= places.names.length) updateProcessIndex(places, traffic.names());
   if (flight.arrivesAt === null) recordDroppedFlight(flights, flight);
   const request = trackRequestMessage(traffic.requests, flight, places);
+  if (request) traffic.failover = trackFailoverRequest(traffic.failover, request);
   if (request) recordRequest(traffic.clients, request);
   else recordDelivery(traffic.clients, flight, traffic.requests.own, places);
   if (jumping) return;
@@ -79,6 +89,7 @@ export function onTrafficNote(traffic: Traffic, note: Note): void {
     traffic.exchanges = createFeaturedRequestPicker();
     traffic.clients = new Map();
   }
+  traffic.failover = trackFailoverNote(traffic.failover, note);
   const request = trackRequestNote(traffic.requests, note);
   if (request) recordRequest(traffic.clients, request);
   if (request && !traffic.jumping) considerRequest(traffic.exchanges, request);
@@ -89,7 +100,9 @@ export function saveTraffic(traffic: Traffic): () => void {
   const requests = copyRequestTracker(traffic.requests);
   const lost = [...traffic.flights.lost];
   const clients = new Map(traffic.clients);
+  const { failover } = traffic;
   return () => {
+    traffic.failover = failover;
     traffic.clients = new Map(clients);
     traffic.requests = copyRequestTracker(requests);
     traffic.flights.lost = [...lost];
@@ -136,7 +149,9 @@ export function trafficForFrame(
       featuredRequestInPause(traffic.requests, simulation, survey),
     );
   } else if (traffic.jumping) return { flights: new Float64Array(), exchanges: [] };
-  const request = exact ? traffic.exchanges.shown : currentFeaturedRequest(traffic, survey, now);
+  const request =
+    failoverRequestOnScreen(traffic.failover, now, config) ??
+    (exact ? traffic.exchanges.shown : currentFeaturedRequest(traffic, survey, now));
   const change = exact ? {} : { changedAt: traffic.requests.lastChangeAt };
   const find: ProcessFinder = (name) =>
     (typeof name === 'number'

@@ -7,6 +7,7 @@ import { isAction } from '../../engine/actions/notes';
 import { NEWS_US } from '../../runs/timeline/results';
 import type { Situation } from '../director/situation';
 import type { OpenRun } from '../openRun';
+import { mayStopAtRedirect, redirectStopOf } from './redirectStop';
 
 export interface ClickerBeat {
   /** Whether more actions are scheduled, so that the beat would not end by itself. */
@@ -110,6 +111,18 @@ function isFailoverStep(note: Note, { framing }: OpenRun): boolean {
 }
 
 /**
+ * Handles the first redirect to a new master. A beat that has played the promotion pauses before the redirect
+ * shows, and any other beat pauses on it.
+ */
+function onFailoverRedirect(beat: ClickerBeat, { at }: Note, side: OpenRun): boolean {
+  const pauseAt = beat.pausesOn === 'promotion' && mayStopAtRedirect(side) ? at : redirectStopOf(side);
+  if (pauseAt === null) return false;
+  beat.pauseAt = pauseAt;
+  beat.pausesOn = 'other';
+  return true;
+}
+
+/**
  * Updates a beat with a note that the story shows. Returns whether that has set a new instant at which to
  * pause.
  */
@@ -117,6 +130,7 @@ export function onBeatNote(beat: ClickerBeat, note: Note, side: OpenRun): boolea
   if (note.type === 'restarted' && note.at === beat.actedAt) beat.pauseAt = null;
   if (isAction(note)) beat.actedAt = note.at;
   if (note.type === 'command' && firstKey(note.argv) !== null) beat.awaitsReply = true;
+  if (note === side.framing.traffic.failover.progress.redirect) return onFailoverRedirect(beat, note, side);
   const isFault = faultNoteTypes.has(note.type);
   const delay = isFault ? FAULT_US : delayAfter(note, isFailoverStep(note, side), beat);
   if (delay === null) return false;

@@ -35,6 +35,7 @@ import type { PlaybackClock, PlaybackState, WallTimeBudget } from './clockState'
 import { isTurningPointComing, mostUrgentSituation } from '../director/situation';
 import { noteWeightOf } from '../director/weights';
 import { onBeatNote, beatPace, beatEndOf, type ClickerBeat } from './beats';
+import { isRedirectPending } from './redirectStop';
 
 const EVENTS_BETWEEN_TIME_CHECKS = 64;
 /**
@@ -177,7 +178,10 @@ export function tickClock(clock: PlaybackClock, elapsedMs: number): readonly Fra
       },
       movement,
     ),
-    isWaiting: playback.beat !== null || willWaitEnd(director, currentSituationOf(side), nowOf(clock)),
+    isWaiting:
+      playback.beat !== null ||
+      willWaitEnd(director, currentSituationOf(side), nowOf(clock)) ||
+      isRedirectPending(side),
   }));
 }
 
@@ -264,7 +268,8 @@ function playBeat(clock: PlaybackClock, beat: ClickerBeat, elapsedMs: number): b
   const { sides, playback, director } = clock;
   const now = nowOf(clock);
   const situation = mostUrgentSituation(sides.map(currentSituationOf));
-  const wait = willWaitEnd(director, situation, now) ? situation.waiting : 'nothing';
+  const otherWait = isRedirectPending(sides[0]) ? 'gossip' : 'nothing';
+  const wait = willWaitEnd(director, situation, now) ? situation.waiting : otherWait;
   const rest = clampToServed(clock, beatEndOf(beat, now, sides[0].player.actions, wait));
   const step = Math.min(STRIP_UPDATE_EVERY_US, Math.ceil(elapsedMs * 1000 * beatPace(beat)));
   beat.wallMs += elapsedMs;

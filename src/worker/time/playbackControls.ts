@@ -10,6 +10,7 @@ import {
 } from './stepTargets';
 import type { StepTarget } from './stepTargets';
 import { createBeat, onBeatNote, hurryBeat } from './beats';
+import { redirectStopOf } from './redirectStop';
 import { TURNING_POINT_CHECK_US, expectsTurningPoint, nowOf, finishSeek } from './clock';
 import type { PlaybackClock } from './clockState';
 import { resetDirector } from '../director/director';
@@ -162,6 +163,8 @@ function skip(clock: PlaybackClock): void {
     now,
     player.actions.some(({ at }) => at > now),
   );
+  const redirectStop = redirectStopOf(sides[0]);
+  if (redirectStop !== null && redirectStop > now) beat.pauseAt = redirectStop;
   for (const note of acted) onBeatNote(beat, note, sides[0]);
   const from = Math.max(0, acted.length > 0 ? now - 1 : now);
   Object.assign(playback, {

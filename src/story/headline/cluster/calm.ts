@@ -228,6 +228,17 @@ function isJustRepaired({ notes, recentFrom }: RunFacts): boolean {
 }
 
 /**
+ * Replaces a promotion by the first redirect to the new master, for the moment that this takes. Like any
+ * redirect of the workload, it yields to a recent repair and to writes at risk.
+ */
+export function preferFailoverRedirect(situation: Situation, facts: RunFacts): Situation {
+  const { failoverRedirect, atRisk } = facts;
+  if (situation.type !== 'promoted' || !failoverRedirect || atRisk > 0 || isJustRepaired(facts))
+    return situation;
+  return describeRedirect(facts, failoverRedirect, true) ?? situation;
+}
+
+/**
  * Finds a redirect that the workload has just received. That is routine, so it yields to the run's first
  * sentence, a recent repair and writes at risk.
  */

@@ -25,11 +25,9 @@ const votingMasters = ({ nodes }: RunFacts) =>
 const replicasOf = (masters: readonly string[], { nodes }: RunFacts) =>
   namesOf(nodes.filter(({ master }) => masters.includes(master ?? '')));
 
-/** Returns a subject with new masters, the masters that they replaced, and the redirects to them. */
-const promotionSubject = (nodes: readonly string[], facts: RunFacts): Subject => ({
-  ...nodesSubject(nodes, ...nodes.map((name) => replacedMasterOf(name, facts))),
-  message: 'redirect',
-});
+/** Returns a subject with new masters and the masters that they replaced. */
+const promotionSubject = (nodes: readonly string[], facts: RunFacts): Subject =>
+  nodesSubject(nodes, ...nodes.map((name) => replacedMasterOf(name, facts)));
 
 const gossipSubject: typeof nodesSubject = (...names) => ({ ...nodesSubject(...names), message: 'gossip' });
 

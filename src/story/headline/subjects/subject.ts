@@ -8,9 +8,8 @@ export interface Subject {
   readonly key?: string;
   /**
    * The kind of message to highlight. `request` is a client's command with its replies, such as an error.
-   * `redirect` is the MOVED that points to the first node, if there is one.
    */
-  readonly message?: 'request' | 'redirect' | 'gossip' | 'vote' | 'sync' | 'migration';
+  readonly message?: 'request' | 'gossip' | 'vote' | 'sync' | 'migration';
   /** A zone or host that is lost as a whole. */
   readonly place?: string;
 }

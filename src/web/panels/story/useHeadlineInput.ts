@@ -1,7 +1,12 @@
 // Collects from the store the state from which the headline is chosen.
 import { useShallow } from 'zustand/react/shallow';
 import { isSentinel, isServer } from '../../../story/state/servers';
-import { runMetricsOf, firstBriefNoteNumber, firstRecentNoteNumber } from '../../../story/state/facts';
+import {
+  failoverRedirectAt,
+  runMetricsOf,
+  firstBriefNoteNumber,
+  firstRecentNoteNumber,
+} from '../../../story/state/facts';
 import type { RunFacts } from '../../../story/state/facts';
 import { useRunLive, useRunState } from '../../ui/runStores';
 
@@ -19,6 +24,7 @@ export function useHeadlineInput(): RunFacts | null {
   const figures = useRunLive(useShallow(({ totals, clients }) => runMetricsOf(totals, clients)));
   const now = useRunLive(({ at }) => firstBriefNoteNumber(notes, at));
   const recent = useRunLive(({ at }) => firstRecentNoteNumber(notes, at));
+  const failoverRedirect = useRunLive(({ at }) => run && failoverRedirectAt(notes, at, run.config));
   if (!run || (nodes.length === 0 && !run.config.lab)) return null;
   const servers = nodes.filter(isServer);
   const sentinels = nodes.filter(isSentinel);
@@ -33,5 +39,6 @@ export function useHeadlineInput(): RunFacts | null {
     ...figures,
     justFrom: now,
     recentFrom: recent,
+    failoverRedirect,
   };
 }

@@ -1,0 +1,84 @@
+// After a failover, the promotion, the redirect and the settled result are three pictures, one after the other.
+import { expect, test } from 'vitest';
+import { isTooMuch, movingFigureOf } from '../../../src/export/figure';
+import { inputFrom, saidAt } from '../../../src/export/figure/moment';
+import { watch } from '../../../src/export/figure/watch';
+import { carryOut } from '../../../src/export/figure/work';
+import { estimateTextWidth } from '../../../src/scene/diagram/fontSizes';
+import { ring } from '../../../src/scene/ring';
+import { createStageState, updateStageState } from '../../../src/scene/stage/stageState';
+import { english } from '../../../src/i18n';
+import { parseConfig } from '../../../src/engine';
+import type { Config, TimedAction } from '../../../src/engine';
+import { checkInstant } from './checkPicture';
+import { openPage } from './page';
+import type { Page, Picture, Triple } from './page';
+
+const failover = (config: object, seed: number): Triple => ({
+  config: parseConfig({ masters: 3, replicas: 1, 'cluster-node-timeout': 1000, ...config }) as Config,
+  seed,
+  timeline: [{ at: 500_000, action: { type: 'kill', id: 'n1' } }] as TimedAction[],
+});
+
+/** Presses the clicker until nothing more is to come, and returns the pictures from the promotion on. */
+function stopsFromPromotion(page: Page): Picture[] {
+  const pictures: Picture[] = [];
+  do {
+    page.press({ type: 'skip' });
+    while (page.stores.state.getState().playing) page.press();
+    pictures.push(page.picture());
+  } while (page.stores.state.getState().isWaiting);
+  return pictures.filter(({ notes }) => notes.some(({ type }) => type === 'promoted'));
+}
+
+/** Returns the headline at an instant, and the signs of failures, messages and requests that are drawn under it. */
+function signsAt(triple: Triple, at: number): string[] {
+  const moment = carryOut(watch(triple, null).momentAt(at));
+  const stage = createStageState({ width: 1092, height: 768 }, estimateTextWidth, ring);
+  const { scene } = updateStageState(stage, inputFrom(moment, english), 0);
+  return [
+    saidAt(moment, english).headline.replace(/n\d/g, 'N'),
+    ...stage.streams.flatMap(({ server, crosses, isStopped }) =>
+      isStopped || crosses.length > 0 ? `${server} fails` : [],
+    ),
+    ...stage.arrows.map(({ kind }) => kind),
+    ...scene.rays.map(({ kind }) => kind),
+    ...scene.clients.flatMap(({ table }) => (table?.length ? 'slot table' : [])),
+  ];
+}
+
+test.for([
+  [{ rate: 100 }, 7],
+  [{ rate: 10 }, 2],
+  [{ rate: 50, replicas: 2 }, 3],
+] as const)('a clicker stops at the promotion, the redirect and the result: %j', ([config, seed]) => {
+  const triple = failover(config, seed);
+  const stops = stopsFromPromotion(openPage(triple, 600_000));
+  expect(stops.map(({ at }) => signsAt(triple, at))).toEqual([
+    ['N is the new master'],
+    expect.arrayContaining(['Wrong server: N sends the client to N', 'request', 'moved', 'again']),
+    ['N is the new master'],
+  ]);
+  for (const picture of stops.slice(1, 2)) checkInstant(picture, triple);
+});
+
+test('without a workload, a clicker stops once after the promotion', () => {
+  expect(stopsFromPromotion(openPage(failover({ rate: 0 }, 7), 600_000))).toHaveLength(1);
+});
+
+test('a moving figure holds the promotion, then the redirect, and ends on the result', () => {
+  const run = { ...failover({ rate: 100 }, 7), at: 4_500_000 };
+  const figure = movingFigureOf(run, { words: english, view: 'ring' });
+  const durations: [title: string, ms: number][] = [];
+  for (const { svg, ms } of isTooMuch(figure) ? [] : figure.frames) {
+    const title = /<title>(.*?)</.exec(svg())?.[1] ?? '';
+    const last = durations.at(-1);
+    if (last?.[0] === title) last[1] += ms;
+    else durations.push([title, ms]);
+  }
+  expect(durations.slice(-3).map(([title, ms]) => ms > 1000 && title)).toEqual([
+    'n4 is the new master',
+    expect.stringMatching(/sends the client to n4/),
+    'n4 is the new master',
+  ]);
+});

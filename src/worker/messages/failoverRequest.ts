@@ -1,0 +1,41 @@
+// Remembers the request that was first redirected to a new master, so that the picture shows the redirect
+// that the headline names. Many other requests are redirected at almost the same time. Pure.
+import type { Config, Note } from '../../engine';
+import { noFailover, redirectOnScreen, trackFailover } from '../../runs/timeline/failoverRedirect';
+import type { FailoverProgress } from '../../runs/timeline/failoverRedirect';
+import { isRedirect, withoutEarlyAnswer } from './requestTracker';
+import type { TrackedRequest } from './requestTracker';
+
+export interface FailoverRequest {
+  readonly progress: FailoverProgress;
+  /** The request that `progress.redirect` answered, or null. */
+  readonly request: TrackedRequest | null;
+}
+
+export const noFailoverRequest: FailoverRequest = { progress: noFailover, request: null };
+
+export function trackFailoverNote(failover: FailoverRequest, note: Note): FailoverRequest {
+  const progress = trackFailover(failover.progress, note);
+  return progress === failover.progress ? failover : { progress, request: null };
+}
+
+/** Takes the request whose MOVED is sent at the instant of the redirect's note, and follows its later hops. */
+export function trackFailoverRequest(failover: FailoverRequest, request: TrackedRequest): FailoverRequest {
+  const { redirect } = failover.progress;
+  const last = request.hops.at(-1);
+  const isRedirected = failover.request
+    ? request.id === failover.request.id
+    : request.at === redirect?.at && last?.to === redirect.process && isRedirect(last);
+  return isRedirected ? { ...failover, request } : failover;
+}
+
+/** Returns the request from its redirect on while that step is shown, or else null. */
+export function failoverRequestOnScreen(
+  { progress, request }: FailoverRequest,
+  now: number,
+  config: Config,
+): TrackedRequest | null {
+  if (!request || !redirectOnScreen(progress, now, config)) return null;
+  const hops = request.hops.slice(request.hops.findLastIndex(isRedirect));
+  return withoutEarlyAnswer({ ...request, hops }, now);
+}
