@@ -2,6 +2,8 @@
 export interface ClientTexts {
   /** The label of the only client, if it has no name. */
   readonly unnamed: string;
+  /** The label of a terminal's client program. */
+  readonly cli: string;
   from(reply: string, server: string): string;
   gets(message: string): string;
   readonly table: string;

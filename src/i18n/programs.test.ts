@@ -16,6 +16,8 @@ describe.each([en, ko])('$language', (words) => {
       valkey.sequence.lanes.consoles,
       valkey.situations.unformed({ type: 'unformed', nodes: 6, allRun: true }).line,
       valkey.slotless.labels.tools.terminal,
+      valkey.slotless.stage.clients.cli,
+      valkey.stage.clients.cli,
       valkey.slots.lowest,
       valkey.slots.named('n1'),
     ];

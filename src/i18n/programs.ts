@@ -22,6 +22,7 @@ export function withProgramsOf(version: Version, words: Catalogue): Catalogue {
     ...texts,
     ...Object.fromEntries(names.map((name) => [name, mapped(texts[name], rename)])),
   });
+  const renamedStage = (stage: Catalogue['stage']) => ({ ...stage, clients: renamed(stage.clients, 'cli') });
   const { summaries } = words.chapters;
   // The rest of this line is a reply, which stays as it came.
   const line: typeof summaries.asked.line = (asked) => {
@@ -38,7 +39,12 @@ export function withProgramsOf(version: Version, words: Catalogue): Catalogue {
     notes: renamed(words.notes, 'killed'),
     sequence: renamed(words.sequence, 'lanes'),
     situations: renamed(words.situations, 'unformed', 'redirected'),
-    slotless: { ...words.slotless, labels: renamed(words.slotless.labels, 'tools') },
+    slotless: {
+      ...words.slotless,
+      labels: renamed(words.slotless.labels, 'tools'),
+      stage: renamedStage(words.slotless.stage),
+    },
+    stage: renamedStage(words.stage),
     slots: renamed(words.slots, 'lowest', 'named'),
   };
 }

@@ -2,6 +2,7 @@
 import type { ClientTexts } from '../clients';
 
 export const clients: ClientTexts = {
+  cli: 'redis-cli',
   unnamed: 'client',
   from: (reply, server) => `${reply} from ${server}`,
   gets: (message) => `gets ${message}`,

@@ -2,6 +2,7 @@
 import type { ClientTexts } from '../clients';
 
 export const clients: ClientTexts = {
+  cli: 'redis-cli',
   unnamed: '클라이언트',
   from: (reply, server) => `${server}의 응답 ${reply}`,
   gets: (message) => `${message} 수신`,

@@ -69,7 +69,7 @@ function clientTitles(
 ): string[] {
   if (givenName) return [20, 12, 7, 4].map((maxLength) => truncateWithEllipsis(givenName, maxLength));
   if (isTrafficName(name)) return [texts.idle, name];
-  if (!isClientName(name)) return ['redis-cli', 'cli'];
+  if (!isClientName(name)) return [texts.clients.cli, 'cli'];
   return [isOnlyClient ? texts.clients.unnamed : texts.client(name), name];
 }
 

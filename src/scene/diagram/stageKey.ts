@@ -5,6 +5,9 @@ import type { KeyView } from '../../worker/key/keyView';
 import type { FollowedKeyChip, StageKey } from './input';
 import { truncateWithEllipsis, keyText, valueFormatterFor, valueText } from '../../story/key/text';
 
+/** The length up to which a value is never truncated in a chip, in characters. */
+const MAX_SMALL_VALUE_CHARS = 10;
+
 function chipsOf({ key, copies, master }: KeyView, words: Catalogue): FollowedKeyChip[] {
   const name = keyText(key);
   return copies.map(({ name: node, value, ttl, differs }) => {
@@ -16,15 +19,16 @@ function chipsOf({ key, copies, master }: KeyView, words: Catalogue): FollowedKe
         : value.type === 'stream'
           ? words.key.entries(value.count)
           : valueText(value, maxLength);
+    const isSmall = text(MAX_SMALL_VALUE_CHARS) === text();
     return {
       node,
       wordings: [
         `${truncateWithEllipsis(name, 14)} ${text(16)}${suffix}`,
         text(16) + suffix,
-        text(9) + suffix,
-        text(5),
+        text(MAX_SMALL_VALUE_CHARS) + suffix,
+        isSmall ? text() : text(5),
       ],
-      ...(ttl === null && { value: text(9) }),
+      ...(ttl === null && { value: text(MAX_SMALL_VALUE_CHARS) }),
       differs: differs !== null,
       isEmpty: value === null,
       spoken: words.key.spoken({
