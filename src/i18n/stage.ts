@@ -3,12 +3,14 @@
 import type {
   Blocker,
   Countdown,
+  NodeView,
   OutageCause,
   Range,
   SentMessage,
   SentinelView,
   ServerCondition,
   ServerView,
+  VoteShortage,
 } from '../engine/survey/view';
 import type { DataTexts } from './data';
 import type { ClientTexts } from './clients';
@@ -104,6 +106,8 @@ export interface WatchStatus {
    * master that has taken the server's place.
    */
   readonly others: readonly string[];
+  /** Set if the label says that a majority is missing, in place of the state. */
+  readonly shortage?: VoteShortage;
 }
 
 export interface Status extends NodeMetrics, StatedLag, Omit<WatchStatus, 'kind'> {
@@ -223,6 +227,8 @@ export interface StageTexts {
   /** The label of a healthy master while the cluster is down. */
   readonly refusing: readonly string[];
   readonly missingVote: readonly string[];
+  /** The state of a node that reaches too few voters for a majority, the longest wording first. */
+  voteShortage(shortage: VoteShortage, role: NodeView['role']): readonly string[];
   arrowTo(receiver: string, words: string): string;
   /** The label of a replica's rank, which decides between two replicas: "rank 1". */
   rank(rank: number): string;

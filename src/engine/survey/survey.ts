@@ -47,6 +47,7 @@ import { isNearlyFull } from './load/strains';
 import { nodeTimeoutUs } from './failover/bus';
 import { downBecause, slotMoves } from './slots/duties';
 import { toInstant } from './failover/candidacy';
+import { withVoteShortages } from './failover/majority';
 import { outlook } from './failover/outlook';
 import { highestClaims, rangesByOwner } from './slots/ring';
 import type { Claims } from './slots/ring';
@@ -75,11 +76,8 @@ import { withMessages } from './failover/messages';
 
 export function survey(run: RunState, config: Config): Survey {
   const isCluster = config.deployment === 'cluster';
-  return withMessages(
-    run,
-    withCountdowns(run, withRelations(run, observe(run, config)), isCluster),
-    isCluster,
-  );
+  const observed = withVoteShortages(run, withRelations(run, observe(run, config)));
+  return withMessages(run, withCountdowns(run, observed, isCluster), isCluster);
 }
 
 function observe(run: RunState, config: Config): Survey {

@@ -9,7 +9,7 @@ import type { MigrationView, Range, Relations } from './views/relationsView';
 import type { LoadView, Strain } from './views/loadView';
 import type { MessagesView } from './views/messageView';
 import type { Blocker, ExitActivity, PastCondition, ServerCondition } from './views/serviceView';
-import type { Countdown, ElectionView } from './views/timerView';
+import type { Countdown, ElectionView, VoteShortage } from './views/timerView';
 
 export type { SentinelObstacle, SentinelOutlook, SentinelStep } from '../checkers/sentinelOutlook';
 export type { UnsuitableReplicaReason } from '../checkers/sentinelReach';
@@ -22,7 +22,7 @@ export type * from './views/loadView';
 export type * from './views/messageView';
 export type * from './views/placementView';
 export type * from './views/serviceView';
-export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relations };
+export type { Countdown, ElectionView, LossReason, MigrationView, Range, Relations, VoteShortage };
 
 /** A server or a sentinel; `role` tells which. */
 export type NodeView = ServerView | SentinelView;
@@ -146,6 +146,8 @@ export interface ServerView extends ProcessView {
   readonly strains?: readonly Strain[];
   readonly election: ElectionView | null;
   readonly countdown?: Countdown;
+  /** Set if this replica cannot take over, or this master refuses requests, for lack of a majority. */
+  readonly voteShortage?: VoteShortage;
   /** Whether a sentinel has chosen it as the next master. */
   readonly chosen: boolean;
   /**

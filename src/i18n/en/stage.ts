@@ -27,7 +27,7 @@ import {
 import { data } from './data';
 import { clients } from './clients';
 import { flow } from './flow';
-import { list, namedSlots, number } from './format';
+import { count, list, namedSlots, number } from './format';
 import { shards } from './shards';
 
 export const state: Readonly<Record<NodeView['state'], string>> = {
@@ -289,6 +289,19 @@ export const stage: StageTexts = {
     })[kind],
   refusing: ['refuses: cluster down', 'cluster down'],
   missingVote: ['vote missing', 'no vote'],
+  voteShortage: ({ have, need }, role) =>
+    role === 'master'
+      ? [
+          `refuses: needs ${need} masters, reaches ${have}`,
+          `needs ${need} masters, has ${have}`,
+          'no majority',
+        ]
+      : [
+          `needs ${count(need, 'vote', 'votes')}, can get ${have === 0 ? 'none' : `only ${have}`}`,
+          `needs ${count(need, 'vote', 'votes')}, can get ${have}`,
+          `${need - have} of ${need} votes missing`,
+          `${count(need - have, 'vote', 'votes')} missing`,
+        ],
   arrowTo: (receiver, words) => `arrow to ${receiver}: ${words}`,
   rank: (rank) => `rank ${rank}`,
   epoch: (epoch) => `epoch ${epoch}`,

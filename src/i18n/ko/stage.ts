@@ -290,6 +290,14 @@ export const stage: StageTexts = {
     })[kind],
   refusing: ['요청 거부: 클러스터 다운', '요청 거부'],
   missingVote: ['표를 받지 못함', '표 없음'],
+  voteShortage: ({ have, need }, role) =>
+    role === 'master'
+      ? [
+          `요청 거부 · 마스터 ${need}대 필요, ${have}대뿐`,
+          `마스터 ${need}대 필요, ${have}대뿐`,
+          '과반수와 끊김',
+        ]
+      : [`${need}표 필요, ${have === 0 ? '받을 표 없음' : `${have}표만 가능`}`, `${need - have}표 부족`],
   arrowTo: (receiver, words) => `${receiver} 방향 화살표: ${words}`,
   rank: (rank) => `순위 ${rank}`,
   epoch: (epoch) => `epoch ${epoch}`,

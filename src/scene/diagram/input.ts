@@ -10,6 +10,7 @@ import type { FormattedClient } from '../../worker/messages/formatRequest';
 import type { Subject } from '../../story/headline/subjects/subject';
 import type { Box } from './geometry';
 
+export type { VoteShortage } from '../../engine/survey/view';
 export type {
   Doubt,
   NodeMetrics,

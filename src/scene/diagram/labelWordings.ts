@@ -51,7 +51,7 @@ function usualWordings({
 }: NodeWithTexts): LabelWording[] {
   const doubtsMaster =
     status.kind === 'says' && ` ${shape.watch?.verdicts}`.includes(` ${shape.watch?.follows}:`);
-  const tone = doubtsMaster ? 'suspected' : statusToneOf(status);
+  const tone = doubtsMaster && !status.shortage ? 'suspected' : statusToneOf(status);
   const titlesWithoutName = shape.caption ? titles.flatMap((title) => title.split(' · ').slice(1)) : [];
   const roles = [...titles, ...titlesWithoutName].map((text): LabelLine => ({ text, tone: 'ink' }));
   const titlesWithKeys = withKeyCount(titles, keys);

@@ -120,7 +120,11 @@ function masterStanding(
   { subject, nodes }: StageInput,
 ): ServerRoleLabel {
   if (outsiders.has(node.name)) return node.scaling?.hasLeft ? 'left' : 'spare';
-  return subject?.nodes.includes(node.name) && isPromoted(node, nodes) ? 'promoted' : 'master';
+  if (!isPromoted(node, nodes)) return 'master';
+  const isPredecessorDead = nodes.some(
+    (old) => old.role === 'master' && old.shard === node.shard && old.process === 'dead',
+  );
+  return isPredecessorDead || subject?.nodes.includes(node.name) ? 'promoted' : 'master';
 }
 
 const migrationRoleText = ({ name }: ServerView, { subject, texts }: StageInput): string | undefined =>
@@ -233,6 +237,24 @@ function withVersion(text: LabelText, node: NodeView, { labels, height }: Layout
   };
 }
 
+/** Completes a node's label and its accessible name with a missing majority and with its version. */
+function completeTexts(
+  node: NodeView,
+  [fields, labelText]: [RoleSpecificFields, () => LabelText],
+  { shortages, isMixed }: StatusContext,
+  { input, layout }: NodesRequest,
+): { text: LabelText; spoken: string } {
+  const plain = labelText();
+  const shortage = shortages.get(node.name);
+  const state = shortage ? input.texts.voteShortage(shortage, node.role) : plain.state;
+  const text = shortage ? { ...plain, state, status: { ...plain.status, shortage } } : plain;
+  const spoken = [fields.spoken, shortage && state[0], isMixed && versionName(node.version)];
+  return {
+    text: isMixed ? withVersion(text, node, layout) : text,
+    spoken: spoken.filter(Boolean).join(', '),
+  };
+}
+
 /** Returns -1 if a node's ballots go above it, because its label or the stage's edge is below. Otherwise 1. */
 function ballotSideOf(
   name: string,
@@ -258,8 +280,8 @@ function nodeWithTexts(
     : describeSentinel(node, context, request);
   const shard = shardOf(node);
   const lost = input.whatIf?.names.includes(name) ?? false;
-  const text = context.isMixed ? withVersion(labelText(), node, layout) : labelText();
-  const spoken = context.isMixed ? `${fields.spoken}, ${versionName(node.version)}` : fields.spoken;
+  const seats = context.shortages.get(name);
+  const { text, spoken } = completeTexts(node, [fields, labelText], context, request);
   const caption = captionOf(seat, request);
   const minRadius =
     layout.labels.has(name) || layout.detail === 'bands' || isAlwaysLabelled(name, input)
@@ -283,6 +305,7 @@ function nodeWithTexts(
     shard: layout.detail === 'bands' ? bandHue(shard) : shard,
     suspectedBy: suspectedBy.length,
     votes: votesOf(node),
+    ...(seats && { seats }),
     failing: failingRequestsAt(node, input),
     timer: countdownOf(node, context),
     ...(isServer(node) && { usage: usageOf(node, input.metrics) }),
@@ -352,8 +375,9 @@ export interface NodeWithTexts extends Pick<
   readonly states: readonly string[];
 }
 
-/** Returns the box that a candidate's ballots cover, or none if the node is not asking for votes. */
-export function ballotBoxes({ votes, ballots, x, y, r }: NodeShape): Box[] {
+/** Returns the box that a node's ballots or seats cover, or none if it has neither. */
+export function ballotBoxes({ ballots, x, y, r, ...shape }: NodeShape): Box[] {
+  const votes = shape.votes ?? shape.seats;
   if (!votes) return [];
   if (ballots === 0)
     return [

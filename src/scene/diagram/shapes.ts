@@ -4,7 +4,7 @@ import type { ServerCondition } from '../../story/state/run';
 import type { Box, Point } from './geometry';
 import type { TextAnchor } from './labels';
 import type { Layout } from './layout';
-import type { Doubt, NodeView, Timer } from './input';
+import type { Doubt, NodeView, Timer, VoteShortage } from './input';
 
 /** A semantic colour. Each tone has one meaning in the whole picture. */
 export type Tone =
@@ -108,6 +108,8 @@ export interface NodeShape {
   /** The countdown that is running for the node, drawn as an arc that fills. */
   readonly timer: Timer | null;
   readonly votes: { readonly have: number; readonly need: number } | null;
+  /** The voters that it has and needs, if it is stuck without a majority. They are drawn in place of ballots. */
+  readonly seats?: VoteShortage;
   /**
    * Where the ballots of its election are drawn: 1 below the node, -1 above it (if its label or the edge is
    * below), 0 to its right.

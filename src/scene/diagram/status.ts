@@ -21,9 +21,11 @@ import type {
   StateKind,
   Status,
   Timer,
+  VoteShortage,
   WatchKind,
   WatchStatus,
 } from './input';
+import { voteShortagesIn } from './voteShortages';
 
 /** The facts about the whole world at one instant that are needed to classify a node. */
 export interface StatusContext {
@@ -43,6 +45,7 @@ export interface StatusContext {
   readonly retired: ReadonlySet<string>;
   readonly rivalries: ReadonlyMap<string, Rivalry>;
   readonly outsiders: ReadonlySet<string>;
+  readonly shortages: ReadonlyMap<string, VoteShortage>;
   /**
    * Returns the nodes at the other end of this node's cut links. Isolated and dead nodes are left out, since
    * their own labels say so. If the link to its master is cut, only the master is returned.
@@ -77,7 +80,9 @@ export function statusContextOf(
     new Set(names.filter((name) => byName.has(name) && !walled.has(name)));
   const links = cuts.map(({ from, to }) => [connectedNodes(from), connectedNodes(to)] as const);
   const servers = nodes.filter(isServer);
+  const isApart = (a: string, b: string): boolean => isCut(a, b) || isCut(b, a);
   return {
+    shortages: voteShortagesIn(whatIf || hidesConditions ? [] : nodes, isApart),
     retired: new Set(servers.flatMap((node) => (isRetired(node, { deployment, servers }) ? node.name : []))),
     outsiders: nonMemberNames(nodes, deployment),
     rivalries: rivalriesIn(deployment === 'cluster' && !hidesConditions ? nodes : []),
@@ -92,7 +97,7 @@ export function statusContextOf(
     ),
     segments,
     walled,
-    isApart: (a, b) => isCut(a, b) || isCut(b, a),
+    isApart,
     cutFrom(node) {
       if (!node.cutOff) return [];
       const { name } = node;
@@ -358,6 +363,7 @@ const stateTones: readonly (readonly [Tone, readonly AnyStateKind[]])[] = [
  */
 export const isUsualStatus = (status: Status | WatchStatus): boolean =>
   !('timer' in status && status.timer) &&
+  !status.shortage &&
   (usualStateKinds.includes(status.kind) ||
     (status.kind === 'blocked' && status.blocker?.cause === 'clusterDown'));
 
@@ -365,6 +371,7 @@ export const timerTone = ({ kind }: Timer): Tone =>
   kind === 'election' || kind === 'retry' ? 'asking' : 'suspected';
 
 export function statusToneOf(status: Status | WatchStatus): Tone {
+  if (status.shortage) return 'failed';
   if ('timer' in status && status.timer) return timerTone(status.timer);
   return isUsualStatus(status)
     ? 'quiet'

@@ -59,7 +59,9 @@ const progressArcs = (share: number): Arc[] => [
  * Returns the arcs around a node: a countdown's progress, or one arc for each suspicion that is needed,
  * filled if it has been given. An election that needs too many votes for ballots gets a progress arc.
  */
-function arcsOf({ timer, doubt, votes }: NodeShape): Arc[] {
+function arcsOf(shape: NodeShape): Arc[] {
+  const { timer, doubt } = shape;
+  const votes = shape.votes ?? shape.seats;
   if (timer) return progressArcs(timer.elapsed / timer.length);
   const { have, need } = doubt ?? (votes && votes.need > MAX_VOTE_MARKS ? votes : { have: 0, need: 0 });
   if (need === 0) return [];
@@ -76,7 +78,8 @@ interface Ballot {
   readonly x: number;
 }
 
-function ballotsOf({ votes }: NodeShape): Ballot[] {
+function ballotsOf(shape: NodeShape): Ballot[] {
+  const votes = shape.votes ?? shape.seats;
   if (!votes || votes.need > MAX_VOTE_MARKS) return [];
   return Array.from({ length: votes.need }, (_, index) => ({
     filled: index < votes.have,
@@ -112,6 +115,7 @@ const WIDEST_LETTER_EM = 0.7;
 
 function updateBody(group: Group, shape: NodeShape, minFontSize?: number): void {
   const { caption, watch, look, crowned, ballots, r } = shape;
+  const ballotsY = ballots * (crowned && ballots < 0 ? 62 : 50);
   group.select('.hs-hit').attr('r', Math.max(BASE_RADIUS + 6, (22 / r) * BASE_RADIUS));
   group.select('.hs-body').attr('d', watch ? hexagonPath : (outlines[look] ?? circlePath));
   group
@@ -130,7 +134,7 @@ function updateBody(group: Group, shape: NodeShape, minFontSize?: number): void 
     .select('.hs-arcs')
     .attr(
       'class',
-      `hs-arcs hs-tone-${shape.timer ? timerTone(shape.timer) : shape.doubt ? 'suspected' : 'agreed'}`,
+      `hs-arcs hs-tone-${shape.timer ? timerTone(shape.timer) : shape.doubt || shape.seats ? 'suspected' : 'agreed'}`,
     )
     .selectAll<SVGPathElement, Arc>('path')
     .data(arcsOf(shape))
@@ -139,16 +143,19 @@ function updateBody(group: Group, shape: NodeShape, minFontSize?: number): void 
     .attr('data-filled', ({ filled }) => `${filled}`);
   group
     .select('.hs-ballots')
+    .attr('data-seats', shape.seats ? `${shape.seats.have}/${shape.seats.need}` : null)
     .selectAll<SVGGElement, Ballot>('g')
     .data(ballotsOf(shape))
     .join((enter) => {
       const ballot = enter.append('g');
-      ballot.append('circle').attr('r', 10);
+      ballot.append('circle');
       ballot.append('path').attr('d', checkPath);
       return ballot;
     })
-    .attr('transform', ({ x }) => (ballots ? `translate(${x},${ballots * 50})` : `translate(54,${x * 0.85})`))
-    .attr('data-filled', ({ filled }) => `${filled}`);
+    .attr('transform', ({ x }) => (ballots ? `translate(${x},${ballotsY})` : `translate(54,${x * 0.85})`))
+    .attr('data-filled', ({ filled }) => `${filled}`)
+    .select('circle')
+    .attr('r', shape.seats ? 11.5 : 10);
 }
 
 /** The node radius below which a condition's icon stops shrinking with its node. */

@@ -41,6 +41,7 @@ export const plainTexts: StageTexts = {
   redirectTo: (server, how) => (how === 'moved' ? `to ${server}` : server),
   says: (kind) => [kind],
   refusing: ['refuses'],
+  voteShortage: ({ have, need }) => [`${have} of ${need} voters`],
   missingVote: ['no vote'],
   arrowTo: (receiver, words) => `to ${receiver}: ${words}`,
   rank: (rank) => `rank ${rank}`,

@@ -22,3 +22,9 @@ export interface Countdown {
   readonly from: number;
   readonly until: number;
 }
+
+/** How many voters a process reaches, and the larger number that makes a majority. No vote has been cast. */
+export interface VoteShortage {
+  readonly have: number;
+  readonly need: number;
+}

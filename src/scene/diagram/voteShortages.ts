@@ -1,0 +1,39 @@
+// Chooses the nodes at which the picture shows that a majority is missing, as filled and empty seats.
+// Boundary: pure. The engine decides that there are too few voters; draw/drawNodes.ts draws the seats.
+import { isSentinel, isServer } from '../../story/state/servers';
+import type { NodeView, VoteShortage } from './input';
+
+/** The largest number of nodes with seats. In a large cluster, further ones would only repeat them. */
+const MAX_SHORTAGES = 4;
+
+type ApartTest = (a: string, b: string) => boolean;
+
+/**
+ * Returns the shortage of the first sentinel that holds the master down, but finds too few others to be
+ * elected. There is none while a sentinel asks for votes, since its ballots show the same.
+ */
+function sentinelShortage(nodes: readonly NodeView[], isApart: ApartTest): [string, VoteShortage][] {
+  const outlook = nodes.filter(isServer).find((node) => node.sentinelOutlook)?.sentinelOutlook;
+  const obstacle = outlook?.obstacle;
+  if (obstacle?.type !== 'tooFew' || (obstacle.why !== 'stopped' && obstacle.why !== 'split')) return [];
+  const running = nodes.filter(isSentinel).filter(({ process }) => process === 'up');
+  if (running.some(({ failover }) => failover)) return [];
+  const { have, need } = obstacle;
+  const waiting = running.find(
+    ({ name, verdicts }) =>
+      outlook?.missedBy.includes(name) &&
+      verdicts.some(({ about }) => about === outlook.master) &&
+      running.filter((other) => other.name === name || !isApart(name, other.name)).length === have,
+  );
+  return waiting && have < need ? [[waiting.name, { have, need }]] : [];
+}
+
+/** Returns how many voters each stuck node has and needs, by the node's name. */
+export function voteShortagesIn(nodes: readonly NodeView[], isApart: ApartTest): Map<string, VoteShortage> {
+  const ofServers = nodes
+    .filter(isServer)
+    .flatMap(({ name, voteShortage }): [string, VoteShortage][] =>
+      voteShortage ? [[name, voteShortage]] : [],
+    );
+  return new Map([...ofServers, ...sentinelShortage(nodes, isApart)].slice(0, MAX_SHORTAGES));
+}
