@@ -34,6 +34,8 @@ export interface ShardsTexts {
   /** Lists a server's keys for a screen reader. */
   holds(keys: readonly string[]): string;
   lost(keys: readonly string[]): string;
+  /** Names the mark at which a gauge ended before its server got more capacity. */
+  readonly oldLimit: string;
   /** Names a key that is back at an older value. */
   older(key: string): string;
   /** Says in the caption how many keys a square means. */

@@ -5,6 +5,7 @@ import type { StageInput } from '../../../src/scene/diagram/input';
 import type { Layout } from '../../../src/scene/diagram/layout';
 import type { Scene } from '../../../src/scene/diagram/shapes';
 import { stageKeyOf } from '../../../src/scene/diagram/stageKey';
+import { isMigrating } from '../../../src/scene/shards/grid';
 import type { StageView } from '../../../src/scene/stage/view';
 import { chooseSentence } from '../../../src/story/headline/sentence';
 import { firstBriefNoteNumber, firstRecentNoteNumber, runMetricsOf } from '../../../src/story/state/facts';
@@ -45,7 +46,7 @@ export interface StageRecording {
 }
 
 function layoutReasonsOf(input: StageInput, { boxes }: FrameGeometry, { timeline }: Triple): string {
-  const { at, nodes, deployment, cuts, key, subject } = input;
+  const { at, nodes, deployment, cuts, key, data } = input;
   const isFolded = boxes.size < nodes.length;
   return JSON.stringify([
     timeline.filter((action) => action.at <= at).length,
@@ -54,8 +55,8 @@ function layoutReasonsOf(input: StageInput, { boxes }: FrameGeometry, { timeline
     [...nonMemberNames(nodes, deployment)],
     cuts,
     key?.names ?? key?.name,
-    // A picture without room for all nodes keeps the headline's subject and the faulty nodes in sight.
-    isFolded && [subject?.nodes, key?.master, nodes.map(({ state }) => state === 'up')],
+    // A picture without room for all nodes keeps in sight the faulty ones, and those that an action is about.
+    isFolded && [key?.master, data?.hot?.key, nodes.map((node) => [node.state === 'up', isMigrating(node)])],
   ]);
 }
 

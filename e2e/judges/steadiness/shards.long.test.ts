@@ -94,6 +94,14 @@ test.for(Object.entries(runs))('%s holds still, with squares of one scale on eve
   }
 });
 
+test('a cluster with too many nodes for the stage is folded anew only by an action or a fault', () => {
+  const recordings = play(scenario('six-masters-two-replicas', 13, [1, 'kill n5']));
+  expect(findingsIn(recordings)).toEqual([]);
+  const phone = recordings.find(({ stage }) => stage === 'phone')?.frames ?? [];
+  expect(phone.at(-1)?.boxes.size).toBeLessThan(18);
+  expect(phone.at(-1)?.boxes.has('n5')).toBe(true);
+});
+
 test('the scale grows when the data outgrows it, and stays when the fullest server dies', () => {
   const pairs = Array.from({ length: 1500 }, (_, at) => `{b}${at} 1`).join(' ');
   const recordings = play(

@@ -241,3 +241,44 @@ test('twice the traffic is twice as many dots, and a fast server has dots but no
   expect(dotsAt('rate=80')).toBeGreaterThan(70);
   expect(drawn(lostZone).scene.gauges).toEqual([]);
 });
+
+test('lost writes are struck tiles in the card of the master that acknowledged them', () => {
+  const lossy = ['cluster rate=20 reads=50% cluster-node-timeout=2000', 'run until=2s', 'cut n1 -> n4'];
+  const input = after(...lossy, 'run until=3s', 'kill n1', 'run until=10s');
+  for (const stage of ['laptop', 'phone', 'projector'] as const) {
+    const { losses = [], cards } = drawn(input, stage).scene;
+    const holders = losses.flatMap((loss) => cards.filter(({ box }) => overlaps(box, loss.box)));
+    expect(holders.map(({ name }) => name)).toEqual(['n1']);
+    expect(losses[0]?.caption.text).toMatch(/^\d+ (writes )?lost$/);
+  }
+});
+
+test.each([
+  ['load', 'cpu n1 command-time=5ms'],
+  ['memory', 'node n1 CONFIG SET maxmemory 14mb'],
+])('twice the capacity makes the %s gauge twice as long, with a mark at the old limit', (kind, remedy) => {
+  const start = [`standalone ${SLOWED} rate=60 maxmemory=7mb`, 'run until=2s'];
+  const scenes = [after(...start), after(...start, remedy, 'run for=1s')].map((input) => drawn(input).scene);
+  const [before, now] = scenes.map(({ gauges }) => gauges.find((gauge) => gauge.kind === kind));
+  if (!before || !now) throw new Error('a gauge is missing');
+  expect(now.box.right - now.box.left).toBeCloseTo(2 * (before.box.right - before.box.left));
+  expect([before.oldLimitX, now.oldLimitX]).toEqual([null, expect.closeTo(before.box.right)]);
+  expect(scenes.map((scene) => textsOf(scene).includes('old limit'))).toEqual([false, true]);
+});
+
+test('a typed key that is not followed leaves the cards as they are', () => {
+  const start = ['cluster preload=300', 'run until=1s'];
+  const boxesAfter = (...lines: string[]) =>
+    drawn(after(...start, ...lines)).scene.cards.map(({ box }) => box);
+  expect(boxesAfter('client c1 SET pet cat', 'run for=1s')).toEqual(boxesAfter());
+});
+
+test('the cards of a still end with their contents', () => {
+  const few = drawn({ ...after(...THREE, 'client c1 SET pet cat'), isStill: true }).scene;
+  expect(few.layout.cards.map(({ lines }) => lines)).toEqual([1, 1, 1]);
+  const { squares, layout } = drawn({ ...after('cluster replicas=0 preload=100'), isStill: true }).scene;
+  const lowest = Math.max(
+    ...squares.map(({ y, count, columns, pitch }) => y + Math.ceil(count / columns) * pitch),
+  );
+  expect(layout.grid.bottom - lowest).toBeLessThan(layout.em);
+});

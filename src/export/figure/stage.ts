@@ -72,7 +72,7 @@ function createStudio(
    * Draws the watcher's last moment. A view may be drawn twice, since the first drawing tells which data it
    * has room for.
    */
-  function* shoot(moment: Moment, isEnd = true): Work<Shot> {
+  function* shoot(moment: Moment, { isEnd = true, isStill = false } = {}): Work<Shot> {
     const { at, hash } = moment;
     const news = saidAt(moment, words, isEnd);
     const said = authored(news, at, options);
@@ -81,7 +81,7 @@ function createStudio(
     const versions = versionsAt(moment);
     if (moment.nodes.length === 0)
       return { at, hash, said, versions, layers: [], patterned: () => [], seen: '' }; // an empty lab
-    const input = { ...inputFrom(moment, words, subject), ...settings };
+    const input = { ...inputFrom(moment, words, subject), ...settings, isStill };
     const first = draw(input);
     const wanted = view.wants?.(first.scene.layout);
     const { layers, patterned, scene } = wanted
@@ -121,7 +121,7 @@ function* stillOf(run: FigureRun, options: FigureOptions, view: StageView): Work
   const watcher = watch(run, options.follow ?? null);
   const moment = yield* watcher.momentAt(options.at ?? run.at);
   const { shoot, sheet } = createStudio(run, options, watcher, stageHeight(run, moment, options, view), view);
-  const shot = yield* shoot(moment);
+  const shot = yield* shoot(moment, { isStill: true });
   const { size, still } = sheet(headHeight(shot.said, options));
   const { headline, line } = shot.said;
   const alt = paragraphOf(headline, options.bare ? shot.seen : line);
@@ -169,7 +169,7 @@ function* movingOf(
   );
   const shots: (Shot & { readonly ms: number })[] = [];
   for (const { at, ms } of beats)
-    shots.push({ ...(yield* shoot(yield* watcher.momentAt(at), at === lastAt)), ms });
+    shots.push({ ...(yield* shoot(yield* watcher.momentAt(at), { isEnd: at === lastAt })), ms });
   const last = yield* shoot(view.wants || lastAt > until ? yield* watcher.momentAt(lastAt) : end);
   const { size, texts, file, still } = sheet(Math.max(...shots.map(({ said }) => headHeight(said, options))));
   const book = createFlipbook(beats.map(({ ms }) => ms));

@@ -34,6 +34,7 @@ export const shards: ShardsTexts = {
   waiting: (requests) => [`${number(requests)} waiting`],
   holds: (keys) => `holds ${keys.join(', ')}`,
   lost: (keys) => `has lost ${keys.join(', ')}`,
+  oldLimit: 'old limit',
   older: (key) => `${key} (older)`,
   scale: (keys) => [`1 square = ${count(keys, 'key', 'keys')}`, `■ = ${count(keys, 'key', 'keys')}`],
   modulo: (divisor, keys) => [

@@ -28,6 +28,7 @@ export const shards: ShardsTexts = {
   waiting: (requests) => [`${number(requests)}개 대기`],
   holds: (keys) => `저장된 키 ${keys.join(', ')}`,
   lost: (keys) => `유실된 키 ${keys.join(', ')}`,
+  oldLimit: '이전 한도',
   older: (key) => `${key}(이전 값)`,
   scale: (keys) => [`한 칸 = 키 ${number(keys)}개`],
   modulo: (divisor, keys) => [

@@ -96,6 +96,8 @@ export interface StageInput {
   readonly showsModulo?: boolean;
   /** Whether this is a bare figure: a small one between paragraphs. */
   readonly isBare?: boolean;
+  /** Whether this is a figure of a single instant, which needs no room for what comes later. */
+  readonly isStill?: boolean;
   /** Whether this is a figure whose run never has a key. Its labels count none. */
   readonly isKeyless?: boolean;
   /** The followed key. */

@@ -7,7 +7,7 @@ import type { AreaShape, BarPieceShape, ShardsSceneRequest } from './shapes';
 import { segmentAt, slotX } from './slots';
 import { displayName } from '../diagram/abbreviations';
 import { pathToCard } from './client';
-import { cardOf } from './routes';
+import { cardOf } from './cards';
 
 /** The largest number of pieces in the bar. With more ranges, the bar samples them at even steps. */
 const MAX_BAR_PIECES = 256;

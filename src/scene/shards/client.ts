@@ -20,7 +20,8 @@ import type { Box, Point } from '../diagram/geometry';
 import { hasWorkload } from '../diagram/requests';
 import type { PillShape, RayShape } from '../diagram/shapes';
 import type { Exchange } from '../diagram/input';
-import { cardOf, isClearTo, withRoundCorners } from './routes';
+import { cardOf, isClearTo } from './cards';
+import { withRoundCorners } from './routes';
 import type { ShardsLayout, ShardsSceneRequest, ShardsScene } from './shapes';
 
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
@@ -35,8 +36,9 @@ export function pathToCard(server: string, layout: ShardsLayout): Point[] {
   const { grid, gap } = layout;
   if (!card) return [];
   const { box, row } = card;
-  const y = grid.top - 4;
-  if (isClearTo(card, -1, layout)) {
+  const meetsZoneName = layout.hasZoneNamesAbove && card.column === 0;
+  const y = (meetsZoneName ? (layout.zones[0]?.box.top ?? 0) : grid.top) - 4;
+  if (isClearTo(card, -1, layout) && !(meetsZoneName && row > 0)) {
     const x = middleOf(box) + (layout.zones.length > 0 ? (box.right - box.left) / 5 : 0);
     return row === 0
       ? [{ x, y }]
@@ -89,21 +91,31 @@ function raysFrom(
   });
 }
 
+/** Whether a ray would run through one of the key names or texts above the slot bar. */
+function crossesPins({ from, to }: RayShape, pins: readonly Box[]): boolean {
+  const xAt = (y: number): number => from.x + ((to.x - from.x) * (y - from.y)) / (to.y - from.y);
+  return pins.some(({ left, right, top, bottom }) => {
+    const xs = [xAt(top), xAt(bottom)];
+    return Math.max(...xs) > left - 3 && Math.min(...xs) < right + 3;
+  });
+}
+
 /**
- * Gives a ray a gap where it crosses the slot bar. Its step number goes on the longer piece, or below the bar
- * if key names are above it.
+ * Gives a ray a gap where it crosses the slot bar, and the texts above it. Its step number goes on the longer
+ * piece, or below the bar if there are such texts.
  */
-function behindBar(ray: RayShape, { bar }: ShardsLayout, hasPins: boolean): RayShape {
+function behindBar(ray: RayShape, { bar }: ShardsLayout, pins: readonly Box[]): RayShape {
   const { from, to, stepAt = 0.5 } = ray;
   if (!bar || Math.min(from.y, to.y) > bar.bottom) return ray;
-  const shares = [bar.top - 1, bar.bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
+  const top = crossesPins(ray, pins) ? Math.min(...pins.map((box) => box.top)) : bar.top;
+  const shares = [top - 1, bar.bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
   const enters = Math.max(0, Math.min(...shares));
   const leaves = Math.min(1, Math.max(...shares));
   if (enters >= leaves) return ray;
   return {
     ...ray,
     gap: [enters, leaves],
-    stepAt: (hasPins ? from.y > to.y : enters > 1 - leaves)
+    stepAt: (pins.length > 0 ? from.y > to.y : enters > 1 - leaves)
       ? enters * stepAt
       : leaves + (1 - leaves) * stepAt,
   };
@@ -203,7 +215,7 @@ function pillAfter(
 
 export function shardsClientShapes(
   request: ShardsSceneRequest,
-  hasPins: boolean,
+  pins: readonly Box[],
 ): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
   const { input, layout, quiet } = request;
   const isShownAsDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
@@ -215,7 +227,7 @@ export function shardsClientShapes(
   const isDirect = ({ server }: RayShape): boolean =>
     !quiet && layout.seats.get(server)?.front === true && pathToCard(server, layout).length < 3;
   const perCard = placeClientCards(layout.client, exchange, request).map(({ content, shape, free }) => {
-    const rays = raysFrom(shape.box, content, exchange, layout).map((ray) => behindBar(ray, layout, hasPins));
+    const rays = raysFrom(shape.box, content, exchange, layout).map((ray) => behindBar(ray, layout, pins));
     if (exchange && isRequestMuted(exchange, input))
       return {
         shape,

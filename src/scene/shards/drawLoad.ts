@@ -38,12 +38,13 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
       const group = enter.append('g');
       group.append('rect').attr('class', 'hs-gauge-track');
       group.append('rect').attr('class', 'hs-gauge-fill');
-      group.append('path').attr('class', 'hs-gauge-ticks');
+      group.append('path').attr('class', 'hs-gauge-old-limit');
       return group;
     })
-    .each(function mark({ kind, shard, isAtLimit, ticks, box: { top, bottom } }) {
-      const lines = ticks.map((x) => pathThrough([top, bottom].map((y) => ({ x, y }))));
-      setAttributes(this.querySelector('path'), { d: lines.join('') });
+    .each(function mark({ kind, shard, isAtLimit, oldLimitX: x, box: { top, bottom } }) {
+      const ends = [top - em * 0.12, bottom + em * 0.2];
+      const d = x === null ? '' : pathThrough(ends.map((y) => ({ x, y })));
+      setAttributes(this.querySelector('path'), { d, 'stroke-width': em * 0.16 });
       setAttributes(this, {
         class: `hs-gauge ${hueClass(shard)}`,
         'data-gauge': kind,

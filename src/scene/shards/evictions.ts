@@ -2,7 +2,7 @@
 import { keyText } from '../../story/key/text';
 import { KEY_HEIGHT_EM, KEY_LINE_EM } from './heights';
 import { keyChipWidth } from './keys';
-import { cardOf } from './routes';
+import { cardOf } from './cards';
 import type { EvictedShape, ShardsSceneRequest } from './shapes';
 
 const SECOND = 1_000_000;

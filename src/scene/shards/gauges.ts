@@ -2,14 +2,15 @@
 import { loadOf, memoryShareOf } from '../diagram/metrics';
 import type { TextShape } from '../diagram/shapes';
 import type { ServerView } from '../diagram/input';
-import { memoryGaugeExtent } from './memoryLimits';
+import type { Box } from '../diagram/geometry';
+import { gaugeLength } from './capacity';
 import { quietText } from './notes';
 import type { NodeCard, GaugeKind, GaugeShape, ShardsSceneRequest } from './shapes';
 
 /** The height of a gauge's bar, in em. */
 const GAUGE_BAR_EM = 0.55;
 /**
- * The minimum width (em) of a memory bar for its text to align with it. Above a narrower bar, the text takes
+ * The minimum width (em) of a bar for its text to align with it. Above a narrower bar, the text takes
  * the card's width.
  */
 const MIN_TEXT_WIDTH_EM = 12;
@@ -43,50 +44,61 @@ function readingOf(kind: GaugeKind, node: ServerView, { input: { metrics, texts 
       };
 }
 
+type Reading = NonNullable<ReturnType<typeof readingOf>>;
+
+/** Returns the texts above a gauge: its title, the name of the mark at `oldLimitX`, and its percentage. */
+function gaugeTexts(
+  key: string,
+  { share, isAtLimit, titles }: Reading,
+  { box, oldLimitX, isAlone }: { box: Box; oldLimitX: number | null; isAlone: boolean },
+  { input: { texts }, type, measure }: ShardsSceneRequest,
+): TextShape[] {
+  const em = type.facts;
+  const y = box.top + em * 0.55;
+  const valueLeft = box.right - measure(texts.shards.percent(1), 'strong', em) - em * 0.2;
+  const titleUpTo = (x: number) => titles.find((text) => measure(text, 'plain', em) <= x - box.left);
+  const titleShape = (text = '') => quietText(key, text, { x: box.left, y }, type);
+  const value: TextShape = {
+    ...quietText(`${key} value`, texts.shards.percent(share), { x: box.right, y }, type),
+    anchor: 'end',
+    isStrong: true,
+    tone: isAtLimit ? 'failed' : 'ink',
+  };
+  const halfMark = measure(texts.shards.oldLimit, 'plain', em) / 2 + em * 0.3;
+  const titleBeforeMark =
+    oldLimitX !== null && oldLimitX + halfMark < valueLeft && titleUpTo(oldLimitX - halfMark);
+  if (titleBeforeMark) {
+    const mark = quietText(`${key} old limit`, texts.shards.oldLimit, { x: oldLimitX, y }, type);
+    return [titleShape(titleBeforeMark), { ...mark, anchor: 'middle', tone: 'ink' }, value];
+  }
+  // The bar shows the share anyway, so with two gauges the name matters more than the percentage.
+  const onlyName = !isAlone && !titleUpTo(valueLeft) && titleUpTo(box.right);
+  return onlyName ? [titleShape(onlyName)] : [titleShape(titleUpTo(valueLeft)), value];
+}
+
 export function gaugeShapes(
   card: NodeCard,
   node: ServerView,
   request: ShardsSceneRequest,
 ): { gauge: GaugeShape; texts: TextShape[]; spoken: string }[] {
-  const { input, type, measure } = request;
-  const em = type.facts;
+  const em = request.type.facts;
   const { name: server, shard } = node;
-  return card.gauges.flatMap(({ kind, box: gaugeBox, isThin }) => {
+  return card.gauges.flatMap(({ kind, box: room, isThin }) => {
     const reading = node.process === 'dead' ? null : readingOf(kind, node, request);
     if (!reading) return [];
     const { share, isAtLimit, titles } = reading;
-    const { right, ticks } =
-      kind === 'memory' ? memoryGaugeExtent(gaugeBox, node, input) : { ...gaugeBox, ticks: [] };
-    const box = right - gaugeBox.left >= MIN_TEXT_WIDTH_EM * em ? { ...gaugeBox, right } : gaugeBox;
-    const value = input.texts.shards.percent(share);
-    const room = box.right - box.left - measure(input.texts.shards.percent(1), 'strong', em) - em * 0.2;
-    const fitting = (maxWidth: number) => titles.find((text) => measure(text, 'plain', em) <= maxWidth);
-    // The bar shows the share anyway, so with two gauges the name matters more than the percentage.
-    const onlyName = card.gauges.length > 1 && !fitting(room) ? fitting(box.right - box.left) : undefined;
-    const title = onlyName ?? fitting(room) ?? '';
-    const bottom = box.bottom - em * (isThin ? 0.2 : 0.3);
-    const y = box.top + em * 0.55;
-    const words: TextShape[] = [
-      quietText(`${kind} ${server}`, title, { x: box.left, y }, type),
-      {
-        ...quietText(`${kind} value ${server}`, value, { x: box.right, y }, type),
-        anchor: 'end',
-        isStrong: true,
-        tone: isAtLimit ? 'failed' : 'ink',
-      },
-    ];
+    const { length, oldLimit } = gaugeLength(kind, node, request);
+    const xAt = (part: number): number => room.left + part * (room.right - room.left);
+    const right = xAt(length);
+    const oldLimitX = oldLimit && xAt(oldLimit);
+    const box = right - room.left >= MIN_TEXT_WIDTH_EM * em ? { ...room, right } : room;
+    const bottom = room.bottom - em * (isThin ? 0.2 : 0.3);
+    const bar = { ...room, right, top: bottom - GAUGE_BAR_EM * em, bottom };
+    const place = { box, oldLimitX, isAlone: card.gauges.length === 1 };
     return {
-      gauge: {
-        server,
-        kind,
-        shard,
-        share,
-        isAtLimit,
-        ticks,
-        box: { ...box, right, top: bottom - GAUGE_BAR_EM * em, bottom },
-      },
-      texts: isThin ? [] : words.slice(0, onlyName ? 1 : 2),
-      spoken: `${titles[0]} ${value}`,
+      gauge: { server, kind, shard, share, isAtLimit, oldLimitX, box: bar },
+      texts: isThin ? [] : gaugeTexts(`${kind} ${server}`, reading, place, request),
+      spoken: `${titles[0]} ${request.input.texts.shards.percent(share)}`,
     };
   });
 }

@@ -31,24 +31,26 @@ const SENTINEL_GROUP = 1e6;
 /** The sort key that puts servers outside the deployment last. */
 const OUTSIDER_GROUP = 2e6;
 
-/** Returns the names of the nodes that must be visible, most important first. */
-function nodesToKeepVisible({
-  subject,
-  selection,
-  key,
-  draftKeys = [],
-  exchanges,
-  ring,
-  nodes,
-}: StageInput): string[] {
+/** Whether a server gives or takes slots in a migration that an operator has started. */
+export const isMigrating = (node: NodeView): boolean =>
+  isServer(node) && Boolean(node.isResharded || node.movesSlotsTo || node.migrations?.length);
+
+/**
+ * Returns the names of the nodes that must be visible, most important first. They change only with an action,
+ * a fault or a selection.
+ */
+function nodesToKeepVisible(input: StageInput): string[] {
+  const { selection, key, draftKeys = [], exchanges, ring, nodes, data } = input;
   const userHops = exchanges.flatMap(({ client, hops }) => (isTrafficName(client) ? [] : hops));
+  const ownerOf = (name: string) => segmentAt(ring, keySlot(name))?.owner;
   return [
     selection,
-    ...draftKeys.map((draft) => segmentAt(ring, keySlot(draft))?.owner),
-    ...(subject?.nodes ?? []),
-    key?.master,
-    ...userHops.map(({ to }) => to),
+    ...draftKeys.map(ownerOf),
     ...nodes.flatMap(({ name, state }) => (state === 'up' ? [] : name)),
+    key?.master,
+    ...nodes.filter(isMigrating).flatMap((node) => [node.name, isServer(node) ? node.movesSlotsTo : null]),
+    ...userHops.map(({ to }) => to),
+    data?.hot && ownerOf(data.hot.key),
   ].flatMap((name) => name ?? []);
 }
 
@@ -82,7 +84,11 @@ export function shardColumns(input: StageInput, maxColumns: number): ShardColumn
       ]),
   );
   const all = [...new Set(groups.values())].toSorted((a, b) => a - b);
-  const preferred = nodesToKeepVisible(input).flatMap((name) => groups.get(name) ?? []);
+  // The last column has the sentinels, or the server that was added last.
+  const preferred = [
+    ...nodesToKeepVisible(input).flatMap((name) => groups.get(name) ?? []),
+    ...all.slice(-1),
+  ];
   const maxShards = MAX_SHOWN_SHARDS[input.data?.isHeavy ? 'heavy' : 'usual'];
   return takePreferred(all, Math.min(maxColumns, maxShards + (outsiders.size > 0 ? 1 : 0)), preferred).map(
     (group) => ({

@@ -2,6 +2,7 @@
 // cards of the Shards view. As the stage gets lower, the client is dropped first, then the keys, then the
 // pins. Under heavy traffic, the keys go first.
 // Boundary: all lengths are in em of a label.
+import { LANE_EM } from './lanes';
 import type { GaugeKind } from './shapes';
 import { maxBandHeight, noSquareRoom, squareRooms } from './squareRoom';
 import type { SquareRoom } from './squareRoom';
@@ -13,6 +14,8 @@ const CLIENT_HEIGHT = 1.9;
 const TALL_CLIENT_HEIGHT = 3.4;
 export const CARD_PADDING_EM = 0.45;
 export const LABEL_LINE_EM = 1.3;
+/** The height that a zone's name takes from the gap above its first row. */
+export const ZONE_NAME_EM = 1;
 /** The distance from the middle of a node to the top of its crown, in radii. */
 export const CROWN_TOP_RADII = 1.65;
 
@@ -57,10 +60,16 @@ export interface HeightConstraints {
   /** Whether several keys are followed, so that their arrows to the bar matter. */
   readonly hasArrows: boolean;
   readonly hasZones: boolean;
+  readonly hasZoneNamesAbove: boolean;
+  /** Whether there are several columns, so that arrows run between the rows. */
+  readonly hasLanes: boolean;
   readonly isHeavy: boolean;
   readonly hasWorkload: boolean;
   /** Whether there are so many keys that squares represent them. */
   readonly hasSquares: boolean;
+  readonly squareCount: number;
+  /** The largest number of lines of keys that a card can fill. */
+  readonly maxKeyLines: number;
   /** Whether the cards name any keys. */
   readonly hasNames: boolean;
   /** The gauges that each server has. */
@@ -71,7 +80,7 @@ export interface HeightConstraints {
  * One candidate set of heights. `lines` is the number of lines for keys that must fit, in all rows together.
  */
 type PreferredHeights = Pick<ShardsHeights, 'pins' | 'funnel' | 'gauges'> &
-  Partial<Pick<ShardsHeights, 'client' | 'arrows' | 'squares'>> & { readonly lines: number };
+  Partial<Pick<ShardsHeights, 'client' | 'arrows' | 'squares' | 'gap'>> & { readonly lines: number };
 
 export const cardHeaderHeight = ({ r, isStacked, lines }: CardHeader): number =>
   0.25 + r * (CROWN_TOP_RADII + 1.25) + (isStacked ? lines * LABEL_LINE_EM : 0) + 0.25;
@@ -80,12 +89,17 @@ export const cardHeaderHeight = ({ r, isStacked, lines }: CardHeader): number =>
 function headerCandidates({ cardWidth }: HeightConstraints): CardHeader[] {
   const beside = (r: number): CardHeader => ({ r, isStacked: false, lines: 2 });
   const stacked = (r: number, lines = 2): CardHeader => ({ r, isStacked: true, lines });
+  if (cardWidth >= 26) return [2.2, 1.7, 1.35, 1].map(beside);
   if (cardWidth >= 12.5) return (cardWidth >= 16 ? [1.7, 1.35, 1] : [1.2, 1]).map(beside);
   return [stacked(1.35), stacked(1.05), cardWidth >= 8.8 ? beside(1) : stacked(1, 1)];
 }
 
 export const sectionHeights = { pins: 2.4, arrows: 1.9, bar: 1.7, funnel: 1 } as const;
-const rowGap = ({ hasZones }: HeightConstraints): number => (hasZones ? 2.1 : 1.35);
+
+/** Returns the gap between two rows, with a lane of this height if arrows need one. */
+const rowGap = ({ hasLanes, hasZoneNamesAbove }: HeightConstraints, lane: number = LANE_EM.narrow): number =>
+  (hasLanes ? lane : 1.35) + (hasZoneNamesAbove ? ZONE_NAME_EM : 0);
+
 /** Returns the height to reserve above the first zone for its name. */
 const zoneTitleHeight = ({ hasZones }: HeightConstraints): number => (hasZones ? 0.8 : 0);
 
@@ -94,13 +108,19 @@ function heightLeftForKeys(
   constraints: HeightConstraints,
   rows: number,
   head: CardHeader,
-  { pins, funnel, gauges: [first, others], squares = noSquareRoom }: PreferredHeights,
+  {
+    pins,
+    funnel,
+    gauges: [first, others],
+    squares = noSquareRoom,
+    gap = rowGap(constraints),
+  }: PreferredHeights,
 ): number {
   const above =
     funnel + zoneTitleHeight(constraints) + pins + (constraints.isSlotted ? sectionHeights.bar : 0);
   const gauges = constraints.gauges.length * (gaugeHeights[first] + (rows - 1) * gaugeHeights[others]);
   const cards = rows * (cardHeaderHeight(head) + squares.height);
-  return constraints.height - above - gauges - cards - (rows - 1) * rowGap(constraints);
+  return constraints.height - above - gauges - cards - (rows - 1) * gap;
 }
 
 const minimalHeights: PreferredHeights = {
@@ -128,16 +148,15 @@ export function maxCardRows(constraints: HeightConstraints): number {
   return rows;
 }
 
-/** Divides the lines for keys among the rows. The first row gets more, since it usually has the masters. */
-function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: HeightConstraints): number[] {
-  const isNarrow = cardWidth < 14;
-  const evenShare = Math.floor(lines / rows);
-  const others = Math.min(
-    isNarrow ? 3 : 2,
-    hasZones || evenShare < 2 ? evenShare : Math.floor((lines - 1) / rows),
-  );
-  const first = hasZones ? others : Math.min(isNarrow ? 6 : 3, lines - others * (rows - 1));
-  return Array.from({ length: rows }, (_, row) => (row === 0 ? first : others));
+/**
+ * Divides the lines for keys evenly among the rows, so that equal copies look equal. If there are too few for
+ * that, the first row gets one, since it has the masters.
+ */
+function keyLinesOf(lines: number, rows: number, constraints: HeightConstraints): number[] {
+  const { hasZones, cardWidth, maxKeyLines } = constraints;
+  const each = Math.min(maxKeyLines, cardWidth < 14 ? 6 : 3, Math.floor(lines / rows));
+  const first = hasZones ? each : Math.max(each, Math.min(1, lines, maxKeyLines));
+  return Array.from({ length: rows }, (_, row) => (row === 0 ? first : each));
 }
 
 /**
@@ -146,11 +165,12 @@ function keyLinesOf(lines: number, rows: number, { hasZones, cardWidth }: Height
  */
 function withSquareRooms(
   candidates: readonly PreferredHeights[],
-  { hasSquares, hasNames, cardWidth }: HeightConstraints,
+  constraints: HeightConstraints,
   rows: number,
 ): readonly PreferredHeights[] {
+  const { hasSquares, hasNames } = constraints;
   if (!hasSquares) return candidates;
-  const rooms = squareRooms(cardWidth);
+  const rooms = squareRooms(constraints);
   const withRooms = candidates.flatMap((candidate) =>
     // A candidate with lines to spare is a generous one, which is not worth cramped squares.
     (candidate.lines > rows ? rooms.slice(0, 1) : rooms).map((squares) => ({
@@ -171,7 +191,13 @@ function withSquareRooms(
  */
 function firstFitting(candidates: readonly PreferredHeights[], constraints: HeightConstraints, rows: number) {
   const headers = headerCandidates(constraints);
+  const gaps = [LANE_EM.wide, LANE_EM.narrow].map((lane) => rowGap(constraints, lane));
   const { squares = noSquareRoom, ...fitting } = withSquareRooms(candidates, constraints, rows)
+    .map((candidate) => ({
+      ...candidate,
+      lines: Math.min(candidate.lines, constraints.isHeavy ? Infinity : rows * constraints.maxKeyLines),
+    }))
+    .flatMap((candidate) => gaps.map((gap) => ({ gap, ...candidate })))
     .flatMap((candidate) =>
       // Squares beside the label need the width that the smallest header leaves.
       headers.slice(candidate.squares?.place === 'beside' ? -1 : 0).map((head) => ({
@@ -182,8 +208,7 @@ function firstFitting(candidates: readonly PreferredHeights[], constraints: Heig
     )
     .reduce((best, next) => (best.left >= best.lines * KEY_LINE_EM ? best : next));
   const spare = (fitting.left - fitting.lines * KEY_LINE_EM) / rows;
-  const growth =
-    squares.place === 'band' ? Math.min(spare, maxBandHeight(constraints.cardWidth) - squares.height) : 0;
+  const growth = squares.place === 'band' ? Math.min(spare, maxBandHeight(constraints) - squares.height) : 0;
   return {
     ...fitting,
     squares: { ...squares, height: squares.height + growth },
@@ -202,7 +227,7 @@ function candidatesWithWorkload(
   const pins = heightAboveBar(constraints);
   const fewest = constraints.hasZones ? rows : 1;
   return [
-    { pins: pins + 1.5, funnel: 3, lines: rows + 2 },
+    { pins: pins + 1.5, funnel: 3, lines: rows + 2, gap: rowGap(constraints, LANE_EM.wide) },
     ...[rows, fewest, 0].map((lines) => ({ pins, funnel: 2.2, lines })),
     { pins, funnel: sectionHeights.funnel, lines: 0 },
     { pins: CLIENT_HEIGHT + 0.3, funnel: 0.7, lines: 0 },
@@ -248,10 +273,13 @@ function usualHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
     gauges,
     squares,
     left,
+    gap,
     client = 0,
     arrows = 0,
   } = firstFitting([...candidates, minimalHeights], constraints, rows);
-  const linesBelowSquares = constraints.hasNames ? rows + (constraints.cardWidth < 14 ? rows : 1) : 0;
+  const linesBelowSquares = constraints.hasNames
+    ? rows * (constraints.cardWidth < 14 || rows === 1 ? 2 : 1)
+    : 0;
   const maxLines = squares.place === 'none' ? Infinity : linesBelowSquares;
   const lines = Math.min(maxLines, Math.max(0, Math.floor(left / KEY_LINE_EM + 0.001)));
   const keyLines = keyLinesOf(lines, rows, constraints);
@@ -267,8 +295,8 @@ function usualHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
     funnel: funnel + zoneTitleHeight(constraints) + (client > 0 ? 2 : 3) * extraSpacing,
     client,
     arrows,
-    gap: rowGap(constraints) + extraSpacing,
-    unused: rest - extraSpacing * (rows + 2.5),
+    gap: gap + extraSpacing / 2,
+    unused: rest - extraSpacing * (rows / 2 + 3),
   };
 }
 
@@ -280,7 +308,7 @@ function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
   const pins = heightAboveBar(constraints);
   const evicts = constraints.gauges.includes('memory') ? 1 : 0;
   const candidates: PreferredHeights[] = [
-    { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 2 },
+    { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 1 + evicts },
     { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: 1 },
     ...(evicts ? [] : [{ ...minimalHeights, pins, funnel: rows > 1 ? 1.6 : 2.6, lines: 1 }]),
     { pins, funnel: 2.6, gauges: ['full', 'thin'], lines: 0 },
@@ -288,7 +316,10 @@ function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
     { ...minimalHeights, pins },
   ];
   const { head, gauges, squares, left, ...candidate } = firstFitting(candidates, constraints, rows);
-  const lines = Math.max(candidate.lines, Math.min(rows > 1 ? 1 : 2, Math.floor((left - 4) / KEY_LINE_EM)));
+  const lines = Math.max(
+    candidate.lines,
+    Math.min(rows > 1 ? 1 : 1 + evicts, Math.floor((left - 4) / KEY_LINE_EM)),
+  );
   const rest = Math.max(0, left - lines * KEY_LINE_EM);
   const extraSpacing = Math.min(1.5, rest / (rows + 6));
   return {
@@ -301,7 +332,7 @@ function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
     funnel: candidate.funnel + zoneTitleHeight(constraints) + 3 * extraSpacing,
     client: CLIENT_HEIGHT,
     arrows: 0,
-    gap: rowGap(constraints) + extraSpacing,
+    gap: candidate.gap + extraSpacing,
     unused: rest - extraSpacing * (rows + 6),
   };
 }

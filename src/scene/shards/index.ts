@@ -4,6 +4,7 @@ import type { StageView } from '../stage/view';
 import { drawShards } from './draw';
 import { drawEvicted } from './drawLoad';
 import { createShardsLayout } from './layout';
+import { shardsMessageArrows } from './messageArrows';
 import { shardsScene } from './scene';
 import type { ShardsLayout, ShardsScene } from './shapes';
 import { evictedShapes } from './evictions';
@@ -22,13 +23,16 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
   createLayout: createShardsLayout,
   scene: shardsScene,
   draw: drawShards,
+  arrows: shardsMessageArrows,
   streamTo: shardsStreamTo,
   targets: ({ texts, cards }, letters) => [
     ...zoneTargets(texts, letters),
     ...cards.flatMap(({ keys }) => keys.map(({ key: name, box }) => ({ kind: 'key', name, box }) as const)),
   ],
-  occupied: ({ cards, texts, clients, pins, bar }, letters) => [
-    ...[...cards.flatMap(({ keys }) => keys), ...clients, ...pins, ...bar].flatMap(({ box }) => box ?? []),
+  occupied: ({ cards, texts, clients, pins, bar, losses = [] }, letters) => [
+    ...[...cards.flatMap(({ keys }) => keys), ...clients, ...pins, ...bar, ...losses].flatMap(
+      ({ box }) => box ?? [],
+    ),
     ...texts.map((text) => textBox(text, letters)),
   ],
   moving: {

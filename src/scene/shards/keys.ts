@@ -105,7 +105,7 @@ function itemsOf(
   const text = chip.wordings.slice(at < 0 ? 0 : 1).find((each) => keyChipWidth(each, request) <= widest);
   return text === undefined
     ? items
-    : items.toSpliced(at + 1, 0, { text, width: keyChipWidth(text, request), rank: chip.differs ? 3 : 0 });
+    : items.toSpliced(at + 1, 0, { text, width: keyChipWidth(text, request), rank: 3 });
 }
 
 const countStoredKeys = (items: readonly CardItem[]): number =>

@@ -5,16 +5,17 @@ import { labelLineBoxes } from '../diagram/textBounds';
 import type { LabelPosition } from '../diagram/labels';
 import { labelTexts, labelWordings } from '../diagram/labelWordings';
 import { isLongName } from '../diagram/abbreviations';
+import { fitLossSign, lossesByServer } from '../diagram/lossSign';
 import { loadOf, memoryShareOf } from '../diagram/metrics';
 import { nodesWithTexts } from '../diagram/nodes';
 import type { NodeWithTexts } from '../diagram/nodes';
 import { mastersRefusingRequests } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
-import type { NodeLabel, NodeShape } from '../diagram/shapes';
+import type { LossShape, NodeLabel, NodeShape } from '../diagram/shapes';
 import { isUsualStatus } from '../diagram/status';
 import type { StatusContext } from '../diagram/status';
 import { pinnedKeys } from './pins';
-import { cardOf } from './routes';
+import { cardOf } from './cards';
 import type { ShardsSceneRequest } from './shapes';
 
 /**
@@ -81,8 +82,17 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
   };
 }
 
+/** Returns the sign for each server's lost writes. It takes the status line, the last line of the label. */
+export const lossShapes = (request: ShardsSceneRequest): LossShape[] =>
+  [...lossesByServer(request.input).values()].flatMap((loss) => {
+    const place = request.layout.labels.get(loss.name);
+    if (!place) return [];
+    const { box, anchor } = place;
+    return fitLossSign(loss, { ...box, top: box.bottom - request.type.line }, anchor, request);
+  });
+
 function labelOf(worded: NodeWithTexts, place: LabelPosition, request: ShardsSceneRequest): NodeLabel | null {
-  const { anchor, x, y, box, beside, extent } = place;
+  const { anchor, x, box, extent } = place;
   return (
     labelWordings(withShardsWording(worded, request))
       .filter(({ lines }) => lines.length > 0 && lines.length <= place.lines)
@@ -90,7 +100,7 @@ function labelOf(worded: NodeWithTexts, place: LabelPosition, request: ShardsSce
         lines,
         anchor,
         x,
-        y: beside ? y : box.top + (lines.length * request.type.line) / 2,
+        y: box.top + (lines.length * request.type.line) / 2,
       }))
       .find((label) => labelLineBoxes(label, request).every(({ left, right }) => right - left <= extent)) ??
     null
@@ -103,13 +113,15 @@ export function labelledCardNodes(request: ShardsSceneRequest, statusContext: St
     input.texts,
     layout.zones.some(({ kind }) => kind === 'zone'),
   );
+  const losses = lossesByServer(input);
   // Only nodes with a card need a name that fits inside, however large the cluster is.
   const nodes = input.nodes.filter(({ name }) => layout.seats.has(name));
   return nodesWithTexts({ ...request, input: { ...input, nodes, texts } }, statusContext).map((worded) => {
     const place = layout.labels.get(worded.shape.name);
+    const lossLines = losses.has(worded.shape.name) ? 1 : 0;
     return {
       ...worded.shape,
-      label: place ? labelOf(worded, place, request) : null,
+      label: place ? labelOf(worded, { ...place, lines: place.lines - lossLines }, request) : null,
       ballots: place?.beside ? -1 : 0,
     };
   });

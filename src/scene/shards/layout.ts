@@ -1,5 +1,6 @@
 // Computes and caches the pixel layout of the Shards view, from top to bottom: clients, pins, slot bar, and a
 // card for each node. Pure.
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 import { keyFieldBox, hasKeyFieldCorner } from '../diagram/controlCorners';
 import type { Box } from '../diagram/geometry';
 import type { LabelPosition } from '../diagram/labels';
@@ -9,13 +10,15 @@ import { hasWorkload } from '../diagram/requests';
 import { isServer, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/input';
 import type { ViewLayoutRequest } from '../stage/view';
-import { shardColumns, chooseGrid } from './grid';
+import { shardColumns, chooseGrid, isMigrating } from './grid';
+import type { ShardGrid } from './grid';
 import {
   CROWN_TOP_RADII,
   KEY_HEIGHT_EM,
   KEY_LINE_EM,
   LABEL_LINE_EM,
   CARD_PADDING_EM,
+  ZONE_NAME_EM,
   sectionHeights,
   gaugeHeights,
   cardHeaderHeight,
@@ -23,18 +26,19 @@ import {
   maxCardRows,
 } from './heights';
 import type { CardHeader, ShardsHeights } from './heights';
-import { memoryWidthShare } from './memoryLimits';
-import { routeBetweenCards } from './routes';
+import { LANE_EM } from './lanes';
+import { routeBetweenCards, routeInLane } from './routes';
 import type { NodeCard, GaugeKind, ShardsLayout } from './shapes';
 import { SQUARE_BAND_MARGIN_EM } from './squareRoom';
+import { cardCapacity, sufficientCardWidth } from './stillContents';
 
 /**
  * Widths in em. `least` is the narrowest column with its gap, and `heavy` the same under heavy traffic,
- * without keys. `card` is the widest card among several; `single` and `small` are the widest and narrowest
+ * without keys. `card` is the widest card among several; `single` is the widest
  * card in a single column. `zones` is for zone names at the left, and `label` is the narrowest label
  * that has squares beside it.
  */
-const widthsInEm = { least: 7, heavy: 5, card: 25, single: 34, small: 17, zones: 6.5, label: 7.6 } as const;
+const widthsInEm = { least: 7, heavy: 5, card: 25, single: 34, zones: 6.5, label: 7.6 } as const;
 
 /**
  * Returns the part of the stage that the page's controls leave free, less room for the lines below the last
@@ -61,20 +65,15 @@ const clientLineLeft = (stage: Box, top: number, { input, size }: ViewLayoutRequ
     ? stage.left + input.viewSwitch.right / 3
     : stage.left;
 
-function horizontalLayout(
-  stage: Box,
-  columns: number,
-  hasZones: boolean,
-  { input, type: { facts: em } }: ViewLayoutRequest,
-) {
-  const single = Math.max(widthsInEm.small, widthsInEm.single * memoryWidthShare(input));
+function horizontalLayout(stage: Box, columns: number, hasZones: boolean, request: ViewLayoutRequest) {
+  const em = request.type.facts;
   const stageWidth = stage.right - stage.left;
   const zoneNamesWidth =
     hasZones && stageWidth >= (widthsInEm.zones + 13 * columns) * em ? widthsInEm.zones * em : 0;
   const columnEm = (stageWidth - zoneNamesWidth) / columns / em;
   const gap = em * (columnEm < widthsInEm.least ? 0.4 : columnEm < 14 ? 0.9 : 1.7);
   const card = Math.min(
-    (columns > 1 ? widthsInEm.card : single) * em,
+    (columns > 1 ? widthsInEm.card : Math.min(widthsInEm.single, sufficientCardWidth(request))) * em,
     (stageWidth - zoneNamesWidth + gap) / columns - gap,
   );
   const width = columns * (card + gap) - gap;
@@ -126,14 +125,19 @@ const isHeavy = ({ data, whatIf }: StageInput): boolean => data?.isHeavy === tru
 /** Whether squares represent the keys. Until the worker has counted them, a workload is taken to have many. */
 const hasSquares = (input: StageInput): boolean => input.data?.placement?.hasManyKeys ?? hasWorkload(input);
 
+/** Whether slots are moving, or have moved, so that a master has several ranges. */
+const hasMovedSlots = ({ ring, nodes }: StageInput): boolean =>
+  new Set(ring.map(({ shard }) => shard)).size < ring.length || nodes.some(isMigrating);
+
 /**
- * Whether the cards need lines for names beside their squares: for a person's keys, for those of a slot that a
- * person migrates by hand, or for evicted keys.
+ * Whether the cards need lines for names beside their squares: for a followed key, a slot that a person
+ * migrates by hand, or evicted keys. Other typed keys get a line once slots move, or if nobody can type more.
  */
 function hasNames(input: StageInput): boolean {
   const { hasTypedKeys = false, open = [], resharded = [] } = input.data?.placement ?? {};
   const isMigratedByHand = open.length > 0 && resharded.length === 0;
-  return hasTypedKeys || Boolean(input.key) || isMigratedByHand || gaugesIn(input).includes('memory');
+  const showsTypedKeys = hasTypedKeys && (!input.hasField || hasMovedSlots(input));
+  return showsTypedKeys || Boolean(input.key) || isMigratedByHand || gaugesIn(input).includes('memory');
 }
 
 /** Returns the gauges that the cards show. There are none for a student who is to find a fault. */
@@ -152,17 +156,21 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
   const shown = columns.flatMap(({ members }) => members).length;
   const wanted = input.nodes.filter(({ name }) => input.only?.includes(name) ?? true).length;
   const gauges = gaugesIn(input);
-  // Below a single row, the arrows of a migration would cross the caption.
-  const hasLineForScale = shown === columns.length && hasSquares(input);
+  const isSingleRow = shown === columns.length;
+  const hasCaption = !input.hasField && (shown < wanted || hasSquares(input));
+  // Without a key field, the stage already ends with a margin of one line.
+  const laneBelow = isSingleRow && shown > 1 ? LANE_EM.narrow - (input.hasField ? 0 : LABEL_LINE_EM) : 0;
+  const captionHeight = !hasCaption ? 0 : isSingleRow || shown < wanted ? LABEL_LINE_EM : 0.3;
   const roomWith = (hasZones: boolean) => {
     const x = horizontalLayout(stage, Math.max(1, columns.length), hasZones, request);
-    const captionHeight = (shown < wanted || hasLineForScale) && !input.hasField ? LABEL_LINE_EM : 0;
-    const height = (stage.bottom - stage.top) / em - captionHeight;
+    const height = (stage.bottom - stage.top) / em - captionHeight - laneBelow;
     const isSlotted = input.deployment === 'cluster';
     const hasArrows = (input.key?.names?.length ?? 0) > 1;
     return {
       x,
       hasZones,
+      hasZoneNamesAbove: hasZones && x.names === 0,
+      hasLanes: columns.length > 1 && input.nodes.length <= MAX_NODES_WITH_MESSAGES,
       height,
       cardWidth: x.card / em,
       isSlotted,
@@ -172,6 +180,7 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
       hasSquares: hasSquares(input),
       hasNames: hasNames(input),
       gauges,
+      ...cardCapacity(x.card, request),
     };
   };
   const grid = chooseGrid(columns, input, {
@@ -192,7 +201,7 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
 function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: number) {
   const { unused, pins, bar, funnel, head, gap, keyLines, squares } = heights;
   const fixedHeight = cardHeaderHeight(head) + squares.height + gap;
-  const top = stage.top + unused * em * 0.35;
+  const top = stage.top + unused * em * 0.45;
   const barBottom = top + (pins + bar) * em;
   const gaugeIn = (row: number): number => gaugeHeights[heights.gauges[row === 0 ? 0 : 1]];
   const rowTop = (row: number): number =>
@@ -253,6 +262,38 @@ function cardInterior(
   };
 }
 
+/** Returns the lanes for arrows. A lane is the gap below a row, less the line for the next zone's name. */
+function lanesOf(
+  { rows }: ReturnType<typeof verticalLayout>,
+  { gap, keyLines }: ShardsHeights,
+  hasZoneNamesAbove: boolean,
+  em: number,
+) {
+  const laneHeight =
+    (keyLines.length === 1 ? LANE_EM.narrow : gap - (hasZoneNamesAbove ? ZONE_NAME_EM : 0)) * em;
+  const laneMiddles = keyLines.map((_, row) => rows(row, row).bottom + laneHeight / 2);
+  return { em, laneHeight, laneMiddles, hasZoneNamesAbove };
+}
+
+/** Returns the zones with their boxes, which enclose their rows and their names. */
+function zoneBoxes(
+  zones: ShardGrid['zones'],
+  { left, right, names }: ReturnType<typeof horizontalLayout>,
+  { rows }: ReturnType<typeof verticalLayout>,
+  em: number,
+): ShardsLayout['zones'] {
+  const margin = CARD_PADDING_EM * em;
+  return zones.map(({ first, last, ...zone }) => ({
+    ...zone,
+    box: {
+      left: left - names - margin,
+      right: right + margin,
+      top: rows(first, last).top - (names > 0 ? margin : 1.3 * em),
+      bottom: rows(first, last).bottom + (names > 0 ? margin : margin / 2),
+    },
+  }));
+}
+
 function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
   const { input, size, type } = request;
   const em = type.facts;
@@ -278,13 +319,15 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     ),
   );
   const span = { left: x.left, right: x.right };
-  const margin = CARD_PADDING_EM * em;
+  const hasZoneNamesAbove = grid.zones.length > 0 && x.names === 0;
   const bar = heights.bar > 0 ? { ...span, ...y.bar } : undefined;
   return {
     ...size,
     ...arrowAndDotSizes(Math.max(22, head.r * em * 1.2)),
     detail: 'labels',
     route: routeBetweenCards,
+    lane: routeInLane,
+    ...lanesOf(y, heights, hasZoneNamesAbove, em),
     seats: new Map(positioned.map(({ seat }) => [seat.name, seat])),
     labels: new Map(positioned.map(({ card, seat }) => [seat.name, labelIn(card, seat, head, em)])),
     cards,
@@ -301,28 +344,20 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     pins: bar && heights.pins >= sectionHeights.pins ? { ...stage, ...y.pins } : null,
     client:
       heights.client > 0 ? { ...stage, ...y.client, left: clientLineLeft(stage, y.top, request) } : null,
-    zones: grid.zones.map(({ first, last, ...zone }) => ({
-      ...zone,
-      box: {
-        left: x.left - x.names - margin,
-        right: x.right + margin,
-        top: y.rows(first, last).top - (x.names > 0 ? margin : 1.45 * em),
-        bottom: y.rows(first, last).bottom + margin,
-      },
-    })),
+    zones: zoneBoxes(grid.zones, x, y, em),
   };
 }
 
 /** Returns every value that the layout depends on, as the key of its cache. */
 function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly unknown[] {
-  const { nodes, subject, selection, key, draftKeys, exchanges, only, hasField } = input;
+  const { nodes, selection, key, draftKeys, exchanges, only, hasField } = input;
   const requestTargets = exchanges.flatMap(({ hops }) => hops.map(({ to }) => to)).join();
   return [
     size.width,
     size.height,
     type.facts,
     nodes,
-    subject,
+    input.data?.hot?.key,
     selection,
     key?.master,
     key?.names?.length,
@@ -332,7 +367,7 @@ function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly 
     hasField,
     input.viewSwitch,
     input.showsModulo,
-    memoryWidthShare(input),
+    input.isStill && input.data?.placement,
     hasSquares(input),
     hasNames(input),
     isHeavy(input),

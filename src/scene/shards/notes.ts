@@ -8,7 +8,6 @@ import { truncateToWidth } from '../diagram/fontSizes';
 import type { FontSizes } from '../diagram/fontSizes';
 import { wrapText } from '../diagram/wrap';
 import { nodeGroupTitle } from '../diagram/zones';
-import { cardArrows } from './lines';
 import { roundedBoxPath } from './routes';
 import type { AreaShape, ShardsSceneRequest, SquaresShape } from './shapes';
 
@@ -49,7 +48,7 @@ export function shardsZoneShapes({
           ...(isLost ? [texts.shards.down] : []),
         ].slice(-3)
       : [truncateToWidth(isLost ? texts.flow.lostPlace(title) : title, box.right - x, 'strong', em, measure)];
-    const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top + em * 0.75;
+    const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top + em * 0.65;
     return {
       area: {
         kind: isLost ? 'lost-zone' : 'zone',
@@ -75,10 +74,7 @@ export function shardsCaption(squares: readonly SquaresShape[], request: ShardsS
   const { hidden, grid, width, height } = layout;
   const { shards } = input.texts;
   const { keysEvicted = 0, missRatio = 0, servers = [] } = input.data?.placement ?? {};
-  // Below a single row, the arrows of a migration need the room.
-  const isTaken =
-    layout.isHeavy && layout.cards.every(({ row }) => row === 0) && cardArrows(request).length > 0;
-  const [scale] = isTaken ? [] : squares.filter(({ count }) => count > 0);
+  const scale = squares.find(({ count }) => count > 0);
   const moved = servers
     .filter(({ name }) => layout.modulo > 0 && layout.seats.get(name)?.front)
     .reduce((sum, { movedByModulo = 0 }) => sum + movedByModulo, 0);
@@ -97,6 +93,6 @@ export function shardsCaption(squares: readonly SquaresShape[], request: ShardsS
   const text = wordings.find((each) => widthOf(each) <= right - left) ?? wordings.at(-1) ?? '';
   const half = widthOf(text) / 2;
   const x = Math.min(right - half, Math.max(left + half, (grid.left + grid.right) / 2));
-  const y = Math.min(grid.bottom + type.facts * 2.4, height - type.facts * 0.7);
+  const y = Math.min(grid.bottom + type.facts * 2.6, height - type.facts * 0.7);
   return [{ ...quietText('caption', text, { x, y }, type), anchor: 'middle' }];
 }

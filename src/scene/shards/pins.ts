@@ -218,7 +218,7 @@ export function pinShapes(
               input.texts.shards.bar,
               {
                 x: bar.left + 2,
-                y: Math.min(bar.top - type.facts, (layout.client?.bottom ?? Infinity) + type.facts * 0.7),
+                y: Math.min(bar.top - type.facts, (layout.client?.bottom ?? Infinity) + type.facts * 0.45),
               },
               type,
             ),

@@ -6,7 +6,7 @@ import type { TextShape } from '../diagram/shapes';
 import type { ServerView } from '../diagram/input';
 import { isOverloaded } from './gauges';
 import { quietText } from './notes';
-import { isClearTo } from './routes';
+import { isClearTo } from './cards';
 import type { NodeCard, QueueShape, ShardsSceneRequest } from './shapes';
 
 /** The distance from one dot to the next, in em. */

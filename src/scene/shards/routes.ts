@@ -6,6 +6,8 @@ import type { Box, Point } from '../diagram/geometry';
 import type { NodePosition } from '../diagram/layout';
 import { arrowHead, measurePath } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
+import { cardOf, isClearTo } from './cards';
+import { laneRoute } from './lanes';
 import type { CardArrowShape, NodeCard, ShardsLayout } from './shapes';
 
 const CORNER_RADIUS_PX = 7;
@@ -40,23 +42,12 @@ export function roundedBoxPath({ left, right, top, bottom }: Box): string {
   return `${pathThrough(withRoundCorners([start, ...corners, start]))}Z`;
 }
 
-export const cardOf = (name: string, { cards }: ShardsLayout): NodeCard | undefined =>
-  cards.find((card) => card.name === name);
-
-/**
- * Whether no other card in this card's column lies between it and row `targetRow`. Row -1 is the top of the
- * grid.
- */
-export const isClearTo = ({ column, row }: NodeCard, targetRow: number, { cards }: ShardsLayout): boolean =>
-  !cards.some((other) => other.column === column && (other.row - row) * (other.row - targetRow) < 0);
-
 type CardEndpoint = NodeCard & NodePosition;
 
 function routeWithinColumn(from: CardEndpoint, to: CardEndpoint, layout: ShardsLayout): Point[] {
   if (isClearTo(from, to.row, layout)) {
     // The names of zones may be between the rows, at the left.
-    const isNamedAbove = layout.zones.some(({ box }) => layout.grid.left - box.left < layout.gap.x);
-    const x = isNamedAbove ? from.box.right - layout.gap.x * 1.5 : from.x;
+    const x = layout.hasZoneNamesAbove ? from.box.right - layout.gap.x * 1.5 : from.x;
     const ends = from.row < to.row ? [from.box.bottom, to.box.top] : [from.box.top, to.box.bottom];
     return ends.map((y) => ({ x, y }));
   }
@@ -69,28 +60,6 @@ function routeWithinColumn(from: CardEndpoint, to: CardEndpoint, layout: ShardsL
     { x, y: to.y },
     { x: edge - side * 5, y: to.y },
   ];
-}
-
-/**
- * Routes a line between two columns: out of a card's upper or lower edge, along the gap between two rows, and
- * into the nearest edge of the other card.
- */
-function routeBetweenColumns(from: CardEndpoint, to: CardEndpoint, layout: ShardsLayout): Point[] {
-  const { gap, grid, height } = layout;
-  const side = Math.sign(to.column - from.column);
-  const portOf = ({ box }: NodeCard, toward: number): number =>
-    box.left + (box.right - box.left) * (0.5 + toward * 0.2);
-  const isUp = to.row < from.row;
-  const start = { x: portOf(from, side), y: isUp ? from.box.top : from.box.bottom };
-  const depth = to.row === from.row ? Math.min(gap.y * 0.7, height - grid.bottom - 8) : gap.y * 0.35;
-  const y = start.y + (isUp ? -depth : depth);
-  if (isClearTo(to, from.row, layout)) {
-    const x = portOf(to, -side);
-    return [start, { ...start, y }, { x, y }, { x, y: to.row > from.row ? to.box.top : to.box.bottom }];
-  }
-  const edge = side > 0 ? to.box.left : to.box.right;
-  const x = edge - (side * gap.x) / 2;
-  return [start, { ...start, y }, { x, y }, { x, y: to.y }, { x: edge + side * 5, y: to.y }];
 }
 
 /**
@@ -111,12 +80,16 @@ function routeSideways(from: CardEndpoint, to: CardEndpoint): Point[] {
   return [{ x: start, y: from.y }, ...corners, { x: end + Math.sign(end - start) * 5, y: to.y }];
 }
 
+export const routeInLane = (from: NodePosition, to: NodePosition, layout: ShardsLayout): Path =>
+  measurePath(withRoundCorners(laneRoute(from.name, to.name, layout)?.points ?? [from, to]));
+
 export function routeBetweenCards(from: NodePosition, to: NodePosition, layout: ShardsLayout): Path {
   const a = cardOf(from.name, layout);
   const b = cardOf(to.name, layout);
   if (!a || !b) return measurePath([from, to]);
   const isWatched = Math.min(from.shard, to.shard) < 0 && Math.abs(a.column - b.column) === 1;
-  const routeOf = a.column === b.column ? routeWithinColumn : isWatched ? routeSideways : routeBetweenColumns;
+  if (a.column !== b.column && !isWatched) return routeInLane(from, to, layout);
+  const routeOf = isWatched ? routeSideways : routeWithinColumn;
   return measurePath(withRoundCorners(routeOf({ ...from, ...a }, { ...to, ...b }, layout)));
 }
 

@@ -11,12 +11,12 @@ import { shardsClientShapes } from './client';
 import { gaugeShapes } from './gauges';
 import { cardContents } from './keys';
 import type { CardContents } from './keys';
-import { labelledCardNodes } from './labels';
+import { labelledCardNodes, lossShapes } from './labels';
 import { cardArrows, shardsWallShapes } from './lines';
 import { shardsCaption, shardsZoneShapes } from './notes';
 import { pinShapes, pinnedKeys } from './pins';
 import { queueShapes } from './queues';
-import { cardOf } from './routes';
+import { cardOf } from './cards';
 import type { NodeCard, CardShape, ShardsSceneRequest, ShardsScene } from './shapes';
 import { segmentAt } from './slots';
 import { squareShapes } from './squares';
@@ -87,6 +87,15 @@ function cardShapes(
   );
 }
 
+/** Returns the boxes of the pins' names and texts. Without pins, the bar's title is not among them. */
+const pinBoxes = (pins: ShardsScene['pins'], texts: readonly TextShape[], request: ShardsSceneRequest) =>
+  pins.length > 0
+    ? [...pins.flatMap(({ box }) => box ?? []), ...texts.map((text) => textBox(text, request))]
+    : [];
+
+const barAreas = (pieces: ShardsScene['bar'], request: ShardsSceneRequest) =>
+  request.layout.bar ? [...funnelAreas(pieces, request), ...migrationAreas(request.layout.bar, request)] : [];
+
 export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const { input, layout } = request;
   const statusContext = statusContextOf(input, input.deployment);
@@ -107,7 +116,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const bar = layout.bar ? barPieces(layout.bar, request) : [];
   const links = linkShapes(input, layout);
   const zones = shardsZoneShapes(request);
-  const client = shardsClientShapes(request, pins.length > 0);
+  const client = shardsClientShapes(request, pinBoxes(pins, pinTexts, request));
   const squares = squareShapes(contents, request);
   const notes = [
     ...[...zones, ...contents].flatMap(({ texts }) => texts),
@@ -120,6 +129,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     pins,
     cards,
     squares,
+    losses: lossShapes(request),
     links,
     queues,
     gauges: gauges.map(({ gauge }) => gauge),
@@ -128,10 +138,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     chips: contents.flatMap(({ chips }) => chips),
     thread: selectedLinkPoints(input, layout),
     walls: shardsWallShapes(request, links, client.clients),
-    areas: [
-      ...zones.map(({ area }) => area),
-      ...(layout.bar ? [...funnelAreas(bar, request), ...migrationAreas(layout.bar, request)] : []),
-    ],
+    areas: [...zones.map(({ area }) => area), ...barAreas(bar, request)],
     arrows: cardArrows(request),
     texts: [...pinTexts.map(outlined), ...notes, ...[...gauges, ...piles].flatMap(({ texts }) => texts)],
     taken: [

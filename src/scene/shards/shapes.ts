@@ -41,6 +41,13 @@ export interface ShardsLayout extends Layout {
   readonly grid: Box;
   /** The gaps between two columns (`x`) and between two rows (`y`), in px. Lines run there. */
   readonly gap: Point;
+  /** The font size of labels in px, by which all lengths are scaled. */
+  readonly em: number;
+  /** The y of the middle of the lane for arrows below each row, and the height of every lane, in px. */
+  readonly laneMiddles: readonly number[];
+  readonly laneHeight: number;
+  /** Whether the names of zones are above their first column, because there is no room at the left. */
+  readonly hasZoneNamesAbove: boolean;
   /** The box for the pins, the key names above the slot bar. Null on a low stage. */
   readonly pins: Box | null;
   /** The box for the clients' cards. Null on a low stage. */
@@ -142,8 +149,8 @@ export interface GaugeShape {
   readonly share: number;
   /** Whether the server is overloaded, or its memory is full. */
   readonly isAtLimit: boolean;
-  /** The x of each multiple of the initial `maxmemory`. */
-  readonly ticks: readonly number[];
+  /** The x at which the gauge ended before the server was made faster or given more memory, or null. */
+  readonly oldLimitX: number | null;
   readonly box: Box;
 }
 

@@ -1,14 +1,16 @@
 // Lists the places that a card of the Shards view can reserve for its squares.
 // Boundary: all lengths are in em of a label. heights.ts chooses among the places.
 
-/** The distance from one square to the next: the usual one, and those for a card with less room. */
-export const SQUARE_PITCH_EM = { usual: 0.65, small: 0.45, tiny: 0.34 } as const;
+/** The distance from one square to the next: the usual one, and those for cards with more or less room. */
+export const SQUARE_PITCH_EM = { large: 0.95, usual: 0.65, small: 0.45, tiny: 0.34 } as const;
 /** The largest number of squares with which a server's planned keys are drawn. */
 export const USUAL_SQUARE_COUNT = 80;
 /** The space below a band of squares. */
 export const SQUARE_BAND_MARGIN_EM = 0.45;
 /** The narrowest card that can have its squares beside its label. */
 const MIN_WIDTH_FOR_BESIDE_EM = 14;
+/** The narrowest card that has large squares. Only a single column is that wide. */
+const MIN_WIDTH_FOR_LARGE_EM = 26;
 const MAX_BAND_ROWS = 6;
 
 export interface SquareRoom {
@@ -25,15 +27,25 @@ const band = (rows: number, pitch: number): SquareRoom => ({
   height: rows * pitch + SQUARE_BAND_MARGIN_EM,
 });
 
-/** Returns the height up to which a band grows if the stage has height to spare. */
-export const maxBandHeight = (cardWidth: number): number =>
-  band(cardWidth < 14 ? MAX_BAND_ROWS : 4, SQUARE_PITCH_EM.usual).height;
+interface SquareNeeds {
+  readonly cardWidth: number;
+  /** The number of squares for which a card has room. */
+  readonly squareCount: number;
+}
 
-/** Returns the places for the squares of a card, best first. The first holds the usual number of squares. */
-export function squareRooms(cardWidth: number): SquareRoom[] {
+const rowsFor = ({ cardWidth, squareCount }: SquareNeeds, pitch: number): number =>
+  Math.min(MAX_BAND_ROWS, Math.ceil(squareCount / Math.max(1, Math.floor((cardWidth - 1.4) / pitch))));
+
+/** Returns the height up to which a band grows if the stage has height to spare. */
+export function maxBandHeight(needs: SquareNeeds): number {
+  const pitch = SQUARE_PITCH_EM[needs.cardWidth >= MIN_WIDTH_FOR_LARGE_EM ? 'large' : 'usual'];
+  return band(rowsFor(needs, pitch), pitch).height;
+}
+
+/** Returns the places for the squares of a card, best first. The first holds all of them. */
+export function squareRooms(needs: SquareNeeds): SquareRoom[] {
   const { small, tiny } = SQUARE_PITCH_EM;
-  const columns = Math.max(1, Math.floor((cardWidth - 1.4) / small));
-  const rows = Math.min(MAX_BAND_ROWS, Math.ceil(USUAL_SQUARE_COUNT / columns));
-  const beside: SquareRoom[] = cardWidth >= MIN_WIDTH_FOR_BESIDE_EM ? [{ place: 'beside', height: 0 }] : [];
-  return [band(rows, small), band(3, tiny), ...beside];
+  const beside: SquareRoom[] =
+    needs.cardWidth >= MIN_WIDTH_FOR_BESIDE_EM ? [{ place: 'beside', height: 0 }] : [];
+  return [band(rowsFor(needs, small), small), band(3, tiny), ...beside];
 }

@@ -31,19 +31,27 @@ function roundUpToNiceNumber(value: number): number {
   return power * ([1, 2].find((step) => step * power >= value) ?? 5);
 }
 
+export const plannedKeysEach = ({ plannedKeys }: PlacementView): number =>
+  roundUpToNiceNumber(plannedKeys / USUAL_SQUARE_COUNT);
+
+export const largestCount = ({ servers }: PlacementView): number =>
+  Math.max(0, ...servers.map(({ count }) => count));
+
 /**
  * Returns the number of keys for each square, and the distance between squares in px. The planned keys decide
  * the number, unless the area is too small for the fullest server even with the smallest squares.
  */
-function scaleFor(card: NodeCard, area: Box, { plannedKeys, peakKeys }: PlacementView, em: number) {
-  const { usual, small, tiny } = SQUARE_PITCH_EM;
-  const maxKeys = Math.max(peakKeys, HEADROOM * plannedKeys);
+function scaleFor(card: NodeCard, area: Box, placement: PlacementView, { input, type }: ShardsSceneRequest) {
+  const { large, usual, small, tiny } = SQUARE_PITCH_EM;
+  const em = type.facts;
+  const maxKeys = input.isStill
+    ? largestCount(placement)
+    : Math.max(placement.peakKeys, HEADROOM * placement.plannedKeys);
   const capacityWith = (pitch: number): number => Math.max(1, squareCapacity(area, pitch * em));
-  const keysEach = roundUpToNiceNumber(
-    Math.max(plannedKeys / USUAL_SQUARE_COUNT, maxKeys / capacityWith(tiny)),
-  );
+  const keysEach = roundUpToNiceNumber(Math.max(plannedKeysEach(placement), maxKeys / capacityWith(tiny)));
   // A server with a memory limit is expected to fill up, so its squares are small from the start.
-  const pitches = card.gauges.some(({ kind }) => kind === 'memory') ? [small] : [usual, small];
+  const pitches =
+    !input.isStill && card.gauges.some(({ kind }) => kind === 'memory') ? [small] : [large, usual, small];
   const pitch = pitches.find((each) => maxKeys <= keysEach * capacityWith(each)) ?? tiny;
   return { keysEach, pitch: pitch * em };
 }
@@ -59,14 +67,14 @@ function sourceOf(name: string, { input: { nodes, data } }: ShardsSceneRequest):
 }
 
 export function squareShapes(filled: readonly FilledCard[], request: ShardsSceneRequest): SquaresShape[] {
-  const { input, layout, type } = request;
+  const { input, layout } = request;
   const placement = input.data?.placement;
   // The areas of all cards have the same size.
   const [first] = layout.cards;
   if (!placement || !first?.squares) return [];
   const movedFrom = (server: string): number =>
     layout.modulo && (placement.servers.find(({ name }) => name === server)?.movedByModulo ?? 0);
-  const { keysEach, pitch } = scaleFor(first, first.squares, placement, type.facts);
+  const { keysEach, pitch } = scaleFor(first, first.squares, placement, request);
   return filled.flatMap(({ count: keys, node: { name, shard }, card: { squares } }) =>
     keys === null || !squares
       ? []

@@ -7,7 +7,7 @@ import { bandAlong, measurePath } from '../diagram/paths';
 import type { Typography } from '../diagram/fontSizes';
 import type { StreamCourse } from '../signs/traffic';
 import { pathToCard } from './client';
-import { cardOf } from './routes';
+import { cardOf } from './cards';
 import type { ShardsScene } from './shapes';
 import { slotX } from './slots';
 
@@ -20,7 +20,7 @@ const SHARE_TO_GRID = 0.6;
 
 export function shardsStreamTo(
   server: string,
-  { layout, queues, bar: pieces, clients }: ShardsScene,
+  { layout, queues, bar: pieces, clients, pins, texts }: ShardsScene,
   { type }: Typography,
 ): StreamCourse | null {
   const { bar, client, grid, seats, isHeavy, gap } = layout;
@@ -43,6 +43,9 @@ export function shardsStreamTo(
   const { first = 0, last = SLOTS } = pieces.find(({ shard }) => shard === seats.get(server)?.shard) ?? {};
   const source = clients.find(({ names }) => names.some(isTrafficName))?.box ?? grid;
   const middle = (source.left + source.right) / 2;
+  // Requests would cross the names and texts of pins. Those for a hot key are meant to meet at its name.
+  const startsAtBar =
+    !client || (!isHeavy && pins.length > 0 && texts.some(({ key }) => key.startsWith('pin')));
   function toGrid(share: number, lane: number, slot = first + (lane + 0.5) * (last - first)): Point {
     const across = Math.max(-0.5, Math.min(0.5, bar ? (slot - first) / (last - first + 1) - 0.5 : lane));
     const end = {
@@ -51,7 +54,7 @@ export function shardsStreamTo(
     };
     if (!bar) return pointBetween({ x: middle + lane * 3 * em, y: client?.bottom ?? 0 }, end, share);
     const x = slotX(bar, slot);
-    if (!client) return pointBetween({ x, y: bar.bottom }, end, share);
+    if (startsAtBar) return pointBetween({ x, y: bar.bottom }, end, share);
     return share < SHARE_TO_BAR
       ? pointBetween({ x: middle, y: client.bottom }, { x, y: bar.top - 3 }, share / SHARE_TO_BAR)
       : pointBetween({ x, y: bar.bottom + 3 }, end, (share - SHARE_TO_BAR) / (1 - SHARE_TO_BAR));
@@ -64,8 +67,11 @@ export function shardsStreamTo(
       belowGridTop && share > SHARE_TO_GRID
         ? belowGridTop((share - SHARE_TO_GRID) / (1 - SHARE_TO_GRID), lane)
         : toGrid(belowGridTop ? share / SHARE_TO_GRID : share, lane, slot),
-    stop: belowGridTop ? 0.95 : client && bar ? 0.76 : 0.5,
-    failures: (share, lane) => ({ x: x + lane * spread, y: top - em * (1.75 - 1.5 * share) }),
+    stop: belowGridTop ? 0.95 : bar && !startsAtBar ? 0.76 : 0.5,
+    failures: (share, lane) => ({
+      x: x + lane * spread,
+      y: (path.length > 1 ? top : entry.y + 4) - em * (1.75 - 1.5 * share),
+    }),
     mostRate: isHeavy ? Infinity : 150,
   };
 }

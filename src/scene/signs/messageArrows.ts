@@ -36,10 +36,7 @@ interface ArrowSurroundings extends Typography {
   readonly labels: readonly Box[];
   /** The boxes that an arrow's text avoids. */
   readonly boxes: readonly Box[];
-  /**
-   * The boxes that a text covers only if nothing else is free. On a dead server's card, it would seem to
-   * belong to that server.
-   */
+  /** The boxes that a text covers only if nothing else is free. */
   readonly avoided: readonly Box[];
   readonly isBrief?: boolean;
   readonly placed: readonly (ArrowShape & { readonly dots: readonly Circle[] })[];
@@ -240,7 +237,7 @@ export function arrowShapes(
   messages: readonly ArrowMessage[],
   { occupied, before, ...request }: ArrowRequest,
 ): ArrowShape[] {
-  const { nodes, chips, pills, walls, layout, clients } = request.scene;
+  const { nodes, chips, pills, walls, clients } = request.scene;
   const labels = [
     ...nodes.flatMap(({ label }) => (label ? (label.kept ?? labelLineBoxes(label, request)) : [])),
     ...nodes.flatMap(ballotBoxes),
@@ -252,10 +249,7 @@ export function arrowShapes(
     ...request,
     labels,
     placed,
-    avoided: nodes.flatMap(({ name, look }) => {
-      const card = look === 'dead' && layout.nodeTargets?.find((each) => each.name === name);
-      return card ? { ...card.box, top: card.box.top - 1.6 * request.type.facts } : [];
-    }),
+    avoided: [],
     boxes: [...labels, ...occupied, ...pills.map(pillBox), ...cutBounds(walls, request)],
     circles: nodes.flatMap((node) => nodeFootprint(node, node.crowned)),
   };

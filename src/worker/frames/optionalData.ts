@@ -29,13 +29,14 @@ export function readOptionalData(
   simulation: Pick<Simulation, 'read'>,
   nodes: Survey['nodes'],
   followed: readonly string[],
-): Pick<DataView, keyof DataWanted | 'initialMaxmemory'> {
+): Pick<DataView, keyof DataWanted | 'initialMaxmemory' | 'initialCommandTime'> {
   const { wanted, elapsedMs } = optionalData;
   const { tiles, placement, evictions, storage } = wanted;
   optionalData.elapsedMs = placement ? 0 : Infinity;
   return simulation.read(({ run, config }) => ({
     ...(tiles && { tiles: optionalData.readTiles(run, nodes, tiles, config) }),
     ...(placement && {
+      initialCommandTime: config['command-time'],
       placement: optionalData.readPlacement(run, { ...placement, config, followed, elapsedMs }),
     }),
     ...(evictions && { evictions: evictionsIn(run) }),

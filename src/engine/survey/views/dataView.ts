@@ -32,6 +32,8 @@ export interface DataView {
   readonly isHeavy?: boolean;
   /** The world's `maxmemory` at time 0, as in redis.conf. */
   readonly initialMaxmemory?: string;
+  /** The µs that a command takes on a server whose own speed has not been changed. */
+  readonly initialCommandTime?: number;
   /**
    * The writes of each server as tiles. It and the next three are present only if `DataWanted` asks for them.
    */

@@ -1,0 +1,139 @@
+// Lays the labelled arrows of messages, such as votes, into the lanes of the Shards view. A label sits on the
+// horizontal part of its arrow, between the lines that cross the lane. Pure.
+import { arrowWordings } from '../diagram/arrowMessages';
+import type { ArrowMessage } from '../diagram/arrowMessages';
+import type { Typography } from '../diagram/fontSizes';
+import { overlaps, padBox } from '../diagram/geometry';
+import type { Box, Point } from '../diagram/geometry';
+import type { ArrowKind, StageInput } from '../diagram/input';
+import { measurePath } from '../diagram/paths';
+import type { ArrowShape } from '../signs/messageArrows';
+import { laneRoute } from './lanes';
+import type { LaneRoute } from './lanes';
+import { withRoundCorners } from './routes';
+import type { ShardsScene } from './shapes';
+
+/** The kinds of messages that one node sends to several. In the others, several nodes write to one. */
+const broadcastKinds: ReadonlySet<ArrowKind> = new Set(['voteRequest', 'promote', 'publish']);
+
+interface RoutedMessage extends LaneRoute {
+  readonly message: ArrowMessage;
+  readonly wordings: readonly string[];
+}
+
+type Label = NonNullable<ArrowShape['words']>;
+
+const runLength = ({ run: [start, end] }: LaneRoute): number => Math.abs(end.x - start.x);
+
+const runBox = ({ run: [start, end] }: LaneRoute): Box =>
+  padBox({ left: Math.min(start.x, end.x), right: Math.max(start.x, end.x), top: end.y, bottom: end.y }, 1);
+
+/** Returns the x of each vertical part of these lines that comes within `reach` px of the height `y`. */
+const crossingsAt = (y: number, reach: number, lines: readonly (readonly Point[])[]): number[] =>
+  lines.flatMap((points) =>
+    points.flatMap((point, at) => {
+      const next = points[at + 1];
+      if (next?.x !== point.x) return [];
+      return Math.min(point.y, next.y) < y + reach && Math.max(point.y, next.y) > y - reach ? point.x : [];
+    }),
+  );
+
+/**
+ * Returns a label in the first stretch of the route's horizontal part that is long enough and free. The
+ * `lines` divide that part into stretches.
+ */
+function labelOn(
+  { run: [start, end] }: LaneRoute,
+  text: string,
+  lines: readonly (readonly Point[])[],
+  taken: readonly Label[],
+  { type, measure }: Typography,
+): Label | null {
+  const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
+  const halfHeight = type.facts * 0.72;
+  const stops = [start.x, ...crossingsAt(start.y, halfHeight, lines), end.x]
+    .filter((x) => (x - start.x) * (x - end.x) <= 0)
+    .toSorted((a, b) => Math.abs(a - start.x) - Math.abs(b - start.x));
+  const level = { top: start.y - halfHeight, bottom: start.y + halfHeight };
+  const boxes = stops.flatMap((x, at) => {
+    const length = (stops[at + 1] ?? x) - x;
+    const count = Math.floor(Math.abs(length) / (2 * halfWidth + type.facts * 0.6));
+    const shares = count > 1 ? [0.25, 0.75] : count === 1 ? [0.5] : [];
+    return shares
+      .map((share) => x + share * length)
+      .map((middle) => ({ ...level, left: middle - halfWidth, right: middle + halfWidth }));
+  });
+  const box = boxes.find((each) => taken.every((other) => !overlaps(padBox(each, 1), other.box)));
+  return box ? { text, box } : null;
+}
+
+/**
+ * Returns the labels of arrows that say the same, in the longest wording that fits on all of them. A label may
+ * cover a replication link only if it has no other place.
+ */
+function labelsOf(
+  group: readonly RoutedMessage[],
+  lines: Readonly<Record<'arrows' | 'links', readonly (readonly Point[])[]>>,
+  taken: readonly Label[],
+  letters: Typography,
+): (Label | null)[] {
+  const attempts = [[...lines.arrows, ...lines.links], lines.arrows, []].flatMap((avoided) =>
+    (group[0]?.wordings ?? []).map((text) => {
+      const labels: (Label | null)[] = [];
+      for (const route of group)
+        labels.push(
+          labelOn(route, text, avoided, [...taken, ...labels.flatMap((each) => each ?? [])], letters),
+        );
+      return labels;
+    }),
+  );
+  const countOf = (labels: readonly (Label | null)[]): number => labels.filter(Boolean).length;
+  return attempts.reduce((best, next) => (countOf(next) > countOf(best) ? next : best), []);
+}
+
+/** Leaves out each failure report that would run along another arrow. The suspect's label counts them all. */
+function withoutCrowdedReports(all: readonly RoutedMessage[]): RoutedMessage[] {
+  const kept: RoutedMessage[] = [];
+  for (const route of all)
+    if (route.message.kind !== 'report' || kept.every((other) => !overlaps(runBox(route), runBox(other))))
+      kept.push(route);
+  return kept;
+}
+
+export function shardsMessageArrows(
+  messages: readonly ArrowMessage[],
+  { layout, links }: ShardsScene,
+  { texts }: StageInput,
+  letters: Typography,
+): ArrowShape[] {
+  const routes = messages.flatMap((message): RoutedMessage[] => {
+    const { kind, from, to } = message;
+    const route = broadcastKinds.has(kind) ? laneRoute(to, from, layout) : laneRoute(from, to, layout);
+    return route ? [{ ...route, message, wordings: arrowWordings(message, texts) }] : [];
+  });
+  const shown = withoutCrowdedReports(routes);
+  const lines = {
+    arrows: shown.map(({ points }) => points),
+    links: links.flatMap(({ master, key }) => {
+      const from = layout.seats.get(master);
+      const to = layout.seats.get(key);
+      return from && to ? [layout.route(from, to, layout).points] : [];
+    }),
+  };
+  const labels = new Map<RoutedMessage, Label>();
+  for (const wording of new Set(shown.map(({ wordings }) => wordings[0]))) {
+    const group = shown
+      .filter(({ wordings }) => wordings[0] === wording)
+      .toSorted((a, b) => runLength(a) - runLength(b));
+    const placed = labelsOf(group, lines, [...labels.values()], letters);
+    group.forEach((route, at) => placed[at] && labels.set(route, placed[at]));
+  }
+  return routes.map((route) => {
+    const { message, points } = route;
+    const words = labels.get(route) ?? null;
+    const path = measurePath(
+      withRoundCorners(broadcastKinds.has(message.kind) ? points.toReversed() : points),
+    );
+    return { ...message, path, words, isLeftOut: message.kind === 'report' && !words };
+  });
+}

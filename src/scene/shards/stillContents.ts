@@ -1,0 +1,66 @@
+// Measures what the fullest card of the Shards view holds, so that a still reserves no more room than that.
+// A picture that moves keeps room for what may come. Pure.
+import type { ServerKeys } from '../../engine/survey/view';
+import type { ViewLayoutRequest } from '../stage/view';
+import { keyChipWidth } from './keys';
+import { USUAL_SQUARE_COUNT } from './squareRoom';
+import { largestCount, plannedKeysEach } from './squares';
+
+/**
+ * Widths in em: of a card's padding, of the gap after a key, of a text like "+12 more", and of a card that
+ * has room for the longest status.
+ */
+const widthsInEm = { padding: 1.4, gap: 0.35, tail: 6, header: 22 } as const;
+
+/** Returns the width in px of each key, value and count that a server's card lists. */
+function itemWidths({ name, count, keys }: ServerKeys, request: ViewLayoutRequest): number[] {
+  const { key: followed, data, texts } = request.input;
+  const em = request.type.facts;
+  const named = keys.filter(({ reason }) => reason !== undefined || !data?.placement?.hasManyKeys);
+  const value = followed?.chips.find(({ node, isEmpty, differs }) => node === name && (differs || !isEmpty));
+  const lost = followed?.lost?.filter(({ master }) => master === name) ?? [];
+  const chips = [
+    ...named.map(({ key }) => key),
+    ...lost.map(({ key }) => texts.shards.older(key)),
+    ...(value?.wordings.slice(0, 1) ?? []),
+  ];
+  const widths = chips.map((text) => keyChipWidth(text, request) + widthsInEm.gap * em);
+  return widths.length > 0 && named.length < count ? [...widths, widthsInEm.tail * em] : widths;
+}
+
+function keyLinesOf(server: ServerKeys, width: number, request: ViewLayoutRequest): number {
+  let lines = 0;
+  let free = 0;
+  for (const itemWidth of itemWidths(server, request)) {
+    if (itemWidth > free) {
+      lines++;
+      free = width - widthsInEm.padding * request.type.facts;
+    }
+    free -= itemWidth;
+  }
+  return lines;
+}
+
+/** Returns the width in em at which each card has its keys in one line, or Infinity if a card needs all it can get. */
+export function sufficientCardWidth(request: ViewLayoutRequest): number {
+  const { isStill, data } = request.input;
+  if (!isStill || !data?.placement || data.placement.hasManyKeys || data.isHeavy) return Infinity;
+  const lineWidths = data.placement.servers.map((server) =>
+    itemWidths(server, request).reduce(
+      (sum, width) => sum + width / request.type.facts,
+      widthsInEm.padding + 0.1,
+    ),
+  );
+  return Math.max(widthsInEm.header, ...lineWidths);
+}
+
+/** Returns the number of squares and the largest number of lines of keys that a card of this width (px) is for. */
+export function cardCapacity(width: number, request: ViewLayoutRequest) {
+  const placement = request.input.isStill && request.input.data?.placement;
+  if (!placement) return { squareCount: USUAL_SQUARE_COUNT, maxKeyLines: Infinity };
+  const squareCount = Math.ceil(largestCount(placement) / plannedKeysEach(placement));
+  return {
+    squareCount: Math.min(USUAL_SQUARE_COUNT, Math.max(1, squareCount)),
+    maxKeyLines: Math.max(0, ...placement.servers.map((server) => keyLinesOf(server, width, request))),
+  };
+}
