@@ -9,9 +9,9 @@ test.describe('without JavaScript', () => {
     await page.getByRole('link', { name: 'Lost writes: what does OK promise?' }).click();
     await expect(page.getByRole('heading', { level: 1 })).toHaveText('Lost writes: what does OK promise?');
     const question = page.locator('details', { hasText: 'Show the answer' }).first();
-    await expect(question.locator('p')).toBeHidden();
+    await expect(question.locator('img')).toBeHidden();
     await question.locator('summary').click();
-    await expect(question.locator('p')).toBeVisible();
+    await expect(question.locator('img')).toBeVisible();
     const picture = page.getByRole('img', { name: /n4: replica of n1/ }).first();
     expect(
       await picture.evaluate((image: HTMLImageElement) => image.decode().then(() => image.naturalWidth)),

@@ -103,7 +103,13 @@ test('the story is told in its order: question, what is done, picture, why', () 
   expect(places).toEqual(places.toSorted((a, b) => a - b));
   expect(places).not.toContain(-1);
   expect(page).not.toContain('run for=');
-  expect(page).toContain('<summary>Show the answer</summary><p>n4 <code>new</code></p></details>');
+  expect(page).toContain('<summary>Show the answer</summary><p>n4 <code>new</code></p>');
+});
+
+test('the picture of a result, its caption and its explanation are folded away with the answer', () => {
+  const unfolded = page.replaceAll(/<details>.*?<\/details>/gs, '');
+  expect(unfolded).toContain('Who is master?');
+  expect(unfolded).not.toMatch(/2\.svg|n4 is|That is/);
 });
 
 test('lists and links are formatted, and relative links start at the root of the site', () => {

@@ -129,14 +129,15 @@ function stepHtml(
   const figure = article.figures.find((each) => each.step === step);
   const right = question?.answers.find(({ isRight }) => isRight)?.text ?? '';
   const why = blocksHtml(because, links);
+  const picture = figure ? figureHtml(figure, article) : '';
+  // What a step does leads to its answer, so its picture and its explanation are folded away with that.
+  const outcome = does ? `${doBlockHtml(does, words, links)}\n${picture}\n${why}` : '';
   return [
     '<div class="step">',
     blocksHtml(text, links),
+    does ? '' : picture,
     question ? questionHtml(question, { id: article.name, step, seed: null }, links) : '',
-    question ? detailsHtml(words.answer, `<p>${lineHtml(right, links)}</p>${does ? '' : why}`) : '',
-    does ? doBlockHtml(does, words, links) : '',
-    figure ? figureHtml(figure, article) : '',
-    does ? why : '',
+    question ? detailsHtml(words.answer, `<p>${lineHtml(right, links)}</p>${outcome || why}`) : outcome,
     challenge ? challengeHtml(challenge, step, article) : '',
     '</div>',
   ]
