@@ -69,7 +69,7 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   }
   await expect(node(page, 'n4')).toHaveAttribute('data-promoted', 'true');
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
-  await expect(page.locator('.present-next')).toHaveText('Bring n1 back');
+  await expect(page.locator('.present-press')).toHaveText('Next: Can a write get lost?');
   expect(await page.locator('.sentence').textContent()).toContain('without service');
   expect(await page.locator('.stage').boundingBox()).toEqual(box);
   for (const event of ['sends the client to n4', 'n4 is the new master', 'vote has arrived']) {

@@ -190,7 +190,7 @@ test('a link is refused in words, markup in it stays text, and the page says wha
   await expect(page.getByRole('alert')).toContainText(markup);
   await expect(page.locator('img, [data-node]')).toHaveCount(0);
   expect(await seriousViolations(page)).toEqual([]);
-  await page.getByRole('link', { name: 'A partition' }).click();
+  await page.getByRole('link', { name: 'A network split' }).click();
   await firstFrame(page);
   expect(new URL(page.url()).hash).toBe('');
 });

@@ -88,7 +88,7 @@ test('a run that the first release kept opens whole', async ({ page }) => {
   const kept = readFileSync(join(root, 'src/runs/share/testdata/released-kept.txt'), 'utf8');
   await page.addInitScript((text) => localStorage.setItem('hashslot.run', text), kept);
   await openPage(page);
-  await expect(page.getByText('A partition, 3 actions, at 0:13.8')).toBeVisible();
+  await expect(page.getByText('A network split, 3 actions, at 0:13.8')).toBeVisible();
   await expectBack(page, 'n2, n6');
   await expectBranches(page, 2);
 });

@@ -1,5 +1,5 @@
 // Looks at a run as a paused page does, without a page: the same host sends the same frames. Boundary: no language and no drawing.
-import type { Config, TimedAction } from '../../engine';
+import type { Action, Config, TimedAction } from '../../engine';
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { StageInput } from '../../scene/diagram/input';
 import {
@@ -34,6 +34,8 @@ export interface Moment extends Pick<
   readonly writesLost: number;
   readonly keyView: KeyView | null;
   readonly hash: string | null;
+  /** Whether the servers are still reacting to the last change. */
+  readonly isWaiting: boolean;
 }
 
 export interface Watcher {
@@ -46,6 +48,8 @@ export interface Watcher {
    * later step of the work gets the next frame.
    */
   play(from: number, until: number): Work<Frame>;
+  /** Takes the actions, plays on as one press of a presentation clicker does, and returns the moment of the pause. */
+  pressClicker(actions: readonly Action[]): Work<Moment>;
 }
 
 const JUMP_TICK_MS = 100;
@@ -85,6 +89,14 @@ export function watch(run: WatchedRun, follow: string | null): Watcher {
       return (yield* jump({ type: 'want', wanted })).data;
     },
     play: (at, until) => jump({ type: 'replaceTimeline', timeline, at, until }),
+    *pressClicker(actions) {
+      let frame = yield* jump(...actions.map((action) => ({ type: 'act', action }) as const), {
+        type: 'skip',
+      });
+      if (frame.playing) frame = yield* jump({ type: 'skip' }); // a second press plays at top speed
+      while (frame.playing) frame = yield* jump();
+      return { ...(yield* this.momentAt(frame.at)), isWaiting: frame.isWaiting === true };
+    },
   };
 }
 
@@ -118,6 +130,7 @@ function momentOf(frame: Frame, { config, seed, view }: WatchedRun): Moment {
     exchanges,
     clientDetails: formatClients(frame.clientDetails),
     hash,
+    isWaiting: frame.isWaiting === true,
     keyView: frame.keyView ?? null,
   };
 }

@@ -1,39 +1,80 @@
-// A moment of a scenario as a picture without words. Boundary: the build calls it; the page gets only the result.
-import { parseConfig } from '../../engine';
-import type { Config, Instant } from '../../engine';
+// Draws a moment of a scenario as a small picture without words.
+// Boundary: the build calls it; the page gets only the result.
 import { catalogue } from '../../i18n/en';
-import { defaultView } from '../../runs/share/defaultView';
-import { presetFor } from '../../runs/share/presets';
-import type { Topic } from '../../runs/share/topics';
-import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
+import type { Box } from '../../scene/diagram/geometry';
+import { estimateTextWidth } from '../../scene/diagram/fontSizes';
+import type { Scene } from '../../scene/diagram/shapes';
+import { createStageState } from '../../scene/stage/stageState';
+import { drawVirtualSvg, stagePrinter } from '../../scene/stage/still';
 import { stageViews } from '../../scene/views';
+import { drawnBounds } from '../figure/drawnBounds';
 import { inputFrom } from '../figure/moment';
-import { watch } from '../figure/watch';
-import { carryOut } from '../figure/work';
+import type { Moment } from '../figure/watch';
+import type { Work } from '../figure/work';
+import type { PlayedScenario } from './ending';
 
 export const SIZE = { width: 560, height: 340 } as const;
+const MARGIN_PX = 14;
+const MAX_ZOOM = 1.8;
 
-/** Draws the picture of a topic's card, in the view in which the playground opens its scenario. */
-export function drawThumbnail({ scenario, thumbnail: { after, actions = [] } }: Topic) {
-  const preset = presetFor(scenario);
-  const instant = (seconds: number) => Math.round(preset.from + seconds * 1_000_000) as Instant;
-  const timeline = [
-    ...preset.timeline,
-    ...actions.map(([seconds, action]) => ({ at: instant(seconds), action })),
-  ];
-  const watcher = watch({ config: parseConfig(preset.config) as Config, seed: preset.seed, timeline }, null);
+/** The layers that mean nothing without their words. */
+const wordyLayers = ['client', 'rays', 'pills', 'tags', 'arrows'];
+
+export interface Thumbnail {
+  readonly svg: string;
+  readonly scene: Scene;
+  /** Returns where a box of the scene is in the picture. */
+  readonly place: (box: Box) => Box;
+}
+
+/** Returns the transform that centres a drawing in the picture, and enlarges it to fill that. */
+function fitToPicture({ left, right, top, bottom }: Box): { x: number; y: number; zoom: number } {
+  const largest = Math.min(
+    MAX_ZOOM,
+    (SIZE.width - 2 * MARGIN_PX) / (right - left),
+    (SIZE.height - 2 * MARGIN_PX) / (bottom - top),
+  );
+  const zoom = Math.round(largest * 100) / 100;
+  return {
+    x: Math.round((SIZE.width - zoom * (left + right)) / 2),
+    y: Math.round((SIZE.height - zoom * (top + bottom)) / 2),
+    zoom,
+  };
+}
+
+/** Draws one of the pauses of a scenario. Requests are left out, unless `hasRequests` is set. */
+export function* drawThumbnail(
+  { watcher, view: viewName }: PlayedScenario,
+  { at }: Moment,
+  hasRequests: boolean,
+): Work<Thumbnail> {
+  const view = stageViews[viewName];
+  const staging = createStageState(SIZE, estimateTextWidth, view);
+  const input = { ...inputFrom(yield* watcher.momentAt(at), catalogue), exchanges: [] };
+  const first = drawVirtualSvg(staging, input);
+  const wanted = view.wants?.(first.scene.layout);
+  const { root, scene } = wanted
+    ? drawVirtualSvg(staging, { ...input, data: yield* watcher.dataWith(wanted) })
+    : first;
+  const omitted = hasRequests ? wordyLayers : [...wordyLayers, 'traffic'];
   const printer = stagePrinter('target');
-  const view = stageViews[defaultView({ config: preset.config, scenario })];
-  const draw = createStillRenderer(SIZE, printer, view);
-  function* shoot() {
-    const input = { ...inputFrom(yield* watcher.momentAt(instant(after)), catalogue), exchanges: [] };
-    const wanted = view.wants?.(draw(input).scene.layout);
-    return draw(wanted ? { ...input, data: yield* watcher.dataWith(wanted) } : input);
-  }
-  const { layers, scene } = carryOut(shoot());
-  const body = layers
-    .flat()
+  const shapes = root.children
+    .filter((layer) => {
+      const name = layer.getAttribute('class')?.replace('hs-layer-', '');
+      return name !== undefined && !omitted.includes(name); // the dots of messages have no named layer
+    })
+    .flatMap((layer) => printer.children(layer, [root]))
     .join('')
     .replaceAll(/<text\b.*?<\/text>/gs, '');
-  return { scene, svg: printer.file({ ...SIZE, title: '', body }) };
+  const bounds = drawnBounds(shapes);
+  if (!bounds) throw new Error('a thumbnail is empty');
+  const { x, y, zoom } = fitToPicture(bounds);
+  const body = `<g transform="translate(${x},${y}) scale(${zoom})">${shapes}</g>`;
+  const place = ({ left, right, top, bottom }: Box): Box => ({
+    left: x + zoom * left,
+    right: x + zoom * right,
+    top: y + zoom * top,
+    bottom: y + zoom * bottom,
+  });
+  return { scene, place, svg: printer.file({ ...SIZE, title: '', body }) };
 }

@@ -1,25 +1,44 @@
-// The pictures of the catalogue, and where the legend finds each sign in them.
+// The pictures of the catalogue, and where the legend finds each sign in them. A topic's card shows the
+// picture on which the topic ends.
 import type { Sign } from '../../i18n/topics';
 import { topics } from '../../runs/share/topics';
-import type { TopicName } from '../../runs/share/topics';
+import type { Topic } from '../../runs/share/topics';
+import { hasConnectionPool } from '../../story/state/run';
+import { carryOut } from '../figure/work';
+import type { Work } from '../figure/work';
 import { SIZE, drawThumbnail } from './draw';
-import { signPlaces } from './signs';
+import type { Thumbnail } from './draw';
+import { playScenario } from './ending';
+import { faultPictures, signPlaces } from './signs';
+import type { PictureName } from './signs';
 
 export interface Thumbnails {
   readonly size: typeof SIZE;
-  /** The SVG file of each topic. With the fragment #dark it is dark. */
-  readonly pictures: Readonly<Record<TopicName, string>>;
-  readonly signs: Readonly<Record<Sign, { readonly topic: TopicName; readonly viewBox: string }>>;
+  /** The SVG file of each picture. With the fragment #dark it is dark. */
+  readonly pictures: Readonly<Record<PictureName, string>>;
+  readonly signs: Readonly<Record<Sign, { readonly picture: PictureName; readonly viewBox: string }>>;
+}
+
+/** Draws the card of a topic, and the picture of its fault if the legend needs that. */
+export function* drawPicturesOf({ name, scenario }: Topic): Work<[PictureName, Thumbnail][]> {
+  const played = yield* playScenario(scenario);
+  const { ending, pauses } = played;
+  const isAboutLoad = hasConnectionPool(ending.known.run.config);
+  const pictures: [PictureName, Thumbnail][] = [[name, yield* drawThumbnail(played, ending, isAboutLoad)]];
+  const faultPicture = faultPictures[name];
+  if (faultPicture && pauses[0]) pictures.push([faultPicture, yield* drawThumbnail(played, pauses[0], true)]);
+  return pictures;
 }
 
 export function drawThumbnails(): Thumbnails {
-  const drawn = new Map(topics.map((topic) => [topic.name, drawThumbnail(topic)]));
-  const signs = Object.entries(signPlaces).map(([sign, [topic, find]]) => {
-    const scene = drawn.get(topic)?.scene;
-    const box = scene && find(scene);
-    if (!box) throw new Error(`the picture of ${topic} has no ${sign}`);
+  const drawn = new Map(topics.flatMap((topic) => carryOut(drawPicturesOf(topic))));
+  const signs = Object.entries(signPlaces).map(([sign, [picture, find]]) => {
+    const thumbnail = drawn.get(picture);
+    const found = thumbnail && find(thumbnail.scene);
+    if (!found) throw new Error(`the picture ${picture} has no ${sign}`);
+    const box = thumbnail.place(found);
     const viewBox = [box.left, box.top, box.right - box.left, box.bottom - box.top].map(Math.round).join(' ');
-    return [sign, { topic, viewBox }] as const;
+    return [sign, { picture, viewBox }] as const;
   });
   const pictures = Object.fromEntries([...drawn].map(([name, { svg }]) => [name, svg]));
   return { size: SIZE, pictures, signs: Object.fromEntries(signs) } as Thumbnails;

@@ -7,6 +7,16 @@ import type { FlowScene, TileShape } from '../../scene/flow/shapes';
 import type { RingScene } from '../../scene/ring/shapes';
 import type { ShardsScene } from '../../scene/shards/shapes';
 
+/** A topic's card, or one of the pictures that only the legend uses. */
+export type PictureName = TopicName | 'outage' | 'overload' | 'gap';
+
+/** Names the picture at a topic's first pause, which has the signs of a fault that are gone by its end. */
+export const faultPictures: Readonly<Partial<Record<TopicName, PictureName>>> = {
+  failover: 'outage',
+  load: 'overload',
+  resync: 'gap',
+};
+
 type SceneBoxFinder = (scene: Scene) => Box | undefined;
 
 const around = (at: Point | undefined, width: number, height = width): Box | undefined =>
@@ -29,13 +39,6 @@ const node =
   (scene) => {
     const { x = 0, y = 0, r = 0 } = seat(scene, name) ?? {};
     return around({ x, y: y - (crown * r) / 2 }, 2.3 * r, (2.3 + crown) * r);
-  };
-
-const leftOf =
-  (name: string): SceneBoxFinder =>
-  (scene) => {
-    const { x = 0, y = 0, r = 0 } = seat(scene, name) ?? {};
-    return { left: x - r - 24, right: x - r - 1, top: y - 16, bottom: y + 20 };
   };
 
 /** Finds a box on the line from the ring's middle to a node. `radius` is in radii of the ring. */
@@ -74,17 +77,17 @@ const tile =
     );
   };
 
-export const signPlaces: Readonly<Record<Sign, readonly [TopicName, SceneBoxFinder]>> = {
+export const signPlaces: Readonly<Record<Sign, readonly [PictureName, SceneBoxFinder]>> = {
   master: ['resync', node('n1', 0.7)],
-  replica: ['failover', node('n4')],
+  replica: ['failover', node('n5')],
   dead: ['loss', node('n1')],
   sentinel: ['sentinel', node('s1')],
   replication: ['failover', (scene) => around(between(seat(scene, 'n2'), seat(scene, 'n5'), 0.5), 56, 30)],
-  requests: ['failover', towards('n2', 0.5, 36)],
-  failures: ['loss', leftOf('n1')],
+  requests: ['outage', towards('n2', 0.5, 36)],
+  failures: ['outage', towards('n1', 1.2, 44)],
   cut: ['splitBrain', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 22)],
   arc: ['failover', arc(0.92)],
-  unserved: ['failover', arc(0.26)],
+  unserved: ['outage', arc(0.26)],
   bar: ['slots', (scene) => shardsOf(scene).bar[0]?.box],
   key: ['slots', (scene) => shardsOf(scene).cards[0]?.keys[0]?.box],
   squares: [
@@ -98,10 +101,10 @@ export const signPlaces: Readonly<Record<Sign, readonly [TopicName, SceneBoxFind
       }))[0],
   ],
   load: ['growth', (scene) => shardsOf(scene).gauges[0]?.box],
-  queue: ['load', (scene) => shardsOf(scene).queues[0]?.box],
+  queue: ['overload', (scene) => shardsOf(scene).queues[0]?.box],
   copied: ['resync', tile('copied')],
-  onlyHere: ['resync', tile('only-here')],
-  missing: ['resync', tile('missing')],
+  onlyHere: ['gap', tile('only-here')],
+  missing: ['gap', tile('missing')],
   atRisk: ['splitBrain', tile('at-risk')],
   lost: ['loss', tile('lost')],
 };

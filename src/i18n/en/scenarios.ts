@@ -5,11 +5,11 @@ const slowed = 'slowed to about 100 requests a second, so that you can watch the
 
 export const scenarios: ScenarioTexts = {
   alone: {
-    title: 'One server, nothing on disk',
+    title: 'A restart with nothing on disk',
     summary: 'Kill it, restart it, and everything is gone',
   },
   'alone-rdb': {
-    title: 'One server, RDB file',
+    title: 'A restart with an RDB file',
     summary: 'An RDB file every few seconds: what came after it is gone',
     opening: {
       title: 'A server that saves now and then',
@@ -17,7 +17,7 @@ export const scenarios: ScenarioTexts = {
     },
   },
   'alone-aof': {
-    title: 'One server, append-only file',
+    title: 'A restart with an append-only file',
     summary: 'Synced every second: almost all comes back',
     opening: {
       title: 'A server that logs every write',
@@ -63,6 +63,14 @@ export const scenarios: ScenarioTexts = {
   sentinel: {
     title: 'Three sentinels',
     summary: 'Kill the master: the sentinels agree, elect a leader, promote',
+  },
+  'two-masters': {
+    title: 'Two masters at once',
+    summary: 'Each side of a cut takes writes of its own',
+    opening: {
+      title: 'The network is about to be cut',
+      line: 'The sentinels promote n2, but n1 does not hear of it. Then both take writes.',
+    },
   },
   'split-brain': {
     title: 'Split brain',
@@ -113,15 +121,15 @@ export const scenarios: ScenarioTexts = {
     },
   },
   'lagging-replica': {
-    title: 'A lagging replica',
-    summary: 'Acknowledged writes get lost',
+    title: 'Lost writes',
+    summary: 'A master dies while its replicas lag',
     opening: {
       title: 'Replicas that are behind',
       line: 'n1 answers OK before they have the write. Kill n1: some acknowledged writes are lost.',
     },
   },
   partition: {
-    title: 'A partition',
+    title: 'A network split',
     summary: 'A minority stops, the majority goes on',
     opening: {
       title: 'The network is about to be cut',
@@ -153,7 +161,7 @@ export const scenarios: ScenarioTexts = {
     },
   },
   'hash-tags': {
-    title: 'Hash tags',
+    title: 'Keys, slots and hash tags',
     summary: 'MGET fails across slots, and works with braces',
     opening: {
       title: 'Three keys are about to be stored',
@@ -177,7 +185,7 @@ export const scenarios: ScenarioTexts = {
     },
   },
   'too-busy': {
-    title: 'Too many requests',
+    title: 'A server that is too slow',
     summary: 'One server cannot keep up, and requests queue',
     opening: { title: 'One server, before a rush', line: `It is ${slowed}` },
   },
@@ -190,8 +198,8 @@ export const scenarios: ScenarioTexts = {
     },
   },
   'scale-out': {
-    title: 'Scale out',
-    summary: 'Three masters are overloaded: add a fourth',
+    title: 'A cluster grows',
+    summary: 'Three masters are overloaded: scale out to four',
     opening: { title: 'Three masters, before a rush', line: `Each is ${slowed}` },
   },
   'hot-key': {

@@ -5,11 +5,11 @@ const slowed = '눈으로 따라갈 수 있도록 서버 속도를 초당 약 10
 
 export const scenarios: ScenarioTexts = {
   alone: {
-    title: '단일 서버, 디스크 저장 없음',
+    title: '디스크 저장 없이 재시작',
     summary: '디스크에 저장하지 않아 재시작하면 모든 데이터가 유실됩니다',
   },
   'alone-rdb': {
-    title: '단일 서버, RDB',
+    title: 'RDB 파일로 재시작',
     summary: '몇 초마다 RDB로 저장합니다. 마지막 저장 이후의 쓰기는 유실됩니다',
     opening: {
       title: '주기적으로 저장하는 서버',
@@ -17,7 +17,7 @@ export const scenarios: ScenarioTexts = {
     },
   },
   'alone-aof': {
-    title: '단일 서버, AOF',
+    title: 'AOF로 재시작',
     summary: 'AOF를 1초마다 동기화해 거의 모든 데이터가 복구됩니다',
     opening: {
       title: '모든 쓰기를 기록하는 서버',
@@ -63,6 +63,14 @@ export const scenarios: ScenarioTexts = {
   sentinel: {
     title: '센티널 3대',
     summary: '마스터를 종료하면 센티널이 합의하고 리더를 선출해 레플리카를 승격합니다',
+  },
+  'two-masters': {
+    title: '동시에 마스터 2대',
+    summary: '끊긴 네트워크의 양쪽이 서로 다른 쓰기를 받습니다',
+    opening: {
+      title: '곧 네트워크가 끊깁니다',
+      line: '센티널이 n2를 승격하지만 n1은 이를 모릅니다. 그 뒤로는 두 서버가 모두 쓰기를 받습니다.',
+    },
   },
   'split-brain': {
     title: '스플릿 브레인',
@@ -113,8 +121,8 @@ export const scenarios: ScenarioTexts = {
     },
   },
   'lagging-replica': {
-    title: '뒤처진 레플리카',
-    summary: 'OK 응답을 받은 쓰기가 유실됩니다',
+    title: '쓰기 유실',
+    summary: '레플리카가 뒤처진 상태에서 마스터가 종료됩니다',
     opening: {
       title: '뒤처진 레플리카',
       line: 'n1은 복제되기 전에 OK로 응답합니다. n1을 종료하면 OK로 응답한 쓰기 일부가 유실됩니다.',
@@ -153,7 +161,7 @@ export const scenarios: ScenarioTexts = {
     },
   },
   'hash-tags': {
-    title: '해시 태그',
+    title: '키, 슬롯, 해시 태그',
     summary: '슬롯이 달라 실패한 MGET을 중괄호로 해결합니다',
     opening: {
       title: '곧 키 3개를 저장합니다',
@@ -177,7 +185,7 @@ export const scenarios: ScenarioTexts = {
     },
   },
   'too-busy': {
-    title: '요청 과다',
+    title: '서버 1대로는 부족할 때',
     summary: '서버 1대가 요청을 감당하지 못해 대기열이 쌓입니다',
     opening: { title: '요청이 몰리기 전의 서버 1대', line: slowed },
   },
@@ -187,8 +195,8 @@ export const scenarios: ScenarioTexts = {
     opening: { title: '메모리가 7MB인 서버 1대', line: `키 하나가 32kB를 차지합니다. ${slowed}` },
   },
   'scale-out': {
-    title: '스케일 아웃',
-    summary: '과부하인 마스터 3대에 1대를 추가합니다',
+    title: '클러스터 확장',
+    summary: '과부하인 마스터 3대를 4대로 스케일 아웃합니다',
     opening: { title: '요청이 몰리기 전의 마스터 3대', line: slowed },
   },
   'hot-key': {

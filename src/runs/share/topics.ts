@@ -3,7 +3,7 @@
 // Boundary: the texts of the questions are in i18n.
 import { scenarioNamed, scenarioNames, scenarios } from './scenarios';
 import type { PresetName } from './scenarios';
-import type { Thumbnail, TopicName } from './scenarios/scenario';
+import type { TopicName } from './scenarios/scenario';
 
 export type { TopicName };
 
@@ -18,7 +18,6 @@ export interface Topic extends TopicRow {
   readonly name: TopicName;
   /** The scenario that the topic's card shows and opens. */
   readonly scenario: PresetName;
-  readonly thumbnail: Thumbnail;
   /** The topic's other scenarios. */
   readonly variants: readonly PresetName[];
 }
@@ -41,12 +40,9 @@ const rows: Readonly<Record<TopicName, TopicRow>> = {
 /** Joins a topic's row with its scenarios. The build calls it too, so a mistake in the table never reaches a page. */
 function topicNamed(name: TopicName): Topic {
   const members = scenarioNames.filter((scenario) => scenarios[scenario].topic === name);
-  const [card, secondCard] = members.flatMap((scenario) => {
-    const { thumbnail } = scenarios[scenario];
-    return thumbnail ? [{ scenario, thumbnail }] : [];
-  });
-  if (!card || secondCard) throw new Error(`the topic ${name} needs exactly one scenario with a thumbnail`);
-  return { name, ...rows[name], ...card, variants: members.filter((member) => member !== card.scenario) };
+  const [scenario, second] = members.filter((member) => scenarios[member].isMain);
+  if (!scenario || second) throw new Error(`the topic ${name} needs exactly one main scenario`);
+  return { name, ...rows[name], scenario, variants: members.filter((member) => member !== scenario) };
 }
 
 export const topics: readonly Topic[] = (Object.keys(rows) as TopicName[]).map(topicNamed);

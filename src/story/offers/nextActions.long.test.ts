@@ -65,7 +65,6 @@ function withClicker(state: NextActionState, change: Partial<ClickerPlace> = {})
 
 const untouched = stateAfter('three-masters', [2]);
 const failedOver = stateAfter('three-masters', [2, kill('n1'), 10]);
-const repaired = stateAfter('three-masters', [2, kill('n1'), 10, restart('n1'), 20]);
 
 describe('through a failover', () => {
   test('at first, the stage and the clicker offer the kill, and the story offers nothing', () => {
@@ -77,14 +76,16 @@ describe('through a failover', () => {
     expect(belowStory(failedOver, { isAtRest: false })).toBeUndefined();
     expect(withClicker(failedOver, { isRunGoingOn: true })).toBe('continue');
   });
-  test('then the story and the clicker offer the restart, and the stage offers nothing', () => {
+  test('then the story offers the restart, and the stage offers nothing', () => {
     expect(belowStory(failedOver)).toEqual(['restart n1*', 'kill n2', 'nextTopic', 'replay']);
-    expect(withClicker(failedOver)).toBe('restart n1');
     expect(onStage(failedOver)).toBeNull();
   });
   test('after the last step the clicker ends, unless it may not', () => {
-    expect(withClicker(repaired)).toBe('end');
-    expect(withClicker(repaired, { mayEnd: false })).toBe('continue');
+    expect(withClicker(failedOver)).toBe('end');
+    expect(withClicker(failedOver, { mayEnd: false })).toBe('continue');
+  });
+  test('the clicker offers the restart where that is a step of the guide', () => {
+    expect(withClicker({ ...failedOver, preset: 'six-masters-two-replicas' })).toBe('restart n1');
   });
 });
 

@@ -10,6 +10,7 @@ import { solutionMoveText } from '../panels/learn/moveText';
 import { languageCodes } from '../../runs/share/languages';
 import { printLink } from '../../runs/share/codec';
 import { RULES } from '../../runs/share/rules';
+import { topics } from '../../runs/share/topics';
 import { printTime } from '../../runs/transcript';
 import { articlePage } from './article';
 import type { Article, StepFigure, SolutionStep } from './article';
@@ -29,9 +30,10 @@ export async function writeArticles(
   isWanted = allPaths,
 ): Promise<ReadonlyMap<string, string>> {
   const files = new Map([['learn/learn.css', prose + style]]);
-  if (isWanted('learn/topics/'))
-    for (const [topic, svg] of Object.entries(drawThumbnails().pictures))
-      files.set(thumbnailPath(topic), svg);
+  if (isWanted('learn/topics/')) {
+    const { pictures } = drawThumbnails();
+    for (const { name } of topics) files.set(thumbnailPath(name), pictures[name]);
+  }
   const moments = new Map<string, readonly StepSnapshot[]>();
   for (const language of languageCodes) {
     const words = await loadCatalogue(language);

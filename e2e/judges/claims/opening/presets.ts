@@ -100,6 +100,11 @@ export const presetClaims: Readonly<Record<PresetName, Claim | null>> = {
       notes.flatMap(({ type }) => (type.endsWith('Resync') ? type : [])).join() ===
       'partialResync,fullResync',
   ),
+  'two-masters': after([1], ({ simulation }) => {
+    const writers = new Set(simulation.wholeLedger().map(({ by }) => by));
+    const { nodes } = simulation.survey();
+    return nodes.every(({ name, role }) => role === 'master' && writers.has(name));
+  }),
   'split-brain': (copy, screen) =>
     after([20], onlyFirstWrites)(copy, screen) &&
     after(['heal', 30], () => noted('+promoted-slave')(copy) && lost(copy) > 500)(copy, {

@@ -3,7 +3,7 @@ import type { Duration, TimedAction } from '../../../engine/record';
 import type { PlacedServer } from '../../../engine/servers';
 import { NEWEST_VERSION } from '../../../engine/versions';
 import type { Version } from '../../../engine/versions';
-import { at, commandAt, killAndRestart, noSteps, step } from './scenario';
+import { at, commandAt, killAndRestart, killOnly, noSteps, step } from './scenario';
 import type { Scenario, ScenarioWorld } from './scenario';
 
 const restartAt = (seconds: number, id: string, version?: Version): readonly TimedAction[] => [
@@ -86,9 +86,9 @@ export const clusterScenarios = {
   // The first page: a usual small cluster, whose traffic already flows.
   'three-masters': {
     topic: 'failover',
-    thumbnail: { after: 5, actions: [[2, { type: 'kill', id: 'n1' }]] },
+    isMain: true,
     view: 'ring',
-    guide: killAndRestart('n1'),
+    guide: killOnly('n1'),
     world: {
       config: { masters: 3, replicas: 1, rate: 100, 'slot-table': 'empty' },
       seed: 7,
@@ -113,10 +113,10 @@ export const clusterScenarios = {
   // Both replicas of n1 fall behind on lossy links. n5 lags less, so it has the better rank.
   'lagging-replica': {
     topic: 'loss',
-    thumbnail: { after: 11, actions: [[2, { type: 'kill', id: 'n1' }]] },
+    isMain: true,
     view: 'flow',
     formerView: 'ring',
-    guide: killAndRestart('n1'),
+    guide: killOnly('n1'),
     world: {
       config: { masters: 3, replicas: 2, rate: 200, reads: 0.5 },
       seed: 7,
@@ -130,9 +130,9 @@ export const clusterScenarios = {
   // Clients reach both sides, so the minority acknowledges writes that will not survive.
   partition: {
     topic: 'partition',
-    thumbnail: { after: 5 },
+    isMain: true,
     view: 'flow',
-    guide: { steps: [step('healAll')] },
+    guide: noSteps,
     world: {
       config: { masters: 3, replicas: 1, rate: 100, reads: 0.5 },
       seed: 7,
@@ -155,7 +155,7 @@ export const clusterScenarios = {
   // With this seed, n7 has a smaller id than n4, so n7 is the replica that migrates.
   'spare-replica': {
     topic: 'operations',
-    thumbnail: { after: 3, actions: [[2, { type: 'kill', id: 'n5' }]] },
+    isMain: true,
     view: 'shards',
     figureView: 'shards',
     guide: { steps: [step('kill', 'n5'), step('kill', 'n2')], awaitsReplicaMigration: true },
@@ -187,7 +187,7 @@ export const clusterScenarios = {
   },
   'hash-tags': {
     topic: 'slots',
-    thumbnail: { after: 12 },
+    isMain: true,
     view: 'shards',
     figureView: 'shards',
     guide: noSteps,

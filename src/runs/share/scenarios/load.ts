@@ -26,7 +26,7 @@ const risingLoad = (config: ScenarioWorld['config'], change: Omit<Workload, 'typ
 export const loadScenarios = {
   'too-busy': {
     topic: 'load',
-    thumbnail: { after: 8 },
+    isMain: true,
     view: 'shards',
     figureView: 'shards',
     guide: { steps: [step('faster', 'n1')] },
@@ -53,13 +53,7 @@ export const loadScenarios = {
   },
   'scale-out': {
     topic: 'growth',
-    thumbnail: {
-      after: 12,
-      actions: [
-        [7, { type: 'add' }],
-        [7, { type: 'operate', argv: ['scale-out'] }],
-      ],
-    },
+    isMain: true,
     view: 'shards',
     figureView: 'shards',
     guide: { steps: [step('scaleOut', 'n1')] },

@@ -1,6 +1,6 @@
 // What a scenario's row consists of, and the helpers with which rows are written. index.ts has the table.
 import type { Config } from '../../../engine/config';
-import type { Action, Instant, TimedAction } from '../../../engine/record';
+import type { Instant, TimedAction } from '../../../engine/record';
 import type { StageViewName } from '../stageViewNames';
 
 /** The topics of the catalogue. ../topics.ts has a row for each. */
@@ -64,18 +64,14 @@ export interface Guide {
   readonly awaitsReplicaMigration?: true;
 }
 
-/** The moment of a scenario that the card of its topic shows. Times are seconds after the scenario opens. */
-export interface Thumbnail {
-  readonly after: number;
-  /** Actions that are added to the script for this picture. */
-  readonly actions?: readonly (readonly [after: number, action: Action])[];
-}
-
 /** Everything about one scenario except its texts, which are in i18n/en/scenarios.ts and its translations. */
 export interface Scenario {
   readonly topic: TopicName;
-  /** Makes this the scenario that the topic's card shows and opens. Each topic has exactly one. */
-  readonly thumbnail?: Thumbnail;
+  /**
+   * Makes this the scenario that the topic's card opens. Each topic has exactly one. The card shows the picture
+   * on which its script and its guide end, so that picture must answer the topic's question.
+   */
+  readonly isMain?: true;
   /** The view of the playground and of the thumbnail. With null, the deployment decides. */
   readonly view: StageViewName | null;
   /** The view of a figure that names none. The default is the ring. It must not change after a release. */
@@ -94,6 +90,9 @@ export const step = (kind: GuideStep['kind'], who = ''): GuideStep => ({ kind, w
 
 /** Returns the usual guide: kill a node or a zone, then bring it back. */
 export const killAndRestart = (who: string): Guide => ({ steps: [step('kill', who), step('restart', who)] });
+
+/** Returns a guide that ends while the node is still dead, since its return would hide what has happened. */
+export const killOnly = (who: string): Guide => ({ steps: [step('kill', who)] });
 
 /** The guide of a scenario that a person only watches, or explores freely. */
 export const noSteps: Guide = { steps: [] };

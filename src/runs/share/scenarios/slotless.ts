@@ -1,6 +1,6 @@
 // The scenarios without a cluster: one server, replication and Sentinel.
 import type { Duration, TimedAction } from '../../../engine/record';
-import { at, commandAt, killAndRestart, noSteps, step } from './scenario';
+import { at, commandAt, killAndRestart, killOnly, noSteps, step } from './scenario';
 import type { Guide, Scenario, ScenarioWorld } from './scenario';
 
 /** Returns a world with one master and 100 requests a second. By default, it opens after one second. */
@@ -13,6 +13,8 @@ const oneMaster = (
 const standalone = { deployment: 'standalone', replicas: 0, reads: 0.5 } as const;
 const replication = { deployment: 'replication', replicas: 2 } as const;
 const sentinel = { deployment: 'sentinel', replicas: 2, 'down-after-milliseconds': 5000 } as const;
+/** A workload that writes the keys a, b, c and so on, one each second. */
+const lettersAsKeys = { rate: 1, reads: 0, keys: 26, distribution: 'alphabet', preload: 0 } as const;
 const minReplicas = { 'min-replicas-to-write': '1', 'min-replicas-max-lag': '3' };
 
 /** Puts the master with the clients on one side, and the sentinels and replicas on the other. */
@@ -41,7 +43,7 @@ export const slotlessScenarios = {
   // When it opens, the server has saved once.
   'alone-rdb': {
     topic: 'persistence',
-    thumbnail: { after: 2 },
+    isMain: true,
     view: 'flow',
     guide: killAndRestart('n1'),
     world: oneMaster({ ...standalone, parameters: { save: '5 1', appendonly: 'no' } }, [], at(7)),
@@ -54,7 +56,7 @@ export const slotlessScenarios = {
   },
   replicas: {
     topic: 'replication',
-    thumbnail: { after: 2 },
+    isMain: true,
     view: 'flow',
     guide: manualFailover,
     world: oneMaster({ ...replication, reads: 0.5 }),
@@ -92,18 +94,14 @@ export const slotlessScenarios = {
   // The smallest backlog is freed in blocks, and holds three to seven of these writes.
   'catching-up': {
     topic: 'resync',
-    thumbnail: { after: 4.6 },
+    isMain: true,
     view: 'flow',
     guide: noSteps,
     world: oneMaster(
       {
         ...replication,
+        ...lettersAsKeys,
         replicas: 1,
-        rate: 1,
-        reads: 0,
-        keys: 26,
-        distribution: 'alphabet',
-        preload: 0,
         'value-size': 5000,
         'repl-ping-replica-period': 1,
         parameters: { 'repl-backlog-size': '16384', 'repl-timeout': '2', 'repl-diskless-sync-delay': '0' },
@@ -113,14 +111,30 @@ export const slotlessScenarios = {
   },
   sentinel: {
     topic: 'sentinel',
-    thumbnail: { after: 2 },
+    isMain: true,
     view: 'flow',
-    guide: killAndRestart('n1'),
+    guide: killOnly('n1'),
     world: oneMaster({ ...sentinel, sentinels: 3, quorum: 2 }),
+  },
+  // Each side has a client, and there are so few writes that each has a tile of its own.
+  'two-masters': {
+    topic: 'splitBrain',
+    isMain: true,
+    view: 'flow',
+    figureView: 'flow',
+    guide: noSteps,
+    world: oneMaster(
+      { ...sentinel, ...lettersAsKeys, replicas: 1, 'down-after-milliseconds': 2000 },
+      [
+        { at: at(3.5), action: { type: 'cut', from: ['n1', 'w1'], to: ['*'], oneWay: false } },
+        commandAt(7.6, 'c1', 'SET', 'x', '1'),
+        commandAt(9.2, 'c1', 'SET', 'y', '2'),
+      ],
+      at(2),
+    ),
   },
   'split-brain': {
     topic: 'splitBrain',
-    thumbnail: { after: 14 },
     view: 'flow',
     guide: { steps: [step('healAll')] },
     world: oneMaster({ ...sentinel, reads: 0.5 }, [cutOffMaster], at(3)),

@@ -59,13 +59,13 @@ export function LegendDialog() {
       <ul className="legend">
         {view === 'sequence' && <SequenceSigns />}
         {signsByView[view].filter(occursInWorld).map((sign) => {
-          const { topic, viewBox } = signs[sign];
+          const { picture, viewBox } = signs[sign];
           const [x, y, width, height] = viewBox.split(' ');
           return (
             <li key={sign}>
               <svg viewBox={viewBox} aria-hidden="true">
                 <svg {...{ x, y, width, height, viewBox }}>
-                  <image href={pictureOf(topic)} {...size} />
+                  <image href={pictureOf(picture)} {...size} />
                 </svg>
               </svg>
               {topics.signs[sign]}

@@ -1,21 +1,71 @@
-// The picture on a topic's card is drawn in the view in which the playground opens that topic.
-import { expect, test } from 'vitest';
+// Each topic ends on the answer to its question, and its card shows that ending in the view in which it opens.
+import { describe, expect, test } from 'vitest';
+import { clickThrough } from '../../../../e2e/judges/picture/clicker';
 import { create } from '../../../engine';
-import { drawThumbnail } from '../../../export/thumbnails/draw';
+import { drawnBounds } from '../../../export/figure/drawnBounds';
+import { saidAt } from '../../../export/figure/moment';
+import type { Moment } from '../../../export/figure/watch';
+import { carryOut } from '../../../export/figure/work';
+import { SIZE, drawThumbnail } from '../../../export/thumbnails/draw';
+import { playScenario } from '../../../export/thumbnails/ending';
+import { english } from '../../../i18n';
 import { presetFor } from '../../../runs/share/presets';
 import { topics } from '../../../runs/share/topics';
-import type { Scene } from '../../../scene/diagram/shapes';
+import type { TopicName } from '../../../runs/share/topics';
 import { shownView } from '../../store/views';
 
-/** Recognizes a view by its shapes: only Flow has strips of writes, and only Shards has the slot bar. */
-function viewOfScene(scene: Scene): string {
-  if ('strips' in scene) return 'flow';
-  return 'bar' in scene ? 'shards' : 'ring';
+const factsOf = ({ known: { nodes, cuts }, writesLost }: Moment) => ({
+  /** For each server: `master`, `dead`, or the name of its master. */
+  roles: nodes.map(({ process, master }) => (process === 'up' ? (master ?? 'master') : process)).join(' '),
+  keys: nodes.map(({ keys }) => keys),
+  isCut: cuts.length > 0,
+  hasLoss: writesLost > 0,
+});
+
+/** What must still be true at the end of each topic, so that the picture can answer its question. */
+const answers: Readonly<Record<TopicName, Partial<ReturnType<typeof factsOf>>>> = {
+  failover: { roles: 'dead master master master n2 n3' },
+  loss: { roles: 'dead master master n5 master n2 n2 n3 n3', hasLoss: true },
+  slots: { keys: [1, 2, 1] },
+  load: { roles: 'master' },
+  growth: { roles: 'master master master master', keys: [251, 250, 250, 249] },
+  partition: { roles: 'master master master master n2 n3', isCut: true },
+  persistence: { roles: 'master', keys: [1000], hasLoss: true },
+  replication: { roles: 'dead master n2', hasLoss: false },
+  resync: { roles: 'master n1', isCut: false },
+  sentinel: { roles: 'dead n3 master' },
+  splitBrain: { roles: 'master master', isCut: true },
+  operations: { roles: 'master dead master n1 dead n3 master' },
+};
+
+function* drawEnding({ scenario }: (typeof topics)[number]) {
+  const played = yield* playScenario(scenario);
+  return { ...played, card: yield* drawThumbnail(played, played.ending, false) };
 }
 
-test.each(topics)('the card of $name shows the view in which it opens', (topic) => {
-  const { scenario } = topic;
-  const { config, seed } = presetFor(scenario);
-  const run = { number: 1, preset: scenario, config: create(config, seed).config, seed, processes: [] };
-  expect(viewOfScene(drawThumbnail(topic).scene)).toBe(shownView({ run, opened: null, view: null }));
+describe.each(topics)('$name', (topic) => {
+  const preset = presetFor(topic.scenario);
+  const { ending, pauses, view, card } = carryOut(drawEnding(topic));
+
+  test('ends on its answer', () => {
+    expect(factsOf(ending)).toMatchObject(answers[topic.name]);
+  });
+
+  test('has the card of the pause at which a clicker on the page ends, in the same view', () => {
+    const { forwards } = clickThrough(preset);
+    const { headline, line } = saidAt(ending, english, false);
+    expect(forwards).toHaveLength(pauses.length + 1);
+    expect(forwards.at(-1)).toContain(`${headline} / ${line}`);
+    const { name, config, seed } = preset;
+    const run = { number: 1, preset: name, config: create(config, seed).config, seed, processes: [] };
+    expect(view).toBe(shownView({ run, opened: null, view: null }));
+  });
+
+  test('has a card without words, whose drawing is centred and fills it', () => {
+    expect(card.svg).not.toContain('<text');
+    const drawing = card.svg.slice(card.svg.indexOf('<g transform'));
+    const { left = 0, right = 0, top = 0, bottom = 0 } = drawnBounds(drawing) ?? {};
+    expect(Math.abs(left + right - SIZE.width) + Math.abs(top + bottom - SIZE.height)).toBeLessThan(4);
+    expect(Math.max((right - left) / SIZE.width, (bottom - top) / SIZE.height)).toBeGreaterThan(0.8);
+  });
 });

@@ -1,0 +1,56 @@
+// Plays a scenario to its end, as the presses of a presentation clicker do. Pure.
+// Boundary: story/offers chooses each press, and the worker decides where it pauses.
+import { parseConfig } from '../../engine';
+import type { Config, Instant, TimedAction } from '../../engine';
+import { defaultView } from '../../runs/share/defaultView';
+import { presetFor } from '../../runs/share/presets';
+import type { PresetName } from '../../runs/share/presets';
+import type { StageViewName } from '../../runs/share/query';
+import { offerContextOf } from '../../story/offers/context';
+import { isRunGoingOn } from '../../story/offers/guideProgress';
+import { nextActions } from '../../story/offers/nextActions';
+import type { ClickerPress } from '../../story/offers/nextActions';
+import { watch } from '../figure/watch';
+import type { Moment, Watcher } from '../figure/watch';
+import type { Work } from '../figure/work';
+
+const MAX_PRESSES = 30;
+
+function nextPress(moment: Moment, preset: PresetName, timeline: readonly TimedAction[]): ClickerPress {
+  const { at, known, nodes, keyView, isWaiting } = moment;
+  const context = offerContextOf({ ...known, nodes });
+  return nextActions(
+    { context, preset, notes: known.notes, keyView, isWaiting, isServed: false, isOver: false },
+    { place: 'clicker', isRunGoingOn: isRunGoingOn(at, timeline, isWaiting), mayAct: true, mayEnd: true },
+  );
+}
+
+/** A scenario that has been played to its end. */
+export interface PlayedScenario {
+  /** The moment at which each press pauses. */
+  readonly pauses: readonly Moment[];
+  readonly ending: Moment;
+  /** The view in which the playground shows the scenario. */
+  readonly view: StageViewName;
+  readonly watcher: Watcher;
+}
+
+/** Plays a scenario's script and the actions that its guide suggests, until nothing is left to do. */
+export function* playScenario(name: PresetName): Work<PlayedScenario> {
+  const { config, seed, from, timeline: script } = presetFor(name);
+  const watcher = watch({ config: parseConfig(config) as Config, seed, timeline: script }, null);
+  const timeline = [...script];
+  let moment = yield* watcher.momentAt(from);
+  const pauses: Moment[] = [];
+  while (pauses.length <= MAX_PRESSES) {
+    const press = nextPress(moment, name, timeline);
+    if (press === 'end')
+      return { pauses, ending: moment, view: defaultView({ config, scenario: name }), watcher };
+    const actions = press === 'continue' ? [] : press.actions;
+    const at = moment.at as Instant;
+    timeline.push(...actions.map((action) => ({ at, action })));
+    moment = yield* watcher.pressClicker(actions);
+    pauses.push(moment);
+  }
+  throw new Error(`the scenario ${name} has not ended after ${MAX_PRESSES} presses`);
+}
