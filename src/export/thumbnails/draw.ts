@@ -5,6 +5,7 @@ import type { Box } from '../../scene/diagram/geometry';
 import { estimateTextWidth } from '../../scene/diagram/fontSizes';
 import type { Scene } from '../../scene/diagram/shapes';
 import { createStageState } from '../../scene/stage/stageState';
+import type { StageState } from '../../scene/stage/stageState';
 import { drawVirtualSvg, stagePrinter } from '../../scene/stage/still';
 import { stageViews } from '../../scene/views';
 import { drawnBounds } from '../figure/drawnBounds';
@@ -23,6 +24,7 @@ const wordyLayers = ['client', 'rays', 'pills', 'tags', 'arrows'];
 export interface Thumbnail {
   readonly svg: string;
   readonly scene: Scene;
+  readonly streams: StageState['streams'];
   /** Returns where a box of the scene is in the picture. */
   readonly place: (box: Box) => Box;
 }
@@ -76,5 +78,5 @@ export function* drawThumbnail(
     top: y + zoom * top,
     bottom: y + zoom * bottom,
   });
-  return { scene, place, svg: printer.file({ ...SIZE, title: '', body }) };
+  return { scene, streams: staging.streams, place, svg: printer.file({ ...SIZE, title: '', body }) };
 }

@@ -34,7 +34,7 @@ export function drawThumbnails(): Thumbnails {
   const drawn = new Map(topics.flatMap((topic) => carryOut(drawPicturesOf(topic))));
   const signs = Object.entries(signPlaces).map(([sign, [picture, find]]) => {
     const thumbnail = drawn.get(picture);
-    const found = thumbnail && find(thumbnail.scene);
+    const found = thumbnail && find(thumbnail.scene, thumbnail.streams);
     if (!found) throw new Error(`the picture ${picture} has no ${sign}`);
     const box = thumbnail.place(found);
     const viewBox = [box.left, box.top, box.right - box.left, box.bottom - box.top].map(Math.round).join(' ');

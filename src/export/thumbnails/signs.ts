@@ -6,6 +6,7 @@ import type { Scene } from '../../scene/diagram/shapes';
 import type { FlowScene, TileShape } from '../../scene/flow/shapes';
 import type { RingScene } from '../../scene/ring/shapes';
 import type { ShardsScene } from '../../scene/shards/shapes';
+import type { StageState } from '../../scene/stage/stageState';
 
 /** A topic's card, or one of the pictures that only the legend uses. */
 export type PictureName = TopicName | 'outage' | 'overload' | 'gap';
@@ -17,7 +18,7 @@ export const faultPictures: Readonly<Partial<Record<TopicName, PictureName>>> = 
   resync: 'gap',
 };
 
-type SceneBoxFinder = (scene: Scene) => Box | undefined;
+type SceneBoxFinder = (scene: Scene, streams: StageState['streams']) => Box | undefined;
 
 const around = (at: Point | undefined, width: number, height = width): Box | undefined =>
   at && {
@@ -84,7 +85,7 @@ export const signPlaces: Readonly<Record<Sign, readonly [PictureName, SceneBoxFi
   sentinel: ['sentinel', node('s1')],
   replication: ['failover', (scene) => around(between(seat(scene, 'n2'), seat(scene, 'n5'), 0.5), 56, 30)],
   requests: ['outage', towards('n2', 0.5, 36)],
-  failures: ['outage', towards('n1', 1.2, 44)],
+  failures: ['overload', (_, streams) => around(streams[0]?.crosses[0], 16)],
   cut: ['splitBrain', ({ walls }) => around(walls.flatMap(({ signs }) => signs)[0], 22)],
   arc: ['failover', arc(0.92)],
   unserved: ['outage', arc(0.26)],

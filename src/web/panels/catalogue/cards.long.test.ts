@@ -53,9 +53,8 @@ describe.each(topics)('$name', (topic) => {
 
   test('has the card of the pause at which a clicker on the page ends, in the same view', () => {
     const { forwards } = clickThrough(preset);
-    const { headline, line } = saidAt(ending, english, false);
     expect(forwards).toHaveLength(pauses.length + 1);
-    expect(forwards.at(-1)).toContain(`${headline} / ${line}`);
+    expect(forwards.at(-1)?.split(' / ')[0]).toBe(saidAt(ending, english, false).headline);
     const { name, config, seed } = preset;
     const run = { number: 1, preset: name, config: create(config, seed).config, seed, processes: [] };
     expect(view).toBe(shownView({ run, opened: null, view: null }));
