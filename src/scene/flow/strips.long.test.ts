@@ -43,9 +43,11 @@ test('after a loss, a write on the disk is still below the same write in memory'
 test('[W16] every wiped copy shows the loss, and one of them counts it', () => {
   const world = 'replication replicas=2 save=no repl-diskless-sync-delay=0 preload=30';
   const run = after(world, 'client c1 SET a 1', 'run for=1s', 'kill n1', 'restart n1', 'run for=4s');
-  expect(told(flowOf(run)).toSorted()).toEqual(
-    ['dropped', 'dropped', 'lost'].map((state) => `older writes ${state}, a ${state}`),
-  );
+  expect(told(flowOf(run)).toSorted()).toEqual([
+    'older writes dropped, a dropped',
+    'older writes dropped, a lost',
+    'older writes lost, a dropped',
+  ]);
 });
 
 test.for([

@@ -1,0 +1,103 @@
+// Every view shows a loss at the server that acknowledged it, and a missing majority at the node that waits.
+import { describe, expect, test } from 'vitest';
+import { sweep } from '../../../scripts/seeds';
+import { create } from '../../../src/engine';
+import type { Note, Simulation } from '../../../src/engine';
+import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
+import { lossesByServer } from '../../../src/scene/diagram/lossSign';
+import { inputOf } from '../../../src/scene/testdata/afterTranscript';
+import type { Scene } from '../../../src/scene/diagram/shapes';
+import { stageViews } from '../../../src/scene/views';
+import { randomRun } from '../randomRun';
+import { lossFindings, sceneOf, seatFindings } from './judgeSigns';
+import type { JudgedRun } from './judgeSigns';
+
+const desktop = { width: 1060, height: 670 };
+const phone = { width: 390, height: 480 };
+const views = Object.values(stageViews);
+
+function runOf(lines: string): JudgedRun {
+  const script = parseTranscript(lines.replaceAll('; ', '\n'));
+  const made: Simulation[] = [];
+  const notes: Note[] = [];
+  const done = isMistake(script)
+    ? script
+    : runTranscript(script, {
+        create: ({ config, seed }) => (made[0] = create(config, seed, { listener: { note: (note) => notes.push(note) } })),
+      });
+  if (isMistake(done)) throw new Error(describeMistake(done));
+  return { simulation: made[0] as Simulation, notes };
+}
+
+const seatsIn = ({ nodes }: Scene): string[] =>
+  nodes.flatMap(({ name, seats }) => (seats ? `${name} ${seats.have}/${seats.need}` : [])).toSorted();
+
+const cluster = 'cluster masters=3 replicas=1 cluster-node-timeout=1000 rate=0 seed=7; run for=1s';
+const sentinel = 'sentinel down-after-milliseconds=1000 rate=0 seed=7; run for=3s';
+const twoDead = `${cluster}; kill n1; kill n2; run for=4s`;
+
+describe('a missing majority', () => {
+  test.each([
+    ['two of three masters are dead', twoDead, ['n4 1/2', 'n5 1/2']],
+    ['they have no replicas', twoDead.replace('replicas=1', 'replicas=0'), ['n3 1/2']],
+    ['a master is on the minority side', `${cluster}; cut n1 n4 | n2 n3 n5 n6; run for=4s`, ['n1 1/2']],
+    ['a replica reaches one master', `${cluster}; cut n4 | n2; kill n1; run for=12s`, ['n4 1/2']],
+    ['one of three sentinels runs', `${sentinel}; kill s2; kill s3; kill n1; run for=3s`, ['s1 1/2']],
+    ['nobody has noticed yet', `${cluster}; kill n1; kill n2; run for=200ms`, []],
+    ['a master is back', `${twoDead}; restart n2; run for=8s`, []],
+  ])('%s', (_, lines, expected) => {
+    const run = runOf(lines);
+    for (const view of views)
+      for (const size of [desktop, phone]) {
+        const scene = sceneOf(run, view, size);
+        const place = `${view.name} at ${size.width} px`;
+        expect([seatsIn(scene), seatFindings(run, scene.nodes)], place).toEqual([expected, []]);
+        for (const { seats, label, spoken } of scene.nodes.filter((node) => node.seats)) {
+          expect(label?.lines.map(({ text }) => text).join(' '), place).toMatch(/needs 2|missing|no majority/);
+          expect(spoken).toContain(`needs ${seats?.need}`);
+        }
+      }
+  });
+
+  test('the judge notices seats that are wrong or missing', () => {
+    const run = runOf(twoDead);
+    const { nodes } = sceneOf(run, stageViews.ring, desktop);
+    const wrong = nodes.map((node) => (node.seats ? { ...node, seats: { have: 0, need: 2 } } : node));
+    expect(seatFindings(run, wrong).join()).toContain('n4 shows {"have":0');
+    expect(seatFindings(run, nodes.filter(({ seats }) => !seats)).join()).toContain('no node shows it');
+  });
+});
+
+/** Returns the count of each sign for a loss, by server. */
+const lossCountsIn = ({ losses = [] }: Scene): Map<string, number> =>
+  new Map(losses.map(({ server, count }) => [server, count]));
+
+test('the judge notices a loss that is at the wrong server, miscounted or missing', () => {
+  const run = runOf(`${cluster}; cut n1 | n4; client c1 SET b 1; run for=100ms; kill n1; run for=4s`);
+  expect(lossFindings(run, new Map([['n1', 1]]))).toEqual([]);
+  expect(lossFindings(run, new Map([['n1', 2]]))).toEqual(['n1 has lost 1, but its sign says 2']);
+  expect(lossFindings(run, new Map([['n4', 1]]))).toEqual([
+    'n1 has lost 1, and has no sign',
+    'n4 has lost 0, but its sign says 1',
+  ]);
+});
+
+const LOOK_EVERY_US = 2_000_000;
+const END_US = 30_000_000;
+
+test.for(sweep(60, 8))('both signs are true in a random run: seed %i', (seed) => {
+  const run = randomRun(seed, { profile: seed % 3 === 0 ? 'data' : 'plain' });
+  const findings: string[] = [];
+  let isRunning = true;
+  for (let at = LOOK_EVERY_US; isRunning && at <= END_US && findings.length === 0; at += LOOK_EVERY_US) {
+    while (isRunning && run.simulation.now < at) isRunning = run.step(at);
+    const losses = [...lossesByServer(inputOf(run.simulation)).values()];
+    findings.push(...lossFindings(run, new Map(losses.map(({ name, writes, keys }) => [name, writes + keys]))));
+    for (const view of views) {
+      const scene = sceneOf(run, view, at % (2 * LOOK_EVERY_US) === 0 ? desktop : phone);
+      const found = [...(scene.losses ? lossFindings(run, lossCountsIn(scene)) : []), ...seatFindings(run, scene.nodes)];
+      findings.push(...found.map((finding) => `${view.name}, ${at / 1e6} s: ${finding}`));
+    }
+  }
+  expect(findings).toEqual([]);
+});
