@@ -38,8 +38,8 @@ export interface ShardsTexts {
   readonly oldLimit: string;
   /** Names a key that is back at an older value. */
   older(key: string): string;
-  /** Says in the caption how many keys a square means. */
-  scale(keysEach: number): readonly string[];
+  /** Says in the caption how many keys a square means, and how many it meant at first if that differs. */
+  scale(keysEach: number, firstKeysEach: number): readonly string[];
   modulo(divisor: number, keys: number): readonly string[];
   evicted(keys: number, missRatio: number): readonly string[];
   /** The label below the name of a zone or host in which nothing runs. */

@@ -266,6 +266,15 @@ test.each([
   expect(scenes.map((scene) => textsOf(scene).includes('old limit'))).toEqual([false, true]);
 });
 
+test('the caption tells when the data has outgrown the scale of the squares', () => {
+  const pairs = Array.from({ length: 1500 }, (_, at) => `{b}${at} 1`).join(' ');
+  const start = ['cluster preload=300', 'run until=1s'];
+  expect(textsOf(drawn(after(...start)).scene)).toContain('1 square = 2 keys');
+  expect(textsOf(drawn(after(...start, `node n1 MSET ${pairs}`)).scene)).toContain(
+    '1 square = 10 keys (at first 2)',
+  );
+});
+
 test('a typed key that is not followed leaves the cards as they are', () => {
   const start = ['cluster preload=300', 'run until=1s'];
   const boxesAfter = (...lines: string[]) =>

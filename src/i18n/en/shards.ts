@@ -36,7 +36,10 @@ export const shards: ShardsTexts = {
   lost: (keys) => `has lost ${keys.join(', ')}`,
   oldLimit: 'old limit',
   older: (key) => `${key} (older)`,
-  scale: (keys) => [`1 square = ${count(keys, 'key', 'keys')}`, `■ = ${count(keys, 'key', 'keys')}`],
+  scale(keys, firstKeys) {
+    const wordings = [`1 square = ${count(keys, 'key', 'keys')}`, `■ = ${count(keys, 'key', 'keys')}`];
+    return keys === firstKeys ? wordings : [`${wordings[0]} (at first ${number(firstKeys)})`, ...wordings];
+  },
   modulo: (divisor, keys) => [
     `For comparison: mod ${divisor} would move the ${count(keys, 'hollow key', 'hollow keys')}`,
     `Hollow: mod ${divisor} would move ${count(keys, 'key', 'keys')}`,

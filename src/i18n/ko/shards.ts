@@ -30,7 +30,10 @@ export const shards: ShardsTexts = {
   lost: (keys) => `유실된 키 ${keys.join(', ')}`,
   oldLimit: '이전 한도',
   older: (key) => `${key}(이전 값)`,
-  scale: (keys) => [`한 칸 = 키 ${number(keys)}개`],
+  scale(keys, firstKeys) {
+    const wordings = [`한 칸 = 키 ${number(keys)}개`];
+    return keys === firstKeys ? wordings : [`${wordings[0]}(처음에는 ${number(firstKeys)}개)`, ...wordings];
+  },
   modulo: (divisor, keys) => [
     `비교: mod ${divisor} 방식이라면 빈 칸의 키 ${number(keys)}개 이동`,
     `□ mod ${divisor} 사용 시 ${number(keys)}개 이동`,

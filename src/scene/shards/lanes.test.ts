@@ -80,6 +80,19 @@ describe.each(stages)('on a stage of $width px', ({ theme, ...size }) => {
     },
   );
 
+  test('arrows that share a track run below the label of the shortest', () => {
+    const { arrowsOf } = draw(inputAfter('cluster replicas=0', 'run for=1s'));
+    const arrows = arrowsOf([vote('n3', 'n1'), vote('n3', 'n2')]);
+    const covered = arrows.filter(
+      ({ words }, at) => words && arrows.slice(0, at).some((above) => touches(above, words.box)),
+    );
+    expect(arrows.map(({ to, words }) => [to, words !== null])).toEqual([
+      ['n2', true],
+      ['n1', true],
+    ]);
+    expect(covered).toEqual([]);
+  });
+
   test.each([en, ko])(
     'two votes have their own words, and the second does not move the first: $language',
     (words) => {

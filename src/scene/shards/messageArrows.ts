@@ -46,7 +46,7 @@ function labelOn(
   { run: [start, end] }: LaneRoute,
   text: string,
   lines: readonly (readonly Point[])[],
-  taken: readonly Label[],
+  taken: readonly Box[],
   { type, measure }: Typography,
 ): Label | null {
   const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
@@ -63,7 +63,7 @@ function labelOn(
       .map((share) => x + share * length)
       .map((middle) => ({ ...level, left: middle - halfWidth, right: middle + halfWidth }));
   });
-  const box = boxes.find((each) => taken.every((other) => !overlaps(padBox(each, 1), other.box)));
+  const box = boxes.find((each) => taken.every((other) => !overlaps(padBox(each, 1), other)));
   return box ? { text, box } : null;
 }
 
@@ -74,16 +74,18 @@ function labelOn(
 function labelsOf(
   group: readonly RoutedMessage[],
   lines: Readonly<Record<'arrows' | 'links', readonly (readonly Point[])[]>>,
-  taken: readonly Label[],
+  taken: readonly Box[],
   letters: Typography,
 ): (Label | null)[] {
   const attempts = [[...lines.arrows, ...lines.links], lines.arrows, []].flatMap((avoided) =>
     (group[0]?.wordings ?? []).map((text) => {
       const labels: (Label | null)[] = [];
-      for (const route of group)
-        labels.push(
-          labelOn(route, text, avoided, [...taken, ...labels.flatMap((each) => each ?? [])], letters),
-        );
+      const covered = [...taken];
+      for (const route of group) {
+        const label = labelOn(route, text, avoided, covered, letters);
+        labels.push(label);
+        covered.push(runBox(route), ...(label ? [label.box] : []));
+      }
       return labels;
     }),
   );
@@ -98,6 +100,12 @@ function withoutCrowdedReports(all: readonly RoutedMessage[]): RoutedMessage[] {
     if (route.message.kind !== 'report' || kept.every((other) => !overlaps(runBox(route), runBox(other))))
       kept.push(route);
   return kept;
+}
+
+function arrowOf({ message, points }: RoutedMessage, words: Label | null): ArrowShape {
+  const fromSender = broadcastKinds.has(message.kind) ? points.toReversed() : points;
+  const path = measurePath(withRoundCorners(fromSender));
+  return { ...message, path, words, isLeftOut: message.kind === 'report' && !words };
 }
 
 export function shardsMessageArrows(
@@ -120,20 +128,16 @@ export function shardsMessageArrows(
       return from && to ? [layout.route(from, to, layout).points] : [];
     }),
   };
-  const labels = new Map<RoutedMessage, Label>();
+  // Earlier arrows are drawn above later ones, so a label keeps clear of their lines as well as their labels.
+  const arrows: ArrowShape[] = [];
+  const taken: Box[] = [];
   for (const wording of new Set(shown.map(({ wordings }) => wordings[0]))) {
     const group = shown
       .filter(({ wordings }) => wordings[0] === wording)
       .toSorted((a, b) => runLength(a) - runLength(b));
-    const placed = labelsOf(group, lines, [...labels.values()], letters);
-    group.forEach((route, at) => placed[at] && labels.set(route, placed[at]));
+    const labels = labelsOf(group, lines, taken, letters);
+    arrows.push(...group.map((route, at) => arrowOf(route, labels[at] ?? null)));
+    taken.push(...group.map(runBox), ...labels.flatMap((label) => label?.box ?? []));
   }
-  return routes.map((route) => {
-    const { message, points } = route;
-    const words = labels.get(route) ?? null;
-    const path = measurePath(
-      withRoundCorners(broadcastKinds.has(message.kind) ? points.toReversed() : points),
-    );
-    return { ...message, path, words, isLeftOut: message.kind === 'report' && !words };
-  });
+  return [...arrows, ...routes.flatMap((route) => (shown.includes(route) ? [] : arrowOf(route, null)))];
 }

@@ -82,7 +82,7 @@ export function shardsCaption(squares: readonly SquaresShape[], request: ShardsS
     ...(hidden > 0 ? [[shards.hidden(hidden)]] : []),
     ...(keysEvicted > 0 && !input.hidesConditions ? [shards.evicted(keysEvicted, missRatio)] : []),
     ...(moved > 0 ? [shards.modulo(layout.modulo, moved)] : []),
-    ...(scale ? [shards.scale(scale.keysEach)] : []),
+    ...(scale ? [shards.scale(scale.keysEach, scale.firstKeysEach)] : []),
   ];
   if (parts.length === 0) return [];
   const add = addButtonOn(layout);

@@ -75,7 +75,7 @@ export function queueShapes(
   ].flatMap((wordings) => wordings.find((text) => measure(text, 'strong', em) <= left) ?? []);
   const texts = lineTexts.map((text, at): TextShape => {
     const place = isWide
-      ? { x: box.right + em * 0.4, y: room.bottom - (lineTexts.length - at - 0.5) * em * 1.2 }
+      ? { x: box.right + em * 0.4, y: room.bottom - (lineTexts.length - at - 0.35) * em * 1.2 }
       : { x: middle, y: box.top - textHeightAbove / 2 };
     const shape = quietText(`queue ${server} ${at}`, text, place, type);
     return {

@@ -87,6 +87,8 @@ export interface SquaresShape extends Point {
   readonly count: number;
   /** The number of keys that each square represents. The last one may represent fewer. */
   readonly keysEach: number;
+  /** The number of keys that each square represented before the data outgrew its scale. */
+  readonly firstKeysEach: number;
   /** How many of the last squares are drawn hollow, because sharding by a modulo would move their keys. */
   readonly hollow: number;
   readonly columns: number;

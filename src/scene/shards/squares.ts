@@ -75,6 +75,7 @@ export function squareShapes(filled: readonly FilledCard[], request: ShardsScene
   const movedFrom = (server: string): number =>
     layout.modulo && (placement.servers.find(({ name }) => name === server)?.movedByModulo ?? 0);
   const { keysEach, pitch } = scaleFor(first, first.squares, placement, request);
+  const firstScale = scaleFor(first, first.squares, { ...placement, peakKeys: 0 }, request);
   return filled.flatMap(({ count: keys, node: { name, shard }, card: { squares } }) =>
     keys === null || !squares
       ? []
@@ -84,6 +85,7 @@ export function squareShapes(filled: readonly FilledCard[], request: ShardsScene
           source: sourceOf(name, request),
           count: Math.ceil(keys / keysEach),
           keysEach,
+          firstKeysEach: firstScale.keysEach,
           hollow: Math.round(movedFrom(name) / keysEach),
           columns: squaresAlong(squares.right - squares.left, pitch),
           pitch,
