@@ -39,6 +39,12 @@ function judgeLabel(node: Node, drawing: Drawing): Fault[] {
     : [];
 }
 
+/** Whether the end of an arrow touches a node, or its card if it has one. */
+const isAtNode = (end: Box, node: Node, drawing: Drawing): boolean =>
+  node.card
+    ? gapTo(node.card, middleOf(end)) <= REACH_PX
+    : gapToNode(end, node) <= widthOf(node.box) / 4 + REACH_PX && !nearerNode(end, node, drawing);
+
 function* judgeArrow(arrow: Arrow, drawing: Drawing): Generator<Fault> {
   const { from, to, points, words } = arrow;
   const what = `the arrow from ${from} to ${to}`;
@@ -49,12 +55,13 @@ function* judgeArrow(arrow: Arrow, drawing: Drawing): Generator<Fault> {
     [to, end],
   ] as const) {
     const node = drawing.nodes.find((each) => each.name === name);
-    if (!node || gapToNode(box, node) > widthOf(node.box) / 4 + REACH_PX || nearerNode(box, node, drawing))
+    if (!node || !isAtNode(box, node, drawing))
       yield { kind: 'arrow', what: `${what} does not end at ${name}`, box };
   }
   // Arrows that join share their words.
   const hasWords = drawing.arrows.some(
-    (other) => other.to === to && other.words && gapToArrow(other.words, arrow) === 0,
+    (other) =>
+      (other.to === to || other.from === from) && other.words && gapToArrow(other.words, arrow) === 0,
   );
   if (!hasWords) yield { kind: 'arrow', what: `${what} has no words on it`, box: words ?? end };
   if (!words) return;
