@@ -1,46 +1,21 @@
-// Judges the lengths of Flow's strips: more writes never draw a shorter one, beside another strip or later in the run.
+// Judges the amounts that Flow's tiles show: one scale for all strips, and no tile outside its strip or on another.
 // Boundary: measures shapes. tiles.ts judges which writes they stand for.
-import type { FlowScene } from '../../src/scene/flow/shapes';
+import type { FlowScene, StripShape } from '../../src/scene/flow/shapes';
 
-interface MeasuredAmount {
-  readonly name: string;
-  /** Strips are compared only while the layout gives them the same room. */
-  readonly room: string;
-  readonly writes: number;
-  readonly length: number;
+const TOLERANCE_PX = 0.01;
+
+function wrongInStrip({ key, tiles, box, writesPerTile }: StripShape): string[] {
+  return tiles.flatMap(({ x, width, writes, place }, at) => {
+    if (width <= 0 || x < box.left - TOLERANCE_PX || x + width > box.right + TOLERANCE_PX)
+      return `a tile of ${key} is not within its strip`;
+    if (x + width > (tiles[at + 1]?.x ?? Infinity) + TOLERANCE_PX) return `two tiles of ${key} overlap`;
+    return place >= 0 && writes > writesPerTile ? `a tile of ${key} has ${writes} writes` : [];
+  });
 }
 
-/** Lost writes may lie beneath those that took their place, and then a strip has no single amount. A disk follows its memory. */
-const measured = ({ strips, layout }: FlowScene): MeasuredAmount[] =>
-  strips
-    .map((strip) => ({ ...strip, tiles: strip.tiles.filter(({ x }) => x < strip.end - 0.01) }))
-    .filter(({ key, server, tiles }) => key === server && new Set(tiles.map(({ y }) => y)).size === 1)
-    .map(({ key, tiles, box, end }) => ({
-      name: key,
-      room: `${layout.stripLength} ${layout.sizes.tile} ${end - box.left}`,
-      writes: tiles.reduce((sum, { writes }) => sum + writes, 0),
-      length: Math.max(...tiles.map(({ x, width }) => x + width)) - box.left,
-    }));
-
-const told = ({ name, writes, length }: MeasuredAmount): string =>
-  `${writes} writes on ${name} take ${length} px`;
-const isShorter = (more: MeasuredAmount, fewer: MeasuredAmount): boolean =>
-  more.room === fewer.room && more.writes >= fewer.writes && more.length < fewer.length - 0.01;
-
-/** Give it the scenes of one run in their order. It returns what is wrong with each. */
-export function createLengthJudge(): (scene: FlowScene) => string[] {
-  const earlier: MeasuredAmount[] = [];
-  return (scene) => {
-    const now = measured(scene);
-    const wrong = now.flatMap((strip) => {
-      const others = [...now, ...earlier.filter(({ name }) => name === strip.name)];
-      const longer = others.find((other) => isShorter(strip, other));
-      return longer ? `${told(strip)}, but ${told(longer)}` : [];
-    });
-    earlier.push(...now);
-    for (const { key, tiles, box } of scene.strips)
-      if (!tiles.every(({ x, width }) => width > 0 && x > box.left - 0.01 && x + width < box.right + 0.01))
-        wrong.push(`a tile of ${key} is not within its strip`);
-    return wrong;
-  };
+/** Returns what is wrong with the sizes of a scene's tiles. */
+export function wrongTileSizes({ strips }: FlowScene): string[] {
+  const widths = strips.flatMap(({ tiles }) => tiles.flatMap(({ place, width }) => (place < 0 ? [] : width)));
+  const isUneven = Math.max(...widths) - Math.min(...widths) > TOLERANCE_PX;
+  return [...strips.flatMap(wrongInStrip), ...(isUneven ? ['the tiles differ in width'] : [])];
 }

@@ -8,7 +8,7 @@ import { diskAfterKill, fileToLoad } from '../../src/engine/server/persistence/d
 import type { TileRow, TilesView, WriteState } from '../../src/engine/survey/view';
 import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import { flowOf } from '../../src/scene/flow/testdata/drawn';
-import { createLengthJudge } from './amounts';
+import { wrongTileSizes } from './amounts';
 import type { Finding } from './checkClaims';
 import { truthOf } from './claims/labels/truth';
 import type { ProfileName } from './profiles';
@@ -96,7 +96,6 @@ export function checkTiles(seed: number, profile: ProfileName, reached: Map<stri
   const read = createTileReader();
   const sent: (typeof run.timeline)[number][] = [];
   const findings: Finding[] = [];
-  const wrongLengths = createLengthJudge();
   const size = { width: seed % 2 ? 390 : 1060, height: 670 };
   function report(kind: string, wrong: string | undefined): void {
     if (!wrong || findings.some((each) => each.kind === kind)) return;
@@ -121,7 +120,7 @@ export function checkTiles(seed: number, profile: ProfileName, reached: Map<stri
       'tiles',
       ofTiles.find((why) => !isOnNoServer(why)),
     );
-    report('tiles/length', wrongLengths(flowOf(simulation, size))[0]);
+    report('tiles/length', wrongTileSizes(flowOf(simulation, size))[0]);
     const action = {
       type: 'command',
       id: `c${8 + chance(2)}`,

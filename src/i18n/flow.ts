@@ -15,6 +15,8 @@ interface StorageTexts {
   base(keys: number): string;
   earlier(commands: number): string;
   unsynced(commands: number): readonly string[];
+  /** The caption of the writes that are only in memory: "3 writes not on disk". */
+  unsaved(writes: number): readonly string[];
 }
 
 export interface FlowTexts {
@@ -23,8 +25,12 @@ export interface FlowTexts {
   readonly sameClients: readonly string[];
   /** The label of a cut between two groups of servers. */
   cut(oneWay: boolean): string;
-  /** The caption above the servers' rows of tiles, which says what the tiles mean: "writes, oldest first". */
-  readonly scale: string;
+  /** The legend above the servers' rows of tiles: "1 tile = up to 50 writes". */
+  scale(writesPerTile: number): string;
+  /** The caption of a replica whose link from its master is slow, the longest wording first. */
+  delay(us: number): readonly string[];
+  /** The caption of a replica whose link from its master loses packets, the longest wording first. */
+  packetLoss(percent: number): readonly string[];
   readonly storage: StorageTexts;
   /** The label of the tile of the initial keys, the longest wording first. */
   readonly initial: readonly string[];

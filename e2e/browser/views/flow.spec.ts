@@ -32,9 +32,8 @@ test('a split brain is two islands, and its tiles are the writes that Heal loses
   if (await button(page, 'Play').isVisible()) await button(page, 'Play').click();
   await expect(node(page, 'n1')).toHaveAttribute('data-role', 'replica');
   await expect.poll(() => writesIn(page, 'lost')).toBeGreaterThan(400);
-  await expect(page.locator('.hs-pile-lost')).toHaveText(
-    `${(await writesIn(page, 'lost')).toLocaleString('en')} writes lost`,
-  );
+  const caption = await page.locator('.hs-pile-lost').allTextContents();
+  expect(caption.join(' ')).toBe(`${(await writesIn(page, 'lost')).toLocaleString('en')} writes lost`);
 });
 
 test('a cluster and a figure keep the ring, and the address chooses either view', async ({ page }) => {

@@ -1,19 +1,12 @@
 // Shards holds still: from one frame to the next, no card moves and no square changes its scale without a reason.
 import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds';
-import { parseConfig } from '../../../src/engine';
-import type { Config } from '../../../src/engine';
-import { presetFor } from '../../../src/runs/share/presets';
-import type { PresetName } from '../../../src/runs/share/presets';
 import { shards } from '../../../src/scene/shards';
 import type { ShardsScene } from '../../../src/scene/shards/shapes';
-import { actionOf, randomRun } from '../randomRun';
-import { unexplainedChanges } from './compareFrames';
 import type { FrameGeometry } from './compareFrames';
 import { playFrames } from './playFrames';
 import type { RunToPlay, StageRecording } from './playFrames';
-
-const SECOND = 1_000_000;
+import { SECOND, findingsIn, randomRunToPlay, scenario } from './runs';
 
 function geometryOf({ cards, squares }: ShardsScene): FrameGeometry {
   const boxes = new Map(cards.map(({ name, box }) => [name, box]));
@@ -27,30 +20,6 @@ function geometryOf({ cards, squares }: ShardsScene): FrameGeometry {
 }
 
 const play = (run: RunToPlay): StageRecording[] => playFrames(run, { view: shards, geometryOf });
-
-/** Returns the first few unexplained changes on each stage. */
-const findingsIn = (recordings: readonly StageRecording[]): string[] =>
-  recordings.flatMap(({ stage, frames }) =>
-    frames
-      .flatMap((frame, at) =>
-        unexplainedChanges(frames[at - 1] ?? frame, frame).map(
-          (change) => `${stage}, ${frame.at / SECOND} s: ${change}`,
-        ),
-      )
-      .slice(0, 3),
-  );
-
-/** Returns a scenario's run with further actions, each given with its second. */
-function scenario(name: PresetName, seconds: number, ...actions: [number, string][]): RunToPlay {
-  const { config, seed, timeline } = presetFor(name);
-  const added = actions.map(([at, line]) => ({ at: at * SECOND, action: actionOf(line) }));
-  return {
-    config: parseConfig(config) as Config,
-    seed,
-    timeline: [...timeline, ...added] as RunToPlay['timeline'],
-    end: seconds * SECOND,
-  };
-}
 
 const failover = scenario('three-masters', 11, [1, 'kill n1']);
 const runs: Record<string, RunToPlay> = {
@@ -116,9 +85,5 @@ test('the scale grows when the data outgrows it, and stays when the fullest serv
 });
 
 test.for(sweep(40, 3))('a random run holds still: seed %i', (seed) => {
-  const run = randomRun(seed, { profile: seed % 2 === 0 ? 'plain' : 'data' });
-  const { config } = run.simulation;
-  const end = 20 * SECOND;
-  while (run.simulation.now < end && run.step(end));
-  expect(findingsIn(play({ config, seed, timeline: run.timeline, end }))).toEqual([]);
+  expect(findingsIn(play(randomRunToPlay(seed)))).toEqual([]);
 });

@@ -247,7 +247,8 @@ function subjectsIn(
 ): SubjectItem[] {
   return headlinesIn(marks).flatMap(({ headline, stage }) => {
     return (headline.dataset['subject']?.match(/\S+/g) ?? []).slice(0, ALWAYS_LABELLED_COUNT).map((name) => {
-      const [node, label] = ['node', 'label'].map((part) => stage.querySelector(`[data-${part}="${name}"]`));
+      const node = stage.querySelector(`[data-node="${name}"]`);
+      const label = stage.querySelector(`[data-label="${name}"], [data-label-of~="${name}"]`);
       const body = node?.querySelector('.hs-body');
       return {
         name,

@@ -36,7 +36,7 @@ function pointsAlong(line: SVGGeometryElement): Point[] {
 /** Returns the name of the arrow that an element is a part of. Arrows that join share their words, and a name. */
 function arrowNameOf(element: Element): string | null {
   const arrow = element.closest<SVGElement>('[data-arrow]');
-  if (arrow) return `the ${arrow.dataset['arrow']} arrow to ${arrow.dataset['to']}`;
+  if (arrow) return `the ${arrow.dataset['arrow']} arrow`;
   if (element.closest('.hs-ray, .hs-step, .hs-pill')) return "the request's arrow";
   if (element.closest('.hs-link, .hs-rdb')) return 'a replication arrow';
   return element.closest('.hs-watch') ? 'a line between servers' : null;

@@ -31,12 +31,23 @@ import { strandedIn } from './slots/strandedKeys';
 
 const isSame = (a: Address, b: Address): boolean => a.ip === b.ip && a.port === b.port;
 
-function slowLinks(run: RunState): Map<number, string[]> {
-  const slow = new Map<number, string[]>();
+type SlowLinks = NonNullable<Relations['slowLinks']>;
+
+const slowRelations = (links: SlowLinks | undefined) =>
+  links ? { slowTo: links.map(({ to }) => to), slowLinks: links } : { slowTo: noRelations.slowTo };
+
+function slowLinks(run: RunState): Map<number, SlowLinks> {
+  const slow = new Map<number, SlowLinks>();
   const { usual } = run.paths;
   eachSpecial(run.paths, (from, to, { latency, jitter, loss }) => {
-    if (latency + jitter >= usual.latency + usual.jitter + 2 * LONG_WAIT || loss >= usual.loss + 0.2)
-      slow.set(from, [...(slow.get(from) ?? []), processAtIndex(run, to).name]);
+    const isDelayed = latency + jitter >= usual.latency + usual.jitter + 2 * LONG_WAIT;
+    if (!isDelayed && loss < usual.loss + 0.2) return;
+    const link = {
+      to: processAtIndex(run, to).name,
+      delay: isDelayed ? Math.max(latency, jitter) : null,
+      loss,
+    };
+    slow.set(from, [...(slow.get(from) ?? []), link]);
   });
   return slow;
 }
@@ -271,7 +282,7 @@ export function withRelations(run: RunState, survey: Survey): Survey {
       replaced: replaced.has(view.name),
       outlivedMaster: outlived.has(view.name),
       movedFrom,
-      slowTo: slow.get(view.index) ?? noRelations.slowTo,
+      ...slowRelations(slow.get(view.index)),
       resendsTo: held.get(view.index) ?? noRelations.resendsTo,
       stalledConnections: stalled.get(view.name) ?? 0,
       operated: survey.operating,

@@ -1,12 +1,14 @@
 // Flow, in English.
 import type { FlowTexts } from '../flow';
-import { count, number } from './format';
+import { count, length, number } from './format';
 
 export const flow: FlowTexts = {
   clients: 'clients',
   sameClients: ['same', 'clients'],
   cut: (oneWay) => (oneWay ? 'network cut one way' : 'network cut'),
-  scale: 'writes, oldest first',
+  scale: (writes) => `1 tile = up to ${number(writes)} writes`,
+  delay: (us) => [`link delay ${length(us)}`, `delay ${length(us)}`],
+  packetLoss: (percent) => [`link drops ${percent}% of packets`, `${percent}% packet loss`, 'lossy link'],
   initial: ['older writes', 'earlier', '…'],
   backlog: 'backlog',
   catchUp: {
@@ -39,8 +41,9 @@ export const flow: FlowTexts = {
       `${number(commands)} not fsynced yet`,
       'not fsynced',
     ],
+    unsaved: (writes) => [`${count(writes, 'write', 'writes')} not on disk`, `${number(writes)} not on disk`],
   },
-  promoted: ['since its promotion', 'new'],
+  promoted: ['since its promotion', 'new writes'],
   strip: (server) => `writes on ${server}`,
   bundle: (writes, keys, isOpen) =>
     [

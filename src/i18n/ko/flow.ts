@@ -1,12 +1,14 @@
 // Flow, in Korean.
 import type { FlowTexts } from '../flow';
-import { number } from './format';
+import { length, number } from './format';
 
 export const flow: FlowTexts = {
   clients: '클라이언트',
   sameClients: ['같은', '클라이언트'],
   cut: (oneWay) => (oneWay ? '네트워크 단방향 단절' : '네트워크 단절'),
-  scale: '쓰기(오래된 순)',
+  scale: (writes) => `타일 1개 = 쓰기 최대 ${number(writes)}개`,
+  delay: (us) => [`링크 지연 ${length(us)}`, `지연 ${length(us)}`],
+  packetLoss: (percent) => [`패킷 손실 ${percent}%`, `손실 ${percent}%`],
   initial: ['이전 쓰기', '이전', '…'],
   backlog: '백로그',
   catchUp: {
@@ -31,6 +33,7 @@ export const flow: FlowTexts = {
       `fsync 전 ${number(commands)}개`,
       'fsync 전',
     ],
+    unsaved: (writes) => [`디스크에 없는 쓰기 ${number(writes)}개`, `미저장 ${number(writes)}개`],
   },
   promoted: ['승격 후 받은 쓰기', '승격 후'],
   strip: (server) => `${server}에 있는 쓰기`,

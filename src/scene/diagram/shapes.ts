@@ -309,6 +309,10 @@ export interface TextShape extends Point {
   readonly size: number;
   readonly isStrong: boolean;
   readonly isMono?: boolean;
+  /** The name of the server, if the text counts something of it. */
+  readonly captionOf?: string;
+  /** The names of the nodes that share the text as their label. */
+  readonly labelOf?: readonly string[];
   /** The name of the zone, if the text is a zone's title. */
   readonly zone?: string;
   /**

@@ -1,6 +1,6 @@
 // Draws free-standing texts, such as captions and titles, as SVG.
 import type { TextShape } from '../diagram/shapes';
-import { setAttributes, setTextContent } from './drawHelpers';
+import { setAttribute, setAttributes, setTextContent } from './drawHelpers';
 import type { Layer } from './drawHelpers';
 
 export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
@@ -8,7 +8,8 @@ export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
     .selectAll<SVGTextElement, TextShape>('text')
     .data(texts, ({ key }) => key)
     .join('text')
-    .each(function place({ key, text, tone, pile, anchor, size, isStrong, isMono, isOutlined, x, y }) {
+    .each(function place(shape) {
+      const { key, text, tone, pile, anchor, size, isStrong, isMono, isOutlined, x, y } = shape;
       const classes = [
         `hs-note hs-tone-${tone}`,
         isStrong && 'hs-strong',
@@ -24,6 +25,8 @@ export function drawTexts(layer: Layer, texts: readonly TextShape[]): void {
         x,
         y,
       });
+      setAttribute(this, 'data-caption-of', shape.captionOf ?? null);
+      setAttribute(this, 'data-label-of', shape.labelOf?.join(' ') ?? null);
       setTextContent(this, text);
     });
 }

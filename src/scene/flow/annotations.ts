@@ -40,6 +40,7 @@ export function sharedRowLabel(row: PlacedRow, request: FlowSceneRequest): FlowA
     const [isStrong, size] = tone === 'ink' ? [true, type.title] : [false, type.facts];
     return {
       key: `${row.kind} ${row.names[0]} ${at}`,
+      labelOf: row.names,
       text,
       tone,
       isStrong,

@@ -150,7 +150,8 @@ export function flowStreamTo(
   const placed = layout.clients.find(
     ({ nodes, names }) => nodes.includes(server) && names.some(isTrafficName),
   );
-  const line = placed && arrowToServer(server, placed, layout);
+  // The servers of a shared row are bystanders, and get no stream.
+  const line = placed && layout.labels.has(server) && arrowToServer(server, placed, layout);
   if (!line) return null;
   const length = distance(...line);
   const at = bandAlong(straightPath(...line), type.facts * 1.3);
@@ -203,7 +204,8 @@ function pathToSentinel(name: string, box: Box, { layout, type }: FlowSceneReque
   const island = layout.islands.find(({ sentinels }) => sentinels.includes(name));
   if (!seat || !island) return [];
   const x = (box.left + box.right) / 2;
-  const y = Math.max(type.line / 2 + 1.5, Math.min(island.box.top, box.top) - type.line / 2);
+  const laneBottom = island === layout.islands[0] ? island.box.top : island.box.top + type.line + 4;
+  const y = Math.max(type.line / 2 + 1.5, Math.min(laneBottom, box.top) - type.line / 2);
   const turn = {
     x: Math.min(layout.sizes.watch.left, seat.x - seat.r - type.line),
     y: Math.max(y, seat.y - seat.r * 1.4),
@@ -227,8 +229,25 @@ function raysFrom(
 }
 
 /**
- * Returns the contents of the client cards on one island. In a partition, only the sender of the request gets
- * its own card, and clients that reach both sides are drawn on both.
+ * Returns the card of the client that has last sent a command to one island of a partition, if that island has
+ * no workload.
+ */
+function lastCommandCards({ names, nodes }: PlacedClients, input: StageInput): ClientContent[] {
+  const sender = input.clientDetails?.findLast(
+    ({ name, last }) => names.includes(name) && nodes.includes(last?.hops.at(-1)?.to ?? ''),
+  );
+  if (!sender?.last || names.some(isTrafficName)) return [];
+  const card = sharedClientCard(
+    sender.name,
+    [sender.label || input.texts.client(sender.name)],
+    [sender.name],
+  );
+  return [{ ...card, command: sender.last }];
+}
+
+/**
+ * Returns the contents of the client cards on one island. In a partition, each side has one card, and clients
+ * that reach both sides are drawn on both.
  */
 function contentsOn(
   placed: PlacedClients,
@@ -238,6 +257,8 @@ function contentsOn(
 ) {
   if (layout.islands.length === 1) return chooseClients(input, exchange, maxCards);
   if (exchange && !isRequestMuted(exchange, input)) return chooseClients(input, exchange, 1);
+  const [ownCard] = lastCommandCards(placed, input);
+  if (ownCard) return [ownCard];
   const name = exchange?.client ?? placed.names[0] ?? null;
   const first = layout.clients.find(({ names }) => name !== null && names.includes(name));
   const { clients, sameClients } = input.texts.flow;
@@ -316,10 +337,7 @@ export function flowClientShapes(request: FlowSceneRequest) {
     );
     const clients = cards.map(({ shape }) => shape);
     const box = clients[0]?.box ?? placed.box;
-    const column = { ...box, bottom: clients.at(-1)?.box.bottom ?? box.bottom };
-    const pills = cards.flatMap(({ callout }) =>
-      callout ? calloutPill(callout, rays, column, request) : [],
-    );
+    const pills = cards.flatMap(({ callout }) => (callout ? calloutPill(callout, request) : []));
     // If the card shows one person's client, the steady arrows would be mistaken for its requests.
     const isPersonal = (showsRequest || cards.length > 1) && !isTrafficName(clients[0]?.name ?? '');
     const steady =

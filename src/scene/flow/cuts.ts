@@ -30,6 +30,7 @@ function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]):
   const { input, layout } = request;
   const { links, borders } = networkPartitionOf(input.cuts, input.nodes);
   const isCut = createCutTest(input.cuts);
+  const dead = new Set(input.nodes.flatMap(({ name, process }) => (process === 'dead' ? name : [])));
   const drawnNames = [...layout.seats.keys()];
   const partial = borders
     .filter((border) => !isPartition(border))
@@ -38,7 +39,7 @@ function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]):
   const lines = cutLinksOf([...links, ...partial], arrows, input.cuts)
     .flatMap(([a, b]) => {
       const [from, to] = [a, b].map((name) => layout.seats.get(name));
-      if (!from || !to) return [];
+      if (!from || !to || dead.has(a) || dead.has(b)) return [];
       const sentinels = [from, to].filter(({ shard }) => shard < 0);
       const sentinel = sentinels.length === 1 ? sentinels[0] : undefined;
       return { a, b, path: routeCutLink(from, to, layout), sentinel, end: sentinel === to ? 1 : -1 };

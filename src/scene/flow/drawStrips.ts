@@ -9,7 +9,7 @@ import { redrawChanged, setAttribute, setTextContent } from '../draw/drawHelpers
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { easeOut, stopTween, tween } from '../draw/tween';
 import type { StripShape, TileShape } from './shapes';
-import { isLostTile, countWrites } from './stretches';
+import { isLostTile, countWrites } from './tileGrid';
 
 /** The duration of a tile's animation, in real milliseconds. */
 const TILE_TRAVEL_MS = 320;
@@ -41,6 +41,7 @@ function renderTile(
   group
     .attr('data-write-state', state)
     .attr('data-lost', isLostTile(tile) ? 'true' : null)
+    .attr('data-unsaved', tile.isUnsaved ? 'true' : null)
     .attr('data-writes', writes)
     .attr('data-chip', tile.valueOn ?? null)
     .attr('data-named', isNamed ? 'true' : null)
@@ -51,7 +52,7 @@ function renderTile(
     .attr('height', h)
     .attr('rx', roundToTenth(Math.min(w, h) * 0.16));
   const inset = roundToTenth(Math.min(w, h) * 0.16);
-  const strike = isNamed ? `M${inset},${h / 2}H${w - inset}` : `M${inset},${h - inset}L${w - inset},${inset}`;
+  const strike = `M${inset},${h - inset}L${w - inset},${inset}`;
   const r = roundToTenth(Math.min(w, h) * (isNamed ? 0.07 : 0.11));
   const [x, y] = isNamed ? [w - 3 * r, 2.6 * r] : [w / 2, h / 2];
   const dot = `M${roundToTenth(x - r)},${roundToTenth(y)}a${r},${r} 0 1 0 ${2 * r},0a${r},${r} 0 1 0 ${-2 * r},0`;

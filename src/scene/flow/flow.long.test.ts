@@ -30,7 +30,7 @@ test('[W16] a write that no replica has is only on its master, and is lost with 
       'run for=1s',
     ),
   );
-  expect(told(scene)).toEqual(['n1: missing, b lost', 'n2: a only-here, c only-here dot']);
+  expect(told(scene)).toEqual(['n1: a missing, b lost', 'n2: a only-here, c only-here dot']);
   const [old, promoted] = scene.strips.map(({ tiles }) => tiles.map(({ x }) => x));
   expect(old).toEqual(promoted);
 });

@@ -3,7 +3,7 @@ import { zoneTargets } from '../diagram/targets';
 import { nodeGroupsOf } from '../diagram/zones';
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { StageView } from '../stage/view';
-import { flowOccupiedBoxes } from './overlaps';
+import { flowArrows, flowOccupiedBoxes } from './arrows';
 import { flowStreamTo } from './clients';
 import { drawFlow } from './draw';
 import { createFlowLayout } from './layout';
@@ -28,6 +28,7 @@ export const flow: StageView<FlowLayout, FlowScene> = {
   draw: drawFlow,
   // Returns the route of the dots that show the requests to a server.
   streamTo: flowStreamTo,
+  arrows: flowArrows,
   // Returns the hit targets: the zones' labels, the disk, and the keys in memory.
   targets({ texts, storage, nodes }, typography) {
     // A disk is drawn only in a world with a single server, and its target has that server's name.

@@ -1,5 +1,7 @@
 // Computes and caches Flow's layout: the positions of islands (sides of a partition), rows, nodes, labels and
 // strips. Pure.
+import { isTrafficName } from '../../engine/names';
+import { keyText } from '../../story/key/text';
 import type { Box } from '../diagram/geometry';
 import type { LabelPosition } from '../diagram/labels';
 import { addButtonOn, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
@@ -11,7 +13,7 @@ import type { FontSizes } from '../diagram/fontSizes';
 import type { ViewLayoutRequest } from '../stage/view';
 import { placeClientBoxes } from './clients';
 import type { FlowLayout, PlacedIsland, PlacedRow } from './layoutTypes';
-import { routeAlongWatchLine, routeInFlow } from './routes';
+import { routeInFlow } from './routes';
 import { mostImportantNodes } from './rows';
 import type { FlowRow } from './rows';
 import { placeSentinels } from './sentinels';
@@ -19,11 +21,19 @@ import { computeFlowSizes } from './sizes';
 import type { FlowSizes } from './sizes';
 import { stackRows, relativeRowHeight } from './stack';
 import type { StackedIsland } from './stack';
+import { countWrites } from './tileGrid';
+import { tileWidthFor } from './tileScale';
 
 /** The distance from one node of a shared row to the next, in node radii. */
 const SHARED_ROW_SPACING = 2.4;
 /** The number of keys that a click on a tile lists. */
 const NAMED_KEYS = 3;
+/** The gap between a strip and a caption below it, in px. */
+const CAPTION_GAP_PX = 6;
+/** A strip is as long as this many square tiles, or this many em if that is more. */
+const MAX_TILES_PER_STRIP = 9;
+const MAX_STRIP_EM = 24;
+const RESERVED_TILES_STEP = 4;
 
 /**
  * Returns the node radius (px) at which each of these nodes has room for its name. Long names do not count;
@@ -72,43 +82,42 @@ function positionsInRow(
 
 function placeRow(row: FlowRow, middle: number, sizes: FlowSizes, request: ViewLayoutRequest) {
   const { input, type, size } = request;
-  const { isWide, tile, lines, hasNotes } = sizes;
+  const { isWide, tile, lines, lift } = sizes;
   const labelHeight = lines * type.line;
   const isShared = row.kind === 'others';
-  const y = isWide || isShared ? middle : middle + (labelHeight - (hasNotes ? type.line : 0)) / 2;
-  const seats = positionsInRow(row, isWide || hasNotes ? y : middle, sizes, request);
+  const captionLine = sizes.caption === null ? type.line + CAPTION_GAP_PX : 0;
+  const y = isWide || isShared ? middle : middle + (labelHeight + lift - captionLine) / 2;
+  const seats = positionsInRow(row, captionLine > 0 ? y : middle, sizes, request);
   const button = addButtonOn(size);
   const endAt = (level: number): number =>
     Math.min(sizes.right, !input.isBare && level > button.y - button.r ? button.x - button.r - 4 : Infinity);
-  const end = endAt(y + tile / 2);
   const last = seats.at(-1);
   const left = isShared && last ? last.x + last.r * 1.2 + type.facts : sizes.label;
-  const bottom = isWide || isShared ? y + labelHeight / 2 : y - tile / 2 - sizes.lift;
-  const right = isWide && !isShared ? sizes.strip - 6 : endAt(bottom);
+  const bottom = isWide || isShared ? y + labelHeight / 2 : y - tile / 2 - lift;
+  const right = isWide && !isShared ? (sizes.chip ?? sizes.strip) - 6 : endAt(bottom);
   const label: Box = { left, right, top: bottom - labelHeight, bottom };
-  const strip = isShared ? null : { left: sizes.strip, right: end, top: y - tile / 2, bottom: y + tile / 2 };
-  const placed: PlacedRow = { kind: row.kind, names: row.nodes.map(({ name }) => name), y, label, strip };
+  const inset = input.data?.disk ? 6 : 0; // from the edge of the memory's box
+  const stripEnd = Math.min(endAt(y + tile / 2) - inset, (sizes.caption ?? Infinity) - type.facts * 0.7);
+  const strip = { left: sizes.strip, right: stripEnd, top: y - tile / 2, bottom: y + tile / 2 };
+  const captionHeight = isWide ? labelHeight : tile + 2 * lift;
+  const captionTop = captionLine > 0 ? strip.bottom + CAPTION_GAP_PX : y - captionHeight / 2;
+  const captionBottom = captionTop + (captionLine > 0 ? type.line : captionHeight);
+  const caption = {
+    left: sizes.caption ?? sizes.strip,
+    right: endAt(captionBottom) - inset,
+    top: captionTop,
+    bottom: captionBottom,
+  };
+  const names = row.nodes.map(({ name }) => name);
+  const contents = isShared ? { strip: null, caption: null } : { strip, caption };
+  const placed: PlacedRow = { kind: row.kind, names, y, label, ...contents };
   return { placed, seats };
 }
 
-/**
- * Places the rows of one island. If it has no sentinels and none of their lines, labels may extend into the
- * sentinels' column.
- */
-function placeRows(bands: StackedIsland['bands'], sizes: FlowSizes, request: ViewLayoutRequest) {
-  const rows = bands.flatMap((band) =>
+const placeRows = (bands: StackedIsland['bands'], sizes: FlowSizes, request: ViewLayoutRequest) =>
+  bands.flatMap((band) =>
     band.rows.flatMap(({ row, y }) => (row.kind === 'disk' ? [] : placeRow(row, y, sizes, request))),
   );
-  const watched = request.input.nodes.filter(isSentinel).map(({ follows }) => follows);
-  const isFree =
-    bands.every(({ sentinels }) => sentinels.length === 0) &&
-    rows.every(({ placed }) => placed.names.every((name) => !watched.includes(name)));
-  if (sizes.isWide || watched.length === 0 || !isFree) return rows;
-  return rows.map(({ placed, seats }) => ({
-    seats,
-    placed: { ...placed, label: { ...placed.label, right: sizes.watch.right } },
-  }));
-}
 
 /**
  * Returns the label area of each server row, by server name. A label has two lines; in a low row, they are
@@ -124,22 +133,29 @@ export const rowLabels = (rows: readonly PlacedRow[]): (readonly [string, LabelP
     });
 
 /**
- * Returns the width (px) to reserve after the strips for the followed key's value. It is 0 unless rows are
- * too low to show the value below the label.
+ * Returns the length that the strips need, in px. A figure without a workload reserves room only for the
+ * writes that its author has made, in steps, so that most writes move nothing.
  */
-const chipRoom = ({ input, type }: ViewLayoutRequest, sizes: FlowSizes, rowHeight: number): number =>
-  input.key?.chips.length && sizes.isWide && rowHeight < type.line * 4.6 ? type.mono * 9 : 0;
+function neededStripLength(square: number, request: ViewLayoutRequest): number {
+  const { data, processes, hasField, texts } = request.input;
+  const { rows = [], longestKey = '', hasInitialKeys = false } = data?.tiles ?? {};
+  const lengthOf = (text: string): number => Math.max(square, tileWidthFor(text, request) + square / 4);
+  if (hasField || data?.disk || processes.some(isTrafficName))
+    return Math.max(MAX_TILES_PER_STRIP * square, MAX_STRIP_EM * request.type.facts);
+  const writes = Math.max(1, ...rows.map(({ tiles }) => countWrites(tiles)));
+  const head = hasInitialKeys ? 2 * lengthOf(texts.flow.initial[0] ?? '') : 0;
+  const tiles = Math.ceil(writes / RESERVED_TILES_STEP) * RESERVED_TILES_STEP;
+  return head + tiles * lengthOf(keyText(longestKey)) + request.type.facts;
+}
 
 /**
- * Returns the boxes that buttons and message texts should not cover: strips with their notes, the labels of
+ * Returns the boxes that buttons and message texts should not cover: strips with their captions, the labels of
  * shared rows, and the replication arrows.
  */
-function occupiedBoxes(rows: readonly PlacedRow[], sizes: FlowSizes, { type }: ViewLayoutRequest): Box[] {
-  const { hasNotes, isWide, node, master } = sizes;
+function occupiedBoxes(rows: readonly PlacedRow[], { node, master }: FlowSizes): Box[] {
   const levels = rows.flatMap(({ kind, y }) => (kind === 'server' ? y : []));
-  const below = hasNotes && isWide ? type.line + 8 : 0;
   return [
-    ...rows.flatMap(({ strip }) => (strip ? { ...strip, bottom: strip.bottom + below } : [])),
+    ...rows.flatMap(({ strip, caption }) => (strip && caption ? [strip, caption] : [])),
     ...rows.flatMap(({ kind, label }) => (kind === 'server' ? [] : label)),
     { left: node - master * 1.35 - 12, right: node + 6, top: levels[0] ?? 0, bottom: levels.at(-1) ?? 0 },
   ];
@@ -185,6 +201,8 @@ function measureLayout(request: ViewLayoutRequest, before: FlowLayout | null) {
     radius: radiusForNames(input.nodes, type),
     hasSentinels: sentinels.length > 0,
     hasRedirects: input.deployment === 'cluster',
+    hasFollowedKey: Boolean(input.key),
+    stripLength: (square) => neededStripLength(square, request),
   });
   // A document's text may count the tiles of a small figure, so a phone must show as many as a laptop.
   const sizes =
@@ -233,8 +251,7 @@ export function computeFlowLayout(request: ViewLayoutRequest, before: FlowLayout
   });
   const clients = sizes.client > 0 ? placeClientBoxes(islands, sizes, request) : [];
   const strips = rows.flatMap(({ strip }) => strip ?? []);
-  const chips = chipRoom(request, sizes, rowHeight);
-  const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip - chips + sizes.gap;
+  const length = Math.min(sizes.right, ...strips.map(({ right }) => right)) - sizes.strip + sizes.gap;
   return {
     ...size,
     ...arrowAndDotSizes(sizes.master),
@@ -244,19 +261,13 @@ export function computeFlowLayout(request: ViewLayoutRequest, before: FlowLayout
     more: sentinelColumns.flatMap(({ more }) => more),
     detail: 'labels',
     route: routeInFlow,
-    lane: routeAlongWatchLine,
-    taken: [
-      ...occupiedBoxes(rows, sizes, request),
-      ...clients.map(({ box }) => box),
-      ...(disk ? [disk] : []),
-    ],
+    taken: [...occupiedBoxes(rows, sizes), ...clients.map(({ box }) => box), ...(disk ? [disk] : [])],
     disk,
     tiles: { servers, keys: NAMED_KEYS },
     sizes,
     islands,
     clients,
     stripLength: length,
-    hasChipColumn: chips > 0,
   };
 }
 
@@ -266,7 +277,8 @@ const sameInput = (a: StageInput, b: StageInput): boolean =>
   ).every((part) => a[part] === b[part]) &&
   a.data?.disk?.name === b.data?.disk?.name &&
   a.key?.master === b.key?.master &&
-  a.key?.chips.length === b.key?.chips.length;
+  !a.key === !b.key &&
+  (a.processes.some(isTrafficName) || a.data?.tiles === b.data?.tiles);
 
 export function createFlowLayout(): (request: ViewLayoutRequest) => FlowLayout {
   let last: { stage: string; input: StageInput; layout: FlowLayout } | null = null;

@@ -15,6 +15,8 @@ export interface PlacedRow {
   readonly y: number;
   readonly label: Box;
   readonly strip: Box | null;
+  /** The place for the caption of the strip. */
+  readonly caption: Box | null;
 }
 
 export interface PlacedIsland {
@@ -46,6 +48,4 @@ export interface FlowLayout extends Layout {
   readonly disk?: Box;
   /** The length available for tiles, including their gaps, in px. */
   readonly stripLength: number;
-  /** Whether the followed key's values go in a column after the strips. */
-  readonly hasChipColumn: boolean;
 }

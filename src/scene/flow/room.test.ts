@@ -10,7 +10,7 @@ import type { Exchange, StageInput } from '../diagram/input';
 import { inputAfter } from '../testdata/afterTranscript';
 import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import { flow } from '.';
-import { flowOccupiedBoxes } from './overlaps';
+import { flowOccupiedBoxes } from './arrows';
 import type { FlowScene } from './shapes';
 
 const stages = [
@@ -84,10 +84,10 @@ test('a zone is a named box around its server and its sentinel, and a lost one s
 
 const cluster = inputAfter('cluster masters=6 replicas=1 seed=7', 'kill n1', 'run for=1ms');
 
-test('the servers of the headline have labels, also in different shards', () => {
-  const nodes = ['n3', 'n12', 'n1'];
-  for (const scene of scenesOf({ ...cluster, subject: { nodes } }))
-    expect(nodes.filter((name) => stateOf(scene, name))).toEqual(nodes);
+test('while a shard has a fault, the headline unfolds no other', () => {
+  const rowsAbout = (...nodes: string[]) =>
+    scenesOf({ ...cluster, subject: { nodes } }).map(({ layout }) => layout.tiles.servers.join(' '));
+  expect(new Set([...rowsAbout('n1'), ...rowsAbout('n3', 'n12', 'n1')])).toEqual(new Set(['n1 n7']));
 });
 
 test('a redirect has three numbers and names its server, unless the headline is about something else', () => {
@@ -104,7 +104,7 @@ test('a redirect has three numbers and names its server, unless the headline is 
     hops,
   } as unknown as Exchange;
   const steps = ({ rays }: FlowScene): number[] => rays.flatMap(({ step }) => step ?? []);
-  const input = { ...cluster, processes: ['w1'] };
+  const input = { ...inputAfter('cluster masters=6 replicas=1 seed=7'), processes: ['w1'] };
   for (const scene of scenesOf(
     { ...input, subject: { nodes: ['n2', 'n3'], message: 'request' } },
     exchange,

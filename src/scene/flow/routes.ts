@@ -20,14 +20,15 @@ const isSentinel = ({ shard }: NodePosition): boolean => shard < 0;
  */
 function rowEntryPoint({ name, y, r }: NodePosition, { sizes, labels }: FlowLayout): Point {
   const top = Math.min(labels.get(name)?.box.top ?? y, y - r, y - sizes.tile / 2);
-  return { x: sizes.right + 2, y: top - (sizes.isWide ? sizes.tile * 0.45 : 3) };
+  const aboveTiles = Math.max(y - sizes.rowHeight / 2, top - sizes.tile * 0.45);
+  return { x: sizes.right + 2, y: sizes.isWide ? aboveTiles : top - 3 };
 }
 
 /** Returns a curve from a server's rim up to the height at which the sentinels' lines enter its row. */
 function curveToRowEntry(seat: NodePosition, entry: Point): Point[] {
-  const rim = { x: seat.x + seat.r * 0.85, y: seat.y - seat.r * 0.95 };
-  const corner = { x: rim.x + Math.min(seat.r * 0.5, rim.y - entry.y), y: entry.y };
-  return curve(rim, corner, { x: corner.x + seat.r * 0.8, y: entry.y });
+  const rim = { x: seat.x + seat.r * 0.75, y: seat.y - seat.r * 0.95 };
+  const corner = { x: rim.x + Math.min(seat.r * 0.2, rim.y - entry.y), y: entry.y };
+  return curve(rim, corner, { x: corner.x + seat.r * 0.5, y: entry.y });
 }
 
 /**
@@ -67,7 +68,7 @@ function routeSentinelToServer(
   const [server, sentinel] = isSentinel(to) ? [from, to] : [to, from];
   const entry = rowEntryPoint(server, layout);
   const edge = sentinelAttachPoint(sentinel, layout);
-  const x = entry.x + (layout.sizes.watch.left - entry.x) * (isCut ? 0 : 0.35);
+  const x = entry.x + (layout.sizes.watch.left - entry.x) * (isCut ? 0 : 0.3);
   const points = [
     ...curveToRowEntry(server, entry),
     ...elbow(entry, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) }),
@@ -76,12 +77,13 @@ function routeSentinelToServer(
 }
 
 /** Routes a message between two sentinels, clear of their lines to the master. */
-function routeBetweenSentinels(from: NodePosition, to: NodePosition, layout: FlowLayout): Point[] {
-  const { isBeside, left } = layout.sizes.watch;
-  const offset = Math.sign(to.y - from.y) * from.r * 0.45;
+function routeBetweenSentinels(from: NodePosition, to: NodePosition, layout: FlowLayout, track = 0): Point[] {
+  const { watch, right } = layout.sizes;
+  const offset = Math.sign(to.y - from.y) * from.r * (track === 0 ? 0.3 : 0.7);
+  const x = watch.left - (watch.left - right) * (track === 0 ? 0.45 : 0.1);
   const start = sentinelAttachPoint(from, layout);
   const end = sentinelAttachPoint(to, layout);
-  return elbow({ ...start, y: from.y + offset }, left - (isBeside ? from.r * 0.9 : 1), {
+  return elbow({ ...start, y: from.y + offset }, x, {
     ...end,
     y: to.y - offset,
   });
@@ -94,12 +96,32 @@ export function routeInFlow(from: NodePosition, to: NodePosition, layout: FlowLa
   return routeSentinelToServer(from, to, layout, false);
 }
 
+/** Returns the points from a server to the lane at `x`. One in a shared row leaves it below its neighbours. */
+function stubToLane(seat: NodePosition, x: number, offset: number, { sizes }: FlowLayout): Point[] {
+  if (seat.x === sizes.node) return [{ x: seat.x - seat.r * 1.25 - 2, y: seat.y + offset * seat.r }];
+  const y = seat.y + seat.r * (1.75 + offset / 2);
+  return [
+    { x: seat.x, y: seat.y + seat.r + 2 },
+    ...curve({ x: seat.x, y: y - 5 }, { x: seat.x, y }, { x: Math.max(x, seat.x - 5), y }),
+  ];
+}
+
 /**
- * Returns the path for an arrow from a labelled sentinel to a server, which follows the sentinel's watch
- * line. Null for any other pair.
+ * Returns the path of a message's arrow, on `track` 0 or 1 of its lane. An arrow between a sentinel and a
+ * server follows the sentinel's watch line.
  */
-export const routeAlongWatchLine = (from: NodePosition, to: NodePosition, layout: FlowLayout): Path | null =>
-  isSentinel(from) && !isSentinel(to) && layout.labels.has(from.name) ? routeInFlow(from, to, layout) : null;
+export function routeMessage(from: NodePosition, to: NodePosition, layout: FlowLayout, track: number): Path {
+  if (isSentinel(from) !== isSentinel(to) || from.y === to.y) return routeInFlow(from, to, layout);
+  if (isSentinel(from)) return measurePath(routeBetweenSentinels(from, to, layout, track));
+  const { left, client, node, master } = layout.sizes;
+  const laneLeft = left + client;
+  const x = laneLeft + (node - master * 1.25 - laneLeft) * (track === 0 ? 0.5 : 0.1);
+  const offset = track === 0 ? -0.3 : 0.4;
+  const start = stubToLane(from, x, offset, layout);
+  const end = stubToLane(to, x, offset, layout).toReversed();
+  const turn = elbow(start.at(-1) ?? from, x, end[0] ?? to);
+  return measurePath([...start.slice(0, -1), ...turn, ...end.slice(1)]);
+}
 
 /**
  * Routes an arrow between two servers: straight to the next row, around the left of the nodes to any other

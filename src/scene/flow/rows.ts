@@ -34,7 +34,7 @@ export interface Island {
 
 export const MAX_SERVER_ROWS = 8;
 
-export const isSubject = ({ name }: NodeView, { subject }: StageInput): boolean =>
+const isSubject = ({ name }: NodeView, { subject }: StageInput): boolean =>
   subject?.nodes.slice(0, ALWAYS_LABELLED_COUNT).includes(name) ?? false;
 
 /** Returns how important it is to show a node. Higher is more important. */
@@ -56,10 +56,23 @@ export function mostImportantNodes<N extends NodeView>(
   return nodes.filter((node) => chosen.has(node));
 }
 
+/** The number of healthy servers from which they share a row while other shards have a fault. */
+const MIN_BYSTANDERS_TO_FOLD = 3;
+
+/** Returns the servers that have stopped, are cut off, or have a slow link to another server. */
+function faultyServers(servers: readonly ServerView[], { cuts, nodes, hidesConditions }: StageInput) {
+  const { walled, links, borders } = networkPartitionOf(cuts, nodes);
+  const cutOff = new Set([...walled, ...links.flat(), ...borders.flatMap(({ inside }) => inside)]);
+  const isSlowed = ({ relations }: ServerView): boolean =>
+    !hidesConditions && servers.some(({ name }) => relations.slowTo.includes(name));
+  return servers.filter((node) => node.process !== 'up' || cutOff.has(node.name) || isSlowed(node));
+}
+
 /**
- * Returns the servers that get a row: those that an author names, or all if they fit in `maxRows`. Otherwise
- * it returns the headline's servers and one shard: the selected one, one where something happens, or the one
- * shown before. In a tie, a server in `previouslyShown` keeps its row.
+ * Returns the servers that get a row: those that an author names, or all if they fit in `maxRows`. A cluster
+ * with a fault shows the shards that have one, and those of the selection and the followed key, whatever the
+ * headline says. Without a fault, it shows the headline's servers and one shard. In a tie, a server in
+ * `previouslyShown` keeps its row.
  */
 export function shownServers(
   input: StageInput,
@@ -69,18 +82,25 @@ export function shownServers(
   const isCluster = input.deployment === 'cluster';
   const servers = input.nodes.filter(isServer).toSorted((a, b) => (isCluster ? a.shard - b.shard : 0));
   if (input.only) return input.only.flatMap((name) => servers.find((node) => node.name === name) ?? []);
-  if (servers.length <= maxRows) return servers;
+  const faulty = isCluster ? faultyServers(servers, input) : [];
+  const picked = servers.filter(({ name }) => name === input.selection || name === input.key?.master);
+  const affected = servers.filter((node) => [...faulty, ...picked].some(({ shard }) => shard === node.shard));
+  const hasBystanders =
+    faulty.length > 0 && !input.isBare && servers.length - affected.length >= MIN_BYSTANDERS_TO_FOLD;
+  if (servers.length <= maxRows && !hasBystanders) return servers;
   const wasShown = ({ name }: ServerView): number => (previouslyShown.includes(name) ? 1 : 0);
   const rank = (node: ServerView): number => importanceOf(node, input) + wasShown(node);
   const { shard } =
     servers.find(({ name }) => name === input.selection) ??
     servers.reduce((best, node) => (rank(node) > rank(best) ? node : best));
-  const subjects = servers.filter((node) => isSubject(node, input));
-  const candidates = servers.filter((node) => !isCluster || node.shard === shard || subjects.includes(node));
-  const maxCount = Math.max(1, maxRows - 1, subjects.length);
+  const subjects = faulty.length > 0 ? [] : servers.filter((node) => isSubject(node, input));
+  const candidates =
+    faulty.length > 0
+      ? affected
+      : servers.filter((node) => !isCluster || node.shard === shard || subjects.includes(node));
   const chosen = mostImportantNodes(
     candidates.toSorted((a, b) => wasShown(b) - wasShown(a)),
-    maxCount,
+    Math.max(1, maxRows - 1, subjects.length),
     input,
   );
   return candidates.filter((node) => chosen.includes(node));
@@ -103,7 +123,13 @@ export function groupIntoIslands(
   const others = wanted
     .filter(isServer)
     .filter((node) => !shown.includes(node))
-    .filter(({ role, shard }) => deployment !== 'cluster' || role === 'master' || shard === shown[0]?.shard);
+    .filter(
+      (node) =>
+        deployment !== 'cluster' ||
+        node.role === 'master' ||
+        isSubject(node, input) ||
+        shown.some(({ shard }) => shard === node.shard),
+    );
   const sentinels = wanted.filter(isSentinel);
   const sides = [...new Set([...shown, ...others, ...sentinels].map(({ name }) => borderOf.get(name)))];
   const zoneOf = new Map(zones.flatMap((zone) => zone.members.map((name) => [name, zone] as const)));

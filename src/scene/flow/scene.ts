@@ -7,7 +7,7 @@ import { withSpokenChips } from '../diagram/nodes';
 import type { ChipShape, NodeShape } from '../diagram/shapes';
 import { statusContextOf } from '../diagram/status';
 import { truncateToWidth } from '../diagram/fontSizes';
-import { withoutOverlappingNotes } from './overlaps';
+import { captionsOf, isResyncShown, placeCaptions, scaleLegend } from './captions';
 import { flowClientShapes } from './clients';
 import type { FlowSceneRequest } from './clients';
 import { flowWallShapes } from './cuts';
@@ -15,15 +15,16 @@ import { labelledNodes } from './labels';
 import type { PlacedRow } from './layoutTypes';
 import type { FlowScene, StrokeShape } from './shapes';
 import { storageShapes } from './storage';
-import { scaleCaption, stripAnnotations } from './stripNotes';
+import { storageAsTiles } from './storageTiles';
 import { tileTooltip, stripShape } from './strips';
+import { tileScaleOf } from './tileScale';
 import { valueTiles } from './valueTiles';
 import { watchLines } from './watchLines';
 import { absenceNotes, sharedRowLabel } from './annotations';
 import { flowZoneShapes } from './zones';
 
 /**
- * Returns the chip with the followed key's value for a row, if it has one. It goes below the label, after the
+ * Returns the chip with the followed key's value for a row, if it has one. It goes below the label, before the
  * strip, or on a narrow stage after the label.
  */
 function valueChipOf(
@@ -35,12 +36,14 @@ function valueChipOf(
   if (!chip || !strip || valueTiles(request)?.places.has(node)) return [];
   const pad = type.mono * 1.1;
   const height = type.mono * 1.6;
-  const { isWide } = layout.sizes;
-  const [from, to, middle] = layout.hasChipColumn
-    ? [strip.left + layout.stripLength, strip.right, y]
-    : isWide
-      ? [label.left, label.right, label.bottom + 3 + height / 2]
-      : [strip.right - type.mono * 7, strip.right, label.top + type.line - height / 2];
+  const { isWide, chip: column, right } = layout.sizes;
+  const afterLabel = Math.max(type.mono * 7, (right - label.left) / 2);
+  const [from, to, middle] =
+    column !== null
+      ? [column, strip.left - 8, y]
+      : isWide
+        ? [label.left, label.right, label.bottom + 3 + height / 2]
+        : [label.right - afterLabel, label.right, label.top + type.line - height / 2];
   const room = to - from - pad;
   const wording =
     chip.wordings.find((each) => measure(each, 'mono', type.mono) <= room) ?? chip.wordings.at(-1);
@@ -56,13 +59,15 @@ function valueChipOf(
 /** Returns the hairlines that separate the shards of a cluster, and the shared row of the other masters. */
 function shardSeparators({ input, layout }: FlowSceneRequest): StrokeShape[] {
   if (input.deployment !== 'cluster' || layout.zones.length > 0) return [];
-  const { label, right, isWide } = layout.sizes;
+  const { label, right, isWide, rowHeight } = layout.sizes;
   const shardOf = ({ names: [name = ''] }: PlacedRow) => layout.seats.get(name)?.shard;
   return layout.islands.flatMap(({ rows }) =>
     rows.flatMap((row, at): StrokeShape[] => {
       const above = rows[at - 1];
       if (!above || shardOf(above) === shardOf(row)) return [];
-      const y = isWide || row.kind === 'others' ? above.y + (row.y - above.y) * 0.58 : row.label.top - 1;
+      const y = isWide
+        ? above.y + rowHeight / 2
+        : Math.max(above.caption?.bottom ?? 0, above.strip?.bottom ?? 0) + 2;
       return [
         {
           kind: 'rule',
@@ -92,53 +97,69 @@ const withSpokenContents = (node: NodeShape, contents: readonly string[]): NodeS
     ? node
     : { ...node, described: [node.described, ...contents].join('; ') };
 
+/** Returns the strips with their captions, or the memory and disk of a single server. */
+function dataShapes(rows: readonly PlacedRow[], request: FlowSceneRequest) {
+  const tiles = request.input.data?.tiles;
+  const scale = tiles && tileScaleOf(tiles, request);
+  if (request.layout.disk) {
+    const asTiles = scale && tiles.pace !== 'few' ? storageAsTiles(scale, request) : null;
+    return asTiles ?? { ...storageShapes(request), strips: [] };
+  }
+  const parts = rows.flatMap((row) => {
+    const strip = scale && stripShape(row, scale, request);
+    return strip ? { strip, ...placeCaptions(captionsOf(strip, request), strip, row, request) } : [];
+  });
+  return {
+    strips: parts.map(({ strip }) => strip),
+    texts: parts.flatMap(({ texts }) => texts),
+    strokes: parts.flatMap(({ strokes }) => strokes),
+    boxes: [],
+    spoken: [],
+  };
+}
+
 export function flowScene(request: FlowSceneRequest): FlowScene {
   const { input, layout } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
   const statusContext = statusContextOf(input, input.deployment);
-  const storage = storageShapes(request);
+  const data = dataShapes(rows, request);
   const chips = rows.flatMap((row) => valueChipOf(row, request));
   const nodes = withSpokenChips(labelledNodes(request, statusContext, chips), input.key).map((node) =>
-    withSpokenContents(withCrown(node, request), input.playing ? [] : storage.spoken),
+    withSpokenContents(withCrown(node, request), input.playing ? [] : data.spoken),
   );
-  const links = linkShapes(input, layout);
-  const rowsWithStrips = rows.flatMap((row) =>
-    [stripShape(row, request) ?? []].flat().map((strip) => ({ row, strip })),
+  const links = linkShapes(input, layout).map(({ file, ...link }) =>
+    file && (link.state === 'copying' || isResyncShown(link.key, input)) ? { ...link, file } : link,
   );
-  const strips = rowsWithStrips.map(({ strip }) => strip);
   const titles = flowZoneShapes(request);
   const annotations = [
     ...titles,
-    storage,
-    ...rowsWithStrips.map(({ row, strip }) => stripAnnotations(strip, row, nodes, request)),
+    data,
     ...rows.flatMap((row) => (row.kind === 'server' ? [] : sharedRowLabel(row, request))),
   ];
   const { clients, rays, pills, asked } = flowClientShapes(request);
-  const scene = withoutOverlappingNotes(request, {
+  const walls = flowWallShapes(request, links);
+  // A callout, and a client's arrow to a sentinel, use the line of the legend.
+  const isTopLineTaken = pills.length > 0 || rays.some(({ rest }) => rest);
+  const texts = annotations
+    .flatMap((each) => each.texts)
+    .filter(({ y }) => pills.length === 0 || y >= (layout.islands[0]?.box.top ?? 0));
+  return {
     layout,
     nodes: nodes.map((node) => (node.watch && node.name === asked ? { ...node, highlighted: true } : node)),
     links,
     thread: selectedLinkPoints(input, layout),
-    walls: flowWallShapes(request, links),
+    walls,
     chips,
-    watching: [],
+    watching: watchLines(request, walls),
     rays,
     pills: [...pills, ...tileTooltip(request)],
     clients,
     islands: layout.islands.length > 1 ? layout.islands.map(({ box }) => box) : [],
-    strips,
-    storage: storage.boxes,
+    strips: data.strips,
+    storage: data.boxes,
     tilesTravel: input.playing || input.data?.tiles?.pace === 'few',
-    texts: [
-      ...absenceNotes(request),
-      ...annotations.flatMap(({ texts }) => texts),
-      ...(rays.some(({ rest }) => rest) ? [] : scaleCaption(strips, request)),
-    ],
+    texts: [...absenceNotes(request), ...texts, ...(isTopLineTaken ? [] : scaleLegend(data.strips, request))],
     strokes: [...shardSeparators(request), ...annotations.flatMap(({ strokes }) => strokes)],
-  });
-  return {
-    ...scene,
-    watching: watchLines(request, scene.walls),
-    taken: [...titles, storage].flatMap(({ texts }) => texts.map((text) => textBox(text, request))),
+    taken: texts.map((text) => textBox(text, request)),
   };
 }

@@ -7,7 +7,7 @@ import { shardOf } from '../../story/state/servers';
 import type { NodeView } from '../diagram/input';
 import type { FontSizes } from '../diagram/fontSizes';
 import type { ViewLayoutRequest } from '../stage/view';
-import { mostImportantNodes, isSubject } from './rows';
+import { mostImportantNodes } from './rows';
 import type { SentinelColumn } from './sizes';
 
 export interface PlacedSentinels {
@@ -26,6 +26,8 @@ interface SentinelArea extends SentinelColumn, Box {
 const PACKED_HEIGHT = 2.35;
 /** The height of a sentinel's hexagon with the ballots below it, in radii. */
 const HEIGHT_WITH_BALLOTS = 3.3;
+/** The number of sentinels that keep their labels at the cost of others' places: one that asks, and one that votes. */
+const MIN_LABELLED = 2;
 
 /**
  * Returns the minimum height (px) of a column of `count` sentinels, of which `labelled` have labels. The
@@ -93,9 +95,8 @@ export function placeSentinels(
   const labelledHeight = sentinelColumnHeight(1, 1, r, isBeside, type);
   const perLine = Math.max(1, Math.floor((right - left) / (r * 2.2)));
   const linesFor = (labelled: number): number => Math.ceil((nodes.length - labelled) / perLine);
-  const minLabelled = Math.max(1, nodes.filter((node) => isSubject(node, input)).length);
   const fits = (labelled: number): boolean =>
-    labelled * labelledHeight + Math.min(linesFor(labelled), labelled > minLabelled ? Infinity : 1) * step <=
+    labelled * labelledHeight + Math.min(linesFor(labelled), labelled > MIN_LABELLED ? Infinity : 1) * step <=
     height;
   let count = nodes.length;
   while (count > 0 && !fits(count)) count--;

@@ -14,8 +14,7 @@ export interface TileShape extends Point {
    */
   readonly key: string;
   /**
-   * The id of the bundle that the tile belongs to. The tiles of a bundle share its writes evenly, and a click
-   * selects them together.
+   * The id of the bundle that the tile belongs to. A click selects the tiles of a bundle together.
    */
   readonly bundle: string;
   readonly width: number;
@@ -32,6 +31,8 @@ export interface TileShape extends Point {
   readonly isSingle: boolean;
   /** Whether a resync has just sent the tile's writes to this server. */
   readonly isSent: boolean;
+  /** Whether the tile's writes are in a single server's memory, but not on its disk. */
+  readonly isUnsaved?: boolean;
   readonly hasDot: boolean;
   readonly isPicked: boolean;
   /** The lines of the tooltip that a click shows: how many writes, and their keys. */
@@ -47,8 +48,8 @@ export interface StripShape {
   readonly spoken: string;
   readonly box: Box;
   readonly tiles: readonly TileShape[];
-  /** The x at which the strip's writes end. Lost writes may be drawn beyond it. */
-  readonly end: number;
+  /** The number of writes that a full tile stands for. */
+  readonly writesPerTile: number;
   /**
    * The outline around the writes in the replication backlog, while one of the server's replicas catches up.
    */
@@ -61,11 +62,11 @@ export interface StripShape {
 }
 
 /**
- * A decorative line: a bracket below tiles, the outline of a backlog or of a zone, the separator between two
+ * A decorative line: a bracket below tiles, the dotted line to their caption, the outline of a backlog or of a zone, the separator between two
  * shards, or an arrow between memory and disk.
  */
 export interface StrokeShape {
-  readonly kind: 'bracket' | 'backlog' | 'frame' | 'rule' | 'disk';
+  readonly kind: 'bracket' | 'leader' | 'backlog' | 'frame' | 'rule' | 'disk';
   readonly path: string;
   readonly tone: Tone;
 }
@@ -86,6 +87,7 @@ export interface StorageBox {
     | 'memory'
     | 'used'
     | 'disk'
+    | 'file'
     | 'rdb'
     | 'aof'
     | 'absent'

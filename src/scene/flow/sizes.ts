@@ -1,4 +1,4 @@
-// Computes Flow's columns from left to right (clients, nodes, labels, tiles, sentinels), and the sizes that
+// Computes Flow's columns from left to right (clients, nodes, labels, tiles, captions, sentinels), and the sizes that
 // follow from the height of a row.
 // Boundary: numbers only. All derive from the font size, so nothing shrinks below reading size.
 import type { FontSizes } from '../diagram/fontSizes';
@@ -27,14 +27,17 @@ export interface FlowSizes {
   readonly lines: number;
   /** The x at which the strips (rows of tiles) begin. */
   readonly strip: number;
+  /** The x of the column for the followed key's values, or null if they go beside or below the labels. */
+  readonly chip: number | null;
+  /** The x of the column for captions, where the strips end. Null if each caption has a line below its strip. */
+  readonly caption: number | null;
+  readonly rowHeight: number;
   /** The side length of a tile. */
   readonly tile: number;
   /** The gap between two tiles. */
   readonly gap: number;
   /** The gap between a strip and the label above it. */
   readonly lift: number;
-  /** Whether a note fits below a strip. */
-  readonly hasNotes: boolean;
   readonly watch: SentinelColumn;
 }
 
@@ -55,21 +58,21 @@ export interface ColumnContents {
   readonly radius: number;
   readonly hasSentinels: boolean;
   readonly hasRedirects: boolean;
+  readonly hasFollowedKey: boolean;
+  /** Returns the length that the strips need at most, given the length of a square tile, in px. */
+  readonly stripLength: (square: number) => number;
 }
 
 const clamp = (min: number, value: number, max: number): number => Math.max(min, Math.min(value, max));
 
 /** The breakpoints of the stage's width, in em. `most` is the widest that the picture gets. */
-const breakpoints = { client: 24, beside: 42, wide: 46, watched: 56, roomy: 64, most: 84 };
+const breakpoints = { client: 24, beside: 42, wide: 46, roomy: 64, most: 84 };
 
-const isWide = (
-  width: number,
-  { facts }: FontSizes,
-  { hasSentinels, hasRedirects }: ColumnContents,
-): boolean => width >= (hasSentinels || hasRedirects ? breakpoints.watched : breakpoints.wide) * facts;
+/** The width (em) that labels, strips and captions need to stand side by side, and strips and captions alone. */
+const MIN_ROW_EM = { wide: 28, captionColumn: 26 };
 
 /** Returns the smallest and the largest height of a row, in px. */
-export const rowHeightRange = ({ facts }: FontSizes): readonly [number, number] => [facts * 2.7, facts * 8.6];
+export const rowHeightRange = ({ facts }: FontSizes): readonly [number, number] => [facts * 2.9, facts * 8.6];
 
 const marginOn = (width: number, em: number): number =>
   Math.max(
@@ -80,7 +83,7 @@ const marginOn = (width: number, em: number): number =>
 export function sentinelColumnOn(width: number, { facts: em }: FontSizes): SentinelColumn {
   const isBeside = width >= breakpoints.beside * em;
   const right = width - marginOn(width, em) - (isBeside ? em * 0.6 : 3);
-  const length = width >= breakpoints.roomy * em ? 15 : isBeside ? 11.8 : width < 30 * em ? 6.5 : 7;
+  const length = width >= breakpoints.roomy * em ? 13 : isBeside ? 10.5 : width < 30 * em ? 6.5 : 7;
   return { isBeside, left: right - length * em, right };
 }
 
@@ -97,14 +100,45 @@ function clientColumn(width: number, em: number, { word, hasSentinels, hasRedire
       ? [7.4, 7]
       : spareEm >= breakpoints.wide
         ? [6.4, 5.4]
-        : [4.6, width >= breakpoints.wide * em ? 5 : 2.1];
-  const forMessages = clamp(2, (width / em - breakpoints.client) / 3.5, 7);
+        : [4.6, width >= breakpoints.wide * em ? 3.8 : 2.1];
+  const forMessages = clamp(2, (width / em - breakpoints.client) / 3.5, 4);
   return {
     client: Math.max(word + em * 0.7, em * client),
     arrow: em * (arrow + (hasRedirects ? forMessages : 0)),
   };
 }
 
+/** Returns the columns of a row whose label, followed key, strip and caption stand side by side. */
+function wideRow(room: number, chip: number, rowHeight: number, { facts: em, line }: FontSizes) {
+  const label = clamp(10.5 * em, (room - chip) * 0.31, 13 * em);
+  return {
+    chip: chip > 0 ? label : null,
+    strip: label + chip,
+    captionWidth: clamp(7.5 * em, (room - chip) * 0.24, 13 * em),
+    lines: rowHeight >= 2 * line + 4 ? 2 : 1,
+    tile: Math.round(clamp(em * 1.3, rowHeight - line - 10, em * 2.4)),
+    lift: 0,
+  };
+}
+
+/** Returns the columns of a row whose label is above its strip. A narrow one has its caption below, if it is tall. */
+function stackedRow(room: number, rowHeight: number, { facts: em, line }: FontSizes) {
+  const hasCaptionLine = room < MIN_ROW_EM.captionColumn * em && rowHeight >= 2 * line + em * 1.17 + 12;
+  const captionHeight = hasCaptionLine ? line + 6 : 0;
+  const lines = rowHeight >= 2 * line + captionHeight + 6 + em * (room < em * 16 ? 1.17 : 2) ? 2 : 1;
+  const free = rowHeight - lines * line - captionHeight;
+  const tile = Math.round(clamp(em * 1.17, free - 12, em * (room < em * 16 ? 1.8 : 2.4)));
+  return {
+    chip: null,
+    strip: 0,
+    captionWidth: hasCaptionLine ? 0 : Math.min(room / 2, clamp(8 * em, room * 0.38, 13 * em)),
+    lines,
+    tile,
+    lift: clamp(3, (free - tile) / 2, 5),
+  };
+}
+
+/** Returns the sizes of Flow's columns. A picture that does not need the whole width is centred. */
 export function computeFlowSizes(
   width: number,
   rowHeight: number,
@@ -113,48 +147,45 @@ export function computeFlowSizes(
 ): FlowSizes {
   const { facts: em, line } = type;
   const { radius, hasSentinels } = contents;
-  const wide = isWide(width, type, contents);
+  const isLarge = width >= breakpoints.wide * em;
   const isRoomy = width >= breakpoints.roomy * em;
   const margin = marginOn(width, em);
-  const left = margin + (isRoomy ? 1.3 * em : wide ? 12 : 3);
+  const left = margin + (isRoomy ? 1.3 * em : isLarge ? 12 : 3);
   const { client, arrow } = clientColumn(width, em, contents);
-  const maxRadius = em * (wide ? 2.2 : width < breakpoints.client * em ? 1 : hasSentinels ? 1.5 : 1.8);
+  const usualRadius = hasSentinels ? (isRoomy ? 2.2 : 1.5) : isLarge ? 2.2 : 1.8;
+  const maxRadius = em * (width < breakpoints.client * em ? 1 : usualRadius);
   const master = Math.max(Math.min(maxRadius, rowHeight * 0.29), Math.min(radius, rowHeight * 0.48));
   const node = left + client + arrow + master;
-  const label = node + master * 1.33 + (wide ? em * 0.5 : 4);
-  const strip = wide ? label + em * (isRoomy ? 13 : 11.5) : label;
+  const label = node + master * 1.33 + (isLarge ? em * 0.5 : 4);
   const watch = sentinelColumnOn(width, type);
-  const gutter = em * (isRoomy ? 5 : watch.isBeside ? 3 : client > 0 ? 1 : 0.4);
-  const right = hasSentinels ? watch.left - gutter : width - left - (wide ? 0 : 3);
-  // If a role and a state cannot share a line, a second line has priority over large tiles, and finally over
-  // the notes.
-  const isSlim = right - label < em * 10 && rowHeight >= 2 * line + 20;
-  const isTall = rowHeight >= 3 * line + 12 + em * (right - label < em * 16 ? 1.5 : 2.4);
-  const lines = (wide ? rowHeight >= 2 * line + 4 : isSlim || isTall) ? 2 : 1;
-  const textHeight = wide ? line + 8 : (lines + 1) * line + 10;
-  const tile = Math.round(
-    clamp(
-      em * (wide ? 1.3 : 1.17),
-      rowHeight - textHeight - (wide ? 10 : 3),
-      em * (right - strip < em * 16 ? 1.8 : 2.4),
-    ),
-  );
+  const gutter = em * (isRoomy ? 4.5 : watch.isBeside ? 3.2 : client > 0 ? 1.6 : 0.4);
+  const right = hasSentinels ? watch.left - gutter : width - left - (isLarge ? 0 : 3);
+  const room = right - label;
+  // In a tall row, the followed key's value goes below the label.
+  const chip = contents.hasFollowedKey && rowHeight < line * 4.6 ? type.mono * 9 : 0;
+  const isWide = room - chip >= MIN_ROW_EM.wide * em;
+  const row = isWide ? wideRow(room, chip, rowHeight, type) : stackedRow(room, rowHeight, type);
+  const gap = Math.round(clamp(3, row.tile / 6, 8));
+  const unused = isWide ? room - row.strip - row.captionWidth - contents.stripLength(row.tile + gap) : 0;
+  const inset = Math.max(0, unused) / 2;
   return {
-    isWide: wide,
-    outer: [margin, width - margin],
-    left,
-    right,
+    isWide,
+    outer: [margin + inset, width - margin - inset],
+    left: left + inset,
+    right: right - inset,
     client,
-    node,
+    node: node + inset,
     master,
     replica: Math.max(master * 0.82, Math.min(master, radius)),
-    label,
-    lines,
-    strip,
-    tile,
-    gap: Math.round(clamp(3, tile / 6, 8)),
-    lift: clamp(3, (rowHeight - textHeight - tile + 3) / 2, 4 + em * 0.3),
-    hasNotes: rowHeight >= tile + textHeight,
-    watch,
+    label: label + inset,
+    lines: row.lines,
+    chip: row.chip === null ? null : label + inset + row.chip,
+    strip: label + inset + row.strip,
+    caption: row.captionWidth > 0 ? right - inset - row.captionWidth : null,
+    rowHeight,
+    tile: row.tile,
+    gap,
+    lift: row.lift,
+    watch: { ...watch, left: watch.left - inset, right: watch.right - inset },
   };
 }

@@ -1,10 +1,11 @@
 // Computes Flow's vertical layout: a line for the caption, then the islands with their bands and rows. It
 // tries plans from the richest down, and shows as much as the height allows. Pure.
+import { isClientName } from '../../engine/names';
 import { hasKeyFieldCorner } from '../diagram/controlCorners';
 import { addButtonOn } from '../diagram/layout';
 import type { ViewLayoutRequest } from '../stage/view';
 import { nodeGroupsOf } from '../diagram/zones';
-import { MAX_SERVER_ROWS, isSubject, groupIntoIslands, shownServers } from './rows';
+import { MAX_SERVER_ROWS, groupIntoIslands, shownServers } from './rows';
 import type { FlowBand, Island, FlowRow } from './rows';
 import { sentinelColumnHeight } from './sentinels';
 import { rowHeightRange, sentinelColumnOn } from './sizes';
@@ -15,7 +16,7 @@ const LOW_STAGE_PX = 400;
 /** The height of a shared row, and of a sentinel with room to spare, relative to a server's row. */
 const SHORT_ROW_HEIGHT = 0.85;
 /** The numbers of labelled sentinels per band to try, best first. */
-const LABEL_COUNTS = [Infinity, 3, 2, 1, 0];
+const LABEL_COUNTS = [Infinity, 3, 2];
 const MIN_ROW_HEIGHT_PX = 12;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
@@ -45,35 +46,32 @@ function stackAt(
   start: number,
   request: ViewLayoutRequest,
 ) {
-  const { type, size } = request;
+  const { input, type, size } = request;
   const { line } = type;
   const { isBeside } = sentinelColumnOn(size.width, type);
   const isPartitioned = islands.length > 1;
   const roominess = Math.max(0, Math.min(1, pitch / line / 2 - 2));
   const pad = isPartitioned ? 2 + line * 0.5 * roominess : 0;
-  const gap = line * (1.1 + roominess);
+  const gap = line * (1.3 + roominess * 0.8);
   let y = start + line + 4;
   let spare = Infinity;
   const place = (band: FlowBand) => {
     const { zone, rows, sentinels } = band;
     const top = y + (zone ? line * 0.55 : 0);
     const weight = sum(rows.map(relativeRowHeight));
-    const rowsTop = top + (zone ? line * 0.45 : 0);
+    const rowsTop = top + (zone ? line * (sentinels.length > 0 ? 0.75 : 0.45) : 0);
     const columnTop = zone ? top + 3 : isPartitioned || y > start + line + 4 ? rowsTop : rowsTop - line;
-    const labels = Math.max(labelled, sentinels.filter((node) => isSubject(node, request.input)).length);
-    const minBottom = columnTop + sentinelColumnHeight(sentinels.length, labels, radius, isBeside, type);
+    const minBottom = columnTop + sentinelColumnHeight(sentinels.length, labelled, radius, isBeside, type);
     const height = Math.max(
       weight * pitch,
       minBottom - rowsTop,
       Math.min(3, sentinels.length) * pitch * SHORT_ROW_HEIGHT * roominess,
     );
     if (sentinels.length > 0) spare = sentinelBottomLimit(request) - minBottom;
-    // The note of the last strip has to stay in its box.
-    const tail = (zone || isPartitioned) && pitch > line * 2.6 ? line * 0.4 : 0;
     const middleOf = (row: FlowRow, at: number): number =>
       rowsTop +
       ((sum(rows.slice(0, at).map(relativeRowHeight)) + relativeRowHeight(row) / 2) * height) / weight;
-    const bottom = rowsTop + height + tail;
+    const bottom = rowsTop + height + (zone ? 3 : 0);
     y = bottom + (zone ? line * 0.4 * roominess : 0);
     const columnBottom = Math.min(rowsTop + height, Math.max(minBottom, sentinelBottomLimit(request)));
     const column = {
@@ -82,9 +80,12 @@ function stackAt(
     };
     return { ...band, rows: rows.map((row, at) => ({ row, y: middleOf(row, at) })), top, bottom, column };
   };
-  const stacked = islands.map(({ border, bands }) => {
+  const stacked = islands.map(({ border, bands }, at) => {
     const top = y;
-    y += pad;
+    // A client's arrow to a sentinel has a lane above the rows. The first island has the legend's line for it.
+    const hasLookups =
+      bands.some(({ sentinels }) => sentinels.length > 0) && input.processes.some(isClientName);
+    y += pad + (at > 0 && hasLookups ? line + 2 : 0);
     const placed = bands.map(place);
     y += pad + gap;
     return { border, bands: placed, top, bottom: y - gap };

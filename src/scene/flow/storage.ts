@@ -8,6 +8,7 @@ import { roundToTenth } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { keyTextWithin } from '../../story/key/text';
 import type { FlowSceneRequest } from './clients';
+import type { FlowLayout } from './layoutTypes';
 import type { StrokeShape } from './shapes';
 import { aofShapes, rdbShapes } from './storageFiles';
 import { keyValueText, keyChips, fittedLine } from './storageTextsAndChips';
@@ -21,23 +22,25 @@ export interface StorageShapes extends BoxesAndTexts {
   readonly spoken: readonly string[];
 }
 
-/**
- * Returns the keys that lost writes had created. They can be identified only while every key in memory is listed by
- * name; otherwise the list is empty.
- */
-function lostKeys({ memory }: StorageView, { input: { data } }: FlowSceneRequest): string[] {
-  if (data?.tiles?.pace !== 'few' || data.lost.length === 0 || memory.count > memory.keys.length) return [];
+/** Returns the keys of the lost writes. A key may still exist, with an older value. */
+function lostKeys({ input: { data } }: FlowSceneRequest): string[] {
+  if (!data?.tiles || data.lost.length === 0) return [];
   const tiles = data.tiles.rows.flatMap((row) => row.tiles.filter(({ state }) => state === 'lost'));
-  return [...new Set(tiles.flatMap(({ keys }) => keys))].filter((key) =>
-    memory.keys.every((each) => each.key !== key),
-  );
+  return [...new Set(tiles.flatMap(({ keys }) => keys))];
+}
+
+/** Returns the box around a single server and its memory, or undefined if the picture has no disk. */
+export function memoryBoxOf({ disk, sizes, islands }: FlowLayout): Box | undefined {
+  const island = islands.find(({ rows }) => rows.length > 0);
+  const left = sizes.node - sizes.master * 1.4;
+  return disk && island && { left, right: disk.right, top: island.box.top, bottom: disk.top };
 }
 
 /**
  * Returns the box that fills the memory from the left by the share that is used. There is none without a
  * memory limit.
  */
-function usedMemoryBox(
+export function usedMemoryBox(
   serverName: string,
   box: Box,
   { input: { nodes, metrics } }: FlowSceneRequest,
@@ -99,7 +102,7 @@ function memoryShapes(
     text: keyValueText(entry),
     held: { key: entry.key, on: server },
   }));
-  const lost = lostKeys(view, request).map((key) => ({
+  const lost = lostKeys(request).map((key) => ({
     kind: 'lost' as const,
     text: keyTextWithin(key, 14),
   }));
@@ -116,7 +119,7 @@ function memoryShapes(
     left: line.left + measure(title, 'strong', type.facts) + type.facts,
     anchor: 'end',
   } as const;
-  const state = memoryStateTexts(rest, request);
+  const state = memoryStateTexts(rest, request).map((text) => ({ ...text, captionOf: server }));
   const empty =
     chips.length + view.memory.count === 0
       ? fittedLine('memory empty', [texts.data.empty], 'quiet', { ...room, y: top + half }, request)
@@ -166,7 +169,7 @@ function fileShapes(
  * Returns the arrow between memory and a file, with its text: down to a file that is being written, or up
  * from the one that a restart has loaded.
  */
-function fileArrow(
+export function fileArrow(
   file: StorageFile,
   view: StorageView,
   { left, right, top, bottom }: Box,
@@ -200,17 +203,11 @@ function spokenOf({ texts, boxes }: BoxesAndTexts): string {
 
 export function storageShapes(request: FlowSceneRequest): StorageShapes {
   const { input, layout, type, measure } = request;
-  const { disk, sizes } = layout;
+  const { disk } = layout;
   const view = input.data?.storage;
-  const island = layout.islands.find(({ rows }) => rows.length > 0);
-  const row = island?.rows[0];
-  if (!disk || !view || !island || !row?.strip) return { boxes: [], texts: [], strokes: [], spoken: [] };
-  const memory = {
-    left: sizes.node - sizes.master * 1.4,
-    right: disk.right,
-    top: island.box.top,
-    bottom: disk.top,
-  };
+  const row = layout.islands.flatMap(({ rows }) => rows)[0];
+  const memory = memoryBoxOf(layout);
+  if (!disk || !view || !memory || !row?.strip) return { boxes: [], texts: [], strokes: [], spoken: [] };
   const height = disk.bottom - disk.top;
   const pad = Math.min(type.facts * 0.7, height / 30);
   const diskBox = { ...disk, top: disk.top + Math.max(type.line + 1, height / 6) };

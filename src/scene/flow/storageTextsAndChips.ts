@@ -38,7 +38,7 @@ export function fittedLine(
 }
 
 export const keyValueText = ({ key, value }: KeySample['keys'][number]): string =>
-  keyTextWithin(key, 14) + (value === null ? '' : ` ${truncateWithEllipsis(quotable(value), 10)}`);
+  keyTextWithin(key, 14) + (value === null ? '' : ` ${truncateWithEllipsis(quotable(value), 16)}`);
 
 type KeyChip = Omit<StorageBox, 'box'> & { readonly text: string };
 
@@ -62,8 +62,8 @@ function wrapChips(chips: readonly KeyChip[], room: Box, { type, measure }: Typo
 }
 
 /**
- * Returns chips for as many named keys as fit, followed by a count of the others. The `lost` keys follow if
- * there is room.
+ * Returns chips for as many named keys as fit, followed by a count of the others. As many `lost` keys follow
+ * as there is room for.
  */
 export function keyChips(
   {
@@ -79,7 +79,7 @@ export function keyChips(
     const text = shown > 0 ? `+${count - shown}` : request.input.texts.data.keys(count);
     const chips = [...named.slice(0, shown), ...(count > shown ? [{ kind, text }] : [])];
     const placed = wrapChips([...chips, ...lost], room, request);
-    if (placed.length >= chips.length) return placed;
+    if (placed.length >= chips.length + (shown > 0 ? Math.min(1, lost.length) : 0)) return placed;
   }
   return [];
 }

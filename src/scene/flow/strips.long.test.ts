@@ -1,7 +1,6 @@
 // What strips say about amounts, names, losses and migrated keys. The judges `tiles` and `backlog` try random runs.
 import { expect, test } from 'vitest';
 import type { Instant } from '../../engine';
-import { stripScaleOf } from './scale';
 import type { FlowScene } from './shapes';
 import { after, flowOf } from './testdata/drawn';
 
@@ -9,19 +8,27 @@ const phone = { width: 390, height: 400 };
 const told = ({ strips }: FlowScene): string[] =>
   strips.map(({ tiles }) => tiles.map(({ text, state }) => `${text} ${state}`).join(', '));
 
-test.for(['few', 'surge', 'many'] as const)('at the pace %s, more writes are never shorter', (pace) => {
-  const ruler = { pace, isPartial: false, room: 300, cell: 30, named: 50, fold: 35 };
-  for (const before of [0, 3, 80, 10_000]) {
-    const lengths = [1, 2, 5, 6, 20, 123, 231, 375, 5000].map((latest) => {
-      const scale = stripScaleOf(ruler, before + latest, latest);
-      const whole = scale.at(before + latest);
-      return { whole: Math.round(whole), latest: Math.round(whole - scale.at(before)) };
-    });
-    expect(lengths).toEqual(lengths.toSorted((a, b) => a.whole - b.whole));
-    expect(lengths).toEqual(lengths.toSorted((a, b) => a.latest - b.latest));
-    expect(lengths.at(-1)?.whole).toBeLessThanOrEqual(ruler.room);
-    expect(lengths[6]?.latest).toBeGreaterThan(2 * ruler.cell);
+test('a tile keeps its number of writes while a full strip folds, and equal copies have equal tiles', () => {
+  const run = after('replication replicas=2 rate=100 reads=0%');
+  for (const seconds of [2, 12]) {
+    run.act({ type: 'workload', rate: 100 });
+    run.runUntil((seconds * 1e6) as Instant);
+    run.act({ type: 'workload', rate: 0 });
+    run.runUntil(((seconds + 1) * 1e6) as Instant);
+    const { strips } = flowOf(run, phone);
+    const looks = strips.map(({ tiles }) => tiles.map(({ x, width, writes }) => [x, width, writes]).join());
+    expect(strips.map(({ writesPerTile }) => writesPerTile)).toEqual([50, 50, 50]);
+    expect(new Set(looks).size).toBe(1);
   }
+});
+
+test.for([
+  ['latency=2s', 'link delay 2.0 s'],
+  ['loss=50%', 'link drops'],
+] as const)('a replica behind a link with %s has a caption that says so', ([setting, caption]) => {
+  const { texts } = flowOf(after('replication replicas=2', `link n1 n3 ${setting}`, 'run for=1s'));
+  const said = texts.map(({ captionOf, text }) => `${captionOf}: ${text}`).join();
+  expect(said).toContain(`n3: ${caption}`);
 });
 
 test('a tile grows to fit its key, and a full strip folds its oldest writes', () => {
@@ -29,15 +36,6 @@ test('a tile grows to fit its key, and a full strip folds its oldest writes', ()
   const first = (...lines: string[]) => told(flowOf(after('replication', ...lines, 'run for=1s'), phone))[0];
   expect(first(...sets)).toBe('user:1 copied, cart:42 copied, session copied');
   expect(first(...sets, ...sets)).toMatch(/^\+\d copied, .*cart:42 copied, session copied$/);
-});
-
-test('after a loss, a write on the disk is still below the same write in memory', () => {
-  const crash = ['node n1 SET a 1', 'kill n1', 'restart n1', 'run for=1s'];
-  const { strips } = flowOf(after('standalone', ...crash, 'node n1 SET b 1', 'node n1 SAVE', 'run for=1s'));
-  const [memory, disk] = strips.map(
-    ({ tiles }) => tiles.find(({ text }) => text === 'b')?.x ?? expect.fail(),
-  );
-  expect(disk).toBe(memory);
 });
 
 test('[W16] every wiped copy shows the loss, and one of them counts it', () => {
@@ -71,7 +69,7 @@ test.for([
 ] as const)('[W17] after a cut and %j, the notes say %s', ([lines, notes]) => {
   const world = 'replication rate=1 reads=0% keys=26 value-size=5000 repl-backlog-size=16384';
   const { texts } = flowOf(after(world, 'run for=2700ms', 'cut n1 | n2', ...lines));
-  expect(texts.map(({ text }) => text).join()).toMatch(notes);
+  expect(texts.map(({ text }) => text).join(' ')).toMatch(notes);
 });
 
 test('a backlog of three blocks frames three writes, and a full copy sends every tile', () => {
@@ -93,7 +91,7 @@ test('a backlog of three blocks frames three writes, and a full copy sends every
   expect(copy().filter(({ isSent }) => isSent)).toHaveLength(6);
 });
 
-test('a loss stays as large as it was at risk, and no other strip has writes in its place', () => {
+test('a loss keeps the tiles that it had at risk, after the writes that replace it', () => {
   const run = after(
     'replication rate=50 reads=0%',
     'run for=2s',
@@ -104,12 +102,12 @@ test('a loss stays as large as it was at risk, and no other strip has writes in 
   );
   const [atRisk, ...lost] = [8, 15, 30].map((seconds) => {
     run.runUntil((seconds * 1e6) as Instant);
-    const [own = [], other = []] = flowOf(run).strips.map(({ tiles }) => tiles);
+    const { strips, texts } = flowOf(run);
+    const own = strips[0]?.tiles ?? [];
     const tiles = own.filter(({ state }) => state === (seconds === 8 ? 'at-risk' : 'lost'));
-    const first = tiles[0] ?? expect.fail();
-    const last = tiles.at(-1) ?? expect.fail();
-    const size = [Math.round(last.x + last.width - first.x), first.height];
-    return { size, isAlone: other.every(({ x }) => x < first.x) };
+    const caption = texts.find(({ pile }) => pile === (seconds === 8 ? 'atRisk' : 'lost'));
+    return { count: tiles.length, isLast: tiles.at(-1) === own.at(-1), captionOf: caption?.captionOf };
   });
-  for (const each of lost) expect(each).toEqual({ size: atRisk?.size, isAlone: true });
+  expect(atRisk?.count).toBeGreaterThan(1);
+  for (const each of lost) expect(each).toEqual({ count: atRisk?.count, isLast: true, captionOf: 'n1' });
 });

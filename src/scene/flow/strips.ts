@@ -9,59 +9,21 @@ import type { Tile, TileRow, TilesView } from '../../story/state/run';
 import { clientArrowEnds } from './clients';
 import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './layoutTypes';
-import type { StripRuler } from './scale';
 import type { StripShape, TileShape } from './shapes';
-import { isLostTile, wasSentByResync, separateLostWrites, stretchesOf } from './stretches';
-import type { Stretch } from './stretches';
+import { cellsFor, foldOldest, isLostTile, mergeByState, wasSentByResync } from './tileGrid';
+import type { TileRun } from './tileGrid';
+import { tileWidthFor } from './tileScale';
+import type { TileScale } from './tileScale';
 import { valueTiles } from './valueTiles';
 
-/**
- * The minimum share of a stretch's width for the writes of one state, when several states are side by side.
- */
-const MIN_STATE_SHARE = 0.2;
-/**
- * The share of a strip's height for the writes that replaced lost ones. The lost writes are drawn below them.
- */
-const HEIGHT_ABOVE_LOST = 0.42;
-/** The largest share of a strip that the initial keys take, for each pace of writes. */
-const MAX_INITIAL_SHARE = { few: 0.45, surge: 0.45, many: 0.2 };
-/**
- * The number of tiles that should fit in a bar of many writes. A short strip narrows its tiles to reach it.
- */
-const BAR_TILES_PER_STRIP = 12;
-/** The number of tiles with short keys that should fit in a strip. */
-const NAMED_TILES_PER_STRIP = 8;
-/** The padding around a tile's text, in px. */
-const TILE_PADDING_PX = 6;
+/** The minimum share of the first tile's width for the writes of one state, when it has several. */
+const MIN_STATE_SHARE = 0.4;
+/** The largest ratio of height to width of a tile that stands for many writes. */
+const MAX_TILE_ASPECT = 1.2;
 /** The gap between the tiles and the backlog's outline, in px. */
-const BACKLOG_GAP_PX = 5;
+const BACKLOG_GAP_PX = 4;
 
 const sizeOf = ({ writes, initialKeys }: Tile): number => writes + initialKeys;
-const widthOf = (text: string, { type, measure }: FlowSceneRequest): number =>
-  measure(text, 'mono', type.mono) + TILE_PADDING_PX;
-
-/** Returns the tile lengths that all strips share. `head` is the length of the tile with the initial keys. */
-function rulerOf(view: TilesView, request: FlowSceneRequest): StripRuler & { readonly head: number } {
-  const { input, layout } = request;
-  const { tile, gap } = layout.sizes;
-  const lengthOf = (text: string): number => widthOf(text, request) + gap + 2;
-  const square = tile + gap;
-  const heads = input.texts.flow.initial.map(lengthOf);
-  const head = view.hasInitialKeys
-    ? (heads.find((each) => each <= layout.stripLength * MAX_INITIAL_SHARE[view.pace]) ?? square)
-    : 0;
-  const room = Math.max(square, layout.stripLength - head);
-  const cell = Math.min(square, Math.max(lengthOf('!'), room / BAR_TILES_PER_STRIP));
-  const fold = Math.min(room / 3, lengthOf('+99'));
-  const named = Math.min(
-    room - fold,
-    Math.max(
-      Math.min(square, room / NAMED_TILES_PER_STRIP),
-      lengthOf(valueTiles(request)?.longest ?? keyText(view.longestKey)),
-    ),
-  );
-  return { pace: view.pace, isPartial: view.isPartial, head, room, cell, named, fold };
-}
 
 function sideBySide(tiles: readonly Tile[], box: Box): [Tile, Box][] {
   const total = tiles.reduce((sum, tile) => sum + sizeOf(tile), 0);
@@ -69,39 +31,6 @@ function sideBySide(tiles: readonly Tile[], box: Box): [Tile, Box][] {
   const unit = (box.right - box.left) / shares.reduce((sum, share) => sum + share, 0);
   let { left } = box;
   return tiles.map((tile, at) => [tile, { ...box, left, right: (left += (shares[at] ?? 0) * unit) }]);
-}
-
-/** Divides a stretch's box among its tiles. Lost writes go beneath those that replaced them. */
-function tileBoxes(tiles: readonly Tile[], box: Box): [Tile, Box][] {
-  const lost = tiles.filter(isLostTile);
-  const others = tiles.filter((tile) => !isLostTile(tile));
-  if (lost.length === 0 || others.length === 0) return sideBySide(tiles, box);
-  const middle = box.top + (box.bottom - box.top) * HEIGHT_ABOVE_LOST;
-  return [
-    ...sideBySide(others, { ...box, bottom: middle - 1.5 }),
-    ...sideBySide(lost, { ...box, top: middle + 1.5 }),
-  ];
-}
-
-/**
- * Returns the x positions at which a bar is cut into tiles. All strips use one grid, so tiles stay still
- * while a bar grows. No tile is a sliver, or has no write.
- */
-function tileEdges({ left, right }: Box, origin: number, cell: number, writes: number): number[] {
-  const edges = [left];
-  let x = origin + Math.ceil((left - origin) / cell + 0.4) * cell;
-  for (; x < right - cell * 0.4 && edges.length < writes; x += cell) edges.push(x);
-  return [...edges, right];
-}
-
-/** Returns the possible texts of a tile, best first. */
-function tileWordings(tile: Tile, kind: Stretch['kind'], { input }: FlowSceneRequest): readonly string[] {
-  const { state, place, writes, keys } = tile;
-  if (state === 'missing') return [];
-  const signs = state === 'at-risk' ? ['!'] : state === 'moved' ? ['→'] : [];
-  if (place < 0) return input.texts.flow.initial;
-  const names = kind !== 'bar' && writes === 1 ? keys.map(keyText) : [];
-  return [...names, ...(kind === 'fold' && !isLostTile(tile) ? [`+${writes}`, '…'] : signs)];
 }
 
 function tooltipLines(tile: Tile, isOpen: boolean, { input: { texts } }: FlowSceneRequest): string[] {
@@ -113,120 +42,145 @@ function tooltipLines(tile: Tile, isOpen: boolean, { input: { texts } }: FlowSce
   ];
 }
 
-interface StretchContext {
+interface StripContext extends FlowSceneRequest {
   readonly row: TileRow;
   readonly strip: Box;
   readonly view: TilesView;
-  readonly ruler: ReturnType<typeof rulerOf>;
-  readonly stretch: Stretch;
+  readonly scale: TileScale;
+  readonly isDead: boolean;
 }
 
-function tileShapes(
-  tile: Tile,
-  box: Box,
-  { row, strip, view, ruler, stretch }: StretchContext,
-  request: FlowSceneRequest,
-): TileShape[] {
-  const { input, layout, type } = request;
-  const { gap } = layout.sizes;
-  const { kind, left } = stretch;
-  const origin = strip.left + ruler.head;
-  // Squeezed tiles lose their names together.
-  const nameWidth = Math.min(widthOf(keyText(view.longestKey), request), ruler.named - gap - 1);
+const isOnServer = ({ state }: Tile): boolean => state === 'copied' || state === 'only-here';
+
+/** Returns the shape of a tile in the cell `box`, with the first of its `wordings` that fits. */
+function tileShape(tile: Tile, box: Box, wordings: readonly string[], context: StripContext): TileShape {
+  const { input, layout, row, view, scale } = context;
   const { state, writes, place, isPromoted } = tile;
-  const isOnServer = state === 'copied' || state === 'only-here';
-  const bundle = `${row.name} ${place} ${isOnServer && kind === 'single' ? 'held' : state}`;
-  const edges = kind === 'bar' ? tileEdges(box, origin, ruler.cell, writes) : [box.left, box.right];
-  const height = box.bottom - box.top;
-  const told = tooltipLines(tile, view.isPartial && left === 0, request);
-  const isSqueezed = kind === 'single' && box.right - box.left - gap < nameWidth;
-  const wordings = height < type.mono * 1.15 ? [] : tileWordings(tile, isSqueezed ? 'bar' : kind, request);
-  const values = kind === 'single' && !isLostTile(tile) && state !== 'missing' ? valueTiles(request) : null;
-  const value = values?.textAt(row.name, tile);
-  const writesBefore = (at: number): number => Math.round((writes * at) / (edges.length - 1));
-  return edges.slice(1).map((end, at) => {
-    const width = Math.max(1, end - (edges[at] ?? 0) - gap);
-    const text = value ?? wordings.find((each) => widthOf(each, request) <= width) ?? '';
+  const isSingle = scale.writesPerTile === 1 && place >= 0 && writes === 1;
+  const bundle = `${row.name}${row.isDisk ? ' disk' : ''} ${place} ${isOnServer(tile) && isSingle ? 'held' : state}`;
+  const width = Math.max(1, box.right - box.left - layout.sizes.gap);
+  const fitting = wordings.find((each) => tileWidthFor(each, context) <= width + 0.01);
+  return {
+    key: bundle,
+    bundle,
+    x: box.left,
+    y: box.top,
+    width,
+    height: box.bottom - box.top,
+    state,
+    writes,
+    place,
+    // A dead server's pale tiles are the writes that it had, and keep their names.
+    text: state === 'missing' && !context.isDead ? '' : (fitting ?? ''),
+    isSingle,
+    isSent: isOnServer(tile) && wasSentByResync(row, Math.max(0, place)),
+    hasDot: isPromoted && isOnServer(tile) && place >= 0,
+    isPicked: input.pickedTile?.key === bundle,
+    told: tooltipLines(tile, view.isPartial && place < 0, context),
+  };
+}
+
+/** Returns the first tile of a strip, which holds the initial keys and the `folded` writes. */
+function headShapes(folded: readonly Tile[], context: StripContext): TileShape[] {
+  const { input, row, strip, scale, view } = context;
+  const tiles = mergeByState([...row.tiles.filter(({ place }) => place < 0), ...folded]);
+  return sideBySide(tiles, { ...strip, right: strip.left + scale.head }).map(([tile, box]) => {
+    const wordings = view.hasInitialKeys ? input.texts.flow.initial : [`+${tile.writes}`, '…'];
+    return tileShape({ ...tile, place: -1 }, box, wordings, context);
+  });
+}
+
+function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] {
+  const { row, strip, view, scale, layout } = context;
+  const { writesPerTile, pitch, head } = scale;
+  const { state, writes, place, keys } = tile;
+  const count = cellsFor(tile, writesPerTile);
+  // Squeezed tiles lose their names together.
+  const hasNames =
+    writesPerTile === 1 && tileWidthFor(keyText(view.longestKey), context) <= pitch - layout.sizes.gap;
+  const values =
+    hasNames && count === 1 && !isLostTile(tile) && state !== 'missing' ? valueTiles(context) : null;
+  const signs = state === 'at-risk' ? ['!'] : state === 'moved' ? ['→'] : [];
+  return Array.from({ length: count }, (_, at) => {
+    const left = strip.left + head + (cell + at) * pitch;
+    const key = hasNames ? keys.at(at - count) : undefined;
+    const wordings = [
+      values?.textAt(row.name, tile) ?? [],
+      key === undefined ? [] : keyText(key),
+      signs,
+    ].flat();
+    const shape = tileShape(tile, { ...strip, left, right: left + pitch }, wordings, context);
     return {
-      key: `${bundle} ${at}`,
-      bundle,
-      x: Math.max(strip.left, end - gap - width),
-      y: box.top,
-      width,
-      height,
-      state,
-      writes: writesBefore(at + 1) - writesBefore(at),
-      place,
-      text,
+      ...shape,
+      key: `${shape.bundle} ${at}`,
+      writes: Math.min(writesPerTile, writes - at * writesPerTile),
       ...(values?.places.get(row.name) === place && { valueOn: row.name }),
-      isSingle: kind === 'single',
-      isSent: isOnServer && wasSentByResync(row, place),
-      hasDot: isPromoted && isOnServer && kind !== 'fold',
-      isPicked: input.pickedTile?.key === bundle,
-      told,
     };
   });
 }
 
-function stripContent(row: TileRow, strip: Box, view: TilesView, request: FlowSceneRequest) {
-  const { gap, isWide } = request.layout.sizes;
-  const ruler = rulerOf(view, request);
-  const loss = separateLostWrites(row, ruler);
-  const room = ruler.room - Math.max(...view.rows.map((each) => separateLostWrites(each, ruler).length));
-  const { stretches, spanOf } = stretchesOf(loss.rest, { ...ruler, room });
-  const lost: Stretch = { kind: 'bar', tiles: loss.tiles, left: room, right: room + loss.length };
-  const origin = strip.left + ruler.head;
-  const head: Stretch = {
-    kind: 'fold',
-    tiles: row.tiles.filter(({ place }) => place < 0),
-    left: -ruler.head,
-    right: 0,
+/** Returns the outline of a backlog. One that begins among the folded writes begins inside their tile. */
+function backlogOutline(grid: TileScale['grids'][number], context: StripContext): Box | null {
+  const { row, strip, scale, view, layout } = context;
+  if (!row.backlog) return null;
+  const { gap } = layout.sizes;
+  const from = grid.cellAt(row.backlog.from) - grid.firstCell;
+  const to = grid.cellAt(row.backlog.to) - grid.firstCell;
+  const insideHead = row.backlog.from === 0 && !view.hasInitialKeys ? 0 : scale.head / 2;
+  if (to <= Math.max(0, from)) return null;
+  return {
+    left: strip.left + (from < 0 ? insideHead : scale.head + from * scale.pitch) - gap / 2,
+    right: strip.left + scale.head + to * scale.pitch - gap + BACKLOG_GAP_PX,
+    top: strip.top - BACKLOG_GAP_PX,
+    bottom: strip.bottom + BACKLOG_GAP_PX,
   };
-  const tiles = [head, ...stretches, lost].flatMap((stretch) =>
-    tileBoxes(stretch.tiles, {
-      ...strip,
-      left: origin + stretch.left,
-      right: origin + stretch.right,
-    }).flatMap(([tile, box]) => tileShapes(tile, box, { row, strip, view, ruler, stretch }, request)),
-  );
-  const [from, to] = row.backlog ? spanOf(row.backlog) : [0, 0];
-  const left = origin + from - gap / 2;
-  const right = origin + to - gap + BACKLOG_GAP_PX;
-  const backlog =
-    to > from
-      ? {
-          left,
-          right,
-          top: strip.top - (isWide ? BACKLOG_GAP_PX : BACKLOG_GAP_PX / 2),
-          bottom: strip.bottom + BACKLOG_GAP_PX,
-        }
-      : null;
-  return { tiles, end: origin + room, backlog, catchUp: row.catchUp?.kind ?? null };
 }
 
+/** Returns the box of a strip's tiles. Narrow tiles without names are lower, so that they stay nearly square. */
+function tileArea(box: Box, { writesPerTile, pitch }: TileScale, { layout, type }: FlowSceneRequest): Box {
+  const height = Math.max(type.mono * 1.2, (pitch - layout.sizes.gap) * MAX_TILE_ASPECT);
+  const inset = writesPerTile === 1 ? 0 : Math.max(0, box.bottom - box.top - height) / 2;
+  return { ...box, top: box.top + inset, bottom: box.bottom - inset };
+}
+
+/** Returns the strip of a row's server, or with `isDisk` that of its disk. Null if its writes are not known. */
 export function stripShape(
-  { names: [server = ''], strip }: PlacedRow,
+  { names: [server = ''], strip: box }: PlacedRow,
+  scale: TileScale,
   request: FlowSceneRequest,
+  isDisk = false,
 ): StripShape | null {
   const { input, layout } = request;
   const servers = input.nodes.filter(isServer);
   const view = input.data?.tiles;
   const node = servers.find(({ name }) => name === server);
-  const row = view?.rows.find((each) => each.name === server && !each.isDisk);
-  if (!view || !row || !node || !strip || layout.disk) return null;
+  const isWanted = ({ row }: { readonly row: TileRow }) => row.name === server && row.isDisk === isDisk;
+  const grid = scale.grids.find(({ rows }) => rows.some(isWanted));
+  const gridRow = grid?.rows.find(isWanted);
+  if (!view || !grid || !gridRow || !node || !box) return null;
+  const { row } = gridRow;
+  const isDead = node.process === 'dead' && !isDisk;
+  const context = { ...request, row, strip: tileArea(box, scale, request), view, scale, isDead };
+  const { folded, runs } = foldOldest(gridRow, grid.firstCell, scale.writesPerTile);
   const clients = layout.clients.find(({ masters }) => masters.includes(server));
   const seat = layout.seats.get(server);
-  const picked = input.pickedTile?.strip === server ? input.pickedTile.told : [];
+  const key = isDisk ? `${server} disk` : server;
+  const picked = input.pickedTile?.strip === key ? input.pickedTile.told : [];
   return {
-    key: server,
+    key,
     server,
     shard: (input.deployment === 'cluster' ? node : (servers[0] ?? node)).shard,
-    isDead: node.process === 'dead',
-    spoken: [input.texts.flow.strip(server), ...picked].join(', '),
-    box: strip,
-    ...stripContent(row, strip, view, request),
-    source: node.master,
-    inlet: clients && seat && node.role === 'master' ? clientArrowEnds(clients.box, seat) : null,
+    isDead,
+    spoken: [input.texts.flow.strip(server), ...(isDisk ? [input.texts.data.disk] : []), ...picked].join(
+      ', ',
+    ),
+    box: context.strip,
+    tiles: [...headShapes(folded, context), ...runs.flatMap((run) => runShapes(run, context))],
+    writesPerTile: scale.writesPerTile,
+    backlog: backlogOutline(grid, context),
+    catchUp: row.catchUp?.kind ?? null,
+    source: isDisk ? null : node.master,
+    inlet: clients && seat && node.role === 'master' && !isDisk ? clientArrowEnds(clients.box, seat) : null,
   };
 }
 

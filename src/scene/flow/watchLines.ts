@@ -1,4 +1,5 @@
 // The line from each sentinel to the master that it watches. Pure.
+import { arrowMessagesIn } from '../diagram/arrowMessages';
 import { pathThrough } from '../diagram/geometry';
 import { arrowHead, pathLength, pointAt } from '../diagram/paths';
 import { isSentinel } from '../../story/state/servers';
@@ -16,6 +17,8 @@ export function watchLines(
   { input, layout, type }: FlowSceneRequest,
   walls: readonly CutShape[],
 ): WatchLine[] {
+  // The arrows of a failover need the lane.
+  if (arrowMessagesIn(input, []).some(({ kind }) => kind !== 'noAnswer' && kind !== 'report')) return [];
   return input.nodes
     .filter(isSentinel)
     .flatMap((sentinel) => sentinelTiesOf(sentinel, input))

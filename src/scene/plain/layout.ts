@@ -1,5 +1,5 @@
 // The layout of the tour's simplified Flow: the app on top, a row for each server below it, and sentinels to
-// their right. A new row moves none of the others. Pure.
+// their right. Without sentinels, the picture is centred and enlarged. Pure.
 import type { Box } from '../diagram/geometry';
 import { arrowAndDotSizes } from '../diagram/layout';
 import type { NodePosition } from '../diagram/layout';
@@ -8,7 +8,7 @@ import type { NodeView, StageInput } from '../diagram/input';
 import type { ViewLayoutRequest } from '../stage/view';
 import { isDrawnAsMaster, rowLabels } from '../flow/layout';
 import type { FlowLayout, PlacedRow } from '../flow/layoutTypes';
-import { routeAlongWatchLine, routeInFlow } from '../flow/routes';
+import { routeInFlow } from '../flow/routes';
 import { placeSentinels } from '../flow/sentinels';
 import type { FlowSizes } from '../flow/sizes';
 
@@ -19,17 +19,21 @@ export interface PlainLayout extends FlowLayout {
 /** The fixed size of the picture, which the page scales as a whole. All lengths here are px. */
 export const PLAIN_SIZE = { width: 344, height: 290 };
 const APP = { top: 6, width: 82, height: 34 };
-const ROWS = { first: 120, pitch: 100 };
-const SENTINEL_COLUMN = { top: 48, width: 84, gutter: 12 };
-const RADIUS = { master: 25, replica: 21, sentinel: 15 };
-/** The distances from the left edge to the centres of the nodes, and to the strips of tiles. */
-const INSET = { node: 48, strip: 86 };
+const SENTINEL_COLUMN = { top: 48, width: 84, gutter: 12, radius: 15 };
+/**
+ * The sizes with and without sentinels. `node` and `strip` are the distances from the left edge to the centres
+ * of the nodes and to the tiles, and `firstRow` is that from the top.
+ */
+const proportions = {
+  watched: { master: 25, replica: 21, tile: 30, node: 54, strip: 92, firstRow: 120, pitch: 100 },
+  alone: { master: 32, replica: 27, tile: 42, node: 84, strip: 130, firstRow: 124, pitch: 112 },
+};
 /**
  * The names of the servers whose tiles are always requested from the worker, so that the tour's next world
  * has them in its first frame.
  */
 const FIRST_SERVERS = ['n1', 'n2'];
-const TILE = { height: 30, gap: 4 };
+const TILE_GAP = 4;
 
 /**
  * Whether a world fits the simplified layout. That has room for two servers and three sentinels, and cannot
@@ -41,77 +45,87 @@ export function fitsPlainLayout({ nodes, cuts }: StageInput): boolean {
   return servers <= 2 && sentinels <= (cuts.length > 0 ? 0 : 3);
 }
 
-function seatOf(node: NodeView, x: number, y: number, beside: readonly string[]): NodePosition {
+function seatOf(node: NodeView, sizes: FlowSizes, y: number, beside: readonly string[]): NodePosition {
   const front = isDrawnAsMaster(node);
   return {
     name: node.name,
     shard: shardOf(node),
     front,
-    x,
+    x: sizes.node,
     y,
-    r: front ? RADIUS.master : RADIUS.replica,
+    r: front ? sizes.master : sizes.replica,
     beside,
   };
 }
 
-const sizesIn = ({ left, right }: Box, hasSentinels: boolean): FlowSizes => ({
+const sizesIn = ({ left, right }: Box, own: typeof proportions.alone, hasSentinels: boolean): FlowSizes => ({
   isWide: false,
   outer: [left, right],
   left,
   right: right - (hasSentinels ? SENTINEL_COLUMN.width + SENTINEL_COLUMN.gutter : 0),
   client: 0,
-  node: left + INSET.node,
-  master: RADIUS.master,
-  replica: RADIUS.replica,
-  label: left + INSET.strip,
+  node: left + own.node,
+  master: own.master,
+  replica: own.replica,
+  label: left + own.strip,
   lines: 1,
-  strip: left + INSET.strip,
-  tile: TILE.height,
-  gap: TILE.gap,
+  strip: left + own.strip,
+  tile: own.tile,
+  gap: TILE_GAP,
   lift: 0,
-  hasNotes: true,
+  chip: null,
+  caption: null,
+  rowHeight: own.pitch,
   watch: { isBeside: false, left: right - SENTINEL_COLUMN.width, right },
 });
 
 export function plainLayout(request: ViewLayoutRequest): PlainLayout {
   const { input, size, type } = request;
   const left = (size.width - PLAIN_SIZE.width) / 2;
-  const top = (size.height - PLAIN_SIZE.height) / 2;
-  const box = { left, right: left + PLAIN_SIZE.width, top, bottom: top + PLAIN_SIZE.height };
   const servers = input.nodes.filter(isServer);
   const sentinels = input.nodes.filter(isSentinel);
-  const sizes = sizesIn(box, sentinels.length > 0);
+  const own = sentinels.length > 0 ? proportions.watched : proportions.alone;
+  const unusedRows = sentinels.length === 0 && servers.length < 2 ? 1 : 0;
+  const height = PLAIN_SIZE.height - unusedRows * own.pitch;
+  const top = (size.height - height) / 2;
+  const box = { left, right: left + PLAIN_SIZE.width, top, bottom: top + height };
+  const sizes = sizesIn(box, own, sentinels.length > 0);
   const { node: x, strip: stripLeft, right, watch } = sizes;
   const names = servers.map(({ name }) => name);
-  const rowY = (index: number): number => top + ROWS.first + index * ROWS.pitch;
+  const rowY = (index: number): number => top + own.firstRow + index * own.pitch;
   const placedSentinels = placeSentinels(
     sentinels,
-    { ...box, ...watch, top: top + SENTINEL_COLUMN.top, radii: [RADIUS.sentinel, RADIUS.sentinel] },
+    {
+      ...box,
+      ...watch,
+      top: top + SENTINEL_COLUMN.top,
+      radii: [SENTINEL_COLUMN.radius, SENTINEL_COLUMN.radius],
+    },
     request,
   );
   const seats = [
-    ...servers.map((node, index) => seatOf(node, x, rowY(index), names)),
+    ...servers.map((node, index) => seatOf(node, sizes, rowY(index), names)),
     ...placedSentinels.seats,
   ];
   const rows = names.map((name, index): PlacedRow => {
     const y = rowY(index);
-    const strip = { left: stripLeft, right, top: y - TILE.height / 2, bottom: y + TILE.height / 2 };
+    const strip = { left: stripLeft, right, top: y - own.tile / 2, bottom: y + own.tile / 2 };
     const label = { ...strip, top: strip.top - type.line - 4, bottom: strip.top - 4 };
-    return { kind: 'server', names: [name], y, label, strip };
+    const caption = { ...strip, top: strip.bottom + 8, bottom: strip.bottom + 8 + type.line };
+    return { kind: 'server', names: [name], y, label, strip, caption };
   });
   const appLeft = x - APP.width / 2;
   const appTop = top + APP.top;
   return {
     ...size,
     app: { left: appLeft, right: appLeft + APP.width, top: appTop, bottom: appTop + APP.height },
-    ...arrowAndDotSizes(RADIUS.master),
+    ...arrowAndDotSizes(own.master),
     seats: new Map(seats.map((seat) => [seat.name, seat])),
     labels: new Map([...rowLabels(rows), ...placedSentinels.labels]),
     zones: [],
     more: [],
     detail: 'labels',
     route: routeInFlow,
-    lane: routeAlongWatchLine,
     taken: rows.flatMap(({ strip }) => strip ?? []),
     tiles: {
       servers: [...new Set([...FIRST_SERVERS, ...names])],
@@ -120,7 +134,6 @@ export function plainLayout(request: ViewLayoutRequest): PlainLayout {
     sizes,
     islands: [{ box, border: null, rows, sentinels: sentinels.map(({ name }) => name) }],
     clients: [],
-    stripLength: right - stripLeft + TILE.gap,
-    hasChipColumn: false,
+    stripLength: right - stripLeft + TILE_GAP,
   };
 }

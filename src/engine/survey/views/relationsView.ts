@@ -20,6 +20,12 @@ export interface Relations {
   readonly unawarePeers: readonly string[];
   /** The names of the processes to which its link is much slower, or loses much more, than the usual link. */
   readonly slowTo: readonly string[];
+  /** The details of those links, if any. `delay` is in µs, and null for a link that only loses packets. */
+  readonly slowLinks?: readonly {
+    readonly to: string;
+    readonly delay: number | null;
+    readonly loss: number;
+  }[];
   /**
    * The names of the first few processes that it can reach again, but to which TCP has yet to retransmit
    * data.

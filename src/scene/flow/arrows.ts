@@ -1,0 +1,150 @@
+// Draws the arrows of messages in Flow's lanes: between servers left of the nodes, and between sentinels left
+// of their column. Arrows that say the same join, and share their words. Pure.
+import { arrowWordings } from '../diagram/arrowMessages';
+import type { ArrowMessage } from '../diagram/arrowMessages';
+import { cutBounds } from '../diagram/cutBounds';
+import type { Typography } from '../diagram/fontSizes';
+import { boxAround, overlaps, touchesCircle } from '../diagram/geometry';
+import type { Box, Circle } from '../diagram/geometry';
+import type { StageInput } from '../diagram/input';
+import { nodeFootprint } from '../diagram/layout';
+import { ballotBoxes } from '../diagram/nodes';
+import { pathLength, pointAt } from '../diagram/paths';
+import type { Path } from '../diagram/paths';
+import { labelLineBoxes, pillBox, textBox } from '../diagram/textBounds';
+import type { ArrowShape } from '../signs/messageArrows';
+import { routeMessage } from './routes';
+import type { FlowScene } from './shapes';
+
+type ArrowWords = NonNullable<ArrowShape['words']>;
+
+interface RoutedMessage {
+  readonly message: ArrowMessage;
+  readonly path: Path;
+  /** Points along the path, at equal distances. */
+  readonly dots: readonly Circle[];
+}
+
+const DOT_DISTANCE_PX = 5;
+
+/** Returns the boxes of Flow's client cards, texts and tiles. Node labels and value chips are not included. */
+export const flowOccupiedBoxes = (scene: FlowScene, letters: Typography): Box[] => [
+  ...scene.clients.map(({ box }) => box),
+  ...scene.texts.map((text) => textBox(text, letters)),
+  ...scene.strips.flatMap(({ tiles }) =>
+    tiles.map(({ x, y, width, height }) => ({ left: x, top: y, right: x + width, bottom: y + height })),
+  ),
+];
+
+const obstaclesIn = (scene: FlowScene, letters: Typography): Box[] => [
+  ...flowOccupiedBoxes(scene, letters),
+  ...scene.nodes.flatMap((node) => [
+    ...nodeFootprint(node, node.crowned).map(boxAround),
+    ...ballotBoxes(node),
+    ...(node.label ? labelLineBoxes(node.label, letters) : []),
+  ]),
+  ...scene.chips.map(({ box }) => box),
+  ...scene.pills.map(pillBox),
+  ...cutBounds(scene.walls, letters),
+];
+
+/** Groups the messages that say the same, and have a common sender or receiver. */
+function bundlesOf(messages: readonly ArrowMessage[]): ArrowMessage[][] {
+  const keyOf = ({ kind, from, to, about, isBlocked }: ArrowMessage): string =>
+    [kind, about, isBlocked, ['voteRequest', 'publish'].includes(kind) ? from : to].join();
+  return [...new Set(messages.map(keyOf))].map((key) => messages.filter((each) => keyOf(each) === key));
+}
+
+function dotsAlong(path: Path): Circle[] {
+  const count = Math.max(1, Math.ceil(pathLength(path) / DOT_DISTANCE_PX));
+  return Array.from({ length: count + 1 }, (_, at) => ({ ...pointAt(path, at / count), r: 2 }));
+}
+
+const runsThrough = ({ dots }: RoutedMessage, box: Box): boolean =>
+  dots.some((dot) => touchesCircle(box, dot));
+
+/** Returns the fullest wording that has room on an arrow, as near to its middle as possible. */
+function wordsOn(
+  { dots }: RoutedMessage,
+  wordings: readonly string[],
+  isFree: (box: Box) => boolean,
+  { type, measure }: Typography,
+): ArrowWords | null {
+  const halfHeight = type.facts * 0.72;
+  const tip = dots.slice(-1).map((dot) => ({ ...dot, r: type.facts * 0.8 }));
+  const places = dots
+    .map((dot, at) => ({ ...dot, offset: Math.abs(at - dots.length / 2) }))
+    .sort((a, b) => a.offset - b.offset);
+  // Above a label, the words sit on the line instead of across it.
+  for (const lift of [0, halfHeight * 0.8])
+    for (const text of wordings) {
+      const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
+      const box = places
+        .map(({ x, y }) => ({
+          left: x - halfWidth,
+          right: x + halfWidth,
+          top: y - halfHeight - lift,
+          bottom: y + halfHeight - lift,
+        }))
+        .find((each) => !tip.some((circle) => touchesCircle(each, circle)) && isFree(each));
+      if (box) return { text, box };
+    }
+  return null;
+}
+
+/**
+ * Returns the arrows of messages, which come in the order of their importance. A lane has two tracks. A less
+ * important arrow is left out if it would cross another's words, or has no room for its own.
+ */
+export function flowArrows(
+  messages: readonly ArrowMessage[],
+  scene: FlowScene,
+  { texts }: StageInput,
+  letters: Typography,
+): ArrowShape[] {
+  const { layout } = scene;
+  const obstacles = obstaclesIn(scene, letters);
+  const drawn: RoutedMessage[] = [];
+  const words = new Map<ArrowMessage, ArrowWords>();
+  const isFree = (box: Box): boolean =>
+    Math.min(box.left, box.top, layout.width - box.right, layout.height - box.bottom) > 1 &&
+    ![...obstacles, ...[...words.values()].map((each) => each.box)].some((other) => overlaps(box, other)) &&
+    !drawn.some((arrow) => runsThrough(arrow, box));
+  const routeOn = (bundle: readonly ArrowMessage[], track: number): RoutedMessage[] =>
+    bundle.flatMap((message) => {
+      const from = layout.seats.get(message.from);
+      const to = layout.seats.get(message.to);
+      const path = from && to && routeMessage(from, to, layout, track);
+      return path ? { message, path, dots: dotsAlong(path) } : [];
+    });
+  const bundles = bundlesOf(messages);
+  for (const [at, bundle] of bundles.entries()) {
+    const arrows = routeOn(bundle, Math.min(at, 1)).sort((a, b) => a.dots.length - b.dots.length);
+    const others = [...words.values()];
+    // The first words leave the second track free, if they can.
+    const next = at === 0 ? routeOn(bundles[1] ?? [], 1) : [];
+    const isAlsoFreeOfNext = (box: Box) => isFree(box) && !next.some((arrow) => runsThrough(arrow, box));
+    const own: ArrowWords[] = [];
+    const accepted = arrows.filter((arrow) => {
+      if (others.some(({ box }) => runsThrough(arrow, box))) return false;
+      if (own.some(({ box }) => runsThrough(arrow, box))) return true;
+      const wordings = arrowWordings(arrow.message, texts);
+      const found =
+        wordsOn(arrow, wordings, isAlsoFreeOfNext, letters) ?? wordsOn(arrow, wordings, isFree, letters);
+      if (!found) return at === 0 && !['report', 'noAnswer'].includes(arrow.message.kind);
+      own.push(found);
+      words.set(arrow.message, found);
+      return true;
+    });
+    drawn.push(...accepted);
+  }
+  const leftOut = routeOn(messages, 1).filter((arrow) =>
+    drawn.every((each) => each.message !== arrow.message),
+  );
+  return [...drawn, ...leftOut].map((arrow) => ({
+    ...arrow.message,
+    path: arrow.path,
+    words: words.get(arrow.message) ?? null,
+    isLeftOut: leftOut.includes(arrow),
+  }));
+}

@@ -1,0 +1,122 @@
+// Shows a single server's memory and disk as two strips of tiles, when it gets more writes than an eye can
+// follow. The writes that are not on disk are amber, and struck out once they are lost. Pure.
+import type { StorageView } from '../../engine/survey/view';
+import type { Box } from '../diagram/geometry';
+import { pileCaptions, placeCaptions } from './captions';
+import type { Caption } from './captions';
+import type { FlowSceneRequest } from './clients';
+import type { PlacedRow } from './layoutTypes';
+import type { StripShape } from './shapes';
+import { fileArrow, memoryBoxOf, usedMemoryBox } from './storage';
+import type { StorageShapes } from './storage';
+import { fittedLine } from './storageTextsAndChips';
+import { stripShape } from './strips';
+import type { TileScale } from './tileScale';
+
+/** The share of the disk's area that is left free above it, for the arrow from the memory. */
+const ARROW_SHARE = 0.3;
+/** The gap between the tiles of a file and its outline, in px. */
+const FILE_PADDING_PX = 4;
+
+const movedDown = (box: Box, by: number): Box => ({ ...box, top: box.top + by, bottom: box.bottom + by });
+
+const rowMovedDown = (row: PlacedRow, by: number): PlacedRow => ({
+  ...row,
+  y: row.y + by,
+  label: movedDown(row.label, by),
+  strip: row.strip && movedDown(row.strip, by),
+  caption: row.caption && movedDown(row.caption, by),
+});
+
+function titleAbove(name: 'memory' | 'disk', { left, right, top }: Box, request: FlowSceneRequest) {
+  const place = { left: left + 4, right, y: top - request.type.line / 2 - 1, face: 'strong' } as const;
+  return fittedLine(name, [request.input.texts.data[name]], 'quiet', place, request);
+}
+
+/** Marks the writes that a kill would lose. */
+const withUnsavedMarks = (strip: StripShape): StripShape => ({
+  ...strip,
+  tiles: strip.tiles.map((tile) =>
+    tile.state === 'only-here' ? { ...tile, isUnsaved: true, text: tile.place < 0 ? tile.text : '!' } : tile,
+  ),
+});
+
+function memoryCaptions(strip: StripShape, request: FlowSceneRequest): Caption[] {
+  const piles = pileCaptions(strip, request).filter(({ pile }) => pile !== 'unreplicated');
+  const tiles = strip.tiles.filter(({ isUnsaved }) => isUnsaved);
+  const wordings = request.input.texts.flow.storage.unsaved(
+    tiles.reduce((sum, { writes }) => sum + writes, 0),
+  );
+  const hasUnsaved = tiles.some(({ writes }) => writes > 0);
+  return piles.length > 0 || !hasUnsaved ? piles : [{ tone: 'suspected', tiles, wordings }];
+}
+
+function diskCaptions(
+  { rdb, aof }: StorageView,
+  file: 'rdb' | 'aof' | null,
+  request: FlowSceneRequest,
+): Caption[] {
+  const { storage } = request.input.texts.flow;
+  if (file === 'aof')
+    return aof?.unsynced ? [{ tone: 'suspected', tiles: [], wordings: storage.unsynced(aof.unsynced) }] : [];
+  const wordings = [file && rdb ? storage.age(Math.floor(rdb.age / 1e6)) : storage.noFile];
+  return [{ tone: 'quiet', tiles: [], wordings }];
+}
+
+function fileOutline({ tiles, box }: StripShape): Box {
+  const right = Math.max(box.left + (box.bottom - box.top), ...tiles.map(({ x, width }) => x + width));
+  return {
+    left: box.left - FILE_PADDING_PX,
+    right: right + FILE_PADDING_PX,
+    top: box.top - FILE_PADDING_PX,
+    bottom: box.bottom + FILE_PADDING_PX,
+  };
+}
+
+/** Returns the shapes of the memory and the disk, or null if the picture has no disk. */
+export function storageAsTiles(
+  scale: TileScale,
+  request: FlowSceneRequest,
+): (StorageShapes & { readonly strips: readonly StripShape[] }) | null {
+  const { input, layout, type } = request;
+  const { texts, data } = input;
+  const { disk, sizes } = layout;
+  const row = layout.islands.flatMap(({ rows }) => rows)[0];
+  const memoryBox = memoryBoxOf(layout);
+  if (!disk || !memoryBox || !data?.storage || !row) return null;
+  const top = disk.top + Math.max(type.line + 2, (disk.bottom - disk.top) * ARROW_SHARE);
+  const drop = Math.min(top - memoryBox.top, disk.bottom - memoryBox.bottom);
+  const diskBox = movedDown(memoryBox, drop);
+  const diskRow = rowMovedDown(row, drop);
+  const inMemory = stripShape(row, scale, request);
+  const onDisk = stripShape(diskRow, scale, request, true);
+  if (!inMemory || !onDisk) return null;
+  // While a loss is shown, amber tiles would compete with it.
+  const memory = data.lost.length > 0 ? inMemory : withUnsavedMarks(inMemory);
+  const file = data.disk?.file ?? null;
+  const gap = { left: sizes.strip, right: disk.right, top: memoryBox.bottom, bottom: diskBox.top };
+  const parts = [
+    placeCaptions(memoryCaptions(memory, request), memory, row, request),
+    placeCaptions(diskCaptions(data.storage, file, request), onDisk, diskRow, request),
+    fileArrow(file ?? 'rdb', data.storage, gap, request),
+  ];
+  const fileY = sizes.isWide ? diskRow.y : diskRow.label.bottom - type.line / 2 - 2;
+  const fileTitles = file ? texts.flow.storage.titles[file] : [];
+  return {
+    strips: [memory, onDisk],
+    boxes: [
+      { kind: 'memory', box: memoryBox },
+      ...usedMemoryBox(memory.server, memoryBox, request),
+      { kind: 'disk', box: diskBox },
+      ...(file ? [{ kind: 'file', box: fileOutline(onDisk) } as const] : []),
+    ],
+    texts: [
+      ...titleAbove('memory', memoryBox, request),
+      ...titleAbove('disk', diskBox, request),
+      ...fittedLine('file', fileTitles, 'ink', { ...diskRow.label, y: fileY, face: 'strong' }, request),
+      ...parts.flatMap((part) => part.texts),
+    ],
+    strokes: parts.flatMap(({ strokes }) => strokes),
+    spoken: [...fileTitles.slice(0, 1), ...parts.flatMap((part) => part.texts.map(({ text }) => text))],
+  };
+}
