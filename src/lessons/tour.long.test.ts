@@ -14,7 +14,6 @@ type Claim = readonly [begins: string, facts: string, then?: string];
 
 const WAIT = 'run for=2m';
 const DROP = 'cut n1 | n2\nclient c1 SET score 7\nkill n1';
-const SCALE_OUT = 'add\noperator scale-out\nrun for=5s';
 const slotsOf = (names: string, slots: string): string =>
   names
     .split(' ')
@@ -117,13 +116,13 @@ const claims: Readonly<Record<string, readonly Claim[]>> = {
     ],
   ],
   fourth: [
-    ['The traffic has grown again', 'masters = 3, load = 100%, waiting > 30, failing > 0'],
-    ['This time, you need no bigger', 'failing = 0', SCALE_OUT],
+    ['Here are three masters again', 'masters = 3, replicas = 0'],
+    ['The traffic has grown', 'load = 100%, waiting > 30, failing > 0'],
   ],
   'scale-out': [
     [
-      'n7 took slots',
-      `${slotsOf('n2 n3 n4 n7', '= 4096')}, outage < 5s, lost = 0, failing = 0, waiting < 10`,
+      'n4 took slots',
+      `${slotsOf('n1 n2 n3 n4', '= 4096')}, outage < 5s, lost = 0, failing = 0, waiting < 10`,
     ],
     ['Growing by adding servers', 'masters = 4, unsettled = 0, throughput > 320'],
   ],
