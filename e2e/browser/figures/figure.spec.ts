@@ -14,11 +14,12 @@ async function drawn(...options: string[]): Promise<string> {
   const out = test.info().outputPath('kill.svg');
   await writeFile(file, 'cluster seed=7\nrun until=1s\nkill n1\nrun until=1001ms\n');
   const program = join(root, 'dist/package/cli.mjs');
-  await promisify(execFile)(process.execPath, [program, 'figure', file, '--out', out, ...options]);
+  const look = ['--bare', '--width', '760']; // only a bare still keeps the height of a moving figure
+  await promisify(execFile)(process.execPath, [program, 'figure', file, '--out', out, ...look, ...options]);
   return readFile(out, 'utf8');
 }
 
-/** The headline's room differs, so the image stands on the bottom of the window, and that shows its stage and time. */
+/** The headline's room differs, so the image stands on the bottom of the window, and that shows its stage. */
 async function show(page: Page, svg: string): Promise<void> {
   await page.setViewportSize({ width: 760, height: 460 });
   const source = `data:image/svg+xml;base64,${Buffer.from(svg).toString('base64')}`;

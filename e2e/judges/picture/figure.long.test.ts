@@ -127,7 +127,7 @@ test('the frames of a failover are the paused page, and the vote is slow', () =>
     /n1 is dead\..* n4 is the new master\. [\d.]+ s without service\. \d+ acknowledged writes were lost\.$/,
   );
   const vote = votes[0];
-  const drawnIn = (svg = '') => /<g transform="translate\(0,\d+\)">(.*)<\/g>/.exec(svg)?.[1];
+  const drawnIn = (svg = '') => /<g transform="translate\(0,-?\d+\)">(.*)<\/g>/.exec(svg)?.[1];
   expect(drawnIn(vote?.svg())).toBe(drawnIn(figureOf(run, { words: en, at: vote?.at }).svg));
 });
 

@@ -71,7 +71,7 @@ function pathPoints(path: string): Point[] {
   return points;
 }
 
-function shapePoints(name: string, attribute: (name: string) => string): Point[] {
+function shapePoints(name: string, attribute: (name: string) => string, hasText: boolean): Point[] {
   const number = (key: string): number => Number(attribute(key));
   const corner = { x: number('x'), y: number('y') };
   switch (name) {
@@ -88,9 +88,7 @@ function shapePoints(name: string, attribute: (name: string) => string): Point[]
       return [-number('r'), number('r')].map((r) => ({ x: number('cx') + r, y: number('cy') + r }));
     case 'text':
     case 'tspan':
-      return attribute('y')
-        ? [-TEXT_REACH_PX, TEXT_REACH_PX].map((dy) => ({ ...corner, y: corner.y + dy }))
-        : [];
+      return hasText ? [-TEXT_REACH_PX, TEXT_REACH_PX].map((dy) => ({ ...corner, y: corner.y + dy })) : [];
     default:
       return [];
   }
@@ -100,7 +98,7 @@ function shapePoints(name: string, attribute: (name: string) => string): Point[]
 export function drawnBounds(markup: string): Box | null {
   const transforms: Transform[] = [];
   let box: Box | null = null;
-  for (const [tag, slash, name = ''] of markup.matchAll(/<(\/?)(\w+)[^>]*>/g)) {
+  for (const [, tag = '', slash, name = '', text] of markup.matchAll(/(<(\/?)(\w+)[^>]*>)([^<]*)/g)) {
     if (slash) {
       transforms.pop();
       continue;
@@ -108,7 +106,7 @@ export function drawnBounds(markup: string): Box | null {
     const attribute = (key: string): string => new RegExp(` ${key}="([^"]*)"`).exec(tag)?.[1] ?? '';
     const transform = parseTransform(attribute('transform'), transforms.at(-1) ?? ((point) => point));
     if (!tag.endsWith('/>')) transforms.push(transform);
-    for (const { x, y } of shapePoints(name, attribute).map(transform)) {
+    for (const { x, y } of shapePoints(name, attribute, text !== '').map(transform)) {
       const { left, right, top, bottom }: Box = box ?? { left: x, right: x, top: y, bottom: y };
       box = {
         left: Math.min(left, x),

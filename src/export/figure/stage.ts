@@ -7,6 +7,7 @@ import type { StageView } from '../../scene/stage/view';
 import { createStillRenderer, stagePrinter } from '../../scene/stage/still';
 import type { StillDrawing } from '../../scene/stage/still';
 import { subjectOfAuthorText } from '../../story/headline/subjects/authored';
+import { drawnBounds } from './drawnBounds';
 import { movingLimits } from './figure';
 import type { Figure, FigureOptions, FigureRun, MovingFigure, ExceededLimit } from './figure';
 import { createFlipbook } from './flipbook';
@@ -30,6 +31,23 @@ interface Shot extends Pick<StillDrawing, 'layers' | 'patterned'>, Pick<Moment, 
 }
 
 const USUAL_HEIGHT = 440;
+/** The room that a still keeps above and below its drawing, px. */
+const STILL_MARGIN_PX = 16;
+
+/** The part of the stage that a figure shows, px from the stage's top. */
+interface VerticalRange {
+  readonly top: number;
+  readonly bottom: number;
+}
+
+/** Returns the part of a stage of this height that a shot draws on, with a margin. */
+function usedRangeOf({ layers }: Shot, height: number): VerticalRange {
+  const { top = 0, bottom = height } = drawnBounds(layers.flat().join('')) ?? {};
+  return {
+    top: Math.max(0, Math.floor(top - STILL_MARGIN_PX)),
+    bottom: Math.min(height, Math.ceil(bottom + STILL_MARGIN_PX)),
+  };
+}
 
 /** Returns the height of the stage in a figure, px. `last` is the moment at which the picture ends. */
 function stageHeight(run: FigureRun, last: Moment, { bare, only }: FigureOptions, view: StageView): number {
@@ -94,8 +112,8 @@ function createStudio(
    * Returns the figure's size, and functions that print its texts and files. `head` is the room above the
    * stage, px.
    */
-  function sheet(head: number) {
-    const size = { width, height: head + height + footHeight(options) };
+  function sheet(head: number, { top, bottom }: VerticalRange = { top: 0, bottom: height }) {
+    const size = { width, height: head + bottom - top + footHeight(options) };
     const texts = ({ said, at, versions }: Shot): string[] =>
       surroundOf(said, { at, versions, height: size.height }, printer, options);
     const file = (shot: Shot, parts: { stage: string; texts: string; told: string; css?: string }): string =>
@@ -104,7 +122,7 @@ function createStudio(
         language: words.language,
         title: shot.said.headline,
         description: paragraphOf(parts.told, shot.said.line, shot.seen),
-        body: `<g transform="translate(0,${head})">${parts.stage}</g>${parts.texts}`,
+        body: `<g transform="translate(0,${head - top})">${parts.stage}</g>${parts.texts}`,
         css: parts.css,
         isClear: isBare,
       });
@@ -120,9 +138,12 @@ const stamped = ({ at, said }: Shot): string => `${clock(at)} ${said.headline}`;
 function* stillOf(run: FigureRun, options: FigureOptions, view: StageView): Work<Figure> {
   const watcher = watch(run, options.follow ?? null);
   const moment = yield* watcher.momentAt(options.at ?? run.at);
-  const { shoot, sheet } = createStudio(run, options, watcher, stageHeight(run, moment, options, view), view);
+  const height = stageHeight(run, moment, options, view);
+  const { shoot, sheet } = createStudio(run, options, watcher, height, view);
   const shot = yield* shoot(moment, { isStill: true });
-  const { size, still } = sheet(headHeight(shot.said, options));
+  // A bare still keeps its height, since the live figure that replaces it takes that over.
+  const shown = options.bare ? undefined : usedRangeOf(shot, height);
+  const { size, still } = sheet(headHeight(shot.said, options), shown);
   const { headline, line } = shot.said;
   const alt = paragraphOf(headline, options.bare ? shot.seen : line);
   return {
