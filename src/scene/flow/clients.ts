@@ -184,9 +184,12 @@ function steadyRays(
     const isAbandoned =
       node.relations.replaced && requests.size > 0 && !requests.has(node.index) && !receivesWrites(node);
     if (!line || isAbandoned) return [];
+    const kind = steadyRayKind(node, placed, input);
+    // The lane of a stream takes the place of the arrow.
+    if (kind === 'again' && requests.has(node.index) && placed.names.some(isTrafficName)) return [];
     return {
       key: `to ${server}`,
-      kind: steadyRayKind(node, placed, input),
+      kind,
       server,
       from: line[0],
       to: line[1],
