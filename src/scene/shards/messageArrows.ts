@@ -69,7 +69,7 @@ function labelOn(
 
 /**
  * Returns the labels of arrows that say the same, in the longest wording that fits on all of them. A label may
- * cover a replication link only if it has no other place.
+ * cover a replication link only if it has no other place, and a failure report is left out instead.
  */
 function labelsOf(
   group: readonly RoutedMessage[],
@@ -77,7 +77,8 @@ function labelsOf(
   taken: readonly Box[],
   letters: Typography,
 ): (Label | null)[] {
-  const attempts = [[...lines.arrows, ...lines.links], lines.arrows, []].flatMap((avoided) =>
+  const fallbacks = group[0]?.message.kind === 'report' ? [] : [lines.arrows, []];
+  const attempts = [[...lines.arrows, ...lines.links], ...fallbacks].flatMap((avoided) =>
     (group[0]?.wordings ?? []).map((text) => {
       const labels: (Label | null)[] = [];
       const covered = [...taken];
