@@ -23,6 +23,10 @@ const recoveries: ReadonlySet<Note['type']> = new Set([
   'operatorDone',
 ] as const);
 
+/** Whether notes of this type report a promotion or another success. */
+export const isSuccessNoteType = (type: string): boolean =>
+  type !== 'reply' && [...results, ...recoveries].some((each) => each === type);
+
 /**
  * Returns the instant at which to pause: a little after `at` if a success or a reply happens exactly then,
  * or else `at`. It stays before `others`, the actions and marks of the run.

@@ -17,7 +17,7 @@ import { pushOverlayHistory } from './overlayHistory';
 import { findLesson, hidesStory, locatedStepsOf } from './lessons';
 import type { LocatedStep } from './lessons';
 import { lastMoveTimeRange, solutionTimeRange, stepTimeRange } from './timeRanges';
-import type { LessonMoment, LessonTimeRange } from './timeRanges';
+import type { LessonMoment, LessonTimeRange, StepTimeRange } from './timeRanges';
 import { saveStepsDone } from './progress';
 import { updateStepState, stepStateAt } from './stepState';
 
@@ -56,8 +56,8 @@ export async function loadStep({ id, step, seed }: LessonPlace): Promise<Located
  * Returns the moment at which a step starts for the student. A task starts after its own set-up lines have
  * run.
  */
-const startMomentOf = ({ step }: LocatedStep, { begin, end }: LessonTimeRange): LessonMoment =>
-  step.challenge ? end : begin;
+const startMomentOf = ({ step }: LocatedStep, { begin, end, rests }: StepTimeRange): LessonMoment =>
+  step.challenge ? end : { ...begin, from: rests.begin };
 
 /**
  * Returns the run to open at the start of a step. Null if there is no such step, or if it cannot be played,
@@ -103,7 +103,7 @@ export async function playStepEvent(place: LessonPlace): Promise<void> {
   const range = located && (await stepTimeRange(located, place));
   if (!range || isMistake(range)) return;
   const isAgain = stepStateAt(place).phase === 'answered';
-  playRange(withStoredStep(place), range, () => void finishPlayedStep(place, located), {
+  playRange(withStoredStep(place), range, () => void finishPlayedStep(place, located, range), {
     isAgain,
     isBrief: located.isTour,
   });
@@ -112,14 +112,19 @@ export async function playStepEvent(place: LessonPlace): Promise<void> {
 
 /**
  * Marks a played step as answered. The right answer is checked against the run, because some seeds give
- * another outcome.
+ * another outcome. Only then does the picture move on to where it rests.
  */
-async function finishPlayedStep(place: LessonPlace, { step }: LocatedStep): Promise<void> {
+async function finishPlayedStep(
+  place: LessonPlace,
+  { step }: LocatedStep,
+  { end, rests }: StepTimeRange,
+): Promise<void> {
   const rightFacts = step.question?.answers.find(({ isRight }) => isRight)?.facts ?? [];
   const result =
     rightFacts.length > 0
       ? await controls.query(front, { kind: 'facts', facts: rightFacts.map(({ fact }) => fact) })
       : null;
+  if (rests.end > end.from && isCurrentStep(place)) pauseAt(rests.end);
   updateStepState(place, {
     phase: 'answered',
     hasOtherOutcome: result?.facts.some(({ holds }) => !holds) === true,
@@ -241,6 +246,8 @@ export async function backToLesson(place: LessonPlace): Promise<void> {
   return place.isFree ? resumeStep(place) : controls.showDefaultPanel();
 }
 
+const hasRests = (range: LessonTimeRange): range is StepTimeRange => 'rests' in range;
+
 /**
  * Returns to a step in the state in which it was left. An event or move that was playing starts again from
  * before it.
@@ -257,7 +264,8 @@ export async function resumeStep(place: LessonPlace): Promise<void> {
     : (located.step.challenge ? solutionTimeRange : stepTimeRange)(located, target));
   if (isMistake(range)) return;
   if (isPlaying) updateStepState(target, { phase: 'asked', moves, isReached: false });
-  controls.replaceTimeline({ ...range.end, lesson: target });
+  const from = hasRests(range) ? range.rests.end : range.end.from;
+  controls.replaceTimeline({ ...range.end, from, lesson: target });
 }
 
 /**

@@ -4,6 +4,7 @@ import type { Config } from '../../../engine/config';
 import { beginnings, lengthOf, lineOf, scriptOf } from '../../../lessons/play/script';
 import type { ScriptExtent } from '../../../lessons/play/script';
 import type { Part } from '../../../lessons/lesson';
+import { restAfterLines } from '../../../lessons/play/rest';
 import { lengthsFrom } from '../../../lessons/play/solution';
 import { isMistake } from '../../../runs/transcript';
 import type { Mistake, Script } from '../../../runs/transcript';
@@ -50,11 +51,14 @@ function runTranscriptCached(script: Script): Promise<TranscriptResult> {
   return result;
 }
 
-async function runPart(part: Part, upto: ScriptExtent): Promise<CompletedTranscript | Mistake> {
+async function runPart(
+  part: Part,
+  upto: ScriptExtent,
+): Promise<(CompletedTranscript & { readonly script: Script }) | Mistake> {
   const script = scriptOf(part, upto);
   if (isMistake(script)) return script;
   const outcome = await runTranscriptCached(script);
-  if (!('mistake' in outcome)) return outcome;
+  if (!('mistake' in outcome)) return { ...outcome, script };
   return { ...outcome.mistake, line: lineOf(part, upto, outcome.mistake.line) };
 }
 
@@ -91,6 +95,14 @@ export interface LessonTimeRange {
   readonly missed: CompletedTranscript['missed'];
 }
 
+export interface StepTimeRange extends LessonTimeRange {
+  /**
+   * The instants (µs) at which the picture stands before and after the step's event. Each is a little later
+   * than its end of the range if a success has only just happened there.
+   */
+  readonly rests: { readonly begin: number; readonly end: number };
+}
+
 const seedOf = ({ seed }: Pick<LessonPlace, 'seed'>): Pick<ScriptExtent, 'seed'> =>
   seed === null ? {} : { seed };
 
@@ -98,12 +110,18 @@ const seedOf = ({ seed }: Pick<LessonPlace, 'seed'>): Pick<ScriptExtent, 'seed'>
 export async function stepTimeRange(
   { part, index }: Pick<LocatedStep, 'part' | 'index'>,
   place: Pick<LessonPlace, 'seed'>,
-): Promise<LessonTimeRange | Mistake> {
+): Promise<StepTimeRange | Mistake> {
   const played = await runPart(part, { steps: part.steps.length, ...seedOf(place) });
   if (isMistake(played)) return played;
   const [from = 0, to = from] = beginnings(part).slice(index);
   const missed = played.missed.filter(({ line }) => line > from && line <= to);
-  return { begin: momentAfter(played, from), end: momentAfter(played, to), missed };
+  const end = momentAfter(played, to);
+  // A task begins at the exact end of its set-up, since handed-in runs are compared with that.
+  const rests = {
+    begin: restAfterLines(played.script, played, from),
+    end: part.steps[index]?.challenge ? end.from : restAfterLines(played.script, played, to),
+  };
+  return { begin: momentAfter(played, from), end, missed, rests };
 }
 
 /** Returns the time range of the last of these puzzle moves, played after the others. */

@@ -12,7 +12,7 @@ import { hasActed } from '../time/hasActed';
 import { findLesson } from './lessons';
 import type { LocatedStep } from './lessons';
 import { stepTimeRange } from './timeRanges';
-import type { LessonTimeRange } from './timeRanges';
+import type { StepTimeRange } from './timeRanges';
 
 interface LoadedLesson {
   readonly id: string;
@@ -46,10 +46,7 @@ const seedOnPage = ({ seed }: LessonPlace, runSeed: number | undefined): number 
  * Returns where the actions of a lesson step begin and end in the run. Null while that is being computed, or
  * if the step's transcript has a mistake.
  */
-export function useStepTimeRange(
-  located: LocatedStep | undefined,
-  place: LessonPlace,
-): LessonTimeRange | null {
+export function useStepTimeRange(located: LocatedStep | undefined, place: LessonPlace): StepTimeRange | null {
   const seed = seedOnPage(
     place,
     useStore(({ opened }) => opened?.world.seed),

@@ -23,7 +23,7 @@ function useIsAtStepInstant(
   isAnswered: boolean,
 ): boolean {
   const range = useStepTimeRange(located, place);
-  const instant = range?.[isAnswered || located?.step.challenge ? 'end' : 'begin'].from;
+  const instant = range?.rests[isAnswered || located?.step.challenge ? 'end' : 'begin'];
   const acted = useStore(hasActed);
   return (
     useLive(({ at }) => instant === undefined || (isAnswered ? at === instant : at <= instant)) && !acted
