@@ -12,16 +12,32 @@ import type { NodeShape, Scene } from '../../../src/scene/diagram/shapes';
 import { createStageState, updateStageState } from '../../../src/scene/stage/stageState';
 import type { StageView } from '../../../src/scene/stage/view';
 import { inputOf } from '../../../src/scene/testdata/afterTranscript';
-import { createOptionalData, readOptionalData, setOptionalData } from '../../../src/worker/frames/optionalData';
+import {
+  createOptionalData,
+  readOptionalData,
+  setOptionalData,
+} from '../../../src/worker/frames/optionalData';
 import type { RandomRun } from '../randomRun';
 
 export type JudgedRun = Pick<RandomRun, 'simulation' | 'notes'>;
 
 const MINUTE_US = 60_000_000;
-const faultNotes = new Set(['killed', 'unplugged', 'exited', 'frozen', 'cut', 'diskStalled', 'manualFailoverStarted']);
+const faultNotes = new Set([
+  'killed',
+  'unplugged',
+  'exited',
+  'frozen',
+  'cut',
+  'diskStalled',
+  'manualFailoverStarted',
+]);
 
 /** Returns a view's scene for the run's present instant, with the data that the view asks for. */
-export function sceneOf({ simulation }: JudgedRun, view: StageView, size: { width: number; height: number }): Scene {
+export function sceneOf(
+  { simulation }: JudgedRun,
+  view: StageView,
+  size: { width: number; height: number },
+): Scene {
   const texts = simulation.config.deployment === 'cluster' ? catalogue.stage : catalogue.slotless.stage;
   const input: StageInput = { ...inputOf(simulation), at: simulation.now, playing: false, texts };
   const state = createStageState(size, estimateTextWidth, view);
@@ -29,7 +45,10 @@ export function sceneOf({ simulation }: JudgedRun, view: StageView, size: { widt
   if (!view.wants || !input.data) return scene;
   const optionalData = createOptionalData();
   setOptionalData(optionalData, view.wants(scene.layout));
-  const data = { ...input.data, ...readOptionalData(optionalData, simulation, simulation.survey().nodes, []) };
+  const data = {
+    ...input.data,
+    ...readOptionalData(optionalData, simulation, simulation.survey().nodes, []),
+  };
   return updateStageState(state, { ...input, data }, 0).scene;
 }
 
@@ -86,7 +105,8 @@ function isClusterStuck({ simulation }: JudgedRun): boolean {
   const all = nodesOf(simulation.state);
   const running = all.filter(({ status }) => status === 'up');
   const voters = all.filter(({ cluster }) => isVoter(cluster.table, cluster.id));
-  if (running.some(({ cluster }) => cluster.size !== voters.length || cluster.election.startsAt > 0)) return false;
+  if (running.some(({ cluster }) => cluster.size !== voters.length || cluster.election.startsAt > 0))
+    return false;
   if (2 * voters.filter(({ status }) => status === 'up').length > voters.length) return false;
   return running.some(({ cluster }) =>
     voters.some(

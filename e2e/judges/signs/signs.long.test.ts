@@ -6,7 +6,7 @@ import type { Note, Simulation } from '../../../src/engine';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../src/runs/transcript';
 import { lossesByServer } from '../../../src/scene/diagram/lossSign';
 import { inputOf } from '../../../src/scene/testdata/afterTranscript';
-import type { Scene } from '../../../src/scene/diagram/shapes';
+import type { Scene, TextShape } from '../../../src/scene/diagram/shapes';
 import { stageViews } from '../../../src/scene/views';
 import { randomRun } from '../randomRun';
 import { lossFindings, sceneOf, seatFindings } from './judgeSigns';
@@ -23,7 +23,8 @@ function runOf(lines: string): JudgedRun {
   const done = isMistake(script)
     ? script
     : runTranscript(script, {
-        create: ({ config, seed }) => (made[0] = create(config, seed, { listener: { note: (note) => notes.push(note) } })),
+        create: ({ config, seed }) =>
+          (made[0] = create(config, seed, { listener: { note: (note) => notes.push(note) } })),
       });
   if (isMistake(done)) throw new Error(describeMistake(done));
   return { simulation: made[0] as Simulation, notes };
@@ -53,7 +54,9 @@ describe('a missing majority', () => {
         const place = `${view.name} at ${size.width} px`;
         expect([seatsIn(scene), seatFindings(run, scene.nodes)], place).toEqual([expected, []]);
         for (const { seats, label, spoken } of scene.nodes.filter((node) => node.seats)) {
-          expect(label?.lines.map(({ text }) => text).join(' '), place).toMatch(/needs 2|missing|no majority/);
+          expect(label?.lines.map(({ text }) => text).join(' '), place).toMatch(
+            /needs 2|missing|no majority/,
+          );
           expect(spoken).toContain(`needs ${seats?.need}`);
         }
       }
@@ -64,13 +67,25 @@ describe('a missing majority', () => {
     const { nodes } = sceneOf(run, stageViews.ring, desktop);
     const wrong = nodes.map((node) => (node.seats ? { ...node, seats: { have: 0, need: 2 } } : node));
     expect(seatFindings(run, wrong).join()).toContain('n4 shows {"have":0');
-    expect(seatFindings(run, nodes.filter(({ seats }) => !seats)).join()).toContain('no node shows it');
+    expect(
+      seatFindings(
+        run,
+        nodes.filter(({ seats }) => !seats),
+      ).join(),
+    ).toContain('no node shows it');
   });
 });
 
-/** Returns the count of each sign for a loss, by server. */
-const lossCountsIn = ({ losses = [] }: Scene): Map<string, number> =>
-  new Map(losses.map(({ server, count }) => [server, count]));
+const sumOfNumbersIn = (text: string): number =>
+  (text.replaceAll(/(?<=\d),(?=\d)/g, '').match(/\d+/g) ?? []).reduce((sum, each) => sum + Number(each), 0);
+
+/** Returns the count of each loss that a scene shows, by server. Flow has it in the caption of a strip. */
+function lossCountsIn({ losses = [], texts = [] }: Scene & { texts?: readonly TextShape[] }) {
+  const counts = new Map(losses.map(({ server, caption }) => [server, sumOfNumbersIn(caption.text)]));
+  for (const { captionOf = '', text } of texts.filter(({ pile }) => pile === 'lost'))
+    counts.set(captionOf, (counts.get(captionOf) ?? 0) + sumOfNumbersIn(text));
+  return counts;
+}
 
 test('the judge notices a loss that is at the wrong server, miscounted or missing', () => {
   const run = runOf(`${cluster}; cut n1 | n4; client c1 SET b 1; run for=100ms; kill n1; run for=4s`);
@@ -92,10 +107,15 @@ test.for(sweep(60, 8))('both signs are true in a random run: seed %i', (seed) =>
   for (let at = LOOK_EVERY_US; isRunning && at <= END_US && findings.length === 0; at += LOOK_EVERY_US) {
     while (isRunning && run.simulation.now < at) isRunning = run.step(at);
     const losses = [...lossesByServer(inputOf(run.simulation)).values()];
-    findings.push(...lossFindings(run, new Map(losses.map(({ name, writes, keys }) => [name, writes + keys]))));
+    findings.push(
+      ...lossFindings(run, new Map(losses.map(({ name, writes, keys }) => [name, writes + keys]))),
+    );
     for (const view of views) {
       const scene = sceneOf(run, view, at % (2 * LOOK_EVERY_US) === 0 ? desktop : phone);
-      const found = [...(scene.losses ? lossFindings(run, lossCountsIn(scene)) : []), ...seatFindings(run, scene.nodes)];
+      const found = [
+        ...(scene.losses || view.name !== 'ring' ? lossFindings(run, lossCountsIn(scene)) : []),
+        ...seatFindings(run, scene.nodes),
+      ];
       findings.push(...found.map((finding) => `${view.name}, ${at / 1e6} s: ${finding}`));
     }
   }
