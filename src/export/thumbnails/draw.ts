@@ -15,6 +15,8 @@ import type { Work } from '../figure/work';
 import type { PlayedScenario } from './ending';
 
 export const SIZE = { width: 560, height: 340 } as const;
+/** The stage on which Flow is laid out. On a wider one, the labels would leave a gap between servers and tiles. */
+const NARROW_STAGE = { width: 440, height: 300 } as const;
 const MARGIN_PX = 14;
 const MAX_ZOOM = 1.8;
 
@@ -51,13 +53,14 @@ export function* drawThumbnail(
   hasRequests: boolean,
 ): Work<Thumbnail> {
   const view = stageViews[viewName];
-  const staging = createStageState(SIZE, estimateTextWidth, view);
-  const input = { ...inputFrom(yield* watcher.momentAt(at), catalogue), exchanges: [] };
+  const staging = createStageState(viewName === 'flow' ? NARROW_STAGE : SIZE, estimateTextWidth, view);
+  const input = { ...inputFrom(yield* watcher.momentAt(at), catalogue), exchanges: [], isStill: true };
   const first = drawVirtualSvg(staging, input);
   const wanted = view.wants?.(first.scene.layout);
   const { root, scene } = wanted
     ? drawVirtualSvg(staging, { ...input, data: yield* watcher.dataWith(wanted) })
     : first;
+  for (const leader of root.querySelectorAll('.hs-leader')) leader.setAttribute('opacity', 0); // it leads to a text
   const omitted = hasRequests ? wordyLayers : [...wordyLayers, 'traffic'];
   const printer = stagePrinter('target');
   const shapes = root.children
