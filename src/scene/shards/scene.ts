@@ -87,11 +87,11 @@ function cardShapes(
   );
 }
 
-/** Returns the boxes of the pins' names and texts. Without pins, the bar's title is not among them. */
-const pinBoxes = (pins: ShardsScene['pins'], texts: readonly TextShape[], request: ShardsSceneRequest) =>
-  pins.length > 0
-    ? [...pins.flatMap(({ box }) => box ?? []), ...texts.map((text) => textBox(text, request))]
-    : [];
+/** Returns the boxes above the slot bar: the pins' names and texts, or else the bar's title. */
+const pinBoxes = (pins: ShardsScene['pins'], texts: readonly TextShape[], request: ShardsSceneRequest) => [
+  ...pins.flatMap(({ box }) => box ?? []),
+  ...texts.map((text) => textBox(text, request)),
+];
 
 const barAreas = (pieces: ShardsScene['bar'], request: ShardsSceneRequest) =>
   request.layout.bar ? [...funnelAreas(pieces, request), ...migrationAreas(request.layout.bar, request)] : [];
