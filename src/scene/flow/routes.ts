@@ -97,9 +97,9 @@ export function routeInFlow(from: NodePosition, to: NodePosition, layout: FlowLa
 }
 
 /** Returns the points from a server to the lane at `x`. One in a shared row leaves it below its neighbours. */
-function stubToLane(seat: NodePosition, x: number, offset: number, { sizes }: FlowLayout): Point[] {
+function stubToLane(seat: NodePosition, x: number, offset: number, { sizes, height }: FlowLayout): Point[] {
   if (seat.x === sizes.node) return [{ x: seat.x - seat.r * 1.25 - 2, y: seat.y + offset * seat.r }];
-  const y = seat.y + seat.r * (1.75 + offset / 2);
+  const y = Math.min(height - 3, seat.y + seat.r * (1.65 + offset / 2));
   return [
     { x: seat.x, y: seat.y + seat.r + 2 },
     ...curve({ x: seat.x, y: y - 5 }, { x: seat.x, y }, { x: Math.max(x, seat.x - 5), y }),

@@ -13,7 +13,7 @@ import { rowHeightRange, sentinelColumnOn } from './sizes';
 /** The height that the key field covers in the bottom left corner, in px. A low stage cannot spare it. */
 const KEY_FIELD_HEIGHT_PX = 58;
 const LOW_STAGE_PX = 400;
-/** The height of a shared row, and of a sentinel with room to spare, relative to a server's row. */
+/** The height of a sentinel with room to spare, relative to a server's row. */
 const SHORT_ROW_HEIGHT = 0.85;
 /** The numbers of labelled sentinels per band to try, best first. */
 const LABEL_COUNTS = [Infinity, 3, 2];
@@ -21,7 +21,7 @@ const MIN_ROW_HEIGHT_PX = 12;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 export const relativeRowHeight = ({ kind }: Pick<FlowRow, 'kind'>): number =>
-  ({ server: 1, others: SHORT_ROW_HEIGHT, disk: 1.9 })[kind];
+  ({ server: 1, others: 1, disk: 1.9 })[kind];
 
 interface StackPlan {
   readonly islands: readonly Island[];
