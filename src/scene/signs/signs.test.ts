@@ -44,26 +44,30 @@ function drawn(transcript: string, view: StageView = ring) {
 }
 
 describe.for<StageView>([ring, shards, flow])('$name', (view) => {
+  // During a fault, Flow folds the other masters into one line, without streams or arrows among them.
+  const bystanders = view === flow ? [] : ['n2', 'n3'];
+  const reports = view === flow ? [] : [expect.stringContaining('report')];
+
   test('[V9] one stream breaks at the dead master, then all stop, then the first turns to the new master', () => {
     expect(drawn(calm, view)).toMatchObject({ flowing: ['n1', 'n2', 'n3'], crossed: [] });
-    expect(drawn(`${killed}; run for=2s`, view)).toMatchObject({ flowing: ['n2', 'n3'], crossed: ['n1'] });
+    expect(drawn(`${killed}; run for=2s`, view)).toMatchObject({ flowing: bystanders, crossed: ['n1'] });
     expect(drawn(`${killed}; run until=electionStarted`, view).flowing).toEqual([]);
     expect(drawn(`${killed}; run until=promoted; run for=2s`, view)).toMatchObject({
-      flowing: ['n2', 'n3', 'n4'],
+      flowing: [...bystanders, 'n4'],
       crossed: [],
     });
   });
 
   test('just after the promotion, nothing is left of the outage', () => {
     const { streams, crossed, arrows } = drawn(`${killed}; run until=promoted; run for=200ms`, view);
-    expect(streams.map(({ server }) => server)).toEqual(['n2', 'n3', 'n4']);
+    expect(streams.map(({ server }) => server)).toEqual([...bystanders, 'n4']);
     expect([...crossed, ...arrows]).toEqual([]);
   });
 
   test('[V11] silence and reports give way to requests, these to votes, and the promotion ends them', () => {
     const arrowsAt = (note: string) => drawn(`${killed}; run until=${note}`, view).arrows;
     expect(arrowsAt('fail')).toEqual(
-      expect.arrayContaining(['n2 noAnswer n1', 'n3 noAnswer n1', expect.stringContaining('report')]),
+      expect.arrayContaining(['n2 noAnswer n1', 'n3 noAnswer n1', ...reports]),
     );
     expect(arrowsAt('electionStarted')).toEqual(['n4 voteRequest n2', 'n4 voteRequest n3']);
     expect(arrowsAt('voteCounted')).toEqual(['n2 vote n4', 'n3 vote n4']);

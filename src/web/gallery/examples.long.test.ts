@@ -211,14 +211,17 @@ describe.for(exampleNames)('%s', (name) => {
 });
 
 test.for([
-  ['partial', /caught up: only \d writes were sent/],
-  ['gap', /the gap reaches beyond the backlog/],
-  ['full', /full copy: everything was sent/],
+  ['partial', /caught up: \d sent/],
+  ['gap', /gap beyond the backlog/],
+  ['full', /full copy/],
 ] as const)(
   'at the mark %s of the resync, the note at the replica agrees with the headline',
   ([mark, note]) => {
     const figure = embedExample(readExample('resync', 'en'), 'en').run;
     const at = figure.marks.find(({ name }) => name === mark)?.at;
-    expect(figureOf(figure, { words: en, view: 'flow', bare: true, width: 760, at }).svg).toMatch(note);
+    const { svg } = figureOf(figure, { words: en, view: 'flow', bare: true, width: 760, at });
+    // A caption may have two lines. The headline is centred, and so left out.
+    const lines = [...svg.matchAll(/text-anchor="start"[^>]*>([^<]*)/g)].map(([, text]) => text);
+    expect(lines.join(' ')).toMatch(note);
   },
 );
