@@ -1,5 +1,6 @@
-// Positions the labelled arrows of messages between nodes, in every view. Each arrow tries several curves and
+// Positions the labelled arrows of messages between the nodes of the ring. Each arrow tries several curves and
 // texts, and takes the combination that covers the least. Pure.
+// Boundary: a view with lanes for its arrows positions them itself: see `StageView.arrows`.
 import { curvesBetween } from '../diagram/curves';
 import { labelLineBoxes, pillBox } from '../diagram/textBounds';
 import { padBox, overlaps, touchesCircle } from '../diagram/geometry';
@@ -22,7 +23,7 @@ interface ArrowLabel {
 
 export interface ArrowShape extends ArrowMessage {
   readonly path: Path;
-  /** The arrow's label. Null if it has no room for one, or runs through the same label of another arrow. */
+  /** The arrow's label. Null if it has no room for one, or shares that of another arrow. */
   readonly words: ArrowLabel | null;
   /** Whether the arrow is not drawn, because it has no room and the suspect's label says the same. */
   readonly isLeftOut: boolean;
@@ -36,8 +37,6 @@ interface ArrowSurroundings extends Typography {
   readonly labels: readonly Box[];
   /** The boxes that an arrow's text avoids. */
   readonly boxes: readonly Box[];
-  /** The boxes that a text covers only if nothing else is free. */
-  readonly avoided: readonly Box[];
   readonly isBrief?: boolean;
   readonly placed: readonly (ArrowShape & { readonly dots: readonly Circle[] })[];
 }
@@ -61,11 +60,6 @@ const costs = {
 };
 const MAX_REPORT_COST = 550;
 const DOT_PX = 6;
-/**
- * The furthest that an arrow's text may be lifted above its line to clear a node's label, as a share of half
- * its height.
- */
-const MAX_LABEL_LIFT = 0.7;
 /** How much of an arrow's line should stay visible beside its text, em. */
 const MIN_VISIBLE_LINE_EM = 3;
 const MAX_ARROWS_TO_RETRY = 4;
@@ -96,12 +90,7 @@ function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: ArrowSu
  * Returns the longest text that fits on the path and leaves both of its ends visible, with its box. Null if
  * none fits.
  */
-function fitLabelOnPath(
-  path: Path,
-  wordings: readonly string[],
-  room: ArrowSurroundings,
-  lift = 0,
-): ArrowLabel | null {
+function fitLabelOnPath(path: Path, wordings: readonly string[], room: ArrowSurroundings): ArrowLabel | null {
   const { type, measure, scene } = room;
   const ends = [
     { ...pointAt(path, 0), r: 7 },
@@ -115,8 +104,8 @@ function fitLabelOnPath(
       const box = {
         left: x - halfWidth,
         right: x + halfWidth,
-        top: y - halfHeight * (1 + lift),
-        bottom: y + halfHeight * (1 - lift),
+        top: y - halfHeight,
+        bottom: y + halfHeight,
       };
       if (!crosses(ends, box) && isFree(box, room)) return { text, box };
     }
@@ -125,21 +114,16 @@ function fitLabelOnPath(
 }
 
 /** Returns the arrow that a message would have along this path, and the cost of what it would cover. */
-function evaluatePath(message: ArrowMessage, path: Path, isOnlyPath: boolean, room: ArrowSurroundings) {
-  const { labels, boxes, avoided, placed, texts } = room;
+function evaluatePath(message: ArrowMessage, path: Path, room: ArrowSurroundings) {
+  const { labels, boxes, placed, texts } = room;
   const wordings = arrowWordings(message, texts);
   const dots = samplePath(path);
   const crossed = placed.filter(({ words }) => words && crosses(dots, words.box));
-  const sharesLabel =
-    isOnlyPath && crossed.some(({ kind, to }) => kind === message.kind && to === message.to);
-  const unobstructedLabel = sharesLabel
-    ? null
-    : fitLabelOnPath(path, wordings, { ...room, boxes: [...boxes, ...avoided] });
-  const words = sharesLabel
-    ? null
-    : (unobstructedLabel ??
-      fitLabelOnPath(path, wordings, room) ??
-      (isOnlyPath ? fitLabelOnPath(path, wordings, room, MAX_LABEL_LIFT) : null));
+  const unobstructedLabel = fitLabelOnPath(path, wordings, {
+    ...room,
+    boxes: [...boxes, ...aroundOthers(message, room)],
+  });
+  const words = unobstructedLabel ?? fitLabelOnPath(path, wordings, room);
   const countOn = (all: readonly Box[]): number =>
     dots.filter((dot) => all.some((box) => touchesCircle(box, dot))).length;
   const isOnArrow = ({ x, y }: Circle): boolean =>
@@ -157,9 +141,7 @@ function evaluatePath(message: ArrowMessage, path: Path, isOnlyPath: boolean, ro
     costs.onBox * countOn(boxes) +
     costs.onArrow * dots.filter(isOnArrow).length;
   const isLeftOut =
-    message.kind === 'report'
-      ? !words || cost > MAX_REPORT_COST
-      : message.kind === 'noAnswer' && !words && !sharesLabel;
+    message.kind === 'report' ? !words || cost > MAX_REPORT_COST : message.kind === 'noAnswer' && !words;
   return {
     arrow: { ...message, path, isLeftOut, ...(isLeftOut ? { words: null, dots: [] } : { words, dots }) },
     cost,
@@ -177,12 +159,8 @@ const aroundOthers = ({ from, to }: ArrowMessage, { scene, type }: ArrowSurround
 
 function bestArrow(
   message: ArrowMessage,
-  surroundings: ArrowSurroundings,
+  room: ArrowSurroundings,
 ): ReturnType<typeof evaluatePath> | undefined {
-  const room = {
-    ...surroundings,
-    avoided: [...surroundings.avoided, ...aroundOthers(message, surroundings)],
-  };
   const { layout } = room.scene;
   const from = layout.seats.get(message.from);
   const to = layout.seats.get(message.to);
@@ -190,7 +168,7 @@ function bestArrow(
   let best: ReturnType<typeof evaluatePath> | undefined;
   for (const curve of curves) {
     if (best && best.cost <= curve.cost) break;
-    const { arrow, cost } = evaluatePath(message, curve.path, curves.length === 1, room);
+    const { arrow, cost } = evaluatePath(message, curve.path, room);
     if (!best || curve.cost + cost < best.cost) best = { arrow, cost: curve.cost + cost };
   }
   return best;
@@ -249,7 +227,6 @@ export function arrowShapes(
     ...request,
     labels,
     placed,
-    avoided: [],
     boxes: [...labels, ...occupied, ...pills.map(pillBox), ...cutBounds(walls, request)],
     circles: nodes.flatMap((node) => nodeFootprint(node, node.crowned)),
   };
