@@ -66,6 +66,8 @@ describe.for<StageView>([ring, shards, flow])('$name', (view) => {
 
   test('[V11] silence and reports give way to requests, these to votes, and the promotion ends them', () => {
     const arrowsAt = (note: string) => drawn(`${killed}; run until=${note}`, view).arrows;
+    // A view with lanes leaves a report out if its lane is taken.
+    const reports = view === ring ? [expect.stringContaining('report')] : [];
     expect(arrowsAt('fail')).toEqual(
       expect.arrayContaining(['n2 noAnswer n1', 'n3 noAnswer n1', ...reports]),
     );
