@@ -201,6 +201,8 @@ export interface StageTexts {
   readonly partly: Readonly<Record<'readOnly' | 'writeOnly', string>>;
   /** The label under the command in the middle: `slot 12182`. */
   slot(slot: number): string;
+  /** The lines inside the ring that say what it is. */
+  readonly ringCaption: readonly string[];
   /** The label in the middle while no request is shown. */
   readonly idle: string;
   /** The label in the middle of the stage for a request that is refused. */

@@ -28,12 +28,6 @@ export function saidAt(
 export const versionsAt = ({ nodes, known }: Moment): string =>
   versionNames(nodes.length > 0 ? nodes : [known.run.config]);
 
-/**
- * The bounds (px) of the corner where the page has its view switch. A figure has none, but leaves it free so
- * that labels are placed as on the page.
- */
-const emptyCorner = { left: 0, right: 250, top: 0, bottom: 24 } as const;
-
 export function inputFrom(
   moment: Moment,
   words: Catalogue,
@@ -65,7 +59,6 @@ export function inputFrom(
     selection: null,
     highlight: [],
     disputed: [],
-    viewSwitch: emptyCorner,
     settings: { heartbeats: false, reducedMotion: true, theme: 'auto' },
   };
 }

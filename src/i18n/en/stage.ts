@@ -267,6 +267,7 @@ export const stage: StageTexts = {
   client: (name) => `client ${name}`,
   link: (master, replica) => `replication link from ${master} to ${replica}`,
   slot: (slot) => `slot ${slot}`,
+  ringCaption: ['16,384', 'hash slots'],
   idle: 'clients',
   hop: (how) => ({ timeout: 'no answer', refused: 'no connection', disconnected: 'connection lost' })[how],
   refused: 'refused',

@@ -268,6 +268,7 @@ export const stage: StageTexts = {
   client: (name) => `클라이언트 ${name}`,
   link: (master, replica) => `${master}에서 ${josa(replica, '으로/로')} 가는 복제 링크`,
   slot: (slot) => `슬롯 ${slot}`,
+  ringCaption: ['해시 슬롯', '16,384개'],
   idle: '클라이언트',
   hop: (how) => ({ timeout: '응답 없음', refused: '연결 실패', disconnected: '연결 끊김' })[how],
   refused: '거부됨',

@@ -14,7 +14,7 @@ interface Size {
 interface CornerLayout extends Size {
   readonly geometry?: RingGeometry;
   readonly seats: ReadonlyMap<string, Circle>;
-  readonly labels: ReadonlyMap<string, { readonly box: Box }>;
+  readonly labels: ReadonlyMap<string, { readonly box: Box; readonly room?: Box }>;
 }
 
 /** The key field's largest width, including its margin to the edge of the stage, as in the next two sizes. */
@@ -49,7 +49,10 @@ export const reservedKeyFieldBoxes = (size: Size): Box[] =>
  */
 export function maxKeyFieldWidth(layout: CornerLayout): number {
   const { geometry, seats, labels } = layout;
-  const taken = [...[...seats.values()].map(boxAround), ...[...labels.values()].map(({ box }) => box)];
+  const taken = [
+    ...[...seats.values()].map(boxAround),
+    ...[...labels.values()].map(({ box, room = box }) => room),
+  ];
   const isFree = (box: Box): boolean =>
     !(geometry && touchesCircle(box, { ...geometry, r: geometry.road + geometry.lane })) &&
     !taken.some((other) => overlaps(box, padBox(other, 2)));

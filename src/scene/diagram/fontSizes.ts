@@ -8,7 +8,7 @@ export interface FontSizes {
   readonly title: number;
   /** The font size of a label's other lines, px. */
   readonly facts: number;
-  /** The font size of monospaced text, such as replies, lags and slot numbers, px. */
+  /** The font size of monospaced text, such as replies and lags, px. */
   readonly mono: number;
   /** The line height of labels, px. */
   readonly line: number;

@@ -128,23 +128,6 @@ const circlePathData = (r: number, sweep: 0 | 1): string =>
 
 const roundToThousandth = (value: number): number => Math.round(value * 1000) / 1000;
 
-/**
- * Returns the positions of the slot numbers 0, 4096, 8192 and 12288 inside the ring, for this font size. A
- * small ring gets none, because the client needs the room.
- */
-export function slotNumberPositions(
-  geometry: RingGeometry,
-  fontSize: number,
-): (Circle & { readonly slot: number })[] {
-  const { ringInner } = geometry;
-  if (ringInner < 12 * fontSize) return [];
-  return [0, 4096, 8192, 12288].map((slot) => {
-    const angle = slotAngle(slot);
-    const inward = 8 + fontSize * (0.9 + Math.abs(Math.sin(angle)) * 1.2);
-    return { slot, r: fontSize * 1.4, ...polarPoint(geometry, angle, ringInner - inward) };
-  });
-}
-
 /** Returns the distance between a box and a circle, px. It is negative if they overlap. */
 export const gapToCircle = ({ left, right, top, bottom }: Box, { x, y, r }: Circle): number =>
   distance({ x, y }, { x: Math.min(Math.max(x, left), right), y: Math.min(Math.max(y, top), bottom) }) - r;

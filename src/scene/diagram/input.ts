@@ -106,7 +106,10 @@ export interface StageInput {
   readonly draftKeys?: readonly string[];
   /** Whether the page's key field covers a corner of the stage. */
   readonly hasField?: boolean;
-  /** The box of the page's view switch. The ring keeps it free even while the switch is hidden, so that no label jumps. */
+  /**
+   * The box of the page's view switch. The ring keeps it free even while the switch is hidden, so that no label
+   * jumps. A still has none, and so leaves no room for any control.
+   */
   readonly viewSwitch?: Box;
   readonly pickedTile?: PickedTile | null;
   /** Whether to show a redirect's raw reply, because its pill has been clicked. */

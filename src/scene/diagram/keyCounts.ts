@@ -7,16 +7,7 @@ import type { NodeView, StageInput } from './input';
 
 export interface KeyCount {
   readonly text: string;
-  /** The widest text that the count may grow to. The layout reserves room for it. */
-  readonly widest: string;
 }
-
-/**
- * Returns the largest number with as many digits as `count`, but at least `minimum`. Room is reserved for
- * that number.
- */
-export const widestCountLike = (count: number, minimum: number): number =>
-  Math.max(minimum, 10 ** `${count}`.length - 1);
 
 /**
  * Returns the text for a master's number of keys. Null for other nodes, and for a master that is dead or
@@ -29,7 +20,7 @@ export function keyCountOf(
   if (!data || isKeyless || !isServer(node) || node.role !== 'master') return null;
   if (node.process === 'dead' || node.condition === 'loading') return null;
   const keys = keyCountFromMetrics(node, metrics);
-  return { text: texts.data.keys(keys), widest: texts.data.keys(widestCountLike(keys, 9999)) };
+  return { text: texts.data.keys(keys) };
 }
 
 /**

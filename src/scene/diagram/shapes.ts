@@ -35,6 +35,8 @@ export interface LabelLine {
   readonly tone: Tone;
   /** The prefix or suffix of `text` that is written in a lighter style. */
   readonly aside?: string;
+  /** Whether a label's first line has the font of the other lines. */
+  readonly isPlain?: boolean;
   readonly pile?: TextShape['pile'];
   /** The key names that make up the text, if the line lists keys. */
   readonly keys?: readonly KeyName[];

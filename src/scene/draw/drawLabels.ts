@@ -30,11 +30,12 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: DrawOptions
         .data(lines)
         .join('text')
         .each(function place(line, index) {
-          const isStrong = index === 0 || isWrapped;
+          const isStrong = (index === 0 && !line.isPlain) || isWrapped;
           if (line.keys) writeKeys(this, line.keys, name);
           else writeLine(this, line, type.facts);
           const pile = line.pile ? ` hs-pile hs-pile-${line.pile}` : '';
           setAttribute(this, 'class', `hs-tone-${line.tone}${isStrong ? ' hs-strong' : ''}${pile}`);
+          setAttribute(this, 'data-caption-of', line.pile ? name : null);
           setAttribute(this, 'text-anchor', anchor);
           setAttribute(this, 'font-size', `${isStrong ? type.title : type.facts}`);
           setAttribute(this, 'x', x.toFixed(1));

@@ -18,6 +18,7 @@ import {
 import type { Box, Point } from '../diagram/geometry';
 import type { RayShape } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/input';
+import { pillBox } from '../diagram/textBounds';
 import { PILL_CLEARANCE_PX, placeReplyPill } from './replyPill';
 import type { RingContext } from './replyPill';
 import type { RingScene } from './shapes';
@@ -76,15 +77,9 @@ export function ringClientShapes(
     taken: [...(baseContext.taken ?? []), ...boxes.map((box) => padBox(box, PILL_CLEARANCE_PX))],
   };
   const perCard = (quiet ? [] : cards).map(({ content, shape }) => {
-    const cardRays = raysFrom(
-      (to) => arrowStart(shape.box, boxes, to),
-      content,
-      exchange,
-      context,
-      input,
-    ).map((ray) => withFreeStep(ray, context));
+    const cardRays = raysFrom((to) => arrowStart(shape.box, boxes, to), content, exchange, context, input);
     const taken = [...context.taken, ...areasBeyondOtherCards(shape.box, boxes)];
-    return { cardRays, taken, callout: rayCalloutOf(content, shape, cardRays, input) };
+    return { card: shape.box, cardRays, taken, callout: rayCalloutOf(content, shape, cardRays, input) };
   });
   const allRays = perCard.flatMap(({ cardRays }) => cardRays);
   // A terminal or a node's own redis-cli is not in the middle, so its command must not be drawn across a cut
@@ -95,13 +90,16 @@ export function ringClientShapes(
     const last = rays.slice(-1).map((ray) => ({ ...ray, past: true, step: undefined }));
     return { clients, rays: last, pills: [], mark: null };
   }
+  const pills = perCard.flatMap(({ card, callout, taken }) => {
+    if (!callout) return [];
+    const surroundings = { card, ray: callout.ray, rays: allRays };
+    return placeReplyPill(callout.wordings, surroundings, { ...context, taken }) ?? [];
+  });
+  const withPills = { ...context, taken: [...context.taken, ...pills.map(pillBox)] };
   return {
     clients,
-    rays,
-    pills: perCard.flatMap(
-      ({ callout, taken }) =>
-        (callout && placeReplyPill(callout.wordings, callout.ray, allRays, { ...context, taken })) ?? [],
-    ),
+    rays: rays.map((ray) => withFreeStep(ray, withPills)),
+    pills,
     mark: exchange.slot === null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },
   };
 }

@@ -54,10 +54,16 @@ test.each([
   }
 });
 
-test('a master tells its keys and the writes that it alone has, also to a screen reader and in a still', () => {
+test('a master tells the writes that it alone has, also to a screen reader and in a still', () => {
   const { scene, svg } = createRingStillRenderer(laptop)(counting(334), '');
   expect(scene.nodes[0]?.described).toMatch(/^334 keys, 334 writes only here$/);
-  for (const part of ['334 keys', 'only here']) expect(svg).toContain(part);
+  expect(svg).toContain('only here');
+});
+
+test('a master counts its keys only if it is the subject', () => {
+  const draw = createRingStillRenderer(laptop);
+  expect(draw(counting(334), '').svg).not.toContain('334 keys');
+  expect(draw({ ...counting(334), subject: { nodes: ['n2'] } }, '').svg).toContain('334 keys');
 });
 
 test.each([1366, 986, 390])('the red button leaves a one-way cut readable, at %i px', (width) => {

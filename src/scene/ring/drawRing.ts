@@ -1,11 +1,10 @@
-// Draws the parts of the ring as SVG: slot segments and numbers, the track of the cluster bus, migrations,
+// Draws the parts of the ring as SVG: slot segments and the caption, the track of the cluster bus, migrations,
 // zones, spokes, and the mark at a key's slot.
 // Boundary: only draws the given shapes.
-import { pathThrough, pinPath, polarPoint, slotNumberPositions, ringSlice } from '../diagram/geometry';
+import { pathThrough, pinPath, polarPoint, ringSlice } from '../diagram/geometry';
 import type { RingGeometry, Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import type { MigrationShape, SegmentShape } from '../diagram/segments';
-import type { FontSizes } from '../diagram/fontSizes';
 import { redrawChanged, setLine, animateAttributes } from '../draw/drawHelpers';
 import type { DrawOptions, Layer } from '../draw/drawHelpers';
 import { fadeTo } from '../draw/tween';
@@ -19,10 +18,8 @@ export const MAX_SVG_SEGMENTS = 500;
 
 const centre: Point = { x: 0, y: 0 };
 
-/**
- * Draws the ring's background: the track and the slot numbers. It redraws only when the geometry has changed.
- */
-export function drawRingBackground(layer: Layer, { geometry, track }: RingLayout, type: FontSizes): void {
+/** Draws the track of the cluster bus. It redraws only when the geometry has changed. */
+export function drawTrack(layer: Layer, { geometry, track }: RingLayout): void {
   if (layer.datum() === geometry) return;
   layer.datum(geometry);
   layer
@@ -34,15 +31,19 @@ export function drawRingBackground(layer: Layer, { geometry, track }: RingLayout
     .attr('cy', ({ y }) => y)
     .attr('r', ({ road }) => road)
     .attr('stroke-width', ({ lane }) => lane * 2);
+}
+
+export function drawCaption(layer: Layer, { caption }: RingScene, { type }: DrawOptions): void {
+  const { left = 0, right = 0, top = 0 } = caption?.box ?? {};
   layer
-    .selectAll('text.hs-number')
-    .data(slotNumberPositions(geometry, type.mono))
+    .selectAll('text.hs-ring-caption')
+    .data(caption?.lines ?? [])
     .join('text')
-    .attr('class', 'hs-number')
-    .attr('font-size', type.mono)
-    .attr('x', ({ x }) => x)
-    .attr('y', ({ y }) => y)
-    .text(({ slot }) => `${slot}`);
+    .attr('class', 'hs-ring-caption')
+    .attr('font-size', type.facts)
+    .attr('x', ((left + right) / 2).toFixed(1))
+    .attr('y', (_, index) => (top + (index + 0.5) * type.line).toFixed(1))
+    .text((line) => line);
 }
 
 export function drawMesh(layer: Layer, { mesh = [] }: RingScene): void {

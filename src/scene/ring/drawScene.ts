@@ -10,7 +10,8 @@ import { drawCuts } from '../draw/drawCuts';
 import type { Layers } from '../draw/layers';
 import { drawData } from './drawData';
 import {
-  drawRingBackground,
+  drawCaption,
+  drawTrack,
   drawSlotMark,
   drawMesh,
   drawMigrations,
@@ -24,7 +25,7 @@ import { drawTags } from './drawTags';
 import type { WhatIfLine, RingScene } from './shapes';
 
 export function drawRingScene(layers: Layers, picture: RingScene, brush: DrawOptions): void {
-  drawRingBackground(layers.ground, picture.layout, brush.type);
+  drawTrack(layers.ground, picture.layout);
   drawZones(layers.zones, picture, brush);
   drawZoneTitles(layers.tags, picture, brush);
   drawSpokes(layers.spokes, picture, brush);
@@ -45,6 +46,7 @@ export function drawRingScene(layers: Layers, picture: RingScene, brush: DrawOpt
 
 /** Draws the clients and their current request, which change far more often than the rest of the ring. */
 export function drawRingRequest(layers: Layers, picture: RingScene, brush: DrawOptions): void {
+  drawCaption(layers.ground, picture, brush);
   drawSlotMark(layers.mark, picture, brush);
   drawRays(layers.rays, picture, brush);
   drawClients(layers, picture.clients, brush);

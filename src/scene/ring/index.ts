@@ -7,7 +7,7 @@ import { hasBands, hasSameBands, bandNodeAt, paintBands } from './paintBands';
 import { createLayoutCache, cachedRingLayout } from './layoutCache';
 import { buildRingScene, withRingRequest } from './scene';
 import type { RingLayout, RingScene } from './shapes';
-import { boxAround, slotNumberPositions } from '../diagram/geometry';
+import { boxAround } from '../diagram/geometry';
 import { ringStreamTo } from './streams';
 
 export const ring: StageView<RingLayout, RingScene> = {
@@ -19,11 +19,11 @@ export const ring: StageView<RingLayout, RingScene> = {
   scene: buildRingScene,
   draw: drawRingScene,
   streamTo: ringStreamTo,
-  occupied: ({ taken = [], clients, data, layout: { geometry } }, { type }) => [
+  occupied: ({ taken = [], clients, data, caption, losses = [] }, { type }) => [
     ...taken,
-    ...clients.map(({ box }) => box),
+    ...[...clients, ...losses].map(({ box }) => box),
     ...(data?.hot ? [boxAround({ ...data.hot, r: type.mono * 2.4 })] : []),
-    ...slotNumberPositions(geometry, type.mono).map((number) => boxAround({ ...number, r: number.r * 1.2 })),
+    ...(caption ? [caption.box] : []),
   ],
   targets: ({ zones, data, nodes }) => [
     ...zones.flatMap(({ zone: name, title }) =>

@@ -1,6 +1,7 @@
 // Nothing overlaps, in any world and on any stage, and nothing moves without need.
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { stage as korean } from '../../i18n/ko/stage';
 import { keyFieldBox, maxKeyFieldWidth, coveredKeyFieldBoxes } from '../diagram/controlCorners';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
@@ -30,12 +31,11 @@ function collisions({ seats, labels, geometry, width, height }: RingLayout): str
     for (const b of all.slice(index + 1))
       if (distance(a, b) < a.r + b.r) found.push(`${a.name} and ${b.name} touch`);
   });
-  [...labels].forEach(([name, { box }], index, both) => {
+  [...labels].forEach(([name, { room: box }], index, both) => {
     if (box.left < 0 || box.right > width || box.top < 0 || box.bottom > height)
       found.push(`label ${name} leaves the stage`);
-    for (const seat of all)
-      if (overlaps(box, boxAround(seat))) found.push(`label ${name} covers ${seat.name}`);
-    for (const [other, { box: second }] of both.slice(index + 1))
+    for (const seat of all) if (touchesCircle(box, seat)) found.push(`label ${name} covers ${seat.name}`);
+    for (const [other, { room: second }] of both.slice(index + 1))
       if (overlaps(box, second)) found.push(`labels ${name} and ${other} touch`);
   });
   return found;
@@ -151,10 +151,14 @@ describe('labels', () => {
     [...laid(stageInputWith({ nodes: clusterOf({ masters, replicas }) }), width, height).labels.values()].map(
       ({ lines }) => lines,
     );
-  test('have two lines on a desktop, lose the second where it is narrower, then go', () => {
+  test('have two lines from a desktop down to a phone', () => {
     expect(linesOn(3, 1, 1060, 690)).toEqual(Array(6).fill(2));
-    expect(linesOn(3, 1, 600, 460)).toEqual(Array(6).fill(1));
-    expect(linesOn(3, 1, 390, 420)).toEqual([]);
+    expect(linesOn(3, 1, 600, 460)).toEqual(Array(6).fill(2));
+    expect(linesOn(3, 1, 390, 330)).toEqual(Array(6).fill(2));
+  });
+  test('have the same rooms in every language', () => {
+    const input = stageInputWith({ nodes: clusterOf({ masters: 3, replicas: 1 }) });
+    expect(laid({ ...input, texts: korean }, 600, 460).labels).toEqual(laid(input, 600, 460).labels);
   });
   test('are left out from twenty nodes on, except at important ones', () => {
     const crowd = stageInputWith({ nodes: clusterOf({ masters: 10, replicas: 1 }) });

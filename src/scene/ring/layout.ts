@@ -1,235 +1,227 @@
-// Computes the ring's layout: its size, and the positions of nodes and label boxes. It is a pure function of
-// the processes and the size of the stage. A promotion, a failure or a selection changes the size of one node
-// only, and moves nothing.
-import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
+// Computes the ring's layout: its size, the positions of its nodes, and the room for each node's label. It
+// depends on the size of the stage and on which processes exist, and never on wording or on messages. A
+// promotion, a failure or a selection changes the size of one node only, and moves nothing.
 import { isLabName } from '../../engine/names';
-import { reservedKeyFieldBoxes, coveredKeyFieldBoxes } from '../diagram/controlCorners';
-import { boxAround, padBox, normalizeAngle, polarPoint } from '../diagram/geometry';
-import type { Circle, RingGeometry } from '../diagram/geometry';
-import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, nodeFootprint, MIN_ROOMY_STAGE_PX } from '../diagram/layout';
-import { isLongName } from '../diagram/abbreviations';
-import { nonMemberNames, shardOf } from '../../story/state/servers';
-import { isBoxFree, reserveLabelBoxes } from './labelReservation';
-import type { LabelSpace, RingObstacles } from './labelReservation';
+import { coveredKeyFieldBoxes } from '../diagram/controlCorners';
+import { boxAround, overlaps, padBox, polarPoint, touchesCircle } from '../diagram/geometry';
+import type { RingGeometry } from '../diagram/geometry';
+import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, MIN_ROOMY_STAGE_PX } from '../diagram/layout';
+import { ALWAYS_LABELLED_COUNT } from '../diagram/bystanders';
+import { nonMemberNames } from '../../story/state/servers';
+import { growRooms, roomBeside } from './labelRooms';
+import type { LabelRoom, LabelRooms, RoomSize, RoomSurroundings } from './labelRooms';
+import { arrowDots, hasTrack, labelSurroundingsOf, withoutArrows } from './labelSurroundings';
 import { routeOnRing, ringTrack } from './routes';
 import { ringNodePositions } from './nodePositions';
 import type { RingLayout, RingNodePosition } from './shapes';
-import { MIN_NODE_REACH, geometryOf, limitRingRadius, trackSize } from './ringGeometry';
+import { geometryOf, limitRingRadius } from './ringGeometry';
 import type { RingLayoutRequest } from './ringGeometry';
+import { zoneTitleBoxes } from './zones';
 
 /** The number of nodes from which the ring paints them on a canvas, as cells of a band. */
 const MIN_NODES_FOR_BANDS = 300;
 
-/** The radius in px of the dots that approximate an arrow in collision tests. */
-export const ARROW_DOT_RADIUS_PX = 4;
+interface RoomOption {
+  /** The minimum width of a room, em. */
+  readonly width: number;
+  readonly lines: number;
+  /** How far the ring may shrink to give every node such a room, in steps of 2 %. */
+  readonly maxShrinkSteps: number;
+}
 
-/** Returns rows of dots along the replication arrows between neighbouring nodes, for collision tests. */
-function arrowDots(seats: readonly RingNodePosition[], { x, y, nodes }: RingGeometry): Circle[] {
-  const clockwise = seats.toSorted((a, b) => a.angle - b.angle);
-  return clockwise.flatMap((seat, place) => {
-    const next = clockwise[(place + 1) % clockwise.length] ?? seat;
-    if (next === seat || next.shard !== seat.shard || seats.length >= MIN_NODES_FOR_FEW_LABELS) return [];
-    const turn = normalizeAngle(next.angle - seat.angle);
-    const count = Math.floor((turn * nodes) / 16);
-    return Array.from({ length: count }, (_, dot) => ({
-      ...polarPoint({ x, y }, seat.angle + (turn * (dot + 0.5)) / count, nodes),
-      r: ARROW_DOT_RADIUS_PX,
-    }));
+/** The smallest room, which holds a short role such as "replica". */
+const smallestRoom: RoomOption = { width: 4.9, lines: 1, maxShrinkSteps: 10 };
+/** The room for the longest texts. A phone does without it, since such rooms would not be centred on their nodes. */
+const wideRoom: RoomOption = { width: 11, lines: 3, maxShrinkSteps: 4 };
+const MIN_STAGE_FOR_WIDE_ROOMS_PX = 560;
+/** The rooms for a role and a range of slots, with and without a line of data, and for shorter texts. */
+const usualRooms: readonly RoomOption[] = [
+  { width: 7.2, lines: 3, maxShrinkSteps: 12 },
+  { width: 7.2, lines: 2, maxShrinkSteps: 10 },
+  { width: 5.6, lines: 2, maxShrinkSteps: 8 },
+];
+/** The room of two short lines for a few servers without slots, whose ring says less than their labels. */
+const roomBesideSmallRing: RoomOption = { width: 4.9, lines: 2, maxShrinkSteps: 20 };
+const MAX_NODES_BESIDE_SMALL_RING = 10;
+
+/** Returns the minimum sizes of rooms, the best first. */
+const roomOptionsFor = ({ width, deployment, nodes }: RingLayoutRequest): RoomOption[] => [
+  ...(width >= MIN_STAGE_FOR_WIDE_ROOMS_PX ? [wideRoom] : []),
+  ...usualRooms,
+  ...(deployment !== 'cluster' && nodes.length <= MAX_NODES_BESIDE_SMALL_RING ? [roomBesideSmallRing] : []),
+  smallestRoom,
+];
+
+/** The height of the chip with a followed key's value, in lines. */
+const CHIP_LINES = 1.5;
+const MIN_CHIP_WIDTH_EM = 6;
+/** The radius below which the ring does not shrink for a second line of its labels, px. */
+const MIN_SHRUNK_RADIUS_PX = 54;
+
+function roomSizeOf(seat: RingNodePosition, option: RoomOption, request: RingLayoutRequest): RoomSize {
+  const { type, nameWidths, hasData, chipShards } = request;
+  const hasChip = chipShards.includes(seat.shard);
+  const lines = (hasData ? option.lines : Math.min(2, option.lines)) + (hasChip ? CHIP_LINES : 0);
+  const width = Math.max(option.width, hasChip ? MIN_CHIP_WIDTH_EM : 0) * type.facts;
+  return { width: Math.max(width, nameWidths.get(seat.name) ?? 0), height: lines * type.line };
+}
+
+/** Reserves a room of one size for every node, or returns null if any node has no space for it. */
+function roomsForAll(option: RoomOption, request: RingLayoutRequest, around: RoomSurroundings) {
+  const rooms = new Map<string, LabelRoom>();
+  for (const seat of around.seats) {
+    const room = roomBeside(seat, roomSizeOf(seat, option, request), rooms, around);
+    if (!room) return null;
+    rooms.set(seat.name, room);
+  }
+  return rooms;
+}
+
+/**
+ * Reserves rooms in the order of importance, on a stage that has no space for all. A room may then lie on the
+ * track or an arrow, and those of the first nodes even on the ring. In a crowd, only notable nodes get one.
+ */
+function roomsForNotable(request: RingLayoutRequest, geometry: RingGeometry, around: RoomSurroundings) {
+  const { notable, nodes } = request;
+  const others = around.hasCrowns ? nodes.filter(({ name }) => !notable.includes(name)) : [];
+  const overArrows = withoutArrows(around, geometry.ring + 3);
+  const overRing = withoutArrows(around, geometry.client + 3);
+  const triesIn = (options: readonly RoomOption[], ...areas: RoomSurroundings[]) =>
+    options.flatMap((option) => areas.map((area) => ({ option, area })));
+  const triesForFirst = [
+    ...triesIn(usualRooms, around, overArrows),
+    ...triesIn([...usualRooms, smallestRoom], overRing),
+    ...triesIn([smallestRoom], { ...overRing, hasCrowns: false }),
+  ];
+  const triesForOthers = around.hasCrowns
+    ? triesIn([smallestRoom], around, overArrows)
+    : triesIn([...usualRooms, smallestRoom], around);
+  const rooms = new Map<string, LabelRoom>();
+  [...notable, ...others.map(({ name }) => name)].forEach((name, rank) => {
+    const seat = around.seats.find((each) => each.name === name);
+    const isFirst = rank < Math.min(ALWAYS_LABELLED_COUNT, notable.length);
+    for (const { area, option } of isFirst ? triesForFirst : triesForOthers) {
+      const room = seat && roomBeside(seat, roomSizeOf(seat, option, request), rooms, area);
+      if (!room) continue;
+      rooms.set(name, room);
+      break;
+    }
+  });
+  return rooms;
+}
+
+/** The padding around a drawing without labels, in which a lab server's name (its port) may have to go, px. */
+const PORT_PADDING_PX = 21;
+
+/** Returns the ring shrunk by so many steps of 2 %: centred, and moved down and up by the height that it saves. */
+function shrunkRings(request: RingLayoutRequest, pad: number, step: number) {
+  const centred = geometryOf(request, pad, 1 - step / 50);
+  const slack = step * 0.024 * centred.ring;
+  return (step === 0 ? [0] : [0, slack, -slack]).flatMap((shift) => {
+    const geometry = { ...centred, y: centred.y + shift };
+    const around = labelSurroundingsOf(request, geometry);
+    const corners = [...around.boxes, boxAround(addButtonOn(request))];
+    const isUnderControl = around.seats.some((seat) => corners.some((box) => touchesCircle(box, seat)));
+    return shift !== 0 && isUnderControl ? [] : { geometry, around };
   });
 }
 
-/** Returns what a label must avoid: nodes, arrows, the ring with its track, and the page's controls. */
-export function obstaclesAround(
-  seats: readonly RingNodePosition[],
-  geometry: RingGeometry,
-  { width, height }: Pick<RingLayout, 'width' | 'height'>,
-): RingObstacles {
-  const { x, y, road, lane } = geometry;
-  const isCrowned = seats.length < MIN_NODES_FOR_FEW_LABELS;
-  return {
-    width,
-    height,
-    circles: [
-      ...seats.flatMap((seat) => nodeFootprint(seat, isCrowned)),
-      ...arrowDots(seats, geometry),
-      addButtonOn({ width, height }),
-    ],
-    reserved: reservedKeyFieldBoxes({ width, height }),
-    disc: { x, y, r: road + lane + 2 },
-    top: isCrowned ? 1.75 : 1.2,
-  };
-}
-
-/**
- * Returns the obstacles for shapes that are placed after the labels. By then, the key field in the corner has
- * taken all the room that they left.
- */
-export const obstaclesAfterLabels = (layout: RingLayout): RingObstacles => ({
-  ...obstaclesAround([...layout.seats.values()], layout.geometry, layout),
-  reserved: coveredKeyFieldBoxes(layout),
-});
-
-/**
- * Reserves label boxes for the nodes in `names`, in that order. Every node counts as large as a master, or as
- * deep as a band, so that no label moves at a promotion.
- */
-function reservedLabels(
-  request: RingLayoutRequest,
-  { geometry, space }: RingSizing,
-  names: readonly string[],
-): RingLayout['labels'] {
-  const { nodes, angles } = request;
-  const r = Math.max(
-    geometry.masterRadius,
-    nodes.length < MIN_NODES_FOR_BANDS ? 0 : geometry.ring * MIN_NODE_REACH,
-  );
-  const seats = ringNodePositions(nodes, angles, { ...geometry, masterRadius: r, replicaRadius: r });
-  const positions = names.flatMap((name) => seats.find((seat) => seat.name === name) ?? []);
-  return space ? reserveLabelBoxes(positions, space, obstaclesAround(seats, geometry, request)) : new Map();
-}
-
-interface RingSizing {
-  readonly geometry: RingGeometry;
-  readonly space: LabelSpace | null;
-  /** Whether all nodes have labels, and not only the important ones. */
-  readonly labelsAll: boolean;
-}
-
-/** The largest number of nodes that all get a label. With more, labels would repeat themselves. */
-const MAX_LABELLED_NODES = 12;
-/**
- * The label options to try, best first. `maxShrinkSteps` is how far the ring may shrink to make room for
- * them, in steps of 2 %.
- */
-const labelOptions = [
-  { labelsAll: true, lines: 2, maxShrinkSteps: 5 },
-  { labelsAll: true, lines: 1, maxShrinkSteps: 8 },
-  { labelsAll: false, lines: 2, maxShrinkSteps: 8 },
-] as const;
-const lastLabelOption = { labelsAll: true, lines: 1, maxShrinkSteps: 15 } as const;
-
-/**
- * The options to try first if names do not fit inside their nodes. Names are worth a smaller ring, even with
- * many nodes.
- */
-const labelOptionsForNames = [
-  { labelsAll: true, lines: 2, maxShrinkSteps: 8 },
-  { labelsAll: true, lines: 1, maxShrinkSteps: 12 },
-] as const;
-
-type LabelOption = { readonly labelsAll: boolean; readonly lines: number; readonly maxShrinkSteps: number };
-
-function labelOptionsFor({ nodes, width, height }: RingLayoutRequest): readonly LabelOption[] {
-  if (nodes.length >= MIN_NODES_FOR_FEW_LABELS) return [];
-  const hasNames = nodes.some(({ name }) => isLongName(name));
-  const others =
-    Math.min(width, height) >= MIN_ROOMY_STAGE_PX ? [...labelOptions, lastLabelOption] : labelOptions;
-  return [
-    ...(hasNames ? labelOptionsForNames : []),
-    ...others.filter(({ labelsAll }) => !labelsAll || nodes.length <= MAX_LABELLED_NODES),
-  ];
-}
-
-/**
- * The padding around the drawing when there are no labels, but a lab server's name (its port) may have to go
- * below its node.
- */
-const PORT_PADDING_PX = 21;
-
-/**
- * The width to keep free beside the ring's track on a phone, for a label with a range of slots or a short
- * state.
- */
-const SIDE_ROOM_PX = 76;
-
-/**
- * Chooses the largest ring that leaves room for labels: on all nodes, on one node of each shard, or on none.
- */
-export function chooseRingSizing(request: RingLayoutRequest): RingSizing {
-  const { nodes, spaces, width, height } = request;
-  const pad = Math.min(18, Math.max(5, Math.min(width, height) / 45));
-  const firstOfShard = new Map(nodes.toReversed().map((node) => [shardOf(node), node]));
-  for (const { labelsAll, lines, maxShrinkSteps } of labelOptionsFor(request)) {
-    const space = spaces.find((some) => some.lines === lines) ?? null;
-    const labelled = nodes
-      .filter((node) => labelsAll || firstOfShard.get(shardOf(node)) === node)
-      .map(({ name }) => name);
-    for (let step = 0; step <= maxShrinkSteps; step++) {
-      const sized = { geometry: geometryOf(request, pad, 1 - step / 50), space, labelsAll };
-      if (reservedLabels(request, sized, labelled).size === labelled.length) return sized;
+/** Chooses the largest ring that leaves every node a room. */
+export function chooseRingGeometry(request: RingLayoutRequest): RingGeometry {
+  const { nodes, width, height, type, nameWidths } = request;
+  const shorterSide = Math.min(width, height);
+  const pad = Math.min(18, Math.max(5, shorterSide / 45));
+  if (nodes.length >= MIN_NODES_FOR_FEW_LABELS)
+    return geometryOf(request, shorterSide > 24 * type.line ? 2 * type.line + 14 : pad);
+  const extraSteps = nameWidths.size > 0 || shorterSide >= MIN_ROOMY_STAGE_PX ? 4 : 0;
+  const ringsByStep: ReturnType<typeof shrunkRings>[] = [];
+  for (const option of roomOptionsFor(request))
+    for (let step = 0; step <= option.maxShrinkSteps + (option === smallestRoom ? extraSteps : 0); step++) {
+      const rings = (ringsByStep[step] ??= shrunkRings(request, pad, step));
+      if (step > 0 && option.lines > 1 && (rings[0]?.geometry.ring ?? 0) < MIN_SHRUNK_RADIUS_PX) break;
+      const fitting = rings.find(({ around }) => roomsForAll(option, request, around));
+      if (fitting) return fitting.geometry;
     }
-  }
-  const [fullLabel] = spaces;
-  const isWide =
-    fullLabel && nodes.length >= MIN_NODES_FOR_FEW_LABELS && Math.min(width, height) > 12 * fullLabel.height;
-  const hasPorts = nodes.length < MIN_NODES_FOR_FEW_LABELS && nodes.some(({ name }) => isLabName(name));
-  const geometry = geometryOf(request, isWide ? fullLabel.height + 14 : hasPorts ? PORT_PADDING_PX : pad);
-  const sized = { geometry, space: isWide ? fullLabel : null, labelsAll: false };
-  const radiusWithSideRoom = (width / 2 - SIDE_ROOM_PX) / (trackSize.middle + trackSize.half);
-  return nodes.length > MAX_LABELLED_NODES || width < 4 * SIDE_ROOM_PX
-    ? sized
-    : {
-        ...sized,
-        geometry: limitRingRadius(request, geometry, Math.max(radiusWithSideRoom, geometry.ring * 0.9)),
-      };
+  return geometryOf(request, nodes.some(({ name }) => isLabName(name)) ? PORT_PADDING_PX : pad);
 }
 
-/**
- * Moves a server that is not a member outwards from the circle, as far as the stage and the other nodes'
- * labels allow.
- */
+/** Moves a server that is not a member outwards from the circle with its room, if the stage has the space. */
 function moveOutsiderOut(
   seat: RingNodePosition,
-  labels: RingLayout['labels'],
-  geometry: RingGeometry,
-  request: RingLayoutRequest,
+  distance: number,
+  rooms: Map<string, LabelRoom>,
+  around: RoomSurroundings,
 ): RingNodePosition {
-  const taken = [...labels.values()].map(({ box }) => box);
-  const around = obstaclesAround([], geometry, request);
-  const places = [0.3, 0.2, 0.1].map((step) => ({
-    ...seat,
-    ...polarPoint(seat, seat.angle, step * geometry.ring),
-  }));
-  return places.find((place) => isBoxFree(padBox(boxAround(place), 4), taken, around)) ?? seat;
+  const { room } = rooms.get(seat.name) ?? {};
+  const size = room && { width: room.right - room.left, height: room.bottom - room.top };
+  const others = [...rooms].flatMap(([name, other]) => (name === seat.name ? [] : other.room));
+  for (const share of [1, 0.66, 0.33]) {
+    const moved = { ...seat, ...polarPoint(seat, seat.angle, share * distance) };
+    const box = padBox(boxAround(moved), 4);
+    const isOnStage = Math.min(box.left, box.top, around.width - box.right, around.height - box.bottom) >= 0;
+    if (!isOnStage || [...others, ...around.boxes].some((other) => overlaps(box, other))) continue;
+    const movedRoom = size && roomBeside(moved, size, rooms, withSeat(around, moved));
+    if (movedRoom) rooms.set(seat.name, movedRoom);
+    if (movedRoom || !size) return moved;
+  }
+  return seat;
 }
 
-/** Whether the ring has a track for bus messages. In a smaller world, messages are arrows instead. */
-const hasTrack = ({ nodes, deployment }: RingLayoutRequest): boolean =>
-  nodes.length > MAX_NODES_WITH_MESSAGES && (deployment === 'cluster' || deployment === 'sentinel');
+const withSeat = (around: RoomSurroundings, seat: RingNodePosition): RoomSurroundings => ({
+  ...around,
+  seats: around.seats.map((other) => (other.name === seat.name ? seat : other)),
+});
 
-/** Computes the positions of nodes and label boxes, for a ring with a radius of at most `maxRadius` px. */
+/** The distance by which a server that is not a member stands apart, in ring radii. */
+const OUTSIDER_DISTANCE = 0.3;
+
+/** Returns the positions of all nodes and the rooms of their labels, for a ring of a given size. */
+function placeNodes(request: RingLayoutRequest, geometry: RingGeometry) {
+  const { nodes, angles, deployment } = request;
+  let around = labelSurroundingsOf(request, geometry);
+  let forAll: Map<string, LabelRoom> | null = null;
+  // After a cut or a loss, a room without a line for data is too small. The bystanders give way instead.
+  const options = roomOptionsFor(request).filter(({ lines }) => lines > 2 || !request.needsDataLine);
+  for (const option of around.hasCrowns ? options : []) forAll ??= roomsForAll(option, request, around);
+  const rooms = forAll ?? roomsForNotable(request, geometry, around);
+  const outsiders = nonMemberNames(nodes, deployment);
+  const seats = ringNodePositions(nodes, angles, geometry).map((seat) => {
+    if (!outsiders.has(seat.name)) return seat;
+    const small = { ...seat, front: false, r: geometry.replicaRadius };
+    const moved = moveOutsiderOut(small, OUTSIDER_DISTANCE * geometry.ring, rooms, around);
+    around = withSeat(around, moved);
+    return moved;
+  });
+  const seatsByName = new Map(seats.map((seat) => [seat.name, seat]));
+  const field = request.viewSwitch
+    ? coveredKeyFieldBoxes({ ...request, geometry, seats: seatsByName, labels: rooms })
+    : [];
+  const boxes = [...around.boxes, ...field.map((box) => padBox(box, 2))];
+  const labels: LabelRooms = growRooms(rooms, { ...around, boxes });
+  const zoneTitles = zoneTitleBoxes(request, around.seats, geometry);
+  return { seats: seatsByName, labels, labelsAll: forAll !== null, zoneTitles };
+}
+
+/** Computes the positions of nodes and labels, for a ring with a radius of at most `maxRadius` px. */
 export function computeRingLayout(
   request: RingLayoutRequest,
-  full: RingSizing = chooseRingSizing(request),
-  maxRadius = Infinity,
+  fullGeometry: RingGeometry,
+  maxRadius: number,
 ): RingLayout {
-  const sized = { ...full, geometry: limitRingRadius(request, full.geometry, maxRadius) };
-  const { nodes, angles, width, height, notable } = request;
-  const { geometry } = sized;
-  const outsiders = nonMemberNames(nodes, request.deployment);
-  const labelled = sized.labelsAll ? nodes.map(({ name }) => name) : notable;
-  const labels = reservedLabels(
-    request,
-    sized,
-    labelled.filter((name) => !outsiders.has(name)),
-  );
-  const seats = ringNodePositions(nodes, angles, geometry).map((seat) =>
-    outsiders.has(seat.name)
-      ? moveOutsiderOut({ ...seat, front: false, r: geometry.replicaRadius }, labels, geometry, request)
-      : seat,
-  );
+  const geometry = limitRingRadius(request, fullGeometry, maxRadius);
+  const { nodes, width, height } = request;
+  const places = placeNodes(request, geometry);
   return {
     width,
     height,
     geometry,
-    fullRadius: full.geometry.ring,
+    fullRadius: fullGeometry.ring,
     head: Math.min(13, Math.max(6.5, geometry.ring * 0.13)),
     dotScale: geometry.ring / 220,
     route: routeOnRing,
     ...(hasTrack(request) && { track: ringTrack }),
-    arrows: arrowDots(seats, geometry),
-    seats: new Map(seats.map((seat) => [seat.name, seat])),
-    labels,
+    arrows: arrowDots([...places.seats.values()], geometry),
+    ...places,
     detail:
       nodes.length >= MIN_NODES_FOR_BANDS
         ? 'bands'

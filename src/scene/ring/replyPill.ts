@@ -1,16 +1,9 @@
-// Places the pill that shows the text of the latest reply. It searches inside the ring, for the free place
-// nearest to the reply's arrow (ray).
+// Places the pill that shows the text of the latest reply, at one of a few fixed places around the card of
+// the client that got it.
 // Boundary: pure; exchange.ts chooses the reply and its tone.
-import { stepBadge, rayTones } from '../diagram/requestRays';
-import {
-  pointBetween,
-  boxAround,
-  distance,
-  overlaps,
-  slotNumberPositions,
-  touchesCircle,
-} from '../diagram/geometry';
-import type { Box, Circle, RingGeometry, Point } from '../diagram/geometry';
+import { rayTones } from '../diagram/requestRays';
+import { pointBetween, distance, overlaps, padBox, touchesCircle } from '../diagram/geometry';
+import type { Box, RingGeometry, Point } from '../diagram/geometry';
 import type { PillShape, RayShape } from '../diagram/shapes';
 import type { StageTexts } from '../diagram/input';
 import type { MeasureText, FontSizes } from '../diagram/fontSizes';
@@ -36,11 +29,14 @@ const boxOf = ({ x, y }: Point, width: number, height: number): Box => ({
   bottom: y + height / 2,
 });
 
-/** Returns the distance of a point from a ray, in px. */
-function awayFrom({ from, to }: Pick<RayShape, 'from' | 'to'>, at: Point): number {
-  const along =
-    ((at.x - from.x) * (to.x - from.x) + (at.y - from.y) * (to.y - from.y)) / distance(from, to) ** 2;
-  return distance(at, pointBetween(from, to, Math.min(1, Math.max(0, along))));
+/** The distance between the points at which a ray is tested against a box, px. */
+const RAY_STEP_PX = 4;
+
+export function crossesBox({ from, to }: Pick<RayShape, 'from' | 'to'>, box: Box): boolean {
+  const steps = Math.ceil(distance(from, to) / RAY_STEP_PX) || 1;
+  return Array.from({ length: steps + 1 }, (_, step) => pointBetween(from, to, step / steps)).some((point) =>
+    touchesCircle(box, { ...point, r: RAY_STEP_PX }),
+  );
 }
 
 /** Returns how far a box reaches over the ring's inner edge, in px. */
@@ -49,8 +45,6 @@ function outsideOf({ left, right, top, bottom }: Box, { x, y, ringInner }: RingG
   return Math.max(0, corner - ringInner + 2);
 }
 
-/** The number of places to try between the middle and the ring, in each direction. */
-const places = 12;
 /** The gap between the pill and the client, px. */
 export const PILL_CLEARANCE_PX = 5;
 
@@ -60,56 +54,56 @@ export const PILL_CLEARANCE_PX = 5;
  */
 const paddingOf = ({ mono, least }: FontSizes): number => mono * (least || mono <= 12 ? 0.35 : 0.85);
 
-/**
- * Returns the best middle for a pill of this size, or null if there is no room. It never covers a node, a
- * chip, a button or one of the `marks`. It prefers to be inside the ring, on the ray, and clear of the slot
- * numbers.
- */
-function spotFor(
-  ray: RayShape,
-  marks: readonly Circle[],
-  width: number,
-  height: number,
-  { layout, type, taken = [], covered }: RingContext,
-): Point | null {
-  const { geometry, seats } = layout;
-  const { ringInner, client } = geometry;
-  const numbers = slotNumberPositions(geometry, type.mono).map((number) =>
-    boxAround({ ...number, r: number.r * 0.8 }),
-  );
-  let best: Point | null = null;
-  let least = Infinity;
-  for (let place = 0; place < (2 * places + 1) ** 2; place++) {
-    const column = (place % (2 * places + 1)) - places;
-    const row = Math.floor(place / (2 * places + 1)) - places;
-    const at = {
-      x: geometry.x + (column * ringInner) / places,
-      y: geometry.y + (row * ringInner) / places,
-    };
-    const box = boxOf(at, width, height);
-    const outside = outsideOf(box, geometry);
-    const cost =
-      awayFrom(ray, at) +
-      outside * (ray.step ? 1 : 2.5) + // far from its ray, a redirect would seem to come from another server
-      numbers.filter((number) => overlaps(box, number)).length * 30 +
-      Math.abs(distance(at, geometry) - (client + ringInner) / 2) * 0.4;
-    if (cost >= least || [...seats.values(), ...marks].some((each) => touchesCircle(box, each))) continue;
-    if (taken.some((other) => overlaps(box, other)) || (covered && overlaps(box, covered))) continue;
-    [best, least] = [at, cost];
-  }
-  return best;
+/** The costs of a place, in px by which a pill might reach over the ring instead. */
+const costs = { onOtherRay: 60, onOwnRay: 30, perPxFromRay: 0.05 };
+
+/** Lists the middles of the places for a pill: below and above the card, centred or shifted, and beside it. */
+function placesAround(card: Box, width: number, height: number): Point[] {
+  const { left, right, top, bottom } = padBox(card, PILL_CLEARANCE_PX + 1);
+  const middle = { x: (left + right) / 2, y: (top + bottom) / 2 };
+  return [
+    ...[bottom + height / 2, top - height / 2].flatMap((y) =>
+      [0, -0.25, 0.25, -0.55, 0.55].map((shift) => ({ x: middle.x + shift * width, y })),
+    ),
+    { x: right + width / 2, y: middle.y },
+    { x: left - width / 2, y: middle.y },
+  ];
 }
 
-/** Returns circles that cover the rays of a redirect and their step numbers, for collision tests. */
-const marksOf = (rays: readonly RayShape[], type: FontSizes): Circle[] =>
-  rays.flatMap((ray) => {
-    if (!ray.step) return [];
-    const dots = Array.from({ length: 13 }, (_, at) => ({
-      ...pointBetween(ray.from, ray.to, at / 12),
-      r: 7,
-    }));
-    return [stepBadge(ray, type), ...dots];
+export interface ReplySurroundings {
+  /** The box of the client that got the reply. */
+  readonly card: Box;
+  /** The ray of the reply. */
+  readonly ray: RayShape;
+  readonly rays: readonly RayShape[];
+}
+
+/**
+ * Returns the best place for a pill of this size, or null if each would cover a node, a label or a button. It
+ * prefers to be clear of the rays, and inside the ring.
+ */
+function bestPlace(
+  { card, ray, rays }: ReplySurroundings,
+  width: number,
+  height: number,
+  { layout: { geometry, seats }, taken = [], covered }: RingContext,
+): Point | null {
+  const obstacles = covered ? [...taken, covered] : taken;
+  const places = placesAround(card, width, height).flatMap((at) => {
+    const box = boxOf(at, width, height);
+    if (obstacles.some((other) => overlaps(box, other))) return [];
+    if ([...seats.values()].some((seat) => touchesCircle(box, seat))) return [];
+    const crossed = rays.filter((each) => crossesBox(each, box));
+    const cost =
+      outsideOf(box, geometry) +
+      (crossed.some(({ server }) => server !== ray.server) ? costs.onOtherRay : 0) +
+      (crossed.length > 0 ? costs.onOwnRay : 0) +
+      (Math.abs(at.x - geometry.x) + distance(at, pointBetween(ray.from, ray.to, 0.5)) / 2) *
+        costs.perPxFromRay;
+    return { at, cost };
   });
+  return places.toSorted((a, b) => a.cost - b.cost)[0]?.at ?? null;
+}
 
 /**
  * Returns the pill for the first wording that fits, or null if none does. A reply is left out rather than
@@ -117,24 +111,23 @@ const marksOf = (rays: readonly RayShape[], type: FontSizes): Circle[] =>
  */
 export function placeReplyPill(
   wordings: readonly (readonly string[])[],
-  ray: RayShape,
-  rays: readonly RayShape[],
+  surroundings: ReplySurroundings,
   drawn: RingContext,
 ): PillShape | null {
   const { layout, type, measure } = drawn;
   const { ringInner, client } = layout.geometry;
+  const { ray } = surroundings;
   const tone = rayTones[ray.kind];
   const padding = paddingOf(type);
-  const marks = marksOf(rays, type);
   const isRedirect = tone === 'redirected' || ray.kind === 'lookup';
   // In a ring this small, one line covers the slots. Only a redirect is worth that.
   if (!isRedirect && ringInner - client < type.mono * 1.3 + padding + PILL_CLEARANCE_PX) return null;
   for (const lines of wordings) {
     const letters = Math.max(...lines.map((line) => measure(line, 'mono', type.mono)));
-    if (letters > ringInner * (isRedirect ? 2.2 : 1.6) || lines.some((line) => line.endsWith('…'))) continue;
+    if (letters > ringInner * (isRedirect ? 2.2 : 1.8) || lines.some((line) => line.endsWith('…'))) continue;
     const width = letters + type.mono + padding;
     const height = type.mono * 1.3 * lines.length + padding;
-    const at = spotFor(ray, marks, width, height, drawn);
+    const at = bestPlace(surroundings, width, height, drawn);
     if (at) return { key: ray.key, tone, lines, ...at, width, height };
   }
   return null;

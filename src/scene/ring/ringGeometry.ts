@@ -1,11 +1,11 @@
 // Fits the ring to the stage: its middle, its radius, and the radii of its track, its nodes and the client.
 import { TURN, polarPoint } from '../diagram/geometry';
-import type { RingGeometry, Point } from '../diagram/geometry';
+import type { Box, RingGeometry, Point } from '../diagram/geometry';
 import { MIN_NODES_FOR_DOTS } from '../diagram/layout';
 import { abbreviateNames, radiusForMark } from '../diagram/abbreviations';
 import { isServer } from '../../story/state/servers';
 import type { Deployment, NodeView } from '../diagram/input';
-import type { LabelSpace } from './labelReservation';
+import type { FontSizes } from '../diagram/fontSizes';
 import { hasZoneRows, maxNodeScale } from './nodePositions';
 import type { NodeAngles, RelativeRadii } from './nodePositions';
 
@@ -15,17 +15,24 @@ export interface RingLayoutRequest {
   readonly angles: NodeAngles;
   readonly width: number;
   readonly height: number;
-  /** The sizes to reserve for a label of two lines, and for a label of one line. */
-  readonly spaces: readonly LabelSpace[];
-  /** The names of the nodes that get a label when there is no room for all. */
+  readonly type: FontSizes;
+  /** The width of each name that does not fit inside its node, px. */
+  readonly nameWidths: ReadonlyMap<string, number>;
+  /** Whether servers may have data to show, such as lost writes. */
+  readonly hasData: boolean;
+  /** Whether the network is cut, or writes are at risk or lost. */
+  readonly needsDataLine: boolean;
+  /** The shards whose servers show the value of a followed key. */
+  readonly chipShards: readonly number[];
+  /** The box of the page's view switch. Without it, the stage is a still, which has no controls. */
+  readonly viewSwitch?: Box;
+  /** The names of the nodes that get a label first when there is no room for all. */
   readonly notable: readonly string[];
-  /** The font size in px in presentation mode. Nodes and the client grow to fit it. */
-  readonly letters?: number | undefined;
 }
 
 /** The ring's inner radius, as a share of its outer one. The sizes below are in ring radii too. */
 const INNER_RADIUS = 0.83;
-export const trackSize = { middle: 1.19, half: 0.023 };
+const trackSize = { middle: 1.19, half: 0.023 };
 const defaultSizes: RelativeRadii = { nodes: 1.484, master: 0.148, replica: 0.11 };
 const NODES_TO_TRACK = defaultSizes.nodes - trackSize.middle - trackSize.half;
 const dotSizes: RelativeRadii = { ...defaultSizes, replica: 0.05 };
@@ -109,10 +116,10 @@ const sizesOf = (nodes: readonly NodeView[]): RelativeRadii =>
  * Returns the node radius (px) that fits the longest name with some padding, or 0 if a ring of radius `ring`
  * has no room for such nodes.
  */
-function radiusForNames({ nodes, angles, letters }: RingLayoutRequest, ring: number): number {
+function radiusForNames({ nodes, angles, type }: RingLayoutRequest, ring: number): number {
   if (nodes.length >= MIN_NODES_FOR_DOTS) return 0;
   const marks = [...abbreviateNames(nodes.map(({ name }) => name)).values()];
-  const needed = Math.max(0, ...marks.map((mark) => radiusForMark(mark, letters)));
+  const needed = Math.max(0, ...marks.map((mark) => radiusForMark(mark, type.least)));
   const room = Math.min(
     maxNodeScale(nodes, angles, { ...defaultSizes, master: 1, replica: 1 }),
     NODES_TO_TRACK - 2 / ring,
@@ -128,7 +135,7 @@ function nodeScaleFor(maxScale: number, master: number, request: RingLayoutReque
   const named = radiusForNames(request, master / defaultSizes.master);
   return Math.min(
     maxScale,
-    Math.max(1, Math.max(MIN_MASTER_RADIUS_PX, named, (request.letters ?? 0) * 1.4) / master),
+    Math.max(1, Math.max(MIN_MASTER_RADIUS_PX, named, (request.type.least ?? 0) * 1.4) / master),
   );
 }
 
@@ -166,7 +173,7 @@ function geometryAt(request: RingLayoutRequest, ring: number, nodeScale: number,
     client: Math.max(
       ring * 0.273,
       Math.min(46, ring * 0.405),
-      Math.min((request.letters ?? 0) * 4.2, ring * 0.52),
+      Math.min((request.type.least ?? 0) * 4.2, ring * 0.52),
     ),
   };
 }

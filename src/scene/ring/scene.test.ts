@@ -42,9 +42,9 @@ describe('a failover', () => {
         "spoke to n1",
         "spoke to n2",
         "spoke to n3",
-        "n1 master, crowned: master | slots 0–5460",
-        "n2 master, crowned: master | slots 5461–10922",
-        "n3 master, crowned: master | slots 10923–16383",
+        "n1 master, crowned: master | 0–5460",
+        "n2 master, crowned: master | 5461–10922",
+        "n3 master, crowned: master | 10923–16383",
         "n4 replica: replica of n1",
         "n5 replica: replica of n2",
         "n6 replica: replica of n3",
@@ -80,7 +80,7 @@ describe('a failover', () => {
   });
   test('ends with another crown and the same colours', () => {
     const after = drawn(moments.promoted);
-    expect(lineOf(moments.promoted, 'n4')).toBe('n4 master, crowned: master | slots 0–5460');
+    expect(lineOf(moments.promoted, 'n4')).toBe('n4 master, crowned: promoted | 0–5460');
     expect(lineOf(moments.promoted, 'n1')).toBe('n1 dead: former | dead');
     expect(after.segments.map(({ shard, service }) => `${shard} ${service}`)).toEqual([
       '0 served',
@@ -114,7 +114,7 @@ describe('a cut', () => {
   test('paints nothing that an isolated side believes onto healthy nodes', () => {
     const doubted = { suspectedBy: ['n1'], suspicions: 1, state: 'suspected' } as const;
     const input = changed(moments.partition, { n2: doubted, n3: doubted });
-    expect(lineOf(input, 'n2')).toBe('n2 master, crowned: master | slots 5461–10922');
+    expect(lineOf(input, 'n2')).toBe('n2 master, crowned: master | 5461–10922');
     expect(lineOf(input, 'n1')).toContain('suspected by 2 of 2');
   });
 });
@@ -170,6 +170,12 @@ describe('a node as a button', () => {
 });
 
 describe('the ring', () => {
+  test('says what it is, until the headline is about some of its nodes', () => {
+    const calm = stageInputWith({ nodes: clusterOf({ masters: 3, replicas: 1 }) });
+    expect(drawn(calm).caption?.lines).toEqual(calm.texts.ringCaption);
+    expect(drawn({ ...calm, subject: { nodes: ['n4'] } }).caption).toBeNull();
+    expect(drawn({ ...calm, deployment: 'replication' }).caption).toBeNull();
+  });
   const nodes = clusterOf({ masters: 2, replicas: 0 });
   const ring = [
     { first: 0, last: 99, owner: 'n1', shard: 0, served: true },

@@ -1,9 +1,7 @@
 // Builds the ring's scene: all shapes of one instant, as plain data. Pure, so that it can be tested as text.
 // Boundary: no DOM and no time; messageAnimation.ts animates between two scenes.
 import { senderNameOf } from '../diagram/requestRays';
-import { labelLineBoxes } from '../diagram/textBounds';
 import { normalizeAngle, polarPoint, slotAngle, turnTo } from '../diagram/geometry';
-import type { Box } from '../diagram/geometry';
 import { MIN_NODES_FOR_DOTS } from '../diagram/layout';
 import { linkShapes, selectedLinkPoints } from '../diagram/links';
 import { meshLines } from '../diagram/mesh';
@@ -11,8 +9,9 @@ import { isServer, nonMemberNames, shardOf } from '../../story/state/servers';
 import type { ServerView, StageInput } from '../diagram/input';
 import { withSymptomTexts } from '../diagram/symptomTexts';
 import { estimateTextWidth } from '../diagram/fontSizes';
-import type { Typography } from '../diagram/fontSizes';
 import type { SceneRequest } from '../stage/view';
+import { ringCaptionOf } from './caption';
+import type { RingContext } from './replyPill';
 import { ringClientShapes } from './client';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
 import type { RingLayout, RingScene, RingNodePosition, SpokeShape } from './shapes';
@@ -56,10 +55,16 @@ function spokeShapes(
   });
 }
 
-const textBoxes = ({ nodes, chips }: Pick<RingScene, 'nodes' | 'chips'>, letters: Typography): Box[] => [
-  ...chips.map(({ box }) => box),
-  ...nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : [])),
-];
+/** Returns what is inside the ring: the clients with their current request, and the caption. */
+function innerShapes(
+  { input, exchange, quiet }: Pick<RingSceneRequest, 'input' | 'exchange' | 'quiet'>,
+  { nodes }: Pick<RingScene, 'nodes'>,
+  context: RingContext,
+) {
+  const taken = nodes.flatMap(({ label }) => label?.kept ?? []);
+  const shapes = ringClientShapes(exchange, quiet, { ...context, covered: input.covered, taken }, input);
+  return { ...shapes, caption: ringCaptionOf(input, shapes, context) };
+}
 
 export function buildRingScene(
   request: Omit<RingSceneRequest, 'quiet' | 'measure'> & Partial<RingSceneRequest>,
@@ -79,29 +84,13 @@ export function buildRingScene(
     thread: selectedLinkPoints(input, layout),
     mesh: meshLines(input, layout),
     ...words,
-    ...ringClientShapes(
-      exchange,
-      quiet,
-      { ...drawn, covered: input.covered, taken: textBoxes(words, drawn) },
-      input,
-    ),
+    ...innerShapes({ input, exchange, quiet }, words, drawn),
     centre: input.whatIf ? whatIfShape(input.whatIf, drawn) : null,
   };
 }
 
 /** Returns the previous scene with only its clients and their current request recomputed. */
-export function withRingRequest(
-  { input, exchange, quiet, ...drawn }: RingSceneRequest,
-  before: RingScene,
-): RingScene {
-  const { texts, covered } = input;
-  return {
-    ...before,
-    ...ringClientShapes(
-      exchange,
-      quiet,
-      { ...drawn, texts, covered, taken: textBoxes(before, drawn) },
-      input,
-    ),
-  };
-}
+export const withRingRequest = (request: RingSceneRequest, before: RingScene): RingScene => ({
+  ...before,
+  ...innerShapes(request, before, { ...request, texts: request.input.texts }),
+});

@@ -5,6 +5,7 @@ import type { Layout, NodePosition } from '../diagram/layout';
 import type { MigrationShape, SegmentShape } from '../diagram/segments';
 import type { Scene } from '../diagram/shapes';
 import type { DataShapes } from './dataShapes';
+import type { LabelRooms } from './labelRooms';
 
 export interface RingNodePosition extends NodePosition {
   readonly angle: number;
@@ -13,6 +14,11 @@ export interface RingNodePosition extends NodePosition {
 export interface RingLayout extends Layout {
   readonly geometry: RingGeometry;
   readonly seats: ReadonlyMap<string, RingNodePosition>;
+  readonly labels: LabelRooms;
+  /** Whether every node has a room for its label. If not, the rooms go to the most important nodes. */
+  readonly labelsAll: boolean;
+  /** The box of each zone's title, if the zones have borders. */
+  readonly zoneTitles: ReadonlyMap<string, Box>;
   /** The radius that the ring would have without the limit `StageInput.largestRing`, px. */
   readonly fullRadius: number;
 }
@@ -68,7 +74,14 @@ export interface ZoneShape {
   readonly title: { readonly text: string; readonly box: Box } | null;
 }
 
+/** The words inside the ring that say what it is. */
+export interface RingCaption {
+  readonly lines: readonly string[];
+  readonly box: Box;
+}
+
 export interface RingScene extends Scene<RingLayout> {
+  readonly caption: RingCaption | null;
   readonly segments: readonly SegmentShape[];
   readonly migrations: readonly MigrationShape[];
   readonly zones: readonly ZoneShape[];

@@ -4,7 +4,7 @@
 // Source: cuts.ts. Boundary: pure.
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
 import type { PartitionBorder } from '../../story/state/cuts';
-import { labelLineBoxes, pathWithGaps } from '../diagram/textBounds';
+import { pathWithGaps } from '../diagram/textBounds';
 import { TURN, fenceRadius, overlaps, pathThrough, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { displayName } from '../diagram/abbreviations';
@@ -51,7 +51,7 @@ const closedPath = (outline: readonly Point[], gaps: readonly Box[]): string =>
 function borderShapes(
   borders: readonly PartitionBorder[],
   input: StageInput,
-  { layout }: RingContext,
+  { layout, type }: RingContext,
   gaps: readonly Box[],
 ): UnlabelledWall[] {
   const { geometry } = layout;
@@ -65,6 +65,10 @@ function borderShapes(
       turn: degrees(angle) + (isClockwise ? 0 : 180),
     });
     const { letsIn, letsOut } = border;
+    const ends = [arrow(first, true), arrow(last, true)];
+    const isUnderLabel = (sign: Point): boolean =>
+      [...layout.labels.values()].some(({ room }) => touchesCircle(room, { ...sign, r: type.facts }));
+    const scissors = ends.find((end) => !isUnderLabel(end)) ?? arrow(first, true);
     const outline = outlineAround(rows, layout, { lane, lanes: borders.length });
     return {
       kind: border.against ? 'partial' : 'border',
@@ -74,9 +78,7 @@ function borderShapes(
       fine: rows.length > MAX_BOLD_LOBES,
       crossings: rows.flatMap(({ from, to }) => [from, to]),
       signs:
-        letsIn || letsOut
-          ? [arrow(first, letsIn), arrow(last, letsOut)]
-          : [{ ...arrow(first, true), kind: 'cut' }],
+        letsIn || letsOut ? [arrow(first, letsIn), arrow(last, letsOut)] : [{ ...scissors, kind: 'cut' }],
       text: borderText(border, input),
     };
   });
@@ -211,7 +213,7 @@ export function ringWallShapes(
     cutBothWays,
     input.cuts,
   ).flatMap((pair) => linkShape(pair, input, context));
-  const gaps = labels.flatMap((label) => labelLineBoxes(label, context));
+  const gaps = labels.flatMap(({ kept }) => kept ?? []);
   const taken = [...gaps, ...tags, ...[...context.layout.labels.values()].map(({ box }) => box)];
   return [
     ...borderShapes(borders, input, context, gaps),

@@ -34,7 +34,7 @@ function fitLine(
   return { kind, text: truncateToWidth(text, space + 0.5, face, size, measure), size, y };
 }
 
-/** The radius of the largest circle that leaves the slot numbers free, in ring radii. */
+/** The radius of the largest circle for the text, in ring radii. */
 const MAX_CIRCLE_RADIUS = 0.52;
 
 /** Returns every way to break the words into `count` lines. */

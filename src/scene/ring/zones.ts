@@ -2,52 +2,99 @@
 // are not adjacent, labels or tags show the zones instead, and only the zone or host that the headline is
 // about gets a border. Pure.
 import { zoneName } from '../../i18n/stage';
-import { TURN, padBox, normalizeAngle, polarPoint } from '../diagram/geometry';
-import type { Box } from '../diagram/geometry';
+import { TURN, normalizeAngle, overlaps, polarPoint, touchesCircle } from '../diagram/geometry';
+import type { Box, RingGeometry } from '../diagram/geometry';
 import { displayName } from '../diagram/abbreviations';
+import type { FontSizes } from '../diagram/fontSizes';
 import type { NodeView, StageInput } from '../diagram/input';
-import { isBoxFree } from './labelReservation';
-import { obstaclesAfterLabels } from './layout';
+import type { LabelPosition } from '../diagram/labels';
+import { nodeFootprint } from '../diagram/layout';
 import { ZONE_MARGIN } from './ringGeometry';
+import type { RingLayoutRequest } from './ringGeometry';
 import { adjacentRows } from './outline';
-import type { NodeRow } from './outline';
 import type { RingContext } from './replyPill';
-import { centredBoxAt, findFreeBoxNear } from './freeBoxSearch';
 import { hasZoneRows } from './nodePositions';
-import type { ZoneShape } from './shapes';
+import type { RingNodePosition, ZoneShape } from './shapes';
 
 const ARC_STEP_ANGLE = TURN / 120;
+/** The width of a title's word for "zone" or "host", and of each letter of its name, em. */
+const TITLE_WORD_EM = 3.3;
+const TITLE_LETTER_EM = 0.65;
+/** The width of a label that can name a zone before the role, em. */
+const MIN_ZONE_LABEL_EM = 10.9;
+
+const membersOf = (place: string, nodes: readonly NodeView[]): NodeView[] =>
+  nodes.filter(({ zone, host }) => zone === place || host === place);
+
+interface TitleStage {
+  readonly nodes: readonly NodeView[];
+  readonly width: number;
+  readonly height: number;
+  readonly type: FontSizes;
+}
 
 /**
- * Returns a free box for a zone's title: between two of its nodes if there is room, or else beside its
- * border. Null if there is no room.
+ * Returns the box for the title of a zone or host. It is in the widest gap between two of its nodes, on their
+ * circle or else outside their border. Null if it would touch a node or the ring, or leave the stage.
  */
-function titleBox(
-  text: string,
-  rows: readonly NodeRow[],
-  taken: readonly Box[],
-  context: RingContext,
+function titleBoxOf(
+  place: string,
+  { nodes, width, height, type }: TitleStage,
+  seats: readonly RingNodePosition[],
+  geometry: RingGeometry,
 ): Box | null {
-  const { layout, type, measure } = context;
-  const { geometry } = layout;
-  const size = { width: measure(text, 'strong', type.facts), height: type.line };
-  const obstacles = obstaclesAfterLabels(layout);
-  const around = { ...obstacles, disc: { ...obstacles.disc, r: geometry.ring } };
-  const points = [0.5, 0.4, 0.6, 0.25, 0.75].flatMap((share) =>
-    rows.map(({ from, to }) => polarPoint(geometry, from + (to - from) * share, geometry.nodes)),
-  );
-  return (
-    points
-      .map((point) => centredBoxAt(point, size))
-      .find((box) => isBoxFree(padBox(box, 2), taken, around)) ??
-    findFreeBoxNear(points[0] ?? geometry, size, { taken, around, reach: 2.5 * geometry.masterRadius })
+  const names = new Set(membersOf(place, nodes).map(({ name }) => name));
+  const clockwise = seats.toSorted((a, b) => a.angle - b.angle);
+  const gaps = clockwise.flatMap(({ name, angle }, at) => {
+    const next = clockwise[(at + 1) % clockwise.length];
+    const span = next && names.has(next.name) ? normalizeAngle(next.angle - angle) : 0;
+    return names.has(name) ? { middle: angle + span / 2, span } : [];
+  });
+  const middle = gaps.toSorted((a, b) => b.span - a.span)[0]?.middle ?? 0;
+  const halfWidth =
+    ((TITLE_WORD_EM + displayName(zoneName(place)).length * TITLE_LETTER_EM) * type.facts) / 2;
+  const halfHeight = type.line / 2;
+  const reach = Math.abs(Math.sin(middle)) * halfWidth + Math.abs(Math.cos(middle)) * halfHeight;
+  const circles = [{ ...geometry, r: geometry.ring }, ...seats.flatMap((seat) => nodeFootprint(seat, true))];
+  const isFree = (box: Box): boolean =>
+    Math.min(box.left, box.top, width - box.right, height - box.bottom) > 0 &&
+    !circles.some((circle) => touchesCircle(box, circle));
+  const boxes = [0, ZONE_MARGIN * geometry.masterRadius + reach + 2].map((outwards) => {
+    const { x, y } = polarPoint(geometry, middle, geometry.nodes + outwards);
+    return { left: x - halfWidth, right: x + halfWidth, top: y - halfHeight, bottom: y + halfHeight };
+  });
+  return boxes.find(isFree) ?? null;
+}
+
+/** Returns the box of each zone's title. The map is empty unless the nodes of every zone are adjacent. */
+export function zoneTitleBoxes(
+  request: RingLayoutRequest,
+  seats: readonly RingNodePosition[],
+  geometry: RingGeometry,
+): Map<string, Box> {
+  const { nodes, angles } = request;
+  const zones = hasZoneRows(nodes, (name) => angles.get(name)) ? nodes.flatMap(({ zone }) => zone ?? []) : [];
+  return new Map(
+    [...new Set(zones)].flatMap((zone) => {
+      const box = titleBoxOf(zone, request, seats, geometry);
+      return box ? [[zone, box] as const] : [];
+    }),
   );
 }
 
-function zoneShape(zone: string, input: StageInput, taken: Box[], context: RingContext): ZoneShape[] {
+/** Returns a zone's reserved title box. A place that only the headline is about gets one if that is free. */
+function titleBoxIn(place: string, { nodes }: StageInput, { layout, type }: RingContext): Box | null {
+  const { seats, geometry, labels, zoneTitles } = layout;
+  const reserved = zoneTitles.get(place);
+  if (reserved) return reserved;
+  const box = titleBoxOf(place, { ...layout, nodes, type }, [...seats.values()], geometry);
+  return box && [...labels.values()].every(({ room }) => !overlaps(box, room)) ? box : null;
+}
+
+function zoneShape(zone: string, input: StageInput, context: RingContext): ZoneShape[] {
   const { layout, texts } = context;
   const { geometry } = layout;
-  const members = input.nodes.filter((node) => node.zone === zone || node.host === zone);
+  const members = membersOf(zone, input.nodes);
   if (members.length === 0) return [];
   const rows = adjacentRows(
     members.map(({ name }) => name),
@@ -58,8 +105,7 @@ function zoneShape(zone: string, input: StageInput, taken: Box[], context: RingC
     members[0]?.zone === zone
       ? texts.place(displayName(zoneName(zone)), null)
       : texts.place(null, displayName(zone));
-  const box = titleBox(text, rows, taken, context);
-  if (box) taken.push(box);
+  const box = titleBoxIn(zone, input, context);
   const lines = rows.map(({ from, to }) => {
     const span = normalizeAngle(to - from);
     const steps = Math.ceil(span / ARC_STEP_ANGLE) || 1;
@@ -73,25 +119,23 @@ function zoneShape(zone: string, input: StageInput, taken: Box[], context: RingC
 }
 
 export function ringZoneShapes(input: StageInput, context: RingContext): readonly ZoneShape[] {
-  const { seats, labels, detail } = context.layout;
+  const { seats, detail } = context.layout;
   if (detail !== 'labels') return [];
   const zones = hasZoneRows(input.nodes, (name) => seats.get(name)?.angle)
     ? input.nodes.map(({ zone }) => zone)
     : [input.subject?.place];
-  const taken = [...labels.values()].map(({ box }) => box);
-  return [...new Set(zones)].flatMap((zone) => (zone ? zoneShape(zone, input, taken, context) : []));
+  return [...new Set(zones)].flatMap((zone) => (zone ? zoneShape(zone, input, context) : []));
 }
 
 /** Returns what shows each node's zone: titled `borders`, the nodes' `labels`, or `tags`. */
 export function chooseZoneDisplay(
   { nodes }: StageInput,
   zones: readonly ZoneShape[],
-  { layout: { labels } }: RingContext,
+  { layout: { labels }, type }: RingContext,
 ) {
   if (zones.length > 1 && zones.every(({ title }) => title)) return 'borders';
-  return labels.size === nodes.length && [...labels.values()].every(({ lines }) => lines > 1)
-    ? 'labels'
-    : 'tags';
+  const isRoomy = ({ lines, extent }: LabelPosition) => lines > 1 && extent >= MIN_ZONE_LABEL_EM * type.facts;
+  return labels.size === nodes.length && [...labels.values()].every(isRoomy) ? 'labels' : 'tags';
 }
 
 /**

@@ -49,8 +49,11 @@ export function sceneOn(input: StageInput, size: { width: number; height: number
 export const sceneAfter = (...lines: readonly string[]): RingScene =>
   sceneOn(inputAfter(...lines), { width: 985, height: 538 });
 
-/** Returns what a node's label says about endangered or lost writes. */
-export const pileAt = ({ nodes }: Scene, name: string): string =>
-  (nodes.find((node) => node.name === name)?.label?.lines ?? [])
-    .flatMap(({ pile, text }) => (pile ? text : []))
+/** Returns what the picture says at a node about endangered or lost writes. */
+export const pileAt = ({ nodes, losses = [] }: Scene, name: string): string =>
+  [
+    ...(nodes.find((node) => node.name === name)?.label?.lines ?? []).filter(({ pile }) => pile),
+    ...losses.flatMap(({ server, caption }) => (server === name ? caption : [])),
+  ]
+    .map(({ text }) => text)
     .join(' ');

@@ -246,6 +246,7 @@ export function stageInputWith({
     selection: null,
     highlight: [],
     disputed: [],
+    viewSwitch: { left: 0, right: 250, top: 0, bottom: 24 },
     settings: { heartbeats: true, reducedMotion: false, theme: 'auto' },
     texts: plainTexts,
   };

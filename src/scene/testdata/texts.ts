@@ -30,6 +30,7 @@ export const plainTexts: StageTexts = {
   client: (name) => `client ${name}`,
   link: (master, replica) => `${master} to ${replica}`,
   slot: (slot) => `slot ${slot}`,
+  ringCaption: ['16384', 'slots'],
   idle: 'idle',
   hop: (how) => ({ timeout: 'no answer', refused: 'refused', disconnected: 'connection lost' })[how],
   refused: 'refused',

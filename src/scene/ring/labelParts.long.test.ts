@@ -29,7 +29,7 @@ test.for([
     expect(pileAt(scene, name)).toContain(`${writes}`);
 });
 
-test.for([1, 2, 3])('on a phone, the lost writes of n%i are a line of its label', (i) => {
+test.for([1, 2, 3])('on a phone, n%i shows the writes that it lost', (i) => {
   const lost = inputAfter(
     'cluster masters=3 replicas=1 rate=100 reads=0% cluster-node-timeout=2000 seed=7',
     'run until=1s',
@@ -45,24 +45,16 @@ test.for([1, 2, 3])('on a phone, the lost writes of n%i are a line of its label'
     }
 });
 
-const loss = (master: string, replica: string) => [
-  `cut ${master} | ${replica}`,
-  'run for=1s',
-  `kill ${master}`,
-  'heal',
-  'run for=5s',
-  `restart ${master}`,
-  'run for=7s',
-];
-
-test.for([
-  ['one shard', [...loss('n1', 'n4'), ...loss('n4', 'n1')]],
-  ['two shards', [...loss('n1', 'n4'), ...loss('n2', 'n5'), ...loss('n4', 'n1')]],
-] as const)('each server on a small ring counts its own lost writes: %s', ([, lines]) => {
+test('each server on a small ring counts its own lost writes', () => {
   const input = inputAfter(
-    'cluster rate=100 reads=0% cluster-node-timeout=2000 seed=7',
+    'cluster masters=5 replicas=1 rate=100 reads=0% cluster-node-timeout=2000 seed=7',
     'run until=1s',
-    ...lines,
+    'cut n1 n2 | n6 n7',
+    'run for=1s',
+    'kill n1',
+    'kill n2',
+    'heal',
+    'run for=9s',
   );
   const lost = input.data?.lost ?? [];
   expect(lost.length).toBeGreaterThan(1);

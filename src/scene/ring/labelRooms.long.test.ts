@@ -34,6 +34,8 @@ function collisions({ nodes, layout }: RingScene): string[] {
 
 const stillWrites = /still takes writes|아직 쓰기를 받음/;
 const deposed = /(master|마스터).* epoch \d/;
+/** Among ten nodes, a room may have one line below the role, and writes at risk come first. */
+const deposedOrAtRisk = /(master|마스터).*( epoch \d|at risk|위험)/;
 const apart = (name: string, count: number): string =>
   `cut ${name} w1 | ${Array.from({ length: count }, (_, at) => `n${at + 1}`)
     .filter((other) => other !== name)
@@ -51,7 +53,8 @@ const cases: readonly (readonly [node: string, says: RegExp, transcript: string]
   ...[3, 5].flatMap((masters) =>
     Array.from({ length: masters }, (_, at) => {
       const name = `n${at + 1}`;
-      return [name, deposed, `${cluster(masters)}; ${apart(name, 2 * masters)}; run for=8s`] as const;
+      const says = masters > 3 ? deposedOrAtRisk : deposed;
+      return [name, says, `${cluster(masters)}; ${apart(name, 2 * masters)}; run for=8s`] as const;
     }),
   ),
 ];
@@ -116,4 +119,16 @@ test('a label leaves the box that the page reserves for its view switch', () => 
   const viewSwitch = labelBoxes(sceneOn(input, laptop))[0] ?? expect.unreachable();
   const moved = labelBoxes(sceneOn({ ...input, viewSwitch }, laptop));
   expect(moved.filter((box) => overlaps(box, viewSwitch))).toEqual([]);
+});
+
+test.each([350, 390, 640])('each replica of a replica names its master, at %i px', (width) => {
+  const masters = { R1: 'M', R2: 'M', R3: 'R1', R4: 'R1', R5: 'R2', R6: 'R2' };
+  const replicas = Object.entries(masters).map(([name, master]) => `server ${name} master=${master}`);
+  const input = inputAfter('replication', 'server M', ...replicas, 'run for=1s');
+  const scene = sceneOn({ ...input, texts: en.slotless.stage }, { width, height: 340 });
+  const said = scene.nodes.slice(3).map(({ label }) => label?.lines.map(({ text }) => text).join(' '));
+  expect(said).toEqual(
+    ['R1', 'R1', 'R2', 'R2'].map((master) => expect.stringContaining(`replica of ${master}`)),
+  );
+  expect(collisions(scene)).toEqual([]);
 });

@@ -1,0 +1,63 @@
+// Places the caption that says what the ring is. It stands inside the ring, between the lanes of the requests,
+// and only while the headline is about the whole cluster. Pure.
+import { TURN, overlaps, polarPoint } from '../diagram/geometry';
+import type { Box } from '../diagram/geometry';
+import type { StageInput } from '../diagram/input';
+import { hasWorkload } from '../diagram/requests';
+import { pillBox } from '../diagram/textBounds';
+import { crossesBox } from './replyPill';
+import type { RingContext } from './replyPill';
+import type { RingCaption, RingNodePosition, RingScene } from './shapes';
+
+/** The share of the caption's width that must be clear. The corners of its box are empty. */
+const CLEAR_WIDTH_SHARE = 0.8;
+/** The angles by which the caption may stand off the middle of a gap, in radians. */
+const gapOffsets = [0, -0.3, 0.3];
+
+/** Lists the places for the caption: in the gaps between the masters, the highest gap first. */
+function captionBoxes(
+  lines: readonly string[],
+  masters: readonly RingNodePosition[],
+  { layout: { geometry }, type, measure }: RingContext,
+): Box[] {
+  const width = Math.max(...lines.map((line) => measure(line, 'plain', type.facts)));
+  const halfWidth = (width * CLEAR_WIDTH_SHARE) / 2;
+  const halfHeight = (lines.length * type.line) / 2;
+  const angles = masters.map(({ angle }) => angle).toSorted((a, b) => a - b);
+  const middles = angles.map((angle, index) => (angle + (angles[index + 1] ?? (angles[0] ?? 0) + TURN)) / 2);
+  const radius = Math.min(geometry.ringInner * 0.62, geometry.ringInner - Math.hypot(halfWidth, halfHeight));
+  return middles
+    .toSorted((a, b) => Math.cos(b) - Math.cos(a))
+    .flatMap((middle) =>
+      gapOffsets.map((offset) => polarPoint(geometry, middle + offset, Math.max(0, radius))),
+    )
+    .map(({ x, y }) => ({
+      left: x - halfWidth,
+      right: x + halfWidth,
+      top: y - halfHeight,
+      bottom: y + halfHeight,
+    }));
+}
+
+/** Returns the caption, or null if the ring has no slots, or if something else needs the place or the eye. */
+export function ringCaptionOf(
+  input: StageInput,
+  { clients, pills, rays }: Pick<RingScene, 'clients' | 'pills' | 'rays'>,
+  context: RingContext,
+): RingCaption | null {
+  const { deployment, subject, whatIf, cuts, data, nodes } = input;
+  const isCalm = !subject?.nodes.length && !subject?.message && !whatIf && cuts.length === 0 && !data?.hot;
+  if (deployment !== 'cluster' || !isCalm || nodes.some(({ sent }) => sent?.length)) return null;
+  const lines = context.texts.ringCaption;
+  const { geometry, seats } = context.layout;
+  const masters = [...seats.values()].filter(({ front }) => front);
+  const lanes = hasWorkload(input) ? masters.map((to) => ({ from: geometry, to })) : [];
+  const box = captionBoxes(lines, masters, context).find(
+    (each) => !lanes.some((lane) => crossesBox(lane, each)),
+  );
+  const isCovered =
+    !box ||
+    [...clients.map((client) => client.box), ...pills.map(pillBox)].some((other) => overlaps(box, other)) ||
+    rays.some((ray) => crossesBox(ray, box));
+  return isCovered ? null : { lines, box };
+}

@@ -1,0 +1,126 @@
+// Fits a label's parts into its room. Each part has several wordings, and the less important parts are left
+// out where the room is short.
+// Boundary: pure; labelParts.ts says what a label may contain, and the room never changes for it.
+import type { Typography } from '../diagram/fontSizes';
+import type { Box } from '../diagram/geometry';
+import { fitLossSign } from '../diagram/lossSign';
+import type { ServerLoss } from '../diagram/lossSign';
+import type { LabelLine, LossShape, NodeLabel } from '../diagram/shapes';
+import { anchorShares } from './labelRooms';
+import type { LabelRoom } from './labelRooms';
+
+/** The parts of a label, from top to bottom. */
+const partNames = ['role', 'status', 'rivalry', 'count', 'keys', 'pile', 'loss', 'chip'] as const;
+export type PartName = (typeof partNames)[number];
+
+/** One way to say a part: lines of text, the text of a chip, or the sign for a loss in so many lines. */
+export type PartWording =
+  | { readonly lines: readonly LabelLine[] }
+  | { readonly chip: string }
+  | { readonly loss: ServerLoss; readonly lineCount: number };
+
+export interface LabelPart {
+  readonly name: PartName;
+  /** The part's wordings, the best first. */
+  readonly wordings: readonly PartWording[];
+}
+
+export interface LabelContent {
+  readonly label: NodeLabel;
+  readonly chip?: { readonly text: string; readonly box: Box };
+  readonly loss?: LossShape;
+}
+
+type SizedWording = PartWording & { readonly width: number; readonly height: number };
+
+/** The gap above a chip, px. */
+const CHIP_GAP_PX = 2;
+
+function withSize(
+  wording: PartWording,
+  name: PartName,
+  roomWidth: number,
+  letters: Typography,
+): SizedWording {
+  const { type, measure } = letters;
+  if ('chip' in wording) {
+    const width = measure(wording.chip, 'mono', type.mono) + type.mono * 1.1;
+    return { ...wording, width, height: type.mono * 1.7 + CHIP_GAP_PX };
+  }
+  if ('loss' in wording) {
+    const room = { left: 0, top: 0, right: roomWidth, bottom: wording.lineCount * type.line };
+    const { left, right, top, bottom } = fitLossSign(wording.loss, room, 'start', letters).box;
+    return { ...wording, width: right - left, height: bottom - top };
+  }
+  const widths = wording.lines.map(({ text, isPlain }, index) =>
+    name === 'role' && index === 0 && !isPlain
+      ? measure(text, 'strong', type.title)
+      : measure(text, 'plain', type.facts),
+  );
+  return { ...wording, width: Math.max(...widths), height: widths.length * type.line };
+}
+
+/**
+ * Chooses a wording for as many parts as the room holds. Every part, the most important first, gets its
+ * lowest wording before any gets a better one.
+ */
+function chooseWordings(parts: readonly LabelPart[], { room, extent }: LabelRoom, letters: Typography) {
+  const fitting = parts.map(({ name, wordings }) => ({
+    name,
+    wordings: wordings
+      .map((wording) => withSize(wording, name, extent, letters))
+      .filter(({ width }) => width <= extent + 0.5),
+  }));
+  const chosen = new Map<PartName, SizedWording>();
+  let spare = room.bottom - room.top + 0.5;
+  function choose(name: PartName, wordings: readonly SizedWording[]): void {
+    const available = spare + (chosen.get(name)?.height ?? 0);
+    const wording = wordings.find(({ height }) => height <= available);
+    if (!wording) return;
+    chosen.set(name, wording);
+    spare = available - wording.height;
+  }
+  for (const { name, wordings } of fitting)
+    choose(
+      name,
+      wordings.toSorted((a, b) => a.height - b.height),
+    );
+  for (const { name, wordings } of fitting) choose(name, wordings);
+  return chosen;
+}
+
+/** Writes a first line that is not the role in the plain font, in which it was measured. */
+const withPlainFirstLine = (lines: readonly LabelLine[]): LabelLine[] =>
+  lines.map((line, index) => (index === 0 ? { ...line, isPlain: true } : line));
+
+/** Returns a label with its chip and its sign for a loss, or null if no part fits. */
+export function fitLabelContent(
+  parts: readonly LabelPart[],
+  place: LabelRoom,
+  letters: Typography,
+): LabelContent | null {
+  const chosen = chooseWordings(parts, place, letters);
+  const wordings = partNames.flatMap((name) => chosen.get(name) ?? []);
+  if (wordings.length === 0) return null;
+  const { room, anchor, x, growsUp } = place;
+  const boxAt = (top: number, { width, height }: { width: number; height: number }): Box => {
+    const left = x - width * anchorShares[anchor];
+    return { left, right: left + width, top, bottom: top + height };
+  };
+  const height = wordings.reduce((sum, wording) => sum + wording.height, 0);
+  const width = Math.max(...wordings.map((wording) => wording.width));
+  const kept = boxAt(growsUp ? room.bottom - height : room.top, { width, height });
+  const lines = wordings.flatMap((wording) => ('lines' in wording ? wording.lines : []));
+  const linesHeight = lines.length * letters.type.line;
+  const y = kept.top + linesHeight / 2;
+  const chip = wordings.find((wording) => 'chip' in wording);
+  const loss = wordings.find((wording) => 'loss' in wording);
+  const chipBox = chip && boxAt(kept.bottom - chip.height, chip);
+  const lossTop = kept.top + linesHeight;
+  const lossRoom = { ...room, top: lossTop, bottom: lossTop + (loss?.height ?? 0) };
+  return {
+    label: { anchor, x, y, kept, lines: chosen.has('role') ? lines : withPlainFirstLine(lines) },
+    ...(chipBox && { chip: { text: chip.chip, box: { ...chipBox, top: chipBox.top + CHIP_GAP_PX } } }),
+    ...(loss && { loss: fitLossSign(loss.loss, lossRoom, anchor, letters) }),
+  };
+}

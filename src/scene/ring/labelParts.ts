@@ -1,0 +1,154 @@
+// Lists what a node's label in the ring may contain, the most important part first: its role, one status, and
+// its data. A master keeps its range of slots; other numbers appear only where they are the subject.
+// Boundary: pure; labelContent.ts decides what fits.
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
+import { isServer } from '../../story/state/servers';
+import { isLongName, displayName } from '../diagram/abbreviations';
+import { writePilesIn } from '../diagram/dataTexts';
+import type { WritePile } from '../diagram/dataTexts';
+import type { StageInput } from '../diagram/input';
+import { lossesByServer } from '../diagram/lossSign';
+import type { NodeWithTexts } from '../diagram/nodes';
+import { mastersRefusingRequests } from '../diagram/requests';
+import type { LabelLine, Tone } from '../diagram/shapes';
+import { isUsualStatus, statusToneOf, votesOf } from '../diagram/status';
+import type { LabelPart, PartName, PartWording } from './labelContent';
+import { ownKeyLines } from './ownKeys';
+
+/**
+ * Returns the masters that have voted for a replica whose election is still open. The list is empty in a
+ * small world, where arrows show the votes.
+ */
+export const votersIn = ({ nodes }: StageInput): readonly string[] =>
+  nodes.length <= MAX_NODES_WITH_MESSAGES
+    ? []
+    : nodes.filter(isServer).flatMap((node) => (votesOf(node) && node.election?.voters) ?? []);
+
+/** Splits a text into two lines of about the same length. The list is empty if it has no place to break. */
+function splitInHalves(text: string): string[] {
+  const breaks = [...text.matchAll(text.includes(' · ') ? / · /g : text.includes(' ') ? / /g : /(?<=–)/g)];
+  const offMiddle = ({ index }: { index: number }): number => Math.abs(2 * index - text.length);
+  const [at] = breaks.toSorted((a, b) => offMiddle(a) - offMiddle(b));
+  return at ? [text.slice(0, at.index), text.slice(at.index + at[0].length)] : [];
+}
+
+type LineStyle = Omit<LabelLine, 'text'>;
+
+const wordingsIn = (style: LineStyle, texts: readonly (readonly string[])[]): PartWording[] =>
+  texts.flatMap((lines) => (lines.length > 0 ? { lines: lines.map((text) => ({ ...style, text })) } : []));
+
+/** Returns each text as one line, and then each as two. */
+const wrappable = (style: LineStyle, texts: readonly string[]): PartWording[] =>
+  wordingsIn(style, [...texts.map((text) => [text]), ...texts.map(splitInHalves)]);
+
+/** Whether the label must contain the node's name, because the node is too small for it. */
+const needsName = ({ shape }: NodeWithTexts): boolean => shape.caption !== shape.name;
+
+function roleWordings(node: NodeWithTexts, isCalm: boolean, { nodes, texts }: StageInput): PartWording[] {
+  const { shape, titles, namesMaster } = node;
+  const isMinor = isCalm && shape.look === 'replica' && !shape.selected && !isLongName(shape.name);
+  const style: LineStyle = isMinor ? { tone: 'quiet', isPlain: true } : { tone: 'ink' };
+  // The arrow of a replica in a chain does not show its master as clearly, so the name is worth a line.
+  const wordings = namesMaster
+    ? titles.flatMap((title) => wrappable(style, [title]))
+    : wrappable(style, titles);
+  const server = nodes.filter(isServer).find(({ name }) => name === shape.name);
+  if (server && shape.look === 'master' && !needsName(node))
+    wordings.push(...wordingsIn(style, [[texts.role({ ...server, zone: null }, 'master')]]));
+  return [...wordings, ...wordingsIn({ ...style, isPlain: true }, [titles.slice(-1)])];
+}
+
+/** Returns the status texts of a node with which nothing is wrong. For a master, that is its bare range. */
+function calmStatusTexts(
+  { shape, status, states, roles, namesMaster }: NodeWithTexts,
+  { texts }: StageInput,
+) {
+  if (isLongName(shape.name)) return roles;
+  if (namesMaster) return [];
+  const watched = status.kind === 'watches' && shape.watch?.follows;
+  if (watched) return [texts.flow.watches(displayName(watched))];
+  const range = shape.slots === '' ? undefined : /\d.*/.exec(states[0] ?? '')?.[0];
+  if (!range) return states;
+  return shape.slots.includes(' ') ? [range, ...states.slice(1)] : [range];
+}
+
+/** Whether a master's number of keys is what the person is looking at. */
+function isCountSubject({ shape }: NodeWithTexts, { subject, deployment }: StageInput): boolean {
+  if (shape.selected || subject?.message === 'migration') return true;
+  const isAboutData = subject?.message === undefined || subject.message === 'sync';
+  if (!isAboutData || shape.isPromoted) return false;
+  // Without slots, the keys are all that a master has to show.
+  return subject?.nodes.length ? subject.nodes.includes(shape.name) : deployment !== 'cluster';
+}
+
+const pileTones: Readonly<Record<WritePile['kind'], Tone>> = {
+  unreplicated: 'quiet',
+  atRisk: 'suspected',
+  lost: 'failed',
+};
+
+const part = (name: PartName, wordings: readonly PartWording[]): LabelPart[] =>
+  wordings.length > 0 ? [{ name, wordings }] : [];
+
+/** Returns a function that lists a node's data: what is `urgent`, and what is shown only if there is room. */
+function dataPartsIn(input: StageInput) {
+  const { data, key, texts } = input;
+  const losses = lossesByServer(input);
+  const piles = data ? writePilesIn(data, texts).filter(({ kind }) => kind !== 'lost') : [];
+  return (node: NodeWithTexts): { urgent: LabelPart[]; optional: LabelPart[] } => {
+    const { name } = node.shape;
+    const loss = losses.get(name);
+    const pile = piles.find((each) => each.name === name);
+    const pileParts = pile
+      ? part('pile', wordingsIn({ tone: pileTones[pile.kind], pile: pile.kind }, pile.wordings))
+      : [];
+    const chips = key?.chips.find((chip) => chip.node === name)?.wordings.map((chip) => ({ chip }));
+    const ownKeys = key ? ownKeyLines(name, key, texts).map((line) => ({ lines: [line] })) : [];
+    const count = node.keys && isCountSubject(node, input) ? [node.keys.text] : [];
+    return {
+      urgent: [
+        ...part('loss', loss ? [2, 1].map((lineCount) => ({ loss, lineCount })) : []),
+        ...part('chip', chips ?? []),
+        ...(pile?.kind === 'atRisk' ? pileParts : []),
+        ...part('rivalry', wrappable({ tone: 'ink' }, node.rivalry ? [node.rivalry] : [])),
+      ],
+      optional: [
+        ...part('keys', ownKeys),
+        ...(pile?.kind === 'atRisk' ? [] : pileParts),
+        ...part('count', wrappable({ tone: 'quiet' }, count)),
+      ],
+    };
+  };
+}
+
+/** Returns a function that lists the parts of a node's label, the most important first. */
+export function labelPartsIn(input: StageInput): (node: NodeWithTexts) => LabelPart[] {
+  const { texts } = input;
+  const dataPartsOf = dataPartsIn(input);
+  const refusing = mastersRefusingRequests(input);
+  const voters = votersIn(input);
+  function statusWordings(node: NodeWithTexts, isCalm: boolean): PartWording[] {
+    const { shape, status, states } = node;
+    if (voters.includes(shape.name)) return wrappable({ tone: 'agreed' }, texts.says('vote', null));
+    if (!isCalm) return wrappable({ tone: shape.lost ? 'failed' : statusToneOf(status) }, states);
+    if (shape.look === 'master' && refusing.has(shape.name))
+      return wrappable({ tone: 'ink' }, texts.refusing);
+    const wordings = wrappable({ tone: shape.lost ? 'failed' : 'quiet' }, calmStatusTexts(node, input));
+    // That all is well with a replica is not worth a second line.
+    return wordings.filter(
+      (wording) =>
+        shape.look !== 'replica' ||
+        isLongName(shape.name) ||
+        ('lines' in wording && wording.lines.length === 1),
+    );
+  }
+  return (node) => {
+    const isCalm = isUsualStatus(node.status) || node.states.length === 0;
+    const role = part('role', roleWordings(node, isCalm, input));
+    const status = part('status', statusWordings(node, isCalm));
+    const { urgent, optional } = dataPartsOf(node);
+    const isRoleFirst = needsName(node) || node.isToldByRole || node.shape.look === 'master';
+    if (isRoleFirst) return [...role, ...urgent, ...status, ...optional];
+    return [...urgent, ...(isCalm ? [...role, ...status] : [...status, ...role]), ...optional];
+  };
+}

@@ -1,0 +1,198 @@
+// Gives each node of the ring a room: the fixed box that holds its role, its status and its data. A room
+// first gets a minimum size on one side of its node, and then all rooms share the space that is left.
+// Boundary: knows sizes and obstacles, but no wording. labelContent.ts fits the words into a room.
+import { gapToCircle, overlaps, padBox, touchesCircle } from '../diagram/geometry';
+import type { Box, Circle } from '../diagram/geometry';
+import type { FontSizes } from '../diagram/fontSizes';
+import type { LabelPosition, TextAnchor } from '../diagram/labels';
+import type { RingNodePosition } from './shapes';
+
+export interface LabelRoom extends LabelPosition {
+  /** The box that the whole label may fill. `box` is the part for the role and the status. */
+  readonly room: Box;
+  /** Whether the label is above its node. It then starts at the bottom of its room, to stay near the node. */
+  readonly growsUp: boolean;
+}
+
+export type LabelRooms = ReadonlyMap<string, LabelRoom>;
+
+export interface RoomSize {
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface RoomSurroundings {
+  readonly width: number;
+  readonly height: number;
+  readonly type: FontSizes;
+  /** All nodes, each as large as a master, so that a promotion moves no label. */
+  readonly seats: readonly RingNodePosition[];
+  readonly hasCrowns: boolean;
+  /** The ring (first), the crowns, the replication arrows and the other round things that a room must not touch. */
+  readonly circles: readonly Circle[];
+  /** The page's controls and the titles of zones. */
+  readonly boxes: readonly Box[];
+}
+
+const STAGE_MARGIN_PX = 4;
+const ROOM_GAP_PX = 4;
+/** The distance from the middle of a node to the top of its crown, in radii. */
+const CROWN_TOP = 1.75;
+/** The width that buttons and arrows leave free for a role and a status, em. */
+const USUAL_WIDTH_EM = 8;
+
+/** Returns the distance between a node and its label, px. The suspicion arcs need that space. */
+const labelGapFor = (r: number): number => 4 + r * 0.4;
+
+/** Whether a room is on the stage, touches nothing, and is nearer to its own node than to any other. */
+function isRoomFree(
+  room: Box,
+  seat: RingNodePosition,
+  others: LabelRooms,
+  around: RoomSurroundings,
+): boolean {
+  const margin = Math.min(room.left, room.top, around.width - room.right, around.height - room.bottom);
+  if (margin < STAGE_MARGIN_PX - 0.01) return false;
+  const padded = padBox(room, ROOM_GAP_PX);
+  // In a crowd, a label has the name of its node, so it may be as near to another.
+  const minGap = around.hasCrowns ? gapToCircle(room, seat) + 1 : 2;
+  return (
+    !around.circles.some((circle) => touchesCircle(room, circle)) &&
+    !around.boxes.some((box) => overlaps(room, box)) &&
+    ![...others].some(([name, other]) => name !== seat.name && overlaps(padded, other.room)) &&
+    around.seats.every((other) => gapToCircle(room, other) >= (other.name === seat.name ? 2 : minGap))
+  );
+}
+
+type RoomPlace = Pick<LabelRoom, 'room' | 'anchor' | 'growsUp'>;
+
+function labelRoomAt({ room, anchor, growsUp }: RoomPlace, { facts, line }: FontSizes): LabelRoom {
+  const extent = room.right - room.left;
+  const lines = Math.min(2, Math.floor((room.bottom - room.top) / line + 0.01));
+  const share = anchorShares[anchor];
+  const x = room.left + extent * share;
+  const width = Math.min(extent, USUAL_WIDTH_EM * facts);
+  const top = growsUp ? room.bottom - lines * line : room.top;
+  const box = { left: x - width * share, right: x + width * (1 - share), top, bottom: top + lines * line };
+  return {
+    room,
+    anchor,
+    growsUp,
+    beside: anchor !== 'middle',
+    x,
+    y: (top + box.bottom) / 2,
+    extent,
+    lines,
+    box,
+  };
+}
+
+/** The position of each anchor within a line, as a share of its width. */
+export const anchorShares: Readonly<Record<TextAnchor, number>> = { start: 0, middle: 0.5, end: 1 };
+
+/** Lists the places of a room around its node, the best first: outside, below or above, and inside. */
+function placesAround(
+  seat: RingNodePosition,
+  { width, height }: RoomSize,
+  gap: number,
+  around: RoomSurroundings,
+) {
+  const { x, y, r, angle } = seat;
+  const { line } = around.type;
+  const place = (anchor: TextAnchor, left: number, top: number, growsUp = false): RoomPlace => ({
+    anchor,
+    growsUp,
+    room: { left, top, right: left + width, bottom: top + height },
+  });
+  const beside = (isRight: boolean): RoomPlace[] => {
+    const anchor = isRight ? 'start' : 'end';
+    const left = isRight ? x + r + gap : x - r - gap - width;
+    const level = y - Math.min(height / 2, line * 0.85);
+    return [
+      place(anchor, left, level),
+      place(anchor, left, y - height / 2),
+      place(anchor, left, y - line / 2),
+      place(anchor, left, Math.max(y - height + line / 2, Math.min(y + r - height, level))),
+      place(anchor, left, y + r * 0.3),
+      place(anchor, left, y - r * 0.3 - height, true),
+    ];
+  };
+  const isOnRight = Math.sin(angle) > -0.01;
+  const lastLeft = around.width - STAGE_MARGIN_PX - width;
+  const lefts = [0, 0.2, 0.4, 0.55].map((shift) =>
+    Math.max(STAGE_MARGIN_PX, Math.min(lastLeft, x - width / 2 + (isOnRight ? shift : -shift) * width)),
+  );
+  const below = lefts.map((left) => place('middle', left, y + r + gap * 0.6));
+  const aboveBottom = y - (around.hasCrowns ? r * CROWN_TOP : r + gap * 0.6);
+  const above = lefts.map((left) => place('middle', left, aboveBottom - height, true));
+  return [...beside(isOnRight), ...below, ...above, ...beside(!isOnRight)];
+}
+
+/** Returns a room of this size at the first free side of a node, or null if it fits on none. */
+export function roomBeside(
+  seat: RingNodePosition,
+  size: RoomSize,
+  others: LabelRooms,
+  around: RoomSurroundings,
+): LabelRoom | null {
+  // In a crowd, a room must be further away to clear the curve of the neighbours.
+  const gaps = (around.hasCrowns ? [0] : [0, 1.5]).map(
+    (lines) => labelGapFor(seat.r) + lines * around.type.line,
+  );
+  const place = gaps
+    .flatMap((gap) => placesAround(seat, size, gap, around))
+    .find(({ room }) => isRoomFree(room, seat, others, around));
+  return place ? labelRoomAt(place, around.type) : null;
+}
+
+/**
+ * The sizes to which rooms grow, one after the other, in em and in lines. Every room gets each size before
+ * any gets the next.
+ */
+const growthStages = [
+  { width: 7.2, lines: 1 },
+  { width: 7.2, lines: 3 },
+  { width: 9.5, lines: 3 },
+  { width: 9.5, lines: 4.5 },
+  { width: 14, lines: 4.5 },
+  { width: 14, lines: 6 },
+  { width: 19, lines: 6 },
+];
+/** The step by which a room grows, in em or in lines. */
+const GROWTH_STEP = 0.25;
+
+/** Returns the room one step nearer to a size, with its anchor unmoved. Null if it has that size. */
+function nextRoom({ room, anchor, growsUp }: LabelRoom, size: RoomSize, step: RoomSize): Box | null {
+  const wider = Math.min(step.width, size.width - (room.right - room.left));
+  const taller = Math.min(step.height, size.height - (room.bottom - room.top));
+  const share = anchorShares[anchor];
+  if (wider > 0.01)
+    return { ...room, left: room.left - wider * share, right: room.right + wider * (1 - share) };
+  if (taller <= 0.01) return null;
+  return growsUp ? { ...room, top: room.top - taller } : { ...room, bottom: room.bottom + taller };
+}
+
+/** Lets all rooms grow in turns, away from their anchors, until they meet something. */
+export function growRooms(reserved: LabelRooms, around: RoomSurroundings): LabelRooms {
+  const { facts, line } = around.type;
+  const rooms = new Map(reserved);
+  const seats = around.seats.filter(({ name }) => rooms.has(name));
+  const steps = [
+    { width: facts * GROWTH_STEP * 2, height: 0 },
+    { width: 0, height: line * GROWTH_STEP },
+  ];
+  function grow(seat: RingNodePosition, size: RoomSize, step: RoomSize): boolean {
+    const current = rooms.get(seat.name);
+    const room = current && nextRoom(current, size, step);
+    if (!room || !isRoomFree(room, seat, rooms, around)) return false;
+    rooms.set(seat.name, labelRoomAt({ ...current, room }, around.type));
+    return true;
+  }
+  for (const stage of growthStages) {
+    const size = { width: stage.width * facts, height: stage.lines * line };
+    for (const step of steps)
+      for (let growing = seats; growing.length > 0;)
+        growing = growing.filter((seat) => grow(seat, size, step));
+  }
+  return rooms;
+}

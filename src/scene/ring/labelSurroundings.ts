@@ -1,0 +1,80 @@
+// Lists what the rooms of the ring's labels must leave free: the ring, the nodes, their arrows and tags, the
+// titles of zones, and the page's controls. Pure.
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
+import { reservedKeyFieldBoxes, viewSwitchBoxes } from '../diagram/controlCorners';
+import { polarPoint } from '../diagram/geometry';
+import type { Box, Circle, RingGeometry } from '../diagram/geometry';
+import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, nodeFootprint } from '../diagram/layout';
+import { pathLength, pointAt } from '../diagram/paths';
+import type { RoomSurroundings } from './labelRooms';
+import { ringNodePositions } from './nodePositions';
+import { MIN_NODE_REACH } from './ringGeometry';
+import type { RingLayoutRequest } from './ringGeometry';
+import { ringLinkPath } from './routes';
+import type { RingNodePosition } from './shapes';
+import { zoneTitleBoxes } from './zones';
+
+/** The radius of the dots that approximate an arrow in collision tests, and their distance, px. */
+const ARROW_DOT_RADIUS_PX = 4;
+const ARROW_DOT_SPACING_PX = 10;
+/** The radius that labels leave free around a ring without a track, in ring radii. */
+const RING_CLEARANCE = 1.08;
+
+/** Whether the ring has a track for bus messages. In a smaller world, messages are arrows instead. */
+export const hasTrack = ({ nodes, deployment }: RingLayoutRequest): boolean =>
+  nodes.length > MAX_NODES_WITH_MESSAGES && (deployment === 'cluster' || deployment === 'sentinel');
+
+/** Returns rows of dots wherever a replication arrow can run: between successive servers of a shard. */
+export function arrowDots(seats: readonly RingNodePosition[], geometry: RingGeometry): Circle[] {
+  if (seats.length >= MIN_NODES_FOR_FEW_LABELS) return [];
+  const clockwise = seats.filter(({ shard }) => shard >= 0).toSorted((a, b) => a.angle - b.angle);
+  return clockwise.flatMap((seat, place) => {
+    const next = clockwise[(place + 1) % clockwise.length] ?? seat;
+    if (next === seat || next.shard !== seat.shard) return [];
+    const path = ringLinkPath(seat, next, geometry);
+    const count = Math.ceil(pathLength(path) / ARROW_DOT_SPACING_PX);
+    return Array.from({ length: count }, (_, dot) => {
+      const { x, y } = pointAt(path, (dot + 0.5) / count);
+      return { x, y, r: ARROW_DOT_RADIUS_PX };
+    });
+  });
+}
+
+/** Returns the boxes of the page's controls. A still has none. */
+const controlBoxesOf = (request: RingLayoutRequest): Box[] =>
+  request.viewSwitch ? [...viewSwitchBoxes(request, request), ...reservedKeyFieldBoxes(request)] : [];
+
+export function labelSurroundingsOf(request: RingLayoutRequest, geometry: RingGeometry): RoomSurroundings {
+  const { nodes, angles, width, height, type } = request;
+  const { x, y, ring, road, lane, masterRadius } = geometry;
+  const hasCrowns = nodes.length < MIN_NODES_FOR_FEW_LABELS;
+  const r = Math.max(masterRadius, hasCrowns ? 0 : ring * MIN_NODE_REACH);
+  const seats = ringNodePositions(nodes, angles, { ...geometry, masterRadius: r, replicaRadius: r });
+  const hasTags = hasCrowns && nodes.some(({ zone, host }) => (zone ?? host) !== null);
+  const tags = hasTags
+    ? seats.map(({ angle }) => ({ ...polarPoint(geometry, angle, road), r: type.mono }))
+    : [];
+  return {
+    width,
+    height,
+    type,
+    seats,
+    hasCrowns,
+    circles: [
+      { x, y, r: hasTrack(request) ? road + lane + 2 : ring * RING_CLEARANCE + 2 },
+      ...(request.viewSwitch ? [addButtonOn(request)] : []),
+      ...(hasCrowns ? seats.flatMap((seat) => nodeFootprint(seat, true)) : []),
+      ...arrowDots(seats, geometry),
+      ...tags,
+    ],
+    boxes: [...controlBoxesOf(request), ...zoneTitleBoxes(request, seats, geometry).values()],
+  };
+}
+
+/** Returns the surroundings without the arrows and the track, and with a disc of this radius for the ring. */
+export const withoutArrows = (around: RoomSurroundings, ringRadius: number): RoomSurroundings => ({
+  ...around,
+  circles: around.circles
+    .map((circle, index) => (index === 0 ? { ...circle, r: ringRadius } : circle))
+    .filter(({ r }) => r !== ARROW_DOT_RADIUS_PX),
+});
