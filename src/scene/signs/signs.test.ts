@@ -46,7 +46,6 @@ function drawn(transcript: string, view: StageView = ring) {
 describe.for<StageView>([ring, shards, flow])('$name', (view) => {
   // During a fault, Flow folds the other masters into one line, without streams or arrows among them.
   const bystanders = view === flow ? [] : ['n2', 'n3'];
-  const reports = view === flow ? [] : [expect.stringContaining('report')];
 
   test('[V9] one stream breaks at the dead master, then all stop, then the first turns to the new master', () => {
     expect(drawn(calm, view)).toMatchObject({ flowing: ['n1', 'n2', 'n3'], crossed: [] });
