@@ -116,6 +116,8 @@ const PORT_PADDING_PX = 21;
 /** Returns the ring shrunk by so many steps of 2 %: centred, and moved down and up by the height that it saves. */
 function shrunkRings(request: RingLayoutRequest, pad: number, step: number) {
   const centred = geometryOf(request, pad, 1 - step / 50);
+  // Nodes keep the size that their names need, so in too small a ring they would stand on the track.
+  if (step > 0 && centred.nodes - centred.masterRadius < centred.road + centred.lane) return [];
   const slack = step * 0.024 * centred.ring;
   return (step === 0 ? [0] : [0, slack, -slack]).flatMap((shift) => {
     const geometry = { ...centred, y: centred.y + shift };
