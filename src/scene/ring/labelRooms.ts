@@ -119,7 +119,8 @@ function placesAround(
   };
   const isOnRight = Math.sin(angle) > -0.01;
   const lastLeft = around.width - STAGE_MARGIN_PX - width;
-  const lefts = [0, 0.2, 0.4, 0.55].map((shift) =>
+  const shifts = [0, 0.2, 0.4, 0.55, ...(around.hasCrowns ? [] : [-0.25, -0.5, -0.75])];
+  const lefts = shifts.map((shift) =>
     Math.max(STAGE_MARGIN_PX, Math.min(lastLeft, x - width / 2 + (isOnRight ? shift : -shift) * width)),
   );
   const below = lefts.map((left) => place('middle', left, y + r + gap * 0.6));
@@ -136,7 +137,7 @@ export function roomBeside(
   around: RoomSurroundings,
 ): LabelRoom | null {
   // In a crowd, a room must be further away to clear the curve of the neighbours.
-  const gaps = (around.hasCrowns ? [0] : [0, 1.5]).map(
+  const gaps = (around.hasCrowns ? [0] : [0, 0.75, 1.5]).map(
     (lines) => labelGapFor(seat.r) + lines * around.type.line,
   );
   const place = gaps
