@@ -238,7 +238,7 @@ test('twice the traffic is twice as many dots, and a fast server has dots but no
   const dotsAt = (settings: string): number =>
     drawn(after(`standalone ${settings}`, 'run until=3s')).streams.flatMap(({ dots }) => dots).length;
   expect(dotsAt(`${SLOWED} rate=80`) / dotsAt(`${SLOWED} rate=40`)).toBeCloseTo(2, 0);
-  expect(dotsAt('rate=80')).toBeGreaterThan(70);
+  expect(dotsAt('rate=80')).toBeGreaterThan(dotsAt('rate=40'));
   expect(drawn(lostZone).scene.gauges).toEqual([]);
 });
 

@@ -6,6 +6,7 @@ import { isWorkloadName } from '../../engine/names';
 import type { TracedRequest } from '../../engine/survey/view';
 import { createCutTest } from '../../story/state/cuts';
 import { measurePath, pathLength } from '../diagram/paths';
+import { distance } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
@@ -51,16 +52,25 @@ export const REQUEST_DOT_TRAVEL_US = 1_000_000;
 
 /** The diameter of a request's dot. */
 export const REQUEST_DOT_EM = 0.42;
-/** The offsets of a lane's rows across the stream. Successive places for dots take them in turn. */
+/** The offsets of a narrow lane's rows across the stream. Successive places for dots take them in turn. */
 export const dotRows = [-0.32, 0, 0.32] as const;
-/** The distance along a stream from one place for a dot to the next, which is in another row. */
-const DOT_PITCH_EM = 0.32;
+/** The distance between two places for dots in one row. */
+const DOT_PITCH_EM = 0.96;
 const LENGTH_SAMPLES = 8;
 
-/** Returns how many dots fit on a course. It is rounded, so that the dots stay when the length changes a little. */
-function placesOn({ at }: StreamCourse, em: number): number {
+/** Returns the offsets of a lane's rows, in the order in which dots take them. A wide lane has more rows. */
+function rowsOn({ at }: StreamCourse, em: number): readonly number[] {
+  const width = Math.min(...[0.5, 0.9].map((share) => distance(at(share, -0.5), at(share, 0.5))));
+  const rowsEachSide = Math.floor(width / (2 * REQUEST_DOT_EM * em));
+  if (rowsEachSide < 3) return dotRows;
+  const count = 2 * rowsEachSide + 1;
+  return Array.from({ length: count }, (_, turn) => (((turn * rowsEachSide) % count) + 0.5) / count - 0.5);
+}
+
+/** Returns how many dots fit in a row. It is rounded, so that the dots stay when the length changes a little. */
+function placesInRow({ at }: StreamCourse, em: number): number {
   const points = Array.from({ length: LENGTH_SAMPLES + 1 }, (_, step) => at(step / LENGTH_SAMPLES, 0));
-  return 6 * Math.max(1, Math.round(pathLength(measurePath(points)) / (6 * DOT_PITCH_EM * em)));
+  return 2 * Math.max(1, Math.round(pathLength(measurePath(points)) / (2 * DOT_PITCH_EM * em)));
 }
 
 interface DotOptions {
@@ -79,7 +89,8 @@ function dotsOf(
   course: StreamCourse,
   { now, em, isStopped, marksReads }: DotOptions,
 ): StreamShape['dots'] {
-  const intervalUs = REQUEST_DOT_TRAVEL_US / placesOn(course, em);
+  const rows = rowsOn(course, em);
+  const intervalUs = REQUEST_DOT_TRAVEL_US / (rows.length * placesInRow(course, em));
   const byInterval = new Map<number, TracedRequest>();
   for (const request of requests) {
     const interval = Math.floor(request.dueAt / intervalUs);
@@ -90,7 +101,7 @@ function dotsOf(
   return [...byInterval].flatMap(([interval, { failedAt, slot, isRead }]) => {
     const share = (now - interval * intervalUs) / REQUEST_DOT_TRAVEL_US;
     if (share >= (isStopped || failedAt >= 0 ? course.stop : 1)) return [];
-    const row = dotRows[interval % dotRows.length] ?? 0;
+    const row = rows[interval % rows.length] ?? 0;
     const isOverSlots = course.overSlots && share > course.overSlots[0] && share < course.overSlots[1];
     return {
       ...course.at(share, row, slot),
