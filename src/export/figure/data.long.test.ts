@@ -65,12 +65,14 @@ describe('squares', () => {
 });
 
 describe('a full server', () => {
-  test('is twice as wide with twice the memory', () => {
-    const widthAfter = (...lines: string[]): number => {
-      const { box } = after([...cache('allkeys-lru'), ...lines]).scene.cards[0] ?? expect.unreachable();
-      return box.right - box.left;
-    };
-    expect(widthAfter('node n1 CONFIG SET maxmemory 14mb') / widthAfter()).toBeCloseTo(2);
+  test('has a gauge twice as long with twice the memory, and a mark at the old limit', () => {
+    const gaugeAfter = (...lines: string[]) =>
+      after([...cache('allkeys-lru'), ...lines]).scene.gauges.find(({ kind }) => kind === 'memory') ??
+      expect.unreachable();
+    const before = gaugeAfter().box;
+    const { box, oldLimitX } = gaugeAfter('node n1 CONFIG SET maxmemory 14mb');
+    expect((box.right - box.left) / (before.right - before.left)).toBeCloseTo(2);
+    expect(oldLimitX).toBeCloseTo(before.right);
   });
 
   test('shows the evictions of its INFO, and that reads miss the keys that it lacks', () => {
