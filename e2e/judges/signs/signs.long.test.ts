@@ -112,10 +112,7 @@ test.for(sweep(60, 8))('both signs are true in a random run: seed %i', (seed) =>
     );
     for (const view of views) {
       const scene = sceneOf(run, view, at % (2 * LOOK_EVERY_US) === 0 ? desktop : phone);
-      const found = [
-        ...(scene.losses || view.name !== 'ring' ? lossFindings(run, lossCountsIn(scene)) : []),
-        ...seatFindings(run, scene.nodes),
-      ];
+      const found = [...lossFindings(run, lossCountsIn(scene)), ...seatFindings(run, scene.nodes)];
       findings.push(...found.map((finding) => `${view.name}, ${at / 1e6} s: ${finding}`));
     }
   }

@@ -37,11 +37,15 @@ export const MAX_SERVER_ROWS = 8;
 const isSubject = ({ name }: NodeView, { subject }: StageInput): boolean =>
   subject?.nodes.slice(0, ALWAYS_LABELLED_COUNT).includes(name) ?? false;
 
+const hasLoss = ({ name }: NodeView, { data }: StageInput): boolean =>
+  data?.lost.some((loss) => loss.name === name) ?? false;
+
 /** Returns how important it is to show a node. Higher is more important. */
 const importanceOf = (node: NodeView, input: StageInput): number =>
   (isSubject(node, input) ? 32 : 0) +
   (input.selection === node.name ? 16 : 0) +
   (isFailoverCandidate(node) ? 8 : 0) +
+  (hasLoss(node, input) ? 8 : 0) +
   (node.process !== 'up' || node.state !== 'up' || conditionOf(node) ? 4 : 0) +
   (input.key?.master === node.name ? 2 : 0);
 
@@ -70,9 +74,9 @@ function faultyServers(servers: readonly ServerView[], { cuts, nodes, hidesCondi
 
 /**
  * Returns the servers that get a row: those that an author names, or all if they fit in `maxRows`. A cluster
- * with a fault shows the shards that have one, and those of the selection and the followed key, whatever the
- * headline says. Without a fault, it shows the headline's servers and one shard. In a tie, a server in
- * `previouslyShown` keeps its row.
+ * with a fault shows the shards that have one or a loss, and those of the selection and the followed key,
+ * whatever the headline says. Without a fault, it shows the headline's servers and one shard. In a tie, a
+ * server in `previouslyShown` keeps its row.
  */
 export function shownServers(
   input: StageInput,
@@ -83,7 +87,9 @@ export function shownServers(
   const servers = input.nodes.filter(isServer).toSorted((a, b) => (isCluster ? a.shard - b.shard : 0));
   if (input.only) return input.only.flatMap((name) => servers.find((node) => node.name === name) ?? []);
   const faulty = isCluster ? faultyServers(servers, input) : [];
-  const picked = servers.filter(({ name }) => name === input.selection || name === input.key?.master);
+  const picked = servers.filter(
+    (node) => node.name === input.selection || node.name === input.key?.master || hasLoss(node, input),
+  );
   const affected = servers.filter((node) => [...faulty, ...picked].some(({ shard }) => shard === node.shard));
   const hasBystanders =
     faulty.length > 0 && !input.isBare && servers.length - affected.length >= MIN_BYSTANDERS_TO_FOLD;

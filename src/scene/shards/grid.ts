@@ -37,7 +37,7 @@ export const isMigrating = (node: NodeView): boolean =>
 
 /**
  * Returns the names of the nodes that must be visible, most important first. They change only with an action,
- * a fault or a selection.
+ * a fault, a loss or a selection.
  */
 function nodesToKeepVisible(input: StageInput): string[] {
   const { selection, key, draftKeys = [], exchanges, ring, nodes, data } = input;
@@ -46,6 +46,7 @@ function nodesToKeepVisible(input: StageInput): string[] {
   return [
     selection,
     ...draftKeys.map(ownerOf),
+    ...(data?.lost ?? []).map(({ name }) => name),
     ...nodes.flatMap(({ name, state }) => (state === 'up' ? [] : name)),
     key?.master,
     ...nodes.filter(isMigrating).flatMap((node) => [node.name, isServer(node) ? node.movesSlotsTo : null]),

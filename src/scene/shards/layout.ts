@@ -358,6 +358,7 @@ function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly 
     type.facts,
     nodes,
     input.data?.hot?.key,
+    input.data?.lost.length,
     selection,
     key?.master,
     key?.names?.length,
