@@ -13,6 +13,8 @@ import type { RingCaption, RingNodePosition, RingScene } from './shapes';
 const CLEAR_WIDTH_SHARE = 0.8;
 /** The angles by which the caption may stand off the middle of a gap, in radians. */
 const gapOffsets = [0, -0.3, 0.3];
+/** The number of gaps that are tried. Each is tested against every lane, and a ring can have 500 of both. */
+const MAX_GAPS = 3;
 
 /** Lists the places for the caption: in the gaps between the masters, the highest gap first. */
 function captionBoxes(
@@ -28,6 +30,7 @@ function captionBoxes(
   const radius = Math.min(geometry.ringInner * 0.62, geometry.ringInner - Math.hypot(halfWidth, halfHeight));
   return middles
     .toSorted((a, b) => Math.cos(b) - Math.cos(a))
+    .slice(0, MAX_GAPS)
     .flatMap((middle) =>
       gapOffsets.map((offset) => polarPoint(geometry, middle + offset, Math.max(0, radius))),
     )
