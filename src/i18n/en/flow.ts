@@ -6,7 +6,7 @@ export const flow: FlowTexts = {
   clients: 'clients',
   sameClients: ['same', 'clients'],
   cut: (oneWay) => (oneWay ? 'network cut one way' : 'network cut'),
-  scale: (writes) => `1 tile = up to ${number(writes)} writes`,
+  scale: (writes) => `1 tile = up to ${count(writes, 'write', 'writes')}`,
   delay: (us) => [`link delay ${length(us)}`, `delay ${length(us)}`],
   packetLoss: (percent) => [`link drops ${percent}% of packets`, `${percent}% packet loss`, 'lossy link'],
   initial: ['older writes', 'earlier', '…'],

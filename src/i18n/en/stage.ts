@@ -300,7 +300,7 @@ export const stage: StageTexts = {
       : [
           `needs ${count(need, 'vote', 'votes')}, can get ${have === 0 ? 'none' : `only ${have}`}`,
           `needs ${count(need, 'vote', 'votes')}, can get ${have}`,
-          `${need - have} of ${need} votes missing`,
+          `${need - have} of ${count(need, 'vote', 'votes')} missing`,
           `${count(need - have, 'vote', 'votes')} missing`,
         ],
   arrowTo: (receiver, words) => `arrow to ${receiver}: ${words}`,
