@@ -88,7 +88,10 @@ function roomsForNotable(request: RingLayoutRequest, geometry: RingGeometry, aro
   const overRing = withoutArrows(around, geometry.client + 3);
   const triesIn = (options: readonly RoomOption[], ...areas: RoomSurroundings[]) =>
     options.flatMap((option) => areas.map((area) => ({ option, area })));
+  // In a crowd, the name shares the first line with the role, which then needs a wide room.
+  const wideRooms = !around.hasCrowns && request.width >= MIN_STAGE_FOR_WIDE_ROOMS_PX ? [wideRoom] : [];
   const triesForFirst = [
+    ...triesIn(wideRooms, around),
     ...triesIn(usualRooms, around, overArrows),
     ...triesIn([...usualRooms, smallestRoom], overRing),
     ...triesIn([smallestRoom], { ...overRing, hasCrowns: false }),
