@@ -1,4 +1,4 @@
-// On a phone, too, a label counts the endangered and lost writes of its server.
+// What a label on the ring counts: endangered and lost writes, also on a phone, and keys only if they matter.
 import { expect, test } from 'vitest';
 import { stage as en } from '../../i18n/en/stage';
 import { stage as ko } from '../../i18n/ko/stage';
@@ -64,4 +64,20 @@ test('each server on a small ring counts its own lost writes', () => {
       for (const { name, writes } of lost)
         expect.soft(pileAt(scene, name), `${name}, ${height} px`).toContain(`${writes}`);
     }
+});
+
+test('a master that only reports a failure does not count its keys', () => {
+  const input = inputAfter(
+    'cluster masters=3 replicas=1 rate=100 seed=7',
+    'run until=2s',
+    'kill n1',
+    'run for=6s',
+  );
+  const labelOfN3 = (nodes: string[]): string | undefined =>
+    sceneOn({ ...input, subject: { nodes } }, { width: 985, height: 538 })
+      .nodes.find(({ name }) => name === 'n3')
+      ?.label?.lines.map(({ text }) => text)
+      .join(' ');
+  expect(labelOfN3(['n3'])).toContain('keys');
+  expect(labelOfN3(['n1', 'n3'])).not.toContain('keys');
 });

@@ -73,12 +73,15 @@ function calmStatusTexts(
 }
 
 /** Whether a master's number of keys is what the person is looking at. */
-function isCountSubject({ shape }: NodeWithTexts, { subject, deployment }: StageInput): boolean {
+function isCountSubject({ shape }: NodeWithTexts, { subject, deployment, nodes }: StageInput): boolean {
   if (shape.selected || subject?.message === 'migration') return true;
   const isAboutData = subject?.message === undefined || subject.message === 'sync';
   if (!isAboutData || shape.isPromoted) return false;
   // Without slots, the keys are all that a master has to show.
-  return subject?.nodes.length ? subject.nodes.includes(shape.name) : deployment !== 'cluster';
+  if (!subject?.nodes.length) return deployment !== 'cluster';
+  // While a node has a fault, the other nodes of the subject are only its witnesses.
+  const hasFault = nodes.some(({ name, state }) => name === subject.nodes[0] && state !== 'up');
+  return hasFault ? subject.nodes[0] === shape.name : subject.nodes.includes(shape.name);
 }
 
 const pileTones: Readonly<Record<WritePile['kind'], Tone>> = {
