@@ -7,7 +7,7 @@ import { fitLossSign } from '../diagram/lossSign';
 import type { ServerLoss } from '../diagram/lossSign';
 import type { LabelLine, LossShape, NodeLabel } from '../diagram/shapes';
 import { anchorShares } from './labelRooms';
-import type { LabelRoom } from './labelRooms';
+import type { LabelRoom } from './shapes';
 
 /** The parts of a label, from top to bottom. */
 const partNames = ['role', 'status', 'rivalry', 'count', 'keys', 'pile', 'loss', 'chip'] as const;

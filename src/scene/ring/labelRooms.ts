@@ -4,17 +4,8 @@
 import { gapToCircle, overlaps, padBox, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle } from '../diagram/geometry';
 import type { FontSizes } from '../diagram/fontSizes';
-import type { LabelPosition, TextAnchor } from '../diagram/labels';
-import type { RingNodePosition } from './shapes';
-
-export interface LabelRoom extends LabelPosition {
-  /** The box that the whole label may fill. `box` is the part for the role and the status. */
-  readonly room: Box;
-  /** Whether the label is above its node. It then starts at the bottom of its room, to stay near the node. */
-  readonly growsUp: boolean;
-}
-
-export type LabelRooms = ReadonlyMap<string, LabelRoom>;
+import type { TextAnchor } from '../diagram/labels';
+import type { LabelRoom, LabelRooms, RingNodePosition } from './shapes';
 
 export interface RoomSize {
   readonly width: number;

@@ -9,11 +9,11 @@ import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, MIN_ROOMY_STAGE_PX } from '../di
 import { ALWAYS_LABELLED_COUNT } from '../diagram/bystanders';
 import { nonMemberNames } from '../../story/state/servers';
 import { growRooms, roomBeside } from './labelRooms';
-import type { LabelRoom, LabelRooms, RoomSize, RoomSurroundings } from './labelRooms';
+import type { RoomSize, RoomSurroundings } from './labelRooms';
 import { arrowDots, hasTrack, labelSurroundingsOf, withoutArrows } from './labelSurroundings';
 import { routeOnRing, ringTrack } from './routes';
 import { ringNodePositions } from './nodePositions';
-import type { RingLayout, RingNodePosition } from './shapes';
+import type { LabelRoom, LabelRooms, RingLayout, RingNodePosition } from './shapes';
 import { geometryOf, limitRingRadius } from './ringGeometry';
 import type { RingLayoutRequest } from './ringGeometry';
 import { zoneTitleBoxes } from './zones';

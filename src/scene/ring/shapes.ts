@@ -1,15 +1,24 @@
 // The types of the ring's layout and scene, beyond the shapes that all views share.
 // Boundary: types only.
 import type { Box, RingGeometry, Point } from '../diagram/geometry';
+import type { LabelPosition } from '../diagram/labels';
 import type { Layout, NodePosition } from '../diagram/layout';
 import type { MigrationShape, SegmentShape } from '../diagram/segments';
 import type { Scene } from '../diagram/shapes';
 import type { DataShapes } from './dataShapes';
-import type { LabelRooms } from './labelRooms';
 
 export interface RingNodePosition extends NodePosition {
   readonly angle: number;
 }
+
+export interface LabelRoom extends LabelPosition {
+  /** The box that the whole label may fill. `box` is the part for the role and the status. */
+  readonly room: Box;
+  /** Whether the label is above its node. It then starts at the bottom of its room, to stay near the node. */
+  readonly growsUp: boolean;
+}
+
+export type LabelRooms = ReadonlyMap<string, LabelRoom>;
 
 export interface RingLayout extends Layout {
   readonly geometry: RingGeometry;
