@@ -125,7 +125,7 @@ test('sentinel: sdown, odown, a leader, a promotion, and the client is led there
   await button(page, 'Play').click();
   await expect(page.locator('[data-node^="n"][data-role="master"][data-process="up"]')).toHaveCount(1, told);
   await expect(sentence(page)).toContainText('is the new master', told);
-  await expect(page.locator('.hs-ray-again:not([data-server="n1"])')).toHaveCount(1, told); // led to the new master by a sentinel
+  await expect(page.locator('[data-stream]:not([data-stream="n1"])')).toHaveCount(1, told); // led to the new master by a sentinel
   for (const id of ['s1', 's2', 's3'])
     await expect(node(page, id)).not.toHaveAttribute('data-follows', 'n1', told);
   expect(await seriousViolations(page)).toEqual([]);
