@@ -19,12 +19,15 @@ test.describe('on a phone', () => {
     await openPage(page, '?lang=ko&speed=100');
     await page.getByRole('link', { name: 'Redis가 처음이라면 3분 투어' }).tap();
     const main = mainButton(page);
-    const first = await node(page, 'n1').locator('text').boundingBox();
+    const masterName = node(page, 'n1').locator('text');
+    let placeWithReplica: Awaited<ReturnType<typeof masterName.boundingBox>> = null;
     for (let step = 2; step <= 22; step++) {
       await main.tap();
       await expectStep(page, step);
+      // Steps 5 and 8 are in different worlds with the same servers, so the picture stays in its place.
+      if (step === 5) placeWithReplica = await masterName.boundingBox();
+      if (step === 8) expect(await masterName.boundingBox()).toEqual(placeWithReplica);
       if (step === 9) await expect(page.locator('[data-write-state="lost"]')).toHaveText('score');
-      if (step === 10) expect(await node(page, 'n1').locator('text').boundingBox()).toEqual(first);
       if (step === 14) await expect(page.locator('[data-key="cart"][data-on="n3"]')).toBeVisible();
       if (step <= 12) await expect(page.locator('.hs-segment')).toHaveCount(0);
     }

@@ -91,11 +91,10 @@ test('after one visit, the page, its parts and the articles work without the ser
   await expect(page.locator('.figure-preview img')).toBeVisible();
   await page.goto('learn/ko/failover/');
   await expect(page.locator('html')).toHaveAttribute('lang', 'ko');
-  await page.locator('img').first().scrollIntoViewIfNeeded();
-  await page
-    .locator('img')
-    .first()
-    .evaluate((picture: HTMLImageElement) => picture.decode());
+  const answer = page.locator('details', { has: page.locator('img') }).first();
+  await answer.locator('summary').click();
+  await answer.locator('img').scrollIntoViewIfNeeded();
+  await answer.locator('img').evaluate((picture: HTMLImageElement) => picture.decode());
   const missing = await page.evaluate(
     async (names) => {
       const ask = (name: string) =>
