@@ -169,3 +169,19 @@ test("a scenario names its question, and a teacher's what-if leads on to its kil
     await expect(next).toContainText('Kill n1', { timeout: 3000 });
   }).toPass();
 });
+
+test('a scenario ends on its answer, and a link beside the counters shows what the repair does', async ({
+  page,
+}) => {
+  await openPage(page, '?present&scenario=partition');
+  const heal = page.getByRole('button', { name: 'Heal the network' });
+  await expect(heal).toBeHidden();
+  await expect(async () => {
+    await untilRest(page);
+    await page.locator('.present-skip').click({ timeout: 300 });
+    await expect(heal).toBeVisible({ timeout: 1000 });
+  }).toPass();
+  await expect(page.locator('.present-press')).toContainText('Next: ');
+  await heal.click();
+  await expect(page.locator('.stage')).toContainText(/\d+ writes lost/);
+});

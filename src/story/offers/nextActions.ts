@@ -196,3 +196,11 @@ function clickerOffer(state: NextActionState): Offer | null {
   // Beyond the guide's steps, a press only repairs what the person has broken.
   return stepsLeft === 0 || offer.kind === 'kill' || isLoadOffer(offer) ? null : offer;
 }
+
+/**
+ * Returns the restart or the healing that may follow the end of a presented scenario, or null if there is none.
+ * The clicker does not take it, since it would replace the picture that answers the topic's question.
+ */
+export function repairAfterEnd({ context, preset }: NextActionState): Offer | null {
+  return rankOffers(context, preset).find(({ kind }) => kind === 'restart' || kind === 'healAll') ?? null;
+}

@@ -10,13 +10,14 @@ import { useDialogs } from '../../ui/dialogs';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { RunStoresContext } from '../../ui/runStores';
 import { RunVersion } from '../../ui/RunVersion';
-import { useIsServedRunOver } from '../../ui/runStatus';
+import { useIsServed, useIsServedRunOver } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { toggleAddMenu } from '../../store/menu';
 import { KeyField } from '../key/KeyField';
 import { ViewSelect } from '../sequence';
 import { Counters } from '../story/Counters';
 import { NextButton } from './NextButton';
+import { RepairLink } from './RepairLink';
 
 const BackToLesson = lazyComponent(() => import('../learn').then((module) => module.BackToLesson), null);
 
@@ -33,7 +34,8 @@ function TopicQuestion() {
   return isAtStart && topic && <b className="present-topic">{words.topics.questions[topic.name]}</b>;
 }
 
-function CounterRow() {
+function CounterRow({ mayAct }: { readonly mayAct: boolean }) {
+  const isServed = useIsServed();
   const comparing = useStore((state) => state.comparing);
   const isHidden = useLessonStepDisplay((step) => step.isStoryHidden || step.isAsking);
   if (isHidden) return null;
@@ -46,7 +48,10 @@ function CounterRow() {
           <Counters max={2} />
         </RunStoresContext>
       ) : (
-        <RunVersion />
+        <>
+          <RunVersion />
+          {mayAct && !isServed && <RepairLink />}
+        </>
       )}
     </div>
   );
@@ -137,7 +142,7 @@ export function PresentBar() {
           <KeyField layout={null} />
         </div>
       ) : (
-        <CounterRow />
+        <CounterRow mayAct={mayAct} />
       )}
       <NextButton mayAct={mayAct} />
     </>
