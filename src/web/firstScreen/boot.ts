@@ -125,12 +125,14 @@ export function showFirstScreen(
 
 /** Shows the prerendered picture whose size fits the stage best, and positions the Kill button on it. */
 export function fitPicture(stage: HTMLElement, pictures: readonly HTMLTemplateElement[]): void {
+  const prompt = stage.querySelector<HTMLElement>('.prompt');
   const sizes = pictures.map((template) => {
-    const [width = 1, height = 1, left = 0, top = 0] = template.dataset['box']?.split(' ').map(Number) ?? [];
+    const [width = 1, height = 1, anchorX = 0, top = 0, anchorShare = 0] =
+      template.dataset['box']?.split(' ').map(Number) ?? [];
     const scaleX = stage.clientWidth / width;
     const scaleY = stage.clientHeight / height;
     const scale = Math.min(scaleX, scaleY);
-    const x = (scaleX - scale) * width * 0.5 + left * scale;
+    const x = (scaleX - scale) * width * 0.5 + anchorX * scale - anchorShare * (prompt?.offsetWidth ?? 0);
     const y = (scaleY - scale) * height * 0.5 + top * scale;
     return {
       template,
@@ -142,7 +144,6 @@ export function fitPicture(stage: HTMLElement, pictures: readonly HTMLTemplateEl
   const [best] = sizes.toSorted((a, b) => a.misfit - b.misfit);
   if (!best) return;
   stage.querySelector('.hs-stage')?.replaceChildren(best.template.content.cloneNode(true));
-  const prompt = stage.querySelector<HTMLElement>('.prompt');
   prompt?.style.setProperty('translate', `${Math.round(best.x)}px ${Math.round(best.y)}px`);
   prompt?.setAttribute('data-spot', [stage.clientWidth, stage.clientHeight, best.x, best.y].join(' '));
 }

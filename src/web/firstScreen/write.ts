@@ -30,20 +30,30 @@ export const bootOptions: BootOptions = {
   languages: languageCodes,
 };
 
+/** The Kill button's sizes on a phone, where it has the least room. The padding is that of both sides. */
+const BUTTON_FONT_PX = 14;
+const BUTTON_PADDING_PX = 22;
+const BUTTON_HEIGHT_PX = 32;
+
 const killLabel = ({ offers }: Catalogue): string =>
   offers.names.kill({ who: KILL_TARGET, whom: '', amount: 0 });
 
 /**
  * Returns the <template> with the stage's SVG in one size. `data-box` has that size and the position of the
- * Kill button, which after a press says that the page is loading.
+ * Kill button, which after a press says that the page is loading. A button to the left of its node is
+ * positioned by its right edge, so that it keeps its distance when the picture is scaled and the button is not.
  */
 function pictureTemplate(name: keyof Moments, moment: Moment, size: Size, words: Catalogue): string {
   const { svg, scene } = renderScreenStill(firstScreenSpecs[name], inputFrom(moment, words), size);
   const shown = sceneObstacles(scene, { type: fontSizesFor(size.width, 'auto'), measure: estimateTextWidth });
   const label = name === 'killed' ? words.start.loading : killLabel(words);
-  const button = { width: Math.round(estimateTextWidth(label, 'plain', 13)) + 24, height: 32 };
+  const width = Math.round(estimateTextWidth(label, 'plain', BUTTON_FONT_PX)) + BUTTON_PADDING_PX;
+  const button = { width, height: BUTTON_HEIGHT_PX };
   const { left = 0, top = 0 } = placePrompt({ ...scene.layout, shown }, KILL_TARGET, button) ?? {};
-  const box = [size.width, size.height, left, top].map(Math.round).join(' ');
+  const anchorShare = left + width < (scene.layout.seats.get(KILL_TARGET)?.x ?? 0) ? 1 : 0;
+  const box = [size.width, size.height, left + anchorShare * width, top, anchorShare]
+    .map(Math.round)
+    .join(' ');
   return `<template class="picture-${name}" lang="${words.language}" data-box="${box}">${svg}</template>`;
 }
 
