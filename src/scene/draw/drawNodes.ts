@@ -94,7 +94,7 @@ type Group = Selection<SVGGElement, NodeShape, null, undefined>;
 function buildNodeElement(group: Selection<SVGGElement, NodeShape, SVGGElement, unknown>): void {
   const body = group.append('g').attr('class', 'hs-scaled');
   body.append('circle').attr('class', 'hs-hit');
-  body.append('circle').attr('class', 'hs-halo').attr('r', 40);
+  body.append('circle').attr('class', 'hs-halo').attr('r', 35);
   body.append('path').attr('class', 'hs-body');
   body.append('circle').attr('class', 'hs-selected').attr('r', 36);
   body.append('circle').attr('class', 'hs-focus').attr('r', 41);
@@ -164,7 +164,7 @@ const MIN_ICON_NODE_RADIUS_PX = 19;
 /** Draws the icon of a node's condition on its lower rim, on the side away from the label. */
 function drawConditionIcon(group: Group, { condition, r, label }: NodeShape): void {
   const scale = Math.min(2.4, Math.max(1, MIN_ICON_NODE_RADIUS_PX / r));
-  const offset = 16 + 8 * scale;
+  const offset = 18 + 8 * scale;
   group
     .select('.hs-scaled')
     .selectAll<SVGGElement, string>('g.hs-condition')

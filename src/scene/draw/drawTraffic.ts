@@ -84,7 +84,7 @@ export function drawTraffic(
         this.children;
       const dots = groupStreams.flatMap((stream) => stream.dots);
       const coloured = dots.filter(({ isOverSlots }) => !isOverSlots);
-      const stopped = mergesByColour ? [] : groupStreams.filter(({ isStopped }) => isStopped);
+      const barred = groupStreams.filter(({ isStopped, crosses }) => isStopped && crosses.length === 0);
       setAttribute(this, 'class', `hs-stream ${hueClass(groupStreams[0]?.shard ?? 0)}`);
       setAttribute(this, 'data-stream', mergesByColour ? null : key);
       setAttribute(lane, 'd', mergesByColour ? '' : groupStreams.map(lanePath).join(''));
@@ -98,7 +98,7 @@ export function drawTraffic(
         'stroke-width': em * HOLE_EM,
       });
       setAttributes(stop, {
-        d: stopped.map((stream) => barPath(stream, em)).join(''),
+        d: mergesByColour ? '' : barred.map((stream) => barPath(stream, em)).join(''),
         'stroke-width': em * 0.26,
       });
       setAttributes(failures, {

@@ -160,7 +160,6 @@ export function flowStreamTo(
     at,
     stop,
     failures: (share, lane) => at(stop + (share + 0.1) * (1 - stop), lane * 1.3),
-    mostCrosses: 3,
     mostRate:
       (Math.max(1, placed.masters.length) * (layout.sizes.node - placed.box.right)) / (type.facts * 0.55),
   };

@@ -21,7 +21,7 @@ export function ringStreamTo(server: string, { layout, walls }: RingScene): Stre
   const isFenced = walls.some(({ kind, names }) => kind === 'fence' && names.includes(server));
   return {
     at,
-    stop: shareAt(isFenced ? fenceRadius(geometry) : ringInner - 5),
+    stop: shareAt(isFenced ? fenceRadius(geometry) : 0.9 * ringInner),
     failures: (share, lane) => at(shareAt(ring + share * (end - ring)), lane * 1.15),
     mostRate: ring * 0.7,
     overSlots: [shareAt(ringInner), shareAt(ring)],

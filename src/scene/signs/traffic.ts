@@ -6,7 +6,7 @@ import { isWorkloadName } from '../../engine/names';
 import type { TracedRequest } from '../../engine/survey/view';
 import { createCutTest } from '../../story/state/cuts';
 import { measurePath, pathLength } from '../diagram/paths';
-import { distance } from '../diagram/geometry';
+import { distance, pointTowards } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { requestsByServer } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
@@ -26,8 +26,6 @@ export interface StreamCourse {
    * `at`.
    */
   readonly failures: (share: number, lane: number) => Point;
-  /** The maximum number of crosses, if there is no room for all. */
-  readonly mostCrosses?: number;
   /** The fractions of the way between which the dots pass over slots of their own colour, and so turn white. */
   readonly overSlots?: readonly [from: number, to: number];
   /** The maximum number of requests a second that all streams together show. */
@@ -43,7 +41,7 @@ export interface StreamShape {
   /** The text "reads" or "writes", shown where the two go to different servers. */
   readonly label?: Point & { readonly text: string };
   readonly crosses: readonly Point[];
-  /** Whether no request gets through, so that the stream ends at a bar. */
+  /** Whether no request gets through, so that the stream ends at its crosses, or at a bar until one fails. */
   readonly isStopped: boolean;
 }
 
@@ -56,6 +54,8 @@ export const REQUEST_DOT_EM = 0.42;
 export const dotRows = [-0.32, 0, 0.32] as const;
 /** The distance between two places for dots in one row. */
 const DOT_PITCH_EM = 0.96;
+/** The distance that dots keep from the crosses, in places of a row. */
+const CROSS_CLEARANCE = 0.6;
 const LENGTH_SAMPLES = 8;
 
 /** Returns the offsets of a lane's rows, in the order in which dots take them. A wide lane has more rows. */
@@ -90,7 +90,8 @@ function dotsOf(
   { now, em, isStopped, marksReads }: DotOptions,
 ): StreamShape['dots'] {
   const rows = rowsOn(course, em);
-  const intervalUs = REQUEST_DOT_TRAVEL_US / (rows.length * placesInRow(course, em));
+  const places = placesInRow(course, em);
+  const intervalUs = REQUEST_DOT_TRAVEL_US / (rows.length * places);
   const byInterval = new Map<number, TracedRequest>();
   for (const request of requests) {
     const interval = Math.floor(request.dueAt / intervalUs);
@@ -100,7 +101,7 @@ function dotsOf(
   }
   return [...byInterval].flatMap(([interval, { failedAt, slot, isRead }]) => {
     const share = (now - interval * intervalUs) / REQUEST_DOT_TRAVEL_US;
-    if (share >= (isStopped || failedAt >= 0 ? course.stop : 1)) return [];
+    if (share >= (isStopped || failedAt >= 0 ? course.stop - CROSS_CLEARANCE / places : 1)) return [];
     const row = rows[interval % rows.length] ?? 0;
     const isOverSlots = course.overSlots && share > course.overSlots[0] && share < course.overSlots[1];
     return {
@@ -127,35 +128,28 @@ function isReadingTheSubject(input: StageInput): boolean {
   );
 }
 
-/** The positions of the crosses, in the order in which they are used: along the stream, and across it. */
-const crossPlaces = [
-  [0.3, 0],
-  [0.75, 0.3],
-  [0.75, -0.3],
-  [0.3, 0.6],
-  [0.3, -0.6],
-  [0.75, 0.9],
-  [0.75, -0.9],
-] as const;
+const MAX_CROSSES = 3;
+const CROSS_PITCH_EM = 0.8;
 
-/** Scales the share of failed requests, so that all crosses show once about three quarters fail, or sooner. */
+/** Scales the share of failed requests, so that all crosses show once about half of them fail. */
 const FAILURE_EMPHASIS = 1.3;
 
-/**
- * Returns the positions of a stream's crosses. Their number shows roughly how much of it fails; the node has
- * the exact rate.
- */
-function crossesOf(requests: readonly TracedRequest[], course: StreamCourse, now: number): Point[] {
+/** Returns the number of a stream's crosses, which shows roughly how much of it fails. The node has the exact rate. */
+function countCrosses(requests: readonly TracedRequest[], now: number): number {
   // `failedAt` is -1 for a request that has not failed.
   const failed = requests.filter(({ failedAt }) => failedAt >= 0).length;
   const sent = requests.filter(({ dueAt }) => now - dueAt < REQUEST_DOT_TRAVEL_US).length;
-  const maxCrosses = course.mostCrosses ?? crossPlaces.length;
-  const count = Math.min(
-    maxCrosses,
-    failed,
-    Math.ceil((FAILURE_EMPHASIS * maxCrosses * failed) / Math.max(failed, sent, 1)),
+  const share = failed / Math.max(failed, sent, 1);
+  return Math.min(MAX_CROSSES, failed, Math.ceil(FAILURE_EMPHASIS * MAX_CROSSES * share));
+}
+
+/** Returns the positions of a row of crosses. They stand across the end of a stream that is stopped. */
+function crossesOf(course: StreamCourse, count: number, isStopped: boolean, em: number): Point[] {
+  const middle = isStopped ? course.at(course.stop, 0) : course.failures(0.5, 0);
+  const side = isStopped ? course.at(course.stop, 0.5) : course.failures(0.5, 0.5);
+  return Array.from({ length: count }, (_, index) =>
+    pointTowards(middle, side, (index - (count - 1) / 2) * CROSS_PITCH_EM * em),
   );
-  return crossPlaces.slice(0, count).map(([share, lane]) => course.failures(share, lane));
 }
 
 /**
@@ -201,7 +195,7 @@ export function streamShapes(
     const course = !isAbandoned && courseTo(node.name);
     if (!course) return [];
     const dots = dotsOf(requests, course, { now: input.at, em, isStopped, marksReads });
-    const crosses = crossesOf(requests, course, input.at);
+    const crosses = crossesOf(course, countCrosses(requests, input.at), isStopped, em);
     return { server: node.name, shard: node.shard, course, dots, crosses, isStopped };
   });
 }

@@ -62,7 +62,7 @@ const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
   ],
   asksVotes: () => ['wants to lead', 'candidate'],
   voted: ({ vote }) => [`said yes to ${vote?.for}`, `yes to ${vote?.for}`, 'said yes'],
-  unanswered: ({ follows }) => [`no answer from ${follows}`, 'no answer'],
+  unanswered: ({ follows }) => [`no answer from ${follows}`, `${follows} is silent`, `${follows} silent`],
   leads: () => ['leads the failover', 'leads'],
   tilt: () => ['only watches (TILT)', 'only watches', 'TILT'],
   says: saysOf,

@@ -57,7 +57,7 @@ const watching: Readonly<Record<WatchKind, SentinelTexts['state']>> = {
   ...shared,
   asksVotes: () => ['리더 투표 요청', '투표 요청'],
   voted: ({ vote }) => [`${vote?.for}에 투표함`, '투표함'],
-  unanswered: ({ follows }) => [`${follows} 응답 없음`, '응답 없음'],
+  unanswered: ({ follows }) => [`${follows} 응답 없음`, `${follows} 무응답`],
   leads: () => ['리더로 페일오버 진행', '페일오버 리더', '리더'],
   tilt: () => ['감시만 수행(TILT)', 'TILT'],
   says: saysOf,
