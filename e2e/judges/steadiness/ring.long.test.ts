@@ -24,7 +24,7 @@ function labelAnchors({ nodes, layout }: RingScene): [string, Box][] {
   return nodes.flatMap(({ name, label }): [string, Box][] => {
     const place = layout.labels.get(name);
     if (!label?.kept || !place || !layout.labelsAll) return [];
-    const y = place.growsUp ? label.kept.bottom : label.kept.top;
+    const y = label.kept.top + (label.kept.bottom - label.kept.top) * place.verticalAnchor;
     return [[`the label of ${name}`, boxAt({ x: label.x, y })]];
   });
 }

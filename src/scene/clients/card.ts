@@ -1,6 +1,6 @@
 // Lays out a client's card for every view: its name, its command, the reply and its slot table. With little
 // room, shorter texts are used and parts are dropped. Pure.
-import { requestDetailOf, masterLookupPattern } from '../diagram/requestRays';
+import { isRedirectTheSubject, requestDetailOf, masterLookupPattern } from '../diagram/requestRays';
 import type { Point } from '../diagram/geometry';
 import { displayName } from '../diagram/abbreviations';
 import type { ClientLine, ClientShape, SlotTableCell, Tone } from '../diagram/shapes';
@@ -73,7 +73,7 @@ function outcomeWordings({ command, delivery, namesServer }: ClientContent, inpu
     ? [[text], text.split(/ (?=\S+$)/)].map((lines) => cardTexts('detail', tone, ...lines))
     : [];
   const hop = command.hops.at(-1);
-  if (hop?.how !== 'ok' || hop.answer.endsWith('…')) return details;
+  if (hop?.how !== 'ok' || hop.answer.endsWith('…') || isRedirectTheSubject(command, input)) return details;
   const answer = masterLookupPattern.test(command.text) ? masterNamedInReply(hop, input) : hop.answer;
   const short = answer.replace('(integer) ', '');
   const replies = [

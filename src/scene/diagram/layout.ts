@@ -1,5 +1,6 @@
 // The types and helpers that the layouts of all views share: the positions of nodes and labels, and the paths
 // between them.
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 import type { Box, Circle, RingGeometry } from './geometry';
 import type { LabelPosition } from './labels';
 import type { Path } from './paths';
@@ -126,3 +127,10 @@ const serializeLayout = (layout: Layout): string =>
  */
 export const reuseEqualLayout = <L extends Layout>(before: L | null, layout: L): L =>
   before && serializeLayout(before) === serializeLayout(layout) ? before : layout;
+
+const MAX_NARROW_STAGE_PX = 560;
+const MAX_UNCROWDED_NODES_ON_NARROW_STAGE = 8;
+
+/** Whether a stage has too many nodes to say the same thing at each of them. */
+export const isCrowdedStage = ({ seats, width }: Layout): boolean =>
+  seats.size > (width < MAX_NARROW_STAGE_PX ? MAX_UNCROWDED_NODES_ON_NARROW_STAGE : MAX_NODES_WITH_MESSAGES);

@@ -200,6 +200,16 @@ export function requestToDraw(
 const mutesRequests = ({ nodes, message }: Subject = WHOLE_WORLD_SUBJECT): boolean =>
   nodes.length > 0 && message !== 'request';
 
+/** Whether the request belongs to the workload, and the headline is about the redirect that it got. */
+export const isRedirectTheSubject = (
+  exchange: Exchange | null,
+  { subject }: Pick<StageInput, 'subject'>,
+): boolean =>
+  exchange !== null &&
+  isTrafficName(exchange.client) &&
+  subject?.message === 'request' &&
+  exchange.hops.some(({ how, to }) => how === 'moved' && to === subject.nodes[0]);
+
 /** Whether the request is drawn without text, because the headline is about something else. */
 export const isRequestMuted = (
   { client, hops, number }: Exchange,

@@ -1,5 +1,6 @@
 // Builds Flow's scene: all shapes of one instant as plain data, with nodes, arrows and chips in rows, and
 // strips of tiles. Pure.
+import { sharedWordingIndex } from '../diagram/chipWordings';
 import { textBox } from '../diagram/textBounds';
 import { distance, roundToTenth } from '../diagram/geometry';
 import { linkShapes, selectedLinkPoints } from '../diagram/links';
@@ -45,8 +46,9 @@ function valueChipOf(
         ? [label.left, label.right, label.bottom + 3 + height / 2]
         : [label.right - afterLabel, label.right, label.top + type.line - height / 2];
   const room = to - from - pad;
+  const fits = (text: string): boolean => measure(text, 'mono', type.mono) <= room;
   const wording =
-    chip.wordings.find((each) => measure(each, 'mono', type.mono) <= room) ?? chip.wordings.at(-1);
+    chip.wordings.slice(sharedWordingIndex(input.key?.chips ?? [], fits)).find(fits) ?? chip.wordings.at(-1);
   const text = truncateToWidth(wording ?? '', room, 'mono', type.mono, measure);
   const width = measure(text, 'mono', type.mono) + pad;
   const left = isWide ? from : to - width;

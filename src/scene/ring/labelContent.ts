@@ -36,6 +36,9 @@ type SizedWording = PartWording & { readonly width: number; readonly height: num
 /** The gap above a chip, px. */
 const CHIP_GAP_PX = 2;
 
+export const chipWidth = (text: string, { type, measure }: Typography): number =>
+  measure(text, 'mono', type.mono) + type.mono * 1.1;
+
 function withSize(
   wording: PartWording,
   name: PartName,
@@ -43,10 +46,8 @@ function withSize(
   letters: Typography,
 ): SizedWording {
   const { type, measure } = letters;
-  if ('chip' in wording) {
-    const width = measure(wording.chip, 'mono', type.mono) + type.mono * 1.1;
-    return { ...wording, width, height: type.mono * 1.7 + CHIP_GAP_PX };
-  }
+  if ('chip' in wording)
+    return { ...wording, width: chipWidth(wording.chip, letters), height: type.mono * 1.7 + CHIP_GAP_PX };
   if ('loss' in wording) {
     const room = { left: 0, top: 0, right: roomWidth, bottom: wording.lineCount * type.line };
     const { left, right, top, bottom } = fitLossSign(wording.loss, room, 'start', letters).box;
@@ -102,14 +103,14 @@ export function fitLabelContent(
   const chosen = chooseWordings(parts, place, letters);
   const wordings = partNames.flatMap((name) => chosen.get(name) ?? []);
   if (wordings.length === 0) return null;
-  const { room, anchor, x, growsUp } = place;
+  const { room, anchor, x, verticalAnchor } = place;
   const boxAt = (top: number, { width, height }: { width: number; height: number }): Box => {
     const left = x - width * anchorShares[anchor];
     return { left, right: left + width, top, bottom: top + height };
   };
   const height = wordings.reduce((sum, wording) => sum + wording.height, 0);
   const width = Math.max(...wordings.map((wording) => wording.width));
-  const kept = boxAt(growsUp ? room.bottom - height : room.top, { width, height });
+  const kept = boxAt(room.top + (room.bottom - room.top - height) * verticalAnchor, { width, height });
   const lines = wordings.flatMap((wording) => ('lines' in wording ? wording.lines : []));
   const linesHeight = lines.length * letters.type.line;
   const y = kept.top + linesHeight / 2;

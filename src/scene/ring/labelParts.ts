@@ -94,7 +94,7 @@ const part = (name: PartName, wordings: readonly PartWording[]): LabelPart[] =>
   wordings.length > 0 ? [{ name, wordings }] : [];
 
 /** Returns a function that lists a node's data: what is `urgent`, and what is shown only if there is room. */
-function dataPartsIn(input: StageInput) {
+function dataPartsIn(input: StageInput, chipWordingIndex: number) {
   const { data, key, texts } = input;
   const losses = lossesByServer(input);
   const piles = data ? writePilesIn(data, texts).filter(({ kind }) => kind !== 'lost') : [];
@@ -105,13 +105,13 @@ function dataPartsIn(input: StageInput) {
     const pileParts = pile
       ? part('pile', wordingsIn({ tone: pileTones[pile.kind], pile: pile.kind }, pile.wordings))
       : [];
-    const chips = key?.chips.find((chip) => chip.node === name)?.wordings.map((chip) => ({ chip }));
+    const chip = key?.chips.find((each) => each.node === name)?.wordings.at(chipWordingIndex);
     const ownKeys = key ? ownKeyLines(name, key, texts).map((line) => ({ lines: [line] })) : [];
     const count = node.keys && isCountSubject(node, input) ? [node.keys.text] : [];
     return {
       urgent: [
         ...part('loss', loss ? [2, 1].map((lineCount) => ({ loss, lineCount })) : []),
-        ...part('chip', chips ?? []),
+        ...part('chip', chip ? [{ chip }] : []),
         ...(pile?.kind === 'atRisk' ? pileParts : []),
         ...part('rivalry', wrappable({ tone: 'ink' }, node.rivalry ? [node.rivalry] : [])),
       ],
@@ -125,9 +125,12 @@ function dataPartsIn(input: StageInput) {
 }
 
 /** Returns a function that lists the parts of a node's label, the most important first. */
-export function labelPartsIn(input: StageInput): (node: NodeWithTexts) => LabelPart[] {
+export function labelPartsIn(
+  input: StageInput,
+  chipWordingIndex: number,
+): (node: NodeWithTexts) => LabelPart[] {
   const { texts } = input;
-  const dataPartsOf = dataPartsIn(input);
+  const dataPartsOf = dataPartsIn(input, chipWordingIndex);
   const refusing = mastersRefusingRequests(input);
   const voters = votersIn(input);
   function statusWordings(node: NodeWithTexts, isCalm: boolean): PartWording[] {
@@ -151,7 +154,9 @@ export function labelPartsIn(input: StageInput): (node: NodeWithTexts) => LabelP
     const status = part('status', statusWordings(node, isCalm));
     const { urgent, optional } = dataPartsOf(node);
     const isRoleFirst = needsName(node) || node.isToldByRole || node.shape.look === 'master';
-    if (isRoleFirst) return [...role, ...urgent, ...status, ...optional];
+    // In a room of one line, a loss matters more than a role that the node's shape shows too.
+    const first = needsName(node) ? [] : urgent.filter(({ name }) => name === 'loss');
+    if (isRoleFirst) return [...new Set([...first, ...role, ...urgent, ...status, ...optional])];
     return [...urgent, ...(isCalm ? [...role, ...status] : [...status, ...role]), ...optional];
   };
 }

@@ -132,3 +132,17 @@ test.each([350, 390, 640])('each replica of a replica names its master, at %i px
   );
   expect(collisions(scene)).toEqual([]);
 });
+
+test.each([3, 4, 5])('the sign for a loss moves no room on a phone, with %i masters', (masters) => {
+  const fault = `cut n2 | n${masters + 2}; client c1 SET name Ada; run for=1s; kill n2; heal; run for=6s`;
+  const input = inputAfter(...`${cluster(masters)}; ${fault}`.split('; '));
+  const scene = sceneOn(input, phone);
+  expect(scene.losses?.map(({ server }) => server)).toEqual(['n2']);
+  const withoutLoss = { ...input, data: input.data && { ...input.data, lost: [] } };
+  expect(scene.layout.labels).toEqual(sceneOn(withoutLoss, phone).layout.labels);
+});
+
+test('among ten nodes on a phone, only the masters have labels while all is well', () => {
+  const { nodes } = sceneOn(inputAfter(...cluster(5).split('; ')), phone);
+  expect(nodes.filter(({ label }) => label).map(({ name }) => name)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
+});

@@ -21,6 +21,8 @@ export interface RoomSurroundings {
   readonly hasCrowns: boolean;
   /** The ring (first), the crowns, the replication arrows and the other round things that a room must not touch. */
   readonly circles: readonly Circle[];
+  /** The circles that together cover the bordered areas of the zones. */
+  readonly zoneAreas: readonly Circle[];
   /** The page's controls and the titles of zones. */
   readonly boxes: readonly Box[];
 }
@@ -47,28 +49,29 @@ function isRoomFree(
   const padded = padBox(room, ROOM_GAP_PX);
   // In a crowd, a label has the name of its node, so it may be as near to another.
   const minGap = around.hasCrowns ? gapToCircle(room, seat) + 1 : 2;
+  const touchesRoom = (circle: Circle): boolean => touchesCircle(room, circle);
+  if (around.circles.some(touchesRoom) || around.zoneAreas.some(touchesRoom)) return false;
+  for (const [name, other] of others) if (name !== seat.name && overlaps(padded, other.room)) return false;
   return (
-    !around.circles.some((circle) => touchesCircle(room, circle)) &&
     !around.boxes.some((box) => overlaps(room, box)) &&
-    ![...others].some(([name, other]) => name !== seat.name && overlaps(padded, other.room)) &&
     around.seats.every((other) => gapToCircle(room, other) >= (other.name === seat.name ? 2 : minGap))
   );
 }
 
-type RoomPlace = Pick<LabelRoom, 'room' | 'anchor' | 'growsUp'>;
+type RoomPlace = Pick<LabelRoom, 'room' | 'anchor' | 'verticalAnchor'>;
 
-function labelRoomAt({ room, anchor, growsUp }: RoomPlace, { facts, line }: FontSizes): LabelRoom {
+function labelRoomAt({ room, anchor, verticalAnchor }: RoomPlace, { facts, line }: FontSizes): LabelRoom {
   const extent = room.right - room.left;
   const lines = Math.min(2, Math.floor((room.bottom - room.top) / line + 0.01));
   const share = anchorShares[anchor];
   const x = room.left + extent * share;
   const width = Math.min(extent, USUAL_WIDTH_EM * facts);
-  const top = growsUp ? room.bottom - lines * line : room.top;
+  const top = room.top + (room.bottom - room.top - lines * line) * verticalAnchor;
   const box = { left: x - width * share, right: x + width * (1 - share), top, bottom: top + lines * line };
   return {
     room,
     anchor,
-    growsUp,
+    verticalAnchor,
     beside: anchor !== 'middle',
     x,
     y: (top + box.bottom) / 2,
@@ -90,22 +93,21 @@ function placesAround(
 ) {
   const { x, y, r, angle } = seat;
   const { line } = around.type;
-  const place = (anchor: TextAnchor, left: number, top: number, growsUp = false): RoomPlace => ({
+  const place = (anchor: TextAnchor, left: number, top: number, verticalAnchor = 0): RoomPlace => ({
     anchor,
-    growsUp,
+    verticalAnchor,
     room: { left, top, right: left + width, bottom: top + height },
   });
   const beside = (isRight: boolean): RoomPlace[] => {
     const anchor = isRight ? 'start' : 'end';
     const left = isRight ? x + r + gap : x - r - gap - width;
-    const level = y - Math.min(height / 2, line * 0.85);
     return [
-      place(anchor, left, level),
-      place(anchor, left, y - height / 2),
+      place(anchor, left, y - Math.min(height / 2, line * 0.85)),
+      place(anchor, left, y - height / 2, 0.5),
       place(anchor, left, y - line / 2),
-      place(anchor, left, Math.max(y - height + line / 2, Math.min(y + r - height, level))),
+      place(anchor, left, y + line / 2 - height, 1),
       place(anchor, left, y + r * 0.3),
-      place(anchor, left, y - r * 0.3 - height, true),
+      place(anchor, left, y - r * 0.3 - height, 1),
     ];
   };
   const isOnRight = Math.sin(angle) > -0.01;
@@ -116,7 +118,7 @@ function placesAround(
   );
   const below = lefts.map((left) => place('middle', left, y + r + gap * 0.6));
   const aboveBottom = y - (around.hasCrowns ? r * CROWN_TOP : r + gap * 0.6);
-  const above = lefts.map((left) => place('middle', left, aboveBottom - height, true));
+  const above = lefts.map((left) => place('middle', left, aboveBottom - height, 1));
   return [...beside(isOnRight), ...below, ...above, ...beside(!isOnRight)];
 }
 
@@ -127,14 +129,14 @@ export function roomBeside(
   others: LabelRooms,
   around: RoomSurroundings,
 ): LabelRoom | null {
-  // In a crowd, a room must be further away to clear the curve of the neighbours.
-  const gaps = (around.hasCrowns ? [0] : [0, 0.75, 1.5]).map(
-    (lines) => labelGapFor(seat.r) + lines * around.type.line,
-  );
-  const place = gaps
-    .flatMap((gap) => placesAround(seat, size, gap, around))
-    .find(({ room }) => isRoomFree(room, seat, others, around));
-  return place ? labelRoomAt(place, around.type) : null;
+  // A room may have to be further away, to clear the curve of a crowd or of a zone's border.
+  const extraGaps = around.hasCrowns && around.zoneAreas.length === 0 ? [0] : [0, 0.75, 1.5];
+  for (const lines of extraGaps) {
+    const places = placesAround(seat, size, labelGapFor(seat.r) + lines * around.type.line, around);
+    const place = places.find(({ room }) => isRoomFree(room, seat, others, around));
+    if (place) return labelRoomAt(place, around.type);
+  }
+  return null;
 }
 
 /**
@@ -154,14 +156,18 @@ const growthStages = [
 const GROWTH_STEP = 0.25;
 
 /** Returns the room one step nearer to a size, with its anchor unmoved. Null if it has that size. */
-function nextRoom({ room, anchor, growsUp }: LabelRoom, size: RoomSize, step: RoomSize): Box | null {
+function nextRoom({ room, anchor, verticalAnchor }: LabelRoom, size: RoomSize, step: RoomSize): Box | null {
   const wider = Math.min(step.width, size.width - (room.right - room.left));
   const taller = Math.min(step.height, size.height - (room.bottom - room.top));
   const share = anchorShares[anchor];
   if (wider > 0.01)
     return { ...room, left: room.left - wider * share, right: room.right + wider * (1 - share) };
   if (taller <= 0.01) return null;
-  return growsUp ? { ...room, top: room.top - taller } : { ...room, bottom: room.bottom + taller };
+  return {
+    ...room,
+    top: room.top - taller * verticalAnchor,
+    bottom: room.bottom + taller * (1 - verticalAnchor),
+  };
 }
 
 /** Lets all rooms grow in turns, away from their anchors, until they meet something. */

@@ -12,7 +12,7 @@ import { MIN_NODE_REACH } from './ringGeometry';
 import type { RingLayoutRequest } from './ringGeometry';
 import { ringLinkPath } from './routes';
 import type { RingNodePosition } from './shapes';
-import { zoneTitleBoxes } from './zones';
+import { zoneAreaCircles, zoneTitleBoxes } from './zones';
 
 /** The radius of the dots that approximate an arrow in collision tests, and their distance, px. */
 const ARROW_DOT_RADIUS_PX = 4;
@@ -60,6 +60,7 @@ export function labelSurroundingsOf(request: RingLayoutRequest, geometry: RingGe
     type,
     seats,
     hasCrowns,
+    zoneAreas: hasCrowns ? zoneAreaCircles(request, seats, geometry) : [],
     circles: [
       { x, y, r: hasTrack(request) ? road + lane + 2 : ring * RING_CLEARANCE + 2 },
       ...(request.viewSwitch ? [addButtonOn(request)] : []),
@@ -74,6 +75,7 @@ export function labelSurroundingsOf(request: RingLayoutRequest, geometry: RingGe
 /** Returns the surroundings without the arrows and the track, and with a disc of this radius for the ring. */
 export const withoutArrows = (around: RoomSurroundings, ringRadius: number): RoomSurroundings => ({
   ...around,
+  zoneAreas: [],
   circles: around.circles
     .map((circle, index) => (index === 0 ? { ...circle, r: ringRadius } : circle))
     .filter(({ r }) => r !== ARROW_DOT_RADIUS_PX),

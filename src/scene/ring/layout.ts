@@ -185,7 +185,7 @@ function placeNodes(request: RingLayoutRequest, geometry: RingGeometry) {
   const { nodes, angles, deployment } = request;
   let around = labelSurroundingsOf(request, geometry);
   let forAll: Map<string, LabelRoom> | null = null;
-  // After a cut or a loss, a room without a line for data is too small. The bystanders give way instead.
+  // During a cut, a room without a line for data is too small. The bystanders give way instead.
   const options = roomOptionsFor(request).filter(({ lines }) => lines > 2 || !request.needsDataLine);
   for (const option of around.hasCrowns ? options : []) forAll ??= roomsForAll(option, request, around);
   const rooms = forAll ?? roomsForNotable(request, geometry, around);

@@ -75,8 +75,7 @@ function notableNodes({ nodes, selection, whatIf, subject, data, key }: StageInp
     (isFailoverCandidate(node) ? 16 : 0) +
     (selection === node.name ? 8 : 0) +
     (whatIf?.names.includes(node.name) && whatIf.names.length <= MAX_NOTABLE_NODES ? 2 : 0) +
-    (node.process !== 'up' || node.state === 'failed' ? 2 : 0) +
-    (withData.has(node.name) ? 2 : 0) +
+    (node.process !== 'up' || node.state === 'failed' || withData.has(node.name) ? 2 : 0) +
     (conditionOf(node) || node.name === key?.master || (!isCrowd && hasSlots(node)) ? 1 : 0);
   return nodes
     .filter((node) => weightOf(node) > 0)
@@ -84,9 +83,6 @@ function notableNodes({ nodes, selection, whatIf, subject, data, key }: StageInp
     .slice(0, MAX_NOTABLE_NODES)
     .map(({ name }) => name);
 }
-
-const needsDataLineIn = ({ cuts, data }: StageInput): boolean =>
-  cuts.length > 0 || Boolean(data?.atRisk.length || data?.lost.length);
 
 function updateAngles(cache: RingLayoutCache, { deployment, nodes, ring, playing }: StageInput): void {
   const nodesKey = `${deployment} ${nodes.map((node) => `${node.name}:${shardOf(node)}:${node.zone}`).join()}`;
@@ -122,7 +118,7 @@ export function cachedRingLayout(
   const roleCodes = nodes.map((node) =>
     hasSlots(node) ? 2 : node.role !== 'master' ? 0 : node.process === 'dead' ? 1 : 3,
   );
-  const needsDataLine = needsDataLineIn(input);
+  const needsDataLine = input.cuts.length > 0;
   const outsiders = [...nonMemberNames(nodes, deployment)];
   const layoutKey = `${roleCodes.join('')} ${largestRing} ${needsDataLine} ${outsiders.join()}`;
   if (cache.stageKey !== stageKey) cache.fullGeometry = null;

@@ -1,15 +1,16 @@
 // Builds the ring's node shapes, each with the label, the value chip and the sign for a loss that fit its room.
 // Boundary: pure; layout.ts reserves the rooms, and labelParts.ts has what a label may say.
-import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
+import { sharedWordingIndex } from '../diagram/chipWordings';
 import { nodesWithTexts } from '../diagram/nodes';
 import type { NodeWithTexts } from '../diagram/nodes';
 import type { ChipShape, LossShape, NodeShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/input';
 import { statusContextOf } from '../diagram/status';
 import type { SceneRequest } from '../stage/view';
-import { fitLabelContent } from './labelContent';
+import { chipWidth, fitLabelContent } from './labelContent';
 import type { LabelContent, LabelPart } from './labelContent';
 import { labelPartsIn, votersIn } from './labelParts';
+import { isCrowdedStage } from '../diagram/layout';
 import type { RingLayout } from './shapes';
 import { withCrownInSight } from './crowns';
 
@@ -32,9 +33,9 @@ function chipShapes({ chip: placed }: LabelContent, name: string, { key }: Stage
 const isRepetitive = (
   { shape }: NodeWithTexts,
   parts: readonly LabelPart[],
-  { nodes, subject }: StageInput,
+  { input: { subject }, layout }: RingNodesRequest,
 ) =>
-  nodes.length > MAX_NODES_WITH_MESSAGES &&
+  isCrowdedStage(layout) &&
   parts.length === 1 &&
   shape.look === 'replica' &&
   shape.caption === shape.name &&
@@ -46,14 +47,16 @@ export function ringNodes(request: RingNodesRequest) {
   const { input, layout } = request;
   const statusContext = statusContextOf(input, input.deployment);
   const voters = votersIn(input);
-  const partsOf = labelPartsIn(input);
+  const fitsRoom = (text: string, name: string): boolean =>
+    chipWidth(text, request) <= (layout.labels.get(name)?.extent ?? 0);
+  const partsOf = labelPartsIn(input, sharedWordingIndex(input.key?.chips ?? [], fitsRoom));
   const chips: ChipShape[] = [];
   const losses: LossShape[] = [];
   const nodes = nodesWithTexts(request, statusContext).map((node): NodeShape => {
     const { name, recedes } = node.shape;
     const room = layout.labels.get(name);
     const parts = room ? partsOf(layout.width < TINY_STAGE_WIDTH_PX ? { ...node, keys: null } : node) : [];
-    const isLeftOut = !statusContext.isMixed && isRepetitive(node, parts, input);
+    const isLeftOut = !statusContext.isMixed && isRepetitive(node, parts, request);
     const content = room && !isLeftOut ? fitLabelContent(parts, room, request) : null;
     if (content) chips.push(...chipShapes(content, name, input));
     if (content?.loss) losses.push(content.loss);

@@ -16,7 +16,11 @@ export interface NodeRow {
  * Groups the named nodes into rows of adjacent ones, clockwise with growing angles, starting after the widest
  * gap. Each row extends up to `margin` radians past its nodes.
  */
-export function adjacentRows(names: readonly string[], { seats }: RingLayout, margin: number): NodeRow[] {
+export function adjacentRows(
+  names: readonly string[],
+  { seats }: Pick<RingLayout, 'seats'>,
+  margin: number,
+): NodeRow[] {
   const members = new Set(names);
   const clockwise = [...seats.values()].toSorted((a, b) => a.angle - b.angle);
   const start = clockwise.findIndex(({ name }) => !members.has(name));

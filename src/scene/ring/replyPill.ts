@@ -29,14 +29,17 @@ const boxOf = ({ x, y }: Point, width: number, height: number): Box => ({
   bottom: y + height / 2,
 });
 
-/** The distance between the points at which a ray is tested against a box, px. */
-const RAY_STEP_PX = 4;
+/** The distance from a box within which a ray counts as crossing it, px. */
+const RAY_CLEARANCE_PX = 3;
 
 export function crossesBox({ from, to }: Pick<RayShape, 'from' | 'to'>, box: Box): boolean {
-  const steps = Math.ceil(distance(from, to) / RAY_STEP_PX) || 1;
-  return Array.from({ length: steps + 1 }, (_, step) => pointBetween(from, to, step / steps)).some((point) =>
-    touchesCircle(box, { ...point, r: RAY_STEP_PX }),
-  );
+  const { left, right, top, bottom } = padBox(box, RAY_CLEARANCE_PX);
+  if (Math.max(from.x, to.x) < left || Math.min(from.x, to.x) > right) return false;
+  if (Math.max(from.y, to.y) < top || Math.min(from.y, to.y) > bottom) return false;
+  // The ray's line meets the box unless all four corners lie on one side of it.
+  const sideOf = (x: number, y: number): number =>
+    Math.sign((to.x - from.x) * (y - from.y) - (to.y - from.y) * (x - from.x));
+  return Math.abs(sideOf(left, top) + sideOf(right, top) + sideOf(left, bottom) + sideOf(right, bottom)) < 4;
 }
 
 /** Returns how far a box reaches over the ring's inner edge, in px. */

@@ -20,7 +20,7 @@ export interface RingLayoutRequest {
   readonly nameWidths: ReadonlyMap<string, number>;
   /** Whether servers may have data to show, such as lost writes. */
   readonly hasData: boolean;
-  /** Whether the network is cut, or writes are at risk or lost. */
+  /** Whether the network is cut, so that writes may be at risk. */
   readonly needsDataLine: boolean;
   /** The shards whose servers show the value of a followed key. */
   readonly chipShards: readonly number[];

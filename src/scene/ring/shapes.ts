@@ -14,8 +14,11 @@ export interface RingNodePosition extends NodePosition {
 export interface LabelRoom extends LabelPosition {
   /** The box that the whole label may fill. `box` is the part for the role and the status. */
   readonly room: Box;
-  /** Whether the label is above its node. It then starts at the bottom of its room, to stay near the node. */
-  readonly growsUp: boolean;
+  /**
+   * Where a label sits in a room that it does not fill, so that it stays near its node: 0 at the top, 0.5 in
+   * the middle, and 1 at the bottom.
+   */
+  readonly verticalAnchor: number;
 }
 
 export type LabelRooms = ReadonlyMap<string, LabelRoom>;

@@ -3,7 +3,7 @@
 // about gets a border. Pure.
 import { zoneName } from '../../i18n/stage';
 import { TURN, normalizeAngle, overlaps, polarPoint, touchesCircle } from '../diagram/geometry';
-import type { Box, RingGeometry } from '../diagram/geometry';
+import type { Box, Circle, Point, RingGeometry } from '../diagram/geometry';
 import { displayName } from '../diagram/abbreviations';
 import type { FontSizes } from '../diagram/fontSizes';
 import type { NodeView, StageInput } from '../diagram/input';
@@ -66,20 +66,51 @@ function titleBoxOf(
   return boxes.find(isFree) ?? null;
 }
 
+/** Returns all zones if the nodes of each are adjacent, and else none. */
+const borderedZones = ({ nodes, angles }: RingLayoutRequest): string[] =>
+  hasZoneRows(nodes, (name) => angles.get(name)) ? [...new Set(nodes.flatMap(({ zone }) => zone ?? []))] : [];
+
 /** Returns the box of each zone's title. The map is empty unless the nodes of every zone are adjacent. */
 export function zoneTitleBoxes(
   request: RingLayoutRequest,
   seats: readonly RingNodePosition[],
   geometry: RingGeometry,
 ): Map<string, Box> {
-  const { nodes, angles } = request;
-  const zones = hasZoneRows(nodes, (name) => angles.get(name)) ? nodes.flatMap(({ zone }) => zone ?? []) : [];
   return new Map(
-    [...new Set(zones)].flatMap((zone) => {
+    borderedZones(request).flatMap((zone) => {
       const box = titleBoxOf(zone, request, seats, geometry);
       return box ? [[zone, box] as const] : [];
     }),
   );
+}
+
+/** Returns a line along the circle of the nodes through each row of these nodes. */
+function linesThrough(
+  members: readonly NodeView[],
+  seats: ReadonlyMap<string, RingNodePosition>,
+  geometry: RingGeometry,
+): Point[][] {
+  const names = members.map(({ name }) => name);
+  return adjacentRows(names, { seats }, 0).map(({ from, to }) => {
+    const span = normalizeAngle(to - from);
+    const steps = Math.ceil(span / ARC_STEP_ANGLE) || 1;
+    return Array.from({ length: steps + 1 }, (_, i) =>
+      polarPoint(geometry, from + (span * i) / steps, geometry.nodes),
+    );
+  });
+}
+
+/** Returns circles that together cover the areas of the zones. The list is empty unless they have borders. */
+export function zoneAreaCircles(
+  request: RingLayoutRequest,
+  seats: readonly RingNodePosition[],
+  geometry: RingGeometry,
+): Circle[] {
+  const seatsByName = new Map(seats.map((seat) => [seat.name, seat]));
+  const r = ZONE_MARGIN * geometry.masterRadius;
+  return borderedZones(request)
+    .flatMap((zone) => linesThrough(membersOf(zone, request.nodes), seatsByName, geometry).flat())
+    .map(({ x, y }) => ({ x, y, r }));
 }
 
 /** Returns a zone's reserved title box. A place that only the headline is about gets one if that is free. */
@@ -96,23 +127,12 @@ function zoneShape(zone: string, input: StageInput, context: RingContext): ZoneS
   const { geometry } = layout;
   const members = membersOf(zone, input.nodes);
   if (members.length === 0) return [];
-  const rows = adjacentRows(
-    members.map(({ name }) => name),
-    layout,
-    0,
-  );
   const text =
     members[0]?.zone === zone
       ? texts.place(displayName(zoneName(zone)), null)
       : texts.place(null, displayName(zone));
   const box = titleBoxIn(zone, input, context);
-  const lines = rows.map(({ from, to }) => {
-    const span = normalizeAngle(to - from);
-    const steps = Math.ceil(span / ARC_STEP_ANGLE) || 1;
-    return Array.from({ length: steps + 1 }, (_, i) =>
-      polarPoint(geometry, from + (span * i) / steps, geometry.nodes),
-    );
-  });
+  const lines = linesThrough(members, layout.seats, geometry);
   const isGone = ({ name, process }: NodeView) => process === 'dead' || input.whatIf?.names.includes(name);
   const width = 2 * ZONE_MARGIN * geometry.masterRadius;
   return [{ zone, lines, width, isLost: members.every(isGone), title: box && { text, box } }];

@@ -1,5 +1,6 @@
 // Lays out the keys in a server's card: as many key chips as fit, the followed key's value, and a count of
 // the others. Pure.
+import { sharedWordingIndex } from '../diagram/chipWordings';
 import type { ServerKeys } from '../../engine/survey/view';
 import type { Box } from '../diagram/geometry';
 import type { ChipShape, NodeShape, TextShape } from '../diagram/shapes';
@@ -102,7 +103,10 @@ function itemsOf(
   const hidesValue = chip?.isEmpty || input.key?.names !== undefined;
   if (!chip || keys[at]?.state === 'gone' || (hidesValue && !chip.differs)) return items;
   // Only the first wording names the key.
-  const text = chip.wordings.slice(at < 0 ? 0 : 1).find((each) => keyChipWidth(each, request) <= widest);
+  const fits = (wording: string): boolean => keyChipWidth(wording, request) <= widest;
+  const text = chip.wordings
+    .slice(Math.max(at < 0 ? 0 : 1, sharedWordingIndex(input.key?.chips ?? [], fits)))
+    .find(fits);
   return text === undefined
     ? items
     : items.toSpliced(at + 1, 0, { text, width: keyChipWidth(text, request), rank: 3 });

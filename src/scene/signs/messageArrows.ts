@@ -5,7 +5,7 @@ import { curvesBetween } from '../diagram/curves';
 import { labelLineBoxes, pillBox } from '../diagram/textBounds';
 import { padBox, overlaps, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle } from '../diagram/geometry';
-import { nodeFootprint } from '../diagram/layout';
+import { isCrowdedStage, nodeFootprint } from '../diagram/layout';
 import { ballotBoxes } from '../diagram/nodes';
 import { pathLength, pointAt } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
@@ -63,6 +63,8 @@ const DOT_PX = 6;
 /** How much of an arrow's line should stay visible beside its text, em. */
 const MIN_VISIBLE_LINE_EM = 3;
 const MAX_ARROWS_TO_RETRY = 4;
+/** How many arrows of a kind a crowded stage draws. The arcs around the suspected node count all of them. */
+const maxArrowsInCrowd: Partial<Record<ArrowMessage['kind'], number>> = { noAnswer: 2, report: 1 };
 
 function samplePath(path: Path): Circle[] {
   const count = Math.ceil(pathLength(path) / DOT_PX);
@@ -113,6 +115,11 @@ function fitLabelOnPath(path: Path, wordings: readonly string[], room: ArrowSurr
   return null;
 }
 
+const isOneTooMany = ({ kind }: ArrowMessage, { scene, placed }: ArrowSurroundings): boolean =>
+  isCrowdedStage(scene.layout) &&
+  placed.filter((arrow) => arrow.kind === kind && !arrow.isLeftOut).length >=
+    (maxArrowsInCrowd[kind] ?? Infinity);
+
 /** Returns the arrow that a message would have along this path, and the cost of what it would cover. */
 function evaluatePath(message: ArrowMessage, path: Path, room: ArrowSurroundings) {
   const { labels, boxes, placed, texts } = room;
@@ -140,8 +147,9 @@ function evaluatePath(message: ArrowMessage, path: Path, room: ArrowSurroundings
     costs.onLabel * countOn(labels) +
     costs.onBox * countOn(boxes) +
     costs.onArrow * dots.filter(isOnArrow).length;
-  const isLeftOut =
+  const hasNoRoom =
     message.kind === 'report' ? !words || cost > MAX_REPORT_COST : message.kind === 'noAnswer' && !words;
+  const isLeftOut = hasNoRoom || isOneTooMany(message, room);
   return {
     arrow: { ...message, path, isLeftOut, ...(isLeftOut ? { words: null, dots: [] } : { words, dots }) },
     cost,

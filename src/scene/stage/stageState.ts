@@ -10,7 +10,7 @@ import { withStreamLabels } from '../signs/streamLabels';
 import { freezeStreams, streamShapes } from '../signs/traffic';
 import type { StreamShape } from '../signs/traffic';
 import { controlBoxes } from '../diagram/controlCorners';
-import { requestToDraw } from '../diagram/requestRays';
+import { isRedirectTheSubject, requestToDraw } from '../diagram/requestRays';
 import { isVoting } from '../diagram/flights';
 import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
 import type { Layout } from '../diagram/layout';
@@ -203,7 +203,11 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
 ): void {
   const { view, motion } = staging;
   const letters = { type, measure };
-  const streams = streamShapes(input, type.facts, (server) => view.streamTo(server, scene, letters));
+  // The arrows of a redirect would be lost among the dots of the other requests.
+  const streams =
+    !quiet && isRedirectTheSubject(exchange, input)
+      ? []
+      : streamShapes(input, type.facts, (server) => view.streamTo(server, scene, letters));
   staging.streams = withStreamLabels(
     continuesLast && input.settings.reducedMotion ? freezeStreams(staging.streams, streams) : streams,
     { input, scene, ...letters, occupied: () => view.occupied(scene, letters) },

@@ -33,11 +33,11 @@ export interface FirstScreenSpec {
 export const KILL_TARGET = 'n1';
 
 /**
- * The size of the stage in a narrow iframe, on a phone, in an article, on a small laptop, on a tablet and on
+ * The size of the stage on a small phone, on a large phone, in an article, on a small laptop, on a tablet and on
  * a large laptop.
  */
 const stageSizes = [
-  { width: 320, height: 300 },
+  { width: 360, height: 310 },
   { width: 390, height: 340 },
   { width: 720, height: 432 },
   { width: 900, height: 490 },
