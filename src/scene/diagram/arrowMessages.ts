@@ -35,7 +35,8 @@ function limitArrows(all: readonly ArrowMessage[]): readonly ArrowMessage[] {
 
 /**
  * Whether a "no answer" or a failure report is only left over from a healed cut or a promotion. Pings stay
- * pending until the connections are open again, which is no sign of a failure.
+ * pending until the connections are open again, which is no sign of a failure. A "no answer" is also over
+ * once its node is marked as failed and has no running replica, since no election would ever replace it.
  */
 function isLeftOver(
   { kind, from, to, about }: ArrowMessage,
@@ -44,6 +45,10 @@ function isLeftOver(
   if (kind !== 'noAnswer' && kind !== 'report') return false;
   const sender = nodes.find(({ name }) => name === from);
   const suspect = nodes.find(({ name }) => name === (about ?? to));
+  const hasReplica = nodes.some(
+    (node) => node.role === 'replica' && node.master === to && node.process === 'up',
+  );
+  if (kind === 'noAnswer' && suspect?.state === 'failed' && !hasReplica) return true;
   const isCut = createCutTest(cuts);
   if (!sender || suspect?.process !== 'up' || isCut(from, suspect.name) || isCut(suspect.name, from))
     return false;

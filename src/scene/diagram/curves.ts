@@ -1,7 +1,7 @@
-// Finds the Bézier curves that an arrow may take between two nodes, and ranks them by what they cross.
+// Finds the curves that an arrow may take between two nodes, and ranks them by what they cross.
 // Boundary: knows only the layout, so an arrow stays where it is while the text of labels changes.
-import { pointBetween, distance, touchesCircle } from './geometry';
-import type { Point } from './geometry';
+import { pointBetween, distance, polarPoint, touchesCircle, turnTo } from './geometry';
+import type { Circle, Point, RingGeometry } from './geometry';
 import { nodeFootprint } from './layout';
 import type { Layout, NodePosition } from './layout';
 import { pathLength, pathBetween } from './paths';
@@ -20,10 +20,10 @@ const STEPS = 32;
  */
 const controlOffsets = [0.4, 1, 1.8, 2.8, 4, 5.5].flatMap((offset) => [offset, -offset]);
 /**
- * The penalty for each px of a curve that is outside the stage, or on a node, the client, a label or another
- * shape.
+ * The penalty for each px of a curve that is outside the stage, or on a node, the client, the slots, a label
+ * or another shape.
  */
-const costs = { outside: 60, node: 40, client: 6, label: 1.5, taken: 0.5 };
+const costs = { outside: 60, node: 40, client: 6, slots: 4, label: 1.5, taken: 0.5 };
 
 /**
  * Returns the circle at which an arrow starts or ends: a little larger than the node, to clear its suspicion
@@ -53,6 +53,28 @@ function cubicCurve(from: NodePosition, to: NodePosition, startOffset: number, e
   return pathBetween(arrowRimOf(from), points, arrowRimOf(to));
 }
 
+/** The radii at which an arrow may go around the ring, the best first, in ring radii. */
+const detourRadii = [1.2, 1.14, 1.3, 1.45];
+
+/** The penalty for each later choice among those radii, in ring radii. */
+const DETOUR_RANK_COST = 0.15;
+
+/** Returns a curve that goes the shorter way around the ring, and has this radius (px) in its middle. */
+function curveAroundRing(from: NodePosition, to: NodePosition, radius: number, middle: RingGeometry): Path {
+  const angleOf = ({ x, y }: Point): number => Math.atan2(x - middle.x, middle.y - y);
+  const turn = turnTo(angleOf(from), angleOf(to));
+  const points = Array.from({ length: STEPS + 1 }, (_, step) => {
+    const share = step / STEPS;
+    const outer = distance(from, middle) * (1 - share) + distance(to, middle) * share;
+    const dip = 1 - Math.abs(2 * share - 1) ** 3;
+    return polarPoint(middle, angleOf(from) + turn * share, outer + (radius - outer) * dip);
+  });
+  return pathBetween(arrowRimOf(from), points, arrowRimOf(to));
+}
+
+const isOnSlots = (dot: Circle, geometry: RingGeometry): boolean =>
+  distance(dot, geometry) > geometry.ringInner - dot.r && distance(dot, geometry) < geometry.ring + dot.r;
+
 function costOf(path: Path, ends: readonly NodePosition[], layout: Layout): number {
   const { width, height, seats, labels, taken = [], geometry } = layout;
   const otherNodes = [...seats.values()].flatMap((seat) =>
@@ -66,6 +88,7 @@ function costOf(path: Path, ends: readonly NodePosition[], layout: Layout): numb
     if (x < 4 || y < 4 || x > width - 4 || y > height - 4) cost += costs.outside * step;
     if (otherNodes.some((other) => distance(dot, other) < other.r + 7)) cost += costs.node * step;
     if (geometry && distance(dot, geometry) < geometry.client + 4) cost += costs.client * step;
+    if (geometry && isOnSlots(dot, geometry)) cost += costs.slots * step;
     if (labelBoxes.some((box) => touchesCircle(box, dot))) cost += costs.label * step;
     if (taken.some((box) => touchesCircle(box, dot))) cost += costs.taken * step;
   }
@@ -73,6 +96,8 @@ function costOf(path: Path, ends: readonly NodePosition[], layout: Layout): numb
 }
 
 function rankCurves(from: NodePosition, to: NodePosition, layout: Layout): Curve[] {
+  const lane = layout.lane?.(from, to, layout);
+  if (lane) return [{ path: lane, cost: 0 }];
   const curves = controlOffsets.flatMap((startOffset) =>
     controlOffsets
       .filter((endOffset) => startOffset * endOffset > 0 && Math.abs(startOffset - endOffset) < 2.5)
@@ -89,8 +114,14 @@ function rankCurves(from: NodePosition, to: NodePosition, layout: Layout): Curve
         };
       }),
   );
-  const lane = layout.lane?.(from, to, layout);
-  return lane ? [{ path: lane, cost: 0 }] : curves.toSorted((a, b) => a.cost - b.cost);
+  const { geometry } = layout;
+  const detours = geometry
+    ? detourRadii.map((radius, rank) => {
+        const path = curveAroundRing(from, to, radius * geometry.ring, geometry);
+        return { path, cost: costOf(path, [from, to], layout) + rank * geometry.ring * DETOUR_RANK_COST };
+      })
+    : [];
+  return [...curves, ...detours].toSorted((a, b) => a.cost - b.cost);
 }
 
 const curveCache = new WeakMap<Layout, Map<string, readonly Curve[]>>();

@@ -17,6 +17,9 @@ import type { LinkShape } from './shapes';
 import type { ServerView, StageInput } from './input';
 import { fontSizesFor } from './fontSizes';
 
+/** The length from which a cut link has room for both its scissors and its arrowhead, in arrowheads. */
+const MIN_CUT_LINK_HEADS = 6;
+
 /** Returns the SVG path data for the part of a path between two fractions of its length. */
 const subpathData = (path: Path, from: number, to: number): string =>
   to <= from ? '' : pathThrough(subpathPoints(path, from, to));
@@ -66,7 +69,8 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
     const path = layout.route(from, to, layout);
     const length = pathLength(path);
     const headSize = Math.min(head, length * 0.5);
-    const shaftEnd = Math.max(0, 1 - (headSize * 0.8) / length);
+    const hasHead = !isCut(master, name) || length > MIN_CUT_LINK_HEADS * head;
+    const shaftEnd = hasHead ? Math.max(0, 1 - (headSize * 0.8) / length) : 1;
     const { behind } = lagToReport(node, metricsOf(node, metrics), (other) => byName.get(other));
     const state = linkStateOf(node, behind, isCut(master, name));
     const gap = state === 'behind' || state === 'parted' ? Math.min(0.3, 11 / length) : 0;
@@ -91,7 +95,9 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
             ? subpathData(path, 0, 0.5 - gap) + subpathData(path, 0.5 + gap, shaftEnd)
             : subpathData(path, copied, shaftEnd),
         copied: copied > 0 ? subpathData(path, 0, copied) : '',
-        head: arrowHead(path.points.at(-1) ?? middle, pointAt(path, shaftEnd * 0.97), headSize),
+        head: hasHead
+          ? arrowHead(path.points.at(-1) ?? middle, pointAt(path, shaftEnd * 0.97), headSize)
+          : '',
         ...(!isCut(master, name) && rdbIconOn(path, node, input, layout)),
         middle: { ...middle, turn: (Math.atan2(middle.y - before.y, middle.x - before.x) * 180) / Math.PI },
       },

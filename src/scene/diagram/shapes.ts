@@ -37,6 +37,8 @@ export interface LabelLine {
   readonly aside?: string;
   /** Whether a label's first line has the font of the other lines. */
   readonly isPlain?: boolean;
+  /** Whether a later line is in the strong font too, because it continues the first. */
+  readonly isStrong?: boolean;
   readonly pile?: TextShape['pile'];
   /** The key names that make up the text, if the line lists keys. */
   readonly keys?: readonly KeyName[];

@@ -30,7 +30,7 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: DrawOptions
         .data(lines)
         .join('text')
         .each(function place(line, index) {
-          const isStrong = (index === 0 && !line.isPlain) || isWrapped;
+          const isStrong = (index === 0 && !line.isPlain) || line.isStrong || isWrapped;
           if (line.keys) writeKeys(this, line.keys, name);
           else writeLine(this, line, type.facts);
           const pile = line.pile ? ` hs-pile hs-pile-${line.pile}` : '';

@@ -39,12 +39,7 @@ const CHIP_GAP_PX = 2;
 export const chipWidth = (text: string, { type, measure }: Typography): number =>
   measure(text, 'mono', type.mono) + type.mono * 1.1;
 
-function withSize(
-  wording: PartWording,
-  name: PartName,
-  roomWidth: number,
-  letters: Typography,
-): SizedWording {
+function withSize(wording: PartWording, roomWidth: number, letters: Typography): SizedWording {
   const { type, measure } = letters;
   if ('chip' in wording)
     return { ...wording, width: chipWidth(wording.chip, letters), height: type.mono * 1.7 + CHIP_GAP_PX };
@@ -53,10 +48,8 @@ function withSize(
     const { left, right, top, bottom } = fitLossSign(wording.loss, room, 'start', letters).box;
     return { ...wording, width: right - left, height: bottom - top };
   }
-  const widths = wording.lines.map(({ text, isPlain }, index) =>
-    name === 'role' && index === 0 && !isPlain
-      ? measure(text, 'strong', type.title)
-      : measure(text, 'plain', type.facts),
+  const widths = wording.lines.map(({ text, isStrong }) =>
+    isStrong ? measure(text, 'strong', type.title) : measure(text, 'plain', type.facts),
   );
   return { ...wording, width: Math.max(...widths), height: widths.length * type.line };
 }
@@ -69,7 +62,7 @@ function chooseWordings(parts: readonly LabelPart[], { room, extent }: LabelRoom
   const fitting = parts.map(({ name, wordings }) => ({
     name,
     wordings: wordings
-      .map((wording) => withSize(wording, name, extent, letters))
+      .map((wording) => withSize(wording, extent, letters))
       .filter(({ width }) => width <= extent + 0.5),
   }));
   const chosen = new Map<PartName, SizedWording>();

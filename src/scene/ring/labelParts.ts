@@ -47,7 +47,7 @@ const needsName = ({ shape }: NodeWithTexts): boolean => shape.caption !== shape
 function roleWordings(node: NodeWithTexts, isCalm: boolean, { nodes, texts }: StageInput): PartWording[] {
   const { shape, titles, namesMaster } = node;
   const isMinor = isCalm && shape.look === 'replica' && !shape.selected && !isLongName(shape.name);
-  const style: LineStyle = isMinor ? { tone: 'quiet', isPlain: true } : { tone: 'ink' };
+  const style: LineStyle = isMinor ? { tone: 'quiet', isPlain: true } : { tone: 'ink', isStrong: true };
   // The arrow of a replica in a chain does not show its master as clearly, so the name is worth a line.
   const wordings = namesMaster
     ? titles.flatMap((title) => wrappable(style, [title]))
@@ -55,7 +55,8 @@ function roleWordings(node: NodeWithTexts, isCalm: boolean, { nodes, texts }: St
   const server = nodes.filter(isServer).find(({ name }) => name === shape.name);
   if (server && shape.look === 'master' && !needsName(node))
     wordings.push(...wordingsIn(style, [[texts.role({ ...server, zone: null }, 'master')]]));
-  return [...wordings, ...wordingsIn({ ...style, isPlain: true }, [titles.slice(-1)])];
+  const plain: LineStyle = { tone: style.tone, isPlain: true };
+  return [...wordings, ...wrappable(plain, titles.slice(-1))];
 }
 
 /** Returns the status texts of a node with which nothing is wrong. For a master, that is its bare range. */
@@ -117,7 +118,7 @@ function dataPartsIn(input: StageInput, chipWordingIndex: number) {
       ],
       optional: [
         ...part('keys', ownKeys),
-        ...(pile?.kind === 'atRisk' ? [] : pileParts),
+        ...(pile?.kind === 'atRisk' || chip ? [] : pileParts),
         ...part('count', wrappable({ tone: 'quiet' }, count)),
       ],
     };

@@ -1,12 +1,12 @@
 // Computes the ring's layout: its size, the positions of its nodes, and the room for each node's label. It
 // depends on the size of the stage and on which processes exist, and never on wording or on messages. A
 // promotion, a failure or a selection changes the size of one node only, and moves nothing.
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 import { isLabName } from '../../engine/names';
 import { coveredKeyFieldBoxes } from '../diagram/controlCorners';
 import { boxAround, overlaps, padBox, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { RingGeometry } from '../diagram/geometry';
 import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, MIN_ROOMY_STAGE_PX } from '../diagram/layout';
-import { ALWAYS_LABELLED_COUNT } from '../diagram/bystanders';
 import { nonMemberNames } from '../../story/state/servers';
 import { growRooms, roomBeside } from './labelRooms';
 import type { RoomSize, RoomSurroundings } from './labelRooms';
@@ -39,6 +39,12 @@ const usualRooms: readonly RoomOption[] = [
   { width: 7.2, lines: 3, maxShrinkSteps: 12 },
   { width: 7.2, lines: 2, maxShrinkSteps: 10 },
   { width: 5.6, lines: 2, maxShrinkSteps: 8 },
+];
+/** The rooms that may still fit between a ring full of nodes and the edge of a phone. */
+const narrowRooms: readonly RoomOption[] = [
+  { ...smallestRoom, lines: 2 },
+  { ...smallestRoom, width: 3.9, lines: 2 },
+  smallestRoom,
 ];
 /** The room of two short lines for a few servers without slots, whose ring says less than their labels. */
 const roomBesideSmallRing: RoomOption = { width: 4.9, lines: 2, maxShrinkSteps: 20 };
@@ -82,7 +88,7 @@ function roomsForAll(option: RoomOption, request: RingLayoutRequest, around: Roo
  * track or an arrow, and those of the first nodes even on the ring. In a crowd, only notable nodes get one.
  */
 function roomsForNotable(request: RingLayoutRequest, geometry: RingGeometry, around: RoomSurroundings) {
-  const { notable, nodes } = request;
+  const { notable, alwaysLabelled, nodes } = request;
   const others = around.hasCrowns ? nodes.filter(({ name }) => !notable.includes(name)) : [];
   const overArrows = withoutArrows(around, geometry.ring + 3);
   const overRing = withoutArrows(around, geometry.client + 3);
@@ -93,6 +99,7 @@ function roomsForNotable(request: RingLayoutRequest, geometry: RingGeometry, aro
   const triesForFirst = [
     ...triesIn(wideRooms, around),
     ...triesIn(usualRooms, around, overArrows),
+    ...triesIn(around.hasCrowns ? narrowRooms : [], around, overArrows),
     ...triesIn([...usualRooms, smallestRoom], overRing),
     ...triesIn([smallestRoom], { ...overRing, hasCrowns: false }),
   ];
@@ -100,10 +107,9 @@ function roomsForNotable(request: RingLayoutRequest, geometry: RingGeometry, aro
     ? triesIn([smallestRoom], around, overArrows)
     : triesIn([...usualRooms, smallestRoom], around);
   const rooms = new Map<string, LabelRoom>();
-  [...notable, ...others.map(({ name }) => name)].forEach((name, rank) => {
+  [...notable, ...others.map(({ name }) => name)].forEach((name) => {
     const seat = around.seats.find((each) => each.name === name);
-    const isFirst = rank < Math.min(ALWAYS_LABELLED_COUNT, notable.length);
-    for (const { area, option } of isFirst ? triesForFirst : triesForOthers) {
+    for (const { area, option } of alwaysLabelled.includes(name) ? triesForFirst : triesForOthers) {
       const room = seat && roomBeside(seat, roomSizeOf(seat, option, request), rooms, area);
       if (!room) continue;
       rooms.set(name, room);
@@ -221,7 +227,7 @@ export function computeRingLayout(
     height,
     geometry,
     fullRadius: fullGeometry.ring,
-    head: Math.min(13, Math.max(6.5, geometry.ring * 0.13)),
+    head: Math.min(13, Math.max(6.5, geometry.ring * (nodes.length > MAX_NODES_WITH_MESSAGES ? 0.06 : 0.11))),
     dotScale: geometry.ring / 220,
     route: routeOnRing,
     ...(hasTrack(request) && { track: ringTrack }),

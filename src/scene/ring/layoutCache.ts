@@ -1,7 +1,7 @@
 // Caches the ring's layout, and recomputes it only when the stage's size or what it shows changes.
 // Boundary: no DOM.
 import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
-import { ALWAYS_LABELLED_COUNT } from '../diagram/bystanders';
+import { ALWAYS_LABELLED_COUNT, isBystander } from '../diagram/bystanders';
 import { isLongName, displayName } from '../diagram/abbreviations';
 import { conditionOf, hasSlots, nonMemberNames, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/input';
@@ -84,6 +84,15 @@ function notableNodes({ nodes, selection, whatIf, subject, data, key }: StageInp
     .map(({ name }) => name);
 }
 
+/** Returns the notable nodes, and the first few of them that the headline is about or that have lost writes. */
+function labelPriorities(input: StageInput): Pick<RingLayoutRequest, 'notable' | 'alwaysLabelled'> {
+  const notable = notableNodes(input);
+  const alwaysLabelled = notable
+    .slice(0, ALWAYS_LABELLED_COUNT)
+    .filter((name) => !isBystander(name, input) || input.data?.lost.some((loss) => loss.name === name));
+  return { notable, alwaysLabelled };
+}
+
 function updateAngles(cache: RingLayoutCache, { deployment, nodes, ring, playing }: StageInput): void {
   const nodesKey = `${deployment} ${nodes.map((node) => `${node.name}:${shardOf(node)}:${node.zone}`).join()}`;
   const slotArcs = largestSlotArcs(ring);
@@ -114,7 +123,7 @@ export function cachedRingLayout(
   const hasSameNodes = before?.nodes === nodes && before.ring === ring && before.playing === input.playing;
   if (!hasSameNodes) updateAngles(cache, input);
   cache.input = input;
-  const notable = cache.layout?.labelsAll ? [] : notableNodes(input);
+  const prioritiesKey = (): string => (cache.layout?.labelsAll ? '' : JSON.stringify(labelPriorities(input)));
   const roleCodes = nodes.map((node) =>
     hasSlots(node) ? 2 : node.role !== 'master' ? 0 : node.process === 'dead' ? 1 : 3,
   );
@@ -122,7 +131,7 @@ export function cachedRingLayout(
   const outsiders = [...nonMemberNames(nodes, deployment)];
   const layoutKey = `${roleCodes.join('')} ${largestRing} ${needsDataLine} ${outsiders.join()}`;
   if (cache.stageKey !== stageKey) cache.fullGeometry = null;
-  if (cache.layout && cache.fullGeometry && cache.layoutKey === `${layoutKey} ${notable.join()}`)
+  if (cache.layout && cache.fullGeometry && cache.layoutKey === `${layoutKey} ${prioritiesKey()}`)
     return cache.layout;
   const longNames = nodes.map(({ name }) => name).filter(isLongName);
   const request: RingLayoutRequest = {
@@ -137,11 +146,11 @@ export function cachedRingLayout(
     needsDataLine,
     chipShards,
     ...(viewSwitch && { viewSwitch }),
-    notable: notableNodes(input),
+    ...labelPriorities(input),
   };
   cache.stageKey = stageKey;
   cache.fullGeometry ??= chooseRingGeometry(request);
   cache.layout = computeRingLayout(request, cache.fullGeometry, largestRing);
-  cache.layoutKey = `${layoutKey} ${cache.layout.labelsAll ? '' : request.notable.join()}`;
+  cache.layoutKey = `${layoutKey} ${prioritiesKey()}`;
   return cache.layout;
 }

@@ -28,6 +28,8 @@ export interface RingLayoutRequest {
   readonly viewSwitch?: Box;
   /** The names of the nodes that get a label first when there is no room for all. */
   readonly notable: readonly string[];
+  /** Those of the notable nodes whose label may even lie on the ring. */
+  readonly alwaysLabelled: readonly string[];
 }
 
 /** The ring's inner radius, as a share of its outer one. The sizes below are in ring radii too. */

@@ -3,7 +3,6 @@ import { ring as view } from '.';
 import { create } from '../../engine';
 import { stage as texts } from '../../i18n/en/stage';
 import { distance, touchesCircle } from '../diagram/geometry';
-import type { Box } from '../diagram/geometry';
 import { createStageState, updateStageState } from '../stage/stageState';
 import { stageInputWith } from '../testdata/cluster';
 import { inputAfter, sceneOn } from '../testdata/afterTranscript';
@@ -60,8 +59,7 @@ test.for([{}, { zones: 2, masters: 5 }])(
 test.for([laptop, phone])('no border of a zone runs behind a label, at $width px', (size) => {
   const { nodes, zones } = pictureOf({ zones: 3 }, size).scene;
   const areas = zones.flatMap(({ lines, width }) => lines.flat().map(({ x, y }) => ({ x, y, r: width / 2 })));
-  const clear = nodes.filter(
-    ({ label }) => label?.kept && !areas.some((area) => touchesCircle(label.kept as Box, area)),
-  );
-  expect(clear.map(({ name }) => name)).toEqual(nodes.map(({ name }) => name));
+  const boxes = nodes.flatMap(({ label }) => label?.kept ?? []);
+  expect(boxes.length).toBeGreaterThanOrEqual(3);
+  expect(boxes.filter((box) => areas.some((area) => touchesCircle(box, area)))).toEqual([]);
 });

@@ -48,6 +48,8 @@ const labelPositions = Array.from(
   { length: 21 },
   (_, step) => 0.5 + Math.ceil(step / 2) * (step % 2 ? -0.04 : 0.04),
 );
+/** How far a label may be shifted sideways on its arrow, in halves of its width. */
+const labelShifts = [0, 0.7, -0.7];
 /** The penalties for an arrow's flaws, in the same unit as its length: px. */
 const costs = {
   noWords: 3000,
@@ -76,6 +78,14 @@ function samplePath(path: Path): Circle[] {
 
 const crosses = (dots: readonly Circle[], box: Box): boolean => dots.some((dot) => touchesCircle(box, dot));
 
+/** Whether a box reaches into the ring's band of slots, from inside or from outside. */
+function coversSlots(box: Box, { geometry }: Scene['layout']): boolean {
+  if (!geometry) return false;
+  const { x, y, ring, ringInner } = geometry;
+  const farthest = Math.hypot(Math.max(x - box.left, box.right - x), Math.max(y - box.top, box.bottom - y));
+  return farthest > ringInner && touchesCircle(box, { x, y, r: ring + 1 });
+}
+
 function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: ArrowSurroundings): boolean {
   return (
     box.left > 1 &&
@@ -101,16 +111,16 @@ function fitLabelOnPath(path: Path, wordings: readonly string[], room: ArrowSurr
   for (const text of wordings.slice(room.isBrief && wordings.length > 1 ? 1 : 0)) {
     const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
     const halfHeight = type.facts * 0.72;
-    for (const share of labelPositions) {
-      const { x, y } = pointAt(path, share);
-      const box = {
-        left: x - halfWidth,
-        right: x + halfWidth,
-        top: y - halfHeight,
-        bottom: y + halfHeight,
-      };
-      if (!crosses(ends, box) && isFree(box, room)) return { text, box };
-    }
+    const boxes = labelShifts.flatMap((shift) =>
+      labelPositions.map((share): Box => {
+        const { x, y } = pointAt(path, share);
+        const left = x + (shift - 1) * halfWidth;
+        return { left, right: left + 2 * halfWidth, top: y - halfHeight, bottom: y + halfHeight };
+      }),
+    );
+    const fits = (box: Box): boolean => !crosses(ends, box) && isFree(box, room);
+    const box = boxes.find((each) => !coversSlots(each, scene.layout) && fits(each)) ?? boxes.find(fits);
+    if (box) return { text, box };
   }
   return null;
 }

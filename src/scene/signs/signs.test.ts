@@ -22,13 +22,14 @@ const after = (transcript: string): StageInput => ({
   texts: catalogue.stage,
 });
 
-function drawn(transcript: string, view: StageView = ring) {
-  const staging = createStageState({ width: 1060, height: 670 }, estimateTextWidth, view);
+function drawn(transcript: string, view: StageView = ring, size = { width: 1060, height: 670 }) {
+  const staging = createStageState(size, estimateTextWidth, view);
   const { scene } = updateStageState(staging, after(transcript), 1);
   const { streams, arrows } = staging;
   return {
     scene,
     streams,
+    paths: arrows.map(({ path }) => path),
     flowing: streams.flatMap(({ server, dots, isStopped }) => (dots.length > 0 && !isStopped ? server : [])),
     crossed: streams.flatMap(({ server, crosses }) => (crosses.length > 0 ? server : [])),
     arrows: arrows
@@ -162,4 +163,23 @@ test('the lines of a MEET spread from one node to all', () => {
   };
   expect(linesAfter('1us')).toBe(0);
   expect(linesAfter('10s')).toBe(6);
+});
+
+test('the arrows to a silent master go around the ring, and not through its slots', () => {
+  const { scene, paths } = drawn(`${killed}; run for=2900ms`);
+  const { geometry } = scene.layout;
+  const radii = paths.flatMap(({ points }) => points.map((point) => distance(point, geometry ?? point)));
+  expect(paths).toHaveLength(2);
+  expect(Math.min(...radii)).toBeGreaterThan(geometry?.ring ?? Infinity);
+});
+
+test('among ten nodes, a phone draws two of the four arrows to a silent master', () => {
+  const silent = `${killed.replace('masters=3', 'masters=5')}; run for=2900ms`;
+  expect(drawn(silent).arrows).toHaveLength(4);
+  expect(drawn(silent, ring, { width: 390, height: 340 }).arrows).toHaveLength(2);
+});
+
+test('"no answer" does not stay at a failed master that has no replica', () => {
+  const { arrows } = drawn(`${killed.replace('replicas=1', 'replicas=0')}; run for=10s`);
+  expect(arrows.filter((arrow) => arrow.includes('noAnswer'))).toEqual([]);
 });
