@@ -41,6 +41,7 @@ function signsAt(triple: Triple, at: number): string[] {
     ...stage.streams.flatMap(({ server, crosses, isStopped }) =>
       isStopped || crosses.length > 0 ? `${server} fails` : [],
     ),
+    ...(stage.streams.length === 0 ? ['no streams'] : []),
     ...stage.arrows.map(({ kind }) => kind),
     ...scene.rays.map(({ kind }) => kind),
     ...scene.clients.flatMap(({ table }) => (table?.length ? 'slot table' : [])),
@@ -56,7 +57,13 @@ test.for([
   const stops = stopsFromPromotion(openPage(triple, 600_000));
   expect(stops.map(({ at }) => signsAt(triple, at))).toEqual([
     ['N is the new master'],
-    expect.arrayContaining(['Wrong server: N sends the client to N', 'request', 'moved', 'again']),
+    expect.arrayContaining([
+      'Wrong server: N sends the client to N',
+      'no streams',
+      'request',
+      'moved',
+      'again',
+    ]),
     ['N is the new master'],
   ]);
   for (const picture of stops.slice(1, 2)) checkInstant(picture, triple);
