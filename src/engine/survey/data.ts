@@ -37,6 +37,7 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
       ...(runsEmpty(name, views) && { isOnDisk: true }),
     })),
     ...recentLosses(run),
+    actionTargets: incidentOf(run).targets,
     disk: first && servers.length === 1 && !isSlotted ? diskOf(run, first) : null,
   };
 }

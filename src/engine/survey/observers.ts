@@ -37,6 +37,7 @@ import {
   followIncident,
   followOutage,
   rememberLosses,
+  rememberTargets,
   unexplainedTime,
 } from './incident';
 import type { Incident } from './incident';
@@ -185,14 +186,21 @@ export function createObservers(
       afterInput(stateOf(held.run).checkers, watch, process, input);
     },
     onAct(action, isRefused) {
-      if (!isRefused && (action.type === 'cut' || action.type === 'heal'))
-        followCuts(held.run, first, action);
-      if (!isRefused && action.type === 'add' && !action.sentinels) followAdd(scalingsOf(held.run), held.run);
-      if (!isRefused && action.type === 'workload' && action.connections !== undefined)
-        monitorOf(held.run).hasPool = action.connections > 0;
+      if (!isRefused) followAction(held.run, first, action);
       lookAtAll(!isRefused);
     },
   };
+}
+
+function followAction(run: RunState, config: Config, action: Action): void {
+  rememberTargets(incidentOf(run), run, action);
+  if (action.type === 'cut' || action.type === 'heal') {
+    followIsolation(monitorOf(run), run, config, action);
+    stateOf(run).network = { immutable: true, cuts: cutsIn(run) }; // V1
+  }
+  if (action.type === 'add' && !action.sentinels) followAdd(scalingsOf(run), run);
+  if (action.type === 'workload' && action.connections !== undefined)
+    monitorOf(run).hasPool = action.connections > 0;
 }
 
 function sampleLoad(run: RunState): void {
@@ -275,13 +283,6 @@ export function historyOf(run: RunState, index: number): PastCondition[] {
 
 export const monitorOf = (run: RunState): Monitor => stateOf(run).monitor;
 export const cutsOf = (run: RunState): readonly Cut[] => stateOf(run).network.cuts;
-
-/** V1. Updates the cuts after a `cut` or `heal`. */
-function followCuts(run: RunState, config: Config, action: Extract<Action, { type: 'cut' | 'heal' }>): void {
-  const state = stateOf(run);
-  followIsolation(state.monitor, run, config, action);
-  state.network = { immutable: true, cuts: cutsIn(run) };
-}
 
 export interface Service {
   /** The total time in which some client could not write to some slot, µs. */

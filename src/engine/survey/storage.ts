@@ -63,6 +63,7 @@ export function storageOf(run: RunState, followed: readonly string[]): StorageVi
   if (!only || only.cluster || others.length > 0) return undefined;
   const { server } = only;
   const { persistence } = server;
+  const { loaded } = persistence;
   const now = run.now as Instant;
   const isDead = only.status === 'dead';
   const written = withLabFiles(
@@ -78,5 +79,6 @@ export function storageOf(run: RunState, followed: readonly string[]): StorageVi
     hasSavePoints: !isDead && server.parameters.save !== '',
     isAppending: !isDead && persistence.aof.state !== 'off',
     loadedFrom: isDead ? null : loadedFrom(server, now),
+    lastLoad: loaded && !isDead ? { file: loaded.from, age: now - loaded.at } : null,
   };
 }

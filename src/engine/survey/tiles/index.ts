@@ -25,13 +25,15 @@ export type TileReader = (
 
 /** The most writes a second on one master that an eye can follow. */
 const FEW_PER_SECOND = 3;
-/** How many of the latest writes, per master, are used to measure whether the pace is a `surge`. */
+/** How many consecutive writes, per master, are used to measure whether the pace is a `surge`. */
 const SAMPLE = 40;
 
 function paceOf({ rate, reads, masters }: Config, writes: readonly Write[]): TilesView['pace'] {
   if (rate * (1 - reads) > FEW_PER_SECOND * masters) return 'many';
-  const tookUs = (writes.at(-1)?.at ?? 0) - (writes.at(-SAMPLE * masters)?.at ?? -Infinity);
-  return (SAMPLE * 1e6) / tookUs > 2 * FEW_PER_SECOND ? 'surge' : 'few';
+  const surgeUs = (SAMPLE * 1e6) / (2 * FEW_PER_SECOND);
+  const endsSurge = ({ at }: Write, index: number): boolean =>
+    index >= SAMPLE * masters - 1 && at - (writes[index + 1 - SAMPLE * masters] as Write).at < surgeUs;
+  return writes.some(endsSurge) ? 'surge' : 'few';
 }
 
 const longestKeyOf = (writes: readonly Write[]): string =>

@@ -28,6 +28,8 @@ export interface DataView {
   readonly disk: DiskView | null;
   /** Whether an entry of `lost` adds up writes that were lost at more than one instant. */
   readonly hasLostAgain: boolean;
+  /** The names of the servers in the latest action that has named any. */
+  readonly actionTargets?: readonly string[];
   /** Whether the workload is heavy: it uses a connection pool, or some server is slow or has much to do. */
   readonly isHeavy?: boolean;
   /** The world's `maxmemory` at time 0, as in redis.conf. */
@@ -139,7 +141,7 @@ export interface TilesView {
   readonly rows: readonly TileRow[];
   /**
    * How fast writes come. `few`: an eye can follow each. `many`: the world has a fast workload. `surge`: it
-   * began with few, and now gets many.
+   * began with few, and has got many since.
    */
   readonly pace: 'few' | 'surge' | 'many';
   /** The longest key of all remembered writes. Empty if `pace` is `many`. */

@@ -28,4 +28,6 @@ export interface StorageView {
   readonly isAppending: boolean;
   /** The file that a start is reading, or has just read. */
   readonly loadedFrom: 'rdb' | 'aof' | null;
+  /** The file from which the running server has started, and the time since then in µs. */
+  readonly lastLoad: { readonly file: 'rdb' | 'aof'; readonly age: number } | null;
 }
