@@ -6,6 +6,7 @@ import type { ServerView } from '../engine/survey/view';
 import type { ShareRefusal } from '../runs/share/refusal';
 import { actionNotes } from '../runs/transcript/testdata/anyAction';
 import type { Catalogue } from './index';
+import { noRelations } from '../engine/survey/noRelations';
 import type { ServerRoleLabel, StateKind } from './stage';
 import { clock, english, languageFor, loadCatalogue, noteText, plain, speedText, stamp } from './index';
 import { josa } from './josa';
@@ -195,7 +196,7 @@ describe('a node in words', () => {
     [replica, 'replica', 'up', 'replica of n1 | ', 'n1의 레플리카 | '],
     [replica, 'replica', 'behind', 'replica of n1 | 2 s behind', 'n1의 레플리카 | 2초 뒤처짐'],
     [{}, 'dead', 'unserved', 'dead | slots 0–5460 not served', '종료됨 | 슬롯 0–5460 서비스 중단'],
-    [{ slots: [] }, 'former', 'dead', 'former master | dead', '이전 마스터 | 종료됨'],
+    [{ slots: [], relations: noRelations }, 'former', 'dead', 'former master | dead', '이전 마스터 | 종료됨'],
     [{ zone: 'z2' }, 'master', 'serves', 'zone 2 · master | slots 0–5460', '존 2 · 마스터 | 슬롯 0–5460'],
   ])('is two lines beside it, without figures that nobody asked for', (some, standing, kind, en, ko) => {
     expect(told(english, some, standing, kind)).toBe(en);

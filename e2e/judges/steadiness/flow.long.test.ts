@@ -1,57 +1,87 @@
-// Flow holds still: from one frame to the next, no row moves and no tile changes its scale without a reason.
+// Flow holds still: without an action or a fault, no row folds or moves, the clients stay where they are, and the
+// tiles never return to a finer scale.
 import { expect, test } from 'vitest';
 import { sweep } from '../../../scripts/seeds';
 import { flow } from '../../../src/scene/flow';
 import type { FlowScene } from '../../../src/scene/flow/shapes';
-import { countWrites } from '../../../src/scene/flow/tileGrid';
 import type { FrameGeometry } from './compareFrames';
 import { playFrames } from './playFrames';
-import type { RunToPlay, StageRecording } from './playFrames';
-import { findingsIn, randomRunToPlay, scenario } from './runs';
+import type { RecordedFrame, RunToPlay } from './playFrames';
+import { SECOND, randomRunToPlay, scenario } from './runs';
+
+const CLIENTS = 'clients';
 
 /** A server's box reaches from its node to the end of the place for its caption. */
 function geometryOf({ layout, strips }: FlowScene): FrameGeometry {
-  const boxes = layout.islands
-    .flatMap(({ rows }) => rows)
+  const rows = layout.islands
+    .flatMap((island) => island.rows)
     .flatMap(({ names: [name = ''], label, strip, caption }) =>
       strip && caption ? [[name, { ...caption, left: layout.sizes.node, top: label.top }] as const] : [],
     );
+  const clients = layout.clients.map(({ nodes, box }) => [`${CLIENTS} of ${nodes[0]}`, box] as const);
   const marks = strips.map(
     ({ key, writesPerTile }) => [key, { unit: writesPerTile, placement: '' }] as const,
   );
-  const amounts = strips.map(({ key, tiles }) => [key, countWrites(tiles)] as const);
-  return { boxes: new Map(boxes), marks: new Map(marks), amounts: new Map(amounts) };
+  return { boxes: new Map([...rows, ...clients]), marks: new Map(marks), amounts: new Map() };
 }
 
-const play = (run: RunToPlay): StageRecording[] => playFrames(run, { view: flow, geometryOf });
-
-/** Returns the rows that move. The scale is judged apart, since a strip has far fewer marks than a card. */
-const movesIn = (recordings: readonly StageRecording[]): string[] =>
-  findingsIn(
-    recordings.map(({ stage, frames }) => ({
-      stage,
-      frames: frames.map((frame) => ({ ...frame, marks: new Map() })),
-    })),
+function changesBetween(before: RecordedFrame, now: RecordedFrame): string[] {
+  const rowsOf = ({ boxes }: RecordedFrame) => [...boxes.keys()].filter((name) => !name.startsWith(CLIENTS));
+  // A server that was folded needs a row once it is the master.
+  const unfoldsNewMaster = rowsOf(now).some(
+    (name) => !before.boxes.has(name) && now.masters.includes(name) && !before.masters.includes(name),
   );
+  if (before.actionsAndFaults !== now.actionsAndFaults || unfoldsNewMaster) return [];
+  if (rowsOf(before).join() !== rowsOf(now).join())
+    return [`the rows ${rowsOf(before).join()} become ${rowsOf(now).join()}`];
+  const moved = [...now.boxes].filter(
+    ([name, box]) => JSON.stringify(before.boxes.get(name) ?? box) !== JSON.stringify(box),
+  );
+  const finer = [...now.marks].filter(([name, { unit }]) => unit < (before.marks.get(name)?.unit ?? 0));
+  return [
+    ...moved.map(([name]) => `${name} moves`),
+    ...finer.map(([name, { unit }]) => `a tile of ${name} returns to ${unit} writes`),
+  ];
+}
+
+function findingsIn(run: RunToPlay): string[] {
+  return playFrames(run, { view: flow, geometryOf }).flatMap(({ stage, frames }) => {
+    expect(frames.some(({ marks }) => marks.size > 0)).toBe(true);
+    return frames
+      .flatMap((frame, at) =>
+        changesBetween(frames[at - 1] ?? frame, frame).map(
+          (change) => `${stage}, ${frame.at / SECOND} s: ${change}`,
+        ),
+      )
+      .slice(0, 3);
+  });
+}
+
+function withConfig(run: RunToPlay, changes: Partial<RunToPlay['config']>): RunToPlay {
+  return { ...run, config: { ...run.config, ...changes } };
+}
 
 const runs: Record<string, RunToPlay> = {
   'a partition': scenario('partition', 14),
   'a failover to a lagging replica': scenario('lagging-replica', 12, [3, 'kill n1']),
   'a failover by sentinels': scenario('sentinel', 10, [1, 'client c1 SET pet cat'], [2, 'kill n1']),
-  'a split brain': scenario('split-brain', 14),
+  'a split brain that heals': scenario('split-brain', 36, [16, 'heal']),
   'a restart from a snapshot': scenario('alone-rdb', 11, [8, 'kill n1'], [9, 'restart n1']),
+  'a replica that catches up': scenario('lagging-replica', 26, [1, 'cut n1 | n2'], [16, 'heal']),
+  'a surge of writes with an outage': withConfig(
+    scenario('alone-rdb', 20, [1, 'workload rate=200 reads=0%'], [3, 'freeze n1'], [14, 'thaw n1']),
+    { rate: 1 },
+  ),
+  'a large cluster whose master returns': withConfig(
+    scenario('partition', 18, [0.5, 'kill n3'], [8, 'heal'], [9, 'restart n3']),
+    { masters: 6 },
+  ),
 };
 
-test.for(Object.entries(runs))('%s holds still, and its tiles never return to a finer scale', ([, run]) => {
-  const recordings = play(run);
-  expect(movesIn(recordings)).toEqual([]);
-  for (const { stage, frames } of recordings) {
-    const units = frames.flatMap(({ marks }) => [...marks.values()].map(({ unit }) => unit));
-    expect(units, stage).not.toEqual([]);
-    expect(units, stage).toEqual(units.toSorted((a, b) => a - b));
-  }
+test.for(Object.entries(runs))('%s holds still', ([, run]) => {
+  expect(findingsIn(run)).toEqual([]);
 });
 
 test.for(sweep(40, 3))('a random run holds still: seed %i', (seed) => {
-  expect(movesIn(play(randomRunToPlay(seed)))).toEqual([]);
+  expect(findingsIn(randomRunToPlay(seed))).toEqual([]);
 });

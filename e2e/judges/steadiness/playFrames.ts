@@ -42,8 +42,24 @@ export interface RunToPlay extends Triple {
 
 export interface StageRecording {
   readonly stage: string;
-  readonly frames: (JudgedFrame & { readonly at: number; readonly isVote: boolean })[];
+  readonly frames: RecordedFrame[];
 }
+
+export interface RecordedFrame extends JudgedFrame {
+  readonly at: number;
+  readonly isVote: boolean;
+  /** The actions and faults so far, the servers' shards and the followed keys, as a text to compare. */
+  readonly actionsAndFaults: string;
+  readonly masters: readonly string[];
+}
+
+const actionsAndFaultsOf = ({ at, nodes, deployment, cuts, key }: StageInput, { timeline }: Triple): string =>
+  JSON.stringify([
+    timeline.filter((action) => action.at <= at).length,
+    nodes.map((node) => [node.name, node.process, isServer(node) && deployment === 'cluster' && node.shard]),
+    cuts,
+    key?.names ?? key?.name,
+  ]);
 
 function layoutReasonsOf(input: StageInput, { boxes }: FrameGeometry, { timeline }: Triple): string {
   const { at, nodes, deployment, cuts, key, data } = input;
@@ -157,6 +173,8 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
         isVote: input.nodes.some((node) => isServer(node) && node.election?.phase === 'waitingVotes'),
         peakAmount: Math.max(frames.at(-1)?.peakAmount ?? 0, ...geometry.amounts.values()),
         layoutReasons: layoutReasonsOf(input, geometry, triple),
+        actionsAndFaults: actionsAndFaultsOf(input, triple),
+        masters: input.nodes.flatMap(({ name, role }) => (role === 'master' ? name : [])),
         roles: JSON.stringify([input.ring.map(({ owner }) => owner), input.nodes.map(({ role }) => role)]),
       });
     });

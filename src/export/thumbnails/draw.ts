@@ -54,7 +54,10 @@ export function* drawThumbnail(
 ): Work<Thumbnail> {
   const view = stageViews[viewName];
   const staging = createStageState(viewName === 'flow' ? NARROW_STAGE : SIZE, estimateTextWidth, view);
-  const input = { ...inputFrom(yield* watcher.momentAt(at), catalogue), exchanges: [], isStill: true };
+  const given = inputFrom(yield* watcher.momentAt(at), catalogue);
+  // The line of a network cut leaves no gap for words that are not drawn.
+  const texts = { ...given.texts, flow: { ...given.texts.flow, cut: () => '' } };
+  const input = { ...given, texts, exchanges: [], isStill: true };
   const first = drawVirtualSvg(staging, input);
   const wanted = view.wants?.(first.scene.layout);
   const { root, scene } = wanted

@@ -6,7 +6,7 @@ export const flow: FlowTexts = {
   clients: 'clients',
   sameClients: ['same', 'clients'],
   cut: (oneWay) => (oneWay ? 'network cut one way' : 'network cut'),
-  scale: (writes) => `1 tile = up to ${count(writes, 'write', 'writes')}`,
+  scale: (writes) => (writes === 1 ? '1 tile = 1 write' : `1 tile = up to ${number(writes)} writes`),
   delay: (us) => [`link delay ${length(us)}`, `delay ${length(us)}`],
   packetLoss: (percent) => [`link drops ${percent}% of packets`, `${percent}% packet loss`, 'lossy link'],
   initial: ['older writes', 'earlier', '…'],
@@ -67,5 +67,7 @@ export const flow: FlowTexts = {
     areMasters
       ? count(others, 'other master', 'other masters')
       : count(others, 'other server', 'other servers'),
+  report: (from, about) => `${from} reports ${about} as down`,
+  inZones: (zones) => `in ${zones.length > 1 ? 'zones' : 'zone'} ${zones.join(', ')}`,
   shown: (shown) => `${number(shown)} shown`,
 };

@@ -188,7 +188,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   ],
   deposed: () => ['does not know it yet', 'unaware'],
   stillWrites: () => ['still takes writes', 'takes writes'],
-  someWrites: () => ['takes some writes'],
+  someWrites: () => ['takes some writes', 'takes writes'],
   allWrites: () => ['takes all writes'],
   noWrites: () => ['no client writes to it', 'gets no writes'],
   barred: () => ['cut off from a client', 'client cut off'],
@@ -258,7 +258,9 @@ export const stage: StageTexts = {
         ? node.master === null || (node.zone !== null && standing === 'replica')
           ? 'replica'
           : `replica of ${node.master}`
-        : roles[standing],
+        : standing === 'former' && ['all', 'some'].includes(node.relations.writers ?? '')
+          ? 'old master' // it still acts as one
+          : roles[standing],
     ),
   state: withTimer(states, timers),
   segment: ([first, last], owner, isServed) =>

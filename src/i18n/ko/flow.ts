@@ -6,7 +6,7 @@ export const flow: FlowTexts = {
   clients: '클라이언트',
   sameClients: ['같은', '클라이언트'],
   cut: (oneWay) => (oneWay ? '네트워크 단방향 단절' : '네트워크 단절'),
-  scale: (writes) => `타일 1개 = 쓰기 최대 ${number(writes)}개`,
+  scale: (writes) => `타일 1개 = 쓰기 ${writes === 1 ? '' : '최대 '}${number(writes)}개`,
   delay: (us) => [`링크 지연 ${length(us)}`, `지연 ${length(us)}`],
   packetLoss: (percent) => [`패킷 손실 ${percent}%`, `손실 ${percent}%`],
   initial: ['이전 쓰기', '이전', '…'],
@@ -56,5 +56,7 @@ export const flow: FlowTexts = {
   outside: '클러스터 밖',
   noClients: ['클라이언트', '없음'],
   others: (others, areMasters) => `다른 ${areMasters ? '마스터' : '서버'} ${number(others)}대`,
+  report: (from, about) => `${from}: ${about} 장애 보고`,
+  inZones: (zones) => `존 ${zones.join(', ')}에 있음`,
   shown: (shown) => `${number(shown)}대만 표시`,
 };

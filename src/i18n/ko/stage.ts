@@ -194,7 +194,7 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   ],
   deposed: () => ['새 마스터를 아직 감지 못함', '페일오버 미감지'],
   stillWrites: () => ['아직 쓰기를 받음'],
-  someWrites: () => ['일부 쓰기 처리'],
+  someWrites: () => ['일부 쓰기 처리', '쓰기 처리'],
   allWrites: () => ['모든 쓰기 처리'],
   noWrites: () => ['처리하는 쓰기 없음', '쓰기 없음'],
   barred: () => ['클라이언트와 단절', '클라이언트 단절'],

@@ -52,8 +52,15 @@ function rdbIconOn(
     : { file: { ...pointAt(path, margin + share * (1 - 2 * margin)), size } };
 }
 
-/** Returns an arrow for each replica, from its master. There is none if either of the two is dead. */
-export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
+/**
+ * Returns an arrow for each replica, from its master. There is none if either of the two is dead. `signShareOn`
+ * gives the place of an arrow's scissors or clock, as a share of its path.
+ */
+export function linkShapes(
+  input: StageInput,
+  layout: Layout,
+  signShareOn: (path: Path) => number = () => 0.5,
+): LinkShape[] {
   const { nodes, cuts, metrics, selection, texts } = input;
   const { seats, head } = layout;
   const isCut = createCutTest(cuts);
@@ -75,8 +82,9 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
     const state = linkStateOf(node, behind, isCut(master, name));
     const gap = state === 'behind' || state === 'parted' ? Math.min(0.3, 11 / length) : 0;
     const copied = state === 'copying' ? (node.copying ?? 0) * shaftEnd : 0;
-    const middle = pointAt(path, 0.5);
-    const before = pointAt(path, 0.46);
+    const share = signShareOn(path);
+    const middle = pointAt(path, share);
+    const before = pointAt(path, share - 0.04);
     const selectionName = linkName(master, name);
     return [
       {
@@ -92,7 +100,7 @@ export function linkShapes(input: StageInput, layout: Layout): LinkShape[] {
         way: pathThrough(path.points),
         shaft:
           gap > 0
-            ? subpathData(path, 0, 0.5 - gap) + subpathData(path, 0.5 + gap, shaftEnd)
+            ? subpathData(path, 0, share - gap) + subpathData(path, share + gap, shaftEnd)
             : subpathData(path, copied, shaftEnd),
         copied: copied > 0 ? subpathData(path, 0, copied) : '',
         head: hasHead

@@ -117,14 +117,15 @@ type RoleSpecificFields = Pick<
 function masterStanding(
   node: ServerView,
   { outsiders }: StatusContext,
-  { subject, nodes }: StageInput,
+  { subject, nodes, deployment }: StageInput,
 ): ServerRoleLabel {
   if (outsiders.has(node.name)) return node.scaling?.hasLeft ? 'left' : 'spare';
   if (!isPromoted(node, nodes)) return 'master';
   const isPredecessorDead = nodes.some(
     (old) => old.role === 'master' && old.shard === node.shard && old.process === 'dead',
   );
-  return isPredecessorDead || subject?.nodes.includes(node.name) ? 'promoted' : 'master';
+  const isNews = isPredecessorDead || deployment !== 'cluster' || subject?.nodes.includes(node.name);
+  return isNews ? 'promoted' : 'master';
 }
 
 const migrationRoleText = ({ name }: ServerView, { subject, texts }: StageInput): string | undefined =>

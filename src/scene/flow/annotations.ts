@@ -1,5 +1,8 @@
 // Computes Flow's texts other than server labels: the label of a shared row, and notes on what is not drawn.
 // Pure.
+import { zoneName } from '../../i18n/stage';
+import { displayName } from '../diagram/abbreviations';
+import { arrowMessagesIn } from '../diagram/arrowMessages';
 import type { LabelLine, TextShape } from '../diagram/shapes';
 import type { FlowSceneRequest } from './clients';
 import type { PlacedRow } from './layoutTypes';
@@ -21,10 +24,25 @@ function sharedRowLines({ names, label }: PlacedRow, request: FlowSceneRequest):
   );
   if (measure(title, 'strong', type.title) > label.right - label.left)
     return drawnCount < names.length ? [{ text: `+${names.length - drawnCount}`, tone: 'ink' }] : [];
-  return [
-    { text: title, tone: 'ink' },
+  const report = arrowMessagesIn(input, []).find(
+    ({ kind, from, to }) => kind === 'report' && names.includes(from) && names.includes(to),
+  );
+  const zones = layout.zones.length > 0 ? [...new Set(members.flatMap(({ zone }) => zone ?? []))] : [];
+  const notes: LabelLine[] = [
+    ...(report?.about
+      ? [
+          {
+            text: flow.report(displayName(report.from), displayName(report.about)),
+            tone: 'suspected' as const,
+          },
+        ]
+      : []),
     ...(drawnCount < names.length ? [{ text: flow.shown(drawnCount), tone: 'quiet' as const }] : []),
+    ...(zones.length > 0
+      ? [{ text: flow.inZones(zones.map(zoneName).toSorted()), tone: 'quiet' as const }]
+      : []),
   ];
+  return [{ text: title, tone: 'ink' }, ...notes];
 }
 
 export function sharedRowLabel(row: PlacedRow, request: FlowSceneRequest): FlowAnnotations {
@@ -58,11 +76,11 @@ export function sharedRowLabel(row: PlacedRow, request: FlowSceneRequest): FlowA
  * a partition has cut off from them.
  */
 export function absenceNotes({ input, layout, type }: FlowSceneRequest): TextShape[] {
-  const { left, client } = layout.sizes;
+  const { left, client, node, master } = layout.sizes;
   const style = { tone: 'quiet', isStrong: false, size: type.facts, anchor: 'middle' } as const;
   const hasNoClients = ({ kind, names: [name = ''] }: PlacedRow): boolean =>
     kind === 'server' &&
-    input.nodes.some((node) => node.name === name && node.role === 'master' && node.process === 'up') &&
+    input.nodes.some((each) => each.name === name && each.role === 'master' && each.process === 'up') &&
     layout.clients.every(({ nodes }) => !nodes.includes(name));
   const hasRoom = layout.islands.length > 1 && client > type.facts * 4;
   const rowsWithoutClients = hasRoom
@@ -75,7 +93,7 @@ export function absenceNotes({ input, layout, type }: FlowSceneRequest): TextSha
         ...style,
         key: `clients ${names[0]} ${at}`,
         text,
-        x: left + client / 2,
+        x: Math.max(left + client / 2, (left + node - master * 1.6) / 2),
         y: y + (at - 0.5) * type.line,
       })),
     ),

@@ -153,7 +153,7 @@ function fitCaptions(captions: readonly Caption[], box: Box, { type, measure }: 
 
 /**
  * Writes captions into the place that a row reserves for them. In the column after the strips, a dotted line
- * leads to distant tiles. Below a strip, a bracket marks the tiles.
+ * leads to distant tiles. A bracket marks the tiles of a caption below the strip, and lost tiles that others follow.
  */
 export function placeCaptions(
   captions: readonly Caption[],
@@ -165,7 +165,7 @@ export function placeCaptions(
   const lines = box ? fitCaptions(captions, box, request) : [];
   const [first] = lines;
   if (!box || !first) return { texts: [], strokes: [] };
-  const { tiles, tone, outline } = first.caption;
+  const { tiles, tone, outline, pile } = first.caption;
   const isBelow = layout.sizes.caption === null;
   const left = Math.min(...tiles.map(({ x }) => x));
   const right = Math.max(...tiles.map(({ x, width }) => x + width));
@@ -185,11 +185,11 @@ export function placeCaptions(
   }));
   const strokes = [...new Set(lines.flatMap(({ caption }) => caption.outline ?? []))];
   if (tiles.length === 0) return { texts, strokes };
-  if (isBelow && !outline) {
+  const isLast = strip.tiles.every(({ x }) => x < right);
+  if (isBelow ? !outline : pile === 'lost' && !isLast) {
     const path = `M${roundToTenth(left)},${roundToTenth(strip.box.bottom + BRACKET_HEIGHT_PX - 4)}v3H${roundToTenth(right)}v-3`;
     strokes.push({ kind: 'bracket', path, tone });
   }
-  const isLast = strip.tiles.every(({ x }) => x < right);
   if (!isBelow && isLast && box.left - right > MIN_LEADER_EM * type.facts) {
     const path = `M${roundToTenth(right + type.facts * 0.7)},${roundToTenth(middle)}H${roundToTenth(box.left - type.facts * 0.6)}`;
     strokes.push({ kind: 'leader', path, tone });
@@ -197,12 +197,16 @@ export function placeCaptions(
   return { texts, strokes };
 }
 
-/** Returns the legend above the strips, which says how many writes a tile stands for, if more than one. */
+/** Returns the legend above the strips, which says how many writes a tile stands for. */
 export function scaleLegend(strips: readonly StripShape[], request: FlowSceneRequest): TextShape[] {
   const { input, layout, type, measure } = request;
   const [island] = layout.islands;
   const writesPerTile = strips.find(({ tiles }) => tiles.some(({ place }) => place >= 0))?.writesPerTile ?? 1;
-  if (!island || writesPerTile === 1) return [];
+  // Without a legend, the number on a head could be taken for keys.
+  const countsFolded = strips.some(({ tiles }) =>
+    tiles.some(({ place, text }) => place < 0 && text.startsWith('+')),
+  );
+  if (!island || (writesPerTile === 1 && !countsFolded)) return [];
   const { isWide, strip, right, label, tile } = layout.sizes;
   const text = input.texts.flow.scale(writesPerTile);
   const width = measure(text, 'plain', type.mono);

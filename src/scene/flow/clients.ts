@@ -16,7 +16,7 @@ import type { RayKind, RayShape } from '../diagram/shapes';
 import type { Exchange, ServerView, StageInput } from '../diagram/input';
 import type { StreamCourse } from '../signs/traffic';
 import type { ViewLayoutRequest, SceneRequest } from '../stage/view';
-import type { FlowLayout, PlacedClients, PlacedIsland } from './layoutTypes';
+import type { FlowLayout, PlacedClients, PlacedIsland, PlacedRow } from './layoutTypes';
 import { calloutPill } from './callout';
 import type { FlowSizes } from './sizes';
 import { bandAlong, straightPath } from '../diagram/paths';
@@ -25,6 +25,8 @@ import { arrowMessagesIn } from '../diagram/arrowMessages';
 import { requestsByServer } from '../diagram/requests';
 
 export type FlowSceneRequest = SceneRequest<FlowLayout>;
+
+const MAX_ARROW_SLOPE = 2;
 
 const receivesWrites = ({ relations: { writers } }: ServerView): boolean =>
   writers === 'all' || writers === 'some';
@@ -47,7 +49,10 @@ function writeTargets(servers: readonly ServerView[], { deployment, ring }: Stag
   return choices.find(({ length }) => length > 0) ?? [];
 }
 
-/** Returns a box for the clients of each island that has some, level with the masters that they write to. */
+/**
+ * Returns a box for the clients of each island that has some. It is level with the first row, or in a cluster
+ * midway between the first rows of the shards, so that a promotion does not move it.
+ */
 export function placeClientBoxes(
   islands: readonly PlacedIsland[],
   sizes: FlowSizes,
@@ -75,8 +80,13 @@ export function placeClientBoxes(
       serverRows.length === 0
     )
       return [];
-    const masterYs = serverRows.filter((row) => masters.includes(row.names[0] ?? '')).map(({ y }) => y);
-    const [first = rows[0]?.y ?? (box.top + box.bottom) / 2, last = first] = [masterYs[0], masterYs.at(-1)];
+    const shardOf = ({ names: [name] }: PlacedRow) =>
+      input.deployment === 'cluster' ? servers.find((node) => node.name === name)?.shard : 0;
+    const levels = serverRows
+      .filter((row) => row === serverRows.find((each) => shardOf(each) === shardOf(row)))
+      .map(({ y }) => y);
+    const first = levels[0] ?? rows[0]?.y ?? (box.top + box.bottom) / 2;
+    const last = levels.at(-1) ?? first;
     const top = (first + last - height) / 2;
     return {
       names,
@@ -118,7 +128,7 @@ function steadyRayKind(
 }
 
 /**
- * Whether a request is too ordinary to draw: a workload request that a master serves or that concerns no row,
+ * Whether a request is too ordinary to draw: a workload request that a master serves or that concerns neither a row nor the headline,
  * or a plain OK to a command without a key.
  */
 function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowSceneRequest): boolean {
@@ -127,14 +137,26 @@ function isRoutine({ client, key, hops }: Exchange, { input, layout }: FlowScene
   const roleOf = (name: string) => input.nodes.find((node) => node.name === name)?.role;
   return (
     hops.every(({ to, how }) => roleOf(to) === 'master' && (how === 'ok' || how === 'waiting')) ||
-    hops.every(({ to }) => roleOf(to) !== 'sentinel' && !layout.labels.has(to))
+    hops.every(
+      ({ to }) => roleOf(to) !== 'sentinel' && !layout.labels.has(to) && !input.subject?.nodes.includes(to),
+    )
   );
 }
 
-function arrowToServer(server: string, { box }: Pick<PlacedClients, 'box'>, { seats, sizes }: FlowLayout) {
+function arrowToServer(
+  server: string,
+  { box }: Pick<PlacedClients, 'box'>,
+  { seats, sizes, clients }: FlowLayout,
+) {
   const seat = seats.get(server);
   if (!seat || seat.shard < 0) return undefined;
-  if (seat.x === sizes.node) return clientArrowEnds(box, seat);
+  if (seat.x === sizes.node) {
+    const [from, to] = clientArrowEnds(box, seat);
+    // A steep arrow would run along the replication arrows, so it begins below the box if no other card is there.
+    const isSteep = to.y - from.y > MAX_ARROW_SLOPE * (to.x - from.x);
+    const isOnlyCard = clients.every(({ names }) => names.length <= 1);
+    return [isSteep && isOnlyCard ? { x: (box.left + box.right) / 2, y: box.bottom + 6 } : from, to] as const;
+  }
   return [clientArrowEnds(box, seat)[0], { x: seat.x - seat.r * 0.6, y: seat.y - seat.r * 1.2 }] as const; // above the others in its row
 }
 
@@ -184,8 +206,8 @@ function steadyRays(
       node.relations.replaced && requests.size > 0 && !requests.has(node.index) && !receivesWrites(node);
     if (!line || isAbandoned) return [];
     const kind = steadyRayKind(node, placed, input);
-    // The lane of a stream takes the place of the arrow.
-    if (kind === 'again' && requests.has(node.index) && placed.names.some(isTrafficName)) return [];
+    // The lane of a stream takes the place of the arrow. Its crosses show the requests that fail.
+    if (requests.has(node.index) && placed.names.some(isTrafficName)) return [];
     return {
       key: `to ${server}`,
       kind,

@@ -1,14 +1,32 @@
 // Computes the shapes (walls) that show network cuts in Flow: a line between two sides of a partition, and a
 // crossed line for a cut link that is not a replication arrow. Pure.
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
-import { roundToTenth } from '../diagram/geometry';
-import { pathLength } from '../diagram/paths';
+import { distance, roundToTenth } from '../diagram/geometry';
+import type { NodePosition } from '../diagram/layout';
+import { pathLength, pointAt } from '../diagram/paths';
+import type { Path } from '../diagram/paths';
 import type { LinkShape, CutShape } from '../diagram/shapes';
 import type { FlowSceneRequest } from './clients';
-import { placeCutSigns } from './cutSigns';
+import type { FlowLayout } from './layoutTypes';
 import { routeCutLink } from './routes';
 import { isPartition } from './rows';
 import { MAX_CUT_LINKS, cutLinkShape, cutLinksOf, cutShapeDefaults } from '../signs/cuts';
+
+/**
+ * Returns the place of the scissors or the clock on a replication arrow, as a share of its path. The sign is on
+ * the line of a partition that the arrow crosses, or else in the gap between the replica's row and the next.
+ */
+export function linkSignShare(path: Path, { islands, sizes }: FlowLayout): number {
+  const from = pointAt(path, 0).y;
+  const to = pointAt(path, 1).y;
+  const crossing = islands
+    .slice(1)
+    .map(({ box }, at) => (((islands[at]?.box.bottom ?? 0) + box.top) / 2 - from) / (to - from))
+    .find((share) => share > 0 && share < 1);
+  if (crossing === undefined) return Math.max(0.5, 1 - sizes.rowHeight / 2 / pathLength(path));
+  // A curved end makes the path longer than its height.
+  return crossing + (from + crossing * (to - from) - pointAt(path, crossing).y) / (to - from);
+}
 
 function partitionLines({ input, layout, type, measure }: FlowSceneRequest): CutShape[] {
   const { left } = layout.sizes;
@@ -17,7 +35,7 @@ function partitionLines({ input, layout, type, measure }: FlowSceneRequest): Cut
     const above = layout.islands[at - 1];
     if (!border || !above) return [];
     const text = input.texts.flow.cut(border.letsIn || border.letsOut);
-    const half = measure(text, 'strong', type.facts) / 2 + type.facts;
+    const half = text ? measure(text, 'strong', type.facts) / 2 + type.facts : 0;
     const x = Math.max((layout.sizes.label + layout.sizes.right) / 2, left + half);
     const y = roundToTenth((above.box.bottom + box.top) / 2);
     const path = `M${roundToTenth(left)},${y}H${roundToTenth(x - half)}M${roundToTenth(x + half)},${y}H${roundToTenth(right)}`;
@@ -26,8 +44,29 @@ function partitionLines({ input, layout, type, measure }: FlowSceneRequest): Cut
   });
 }
 
+/**
+ * Returns the place of a cut link's sign, as a share of its path. The sign is beside the sentinel at one end,
+ * above the server in a shared row, or in the gap above the lower of two rows.
+ */
+function signShareOn(
+  path: Path,
+  from: NodePosition,
+  to: NodePosition,
+  { layout, type }: FlowSceneRequest,
+): number {
+  const near = (end: NodePosition, px: number): number => {
+    const share = Math.min(0.5, px / pathLength(path));
+    return end === from ? share : 1 - share;
+  };
+  const [sentinel, otherSentinel] = [from, to].filter(({ shard }) => shard < 0);
+  if (sentinel) return otherSentinel ? 0.5 : near(sentinel, type.facts);
+  if (from.y === to.y) return 0.5;
+  if (from.x !== to.x) return near(from.x > to.x ? from : to, type.facts * 1.6);
+  return near(from.y > to.y ? from : to, layout.sizes.rowHeight / 2);
+}
+
 function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]): CutShape[] {
-  const { input, layout } = request;
+  const { input, layout, type } = request;
   const { links, borders } = networkPartitionOf(input.cuts, input.nodes);
   const isCut = createCutTest(input.cuts);
   const dead = new Set(input.nodes.flatMap(({ name, process }) => (process === 'dead' ? name : [])));
@@ -40,18 +79,17 @@ function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]):
     .flatMap(([a, b]) => {
       const [from, to] = [a, b].map((name) => layout.seats.get(name));
       if (!from || !to || dead.has(a) || dead.has(b)) return [];
-      const sentinels = [from, to].filter(({ shard }) => shard < 0);
-      const sentinel = sentinels.length === 1 ? sentinels[0] : undefined;
-      return { a, b, path: routeCutLink(from, to, layout), sentinel, end: sentinel === to ? 1 : -1 };
+      const path = routeCutLink(from, to, layout);
+      return cutLinkShape([a, b], path, signShareOn(path, from, to, request), input.cuts);
     })
     .slice(0, MAX_CUT_LINKS);
-  const paths = lines.flatMap(({ path, sentinel }) => (sentinel ? [] : path));
-  const shares = placeCutSigns(paths, arrows, request);
-  return lines.map(({ a, b, path, sentinel, end }, at) => {
-    // The lines of sentinels merge, so each sentinel gets one sign, at its own end.
-    const hasSignAlready = sentinel && lines.slice(0, at).some((line) => line.sentinel === sentinel);
-    const share = shares.get(path) ?? 0.5 + end * (0.5 - request.type.facts / pathLength(path));
-    return { ...cutLinkShape([a, b], path, share, input.cuts), ...(hasSignAlready && { signs: [] }) };
+  // Lines that merge share one sign.
+  return lines.map((line, at) => {
+    const earlier = lines.slice(0, at).flatMap(({ signs }) => signs);
+    const signs = line.signs.filter((sign) =>
+      earlier.every((other) => distance(sign, other) > type.facts * 1.4),
+    );
+    return { ...line, signs };
   });
 }
 

@@ -62,7 +62,7 @@ function renderTile(
     .attr('x', w / 2)
     .attr('y', h / 2)
     .attr('font-size', size);
-  setTextContent(textElement.attr('class', isNamed ? 'hs-mono' : null).node(), text);
+  setTextContent(textElement.attr('class', isNamed || text === '…' ? 'hs-mono' : null).node(), text);
 }
 
 function slideTile(element: Element, from: Point, to: Point): void {

@@ -32,7 +32,8 @@ test('[W16] a write that no replica has is only on its master, and is lost with 
   );
   expect(told(scene)).toEqual(['n1: a missing, b lost', 'n2: a only-here, c only-here dot']);
   const [old, promoted] = scene.strips.map(({ tiles }) => tiles.map(({ x }) => x));
-  expect(old).toEqual(promoted);
+  // No write stands below the lost one, where it would pass for a copy.
+  expect([promoted?.[0], Math.sign((promoted?.[1] ?? 0) - (old?.[1] ?? 0))]).toEqual([old?.[0], 1]);
 });
 
 const split = after(
@@ -50,6 +51,13 @@ test('[W16] a partition is two islands, its tiles add up to the counter, and rea
   expect(atRisk.length).toBeGreaterThan(1);
   expect(atRisk.reduce((sum, { writes }) => sum + writes, 0)).toBe(split.survey().totals.writesAtRisk);
   expect(split.checkpoint()).toEqual(before);
+});
+
+test('in a split brain, the labels name both masters, also on a phone', () => {
+  const roles = flowOf(split, { width: 390, height: 400 }).nodes.flatMap(({ crowned, label }) =>
+    crowned ? (label?.lines[0]?.text.split(' · ')[0] ?? '') : [],
+  );
+  expect(roles).toEqual(['old master', 'new master']);
 });
 
 test('the clients beside a master reach it, although those beyond the cut do not', () => {

@@ -6,7 +6,7 @@ import type { StageView } from '../stage/view';
 import { flowArrows, flowOccupiedBoxes } from './arrows';
 import { flowStreamTo } from './clients';
 import { drawFlow } from './draw';
-import { createFlowLayout } from './layout';
+import { createFlowLayout, replicationLane } from './layout';
 import type { FlowLayout } from './layoutTypes';
 import { MAX_SERVER_ROWS } from './rows';
 import { flowScene } from './scene';
@@ -41,8 +41,8 @@ export const flow: StageView<FlowLayout, FlowScene> = {
     );
     return [...zoneTargets(texts, typography), ...disks, ...keys];
   },
-  // Returns the boxes that the labels of arrows must not overlap.
-  occupied: flowOccupiedBoxes,
+  // Returns the boxes that the labels of streams must not overlap.
+  occupied: (scene, letters) => [...flowOccupiedBoxes(scene, letters), replicationLane(scene.layout)],
   placesShown: ({ layout }) => layout.zones.map(({ name }) => name),
   // Returns the height of a bare figure in px, which is the same at every width.
   bareHeight({ nodes, deployment, data, isParted }) {

@@ -35,12 +35,15 @@ function labelOf(
         right - left <= extent &&
         !(chip && chip.box.left < right + 4 && chip.box.top < bottom && top + 1 < chip.box.bottom),
     );
-  return (
-    labelWordings(worded)
-      .filter(({ lines }) => lines.length > 0 && lines.length <= maxLines)
-      .map(placed)
-      .find(fits) ?? null
-  );
+  const fitting = labelWordings(worded)
+    .filter(({ lines }) => lines.length > 0 && lines.length <= maxLines)
+    .map(placed)
+    .filter(fits);
+  // While there are two masters, their roles matter more than their states.
+  const isRival = worded.shape.isPromoted || worded.status.kind === 'stillWrites';
+  const hasRole = ({ lines }: NodeLabel): boolean =>
+    worded.titles.some((title) => lines[0]?.text.startsWith(title));
+  return (isRival ? fitting.find(hasRole) : undefined) ?? fitting[0] ?? null;
 }
 
 export function labelledNodes(

@@ -161,13 +161,21 @@ function occupiedBoxes(rows: readonly PlacedRow[], { node, master }: FlowSizes):
   ];
 }
 
+/** Returns the box in which the replication arrows run, left of the nodes. */
+export const replicationLane = ({ sizes: { node, master }, height }: FlowLayout): Box => ({
+  left: node - master * 1.35 - 12,
+  right: node,
+  top: 0,
+  bottom: height,
+});
+
 /**
  * Returns the left and right edges of a zone's box. It begins left of the replication arrows, and leaves out
  * the clients, which are in no zone.
  */
-const zoneEdges = ({ node, master, outer, left, client, isWide }: FlowSizes) => ({
+const zoneEdges = ({ node, master, outer, left, client }: FlowSizes) => ({
   left: Math.max(left + client + (client > 0 ? 4 : -2), node - master * 1.35 - 20),
-  right: outer[1] - (isWide ? 6 : 2),
+  right: outer[1] - (left - outer[0]) * 0.8,
 });
 
 function diskBox(
@@ -187,15 +195,11 @@ function diskBox(
   return { left, right: sizes.right, top: found.y - half, bottom };
 }
 
-function measureLayout(request: ViewLayoutRequest, before: FlowLayout | null) {
+function measureLayout(request: ViewLayoutRequest) {
   const { input, size, type, measure } = request;
   const sentinels = input.nodes.filter(isSentinel).filter(({ name }) => input.only?.includes(name) ?? true);
   const sentinelRadius = radiusForNames(sentinels, type);
-  const {
-    pitch: rowHeight,
-    stacked,
-    servers,
-  } = stackRows(request, before?.tiles.servers ?? [], sentinelRadius);
+  const { pitch: rowHeight, stacked, servers } = stackRows(request, sentinelRadius);
   const baseSizes = computeFlowSizes(size.width, rowHeight, type, {
     word: measure(input.texts.flow.clients, 'strong', type.facts),
     radius: radiusForNames(input.nodes, type),
@@ -217,19 +221,12 @@ function measureLayout(request: ViewLayoutRequest, before: FlowLayout | null) {
   const zones = bands.flatMap(({ zone, top, bottom }) =>
     zone ? { ...zone, box: { ...zoneEdges(sizes), top, bottom } } : [],
   );
-  return { pitch: rowHeight, stacked, servers, sizes, watchers: sentinelColumns, zones };
+  return { rowHeight, stacked, servers, sizes, sentinelColumns, zones };
 }
 
-export function computeFlowLayout(request: ViewLayoutRequest, before: FlowLayout | null): FlowLayout {
+export function computeFlowLayout(request: ViewLayoutRequest): FlowLayout {
   const { size } = request;
-  const {
-    pitch: rowHeight,
-    stacked,
-    servers,
-    sizes,
-    watchers: sentinelColumns,
-    zones,
-  } = measureLayout(request, before);
+  const { rowHeight, stacked, servers, sizes, sentinelColumns, zones } = measureLayout(request);
   const rowsByIsland = stacked.map(({ bands }) => placeRows(bands, sizes, request));
   const disk = diskBox(stacked, rowHeight, sizes, request);
   const all = rowsByIsland.flat();
@@ -277,6 +274,7 @@ const sameInput = (a: StageInput, b: StageInput): boolean =>
   ).every((part) => a[part] === b[part]) &&
   a.data?.disk?.name === b.data?.disk?.name &&
   a.data?.lost.length === b.data?.lost.length &&
+  a.data?.actionTargets?.join() === b.data?.actionTargets?.join() &&
   a.key?.master === b.key?.master &&
   !a.key === !b.key &&
   (a.processes.some(isTrafficName) || a.data?.tiles === b.data?.tiles);
@@ -288,7 +286,7 @@ export function createFlowLayout(): (request: ViewLayoutRequest) => FlowLayout {
     const stageKey = `${size.width}x${size.height} ${type.facts} ${type.least}`;
     if (last?.stage === stageKey && sameInput(last.input, input)) return last.layout;
     const before = last?.layout ?? null;
-    last = { stage: stageKey, input, layout: reuseEqualLayout(before, computeFlowLayout(request, before)) };
+    last = { stage: stageKey, input, layout: reuseEqualLayout(before, computeFlowLayout(request)) };
     return last.layout;
   };
 }

@@ -90,6 +90,13 @@ test('while a shard has a fault, the headline unfolds no other', () => {
   expect(new Set([...rowsAbout('n1'), ...rowsAbout('n3', 'n12', 'n1')])).toEqual(new Set(['n1 n7']));
 });
 
+test('without a fault, the rows are those of the latest action, whatever the headline says', () => {
+  const calm = inputAfter('cluster masters=6 replicas=1 seed=7', 'freeze n2', 'thaw n2');
+  const rowsAbout = (...nodes: string[]) =>
+    scenesOf({ ...calm, subject: { nodes } }).map(({ layout }) => layout.tiles.servers.join(' '));
+  expect(new Set([...rowsAbout('n1'), ...rowsAbout('n3', 'n12')])).toEqual(new Set(['n2 n8']));
+});
+
 test('a redirect has three numbers and names its server, unless the headline is about something else', () => {
   const hops = [
     { to: 'n2', how: 'moved', answer: `MOVED 7000 ${cluster.nodes[2]?.address}`, askedAt: 0 },

@@ -26,7 +26,7 @@ function rowEntryPoint({ name, y, r }: NodePosition, { sizes, labels }: FlowLayo
 
 /** Returns a curve from a server's rim up to the height at which the sentinels' lines enter its row. */
 function curveToRowEntry(seat: NodePosition, entry: Point): Point[] {
-  const rim = { x: seat.x + seat.r * 0.75, y: seat.y - seat.r * 0.95 };
+  const rim = { x: seat.x + seat.r * 0.85, y: seat.y - seat.r * 1.02 };
   const corner = { x: rim.x + Math.min(seat.r * 0.2, rim.y - entry.y), y: entry.y };
   return curve(rim, corner, { x: corner.x + seat.r * 0.5, y: entry.y });
 }
@@ -96,10 +96,22 @@ export function routeInFlow(from: NodePosition, to: NodePosition, layout: FlowLa
   return routeSentinelToServer(from, to, layout, false);
 }
 
-/** Returns the points from a server to the lane at `x`. One in a shared row leaves it below its neighbours. */
-function stubToLane(seat: NodePosition, x: number, offset: number, { sizes, height }: FlowLayout): Point[] {
-  if (seat.x === sizes.node) return [{ x: seat.x - seat.r * 1.25 - 2, y: seat.y + offset * seat.r }];
-  const y = Math.min(height - 3, seat.y + seat.r * (1.65 + offset / 2));
+/**
+ * Returns the points from a server to the lane at `x`, on the way to `other`. They keep to that side of the
+ * clients' stream. A server in a shared row is left below its neighbours.
+ */
+function stubToLane(
+  seat: NodePosition,
+  other: NodePosition,
+  x: number,
+  track: number,
+  { sizes, height }: FlowLayout,
+): Point[] {
+  if (seat.x === sizes.node) {
+    const [left, aside] = track === 0 ? [1.05, 0.8] : [1.22, 0.45];
+    return [{ x: seat.x - seat.r * left - 2, y: seat.y + Math.sign(other.y - seat.y) * aside * seat.r }];
+  }
+  const y = Math.min(height - 3, seat.y + seat.r * (track === 0 ? 1.5 : 1.85));
   return [
     { x: seat.x, y: seat.y + seat.r + 2 },
     ...curve({ x: seat.x, y: y - 5 }, { x: seat.x, y }, { x: Math.max(x, seat.x - 5), y }),
@@ -116,9 +128,8 @@ export function routeMessage(from: NodePosition, to: NodePosition, layout: FlowL
   const { left, client, node, master } = layout.sizes;
   const laneLeft = left + client;
   const x = laneLeft + (node - master * 1.25 - laneLeft) * (track === 0 ? 0.5 : 0.1);
-  const offset = track === 0 ? -0.3 : 0.4;
-  const start = stubToLane(from, x, offset, layout);
-  const end = stubToLane(to, x, offset, layout).toReversed();
+  const start = stubToLane(from, to, x, track, layout);
+  const end = stubToLane(to, from, x, track, layout).toReversed();
   const turn = elbow(start.at(-1) ?? from, x, end[0] ?? to);
   return measurePath([...start.slice(0, -1), ...turn, ...end.slice(1)]);
 }

@@ -72,43 +72,54 @@ function faultyServers(servers: readonly ServerView[], { cuts, nodes, hidesCondi
   return servers.filter((node) => node.process !== 'up' || cutOff.has(node.name) || isSlowed(node));
 }
 
+/** Whether a server gets a row for the headline's sake. Only a still can follow it without refolding. */
+const isSubjectOfStill = (node: NodeView, input: StageInput): boolean =>
+  Boolean(input.isStill) && (isSubject(node, input) || hasLoss(node, input));
+
+/** Returns how much a server needs a row of its own. Higher is more, and each reason has its own bit. */
+const rowPriorityOf = (node: ServerView, faulty: readonly ServerView[], input: StageInput): number =>
+  (input.selection === node.name ? 32 : 0) +
+  (isSubjectOfStill(node, input) ? 16 : 0) +
+  (node.role === 'master' ? 8 : 0) +
+  (input.data?.actionTargets?.includes(node.name) ? 4 : 0) +
+  (faulty.includes(node) ? 2 : 0);
+
 /**
- * Returns the servers that get a row: those that an author names, or all if they fit in `maxRows`. A cluster
- * with a fault shows the shards that have one or a loss, and those of the selection and the followed key,
- * whatever the headline says. Without a fault, it shows the headline's servers and one shard. In a tie, a
- * server in `previouslyShown` keeps its row.
+ * Returns the servers that get a row: those that an author names, or all if they fit in `maxRows`. Otherwise a
+ * cluster shows the shards of the faults, the latest action, the selection and the followed key, or else its
+ * first shard.
  */
-export function shownServers(
-  input: StageInput,
-  maxRows: number,
-  previouslyShown: readonly string[],
-): ServerView[] {
-  const isCluster = input.deployment === 'cluster';
+export function shownServers(input: StageInput, maxRows: number): ServerView[] {
+  const { deployment, only, selection, key, data } = input;
+  const isCluster = deployment === 'cluster';
   const servers = input.nodes.filter(isServer).toSorted((a, b) => (isCluster ? a.shard - b.shard : 0));
-  if (input.only) return input.only.flatMap((name) => servers.find((node) => node.name === name) ?? []);
-  const faulty = isCluster ? faultyServers(servers, input) : [];
+  if (only) return only.flatMap((name) => servers.find((node) => node.name === name) ?? []);
+  const faulty = faultyServers(servers, input);
+  const pickedNames = [selection, key?.master, ...(data?.actionTargets ?? [])];
   const picked = servers.filter(
-    (node) => node.name === input.selection || node.name === input.key?.master || hasLoss(node, input),
+    (node) => pickedNames.includes(node.name) || (faulty.length === 0 && isSubjectOfStill(node, input)),
   );
-  const affected = servers.filter((node) => [...faulty, ...picked].some(({ shard }) => shard === node.shard));
+  const shards = [...faulty, ...picked].map(({ shard }) => shard);
+  const candidates = servers.filter(
+    ({ shard }) => !isCluster || (shards.length > 0 ? shards.includes(shard) : shard === servers[0]?.shard),
+  );
   const hasBystanders =
-    faulty.length > 0 && !input.isBare && servers.length - affected.length >= MIN_BYSTANDERS_TO_FOLD;
+    faulty.length > 0 && !input.isBare && servers.length - candidates.length >= MIN_BYSTANDERS_TO_FOLD;
   if (servers.length <= maxRows && !hasBystanders) return servers;
-  const wasShown = ({ name }: ServerView): number => (previouslyShown.includes(name) ? 1 : 0);
-  const rank = (node: ServerView): number => importanceOf(node, input) + wasShown(node);
-  const { shard } =
-    servers.find(({ name }) => name === input.selection) ??
-    servers.reduce((best, node) => (rank(node) > rank(best) ? node : best));
-  const subjects = faulty.length > 0 ? [] : servers.filter((node) => isSubject(node, input));
-  const candidates =
-    faulty.length > 0
-      ? affected
-      : servers.filter((node) => !isCluster || node.shard === shard || subjects.includes(node));
-  const chosen = mostImportantNodes(
-    candidates.toSorted((a, b) => wasShown(b) - wasShown(a)),
-    Math.max(1, maxRows - 1, subjects.length),
-    input,
-  );
+  const shardPriorities = new Map<number, number>();
+  for (const node of candidates)
+    shardPriorities.set(
+      node.shard,
+      rowPriorityOf(node, faulty, input) | (shardPriorities.get(node.shard) ?? 0),
+    );
+  // The servers of a shard stay together, so that a promotion changes no other shard's rows.
+  const byShard = (a: ServerView, b: ServerView): number =>
+    isCluster
+      ? (shardPriorities.get(b.shard) ?? 0) - (shardPriorities.get(a.shard) ?? 0) || a.shard - b.shard
+      : 0;
+  const chosen = candidates
+    .toSorted((a, b) => byShard(a, b) || rowPriorityOf(b, faulty, input) - rowPriorityOf(a, faulty, input))
+    .slice(0, Math.max(1, maxRows - 1));
   return candidates.filter((node) => chosen.includes(node));
 }
 
@@ -133,7 +144,7 @@ export function groupIntoIslands(
       (node) =>
         deployment !== 'cluster' ||
         node.role === 'master' ||
-        isSubject(node, input) ||
+        isSubjectOfStill(node, input) ||
         shown.some(({ shard }) => shard === node.shard),
     );
   const sentinels = wanted.filter(isSentinel);

@@ -11,7 +11,7 @@ import { truncateToWidth } from '../diagram/fontSizes';
 import { captionsOf, isResyncShown, placeCaptions, scaleLegend } from './captions';
 import { flowClientShapes } from './clients';
 import type { FlowSceneRequest } from './clients';
-import { flowWallShapes } from './cuts';
+import { flowWallShapes, linkSignShare } from './cuts';
 import { labelledNodes } from './labels';
 import type { PlacedRow } from './layoutTypes';
 import type { FlowScene, StrokeShape } from './shapes';
@@ -129,7 +129,7 @@ export function flowScene(request: FlowSceneRequest): FlowScene {
   const nodes = withSpokenChips(labelledNodes(request, statusContext, chips), input.key).map((node) =>
     withSpokenContents(withCrown(node, request), input.playing ? [] : data.spoken),
   );
-  const links = linkShapes(input, layout).map(({ file, ...link }) =>
+  const links = linkShapes(input, layout, (path) => linkSignShare(path, layout)).map(({ file, ...link }) =>
     file && (link.state === 'copying' || isResyncShown(link.key, input)) ? { ...link, file } : link,
   );
   const titles = flowZoneShapes(request);

@@ -99,11 +99,11 @@ export type StackedIsland = ReturnType<typeof stackAt>['stacked'][number];
  * Yields the layout plans to try, richest first. The labels of sentinels are dropped first, then the zones'
  * boxes, then rows.
  */
-function* plansOf(request: ViewLayoutRequest, previouslyShown: readonly string[], radius: number) {
+function* plansOf(request: ViewLayoutRequest, radius: number) {
   const { input } = request;
   const zones = nodeGroupsOf(input);
   for (let maxRows = MAX_SERVER_ROWS; maxRows >= 2; maxRows--) {
-    const shown = shownServers(input, maxRows, previouslyShown);
+    const shown = shownServers(input, maxRows);
     const boxed = groupIntoIslands(input, shown, zones);
     const plain = groupIntoIslands(input, shown, []);
     for (const labelled of LABEL_COUNTS.slice(0, 2)) yield { shown, islands: boxed, labelled, radius };
@@ -113,14 +113,13 @@ function* plansOf(request: ViewLayoutRequest, previouslyShown: readonly string[]
 
 /**
  * Picks the richest plan and the tallest rows that fit the stage. Returns the servers with rows, the row
- * height (`pitch`), and the islands with their y positions. `previouslyShown` is the servers that had rows
- * before.
+ * height (`pitch`), and the islands with their y positions.
  */
-export function stackRows(request: ViewLayoutRequest, previouslyShown: readonly string[], radius: number) {
+export function stackRows(request: ViewLayoutRequest, radius: number) {
   const [minPitch, maxPitch] = rowHeightRange(request.type);
   const spareAt = (plan: StackPlan, pitch: number): number => stackAt(plan, pitch, 0, request).spare;
   let best: (StackPlan & { readonly shown: readonly { readonly name: string }[] }) | null = null;
-  for (const plan of plansOf(request, previouslyShown, radius)) {
+  for (const plan of plansOf(request, radius)) {
     if (!best || spareAt(plan, minPitch) > spareAt(best, minPitch)) best = plan;
     if (spareAt(best, minPitch) >= 0) break;
   }

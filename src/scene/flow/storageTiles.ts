@@ -17,6 +17,8 @@ import type { TileScale } from './tileScale';
 const ARROW_SHARE = 0.3;
 /** The gap between the tiles of a file and its outline, in px. */
 const FILE_PADDING_PX = 4;
+/** How long after a restart the arrow points from the disk to the memory, in µs. */
+const LOAD_SHOWN_US = 10_000_000;
 
 const movedDown = (box: Box, by: number): Box => ({ ...box, top: box.top + by, bottom: box.bottom + by });
 
@@ -63,6 +65,17 @@ function diskCaptions(
   return [{ tone: 'quiet', tiles: [], wordings }];
 }
 
+/**
+ * Returns the storage with the file that the picture shows as loaded. New writes follow a restart at once, so a
+ * file counts as loaded for a while, unless a new snapshot replaces it.
+ */
+function withLastLoad(storage: StorageView): StorageView {
+  const { lastLoad, rdb } = storage;
+  if (!lastLoad) return storage;
+  const isUnchanged = lastLoad.file === 'aof' || (rdb !== null && rdb.age > lastLoad.age);
+  return isUnchanged && lastLoad.age < LOAD_SHOWN_US ? { ...storage, loadedFrom: lastLoad.file } : storage;
+}
+
 function fileOutline({ tiles, box }: StripShape): Box {
   const right = Math.max(box.left + (box.bottom - box.top), ...tiles.map(({ x, width }) => x + width));
   return {
@@ -98,7 +111,7 @@ export function storageAsTiles(
   const parts = [
     placeCaptions(memoryCaptions(memory, request), memory, row, request),
     placeCaptions(diskCaptions(data.storage, file, request), onDisk, diskRow, request),
-    fileArrow(file ?? 'rdb', data.storage, gap, request),
+    fileArrow(file ?? 'rdb', withLastLoad(data.storage), gap, request),
   ];
   const fileY = sizes.isWide ? diskRow.y : diskRow.label.bottom - type.line / 2 - 2;
   const fileTitles = file ? texts.flow.storage.titles[file] : [];

@@ -91,7 +91,7 @@ test('a backlog of three blocks frames three writes, and a full copy sends every
   expect(copy().filter(({ isSent }) => isSent)).toHaveLength(6);
 });
 
-test('a loss keeps the tiles that it had at risk, after the writes that replace it', () => {
+test('a loss keeps the tiles that it had at risk, before the writes that replace it', () => {
   const run = after(
     'replication rate=50 reads=0%',
     'run for=2s',
@@ -109,5 +109,25 @@ test('a loss keeps the tiles that it had at risk, after the writes that replace 
     return { count: tiles.length, isLast: tiles.at(-1) === own.at(-1), captionOf: caption?.captionOf };
   });
   expect(atRisk?.count).toBeGreaterThan(1);
-  for (const each of lost) expect(each).toEqual({ count: atRisk?.count, isLast: true, captionOf: 'n1' });
+  for (const each of lost) expect(each).toEqual({ count: atRisk?.count, isLast: false, captionOf: 'n1' });
+});
+
+test('after a restart from a snapshot, the lost writes stand between the loaded and the newer ones', () => {
+  const run = after(
+    'standalone rate=50 reads=0% keys=100000',
+    'run for=2s',
+    'node n1 SAVE',
+    'run for=1500ms',
+    'kill n1',
+    'restart n1',
+    'run for=2s',
+  );
+  const [memory = [], disk = []] = flowOf(run).strips.map(({ tiles }) => tiles);
+  expect([...new Set(memory.map(({ state }) => state))]).toEqual(['copied', 'lost', 'only-here']);
+  expect(disk.map(({ x }) => x)).toEqual(memory.flatMap(({ x, state }) => (state === 'copied' ? x : [])));
+});
+
+test('a number of folded writes comes with a legend, so that it is not taken for keys', () => {
+  const { texts } = flowOf(after('replication rate=1 reads=0% keys=5', 'run for=20s'), phone);
+  expect(texts.map(({ text }) => text)).toContain('1 tile = 1 write');
 });

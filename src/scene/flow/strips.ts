@@ -82,11 +82,19 @@ function tileShape(tile: Tile, box: Box, wordings: readonly string[], context: S
 
 /** Returns the first tile of a strip, which holds the initial keys and the `folded` writes. */
 function headShapes(folded: readonly Tile[], context: StripContext): TileShape[] {
-  const { input, row, strip, scale, view } = context;
+  const { input, layout, row, strip, scale, view } = context;
   const tiles = mergeByState([...row.tiles.filter(({ place }) => place < 0), ...folded]);
-  return sideBySide(tiles, { ...strip, right: strip.left + scale.head }).map(([tile, box]) => {
+  const right = strip.left + scale.head - layout.sizes.gap;
+  // The parts of a head with several states touch, so that they read as one tile.
+  return sideBySide(tiles, { ...strip, right }).map(([tile, box]) => {
     const wordings = view.hasInitialKeys ? input.texts.flow.initial : [`+${tile.writes}`, '…'];
-    return tileShape({ ...tile, place: -1 }, box, wordings, context);
+    const cell = { ...box, right: box.right + layout.sizes.gap };
+    return tileShape(
+      { ...tile, place: -1 },
+      cell,
+      wordings.filter((text) => tiles.length === 1 || text !== '…'),
+      context,
+    );
   });
 }
 

@@ -2,11 +2,16 @@
 // every server, and the same write is in the same column. Pure.
 // Boundary: counts cells; strips.ts turns them into shapes.
 import type { Tile, TileRow } from '../../story/state/run';
+import type { StageInput } from '../diagram/input';
 
 /** Writes of one state, which fill consecutive cells from `cell` on. */
 export interface TileRun {
   readonly tile: Tile;
   readonly cell: number;
+  /** Whether the writes stay in sight when the strip is full, because they are lost or about to be. */
+  readonly isPinned: boolean;
+  /** Whether the cells stay empty, because they are those of writes that another server has lost. */
+  readonly isGap?: true;
 }
 
 export interface GridRow {
@@ -19,8 +24,8 @@ export interface TileGrid {
   readonly rows: readonly GridRow[];
   /** The number of cells in the longest row. */
   readonly length: number;
-  /** The number of cells at the end that must stay in sight, because the copies differ there. */
-  readonly required: number;
+  /** The number of cells that are worth showing, because writes are lost or the copies differ there. */
+  readonly recent: number;
   /** Returns the first cell with writes from a place in the history on. */
   cellAt(place: number): number;
 }
@@ -29,6 +34,7 @@ export interface TileGrid {
 interface Column {
   readonly place: number;
   readonly tiles: readonly (readonly Tile[])[];
+  readonly isLoss?: true;
 }
 
 /** The largest number of key names that are kept when two tiles merge. The newest stay. */
@@ -39,6 +45,9 @@ const MIN_SHARE_IN_FLIGHT = 0.1;
 export const isLostTile = ({ state }: Pick<Tile, 'state'>): boolean =>
   state === 'lost' || state === 'dropped';
 
+const lostTilesOf = ({ tiles }: TileRow): Tile[] =>
+  tiles.filter((tile) => tile.place >= 0 && isLostTile(tile));
+
 export const countWrites = (tiles: readonly Pick<Tile, 'writes'>[]): number =>
   tiles.reduce((sum, { writes }) => sum + writes, 0);
 
@@ -47,6 +56,9 @@ export const wasSentByResync = ({ catchUp }: TileRow, place: number): boolean =>
 
 export const cellsFor = ({ writes }: Tile, writesPerTile: number): number =>
   Math.ceil(writes / writesPerTile);
+
+export const countCells = (tiles: readonly Tile[], writesPerTile: number): number =>
+  tiles.reduce((sum, tile) => sum + cellsFor(tile, writesPerTile), 0);
 
 /** Merges the tiles that have the same state. */
 export const mergeByState = (tiles: readonly Tile[]): Tile[] =>
@@ -63,7 +75,7 @@ export const mergeByState = (tiles: readonly Tile[]): Tile[] =>
 
 /**
  * Returns the tiles that have a column. Missing writes have none on a disk, or from where a server's history
- * diverges. Lost writes have none, since other writes take their places.
+ * diverges. Lost writes get columns of their own.
  */
 function tilesInColumns({ tiles, isDisk }: TileRow): Tile[] {
   const divergesAt = isDisk ? 0 : (tiles.find(({ state }) => state === 'at-risk')?.place ?? Infinity);
@@ -101,13 +113,30 @@ function mergeAlikeColumns(columns: readonly Column[], rows: readonly TileRow[])
   return merged;
 }
 
-/** Whether a column has writes that are at risk, or that a replica lacks or has got by a partial resync. */
-const showsDifference = ({ place, tiles }: Column, rows: readonly TileRow[]): boolean =>
-  rows.some(
-    (row, at) =>
-      tiles[at]?.some(({ state }) => state === 'at-risk' || (state === 'missing' && row.catchUp)) ||
-      (row.catchUp?.kind === 'gotPartial' && wasSentByResync(row, place)),
+/**
+ * Adds columns for the lost writes where they were: after those that survived, and before newer ones. The
+ * latest loss has one column, and all earlier ones share another.
+ */
+function withLossColumns(
+  columns: readonly Column[],
+  rows: readonly TileRow[],
+  writesPerTile: number,
+): Column[] {
+  const byRow = rows.map(lostTilesOf);
+  const places = [...new Set(byRow.flat().map(({ place }) => place))].sort((a, b) => a - b);
+  const beginnings = places.filter(
+    (place, at) =>
+      at === 0 || columns.some((column) => column.place > (places[at - 1] ?? 0) && column.place < place),
   );
+  const starts = beginnings.filter((_, at) => at === 0 || at === beginnings.length - 1);
+  const losses = starts.map((from, at): Column => {
+    const tiles = byRow.map((own) =>
+      own.filter(({ place }) => place >= from && place < (starts[at + 1] ?? Infinity)),
+    );
+    return { place: from, tiles: writesPerTile === 1 ? tiles : tiles.map(mergeByState), isLoss: true };
+  });
+  return [...losses, ...columns].sort((a, b) => a.place - b.place);
+}
 
 const isInFlight = ({ tiles }: Column, writesPerTile: number): boolean =>
   tiles.flat().some(({ state }) => state === 'missing') &&
@@ -116,68 +145,79 @@ const isInFlight = ({ tiles }: Column, writesPerTile: number): boolean =>
     .every(({ state, writes }) => state !== 'at-risk' && writes < writesPerTile * MIN_SHARE_IN_FLIGHT);
 
 /**
- * Returns the grid of one shard's strips. Lost writes follow the other writes of their row. With `isPlaying`,
- * the few newest writes that a replica is about to get are left out, since their tile would flicker.
+ * Returns the grid of one shard's strips. While a run plays, the few newest writes that a replica is about to
+ * get are left out, since their tile would flicker.
  */
-export function tileGridOf(rows: readonly TileRow[], writesPerTile: number, isPlaying: boolean): TileGrid {
-  const all = writesPerTile === 1 ? columnsOf(rows) : mergeAlikeColumns(columnsOf(rows), rows);
+export function tileGridOf(
+  rows: readonly TileRow[],
+  writesPerTile: number,
+  { playing, ring }: Pick<StageInput, 'playing' | 'ring'>,
+): TileGrid {
+  const unmerged = withLossColumns(columnsOf(rows), rows, writesPerTile);
+  const all = writesPerTile === 1 ? unmerged : mergeAlikeColumns(unmerged, rows);
   const columns = all.filter(
-    (column) => !(isPlaying && column === all.at(-1) && isInFlight(column, writesPerTile)),
+    (column) => !(playing && column === all.at(-1) && isInFlight(column, writesPerTile)),
   );
-  const gridRows = rows.map((row) => ({ row, runs: [] as TileRun[], end: 0 }));
-  function append(gridRow: (typeof gridRows)[number], tiles: readonly Tile[]): void {
-    for (const tile of tiles) {
-      gridRow.runs.push({ tile, cell: gridRow.end });
-      gridRow.end += cellsFor(tile, writesPerTile);
+  const gridRows = rows.map((row) => ({ row, runs: [] as TileRun[] }));
+  let length = 0;
+  const starts = columns.map(({ place, tiles, isLoss }) => {
+    const cell = length;
+    length += Math.max(...tiles.map((own) => countCells(own, writesPerTile)));
+    for (const [at, { row, runs }] of gridRows.entries()) {
+      // Writes at risk on a server that has been replaced can no longer be replicated.
+      const isReplaced = ring.every(({ owner }) => owner !== row.name);
+      let end = cell;
+      for (const tile of tiles[at] ?? []) {
+        runs.push({
+          tile,
+          cell: end,
+          isPinned: isLostTile(tile) || (isReplaced && tile.state === 'at-risk'),
+        });
+        end += cellsFor(tile, writesPerTile);
+      }
+      const [lost] = isLoss && end < length ? tiles.flat() : [];
+      if (lost)
+        runs.push({
+          tile: { ...lost, writes: (length - end) * writesPerTile },
+          cell: end,
+          isPinned: true,
+          isGap: true,
+        });
     }
-  }
-  const longest = (): number => Math.max(0, ...gridRows.map(({ end }) => end));
-  const starts = columns.map(({ place, tiles }) => {
-    const cell = longest();
-    for (const [at, gridRow] of gridRows.entries()) {
-      const own = tiles[at] ?? [];
-      if (own.length > 0) gridRow.end = cell;
-      append(gridRow, own);
-    }
-    return { place, cell, end: longest() };
+    return { place, cell, end: length, isLoss };
   });
   function cellAt(place: number): number {
     const start = starts.findLast((each) => each.place <= place);
     return start ? Math.min(start.end, start.cell + Math.ceil((place - start.place) / writesPerTile)) : 0;
   }
-  const news = Math.min(...rows.map((row) => row.news));
-  const firstDifference = columns.find((column) => showsDifference(column, rows))?.place ?? Infinity;
-  const firstRequired = cellAt(writesPerTile === 1 ? news : Math.max(news, firstDifference));
-  for (const gridRow of gridRows) {
-    const lost = gridRow.row.tiles.filter((tile) => tile.place >= 0 && isLostTile(tile));
-    append(gridRow, writesPerTile === 1 ? lost : mergeByState(lost));
-  }
-  const mostLost = Math.max(
+  const firstRecent = cellAt(Math.min(...rows.map((row) => row.news)));
+  const earlierLost = starts.reduce(
+    (sum, { cell, end, isLoss }) =>
+      sum + (isLoss && cell < firstRecent ? Math.min(end, firstRecent) - cell : 0),
     0,
-    ...gridRows.map(({ runs }) =>
-      runs.reduce((sum, { tile }) => sum + (isLostTile(tile) ? cellsFor(tile, writesPerTile) : 0), 0),
-    ),
   );
-  const length = longest();
-  return { rows: gridRows, length, required: Math.max(mostLost, length - firstRequired), cellAt };
+  return { rows: gridRows, length, recent: length - firstRecent + earlierLost, cellAt };
 }
 
 /**
  * Splits a row at the first visible cell. It returns the writes before that cell as `folded` tiles, and the
- * others as `runs` that count their cells from there. Lost writes are never folded.
+ * others as `runs` that count their cells from there. Pinned writes are never folded; newer ones make room for them.
  */
 export function foldOldest({ runs }: GridRow, firstCell: number, writesPerTile: number) {
   const folded: Tile[] = [];
   const visible: TileRun[] = [];
   let end = 0;
-  for (const { tile, cell } of runs) {
-    const hidden = isLostTile(tile)
-      ? 0
-      : Math.min(tile.writes, Math.max(0, firstCell - cell) * writesPerTile);
+  for (const { tile, cell, isPinned, isGap } of runs) {
+    const hiddenCells = isPinned ? 0 : Math.max(0, firstCell + end - cell);
+    const hidden = Math.min(tile.writes, hiddenCells * writesPerTile);
     if (hidden > 0) folded.push({ ...tile, writes: hidden });
     if (hidden === tile.writes) continue;
-    const run = { tile: { ...tile, writes: tile.writes - hidden }, cell: Math.max(end, cell - firstCell) };
-    visible.push(run);
+    const run = {
+      tile: { ...tile, writes: tile.writes - hidden },
+      cell: Math.max(end, cell - firstCell),
+      isPinned,
+    };
+    if (!isGap) visible.push(run);
     end = run.cell + cellsFor(run.tile, writesPerTile);
   }
   return { folded, runs: visible };

@@ -1,13 +1,13 @@
 // Chooses the scale that all of Flow's strips share: how many writes a tile stands for, and how long it is.
-// A full strip folds its oldest writes into its first tile. The scale changes only when the writes in which
-// the copies differ no longer fit. Pure.
+// A full strip folds its oldest writes into its first tile. The scale grows only when the lost writes no
+// longer fit. Their number does not fall, so neither does the scale. Pure.
 import { isTrafficName } from '../../engine/names';
 import { keyText } from '../../story/key/text';
 import { isServer } from '../../story/state/servers';
 import type { TileRow, TilesView } from '../../story/state/run';
 import type { Typography } from '../diagram/fontSizes';
 import type { FlowSceneRequest } from './clients';
-import { countWrites, tileGridOf } from './tileGrid';
+import { countCells, countWrites, tileGridOf } from './tileGrid';
 import type { TileGrid } from './tileGrid';
 import { valueTiles } from './valueTiles';
 
@@ -29,6 +29,8 @@ const TILES_PER_STRIP = { named: 8, bundled: 9 };
 /** The largest share of a strip that the initial keys take, for each pace of writes. */
 const MAX_INITIAL_SHARE = { few: 0.45, surge: 0.2, many: 0.2 };
 const MIN_PITCH_PX = 11;
+/** The largest share of a strip's cells that pinned writes fill, so that others stay in sight beside them. */
+const MAX_PINNED_SHARE = 0.75;
 /** The padding around a tile's text, in px. */
 const TILE_PADDING_PX = 6;
 
@@ -63,29 +65,56 @@ function tileLengths(view: TilesView, request: FlowSceneRequest) {
   return { named, bundled, initial, fold };
 }
 
+/** Returns the largest number of writes, and of cells, that are pinned in one row. */
+function pinnedAmounts(grids: readonly TileGrid[], writesPerTile: number) {
+  const byRow = grids.flatMap(({ rows }) => rows).map(({ runs }) => runs.filter(({ isPinned }) => isPinned));
+  return {
+    writes: Math.max(
+      0,
+      ...byRow.map((runs) => countWrites(runs.flatMap(({ tile, isGap }) => (isGap ? [] : tile)))),
+    ),
+    cells: Math.max(
+      0,
+      ...byRow.map((runs) =>
+        countCells(
+          runs.map(({ tile }) => tile),
+          writesPerTile,
+        ),
+      ),
+    ),
+  };
+}
+
 export function tileScaleOf(view: TilesView, request: FlowSceneRequest): TileScale {
   const { input, layout } = request;
   const lengths = tileLengths(view, request);
   const shards = rowsByShard(view, request);
+  const roomBeside = (head: number): number => Math.max(MIN_PITCH_PX, layout.stripLength - head);
   function scaleWith(writesPerTile: number) {
-    const grids = shards.map((rows) => tileGridOf(rows, writesPerTile, input.playing));
+    const grids = shards.map((rows) => tileGridOf(rows, writesPerTile, input));
     const length = Math.max(1, ...grids.map((grid) => grid.length));
-    const required = Math.max(1, ...grids.map((grid) => grid.required));
-    const usualPitch = writesPerTile === 1 ? lengths.named : lengths.bundled;
-    const isWhole =
-      length * usualPitch <= layout.stripLength + 0.01 || (writesPerTile === 1 && required >= length);
+    const pinned = pinnedAmounts(grids, writesPerTile);
+    const isSingle = writesPerTile === 1;
+    const usualPitch = isSingle ? lengths.named : lengths.bundled;
+    // Single writes get narrower, so that those in which the copies differ stay in sight.
+    const squeezed = isSingle ? Math.max(1, pinned.cells, ...grids.map(({ recent }) => recent)) : 1;
+    const pitchIn = (room: number): number => Math.max(MIN_PITCH_PX, Math.min(usualPitch, room / squeezed));
+    const isWhole = length * pitchIn(layout.stripLength) <= layout.stripLength + 0.01;
     const head = view.hasInitialKeys ? lengths.initial : isWhole ? 0 : lengths.fold;
-    const room = Math.max(MIN_PITCH_PX, layout.stripLength - head);
-    const pitch = Math.min(usualPitch, writesPerTile === 1 ? room / required : room);
-    const capacity = Math.floor(room / pitch + 0.001);
-    const fits = pitch >= MIN_PITCH_PX && (required <= capacity || writesPerTile >= mostWrites);
+    const pitch = pitchIn(roomBeside(head));
+    const capacity = Math.floor(roomBeside(head) / pitch + 0.001);
+    const roomWhenFull = roomBeside(view.hasInitialKeys ? lengths.initial : lengths.fold);
+    const maxPinnedCells = Math.floor(
+      (roomWhenFull / (isSingle ? MIN_PITCH_PX : usualPitch)) * MAX_PINNED_SHARE,
+    );
+    const fits =
+      pinned.writes <= Math.max(1, maxPinnedCells) * writesPerTile &&
+      (pinned.cells <= capacity || pinned.writes <= writesPerTile);
     const withFirstCell = grids.map((grid) => ({ ...grid, firstCell: Math.max(0, grid.length - capacity) }));
     return { fits, scale: { writesPerTile, pitch, head, grids: withFirstCell } };
   }
-  const mostWrites = Math.max(0, ...view.rows.map(({ tiles }) => countWrites(tiles)));
-  let step = SCALE_STEPS.indexOf(view.pace === 'few' ? 1 : USUAL_WRITES_PER_TILE);
-  for (; ; step++) {
-    const { fits, scale } = scaleWith(SCALE_STEPS[step] ?? mostWrites);
-    if (fits || step >= SCALE_STEPS.length) return scale;
+  for (let step = SCALE_STEPS.indexOf(view.pace === 'few' ? 1 : USUAL_WRITES_PER_TILE); ; step++) {
+    const { fits, scale } = scaleWith(SCALE_STEPS[step] ?? Number.MAX_SAFE_INTEGER);
+    if (fits) return scale;
   }
 }

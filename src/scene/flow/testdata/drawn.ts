@@ -1,6 +1,7 @@
 // Flow at the end of a transcript, for tests and judges.
 import { create, createTileReader } from '../../../engine';
 import type { Simulation } from '../../../engine';
+import { storageOf } from '../../../engine/survey/storage';
 import { catalogue as en } from '../../../i18n/en';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../../runs/transcript';
 import { createStageState, updateStageState } from '../../stage/stageState';
@@ -28,5 +29,7 @@ export function flowOf(simulation: Simulation, size = { width: 1060, height: 670
   const wanted = updateStageState(staging, input, 0).scene.layout.tiles;
   const { nodes } = simulation.survey();
   const tiles = simulation.read(({ run }) => createTileReader()(run, nodes, wanted, simulation.config));
-  return updateStageState(staging, { ...input, data: input.data && { ...input.data, tiles } }, 0).scene;
+  const storage = simulation.read(({ run }) => storageOf(run, []));
+  return updateStageState(staging, { ...input, data: input.data && { ...input.data, tiles, storage } }, 0)
+    .scene;
 }
