@@ -29,7 +29,9 @@ export function cardArrows({ input, layout }: ShardsSceneRequest): CardArrowShap
         migrations.flatMap(({ end, peer }) => (end === 'source' ? peer : [])),
         subject?.message === 'migration' && subject.link?.[0] === name ? subject.link[1] : [],
       ].flat();
-      const targets = new Set([...currentTargets, ...(keys ?? []).flatMap(({ to }) => to ?? [])]);
+      // Among few keys, an arrow explains the outline of one that has just left. Squares leave no outline.
+      const leaving = (keys ?? []).filter(({ state }) => state !== 'gone' || !data?.placement?.hasManyKeys);
+      const targets = new Set([...currentTargets, ...leaving.flatMap(({ to }) => to ?? [])]);
       return [...targets].map((to): Line => ({ kind: 'keys', from: name, to }));
     });
   return lines.flatMap(({ kind, from, to }) => {
