@@ -62,6 +62,7 @@ export { createPlacementReader } from './survey/placement';
 export { strainsIn } from './survey/load/shortage';
 export { slotTableOf } from './survey/slotTables';
 export type { BelievedRange, SlotTableView } from './survey/slotTables';
+export { focusIn } from './survey/data';
 export { storageOf } from './survey/storage';
 export { evictionsIn, requestsIn } from './survey/load/traffic';
 export type { PlacementReader } from './survey/placement';

@@ -5,8 +5,8 @@ import { shards } from '../../../src/scene/shards';
 import type { ShardsScene } from '../../../src/scene/shards/shapes';
 import type { FrameGeometry } from './compareFrames';
 import { playFrames } from './playFrames';
-import type { RunToPlay, StageRecording } from './playFrames';
-import { SECOND, findingsIn, randomRunToPlay, scenario } from './runs';
+import type { RecordedFrame, RunToPlay, StageRecording } from './playFrames';
+import { SECOND, findingsIn as unsteadyFindingsIn, randomRunToPlay, scenario } from './runs';
 
 function geometryOf({ cards, squares }: ShardsScene): FrameGeometry {
   const boxes = new Map(cards.map(({ name, box }) => [name, box]));
@@ -20,6 +20,27 @@ function geometryOf({ cards, squares }: ShardsScene): FrameGeometry {
 }
 
 const play = (run: RunToPlay): StageRecording[] => playFrames(run, { view: shards, geometryOf });
+
+/** Returns the servers that appear without an action or a fault. After a promotion, one may appear in its column. */
+function unfoldedServers(before: RecordedFrame, now: RecordedFrame): string[] {
+  if (before.actionsAndFaults !== now.actionsAndFaults) return [];
+  const hasNewMaster = before.masters.join() !== now.masters.join();
+  const keptColumns = [...now.boxes].flatMap(([name, { left }]) => (before.boxes.has(name) ? left : []));
+  return [...now.boxes].flatMap(([name, { left }]) =>
+    before.boxes.has(name) || (hasNewMaster && keptColumns.includes(left)) ? [] : name,
+  );
+}
+
+const findingsIn = (recordings: readonly StageRecording[]): string[] => [
+  ...unsteadyFindingsIn(recordings),
+  ...recordings.flatMap(({ stage, frames }) =>
+    frames.flatMap((frame, at) =>
+      unfoldedServers(frames[at - 1] ?? frame, frame).map(
+        (name) => `${stage}, ${frame.at / SECOND} s: ${name} is unfolded`,
+      ),
+    ),
+  ),
+];
 
 const failover = scenario('three-masters', 11, [1, 'kill n1']);
 const runs: Record<string, RunToPlay> = {
@@ -69,6 +90,48 @@ test('a cluster with too many nodes for the stage is folded anew only by an acti
   const phone = recordings.find(({ stage }) => stage === 'phone')?.frames ?? [];
   expect(phone.at(-1)?.boxes.size).toBeLessThan(18);
   expect(phone.at(-1)?.boxes.has('n5')).toBe(true);
+});
+
+/** Returns a run of nine masters, which no stage has room for. */
+function nineMasters(
+  config: Partial<RunToPlay['config']>,
+  ...rest: [number, ...[number, string][]]
+): RunToPlay {
+  const run = scenario('three-masters', ...rest);
+  return { ...run, config: { ...run.config, masters: 9, replicas: 0, rate: 0, preload: 0, ...config } };
+}
+
+const foldedRuns: Record<string, readonly [run: RunToPlay, shownAtEnd: readonly string[]]> = {
+  'a loss appears and expires': [
+    nineMasters({}, 64, [0.5, 'node n7 SET foo 1'], [1, 'kill n7'], [1.5, 'restart n7']),
+    ['n7'],
+  ],
+  'a cut master is replaced, and loses writes after the repair': [
+    nineMasters({ replicas: 1 }, 13, [1, 'cut n7 | *'], [1, 'node n7 SET foo 1'], [10, 'heal']),
+    ['n7'],
+  ],
+  'slots migrate from one master': [
+    nineMasters({}, 6, [
+      1,
+      'operator reshard n1 --cluster-from n6 --cluster-to n7 --cluster-slots 200 --cluster-yes',
+    ]),
+    ['n6', 'n7'],
+  ],
+  'slots migrate from all masters': [nineMasters({}, 9, [1, 'add'], [1, 'operator scale-out']), ['n10']],
+  'a hot key migrates': [
+    nineMasters({ rate: 5, distribution: 'hot' }, 9, [1, 'operator rebalance n1 --cluster-weight n6=0']),
+    ['n6'],
+  ],
+};
+
+test.for(Object.entries(foldedRuns))('the fold stays while %s', ([, [run, shownAtEnd]]) => {
+  const recordings = play(run);
+  expect(findingsIn(recordings)).toEqual([]);
+  for (const { stage, frames } of recordings) {
+    const shown = [...(frames.at(-1)?.boxes.keys() ?? [])];
+    expect(shown.length, stage).toBeLessThan(run.config.masters * (1 + run.config.replicas));
+    expect(shown, stage).toEqual(expect.arrayContaining([...shownAtEnd]));
+  }
 });
 
 test('the scale grows when the data outgrows it, and stays when the fullest server dies', () => {

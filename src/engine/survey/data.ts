@@ -11,10 +11,11 @@ import { keySlot } from '../server/keyspace/slot';
 import { diskAfterKill, diskAt } from '../server/persistence/disk';
 import { countKeys } from '../server/persistence/rdbFile';
 import { withLabFiles } from './labDisk';
-import { atRiskOf, incidentOf, ledgerOf } from './observers';
+import { atRiskOf, focusOf, incidentOf, ledgerOf } from './observers';
+import { ownerAtLastAction } from './placement/focus';
 import { isHeavy } from './load/traffic';
 import { unreplicatedWrites } from './replication/unreplicated';
-import type { DataView, DiskView, HotKey, ServerView } from './view';
+import type { DataView, DiskView, FocusView, HotKey, ServerView } from './view';
 
 /** A server's losses are shown until it has had none for so long, µs. */
 const LOSS_SHOWN_US = 60_000_000;
@@ -40,6 +41,15 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
     actionTargets: incidentOf(run).targets,
     disk: first && servers.length === 1 && !isSlotted ? diskOf(run, first) : null,
   };
+}
+
+/** V6. Returns the servers that the latest actions, the followed keys and the hot key are about. */
+export function focusIn(run: RunState, followed: readonly string[]): FocusView {
+  const focus = focusOf(run);
+  const keyOwners = [...followed, hotKeyIn(run)?.key ?? []]
+    .flat()
+    .flatMap((key) => ownerAtLastAction(focus, run, keySlot(key)) ?? []);
+  return { latest: focus.latest, keyOwners, earlier: focus.earlier };
 }
 
 const runsEmpty = (name: string, views: readonly ServerView[]): boolean =>

@@ -52,6 +52,8 @@ import { createPast, followPast, isWrite } from './past';
 import type { PastEvents } from './past';
 import { followPause, pastPauses } from './pauses';
 import type { Pauses } from './pauses';
+import { createFocus, followFocus } from './placement/focus';
+import type { Focus } from './placement/focus';
 import { createKeyCounts, sampleKeyCounts } from './placement/keyCounts';
 import type { KeyCounts } from './placement/keyCounts';
 import { createTrails, followTrails } from './placement/trails';
@@ -93,6 +95,7 @@ interface ObserverState {
   readonly rows: Rows;
   readonly trails: Trails;
   readonly keyCounts: KeyCounts;
+  readonly focus: Focus;
   readonly pauses: Pauses;
   readonly meter: Meter;
   readonly strains: Strains;
@@ -127,6 +130,7 @@ function createObserved(run: RunState, config: Config, checks: PromiseChecks | n
     rows: createRows(shards, config),
     trails: createTrails(),
     keyCounts: createKeyCounts(config),
+    focus: createFocus(run),
     pauses: new Map(),
     meter: createMeter(),
     strains: createStrains(),
@@ -264,6 +268,7 @@ export const copyLoopsOf = (run: RunState): CopyLoops => stateOf(run).copyLoops;
 export const resyncsOf = (run: RunState): Resyncs => stateOf(run).resyncs;
 export const trailsOf = (run: RunState): Trails => stateOf(run).trails;
 export const keyCountsOf = (run: RunState): KeyCounts => stateOf(run).keyCounts;
+export const focusOf = (run: RunState): Focus => stateOf(run).focus;
 export const meterOf = (run: RunState): Meter => stateOf(run).meter;
 export const strainsOf = (run: RunState): Strains => stateOf(run).strains;
 export const electionsOf = (run: RunState): Elections => stateOf(run).elections;

@@ -1,7 +1,6 @@
 // Assigns each node a column and a row in the Shards view, with one column for each shard, and decides which
 // nodes are left out.
 // Boundary: no pixels.
-import { isTrafficName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
 import { hasSlots, isServer, nonMemberNames } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/input';
@@ -37,21 +36,27 @@ export const isMigrating = (node: NodeView): boolean =>
 
 /**
  * Returns the names of the nodes that must be visible, most important first. They change only with an action,
- * a fault, a loss or a selection.
+ * a fault or a selection.
  */
-function nodesToKeepVisible(input: StageInput): string[] {
-  const { selection, key, draftKeys = [], exchanges, ring, nodes, data } = input;
-  const userHops = exchanges.flatMap(({ client, hops }) => (isTrafficName(client) ? [] : hops));
-  const ownerOf = (name: string) => segmentAt(ring, keySlot(name))?.owner;
+export function nodesToKeepVisible({
+  selection,
+  key,
+  draftKeys = [],
+  ring,
+  nodes,
+  data,
+}: StageInput): string[] {
+  const { latest = [], keyOwners = [], earlier = [] } = data?.focus ?? {};
+  const stopped = nodes.flatMap(({ name, process }) => (process === 'up' ? [] : name));
   return [
     selection,
-    ...draftKeys.map(ownerOf),
-    ...(data?.lost ?? []).map(({ name }) => name),
-    ...nodes.flatMap(({ name, state }) => (state === 'up' ? [] : name)),
-    key?.master,
-    ...nodes.filter(isMigrating).flatMap((node) => [node.name, isServer(node) ? node.movesSlotsTo : null]),
-    ...userHops.map(({ to }) => to),
-    data?.hot && ownerOf(data.hot.key),
+    ...draftKeys.map((name) => segmentAt(ring, keySlot(name))?.owner),
+    ...latest,
+    ...earlier.filter((name) => stopped.includes(name)),
+    ...stopped,
+    // A key has had no owner at the last action if that action has created the cluster.
+    ...(keyOwners.length > 0 ? keyOwners : [key?.master]),
+    ...earlier,
   ].flatMap((name) => name ?? []);
 }
 

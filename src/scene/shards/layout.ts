@@ -10,7 +10,7 @@ import { hasWorkload } from '../diagram/requests';
 import { isServer, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/input';
 import type { ViewLayoutRequest } from '../stage/view';
-import { shardColumns, chooseGrid, isMigrating } from './grid';
+import { shardColumns, chooseGrid, isMigrating, nodesToKeepVisible } from './grid';
 import type { ShardGrid } from './grid';
 import {
   CROWN_TOP_RADII,
@@ -350,20 +350,14 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
 
 /** Returns every value that the layout depends on, as the key of its cache. */
 function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly unknown[] {
-  const { nodes, selection, key, draftKeys, exchanges, only, hasField } = input;
-  const requestTargets = exchanges.flatMap(({ hops }) => hops.map(({ to }) => to)).join();
+  const { nodes, key, only, hasField } = input;
   return [
     size.width,
     size.height,
     type.facts,
     nodes,
-    input.data?.hot?.key,
-    input.data?.lost.length,
-    selection,
-    key?.master,
+    nodesToKeepVisible(input).join(),
     key?.names?.length,
-    draftKeys,
-    requestTargets,
     only,
     hasField,
     input.viewSwitch,

@@ -1,6 +1,6 @@
 // Reads the optional data that a view has subscribed to, such as tiles, key placement, evictions or storage.
 // Boundary: only reads the run. frames.ts decides when.
-import { createPlacementReader, createTileReader, evictionsIn, storageOf } from '../../engine';
+import { createPlacementReader, createTileReader, evictionsIn, focusIn, storageOf } from '../../engine';
 import type { DataView, DataWanted, PlacementReader, Simulation, Survey, TileReader } from '../../engine';
 
 /** The optional data that a view wants in frames, with the stateful readers for it. */
@@ -29,11 +29,12 @@ export function readOptionalData(
   simulation: Pick<Simulation, 'read'>,
   nodes: Survey['nodes'],
   followed: readonly string[],
-): Pick<DataView, keyof DataWanted | 'initialMaxmemory' | 'initialCommandTime'> {
+): Pick<DataView, keyof DataWanted | 'focus' | 'initialMaxmemory' | 'initialCommandTime'> {
   const { wanted, elapsedMs } = optionalData;
   const { tiles, placement, evictions, storage } = wanted;
   optionalData.elapsedMs = placement ? 0 : Infinity;
   return simulation.read(({ run, config }) => ({
+    focus: focusIn(run, followed),
     ...(tiles && { tiles: optionalData.readTiles(run, nodes, tiles, config) }),
     ...(placement && {
       initialCommandTime: config['command-time'],

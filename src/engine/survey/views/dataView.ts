@@ -32,6 +32,7 @@ export interface DataView {
   readonly actionTargets?: readonly string[];
   /** Whether the workload is heavy: it uses a connection pool, or some server is slow or has much to do. */
   readonly isHeavy?: boolean;
+  readonly focus?: FocusView;
   /** The world's `maxmemory` at time 0, as in redis.conf. */
   readonly initialMaxmemory?: string;
   /** The µs that a command takes on a server whose own speed has not been changed. */
@@ -43,6 +44,16 @@ export interface DataView {
   readonly placement?: PlacementView;
   readonly evictions?: readonly EvictedKey[];
   readonly storage?: StorageView | undefined;
+}
+
+/** V6. The servers that a picture without room for all should show. The lists change only with an action. */
+export interface FocusView {
+  /** The servers of the last action that was about any. */
+  readonly latest: readonly string[];
+  /** The servers that owned the followed keys and the hot key at the last action. */
+  readonly keyOwners: readonly string[];
+  /** The servers of earlier actions, the most recent first. */
+  readonly earlier: readonly string[];
 }
 
 export interface WritesAtRisk extends Writes {
