@@ -28,12 +28,13 @@ import {
   ledgerRows,
   ledgerTotals,
   monitorOf,
-  service,
   violations,
   wholeLedger,
   pastOf,
 } from './survey/observers';
-import type { Observers, Service } from './survey/observers';
+import type { Observers } from './survey/observers';
+import { service } from './survey/service';
+import type { Service } from './survey/service';
 import type { Action, Flight, Listener, Note } from './record';
 import { dataOf } from './survey/data';
 import { withContext } from './survey/context/noteContext';

@@ -1,6 +1,6 @@
 // A server that shuts down waits for its replicas, saves, and is gone. Story, headline and label agree on each step.
 import { expect, test } from 'vitest';
-import { service } from '../../../src/engine/survey/observers';
+import { service } from '../../../src/engine/survey/service';
 import { catalogue as en } from '../../../src/i18n/en';
 import { checkClaims } from '../checkClaims';
 import { claimJudges } from '.';

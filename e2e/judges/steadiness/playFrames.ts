@@ -151,6 +151,7 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
         exchange: input.exchanges.at(-1) ?? null,
         quiet: false,
         ...typography,
+        type: layout.type ?? typography.type,
       });
     }
     return { recording, sceneOf };

@@ -25,7 +25,6 @@ import {
 import type { Monitor } from '../availability/monitor';
 import { pastConditions } from '../availability/history';
 import { firstAfter, totalAt } from '../availability/outages';
-import type { Period } from '../availability/outages';
 import { turns } from '../availability/turns';
 import { followIsolation } from './isolation';
 import { followDeployment } from './redeployment';
@@ -67,7 +66,7 @@ import type { Strains } from './load/strains';
 import { followResyncs } from './tiles/resyncs';
 import type { Resyncs } from './tiles/resyncs';
 import { cutsIn } from './cuts';
-import type { Blocker, Cut, LedgerTotals, PastCondition, Totals } from './view';
+import type { Cut, LedgerTotals, PastCondition, Totals } from './view';
 import { failureRows, inOrder } from '../checkers/failures';
 import { keysIn } from '../checkers/preloaded';
 import { stillLost } from '../checkers/recovery';
@@ -198,6 +197,7 @@ export function createObservers(
 
 function followAction(run: RunState, config: Config, action: Action): void {
   rememberTargets(incidentOf(run), run, action);
+  followFocus(focusOf(run), run, action);
   if (action.type === 'cut' || action.type === 'heal') {
     followIsolation(monitorOf(run), run, config, action);
     stateOf(run).network = { immutable: true, cuts: cutsIn(run) }; // V1
@@ -288,31 +288,6 @@ export function historyOf(run: RunState, index: number): PastCondition[] {
 
 export const monitorOf = (run: RunState): Monitor => stateOf(run).monitor;
 export const cutsOf = (run: RunState): readonly Cut[] => stateOf(run).network.cuts;
-
-export interface Service {
-  /** The total time in which some client could not write to some slot, µs. */
-  readonly missing: number;
-  /** The total time in which some client could not read from some slot, µs. */
-  readonly missingReads: number;
-  readonly readsFail: boolean;
-  /** When the present outage of writes began, µs, or null without one. `blocker` has its cause. */
-  readonly since: number | null;
-  readonly blocker: Blocker | null;
-  /** The earlier periods in which writes failed. */
-  readonly outages: readonly Period[];
-}
-
-export function service({ run }: { readonly run: RunState }): Service {
-  const { writes, reads, blocker } = monitorOf(run);
-  return {
-    missing: totalAt(writes, run.now),
-    missingReads: totalAt(reads, run.now),
-    readsFail: reads.since !== null,
-    since: writes.since,
-    blocker,
-    outages: writes.ended,
-  };
-}
 
 const masterWithoutSlots = (run: RunState): SeenServer | undefined =>
   run.processes.some(({ kind }) => kind === 'node')

@@ -4,7 +4,9 @@ import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { describeMistake, isMistake, parseTranscript, runTranscript } from '../../runs/transcript';
 import { labelLineBoxes, pillBox, textBox } from '../../scene/diagram/textBounds';
-import { pointBetween, padBox, overlaps } from '../../scene/diagram/geometry';
+import { boxAround, pointBetween, padBox, overlaps } from '../../scene/diagram/geometry';
+import { boxAt, sceneObstacles } from '../../scene/diagram/boxPlacement';
+import { placePrompt } from '../../scene/diagram/promptPlacement';
 import type { StageInput } from '../../scene/diagram/input';
 import { createStageState } from '../../scene/stage/stageState';
 import { estimateTextWidth, fontSizesFor } from '../../scene/diagram/fontSizes';
@@ -156,6 +158,14 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     expect(scene.pins.map(({ parts }) => parts.join(''))).toEqual(['user:1']);
   });
 
+  test('no cross lies on a queue, and a server that keeps up has none', () => {
+    const { scene, streams } = drawn(hotKey, stage);
+    const piles = scene.queues.filter(({ dots }) => dots.length > 0);
+    expect(piles.map(({ server }) => server)).toEqual(['n2']);
+    const crosses = streams.flatMap((stream) => stream.crosses).map((at) => boxAround({ ...at, r: 3 }));
+    expect(crosses.filter((cross) => piles.some(({ box }) => overlaps(box, cross)))).toEqual([]);
+  });
+
   test('requests stay in the picture on their way to a replica', () => {
     const { streams, scene } = drawn(sharedReads, stage);
     const dots = streams.find(({ server }) => server === 'n2')?.dots ?? [];
@@ -255,15 +265,44 @@ test('lost writes are struck tiles in the card of the master that acknowledged t
 
 test.each([
   ['load', 'cpu n1 command-time=5ms'],
+  ['load', 'cpu * command-time=5ms'],
   ['memory', 'node n1 CONFIG SET maxmemory 14mb'],
-])('twice the capacity makes the %s gauge twice as long, with a mark at the old limit', (kind, remedy) => {
-  const start = [`standalone ${SLOWED} rate=60 maxmemory=7mb`, 'run until=2s'];
-  const scenes = [after(...start), after(...start, remedy, 'run for=1s')].map((input) => drawn(input).scene);
-  const [before, now] = scenes.map(({ gauges }) => gauges.find((gauge) => gauge.kind === kind));
-  if (!before || !now) throw new Error('a gauge is missing');
-  expect(now.box.right - now.box.left).toBeCloseTo(2 * (before.box.right - before.box.left));
-  expect([before.oldLimitX, now.oldLimitX]).toEqual([null, expect.closeTo(before.box.right)]);
-  expect(scenes.map((scene) => textsOf(scene).includes('old limit'))).toEqual([false, true]);
+])(
+  'twice the capacity makes the %s gauge twice as long, with an arrow from the old limit: %s',
+  (kind, remedy) => {
+    const start = [`standalone ${SLOWED} rate=60 maxmemory=7mb`, 'run until=2s'];
+    const scenes = [after(...start), after(...start, remedy, 'run for=1s')].map(
+      (input) => drawn(input).scene,
+    );
+    const [before, now] = scenes.map(({ gauges }) => gauges.find((gauge) => gauge.kind === kind));
+    if (!before || !now) throw new Error('a gauge is missing');
+    expect(now.box.right - now.box.left).toBeCloseTo(2 * (before.box.right - before.box.left));
+    expect([before.oldLimitX, now.oldLimitX]).toEqual([null, expect.closeTo(before.box.right)]);
+    expect([before, now].map(({ growthArrow }) => growthArrow !== null)).toEqual([false, true]);
+    expect(scenes.map((scene) => textsOf(scene).includes('old limit'))).toEqual([false, true]);
+  },
+);
+
+test('the arrow of a migration among many keys ends with it', () => {
+  const start = ['cluster replicas=0 preload=300', 'run until=1s'];
+  const move = 'operator reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 200 --cluster-yes';
+  const arrowsAfter = (time: string) => drawn(after(...start, move, `run for=${time}`)).scene.arrows.length;
+  expect(['1100ms', '3s'].map(arrowsAfter)).toEqual([1, 0]);
+});
+
+test('a single server is enlarged with its text on the page, and a cluster is not', () => {
+  const emOf = (input: StageInput): number => drawn(input).scene.layout.em;
+  expect(emOf(after('standalone', 'client c1 SET pet cat'))).toBeGreaterThan(1.2 * emOf(crossSlot));
+  expect(drawn(crossSlot).scene.layout.type).toBeUndefined();
+});
+
+test('on a phone, a suggested button touches the card of its node, and no label', () => {
+  const { scene } = drawn(after('cluster rate=100 preload=1000', 'run until=1s'), 'phone');
+  const shown = sceneObstacles(scene, { type: fontSizesFor(390, 'auto'), measure: estimateTextWidth });
+  const size = { width: 72, height: 32 };
+  const button = boxAt(placePrompt({ ...scene.layout, shown }, 'n1', size) ?? expect.unreachable(), size);
+  expect(scene.cards.find(({ box }) => overlaps(padBox(box, 3), button))?.name).toBe('n1');
+  expect([...scene.layout.labels.values()].filter(({ box }) => overlaps(box, button))).toEqual([]);
 });
 
 test('the caption tells when the data has outgrown the scale of the squares', () => {

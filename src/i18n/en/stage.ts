@@ -210,8 +210,8 @@ export const states: Readonly<Record<StateKind, StateText>> = {
   waitingVotes: ({ election }) => {
     const { votes, needed } = election ?? { votes: 0, needed: 0 };
     return needed > 4
-      ? [`${votes} of ${needed} votes`]
-      : [`needs ${needed} ${needed === 1 ? 'vote' : 'votes'}`];
+      ? [`${votes} of ${needed} votes`, `${votes}/${needed} votes`]
+      : [`needs ${needed} ${needed === 1 ? 'vote' : 'votes'}`, `${votes}/${needed} votes`];
   },
   waitingDelay: () => ['waits to ask for votes', 'waits to ask'],
   chosen: () => ['chosen to take over', 'chosen'],

@@ -23,7 +23,7 @@ export interface PlacementLayout {
   readonly shown?: readonly { readonly node: string | null; readonly box: Box }[];
 }
 
-const isWithin = (box: Box, outer: Box): boolean =>
+export const isWithin = (box: Box, outer: Box): boolean =>
   box.left >= outer.left && box.right <= outer.right && box.top >= outer.top && box.bottom <= outer.bottom;
 
 /**

@@ -1,6 +1,7 @@
 // The types and helpers that the layouts of all views share: the positions of nodes and labels, and the paths
 // between them.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
+import type { FontSizes } from './fontSizes';
 import type { Box, Circle, RingGeometry } from './geometry';
 import type { LabelPosition } from './labels';
 import type { Path } from './paths';
@@ -39,6 +40,8 @@ export interface Layout {
   readonly seats: ReadonlyMap<string, NodePosition>;
   readonly labels: ReadonlyMap<string, LabelPosition>;
   readonly detail: DetailLevel;
+  /** The font sizes of a small drawing that is enlarged. They replace those for the stage's width. */
+  readonly type?: FontSizes;
   /** The length of arrowheads, px. */
   readonly head: number;
   /** The factor by which the dots of messages are scaled. */

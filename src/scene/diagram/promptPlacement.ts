@@ -4,7 +4,7 @@ import { boxAround, distance, gapToCircle, padBox, overlaps, touchesCircle } fro
 import type { Box } from './geometry';
 import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, nodeFootprint } from './layout';
 import type { Layout } from './layout';
-import { boxAt, placeBesideNode } from './boxPlacement';
+import { boxAt, isWithin, placeBesideNode } from './boxPlacement';
 import type { PlacementLayout, Size, BoxPosition } from './boxPlacement';
 
 /** The spacing of the positions that are tried, and the margin to the edge of the stage, px. */
@@ -36,8 +36,8 @@ function placeInRows(
 }
 
 /**
- * Returns the button's position in a view of cards: on its node's card, or else at the bottom of that column.
- * The room above the cards stays free for requests.
+ * Returns the button's position in a view of cards: on its node's card, or else across that card's lower edge, or at
+ * the bottom of the stage. The room above the cards stays free for requests.
  */
 function placeOnCard(places: PlacementLayout, card: Box, name: string, size: Size): BoxPosition {
   const { width, height, seats, labels, shown = [] } = places;
@@ -58,9 +58,21 @@ function placeOnCard(places: PlacementLayout, card: Box, name: string, size: Siz
     left: clampLeft(left, addButton.x - addButton.r),
     top: height - size.height - 1,
   }));
-  const isFree = (at: BoxPosition): boolean =>
-    at.top + size.height < height && !taken.some((box) => overlaps(padBox(boxAt(at, size), 2), box));
-  return [...onOwnCard, ...atBottom].find(isFree) ?? placeBesideNode(places, name, size);
+  const acrossEdge = [2, -2, -6, -10, -14].map((down) => ({
+    left: clampLeft(middle, width),
+    top: card.bottom + down,
+  }));
+  const avoids = (boxes: readonly Box[]) => (at: BoxPosition) =>
+    at.top + size.height < height && !boxes.some((box) => overlaps(padBox(boxAt(at, size), 2), box));
+  // Covering the end of the card's data is better than seeming to belong to the node below it.
+  const isOwnData = (box: Box): boolean =>
+    isWithin(box, card) && box.top >= (label?.box.bottom ?? card.bottom);
+  return (
+    onOwnCard.find(avoids(taken)) ??
+    acrossEdge.find(avoids(taken.filter((box) => !isOwnData(box)))) ??
+    atBottom.find(avoids(taken)) ??
+    placeBesideNode(places, name, size)
+  );
 }
 
 /**

@@ -28,7 +28,7 @@ const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
 /**
  * Returns the points of the path from the top of the grid to a server's card, or none if it has no card. It
- * goes straight down, or past the cards above it on the client's side. With zones, masters are in lower rows
+ * goes straight down, or past the cards above it on their right. With zones, masters are in lower rows
  * too. Each path then runs left of its column, like that shard's replication, so no two shards share a gap.
  */
 export function pathToCard(server: string, layout: ShardsLayout): Point[] {
@@ -47,7 +47,7 @@ export function pathToCard(server: string, layout: ShardsLayout): Point[] {
           { x, y: box.top },
         ];
   }
-  const isLeft = layout.zones.length > 0 || middleOf(box) > middleOf(grid) + 1;
+  const isLeft = layout.zones.length > 0;
   const [edge, side] = isLeft ? [box.left, -1] : [box.right, 1];
   const lane = Math.min(gap.x, isLeft ? edge : layout.width - edge);
   const x = edge + (side * lane) / 2;

@@ -1,5 +1,6 @@
 // Draws the signs of load in the Shards view as SVG: gauges, request queues, and evicted keys.
 import { padBox, pathThrough } from '../diagram/geometry';
+import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import {
   rectAttributes,
@@ -28,6 +29,29 @@ function drawQueues(layer: Layer, queues: readonly QueueShape[], width: number):
     });
 }
 
+/** Draws a frame around the capacity that a gauge has gained, a mark at its old limit, and its arrow. */
+function drawGrowth(group: SVGGElement, { box, oldLimitX, growthArrow }: GaugeShape, em: number): void {
+  const { right, top, bottom } = padBox(box, em * 0.1);
+  const pathOf = (corners: (x: number) => Point[]): string =>
+    oldLimitX === null ? '' : pathThrough(corners(oldLimitX));
+  const frame = pathOf((x) => [
+    { x, y: top },
+    { x: right, y: top },
+    { x: right, y: bottom },
+    { x, y: bottom },
+  ]);
+  const mark = pathOf((x) =>
+    [top - em * 0.08, bottom + em * (growthArrow ? 1.1 : 0.1)].map((y) => ({ x, y })),
+  );
+  setAttributes(group.querySelector('.hs-gauge-added'), { d: frame, 'stroke-width': em * 0.14 });
+  setAttributes(group.querySelector('.hs-gauge-old-limit'), { d: mark, 'stroke-width': em * 0.16 });
+  setAttributes(group.querySelector('.hs-gauge-growth'), {
+    d: growthArrow?.path ?? '',
+    'stroke-width': em * 0.24,
+  });
+  setAttributes(group.querySelector('.hs-gauge-growth-head'), { d: growthArrow?.head ?? '' });
+}
+
 export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brush: DrawOptions): void {
   const em = brush.type.facts;
   drawQueues(layers.spokes, queues, em * 0.46);
@@ -38,13 +62,13 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
       const group = enter.append('g');
       group.append('rect').attr('class', 'hs-gauge-track');
       group.append('rect').attr('class', 'hs-gauge-fill');
-      group.append('path').attr('class', 'hs-gauge-old-limit');
+      for (const part of ['added', 'old-limit', 'growth', 'growth-head'])
+        group.append('path').attr('class', `hs-gauge-${part}`);
       return group;
     })
-    .each(function mark({ kind, shard, isAtLimit, oldLimitX: x, box: { top, bottom } }) {
-      const ends = [top - em * 0.12, bottom + em * 0.2];
-      const d = x === null ? '' : pathThrough(ends.map((y) => ({ x, y })));
-      setAttributes(this.querySelector('path'), { d, 'stroke-width': em * 0.16 });
+    .each(function mark(gauge) {
+      const { kind, shard, isAtLimit } = gauge;
+      drawGrowth(this, gauge, em);
       setAttributes(this, {
         class: `hs-gauge ${hueClass(shard)}`,
         'data-gauge': kind,
@@ -54,7 +78,7 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
   groups
     .select<SVGRectElement>('.hs-gauge-track')
     .call(animateAttributes, brush, ({ box, kind }: GaugeShape) =>
-      kind === 'memory' ? rectAttributes(box, 2) : rectAttributes(box, em),
+      rectAttributes(box, kind === 'memory' ? 2 : em * 0.28),
     );
   groups
     .select<SVGRectElement>('.hs-gauge-fill')
@@ -62,7 +86,7 @@ export function drawGauges(layers: Layers, { gauges, queues }: ShardsScene, brus
       const box = kind === 'memory' ? padBox(track, -1.3) : track;
       return rectAttributes(
         { ...box, right: box.left + share * Math.max(0, box.right - box.left) },
-        kind === 'memory' ? 1 : em,
+        kind === 'memory' ? 1 : em * 0.28,
       );
     });
 }

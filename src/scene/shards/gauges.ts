@@ -5,10 +5,17 @@ import type { ServerView } from '../diagram/input';
 import type { Box } from '../diagram/geometry';
 import { gaugeLength } from './capacity';
 import { quietText } from './notes';
-import type { NodeCard, GaugeKind, GaugeShape, ShardsSceneRequest } from './shapes';
+import { arrowAlong } from './routes';
+import type { NodeCard, GaugeKind, GaugeShape, GaugeSize, ShardsSceneRequest } from './shapes';
 
-/** The height of a gauge's bar, in em. */
-const GAUGE_BAR_EM = 0.55;
+/** The distance from the top of a gauge's box to its bar, and the height of the bar, in em. */
+const barPlaces: Readonly<Record<GaugeSize, { readonly top: number; readonly height: number }>> = {
+  large: { top: 1.3, height: 1.1 },
+  full: { top: 1.25, height: 0.55 },
+  thin: { top: 0, height: 0.55 },
+};
+/** The distance from a large gauge's bar to the middle of the line below it, in em. */
+const GROWTH_LINE_EM = 0.7;
 /**
  * The minimum width (em) of a bar for its text to align with it. Above a narrower bar, the text takes
  * the card's width.
@@ -76,6 +83,23 @@ function gaugeTexts(
   return onlyName ? [titleShape(onlyName)] : [titleShape(titleUpTo(valueLeft)), value];
 }
 
+/** Returns the line below a large gauge: the name of the old limit, and an arrow from there to the new one. */
+function growthLine(key: string, bar: Box, oldLimitX: number, { input, type, measure }: ShardsSceneRequest) {
+  const em = type.facts;
+  const y = bar.bottom + GROWTH_LINE_EM * em;
+  const { oldLimit } = input.texts.shards;
+  const right = oldLimitX - em * 0.4;
+  const name: TextShape = {
+    ...quietText(`${key} old limit`, oldLimit, { x: right, y }, type),
+    anchor: 'end',
+  };
+  const ends = [oldLimitX, bar.right].map((x) => ({ x, y }));
+  return {
+    arrow: bar.right - oldLimitX > em ? arrowAlong(ends, em * 0.8) : null,
+    texts: measure(oldLimit, 'plain', em) <= right - bar.left ? [name] : [],
+  };
+}
+
 export function gaugeShapes(
   card: NodeCard,
   node: ServerView,
@@ -83,7 +107,7 @@ export function gaugeShapes(
 ): { gauge: GaugeShape; texts: TextShape[]; spoken: string }[] {
   const em = request.type.facts;
   const { name: server, shard } = node;
-  return card.gauges.flatMap(({ kind, box: room, isThin }) => {
+  return card.gauges.flatMap(({ kind, box: room, size }) => {
     const reading = node.process === 'dead' ? null : readingOf(kind, node, request);
     if (!reading) return [];
     const { share, isAtLimit, titles } = reading;
@@ -92,12 +116,23 @@ export function gaugeShapes(
     const right = xAt(length);
     const oldLimitX = oldLimit && xAt(oldLimit);
     const box = right - room.left >= MIN_TEXT_WIDTH_EM * em ? { ...room, right } : room;
-    const bottom = room.bottom - em * (isThin ? 0.2 : 0.3);
-    const bar = { ...room, right, top: bottom - GAUGE_BAR_EM * em, bottom };
-    const place = { box, oldLimitX, isAlone: card.gauges.length === 1 };
+    const top = room.top + barPlaces[size].top * em;
+    const bar = { ...room, right, top, bottom: top + barPlaces[size].height * em };
+    const key = `${kind} ${server}`;
+    const growth = size === 'large' && oldLimitX !== null ? growthLine(key, bar, oldLimitX, request) : null;
+    const place = { box, oldLimitX: growth ? null : oldLimitX, isAlone: card.gauges.length === 1 };
     return {
-      gauge: { server, kind, shard, share, isAtLimit, oldLimitX, box: bar },
-      texts: isThin ? [] : gaugeTexts(`${kind} ${server}`, reading, place, request),
+      gauge: {
+        server,
+        kind,
+        shard,
+        share,
+        isAtLimit,
+        oldLimitX,
+        growthArrow: growth?.arrow ?? null,
+        box: bar,
+      },
+      texts: size === 'thin' ? [] : [...gaugeTexts(key, reading, place, request), ...(growth?.texts ?? [])],
       spoken: `${titles[0]} ${request.input.texts.shards.percent(share)}`,
     };
   });

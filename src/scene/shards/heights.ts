@@ -3,7 +3,7 @@
 // pins. Under heavy traffic, the keys go first.
 // Boundary: all lengths are in em of a label.
 import { LANE_EM } from './lanes';
-import type { GaugeKind } from './shapes';
+import type { GaugeKind, GaugeSize } from './shapes';
 import { maxBandHeight, noSquareRoom, squareRooms } from './squareRoom';
 import type { SquareRoom } from './squareRoom';
 
@@ -29,9 +29,11 @@ export interface CardHeader {
   readonly lines: number;
 }
 
-/** The height of a gauge in em: with its text (`full`), and as a bar alone (`thin`). */
-export const gaugeHeights = { full: 2.1, thin: 0.75 } as const;
-export type GaugeSize = keyof typeof gaugeHeights;
+/**
+ * The height of a gauge in em: as a bar alone (`thin`), with its text (`full`), and with a thick bar and a line
+ * below it for the growth of the capacity (`large`).
+ */
+export const gaugeHeights = { large: 3.9, full: 2.1, thin: 0.75 } as const;
 
 export interface ShardsHeights {
   readonly head: CardHeader;
@@ -64,6 +66,7 @@ export interface HeightConstraints {
   /** Whether there are several columns, so that arrows run between the rows. */
   readonly hasLanes: boolean;
   readonly isHeavy: boolean;
+  readonly isSingleServer: boolean;
   readonly hasWorkload: boolean;
   /** Whether there are so many keys that squares represent them. */
   readonly hasSquares: boolean;
@@ -307,7 +310,9 @@ function usualHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
 function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeights {
   const pins = heightAboveBar(constraints);
   const evicts = constraints.gauges.includes('memory') ? 1 : 0;
+  const withLargeGauges: PreferredHeights = { pins, funnel: 3.2, gauges: ['large', 'large'], lines: evicts };
   const candidates: PreferredHeights[] = [
+    ...(constraints.isSingleServer ? [withLargeGauges] : []),
     { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 1 + evicts },
     { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: 1 },
     ...(evicts ? [] : [{ ...minimalHeights, pins, funnel: rows > 1 ? 1.6 : 2.6, lines: 1 }]),
@@ -316,10 +321,8 @@ function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
     { ...minimalHeights, pins },
   ];
   const { head, gauges, squares, left, ...candidate } = firstFitting(candidates, constraints, rows);
-  const lines = Math.max(
-    candidate.lines,
-    Math.min(rows > 1 ? 1 : 1 + evicts, Math.floor((left - 4) / KEY_LINE_EM)),
-  );
+  const usefulLines = constraints.hasSquares && !constraints.hasNames ? 0 : rows > 1 ? 1 : 1 + evicts;
+  const lines = Math.max(candidate.lines, Math.min(usefulLines, Math.floor((left - 4) / KEY_LINE_EM)));
   const rest = Math.max(0, left - lines * KEY_LINE_EM);
   const extraSpacing = Math.min(1.5, rest / (rows + 6));
   return {

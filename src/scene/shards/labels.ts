@@ -9,7 +9,7 @@ import { fitLossSign, lossesByServer } from '../diagram/lossSign';
 import { loadOf, memoryShareOf } from '../diagram/metrics';
 import { nodesWithTexts } from '../diagram/nodes';
 import type { NodeWithTexts } from '../diagram/nodes';
-import { mastersRefusingRequests } from '../diagram/requests';
+import { mastersRefusingRequests, requestsByServer } from '../diagram/requests';
 import { isServer } from '../../story/state/servers';
 import type { LossShape, NodeLabel, NodeShape } from '../diagram/shapes';
 import { isUsualStatus } from '../diagram/status';
@@ -43,7 +43,7 @@ function loadStates(name: string, { input, layout }: ShardsSceneRequest): readon
   if (!node || !gauge) return null;
   const { share, responseTime } = loadOf(node, input.metrics);
   const { shards } = input.texts;
-  const memory = gauge.isThin ? memoryShareOf(node, input.metrics) : null;
+  const memory = gauge.size === 'thin' ? memoryShareOf(node, input.metrics) : null;
   if (memory !== null && memory > share)
     return [
       ...shards
@@ -53,9 +53,23 @@ function loadStates(name: string, { input, layout }: ShardsSceneRequest): readon
       shards.percent(memory),
     ];
   if (responseTime === null) return node.role === 'replica' && node.linkUp ? shards.noReads : null;
-  return gauge.isThin
+  return gauge.size === 'thin'
     ? [`${shards.load(0).at(-1)} ${shards.percent(share)}`, shards.percent(share)]
     : shards.answersIn(responseTime);
+}
+
+/** Returns the title of a replica that serves reads in a cluster, whose streams have no room for that word. */
+function readReplicaTitles(
+  { shape, titles }: NodeWithTexts,
+  { input, layout }: ShardsSceneRequest,
+): string[] {
+  const node = input.nodes.find(({ name }) => name === shape.name);
+  const requests = requestsByServer(input).get(node?.index ?? -1) ?? [];
+  const servesReads =
+    node?.role === 'replica' && requests.length > 0 && requests.every(({ isRead }) => isRead);
+  return servesReads && layout.bar && layout.isHeavy
+    ? titles.map((title) => `${title} · ${input.texts.clients.streams.reads}`)
+    : [];
 }
 
 function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): NodeWithTexts {
@@ -72,7 +86,7 @@ function withShardsWording(worded: NodeWithTexts, request: ShardsSceneRequest): 
     ...worded,
     shape: { ...shape, slots: '' },
     keys: null,
-    titles: [...migrationTitles(shape.name, request), ...titles],
+    titles: [...migrationTitles(shape.name, request), ...readReplicaTitles(worded, request), ...titles],
     states:
       (shape.look === 'master' && mastersRefusingRequests(input).has(shape.name)
         ? input.texts.refusing

@@ -10,6 +10,7 @@ import { hasWorkload } from '../diagram/requests';
 import { isServer, shardOf } from '../../story/state/servers';
 import type { NodeView, StageInput } from '../diagram/input';
 import type { ViewLayoutRequest } from '../stage/view';
+import { enlargedIfSmall } from './enlargement';
 import { shardColumns, chooseGrid, isMigrating, nodesToKeepVisible } from './grid';
 import type { ShardGrid } from './grid';
 import {
@@ -28,7 +29,7 @@ import {
 import type { CardHeader, ShardsHeights } from './heights';
 import { LANE_EM } from './lanes';
 import { routeBetweenCards, routeInLane } from './routes';
-import type { NodeCard, GaugeKind, ShardsLayout } from './shapes';
+import type { NodeCard, GaugeKind, GaugeSize, ShardsLayout } from './shapes';
 import { SQUARE_BAND_MARGIN_EM } from './squareRoom';
 import { cardCapacity, sufficientCardWidth } from './stillContents';
 
@@ -176,6 +177,7 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
       isSlotted,
       hasArrows,
       isHeavy: isHeavy(input),
+      isSingleServer: shown === 1,
       hasWorkload: hasWorkload(input),
       hasSquares: hasSquares(input),
       hasNames: hasNames(input),
@@ -214,7 +216,6 @@ function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: 
     top + (pins - KEY_HEIGHT_EM - heights.arrows - (pins - heights.client > 2.1 ? 0.8 : 0.4)) * em;
   return {
     top,
-    gaugeIn,
     pins: { top: pinsTop, bottom: pinsTop + KEY_HEIGHT_EM * em },
     bar: { top: top + pins * em, bottom: barBottom },
     client: { top, bottom: top + heights.client * em },
@@ -234,14 +235,15 @@ function areaBesideLabel(card: Box, { r, lines }: CardHeader, em: number): Box {
   return { left, right, top, bottom: top + lines * LABEL_LINE_EM * em };
 }
 
-/** Returns the boxes in a card: the gauges, each `height` em high, then the squares, and then the keys' names. */
+/** Returns the boxes in a card: the gauges, then the squares, and then the keys' names. */
 function cardInterior(
   box: Box,
   { head, squares }: ShardsHeights,
   kinds: readonly GaugeKind[],
-  height: number,
+  size: GaugeSize,
   em: number,
 ) {
+  const height = gaugeHeights[size];
   const pad = (box.right - box.left < 14 * em ? CARD_PADDING_EM / 2 : CARD_PADDING_EM * 1.5) * em;
   const top = box.top + (cardHeaderHeight(head) - 0.1) * em;
   const span = {
@@ -256,7 +258,7 @@ function cardInterior(
     gauges: kinds.map((kind, at) => ({
       kind,
       box: { ...span, top: top + at * height * em, bottom: top + (at + 1) * height * em },
-      isThin: height === gaugeHeights.thin,
+      size,
     })),
     keys: { ...box, left: box.left + pad, right: box.right - pad, top: keysTop },
   };
@@ -306,7 +308,7 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     const box = { left, right: left + x.card, ...y.rows(cell.row, cell.row) };
     return {
       ...cell,
-      ...cardInterior(box, heights, gauges, y.gaugeIn(cell.row), em),
+      ...cardInterior(box, heights, gauges, heights.gauges[cell.row === 0 ? 0 : 1], em),
       box,
       lines: keyLines[cell.row] ?? 0,
       isStacked: head.isStacked,
@@ -376,7 +378,10 @@ export function createShardsLayout(): (request: ViewLayoutRequest) => ShardsLayo
   return (request) => {
     const inputs = layoutDependencies(request);
     if (!last?.inputs.every((before, at) => before === inputs[at]))
-      last = { inputs, layout: reuseEqualLayout(last?.layout ?? null, computeShardsLayout(request)) };
+      last = {
+        inputs,
+        layout: reuseEqualLayout(last?.layout ?? null, enlargedIfSmall(request, computeShardsLayout)),
+      };
     return last.layout;
   };
 }

@@ -13,6 +13,8 @@ import type { NodeCard, QueueShape, ShardsSceneRequest } from './shapes';
 export const QUEUE_DOT_SPACING_EM = 0.58;
 /** The approximate number of dots that a pile has room for. */
 const MAX_QUEUE_DOTS = 96;
+/** A server that keeps up has a few requests waiting now and then. Fewer than this are not drawn as a queue. */
+const MIN_QUEUE_LENGTH = 12;
 /** The card width (em) from which the text goes beside the pile instead of above it. */
 const WIDE_CARD_EM = 15;
 
@@ -27,7 +29,7 @@ function roomAbove(card: NodeCard, { layout, type }: ShardsSceneRequest): Box {
     const x = layout.seats.get(card.name)?.x ?? box.left;
     return { left: x + type.facts, right: box.right, top: box.top - layout.gap.y + 2, bottom };
   }
-  return { ...box, top: (layout.bar?.bottom ?? (layout.client?.bottom ?? 0) + type.facts) + 2, bottom };
+  return { ...box, top: (layout.bar?.bottom ?? (layout.client?.bottom ?? 0) + type.facts) + 3, bottom };
 }
 
 export function queueShapes(
@@ -50,7 +52,7 @@ export function queueShapes(
     Math.floor(((isWide ? 0.4 : 0.9) * width) / pitch),
     Math.ceil(MAX_QUEUE_DOTS / lines),
   );
-  const count = Math.min(waiting, columns * lines);
+  const count = isOverloaded(node) || waiting >= MIN_QUEUE_LENGTH ? Math.min(waiting, columns * lines) : 0;
   const middle = isWide && card.row > 0 ? room.left + (columns * pitch) / 2 : (room.left + room.right) / 2;
   const center =
     isWide && card.row === 0 ? Math.min(middle, room.right - 9.5 * em - (columns * pitch) / 2) : middle;

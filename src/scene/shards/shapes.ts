@@ -16,12 +16,13 @@ export interface GridCell {
 }
 
 export type GaugeKind = 'load' | 'memory';
+export type GaugeSize = 'large' | 'full' | 'thin';
 
 /** The card of one node in the layout: its cell in the grid, and the boxes inside it. */
 export interface NodeCard extends GridCell {
   readonly box: Box;
   /** The box of each gauge. A thin gauge has only its bar, and no text. */
-  readonly gauges: readonly { readonly kind: GaugeKind; readonly box: Box; readonly isThin: boolean }[];
+  readonly gauges: readonly { readonly kind: GaugeKind; readonly box: Box; readonly size: GaugeSize }[];
   /** The area for the squares that represent its keys. Null if keys are few, or if there is no room. */
   readonly squares: Box | null;
   /** The area of the card in which its keys are named. */
@@ -153,6 +154,8 @@ export interface GaugeShape {
   readonly isAtLimit: boolean;
   /** The x at which the gauge ended before the server was made faster or given more memory, or null. */
   readonly oldLimitX: number | null;
+  /** The arrow below a large gauge, from its old limit to its end. Null if the capacity has not grown. */
+  readonly growthArrow: Pick<CardArrowShape, 'path' | 'head'> | null;
   readonly box: Box;
 }
 

@@ -54,7 +54,7 @@ export function withStreamLabels(original: StreamShape[], request: StreamLabelRe
   return classified.map(({ stream, kind }) => {
     const text = input.texts.clients.streams[kind];
     const halfWidth = measure(text, 'plain', type.facts) / 2 + 1;
-    for (const share of stream.isStopped ? [] : labelPositions) {
+    for (const share of stream.isStopped || stream.course.isUnlabelled ? [] : labelPositions) {
       const { x, y: streamY } = stream.course.at(share, 0);
       const isHorizontal = Math.abs(stream.course.at(0, 0).y - streamY) < 1;
       const y = isHorizontal ? streamY - type.line : streamY;

@@ -26,6 +26,8 @@ export interface StreamCourse {
    * `at`.
    */
   readonly failures: (share: number, lane: number) => Point;
+  /** Whether there is no room for the text "reads" or "writes" on the stream. */
+  readonly isUnlabelled?: boolean;
   /** The fractions of the way between which the dots pass over slots of their own colour, and so turn white. */
   readonly overSlots?: readonly [from: number, to: number];
   /** The maximum number of requests a second that all streams together show. */

@@ -167,7 +167,7 @@ export function updateStageState<L extends Layout, S extends Scene<L>>(
   const quiet = (staging.quiet = shouldHideRays(staging, input));
   const type = fontSizesFor(size.width, input.settings.theme);
   const layout = staging.place({ input, size, type, measure });
-  const request = { input, layout, type, exchange, quiet, measure };
+  const request = { input, layout, type: layout.type ?? type, exchange, quiet, measure };
   const hasRequestChanged = exchange !== lastExchange || (exchange !== null && quiet !== wasQuiet);
   let update: StageUpdate<S>;
   if (

@@ -109,8 +109,8 @@ function drawOn(root: VirtualSvgElement, staging: StageState, input: StageInput,
   root.children.push(bands, ...picture.children, dots, ...words.children);
 }
 
-const stillDrawOptions = ({ settings }: StageInput, { width, head }: Layout): DrawOptions => ({
-  type: fontSizesFor(width, settings.theme),
+const stillDrawOptions = ({ settings }: StageInput, { width, head, type }: Layout): DrawOptions => ({
+  type: type ?? fontSizesFor(width, settings.theme),
   head,
   still: true,
 });

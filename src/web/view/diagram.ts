@@ -82,7 +82,7 @@ function draw(state: DiagramState, input: StageInput): void {
   const { layout } = scene;
   const resized = before?.layout.width !== size.width || before.layout.height !== size.height;
   const brush: DrawOptions = {
-    type: fontSizesFor(size.width, input.settings.theme),
+    type: layout.type ?? fontSizesFor(size.width, input.settings.theme),
     head: layout.head,
     still: resized || input.generation !== drawn?.generation || input.settings.reducedMotion,
   };

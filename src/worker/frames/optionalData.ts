@@ -37,7 +37,7 @@ export function readOptionalData(
     focus: focusIn(run, followed),
     ...(tiles && { tiles: optionalData.readTiles(run, nodes, tiles, config) }),
     ...(placement && {
-      initialCommandTime: config['command-time'],
+      initialCommandTime: config.atStart?.['command-time'] ?? config['command-time'],
       placement: optionalData.readPlacement(run, { ...placement, config, followed, elapsedMs }),
     }),
     ...(evictions && { evictions: evictionsIn(run) }),

@@ -35,7 +35,7 @@ export interface DataView {
   readonly focus?: FocusView;
   /** The world's `maxmemory` at time 0, as in redis.conf. */
   readonly initialMaxmemory?: string;
-  /** The µs that a command takes on a server whose own speed has not been changed. */
+  /** The µs that a command took on each server at time 0. */
   readonly initialCommandTime?: number;
   /**
    * The writes of each server as tiles. It and the next three are present only if `DataWanted` asks for them.

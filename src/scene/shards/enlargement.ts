@@ -1,0 +1,29 @@
+// Enlarges a drawing of the Shards view, with its text, if it leaves much of the page's stage empty. Pure.
+import type { ViewLayoutRequest } from '../stage/view';
+import type { ShardsLayout } from './shapes';
+
+const MAX_SCALE = 1.5;
+/** The shares of the stage's width and height that an enlarged drawing may take, without its caption. */
+const MAX_WIDTH_SHARE = 0.9;
+const MAX_HEIGHT_SHARE = 0.82;
+
+/** Returns the layout for a request, with larger fonts if the drawing has room for them. */
+export function enlargedIfSmall(
+  request: ViewLayoutRequest,
+  layoutOf: (request: ViewLayoutRequest) => ShardsLayout,
+): ShardsLayout {
+  const layout = layoutOf(request);
+  const { input, size, type } = request;
+  const { grid, client, zones } = layout;
+  // A figure keeps the text size of the article around it, and a slide's text is large already.
+  if (!input.hasField || input.settings.theme === 'slide' || !client || zones.length > 0) return layout;
+  const room = Math.min(
+    (MAX_WIDTH_SHARE * size.width) / (grid.right - grid.left),
+    (MAX_HEIGHT_SHARE * size.height) / (grid.bottom - client.top),
+  );
+  const scale = Math.min(MAX_SCALE, Math.floor(room * 10) / 10);
+  if (scale <= 1) return layout;
+  const { title, facts, mono, line } = type;
+  const larger = { title: title * scale, facts: facts * scale, mono: mono * scale, line: line * scale };
+  return { ...layoutOf({ ...request, type: larger }), type: larger };
+}
