@@ -83,6 +83,7 @@ const large = after('cluster masters=9 replicas=0', 'kill n9', 'run for=1s');
 const SLOWED = 'version=redis-8.8 command-time=10ms connections=4 preload=300';
 const hotKey = after(`cluster ${SLOWED} rate=200 distribution=hot`, 'run until=5s');
 const askedUnderLoad = after(`cluster replicas=0 ${SLOWED} rate=100`, 'run until=2s', 'node n3 GET name');
+const typedUnderLoad = after('cluster replicas=0 rate=100', 'run until=1s', 'node n3 SET greeting hello');
 const sharedReads = after(
   `replication replicas=1 ${SLOWED} rate=130 reads=100% read-from=any`,
   'run until=9s',
@@ -126,6 +127,15 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
     expect(
       [...shaftsIn(root), ...badges].filter((ys) => Math.min(...ys) < bottom && Math.max(...ys) > top),
     ).toEqual([]);
+  });
+
+  test('a request through the pin of its key goes on below the bar, and the pin keeps clear of the client', () => {
+    const { rays, pins, clients, layout } = drawn(typedUnderLoad, stage).scene;
+    const [pin] = pins;
+    if (!pin?.box || !layout.bar) throw new Error('the pin or the bar is missing');
+    expect(rays.map(({ from }) => from)).toEqual([{ x: pin.x, y: layout.bar.bottom + 2 }]);
+    expect(pin.clientBottom).toBe(clients[0]?.box.bottom);
+    expect(pin.box.top - (pin.clientBottom ?? Infinity)).toBeGreaterThan(3);
   });
 
   test('a command has a pin for each key', () => {

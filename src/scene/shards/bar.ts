@@ -1,9 +1,11 @@
 // Computes the slot bar of the Shards view: its pieces (one for each slot range), the funnels from the pieces
 // to their shards, and the ranges that migrate atomically. Pure.
+import { isTrafficName } from '../../engine/names';
 import { SLOTS, TURN, pathThrough } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
-import type { AreaShape, BarPieceShape, ShardsSceneRequest } from './shapes';
+import type { ClientShape } from '../diagram/shapes';
+import type { AreaShape, BarPieceShape, ShardsLayout, ShardsSceneRequest } from './shapes';
 import { segmentAt, slotX } from './slots';
 import { displayName } from '../diagram/abbreviations';
 import { pathToCard } from './client';
@@ -76,35 +78,54 @@ const trapezoidPath = (upper: Span, top: number, lower: Span, bottom: number): s
   ])}Z`;
 
 /**
- * Returns the funnels that join each shard's pieces of the bar to the top of its owner's card. If the card is
- * in a lower row, the funnel narrows into a channel that leads there.
+ * Returns the pieces of a server's shard, each with the span at which its funnel ends: on top of the server's
+ * card, or at the channel that leads to a card in a lower row.
  */
+export function funnelsTo(server: string, pieces: readonly BarPieceShape[], layout: ShardsLayout) {
+  const column = cardOf(server, layout)?.box;
+  if (!column) return [];
+  const [entry, ...rest] = pathToCard(server, layout);
+  const channelStart = rest.length > 0 ? entry : undefined;
+  const shardPieces = pieces.filter(({ shard }) => shard === layout.seats.get(server)?.shard);
+  const totalWidth = shardPieces.reduce((sum, { box }) => sum + widthOf(box), 0);
+  const scale = Math.min(
+    4,
+    (channelStart ? CHANNEL_WIDTH_PX : widthOf(column) - layout.em * 1.4) / totalWidth,
+  );
+  let right = (channelStart?.x ?? (column.left + column.right) / 2) - (totalWidth * scale) / 2;
+  return shardPieces.map((piece) => ({
+    piece,
+    mouth: { left: right, right: (right += widthOf(piece.box) * scale) },
+  }));
+}
+
+/** Returns the funnels and channels that join each shard's pieces of the bar to its owner's card. */
 export function funnelAreas(
   pieces: readonly BarPieceShape[],
-  { input, layout, type }: ShardsSceneRequest,
+  { input, layout }: ShardsSceneRequest,
 ): AreaShape[] {
   const bottom = layout.zones[0]?.box.top ?? layout.grid.top;
   const owners = new Map(input.ring.flatMap(({ shard, owner }) => (owner ? [[shard, owner]] : [])));
   return [...owners].flatMap(([shard, owner]): AreaShape[] => {
-    const column = cardOf(owner, layout)?.box;
-    if (!column) return [];
     const [entry, ...rest] = pathToCard(owner, layout);
-    const channelStart = rest.length > 0 ? entry : undefined;
-    const shardPieces = pieces.flatMap((piece) => (piece.shard === shard ? piece.box : []));
-    const totalWidth = shardPieces.reduce((sum, box) => sum + widthOf(box), 0);
-    const scale = Math.min(
-      4,
-      (channelStart ? CHANNEL_WIDTH_PX : widthOf(column) - type.facts * 1.4) / totalWidth,
-    );
-    let right = (channelStart?.x ?? (column.left + column.right) / 2) - (totalWidth * scale) / 2;
-    const paths = shardPieces.map((box) =>
-      trapezoidPath(box, box.bottom, { left: right, right: (right += widthOf(box) * scale) }, bottom),
+    if (!entry) return [];
+    const paths = funnelsTo(owner, pieces, layout).map(({ piece: { box }, mouth }) =>
+      trapezoidPath(box, box.bottom, mouth, bottom),
     );
     const funnel = { kind: 'funnel', shard, path: paths.join('') } as const;
-    return channelStart
-      ? [funnel, { kind: 'channel', shard, path: pathThrough([{ ...channelStart, y: bottom }, ...rest]) }]
+    return rest.length > 0
+      ? [funnel, { kind: 'channel', shard, path: pathThrough([{ ...entry, y: bottom }, ...rest]) }]
       : [funnel];
   });
+}
+
+/** Returns the fan that joins the card of the workload's clients to the whole bar, or none without that card. */
+export function fanAreas(bar: Box, clients: readonly ClientShape[]): AreaShape[] {
+  const source = clients.find(({ names }) => names.some(isTrafficName))?.box;
+  if (!source) return [];
+  const inset = (source.bottom - source.top) / 2;
+  const foot = { left: source.left + inset, right: source.right - inset };
+  return [{ kind: 'fan', shard: -1, path: trapezoidPath(foot, source.bottom, bar, bar.top) }];
 }
 
 /** Returns a progress bar under the slot bar for each range that migrates atomically. */

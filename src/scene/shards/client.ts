@@ -1,6 +1,7 @@
 // Computes the clients of the Shards view: their cards, side by side above the slot bar, and their request
 // arrows (rays) and reply pills. Pure.
 import { isTrafficName } from '../../engine/names';
+import { keySlot } from '../../engine/server/keyspace/slot';
 import { rayCalloutOf, clientRays } from '../clients/clientRays';
 import type { RayCallout } from '../clients/clientRays';
 import { fitCard, placeCard } from '../clients/card';
@@ -22,7 +23,17 @@ import type { PillShape, RayShape } from '../diagram/shapes';
 import type { Exchange } from '../diagram/input';
 import { cardOf, isClearTo } from './cards';
 import { withRoundCorners } from './routes';
-import type { ShardsLayout, ShardsSceneRequest, ShardsScene } from './shapes';
+import type { PinShape, ShardsLayout, ShardsSceneRequest, ShardsScene } from './shapes';
+import { slotX } from './slots';
+
+/** The distance from a line to a pin that leaves room for a request and its answer side by side, px. */
+const RAY_CLEARANCE_PX = 12;
+
+/** The pins, and the boxes of everything that stands between the clients and the slot bar. */
+interface PinLine {
+  readonly pins: readonly PinShape[];
+  readonly boxes: readonly Box[];
+}
 
 const middleOf = ({ left, right }: Box): number => (left + right) / 2;
 
@@ -65,19 +76,38 @@ function offsetPath(path: readonly Point[], offset: number): Point[] {
   return path.map(({ x, y }, at) => ({ x: at < 2 ? x + offset : x, y: at > 0 ? y - turn * offset * 2 : y }));
 }
 
+/**
+ * Returns the line from a client's card to the start of a server's path. If it would run through a key's name or
+ * its text, it begins below the bar instead, where the pin of that key points.
+ */
+function lineToServer(server: string, client: Box, layout: ShardsLayout, { pins, boxes }: PinLine) {
+  const [end, ...rest] = pathToCard(server, layout);
+  const card = cardOf(server, layout)?.box;
+  if (!end || !card) return undefined;
+  const { bar, em } = layout;
+  const inset = Math.min(client.bottom - client.top, client.right - client.left) / 2;
+  const start = {
+    x: Math.max(client.left + inset, Math.min(client.right - inset, end.x)),
+    y: client.bottom + 5,
+  };
+  if (!bar || !crossesPins(start, end, boxes)) return [start, end] as const;
+  const pin = rest.length > 0 ? undefined : pins.find(({ x }) => card.left - em < x && x < card.right + em);
+  const x = pin ? Math.max(card.left + em, Math.min(card.right - em, pin.x)) : end.x;
+  return [
+    { x: pin?.x ?? x, y: bar.bottom + 2 },
+    { x, y: end.y },
+  ] as const;
+}
+
 function raysFrom(
   box: Box,
   content: ClientContent,
   exchange: Exchange | null,
   layout: ShardsLayout,
+  pinLine: PinLine,
 ): RayShape[] {
-  const inset = Math.min(box.bottom - box.top, box.right - box.left) / 2;
-  return clientRays(content, exchange, (server) => {
-    const [end] = pathToCard(server, layout);
-    return (
-      end && [{ x: Math.max(box.left + inset, Math.min(box.right - inset, end.x)), y: box.bottom + 5 }, end]
-    );
-  }).map((ray, _, all) => {
+  const lineTo = (server: string) => lineToServer(server, box, layout, pinLine);
+  return clientRays(content, exchange, lineTo).map((ray, _, all) => {
     // On a flat ray, keep the number above it away from the client, and the one below it away from the card.
     const slant = (ray.from.x - ray.to.x) / Math.hypot(ray.from.x - ray.to.x, ray.from.y - ray.to.y);
     const stepAt = 0.5 + slant * (isOutgoingRay(ray.kind) ? 0.2 : -0.2);
@@ -92,23 +122,22 @@ function raysFrom(
 }
 
 /** Whether a ray would run through one of the key names or texts above the slot bar. */
-function crossesPins({ from, to }: RayShape, pins: readonly Box[]): boolean {
+function crossesPins(from: Point, to: Point, pins: readonly Box[]): boolean {
   const xAt = (y: number): number => from.x + ((to.x - from.x) * (y - from.y)) / (to.y - from.y);
   return pins.some(({ left, right, top, bottom }) => {
     const xs = [xAt(top), xAt(bottom)];
-    return Math.max(...xs) > left - 3 && Math.min(...xs) < right + 3;
+    return Math.max(...xs) > left - RAY_CLEARANCE_PX && Math.min(...xs) < right + RAY_CLEARANCE_PX;
   });
 }
 
 /**
- * Gives a ray a gap where it crosses the slot bar, and the texts above it. Its step number goes on the longer
- * piece, or below the bar if there are such texts.
+ * Gives a ray a gap where it crosses the slot bar. Its step number goes on the longer piece, or below the bar if
+ * there are texts above it.
  */
 function behindBar(ray: RayShape, { bar }: ShardsLayout, pins: readonly Box[]): RayShape {
   const { from, to, stepAt = 0.5 } = ray;
-  if (!bar || Math.min(from.y, to.y) > bar.bottom) return ray;
-  const top = crossesPins(ray, pins) ? Math.min(...pins.map((box) => box.top)) : bar.top;
-  const shares = [top - 1, bar.bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
+  if (!bar || Math.min(from.y, to.y) > bar.top) return ray;
+  const shares = [bar.top - 1, bar.bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
   const enters = Math.max(0, Math.min(...shares));
   const leaves = Math.min(1, Math.max(...shares));
   if (enters >= leaves) return ray;
@@ -131,6 +160,8 @@ const withStepsApart = (rays: readonly RayShape[], { type }: ShardsSceneRequest)
     return isTaken ? { ...ray, stepAt: isOutgoingRay(ray.kind) ? 0.1 : 0.9 } : ray;
   });
 
+const isWhole = (lines: readonly string[]): boolean => !lines.join().endsWith('…');
+
 const pillWidth = (lines: readonly string[], { type, measure }: ShardsSceneRequest): number =>
   measure(lines.join(' '), 'mono', type.mono) + type.mono * 1.2;
 
@@ -145,9 +176,9 @@ function calloutRoom(
 ): number {
   const hop = isSender && command && answeredHop(command);
   if (!hop || hop.how === 'ok') return 0;
-  const widths = replyWordings(hop, request.input).map(
-    (lines) => pillWidth(lines, request) + request.type.facts / 2,
-  );
+  const widths = replyWordings(hop, request.input)
+    .filter(isWhole)
+    .map((lines) => pillWidth(lines, request) + request.type.facts / 2);
   return widths.find((width) => width <= maxWidth) ?? 0;
 }
 
@@ -161,6 +192,10 @@ function preferredCardX(
 ): number {
   const isSource = isTrafficName(name ?? '') || (!namesServer && hasWorkload(input));
   const servers = delivery ? [delivery.from] : (command?.hops.slice(-2).map(({ to }) => to) ?? []);
+  const [key] = command?.keys ?? [];
+  // A request without a redirect goes through the pin of its key.
+  if (!isSource && layout.bar && key !== undefined && servers.length === 1)
+    return slotX(layout.bar, keySlot(key));
   const places = isSource ? [] : servers.flatMap((server) => pathToCard(server, layout)[0]?.x ?? []);
   return places.length > 0 ? (Math.min(...places) + Math.max(...places)) / 2 : middleOf(layout.grid);
 }
@@ -204,9 +239,7 @@ function pillAfter(
 ): PillShape[] {
   const em = request.type.facts;
   const left = box.right + em / 2;
-  const lines = wordings.find(
-    (each) => left + pillWidth(each, request) <= rightLimit + 1 && !each.join().endsWith('…'),
-  );
+  const lines = wordings.find((each) => left + pillWidth(each, request) <= rightLimit + 1 && isWhole(each));
   if (!lines) return [];
   const width = pillWidth(lines, request);
   const place = { x: left + width / 2, y: box.bottom - em * 0.95, width, height: em * 1.7 };
@@ -215,7 +248,7 @@ function pillAfter(
 
 export function shardsClientShapes(
   request: ShardsSceneRequest,
-  pins: readonly Box[],
+  pinLine: PinLine,
 ): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
   const { input, layout, quiet } = request;
   const isShownAsDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
@@ -227,7 +260,9 @@ export function shardsClientShapes(
   const isDirect = ({ server }: RayShape): boolean =>
     !quiet && layout.seats.get(server)?.front === true && pathToCard(server, layout).length < 3;
   const perCard = placeClientCards(layout.client, exchange, request).map(({ content, shape, free }) => {
-    const rays = raysFrom(shape.box, content, exchange, layout).map((ray) => behindBar(ray, layout, pins));
+    const rays = raysFrom(shape.box, content, exchange, layout, pinLine).map((ray) =>
+      behindBar(ray, layout, pinLine.boxes),
+    );
     if (exchange && isRequestMuted(exchange, input))
       return {
         shape,

@@ -89,6 +89,18 @@ function arrowToSlot(box: Box, slot: Point, em: number) {
   );
 }
 
+/** Returns the points from a key's name to just above its slot. A name beside the slot gets a bracket. */
+function footOf(name: Box, slot: Point, em: number): Point[] {
+  const isAbove = name.left + em / 3 < slot.x && slot.x < name.right - em / 3;
+  const x = isAbove ? slot.x : (name.left + name.right) / 2;
+  const y = (name.bottom + slot.y) / 2;
+  return [
+    { x, y: name.bottom },
+    { x, y },
+    { x: slot.x, y },
+  ];
+}
+
 export function drawPins(
   layer: Layer,
   { pins, bar: pieces, layout: { bar } }: ShardsScene,
@@ -104,7 +116,7 @@ export function drawPins(
   redrawChanged(
     groups,
     (pin) => JSON.stringify([pin, bar, isShort(pin.x)]),
-    (group, { slot, shard, parts, box, x }) => {
+    (group, { slot, shard, parts, box, x, clientBottom }) => {
       group
         .text('')
         .attr('class', `hs-pin ${hueClass(shard)}`)
@@ -116,22 +128,21 @@ export function drawPins(
         group.append('path').attr('d', arrow.path);
         group.append('path').attr('class', 'hs-pin-head').attr('d', arrow.head);
       }
-      const foot = box &&
-        !arrow && {
-          x: Math.max(box.left + type.facts, Math.min(box.right - type.facts, x)),
-          y: box.bottom,
-        };
+      const foot = box && !arrow ? footOf(box, { x, y: bar.top }, type.facts) : [];
       group
         .append('path')
         .attr(
           'd',
           pathThrough([
-            ...(foot ? [foot] : []),
-            { x, y: bar.top - 3 },
+            ...(foot.length > 0 ? foot : [{ x, y: bar.top - 3 }]),
             { x, y: isShort(x) ? bar.top + type.facts * 0.25 : bar.bottom + 4 },
           ]),
         );
       if (!box) return;
+      if (clientBottom !== undefined) {
+        const ends = [clientBottom, box.top].map((y) => ({ x: (box.left + box.right) / 2, y }));
+        group.append('path').attr('d', pathThrough(ends));
+      }
       const name = group.append('g').attr('transform', translateToCentre(box));
       setAttributes(name.append('rect').node(), centredRect(box, type.facts));
       const text = name.append('text').attr('class', 'hs-mono').attr('font-size', type.facts);

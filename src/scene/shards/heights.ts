@@ -134,7 +134,7 @@ const minimalHeights: PreferredHeights = {
 };
 
 /** Returns the height above the bar that holds the client and a line of pins. */
-const heightAboveBar = ({ isSlotted }: HeightConstraints): number => CLIENT_HEIGHT + (isSlotted ? 2 : 0.4);
+const heightAboveBar = ({ isSlotted }: HeightConstraints): number => CLIENT_HEIGHT + (isSlotted ? 2.25 : 0.4);
 
 /** Returns the largest number of rows of cards that fit, at least 1. */
 export function maxCardRows(constraints: HeightConstraints): number {

@@ -36,10 +36,18 @@ import { cardCapacity, sufficientCardWidth } from './stillContents';
 /**
  * Widths in em. `least` is the narrowest column with its gap, and `heavy` the same under heavy traffic,
  * without keys. `card` is the widest card among several; `single` is the widest
- * card in a single column. `zones` is for zone names at the left, and `label` is the narrowest label
- * that has squares beside it.
+ * card in a single column. `zones` is for zone names at the left, `channel` for requests there if the names
+ * are above, and `label` is the narrowest label that has squares beside it.
  */
-const widthsInEm = { least: 7, heavy: 5, card: 25, single: 34, zones: 6.5, label: 7.6 } as const;
+const widthsInEm = {
+  least: 7,
+  heavy: 5,
+  card: 25,
+  single: 34,
+  zones: 6.5,
+  channel: 0.7,
+  label: 7.6,
+} as const;
 
 /**
  * Returns the part of the stage that the page's controls leave free, less room for the lines below the last
@@ -69,17 +77,17 @@ const clientLineLeft = (stage: Box, top: number, { input, size }: ViewLayoutRequ
 function horizontalLayout(stage: Box, columns: number, hasZones: boolean, request: ViewLayoutRequest) {
   const em = request.type.facts;
   const stageWidth = stage.right - stage.left;
-  const zoneNamesWidth =
-    hasZones && stageWidth >= (widthsInEm.zones + 13 * columns) * em ? widthsInEm.zones * em : 0;
-  const columnEm = (stageWidth - zoneNamesWidth) / columns / em;
+  const hasNamesBeside = hasZones && stageWidth >= (widthsInEm.zones + 13 * columns) * em;
+  const zoneMargin = hasZones ? (hasNamesBeside ? widthsInEm.zones : widthsInEm.channel) * em : 0;
+  const columnEm = (stageWidth - zoneMargin) / columns / em;
   const gap = em * (columnEm < widthsInEm.least ? 0.4 : columnEm < 14 ? 0.9 : 1.7);
   const card = Math.min(
     (columns > 1 ? widthsInEm.card : Math.min(widthsInEm.single, sufficientCardWidth(request))) * em,
-    (stageWidth - zoneNamesWidth + gap) / columns - gap,
+    (stageWidth - zoneMargin + gap) / columns - gap,
   );
   const width = columns * (card + gap) - gap;
-  const left = stage.left + (stageWidth + zoneNamesWidth - width) / 2;
-  return { names: zoneNamesWidth, gap, card, left, right: left + width };
+  const left = stage.left + (stageWidth + zoneMargin - width) / 2;
+  return { zoneMargin, hasNamesBeside, gap, card, left, right: left + width };
 }
 
 /** Returns the distance from a card's left edge to the middle of a node that has its label beside it, in em. */
@@ -170,7 +178,7 @@ function planGrid(request: ViewLayoutRequest, stage: Box) {
     return {
       x,
       hasZones,
-      hasZoneNamesAbove: hasZones && x.names === 0,
+      hasZoneNamesAbove: hasZones && !x.hasNamesBeside,
       hasLanes: columns.length > 1 && input.nodes.length <= MAX_NODES_WITH_MESSAGES,
       height,
       cardWidth: x.card / em,
@@ -212,8 +220,9 @@ function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: 
       keyLines
         .slice(0, row)
         .reduce((y, lines, at) => y + fixedHeight + gauges * gaugeIn(at) + lines * KEY_LINE_EM, funnel);
-  const pinsTop =
-    top + (pins - KEY_HEIGHT_EM - heights.arrows - (pins - heights.client > 2.1 ? 0.8 : 0.4)) * em;
+  const heightForPins = pins - KEY_HEIGHT_EM - heights.arrows;
+  const stem = heights.client > 0 ? Math.min(0.8, (heightForPins - heights.client) * 0.55) : 0.8;
+  const pinsTop = top + (heightForPins - stem) * em;
   return {
     top,
     pins: { top: pinsTop, bottom: pinsTop + KEY_HEIGHT_EM * em },
@@ -280,7 +289,7 @@ function lanesOf(
 /** Returns the zones with their boxes, which enclose their rows and their names. */
 function zoneBoxes(
   zones: ShardGrid['zones'],
-  { left, right, names }: ReturnType<typeof horizontalLayout>,
+  { left, right, zoneMargin, hasNamesBeside }: ReturnType<typeof horizontalLayout>,
   { rows }: ReturnType<typeof verticalLayout>,
   em: number,
 ): ShardsLayout['zones'] {
@@ -288,10 +297,10 @@ function zoneBoxes(
   return zones.map(({ first, last, ...zone }) => ({
     ...zone,
     box: {
-      left: left - names - margin,
+      left: left - zoneMargin - margin,
       right: right + margin,
-      top: rows(first, last).top - (names > 0 ? margin : 1.3 * em),
-      bottom: rows(first, last).bottom + (names > 0 ? margin : margin / 2),
+      top: rows(first, last).top - (hasNamesBeside ? margin : 1.3 * em),
+      bottom: rows(first, last).bottom + (hasNamesBeside ? margin : margin / 2),
     },
   }));
 }
@@ -321,7 +330,7 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     ),
   );
   const span = { left: x.left, right: x.right };
-  const hasZoneNamesAbove = grid.zones.length > 0 && x.names === 0;
+  const hasZoneNamesAbove = grid.zones.length > 0 && !x.hasNamesBeside;
   const bar = heights.bar > 0 ? { ...span, ...y.bar } : undefined;
   return {
     ...size,

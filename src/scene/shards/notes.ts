@@ -39,7 +39,7 @@ export function shardsZoneShapes({
     const { box, members, name } = zone;
     const isLost = members.every((member) => dead.has(member));
     const title = nodeGroupTitle(zone, texts);
-    const x = box.left + em * 0.7;
+    const x = layout.hasZoneNamesAbove ? layout.grid.left + em * 0.25 : box.left + em * 0.7;
     const room = layout.grid.left - x - em * 0.8;
     const isBeside = room > em;
     const lines = isBeside

@@ -4,12 +4,13 @@ import { isTrafficName } from '../../engine/names';
 import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
 import { quotable } from '../../runs/rediscli/printable';
 import type { Box } from '../diagram/geometry';
+import { pillBox } from '../diagram/textBounds';
 import { displayName } from '../diagram/abbreviations';
 import type { TextShape } from '../diagram/shapes';
 import { truncateWithEllipsis, keyText } from '../../story/key/text';
 import { keyChipWidth } from './keys';
 import { quietText } from './notes';
-import type { PinShape, ShardsSceneRequest } from './shapes';
+import type { PinShape, ShardsScene, ShardsSceneRequest } from './shapes';
 import { segmentAt, shardAt, slotX } from './slots';
 
 /**
@@ -31,6 +32,26 @@ export function pinnedKeys({ input, layout, exchange }: ShardsSceneRequest): rea
     ),
   ];
   return userKeys.length === 0 && layout.isHeavy && data?.hot ? [data.hot.key] : userKeys;
+}
+
+/** Joins each name to the client's card or reply above it, if that client's arrow goes on below the bar. */
+export function withClientLinks(
+  pins: readonly PinShape[],
+  { clients, rays, pills }: Pick<ShardsScene, 'clients' | 'rays' | 'pills'>,
+  { exchange, layout }: ShardsSceneRequest,
+): readonly PinShape[] {
+  const sender = clients.find(({ names }) => exchange !== null && names.includes(exchange.client))?.box;
+  const barBottom = layout.bar?.bottom ?? Infinity;
+  if (!sender || !rays.some(({ from, to }) => Math.min(from.y, to.y) > barBottom - layout.em / 2))
+    return pins;
+  const slots = exchange?.keys?.map(keySlot) ?? [];
+  return pins.map((pin) => {
+    const middle = pin.box ? (pin.box.left + pin.box.right) / 2 : -Infinity;
+    const above = [sender, ...pills.map(pillBox)].find(
+      ({ left, right }) => left + layout.em * 0.7 < middle && middle < right - layout.em * 0.7,
+    );
+    return above && slots.includes(pin.slot) ? { ...pin, clientBottom: above.bottom } : pin;
+  });
 }
 
 function splitAtHashTag(key: string): PinShape['parts'] {
@@ -218,7 +239,7 @@ export function pinShapes(
               input.texts.shards.bar,
               {
                 x: bar.left + 2,
-                y: Math.min(bar.top - type.facts, (layout.client?.bottom ?? Infinity) + type.facts * 0.45),
+                y: bar.top - type.facts * 0.85,
               },
               type,
             ),

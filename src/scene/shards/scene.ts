@@ -6,7 +6,7 @@ import { isServer } from '../../story/state/servers';
 import type { NodeShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/input';
 import { statusContextOf } from '../diagram/status';
-import { migrationAreas, funnelAreas, barPieces } from './bar';
+import { fanAreas, migrationAreas, funnelAreas, barPieces } from './bar';
 import { shardsClientShapes } from './client';
 import { gaugeShapes } from './gauges';
 import { cardContents } from './keys';
@@ -14,7 +14,7 @@ import type { CardContents } from './keys';
 import { labelledCardNodes, lossShapes } from './labels';
 import { cardArrows, shardsWallShapes } from './lines';
 import { shardsCaption, shardsZoneShapes } from './notes';
-import { pinShapes, pinnedKeys } from './pins';
+import { pinShapes, pinnedKeys, withClientLinks } from './pins';
 import { queueShapes } from './queues';
 import { cardOf } from './cards';
 import type { NodeCard, CardShape, ShardsSceneRequest, ShardsScene } from './shapes';
@@ -93,8 +93,12 @@ const pinBoxes = (pins: ShardsScene['pins'], texts: readonly TextShape[], reques
   ...texts.map((text) => textBox(text, request)),
 ];
 
-const barAreas = (pieces: ShardsScene['bar'], request: ShardsSceneRequest) =>
-  request.layout.bar ? [...funnelAreas(pieces, request), ...migrationAreas(request.layout.bar, request)] : [];
+function barAreas(pieces: ShardsScene['bar'], clients: ShardsScene['clients'], request: ShardsSceneRequest) {
+  const { bar } = request.layout;
+  return bar
+    ? [...fanAreas(bar, clients), ...funnelAreas(pieces, request), ...migrationAreas(bar, request)]
+    : [];
+}
 
 export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const { input, layout } = request;
@@ -116,7 +120,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const bar = layout.bar ? barPieces(layout.bar, request) : [];
   const links = linkShapes(input, layout);
   const zones = shardsZoneShapes(request);
-  const client = shardsClientShapes(request, pinBoxes(pins, pinTexts, request));
+  const client = shardsClientShapes(request, { pins, boxes: pinBoxes(pins, pinTexts, request) });
   const squares = squareShapes(contents, request);
   const notes = [
     ...[...zones, ...contents].flatMap(({ texts }) => texts),
@@ -126,7 +130,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     ...client,
     layout,
     bar,
-    pins,
+    pins: withClientLinks(pins, client, request),
     cards,
     squares,
     losses: lossShapes(request),
@@ -138,9 +142,13 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     chips: contents.flatMap(({ chips }) => chips),
     thread: selectedLinkPoints(input, layout),
     walls: shardsWallShapes(request, links, client.clients),
-    areas: [...zones.map(({ area }) => area), ...barAreas(bar, request)],
+    areas: [...zones.map(({ area }) => area), ...barAreas(bar, client.clients, request)],
     arrows: cardArrows(request),
-    texts: [...pinTexts.map(outlined), ...notes, ...[...gauges, ...piles].flatMap(({ texts }) => texts)],
+    texts: [
+      ...(layout.isHeavy ? pinTexts.map(outlined) : pinTexts),
+      ...notes,
+      ...[...gauges, ...piles].flatMap(({ texts }) => texts),
+    ],
     taken: [
       ...(layout.client && client.clients.length > 0 ? [layout.client] : []),
       ...cards.flatMap(({ keys }) => keys.map(({ box }) => box)),

@@ -113,11 +113,11 @@ export interface BarPieceShape extends Omit<SegmentShape, 'from' | 'to'> {
 }
 
 /**
- * A background shape. A `funnel` leads from slots to their shard, and a `channel` on to an owner in a lower
- * row. An atomic migration is a `range` under the bar that fills with `copied`.
+ * A background shape. A `fan` leads from the clients to the slots, a `funnel` from slots to their shard, and a
+ * `channel` on to an owner in a lower row. An atomic migration is a `range` under the bar that fills with `copied`.
  */
 export interface AreaShape {
-  readonly kind: 'funnel' | 'channel' | 'range' | 'copied' | 'zone' | 'lost-zone';
+  readonly kind: 'fan' | 'funnel' | 'channel' | 'range' | 'copied' | 'zone' | 'lost-zone';
   readonly shard: number;
   readonly path: string;
 }
@@ -134,6 +134,8 @@ export interface PinShape {
   readonly box: Box | null;
   /** The x at which the pin crosses the bar. */
   readonly x: number;
+  /** The bottom of the client's card above the name, if that client has sent the key. A line joins the two. */
+  readonly clientBottom?: number;
 }
 
 /** An arrow between two cards: a sentinel's line to a server, or migrating keys if `kind` is `keys`. */

@@ -1,11 +1,12 @@
-// Computes the course of the animated stream of requests in the Shards view: from the client, through each
-// request's slot on the bar, to its server. Pure.
+// Computes the course of the animated stream of requests in the Shards view: from the clients, through the slot
+// bar and its funnels, to each server. Pure.
 import { isTrafficName } from '../../engine/names';
 import { pointBetween } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { bandAlong, measurePath } from '../diagram/paths';
 import type { Typography } from '../diagram/fontSizes';
 import type { StreamCourse } from '../signs/traffic';
+import { funnelsTo } from './bar';
 import { pathToCard } from './client';
 import { cardOf } from './cards';
 import type { ShardsScene } from './shapes';
@@ -17,88 +18,112 @@ const SHARE_TO_BAR = 0.55;
  * The share of its whole trip after which a request for a card in a lower row reaches the top of the grid.
  */
 const SHARE_TO_GRID = 0.6;
-
-/** The largest number of requests a second that are drawn, unless a single column is under heavy traffic. */
+/** The largest number of requests a second that are drawn, unless a single shard is under heavy traffic. */
 const MAX_DRAWN_RATE = 150;
+/** The largest number of dots below the slot bar, for each em of its width. */
+const DOTS_PER_BAR_EM = 1.3;
+/** The least heights in which dots are drawn above and below the slot bar, in em. In less, they form a smear. */
+const MIN_HEIGHT_EM = { aboveBar: 5, belowBar: 1.5 } as const;
 /** The width that the crosses for failures take beside a queue, in em. */
-const CROSSES_WIDTH_EM = 3;
+const CROSSES_WIDTH_EM = 2.8;
+
+type Course = StreamCourse['at'];
+
+/** Whether requests appear only below the bar. Above it, there is room for them only under heavy traffic. */
+const startsAtBar = ({ layout: { client, bar, em, isHeavy } }: ShardsScene): boolean =>
+  !client || !bar || !isHeavy || bar.top - client.bottom < MIN_HEIGHT_EM.aboveBar * em;
+
+/** Returns the largest number of requests a second that all streams together show. */
+function maxDrawnRate(scene: ShardsScene): number {
+  const { bar, em, isHeavy } = scene.layout;
+  if (!bar) return isHeavy ? Infinity : MAX_DRAWN_RATE;
+  return startsAtBar(scene) ? (DOTS_PER_BAR_EM * (bar.right - bar.left)) / em : MAX_DRAWN_RATE;
+}
+
+/** Whether a command for a pinned key has several arrows, among which dots would lie. */
+const showsRedirectOrError = ({ rays, pins }: ShardsScene): boolean =>
+  pins.some(({ box }) => box) && rays.filter(({ past }) => !past).length > 1;
+
+function sourceOf({ clients, layout }: ShardsScene): Point {
+  const { left, right } = clients.find(({ names }) => names.some(isTrafficName))?.box ?? layout.grid;
+  return { x: (left + right) / 2, y: layout.client?.bottom ?? 0 };
+}
+
+function straightCourse(end: Point, width: number, scene: ShardsScene): Course {
+  const start = sourceOf(scene);
+  return (share, lane) =>
+    pointBetween(
+      { ...start, x: start.x + lane * 3 * scene.layout.em },
+      { ...end, x: end.x + lane * width },
+      share,
+    );
+}
 
 /**
- * Returns the x at which a request crosses the slot bar. It keeps to its lane within the piece that has its
- * slot, unless the slot has a pin. Without a slot, it crosses the shard's widest piece.
+ * Returns the course through the bar, down to `endY`. A request keeps to its lane in the funnel of its slot, or
+ * else in the widest funnel. Requests for a pinned slot cross the bar at its pin.
  */
-function crossingX(server: string, bar: Box, { layout, bar: pieces, pins }: ShardsScene) {
-  const own = pieces.filter(({ shard }) => shard === layout.seats.get(server)?.shard);
-  const [widest] = own.toSorted((a, b) => b.last - b.first - (a.last - a.first));
-  return (lane: number, slot = -1): number => {
-    const piece = own.find(({ first, last }) => first <= slot && slot <= last) ?? widest;
-    if (slot >= 0 && pins.some((pin) => pin.slot === slot)) return slotX(bar, slot);
-    const { left, right } = piece?.box ?? bar;
-    return left + (lane + 0.5) * (right - left);
+function courseThroughBar(server: string, bar: Box, endY: number, scene: ShardsScene): Course {
+  const { layout, pins } = scene;
+  const funnels = funnelsTo(server, scene.bar, layout);
+  const [widest] = funnels.toSorted((a, b) => b.piece.last - b.piece.first - (a.piece.last - a.piece.first));
+  const source = sourceOf(scene);
+  const isShort = startsAtBar(scene);
+  return (share, lane, slot = -1) => {
+    const funnel = funnels.find(({ piece }) => piece.first <= slot && slot <= piece.last) ?? widest;
+    const xIn = ({ left, right }: Pick<Box, 'left' | 'right'>): number =>
+      left + (lane + 0.5) * (right - left);
+    const isPinned = pins.some((pin) => pin.slot === slot);
+    const x = isPinned ? slotX(bar, slot) : xIn(funnel?.piece.box ?? bar);
+    const below = (part: number): Point =>
+      pointBetween({ x, y: bar.bottom + 3 }, { x: xIn(funnel?.mouth ?? bar), y: endY }, part);
+    if (isShort) return below(share);
+    return share < SHARE_TO_BAR
+      ? pointBetween(source, { x, y: bar.top - 3 }, share / SHARE_TO_BAR)
+      : below((share - SHARE_TO_BAR) / (1 - SHARE_TO_BAR));
   };
 }
 
 /** Returns where the crosses for a server's failures are: above its card, or beside its queue if there is room. */
-function failureArea(card: Box, y: number, queue: Box | undefined, em: number) {
-  const spread = queue ? (CROSSES_WIDTH_EM * em) / 2 : Math.min(3.2 * em, (card.right - card.left) / 3);
-  const x = queue ? queue.left - spread - em / 2 : (card.left + card.right) / 2;
-  return {
-    failures: (share: number, lane: number) => ({ x: x + lane * spread, y: y - em * (1.75 - 1.5 * share) }),
-    ...(x - spread < card.left && { mostCrosses: 0 }),
-  };
+function failureArea(card: Box, y: number, queue: Box | undefined, em: number): StreamCourse['failures'] {
+  const spread = (CROSSES_WIDTH_EM * em) / 2;
+  const x = queue ? queue.left - spread - em / 4 : (card.left + card.right) / 2;
+  return x - spread < card.left ? undefined : (_, lane) => ({ x: x + lane * spread, y: y - em * 0.6 });
 }
+
+const joinCourses =
+  (first: Course, second: Course): Course =>
+  (share, lane, slot) =>
+    share > SHARE_TO_GRID
+      ? second((share - SHARE_TO_GRID) / (1 - SHARE_TO_GRID), lane)
+      : first(share / SHARE_TO_GRID, lane, slot);
 
 export function shardsStreamTo(
   server: string,
   scene: ShardsScene,
   { type }: Typography,
 ): StreamCourse | null {
-  const { layout, queues, clients, pins, texts } = scene;
-  const { bar, client, grid, isHeavy, gap } = layout;
-  const card = cardOf(server, layout);
+  const { layout, queues } = scene;
+  const { bar, isHeavy, gap } = layout;
+  const card = cardOf(server, layout)?.box;
   const path = pathToCard(server, layout);
   const [entry] = path;
   if (!card || !entry) return null;
   const em = type.facts;
-  const belowGridTop =
-    path.length > 1
-      ? bandAlong(
-          measurePath(path),
-          Math.max(0.5, Math.min(em, gap.x / 2, ...path.map(({ x }) => 2 * (layout.width - x - 3.5)))),
-        )
-      : null;
-  const pile = queues.find((each) => each.server === server && each.dots.length > 0)?.box;
-  const queue = belowGridTop ? undefined : pile;
-  const width = belowGridTop ? em : Math.min(5 * em, (card.box.right - card.box.left) / 2);
-  const source = clients.find(({ names }) => names.some(isTrafficName))?.box ?? grid;
-  const middle = (source.left + source.right) / 2;
-  // Requests would cross the names and texts of pins. Those for a hot key are meant to meet at its name.
-  const startsAtBar =
-    !client || (!isHeavy && pins.length > 0 && texts.some(({ key }) => key.startsWith('pin')));
-  // A queue that reaches the bar leaves no room for requests below it.
-  const endsAtBar = bar && queue && !startsAtBar && queue.top - bar.bottom < 2 * em;
-  const shareToBar = endsAtBar ? 1 : SHARE_TO_BAR;
-  const xOnBar = bar && crossingX(server, bar, scene);
-  const endX = queue ? (queue.left + queue.right) / 2 : entry.x;
-  const endY = queue?.top ?? entry.y;
-  function toGrid(share: number, lane: number, slot?: number): Point {
-    const end = { x: endX + lane * width, y: endY };
-    const start = { x: middle + lane * 3 * em, y: client?.bottom ?? 0 };
-    if (!bar || !xOnBar) return pointBetween(start, end, share);
-    const x = xOnBar(lane, slot);
-    if (startsAtBar) return pointBetween({ x, y: bar.bottom }, end, share);
-    return share <= shareToBar
-      ? pointBetween({ ...start, x: middle }, { x, y: bar.top - 3 }, share / shareToBar)
-      : pointBetween({ x, y: bar.bottom + 3 }, end, (share - shareToBar) / (1 - shareToBar));
-  }
+  const channelWidth = Math.min(em, gap.x / 2, ...path.map(({ x }) => 2 * (layout.width - x - 3.5)));
+  const channel = path.length > 1 ? bandAlong(measurePath(path), Math.max(0.5, channelWidth)) : null;
+  const queue = queues.find((each) => each.server === server && each.dots.length > 0)?.box;
+  const end = queue && !channel ? { x: (queue.left + queue.right) / 2, y: queue.top } : entry;
+  const toGrid = bar
+    ? courseThroughBar(server, bar, end.y, scene)
+    : straightCourse(end, channel ? em : Math.min(5 * em, (card.right - card.left) / 2), scene);
+  const isCramped = bar !== undefined && end.y - bar.bottom < MIN_HEIGHT_EM.belowBar * em;
+  const isFilledByQueue = queue && !channel && isCramped && startsAtBar(scene);
   return {
-    at: (share, lane, slot) =>
-      belowGridTop && share > SHARE_TO_GRID
-        ? belowGridTop((share - SHARE_TO_GRID) / (1 - SHARE_TO_GRID), lane)
-        : toGrid(belowGridTop ? share / SHARE_TO_GRID : share, lane, slot),
-    stop: belowGridTop ? 0.95 : bar && !startsAtBar ? 0.76 : 0.5,
-    ...failureArea(card.box, path.length > 1 ? card.box.top : entry.y + 4, pile, em),
+    at: !channel ? toGrid : isCramped ? channel : joinCourses(toGrid, channel),
+    stop: channel ? 0.95 : startsAtBar(scene) ? 0.55 : 0.8,
+    failures: failureArea(card, channel ? card.top : entry.y + 4, queue, em),
     isUnlabelled: bar !== undefined && isHeavy,
-    mostRate: isHeavy && !bar ? Infinity : MAX_DRAWN_RATE,
+    mostRate: isFilledByQueue || showsRedirectOrError(scene) ? 0 : maxDrawnRate(scene),
   };
 }

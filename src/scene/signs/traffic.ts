@@ -23,9 +23,9 @@ export interface StreamCourse {
   readonly stop: number;
   /**
    * Returns a position in the small area where the crosses for failures are drawn. The arguments are as for
-   * `at`.
+   * `at`. Absent if there is no room for crosses.
    */
-  readonly failures: (share: number, lane: number) => Point;
+  readonly failures?: (share: number, lane: number) => Point;
   /** Whether there is no room for the text "reads" or "writes" on the stream. */
   readonly isUnlabelled?: boolean;
   /** The fractions of the way between which the dots pass over slots of their own colour, and so turn white. */
@@ -147,8 +147,9 @@ function countCrosses(requests: readonly TracedRequest[], now: number): number {
 
 /** Returns the positions of a row of crosses. They stand across the end of a stream that is stopped. */
 function crossesOf(course: StreamCourse, count: number, isStopped: boolean, em: number): Point[] {
-  const middle = isStopped ? course.at(course.stop, 0) : course.failures(0.5, 0);
-  const side = isStopped ? course.at(course.stop, 0.5) : course.failures(0.5, 0.5);
+  const middle = isStopped ? course.at(course.stop, 0) : course.failures?.(0.5, 0);
+  const side = isStopped ? course.at(course.stop, 0.5) : course.failures?.(0.5, 0.5);
+  if (!middle || !side) return [];
   return Array.from({ length: count }, (_, index) =>
     pointTowards(middle, side, (index - (count - 1) / 2) * CROSS_PITCH_EM * em),
   );
