@@ -83,7 +83,11 @@ const large = after('cluster masters=9 replicas=0', 'kill n9', 'run for=1s');
 const SLOWED = 'version=redis-8.8 command-time=10ms connections=4 preload=300';
 const hotKey = after(`cluster ${SLOWED} rate=200 distribution=hot`, 'run until=5s');
 const askedUnderLoad = after(`cluster replicas=0 ${SLOWED} rate=100`, 'run until=2s', 'node n3 GET name');
-const typedUnderLoad = after('cluster replicas=0 rate=100', 'run until=1s', 'node n3 SET greeting hello');
+const typedUnderLoad = after(
+  'cluster replicas=0 rate=100',
+  'run until=1s',
+  'node n3 SET {greeting}:visitor hi',
+);
 const sharedReads = after(
   `replication replicas=1 ${SLOWED} rate=130 reads=100% read-from=any`,
   'run until=9s',
@@ -296,8 +300,9 @@ test.each([
 test('the arrow of a migration among many keys ends with it', () => {
   const start = ['cluster replicas=0 preload=300', 'run until=1s'];
   const move = 'operator reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 200 --cluster-yes';
-  const arrowsAfter = (time: string) => drawn(after(...start, move, `run for=${time}`)).scene.arrows.length;
-  expect(['1100ms', '3s'].map(arrowsAfter)).toEqual([1, 0]);
+  const moved = after(...start, move);
+  expect(moved.data?.placement?.servers[0]?.keys).toContainEqual(expect.objectContaining({ state: 'gone' }));
+  expect([halfMoved, moved].map((input) => drawn(input).scene.arrows.length)).toEqual([1, 0]);
 });
 
 test('a single server is enlarged with its text on the page, and a cluster is not', () => {

@@ -190,7 +190,8 @@ function preferredCardX(
   { name, command, delivery, namesServer }: ClientContent,
   { input, layout }: ShardsSceneRequest,
 ): number {
-  const isSource = isTrafficName(name ?? '') || (!namesServer && hasWorkload(input));
+  const hasStreamsAbove = hasWorkload(input) && (!layout.bar || layout.isHeavy);
+  const isSource = isTrafficName(name ?? '') || (!namesServer && hasStreamsAbove);
   const servers = delivery ? [delivery.from] : (command?.hops.slice(-2).map(({ to }) => to) ?? []);
   const [key] = command?.keys ?? [];
   // A request without a redirect goes through the pin of its key.
