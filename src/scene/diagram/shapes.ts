@@ -64,8 +64,6 @@ export interface NodeLabel {
    * any.
    */
   readonly lines: readonly LabelLine[];
-  /** Whether both lines are one wrapped phrase, and so both have the font of the first. */
-  readonly isWrapped?: boolean;
 }
 
 export interface SentinelWatch {

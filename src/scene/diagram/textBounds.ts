@@ -5,13 +5,10 @@ import type { NodeLabel, PillShape, TextShape } from './shapes';
 import type { Typography } from './fontSizes';
 
 /** Returns the bounding box of each line of a label, measured from its current text. */
-export const labelLineBoxes = (
-  { anchor, x, y, lines, isWrapped }: NodeLabel,
-  { type, measure }: Typography,
-): Box[] =>
+export const labelLineBoxes = ({ anchor, x, y, lines }: NodeLabel, { type, measure }: Typography): Box[] =>
   lines.map(({ text, aside = '', isPlain, isStrong }, index) => {
     const [strong, plain] =
-      (index === 0 && !isPlain) || isStrong || isWrapped ? [text.replace(aside, ''), aside] : ['', text];
+      (index === 0 && !isPlain) || isStrong ? [text.replace(aside, ''), aside] : ['', text];
     const width = measure(strong, 'strong', type.title) + measure(plain, 'plain', type.facts);
     const left = x - (anchor === 'start' ? 0 : anchor === 'end' ? width : width / 2);
     const top = y + (index - lines.length / 2) * type.line;

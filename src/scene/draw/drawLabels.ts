@@ -24,13 +24,13 @@ export function drawLabels(layer: Layer, { nodes }: Scene, { type }: DrawOptions
     ({ label }) => `${type.title} ${JSON.stringify(label)}`,
     (group, { name, label }) => {
       if (!label) return;
-      const { x, y, anchor, lines, isWrapped = false } = label;
+      const { x, y, anchor, lines } = label;
       group
         .selectAll<SVGTextElement, LabelLine>('text')
         .data(lines)
         .join('text')
         .each(function place(line, index) {
-          const isStrong = (index === 0 && !line.isPlain) || line.isStrong || isWrapped;
+          const isStrong = (index === 0 && !line.isPlain) || line.isStrong;
           if (line.keys) writeKeys(this, line.keys, name);
           else writeLine(this, line, type.facts);
           const pile = line.pile ? ` hs-pile hs-pile-${line.pile}` : '';

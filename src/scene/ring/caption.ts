@@ -1,6 +1,6 @@
 // Places the caption that says what the ring is. It stands inside the ring, between the lanes of the requests,
 // and only while the headline is about the whole cluster. Pure.
-import { TURN, overlaps, polarPoint } from '../diagram/geometry';
+import { TURN, overlaps, padBox, polarPoint } from '../diagram/geometry';
 import type { Box } from '../diagram/geometry';
 import type { StageInput } from '../diagram/input';
 import { hasWorkload } from '../diagram/requests';
@@ -11,6 +11,7 @@ import type { RingCaption, RingNodePosition, RingScene } from './shapes';
 
 /** The share of the caption's width that must be clear. The corners of its box are empty. */
 const CLEAR_WIDTH_SHARE = 0.8;
+const CARD_CLEARANCE_PX = 2;
 /** The angles by which the caption may stand off the middle of a gap, in radians. */
 const gapOffsets = [0, -0.3, 0.3];
 /** The number of gaps that are tried. Each is tested against every lane, and a ring can have 500 of both. */
@@ -60,7 +61,13 @@ export function ringCaptionOf(
   );
   const isCovered =
     !box ||
-    [...clients.map((client) => client.box), ...pills.map(pillBox)].some((other) => overlaps(box, other)) ||
+    [
+      ...clients.map((client) => padBox(client.box, CARD_CLEARANCE_PX)),
+      ...pills.map(pillBox),
+      input.covered ?? [],
+    ]
+      .flat()
+      .some((other) => overlaps(box, other)) ||
     rays.some((ray) => crossesBox(ray, box));
   return isCovered ? null : { lines, box };
 }

@@ -33,6 +33,11 @@ const ROOM_GAP_PX = 4;
 const CROWN_TOP = 1.75;
 /** The width that buttons and arrows leave free for a role and a status, em. */
 const USUAL_WIDTH_EM = 8;
+/**
+ * That width for a label above or below its node, em. It is less, since a phone's button needs the gap between
+ * two such labels. A longer text is an obstacle of its own.
+ */
+const USUAL_CENTRED_WIDTH_EM = 4.5;
 
 /** Returns the distance between a node and its label, px. The suspicion arcs need that space. */
 const labelGapFor = (r: number): number => 4 + r * 0.4;
@@ -65,7 +70,7 @@ function labelRoomAt({ room, anchor, verticalAnchor }: RoomPlace, { facts, line 
   const lines = Math.min(2, Math.floor((room.bottom - room.top) / line + 0.01));
   const share = anchorShares[anchor];
   const x = room.left + extent * share;
-  const width = Math.min(extent, USUAL_WIDTH_EM * facts);
+  const width = Math.min(extent, (anchor === 'middle' ? USUAL_CENTRED_WIDTH_EM : USUAL_WIDTH_EM) * facts);
   const top = room.top + (room.bottom - room.top - lines * line) * verticalAnchor;
   const box = { left: x - width * share, right: x + width * (1 - share), top, bottom: top + lines * line };
   return {

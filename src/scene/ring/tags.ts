@@ -143,7 +143,9 @@ function legendOf({ text, zone, host }: TagContent, input: StageInput, context: 
   const size = type.mono;
   const sized = sizeOf(text, size, context);
   const taken = [
-    ...[...layout.labels.values()].map(({ box }) => box),
+    ...[...layout.labels.values()].map(({ box, room, beside }) =>
+      beside ? box : { ...box, left: room.left, right: room.right },
+    ),
     ...[...layout.seats.values()].map(boxAround),
     boxAround(addButtonOn(layout)),
     ...coveredKeyFieldBoxes(layout),
