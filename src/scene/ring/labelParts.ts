@@ -118,7 +118,7 @@ function dataPartsIn(input: StageInput, chipWordingIndex: number) {
       ],
       optional: [
         ...part('keys', ownKeys),
-        ...(pile?.kind === 'atRisk' || chip ? [] : pileParts),
+        ...(pile?.kind === 'atRisk' ? [] : pileParts),
         ...part('count', wrappable({ tone: 'quiet' }, count)),
       ],
     };
