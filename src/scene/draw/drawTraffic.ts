@@ -39,11 +39,11 @@ function barPath({ course: { at, stop } }: StreamShape, em: number): string {
 }
 
 /** Returns the outline of a stream's lane, up to its server or to the bar that blocks it. */
-function lanePath({ course: { at, stop }, isStopped }: StreamShape): string {
+function lanePath({ course: { at, stop, laneFrom = 0 }, isStopped }: StreamShape): string {
+  const length = (isStopped ? stop : 1) - laneFrom;
+  if (length <= 0) return '';
   const side = (lane: number): Point[] =>
-    Array.from({ length: LANE_STEPS + 1 }, (_, step) =>
-      at(((isStopped ? stop : 1) * step) / LANE_STEPS, lane),
-    );
+    Array.from({ length: LANE_STEPS + 1 }, (_, step) => at(laneFrom + (length * step) / LANE_STEPS, lane));
   return `${pathThrough([...side(-0.5), ...side(0.5).toReversed()])}Z`;
 }
 

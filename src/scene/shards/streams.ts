@@ -94,7 +94,7 @@ function failureArea(card: Box, y: number, queue: Box | undefined, em: number): 
 const joinCourses =
   (first: Course, second: Course): Course =>
   (share, lane, slot) =>
-    share > SHARE_TO_GRID
+    share >= SHARE_TO_GRID
       ? second((share - SHARE_TO_GRID) / (1 - SHARE_TO_GRID), lane)
       : first(share / SHARE_TO_GRID, lane, slot);
 
@@ -118,11 +118,15 @@ export function shardsStreamTo(
     ? courseThroughBar(server, bar, end.y, scene)
     : straightCourse(end, channel ? em : Math.min(5 * em, (card.right - card.left) / 2), scene);
   const isCramped = bar !== undefined && end.y - bar.bottom < MIN_HEIGHT_EM.belowBar * em;
+  // The funnels and channels lead to the masters, so only a replica that serves reads needs a lane.
+  const hasOwnLane = channel !== null && layout.seats.get(server)?.front === false;
+  const channelFrom = isCramped ? 0 : SHARE_TO_GRID;
   const isFilledByQueue = queue && !channel && isCramped && startsAtBar(scene);
   return {
     at: !channel ? toGrid : isCramped ? channel : joinCourses(toGrid, channel),
     stop: channel ? 0.95 : startsAtBar(scene) ? 0.55 : 0.8,
     failures: failureArea(card, channel ? card.top : entry.y + 4, queue, em),
+    laneFrom: !bar ? 0 : hasOwnLane ? channelFrom : 1,
     isUnlabelled: bar !== undefined && isHeavy,
     mostRate: isFilledByQueue || showsRedirectOrError(scene) ? 0 : maxDrawnRate(scene),
   };

@@ -26,6 +26,8 @@ export interface StreamCourse {
    * `at`. Absent if there is no room for crosses.
    */
   readonly failures?: (share: number, lane: number) => Point;
+  /** The fraction of the way from which the lane is drawn. Before it, the view's own shapes are the lane. */
+  readonly laneFrom?: number;
   /** Whether there is no room for the text "reads" or "writes" on the stream. */
   readonly isUnlabelled?: boolean;
   /** The fractions of the way between which the dots pass over slots of their own colour, and so turn white. */
