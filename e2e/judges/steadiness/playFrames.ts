@@ -51,6 +51,8 @@ export interface RecordedFrame extends JudgedFrame {
   /** The actions and faults so far, the servers' shards and the followed keys, as a text to compare. */
   readonly actionsAndFaults: string;
   readonly masters: readonly string[];
+  /** The servers that have not joined the deployment. */
+  readonly outsiders: readonly string[];
 }
 
 const actionsAndFaultsOf = ({ at, nodes, deployment, cuts, key }: StageInput, { timeline }: Triple): string =>
@@ -175,6 +177,7 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
         peakAmount: Math.max(frames.at(-1)?.peakAmount ?? 0, ...geometry.amounts.values()),
         layoutReasons: layoutReasonsOf(input, geometry, triple),
         actionsAndFaults: actionsAndFaultsOf(input, triple),
+        outsiders: [...nonMemberNames(input.nodes, input.deployment)],
         masters: input.nodes.flatMap(({ name, role }) => (role === 'master' ? name : [])),
         roles: JSON.stringify([input.ring.map(({ owner }) => owner), input.nodes.map(({ role }) => role)]),
       });

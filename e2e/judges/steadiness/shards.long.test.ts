@@ -21,9 +21,13 @@ function geometryOf({ cards, squares }: ShardsScene): FrameGeometry {
 
 const play = (run: RunToPlay): StageRecording[] => playFrames(run, { view: shards, geometryOf });
 
-/** Returns the servers that appear without an action or a fault. After a promotion, one may appear in its column. */
+/**
+ * Returns the servers that appear without an action, a fault or a new member. After a promotion, one may appear
+ * in its column.
+ */
 function unfoldedServers(before: RecordedFrame, now: RecordedFrame): string[] {
-  if (before.actionsAndFaults !== now.actionsAndFaults) return [];
+  const hasNewMembers = before.outsiders.join() !== now.outsiders.join();
+  if (before.actionsAndFaults !== now.actionsAndFaults || hasNewMembers) return [];
   const hasNewMaster = before.masters.join() !== now.masters.join();
   const keptColumns = [...now.boxes].flatMap(([name, { left }]) => (before.boxes.has(name) ? left : []));
   return [...now.boxes].flatMap(([name, { left }]) =>
