@@ -83,11 +83,7 @@ const large = after('cluster masters=9 replicas=0', 'kill n9', 'run for=1s');
 const SLOWED = 'version=redis-8.8 command-time=10ms connections=4 preload=300';
 const hotKey = after(`cluster ${SLOWED} rate=200 distribution=hot`, 'run until=5s');
 const askedUnderLoad = after(`cluster replicas=0 ${SLOWED} rate=100`, 'run until=2s', 'node n3 GET name');
-const typedUnderLoad = after(
-  'cluster replicas=0 rate=100',
-  'run until=1s',
-  'node n3 SET {greeting}:visitor hi',
-);
+const typedUnderLoad = after('cluster replicas=0 rate=100', 'run until=1s', 'node n3 SET greeting hello');
 const sharedReads = after(
   `replication replicas=1 ${SLOWED} rate=130 reads=100% read-from=any`,
   'run until=9s',

@@ -29,7 +29,7 @@ import { slotX } from './slots';
 /** The distance from a line to a pin that leaves room for a request and its answer side by side, px. */
 const RAY_CLEARANCE_PX = 12;
 
-/** The pins, and the boxes of everything that stands between the clients and the slot bar. */
+/** The pins of the request's keys, and the boxes of everything that stands between the clients and the slot bar. */
 interface PinLine {
   readonly pins: readonly PinShape[];
   readonly boxes: readonly Box[];
@@ -77,8 +77,8 @@ function offsetPath(path: readonly Point[], offset: number): Point[] {
 }
 
 /**
- * Returns the line from a client's card to the start of a server's path. If it would run through a key's name or
- * its text, it begins below the bar instead, where the pin of that key points.
+ * Returns the line from a client's card to the start of a server's path. If the client stands above its key's
+ * name, or the line would cross a name or a text, it begins below the bar instead, where the key's pin points.
  */
 function lineToServer(server: string, client: Box, layout: ShardsLayout, { pins, boxes }: PinLine) {
   const [end, ...rest] = pathToCard(server, layout);
@@ -90,8 +90,9 @@ function lineToServer(server: string, client: Box, layout: ShardsLayout, { pins,
     x: Math.max(client.left + inset, Math.min(client.right - inset, end.x)),
     y: client.bottom + 5,
   };
-  if (!bar || !crossesPins(start, end, boxes)) return [start, end] as const;
   const pin = rest.length > 0 ? undefined : pins.find(({ x }) => card.left - em < x && x < card.right + em);
+  const isAbovePin = pin?.box && pins.length === 1 && client.left < pin.x && pin.x < client.right;
+  if (!bar || !(isAbovePin || crossesPins(start, end, boxes))) return [start, end] as const;
   const x = pin ? Math.max(card.left + em, Math.min(card.right - em, pin.x)) : end.x;
   return [
     { x: pin?.x ?? x, y: bar.bottom + 2 },
@@ -136,7 +137,7 @@ function crossesPins(from: Point, to: Point, pins: readonly Box[]): boolean {
  */
 function behindBar(ray: RayShape, { bar }: ShardsLayout, pins: readonly Box[]): RayShape {
   const { from, to, stepAt = 0.5 } = ray;
-  if (!bar || Math.min(from.y, to.y) > bar.top) return ray;
+  if (!bar || Math.min(from.y, to.y) > (bar.top + bar.bottom) / 2) return ray;
   const shares = [bar.top - 1, bar.bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
   const enters = Math.max(0, Math.min(...shares));
   const leaves = Math.min(1, Math.max(...shares));

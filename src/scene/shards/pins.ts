@@ -4,6 +4,7 @@ import { isTrafficName } from '../../engine/names';
 import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
 import { quotable } from '../../runs/rediscli/printable';
 import type { Box } from '../diagram/geometry';
+import { isRequestMuted } from '../diagram/requestRays';
 import { pillBox } from '../diagram/textBounds';
 import { displayName } from '../diagram/abbreviations';
 import type { TextShape } from '../diagram/shapes';
@@ -53,6 +54,10 @@ export function withClientLinks(
     return above && slots.includes(pin.slot) ? { ...pin, clientBottom: above.bottom } : pin;
   });
 }
+
+/** Whether the clients' line holds a redirect, whose card and arrows need the room of the bar's title. */
+const showsRedirect = ({ exchange, input, layout }: ShardsSceneRequest): boolean =>
+  layout.client !== null && exchange !== null && exchange.hops.length > 1 && !isRequestMuted(exchange, input);
 
 function splitAtHashTag(key: string): PinShape['parts'] {
   const [from, to] = hashedRange(key);
@@ -231,19 +236,20 @@ export function pinShapes(
   if (groups.length === 0)
     return {
       pins: [],
-      texts: layout.isHeavy
-        ? []
-        : [
-            quietText(
-              'bar',
-              input.texts.shards.bar,
-              {
-                x: bar.left + 2,
-                y: bar.top - type.facts * 0.85,
-              },
-              type,
-            ),
-          ],
+      texts:
+        layout.isHeavy || showsRedirect(request)
+          ? []
+          : [
+              quietText(
+                'bar',
+                input.texts.shards.bar,
+                {
+                  x: bar.left + 2,
+                  y: bar.top - type.facts * 0.85,
+                },
+                type,
+              ),
+            ],
     };
   const pins = groups.flatMap(({ slot, names }, at) => {
     let left = spans[at]?.left ?? 0;

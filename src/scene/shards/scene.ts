@@ -1,4 +1,5 @@
 // Builds the scene of the Shards view: all shapes of one instant, as plain data. Pure.
+import { keySlot } from '../../engine/server/keyspace/slot';
 import { textBox } from '../diagram/textBounds';
 import { linkShapes, selectedLinkPoints } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
@@ -87,11 +88,14 @@ function cardShapes(
   );
 }
 
-/** Returns the boxes above the slot bar: the pins' names and texts, or else the bar's title. */
-const pinBoxes = (pins: ShardsScene['pins'], texts: readonly TextShape[], request: ShardsSceneRequest) => [
-  ...pins.flatMap(({ box }) => box ?? []),
-  ...texts.map((text) => textBox(text, request)),
-];
+/** Returns the pins of the featured request's keys, and the boxes of all names and texts above the slot bar. */
+function pinLineOf(pins: ShardsScene['pins'], texts: readonly TextShape[], request: ShardsSceneRequest) {
+  const slots = request.exchange?.keys?.map(keySlot) ?? [];
+  return {
+    pins: pins.filter(({ slot }) => slots.includes(slot)),
+    boxes: [...pins.flatMap(({ box }) => box ?? []), ...texts.map((text) => textBox(text, request))],
+  };
+}
 
 function barAreas(pieces: ShardsScene['bar'], clients: ShardsScene['clients'], request: ShardsSceneRequest) {
   const { bar } = request.layout;
@@ -120,7 +124,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const bar = layout.bar ? barPieces(layout.bar, request) : [];
   const links = linkShapes(input, layout);
   const zones = shardsZoneShapes(request);
-  const client = shardsClientShapes(request, { pins, boxes: pinBoxes(pins, pinTexts, request) });
+  const client = shardsClientShapes(request, pinLineOf(pins, pinTexts, request));
   const squares = squareShapes(contents, request);
   const notes = [
     ...[...zones, ...contents].flatMap(({ texts }) => texts),
