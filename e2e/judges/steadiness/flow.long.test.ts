@@ -27,11 +27,13 @@ function geometryOf({ layout, strips }: FlowScene): FrameGeometry {
 
 function changesBetween(before: RecordedFrame, now: RecordedFrame): string[] {
   const rowsOf = ({ boxes }: RecordedFrame) => [...boxes.keys()].filter((name) => !name.startsWith(CLIENTS));
-  // A server that was folded needs a row once it is the master.
-  const unfoldsNewMaster = rowsOf(now).some(
-    (name) => !before.boxes.has(name) && now.masters.includes(name) && !before.masters.includes(name),
+  // A server that was folded needs a row once it is the master, or has lost writes.
+  const hasJoined = (list: 'masters' | 'losses', name: string): boolean =>
+    now[list].includes(name) && !before[list].includes(name);
+  const mustUnfold = rowsOf(now).some(
+    (name) => !before.boxes.has(name) && (hasJoined('masters', name) || hasJoined('losses', name)),
   );
-  if (before.actionsAndFaults !== now.actionsAndFaults || unfoldsNewMaster) return [];
+  if (before.actionsAndFaults !== now.actionsAndFaults || mustUnfold) return [];
   if (rowsOf(before).join() !== rowsOf(now).join())
     return [`the rows ${rowsOf(before).join()} become ${rowsOf(now).join()}`];
   const moved = [...now.boxes].filter(

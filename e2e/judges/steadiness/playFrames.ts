@@ -53,6 +53,8 @@ export interface RecordedFrame extends JudgedFrame {
   readonly masters: readonly string[];
   /** The servers that have not joined the deployment. */
   readonly outsiders: readonly string[];
+  /** The names of the servers that have a sign for a loss. */
+  readonly losses: readonly string[];
 }
 
 const actionsAndFaultsOf = ({ at, nodes, deployment, cuts, key }: StageInput, { timeline }: Triple): string =>
@@ -178,6 +180,7 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
         layoutReasons: layoutReasonsOf(input, geometry, triple),
         actionsAndFaults: actionsAndFaultsOf(input, triple),
         outsiders: [...nonMemberNames(input.nodes, input.deployment)],
+        losses: input.data?.lost.map(({ name }) => name) ?? [],
         masters: input.nodes.flatMap(({ name, role }) => (role === 'master' ? name : [])),
         roles: JSON.stringify([input.ring.map(({ owner }) => owner), input.nodes.map(({ role }) => role)]),
       });

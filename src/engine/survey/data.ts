@@ -58,7 +58,7 @@ const runsEmpty = (name: string, views: readonly ServerView[]): boolean =>
   );
 
 /** W13. Returns the losses of each server whose last loss is recent, and is not from before the latest fault. */
-function recentLosses(run: RunState): Pick<DataView, 'lost' | 'hasLostAgain'> {
+function recentLosses(run: RunState): Pick<DataView, 'lost' | 'hasLostAgain' | 'lostSinceFault'> {
   const { lostOn, lossTimes, preloaded } = ledgerOf(run);
   const piles = new Map(
     [...lostOn].map(([name, writes]) => [name, { writes, keys: 0, last: lossTimes.get(name)?.last ?? 0 }]),
@@ -68,14 +68,15 @@ function recentLosses(run: RunState): Pick<DataView, 'lost' | 'hasLostAgain'> {
     const pile = piles.get(name) ?? { writes: 0, keys: 0, last: at };
     piles.set(name, { ...pile, keys: pile.keys + keys, last: Math.max(pile.last, at) });
   }
-  const lost = [...piles]
-    .filter(([, { last }]) => last >= incidentOf(run).faultAt && run.now - last < LOSS_SHOWN_US)
+  const sinceFault = [...piles].filter(([, { last }]) => last >= incidentOf(run).faultAt);
+  const lost = sinceFault
+    .filter(([, { last }]) => run.now - last < LOSS_SHOWN_US)
     .map(([name, { writes, keys }]) => ({ name, writes, keys }));
   const hasLostAgain = lost.some(({ name, writes }) => {
     const times = lossTimes.get(name);
     return writes > 0 && times?.first !== times?.last;
   });
-  return { lost, hasLostAgain };
+  return { lost, hasLostAgain, lostSinceFault: sinceFault.map(([name]) => name) };
 }
 
 /** W12, W18. Returns a server's lost initial keys and recovered writes. Each list is absent while it is empty. */

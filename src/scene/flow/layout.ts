@@ -273,7 +273,7 @@ const sameInput = (a: StageInput, b: StageInput): boolean =>
     ['nodes', 'cuts', 'subject', 'selection', 'texts', 'processes', 'hasField', 'only', 'isBare'] as const
   ).every((part) => a[part] === b[part]) &&
   a.data?.disk?.name === b.data?.disk?.name &&
-  a.data?.lost.length === b.data?.lost.length &&
+  a.data?.lostSinceFault?.join() === b.data?.lostSinceFault?.join() &&
   a.data?.actionTargets?.join() === b.data?.actionTargets?.join() &&
   a.key?.master === b.key?.master &&
   !a.key === !b.key &&

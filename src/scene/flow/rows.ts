@@ -38,7 +38,7 @@ const isSubject = ({ name }: NodeView, { subject }: StageInput): boolean =>
   subject?.nodes.slice(0, ALWAYS_LABELLED_COUNT).includes(name) ?? false;
 
 const hasLoss = ({ name }: NodeView, { data }: StageInput): boolean =>
-  data?.lost.some((loss) => loss.name === name) ?? false;
+  data?.lostSinceFault?.includes(name) ?? false;
 
 /** Returns how important it is to show a node. Higher is more important. */
 const importanceOf = (node: NodeView, input: StageInput): number =>
@@ -74,19 +74,20 @@ function faultyServers(servers: readonly ServerView[], { cuts, nodes, hidesCondi
 
 /** Whether a server gets a row for the headline's sake. Only a still can follow it without refolding. */
 const isSubjectOfStill = (node: NodeView, input: StageInput): boolean =>
-  Boolean(input.isStill) && (isSubject(node, input) || hasLoss(node, input));
+  Boolean(input.isStill) && isSubject(node, input);
 
 /** Returns how much a server needs a row of its own. Higher is more, and each reason has its own bit. */
 const rowPriorityOf = (node: ServerView, faulty: readonly ServerView[], input: StageInput): number =>
-  (input.selection === node.name ? 32 : 0) +
-  (isSubjectOfStill(node, input) ? 16 : 0) +
+  (input.selection === node.name ? 64 : 0) +
+  (isSubjectOfStill(node, input) ? 32 : 0) +
+  (hasLoss(node, input) ? 16 : 0) +
   (node.role === 'master' ? 8 : 0) +
   (input.data?.actionTargets?.includes(node.name) ? 4 : 0) +
   (faulty.includes(node) ? 2 : 0);
 
 /**
  * Returns the servers that get a row: those that an author names, or all if they fit in `maxRows`. Otherwise a
- * cluster shows the shards of the faults, the latest action, the selection and the followed key, or else its
+ * cluster shows the shards of the faults, their losses, the latest action, the selection and the followed key, or else its
  * first shard.
  */
 export function shownServers(input: StageInput, maxRows: number): ServerView[] {
@@ -95,7 +96,12 @@ export function shownServers(input: StageInput, maxRows: number): ServerView[] {
   const servers = input.nodes.filter(isServer).toSorted((a, b) => (isCluster ? a.shard - b.shard : 0));
   if (only) return only.flatMap((name) => servers.find((node) => node.name === name) ?? []);
   const faulty = faultyServers(servers, input);
-  const pickedNames = [selection, key?.master, ...(data?.actionTargets ?? [])];
+  const pickedNames = [
+    selection,
+    key?.master,
+    ...(data?.actionTargets ?? []),
+    ...(data?.lostSinceFault ?? []),
+  ];
   const picked = servers.filter(
     (node) => pickedNames.includes(node.name) || (faulty.length === 0 && isSubjectOfStill(node, input)),
   );

@@ -28,6 +28,8 @@ export interface DataView {
   readonly disk: DiskView | null;
   /** Whether an entry of `lost` adds up writes that were lost at more than one instant. */
   readonly hasLostAgain: boolean;
+  /** The names of the servers that have lost data since the latest fault, however long ago. */
+  readonly lostSinceFault?: readonly string[];
   /** The names of the servers in the latest action that has named any. */
   readonly actionTargets?: readonly string[];
   /** Whether the workload is heavy: it uses a connection pool, or some server is slow or has much to do. */
