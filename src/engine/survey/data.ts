@@ -38,7 +38,7 @@ export function dataOf(run: RunState, views: readonly ServerView[]): DataView {
       ...(runsEmpty(name, views) && { isOnDisk: true }),
     })),
     ...recentLosses(run),
-    actionTargets: incidentOf(run).targets,
+    actionTargets: focusOf(run).latest,
     disk: first && servers.length === 1 && !isSlotted ? diskOf(run, first) : null,
   };
 }

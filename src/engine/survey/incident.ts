@@ -3,13 +3,10 @@
 import type { Monitor } from '../availability/monitor';
 import type { Outages } from '../availability/outages';
 import { watchersIn } from '../checkers/sentinelReach';
-import { serversOf } from '../checkers/world';
 import type { NodeState } from '../cluster/cluster';
 import { ownerOf } from '../cluster/slots';
 import type { NoteBody } from '../kernel/process';
 import type { RunState } from '../kernel/state';
-import { ALL_SERVERS } from '../names';
-import type { Action } from '../record';
 import { isFailingOver } from '../sentinel/state';
 import type { OutageCause } from './view';
 
@@ -37,8 +34,6 @@ export interface Incident {
   countedAt: number;
   /** The names of the servers that were promoted in this incident. */
   heirs: string[];
-  /** The names of the servers in the latest action that has named any. */
-  targets: readonly string[];
 }
 
 export const createIncident = (): Incident => ({
@@ -50,7 +45,6 @@ export const createIncident = (): Incident => ({
   blockages: [],
   countedAt: 0,
   heirs: [],
-  targets: [],
 });
 
 /** Notes that begin an incident, unless an outage is going on. */
@@ -162,20 +156,6 @@ export function followIncident(
   incident.blockages = incident.blockages.filter(
     (one) => !isUncovered(one) && one.cause !== 'dead' && one.cause !== 'frozen',
   );
-}
-
-/** Returns the processes that an action is aimed at. For a cut, that is its smaller side. */
-function targetsOf(action: Action): readonly string[] {
-  if (action.type === 'link') return [action.from, action.to];
-  if (action.type !== 'cut') return 'id' in action && typeof action.id === 'string' ? [action.id] : [];
-  const sides = [action.from, action.to].filter((side) => !side.includes(ALL_SERVERS));
-  const fewest = Math.min(...sides.map(({ length }) => length));
-  return sides.filter(({ length }) => length === fewest).flat();
-}
-
-export function rememberTargets(incident: Incident, run: RunState, action: Action): void {
-  const servers = targetsOf(action).filter((target) => serversOf(run).some(({ name }) => name === target));
-  if (servers.length > 0) incident.targets = servers;
 }
 
 /** The time without service in the incident that its promotions do not explain, µs. */

@@ -36,7 +36,6 @@ import {
   followIncident,
   followOutage,
   rememberLosses,
-  rememberTargets,
   unexplainedTime,
 } from './incident';
 import type { Incident } from './incident';
@@ -196,7 +195,6 @@ export function createObservers(
 }
 
 function followAction(run: RunState, config: Config, action: Action): void {
-  rememberTargets(incidentOf(run), run, action);
   followFocus(focusOf(run), run, action);
   if (action.type === 'cut' || action.type === 'heal') {
     followIsolation(monitorOf(run), run, config, action);

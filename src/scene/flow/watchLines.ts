@@ -11,14 +11,15 @@ import type { WatchLine } from './shapes';
 
 /**
  * Returns the arrows from the sentinels to the servers that they watch. A cut link is left out, because it is
- * drawn as one of the `walls`.
+ * drawn as one of the `walls`. So are the lines to a server whose track a "no answer" arrow takes.
  */
 export function watchLines(
   { input, layout, type }: FlowSceneRequest,
   walls: readonly CutShape[],
 ): WatchLine[] {
   // The arrows of a failover need the lane.
-  if (arrowMessagesIn(input, []).some(({ kind }) => kind !== 'noAnswer' && kind !== 'report')) return [];
+  const messages = arrowMessagesIn(input, []);
+  if (messages.some(({ kind }) => kind !== 'noAnswer' && kind !== 'report')) return [];
   return input.nodes
     .filter(isSentinel)
     .flatMap((sentinel) => sentinelTiesOf(sentinel, input))
@@ -26,6 +27,7 @@ export function watchLines(
       ({ from, to }) =>
         !walls.some(({ kind, names }) => kind === 'link' && names.includes(from) && names.includes(to)),
     )
+    .filter(({ to }) => !messages.some((message) => message.kind === 'noAnswer' && message.to === to))
     .toSorted((a, b) => a.kind.localeCompare(b.kind))
     .flatMap((tie) => {
       const from = layout.seats.get(tie.from);

@@ -30,7 +30,7 @@ export interface DataView {
   readonly hasLostAgain: boolean;
   /** The names of the servers that have lost data since the latest fault, however long ago. */
   readonly lostSinceFault?: readonly string[];
-  /** The names of the servers in the latest action that has named any. */
+  /** The servers of the last action that was about any. Unlike `focus`, it is there before a view asks for data. */
   readonly actionTargets?: readonly string[];
   /** Whether the workload is heavy: it uses a connection pool, or some server is slow or has much to do. */
   readonly isHeavy?: boolean;
