@@ -4,16 +4,15 @@ import type { Circle } from '../diagram/geometry';
 import type { NodeShape } from '../diagram/shapes';
 import type { RingLayout } from './shapes';
 
-const crownOf = (node: NodeShape): Circle => ({
-  ...polarPoint(node, ((node.crownTurn ?? 0) * Math.PI) / 180, node.r * 1.4),
-  r: node.r * 0.3,
-});
+type NamedCircle = Circle & Pick<NodeShape, 'name' | 'crownTurn'>;
 
-export function withCrownInSight(node: NodeShape, { seats, geometry }: RingLayout): NodeShape {
-  if (!node.crowned) return node;
-  const crown = crownOf(node);
-  const isHidden = [...seats.values()].some(
-    (seat) => seat.name !== node.name && distance(seat, crown) < seat.r + crown.r / 2,
-  );
-  return isHidden ? { ...node, crownTurn: node.x > geometry.x ? 90 : -90 } : node;
+/** Whether another of the nodes would hide this node's crown. */
+export function isCrownHidden(node: NamedCircle, nodes: readonly NamedCircle[]): boolean {
+  const crown = polarPoint(node, ((node.crownTurn ?? 0) * Math.PI) / 180, node.r * 1.4);
+  return nodes.some((other) => other.name !== node.name && distance(other, crown) < other.r + node.r * 0.15);
 }
+
+export const withCrownInSight = (node: NodeShape, { seats, geometry }: RingLayout): NodeShape =>
+  node.crowned && isCrownHidden(node, [...seats.values()])
+    ? { ...node, crownTurn: node.x > geometry.x ? 90 : -90 }
+    : node;

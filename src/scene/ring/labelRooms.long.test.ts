@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { labelLineBoxes } from '../diagram/textBounds';
-import { overlaps, touchesCircle } from '../diagram/geometry';
+import { gapToCircle, overlaps, touchesCircle } from '../diagram/geometry';
 import { inputAfter, sceneOn } from '../testdata/afterTranscript';
 import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import type { RingScene } from './shapes';
@@ -145,4 +145,22 @@ test.each([3, 4, 5])('the sign for a loss moves no room on a phone, with %i mast
 test('among ten nodes on a phone, only the masters have labels while all is well', () => {
   const { nodes } = sceneOn(inputAfter(...cluster(5).split('; ')), phone);
   expect(nodes.filter(({ label }) => label).map(({ name }) => name)).toEqual(['n1', 'n2', 'n3', 'n4', 'n5']);
+});
+
+test('on a slide with eighteen nodes, the labels of a failover stand outside the ring, each at its own node', () => {
+  const input = inputAfter(
+    ...`${cluster(6).replace('replicas=1', 'replicas=2')}; kill n1; run for=6s`.split('; '),
+  );
+  const slide = {
+    ...input,
+    subject: { nodes: ['n7', 'n1', 'n8'] },
+    settings: { ...input.settings, theme: 'slide' as const },
+  };
+  const { labels, seats, geometry } = sceneOn(slide, { width: 1280, height: 540 }).layout;
+  for (const name of slide.subject.nodes) {
+    const { room } = labels.get(name) ?? expect.unreachable();
+    const [nearest] = [...seats.values()].toSorted((a, b) => gapToCircle(room, a) - gapToCircle(room, b));
+    expect(nearest?.name).toBe(name);
+    expect(touchesCircle(room, { ...geometry, r: geometry.road })).toBe(false);
+  }
 });

@@ -1,10 +1,12 @@
 // Gives each node of the ring a room: the fixed box that holds its role, its status and its data. A room
 // first gets a minimum size on one side of its node, and then all rooms share the space that is left.
 // Boundary: knows sizes and obstacles, but no wording. labelContent.ts fits the words into a room.
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 import { gapToCircle, overlaps, padBox, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle } from '../diagram/geometry';
 import type { FontSizes } from '../diagram/fontSizes';
 import type { TextAnchor } from '../diagram/labels';
+import { isCrownHidden } from './crowns';
 import type { LabelRoom, LabelRooms, RingNodePosition } from './shapes';
 
 export interface RoomSize {
@@ -31,6 +33,8 @@ const STAGE_MARGIN_PX = 4;
 const ROOM_GAP_PX = 4;
 /** The distance from the middle of a node to the top of its crown, in radii. */
 const CROWN_TOP = 1.75;
+/** The distance along each axis from the middle of a node to the corner of a diagonal room, in radii. */
+const CORNER_OFFSET = 0.9;
 /** The width that buttons and arrows leave free for a role and a status, em. */
 const USUAL_WIDTH_EM = 8;
 /**
@@ -124,7 +128,18 @@ function placesAround(
   const below = lefts.map((left) => place('middle', left, y + r + gap * 0.6));
   const aboveBottom = y - (around.hasCrowns ? r * CROWN_TOP : r + gap * 0.6);
   const above = lefts.map((left) => place('middle', left, aboveBottom - height, 1));
-  return [...beside(isOnRight), ...below, ...above, ...beside(!isOnRight)];
+  // Between close neighbours, only the corner that points away from the ring is free.
+  const cornerLeft = isOnRight ? x + r * CORNER_OFFSET : x - r * CORNER_OFFSET - width;
+  const isHigh = Math.cos(angle) > 0;
+  const cornerTop = isHigh ? y - r * CORNER_OFFSET - height : y + r * CORNER_OFFSET;
+  const corner = place(isOnRight ? 'start' : 'end', cornerLeft, cornerTop, isHigh ? 1 : 0);
+  return [
+    ...beside(isOnRight),
+    ...below,
+    ...above,
+    ...beside(!isOnRight),
+    ...(around.seats.length > MAX_NODES_WITH_MESSAGES ? [corner] : []),
+  ];
 }
 
 /** Returns a room of this size at the first free side of a node, or null if it fits on none. */
@@ -136,8 +151,12 @@ export function roomBeside(
 ): LabelRoom | null {
   // A room may have to be further away, to clear the curve of a crowd or of a zone's border.
   const extraGaps = around.hasCrowns && around.zoneAreas.length === 0 ? [0] : [0, 0.75, 1.5];
+  // A crown that a neighbour would hide is turned sideways, between the node and its label.
+  const hasTurnedCrown =
+    around.hasCrowns && around.seats.length > MAX_NODES_WITH_MESSAGES && isCrownHidden(seat, around.seats);
+  const gap = hasTurnedCrown ? (CROWN_TOP - 1) * seat.r + 4 : labelGapFor(seat.r);
   for (const lines of extraGaps) {
-    const places = placesAround(seat, size, labelGapFor(seat.r) + lines * around.type.line, around);
+    const places = placesAround(seat, size, gap + lines * around.type.line, around);
     const place = places.find(({ room }) => isRoomFree(room, seat, others, around));
     if (place) return labelRoomAt(place, around.type);
   }

@@ -153,7 +153,10 @@ export function chooseRingGeometry(request: RingLayoutRequest): RingGeometry {
       const fitting = rings.find(({ around }) => roomsForAll(option, request, around));
       if (fitting) return fitting.geometry;
     }
-  return geometryOf(request, nodes.some(({ name }) => isLabName(name)) ? PORT_PADDING_PX : pad);
+  if (nodes.some(({ name }) => isLabName(name))) return geometryOf(request, PORT_PADDING_PX);
+  // Many nodes stand too close for labels beside them, so a wide stage leaves a line above and below them.
+  const needsLine = nodes.length > MAX_NODES_WITH_MESSAGES && width > height * 1.5 && height > 18 * type.line;
+  return geometryOf(request, needsLine ? Math.max(pad, type.line * 1.5) : pad);
 }
 
 /** Moves a server that is not a member outwards from the circle with its room, if the stage has the space. */
