@@ -9,7 +9,7 @@ import type { Box, Circle } from '../diagram/geometry';
 import type { StageInput } from '../diagram/input';
 import { nodeFootprint } from '../diagram/layout';
 import { ballotBoxes } from '../diagram/nodes';
-import { pathLength, pointAt } from '../diagram/paths';
+import { pathLength, pointAt, straightPath } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
 import { labelLineBoxes, pillBox, textBox } from '../diagram/textBounds';
 import type { ArrowShape } from '../signs/messageArrows';
@@ -60,6 +60,10 @@ function dotsAlong(path: Path): Circle[] {
   return Array.from({ length: count + 1 }, (_, at) => ({ ...pointAt(path, at / count), r: 2 }));
 }
 
+/** Returns small boxes that cover the clients' arrows. */
+export const rayBoxes = ({ rays }: FlowScene): Box[] =>
+  rays.flatMap(({ from, to }) => dotsAlong(straightPath(from, to)).map(boxAround));
+
 const runsThrough = ({ dots }: RoutedMessage, box: Box): boolean =>
   dots.some((dot) => touchesCircle(box, dot));
 
@@ -75,14 +79,19 @@ function wordsOn(
   const places = dots
     .map((dot, at) => ({ ...dot, offset: Math.abs(at - dots.length / 2) }))
     .sort((a, b) => a.offset - b.offset);
-  // Above a label, the words sit on the line instead of across it.
-  for (const lift of [0, halfHeight * 0.8])
+  // Above a label, the words sit on the line instead of across it. Beside ballots, they reach further left.
+  const offsets = [
+    { lift: 0, shift: 0 },
+    { lift: halfHeight * 0.8, shift: 0 },
+    { lift: 0, shift: type.facts },
+  ];
+  for (const { lift, shift } of offsets)
     for (const text of wordings) {
       const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
       const box = places
         .map(({ x, y }) => ({
-          left: x - halfWidth,
-          right: x + halfWidth,
+          left: x - halfWidth - shift,
+          right: x + halfWidth - shift,
           top: y - halfHeight - lift,
           bottom: y + halfHeight - lift,
         }))

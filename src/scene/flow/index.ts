@@ -3,7 +3,7 @@ import { zoneTargets } from '../diagram/targets';
 import { nodeGroupsOf } from '../diagram/zones';
 import { isSentinel, isServer } from '../../story/state/servers';
 import type { StageView } from '../stage/view';
-import { flowArrows, flowOccupiedBoxes } from './arrows';
+import { flowArrows, flowOccupiedBoxes, rayBoxes } from './arrows';
 import { flowStreamTo } from './clients';
 import { drawFlow } from './draw';
 import { createFlowLayout, replicationLane } from './layout';
@@ -42,7 +42,11 @@ export const flow: StageView<FlowLayout, FlowScene> = {
     return [...zoneTargets(texts, typography), ...disks, ...keys];
   },
   // Returns the boxes that the labels of streams must not overlap.
-  occupied: (scene, letters) => [...flowOccupiedBoxes(scene, letters), replicationLane(scene.layout)],
+  occupied: (scene, letters) => [
+    ...flowOccupiedBoxes(scene, letters),
+    ...rayBoxes(scene),
+    replicationLane(scene.layout),
+  ],
   placesShown: ({ layout }) => layout.zones.map(({ name }) => name),
   // Returns the height of a bare figure in px, which is the same at every width.
   bareHeight({ nodes, deployment, data, isParted }) {
