@@ -50,6 +50,11 @@ const claims: readonly (readonly [wording: RegExp, holds: (said: WordingValues, 
     [/^no slots$|^슬롯 없음$/, ({ name }, truth) => truth.slots(name).length === 0],
     [/^\d{1,3} down\?$|^\d{1,3}대 의심 중$/, ({ name, figure }, truth) => figure === countDown(name, truth)],
     [/ \+\d{1,3} down\?$/, ({ name, figure }, truth) => figure + 1 === countDown(name, truth)],
+    [
+      /^\S+ (?:is )?silent$/,
+      ({ name }, truth) => !!truth.sentinel(name).links.get(truth.group(name)?.link ?? -1)?.waitingSince,
+    ],
+    [/^\d+\/\d+ votes$/, ({ name, figure }, truth) => figure === (truth.cluster(name).size >> 1) + 1],
     [/^master down\?$|^마스터 의심 중$/, ({ name }, truth) => truth.group(name)?.sdown === true],
     [
       /^a link is cut$|^링크 단절$/,
