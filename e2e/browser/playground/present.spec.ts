@@ -185,3 +185,16 @@ test('a scenario ends on its answer, and a link beside the counters shows what t
   await heal.click();
   await expect(page.locator('.stage')).toContainText(/\d+ writes lost/);
 });
+
+test('a press that comes before the scenario has opened acts at its opening time', async ({ page }) => {
+  await page.addInitScript(() =>
+    new MutationObserver((_, observer) => {
+      const kill = document.querySelector<HTMLElement>('.present-next');
+      if (kill) observer.disconnect();
+      kill?.click();
+    }).observe(document, { subtree: true, childList: true, attributes: true }),
+  );
+  await page.goto('?present&scenario=alone-rdb');
+  await page.getByRole('button', { name: /^Bring n1 back/ }).click();
+  await expect(page.locator('.stage')).toContainText(/\d+ writes lost/);
+});

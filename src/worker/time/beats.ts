@@ -61,8 +61,10 @@ const faultNoteTypes: ReadonlySet<Note['type']> = new Set(['killed', 'unplugged'
  */
 function delayAfter(note: Note, isStep: boolean, { awaitsReply, isScripted }: ClickerBeat): number | null {
   switch (note.type) {
-    case 'pfail':
+    // Until the FAIL message has reached them all, only some of the masters refuse requests.
     case 'fail':
+      return isStep ? NEWS_US / 10 : null;
+    case 'pfail':
     case 'electionStarted':
     case '+sdown':
     case '+odown':

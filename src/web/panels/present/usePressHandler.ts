@@ -18,7 +18,9 @@ export function usePressHandler(isServed = false): (next: Offer | 'continue') =>
     const isDue = next !== 'continue' && branches !== pressedAt.current;
     pressedAt.current = isDue ? branches : null;
     controls.select(null);
-    if (isDue && frames.current()?.at === 0) controls.seek(1000); // Page Up needs an instant before the action
+    // Page Up needs an instant before the action. A run that is `behind` is still on its way to its opening time.
+    const frame = frames.current();
+    if (isDue && frame?.at === 0 && !frame.behind) controls.seek(1000);
     performAndFocus(isDue ? next.actions : []);
     if (isServed && isDue) controls.play();
     else controls.skip();
