@@ -302,8 +302,8 @@ export const stage: StageTexts = {
       : [
           `needs ${count(need, 'vote', 'votes')}, can get ${have === 0 ? 'none' : `only ${have}`}`,
           `needs ${count(need, 'vote', 'votes')}, can get ${have}`,
-          `${need - have} of ${count(need, 'vote', 'votes')} missing`,
-          `${count(need - have, 'vote', 'votes')} missing`,
+          `${need - have} of ${count(need, 'voter', 'voters')} missing`,
+          `${count(need - have, 'voter', 'voters')} missing`,
         ],
   arrowTo: (receiver, words) => `arrow to ${receiver}: ${words}`,
   rank: (rank) => `rank ${rank}`,

@@ -55,12 +55,13 @@ export function drawSequenceHeads(
 }
 
 function arrowTipPath({ row, x, y, endX, endY }: RowShape): string {
-  if (row.type !== 'arrow' || row.fate === 'underWay') return '';
+  if (row.type !== 'arrow') return '';
   if (row.fate === 'lost') return `M${endX - 4},${endY - 4}l8,8m0,-8l-8,8`;
   const angle = Math.atan2(endY - y, endX - x);
   const corner = (turn: number): string =>
     `${endX - 8 * Math.cos(angle + turn)},${endY - 8 * Math.sin(angle + turn)}`;
-  return `M${endX},${endY}L${corner(0.42)}L${corner(-0.42)}Z`;
+  // A message that is still under way has an open head.
+  return `M${corner(0.42)}L${endX},${endY}L${corner(-0.42)}${row.fate === 'arrived' ? 'Z' : ''}`;
 }
 
 const ofType = (rows: Group<RowShape>, ...types: readonly string[]): Group<RowShape> =>
