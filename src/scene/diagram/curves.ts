@@ -20,10 +20,10 @@ const STEPS = 32;
  */
 const controlOffsets = [0.4, 1, 1.8, 2.8, 4, 5.5].flatMap((offset) => [offset, -offset]);
 /**
- * The penalty for each px of a curve that is outside the stage, or on a node, the client, the slots, a label
- * or another shape.
+ * The penalty for each px of a curve that is outside the stage, on or near the slots, or on a node, the
+ * client, a label or another shape.
  */
-const costs = { outside: 60, node: 40, client: 6, slots: 4, label: 1.5, taken: 0.5 };
+const costs = { outside: 60, node: 40, client: 6, slots: 4, nearSlots: 1, label: 1.5, taken: 0.5 };
 
 /**
  * Returns the circle at which an arrow starts or ends: a little larger than the node, to clear its suspicion
@@ -53,24 +53,38 @@ function cubicCurve(from: NodePosition, to: NodePosition, startOffset: number, e
   return pathBetween(arrowRimOf(from), points, arrowRimOf(to));
 }
 
-/** The radii at which an arrow may go around the ring, the best first, in ring radii. */
-const detourRadii = [1.2, 1.14, 1.3, 1.45];
+/**
+ * The ways around the ring, the best first: the radius in ring radii, and how soon the curve reaches it. A
+ * steep one passes between the ring and a label below its node.
+ */
+const detourShapes = [
+  ...[1.2, 1.14, 1.3, 1.45].map((radius) => ({ radius, steepness: 3 })),
+  { radius: 1.12, steepness: 14 },
+];
 
-/** The penalty for each later choice among those radii, in ring radii. */
+/** The penalty for each later choice among those ways, in ring radii. */
 const DETOUR_RANK_COST = 0.15;
 
-/** Returns a curve that goes the shorter way around the ring, and has this radius (px) in its middle. */
-function curveAroundRing(from: NodePosition, to: NodePosition, radius: number, middle: RingGeometry): Path {
+/** Returns a curve that goes the shorter way around the ring, in one of the shapes above. */
+function curveAroundRing(
+  from: NodePosition,
+  to: NodePosition,
+  { radius, steepness }: (typeof detourShapes)[number],
+  middle: RingGeometry,
+): Path {
   const angleOf = ({ x, y }: Point): number => Math.atan2(x - middle.x, middle.y - y);
   const turn = turnTo(angleOf(from), angleOf(to));
   const points = Array.from({ length: STEPS + 1 }, (_, step) => {
     const share = step / STEPS;
     const outer = distance(from, middle) * (1 - share) + distance(to, middle) * share;
-    const dip = 1 - Math.abs(2 * share - 1) ** 3;
-    return polarPoint(middle, angleOf(from) + turn * share, outer + (radius - outer) * dip);
+    const dip = 1 - Math.abs(2 * share - 1) ** steepness;
+    return polarPoint(middle, angleOf(from) + turn * share, outer + (radius * middle.ring - outer) * dip);
   });
   return pathBetween(arrowRimOf(from), points, arrowRimOf(to));
 }
+
+/** The radius within which an arrow seems to touch the ring, in ring radii. */
+const GRAZING_RADIUS = 1.07;
 
 const isOnSlots = (dot: Circle, geometry: RingGeometry): boolean =>
   distance(dot, geometry) > geometry.ringInner - dot.r && distance(dot, geometry) < geometry.ring + dot.r;
@@ -89,6 +103,8 @@ function costOf(path: Path, ends: readonly NodePosition[], layout: Layout): numb
     if (otherNodes.some((other) => distance(dot, other) < other.r + 7)) cost += costs.node * step;
     if (geometry && distance(dot, geometry) < geometry.client + 4) cost += costs.client * step;
     if (geometry && isOnSlots(dot, geometry)) cost += costs.slots * step;
+    if (geometry && isOnSlots(dot, { ...geometry, ring: geometry.ring * GRAZING_RADIUS }))
+      cost += costs.nearSlots * step;
     if (labelBoxes.some((box) => touchesCircle(box, dot))) cost += costs.label * step;
     if (taken.some((box) => touchesCircle(box, dot))) cost += costs.taken * step;
   }
@@ -116,8 +132,8 @@ function rankCurves(from: NodePosition, to: NodePosition, layout: Layout): Curve
   );
   const { geometry } = layout;
   const detours = geometry
-    ? detourRadii.map((radius, rank) => {
-        const path = curveAroundRing(from, to, radius * geometry.ring, geometry);
+    ? detourShapes.map((shape, rank) => {
+        const path = curveAroundRing(from, to, shape, geometry);
         return { path, cost: costOf(path, [from, to], layout) + rank * geometry.ring * DETOUR_RANK_COST };
       })
     : [];

@@ -49,19 +49,22 @@ const labelPositions = Array.from(
   (_, step) => 0.5 + Math.ceil(step / 2) * (step % 2 ? -0.04 : 0.04),
 );
 /** How far a label may be shifted sideways on its arrow, in halves of its width. */
-const labelShifts = [0, 0.7, -0.7];
+const labelShifts = [0, 0.7, -0.7, 0.9, -0.9];
 /** The penalties for an arrow's flaws, in the same unit as its length: px. */
 const costs = {
   noWords: 3000,
   throughWords: 1500,
   shorterWords: 90,
   avoided: 250,
+  onSlots: 150,
   onLabel: 60,
   onBox: 15,
   onArrow: 8,
 };
 const MAX_REPORT_COST = 550;
 const DOT_PX = 6;
+/** The gap that an arrow's text should keep from a node's label, so that it is not read as a part of it, em. */
+const LABEL_GAP_EM = 0.4;
 /** How much of an arrow's line should stay visible beside its text, em. */
 const MIN_VISIBLE_LINE_EM = 3;
 const MAX_ARROWS_TO_RETRY = 4;
@@ -83,7 +86,7 @@ function coversSlots(box: Box, { geometry }: Scene['layout']): boolean {
   if (!geometry) return false;
   const { x, y, ring, ringInner } = geometry;
   const farthest = Math.hypot(Math.max(x - box.left, box.right - x), Math.max(y - box.top, box.bottom - y));
-  return farthest > ringInner && touchesCircle(box, { x, y, r: ring + 1 });
+  return farthest > ringInner && touchesCircle(box, { x, y, r: ring + 4 });
 }
 
 function isFree(box: Box, { scene: { layout }, circles, boxes, placed }: ArrowSurroundings): boolean {
@@ -130,15 +133,34 @@ const isOneTooMany = ({ kind }: ArrowMessage, { scene, placed }: ArrowSurroundin
   placed.filter((arrow) => arrow.kind === kind && !arrow.isLeftOut).length >=
     (maxArrowsInCrowd[kind] ?? Infinity);
 
+/** Whether a failure report only mirrors one that is drawn. The second would have to cross the ring. */
+const isMirroredReport = ({ kind, from, to, about }: ArrowMessage, { placed }: ArrowSurroundings): boolean =>
+  kind === 'report' &&
+  placed.some(
+    (other) =>
+      other.kind === kind &&
+      other.from === to &&
+      other.to === from &&
+      other.about === about &&
+      !other.isLeftOut,
+  );
+
 /** Returns the arrow that a message would have along this path, and the cost of what it would cover. */
 function evaluatePath(message: ArrowMessage, path: Path, room: ArrowSurroundings) {
+  if (isMirroredReport(message, room))
+    return { arrow: { ...message, path, isLeftOut: true, words: null, dots: [] }, cost: 0 };
   const { labels, boxes, placed, texts } = room;
   const wordings = arrowWordings(message, texts);
   const dots = samplePath(path);
   const crossed = placed.filter(({ words }) => words && crosses(dots, words.box));
   const unobstructedLabel = fitLabelOnPath(path, wordings, {
     ...room,
-    boxes: [...boxes, ...aroundOthers(message, room)],
+    boxes: [
+      ...boxes,
+      ...aroundOthers(message, room),
+      ...labels.map((box) => padBox(box, room.type.facts * LABEL_GAP_EM)),
+    ],
+    circles: [...room.circles, ...(room.scene.layout.arrows ?? [])],
   });
   const words = unobstructedLabel ?? fitLabelOnPath(path, wordings, room);
   const countOn = (all: readonly Box[]): number =>
@@ -149,6 +171,7 @@ function evaluatePath(message: ArrowMessage, path: Path, room: ArrowSurroundings
     );
   const cost =
     (words ? costs.shorterWords * wordings.indexOf(words.text) : costs.noWords) +
+    (words && coversSlots(words.box, room.scene.layout) ? costs.onSlots : 0) +
     costs.throughWords * crossed.length +
     (unobstructedLabel &&
     (dots.length - countOn([unobstructedLabel.box])) * DOT_PX > MIN_VISIBLE_LINE_EM * room.type.facts

@@ -183,3 +183,8 @@ test('"no answer" does not stay at a failed master that has no replica', () => {
   const { arrows } = drawn(`${killed.replace('replicas=1', 'replicas=0')}; run for=10s`);
   expect(arrows.filter((arrow) => arrow.includes('noAnswer'))).toEqual([]);
 });
+
+test('two masters that report a failure to each other share one arrow in the ring', () => {
+  const { arrows } = drawn(`${calm}; kill n5; kill n2; run for=8s`);
+  expect(arrows.filter((arrow) => arrow.includes('report'))).toHaveLength(1);
+});
