@@ -154,9 +154,11 @@ export function chooseRingGeometry(request: RingLayoutRequest): RingGeometry {
       if (fitting) return fitting.geometry;
     }
   if (nodes.some(({ name }) => isLabName(name))) return geometryOf(request, PORT_PADDING_PX);
-  // Many nodes stand too close for labels beside them, so a wide stage leaves a line above and below them.
-  const needsLine = nodes.length > MAX_NODES_WITH_MESSAGES && width > height * 1.5 && height > 18 * type.line;
-  return geometryOf(request, needsLine ? Math.max(pad, type.line * 1.5) : pad);
+  if (nodes.length <= MAX_NODES_WITH_MESSAGES || height <= 18 * type.line) return geometryOf(request, pad);
+  // Many nodes stand too close for labels beside them, so the stage leaves a line above and below them.
+  const margin = Math.max(0, type.line * 1.5 - pad);
+  const geometry = geometryOf({ ...request, height: height - 2 * margin }, pad);
+  return { ...geometry, y: geometry.y + margin };
 }
 
 /** Moves a server that is not a member outwards from the circle with its room, if the stage has the space. */
