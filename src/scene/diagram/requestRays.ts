@@ -25,14 +25,14 @@ export const rayTones: Readonly<Record<RayKind, Tone>> = {
 
 /**
  * Returns the kinds of the rays (arrows) of one hop, the outgoing one first. The kind `again` is a request
- * that follows a redirect, or has succeeded.
+ * that follows a redirect, or has succeeded with a reply other than nil.
  */
-function rayKindsOf({ how }: Hop, followsRedirect: boolean): readonly RayKind[] {
+function rayKindsOf({ how, answer }: Hop, followsRedirect: boolean): readonly RayKind[] {
   switch (how) {
     case 'waiting':
       return [followsRedirect ? 'again' : 'request'];
     case 'ok':
-      return ['again'];
+      return [answer === '(nil)' && !followsRedirect ? 'request' : 'again'];
     case 'stale':
       return ['request', 'stale'];
     case 'moved':

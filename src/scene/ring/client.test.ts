@@ -7,6 +7,7 @@ import { answered, redirect, suspicion } from '../testdata/moments';
 import { plainTexts } from '../testdata/texts';
 import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import { WHOLE_WORLD_SUBJECT } from '../../story/headline/subjects/subject';
+import type { Subject } from '../../story/headline/subjects/subject';
 import { ringClientShapes } from './client';
 import { createLayoutCache, cachedRingLayout } from './layoutCache';
 
@@ -95,6 +96,19 @@ test('says less on a phone held sideways, and cuts no word', () => {
 
 test('steps back while something else speaks', () => {
   expect(told(asked, true)).toEqual(['mark', 'client "SET foo bar" "slot 12182" "→ OK" agreed']);
+});
+
+test("the workload gives way while the headline is about a person's request", () => {
+  const typed = asked ? { ...asked, client: 'c1' } : null;
+  const hidesWorkload = (quiet: boolean, subject: Subject) =>
+    ringClientShapes(typed, quiet, drawn, { ...answered, subject }).hidesWorkload;
+  expect(hidesWorkload(false, { nodes: ['n3'], message: 'request' })).toBe(true);
+  expect(hidesWorkload(true, { nodes: ['n3'], message: 'request' })).toBe(false);
+  expect(hidesWorkload(false, { nodes: ['n3'] })).toBe(false);
+});
+
+test('a request that gets nil does not have the colour of a success', () => {
+  expect([told(answer('ok', '(nil)'))[0], told(answer('ok', 'OK'))[0]]).toEqual(['ray request', 'ray again']);
 });
 
 test('while the headline is about a server, a background request has no text, and a typed one has', () => {

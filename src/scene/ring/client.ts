@@ -19,12 +19,26 @@ import type { Box, Point } from '../diagram/geometry';
 import type { RayShape } from '../diagram/shapes';
 import type { Exchange, StageInput } from '../diagram/input';
 import { pillBox } from '../diagram/textBounds';
+import { reachTowards } from './crowns';
 import { PILL_CLEARANCE_PX, placeReplyPill } from './replyPill';
 import type { RingContext } from './replyPill';
 import type { RingScene } from './shapes';
 
 /** The gap between two cards, in px. */
 const CARD_GAP_PX = 5;
+
+/**
+ * Whether a person's request has the ring to itself: the headline is about it, and no outage makes the
+ * workload's failures matter.
+ */
+function isRequestAlone(exchange: Exchange | null, input: StageInput): boolean {
+  const { subject, selection, ring } = input;
+  if (!exchange?.hops.length || isTrafficName(exchange.client) || isRequestMuted(exchange, input))
+    return false;
+  return (
+    subject?.message === 'request' && !isTrafficName(selection ?? '') && !ring.some(({ blocker }) => blocker)
+  );
+}
 
 /**
  * Stacks the client cards in the middle of the ring. They are ordered by the height of their servers, so that
@@ -48,7 +62,12 @@ function stackedCards(exchange: Exchange | null, context: RingContext, input: St
       contents.length > 1 || content.table.length > 0
         ? ringInner * 1.25
         : Math.min(em * 5.6, ringInner * 1.8);
-    return fitCard(content, { width: Math.max(client * 2, neededWidth), height }, request);
+    const width = Math.max(client * 2, neededWidth);
+    const card = fitCard(content, { width, height }, request);
+    // A text may fill the whole width, so such a card gets its margins afterwards.
+    return card.width < width
+      ? card
+      : { ...card, width: Math.max(width, Math.min(width + em * 0.7, ringInner * 1.4)) };
   });
   let top = geometry.y - cards.reduce((sum, card) => sum + card.height + CARD_GAP_PX, -CARD_GAP_PX) / 2;
   return cards.map((card) => {
@@ -67,8 +86,10 @@ export function ringClientShapes(
   quiet: boolean,
   baseContext: RingContext,
   input: StageInput,
-): Pick<RingScene, 'clients' | 'rays' | 'pills' | 'mark'> {
-  const cards = input.whatIf ? [] : stackedCards(exchange, baseContext, input);
+): Pick<RingScene, 'clients' | 'rays' | 'pills' | 'mark' | 'hidesWorkload'> {
+  const hidesWorkload = !quiet && isRequestAlone(exchange, input);
+  const processes = input.processes.filter((name) => !hidesWorkload || !isTrafficName(name));
+  const cards = input.whatIf ? [] : stackedCards(exchange, baseContext, { ...input, processes });
   const clients = cards.map(({ shape }) => shape);
   const boxes = clients.map(({ box }) => box);
   if (!exchange) return { clients, rays: [], pills: [], mark: null };
@@ -98,6 +119,7 @@ export function ringClientShapes(
   const withPills = { ...context, taken: [...context.taken, ...pills.map(pillBox)] };
   return {
     clients,
+    hidesWorkload,
     rays: rays.map((ray) => withFreeStep(ray, withPills)),
     pills,
     mark: exchange.slot === null ? null : { key: exchange.key ?? '', angle: slotAngle(exchange.slot + 0.5) },
@@ -161,7 +183,7 @@ function raysFrom(
     const seat = seats.get(server);
     if (!seat) return undefined;
     const start = startTowards(seat);
-    return [start, pointTowards(seat, start, seat.r + 5)];
+    return [start, pointTowards(seat, start, reachTowards(seat, start) + 5)];
   }).map((ray, at, all) =>
     unreachableNode && at === all.length - 1 && isOutgoingRay(ray.kind)
       ? { ...ray, to: pointTowards(geometry, unreachableNode, fenceRadius(geometry) - 3) }

@@ -1,8 +1,8 @@
-// Turns a master's crown to the outside of the ring if a neighbouring node would hide it. Pure.
+// Keeps a master's crown in sight: turns it away from a neighbouring node, and ends arrows before it. Pure.
 import { distance, polarPoint } from '../diagram/geometry';
-import type { Circle } from '../diagram/geometry';
+import type { Circle, Point } from '../diagram/geometry';
 import type { NodeShape } from '../diagram/shapes';
-import type { RingLayout } from './shapes';
+import type { RingLayout, RingNodePosition } from './shapes';
 
 type NamedCircle = Circle & Pick<NodeShape, 'name' | 'crownTurn'>;
 
@@ -10,6 +10,17 @@ type NamedCircle = Circle & Pick<NodeShape, 'name' | 'crownTurn'>;
 export function isCrownHidden(node: NamedCircle, nodes: readonly NamedCircle[]): boolean {
   const crown = polarPoint(node, ((node.crownTurn ?? 0) * Math.PI) / 180, node.r * 1.4);
   return nodes.some((other) => other.name !== node.name && distance(other, crown) < other.r + node.r * 0.15);
+}
+
+/** The distance from the middle of a node to the top of its crown, in radii. */
+export const CROWN_TOP = 1.75;
+/** The angle from the vertical within which a line to a node meets its crown, in radians. */
+const CROWN_HALF_ANGLE = 0.5;
+
+/** Returns how far a node reaches towards a point, in px. From above, that includes a master's crown. */
+export function reachTowards({ x, y, r, front }: RingNodePosition, point: Point): number {
+  const isFromAbove = Math.abs(Math.atan2(point.x - x, y - point.y)) < CROWN_HALF_ANGLE;
+  return front && isFromAbove ? r * CROWN_TOP : r;
 }
 
 export const withCrownInSight = (node: NodeShape, { seats, geometry }: RingLayout): NodeShape =>

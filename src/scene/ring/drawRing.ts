@@ -33,17 +33,25 @@ export function drawTrack(layer: Layer, { geometry, track }: RingLayout): void {
     .attr('stroke-width', ({ lane }) => lane * 2);
 }
 
-export function drawCaption(layer: Layer, { caption }: RingScene, { type }: DrawOptions): void {
-  const { left = 0, right = 0, top = 0 } = caption?.box ?? {};
+export function drawCaption(layer: Layer, { caption, pinLabel }: RingScene, { type }: DrawOptions): void {
+  const lines = [caption, pinLabel]
+    .filter((words) => words !== null)
+    .flatMap(({ lines: texts, box: { left, right, top, bottom } }) =>
+      texts.map((text, index) => ({
+        text,
+        x: (left + right) / 2,
+        y: top + ((index + 0.5) * (bottom - top)) / texts.length,
+      })),
+    );
   layer
     .selectAll('text.hs-ring-caption')
-    .data(caption?.lines ?? [])
+    .data(lines)
     .join('text')
     .attr('class', 'hs-ring-caption')
     .attr('font-size', type.facts)
-    .attr('x', ((left + right) / 2).toFixed(1))
-    .attr('y', (_, index) => (top + (index + 0.5) * type.line).toFixed(1))
-    .text((line) => line);
+    .attr('x', ({ x }) => x.toFixed(1))
+    .attr('y', ({ y }) => y.toFixed(1))
+    .text(({ text }) => text);
 }
 
 export function drawMesh(layer: Layer, { mesh = [] }: RingScene): void {

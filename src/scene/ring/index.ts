@@ -19,11 +19,11 @@ export const ring: StageView<RingLayout, RingScene> = {
   scene: buildRingScene,
   draw: drawRingScene,
   streamTo: ringStreamTo,
-  occupied: ({ taken = [], clients, data, caption, losses = [] }, { type }) => [
+  occupied: ({ taken = [], clients, data, caption, pinLabel, losses = [] }, { type }) => [
     ...taken,
     ...[...clients, ...losses].map(({ box }) => box),
     ...(data?.hot ? [boxAround({ ...data.hot, r: type.mono * 2.4 })] : []),
-    ...(caption ? [caption.box] : []),
+    ...[caption, pinLabel].flatMap((words) => words?.box ?? []),
   ],
   targets: ({ zones, data, nodes }) => [
     ...zones.flatMap(({ zone: name, title }) =>

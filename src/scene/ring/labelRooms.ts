@@ -6,7 +6,7 @@ import { gapToCircle, overlaps, padBox, touchesCircle } from '../diagram/geometr
 import type { Box, Circle } from '../diagram/geometry';
 import type { FontSizes } from '../diagram/fontSizes';
 import type { TextAnchor } from '../diagram/labels';
-import { isCrownHidden } from './crowns';
+import { CROWN_TOP, isCrownHidden } from './crowns';
 import type { LabelRoom, LabelRooms, RingNodePosition } from './shapes';
 
 export interface RoomSize {
@@ -31,8 +31,6 @@ export interface RoomSurroundings {
 
 const STAGE_MARGIN_PX = 4;
 const ROOM_GAP_PX = 4;
-/** The distance from the middle of a node to the top of its crown, in radii. */
-const CROWN_TOP = 1.75;
 /** The distance along each axis from the middle of a node to the corner of a diagonal room, in radii. */
 const CORNER_OFFSET = 0.9;
 /** The width that buttons and arrows leave free for a role and a status, em. */

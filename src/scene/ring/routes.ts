@@ -12,6 +12,7 @@ import type { Circle, RingGeometry, Point } from '../diagram/geometry';
 import type { Track } from '../diagram/layout';
 import { quadraticCurvePoints, pathLength, measurePath, pathBetween } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
+import { reachTowards } from './crowns';
 import type { RingLayout, RingNodePosition } from './shapes';
 
 const smoothstep = (share: number) => share * share * (3 - 2 * share);
@@ -90,7 +91,7 @@ function cornerOf(stop: TrackStop, angle: number, geometry: RingGeometry): Point
 const MIN_ARROW_PX = 8;
 
 /**
- * Returns the path of an arrow between two nodes. Between large neighbours that nearly touch, it bows towards
+ * Returns the path of an arrow between two nodes. Between large neighbours that nearly touch, or have a crown between them, it bows towards
  * the ring, where there is no label.
  */
 export function routeOnRing(
@@ -99,8 +100,8 @@ export function routeOnRing(
   { geometry, detail }: RingLayout,
 ): Path {
   const r = Math.max(from.r, to.r);
-  const isTight =
-    detail === 'labels' && distance(from, to) - from.r - to.r < 2 * ARROW_INSET_PX + MIN_ARROW_PX;
+  const gap = distance(from, to) - reachTowards(from, to) - reachTowards(to, from);
+  const isTight = detail === 'labels' && gap < 2 * ARROW_INSET_PX + MIN_ARROW_PX;
   if (!isTight) return ringLinkPath(from, to, geometry);
   const control = pointTowards(pointBetween(from, to, 0.55), geometry, 2.7 * r);
   return pathBetween({ ...from, r: from.r + 2 }, quadraticCurvePoints(from, control, to), {

@@ -176,6 +176,11 @@ describe('the ring', () => {
     expect(drawn({ ...calm, subject: { nodes: ['n4'] } }).caption).toBeNull();
     expect(drawn({ ...calm, deployment: 'replication' }).caption).toBeNull();
   });
+  test('names the slot at its pin', () => {
+    const calm = stageInputWith({ nodes: clusterOf({ masters: 3, replicas: 1 }) });
+    expect(drawn(calm).pinLabel).toBeNull();
+    expect(drawn({ ...calm, draftKeys: ['name'] }).pinLabel?.lines).toEqual(['slot 5798']);
+  });
   const nodes = clusterOf({ masters: 2, replicas: 0 });
   const ring = [
     { first: 0, last: 99, owner: 'n1', shard: 0, served: true },

@@ -11,6 +11,7 @@ import { withSymptomTexts } from '../diagram/symptomTexts';
 import { estimateTextWidth } from '../diagram/fontSizes';
 import type { SceneRequest } from '../stage/view';
 import { ringCaptionOf } from './caption';
+import { pinLabelOf } from './pinLabel';
 import type { RingContext } from './replyPill';
 import { ringClientShapes } from './client';
 import { migrationShapes, segmentShapes } from '../diagram/segments';
@@ -55,15 +56,17 @@ function spokeShapes(
   });
 }
 
-/** Returns what is inside the ring: the clients with their current request, and the caption. */
+/** Returns what is inside the ring: the clients with their current request, the caption and the pin's label. */
 function innerShapes(
   { input, exchange, quiet }: Pick<RingSceneRequest, 'input' | 'exchange' | 'quiet'>,
-  { nodes }: Pick<RingScene, 'nodes'>,
+  annotations: ReturnType<typeof annotationShapes>,
   context: RingContext,
 ) {
-  const taken = nodes.flatMap(({ label }) => label?.kept ?? []);
+  const taken = annotations.nodes.flatMap(({ label }) => label?.kept ?? []);
   const shapes = ringClientShapes(exchange, quiet, { ...context, covered: input.covered, taken }, input);
-  return { ...shapes, caption: ringCaptionOf(input, shapes, context) };
+  const caption = ringCaptionOf(input, shapes, context);
+  const pinLabel = pinLabelOf(input, { ...annotations, ...shapes, caption }, context);
+  return { hidesWorkload: false, ...shapes, caption, pinLabel };
 }
 
 export function buildRingScene(

@@ -86,7 +86,7 @@ export interface ZoneShape {
   readonly title: { readonly text: string; readonly box: Box } | null;
 }
 
-/** The words inside the ring that say what it is. */
+/** The words that say what the ring is, or which slot its pin marks. */
 export interface RingCaption {
   readonly lines: readonly string[];
   readonly box: Box;
@@ -94,6 +94,9 @@ export interface RingCaption {
 
 export interface RingScene extends Scene<RingLayout> {
   readonly caption: RingCaption | null;
+  readonly pinLabel: RingCaption | null;
+  /** Whether the workload's card and streams give way to a person's request. */
+  readonly hidesWorkload?: boolean;
   readonly segments: readonly SegmentShape[];
   readonly migrations: readonly MigrationShape[];
   readonly zones: readonly ZoneShape[];

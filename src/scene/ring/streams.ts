@@ -3,16 +3,20 @@
 import { distance, fenceRadius, pointTowards } from '../diagram/geometry';
 import { bandAlong, straightPath } from '../diagram/paths';
 import type { StreamCourse } from '../signs/traffic';
+import { reachTowards } from './crowns';
 import type { RingScene } from './shapes';
 
-/** Returns the course of the requests to a server, or null if that server is not in the layout. */
-export function ringStreamTo(server: string, { layout, walls }: RingScene): StreamCourse | null {
+/** Returns the course of the requests to a server, or null if that server or the workload is not shown. */
+export function ringStreamTo(
+  server: string,
+  { layout, walls, hidesWorkload }: RingScene,
+): StreamCourse | null {
   const { geometry, seats } = layout;
   const seat = seats.get(server);
-  if (!seat) return null;
+  if (!seat || hidesWorkload) return null;
   const { client, ring, ringInner, masterRadius } = geometry;
   const start = client * 0.35;
-  const end = distance(geometry, seat) - masterRadius * 1.25;
+  const end = distance(geometry, seat) - Math.max(masterRadius * 1.25, reachTowards(seat, geometry));
   const at = bandAlong(
     straightPath(pointTowards(geometry, seat, start), pointTowards(geometry, seat, end)),
     masterRadius * 0.9,
@@ -21,7 +25,7 @@ export function ringStreamTo(server: string, { layout, walls }: RingScene): Stre
   const isFenced = walls.some(({ kind, names }) => kind === 'fence' && names.includes(server));
   return {
     at,
-    stop: shareAt(isFenced ? fenceRadius(geometry) : 0.9 * ringInner),
+    stop: shareAt(isFenced ? fenceRadius(geometry) - masterRadius * 0.4 : 0.9 * ringInner),
     failures: (share, lane) => at(shareAt(ring + share * (end - ring)), lane * 1.15),
     mostRate: ring * 0.7,
     overSlots: [shareAt(ringInner), shareAt(ring)],

@@ -13,15 +13,16 @@ const walled = ({ nodes }: RingScene) => nodes.flatMap(({ name, cutOff }) => (cu
 test.for<[string, string[], string]>([
   ['cut n1 | n2', ['wall link n1 n2, cut'], ''],
   ['cut n1 -> n2', ['wall link n2 n1, passes "one way"'], ''],
-  ['cut n1 | *', ['wall border n1, cut', 'wall fence n1, cut'], 'n1'],
+  ['cut n1 | *', ['wall border n1, cut'], 'n1'],
   ['cut n1 | n2 n3; cut n4 n5 n6 | n1', ['wall border n1, cut'], 'n1'],
   ['cut n1 n2 n3 | n4 n5 n6', ['wall border n4 n5 n6, cut'], 'n4 n5 n6'],
   ['cut n1 n4 n5 w1 | *', ['wall border n1 n4 n5, cut', 'wall fence n2 n3 n6, cut'], 'n1 n4 n5'],
-  ['cut n1 n2 n3 w1 | n4 n5 n6', ['wall border n4 n5 n6, cut', 'wall fence n4 n5 n6, cut'], 'n4 n5 n6'],
+  ['cut n1 n2 n3 w1 | n4 n5 n6', ['wall border n4 n5 n6, cut'], 'n4 n5 n6'],
   ['cut n1 w1 | *', ['wall border n1, cut', 'wall fence n2 n3 n4 n5 n6, cut'], 'n1'],
   ['cut n1 n4 | n2 n3 n5 n6; heal n1 | n2', ['wall border n1 n4, cut', 'wall open n1 n2, open'], ''],
   ['cut z1 | z2 z3', ['wall border n1 n6, cut "z1"'], 'n1 n6'],
   ['cut z1 | z2', ['wall partial n1 n6, cut "z1 × z2"'], ''],
+  ['cut w1 | n2', ['wall fence n2, cut'], ''],
   ['cut w1 -> n2', ['wall fence n2, passes'], ''],
   ['cut n1 | *; heal', [], ''],
 ])('%s', ([lines, drawn, behind]) => {

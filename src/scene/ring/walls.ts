@@ -2,10 +2,19 @@
 // crossed line for one link, and a fence between the client and the servers that it cannot reach. An arrow
 // shows a direction that still passes.
 // Source: cuts.ts. Boundary: pure.
+import { isTrafficName } from '../../engine/names';
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
 import type { PartitionBorder } from '../../story/state/cuts';
 import { pathWithGaps } from '../diagram/textBounds';
-import { TURN, fenceRadius, overlaps, pathThrough, polarPoint, touchesCircle } from '../diagram/geometry';
+import {
+  TURN,
+  distance,
+  fenceRadius,
+  overlaps,
+  pathThrough,
+  polarPoint,
+  touchesCircle,
+} from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { displayName } from '../diagram/abbreviations';
 import { pointAt } from '../diagram/paths';
@@ -68,7 +77,14 @@ function borderShapes(
     const ends = [arrow(first, true), arrow(last, true)];
     const isUnderLabel = (sign: Point): boolean =>
       [...layout.labels.values()].some(({ room }) => touchesCircle(room, { ...sign, r: type.facts }));
-    const scissors = ends.find((end) => !isUnderLabel(end)) ?? arrow(first, true);
+    const crowns = [...layout.seats.values()]
+      .filter(({ front }) => front)
+      .map(({ x, y, r }) => ({ x, y: y - r }));
+    const gapToCrowns = (sign: Point): number =>
+      Math.min(layout.width, ...crowns.map((crown) => distance(sign, crown)));
+    const scissors =
+      ends.toSorted((a, b) => gapToCrowns(b) - gapToCrowns(a)).find((end) => !isUnderLabel(end)) ??
+      arrow(first, true);
     const outline = outlineAround(rows, layout, { lane, lanes: borders.length });
     return {
       kind: border.against ? 'partial' : 'border',
@@ -104,13 +120,21 @@ function linkShape(
 
 /**
  * Returns the fence between the client and the servers that are cut off from it, or nothing if there are
- * none. Adjacent servers share one arc of the fence.
+ * none. Adjacent servers share one arc of the fence. The workload needs no fence before servers that have a
+ * border, since its streams end in crosses.
  */
-function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: RingContext): UnlabelledWall[] {
+function fenceShapes(
+  client: string,
+  borders: readonly PartitionBorder[],
+  { cuts, nodes }: StageInput,
+  { layout, type }: RingContext,
+): UnlabelledWall[] {
   const { geometry } = layout;
   const isCut = createCutTest(cuts);
   const names = nodes.flatMap(({ name }) => (isCut(client, name) || isCut(name, client) ? name : []));
-  if (names.length === 0) return [];
+  const isWalledOff = (name: string): boolean =>
+    isCut(client, name) && isCut(name, client) && borders.some(({ inside }) => inside.includes(name));
+  if (names.length === 0 || (isTrafficName(client) && names.every(isWalledOff))) return [];
   const radius = fenceRadius(geometry);
   const rows = adjacentRows(names, layout, 0.3);
   const arcs = rows.map(({ from, to }) => {
@@ -121,7 +145,10 @@ function fenceShapes(client: string, { cuts, nodes }: StageInput, { layout }: Ri
   });
   const signs = rows.slice(0, MAX_BOLD_LOBES).flatMap((row): CutIcon[] => {
     const name = row.names.find((each) => isCut(client, each) !== isCut(each, client));
-    if (name === undefined) return [{ ...polarPoint(geometry, row.from, radius), kind: 'cut', turn: 0 }];
+    if (name === undefined)
+      return [
+        { ...polarPoint(geometry, row.from - (type.facts * 0.4) / radius, radius), kind: 'cut', turn: 0 },
+      ];
     const angle = layout.seats.get(name)?.angle ?? 0;
     return [
       {
@@ -218,7 +245,7 @@ export function ringWallShapes(
   return [
     ...borderShapes(borders, input, context, gaps),
     ...lines,
-    ...(client === null ? [] : fenceShapes(client, input, context)),
+    ...(client === null ? [] : fenceShapes(client, borders, input, context)),
   ].map((shape) => {
     const { text, ...wall } = shape;
     const at = text === '' ? null : placeWallText(shape, taken, context);
