@@ -19,6 +19,8 @@ import { fontSizesFor } from './fontSizes';
 
 /** The length from which a cut link has room for both its scissors and its arrowhead, in arrowheads. */
 const MIN_CUT_LINK_HEADS = 6;
+/** The length from which a link has room for a clock, in px. On a shorter one, it would hide the arrow. */
+const MIN_CLOCK_LINK_PX = 40;
 
 /** Returns the SVG path data for the part of a path between two fractions of its length. */
 const subpathData = (path: Path, from: number, to: number): string =>
@@ -80,7 +82,8 @@ export function linkShapes(
     const shaftEnd = hasHead ? Math.max(0, 1 - (headSize * 0.8) / length) : 1;
     const { behind } = lagToReport(node, metricsOf(node, metrics), (other) => byName.get(other));
     const state = linkStateOf(node, behind, isCut(master, name));
-    const gap = state === 'behind' || state === 'parted' ? Math.min(0.3, 11 / length) : 0;
+    const hasIcon = state === 'parted' || (state === 'behind' && length >= MIN_CLOCK_LINK_PX);
+    const gap = hasIcon ? Math.min(0.3, 11 / length) : 0;
     const copied = state === 'copying' ? (node.copying ?? 0) * shaftEnd : 0;
     const share = signShareOn(path);
     const middle = pointAt(path, share);
@@ -94,6 +97,7 @@ export function linkShapes(
         shard,
         state,
         isCut: isCut(master, name),
+        hasIcon,
         spoken: texts.link(master, name),
         selected: selection === selectionName || selection === linkName(name, master),
         recedes: state === 'follows' && isBystander(name, input) && isBystander(master, input),

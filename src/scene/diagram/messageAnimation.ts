@@ -283,6 +283,15 @@ export function updateMessageAnimation(
   Object.assign(motion, { at: input.at, playing: input.playing, voting, walls });
   if (motion.lastFlights !== input.flights) startNewDots(motion, input, layout);
   if (input.isLive) dropLateDots(motion);
+  dropStreamDotsOfDeadNodes(motion, input);
+}
+
+/** Removes the dots of a replication stream with a dead end, since its link is not drawn. */
+function dropStreamDotsOfDeadNodes(motion: MessageAnimation, { nodes }: StageInput): void {
+  const dead = new Set(nodes.flatMap(({ name, process }) => (process === 'dead' ? name : [])));
+  for (const mover of motion.movers)
+    if (mover.kind === 'stream' && (dead.has(mover.from) || dead.has(mover.to))) mover.gone = true;
+  motion.movers = motion.movers.filter(({ gone }) => !gone);
 }
 
 function dropLateDots(motion: MessageAnimation): void {

@@ -157,6 +157,8 @@ export interface LinkShape {
   readonly recedes: boolean;
   /** Whether the network is cut between master and replica. */
   readonly isCut: boolean;
+  /** Whether the line has a gap with scissors, a bar or a clock. */
+  readonly hasIcon: boolean;
   /** The SVG path data of the whole line from master to replica. */
   readonly way: string;
   /** The SVG path data of the line's dotted part. */

@@ -93,7 +93,7 @@ export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
   redrawChanged(
     groups,
     (link) => JSON.stringify(link),
-    (group, { name, shard, state, isCut, spoken, selected, way, shaft, copied, head, middle }) => {
+    (group, { name, shard, state, isCut, hasIcon, spoken, selected, way, shaft, copied, head, middle }) => {
       group
         .attr('class', `hs-link ${hueClass(shard)}`)
         .attr('data-link', name)
@@ -106,7 +106,7 @@ export function drawLinks(layer: Layer, { links, thread, nodes }: Scene): void {
       group.select('.hs-head').attr('d', head);
       group
         .select('.hs-sign')
-        .attr('d', isCut ? SCISSORS_PATH : (linkIcons[state] ?? null))
+        .attr('d', isCut ? SCISSORS_PATH : hasIcon ? (linkIcons[state] ?? null) : null)
         .attr(
           'transform',
           `translate(${middle.x.toFixed(1)},${middle.y.toFixed(1)}) rotate(${isCut ? 0 : middle.turn.toFixed(0)})`,

@@ -257,6 +257,8 @@ export function computeFlowLayout(request: ViewLayoutRequest): FlowLayout {
     zones,
     more: sentinelColumns.flatMap(({ more }) => more),
     detail: 'labels',
+    // Only sentinels have lines for heartbeats to follow.
+    hidesHeartbeats: request.input.deployment === 'cluster',
     route: routeInFlow,
     taken: [...occupiedBoxes(rows, sizes), ...clients.map(({ box }) => box), ...(disk ? [disk] : [])],
     disk,

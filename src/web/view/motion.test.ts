@@ -63,6 +63,17 @@ describe('a message', () => {
     expect(told(motion)).toEqual(['n1 n2 ping']);
   });
 
+  test('of the replication stream goes with its link, when the master dies', () => {
+    const input = playing(redirect, [{ from: 'n1', to: 'n4', kind: 'stream' }]);
+    const motion = set(input);
+    expect(told(motion)).toEqual(['n1 n4 stream']);
+    const nodes = input.nodes.map((node) =>
+      node.name === 'n1' ? { ...node, process: 'dead' as const } : node,
+    );
+    updateMessageAnimation(motion, { ...input, nodes }, layout);
+    expect(told(motion)).toEqual([]);
+  });
+
   test('of 250 µs takes long enough to be followed, and is gone when it has arrived', () => {
     const motion = set(playing(redirect, [{ from: 'n4', to: 'n2', kind: 'voteRequest', ago: 400 }]));
     pass(motion, 500);
