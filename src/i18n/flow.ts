@@ -17,6 +17,8 @@ interface StorageTexts {
   unsynced(commands: number): readonly string[];
   /** The caption of the writes that are only in memory: "3 writes not on disk". */
   unsaved(writes: number): readonly string[];
+  /** The caption of those writes just after a restart: "3 new writes since restart". */
+  sinceRestart(writes: number): readonly string[];
 }
 
 export interface FlowTexts {

@@ -42,6 +42,11 @@ export const flow: FlowTexts = {
       'not fsynced',
     ],
     unsaved: (writes) => [`${count(writes, 'write', 'writes')} not on disk`, `${number(writes)} not on disk`],
+    sinceRestart: (writes) => [
+      `${count(writes, 'new write', 'new writes')} since restart`,
+      `${number(writes)} since restart`,
+      count(writes, 'new write', 'new writes'),
+    ],
   },
   promoted: ['since its promotion', 'new writes'],
   strip: (server) => `writes on ${server}`,

@@ -34,6 +34,11 @@ export const flow: FlowTexts = {
       'fsync 전',
     ],
     unsaved: (writes) => [`디스크에 없는 쓰기 ${number(writes)}개`, `미저장 ${number(writes)}개`],
+    sinceRestart: (writes) => [
+      `재시작 후 새 쓰기 ${number(writes)}개`,
+      `재시작 후 ${number(writes)}개`,
+      `새 쓰기 ${number(writes)}개`,
+    ],
   },
   promoted: ['승격 후 받은 쓰기', '승격 후'],
   strip: (server) => `${server}에 있는 쓰기`,

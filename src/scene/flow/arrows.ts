@@ -4,7 +4,7 @@ import { arrowWordings } from '../diagram/arrowMessages';
 import type { ArrowMessage } from '../diagram/arrowMessages';
 import { cutBounds } from '../diagram/cutBounds';
 import type { Typography } from '../diagram/fontSizes';
-import { boxAround, overlaps, touchesCircle } from '../diagram/geometry';
+import { boxAround, overlaps, padBox, touchesCircle } from '../diagram/geometry';
 import type { Box, Circle } from '../diagram/geometry';
 import type { StageInput } from '../diagram/input';
 import { nodeFootprint } from '../diagram/layout';
@@ -13,6 +13,7 @@ import { pathLength, pointAt, straightPath } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
 import { labelLineBoxes, pillBox, textBox } from '../diagram/textBounds';
 import type { ArrowShape } from '../signs/messageArrows';
+import { hasCutLine } from './cuts';
 import { routeMessage } from './routes';
 import type { FlowScene } from './shapes';
 
@@ -26,6 +27,8 @@ interface RoutedMessage {
 }
 
 const DOT_DISTANCE_PX = 5;
+/** The distance that an arrow's words keep from other things where they can, in px. */
+const WORDS_CLEARANCE_PX = 4;
 
 /** Returns the boxes of Flow's client cards, texts and tiles. Node labels and value chips are not included. */
 export const flowOccupiedBoxes = (scene: FlowScene, letters: Typography): Box[] => [
@@ -88,14 +91,15 @@ function wordsOn(
   for (const { lift, shift } of offsets)
     for (const text of wordings) {
       const halfWidth = (measure(text, 'strong', type.facts) + type.facts * 0.9) / 2;
-      const box = places
+      const free = places
         .map(({ x, y }) => ({
           left: x - halfWidth - shift,
           right: x + halfWidth - shift,
           top: y - halfHeight - lift,
           bottom: y + halfHeight - lift,
         }))
-        .find((each) => !tip.some((circle) => touchesCircle(each, circle)) && isFree(each));
+        .filter((each) => !tip.some((circle) => touchesCircle(each, circle)) && isFree(each));
+      const box = free.find((each) => isFree(padBox(each, WORDS_CLEARANCE_PX))) ?? free[0];
       if (box) return { text, box };
     }
   return null;
@@ -103,7 +107,8 @@ function wordsOn(
 
 /**
  * Returns the arrows of messages, which come in the order of their importance. A lane has two tracks. A less
- * important arrow is left out if it would cross another's words, or has no room for its own.
+ * important arrow is left out if it would cross another's words, or has no room for its own. A "no answer"
+ * is left out where a cut link already joins its ends.
  */
 export function flowArrows(
   messages: readonly ArrowMessage[],
@@ -126,7 +131,9 @@ export function flowArrows(
       const path = from && to && routeMessage(from, to, layout, track);
       return path ? { message, path, dots: dotsAlong(path) } : [];
     });
-  const bundles = bundlesOf(messages);
+  const bundles = bundlesOf(
+    messages.filter((each) => each.kind !== 'noAnswer' || !hasCutLine(each, scene.walls)),
+  );
   for (const [at, bundle] of bundles.entries()) {
     const arrows = routeOn(bundle, Math.min(at, 1)).sort((a, b) => a.dots.length - b.dots.length);
     const others = [...words.values()];

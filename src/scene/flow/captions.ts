@@ -120,19 +120,22 @@ export function captionsOf(strip: StripShape, request: FlowSceneRequest): Captio
   const slowLink = slowLinkCaption(strip, request);
   if (urgent.length > 0) return [...urgent, ...slowLink];
   const backlog = backlogCaption(strip, request);
+  const { isBare, data } = request.input;
+  const hasCountableWrites = !isBare && data?.tiles?.pace === 'few';
   return isBacklogDecisive(strip, request)
     ? [...slowLink, ...backlog, ...counts.slice(0, 1)]
-    : [...slowLink, ...counts.slice(0, 1), ...(request.input.isBare ? [] : backlog)];
+    : [...slowLink, ...counts.slice(0, 1), ...(hasCountableWrites ? backlog : [])];
 }
 
-/** Returns the ways to break a text into two lines, the most even first. */
+/** Returns the ways to break a text into two lines: after a colon first, and then the most even. */
 function twoLineWraps(text: string): string[][] {
   const words = text.split(' ');
   const longerLine = (lines: readonly string[]): number => Math.max(...lines.map(({ length }) => length));
+  const breaksAtColon = ([first]: readonly string[]): number => Number(first?.endsWith(':'));
   return words
     .slice(1)
     .map((_, at) => [words.slice(0, at + 1).join(' '), words.slice(at + 1).join(' ')])
-    .sort((a, b) => longerLine(a) - longerLine(b));
+    .sort((a, b) => breaksAtColon(b) - breaksAtColon(a) || longerLine(a) - longerLine(b));
 }
 
 /** Returns the lines that fit a box: the first caption in its fullest wording, and a second if a line is left. */

@@ -1,15 +1,16 @@
 // Computes the shapes (walls) that show network cuts in Flow: a line between two sides of a partition, and a
 // crossed line for a cut link that is not a replication arrow. Pure.
 import { createCutTest, networkPartitionOf } from '../../story/state/cuts';
-import { distance, roundToTenth } from '../diagram/geometry';
+import { distance, pathThrough, roundToTenth } from '../diagram/geometry';
 import type { NodePosition } from '../diagram/layout';
 import { pathLength, pointAt } from '../diagram/paths';
 import type { Path } from '../diagram/paths';
 import type { LinkShape, CutShape } from '../diagram/shapes';
 import type { FlowSceneRequest } from './clients';
 import type { FlowLayout } from './layoutTypes';
-import { routeCutLink } from './routes';
+import { branchToSentinel, routeCutLink } from './routes';
 import { isPartition } from './rows';
+import type { WatchLine } from './shapes';
 import { MAX_CUT_LINKS, cutLinkShape, cutLinksOf, cutShapeDefaults } from '../signs/cuts';
 
 /**
@@ -28,7 +29,26 @@ export function linkSignShare(path: Path, { islands, sizes }: FlowLayout): numbe
   return crossing + (from + crossing * (to - from) - pointAt(path, crossing).y) / (to - from);
 }
 
-function partitionLines({ input, layout, type, measure }: FlowSceneRequest): CutShape[] {
+/** How far a partition's line stays from the middle of an arrow's scissors, in px. */
+const SCISSORS_CLEARANCE_PX = 13;
+
+type Span = readonly [from: number, to: number];
+
+/** Returns the SVG path data of a horizontal line that is interrupted at each of the `gaps`. */
+function lineWithGaps([left, right]: Span, y: number, gaps: readonly Span[]): string {
+  let start = left;
+  let path = '';
+  for (const [from, to] of [...gaps.toSorted(([a], [b]) => a - b), [right, right] as const]) {
+    if (from > start) path += `M${roundToTenth(start)},${y}H${roundToTenth(from)}`;
+    start = Math.max(start, to);
+  }
+  return path;
+}
+
+function partitionLines(
+  { input, layout, type, measure }: FlowSceneRequest,
+  arrows: readonly LinkShape[],
+): CutShape[] {
   const { left } = layout.sizes;
   const right = layout.width - left;
   return layout.islands.flatMap(({ box, border }, at) => {
@@ -38,7 +58,10 @@ function partitionLines({ input, layout, type, measure }: FlowSceneRequest): Cut
     const half = text ? measure(text, 'strong', type.facts) / 2 + type.facts : 0;
     const x = Math.max((layout.sizes.label + layout.sizes.right) / 2, left + half);
     const y = roundToTenth((above.box.bottom + box.top) / 2);
-    const path = `M${roundToTenth(left)},${y}H${roundToTenth(x - half)}M${roundToTenth(x + half)},${y}H${roundToTenth(right)}`;
+    const scissors = arrows
+      .filter(({ isCut, middle }) => isCut && Math.abs(middle.y - y) < SCISSORS_CLEARANCE_PX)
+      .map(({ middle }): Span => [middle.x - SCISSORS_CLEARANCE_PX, middle.x + SCISSORS_CLEARANCE_PX]);
+    const path = lineWithGaps([left, right], y, [...scissors, [x - half, x + half]]);
     const signs = [{ x: x - half, y, kind: 'cut', turn: 0 } as const];
     return { ...cutShapeDefaults, kind: 'border', names: border.inside, path, signs, words: { x, y, text } };
   });
@@ -93,5 +116,30 @@ function cutLinkShapes(request: FlowSceneRequest, arrows: readonly LinkShape[]):
   });
 }
 
+/** Whether the link between two nodes is drawn as a cut link of its own. */
+export const hasCutLine = (
+  { from, to }: { readonly from: string; readonly to: string },
+  walls: readonly CutShape[],
+): boolean => walls.some(({ kind, names }) => kind === 'link' && names.includes(from) && names.includes(to));
+
+/**
+ * Shortens a sentinel's cut link to its own branch where other sentinels' lines lead to the same server. On
+ * their track, it would make them look cut too.
+ */
+export function withoutSharedTrack(
+  wall: CutShape,
+  watching: readonly WatchLine[],
+  layout: FlowLayout,
+): CutShape {
+  const ends = wall.kind === 'link' ? wall.names.flatMap((name) => layout.seats.get(name) ?? []) : [];
+  const server = ends.find(({ name }) => watching.some(({ to }) => to === name));
+  const sentinel = ends.find(({ shard }) => shard < 0);
+  return server && sentinel
+    ? { ...wall, path: pathThrough(branchToSentinel(server, sentinel, layout, true)) }
+    : wall;
+}
+
 export const flowWallShapes = (request: FlowSceneRequest, arrows: readonly LinkShape[]): CutShape[] =>
-  request.input.cuts.length === 0 ? [] : [...partitionLines(request), ...cutLinkShapes(request, arrows)];
+  request.input.cuts.length === 0
+    ? []
+    : [...partitionLines(request, arrows), ...cutLinkShapes(request, arrows)];

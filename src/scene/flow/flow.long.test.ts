@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { catalogue as en } from '../../i18n/en';
 import { catalogue as ko } from '../../i18n/ko';
 import { labelLineBoxes } from '../diagram/textBounds';
+import { ballotBoxes } from '../diagram/nodes';
 import { pointBetween, boxAround, distance, overlaps } from '../diagram/geometry';
 import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 import type { FlowScene } from './shapes';
@@ -135,3 +136,29 @@ test.for(['n1 | n2, n1 | s1, n1 | s2', 'n1 | s2, n1 | s3, n2 | s1, n2 | s3'])(
     }
   },
 );
+
+const numbersIn = (path = ''): number[] => path.match(/-?[\d.]+/g)?.map(Number) ?? [];
+
+test('the line of a partition is interrupted at the scissors of each arrow that crosses it', () => {
+  const { walls, links } = flowOf(
+    after('replication replicas=2', 'run for=1s', 'cut n1 | n2 n3', 'run for=1s'),
+  );
+  const pieces = (walls[0]?.path ?? '').split('M').slice(1).map(numbersIn);
+  const isOnLine = (x: number): boolean => pieces.some(([from = 0, , to = 0]) => from < x + 9 && x - 9 < to);
+  expect(pieces.length).toBeGreaterThan(2);
+  expect(links.map(({ middle }) => isOnLine(middle.x))).toEqual([false, false]);
+});
+
+test('a sentinel that is cut off from the master has a cut branch, and the others keep their lines', () => {
+  const run = after('sentinel down-after-milliseconds=2000', 'run for=2s', 'cut n1 | s1', 'run for=4s');
+  const { walls, watching, layout } = flowOf(run);
+  expect(watching.map(({ from }) => from)).toEqual(['s2', 's3']);
+  expect(numbersIn(walls[0]?.path)[0]).toBeGreaterThan(layout.sizes.right);
+});
+
+test('the arrow from a master without a majority begins below its circles', () => {
+  const { nodes, links } = flowOf(after('cluster seed=7', 'cut n1 n4 | n2 n3 n5 n6', 'run for=20s'));
+  const [circles] = nodes.filter(({ name }) => name === 'n1').flatMap(ballotBoxes);
+  const [, top] = numbersIn(links.find(({ master }) => master === 'n1')?.way);
+  expect(top).toBeGreaterThan(circles?.bottom ?? Infinity);
+});

@@ -9,6 +9,8 @@ import type { FlowLayout } from './layoutTypes';
 const CURVE_STEPS = 10;
 /** The length of the shortest arrow that is still readable, in px. */
 const MIN_ARROW_PX = 14;
+/** How far a crown reaches above a node's centre, and its ballots below it, in radii. */
+const REACH_IN_RADII = { crown: 1.7, ballots: 2.1 };
 
 const curve = (from: Point, by: Point, to: Point): Point[] => quadraticCurvePoints(from, by, to, CURVE_STEPS);
 
@@ -21,7 +23,7 @@ const isSentinel = ({ shard }: NodePosition): boolean => shard < 0;
 function rowEntryPoint({ name, y, r }: NodePosition, { sizes, labels }: FlowLayout): Point {
   const top = Math.min(labels.get(name)?.box.top ?? y, y - r, y - sizes.tile / 2);
   const aboveTiles = Math.max(y - sizes.rowHeight / 2, top - sizes.tile * 0.45);
-  return { x: sizes.right + 2, y: sizes.isWide ? aboveTiles : top - 3 };
+  return { x: sizes.right + 2, y: sizes.isWide ? aboveTiles : top - sizes.lift };
 }
 
 /** Returns a curve from a server's rim up to the height at which the sentinels' lines enter its row. */
@@ -56,9 +58,21 @@ const sentinelAttachPoint = ({ name, x, y, r }: NodePosition, { labels, sizes }:
 });
 
 /**
- * Routes a line between a sentinel and a server. All such lines share one vertical trunk; a cut link runs
- * beside it, so that its cross is on no other line.
+ * Returns the points from the entry of a server's row to a sentinel. All such lines share one vertical trunk;
+ * a cut link runs beside it, so that its scissors are on no other line.
  */
+export function branchToSentinel(
+  server: NodePosition,
+  sentinel: NodePosition,
+  layout: FlowLayout,
+  isCut: boolean,
+): Point[] {
+  const entry = rowEntryPoint(server, layout);
+  const edge = sentinelAttachPoint(sentinel, layout);
+  const x = entry.x + (layout.sizes.watch.left - entry.x) * (isCut ? 0 : 0.3);
+  return elbow(entry, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) });
+}
+
 function routeSentinelToServer(
   from: NodePosition,
   to: NodePosition,
@@ -66,12 +80,9 @@ function routeSentinelToServer(
   isCut: boolean,
 ): Path {
   const [server, sentinel] = isSentinel(to) ? [from, to] : [to, from];
-  const entry = rowEntryPoint(server, layout);
-  const edge = sentinelAttachPoint(sentinel, layout);
-  const x = entry.x + (layout.sizes.watch.left - entry.x) * (isCut ? 0 : 0.3);
   const points = [
-    ...curveToRowEntry(server, entry),
-    ...elbow(entry, x, { ...edge, y: edge.y - (isCut ? sentinel.r * 0.8 : 0) }),
+    ...curveToRowEntry(server, rowEntryPoint(server, layout)),
+    ...branchToSentinel(server, sentinel, layout, isCut),
   ];
   return measurePath(server === from ? points : points.toReversed());
 }
@@ -136,13 +147,19 @@ export function routeMessage(from: NodePosition, to: NodePosition, layout: FlowL
 
 /**
  * Routes an arrow between two servers: straight to the next row, around the left of the nodes to any other
- * row, and in an arc within one row.
+ * row, and in an arc within one row. A straight arrow keeps clear of the ballots of the nodes `withBallots`.
  */
-function routeBetweenServers(from: NodePosition, to: NodePosition): Path {
-  const withClearance = (seat: NodePosition, other: NodePosition) => ({
-    ...seat,
-    r: seat.r * (seat.front && other.y < seat.y ? 1.7 : 1) + Math.min(5, seat.r / 4), // a crown is in the way
-  });
+export function routeBetweenServers(
+  from: NodePosition,
+  to: NodePosition,
+  withBallots: readonly string[] = [],
+): Path {
+  function withClearance(seat: NodePosition, other: NodePosition): NodePosition {
+    const isCrownInWay = seat.front && other.y < seat.y;
+    const areBallotsInWay = withBallots.includes(seat.name) && other.y > seat.y;
+    const reach = isCrownInWay ? REACH_IN_RADII.crown : areBallotsInWay ? REACH_IN_RADII.ballots : 1;
+    return { ...seat, r: seat.r * reach + Math.min(5, seat.r / 4) };
+  }
   const start = withClearance(from, to);
   const end = withClearance(to, from);
   if (from.y === to.y) {

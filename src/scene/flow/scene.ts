@@ -4,16 +4,17 @@ import { sharedWordingIndex } from '../diagram/chipWordings';
 import { textBox } from '../diagram/textBounds';
 import { distance, roundToTenth } from '../diagram/geometry';
 import { linkShapes, selectedLinkPoints } from '../diagram/links';
-import { withSpokenChips } from '../diagram/nodes';
-import type { ChipShape, NodeShape } from '../diagram/shapes';
+import { ballotBoxes, withSpokenChips } from '../diagram/nodes';
+import type { ChipShape, LinkShape, NodeShape } from '../diagram/shapes';
 import { statusContextOf } from '../diagram/status';
 import { truncateToWidth } from '../diagram/fontSizes';
 import { captionsOf, isResyncShown, placeCaptions, scaleLegend } from './captions';
 import { flowClientShapes } from './clients';
 import type { FlowSceneRequest } from './clients';
-import { flowWallShapes, linkSignShare } from './cuts';
+import { flowWallShapes, linkSignShare, withoutSharedTrack } from './cuts';
 import { labelledNodes } from './labels';
 import type { PlacedRow } from './layoutTypes';
+import { routeBetweenServers } from './routes';
 import type { FlowScene, StrokeShape } from './shapes';
 import { storageShapes } from './storage';
 import { storageAsTiles } from './storageTiles';
@@ -120,6 +121,17 @@ function dataShapes(rows: readonly PlacedRow[], request: FlowSceneRequest) {
   };
 }
 
+function replicationArrows(nodes: readonly NodeShape[], { input, layout }: FlowSceneRequest): LinkShape[] {
+  const withBallots = nodes.filter((node) => ballotBoxes(node).length > 0).map(({ name }) => name);
+  return linkShapes(
+    input,
+    { ...layout, route: (from, to) => routeBetweenServers(from, to, withBallots) },
+    (path) => linkSignShare(path, layout),
+  ).map(({ file, ...link }) =>
+    file && (link.state === 'copying' || isResyncShown(link.key, input)) ? { ...link, file } : link,
+  );
+}
+
 export function flowScene(request: FlowSceneRequest): FlowScene {
   const { input, layout } = request;
   const rows = layout.islands.flatMap((island) => island.rows);
@@ -129,9 +141,7 @@ export function flowScene(request: FlowSceneRequest): FlowScene {
   const nodes = withSpokenChips(labelledNodes(request, statusContext, chips), input.key).map((node) =>
     withSpokenContents(withCrown(node, request), input.playing ? [] : data.spoken),
   );
-  const links = linkShapes(input, layout, (path) => linkSignShare(path, layout)).map(({ file, ...link }) =>
-    file && (link.state === 'copying' || isResyncShown(link.key, input)) ? { ...link, file } : link,
-  );
+  const links = replicationArrows(nodes, request);
   const titles = flowZoneShapes(request);
   const annotations = [
     ...titles,
@@ -140,6 +150,7 @@ export function flowScene(request: FlowSceneRequest): FlowScene {
   ];
   const { clients, rays, pills, asked } = flowClientShapes(request);
   const walls = flowWallShapes(request, links);
+  const watching = watchLines(request, walls);
   // A callout, and a client's arrow to a sentinel, use the line of the legend.
   const isTopLineTaken = pills.length > 0 || rays.some(({ rest }) => rest);
   const texts = annotations
@@ -150,9 +161,9 @@ export function flowScene(request: FlowSceneRequest): FlowScene {
     nodes: nodes.map((node) => (node.watch && node.name === asked ? { ...node, highlighted: true } : node)),
     links,
     thread: selectedLinkPoints(input, layout),
-    walls,
+    walls: walls.map((wall) => withoutSharedTrack(wall, watching, layout)),
     chips,
-    watching: watchLines(request, walls),
+    watching,
     rays,
     pills: [...pills, ...tileTooltip(request)],
     clients,

@@ -11,6 +11,7 @@ import { fileArrow, memoryBoxOf, usedMemoryBox } from './storage';
 import type { StorageShapes } from './storage';
 import { fittedLine } from './storageTextsAndChips';
 import { stripShape } from './strips';
+import { countWrites } from './tileGrid';
 import type { TileScale } from './tileScale';
 
 /** The share of the disk's area that is left free above it, for the arrow from the memory. */
@@ -43,14 +44,21 @@ const withUnsavedMarks = (strip: StripShape): StripShape => ({
   ),
 });
 
-function memoryCaptions(strip: StripShape, request: FlowSceneRequest): Caption[] {
+function memoryCaptions(
+  strip: StripShape,
+  { loadedFrom }: StorageView,
+  request: FlowSceneRequest,
+): Caption[] {
+  const { data, texts } = request.input;
   const piles = pileCaptions(strip, request).filter(({ pile }) => pile !== 'unreplicated');
   const tiles = strip.tiles.filter(({ isUnsaved }) => isUnsaved);
-  const wordings = request.input.texts.flow.storage.unsaved(
-    tiles.reduce((sum, { writes }) => sum + writes, 0),
-  );
-  const hasUnsaved = tiles.some(({ writes }) => writes > 0);
-  return piles.length > 0 || !hasUnsaved ? piles : [{ tone: 'suspected', tiles, wordings }];
+  if (piles.length > 0 || tiles.length === 0) return piles;
+  // The row also has the writes that are folded into the first tile.
+  const row = data?.tiles?.rows.find(({ name, isDisk }) => name === strip.server && !isDisk);
+  const writes = countWrites(row?.tiles.filter(({ state }) => state === 'only-here') ?? []);
+  const { storage } = texts.flow;
+  const wordings = loadedFrom === 'rdb' ? storage.sinceRestart(writes) : storage.unsaved(writes);
+  return writes > 0 ? [{ tone: 'suspected', tiles, wordings }] : [];
 }
 
 function diskCaptions(
@@ -108,10 +116,11 @@ export function storageAsTiles(
   const memory = data.lost.length > 0 ? inMemory : withUnsavedMarks(inMemory);
   const file = data.disk?.file ?? null;
   const gap = { left: sizes.strip, right: disk.right, top: memoryBox.bottom, bottom: diskBox.top };
+  const storage = withLastLoad(data.storage);
   const parts = [
-    placeCaptions(memoryCaptions(memory, request), memory, row, request),
-    placeCaptions(diskCaptions(data.storage, file, request), onDisk, diskRow, request),
-    fileArrow(file ?? 'rdb', withLastLoad(data.storage), gap, request),
+    placeCaptions(memoryCaptions(memory, storage, request), memory, row, request),
+    placeCaptions(diskCaptions(storage, file, request), onDisk, diskRow, request),
+    fileArrow(file ?? 'rdb', storage, gap, request),
   ];
   const fileY = sizes.isWide ? diskRow.y : diskRow.label.bottom - type.line / 2 - 2;
   const fileTitles = file ? texts.flow.storage.titles[file] : [];

@@ -131,3 +131,21 @@ test('a number of folded writes comes with a legend, so that it is not taken for
   const { texts } = flowOf(after('replication rate=1 reads=0% keys=5', 'run for=20s'), phone);
   expect(texts.map(({ text }) => text)).toContain('1 tile = 1 write');
 });
+
+test('the first tile is one shape when its server holds all of its writes, whoever else has them', () => {
+  const run = after('replication preload=100 rate=100 reads=0%', 'run for=1s', 'kill n2', 'run for=20s');
+  const heads = flowOf(run).strips[0]?.tiles.filter(({ place }) => place < 0) ?? [];
+  expect(heads.map(({ text, told: lines }) => [text !== '', lines.length])).toEqual([[true, 2]]);
+});
+
+test('just after a restart, the unsaved writes are called new', () => {
+  const run = after('standalone rate=50 reads=0% preload=100', 'node n1 SAVE', 'kill n1', 'restart n1');
+  const [soon, later] = [2, 12].map((seconds) => {
+    run.runUntil((seconds * 1e6) as Instant);
+    return flowOf(run)
+      .texts.map(({ text }) => text)
+      .join(' ');
+  });
+  expect(soon).toMatch(/\d+ new writes since restart/);
+  expect(later).toMatch(/\d+ writes not on disk/);
+});

@@ -18,6 +18,8 @@ import { valueTiles } from './valueTiles';
 
 /** The minimum share of the first tile's width for the writes of one state, when it has several. */
 const MIN_STATE_SHARE = 0.4;
+/** The gap between the parts of the first tile, in px. */
+const HEAD_GAP_PX = 2;
 /** The largest ratio of height to width of a tile that stands for many writes. */
 const MAX_TILE_ASPECT = 1.2;
 /** The gap between the tiles and the backlog's outline, in px. */
@@ -80,21 +82,27 @@ function tileShape(tile: Tile, box: Box, wordings: readonly string[], context: S
   };
 }
 
-/** Returns the first tile of a strip, which holds the initial keys and the `folded` writes. */
+/**
+ * Returns the first tile of a strip, which holds the initial keys and the `folded` writes. It has a separate
+ * part only for writes that the server lacks, has lost or may lose.
+ */
 function headShapes(folded: readonly Tile[], context: StripContext): TileShape[] {
-  const { input, layout, row, strip, scale, view } = context;
-  const tiles = mergeByState([...row.tiles.filter(({ place }) => place < 0), ...folded]);
-  const right = strip.left + scale.head - layout.sizes.gap;
-  // The parts of a head with several states touch, so that they read as one tile.
-  return sideBySide(tiles, { ...strip, right }).map(([tile, box]) => {
+  const { input, layout, row, strip, scale, view, isDead } = context;
+  const { gap } = layout.sizes;
+  const byState = mergeByState([...row.tiles.filter(({ place }) => place < 0), ...folded]);
+  const held = byState.filter((tile) => isOnServer(tile) || (isDead && tile.state === 'missing'));
+  const heldState = held[0]?.state ?? 'copied';
+  const parts = mergeByState(
+    byState.map((tile) => (held.includes(tile) ? { ...tile, state: heldState } : tile)),
+  );
+  const right = strip.left + scale.head - gap + HEAD_GAP_PX;
+  return sideBySide(parts, { ...strip, right }).map(([tile, box]) => {
     const wordings = view.hasInitialKeys ? input.texts.flow.initial : [`+${tile.writes}`, '…'];
-    const cell = { ...box, right: box.right + layout.sizes.gap };
-    return tileShape(
-      { ...tile, place: -1 },
-      cell,
-      wordings.filter((text) => tiles.length === 1 || text !== '…'),
-      context,
-    );
+    const cell = { ...box, right: box.right + gap - HEAD_GAP_PX };
+    const shape = tileShape({ ...tile, place: -1 }, cell, wordings, context);
+    return held.length > 1 && tile.state === heldState
+      ? { ...shape, told: held.flatMap((each) => tooltipLines(each, view.isPartial, context).slice(0, 1)) }
+      : shape;
   });
 }
 

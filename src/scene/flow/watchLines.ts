@@ -6,6 +6,7 @@ import { isSentinel } from '../../story/state/servers';
 import type { CutShape } from '../diagram/shapes';
 import { sentinelTieTones, sentinelTiesOf } from '../diagram/sentinelTies';
 import type { FlowSceneRequest } from './clients';
+import { hasCutLine } from './cuts';
 import { routeInFlow } from './routes';
 import type { WatchLine } from './shapes';
 
@@ -20,14 +21,11 @@ export function watchLines(
   // The arrows of a failover need the lane.
   const messages = arrowMessagesIn(input, []);
   if (messages.some(({ kind }) => kind !== 'noAnswer' && kind !== 'report')) return [];
+  const noAnswerArrows = messages.filter((each) => each.kind === 'noAnswer' && !hasCutLine(each, walls));
   return input.nodes
     .filter(isSentinel)
     .flatMap((sentinel) => sentinelTiesOf(sentinel, input))
-    .filter(
-      ({ from, to }) =>
-        !walls.some(({ kind, names }) => kind === 'link' && names.includes(from) && names.includes(to)),
-    )
-    .filter(({ to }) => !messages.some((message) => message.kind === 'noAnswer' && message.to === to))
+    .filter((tie) => !hasCutLine(tie, walls) && !noAnswerArrows.some(({ to }) => to === tie.to))
     .toSorted((a, b) => a.kind.localeCompare(b.kind))
     .flatMap((tie) => {
       const from = layout.seats.get(tie.from);
