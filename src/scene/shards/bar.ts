@@ -17,7 +17,7 @@ const MAX_BAR_PIECES = 256;
 const MIN_PIECE_WIDTH_PX = 3;
 
 /** The width in px of the channel that leads to a card in a lower row. It must match shards.css. */
-const CHANNEL_WIDTH_PX = 10;
+const CHANNEL_WIDTH_PX = 6;
 
 const slotAt = (angle: number): number => Math.round((angle / TURN) * SLOTS);
 

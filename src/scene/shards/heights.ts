@@ -27,6 +27,8 @@ export interface CardHeader {
   readonly r: number;
   readonly isStacked: boolean;
   readonly lines: number;
+  /** The distance from the card's left edge to the middle of a node that has its label beside it. */
+  readonly inset: number;
 }
 
 /**
@@ -90,8 +92,10 @@ export const cardHeaderHeight = ({ r, isStacked, lines }: CardHeader): number =>
 
 /** Returns the card headers that suit the card's width, best first. */
 function headerCandidates({ cardWidth }: HeightConstraints): CardHeader[] {
-  const beside = (r: number): CardHeader => ({ r, isStacked: false, lines: 2 });
-  const stacked = (r: number, lines = 2): CardHeader => ({ r, isStacked: true, lines });
+  // A narrow card needs its width for the label. Others keep a timer's ring well away from their edge.
+  const insetOf = (r: number): number => (cardWidth >= 12.5 ? r * 1.25 + 0.35 : r * 1.5 - 0.15);
+  const beside = (r: number): CardHeader => ({ r, isStacked: false, lines: 2, inset: insetOf(r) });
+  const stacked = (r: number, lines = 2): CardHeader => ({ r, isStacked: true, lines, inset: 0 });
   if (cardWidth >= 26) return [2.2, 1.7, 1.35, 1].map(beside);
   if (cardWidth >= 12.5) return (cardWidth >= 16 ? [1.7, 1.35, 1] : [1.2, 1]).map(beside);
   return [stacked(1.35), stacked(1.05), cardWidth >= 8.8 ? beside(1) : stacked(1, 1)];

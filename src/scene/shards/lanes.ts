@@ -58,15 +58,17 @@ function portAwayFrom({ box }: NodeCard, detour: readonly Point[]): number {
 }
 
 /** Returns the x at which the route leaves the spoke, and the x at which it reaches the hub. */
-function portsOf(spoke: NodeCard, hub: NodeCard, isSecondTrack: boolean, { em }: ShardsLayout) {
+function portsOf(spoke: NodeCard, hub: NodeCard, isSecondTrack: boolean, { em, zones }: ShardsLayout) {
   const width = hub.box.right - hub.box.left;
   if (spoke.column === hub.column)
     return [hub.box.right - em * 0.8, hub.box.left + (hub.isStacked ? em * 0.8 : width * 0.25)] as const;
   const side = Math.sign(spoke.column - hub.column);
   // The two tracks end side by side, in the order in which they do not cross.
   const shift = isSecondTrack === (spoke.row === hub.row) ? 0 : TRACK_SPACING_EM * em;
+  // With zones, requests run down the gaps, so a label needs room between the spoke and the next gap.
+  const spokeOffset = zones.length > 0 ? 0 : PORT_OFFSET;
   return [
-    spoke.box.left + width * (0.5 - side * PORT_OFFSET),
+    spoke.box.left + width * (0.5 - side * spokeOffset),
     hub.box.left + width * (0.5 + side * PORT_OFFSET) + side * shift,
   ] as const;
 }

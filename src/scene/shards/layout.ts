@@ -90,16 +90,14 @@ function horizontalLayout(stage: Box, columns: number, hasZones: boolean, reques
   return { zoneMargin, hasNamesBeside, gap, card, left, right: left + width };
 }
 
-/** Returns the distance from a card's left edge to the middle of a node that has its label beside it, in em. */
-const nodeInset = (r: number): number => r * 1.5 - 0.15;
 /** Returns the distance from a card's left edge to a label beside its node, in em. */
-const labelInset = (r: number): number => nodeInset(r) + r * 1.48;
+const labelInset = ({ r, inset }: CardHeader): number => inset + r * 1.48;
 const nodeMiddleFromTop = (r: number): number => 0.25 + r * CROWN_TOP_RADII;
 
 function nodePositionIn(
   { box }: NodeCard,
   node: NodeView,
-  { r, isStacked }: CardHeader,
+  { r, isStacked, inset }: CardHeader,
   em: number,
 ): NodePosition {
   const front = node.role === 'master';
@@ -108,7 +106,7 @@ function nodePositionIn(
     shard: shardOf(node),
     front,
     beside: [],
-    x: isStacked ? (box.left + box.right) / 2 : box.left + nodeInset(r) * em,
+    x: isStacked ? (box.left + box.right) / 2 : box.left + inset * em,
     y: box.top + nodeMiddleFromTop(r) * em,
     r: (front ? r : Math.max(0.92, r * 0.8)) * em,
   };
@@ -117,12 +115,13 @@ function nodePositionIn(
 function labelIn(
   { box: card, squares }: NodeCard,
   seat: NodePosition,
-  { r, isStacked, lines }: CardHeader,
+  head: CardHeader,
   em: number,
 ): LabelPosition {
+  const { r, isStacked, lines } = head;
   const half = (lines * LABEL_LINE_EM * em) / 2;
   const y = seat.y + (isStacked ? r * 1.25 * em + half : 0);
-  const left = isStacked ? card.left + 1 : card.left + labelInset(r) * em;
+  const left = isStacked ? card.left + 1 : card.left + labelInset(head) * em;
   const right = squares && squares.top < y ? squares.left : card.right;
   const box = { left, right: right - 3, top: y - half, bottom: y + half };
   const [anchor, x] = isStacked ? (['middle', seat.x] as const) : (['start', left] as const);
@@ -236,8 +235,9 @@ function verticalLayout(stage: Box, heights: ShardsHeights, gauges: number, em: 
 }
 
 /** Returns the area for squares at the right of a card's label, which keeps the larger part of the width. */
-function areaBesideLabel(card: Box, { r, lines }: CardHeader, em: number): Box {
-  const labelLeft = card.left + labelInset(r) * em;
+function areaBesideLabel(card: Box, head: CardHeader, em: number): Box {
+  const { r, lines } = head;
+  const labelLeft = card.left + labelInset(head) * em;
   const right = card.right - CARD_PADDING_EM * em;
   const top = card.top + (nodeMiddleFromTop(r) - (lines * LABEL_LINE_EM) / 2) * em;
   const left = labelLeft + Math.max(widthsInEm.label * em, 0.6 * (right - labelLeft));
@@ -286,7 +286,7 @@ function lanesOf(
   return { em, laneHeight, laneMiddles, hasZoneNamesAbove };
 }
 
-/** Returns the zones with their boxes, which enclose their rows and their names. */
+/** Returns the zones with their boxes, which enclose their rows and names, and leave the lanes to labels. */
 function zoneBoxes(
   zones: ShardGrid['zones'],
   { left, right, zoneMargin, hasNamesBeside }: ReturnType<typeof horizontalLayout>,
@@ -299,8 +299,8 @@ function zoneBoxes(
     box: {
       left: left - zoneMargin - margin,
       right: right + margin,
-      top: rows(first, last).top - (hasNamesBeside ? margin : 1.3 * em),
-      bottom: rows(first, last).bottom + (hasNamesBeside ? margin : margin / 2),
+      top: rows(first, last).top - (hasNamesBeside ? margin / 2 : 1.45 * em),
+      bottom: rows(first, last).bottom + margin / 2,
     },
   }));
 }

@@ -8,6 +8,7 @@ import type { Box, Point } from '../diagram/geometry';
 import type { ArrowKind, StageInput } from '../diagram/input';
 import { measurePath } from '../diagram/paths';
 import type { ArrowShape } from '../signs/messageArrows';
+import { pathToCard } from './client';
 import { laneRoute } from './lanes';
 import type { LaneRoute } from './lanes';
 import { withRoundCorners } from './routes';
@@ -69,7 +70,7 @@ function labelOn(
 
 /**
  * Returns the labels of arrows that say the same, in the longest wording that fits on all of them. A label may
- * cover a replication link only if it has no other place, and a failure report is left out instead.
+ * cover a replication link or a channel of requests only if it has no other place, and a failure report is left out instead.
  */
 function labelsOf(
   group: readonly RoutedMessage[],
@@ -121,14 +122,15 @@ export function shardsMessageArrows(
     return route ? [{ ...route, message, wordings: arrowWordings(message, texts) }] : [];
   });
   const shown = withoutCrowdedReports(routes);
-  const lines = {
-    arrows: shown.map(({ points }) => points),
-    links: links.flatMap(({ master, key }) => {
-      const from = layout.seats.get(master);
-      const to = layout.seats.get(key);
-      return from && to ? [layout.route(from, to, layout).points] : [];
-    }),
-  };
+  const channels = [...layout.seats.values()].flatMap(({ name, front }) =>
+    front && layout.bar ? [pathToCard(name, layout)] : [],
+  );
+  const replication = links.flatMap(({ master, key }) => {
+    const from = layout.seats.get(master);
+    const to = layout.seats.get(key);
+    return from && to ? [layout.route(from, to, layout).points] : [];
+  });
+  const lines = { arrows: shown.map(({ points }) => points), links: [...replication, ...channels] };
   // Earlier arrows are drawn above later ones, so a label keeps clear of their lines as well as their labels.
   const arrows: ArrowShape[] = [];
   const taken: Box[] = [];

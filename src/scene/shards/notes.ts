@@ -48,7 +48,7 @@ export function shardsZoneShapes({
           ...(isLost ? [texts.shards.down] : []),
         ].slice(-3)
       : [truncateToWidth(isLost ? texts.flow.lostPlace(title) : title, box.right - x, 'strong', em, measure)];
-    const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top + em * 0.65;
+    const top = isBeside ? (box.top + box.bottom - (lines.length - 1) * type.line) / 2 : box.top + em * 0.75;
     return {
       area: {
         kind: isLost ? 'lost-zone' : 'zone',

@@ -110,7 +110,14 @@ export function shardsStreamTo(
   const [entry] = path;
   if (!card || !entry) return null;
   const em = type.facts;
-  const channelWidth = Math.min(em, gap.x / 2, ...path.map(({ x }) => 2 * (layout.width - x - 3.5)));
+  // A zone's name may leave no room between the bar and the card. Dots and crosses would then lie on the bar.
+  const isBlockedByName = bar && layout.hasZoneNamesAbove && entry.y - bar.bottom < em / 2;
+  if (isBlockedByName && path.length === 1 && !isHeavy) return null;
+  const channelWidth = Math.min(
+    em,
+    gap.x / (isHeavy ? 2 : 4),
+    ...path.map(({ x }) => 2 * (layout.width - x - 3.5)),
+  );
   const channel = path.length > 1 ? bandAlong(measurePath(path), Math.max(0.5, channelWidth)) : null;
   const queue = queues.find((each) => each.server === server && each.dots.length > 0)?.box;
   const end = queue && !channel ? { x: (queue.left + queue.right) / 2, y: queue.top } : entry;
