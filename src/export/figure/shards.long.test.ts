@@ -6,6 +6,7 @@ import { describeMistake, isMistake, parseTranscript, runTranscript } from '../.
 import { labelLineBoxes, pillBox, textBox } from '../../scene/diagram/textBounds';
 import { boxAround, pointBetween, padBox, overlaps } from '../../scene/diagram/geometry';
 import { boxAt, sceneObstacles } from '../../scene/diagram/boxPlacement';
+import { stepBadge } from '../../scene/diagram/requestRays';
 import { placePrompt } from '../../scene/diagram/promptPlacement';
 import type { StageInput } from '../../scene/diagram/input';
 import { createStageState } from '../../scene/stage/stageState';
@@ -116,6 +117,41 @@ describe.each(['laptop', 'phone', 'projector'] as const)('on a %s', (stage) => {
       '3 n2',
     ]);
     expect(scene.pills[0]?.lines).toEqual(['ASK n2']);
+  });
+
+  test('the pill of a redirect or an error is right above the server that sent it, and clear of the numbers', () => {
+    const type = fontSizesFor(stages[stage].width, stages[stage].theme);
+    for (const input of [halfMoved, crossSlot]) {
+      const { pills, rays, cards, layout } = drawn(input, stage).scene;
+      const card = cards.find(({ name }) => name === rays[0]?.server)?.box;
+      const [pill] = pills;
+      if (!pill || !card || !layout.bar) throw new Error('the pill, the card or the bar is missing');
+      expect(overlaps(boxAround({ ...pill, r: 1 }), { ...card, top: layout.bar.bottom })).toBe(true);
+      const badges = rays.flatMap((ray) => (ray.step ? boxAround(stepBadge(ray, type)) : []));
+      expect(badges.filter((box) => overlaps(box, pillBox(pill)) || box.right > layout.grid.right)).toEqual(
+        [],
+      );
+    }
+  });
+
+  test('among many keys, a replica names the same keys as its master, without a count after them', () => {
+    const pairs = Array.from({ length: 8 }, (_, at) => `{cart}:${at} 1`).join(' ');
+    const input = after(
+      'cluster preload=300',
+      'run until=1s',
+      `client c1 MSET ${pairs}`,
+      'node n2 CLUSTER SETSLOT 15997 IMPORTING <n3>',
+      'node n3 CLUSTER SETSLOT 15997 MIGRATING <n2>',
+      'node n3 MIGRATE 127.0.0.1 7001 {cart}:7 0 1000',
+      'run for=1s',
+      'client c1 GET {cart}:7',
+    );
+    const { root, scene } = drawn(input, stage);
+    const keysOn = (server: string) =>
+      keysIn(root).flatMap((each) => (each.endsWith(server) ? each.split(' ').slice(0, 1) : []));
+    expect(keysOn('n2')).toEqual(['{cart}:7']);
+    expect(keysOn('n3')).toEqual(expect.arrayContaining(keysOn('n6')));
+    expect(textsOf(scene).filter((text) => text.startsWith('+'))).toEqual([]);
   });
 
   test('a command and its numbered steps leave the slot numbers readable', () => {

@@ -171,9 +171,9 @@ export function replyWordings(
 /**
  * Returns the circle for a ray's step number. It lies to the right of the ray, away from the opposite ray.
  */
-export function stepBadge({ from, to, stepAt = 0.5 }: RayShape, { mono }: FontSizes): Circle {
+export function stepBadge({ from, to, stepAt = 0.5, stepGap = 1 }: RayShape, { mono }: FontSizes): Circle {
   const r = mono * 0.68;
-  return { ...pointAt(straightPath(from, to, r + 1), stepAt), r };
+  return { ...pointAt(straightPath(from, to, r + stepGap), stepAt), r };
 }
 
 /** The request number that marks a client library's own question to a sentinel. */

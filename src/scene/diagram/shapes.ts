@@ -237,6 +237,8 @@ export interface RayShape {
   readonly step?: number;
   /** The fraction of the ray's length at which the step number is drawn. The default is 0.5. */
   readonly stepAt?: number;
+  /** The distance between the ray and the circle of its step number, px. */
+  readonly stepGap?: number;
 }
 
 /** A pill: the rounded box that holds a reply's text. `x` and `y` are its centre. */

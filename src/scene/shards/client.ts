@@ -3,31 +3,26 @@
 import { isTrafficName } from '../../engine/names';
 import { keySlot } from '../../engine/server/keyspace/slot';
 import { rayCalloutOf, clientRays } from '../clients/clientRays';
-import type { RayCallout } from '../clients/clientRays';
 import { fitCard, placeCard } from '../clients/card';
 import { MAX_CLIENT_CARDS, chooseClients } from '../clients/chooseClients';
 import type { ClientContent } from '../clients/chooseClients';
-import {
-  answeredHop,
-  senderNameOf,
-  isRequestMuted,
-  isOutgoingRay,
-  stepBadge,
-  rayTones,
-  replyWordings,
-} from '../diagram/requestRays';
+import { answeredHop, senderNameOf, isRequestMuted, isOutgoingRay, stepBadge } from '../diagram/requestRays';
 import { distance } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { hasWorkload } from '../diagram/requests';
-import type { PillShape, RayShape } from '../diagram/shapes';
+import type { RayShape } from '../diagram/shapes';
 import type { Exchange } from '../diagram/input';
 import { cardOf, isClearTo } from './cards';
+import { pillAfterClient, pillAtServer, refusalWidth } from './replyPill';
 import { withRoundCorners } from './routes';
 import type { PinShape, ShardsLayout, ShardsSceneRequest, ShardsScene } from './shapes';
-import { slotX } from './slots';
+import { segmentAt, slotX } from './slots';
 
 /** The distance from a line to a pin that leaves room for a request and its answer side by side, px. */
 const RAY_CLEARANCE_PX = 12;
+
+/** The width that an arrow takes with its step number, and without one, in em. */
+const RAY_WIDTH_EM = { numbered: 2.1, plain: 0.7 } as const;
 
 /** The pins of the request's keys, and the boxes of everything that stands between the clients and the slot bar. */
 interface PinLine {
@@ -41,8 +36,9 @@ const middleOf = ({ left, right }: Box): number => (left + right) / 2;
  * Returns the points of the path from the top of the grid to a server's card, or none if it has no card. It
  * goes straight down, or past the cards above it on their right. With zones, masters are in lower rows
  * too. Each path then runs left of its column, like that shard's replication, so no two shards share a gap.
+ * `passesLeft` asks for the left side without zones too.
  */
-export function pathToCard(server: string, layout: ShardsLayout): Point[] {
+export function pathToCard(server: string, layout: ShardsLayout, passesLeft = false): Point[] {
   const card = cardOf(server, layout);
   const { grid, gap } = layout;
   if (!card) return [];
@@ -58,7 +54,7 @@ export function pathToCard(server: string, layout: ShardsLayout): Point[] {
           { x, y: box.top },
         ];
   }
-  const isLeft = layout.zones.length > 0;
+  const isLeft = passesLeft || layout.zones.length > 0;
   const [edge, side] = isLeft ? [box.left, -1] : [box.right, 1];
   const lane = Math.min(gap.x, isLeft ? edge : layout.width - edge);
   const x = edge + (side * lane) / 2;
@@ -70,6 +66,13 @@ export function pathToCard(server: string, layout: ShardsLayout): Point[] {
   ];
 }
 
+/** Returns the path of a ray to a card. In the last column it takes the inner gap, where its number has room. */
+function rayPathTo(server: string, layout: ShardsLayout): Point[] {
+  const column = cardOf(server, layout)?.column ?? 0;
+  const isLast = column > 0 && layout.cards.every((card) => card.column <= column);
+  return pathToCard(server, layout, isLast && layout.bar !== undefined);
+}
+
 /** Returns a path that runs parallel to another, with its first leg `offset` px to the right. */
 function offsetPath(path: readonly Point[], offset: number): Point[] {
   const turn = Math.sign((path.at(-1)?.x ?? 0) - (path[0]?.x ?? 0));
@@ -77,13 +80,33 @@ function offsetPath(path: readonly Point[], offset: number): Point[] {
 }
 
 /**
- * Returns the line from a client's card to the start of a server's path. If the client stands above its key's
- * name, or the line would cross a name or a text, it begins below the bar instead, where the key's pin points.
+ * Returns the x at which the arrows of a redirect or an error meet the card of the server that has sent it. They
+ * leave room for their numbers and the pill. Undefined for any other server.
  */
-function lineToServer(server: string, client: Box, layout: ShardsLayout, { pins, boxes }: PinLine) {
-  const [end, ...rest] = pathToCard(server, layout);
+function refusalX(server: string, request: ShardsSceneRequest): number | undefined {
+  const { exchange, layout } = request;
+  const hop = exchange && answeredHop(exchange);
+  const card = cardOf(server, layout);
+  if (!layout.bar || card?.row !== 0 || hop?.to !== server) return undefined;
+  if (!['moved', 'ask', 'error'].includes(hop.how)) return undefined;
+  const { left, right } = card.box;
+  const side = RAY_WIDTH_EM[hop.how === 'error' ? 'plain' : 'numbered'] * layout.em;
+  const pill = refusalWidth(right - left - side, request);
+  return Math.max(left + side, Math.min(middleOf(card.box), right - pill - side));
+}
+
+/**
+ * Returns the line from a client's card to the start of a server's path. If the client stands above its key's
+ * name, or the line would cross a name or a text, it begins below the bar instead: where the key's pin points,
+ * unless the server has refused the request.
+ */
+function lineToServer(server: string, client: Box, request: ShardsSceneRequest, { pins, boxes }: PinLine) {
+  const { layout } = request;
+  const [entry, ...rest] = rayPathTo(server, layout);
   const card = cardOf(server, layout)?.box;
-  if (!end || !card) return undefined;
+  if (!entry || !card) return undefined;
+  const fixedX = refusalX(server, request);
+  const end = { x: fixedX ?? entry.x, y: entry.y };
   const { bar, em } = layout;
   const inset = Math.min(client.bottom - client.top, client.right - client.left) / 2;
   const start = {
@@ -93,6 +116,7 @@ function lineToServer(server: string, client: Box, layout: ShardsLayout, { pins,
   const pin = rest.length > 0 ? undefined : pins.find(({ x }) => card.left - em < x && x < card.right + em);
   const isAbovePin = pin?.box && pins.length === 1 && client.left < pin.x && pin.x < client.right;
   if (!bar || !(isAbovePin || crossesPins(start, end, boxes))) return [start, end] as const;
+  if (fixedX !== undefined) return [{ x: fixedX, y: bar.bottom + 2 }, end] as const;
   const x = pin ? Math.max(card.left + em, Math.min(card.right - em, pin.x)) : end.x;
   return [
     { x: pin?.x ?? x, y: bar.bottom + 2 },
@@ -104,21 +128,23 @@ function raysFrom(
   box: Box,
   content: ClientContent,
   exchange: Exchange | null,
-  layout: ShardsLayout,
+  request: ShardsSceneRequest,
   pinLine: PinLine,
 ): RayShape[] {
-  const lineTo = (server: string) => lineToServer(server, box, layout, pinLine);
+  const { layout } = request;
+  const lineTo = (server: string) => lineToServer(server, box, request, pinLine);
+  const stepGap = layout.em * 0.25;
   return clientRays(content, exchange, lineTo).map((ray, _, all) => {
     // On a flat ray, keep the number above it away from the client, and the one below it away from the card.
     const slant = (ray.from.x - ray.to.x) / Math.hypot(ray.from.x - ray.to.x, ray.from.y - ray.to.y);
     const stepAt = 0.5 + slant * (isOutgoingRay(ray.kind) ? 0.2 : -0.2);
-    const path = pathToCard(ray.server, layout);
-    if (path.length < 2) return { ...ray, stepAt };
+    const path = rayPathTo(ray.server, layout);
+    if (path.length < 2) return { ...ray, stepAt, stepGap };
     // A request and its answer run side by side.
     const isPair = all.some((other) => other !== ray && other.server === ray.server);
     const offset = isPair ? Math.min(5, layout.gap.x / 4) * (isOutgoingRay(ray.kind) ? -1 : 1) : 0;
     const [end = ray.to, ...rest] = withRoundCorners(offsetPath(path, offset));
-    return { ...ray, stepAt, rest, ...(isOutgoingRay(ray.kind) ? { to: end } : { from: end }) };
+    return { ...ray, stepAt, stepGap, rest, ...(isOutgoingRay(ray.kind) ? { to: end } : { from: end }) };
   });
 }
 
@@ -161,28 +187,6 @@ const withStepsApart = (rays: readonly RayShape[], { type }: ShardsSceneRequest)
     return isTaken ? { ...ray, stepAt: isOutgoingRay(ray.kind) ? 0.1 : 0.9 } : ray;
   });
 
-const isWhole = (lines: readonly string[]): boolean => !lines.join().endsWith('…');
-
-const pillWidth = (lines: readonly string[], { type, measure }: ShardsSceneRequest): number =>
-  measure(lines.join(' '), 'mono', type.mono) + type.mono * 1.2;
-
-/**
- * Returns the width (px) to reserve after the sender's card for a redirect or an error, or 0 if there is none
- * or it exceeds `maxWidth`.
- */
-function calloutRoom(
-  { isSender, command }: ClientContent,
-  maxWidth: number,
-  request: ShardsSceneRequest,
-): number {
-  const hop = isSender && command && answeredHop(command);
-  if (!hop || hop.how === 'ok') return 0;
-  const widths = replyWordings(hop, request.input)
-    .filter(isWhole)
-    .map((lines) => pillWidth(lines, request) + request.type.facts / 2);
-  return widths.find((width) => width <= maxWidth) ?? 0;
-}
-
 /**
  * Returns the preferred x of a client's card: above the servers that it talks to, so that its arrows are
  * short. The source of the request streams stays in the middle.
@@ -194,15 +198,20 @@ function preferredCardX(
   const hasStreamsAbove = hasWorkload(input) && (!layout.bar || layout.isHeavy);
   const isSource = isTrafficName(name ?? '') || (!namesServer && hasStreamsAbove);
   const servers = delivery ? [delivery.from] : (command?.hops.slice(-2).map(({ to }) => to) ?? []);
-  const [key] = command?.keys ?? [];
-  // A request without a redirect goes through the pin of its key.
-  if (!isSource && layout.bar && key !== undefined && servers.length === 1)
-    return slotX(layout.bar, keySlot(key));
-  const places = isSource ? [] : servers.flatMap((server) => pathToCard(server, layout)[0]?.x ?? []);
+  const slot = command?.keys?.map(keySlot).find((each) => segmentAt(input.ring, each)?.owner === servers[0]);
+  // A request to the owner of its key goes through the pin of that key.
+  if (!isSource && layout.bar && slot !== undefined) return slotX(layout.bar, slot);
+  const places = isSource ? [] : servers.flatMap((server) => rayPathTo(server, layout)[0]?.x ?? []);
   return places.length > 0 ? (Math.min(...places) + Math.max(...places)) / 2 : middleOf(layout.grid);
 }
 
-function placeClientCards(line: Box, exchange: Exchange | null, request: ShardsSceneRequest) {
+/** Places the clients' cards in their line. With `reservesPill`, room for a reply follows the sender's card. */
+function placeClientCards(
+  line: Box,
+  exchange: Exchange | null,
+  reservesPill: boolean,
+  request: ShardsSceneRequest,
+) {
   const { input, type } = request;
   const lineWidth = line.right - line.left;
   const gap = type.facts * 0.7;
@@ -212,7 +221,9 @@ function placeClientCards(line: Box, exchange: Exchange | null, request: ShardsS
     Math.max(1, Math.min(MAX_CLIENT_CARDS, Math.floor(lineWidth / type.facts / 8))),
   ).toSorted((a, b) => preferredCardX(a, request) - preferredCardX(b, request));
   const calloutWidths = contents.map((content) =>
-    calloutRoom(content, lineWidth / (contents.length + 1), request),
+    reservesPill && content.isSender && content.command
+      ? refusalWidth(lineWidth / (contents.length + 1), request)
+      : 0,
   );
   const width = (lineWidth - Math.max(...calloutWidths) + gap) / contents.length - gap;
   const room = { width, height: line.bottom - line.top, isInline: true, omitsSlot: true };
@@ -232,22 +243,6 @@ function placeClientCards(line: Box, exchange: Exchange | null, request: ShardsS
   });
 }
 
-/** Returns the reply pill between a client's card and `rightLimit`, or an empty list if no wording fits. */
-function pillAfter(
-  box: Box,
-  rightLimit: number,
-  { ray, wordings }: RayCallout,
-  request: ShardsSceneRequest,
-): PillShape[] {
-  const em = request.type.facts;
-  const left = box.right + em / 2;
-  const lines = wordings.find((each) => left + pillWidth(each, request) <= rightLimit + 1 && isWhole(each));
-  if (!lines) return [];
-  const width = pillWidth(lines, request);
-  const place = { x: left + width / 2, y: box.bottom - em * 0.95, width, height: em * 1.7 };
-  return [{ key: ray.key, tone: rayTones[ray.kind], lines: [lines.join(' ')], ...place }];
-}
-
 export function shardsClientShapes(
   request: ShardsSceneRequest,
   pinLine: PinLine,
@@ -256,28 +251,31 @@ export function shardsClientShapes(
   const isShownAsDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
   const isInSight = !isShownAsDot && request.exchange?.hops.some(({ to }) => layout.seats.has(to));
   const exchange = isInSight ? request.exchange : null;
-  if (!layout.client || input.whatIf || (!exchange && senderNameOf(input.processes, null) === null))
+  const line = layout.client;
+  if (!line || input.whatIf || (!exchange && senderNameOf(input.processes, null) === null))
     return { clients: [], rays: [], pills: [] };
   // A request that is drawn without text is not worth a detour around other cards.
   const isDirect = ({ server }: RayShape): boolean =>
     !quiet && layout.seats.get(server)?.front === true && pathToCard(server, layout).length < 3;
-  const perCard = placeClientCards(layout.client, exchange, request).map(({ content, shape, free }) => {
-    const rays = raysFrom(shape.box, content, exchange, layout, pinLine).map((ray) =>
-      behindBar(ray, layout, pinLine.boxes),
-    );
-    if (exchange && isRequestMuted(exchange, input))
-      return {
-        shape,
-        pills: [],
-        rays: rays.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true })),
-      };
-    const callout = rayCalloutOf(content, shape, rays, input);
-    return {
-      shape,
-      rays: withStepsApart(rays, request),
-      pills: callout ? pillAfter(shape.box, free, callout, request) : [],
-    };
-  });
+  const arrange = (isPillInLine: boolean) =>
+    placeClientCards(line, exchange, isPillInLine, request).map(({ content, shape, free }) => {
+      const plain = raysFrom(shape.box, content, exchange, request, pinLine).map((ray) =>
+        behindBar(ray, layout, pinLine.boxes),
+      );
+      if (exchange && isRequestMuted(exchange, input)) {
+        const rays = plain.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true }));
+        return { shape, rays, pills: [], lacksPill: false };
+      }
+      const rays = withStepsApart(plain, request);
+      const callout = rayCalloutOf(content, shape, rays, input);
+      if (!callout) return { shape, rays, pills: [], lacksPill: false };
+      const pills = isPillInLine
+        ? pillAfterClient(shape.box, free, callout, request)
+        : pillAtServer(callout, rays, request);
+      return { shape, rays, pills, lacksPill: pills.length === 0 };
+    });
+  const preferred = arrange(false);
+  const perCard = preferred.some(({ lacksPill }) => lacksPill) ? arrange(true) : preferred;
   return {
     clients: perCard.map(({ shape }) => shape),
     rays: perCard.flatMap(({ rays }) => rays),

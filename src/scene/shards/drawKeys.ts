@@ -135,7 +135,7 @@ export function drawPins(
           'd',
           pathThrough([
             ...(foot.length > 0 ? foot : [{ x, y: bar.top - 3 }]),
-            { x, y: isShort(x) ? bar.top + type.facts * 0.25 : bar.bottom + 4 },
+            { x, y: isShort(x) ? bar.top + type.facts * 0.25 : bar.bottom + 1 },
           ]),
         );
       if (!box) return;

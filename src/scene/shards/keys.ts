@@ -9,6 +9,8 @@ import { truncateToWidth } from '../diagram/fontSizes';
 import type { Typography } from '../diagram/fontSizes';
 import { keyTextWithin } from '../../story/key/text';
 import type { PlacedKey } from '../../story/state/run';
+import { isServer } from '../../story/state/servers';
+import { cardOf } from './cards';
 import { KEY_HEIGHT_EM, KEY_LINE_EM } from './heights';
 import { quietText } from './notes';
 import type { NodeCard, KeyShape, ShardsSceneRequest } from './shapes';
@@ -160,7 +162,7 @@ export interface CardContents {
  */
 function namedKeys(
   serverKeys: ServerKeys,
-  node: NodeShape,
+  node: Pick<NodeShape, 'name' | 'role'>,
   { squares }: NodeCard,
   { input }: ShardsSceneRequest,
 ): readonly PlacedKey[] {
@@ -180,6 +182,27 @@ function namedKeys(
     ...named,
     ...lost.map(({ key }): PlacedKey => ({ key, slot: null, state: 'gone', reason: 'typed' })),
   ];
+}
+
+/**
+ * Returns the keys without those that a replica's master does not name, so that equal copies look equal. That
+ * applies only among many keys, where a card names a selection. Pinned and lost keys always stay.
+ */
+function asNamedByMaster(
+  keys: readonly PlacedKey[],
+  server: string,
+  pinned: readonly string[],
+  request: ShardsSceneRequest,
+): readonly PlacedKey[] {
+  const { nodes, data } = request.input;
+  const replica = nodes.filter(isServer).find(({ name }) => name === server);
+  const master = data?.placement?.servers.find(({ name }) => name === replica?.master);
+  const card = master && cardOf(master.name, request.layout);
+  if (!data?.placement?.hasManyKeys || !replica?.linkUp || !master || !card) return keys;
+  const masterKeys = namedKeys(master, { name: card.name, role: 'master' }, card, request);
+  const { items } = fitItems(itemsOf(card, masterKeys, pinned, request), () => [''], card, request);
+  const named = new Set([...pinned, ...items.map(({ key }) => key?.key)]);
+  return keys.filter(({ key, state }) => state === 'gone' || named.has(key));
 }
 
 function keyAt(node: NodeShape, { key, slot, state, from, to }: PlacedKey, { input }: ShardsSceneRequest) {
@@ -213,13 +236,14 @@ export function cardContents(
   // Evicted keys leave along the last line.
   const isEvicting = input.data?.evictions?.some((each) => each.server === server);
   const card = { ...fullCard, lines: Math.max(0, fullCard.lines - (isEvicting ? 1 : 0)) };
-  const keys = namedKeys(serverKeys, node, card, request);
+  const keys = asNamedByMaster(namedKeys(serverKeys, node, card, request), server, pinned, request);
   const total = input.texts.data.keys(count);
   const isCountInLabel = label?.lines.some(({ text }) => text.endsWith(total));
   const tailsOf = (shown: readonly CardItem[]): readonly string[] => {
     const named = countStoredKeys(shown);
     const isComplete = shown.filter(({ key }) => key).length === keys.length;
-    if (named === count || (isComplete && isCountInLabel)) return [''];
+    if (named === count || (isCountInLabel && (isComplete || input.data?.placement?.hasManyKeys)))
+      return [''];
     return named > 0 ? input.texts.shards.more(count - named) : [isCountInLabel ? '' : total];
   };
   const { items, boxes, tail } = fitItems(itemsOf(card, keys, pinned, request), tailsOf, card, request);

@@ -5,7 +5,6 @@ import { hashedRange, keySlot } from '../../engine/server/keyspace/slot';
 import { quotable } from '../../runs/rediscli/printable';
 import type { Box } from '../diagram/geometry';
 import { isRequestMuted } from '../diagram/requestRays';
-import { pillBox } from '../diagram/textBounds';
 import { displayName } from '../diagram/abbreviations';
 import type { TextShape } from '../diagram/shapes';
 import { truncateWithEllipsis, keyText } from '../../story/key/text';
@@ -35,10 +34,10 @@ export function pinnedKeys({ input, layout, exchange }: ShardsSceneRequest): rea
   return userKeys.length === 0 && layout.isHeavy && data?.hot ? [data.hot.key] : userKeys;
 }
 
-/** Joins each name to the client's card or reply above it, if that client's arrow goes on below the bar. */
+/** Joins each name to the client's card above it, if that client's arrow goes on below the bar. */
 export function withClientLinks(
   pins: readonly PinShape[],
-  { clients, rays, pills }: Pick<ShardsScene, 'clients' | 'rays' | 'pills'>,
+  { clients, rays }: Pick<ShardsScene, 'clients' | 'rays'>,
   { exchange, layout }: ShardsSceneRequest,
 ): readonly PinShape[] {
   const sender = clients.find(({ names }) => exchange !== null && names.includes(exchange.client))?.box;
@@ -48,10 +47,8 @@ export function withClientLinks(
   const slots = exchange?.keys?.map(keySlot) ?? [];
   return pins.map((pin) => {
     const middle = pin.box ? (pin.box.left + pin.box.right) / 2 : -Infinity;
-    const above = [sender, ...pills.map(pillBox)].find(
-      ({ left, right }) => left + layout.em * 0.7 < middle && middle < right - layout.em * 0.7,
-    );
-    return above && slots.includes(pin.slot) ? { ...pin, clientBottom: above.bottom } : pin;
+    const isBelowSender = sender.left + layout.em * 0.7 < middle && middle < sender.right - layout.em * 0.7;
+    return isBelowSender && slots.includes(pin.slot) ? { ...pin, clientBottom: sender.bottom } : pin;
   });
 }
 
@@ -160,7 +157,9 @@ function fittingSlotTexts(
   line: Box,
   request: ShardsSceneRequest,
 ): TextShape[] {
-  const isRedirected = (request.exchange?.hops.length ?? 0) > 1;
+  const isRedirected = request.exchange?.hops.some(
+    ({ how }, at) => at > 0 || how === 'moved' || how === 'ask',
+  );
   for (let level = groups.length > 1 || isRedirected ? 2 : 0; level < 5; level++) {
     const texts = groups.map(({ names, wordings }) => wordings[names.length > 0 ? level : 0] ?? '');
     const words = placeSlotTexts(spans, texts, line, request);
@@ -233,24 +232,15 @@ export function pinShapes(
     const { pins, texts } = pinShapes(keys.slice(0, -1), bar, request);
     return { pins: [...pins, markAt(keySlot(last))], texts };
   }
-  if (groups.length === 0)
-    return {
-      pins: [],
-      texts:
-        layout.isHeavy || showsRedirect(request)
-          ? []
-          : [
-              quietText(
-                'bar',
-                input.texts.shards.bar,
-                {
-                  x: bar.left + 2,
-                  y: bar.top - type.facts * 0.85,
-                },
-                type,
-              ),
-            ],
-    };
+  if (groups.length === 0) {
+    const title = quietText(
+      'bar',
+      input.texts.shards.bar,
+      { x: bar.left + 2, y: bar.top - type.facts * 0.85 },
+      type,
+    );
+    return { pins: [], texts: layout.isHeavy || showsRedirect(request) ? [] : [title] };
+  }
   const pins = groups.flatMap(({ slot, names }, at) => {
     let left = spans[at]?.left ?? 0;
     const named = names.map((parts) => {
