@@ -26,6 +26,12 @@ function countDown(name: string, truth: Truth): number {
   return watched.filter(({ sdown }) => sdown).length;
 }
 
+function waitsForMaster(name: string, truth: Truth): boolean {
+  const group = truth.group(name);
+  const link = group && truth.sentinel(name).links.get(group.link);
+  return link !== undefined && link.waitingSince > 0;
+}
+
 const claims: readonly (readonly [wording: RegExp, holds: (said: WordingValues, truth: Truth) => boolean])[] =
   [
     [
@@ -50,10 +56,7 @@ const claims: readonly (readonly [wording: RegExp, holds: (said: WordingValues, 
     [/^no slots$|^슬롯 없음$/, ({ name }, truth) => truth.slots(name).length === 0],
     [/^\d{1,3} down\?$|^\d{1,3}대 의심 중$/, ({ name, figure }, truth) => figure === countDown(name, truth)],
     [/ \+\d{1,3} down\?$/, ({ name, figure }, truth) => figure + 1 === countDown(name, truth)],
-    [
-      /^\S+ (?:is )?silent$/,
-      ({ name }, truth) => !!truth.sentinel(name).links.get(truth.group(name)?.link ?? -1)?.waitingSince,
-    ],
+    [/^\S+ (?:is )?silent$/, ({ name }, truth) => waitsForMaster(name, truth)],
     [/^\d+\/\d+ votes$/, ({ name, figure }, truth) => figure === (truth.cluster(name).size >> 1) + 1],
     [/^master down\?$|^마스터 의심 중$/, ({ name }, truth) => truth.group(name)?.sdown === true],
     [

@@ -14,13 +14,12 @@ export function usePressHandler(isServed = false): (next: Offer | 'continue') =>
   // yet reported.
   const pressedAt = useRef<State['branches'] | null>(null);
   return (next) => {
-    const { branches } = useStore.getState();
+    const { branches, isJumping } = useStore.getState();
     const isDue = next !== 'continue' && branches !== pressedAt.current;
     pressedAt.current = isDue ? branches : null;
     controls.select(null);
-    // Page Up needs an instant before the action. A run that is `behind` is still on its way to its opening time.
-    const frame = frames.current();
-    if (isDue && frame?.at === 0 && !frame.behind) controls.seek(1000);
+    // Page Up needs an instant before the action. A seek would cancel the jump to the scenario's opening time.
+    if (isDue && frames.current()?.at === 0 && !isJumping) controls.seek(1000);
     performAndFocus(isDue ? next.actions : []);
     if (isServed && isDue) controls.play();
     else controls.skip();
