@@ -132,10 +132,11 @@ test('a number of folded writes comes with a legend, so that it is not taken for
   expect(texts.map(({ text }) => text)).toContain('1 tile = 1 write');
 });
 
-test('the first tile is one shape when its server holds all of its writes, whoever else has them', () => {
+test('folded writes that differ from the oldest have a tile of their own, with an ellipsis', () => {
   const run = after('replication preload=100 rate=100 reads=0%', 'run for=1s', 'kill n2', 'run for=20s');
-  const heads = flowOf(run).strips[0]?.tiles.filter(({ place }) => place < 0) ?? [];
-  expect(heads.map(({ text, told: lines }) => [text !== '', lines.length])).toEqual([[true, 2]]);
+  const scene = flowOf(run, phone);
+  expect(told(scene)[0]).toMatch(/^\S+ copied, … only-here,  only-here/);
+  expect(new Set(scene.strips[0]?.tiles.slice(1).map(({ width }) => Math.round(width))).size).toBe(1);
 });
 
 test('just after a restart, the unsaved writes are called new', () => {

@@ -135,6 +135,29 @@ function runShapes({ tile, cell }: TileRun, context: StripContext): TileShape[] 
   });
 }
 
+/**
+ * Returns the tiles of a strip. Many folded writes that differ from the oldest go into the first visible tile
+ * of their own state, which then shows an ellipsis too.
+ */
+function stripTiles({ folded, runs }: ReturnType<typeof foldOldest>, context: StripContext): TileShape[] {
+  const { row, scale, isDead } = context;
+  const visible = runs.flatMap((run) => runShapes(run, context));
+  const oldest = row.tiles.find(({ place }) => place < 0) ?? folded[0];
+  const differs = ({ state }: Tile): boolean =>
+    state !== oldest?.state && state !== 'copied' && !(isDead && state === 'missing');
+  const inHead: Tile[] = [];
+  for (const tile of mergeByState(folded)) {
+    const at = visible.findIndex(({ state }) => state === tile.state);
+    const first = visible[at];
+    if (first && scale.writesPerTile > 1 && differs(tile)) {
+      const writes = tile.writes + first.writes;
+      const told = tooltipLines({ ...tile, writes }, context.view.isPartial, context);
+      visible[at] = { ...first, writes, told, place: -1, text: '…', hasDot: false };
+    } else inHead.push(tile);
+  }
+  return [...headShapes(inHead, context), ...visible];
+}
+
 /** Returns the outline of a backlog. One that begins among the folded writes begins inside their tile. */
 function backlogOutline(grid: TileScale['grids'][number], context: StripContext): Box | null {
   const { row, strip, scale, view, layout } = context;
@@ -177,7 +200,6 @@ export function stripShape(
   const { row } = gridRow;
   const isDead = node.process === 'dead' && !isDisk;
   const context = { ...request, row, strip: tileArea(box, scale, request), view, scale, isDead };
-  const { folded, runs } = foldOldest(gridRow, grid.firstCell, scale.writesPerTile);
   const clients = layout.clients.find(({ masters }) => masters.includes(server));
   const seat = layout.seats.get(server);
   const key = isDisk ? `${server} disk` : server;
@@ -191,7 +213,7 @@ export function stripShape(
       ', ',
     ),
     box: context.strip,
-    tiles: [...headShapes(folded, context), ...runs.flatMap((run) => runShapes(run, context))],
+    tiles: stripTiles(foldOldest(gridRow, grid.firstCell, scale.writesPerTile), context),
     writesPerTile: scale.writesPerTile,
     backlog: backlogOutline(grid, context),
     catchUp: row.catchUp?.kind ?? null,
