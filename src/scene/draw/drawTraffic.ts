@@ -1,6 +1,6 @@
 // Draws streams of requests as SVG. For speed, all dots of a stream are one path. So are its crosses for
 // failures, and the holes that mark reads.
-import { pathThrough, roundToTenth, pointTowards } from '../diagram/geometry';
+import { distance, pathThrough, pointBetween, roundToTenth, pointTowards } from '../diagram/geometry';
 import type { Point } from '../diagram/geometry';
 import { hueClass } from '../diagram/hues';
 import { REQUEST_DOT_EM } from '../signs/traffic';
@@ -38,12 +38,21 @@ function barPath({ course: { at, stop } }: StreamShape, em: number): string {
   return pathThrough([-0.5, 0.5].map((lane) => pointTowards(at(stop, lane), middle, -em * 0.3)));
 }
 
+/** Whether a point of a line lies halfway between its neighbours, so that the line is the same without it. */
+function isRedundant(point: Point, index: number, line: readonly Point[]): boolean {
+  const before = line[index - 1];
+  const after = line[index + 1];
+  return !!before && !!after && distance(point, pointBetween(before, after, 0.5)) < 0.01;
+}
+
 /** Returns the outline of a stream's lane, up to its server or to the bar that blocks it. */
 function lanePath({ course: { at, stop, laneFrom = 0 }, isStopped }: StreamShape): string {
   const length = (isStopped ? stop : 1) - laneFrom;
   if (length <= 0) return '';
   const side = (lane: number): Point[] =>
-    Array.from({ length: LANE_STEPS + 1 }, (_, step) => at(laneFrom + (length * step) / LANE_STEPS, lane));
+    Array.from({ length: LANE_STEPS + 1 }, (_, step) =>
+      at(laneFrom + (length * step) / LANE_STEPS, lane),
+    ).filter((point, index, line) => !isRedundant(point, index, line));
   return `${pathThrough([...side(-0.5), ...side(0.5).toReversed()])}Z`;
 }
 
