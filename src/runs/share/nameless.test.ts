@@ -3,7 +3,8 @@ import { createHash } from 'node:crypto';
 import { expect, test } from 'vitest';
 import { create, isConfigError, parseConfig } from '../../engine';
 import type { Instant, TimedAction } from '../../engine/record';
-import { hasNames, nameless } from './nameless';
+import { nameless } from './nameless';
+import { hasNames } from './privateNames';
 import { presets } from './presets';
 import type { SharedRun } from './run';
 

@@ -8,42 +8,12 @@ import type { Config } from '../../engine/config';
 import { isSentinelName, isZoneName } from '../../engine/names';
 import type { Action } from '../../engine/record';
 import type { PlacedServer } from '../../engine/servers';
-import { printServer } from '../transcript/servers';
 import { typedHiding } from './namelessWords';
 import type { OwnIds, TypedHiding } from './namelessWords';
-import { presets } from './presets';
+import { isOwn } from './privateNames';
 import type { SharedRun } from './run';
 
 const BUS_OFFSET = 10_000;
-
-const isLoopback = (ip: string): boolean => /^(?:127\.[\d.]+|::1|localhost)$/.test(ip);
-
-/** Whether the world has only names that Hashslot makes up, and addresses that every machine has. */
-export const isAnonymous = ({ ip, servers }: Config): boolean =>
-  isLoopback(ip) &&
-  servers.every((each) => /^[ns]\d+$/.test(each.name) && isLoopback(each.ip) && !each.host && !each.zone);
-
-/** Whether real programs have connected in a run. Only `hashslot serve` makes such a run. */
-export const hasPrograms = ({ timeline }: SharedRun): boolean =>
-  timeline.some(({ action }) => action.type === 'socket');
-
-const isOfScenario = ({ servers }: Config): boolean =>
-  presets.some(({ config }) => config.servers?.map(printServer).join() === servers.map(printServer).join());
-
-/**
- * Whether a run lists a person's own servers. `hashslot serve` and some scenarios also list servers, which do
- * not count if they are anonymous.
- */
-const isOwn = (run: SharedRun): boolean =>
-  run.config.servers.length > 0 &&
-  !(isAnonymous(run.config) && (hasPrograms(run) || isOfScenario(run.config)));
-
-/**
- * Whether a run has private names to hide. An author's run has none, nor has a world that is compared with
- * it, since that is made from it.
- */
-export const hasNames = (run: SharedRun): boolean =>
-  !run.isAuthored && (isOwn(run) || (run.beside !== undefined && hasNames(run.beside)));
 
 /**
  * Returns the run with aliases for its private names. Any id in a command that is not among `ownIds` may be

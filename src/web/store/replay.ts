@@ -3,7 +3,7 @@
 // Boundary: no DOM. The caller starts and closes the engine.
 import type { Answer, Question } from '../../engine';
 import type { Catalogue } from '../../i18n';
-import { hasNames, nameless } from '../../runs/share/nameless';
+import { hasNames } from '../../runs/share/privateNames';
 import type { SharedRun } from '../../runs/share/run';
 import type { StageInput } from '../../scene/diagram/input';
 import type { FromWorker, ToWorker } from '../../worker/protocol';
@@ -66,6 +66,8 @@ async function openReplay(
   };
 }
 
+const importAnonymizer = () => import('../../runs/share/nameless');
+
 /**
  * Returns node ids that the run's own nodes had at some time. It replays only until it has seen all ids that
  * occur in the run's commands.
@@ -74,6 +76,7 @@ async function findOwnNodeIds(
   run: SharedRun,
   engine: () => Promise<EngineConnection>,
 ): Promise<readonly string[]> {
+  const { nameless } = await importAnonymizer();
   const idsInCommands: string[] = [];
   nameless({ ...run, beside: undefined }, { has: (id) => idsInCommands.push(id) > 0 });
   if (idsInCommands.length === 0) return [];
@@ -97,6 +100,7 @@ export async function anonymizeRun(
   engine: () => Promise<EngineConnection>,
 ): Promise<SharedRun> {
   if (!hasNames(run)) return run;
+  const { nameless } = await importAnonymizer();
   const ids = [
     ...(await findOwnNodeIds(run, engine)),
     ...(run.beside ? await findOwnNodeIds(run.beside, engine) : []),

@@ -11,7 +11,7 @@ import { Sentence } from '../story/Sentence';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { AllowedActions } from '../act/AllowedActions';
 import { StageEditControls } from '../gestures/StageEditControls';
-import { MoveProgress } from '../gestures/MoveProgress';
+import { MoveProgressLoader } from '../gestures/MoveProgressLoader';
 import { ShareNotices } from '../share/ShareNotices';
 import { NodeActions, SuggestedActionButton } from '../act/NodeActions';
 import { UrlProblemNotices, ErrorBanner } from '../../ui/ErrorBanner';
@@ -232,7 +232,9 @@ export function Scene(props: Props) {
           <AllowedActions layout={layout} lines={acts} pressed={pressed} />
         )}
       </div>
-      {(acts === true || (isBeside && !view)) && !isJudged && layout && <MoveProgress layout={layout} />}
+      {(acts === true || (isBeside && !view)) && !isJudged && layout && (
+        <MoveProgressLoader layout={layout} />
+      )}
       {hasField && looks && !isSeen && !isStoryHidden && <ViewSwitch />}
       {hasField && <KeyField layout={view ? null : layout} hasTerminal={looks} onReply={setReply} />}
       {hasField && <TourLink />}

@@ -1,6 +1,6 @@
 // The warning at the top of the Share dialog for a run with real programs. It says what the shared copy
 // contains, and whether the copy ends before the servers' present.
-import { isAnonymous } from '../../../runs/share/nameless';
+import { isAnonymous } from '../../../runs/share/privateNames';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';
 import { MAX_PICTURE_LAG_US } from '../../store/session';

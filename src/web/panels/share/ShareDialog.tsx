@@ -2,7 +2,7 @@
 import { useId, useState } from 'react';
 import { clock } from '../../../i18n';
 import type { ShareTexts } from '../../../i18n';
-import { hasPrograms } from '../../../runs/share/nameless';
+import { hasPrograms } from '../../../runs/share/privateNames';
 import { isLessonLink } from '../../../runs/share/query';
 import type { SharedRun } from '../../../runs/share/run';
 import { useStore } from '../../store';

@@ -1,6 +1,6 @@
 // Provides the run that the Share dialog shares: the one on the page, or an anonymized replay of it.
 import { useEffect, useState } from 'react';
-import { hasNames } from '../../../runs/share/nameless';
+import { hasNames } from '../../../runs/share/privateNames';
 import type { SharedRun } from '../../../runs/share/run';
 import { startEngine } from '../../../worker/page/startEngine';
 import { controls, front, useStore } from '../../store';

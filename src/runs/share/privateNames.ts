@@ -1,0 +1,34 @@
+// Decides whether a run has names or addresses of somebody's own servers. Boundary: nameless.ts replaces them.
+import type { Config } from '../../engine/config';
+import { printServer } from '../transcript/servers';
+import { presets } from './presets';
+import type { SharedRun } from './run';
+
+const isLoopback = (ip: string): boolean => /^(?:127\.[\d.]+|::1|localhost)$/.test(ip);
+
+/** Whether the world has only names that Hashslot makes up, and addresses that every machine has. */
+export const isAnonymous = ({ ip, servers }: Config): boolean =>
+  isLoopback(ip) &&
+  servers.every((each) => /^[ns]\d+$/.test(each.name) && isLoopback(each.ip) && !each.host && !each.zone);
+
+/** Whether real programs have connected in a run. Only `hashslot serve` makes such a run. */
+export const hasPrograms = ({ timeline }: SharedRun): boolean =>
+  timeline.some(({ action }) => action.type === 'socket');
+
+const isOfScenario = ({ servers }: Config): boolean =>
+  presets.some(({ config }) => config.servers?.map(printServer).join() === servers.map(printServer).join());
+
+/**
+ * Whether a run lists a person's own servers. `hashslot serve` and some scenarios also list servers, which do
+ * not count if they are anonymous.
+ */
+export const isOwn = (run: SharedRun): boolean =>
+  run.config.servers.length > 0 &&
+  !(isAnonymous(run.config) && (hasPrograms(run) || isOfScenario(run.config)));
+
+/**
+ * Whether a run has private names to hide. An author's run has none, nor has a world that is compared with
+ * it, since that is made from it.
+ */
+export const hasNames = (run: SharedRun): boolean =>
+  !run.isAuthored && (isOwn(run) || (run.beside !== undefined && hasNames(run.beside)));
