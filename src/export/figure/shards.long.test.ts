@@ -19,11 +19,11 @@ import { inputFrom } from './moment';
 import { watch } from './watch';
 import { carryOut } from './work';
 
-function after(...lines: readonly string[]): StageInput {
+function afterFollowing(key: string | null, ...lines: readonly string[]): StageInput {
   const script = parseTranscript(lines.join('\n'));
   const done = isMistake(script) ? script : runTranscript(script, {});
   if (isMistake(done)) throw new Error(describeMistake(done));
-  const watcher = watch(done.triple, null);
+  const watcher = watch(done.triple, key);
   const end = done.instants.at(-1) ?? 0;
   function* look() {
     const moment = yield* watcher.momentAt(end);
@@ -35,6 +35,8 @@ function after(...lines: readonly string[]): StageInput {
   }
   return carryOut(look());
 }
+
+const after = (...lines: readonly string[]): StageInput => afterFollowing(null, ...lines);
 
 const stages = {
   laptop: { width: 1060, height: 670, theme: 'auto', hasField: true },
@@ -341,6 +343,19 @@ test('a single server is enlarged with its text on the page, and a cluster is no
   const emOf = (input: StageInput): number => drawn(input).scene.layout.em;
   expect(emOf(after('standalone', 'client c1 SET pet cat'))).toBeGreaterThan(1.2 * emOf(crossSlot));
   expect(drawn(crossSlot).scene.layout.type).toBeUndefined();
+});
+
+test.each([560, 670])('under heavy traffic, a stage %i px high names a key on the replica too', (height) => {
+  const world = 'replication replicas=1 rate=30 connections=50 preload=1000';
+  const input = {
+    ...afterFollowing('city', world, 'client c1 SET city Seoul', 'run for=1s'),
+    hasField: true,
+  };
+  const { root } = drawVirtualSvg(
+    createStageState({ width: 1060, height }, estimateTextWidth, shards),
+    input,
+  );
+  expect(keysIn(root)).toEqual(['city on n1', 'city on n2']);
 });
 
 test('on a phone, a suggested button touches the card of its node, and no label', () => {

@@ -309,14 +309,17 @@ function usualHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
 
 /**
  * Returns the heights under heavy traffic, where requests fly above the bar and queue below it. The first row
- * has a line for keys, including those that are evicted.
+ * has a line for keys, including those that are evicted. If there is room, replicas name their copies too.
  */
 function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeights {
   const pins = heightAboveBar(constraints);
   const evicts = constraints.gauges.includes('memory') ? 1 : 0;
   const withLargeGauges: PreferredHeights = { pins, funnel: 3.2, gauges: ['large', 'large'], lines: evicts };
+  const withCopies: PreferredHeights = { pins, funnel: 3.2, gauges: ['full', 'full'], lines: rows };
+  const mayNameCopies = constraints.hasNames && !evicts && rows > 1;
   const candidates: PreferredHeights[] = [
     ...(constraints.isSingleServer ? [withLargeGauges] : []),
+    ...(mayNameCopies ? [withCopies] : []),
     { pins, funnel: 3.2, gauges: ['full', 'full'], lines: 1 + evicts },
     { pins, funnel: 3.2, gauges: ['full', 'thin'], lines: 1 },
     ...(evicts ? [] : [{ ...minimalHeights, pins, funnel: rows > 1 ? 1.6 : 2.6, lines: 1 }]),
@@ -327,13 +330,14 @@ function heavyHeights(constraints: HeightConstraints, rows: number): ShardsHeigh
   const { head, gauges, squares, left, ...candidate } = firstFitting(candidates, constraints, rows);
   const usefulLines = constraints.hasSquares && !constraints.hasNames ? 0 : rows > 1 ? 1 : 1 + evicts;
   const lines = Math.max(candidate.lines, Math.min(usefulLines, Math.floor((left - 4) / KEY_LINE_EM)));
+  const namesCopies = mayNameCopies && lines === rows;
   const rest = Math.max(0, left - lines * KEY_LINE_EM);
   const extraSpacing = Math.min(1.5, rest / (rows + 6));
   return {
     head,
     gauges,
     squares,
-    keyLines: Array.from({ length: rows }, (_, row) => (row === 0 ? lines : 0)),
+    keyLines: Array.from({ length: rows }, (_, row) => (namesCopies ? 1 : row === 0 ? lines : 0)),
     pins: candidate.pins + 4 * extraSpacing,
     bar: constraints.isSlotted ? sectionHeights.bar : 0,
     funnel: candidate.funnel + zoneTitleHeight(constraints) + 3 * extraSpacing,
