@@ -139,12 +139,13 @@ const hasMovedSlots = ({ ring, nodes }: StageInput): boolean =>
 
 /**
  * Whether the cards need lines for names beside their squares: for a followed key, a slot that a person
- * migrates by hand, or evicted keys. Other typed keys get a line once slots move, or if nobody can type more.
+ * migrates by hand, or evicted keys. Other typed keys get a line once slots move, in a world about load, where
+ * servers are added, or if nobody can type more.
  */
 function hasNames(input: StageInput): boolean {
   const { hasTypedKeys = false, open = [], resharded = [] } = input.data?.placement ?? {};
   const isMigratedByHand = open.length > 0 && resharded.length === 0;
-  const showsTypedKeys = hasTypedKeys && (!input.hasField || hasMovedSlots(input));
+  const showsTypedKeys = hasTypedKeys && (!input.hasField || isHeavy(input) || hasMovedSlots(input));
   return showsTypedKeys || Boolean(input.key) || isMigratedByHand || gaugesIn(input).includes('memory');
 }
 

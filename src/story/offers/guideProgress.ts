@@ -47,11 +47,13 @@ export function countStepsLeft(context: OfferContext, progress: GuideProgress): 
 
 /**
  * Whether a scenario is finished: all keys are served, and the person has taken at least one step of its
- * guide. A guide with a goal must have reached it, and one without steps needs none. The lab never ends.
+ * guide. A guide with a goal must have reached it, and one without steps only a network without cuts.
+ * The lab never ends.
  */
 export function hasScenarioEnded(context: OfferContext, progress: GuideProgress): boolean {
   const guide = guideOf(progress.preset);
   if (!guide || isLabScenario(progress.preset) || context.blockers.length > 0) return false;
+  if (isWatched(progress.preset) && context.cuts.length > 0) return false;
   return countStepsLeft(context, progress) < Math.max(1, guide.steps.length);
 }
 
