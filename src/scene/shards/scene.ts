@@ -1,10 +1,11 @@
 // Builds the scene of the Shards view: all shapes of one instant, as plain data. Pure.
 import { keySlot } from '../../engine/server/keyspace/slot';
-import { textBox } from '../diagram/textBounds';
+import { pillBox, textBox } from '../diagram/textBounds';
+import { touchesCircle } from '../diagram/geometry';
 import { linkShapes, selectedLinkPoints } from '../diagram/links';
 import { withSpokenChips } from '../diagram/nodes';
 import { isServer } from '../../story/state/servers';
-import type { NodeShape, TextShape } from '../diagram/shapes';
+import type { LinkShape, NodeShape, PillShape, TextShape } from '../diagram/shapes';
 import type { StageInput } from '../diagram/input';
 import { statusContextOf } from '../diagram/status';
 import { fanAreas, migrationAreas, funnelAreas, barPieces } from './bar';
@@ -97,6 +98,10 @@ function pinLineOf(pins: ShardsScene['pins'], texts: readonly TextShape[], reque
   };
 }
 
+/** Whether a reply's pill covers the arrow of a healthy link, which is then left out while the pill shows. */
+const isUnderPill = ({ state, middle }: LinkShape, pills: readonly PillShape[]): boolean =>
+  state === 'follows' && pills.some((pill) => touchesCircle(pillBox(pill), { ...middle, r: 3 }));
+
 function barAreas(pieces: ShardsScene['bar'], clients: ShardsScene['clients'], request: ShardsSceneRequest) {
   const { bar } = request.layout;
   return bar
@@ -138,7 +143,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
     cards,
     squares,
     losses: lossShapes(request),
-    links,
+    links: links.filter((link) => !isUnderPill(link, client.pills)),
     queues,
     gauges: gauges.map(({ gauge }) => gauge),
     evicted: evictedShapes(request),

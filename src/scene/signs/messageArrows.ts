@@ -81,6 +81,10 @@ function samplePath(path: Path): Circle[] {
 
 const crosses = (dots: readonly Circle[], box: Box): boolean => dots.some((dot) => touchesCircle(box, dot));
 
+/** Whether the middle of a line lies on one of these boxes anywhere. */
+const runsThrough = (path: Path, boxes: readonly Box[]): boolean =>
+  samplePath(path).some((dot) => boxes.some((box) => touchesCircle(box, { ...dot, r: 0.5 })));
+
 /** Whether a box reaches into the ring's band of slots, from inside or from outside. */
 function coversSlots(box: Box, { geometry }: Scene['layout']): boolean {
   if (!geometry) return false;
@@ -181,7 +185,9 @@ function evaluatePath(message: ArrowMessage, path: Path, room: ArrowSurroundings
     costs.onBox * countOn(boxes) +
     costs.onArrow * dots.filter(isOnArrow).length;
   const hasNoRoom =
-    message.kind === 'report' ? !words || cost > MAX_REPORT_COST : message.kind === 'noAnswer' && !words;
+    message.kind === 'report'
+      ? !words || cost > MAX_REPORT_COST
+      : message.kind === 'noAnswer' && (!words || runsThrough(path, labels));
   const isLeftOut = hasNoRoom || isOneTooMany(message, room);
   return {
     arrow: { ...message, path, isLeftOut, ...(isLeftOut ? { words: null, dots: [] } : { words, dots }) },
@@ -274,8 +280,10 @@ export function arrowShapes(
   const unplaced = new Map(messages.map((message) => [arrowKey(message), message]));
   const hasSameMessages =
     before.length === unplaced.size && before.every((arrow) => unplaced.has(arrowKey(arrow)));
+  const mayStay = ({ kind, path, words }: ArrowShape): boolean =>
+    words ? isFree(words.box, room) && !(kind === 'noAnswer' && runsThrough(path, labels)) : hasSameMessages;
   for (const arrow of before)
-    if ((arrow.words ? isFree(arrow.words.box, room) : hasSameMessages) && unplaced.delete(arrowKey(arrow)))
+    if (mayStay(arrow) && unplaced.delete(arrowKey(arrow)))
       placed.push({ ...arrow, dots: arrow.isLeftOut ? [] : samplePath(arrow.path) });
   return placeAll([...unplaced.values()], room).map(({ dots: _, ...arrow }) => arrow);
 }
