@@ -7,7 +7,7 @@ type Sign = readonly [name: string, selector: string];
 const messages: Readonly<Record<NonNullable<Subject['message']>, readonly Sign[]>> = {
   request: [
     ['the client', '.hs-client'],
-    ['the request', '.hs-ray, .hs-requests'],
+    ['the request', '.hs-ray, .hs-requests, .hs-failures'],
   ],
   gossip: [],
   vote: [['the vote', '.hs-ballots > g, .hs-arcs > path, [data-arrow^="vote"]']],
