@@ -178,9 +178,21 @@ function withField(
   return { ...layout, shown: [...(layout.shown ?? []), { node: null, box }] };
 }
 
+/** The corner for notices and errors. It is there from the start, so that a screen reader announces what is added. */
+function SceneNotices({ fallen, notices }: Props) {
+  return (
+    <div className="trouble" role="status">
+      <UrlProblemNotices fallen={fallen} />
+      {notices ?? pageNotices}
+      <ErrorBanner />
+      <UnsimulatedNotice />
+    </div>
+  );
+}
+
 /** Shows one run: the headline, notices, the stage and the controls over it. */
 export function Scene(props: Props) {
-  const { fallen, name, looks = true, field = false, notices, isEnd = false } = props;
+  const { name, looks = true, field = false, isEnd = false } = props;
   const view = useView(props);
   const shown = useStageView(props);
   const { isStoryHidden } = useLessonStepDisplay();
@@ -211,13 +223,7 @@ export function Scene(props: Props) {
       <ErrorBoundary>
         <Sentence isEnd={isEnd} />
       </ErrorBoundary>
-      {/* There from the start, so that a screen reader announces what is added. */}
-      <div className="trouble" role="status">
-        <UrlProblemNotices fallen={fallen} />
-        {notices ?? pageNotices}
-        <ErrorBanner />
-        <UnsimulatedNotice />
-      </div>
+      <SceneNotices {...props} />
       <div className="stage-frame" data-eyes={isSeen} tabIndex={-1}>
         {isSeen && <BeliefsBanner />}
         <ErrorBoundary>{view ?? (!isKillPending && <Stage {...stage} />)}</ErrorBoundary>
