@@ -95,7 +95,7 @@ export async function makeMove(tab: Tab, { moves }: Puzzle, move: number): Promi
   return tab.has(PLAYING);
 }
 
-export const undoMove = (tab: Tab) => tab.press('.lesson-actions > .soft');
+export const undoMove = (tab: Tab) => tab.press('.lesson-actions > button:not([data-press], .play, .replay)');
 export const takeSuggestion = (tab: Tab) => tab.press(SUGGESTION);
 export const hasTraffic = (tab: Tab) => tab.has(TRAFFIC);
 export const raiseTraffic = (tab: Tab) => tab.slideToEnd(TRAFFIC);

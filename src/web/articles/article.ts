@@ -101,7 +101,7 @@ export function articlePage(article: Article, site: SiteConfig): string {
     `<p class="quiet">${words.place(place, count)} · ${words.minutes(lesson.minutes)}</p>`,
     `<h1>${lineHtml(lesson.title, links)}</h1>`,
     blocksHtml([lesson.summary], links).replaceAll(/^<p>/gm, '<p class="lead">'),
-    `<p><a class="button" href="${lessonUrl(article)}">${words.start}</a></p>`,
+    `<p class="actions"><a class="button large primary" href="${lessonUrl(article)}">${words.start}</a></p>`,
     ...parts,
     neighboursHtml(article, words),
   ];
@@ -175,7 +175,7 @@ function challengeHtml({ goal, hints }: Challenge, step: number, article: Articl
     `<ul>${facts}</ul>`,
     ...hints.map((hint, i) => detailsHtml(words.hint(i + 1), blocksHtml([hint], links))),
     detailsHtml(words.solution, `<ol>${moves.join('')}</ol>`),
-    `<p><a class="button" href="${address}">${words.tryIt}</a></p>`,
+    `<p class="actions"><a class="button large" href="${address}">${words.tryIt}</a></p>`,
   ].join('\n');
 }
 

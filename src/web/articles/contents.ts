@@ -51,7 +51,7 @@ export function contentsPage(words: Catalogue, entries: readonly LessonEntry[], 
   }
   const main = [
     `<h1>${words.topics.title}</h1>`,
-    `<p><a class="button" href="${playgroundHref({ lesson: 'tour' })}">${words.topics.tour}</a> <a class="button" href="${playgroundHref({ scenario: 'grow' })}">${scenarios.grow.title}</a></p>`,
+    `<p class="actions"><a class="button large primary" href="${playgroundHref({ lesson: 'tour' })}">${words.topics.tour}</a> <a class="button large" href="${playgroundHref({ scenario: 'grow' })}">${scenarios.grow.title}</a></p>`,
     `<ul class="topics">\n${topics.map(card).join('\n')}\n</ul>`,
     `<h2>${words.topics.course}</h2>`,
     ...grouped(entries).map(

@@ -79,7 +79,7 @@ export function renderLessonDocument(page: LessonPageContent, site: SiteConfig):
   </head>
   <body>
     ${siteHeader({ here, language, section: 'learn', translation })}
-    <main>
+    <main${name === null ? ' class="wide"' : ''}>
 ${main}
     </main>
   </body>

@@ -22,14 +22,14 @@ import { takeStepSnapshots } from './stepSnapshots';
 import type { StepSnapshot } from './stepSnapshots';
 import { allPaths } from './pathFilter';
 import { createStepPainter } from './stepPicture';
-import prose from './prose.css?raw';
+import { sharedStyles } from './sharedStyles';
 import { pageTitles } from './titles';
 
 export async function writeArticles(
   site: SiteConfig,
   isWanted = allPaths,
 ): Promise<ReadonlyMap<string, string>> {
-  const files = new Map([['learn/learn.css', prose + style]]);
+  const files = new Map([['learn/learn.css', sharedStyles + style]]);
   if (isWanted('learn/topics/')) {
     const { pictures } = drawThumbnails();
     for (const { name } of topics) files.set(thumbnailPath(name), pictures[name]);

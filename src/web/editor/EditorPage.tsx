@@ -51,14 +51,14 @@ function EditorHeader({ draft, copying, onExamples }: EditorHeaderProps) {
         hash<span>slot</span>
       </a>
       <h1>{texts.title}</h1>
-      <button type="button" onClick={onExamples}>
+      <button type="button" className="has-arrow" onClick={onExamples}>
         {draft.example ? `${texts.examples}: ${readExample(draft.example, language).title}` : texts.examples}
       </button>
       <nav>
-        <button type="button" className="quiet" onClick={save}>
+        <button type="button" className="link" onClick={save}>
           {texts.save}
         </button>
-        <button type="button" className="quiet" onClick={() => copying.attempt(copyLink)}>
+        <button type="button" className="link" onClick={() => copying.attempt(copyLink)}>
           {texts.copyLink}
         </button>
         {manual && <a href={`${manual}editor.html`}>{labels.page.manual}</a>}

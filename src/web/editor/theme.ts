@@ -12,7 +12,7 @@ const wavyUnderline = (colour: string) => ({
 });
 
 export const theme = EditorView.theme({
-  '&': { height: '100%', fontSize: 'var(--editor-text)' },
+  '&': { height: '100%', fontSize: 'var(--text)' },
   '&.cm-focused': { outline: '2px solid var(--hs-focus)', outlineOffset: '-2px' },
   '.cm-scroller': { fontFamily: 'var(--hs-mono)', lineHeight: '1.75', fontVariantLigatures: 'none' },
   '.cm-content': { padding: '14px 0', caretColor: 'var(--hs-ink)' },

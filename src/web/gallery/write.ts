@@ -11,7 +11,7 @@ import { toText } from '../../runs/transcript/bytes';
 import { headTagsFor, pathTo } from '../articles/pageTemplate';
 import type { SiteConfig } from '../articles/pageTemplate';
 import { allPaths } from '../articles/pathFilter';
-import prose from '../articles/prose.css?raw';
+import { sharedStyles } from '../articles/sharedStyles';
 import { siteHeadTags, siteHeader } from '../site/header';
 import { siteTexts } from '../site/texts';
 import { GALLERY_PATH, editorPath, galleryFolder, stillPath } from './paths';
@@ -77,7 +77,7 @@ function galleryPageHtml(language: Language, items: readonly string[], site: Sit
 
 /** Returns the gallery's files, as a map from their path in the site to their content. */
 export function writeGallery(site: SiteConfig, isWanted = allPaths): ReadonlyMap<string, string> {
-  const files = new Map([[`${GALLERY_PATH}gallery.css`, prose + style]]);
+  const files = new Map([[`${GALLERY_PATH}gallery.css`, sharedStyles + style]]);
   for (const language of languageCodes) {
     const page = `${galleryFolder(language)}index.html`;
     const names = exampleNames.filter((name) => isWanted(page) || isWanted(stillPath(name, language)));

@@ -9,7 +9,7 @@ import type { Language } from '../../runs/share/languages';
 import { headTagsFor, pathTo } from '../articles/pageTemplate';
 import type { SiteConfig } from '../articles/pageTemplate';
 import { allPaths } from '../articles/pathFilter';
-import prose from '../articles/prose.css?raw';
+import { sharedStyles } from '../articles/sharedStyles';
 import { STATIC_PAGE_CSP, siteHeadTags, siteHeader } from '../site/header';
 import style from './example.css?raw';
 import { SITE_PLACEHOLDER, tokenText } from './markdown';
@@ -87,7 +87,7 @@ export function writeExample(
   site: SiteConfig,
   isWanted = allPaths,
 ): ReadonlyMap<string, string> {
-  const files = new Map([['example/example.css', prose + style]]);
+  const files = new Map([['example/example.css', sharedStyles + style]]);
   for (const article of exampleArticles)
     for (const language of languageCodes) {
       const path = `${article.folder(language)}index.html`;

@@ -11,7 +11,7 @@ import type { Language } from '../../runs/share/languages';
 import { scenarioNames } from '../../runs/share/scenarios';
 import { topics } from '../../runs/share/topics';
 import type { SiteConfig } from '../articles/pageTemplate';
-import prose from '../articles/prose.css?raw';
+import { sharedStyles } from '../articles/sharedStyles';
 import { exampleNames } from '../gallery/examples';
 import { playgroundPath, searchIndex, sectionsIn } from '../../runs/share/sitePaths';
 import type { Passage } from '../site/search';
@@ -129,7 +129,7 @@ export async function writeGlossaryAndIndex(
   read: ReadFile,
   site: SiteConfig,
 ): Promise<ReadonlyMap<string, string>> {
-  const files = new Map([['glossary/glossary.css', prose + style]]);
+  const files = new Map([['glossary/glossary.css', sharedStyles + style]]);
   for (const language of languageCodes) {
     const words = await loadCatalogue(language);
     files.set(`${sectionsIn(language).glossary}index.html`, glossaryPage(words, site));

@@ -27,7 +27,7 @@ const icon = (name: keyof typeof icons): string =>
   `<svg class="sign" viewBox="0 0 20 20" aria-hidden="true"><path d="${icons[name]}" /></svg>`;
 
 export const iconButton = (name: keyof typeof icons, label: string): string =>
-  `<button type="button" class="icon ${name}" aria-label="${label}" title="${label}">${icon(name)}</button>`;
+  `<button type="button" class="quiet icon ${name}" aria-label="${label}" title="${label}">${icon(name)}</button>`;
 
 /**
  * Returns the tags that load the site's style sheet and script in the page at `here`. The script is small and
@@ -77,7 +77,7 @@ export function siteHeader({
       </nav>
       <button type="button" class="search" aria-label="${words.search}" aria-keyshortcuts="/ Control+K Meta+K">${icon('search')}<span>${words.search}</span><kbd>/</kbd></button>
       ${after}${others.join('')}
-      <a class="playground" href="${home}">${words.playground}</a>
+      <a class="button playground" href="${home}">${words.playground}</a>
     </header>
     <dialog class="finder" aria-label="${words.search}">
       <div>${icon('search')}<input role="combobox" aria-label="${words.search}" placeholder="${words.search}" aria-controls="Results" aria-expanded="false" aria-autocomplete="list" autocomplete="off" autocapitalize="off" spellcheck="false" enterkeyhint="go" />${iconButton('close', words.close)}</div>

@@ -4,6 +4,7 @@ import { copyToClipboard } from '../../ui/clipboard';
 import { createElement, setUpDialog, language, requireElement } from '../../site/browser/dom';
 import { manualTexts } from '../texts';
 import { followTheme, setUpThemeButton } from './theme';
+import '../../ui/controls.css';
 import '../../articles/prose.css';
 import './layout.css';
 import './text.css';

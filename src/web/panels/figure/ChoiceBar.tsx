@@ -19,9 +19,9 @@ function ViewPicker({ design, onChange }: ChoiceProps) {
   const { views } = useWords().sequence;
   const name = useId();
   return (
-    <div className="figure-views" role="radiogroup" aria-label={views.name}>
+    <div className="segmented figure-views" role="radiogroup" aria-label={views.name}>
       {viewNames.map((view) => (
-        <label key={view}>
+        <label key={view} data-checked={view === design.choices.view}>
           <input
             type="radio"
             name={name}
@@ -44,7 +44,7 @@ function ServersMenu({ design: { run, options, choices }, onChange }: ChoiceProp
     onChange({ only: only.length === all.length ? null : only.join(' ') });
   }
   return (
-    <PopoverButton label={texts.serversAndKeys} className="figure-menu" isDialog>
+    <PopoverButton label={texts.serversAndKeys} className="has-arrow" isDialog>
       {all.length > 1 && (
         <fieldset className="figure-servers">
           <legend>{choices.view === 'ring' ? texts.serversInRing : texts.servers}</legend>
@@ -73,7 +73,7 @@ function TextOptionsMenu({ design: { options, choices }, onChange }: ChoiceProps
   const texts = useFigureTexts().choices;
   const isHidden = choices.headline === NO_HEADLINE;
   return (
-    <PopoverButton label={texts.words} className="figure-menu" isDialog>
+    <PopoverButton label={texts.words} className="has-arrow" isDialog>
       <OptionField
         label={texts.headline}
         hint={texts.headlineHint}

@@ -20,7 +20,7 @@ function SpanMenu({ design: { run, options, choices }, onChange }: ChoiceProps) 
     { name: 'until', label: texts.end, instant: until },
   ];
   return (
-    <PopoverButton label={texts.span} className="figure-menu" isDialog>
+    <PopoverButton label={texts.span} className="has-arrow" isDialog>
       {fields.map(({ name, label, instant }) => (
         <OptionField
           key={name}
@@ -63,7 +63,7 @@ export function TimeBar({ at, isPlaying, onPlay, onSeek, ...props }: Props) {
         </button>
       )}
       {marks.length > 0 && (
-        <div className="figure-marks" role="group" aria-label={texts.marks}>
+        <div className="segmented figure-marks" role="group" aria-label={texts.marks}>
           {marks.map((mark) => (
             <button
               key={mark.name}

@@ -58,7 +58,7 @@ export function BackToLesson() {
   if (!step) return null;
   const { place, located } = step;
   return (
-    <button type="button" className="soft" onClick={() => void backToLesson(place)}>
+    <button type="button" onClick={() => void backToLesson(place)}>
       <span aria-hidden="true">‹ </span>
       {texts.backTo[located.isTour ? 'tour' : located.step.challenge?.puzzle ? 'puzzle' : 'lesson']}
     </button>

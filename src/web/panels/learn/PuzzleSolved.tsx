@@ -30,7 +30,7 @@ function ChallengeLink({ address }: { readonly address: string }) {
   return (
     <div className="puzzle-link" role="status">
       {isCopied === null ? (
-        <button type="button" className="soft" onClick={() => void copyToClipboard(address).then(setCopied)}>
+        <button type="button" onClick={() => void copyToClipboard(address).then(setCopied)}>
           {texts.challenge}
         </button>
       ) : (

@@ -29,7 +29,7 @@ function FriendChallenge({ located, puzzle, place, moves }: Props & { readonly m
   return (
     <div className="puzzle-dare">
       <p>{texts.dare(moves.length, moves.length > puzzle.best.length)}</p>
-      <button type="button" className="soft" onClick={() => void replayMoves(located, place, moves)}>
+      <button type="button" onClick={() => void replayMoves(located, place, moves)}>
         {texts.watch}
       </button>
     </div>

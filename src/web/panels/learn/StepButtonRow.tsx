@@ -136,7 +136,7 @@ export function StepButtonRow(props: StepProps) {
         <StepPlaybackButtons {...props} mayRestart={main !== 'restart' && others.length === 0} />
       )}
       {others.map((press) => (
-        <button key={press} type="button" className="soft" onClick={buttons[press][1]}>
+        <button key={press} type="button" onClick={buttons[press][1]}>
           {buttons[press][0]}
         </button>
       ))}

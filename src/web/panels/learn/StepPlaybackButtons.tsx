@@ -36,7 +36,7 @@ export function StepPlaybackButtons({ mayRestart, ...props }: StepProps & { read
   return (
     <>
       {offersRestart && mayRestart && (
-        <button type="button" className="soft" onClick={() => void goToStep(place)}>
+        <button type="button" onClick={() => void goToStep(place)}>
           {learn.startAgain}
         </button>
       )}

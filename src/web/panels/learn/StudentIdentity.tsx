@@ -114,7 +114,7 @@ export function NewStudentButton({ place, onBegun }: Props & { readonly onBegun?
   return (
     <div className="student-anew">
       <p role="alert">{isConfirming && texts.anewWarning}</p>
-      <button type="button" className="soft" onClick={() => setConfirming(!isConfirming)}>
+      <button type="button" onClick={() => setConfirming(!isConfirming)}>
         {isConfirming ? texts.cancel : texts.anew}
       </button>
       {isConfirming && (
@@ -161,11 +161,11 @@ export function WorkOwnerPrompt({
       <p role="status">{number === 'none' ? texts.noNumber : texts.otherNumber(number, currentNumber)}</p>
       {hasHandedIn(currentNumber) && <p>{texts.hasHandedIn(currentNumber)}</p>}
       {number !== 'none' && (
-        <button type="button" className="soft" onClick={() => continueAs(number)}>
+        <button type="button" onClick={() => continueAs(number)}>
           {texts.goOnAs(number)}
         </button>
       )}
-      <button type="button" className="soft" onClick={claim}>
+      <button type="button" onClick={claim}>
         {texts.mine(currentNumber)}
       </button>
       <NewStudentButton place={place} {...(onBegun && { onBegun })} />

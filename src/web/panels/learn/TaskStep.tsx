@@ -34,7 +34,7 @@ function useCommandInsertion() {
     isInsertableCommand(line) ? (
       <button
         type="button"
-        className="soft insert"
+        className="insert"
         title={texts.insert}
         aria-label={`${texts.insert}: ${line}`}
         onClick={() => input.current?.fill(line)}

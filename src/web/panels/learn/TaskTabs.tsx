@@ -32,7 +32,7 @@ export function TaskTabs({ located, place, state: { hints, tab }, text, goal, so
   return (
     <div className="brief" data-tab={tab} data-begun={hasBegun} aria-live="polite">
       {tabs.length > 1 && (
-        <div className="brief-tabs">
+        <div className="segmented brief-tabs">
           {tabs.map((each) => (
             <button
               key={each}

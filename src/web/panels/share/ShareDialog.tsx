@@ -34,7 +34,7 @@ interface SectionProps {
 /** The button that opens a file. The file input is hidden, and its label is styled as the button. */
 function OpenFileButton({ label }: { readonly label: string }) {
   return (
-    <label className="file-button">
+    <label className="button">
       <input
         type="file"
         accept=".json,.txt,.md,application/json,text/plain,text/markdown"

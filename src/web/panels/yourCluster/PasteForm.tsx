@@ -55,7 +55,7 @@ function PasteButtons({ texts, isMore, isEmpty, submitText }: ButtonsProps) {
           {texts.example}
         </button>
       )}
-      <label className="yours-file">
+      <label className="button">
         <input
           type="file"
           multiple

@@ -35,14 +35,13 @@ export function YourClusterTabs() {
   const hasLogs = useYourCluster(({ logs }) => logs !== null);
   if (activeTab === null) return null;
   return (
-    <div className="yours-tabs" role="group" aria-label={texts.tabs.name}>
+    <div className="segmented yours-tabs" role="group" aria-label={texts.tabs.name}>
       {auditTabs
         .filter((tab) => tab !== 'logs' || hasLogs)
         .map((tab) => (
           <button
             key={tab}
             type="button"
-            className="quiet"
             aria-pressed={tab === activeTab}
             onClick={() => useYourCluster.setState({ tab })}
           >

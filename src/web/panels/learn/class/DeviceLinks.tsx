@@ -32,10 +32,10 @@ export function DeviceLinks({
         <button type="button" onClick={() => add(links, ownLessons)}>
           {texts.add}
         </button>
-        <button type="button" className="soft" onClick={save}>
+        <button type="button" onClick={save}>
           {texts.save}
         </button>
-        <button type="button" className="soft" onClick={() => setConfirming(!isConfirming)}>
+        <button type="button" onClick={() => setConfirming(!isConfirming)}>
           {isConfirming ? student.cancel : texts.delete}
         </button>
         {isConfirming && (

@@ -52,7 +52,7 @@ function FileImport({ setList, setLesson, setNames }: FilesProps) {
   useDroppedFiles(importFiles);
   return (
     <>
-      <label className="file-button">
+      <label className="button">
         <input
           type="file"
           multiple
