@@ -61,6 +61,7 @@ export interface GestureTexts {
   /** The button that goes on with an interrupted move. */
   readonly finish: (slots: number, to: string) => string;
   readonly finishRebalance: string;
+  readonly commandFailed: string;
   readonly leftOpen: (slot: number, nodes: readonly string[]) => string;
   /** Says that the run is paused before the command has done anything. */
   readonly paused: string;

@@ -140,12 +140,8 @@ test.describe('on a phone', () => {
     await expect(words(page)).toContainText(/^\d\d slots from n1 to n3/);
     const count = await previewed(page);
     await touch('touchEnd');
-    await expect(progress(page)).toContainText('Done');
     await expect(node(page, 'n1')).toHaveAttribute('data-slots', `${count}-5460`);
-    await progress(page).getByRole('button', { name: 'Commands' }).tap({ timeout: 2000 }); // nothing covers it
 
-    await progress(page).getByRole('button', { name: 'Close' }).tap();
-    await node(page, 'n5').tap({ trial: true }); // waits until the ring has grown again
     await touch('touchStart', await bodyOf(page, 'n5'));
     await touch('touchMove', await bodyOf(page, 'n3'));
     await expect(words(page)).toContainText('Make n5 a replica of n3');
@@ -169,6 +165,7 @@ test.describe('on a phone', () => {
     await touch('touchMove', await bodyOf(page, 'n7'));
     await expect(words(page)).toHaveText('2,731 slots from n3 to n713653–16383');
     await touch('touchEnd');
+    await expect(progress(page).getByRole('button', { name: 'Stop' })).toBeInViewport({ ratio: 1 });
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
     await expect(node(page, 'n7')).toHaveAttribute('data-slots', /^13653/);
   });
@@ -200,7 +197,24 @@ test.describe('on a phone', () => {
   });
 });
 
-test('the box with the progress is accessible', async ({ page }) => {
+test('a failed move is a step of the story, with the error behind Commands', async ({ page }) => {
+  await openPage(page, '?scenario=three-masters&seed=7&speed=1');
+  const stage = await page.locator('.stage-frame').boundingBox();
+  await boundary(page, 'n1 and n2').focus();
+  for (const key of ['Home', 'Enter']) await page.keyboard.press(key);
+  await expect(page.locator('#story').getByRole('progressbar')).toBeVisible();
+  await expect(progress(page)).toContainText(/^[1-9][\d,]* of /);
+  await node(page, 'n2').press('Enter');
+  await page.getByRole('menuitem', { name: /^Kill/ }).press('Enter');
+  await expect(progress(page)).toContainText('The target, n2, went down during the move.');
+  const error = /\*\*\*|ERR|Error/;
+  await expect(progress(page)).not.toContainText(error);
+  await showCommands(page);
+  await expect(progress(page)).toContainText(error);
+  expect(await page.locator('.stage-frame').boundingBox()).toEqual(stage);
+});
+
+test('the step with the progress is accessible', async ({ page }) => {
   await openPage(page, `${world}&autoplay=no`);
   await boundary(page, 'n1 and n2').focus();
   for (const key of ['PageDown', 'Enter']) await page.keyboard.press(key);

@@ -116,7 +116,7 @@ for (const versions of ['redis-8&compare=valkey', 'valkey&compare=redis-8', 'val
 
 for (const address of [
   'scenario=partition&version=valkey&compare=redis-8.8&view=ring&t=25s',
-  'scenario=reshard&compare=atomic-migration&view=ring&t=3s', // only one has a box below it
+  'scenario=reshard&compare=atomic-migration&view=ring&t=3s', // only one has a job
 ])
   test(`both rings have the same size: ${address}`, async ({ page }) => {
     await page.setViewportSize({ width: 1366, height: 768 });
@@ -124,18 +124,18 @@ for (const address of [
     const rings = page.locator('.hs-layer-segments');
     const widths = () => rings.evaluateAll((all) => all.map((ring) => ring.getBoundingClientRect().width));
     await expect(rings).toHaveCount(2);
-    await expect(page.locator('.progress, .compare-why')).toBeVisible();
+    await expect(page.locator('.progress, .compare-why').first()).toBeVisible();
     await expect.poll(() => widths().then(([a = 0, b = 0]) => a / b)).toBeCloseTo(1, 2);
   });
 
 test('a reshard and an atomic migration both end with their result', async ({ page }) => {
   await openPage(page, '?scenario=reshard&compare=atomic-migration&t=5.5s&autoplay=no');
   const done = 'Done: 1 slot and 12 keys moved';
-  await expect(page.locator('.progress strong')).toHaveText([done, done]);
-  await other(page).getByRole('button', { name: 'Commands' }).click();
-  await expect(other(page).locator('.progress code')).toHaveText(
+  await expect(page.locator('#story .progress strong')).toHaveText(done);
+  await page.locator('.panels').getByRole('radio').last().check();
+  await expect(page.locator('#story .progress strong')).toHaveText(done);
+  await page.getByRole('button', { name: 'Commands' }).click();
+  await expect(page.locator('.progress code')).toHaveText(
     'redis-cli -p 7001 CLUSTER MIGRATION IMPORT 15997 15997',
   );
-  await other(page).getByRole('button', { name: 'Close' }).click();
-  await expect(page.locator('.progress')).toHaveCount(1);
 });

@@ -59,6 +59,7 @@ export const gestures: GestureTexts = {
   leftOpen: (slot, nodes) => `Slot ${slot} is still open on ${list(nodes)}.`,
   paused: 'It runs when you press Play.',
   finishRebalance: 'Finish the move',
+  commandFailed: 'The command ended with an error.',
   stop: 'Stop',
   commands: 'Commands',
   byHand: (slot) =>

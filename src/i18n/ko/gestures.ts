@@ -62,6 +62,7 @@ export const gestures: GestureTexts = {
   leftOpen: (slot, nodes) => `${list(nodes)}의 ${slot}번 슬롯이 이동 중 상태로 남았습니다.`,
   paused: '재생을 누르면 실행됩니다.',
   finishRebalance: '남은 슬롯 이동',
+  commandFailed: '명령이 오류로 끝났습니다.',
   stop: '중단',
   commands: '명령',
   byHand: (slot) =>

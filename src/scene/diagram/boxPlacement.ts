@@ -261,22 +261,3 @@ function cheapestPosition(layout: PlacementLayout, name: string, size: Size): Bo
   const isBetter = isFree && coverCostOf(edgeBox, name, layout) + OFF_LABEL_COST < best.cost;
   return isBetter && hidesRequests(boxAt(best.at, size), seat, layout) ? atEdge : best.at;
 }
-
-/**
- * Returns a corner of the stage in which a box of this size covers almost nothing, or null. The bottom left
- * is reserved for the page's notices.
- */
-export function findFreeCorner(
-  places: PlacementLayout,
-  size: Size,
-): 'topLeft' | 'topRight' | 'bottomRight' | null {
-  const left = places.width - size.width - 2 * STAGE_MARGIN_PX;
-  const corners = [
-    { name: 'bottomRight', left, top: places.height - size.height - 88 }, // above the "+", and the labels beside it
-    { name: 'topLeft', left: 2 * STAGE_MARGIN_PX, top: BOX_GAP_PX },
-    { name: 'topRight', left, top: BOX_GAP_PX },
-  ] as const;
-  return (
-    corners.find((corner) => coverCostOf(boxAt(corner, size), '', places) < OFF_LABEL_COST)?.name ?? null
-  );
-}

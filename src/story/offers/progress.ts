@@ -46,6 +46,7 @@ const isSlowReshard = ({ slots, total, timeLeft = 0 }: ReshardStatus): boolean =
 
 /**
  * Returns the extra lines below a reshard's status: that it is slow, or why it ended and what it left open.
+ * The tool's own error is not among them.
  */
 export function reshardRemarks(
   status: ReshardStatus,
@@ -58,7 +59,6 @@ export function reshardRemarks(
   const [move] = error.includes('DUMP payload version') ? unreadableMoves(context) : [];
   return [
     down && texts.wentDown[down.end](down.name),
-    error,
     state === 'stopped' && isAtomicMove(argv) && texts.goesOn,
     move &&
       texts.cannotRead(move.target.name, versionName(move.target.version), versionName(move.source.version)),

@@ -18,7 +18,7 @@ type ReshardState = AnswerTo<{ readonly kind: 'reshard' }>;
  * Whether a move has ended early in a way that can be resumed. Not if the target cannot read the keys, which
  * would fail again, and not for an atomic migration, which goes on without its operator.
  */
-export const isResumableMove = ({ state, down, slots, error, argv }: ReshardState): boolean =>
+const isResumableMove = ({ state, down, slots, error, argv }: ReshardState): boolean =>
   state === 'stopped'
     ? !isAtomicMove(argv)
     : state === 'failed' && (down !== null || slots > 0) && !error.includes('DUMP payload version');

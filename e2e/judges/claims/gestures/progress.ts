@@ -131,13 +131,17 @@ function claimOf(
   return ['error', hasPrinted(screen, seen, said) ? null : 'the client has not printed it'];
 }
 
+/** Returns the remarks, and the client's error that Commands shows. */
+const linesOf = (seen: Reshard, context: OfferContext, texts: typeof english): readonly string[] =>
+  [...reshardRemarks(seen, context, texts), seen.error].filter((line) => line !== '');
+
 /** A line without a claim of its own has to be one that the client has printed. */
 const noteClaims = (screen: Screen, seen: Reshard, context: OfferContext): readonly Statement[] =>
-  reshardRemarks(seen, context, english).map((said, at) => {
+  linesOf(seen, context, english).map((said, at) => {
     const [kind, whyFalse] = claimOf(screen, seen, said);
     return {
       kind,
-      text: (words) => reshardRemarks(seen, context, words.gestures)[at] ?? '',
+      text: (words) => linesOf(seen, context, words.gestures)[at] ?? '',
       check: () => whyFalse,
     };
   });

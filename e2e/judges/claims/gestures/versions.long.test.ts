@@ -171,7 +171,7 @@ test('a move to a server of 7.0 names the versions and both ends, and the sugges
   );
   expect(rankOffers(context, null).map(({ kind }) => kind)).not.toContain('repair');
   expect(said()).toMatch(/n2 runs Redis 7.0 and cannot read .* Valkey 9.1.* is still open on n2 and n4\./);
-  expect(judged).toEqual(['progress', 'error', 'cannotRead', 'leftOpen']);
+  expect(judged).toEqual(['progress', 'cannotRead', 'leftOpen', 'error']);
   const pressed = [1, 2].map(() => {
     const offer = rankOffers(contextOf(simulation), null).find(({ kind }) => kind !== 'upgrade');
     for (const action of offer?.actions ?? []) simulation.act(action);

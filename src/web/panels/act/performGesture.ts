@@ -90,7 +90,7 @@ export function moveHalfRange(half: HalfSlotRun, to: string | null, context: Off
   if (!isCancelled) performAndFocus([slotMoveAction(moveOfHalf(half, to), context)]);
 }
 
-/** Carries out an offer that gives a replica another master, and records it for the progress box. */
+/** Carries out an offer that gives a replica another master, and records it for the story. */
 export function moveReplica(offer: Offer, context: OfferContext): void {
   const { run = 0, at = 0 } = frames.current() ?? {};
   const line = offer.actions.map((action) => actionShellLine(action, context)).join('\n');

@@ -11,7 +11,7 @@ import { Sentence } from '../story/Sentence';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { AllowedActions } from '../act/AllowedActions';
 import { StageEditControls } from '../gestures/StageEditControls';
-import { MoveProgressLoader } from '../gestures/MoveProgressLoader';
+import { FigureJob } from '../story/job/lazyJob';
 import { ShareNotices } from '../share/ShareNotices';
 import { NodeActions, SuggestedActionButton } from '../act/NodeActions';
 import { UrlProblemNotices, ErrorBanner } from '../../ui/ErrorBanner';
@@ -238,9 +238,7 @@ export function Scene(props: Props) {
           <AllowedActions layout={layout} lines={acts} pressed={pressed} />
         )}
       </div>
-      {(acts === true || (isBeside && !view)) && !isJudged && layout && (
-        <MoveProgressLoader layout={layout} />
-      )}
+      {!looks && acts === true && <FigureJob />}
       {hasField && looks && !isSeen && !isStoryHidden && <ViewSwitch />}
       {hasField && <KeyField layout={view ? null : layout} hasTerminal={looks} onReply={setReply} />}
       {hasField && <TourLink />}

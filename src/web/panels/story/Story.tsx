@@ -19,6 +19,7 @@ import { useAutoScroll } from './useAutoScroll';
 import { isKeyChapter, setChapterText } from '../../../story/chapters/keyChapters';
 import { storyEntriesOf, foldOldSteps } from '../../../story/chapters/entries';
 import type { StoryEntry } from '../../../story/chapters/entries';
+import { JobStep } from './job/lazyJob';
 import { KeyEventItem, SlotExplanation } from './KeyChapters';
 import type { KeyView } from '../../../worker/key/keyView';
 
@@ -163,6 +164,21 @@ function ShowAllStepsButton({ count, isOpen, onPress }: AllStepsProps) {
   );
 }
 
+interface StepItemsProps {
+  readonly entries: readonly StoryEntry[];
+  readonly render: (entry: StoryEntry, isLast: boolean) => ReactNode;
+}
+
+/** Renders the entries, with the latest job at its place among them. */
+function StepItems({ entries, render }: StepItemsProps) {
+  const [jobAt, setJobAt] = useState<number | null>(null);
+  const jobIndex = entries.findLastIndex(({ of }) => of.at <= (jobAt ?? Infinity)) + 1;
+  const isJobLast = jobAt !== null && jobIndex === entries.length;
+  return entries
+    .map((entry) => render(entry, entry === entries.at(-1) && !isJobLast))
+    .toSpliced(jobIndex, 0, <JobStep key="job" isLast={isJobLast} onPlace={setJobAt} />);
+}
+
 /** Renders the list of chapters, and `children` after its last step. */
 export function Story({ children }: { readonly children?: ReactNode }) {
   const { labels } = useWords();
@@ -181,7 +197,22 @@ export function Story({ children }: { readonly children?: ReactNode }) {
   const explained = view && endOfKeyRequest(chapters, view);
   const all = storyEntriesOf(chapters, view, notes);
   const few = foldOldSteps(all, new Set([...opened, ...dropped.keys()]));
-  const entries = showsAll ? all : few;
+  const renderEntry = (entry: StoryEntry, isLast: boolean) => {
+    const { key, of } = entry;
+    return 'summary' in of ? (
+      <ChapterItem
+        key={key}
+        chapter={of}
+        entry={entry}
+        isLast={isLast}
+        explains={of === explained ? view : null}
+        dropped={dropped.get(key)}
+        onOpen={() => setOpened([...opened, key])}
+      />
+    ) : (
+      <KeyEventItem key={key} fate={of} of={view?.key ?? ''} isLast={isLast} />
+    );
+  };
   return (
     <div ref={story}>
       <h2 className="unseen">{labels.tabs.story}</h2>
@@ -198,23 +229,7 @@ export function Story({ children }: { readonly children?: ReactNode }) {
             <p>{start.line}</p>
           </li>
         )}
-        {entries.map((entry) => {
-          const { key, of } = entry;
-          const isLast = entry === entries.at(-1);
-          return 'summary' in of ? (
-            <ChapterItem
-              key={key}
-              chapter={of}
-              entry={entry}
-              isLast={isLast}
-              explains={of === explained ? view : null}
-              dropped={dropped.get(key)}
-              onOpen={() => setOpened([...opened, key])}
-            />
-          ) : (
-            <KeyEventItem key={key} fate={of} of={view?.key ?? ''} isLast={isLast} />
-          );
-        })}
+        <StepItems entries={showsAll ? all : few} render={renderEntry} />
         <UpcomingStepItems coming={coming} />
       </ol>
       {children}

@@ -1,0 +1,47 @@
+// Loads the views of a job once a run has something that could be one. A failover alone never does.
+import type { ReactNode } from 'react';
+import { useStore as useZustand } from 'zustand';
+import { lazyComponent, useLazyImport } from '../../../ui/lazyComponent';
+import { useRunState } from '../../../ui/runStores';
+import { gestureResultStore } from '../../act/performGesture';
+import { filterUserActions } from '../../time/actionText';
+import type { JobStepProps } from './JobViews';
+
+const importViews = () => import('./JobViews');
+const LazyJobStep = lazyComponent(() => importViews().then((views) => views.JobStep), null);
+const LazyFigureJob = lazyComponent(() => importViews().then((views) => views.FigureJob), null);
+
+function useMayHaveJob(): boolean {
+  const hasMovedReplica = useZustand(gestureResultStore, ({ replica }) => replica !== null);
+  const hasRunOperator = useRunState(({ strip }) =>
+    strip.actions.some(({ action }) => action.type === 'operate'),
+  );
+  const hasMigrated = useRunState(({ notes }) => notes.some(({ type }) => type === 'slotMigrationStarted'));
+  return hasMovedReplica || hasRunOperator || hasMigrated;
+}
+
+/** The story's step about the latest job, with its progress, Stop and Commands. */
+export function JobStep(props: JobStepProps) {
+  return useMayHaveJob() && <LazyJobStep {...props} />;
+}
+
+function LoadingJobLine({ children }: { readonly children: ReactNode }) {
+  const views = useLazyImport(importViews).value;
+  return views ? <views.JobLine>{children}</views.JobLine> : children;
+}
+
+/** Shows the title and progress of a running job in one line, and otherwise `children`. */
+export function JobLine({ children }: { readonly children: ReactNode }) {
+  return useMayHaveJob() ? <LoadingJobLine>{children}</LoadingJobLine> : children;
+}
+
+/**
+ * The latest job in an embedded figure, which has no story. It shows only once the reader has acted, so a
+ * figure that plays by itself keeps the size of its picture.
+ */
+export function FigureJob() {
+  const hasActed = useRunState(
+    ({ branches, strip }) => filterUserActions(branches, strip.actions).length > 0,
+  );
+  return useMayHaveJob() && hasActed && <LazyFigureJob />;
+}
