@@ -149,9 +149,14 @@ export async function seriousViolations(page: Page): Promise<string[]> {
     .map(({ id, nodes }) => `${id}: ${nodes.map(({ target }) => target.join(' ')).join(', ')}`);
 }
 
+/** The button that opens the catalogue, in the header or in Present. */
+export const catalogueButton = (page: Page) => page.getByRole('button', { name: /^(Topics|주제): / });
+
+export const openCatalogue = (page: Page): Promise<void> => catalogueButton(page).click();
+
 /** Chooses a scenario by the beginning of its name, from the whole list. */
 export async function chooseScenario(page: Page, name: string): Promise<void> {
-  await page.locator('.world-door').first().click();
+  await openCatalogue(page);
   const [id] = Object.entries(scenarios).find(([, { title }]) => new RegExp(`^${name}`).test(title)) ?? [];
   const button = page.locator(`[data-scenario="${id}"]`);
   const card = page.locator('.topic', { has: button });

@@ -34,7 +34,7 @@ export const landmarks: Landmarks = {
   overlay: 'dialog, [role="dialog"], .popover',
   scrolls: '.terminal-window, pre, [role="log"]',
   scrollsVertically:
-    '.sequence, .panels[data-panel="story"], .lesson-list, dialog.worlds, .lesson-pane:has(.solution), html:has(.gallery, .workspace)',
+    '.sequence, .panels[data-panel="story"], dialog.worlds, .lesson-pane:has(.solution), html:has(.gallery, .workspace)',
   ignored: '.skip',
 };
 
@@ -64,7 +64,7 @@ export const showStill = (tab: Tab, svg: string) =>
 
 export async function openLessonList(tab: Tab): Promise<void> {
   await open(tab, '');
-  await tab.press('.header-end > :first-child, .present-tools > :first-child');
+  await tab.press('.world-door, .present-question');
 }
 
 /** `step` counts from 1. The address has the name of a step that a later version has added or moved. */

@@ -20,13 +20,13 @@ export interface Labels {
     readonly search: string;
     readonly legend: string;
     readonly present: string;
-    readonly presentBar: Readonly<Record<'topics' | 'key' | 'skip', string>>;
+    readonly presentBar: Readonly<Record<'key' | 'skip', string>>;
     readonly endPresent: string;
     readonly close: string;
     readonly keys: string;
     readonly glossary: string;
     readonly about: string;
-    readonly learn: string;
+    readonly topics: string;
     readonly yours: string;
     readonly yoursHelp: string;
     readonly tools: string;

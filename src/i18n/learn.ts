@@ -50,7 +50,6 @@ export interface LearnTexts {
   readonly noStep: (step: number | string, all: number) => string;
   readonly stepGone: string;
   readonly lessons: string;
-  readonly scenarios: string;
   /** The first entry of the list of lessons, which names the lesson to take next. */
   readonly upNext: (title: string) => string;
   readonly nextLesson: string;

@@ -34,8 +34,6 @@ export interface SlotlessLabels {
   readonly deployment: string;
   /** The name of each deployment, and in one line what it survives. */
   readonly deployments: Readonly<Record<Deployment, { readonly name: string; readonly survives: string }>>;
-  /** The accessible name of the button; `name` is the present world. */
-  readonly choose: (name: string) => string;
   /** The texts below the choice of a version: what it does, and why some cannot be chosen. */
   readonly version: Readonly<
     Record<'ofA' | 'twoWorlds' | 'twoBranches' | 'lesson' | 'upgrade' | 'atomic', string>

@@ -6,6 +6,7 @@ import {
   mainButton,
   menuItem,
   node,
+  openCatalogue,
   openPage,
   openTool,
   seriousViolations,
@@ -78,7 +79,7 @@ const marked = (page: Page) => page.locator('.answer [data-right="true"]');
 
 test('the list leads to a lesson and shows how far one got; Back leads to each step', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&autoplay=no&speed=100');
-  await button(page, 'Learn').click();
+  await openCatalogue(page);
   await page.getByText('The course in order').click();
   const entry = page.locator('.lessons li').filter({ hasText: 'Lost writes: what does OK promise?' });
   await expect(entry).toContainText(/\d min/);

@@ -35,7 +35,7 @@ test.describe('on a phone', () => {
     expect(await seriousViolations(page)).toEqual([]);
     await button(page, '레슨').tap();
     await expect(page.locator('.lessons li').first()).toContainText('✓');
-    await expect(page.getByRole('link').nth(1)).toHaveAttribute('href', '?lesson=alone');
+    await expect(page.getByRole('dialog').getByRole('link').first()).toHaveAttribute('href', '?lesson=alone');
     await page.locator('.lessons a').first().tap();
     await expect(page).toHaveURL(/\?tour&lang=ko/);
   });

@@ -1,11 +1,11 @@
 // The catalogue leads to everything.
 import { lessonNames } from '../../../src/lessons/order';
 import { scenarioNames } from '../../../src/runs/share/scenarios';
-import { expect, openPage, seriousViolations, test } from '../fixtures';
+import { catalogueButton, expect, openCatalogue, openPage, seriousViolations, test } from '../fixtures';
 
 test('every scenario, lesson and puzzle is within two presses of the open catalogue', async ({ page }) => {
   await openPage(page, '?autoplay=no');
-  await page.locator('.world-door').first().click();
+  await openCatalogue(page);
   await expect(page.locator('.topic img').last()).toHaveJSProperty('naturalWidth', 560);
   for (const summary of await page.locator('.topic summary').all()) await summary.click();
   const targets = await page
@@ -14,6 +14,38 @@ test('every scenario, lesson and puzzle is within two presses of the open catalo
   const wanted = [...scenarioNames, ...lessonNames.map((name) => `?lesson=${name}`)];
   expect(wanted.filter((name) => !targets.includes(name))).toEqual([]);
   expect(await seriousViolations(page)).toEqual([]);
+});
+
+test('one button leads to the catalogue, and gets the focus back, also from the dialog for teachers', async ({
+  page,
+}) => {
+  await openPage(page, '?autoplay=no');
+  await expect(catalogueButton(page)).toHaveText(/^What happens when a master dies\?/);
+  await openCatalogue(page);
+  await expect(page.getByRole('dialog').locator('.primary')).toHaveText(['The 3-minute tour']);
+  await page.keyboard.press('Escape');
+  await expect(catalogueButton(page)).toBeFocused();
+  await openCatalogue(page);
+  await page.getByRole('button', { name: 'For teachers' }).click();
+  await expect(page.locator('.topics')).toHaveCount(0);
+  await page.getByRole('dialog').getByRole('button', { name: 'Close' }).click();
+  await expect(catalogueButton(page)).toBeFocused();
+});
+
+test('?lesson without a name opens the catalogue', async ({ page }) => {
+  await page.goto('?lesson');
+  await expect(page.getByRole('dialog', { name: 'What do you want to see?' })).toBeVisible();
+});
+
+test("in Present, the clicker goes from a lesson's end through the catalogue to the next lesson", async ({
+  page,
+}) => {
+  await page.goto('?tour&step=compare&present');
+  await page.getByRole('button', { name: 'Lessons' }).click();
+  await expect(page.locator('.topics')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(page).not.toHaveURL(/step=compare/);
 });
 
 test('the cards of learn/ have room for their pictures', async ({ page }) => {

@@ -1,6 +1,15 @@
 // Four deployments on one page: chosen from one place, each with its own layout, its own story and its own commands.
 import type { Page } from '@playwright/test';
-import { expect, jumpTo, menuItem, node, openPage, seriousViolations, test } from '../fixtures';
+import {
+  expect,
+  jumpTo,
+  menuItem,
+  node,
+  openCatalogue,
+  openPage,
+  seriousViolations,
+  test,
+} from '../fixtures';
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).first();
 const sentence = (page: Page) => page.locator('.sentence');
@@ -38,7 +47,7 @@ test('the four are chosen from one place; only a cluster speaks of slots', async
     ['What happens when a master dies?', 'cluster', 6],
     ['What does Sentinel do?', 'sentinel', 6],
   ] as const) {
-    await page.locator('header > .world-door').click();
+    await openCatalogue(page);
     await button(page, name).click();
     await expect(page.locator('.hs-stage')).toHaveAttribute('data-deployment', deployment);
     await expect(page.locator('[data-node]')).toHaveCount(places);
@@ -152,7 +161,7 @@ test('cluster: a server more, it joins, and slots move to it', async ({ page }) 
 
 test('a world of one’s own: impossible values are refused beside their fields', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
-  await page.locator('header > .world-door').click();
+  await openCatalogue(page);
   await button(page, 'Build your own …').click();
   const form = page.getByRole('dialog');
   await form.getByLabel('Quorum').fill('900');
@@ -173,7 +182,7 @@ test('a world of one’s own: impossible values are refused beside their fields'
   await form.getByLabel('Sent twice, %').fill('2.5'); // its refusal has unfolded it
   await form.getByRole('button', { name: 'Start' }).click();
   await expect(page.locator('[data-node]')).toHaveCount(8);
-  await page.locator('header > .world-door').click();
+  await openCatalogue(page);
   await button(page, 'Build your own …').click();
   await expect(form.getByLabel('Which keys')).toHaveValue('hot'); // what runs is what the form begins with
   await expect(form.getByLabel('Sent twice, %')).toHaveValue('2.5');
@@ -210,7 +219,7 @@ test('nothing keeps people out of chooser, form and commands in any theme', asyn
   await menuItem(page, 'More').click();
   await expect(page.locator('[data-offer="unplug"]')).toBeAttached();
   expect(await violations(page)).toEqual([]);
-  await page.locator('header > .world-door').click();
+  await openCatalogue(page);
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(await violations(page)).toEqual([]);
   await button(page, 'Build your own …').click();
@@ -221,7 +230,7 @@ test('nothing keeps people out of chooser, form and commands in any theme', asyn
 test('in Korean: the chooser, the sentence, the commands', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no&lang=ko');
   await expect(sentence(page)).toContainText('센티널 3대가 마스터를');
-  await page.locator('header > .world-door').click();
+  await openCatalogue(page);
   await expect(page.getByRole('dialog')).toContainText('센티널은 무슨 일을 할까?');
 });
 

@@ -1,6 +1,15 @@
 // A thing is changed where it is drawn: the menus on the stage, Settings, the guide, and the way from the field to the terminal.
 import type { Page } from '@playwright/test';
-import { expect, fastClock, node, openPage, openTool, seriousViolations, test } from '../fixtures';
+import {
+  expect,
+  fastClock,
+  node,
+  openCatalogue,
+  openPage,
+  openTool,
+  seriousViolations,
+  test,
+} from '../fixtures';
 
 test.use(fastClock);
 
@@ -63,7 +72,7 @@ test('the guide stays below a tool, and Back returns to the run', async ({ page 
   await openTool(page, 'Writes');
   await page.getByRole('button', { name: 'Kill n1' }).click();
   await expect(guide(page).getByRole('button', { name: 'Bring n1 back' })).toBeInViewport();
-  await page.locator('.header .world-door').first().click();
+  await openCatalogue(page);
   await page.getByRole('dialog').getByRole('button', { name: 'What if the network splits?' }).first().click();
   await expect(page).toHaveURL(/scenario=partition/);
   await expect(page.getByRole('tab', { name: 'Story' })).toHaveAttribute('aria-selected', 'true');

@@ -1,6 +1,15 @@
 // The address and the page agree: Back and Forward show what the address says, and a reload shows what was opened last.
 import type { Locator, Page } from '@playwright/test';
-import { chooseScenario, expect, firstFrame, menuItem, node, openPage, test } from '../fixtures';
+import {
+  chooseScenario,
+  expect,
+  firstFrame,
+  menuItem,
+  node,
+  openCatalogue,
+  openPage,
+  test,
+} from '../fixtures';
 
 const button = (page: Page | Locator, name: string | RegExp) => page.getByRole('button', { name }).first();
 const nodes = (page: Page) => page.locator('.main > .scene [data-node][data-role]');
@@ -58,7 +67,7 @@ test('a chosen world has its own address, and another seed changes it without a 
 
 test('a world without a name has a link as its address', async ({ page }) => {
   await openPage(page, '?scenario=smallest');
-  await page.locator('.world-door').first().click();
+  await openCatalogue(page);
   await button(page, 'Your own …').click();
   await page.getByLabel('Masters', { exact: true }).fill('5');
   await page.getByLabel('Masters', { exact: true }).press('Enter');

@@ -5,7 +5,7 @@ import type { Page } from '@playwright/test';
 import { root } from '../../../scripts/install.mjs';
 import { TRANSCRIPT_HASH_PREFIX } from '../../../src/web/player/messages';
 import { preview, shown } from '../figures/figureMaker';
-import { expect, node, openPage, openTool, test } from '../fixtures';
+import { expect, node, openCatalogue, openPage, openTool, test } from '../fixtures';
 
 const read = (folder: string, name: string): string =>
   readFileSync(join(root, 'src', folder, 'testdata/released', name), 'utf8').trim();
@@ -86,7 +86,7 @@ test.describe('of rules 5', () => {
   test('a browser keeps its solved puzzle and its handed-in work', async ({ page }) => {
     await restoreStorage(page, 'rules-5-browser-storage.txt');
     await openPage(page, './');
-    await press(page, 'Learn');
+    await openCatalogue(page);
     await expect(page.locator('.lessons li').filter({ hasText: 'Lose a write that got OK' })).toContainText(
       /done/i,
     );
@@ -155,7 +155,7 @@ test.describe('of rules 6', () => {
     await openPage(page, './');
     await page.getByRole('button', { name: 'Back to your run' }).click();
     await expect(page.locator('[data-node][data-role="master"]')).toHaveCount(4);
-    await press(page, 'Learn');
+    await openCatalogue(page);
     for (const hasText of ['Scale up or scale out', 'Serve the rush with the fewest servers'])
       await expect(page.locator('.lessons li').filter({ hasText })).toContainText(/done/i);
     await openPage(page, '?class');
@@ -199,7 +199,7 @@ test.describe('of rules 7', () => {
     await page.getByRole('button', { name: 'Back to your run' }).click();
     await expect(page.locator('[data-node][data-role="master"]')).toHaveCount(3);
     await expect(page.locator('[data-key="after"]').first()).toBeVisible();
-    await press(page, 'Learn');
+    await openCatalogue(page);
     await expect(page.locator('.lessons li').filter({ hasText: 'Stop the cluster' })).toContainText(/done/i);
     await openPage(page, '?class');
     await expect(page.getByText('Handed in on this device (1)')).toBeVisible();

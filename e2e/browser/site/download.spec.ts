@@ -3,7 +3,17 @@ import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path/posix';
 import type { Page } from '@playwright/test';
 import { modulesFile } from '../../../scripts/vite/modules';
-import { expect, firstFrame, mainButton, moving, node, openPage, seriousViolations, test } from '../fixtures';
+import {
+  expect,
+  firstFrame,
+  mainButton,
+  moving,
+  node,
+  openCatalogue,
+  openPage,
+  seriousViolations,
+  test,
+} from '../fixtures';
 import { holdScripts } from '../holdScripts';
 import { slowLink } from './slowLink';
 
@@ -212,7 +222,7 @@ test('an engine that takes minutes to arrive is fetched once, and opens what was
   });
   await page.clock.install();
   await page.goto('', { waitUntil: 'domcontentloaded' });
-  await page.locator('.world-door').first().click();
+  await openCatalogue(page);
   await page.getByRole('button', { name: 'What does Sentinel do?' }).first().click();
   await expect(page.locator('.first-stage')).toHaveCount(0);
   await page.clock.fastForward('05:00');

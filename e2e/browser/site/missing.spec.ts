@@ -8,6 +8,7 @@ import {
   jumpTo,
   menuItem,
   node,
+  openCatalogue,
   openPage,
   openTool,
   seriousViolations,
@@ -60,7 +61,6 @@ test.describe('each file that is loaded later may be missing: the page says so, 
     await openPage(page, world);
     await expect(button(page, 'More')).toBeVisible();
     const open = await withoutFiles(page);
-    const openWorlds = () => page.locator('.world-door').first().click();
     await open(heading(page, 'Share this run'), () => button(page, 'Share').click());
     await close(page);
     await open(heading(page, 'Legend'), async () => {
@@ -68,9 +68,9 @@ test.describe('each file that is loaded later may be missing: the page says so, 
       await menuItem(page, 'Legend').click();
     });
     await close(page);
-    await open(button(page, 'Your own …'), openWorlds);
+    await open(button(page, 'Your own …'), () => openCatalogue(page));
     await open(page.getByLabel('Masters', { exact: true }), async () => {
-      if (!(await page.getByRole('dialog').isVisible())) await openWorlds();
+      if (!(await page.getByRole('dialog').isVisible())) await openCatalogue(page);
       await button(page, 'Your own …').click();
     });
     complaints.splice(0);
@@ -138,18 +138,6 @@ test.describe('each file that is loaded later may be missing: the page says so, 
       page.locator('.other-pane [data-node]').first(),
       () => button(page, 'No replicas').click(),
       () => click(page),
-    );
-    complaints.splice(0);
-  });
-
-  test('lessons', async ({ page, complaints }) => {
-    await openPage(page, world);
-    await expect(button(page, 'More')).toBeVisible();
-    const open = await withoutFiles(page);
-    await open(
-      page.locator('.topics'),
-      () => button(page, 'Learn').click(),
-      () => page.mouse.click(2, 2),
     );
     complaints.splice(0);
   });

@@ -2,7 +2,16 @@
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { Cluster, Redis } from 'ioredis';
-import { expect, firstFrame, menuItem, node, openPage, openTool, seriousViolations } from '../fixtures';
+import {
+  expect,
+  firstFrame,
+  menuItem,
+  node,
+  openCatalogue,
+  openPage,
+  openTool,
+  seriousViolations,
+} from '../fixtures';
 import { test } from './serving';
 
 const mark = (page: Page) => page.locator('.live-mark');
@@ -191,7 +200,7 @@ test('an ended run suggests no actions, and comes back after a lesson or a scena
     await expect(button(page, 'Back to your run')).toHaveCount(0);
   }
 
-  await button(page, 'Learn').click();
+  await openCatalogue(page);
   await page.getByText('The course in order').click();
   await page.getByRole('link', { name: 'one lock, two holders' }).click();
   await expect(page).toHaveURL(/lesson=lock/);
@@ -200,8 +209,8 @@ test('an ended run suggests no actions, and comes back after a lesson or a scena
   await page.goBack();
   await isBack();
 
-  await page.locator('.world-door').first().click();
-  await page.getByRole('button', { name: 'What does Sentinel do?' }).first().click();
+  await openCatalogue(page);
+  await button(page, 'What does Sentinel do?').click();
   await button(page, 'Back to your run').click();
   await isBack();
   await page.goBack();
@@ -276,8 +285,8 @@ test('the terminal types at the servers, and another world leaves them alone', a
   await expect(page.getByRole('table', { name: 'Clients' })).toHaveCount(0); // the terminal is no program
   client.disconnect();
 
-  await page.locator('.world-door').first().click();
-  await page.getByRole('button', { name: 'What does Sentinel do?' }).first().click();
+  await openCatalogue(page);
+  await button(page, 'What does Sentinel do?').click();
   await expect(mark(page)).toHaveCount(0);
   await choose(page, 'n1', 'Kill n1');
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');

@@ -1,6 +1,15 @@
 // Choosing a version on the page: what becomes of the run, of a link's actions and of a lesson, and what the page says about it.
 import type { Page } from '@playwright/test';
-import { chooseScenario, chooseInMenu, expect, node, openPage, openTool, test } from '../fixtures';
+import {
+  chooseScenario,
+  chooseInMenu,
+  expect,
+  node,
+  openCatalogue,
+  openPage,
+  openTool,
+  test,
+} from '../fixtures';
 
 const phone = { width: 390, height: 720 };
 const back = (page: Page) => page.getByRole('button', { name: 'Back to your run', exact: true });
@@ -8,7 +17,7 @@ const version = (page: Page, name: string) => page.getByRole('radio', { name, ex
 const head = (page: Page) => page.locator('.header .run-version');
 
 async function choose(page: Page, name: string): Promise<void> {
-  await page.locator('.header > .world-door').click();
+  await openCatalogue(page);
   await version(page, name).check();
   await page.keyboard.press('Escape');
   await expect(head(page)).toHaveText(name);
@@ -34,14 +43,14 @@ test('the catalogue marks the present scenario, and another one closes the tool'
   await openTool(page, 'Over time');
   await chooseScenario(page, 'Zones');
   await expect(page.getByRole('tab', { name: 'Story' })).toBeVisible();
-  await page.locator('.header > .world-door').click();
+  await openCatalogue(page);
   await expect(page.locator('.topic [aria-current="true"]')).toContainText('Zones');
 });
 
 test('a server that a link brings back as another version comes back on the chosen one', async ({ page }) => {
   await openPage(page, `?autoplay=no${await upgradedLink(page)}`);
   await expect(head(page)).toHaveText('Redis 7.0 + Valkey 9.1');
-  await page.locator('.header > .world-door').click();
+  await openCatalogue(page);
   await expect(page.getByRole('dialog').getByRole('radio', { checked: true })).toHaveCount(0);
   await version(page, 'Redis 8.8').check();
   await expect(page.getByText('1 action of this run was changed to fit Redis 8.8.')).toBeVisible();
@@ -53,7 +62,7 @@ test('a server that a link brings back as another version comes back on the chos
 test('a lesson keeps its version, and the menu and the page say so', async ({ page }) => {
   await openPage(page, '?lesson=upgrade&step=5&version=redis-8.8');
   await expect(page.getByText('The version in the address (Redis 8.8) is ignored')).toBeVisible();
-  await chooseInMenu(page, 'Scenarios');
+  await chooseInMenu(page, 'Topics');
   await expect(version(page, 'Redis 8.8')).toBeDisabled();
   await expect(page.getByText('A lesson keeps its version. Choose a scenario first')).toBeVisible();
 });
@@ -70,7 +79,7 @@ test('a scenario says why it has no Redis 7.0, and the next one gets the checked
   page,
 }) => {
   await openPage(page, '?scenario=upgrade&autoplay=no');
-  await page.locator('.header > .world-door').click();
+  await openCatalogue(page);
   await expect(version(page, 'Redis 7.0')).toBeDisabled();
   await expect(version(page, 'Valkey 9.1')).toBeChecked();
   await expect(page.getByText('This scenario begins on Redis 7.0.')).toBeVisible();
@@ -121,7 +130,7 @@ test('the link to a lesson is not called the same run', async ({ page }) => {
 test('in a comparison, the version is that of world A, and world B stays', async ({ page }) => {
   await openPage(page, '?scenario=partition&compare=valkey-9.1&autoplay=no');
   await expect(page.locator('.whose')).toBeVisible();
-  await page.locator('.header > .world-door').click();
+  await openCatalogue(page);
   await version(page, 'Redis 8.8').check();
   await page.keyboard.press('Escape');
   await expect(page.locator('main')).toContainText('Redis 8.8');

@@ -1,6 +1,6 @@
 // The same fault on two versions: finding the offer, reading the result, changing a version, and leaving.
 import type { Page } from '@playwright/test';
-import { expect, fastClock, node, openPage, openTool, test } from '../fixtures';
+import { expect, fastClock, node, openCatalogue, openPage, openTool, test } from '../fixtures';
 
 test.use(fastClock);
 
@@ -17,7 +17,7 @@ test('the menu says what it does to a comparison, and two equal worlds are calle
   await openTool(page, 'Compare');
   await button(page, 'Redis 8.8').click();
   await expect(sentence(page)).toContainText('the same time on both versions', { timeout: 20_000 });
-  await page.locator('.header > .world-door').click();
+  await openCatalogue(page);
   await expect(page.getByText('Choosing a scenario ends the comparison.')).toBeVisible();
   await page.getByRole('group', { name: 'Version of world A' }).getByLabel('Redis 8.8').check();
   await page.keyboard.press('Escape');
@@ -46,7 +46,7 @@ test('the sentence agrees with the table, and all times are in seconds', async (
 test('the tool closes for another scenario and for the next page', async ({ page }) => {
   await openPage(page, compared);
   await openTool(page, 'Compare');
-  await page.locator('.header > .world-door').click();
+  await openCatalogue(page);
   await page.getByRole('button', { name: 'What happens when a master dies?' }).click();
   await expect(page.locator('.other-pane')).toHaveCount(0);
   await expect(tool(page)).toHaveCount(0);

@@ -54,7 +54,6 @@ export const learn: LearnTexts = {
   noStep: (step, all) => `There is no step ${step}: this lesson has ${all}. It begins here.`,
   stepGone: 'This lesson has changed, and that step is gone. It continues here.',
   lessons: 'Lessons',
-  scenarios: 'Scenarios',
   upNext: (title) => `Next · ${title}`,
   nextLesson: 'Next lesson',
   playground: 'Playground',

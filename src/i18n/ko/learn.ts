@@ -51,7 +51,6 @@ export const learn: LearnTexts = {
   noStep: (step, all) => `${step}단계가 없습니다. 이 레슨은 ${all}단계까지 있어 처음부터 시작합니다.`,
   stepGone: '레슨이 바뀌어 해당 단계가 없어졌습니다. 여기서부터 이어집니다.',
   lessons: '레슨',
-  scenarios: '시나리오',
   upNext: (title) => `다음 · ${title}`,
   nextLesson: '다음 레슨',
   playground: '시뮬레이터',

@@ -15,7 +15,9 @@ const dialogComponents: Readonly<Record<DialogName, ReturnType<typeof lazyCompon
   legend: lazyDialog('legend', () => import('../panels/catalogue/Legend').then((help) => help.LegendDialog)),
   keys: lazyDialog('keys', () => importHelpDialogs().then((help) => help.ShortcutsDialog)),
   about: lazyDialog('about', () => importHelpDialogs().then((help) => help.AboutDialog)),
-  worlds: lazyDialog('worlds', () => import('../panels/worlds/Worlds').then((worlds) => worlds.WorldsDialog)),
+  worlds: lazyDialog('worlds', () =>
+    import('../panels/catalogue/Catalogue').then((module) => module.CatalogueDialog),
+  ),
   form: lazyDialog('form', () => import('../panels/worlds/ConfigForm').then((worlds) => worlds.ConfigDialog)),
   class: lazyDialog('class', () => import('../panels/learn/class').then((module) => module.TeacherDialog)),
   handIn: lazyDialog('handIn', () => import('../panels/learn/class').then((module) => module.HandInDialog)),

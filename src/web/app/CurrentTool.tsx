@@ -6,7 +6,7 @@ import { useOpenDrawer } from '../ui/openDrawer';
 import { lazyComponent } from '../ui/lazyComponent';
 
 /** A panel that opens as a tool, in place of the story. */
-export type ToolPanelName = Exclude<Panel, 'story' | 'settings' | 'details' | 'learn' | 'lesson'>;
+export type ToolPanelName = Exclude<Panel, 'story' | 'settings' | 'details' | 'lesson'>;
 
 const lazyTool = (piece: LazyModuleName, load: () => Promise<ComponentType>) =>
   lazyComponent(load, <LoadError piece={piece} />);

@@ -1,10 +1,11 @@
-// The playground's header: the current scenario and its Redis version, Learn, Present, Tools, Share, and a
-// menu for everything else.
+// The playground's header: the button that opens the catalogue, the Redis version, Present, Tools, Share, and
+// a menu for everything else.
 import { controls, useStore } from '../store';
+import { CatalogueButton } from '../panels/catalogue/CatalogueButton';
+import { useDialogs } from '../ui/dialogs';
 import { lazyComponent } from '../ui/lazyComponent';
 import { PopoverButton } from '../ui/menu/PopoverButton';
 import { RunVersion } from '../ui/RunVersion';
-import { ShareButton, VersionButton, CatalogueButton } from './headerButtons';
 import { PageMenu, ToolsMenu } from './headerMenus';
 import { useWords } from '../ui/words';
 
@@ -14,32 +15,33 @@ const BackToLesson = lazyComponent(
 );
 
 export function Header() {
-  const { labels } = useWords();
+  const { page } = useWords().labels;
+  const { open } = useDialogs();
   const isInLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   return (
-    <header className="header">
+    <header className="header" data-lesson={isInLesson}>
       <h1 className="logo">
         hash<span>slot</span>
       </h1>
-      <CatalogueButton />
+      <CatalogueButton className="world-door" />
       <RunVersion />
-      <VersionButton />
       <div className="header-end">
-        {isInLesson ? (
-          <BackToLesson />
-        ) : (
-          <button type="button" className="plain" onClick={() => controls.showPanel('learn')}>
-            {labels.page.learn}
-          </button>
-        )}
-        <button type="button" className="plain present-door" onClick={() => controls.setPresenting(true)}>
-          {labels.page.present}
+        {isInLesson && <BackToLesson />}
+        <button type="button" className="quiet present-door" onClick={() => controls.setPresenting(true)}>
+          {page.present}
         </button>
-        <PopoverButton label={labels.page.tools} className="tools-door">
+        <PopoverButton label={page.tools} className="quiet tools-door">
           <ToolsMenu />
         </PopoverButton>
-        <ShareButton />
-        <PopoverButton name={labels.page.menu} label="•••" isDialog>
+        <button
+          type="button"
+          className="quiet share-door"
+          aria-haspopup="dialog"
+          onClick={() => open('share')}
+        >
+          {page.share}
+        </button>
+        <PopoverButton name={page.menu} label="•••" className="quiet" isDialog>
           <PageMenu />
         </PopoverButton>
       </div>

@@ -30,6 +30,7 @@ import { ShareNotices } from '../panels/share/ShareNotices';
 import { startAutosave } from '../panels/time/autosave';
 import { LessonsLoadError } from '../ui/LessonsLoadError';
 import { UrlProblemNotices, ErrorBanner } from '../ui/ErrorBanner';
+import { useCatalogueForUnknownLesson } from './useCatalogueForUnknownLesson';
 import { CommonMenu } from './headerMenus';
 import { LanguageProvider, useWords } from '../ui/words';
 import { scenarioNamed } from '../../runs/share/scenarios';
@@ -162,15 +163,13 @@ function CoursePage({ fallen }: Pick<StartupResult, 'fallen'>) {
  * always shown as its lesson.
  */
 function showsLessonPage({ settings, opened, presenting }: State): boolean {
-  const panel = openPanelOf(settings);
-  return (
-    panel === 'learn' || (defaultPanelOf(opened?.world) === 'lesson' && (panel === 'lesson' || presenting))
-  );
+  return defaultPanelOf(opened?.world) === 'lesson' && (openPanelOf(settings) === 'lesson' || presenting);
 }
 
 function PageContent({ fallen, query }: StartupResult) {
   const showsLessons = useStore((state) => (state.opened ? showsLessonPage(state) : query.lesson !== null));
   useEffect(startAutosave, []);
+  useCatalogueForUnknownLesson(query);
   return (
     <>
       {showsLessons ? <CoursePage fallen={fallen} /> : <Playground fallen={fallen} />}

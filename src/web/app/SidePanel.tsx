@@ -108,12 +108,10 @@ function ToolHeader({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<Tab
  * Returns what the side panel shows. It falls back to the story if Settings is unavailable, and for lessons,
  * which are pages of their own.
  */
-export function useShownPanel(): Exclude<PanelName, 'learn' | 'lesson'> {
+export function useShownPanel(): Exclude<PanelName, 'lesson'> {
   const chosen = useStore(({ settings }) => openPanelOf(settings));
   const hasSettings = useHasSettings();
-  return chosen === 'learn' || chosen === 'lesson' || (chosen === 'settings' && !hasSettings)
-    ? 'story'
-    : chosen;
+  return chosen === 'lesson' || (chosen === 'settings' && !hasSettings) ? 'story' : chosen;
 }
 
 /**

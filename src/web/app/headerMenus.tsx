@@ -14,7 +14,6 @@ import { useDialogs } from '../ui/dialogs';
 import { Menu, MenuItem, MenuLink } from '../ui/menu/Menu';
 import { usePopover } from '../ui/menu/Popover';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { ShareButton, CatalogueButton } from './headerButtons';
 import { OfflineMenu } from './Offline';
 import { SiteMenuLinks } from '../ui/SiteLinks';
 import { lessonLoader } from '../ui/lessonLoader';
@@ -34,10 +33,12 @@ function EditorLink() {
   );
 }
 
-export function ToolsMenu() {
+/** The menu of tools. `children` come first. */
+export function ToolsMenu({ children }: { readonly children?: ReactNode }) {
   const { labels, slotless } = useWords();
   return (
     <Menu>
+      {children}
       {tools.map((tool) => (
         <MenuItem key={tool} onChoose={() => controls.showPanel(tool)}>
           {labels.tools[tool]} <small>{slotless.labels.tools[tool]}</small>
@@ -182,13 +183,15 @@ function SeedForm() {
 const helpDialogNames = ['legend', 'about', 'keys'] as const;
 
 export function PageMenu() {
+  const { labels } = useWords();
+  const { open } = useDialogs();
   return (
     <>
       {/* For phones, whose header has no room for these buttons. */}
       <div className="narrow-head">
-        <CatalogueButton />
-        <ToolsMenu />
-        <ShareButton />
+        <ToolsMenu>
+          <MenuItem onChoose={() => open('share')}>{labels.page.share}</MenuItem>
+        </ToolsMenu>
       </div>
       <CommonMenu>
         <SeedForm />

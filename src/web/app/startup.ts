@@ -24,7 +24,6 @@ import {
   firstRunFromUrl,
 } from '../ui/pageUrl';
 import type { FirstRun } from '../ui/pageUrl';
-import { lessonLoader } from '../ui/lessonLoader';
 import { resumeAfterReload } from './resumeAfterReload';
 
 /** What the page needs from startup for its first render. */
@@ -66,11 +65,7 @@ export async function startFromUrl(
     if (!isResumed) startFirstRun(fromUrl);
   };
   const arrival = isSharedRunHash(hash) ? arriveAt(hash.slice(1), query) : null;
-  const started = arrival
-    ? null
-    : firstRunFromUrl(query, panes)
-        .then(beginOrResume)
-        .then(() => showListForUnknownLesson(query));
+  const started = arrival ? null : firstRunFromUrl(query, panes).then(beginOrResume);
   applyDisplayParameters(query);
   syncThemeAttribute();
   const { lang } = useStore.getState().settings;
@@ -100,12 +95,6 @@ async function reopenAuditAfterReload(isRunResumed: boolean): Promise<void> {
   if (!restoreAudit() || isRunResumed) return;
   showVerdict();
   controls.showPanel('yours');
-}
-
-/** Shows the list of lessons if the URL names an unknown lesson. The list reports that. */
-function showListForUnknownLesson({ lesson }: Query): void {
-  if (lesson !== null && lessonLoader.load && !useStore.getState().opened?.world.lesson)
-    controls.showPanel('learn');
 }
 
 /**

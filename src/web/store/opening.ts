@@ -122,8 +122,7 @@ function openAndCloseTools(opening: Opening, toolsToClose: readonly Tool[]): Con
   cancelQueriesExcept([session.front.run]);
   const { playing, speed, director: on, settings } = useStore.getState();
   const home = config.lab && defaultPanelOf(opening) === 'story' ? 'terminal' : defaultPanelOf(opening);
-  const switchesPanel =
-    home !== 'story' || ['learn', 'lesson', ...toolsToClose].includes(openPanelOf(settings));
+  const switchesPanel = home !== 'story' || ['lesson', ...toolsToClose].includes(openPanelOf(settings));
   useStore.setState({
     ...emptyRun,
     ...(switchesPanel && { settings: { ...settings, panels: withPanel(settings, home) } }),

@@ -6,10 +6,9 @@ import type { Settings } from './state';
 export const tools = ['terminal', 'writes', 'figures', 'compare'] as const;
 export type Tool = (typeof tools)[number];
 /**
- * The name of a panel. `learn` is the list of lessons, `lesson` is a lesson step, and `yours` is the audit of
- * a pasted cluster.
+ * The name of a panel. `lesson` is a lesson step, and `yours` is the audit of a pasted cluster.
  */
-export type Panel = 'story' | 'settings' | 'details' | 'learn' | 'lesson' | 'yours' | Tool;
+export type Panel = 'story' | 'settings' | 'details' | 'lesson' | 'yours' | Tool;
 
 /** Maps panel names that earlier releases stored in runs and settings to today's panels. */
 const formerNames: Readonly<Record<string, Panel>> = {
@@ -18,9 +17,10 @@ const formerNames: Readonly<Record<string, Panel>> = {
   slots: 'details',
   ledger: 'writes',
   table: 'details',
+  learn: 'story',
 };
 
-const panels: readonly string[] = ['story', 'settings', 'details', 'learn', 'lesson', 'yours', ...tools];
+const panels: readonly string[] = ['story', 'settings', 'details', 'lesson', 'yours', ...tools];
 const isPanel = (name: string): name is Panel => panels.includes(name);
 
 export function openPanelOf({ panels }: Pick<Settings, 'panels'>): Panel {

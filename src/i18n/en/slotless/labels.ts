@@ -22,7 +22,6 @@ export const labels: SlotlessLabels = {
       survives: 'Keys are spread over many masters. If one fails, its replica takes over within seconds',
     },
   },
-  choose: (name) => `Choose what runs: ${name}`,
   version: {
     ofA: 'Version of world A',
     twoWorlds:

@@ -21,7 +21,6 @@ export const labels: SlotlessLabels = {
       survives: '여러 마스터가 키를 나눠 맡습니다. 장애가 난 마스터는 몇 초 안에 레플리카가 대신합니다',
     },
   },
-  choose: (name) => `구성 선택(현재 ${name})`,
   version: {
     ofA: '구성 A의 버전',
     twoWorlds:

@@ -1,15 +1,13 @@
-// The root of the page in lesson mode. It shows a lesson or the list of lessons, and handles their keyboard
+// The root of the page in lesson mode. It shows a lesson, and handles its keyboard
 // shortcuts. Present uses the same page, scaled up.
 import { useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import { isRefusal } from '../../../runs/share/refusal';
 import { prerenderedTourStep } from '../../firstScreen/handover';
-import { controls, openPanelOf, useStore } from '../../store';
+import { controls, useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { toggleFullScreen } from '../../ui/fullScreen';
 import { isShortcutAllowed } from '../../ui/shortcuts';
-import { LessonsLoadError } from '../../ui/LessonsLoadError';
-import { lazyComponent } from '../../ui/lazyComponent';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/hasActed';
 import { LessonPage } from './LessonPage';
@@ -18,11 +16,6 @@ import { startStoringSolvedRuns } from './solvedRun';
 import { stepStateAt } from './stepState';
 import { useReplacePrerenderedStep } from './useReplacePrerenderedStep';
 import { useLesson } from './useLesson';
-
-const Contents = lazyComponent(
-  () => import('./Contents').then((module) => module.Contents),
-  <LessonsLoadError />,
-);
 
 startStoringSolvedRuns(); // also while a task is open in the playground
 
@@ -45,10 +38,7 @@ function usePageKeys(): boolean {
   useEffect(() => {
     const shortcuts: Readonly<Record<string, () => void>> = {
       p: () => controls.setPresenting(!isPresenting),
-      Escape: () =>
-        openPanelOf(useStore.getState().settings) === 'learn'
-          ? controls.showDefaultPanel()
-          : controls.setPresenting(false),
+      Escape: () => controls.setPresenting(false),
       b: () => setBlank((before) => !before),
       f: toggleFullScreen,
       '?': () => dialogs.open('keys'),
@@ -66,21 +56,18 @@ function usePageKeys(): boolean {
 }
 
 /**
- * Shows the open lesson, or the list of lessons. `menu` has the entries that it shares with the playground's
+ * Shows the open lesson. `menu` has the entries that it shares with the playground's
  * menu.
  */
 export function Course({ menu }: { readonly menu: ReactNode }) {
   const { labels } = useWords();
   const place = useStore(({ opened }) => opened?.world.lesson ?? null);
-  const isList = useStore(({ settings }) => openPanelOf(settings) === 'learn');
   const lesson = useLesson(place)?.lesson;
   const isBlank = usePageKeys();
   useReplacePrerenderedStep(lesson ? place : null);
   return (
     <>
-      {isList ? (
-        <Contents />
-      ) : place && lesson && !isRefusal(lesson) ? (
+      {place && lesson && !isRefusal(lesson) ? (
         <LessonPage lesson={lesson} place={place} menu={menu} />
       ) : (
         !prerenderedTourStep() && <p className="course-waiting">{labels.page.loading}</p>

@@ -3,7 +3,7 @@
 import type { ReactNode } from 'react';
 import type { Lesson } from '../../../lessons/lesson';
 import { plainText } from '../../../lessons/format/markdown';
-import { controls, useStore } from '../../store';
+import { useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { PopoverButton } from '../../ui/menu/PopoverButton';
@@ -48,7 +48,7 @@ function LessonProgressBar({ lesson, located, place, state }: Props) {
 }
 
 function LessonMenu({ lesson, place, menu }: Props) {
-  const { labels, classTexts, learn } = useWords();
+  const { labels, classTexts } = useWords();
   const dialogs = useDialogs();
   const offersHandIn = useCanStartStep(place) && place.seed === null && !lesson.isTour;
   return (
@@ -56,7 +56,7 @@ function LessonMenu({ lesson, place, menu }: Props) {
       <h2>{plainText(lesson.title)}</h2>
       <Menu>
         <MenuItem onChoose={() => dialogs.open('share')}>{labels.page.share}</MenuItem>
-        <MenuItem onChoose={() => dialogs.open('worlds')}>{learn.scenarios}</MenuItem>
+        <MenuItem onChoose={() => dialogs.open('worlds')}>{labels.page.topics}</MenuItem>
         {offersHandIn && (
           <MenuItem onChoose={() => dialogs.open('handIn')}>{classTexts.handIn.open}</MenuItem>
         )}
@@ -107,7 +107,7 @@ export function LessonHeader(props: Props) {
         className="quiet"
         aria-label={closeLabel}
         title={closeLabel}
-        onClick={() => (lesson.isTour ? void leaveLessons() : controls.showPanel('learn'))}
+        onClick={() => void leaveLessons().then(() => lesson.isTour || dialogs.open('worlds'))}
       >
         ✕
       </button>

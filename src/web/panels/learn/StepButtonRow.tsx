@@ -6,7 +6,7 @@ import { useStore as useZustand } from 'zustand';
 import { plainText } from '../../../lessons/format/markdown';
 import { lessonNames, puzzleNames } from '../../../lessons/order';
 import { actionsOf } from '../../../lessons/play/solution';
-import { controls, useStore } from '../../store';
+import { useStore } from '../../store';
 import { useDialogs } from '../../ui/dialogs';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/hasActed';
@@ -73,7 +73,7 @@ function useButtonHandlers({ located, place, state }: StepProps): ButtonHandlers
     ],
     handIn: [classTexts.handIn.open, markDoneThen(() => dialogs.open('handIn'))],
     playground: [tour.playground, markDoneThen(() => leaveLessons('?scenario=grow'))],
-    lessons: [learn.lessons, markDoneThen(() => controls.showPanel('learn'))],
+    lessons: [learn.lessons, markDoneThen(() => dialogs.open('worlds'))],
     puzzles: [learn.groups.puzzles, markDoneThen(() => open(puzzleNames[0]))],
   };
 }

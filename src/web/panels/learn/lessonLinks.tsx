@@ -34,9 +34,11 @@ export const openLessonEntry = (entry: LessonWithProgress): void =>
 
 export function LessonEntryLink({
   entry,
+  className,
   children,
 }: {
   readonly entry: LessonWithProgress;
+  readonly className?: string;
   readonly children: ReactNode;
 }) {
   const { name } = entry;
@@ -49,6 +51,7 @@ export function LessonEntryLink({
   };
   return (
     <a
+      className={className}
       href={`?lesson=${name}${step > 1 ? `&step=${storedStep(versionsOf(name), step)}` : ''}`}
       onClick={onClick}
     >

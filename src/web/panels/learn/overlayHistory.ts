@@ -1,5 +1,5 @@
-// Lets the browser's Back button close the list of lessons, or a step's playground. These have no URL of
-// their own, so without an extra history entry Back would leave the step or the site.
+// Lets the browser's Back button close a step's playground. It has no URL of
+// its own, so without an extra history entry Back would leave the step or the site.
 let listening = new AbortController();
 
 /** Pushes a history entry with the same URL, and calls `onBack` when the user goes back from it. */

@@ -58,13 +58,13 @@ function CounterRow({ mayAct }: { readonly mayAct: boolean }) {
 }
 
 function TopicsButton() {
-  const { presentBar } = useWords().labels.page;
+  const { page } = useWords().labels;
   const { open } = useDialogs();
   const isOfLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   if (isOfLesson) return <BackToLesson />;
   return (
     <button type="button" className="quiet" aria-haspopup="dialog" onClick={() => open('worlds')}>
-      {presentBar.topics}
+      {page.topics}
     </button>
   );
 }

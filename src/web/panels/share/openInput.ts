@@ -277,7 +277,7 @@ function restoreAndVerify(run: SharedRun, from: SharedRunInfo['from'], stored = 
   const idle = from === 'file' ? idleAction(run) : null;
   // A link never has the text of a pasted deployment, so the audit's panel would be an empty form.
   const isPasted = run.view.panels.includes('yours') && run.config.servers.length > 0;
-  const panelNames = run.view.panels.filter((name) => name !== 'yours' && name !== 'learn'); // that list would hide the run
+  const panelNames = run.view.panels.filter((name) => name !== 'yours');
   const shared: SharedRunInfo = {
     from,
     rules: run.rules,

@@ -1,4 +1,4 @@
-// The radio buttons for the Redis version in the scenario dialog, with a note on what limits the choice. The
+// The switch for the Redis version in the catalogue, with a note on what limits the choice. The
 // dialog stays open, so that a scenario can be chosen next.
 import { useState } from 'react';
 import type { ConfigError } from '../../../engine/config';
@@ -34,10 +34,14 @@ export function VersionChoice() {
 
   return (
     <>
-      <fieldset className="world-versions" aria-describedby="version-help">
-        <legend>{comparison === 'twoWorlds' && !isInLesson ? texts.ofA : labels.page.version}</legend>
+      <div
+        className="segmented world-versions"
+        role="radiogroup"
+        aria-label={comparison === 'twoWorlds' && !isInLesson ? texts.ofA : labels.page.version}
+        aria-describedby="version-help"
+      >
         {versions.map((version) => (
-          <label key={version}>
+          <label key={version} data-checked={version === currentVersion}>
             <input
               type="radio"
               name="version"
@@ -46,18 +50,18 @@ export function VersionChoice() {
               disabled={isInLesson || !runsOn(preset, version)}
               onChange={() => choose(version)}
             />
-            {versionName(version)}
+            <span>{versionName(version)}</span>
           </label>
         ))}
-        {refused && (
-          <p className="refused" role="alert">
-            {trouble.configRefused(refused)}
-          </p>
-        )}
-        {changedActionCount > 0 && currentVersion && (
-          <p role="alert">{texts.changed(changedActionCount, versionName(currentVersion))}</p>
-        )}
-      </fieldset>
+      </div>
+      {refused && (
+        <p className="refused" role="alert">
+          {trouble.configRefused(refused)}
+        </p>
+      )}
+      {changedActionCount > 0 && currentVersion && (
+        <p role="alert">{texts.changed(changedActionCount, versionName(currentVersion))}</p>
+      )}
       <p className="muted" id="version-help" hidden={help === ''}>
         {help}
       </p>

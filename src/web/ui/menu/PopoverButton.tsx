@@ -13,14 +13,14 @@ interface Props {
   readonly children: ReactNode;
 }
 
-export function PopoverButton({ name, label, className = '', isDialog = false, children }: Props) {
+export function PopoverButton({ name, label, className, isDialog = false, children }: Props) {
   const id = useId();
   const [opener, setOpener] = useState<HTMLElement | null>(null);
   return (
     <>
       <button
         type="button"
-        className={`plain ${className}`}
+        className={className}
         aria-label={name}
         aria-haspopup={isDialog ? 'dialog' : 'menu'}
         aria-expanded={opener !== null}

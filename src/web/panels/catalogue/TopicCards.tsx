@@ -1,22 +1,26 @@
-// The catalogue of the scenario dialog and the Learn page: a card for each topic, and below them all lessons
-// in course order.
+// The catalogue's cards: one for each topic, with its lessons, puzzles and variants.
 import { useState } from 'react';
 import type { ReactNode } from 'react';
 import type { PresetName } from '../../../i18n';
 import { contentsOf } from '../../../i18n/topicContents';
-import { grouped } from '../../../lessons/order';
 import { isLabScenario } from '../../../runs/share/scenarios';
 import { articlePath, topics } from '../../../runs/share/topics';
 import type { Topic } from '../../../runs/share/topics';
 import { useStore } from '../../store';
 import { useHasArticles } from '../../ui/SiteLinks';
 import { useWords } from '../../ui/words';
-import { LessonItem, LessonEntryLink, useLessonEntries } from './lessonLinks';
-import type { LessonWithProgress } from './lessonLinks';
+import { LessonItem } from '../learn/lessonLinks';
+import type { LessonWithProgress } from '../learn/lessonLinks';
 import { openScenario } from '../act/openScenario';
-import { size, useThumbnailUrl } from '../catalogue/useThumbnailUrl';
+import { size, useThumbnailUrl } from './useThumbnailUrl';
 
-function ScenarioButton({ name, children }: { readonly name: PresetName; readonly children: ReactNode }) {
+export function ScenarioButton({
+  name,
+  children,
+}: {
+  readonly name: PresetName;
+  readonly children: ReactNode;
+}) {
   const isChosen = useStore(({ run }) => run?.preset === name);
   return (
     <button
@@ -46,10 +50,11 @@ function TopicCard({
   const [isOpen, setOpen] = useState(false);
   const hasTerminal = useStore(({ presenting }) => !presenting);
   const { name, scenario, variants, article } = topic;
+  const isCurrent = useStore(({ run }) => [scenario, ...variants].some((each) => each === run?.preset));
   const topicLessons = lessons.filter((entry) => topic.lessons.includes(entry.name));
   const doneCount = topicLessons.filter(({ steps }) => steps.every(Boolean)).length;
   return (
-    <li className="topic" data-open={isOpen}>
+    <li className="topic" data-open={isOpen} data-current={isCurrent}>
       <ScenarioButton name={scenario}>
         <img src={pictureOf(name)} alt="" {...size} />
         {texts.questions[name]}
@@ -85,47 +90,12 @@ function TopicCard({
   );
 }
 
-/**
- * The catalogue. `children` are shown beside the buttons for the tour and the first scenario. With
- * `isInCourse`, the list in course order starts expanded.
- */
-export function TopicCatalogue({
-  children,
-  isInCourse = false,
-}: {
-  readonly children?: ReactNode;
-  readonly isInCourse?: boolean;
-}) {
-  const { topics: texts, scenarios, learn } = useWords();
-  const lessons = useLessonEntries();
-  const tour = lessons.find(({ lesson }) => lesson.isTour);
+export function TopicCards({ lessons }: { readonly lessons: readonly LessonWithProgress[] }) {
   return (
-    <div className="catalogue">
-      <div className="catalogue-start">
-        {tour && <LessonEntryLink entry={tour}>{texts.tour}</LessonEntryLink>}
-        <ScenarioButton name="grow">{scenarios.grow.title}</ScenarioButton>
-        {children}
-      </div>
-      <ul className="topics">
-        {topics.map((topic) => (
-          <TopicCard key={topic.name} topic={topic} lessons={lessons} />
-        ))}
-      </ul>
-      <details className="course-order" open={isInCourse}>
-        <summary>{texts.course}</summary>
-        <div className="lessons">
-          {grouped(lessons).map(({ group, entries }) => (
-            <section key={group}>
-              <h2>{learn.groups[group]}</h2>
-              <ol className="lesson-items">
-                {entries.map((entry) => (
-                  <LessonItem key={entry.name} entry={entry} />
-                ))}
-              </ol>
-            </section>
-          ))}
-        </div>
-      </details>
-    </div>
+    <ul className="topics">
+      {topics.map((topic) => (
+        <TopicCard key={topic.name} topic={topic} lessons={lessons} />
+      ))}
+    </ul>
   );
 }

@@ -1,0 +1,17 @@
+// Handles the addresses `?lesson` and `?lesson=` with an unknown name.
+import { useEffect, useRef } from 'react';
+import type { Query } from '../../runs/share/query';
+import { useStore } from '../store';
+import { useDialogs } from '../ui/dialogs';
+
+/** Opens the catalogue if the first URL asked for a lesson, and the first run is none. It says why. */
+export function useCatalogueForUnknownLesson({ lesson }: Query): void {
+  const { current, open } = useDialogs();
+  const opened = useStore((state) => state.opened);
+  const isDecided = useRef(false);
+  useEffect(() => {
+    if (!opened || isDecided.current) return;
+    isDecided.current = true;
+    if (lesson !== null && !opened.world.lesson && current === null) open('worlds');
+  }, [opened, lesson, current, open]);
+}

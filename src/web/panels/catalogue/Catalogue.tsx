@@ -1,0 +1,144 @@
+// The catalogue: the one dialog that leads to every scenario, lesson and puzzle. It also has the choice of
+// version, and links for teachers and to the written pages.
+import { useEffect } from 'react';
+import { plainText } from '../../../lessons/format/markdown';
+import { grouped } from '../../../lessons/order';
+import { parseQuery } from '../../../runs/share/query';
+import { defaultPanelOf, useStore } from '../../store';
+import { ModalDialog } from '../../ui/ModalDialog';
+import { SiteLinks } from '../../ui/SiteLinks';
+import { useDialogs } from '../../ui/dialogs';
+import type { DialogName } from '../../ui/dialogs';
+import { useWords } from '../../ui/words';
+import { LessonEntryLink, LessonItem, openLessonEntry, useLessonEntries } from '../learn/lessonLinks';
+import type { LessonWithProgress } from '../learn/lessonLinks';
+import { VersionChoice } from '../worlds/VersionChoice';
+import { ScenarioButton, TopicCards } from './TopicCards';
+
+interface LessonsProps {
+  readonly lessons: readonly LessonWithProgress[];
+}
+
+/** Closes the dialog natively, which returns the focus to the button that opened it. */
+const closeCatalogue = (): void => document.querySelector<HTMLDialogElement>('dialog.worlds')?.close();
+
+/** Lets a presenter's clicker go on from a lesson to the next one, or back to the lesson. */
+function useLessonClicker(next: LessonWithProgress | undefined): void {
+  const isOn = useStore(({ presenting, opened }) => presenting && defaultPanelOf(opened?.world) === 'lesson');
+  useEffect(() => {
+    if (!isOn) return;
+    const onKey = (event: KeyboardEvent) => {
+      const isForward = event.key === 'PageDown' || event.key === 'ArrowRight';
+      if (event.repeat || (!isForward && event.key !== 'PageUp' && event.key !== 'ArrowLeft')) return;
+      event.preventDefault();
+      event.stopPropagation();
+      closeCatalogue();
+      if (isForward && next) openLessonEntry(next);
+    };
+    document.addEventListener('keydown', onKey);
+    return () => document.removeEventListener('keydown', onKey);
+  }, [isOn, next]);
+}
+
+/** A button that replaces the catalogue with another dialog, which then returns the focus in its place. */
+function DialogButton(props: {
+  readonly name: DialogName;
+  readonly label: string;
+  readonly isLink?: boolean;
+}) {
+  const { open } = useDialogs();
+  const onClick = () => {
+    closeCatalogue();
+    open(props.name);
+  };
+  return (
+    <button type="button" className={props.isLink ? 'link' : undefined} onClick={onClick}>
+      {props.label}
+    </button>
+  );
+}
+
+/** The ways to begin. The main button is the next lesson of a student, and otherwise the tour. */
+function StartRow({ lessons, next }: LessonsProps & { readonly next: LessonWithProgress | undefined }) {
+  const { topics, scenarios, learn, slotless } = useWords();
+  const tour = lessons.find(({ lesson }) => lesson.isTour);
+  const upNext = next !== tour && next;
+  return (
+    <div className="catalogue-start">
+      {upNext && (
+        <LessonEntryLink entry={upNext} className="button primary">
+          {learn.upNext(plainText(upNext.lesson.title))}
+        </LessonEntryLink>
+      )}
+      {tour && (
+        <LessonEntryLink entry={tour} className={upNext ? 'button' : 'button primary'}>
+          {topics.tour}
+        </LessonEntryLink>
+      )}
+      <ScenarioButton name="grow">{scenarios.grow.title}</ScenarioButton>
+      <DialogButton name="form" label={`${slotless.labels.own} …`} />
+      <VersionChoice />
+    </div>
+  );
+}
+
+function CourseOrder({ lessons, isOpen }: LessonsProps & { readonly isOpen: boolean }) {
+  const { topics, learn } = useWords();
+  return (
+    <details className="course-order" open={isOpen}>
+      <summary>{topics.course}</summary>
+      <div className="lessons">
+        {grouped(lessons).map(({ group, entries }) => (
+          <section key={group}>
+            <h3>{learn.groups[group]}</h3>
+            <ol className="lesson-items">
+              {entries.map((entry) => (
+                <LessonItem key={entry.name} entry={entry} />
+              ))}
+            </ol>
+          </section>
+        ))}
+      </div>
+    </details>
+  );
+}
+
+export function CatalogueDialog() {
+  const { topics, learn } = useWords();
+  const isPresenting = useStore(({ presenting }) => presenting);
+  const lessons = useLessonEntries();
+  const { lesson: requested } = parseQuery(location.search);
+  // Suggest the first unfinished lesson, starting from the one in the URL, or else from the last one that was
+  // begun.
+  const startIndex = lessons.findLastIndex(({ name, steps }) =>
+    requested ? name === requested : steps.includes(true),
+  );
+  const next = [...lessons.slice(Math.max(0, startIndex)), ...lessons].find(({ steps }) =>
+    steps.includes(false),
+  );
+  useLessonClicker(next);
+  useEffect(() => {
+    addEventListener('popstate', closeCatalogue); // it would hide the page that Back leads to
+    return () => removeEventListener('popstate', closeCatalogue);
+  }, []);
+  return (
+    <ModalDialog title={topics.title} className="worlds">
+      <div className="catalogue">
+        {requested && startIndex < 0 && (
+          <p className="refused" role="alert">
+            {learn.noLesson(requested)}
+          </p>
+        )}
+        <StartRow lessons={lessons} next={next} />
+        <TopicCards lessons={lessons} />
+        <CourseOrder lessons={lessons} isOpen={Boolean(requested) || startIndex >= 0} />
+        <ul className="site-links">
+          <li>
+            <DialogButton name="class" label={learn.forTeachers} isLink />
+          </li>
+          {!isPresenting && <SiteLinks />}
+        </ul>
+      </div>
+    </ModalDialog>
+  );
+}

@@ -1,0 +1,38 @@
+// The button that opens the catalogue, in the header and in Present.
+import { presetNamed } from '../../../runs/share/presets';
+import { topics } from '../../../runs/share/topics';
+import { useStore } from '../../store';
+import { useDialogs } from '../../ui/dialogs';
+import { useIsServed } from '../../ui/runStatus';
+import { useWords } from '../../ui/words';
+
+/** Returns the question of the topic whose main scenario is open, or else the name of what runs. */
+function useRunTitle(): string {
+  const words = useWords();
+  const name = useStore(({ run }) => presetNamed(run?.preset ?? '')?.name);
+  const isInLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
+  const topic = topics.find(({ scenario }) => scenario === name);
+  if (useIsServed()) return 'hashslot serve';
+  if (topic) return words.topics.questions[topic.name];
+  if (name) return words.scenarios[name].title;
+  return isInLesson ? words.labels.page.scenario : words.labels.own;
+}
+
+/** Shows what runs now. The header of a phone shows only the word "Topics". */
+export function CatalogueButton({ className }: { readonly className: string }) {
+  const { topics: label } = useWords().labels.page;
+  const { open } = useDialogs();
+  const title = useRunTitle();
+  return (
+    <button
+      type="button"
+      className={`has-arrow ${className}`}
+      aria-haspopup="dialog"
+      aria-label={`${label}: ${title}`}
+      onClick={() => open('worlds')}
+    >
+      <span className="wide-label">{title}</span>
+      <span className="narrow-label">{label}</span>
+    </button>
+  );
+}
