@@ -25,7 +25,7 @@ export const learn: LearnTexts = {
       toggle: (names) => `Tap ${oneOf(names)} to kill it, or to bring it back.`,
       menu: (names) => `Tap ${oneOf(names)} to choose a move.`,
     },
-    wait: (seconds) => `After each move, ${seconds} s pass.`,
+    wait: (seconds) => `After each move, ${seconds}\u00a0s pass.`,
     noneAt: (server) => `${server} has no move now.`,
     next: 'Next puzzle',
     noMoves: 'No moves are left.',
