@@ -148,8 +148,9 @@ export interface KeyTexts {
   readonly field: {
     readonly name: string;
     readonly hint: string;
-    /** The short hint for the key field, used where the field is narrow. */
-    readonly shortHint: string;
+    /** The buttons that show and hide the key field on a phone. */
+    readonly open: string;
+    readonly close: string;
     readonly following: (key: string) => string;
     readonly stop: (key: string) => string;
     readonly waiting: string;

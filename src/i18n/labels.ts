@@ -33,6 +33,7 @@ export interface Labels {
     readonly menu: string;
     readonly panelWidth: string;
     readonly drawer: string;
+    readonly enlargeDrawer: string;
     /** The message in place of something that could not be loaded. */
     readonly missing: string;
     readonly missingPiece: (piece: string) => string;

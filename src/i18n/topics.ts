@@ -27,6 +27,7 @@ export interface TopicTexts {
   readonly title: string;
   readonly questions: Readonly<Record<TopicName, string>>;
   readonly next: (question: string) => string;
+  readonly nextQuestion: string;
   readonly tour: string;
   readonly course: string;
   readonly counts: Readonly<Record<'lessons' | 'puzzles' | 'variants', (count: number) => string>>;

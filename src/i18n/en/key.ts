@@ -57,7 +57,8 @@ export const key: KeyTexts = {
   field: {
     name: 'Try a key or a command',
     hint: 'Try a key: SET name Ada',
-    shortHint: 'Try a key',
+    open: 'Type',
+    close: 'Done',
     following: (name) => `Following ${name}`,
     stop: (name) => `Stop following ${name}`,
     waiting: 'No reply yet',

@@ -33,6 +33,7 @@ export const labels: Labels = {
     menu: 'Menu',
     panelWidth: 'Width of the panel',
     drawer: 'Story and tools',
+    enlargeDrawer: 'Enlarge the panel',
     missing: 'This could not be loaded.',
     missingPiece: (piece) => `${piece} could not be loaded.`,
     failed: 'This did not work because of an error in Hashslot. Your run is unchanged.',

@@ -19,6 +19,7 @@ export const topics: TopicTexts = {
     operations: 'What keeps a cluster running?',
   },
   next: (question) => `Next: ${question}`,
+  nextQuestion: 'Next question',
   tour: 'The 3-minute tour',
   course: 'The course in order',
   counts: {

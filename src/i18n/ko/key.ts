@@ -61,7 +61,8 @@ export const key: KeyTexts = {
   field: {
     name: '키 또는 명령 입력',
     hint: '키 입력: SET name Ada',
-    shortHint: '키 입력',
+    open: '입력',
+    close: '완료',
     following: (name) => `${name} 키 추적 중`,
     stop: (name) => `${name} 키 추적 중지`,
     waiting: '응답 대기 중',

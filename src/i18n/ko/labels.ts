@@ -34,6 +34,7 @@ export const labels: Labels = {
     menu: '메뉴',
     panelWidth: '패널 너비',
     drawer: '이벤트와 도구',
+    enlargeDrawer: '패널 크게 보기',
     missing: '불러오지 못했습니다.',
     missingPiece: (piece) => `${josa(piece, '을/를')} 불러오지 못했습니다.`,
     failed: 'Hashslot 오류로 처리하지 못했습니다. 현재 실행은 그대로 유지됩니다.',

@@ -18,6 +18,7 @@ export const topics: TopicTexts = {
     operations: '클러스터를 멈추지 않고 운영하려면?',
   },
   next: (question) => `다음: ${question}`,
+  nextQuestion: '다음 질문',
   tour: '3분 투어',
   course: '전체 과정 순서대로 보기',
   counts: { lessons: (n) => `레슨 ${n}개`, puzzles: (n) => `퍼즐 ${n}개`, variants: (n) => `변형 ${n}개` },

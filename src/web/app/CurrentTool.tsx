@@ -2,7 +2,6 @@
 import type { ComponentType } from 'react';
 import type { Panel, LazyModuleName } from '../store';
 import { LoadError } from '../ui/LoadError';
-import { useOpenDrawer } from '../ui/openDrawer';
 import { lazyComponent } from '../ui/lazyComponent';
 
 /** A panel that opens as a tool, in place of the story. */
@@ -28,7 +27,6 @@ const toolComponents: Readonly<Record<ToolPanelName, ReturnType<typeof lazyCompo
 };
 
 export function CurrentTool({ tool }: { readonly tool: ToolPanelName }) {
-  useOpenDrawer(['writes', 'figures'].includes(tool)); // the other tools need the ring
   const Tool = toolComponents[tool];
   return <Tool />;
 }

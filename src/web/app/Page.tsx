@@ -1,13 +1,19 @@
 // The root component of index.html. It shows either the playground (header, scene, side panel, time bar) or
 // the lessons, and the open dialog.
-import { useEffect, useMemo } from 'react';
+import { useEffect, useMemo, useState } from 'react';
 import type { CSSProperties, MouseEvent } from 'react';
 import type { QueryProblem } from '../../runs/share/query';
 import { controls, defaultPanelOf, openPanelOf, useStore } from '../store';
 import type { State } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
-import { useIsDrawerOpen, useIsPanelWide } from '../store/drawer';
+import { useIsPanelWide } from '../store/drawer';
+import { openDrawer, useDrawerPosition, useShownPanel } from './drawerState';
+import { PhoneBar } from './PhoneBar';
+import { useHeightAboveKeyboard } from './useKeyboardViewport';
+import { StageControls, useHasViews } from '../panels/scene/StageControls';
+import { TourLink } from '../panels/scene/TourLink';
+import { ViewSelect } from '../panels/sequence';
 import { usePanelWidth } from './PanelSplitter';
 import { PrerenderedTourStep } from './PrerenderedTourStep';
 import { Header } from './Header';
@@ -16,7 +22,7 @@ import { useShortcuts } from '../ui/shortcuts';
 import { lazyComponent } from '../ui/lazyComponent';
 import { PageNotices } from './Offline';
 import type { StartupResult } from './startup';
-import { SidePanel, useShownPanel } from './SidePanel';
+import { SidePanel } from './SidePanel';
 import { Scene } from '../panels/scene/Scene';
 import { TrafficRow, useHasTraffic } from '../panels/scene/TrafficRow';
 import { Transport } from '../panels/time/Transport';
@@ -57,7 +63,7 @@ const ComparedScene = lazyComponent(() => importComparison().then((module) => mo
  */
 function skipToPanel(event: MouseEvent): void {
   event.preventDefault();
-  document.getElementById('panel')?.focus();
+  openDrawer();
 }
 
 /** The notices about a run of `hashslot serve`, if the page shows one or was asked for one. */
@@ -83,38 +89,40 @@ function usePageKeys(): void {
   );
 }
 
+/** Returns the attributes by which the style sheets lay out the page. */
+function usePageAttributes(isKeyFieldOpen: boolean) {
+  const panel = useShownPanel();
+  const drawer = useDrawerPosition();
+  const isTyping = drawer === 'closed' ? isKeyFieldOpen : drawer !== null && panel === 'terminal';
+  const height = useHeightAboveKeyboard(isTyping);
+  return {
+    'data-prefers-key-field': useStore(({ run }) => scenarioNamed(run?.preset)?.prefersKeyField === true),
+    'data-beside': panel,
+    'data-typing': panel === 'terminal',
+    'data-keyboard': height !== null,
+    'data-behind': useLagText(() => '') !== null,
+    'data-computing': useReplayProgress() !== null,
+    'data-programs': useHasRealClients(),
+    'data-drawer': drawer ?? undefined,
+    'data-wide': useIsPanelWide(),
+    'data-presenting': useStore((state) => state.presenting),
+    'data-view': useStore((state) => state.view),
+    'data-compared-in': useStore((state) => (state.comparing ? shownView(state) : undefined)),
+    style: { '--chosen': `${usePanelWidth()}px`, height: height ?? undefined } as CSSProperties,
+  };
+}
+
 function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
   const { labels } = useWords();
   const comparing = useStore((state) => state.comparing);
   const presenting = useStore((state) => state.presenting);
-  const view = useStore((state) => state.view);
-  const shown = useStore(shownView);
-  const prefersKeyField = useStore(({ run }) => scenarioNamed(run?.preset)?.prefersKeyField === true);
-  const panel = useShownPanel();
-  const width = usePanelWidth();
-  const isDrawerOpen = useIsDrawerOpen();
-  const isWide = useIsPanelWide();
-  const isBehind = useLagText(() => '') !== null;
-  const isComputing = useReplayProgress() !== null;
-  const hasPrograms = useHasRealClients();
+  const drawer = useDrawerPosition();
   const hasTraffic = useHasTraffic();
+  const hasViews = useHasViews();
+  const [isKeyFieldOpen, setKeyFieldOpen] = useState(false);
   usePageKeys();
   return (
-    <div
-      className="page"
-      data-prefers-key-field={prefersKeyField}
-      data-beside={panel}
-      data-typing={panel === 'terminal'}
-      data-behind={isBehind}
-      data-computing={isComputing}
-      data-programs={hasPrograms}
-      data-drawer={isDrawerOpen}
-      data-wide={isWide}
-      data-presenting={presenting}
-      data-view={view}
-      data-compared-in={comparing ? shown : undefined}
-      style={{ '--chosen': `${width}px` } as CSSProperties}
-    >
+    <div className="page" {...usePageAttributes(isKeyFieldOpen)}>
       <a className="skip" href="#panel" onClick={skipToPanel}>
         {labels.page.skipToStory}
       </a>
@@ -125,12 +133,17 @@ function Playground({ fallen }: { readonly fallen: readonly QueryProblem[] }) {
         data-comparing={comparing}
         data-traffic={hasTraffic}
       >
-        <Scene fallen={fallen} name={comparing ? <MainWorldHeading /> : <ServedRow />} field={!presenting} />
+        <Scene fallen={fallen} name={comparing ? <MainWorldHeading /> : <ServedRow />} />
         {comparing && <ComparedScene />}
         <TrafficRow />
+        {drawer === null && !presenting && <StageControls />}
+        <TourLink />
       </main>
+      {drawer === 'closed' && !presenting && (
+        <PhoneBar isTyping={isKeyFieldOpen} onTyping={setKeyFieldOpen} />
+      )}
       <SidePanel />
-      <Transport />
+      <Transport>{drawer !== null && hasViews && !presenting && <ViewSelect />}</Transport>
       {/* Last, so that the keyboard reaches the scene and its button first. */}
       <Header />
       <Announcer />

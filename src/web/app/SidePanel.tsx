@@ -1,13 +1,15 @@
 // The side panel beside the scene. It shows the story, the settings, the details of the selection, or a tool.
+// On a phone it is a drawer, which has the terminal among its tabs.
 import { useMenu } from '../store/menu';
 import { useEffect, useLayoutEffect, useRef } from 'react';
 import type { KeyboardEvent } from 'react';
-import { controls, front, defaultPanelOf, openPanelOf, useStore } from '../store';
-import type { Panel as PanelName, Tool } from '../store';
+import { controls, front, useStore } from '../store';
+import type { Panel as PanelName } from '../store';
 import { parseLinkOrMessage } from '../../story/state/selectionNames';
 import { Counters } from '../panels/story/Counters';
 import { DrawerHandle } from './DrawerHandle';
-import { setDrawerOpen, useIsDrawerOpen } from '../store/drawer';
+import { closeDrawer, useDrawerPosition, useHasGuide, useHasSettings, useShownPanel } from './drawerState';
+import { setDrawerOpen } from '../store/drawer';
 import { useLessonStepDisplay } from '../store/lessonStepDisplay';
 import { useChosenRun } from '../store/chosenRun';
 import { ErrorBoundary, lazyComponent } from '../ui/lazyComponent';
@@ -15,7 +17,8 @@ import { RunStoresContext } from '../ui/runStores';
 import { PanelSplitter } from './PanelSplitter';
 import { KeptRunBanner } from '../panels/time/KeptRunBanner';
 import { CurrentTool, PlaygroundTask } from './CurrentTool';
-import { Guide, useIsGuideDisplaced } from '../panels/story/Guide';
+import type { ToolPanelName } from './CurrentTool';
+import { Guide } from '../panels/story/Guide';
 import { Story } from '../panels/story/Story';
 import { useWords } from '../ui/words';
 
@@ -44,30 +47,27 @@ interface TabsProps {
    * would give the cause away.
    */
   readonly home: 'story' | 'lesson';
+  readonly isDrawer: boolean;
 }
 
-/**
- * Whether the Settings tab is shown. It is not in a lesson's task, which has its own controls, in the lab,
- * whose servers read the user's files, or beside an audit's verdict.
- */
-const useHasSettings = (): boolean =>
-  useStore(
-    ({ opened, run, verdict }) => defaultPanelOf(opened?.world) === 'story' && !run?.config.lab && !verdict,
-  );
-
-function Tabs({ shown, home }: TabsProps) {
+function Tabs({ shown, home, isDrawer }: TabsProps) {
   const { labels } = useWords();
-  const names = useHasSettings() ? ([home, 'settings', 'details'] as const) : ([home, 'details'] as const);
+  const names = [home, useHasSettings() && 'settings', 'details', isDrawer && 'terminal'] as const;
+  const tabs = names.filter((name) => name !== false);
+  const show = (name: PanelName) => {
+    setDrawerOpen(isDrawer); // so that it stays open for the story
+    controls.showPanel(name);
+  };
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key !== 'ArrowLeft' && event.key !== 'ArrowRight') return;
-    const at = names.findIndex((name) => name === shown) + (event.key === 'ArrowLeft' ? -1 : 1);
-    const next = names.at(at % names.length) ?? home;
-    controls.showPanel(next);
+    const at = tabs.findIndex((name) => name === shown) + (event.key === 'ArrowLeft' ? -1 : 1);
+    const next = tabs.at(at % tabs.length) ?? home;
+    show(next);
     document.getElementById(`tab-${next}`)?.focus();
   };
   return (
-    <div className="tabs" role="tablist" aria-label={labels.tabs.name}>
-      {names.map((name) => (
+    <div className="tabs segmented" role="tablist" aria-label={labels.tabs.name}>
+      {tabs.map((name) => (
         <button
           key={name}
           type="button"
@@ -76,42 +76,48 @@ function Tabs({ shown, home }: TabsProps) {
           aria-selected={shown === name}
           aria-controls="panel"
           tabIndex={shown === name ? 0 : -1}
-          onClick={() => controls.showPanel(name)}
+          onClick={() => show(name)}
           onKeyDown={onKeyDown}
         >
-          {labels.tabs[name]}
+          {name === 'terminal' ? labels.tools.terminal : labels.tabs[name]}
         </button>
       ))}
     </div>
   );
 }
 
-function ToolHeader({ tool, home }: { readonly tool: Tool | 'yours' } & Pick<TabsProps, 'home'>) {
+const isTool = (panel: PanelName): panel is ToolPanelName =>
+  !['story', 'settings', 'details', 'lesson'].includes(panel);
+
+const isTab = ({ shown, isDrawer }: TabsProps): boolean =>
+  !isTool(shown) || (isDrawer && shown === 'terminal');
+
+/** The tabs or a tool's name, and the button that closes a tool or a phone's drawer. */
+function PanelHeader(props: TabsProps) {
+  const { shown, home, isDrawer } = props;
   const { labels } = useWords();
+  const mayClose = (useHasGuide() && isDrawer) || isTool(shown);
   return (
-    <header className="tool-head">
-      {tool === 'yours' && <YourClusterTabs />}
-      <h2 id="tool-name">{tool === 'yours' ? labels.page[tool] : labels.tools[tool]}</h2>
-      <button
-        type="button"
-        className="quiet"
-        aria-label={labels.page.close}
-        onClick={() => controls.showPanel(home)}
-      >
-        ✕
-      </button>
+    <header className={isTool(shown) ? 'panel-head tool-head' : 'panel-head'}>
+      {isTab(props) && <Tabs {...props} />}
+      {shown === 'yours' && <YourClusterTabs />}
+      {isTool(shown) && (
+        <h2 id="tool-name" className={isTab(props) ? 'unseen' : undefined}>
+          {shown === 'yours' ? labels.page[shown] : labels.tools[shown]}
+        </h2>
+      )}
+      {mayClose && (
+        <button
+          type="button"
+          className="quiet"
+          aria-label={labels.page.close}
+          onClick={() => closeDrawer(home)}
+        >
+          ✕
+        </button>
+      )}
     </header>
   );
-}
-
-/**
- * Returns what the side panel shows. It falls back to the story if Settings is unavailable, and for lessons,
- * which are pages of their own.
- */
-export function useShownPanel(): Exclude<PanelName, 'lesson'> {
-  const chosen = useStore(({ settings }) => openPanelOf(settings));
-  const hasSettings = useHasSettings();
-  return chosen === 'lesson' || (chosen === 'settings' && !hasSettings) ? 'story' : chosen;
 }
 
 /**
@@ -125,13 +131,46 @@ function useOpenDetailsOnSelect(): void {
   }, [picked]);
 }
 
-function FixedGuide({ hasStep }: { readonly hasStep: boolean }) {
+function PanelContent({ shown, hasGuide }: { readonly shown: PanelName; readonly hasGuide: boolean }) {
+  const comparing = useStore((state) => state.comparing);
+  const stores = useChosenRun();
+  if (isTool(shown))
+    return (
+      <>
+        {comparing && shown === 'terminal' && <ComparedRunSwitch isTerminal />}
+        <RunStoresContext value={shown === 'terminal' ? stores : front}>
+          <CurrentTool tool={shown} />
+        </RunStoresContext>
+      </>
+    );
   return (
-    <RunStoresContext value={useChosenRun()}>
-      <ErrorBoundary>
-        <Guide hasStep={hasStep} />
-      </ErrorBoundary>
-    </RunStoresContext>
+    <>
+      {comparing && <ComparedRunSwitch />}
+      <RunStoresContext value={stores}>
+        <ErrorBoundary>{shown === 'story' && <Story>{hasGuide && <Guide />}</Story>}</ErrorBoundary>
+        {shown === 'settings' && <SettingsTab />}
+        {shown === 'details' && <Details />}
+      </RunStoresContext>
+    </>
+  );
+}
+
+/** The counters and the guide, which stay in sight at the foot of the panel. */
+function PanelFoot({ shown, hasGuide }: { readonly shown: PanelName; readonly hasGuide: boolean }) {
+  const comparing = useStore((state) => state.comparing);
+  const stores = useChosenRun();
+  return (
+    <div className="panel-foot">
+      <KeptRunBanner />
+      {comparing ? shown !== 'compare' && <ComparisonSummary /> : shown !== 'yours' && <Counters />}
+      {hasGuide && shown !== 'yours' && (
+        <RunStoresContext value={stores}>
+          <ErrorBoundary>
+            <Guide hasStep={shown !== 'story'} />
+          </ErrorBoundary>
+        </RunStoresContext>
+      )}
+    </div>
   );
 }
 
@@ -140,53 +179,31 @@ export function SidePanel() {
   const shown = useShownPanel();
   const inLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const comparing = useStore((state) => state.comparing);
-  const open = useIsDrawerOpen();
-  const stores = useChosenRun();
-  const hasGuide = useStore(({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict);
-  const isGuideInStory = (useIsGuideDisplaced() || !hasGuide) && shown === 'story';
+  const drawer = useDrawerPosition();
+  const isClosed = drawer === 'closed'; // the phone's bar then has the counters and the main button
+  const isGuideAtFoot = useHasGuide() && drawer === null;
+  const header = { shown, home, isDrawer: drawer !== null } as const;
   useOpenDetailsOnSelect();
-  const aside = useRef<HTMLElement>(null);
+  const panel = useRef<HTMLDivElement>(null);
   useLayoutEffect(() => {
-    if (shown === 'story') return; // the story sets its own scroll position
-    // On a phone the whole drawer scrolls.
-    for (const element of [aside.current, aside.current?.querySelector('.panel')]) element?.scrollTo(0, 0);
+    if (shown !== 'story') panel.current?.scrollTo(0, 0); // the story sets its own scroll position
   }, [shown]);
-  const isTool = shown !== 'story' && shown !== 'settings' && shown !== 'details';
   return (
-    <aside ref={aside} className="panels" data-panel={shown} data-comparing={comparing} data-open={open}>
-      <PanelSplitter />
-      <DrawerHandle open={open} onMove={setDrawerOpen} />
-      {!isTool && <Tabs shown={shown} home={home} />}
-      {isTool && <ToolHeader tool={shown} home={home} />}
+    <aside className="panels" data-panel={shown} data-comparing={comparing} data-open={!isClosed}>
+      {drawer === null ? <PanelSplitter /> : <DrawerHandle onClose={() => closeDrawer(home)} />}
+      <PanelHeader {...header} />
       <div
+        ref={panel}
         className="panel"
         id="panel"
         tabIndex={-1}
-        role={isTool ? 'region' : 'tabpanel'}
-        aria-labelledby={isTool ? 'tool-name' : `tab-${shown}`}
+        role={isTab(header) ? 'tabpanel' : 'region'}
+        aria-labelledby={isTab(header) ? `tab-${shown}` : 'tool-name'}
       >
-        {comparing && shown === 'terminal' && <ComparedRunSwitch isTerminal />}
-        {isTool ? (
-          <RunStoresContext value={shown === 'terminal' ? stores : front}>
-            <CurrentTool tool={shown} />
-          </RunStoresContext>
-        ) : (
-          <>
-            {comparing && <ComparedRunSwitch />}
-            <RunStoresContext value={stores}>
-              <ErrorBoundary>
-                {shown === 'story' && <Story>{isGuideInStory && <Guide />}</Story>}
-              </ErrorBoundary>
-              {shown === 'settings' && <SettingsTab />}
-              {shown === 'details' && <Details />}
-            </RunStoresContext>
-          </>
-        )}
+        <PanelContent shown={shown} hasGuide={!isGuideAtFoot && !isClosed} />
       </div>
-      {hasGuide && !isGuideInStory && shown !== 'yours' && <FixedGuide hasStep={shown !== 'story'} />}
       {inLesson && <PlaygroundTask />}
-      <KeptRunBanner />
-      {comparing ? shown !== 'compare' && <ComparisonSummary /> : shown !== 'yours' && <Counters />}
+      {!isClosed && <PanelFoot shown={shown} hasGuide={isGuideAtFoot} />}
     </aside>
   );
 }

@@ -98,7 +98,7 @@ export function showFirstScreen(
   root.append(screen.content.cloneNode(true));
   const find = (selector: string) => root.querySelector<HTMLElement>(selector);
   find('.page')?.style.setProperty('--chosen', `${panelWidth}px`);
-  const [stage, box, button, tourLink] = ['.first-stage', '.scene', 'button', '.tour-door'].map(find);
+  const [stage, button, tourLink] = ['.first-stage', 'button', '.tour-door'].map(find);
   const sentence = { headline: find('.headline'), line: find('.quiet') };
   tourLink?.setAttribute('href', `?tour${location.search.replace('?', '&')}`);
   const kept = new URLSearchParams(location.search);
@@ -116,11 +116,7 @@ export function showFirstScreen(
     tourLink?.remove();
     draw();
   });
-  if (!stage || !box) return;
-  new ResizeObserver(() => {
-    box.dataset['narrow'] = String(box.clientWidth < 760); // as in diagram/controlCorners.ts
-    if (box.isConnected) draw();
-  }).observe(box);
+  if (stage) new ResizeObserver(() => stage.closest('.first') && draw()).observe(stage);
 }
 
 /** Shows the prerendered picture whose size fits the stage best, and positions the Kill button on it. */

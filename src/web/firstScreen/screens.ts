@@ -37,12 +37,12 @@ export const KILL_TARGET = 'n1';
  * a large laptop.
  */
 const stageSizes = [
-  { width: 360, height: 310 },
-  { width: 390, height: 340 },
+  { width: 375, height: 370 },
+  { width: 390, height: 548 },
   { width: 720, height: 432 },
-  { width: 900, height: 490 },
-  { width: 820, height: 630 },
-  { width: 1060, height: 670 },
+  { width: 940, height: 470 },
+  { width: 820, height: 520 },
+  { width: 1059, height: 626 },
 ];
 
 /** The URL parameters that change how a run is played or shown, but not its first picture. */

@@ -62,11 +62,12 @@ function pictureTemplate(name: keyof Moments, moment: Moment, size: Size, words:
  */
 function pageSkeleton(page: Page, { headline, line }: HeadlineText, stage: string, tourLink = ''): string {
   const sentence = `<div class="sentence"><p class="headline">${escapeHtml(headline)}</p><p class="quiet">${escapeHtml(line)}</p></div>`;
-  const field = page === 'index' ? `<div class="key-field"></div>${tourLink}` : '';
-  const scene = `<div class="scene">${sentence}<div class="stage-frame">${stage}</div>${field}</div>`;
+  const scene = `<div class="scene">${sentence}<div class="stage-frame">${stage}</div></div>`;
   if (page === 'embed') return `<main class="embed first">${scene}<div class="transport"></div></main>`;
   const header = '<header class="header"><h1 class="logo">hash<span>slot</span></h1></header>';
-  return `<div class="page first">${header}<main class="main" data-comparing="false">${scene}</main><div class="panels"></div><div class="transport"></div></div>`;
+  const main = `<main class="main" data-comparing="false">${scene}<div class="stage-controls"></div>${tourLink}</main>`;
+  const rest = '<div class="phone-bar"></div><div class="panels"></div><div class="transport"></div>';
+  return `<div class="page first" data-presenting="false" data-drawer="closed">${header}${main}${rest}</div>`;
 }
 
 function clusterScreen(page: Page, { cluster, killed }: Moments, words: Catalogue): string {

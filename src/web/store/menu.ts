@@ -18,8 +18,13 @@ export const openMenu = (target: MenuTarget, at: Point): void =>
 
 export const closeMenu = (): void => useMenu.setState(null, true);
 
-/** Opens the menu of a "+" button, or closes it if it is open. */
-export function toggleAddMenu({ currentTarget }: { readonly currentTarget: Element }): void {
-  if (useMenu.getState()?.target.kind === 'add') closeMenu();
-  else useMenu.setState({ target: { kind: 'add' }, at: null, opener: currentTarget }, true);
-}
+/** Returns a button's click handler, which opens this menu at the button, or closes it if it is open. */
+const menuToggleOf =
+  (kind: 'add' | 'world') =>
+  ({ currentTarget }: { readonly currentTarget: Element }): void => {
+    if (useMenu.getState()?.target.kind === kind) closeMenu();
+    else useMenu.setState({ target: { kind }, at: null, opener: currentTarget }, true);
+  };
+
+export const toggleAddMenu = menuToggleOf('add');
+export const toggleWorldMenu = menuToggleOf('world');

@@ -15,6 +15,8 @@ import { BesideNode } from './BesideNode';
 import { performOffer } from './performOffer';
 import { NodeMenu } from './NodeMenu';
 import { nextActions } from '../../../story/offers/nextActions';
+import type { NextActionState, StageButton } from '../../../story/offers/nextActions';
+import { useIsPhoneLayout } from '../../ui/phoneLayout';
 import { isLoadOffer } from '../../../story/offers/offer';
 import { offerText } from '../../../story/offers/offerText';
 import { useNextActionState } from './useNextActionState';
@@ -53,7 +55,19 @@ const withFullCards = (
   ],
 });
 
-/** Shows the suggested button on the stage. The sequence diagram has no layout, so there the button is in a corner. */
+/** Returns the action that belongs beside a node now, usually a kill, or null. */
+export function useStageSuggestion(state: NextActionState, hasStory: boolean): StageButton | null {
+  const hasOtherGuide = useStore(
+    ({ opened, verdict, presenting }) =>
+      defaultPanelOf(opened?.world) === 'lesson' || verdict !== null || presenting,
+  );
+  return nextActions(state, { place: 'stage', hasStory, hasOtherGuide });
+}
+
+/**
+ * Shows the suggested button on the stage, except in a phone's playground. The sequence diagram has no layout,
+ * so there the button is in a corner.
+ */
 export function SuggestedActionButton({
   layout,
   hasStory,
@@ -63,12 +77,9 @@ export function SuggestedActionButton({
 }) {
   const { offers: texts } = useWords();
   const state = useNextActionState();
-  const hasOtherGuide = useStore(
-    ({ opened, verdict, presenting }) =>
-      defaultPanelOf(opened?.world) === 'lesson' || verdict !== null || presenting,
-  );
-  const suggestion = nextActions(state, { place: 'stage', hasStory, hasOtherGuide });
-  if (!suggestion) return null;
+  const suggestion = useStageSuggestion(state, hasStory);
+  const isInPhoneBar = useIsPhoneLayout() && hasStory;
+  if (!suggestion || isInPhoneBar) return null;
   const { offer, node, isKill } = suggestion;
   const { context } = state;
   const button = (

@@ -4,6 +4,8 @@ import { beside, controls, front } from '../../store';
 import type { RunStores } from '../../store';
 import { chooseRun, useChosenRun } from '../../store/chosenRun';
 import { RunStoresContext } from '../../ui/runStores';
+import { Counters, useHasCounted } from '../story/Counters';
+import { LatestStep } from '../story/Guide';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
 import { ComparedMetricCell, useCostMetrics } from './ComparisonMetrics';
@@ -70,9 +72,30 @@ export function ComparisonSummary() {
         </tbody>
       </table>
       <WhyDifferent />
-      <button type="button" className="quiet" onClick={controls.stopComparing}>
+      <button type="button" className="link" onClick={controls.stopComparing}>
         {texts.stop}
       </button>
+    </div>
+  );
+}
+
+function WorldCounters({ stores }: { readonly stores: RunStores }) {
+  return (
+    <div className="world-counters">
+      <WorldLetter of={stores} /> {useHasCounted() ? <Counters /> : <LatestStep />}
+    </div>
+  );
+}
+
+/** A line for each world with its counters or its latest step, for the foot of a phone. */
+export function ComparedCounters() {
+  return (
+    <div>
+      {bothStores.map((stores, at) => (
+        <RunStoresContext key={at} value={stores}>
+          <WorldCounters stores={stores} />
+        </RunStoresContext>
+      ))}
     </div>
   );
 }

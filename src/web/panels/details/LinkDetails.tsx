@@ -7,7 +7,6 @@ import { linkName } from '../../../story/state/selectionNames';
 import { linkCutOf } from '../../../story/headline/details';
 import { FoldableSection } from '../../ui/FoldableSection';
 import { useQuery } from '../../ui/useQuery';
-import { useOpenDrawer } from '../../ui/openDrawer';
 import { useWords } from '../../ui/words';
 import { WireSection } from './WireSection';
 
@@ -156,7 +155,6 @@ function Connections({ link: { connections } }: { readonly link: SeenLink }) {
 export function LinkDetails({ ends }: { readonly ends: LinkEnds }) {
   const { says, link: texts, sections } = useWords().details;
   const link = useQuery({ kind: 'links', of: ends })?.links[0];
-  useOpenDrawer();
   if (!link) return <h2>{ends.join(' ↔ ')}</h2>;
   return (
     <>

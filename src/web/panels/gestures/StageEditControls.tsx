@@ -1,16 +1,22 @@
-// Renders the controls that change the world from the stage, as far as they are allowed: the "+" button,
-// dragging slots and replicas, and drawing a cut. Present has only the cut here, since its bar has a "+".
+// Renders the controls that change the world from the stage, as far as they are allowed: dragging slots and
+// replicas, drawing a cut, and in a figure the "+" button. The playground has its "+" below the stage.
 import { CutLine } from './CutLine';
-import { toggleAddMenu } from '../../store/menu';
 import { addButtonOn } from '../../../scene/diagram/layout';
 import type { Layout } from '../../../scene/diagram/layout';
-import { defaultPanelOf, useStore } from '../../store';
+import { useStore } from '../../store';
 import { useWords } from '../../ui/words';
 import { focusNextSteps } from '../../ui/focus';
 import { performAndFocus } from '../act/performOffer';
 import { DragOverlay } from './DragOverlay';
 
-function AddServerButton({ layout, hasMenus }: Omit<Props, 'acts'>) {
+export const PlusIcon = () => (
+  <svg viewBox="0 0 32 32" aria-hidden="true">
+    <circle cx="16" cy="16" r="15.5" />
+    <path d="M10 16h12M16 10v12" />
+  </svg>
+);
+
+function AddServerButton({ layout }: Pick<Props, 'layout'>) {
   const { add } = useWords().gestures;
   const { x, y } = addButtonOn(layout);
   return (
@@ -20,28 +26,24 @@ function AddServerButton({ layout, hasMenus }: Omit<Props, 'acts'>) {
       style={{ left: x, top: y }}
       aria-label={add}
       title={add}
-      aria-haspopup={hasMenus ? 'menu' : undefined}
-      onClick={hasMenus ? toggleAddMenu : () => performAndFocus([{ type: 'add' }], focusNextSteps)}
+      onClick={() => performAndFocus([{ type: 'add' }], focusNextSteps)}
     >
-      <svg viewBox="0 0 32 32" aria-hidden="true">
-        <circle cx="16" cy="16" r="15.5" />
-        <path d="M10 16h12M16 10v12" />
-      </svg>
+      <PlusIcon />
     </button>
   );
 }
 
 interface Props {
   readonly layout: Layout;
-  /** Whether the stage has menus. Then "+" asks what to add, and a drag across empty space draws a cut. */
+  /** Whether the stage has menus. Then a drag across empty space draws a cut. */
   readonly hasMenus?: boolean;
+  readonly isFigure: boolean;
   /** What the user may do: anything (true), nothing (false), or the actions in these transcript lines. */
   readonly acts: boolean | readonly string[];
 }
 
-export function StageEditControls({ layout, acts, hasMenus = false }: Props) {
+export function StageEditControls({ layout, acts, isFigure, hasMenus = false }: Props) {
   const presenting = useStore((state) => state.presenting);
-  const isInLesson = useStore(({ opened }) => defaultPanelOf(opened?.world) === 'lesson'); // its steps name their servers
   if (acts === false) return null;
   if (presenting) return hasMenus && <CutLine layout={layout} />;
   if (acts !== true) return acts.some((line) => line.trim() === 'add') && <AddServerButton layout={layout} />;
@@ -49,7 +51,7 @@ export function StageEditControls({ layout, acts, hasMenus = false }: Props) {
     <>
       <DragOverlay layout={layout} />
       {hasMenus && <CutLine layout={layout} />}
-      {!isInLesson && <AddServerButton layout={layout} hasMenus={hasMenus} />}
+      {isFigure && <AddServerButton layout={layout} />}
     </>
   );
 }

@@ -1,11 +1,8 @@
-// The text field on the stage. It takes a command or a bare key, follows that key, and shows the reply.
+// The text field below the stage. It takes a command or a bare key, follows that key, and shows the reply.
 import { continueInTerminal, fieldTransaction } from '../../store/terminalRequest';
-import { useEffect, useLayoutEffect, useRef, useState } from 'react';
-import type { CSSProperties, FormEvent, MouseEvent } from 'react';
-import { maxKeyFieldWidth, hasKeyFieldCorner } from '../../../scene/diagram/controlCorners';
-import type { Layout } from '../../../scene/diagram/layout';
+import { useEffect, useState } from 'react';
+import type { FormEvent, MouseEvent } from 'react';
 import { fieldFeedback } from '../../../story/key/reply';
-import type { FieldReply } from '../../../story/key/reply';
 import { keyText } from '../../../story/key/text';
 import {
   draftKeysOf,
@@ -19,9 +16,6 @@ import { useWords } from '../../ui/words';
 
 /** The largest number of characters in the key field, since the followed key has to fit into a URL. */
 const MAX_LINE_LENGTH = 1000;
-
-/** The width that the full placeholder needs. A narrower corner of the stage gets the short one. */
-const FULL_HINT_WIDTH_PX = 240;
 
 /**
  * The × button that stops following the key. It disappears when pressed, so it moves the focus to the field,
@@ -41,31 +35,6 @@ function StopFollowingButton({ name, onStop }: { readonly name: string; readonly
 }
 
 /**
- * Shows the reply, and reports its height in px so that the suggested action's button can keep clear of it.
- */
-function Reply({
-  reply,
-  onHeight,
-}: {
-  readonly reply: FieldReply | null;
-  readonly onHeight: Props['onReply'];
-}) {
-  const box = useRef<HTMLParagraphElement>(null);
-  useLayoutEffect(() => onHeight?.(box.current?.offsetHeight ?? 0));
-  return (
-    <p
-      ref={box}
-      className="key-reply"
-      aria-live="polite"
-      data-error={reply?.isError}
-      data-value={reply?.isValue}
-    >
-      {reply?.text}
-    </p>
-  );
-}
-
-/**
  * Marks the keys of the line that is being typed on the stage. The old pins stay until the engine has parsed
  * the new line, so that they move instead of blinking.
  */
@@ -81,22 +50,7 @@ function useDraftPins(line: string): void {
   useEffect(() => () => controls.setDraftKeys([]), []);
 }
 
-/** Returns the field's style for the stage's free corner, and whether the full hint is too wide for it. */
-function fitToCorner(layout: Layout | null) {
-  const width = layout && maxKeyFieldWidth(layout);
-  return {
-    isNarrow: layout !== null && width !== null && width < FULL_HINT_WIDTH_PX && hasKeyFieldCorner(layout),
-    cornerStyle: width === null ? undefined : ({ '--corner': `${width}px` } as CSSProperties),
-  };
-}
-
 const noTypingAids = { autoCapitalize: 'off', autoComplete: 'off', autoCorrect: 'off', spellCheck: false };
-
-interface Props {
-  readonly layout: Layout | null;
-  readonly hasTerminal?: boolean;
-  readonly onReply?: (height: number) => void;
-}
 
 /** The last line that the user sent, as text and parsed. */
 interface SubmittedLine {
@@ -104,7 +58,7 @@ interface SubmittedLine {
   readonly typed: FieldInput;
 }
 
-export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
+export function KeyField({ hasTerminal = false }: { readonly hasTerminal?: boolean }) {
   const words = useWords();
   const { field: texts } = words.key;
   const [line, setLine] = useState('');
@@ -135,21 +89,13 @@ export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
     setLine((now) => (now.startsWith(line) ? now.slice(line.length) : now)); // keep what was typed meanwhile
   }
 
-  const { isNarrow, cornerStyle } = fitToCorner(layout);
-  const isSqueezed = reply !== null && (layout === null || !hasKeyFieldCorner(layout)); // the reply shares the row
-  const hint = isNarrow ? texts.shortHint : texts.hint;
   const keyName = followed === null ? null : keyText(followed);
   return (
-    <form
-      className="key-field"
-      style={cornerStyle}
-      data-in-row={layout?.hasFooter === true && hasKeyFieldCorner(layout)}
-      onSubmit={(event) => void submit(event)}
-    >
+    <form className="key-field" onSubmit={(event) => void submit(event)}>
       <div className="key-input">
         <input
           aria-label={texts.name}
-          placeholder={keyName === null ? hint : isNarrow || isSqueezed ? keyName : texts.following(keyName)}
+          placeholder={keyName === null ? texts.hint : texts.following(keyName)}
           value={line}
           maxLength={MAX_LINE_LENGTH}
           {...noTypingAids}
@@ -161,7 +107,9 @@ export function KeyField({ layout, hasTerminal = false, onReply }: Props) {
           <StopFollowingButton name={texts.stop(keyName)} onStop={() => setSubmitted(null)} />
         )}
       </div>
-      <Reply reply={reply} onHeight={onReply} />
+      <p className="key-reply" aria-live="polite" data-error={reply?.isError} data-value={reply?.isValue}>
+        {reply?.text}
+      </p>
     </form>
   );
 }

@@ -17,7 +17,6 @@ import { broadcastSettings } from '../../../story/offers/broadcastSettings';
 import { isUp } from '../../../story/state/run';
 import { controls, useStore } from '../../store';
 import { useQuery } from '../../ui/useQuery';
-import { useOpenDrawer } from '../../ui/openDrawer';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
@@ -126,7 +125,6 @@ export function SettingsTab() {
   const context = useOfferContext();
   const currentValues = useCurrentSettings(context);
   const run = useRunState((state) => state.run?.number);
-  useOpenDrawer();
   return (
     <ul className="world-settings">
       {currentValues &&

@@ -139,7 +139,7 @@ export function PresentBar() {
           onKeyDown={closeField}
           onSubmit={controls.play}
         >
-          <KeyField layout={null} />
+          <KeyField />
         </div>
       ) : (
         <CounterRow mayAct={mayAct} />

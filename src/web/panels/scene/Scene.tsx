@@ -4,9 +4,7 @@ import { closeMenu, useMenu } from '../../store/menu';
 import { useCallback, useEffect, useState } from 'react';
 import type { ReactNode } from 'react';
 import type { QueryProblem, StageViewName } from '../../../runs/share/query';
-import { keyFieldBox, maxKeyFieldWidth, hasKeyFieldCorner } from '../../../scene/diagram/controlCorners';
 import type { Layout } from '../../../scene/diagram/layout';
-import type { PlacementLayout } from '../../../scene/diagram/boxPlacement';
 import { Sentence } from '../story/Sentence';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { AllowedActions } from '../act/AllowedActions';
@@ -19,10 +17,10 @@ import { useIsKillPending } from '../../ui/earlyKill';
 import { PrerenderedPicture } from './PrerenderedPicture';
 import { OutputLimitNotice } from './OutputLimitNotice';
 import { Stage } from './Stage';
-import { TourLink } from './TourLink';
+import { useHasKeyField } from './StageControls';
 import { UnsimulatedNotice } from './UnsimulatedNotice';
 import { ErrorBoundary, lazyComponent } from '../../ui/lazyComponent';
-import { SequenceView, ViewSwitch } from '../sequence';
+import { SequenceView } from '../sequence';
 import { beside, defaultPanelOf, useStore } from '../../store';
 import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
 import { usualView, viewBeside } from '../../store/views';
@@ -47,7 +45,7 @@ interface Props {
    * True by default; false in an embedded figure.
    */
   readonly looks?: boolean;
-  /** Whether to show the key field, the text input for a command or a key to follow. */
+  /** Whether a figure has the key field, the text input for a command or a key to follow. */
   readonly field?: boolean;
   /** An element to show in place of the stage, such as a figure's sequence diagram or terminal. */
   readonly view?: ReactNode;
@@ -68,8 +66,6 @@ const pageNotices = (
     <OutputLimitNotice />
   </>
 );
-
-const isSentinel = ({ role }: { readonly role: string }): boolean => role === 'sentinel';
 
 /**
  * Returns the element that replaces the stage: the `view` prop, or the sequence diagram if the user has
@@ -150,34 +146,6 @@ function usePressed() {
   return { pressed, close, onPress };
 }
 
-/**
- * Returns the scene's width in px when it mounts, and the ref callback that measures it. This decides before
- * the first layout whether the key field needs its own row, so that the ring does not shrink afterwards.
- */
-function useFirstWidth() {
-  const [firstWidth, setFirstWidth] = useState(innerWidth);
-  const measure = useCallback((scene: HTMLElement | null) => {
-    if (scene) setFirstWidth(scene.clientWidth);
-  }, []);
-  return { firstWidth, measure };
-}
-
-/**
- * Returns the layout with the key field and its reply added to the boxes that the suggested action's button
- * must not cover. `reply` is the reply's height in px.
- */
-function withField(
-  layout: Layout & Pick<PlacementLayout, 'shown'>,
-  reply: number,
-): Layout & Pick<PlacementLayout, 'shown'> {
-  if (!hasKeyFieldCorner(layout)) return layout;
-  const isRow = layout.hasFooter && reply > 0; // the reply stands beside the field
-  const box = isRow
-    ? keyFieldBox(layout, layout.width)
-    : keyFieldBox(layout, maxKeyFieldWidth(layout), reply);
-  return { ...layout, shown: [...(layout.shown ?? []), { node: null, box }] };
-}
-
 /** The corner for notices and errors. It is there from the start, so that a screen reader announces what is added. */
 function SceneNotices({ fallen, notices }: Props) {
   return (
@@ -198,27 +166,18 @@ export function Scene(props: Props) {
   const { isStoryHidden } = useLessonStepDisplay();
   const acts = view || isStoryHidden ? false : (props.acts ?? true);
   const [layout, setLayout] = useState<Layout | null>(null);
-  const { firstWidth, measure } = useFirstWidth();
-  const [reply, setReply] = useState(0);
   const { pressed, close, onPress } = usePressed();
   const isBeside = useRunStores() === beside;
   const isSeen = useRunState(({ as }) => as !== null);
   const isJudged = useRunState(({ verdict }) => verdict !== null);
-  const isEmpty = useRunState(({ run, nodes }) => run?.config.lab === true && nodes.every(isSentinel));
   const isKillPending = useIsKillPending();
-  const hasField = field && !isJudged && !isEmpty;
+  const presenting = useStore((state) => state.presenting);
+  const hasField = useHasKeyField() && (field || (looks && !presenting));
   const hasControls = useHasControls(shown, isBeside, acts) || hasField;
   const hasMenus = useHasMenus(props);
   const stage = { looks, hasMenus, name: shown, onPress, onLayout: setLayout, hasField: hasControls };
-  const places = layout && hasField && pressed === null ? withField(layout, reply) : layout;
   return (
-    <div
-      ref={measure}
-      className="scene"
-      data-verdict={isJudged}
-      data-field={hasField}
-      data-narrow={view !== null || !hasKeyFieldCorner(layout ?? { width: firstWidth })}
-    >
+    <div className="scene" data-verdict={isJudged}>
       {name}
       <ErrorBoundary>
         <Sentence isEnd={isEnd} />
@@ -228,10 +187,12 @@ export function Scene(props: Props) {
         {isSeen && <BeliefsBanner />}
         <ErrorBoundary>{view ?? (!isKillPending && <Stage {...stage} />)}</ErrorBoundary>
         {!isBeside && <PrerenderedPicture isLive={layout !== null || Boolean(view)} />}
-        {acts === true && !isSeen && places && (
-          <NodeActions layout={places} hasStory={looks} pressed={pressed} close={close} />
+        {acts === true && !isSeen && layout && (
+          <NodeActions layout={layout} hasStory={looks} pressed={pressed} close={close} />
         )}
-        {!isSeen && !isJudged && layout && <StageEditControls {...{ layout, acts, hasMenus }} />}
+        {!isSeen && !isJudged && layout && (
+          <StageEditControls {...{ layout, acts, hasMenus }} isFigure={!looks} />
+        )}
         {hasMenus && <Menus />}
         {view && looks && props.acts === undefined && <SuggestedActionButton layout={null} hasStory />}
         {typeof acts === 'object' && layout && (
@@ -239,9 +200,7 @@ export function Scene(props: Props) {
         )}
       </div>
       {!looks && acts === true && <FigureJob />}
-      {hasField && looks && !isSeen && !isStoryHidden && <ViewSwitch />}
-      {hasField && <KeyField layout={view ? null : layout} hasTerminal={looks} onReply={setReply} />}
-      {hasField && <TourLink />}
+      {hasField && field && <KeyField />}
     </div>
   );
 }

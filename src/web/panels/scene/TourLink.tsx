@@ -2,19 +2,31 @@
 import { isPressedEarly, prerenderedTourUrl } from '../../firstScreen/handover';
 import { useStore } from '../../store';
 import { useIsFirstRun } from '../../store/firstRun';
+import { useIsPhoneLayout } from '../../ui/phoneLayout';
 import { useWords } from '../../ui/words';
 import { hasActed } from '../time/hasActed';
+import { useHasKeptRun } from '../time/KeptRunBanner';
+
+export function useHasTourLink(): boolean {
+  const isFirstRun = useIsFirstRun();
+  const isPhone = useIsPhoneLayout();
+  const isDisplaced = useHasKeptRun() && isPhone; // the offer of the last run has its line
+  const isBusy = useStore(
+    (state) =>
+      hasActed(state) ||
+      state.followed !== null ||
+      state.comparing ||
+      state.presenting ||
+      state.verdict !== null,
+  );
+  return prerenderedTourUrl !== null && isFirstRun && !isBusy && !isDisplaced && !isPressedEarly();
+}
 
 export function TourLink() {
   const { tour } = useWords();
-  const isFirstRun = useIsFirstRun();
-  const isBusy = useStore((state) => hasActed(state) || state.followed !== null || state.comparing);
   return (
-    prerenderedTourUrl !== null &&
-    isFirstRun &&
-    !isBusy &&
-    !isPressedEarly() && (
-      <a className="tour-door" href={prerenderedTourUrl}>
+    useHasTourLink() && (
+      <a className="tour-door" href={prerenderedTourUrl ?? undefined}>
         {tour.door}
       </a>
     )

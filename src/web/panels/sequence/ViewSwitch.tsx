@@ -1,4 +1,4 @@
-// The control that chooses the view of a run: a row of buttons where there is room, and a select elsewhere.
+// The control that chooses the view of a run: a segmented switch where there is room, and a select elsewhere.
 import { useRef } from 'react';
 import { controls, useStore } from '../../store';
 import { shownView, usualView } from '../../store/views';
@@ -49,7 +49,7 @@ export function ViewSwitch() {
   const { shown, offered, show } = useViews();
   return (
     <div className="view-switch">
-      <div role="group" aria-label={views.name}>
+      <div className="segmented" role="group" aria-label={views.name}>
         {offered.map((view) => (
           <button key={view} type="button" aria-pressed={view === shown} onClick={() => show(view)}>
             {views[view]}

@@ -3,11 +3,10 @@
 import { useCallback } from 'react';
 import type { ReactNode } from 'react';
 import type { Catalogue } from '../../../i18n';
-import { toWholeMs } from '../../../story/state/facts';
+import { toWholeMs, writesStillLost } from '../../../story/state/facts';
 import { controls, useStore } from '../../store';
 import type { LiveValues, Totals } from '../../store';
 import { LiveText } from '../../ui/LiveText';
-import { markClipped } from '../../ui/markClipped';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useHasRealClients } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
@@ -64,8 +63,9 @@ interface CounterProps {
 function Counter({ of, isBad, children }: CounterProps) {
   const words = useWords();
   const read = useCallback(({ totals }: LiveValues) => metricText(words, totals, of), [of, words]);
+  const isZero = useRunLive(({ totals }) => totals[totalKeyByMetric[of]] === 0);
   return (
-    <div ref={markClipped} className="counter" data-figure={of} data-bad={isBad}>
+    <div className="counter" data-figure={of} data-bad={isBad} data-zero={isZero}>
       <dt>{children}</dt>
       <dd>
         <LiveText read={read} />
@@ -89,9 +89,10 @@ function CounterLabel({ of }: { readonly of: keyof Catalogue['labels']['counters
  */
 function WritesCounter({ fate }: { readonly fate: 'atRisk' | 'lost' }) {
   const hasLost = useRunLive(({ totals }) => totals.writesLost > 0);
+  const isStillLost = useRunLive(({ totals }) => writesStillLost(totals) > 0);
   const hasTools = useStore((state) => !state.presenting);
   return (
-    <Counter of={fate} isBad={hasLost && fate === 'lost'}>
+    <Counter of={fate} isBad={isStillLost && fate === 'lost'}>
       {hasTools && (hasLost || fate === 'atRisk') ? (
         <button type="button" onClick={() => controls.showPanel('writes')}>
           <CounterLabel of={fate} />
@@ -147,6 +148,13 @@ function useIsHiddenZero(count: (totals: Totals) => number): boolean {
   return useRunLive(({ totals }) => (isSlide || totals.keysEvicted > 0) && count(totals) === 0);
 }
 
+/** Whether any counter has counted something. */
+export const useHasCounted = (): boolean =>
+  useRunLive(
+    ({ totals: { unserved, errors, writesLost, writesAtRisk, keysLost, keysEvicted } }) =>
+      unserved + errors + writesLost + writesAtRisk + keysLost + keysEvicted > 0,
+  );
+
 /** Renders the counters that matter in this run, at most `max` of them. */
 export function Counters({ max = Infinity }: { readonly max?: number }) {
   const { counters } = useWords().labels;
@@ -176,6 +184,7 @@ export function Counters({ max = Infinity }: { readonly max?: number }) {
       className="counters"
       data-four={readsDiffer || hasLostKeys || hasBothFates || shown.size > 3}
       data-long={hasLong}
+      data-counted={useHasCounted()}
       aria-label={counters.name}
     >
       {shown.has('unserved') && (

@@ -1,86 +1,94 @@
-// The strip that stays visible whichever panel is open: the latest step of the story, the suggested actions,
-// Undo and Start again.
-import { useSyncExternalStore } from 'react';
-import type { Chapter } from '../../../story/chapters';
+// What the page suggests and what can be taken back: the guide at the foot of the panel, and on a phone its
+// first button alone.
 import { chapterText } from '../../../story/chapters/text';
 import { controls, useStore } from '../../store';
+import { useIsKillPending } from '../../ui/earlyKill';
 import { focusStage } from '../../ui/focus';
-import { useHasRealClients, useIsServed } from '../../ui/runStatus';
+import { useIsServed } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { actionText, filterUserActions } from '../time/actionText';
-import { NextActions } from './NextActions';
-import { useChapters, useUpcomingSteps } from './useChapters';
+import { JobLine } from './job/lazyJob';
+import { NextSteps, SuggestionButton, useSuggestions } from './NextActions';
+import type { Suggestion } from './NextActions';
+import { useChapters, useOpeningText, useUpcomingSteps } from './useChapters';
 
-function UndoButtons() {
+/** Returns those of Undo, Redo and Start again that are possible now. */
+function useUndoActions(): readonly Suggestion[] {
   const words = useWords();
   const { undo, redo } = useStore((state) => state.branches);
   const hasOwn = useStore(({ branches, strip }) => filterUserActions(branches, strip.actions).length > 0);
-  const isServed = useIsServed();
-  const buttons = [
+  if (useIsServed()) return [];
+  return [
     hasOwn && undo && { text: words.time.undo, title: actionText(words, undo.action), press: controls.undo },
     redo && { text: words.time.redo, title: actionText(words, redo.action), press: controls.redo },
     hasOwn && { text: words.time.restart, title: words.time.restartHelp, press: controls.startOver },
-  ].filter((button) => button !== false && button !== null);
-  if (isServed || buttons.length === 0) return null;
+  ]
+    .filter((action) => action !== false && action !== null)
+    .map(({ text, title, press }) => ({
+      id: text,
+      text,
+      title,
+      press() {
+        press();
+        focusStage();
+      },
+    }));
+}
+
+/** The title of the story's latest step, or of its opening. */
+export function LatestStep() {
+  const words = useWords();
+  const chapters = useChapters();
+  const opening = useOpeningText(chapters, useUpcomingSteps(chapters));
+  const latest = chapters.at(-1);
   return (
-    <div className="guide-undo">
-      {buttons.map(({ text, title, press }) => (
-        <button
-          key={text}
-          type="button"
-          className="quiet"
-          title={title}
-          onClick={() => {
-            press();
-            focusStage();
-          }}
-        >
-          {text}
-        </button>
-      ))}
-    </div>
+    <p className="guide-step">
+      <JobLine>{(latest ? chapterText(latest, words) : opening)?.title}</JobLine>
+    </p>
   );
 }
 
-function LatestStep({ chapter }: { readonly chapter: Chapter | undefined }) {
-  const words = useWords();
-  return chapter && <p className="guide-step">{chapterText(chapter, words).title}</p>;
-}
+/** The number of suggestions that look like buttons. Further ones are text links. */
+const MAX_BUTTONS = 2;
 
-/**
- * Renders the suggested actions and the undo buttons. With `hasStep` it also shows the latest step, for when
- * the Story panel is hidden.
- */
+/** The suggested actions, above a row of text links. With `hasStep`, the latest step comes first. */
 export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
-  const { gestures, menus } = useWords();
-  const chapters = useChapters();
-  const coming = useUpcomingSteps(chapters);
+  const { menus, topics } = useWords();
+  const { actions, replay, nextTopic } = useSuggestions();
+  const hasChapters = useChapters().length > 0;
+  const links = [...useUndoActions(), ...(replay ? [replay] : [])];
   return (
     <section className="guide" aria-label={menus.guide}>
-      {hasStep && <LatestStep chapter={chapters.at(-1)} />}
-      <div className="guide-buttons">
-        <div className="next-steps" role="group" aria-label={gestures.nextSteps} tabIndex={-1}>
-          {coming && <NextActions chapters={chapters} coming={coming} />}
-        </div>
-        <UndoButtons />
+      {hasStep && hasChapters && <LatestStep />}
+      <NextSteps>
+        {actions.map((action, index) => (
+          <SuggestionButton key={action.id} of={action} className={index < MAX_BUTTONS ? 'large' : 'link'} />
+        ))}
+      </NextSteps>
+      <div className="guide-links">
+        {links.map((link) => (
+          <SuggestionButton key={link.id} of={link} className="link" />
+        ))}
+        {nextTopic && (
+          <SuggestionButton
+            of={{ ...nextTopic, text: topics.nextQuestion, title: nextTopic.text }}
+            className="link next-topic"
+          />
+        )}
       </div>
     </section>
   );
 }
 
-const PHONE_QUERY = '(max-width: 560px)';
-
-function onResize(listener: () => void): () => void {
-  const list = matchMedia(PHONE_QUERY);
-  list.addEventListener('change', listener);
-  return () => list.removeEventListener('change', listener);
-}
-
-/**
- * Whether the guide must move to the end of the story. That is so on a phone while real programs are
- * connected, because their counters take its place.
- */
-export function useIsGuideDisplaced(): boolean {
-  const isPhone = useSyncExternalStore(onResize, () => matchMedia(PHONE_QUERY).matches);
-  return useHasRealClients() && isPhone;
+/** The one button at the foot of a phone: the best suggestion, or Undo while there is none. */
+export function MainAction() {
+  const { actions, replay, nextTopic } = useSuggestions();
+  const [undo] = useUndoActions();
+  const isKillPending = useIsKillPending();
+  const action = actions[0] ?? nextTopic ?? undo ?? replay;
+  return (
+    <NextSteps>
+      {action && !isKillPending && <SuggestionButton key={action.id} of={action} className="large" />}
+    </NextSteps>
+  );
 }

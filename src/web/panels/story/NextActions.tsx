@@ -1,8 +1,9 @@
-// The row of buttons below the story, which suggest what to do next. Boundary: `nextActions` decides which there are.
+// The buttons that suggest what to do next. Boundary: `nextActions` decides which there are, and Guide.tsx
+// places them.
+import type { ReactNode } from 'react';
 import { topicAfter } from '../../../runs/share/topics';
 import type { Chapter } from '../../../story/chapters';
 import { hasStoryBegun, isAtRest } from '../../../story/chapters/forecast';
-import type { StepForecast } from '../../../story/chapters/forecast';
 import { keyText } from '../../../story/key/text';
 import { isScriptAhead } from '../../../story/offers/guideProgress';
 import { SUGGESTED_VALUE } from '../../../story/offers/keyOffers';
@@ -11,103 +12,152 @@ import type { NextActionState, StoryButton } from '../../../story/offers/nextAct
 import { offerText } from '../../../story/offers/offerText';
 import type { Catalogue } from '../../../i18n';
 import { controls } from '../../store';
-import { focusNextSteps, focusStage } from '../../ui/focus';
-import { markClippedChildren } from '../../ui/markClipped';
+import { focusNextSteps, focusStage, isKeyboardFocus } from '../../ui/focus';
+import { useIsPhoneLayout } from '../../ui/phoneLayout';
 import { useRunLive, useRunState } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
+import { useStageSuggestion } from '../act/NodeActions';
 import { performOffer, performAndFocus } from '../act/performOffer';
 import { openScenario } from '../act/openScenario';
 import { useNextActionState } from '../act/useNextActionState';
 import { replay } from '../time/restart';
+import { useChapters, useUpcomingSteps } from './useChapters';
 
 const isAboutPersonsAction = ({ summary }: Chapter): boolean =>
   'by' in summary && summary.by === 'you' && ['action', 'cut', 'healed'].includes(summary.type);
 
-interface ButtonProps {
-  readonly className: string;
-  readonly children: string;
-  readonly onClick: () => void;
+/** An action that the page offers with one button. */
+export interface Suggestion {
+  readonly id: string;
+  readonly text: string;
+  readonly title?: string;
+  /** The classes that make it the main button, if it is that. */
+  readonly emphasis?: 'primary' | 'primary danger' | undefined;
+  readonly press: () => void;
 }
 
-/** Returns the style, the label and the click handler of a button. */
-function buttonProps(
+function suggestionOf(
   button: StoryButton,
   { context, preset }: NextActionState,
   words: Catalogue,
-): ButtonProps {
+): Suggestion {
+  const id = button.type;
   switch (button.type) {
     case 'offer':
       return {
-        className: button.isPrimary ? 'primary' : 'soft',
-        children: offerText(button.offer, context, words.offers),
-        onClick: () => performOffer(button.offer),
+        id: `${button.offer.kind} ${button.offer.who}`,
+        emphasis: button.isPrimary ? 'primary' : undefined,
+        text: offerText(button.offer, context, words.offers),
+        press: () => performOffer(button.offer),
       };
     case 'readKey':
       return {
-        className: 'soft key-read',
-        children: words.key.offerRead(keyText(button.key), button.read.node, button.read.isLocal),
-        onClick() {
+        id,
+        text: words.key.offerRead(keyText(button.key), button.read.node, button.read.isLocal),
+        press() {
           for (const argv of button.read.commands) controls.sendKeyFieldCommand(argv, button.read.node);
           focusStage();
         },
       };
     case 'setKey':
       return {
-        className: 'primary key-set',
-        children: words.key.offerSet(keyText(button.key), `"${SUGGESTED_VALUE}"`),
-        onClick() {
+        id,
+        emphasis: 'primary',
+        text: words.key.offerSet(keyText(button.key), `"${SUGGESTED_VALUE}"`),
+        press() {
           controls.sendKeyFieldCommand(['SET', button.key, SUGGESTED_VALUE]);
           focusStage();
         },
       };
     case 'moveKey':
       return {
-        className: 'soft',
-        children: words.key.offerMove(button.move.slot, keyText(button.key), button.move.to),
-        onClick: () => performAndFocus([button.move.action], focusNextSteps),
+        id,
+        text: words.key.offerMove(button.move.slot, keyText(button.key), button.move.to),
+        press: () => performAndFocus([button.move.action]),
       };
     case 'nextTopic': {
       const topic = topicAfter(preset);
       return {
-        className: 'soft next-topic',
-        children: words.topics.next(words.topics.questions[topic.name]),
-        onClick() {
+        id,
+        text: words.topics.next(words.topics.questions[topic.name]),
+        press() {
           openScenario(topic.scenario);
           focusStage();
         },
       };
     }
     case 'replay':
-      return { className: 'soft', children: words.chapters.replay, onClick: replay };
+      return { id, text: words.chapters.replay, press: replay };
   }
 }
 
-const reactKeyOf = (button: StoryButton): string =>
-  button.type === 'offer' ? `${button.offer.kind} ${button.offer.who}` : button.type;
-
-interface Props {
-  readonly chapters: readonly Chapter[];
-  readonly coming: StepForecast;
-}
-
-export function NextActions({ chapters, coming }: Props) {
-  const words = useWords();
-  const state = useNextActionState();
+function useStoryButtons(state: NextActionState): readonly StoryButton[] {
+  const chapters = useChapters();
+  const coming = useUpcomingSteps(chapters);
   const timeline = useRunState(({ strip }) => strip.actions);
   const buttons = nextActions(state, {
     place: 'story',
     hasBegun: hasStoryBegun(chapters),
-    isAtRest: isAtRest(coming),
+    isAtRest: coming !== null && isAtRest(coming),
     hasPersonActed: chapters.some(isAboutPersonsAction),
     isScriptAhead: useRunLive(({ at }) => isScriptAhead(at, timeline, state.preset)),
     isPlaying: useRunState(({ playing }) => playing),
   });
-  if (!buttons) return null;
+  return buttons ?? [];
+}
+
+/**
+ * Returns the suggested actions with the main one first, and the ways to go on. A screen has one main button,
+ * so the stage's Kill takes that role from the story. A phone has no button on its stage, so Kill is listed here.
+ */
+export function useSuggestions() {
+  const words = useWords();
+  const state = useNextActionState();
+  const isPhone = useIsPhoneLayout();
+  const onStage = useStageSuggestion(state, true);
+  const all = useStoryButtons(state).map((button) => suggestionOf(button, state, words));
+  const kill =
+    onStage && suggestionOf({ type: 'offer', offer: onStage.offer, isPrimary: true }, state, words);
+  const offered = all
+    .filter(({ id }) => id !== 'replay' && id !== 'nextTopic' && id !== kill?.id)
+    .toSorted((a, b) => Number(b.emphasis !== undefined) - Number(a.emphasis !== undefined));
+  const actions: Suggestion[] = offered.map((each) => (kill ? { ...each, emphasis: undefined } : each));
+  if (kill && isPhone) actions.unshift({ ...kill, emphasis: 'primary danger' });
+  return {
+    actions,
+    replay: all.find(({ id }) => id === 'replay'),
+    nextTopic: all.find(({ id }) => id === 'nextTopic'),
+  };
+}
+
+/** The number of characters that fit into two lines of a phone's main button at its usual size. */
+const MAX_SHORT_TEXT_LENGTH = 28;
+
+export function SuggestionButton({ of, className }: { readonly of: Suggestion; readonly className: string }) {
   return (
-    <div ref={markClippedChildren} className="next-acts">
-      {buttons.map((button) => (
-        <button key={reactKeyOf(button)} type="button" {...buttonProps(button, state, words)} />
-      ))}
+    <button
+      type="button"
+      className={`${className} ${of.emphasis ?? ''}`}
+      title={of.title}
+      data-suggestion={of.id}
+      data-length={of.text.length > MAX_SHORT_TEXT_LENGTH ? 'long' : undefined}
+      onClick={({ currentTarget }) => {
+        const staysInGroup = isKeyboardFocus() && currentTarget.closest('.next-steps') !== null;
+        of.press();
+        if (staysInGroup) focusNextSteps(); // the next suggestion is one Tab away
+      }}
+    >
+      {of.text}
+    </button>
+  );
+}
+
+/** The group around the suggested actions. It holds the keyboard's focus while one replaces another. */
+export function NextSteps({ children }: { readonly children: ReactNode }) {
+  const { gestures } = useWords();
+  return (
+    <div className="next-steps" role="group" aria-label={gestures.nextSteps} tabIndex={-1}>
+      {children}
     </div>
   );
 }

@@ -3,7 +3,7 @@
 import { memo, useId, useState } from 'react';
 import { noteText, plain, stamp } from '../../../i18n';
 import { noteByNumber } from '../../store';
-import { setDrawerOpen } from '../../store/drawer';
+import { setDrawerTall } from '../../store/drawer';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { useRunStores } from '../../ui/runStores';
 import { TextWithTerms } from '../../ui/Term';
@@ -54,7 +54,7 @@ export const NoteRow = memo(function NoteRow({
             aria-expanded={asked}
             aria-controls={answer}
             onClick={() => {
-              if (!asked) setDrawerOpen(true);
+              if (!asked) setDrawerTall(true);
               setAsked(!asked);
             }}
           >

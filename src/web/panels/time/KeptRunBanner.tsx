@@ -45,11 +45,11 @@ function Banner({ onOpen, onDiscard, children }: BannerProps) {
   const texts = useWords().time;
   return (
     <aside className="kept" aria-label={texts.goBack}>
-      <button type="button" onClick={onOpen}>
+      <button type="button" className="link" onClick={onOpen}>
         {texts.goBack}
       </button>
       <p>{children}</p>
-      <button type="button" className="quiet" aria-label={texts.discard} onClick={onDiscard}>
+      <button type="button" className="link" aria-label={texts.discard} onClick={onDiscard}>
         ✕
       </button>
     </aside>
@@ -60,6 +60,12 @@ export function StorageNotice() {
   const { notKept } = useWords().time;
   const isShown = useStore(storageNotice) === 'shown';
   return isShown && <Notice text={notKept} onClose={() => storageNotice.setState('closed', true)} />;
+}
+
+export function useHasKeptRun(): boolean {
+  const kept = useStore(offeredRun);
+  const served = useStore(servedOffer);
+  return Boolean(kept ?? served);
 }
 
 export function KeptRunBanner() {

@@ -1,4 +1,5 @@
 // The time bar: play, previous and next event, the clock, the track, the speed, and a menu for rare actions.
+import type { ReactNode } from 'react';
 import { controls, useStore } from '../../store';
 import type { LatestFrame } from '../../store';
 import { PerFrameText } from '../../ui/LiveText';
@@ -46,7 +47,8 @@ export function PlayButton({ onReplay }: { readonly onReplay?: (() => void) | un
 
 const clockOf = ({ at }: LatestFrame): string => clockText(at);
 
-export function Transport() {
+/** `children` end the bar. On a phone, that is the list of views. */
+export function Transport({ children }: { readonly children?: ReactNode }) {
   const { transport } = useWords().labels;
   const size = useBarSize();
   const isServed = useIsServed();
@@ -60,6 +62,7 @@ export function Transport() {
       {isServed && <LiveButton />}
       {size === 'wide' && <SpeedSelect />}
       <TimeMenuButton />
+      {children}
     </section>
   );
 }

@@ -7,7 +7,7 @@ import { useSyncExternalStore } from 'react';
  */
 type BarSize = 'small' | 'middle' | 'wide';
 
-const small = '(max-width: 640px)';
+const small = '(max-width: 640px), (max-height: 560px)';
 const middle = '(max-width: 1100px)';
 
 const subscribe = (listener: () => void): (() => void) => {

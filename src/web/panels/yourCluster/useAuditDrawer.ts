@@ -1,10 +1,10 @@
-// A hook that makes room for the audit panel. On a phone, it opens the drawer over the stage while the user
-// types or reads, such as advice in an outage. A new verdict or a run closes it again. An expanded fix is
+// A hook that makes room for the audit panel. On a phone, it pulls the drawer over the stage while the user
+// types or reads, such as advice in an outage. A new verdict or a run lowers it again. An expanded fix is
 // long, so it scrolls to the top on every screen.
 import { useEffect } from 'react';
 import type { RefObject } from 'react';
 import { useYourCluster } from './state';
-import { setDrawerOpen } from '../../store/drawer';
+import { setDrawerTall } from '../../store/drawer';
 
 export function useAuditDrawer(column: RefObject<HTMLElement | null>): void {
   const needsDrawer = useYourCluster(
@@ -13,11 +13,11 @@ export function useAuditDrawer(column: RefObject<HTMLElement | null>): void {
   const text = useYourCluster((state) => state.text);
   const isPreparing = useYourCluster((state) => state.isPreparing);
   useEffect(() => {
-    if (isPreparing) setDrawerOpen(false);
+    if (isPreparing) setDrawerTall(false);
   }, [isPreparing]);
   useEffect(() => {
-    setDrawerOpen(needsDrawer);
-    return () => setDrawerOpen(false);
+    setDrawerTall(needsDrawer);
+    return () => setDrawerTall(false);
   }, [needsDrawer, text]);
   useEffect(() => {
     const element = column.current;
@@ -25,7 +25,7 @@ export function useAuditDrawer(column: RefObject<HTMLElement | null>): void {
       const toggle = target instanceof Element && target.closest('[aria-expanded="false"]');
       const isDrawer = element?.closest('.panels')?.querySelector('.grip')?.clientHeight;
       if (!toggle || !(isDrawer || toggle.closest('.yours-fix'))) return;
-      if (isDrawer) setDrawerOpen(true);
+      if (isDrawer) setDrawerTall(true);
       requestAnimationFrame(() => toggle.scrollIntoView({ block: 'start' }));
     };
     element?.addEventListener('click', onClick);

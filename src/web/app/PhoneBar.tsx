@@ -1,0 +1,86 @@
+// The two rows at the foot of a phone's page: one line with the counters or the latest step, which opens the
+// drawer, and a row with "+", Type and the main button. Type replaces that row with the key field.
+import { flushSync } from 'react-dom';
+import { KeyField } from '../panels/key/KeyField';
+import { AddButton, useHasKeyField } from '../panels/scene/StageControls';
+import { useHasTourLink } from '../panels/scene/TourLink';
+import { Counters, useHasCounted } from '../panels/story/Counters';
+import { LatestStep, MainAction } from '../panels/story/Guide';
+import { KeptRunBanner, useHasKeptRun } from '../panels/time/KeptRunBanner';
+import { useStore } from '../store';
+import { useChosenRun } from '../store/chosenRun';
+import { ErrorBoundary, lazyComponent } from '../ui/lazyComponent';
+import { RunStoresContext } from '../ui/runStores';
+import { useWords } from '../ui/words';
+import { openDrawer } from './drawerState';
+
+const ComparedCounters = lazyComponent(
+  () => import('../panels/compare/Comparison').then((module) => module.ComparedCounters),
+  null,
+);
+
+function Status() {
+  const comparing = useStore((state) => state.comparing);
+  const hasCounted = useHasCounted();
+  const hasKeptRun = useHasKeptRun();
+  const hasTourLink = useHasTourLink();
+  if (comparing) return <ComparedCounters />;
+  if (hasCounted) return <Counters />;
+  if (hasKeptRun) return <KeptRunBanner />;
+  return !hasTourLink && <LatestStep />;
+}
+
+interface Props {
+  /** Whether the key field is shown in place of the buttons. */
+  readonly isTyping: boolean;
+  readonly onTyping: (isTyping: boolean) => void;
+}
+
+function ActionRow({ isTyping, onTyping }: Props) {
+  const { field } = useWords().key;
+  const hasKeyField = useHasKeyField();
+  const stores = useChosenRun();
+  const hasField = isTyping && hasKeyField;
+  function toggleField(): void {
+    flushSync(() => onTyping(!isTyping)); // a phone shows its keyboard only for a focus within the tap
+    document.querySelector<HTMLElement>('.action-row input')?.focus({ preventScroll: true });
+  }
+  return (
+    <div className="action-row">
+      {hasField ? <KeyField hasTerminal /> : <AddButton />}
+      {hasKeyField && (
+        <button type="button" className="large type-button" onClick={toggleField}>
+          {isTyping ? field.close : field.open}
+        </button>
+      )}
+      {!hasField && (
+        <RunStoresContext value={stores}>
+          <MainAction />
+        </RunStoresContext>
+      )}
+    </div>
+  );
+}
+
+export function PhoneBar(props: Props) {
+  const { labels, menus } = useWords();
+  return (
+    <section className="phone-bar" aria-label={menus.guide}>
+      <div className="status-line">
+        <ErrorBoundary>
+          <Status />
+        </ErrorBoundary>
+        <button
+          type="button"
+          className="link drawer-opener"
+          aria-label={labels.page.drawer}
+          aria-controls="panel"
+          onClick={openDrawer}
+        />
+      </div>
+      <ErrorBoundary>
+        <ActionRow {...props} />
+      </ErrorBoundary>
+    </section>
+  );
+}

@@ -1,0 +1,54 @@
+// What the side panel shows, and how far it is open on a phone, where it is a drawer.
+import { flushSync } from 'react-dom';
+import { controls, defaultPanelOf, openPanelOf, useStore } from '../store';
+import type { Panel } from '../store';
+import { setDrawerOpen, setDrawerTall, useIsDrawerOpen, useIsDrawerTall } from '../store/drawer';
+import { useIsPhoneLayout } from '../ui/phoneLayout';
+
+/** Whether the page suggests what to do next. A lesson's task and an audit's verdict lead the user themselves. */
+export const useHasGuide = (): boolean =>
+  useStore(({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict);
+
+/** Whether the Settings tab is shown. It needs the guide, and the lab's servers read the user's files instead. */
+export function useHasSettings(): boolean {
+  const isLab = useStore(({ run }) => run?.config.lab === true);
+  return useHasGuide() && !isLab;
+}
+
+/**
+ * Returns what the side panel shows. It falls back to the story if Settings is unavailable, and for lessons,
+ * which are pages of their own.
+ */
+export function useShownPanel(): Exclude<Panel, 'lesson'> {
+  const chosen = useStore(({ settings }) => openPanelOf(settings));
+  const hasSettings = useHasSettings();
+  return chosen === 'lesson' || (chosen === 'settings' && !hasSettings) ? 'story' : chosen;
+}
+
+/** Returns the position of a phone's drawer, or null in a larger window. Without a guide it stays open. */
+export function useDrawerPosition(): 'closed' | 'half' | 'tall' | null {
+  const isPhone = useIsPhoneLayout();
+  const isStory = useShownPanel() === 'story';
+  const hasGuide = useHasGuide();
+  const isOpen = useIsDrawerOpen();
+  const isTall = useIsDrawerTall();
+  if (!isPhone) return null;
+  if (isStory && hasGuide && !isOpen) return 'closed';
+  return isTall ? 'tall' : 'half';
+}
+
+/** Moves the focus to the side panel, and first opens a phone's drawer. */
+export function openDrawer(): void {
+  flushSync(() => setDrawerOpen(true));
+  document.getElementById('panel')?.focus({ preventScroll: true });
+}
+
+/** Closes a tool and a phone's drawer. The button that opens the drawer again gets the focus. */
+export function closeDrawer(home: Panel): void {
+  flushSync(() => {
+    controls.showPanel(home);
+    setDrawerOpen(false);
+    setDrawerTall(false);
+  });
+  document.querySelector<HTMLElement>('.drawer-opener')?.focus({ preventScroll: true });
+}

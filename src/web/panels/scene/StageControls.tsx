@@ -1,0 +1,69 @@
+// The row below the playground's picture: the view switch, the key field, the menu of the whole world, and "+".
+// A phone has the same controls in its own rows.
+import { defaultPanelOf, useStore } from '../../store';
+import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
+import { toggleAddMenu, toggleWorldMenu } from '../../store/menu';
+import { useWords } from '../../ui/words';
+import { PlusIcon } from '../gestures/StageEditControls';
+import { KeyField } from '../key/KeyField';
+import { ViewSwitch } from '../sequence';
+
+/** Whether a command can be typed. It cannot beside an audit's verdict, or in a lab without a server. */
+export const useHasKeyField = (): boolean =>
+  useStore(
+    ({ verdict, run, nodes }) =>
+      verdict === null && !(run?.config.lab === true && nodes.every(({ role }) => role === 'sentinel')),
+  );
+
+/** Whether the view can be chosen. Only the ring draws a verdict, beliefs, or a lesson's hidden fault. */
+export function useHasViews(): boolean {
+  const isStoryHidden = useLessonStepDisplay((step) => step.isStoryHidden);
+  const showsBeliefs = useStore(({ as }) => as !== null);
+  return useHasKeyField() && !showsBeliefs && !isStoryHidden;
+}
+
+/** Whether the user may change the world. A lesson's steps name their servers, so it has to stay as it is. */
+const useMayEditWorld = (): boolean =>
+  useStore(({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && verdict === null);
+
+export function AddButton() {
+  const { add } = useWords().gestures;
+  return (
+    useMayEditWorld() && (
+      <button
+        type="button"
+        className="add-server"
+        aria-label={add}
+        title={add}
+        aria-haspopup="menu"
+        onClick={toggleAddMenu}
+      >
+        <PlusIcon />
+      </button>
+    )
+  );
+}
+
+function WorldButton() {
+  const { titles } = useWords().menus;
+  return (
+    useMayEditWorld() && (
+      <button type="button" className="has-arrow" aria-haspopup="menu" onClick={toggleWorldMenu}>
+        {titles.world('')}
+      </button>
+    )
+  );
+}
+
+export function StageControls() {
+  const hasViews = useHasViews();
+  const hasKeyField = useHasKeyField();
+  return (
+    <div className="stage-controls">
+      {hasViews && <ViewSwitch />}
+      {hasKeyField && <KeyField hasTerminal />}
+      <WorldButton />
+      <AddButton />
+    </div>
+  );
+}
