@@ -14,7 +14,7 @@ export const PLAYING = '[data-press="skip"]';
 /** There when the solution of a task has been played, or a puzzle is won. */
 export const SOLVED = '.lesson .over, .lesson .won';
 /** The next suggested action of a scenario. The first match counts. */
-export const SUGGESTION = '.present-next, .prompt button, .sequence-prompt button, .next-acts .primary';
+export const SUGGESTION = '.present-next, .prompt button, .sequence-prompt button, .next-steps .primary';
 
 /** Present rests at each result, until this is pressed. */
 export const CONTINUE = '.present-skip';

@@ -99,7 +99,7 @@ test('replication: nobody takes over by itself; one is promoted by hand and the 
 test('replication: pressing only what is offered ends the errors', async ({ page }) => {
   await openPage(page, '?scenario=replicas&speed=10');
   await button(page, 'Kill n1').click();
-  const next = page.locator('.next-acts .primary');
+  const next = page.locator('.next-steps .primary');
   for (const name of ['Make n2 the master', 'Point the clients at n2', 'Make n3 a replica of n2']) {
     await expect(next).toHaveText(name, told);
     await next.click();

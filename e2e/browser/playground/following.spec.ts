@@ -17,7 +17,7 @@ for (const [width, height] of [
     await field.fill('SET name Ada');
     await field.press('Enter');
     await addEmptyServer(page);
-    const acts = page.locator('.next-acts > button');
+    const acts = page.locator('.next-steps > button');
     const done = page.getByRole('region', { name: 'Progress' }).locator('strong', { hasText: 'Done' });
     await acts.getByText('Add n7 to the cluster').click();
     await acts.getByText('Give n7 a share').click();

@@ -85,7 +85,7 @@ test('keyboard: a boundary is a slider, a new server chooses its master, and a m
   await page.getByRole('menuitem', { name: 'Choose a master for n7' }).press('Enter');
   for (const key of ['End', 'Enter']) await page.keyboard.press(key);
   await expect(node(page, 'n7')).toHaveAttribute('aria-label', /replica of n3/);
-  await expect(page.locator('.next-acts button').nth(1)).toHaveText('Remove n7 from the cluster');
+  await expect(page.locator('.next-steps button').nth(1)).toHaveText('Remove n7 from the cluster');
   await expect(page.getByRole('group', { name: 'Next steps' })).toBeFocused();
 
   await page.keyboard.press('Space');
@@ -105,7 +105,7 @@ test("keyboard: after the move of a key's slot, the next suggestion is one Tab a
   await page.getByRole('button', { name: 'Move slot 5798 (name) to n7' }).press('Enter');
   await expect(page.getByRole('group', { name: 'Next steps' })).toBeFocused();
   await expect(node(page, 'n7')).toHaveAttribute('data-slots', /5798/);
-  const first = page.locator('.next-acts button').first();
+  const first = page.locator('.next-steps button').first();
   await expect(first).toHaveText(/replica/);
   await page.keyboard.press('Tab');
   await expect(first).toBeFocused();
@@ -120,7 +120,7 @@ test('a menu keeps its entries while the pointer is on it', async ({ page }) => 
   await entries.first().hover();
   const before = await entries.allTextContents();
   await page.keyboard.press('Space');
-  await expect(page.locator('.next-acts')).toContainText('Give n7 a share');
+  await expect(page.locator('.next-steps')).toContainText('Give n7 a share');
   expect(await entries.allTextContents()).toEqual(before);
   await page.mouse.move(0, 0);
   await expect(entries.first()).toContainText('Give n7 a share');

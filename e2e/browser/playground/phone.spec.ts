@@ -22,7 +22,7 @@ for (const lang of ['en', 'ko']) {
     page,
   }) => {
     await openPage(page, `?scenario=split-brain-limited&t=18s&autoplay=no&lang=${lang}`);
-    const buttons = page.locator('.next-acts button');
+    const buttons = page.locator('.next-steps button');
     await expect(buttons.first()).toContainText('(');
     for (const button of [buttons.nth(0), buttons.nth(1)]) await expect(button).toBeInViewport({ ratio: 1 });
   });
@@ -75,7 +75,7 @@ const chaptersInSight = (page: Page): Promise<number> =>
 for (const more of ['', '&version=valkey&compare=redis-8.8'])
   test(`the drawer gives its room to the story${more}`, async ({ page }) => {
     await openPage(page, `?scenario=partition&t=25s&autoplay=no${more}`);
-    const heal = page.locator('.next-acts button').first();
+    const heal = page.locator('.next-steps button').first();
     const expectInSight = async (chapters: number) => {
       await expect.poll(() => chaptersInSight(page)).toBeGreaterThanOrEqual(chapters);
       await expect(heal).toBeInViewport({ ratio: 1 });
@@ -178,7 +178,7 @@ const expectUncovered = (part: Locator): Promise<void> =>
 test('the low drawer has the latest title above its buttons, also with a followed key', async ({ page }) => {
   await openCopy(page, 'at 2s kill n1', 'at 8s restart n1');
   const title = page.locator('.chapter-title').last();
-  const button = page.locator('.next-acts button').first();
+  const button = page.locator('.next-steps button').first();
   for (const part of [button, title]) await expectUncovered(part);
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });
   await field.fill('SET name Ada');
@@ -189,21 +189,21 @@ test('the low drawer has the latest title above its buttons, also with a followe
 
 test('the low drawer cuts no button of a served run, and a tool gets room', async ({ page }) => {
   await openCopy(page, 'at 2s cut n4 | *', 'at 5s kill n1');
-  await expect(page.locator('.next-acts button').nth(1)).toContainText('may lose data');
+  await expect(page.locator('.next-steps button').nth(1)).toContainText('may lose data');
   await expect.poll(() => cutButtons(page)).toEqual([]);
-  await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '1');
+  await expect(page.locator('.next-steps button').nth(1)).toHaveCSS('opacity', '1');
   // The counters now cover half of the second button.
   await page
-    .locator('.next-acts button')
+    .locator('.next-steps button')
     .nth(1)
     .evaluate((button) => {
       const { top, height } = button.getBoundingClientRect();
       const edge = document.querySelector('.counters')?.getBoundingClientRect().top ?? 0;
       button.closest('.panels')?.scrollBy(0, top + height / 2 - edge);
     });
-  await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '0');
+  await expect(page.locator('.next-steps button').nth(1)).toHaveCSS('opacity', '0');
   await page.locator('.panels').evaluate((drawer) => drawer.scrollTo(0, drawer.scrollHeight));
-  await expect(page.locator('.next-acts button').nth(1)).toHaveCSS('opacity', '1');
+  await expect(page.locator('.next-steps button').nth(1)).toHaveCSS('opacity', '1');
   await expect.poll(() => cutButtons(page)).toEqual([]);
   for (const tool of ['Writes', 'Compare']) {
     await openTool(page, tool);

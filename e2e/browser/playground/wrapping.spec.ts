@@ -143,7 +143,7 @@ test('a closed drawer shows no half of a counter', async ({ page }) => {
 test('a closed drawer shows no sentence without its title', async ({ page }, info) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?lang=ko&scenario=split-brain&t=20s');
-  await expect(page.locator('.next-acts > button').first()).toBeInViewport({ ratio: 1 });
+  await expect(page.locator('.next-steps > button').first()).toBeInViewport({ ratio: 1 });
   await page.screenshot({ path: info.outputPath('drawer.png') });
   const halves = () =>
     page.locator('.chapter').evaluateAll((chapters) => {

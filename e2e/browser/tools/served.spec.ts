@@ -177,7 +177,7 @@ test('an ended run suggests no actions, and comes back after a lesson or a scena
   await client.call('INCR').catch(String);
   client.disconnect();
   await served.act({ type: 'kill', id: 'n1' });
-  const suggestions = page.locator('.next-acts .primary');
+  const suggestions = page.locator('.next-steps .primary');
   await expect(suggestions).toBeVisible();
   await page.locator('.chapter-time').first().click();
   await choose(page, 'n1', 'Kill n1');

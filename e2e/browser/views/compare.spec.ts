@@ -71,7 +71,7 @@ test('a repair warns of the writes that it may lose in the other world', async (
   await expect(other(page).locator('[data-node="n1"]')).toBeVisible();
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
   await page.getByRole('button', { name: 'Play', exact: true }).click();
-  const suggestions = page.locator('.next-acts');
+  const suggestions = page.locator('.next-steps');
   const name = 'Bring n1 back (may lose data in B)';
   await expect(suggestions.getByRole('button', { name })).toBeVisible({ timeout: 15_000 });
   await page.getByRole('button', { name: 'Pause', exact: true }).click();

@@ -140,7 +140,7 @@ test('on a phone, a scenario that is under way shows its story and suggests no f
   await expect(page.locator('.transport .clock')).not.toHaveText('0:00.4');
   await button(page, 'Pause').click();
   await expect(page.locator('.chapter[data-last="true"] .chapter-title')).toBeInViewport();
-  expect(await page.locator('.next-acts').allTextContents()).toEqual(['']);
+  expect(await page.locator('.next-steps').allTextContents()).toEqual(['']);
   await button(page, 'More about time').click();
   await expect(page.locator('.time-menu')).toBeVisible();
 });
