@@ -24,7 +24,7 @@ import type { FrameGeometry, JudgedFrame } from './compareFrames';
 const stages = [
   { name: 'desktop', width: 1060, height: 670, theme: 'auto', hasField: true },
   { name: 'projector', width: 1280, height: 540, theme: 'slide', hasField: false },
-  { name: 'phone', width: 390, height: 480, theme: 'auto', hasField: true },
+  { name: 'phone', width: 390, height: 548, theme: 'auto', hasField: true },
 ] as const;
 
 const FRAME_US = 700_000;
@@ -147,7 +147,7 @@ export function playFrames<L extends Layout, S extends Scene<L>>(
     const typography = { type: fontSizesFor(size.width, theme), measure: estimateTextWidth };
     const recording: StageRecording = { stage: name, frames: [] };
     function sceneOf(given: StageInput): S {
-      const input = { ...given, hasField, settings: { ...given.settings, theme } };
+      const input = { ...given, hasField, isPlayground: true, settings: { ...given.settings, theme } };
       const layout = layoutOf({ input, size, ...typography });
       return view.scene({
         input,

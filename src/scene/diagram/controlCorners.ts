@@ -2,9 +2,6 @@
 // the view switch at the top. Pure.
 import { boxAround, padBox, overlaps, touchesCircle } from './geometry';
 import type { Box, Circle, RingGeometry } from './geometry';
-import type { StageInput } from './input';
-
-type PageControls = Pick<StageInput, 'hasField' | 'viewSwitch'>;
 
 interface Size {
   readonly width: number;
@@ -37,13 +34,6 @@ export const keyFieldBox = ({ height }: Size, right: number, reply = 0): Box => 
 export const hasKeyFieldCorner = ({ width }: Pick<Size, 'width'>): boolean => width >= 760;
 
 /**
- * Returns the box that labels leave free for the key field. It is reserved even where the field is hidden, so
- * that no label moves when it appears.
- */
-export const reservedKeyFieldBoxes = (size: Size): Box[] =>
-  hasKeyFieldCorner(size) ? [keyFieldBox(size, MIN_FIELD_WIDTH_PX)] : [];
-
-/**
  * Returns how far the key field may extend from the left edge before it touches a node, a label or the track,
  * px.
  */
@@ -60,15 +50,3 @@ export function maxKeyFieldWidth(layout: CornerLayout): number {
   while (right > MIN_FIELD_WIDTH_PX && !isFree(keyFieldBox(layout, right))) right -= STEP;
   return right;
 }
-
-/** Returns the box that the key field covers once the labels are placed, or none on a narrow stage. */
-export const coveredKeyFieldBoxes = (layout: CornerLayout): Box[] =>
-  hasKeyFieldCorner(layout) ? [keyFieldBox(layout, maxKeyFieldWidth(layout))] : [];
-
-/** Returns the box that the page reserves for its view switch. A narrow stage has no corner to reserve. */
-export const viewSwitchBoxes = ({ viewSwitch }: PageControls, size: Size): Box[] =>
-  viewSwitch && hasKeyFieldCorner(size) ? [viewSwitch] : [];
-
-/** Returns the boxes of the stage that the page's controls cover. */
-export const controlBoxes = (controls: PageControls, layout: CornerLayout): Box[] =>
-  controls.hasField ? [...viewSwitchBoxes(controls, layout), ...coveredKeyFieldBoxes(layout)] : [];

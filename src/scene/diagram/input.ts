@@ -104,13 +104,10 @@ export interface StageInput {
   readonly key?: StageKey | null;
   /** The keys of the command that is being typed in the key field, as bytes. */
   readonly draftKeys?: readonly string[];
-  /** Whether the page's key field covers a corner of the stage. */
+  /** Whether the page has a key field and a "+" for this stage, so that a person can add keys and servers. */
   readonly hasField?: boolean;
-  /**
-   * The box of the page's view switch. The ring keeps it free even while the switch is hidden, so that no label
-   * jumps. A still has none, and so leaves no room for any control.
-   */
-  readonly viewSwitch?: Box;
+  /** Whether this is the playground's stage, which has all controls outside it. A figure has its "+" in a corner. */
+  readonly isPlayground?: boolean;
   readonly pickedTile?: PickedTile | null;
   /** Whether to show a redirect's raw reply, because its pill has been clicked. */
   readonly showsRawReply?: boolean;

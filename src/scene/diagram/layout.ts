@@ -3,6 +3,7 @@
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 import type { FontSizes } from './fontSizes';
 import type { Box, Circle, RingGeometry } from './geometry';
+import type { StageInput } from './input';
 import type { LabelPosition } from './labels';
 import type { Path } from './paths';
 
@@ -106,10 +107,11 @@ export const MIN_NODES_FOR_DOTS = 100;
  */
 export const MIN_ROOMY_STAGE_PX = 460;
 
-/**
- * Returns the circle of the page's "+" button in the bottom right corner. Labels avoid it even where it is
- * hidden, so that none moves when it appears.
- */
+/** Whether the "+" button stands on the stage, as in a figure with controls. */
+export const hasAddButton = ({ hasField, isPlayground }: StageInput): boolean =>
+  hasField === true && !isPlayground;
+
+/** Returns the circle of a figure's "+" button, in the bottom right corner. */
 export function addButtonOn({ width, height }: Pick<Layout, 'width' | 'height'>): Circle {
   const inset = Math.min(width, height) >= MIN_ROOMY_STAGE_PX ? 32 : 22;
   return { x: width - inset, y: height - inset, r: 16 };

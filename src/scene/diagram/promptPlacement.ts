@@ -9,6 +9,8 @@ import type { PlacementLayout, Size, BoxPosition } from './boxPlacement';
 
 /** The spacing of the positions that are tried, and the margin to the edge of the stage, px. */
 const GRID_STEP_PX = 4;
+/** The gap between the button and a replication arrow, px. */
+const ARROW_GAP_PX = 8;
 /**
  * The stage height below which the suggested action's button is nearly as large as the ring, and so is near
  * several nodes wherever it is.
@@ -88,10 +90,11 @@ function shiftOffArrows(
   const isFree = (box: Box): boolean =>
     box.left > 0 &&
     box.right < width &&
-    ![...arrows, ...seats.values()].some((circle) => touchesCircle(padBox(box, GRID_STEP_PX), circle)) &&
+    !arrows.some((dot) => touchesCircle(padBox(box, ARROW_GAP_PX), dot)) &&
+    ![...seats.values()].some((seat) => touchesCircle(padBox(box, GRID_STEP_PX), seat)) &&
     ![...labels.values(), ...shown].some((other) => overlaps(box, other.box));
   const candidates =
-    arrows.length > 0 ? [0, 16, -16, 32, -32].map((by) => ({ ...at, left: at.left + by })) : [];
+    arrows.length > 0 ? [0, 16, -16, 32, -32, 48, -48].map((by) => ({ ...at, left: at.left + by })) : [];
   return candidates.find((place) => isFree(boxAt(place, size))) ?? at;
 }
 
@@ -123,10 +126,10 @@ export function placePrompt(
   if (!touches(boxAt(beside, size), ring) && isNearestToOwnNode(beside)) return beside;
   const circles = [
     ...[...seats.values()].flatMap((each) => nodeFootprint(each, seats.size < MIN_NODES_FOR_FEW_LABELS)),
-    ...(layout.arrows ?? []),
+    ...(layout.arrows ?? []).map((dot) => ({ ...dot, r: dot.r + ARROW_GAP_PX })),
     addButtonOn(layout),
   ];
-  const boxes = [...labels.values(), ...shown].map(({ box }) => box);
+  const boxes = [...labels.values(), ...shown].map(({ box }) => padBox(box, GRID_STEP_PX));
   const isFree = (box: Box): boolean =>
     !touches(box, ring) &&
     !circles.some((circle) => touchesCircle(box, circle)) &&

@@ -4,7 +4,7 @@ import { isTrafficName } from '../../engine/names';
 import { keyText } from '../../story/key/text';
 import type { Box } from '../diagram/geometry';
 import type { LabelPosition } from '../diagram/labels';
-import { addButtonOn, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
+import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
 import type { NodePosition } from '../diagram/layout';
 import { isLongName, radiusForMark } from '../diagram/abbreviations';
 import { hasSlots, isSentinel, shardOf } from '../../story/state/servers';
@@ -89,8 +89,9 @@ function placeRow(row: FlowRow, middle: number, sizes: FlowSizes, request: ViewL
   const y = isWide || isShared ? middle : middle + (labelHeight + lift - captionLine) / 2;
   const seats = positionsInRow(row, captionLine > 0 ? y : middle, sizes, request);
   const button = addButtonOn(size);
+  const hasFreeCorner = input.isBare || input.isPlayground;
   const endAt = (level: number): number =>
-    Math.min(sizes.right, !input.isBare && level > button.y - button.r ? button.x - button.r - 4 : Infinity);
+    Math.min(sizes.right, !hasFreeCorner && level > button.y - button.r ? button.x - button.r - 4 : Infinity);
   const last = seats.at(-1);
   const left = isShared && last ? last.x + last.r * 1.2 + type.facts : sizes.label;
   const bottom = isWide || isShared ? y + labelHeight / 2 : y - tile / 2 - lift;
@@ -190,7 +191,7 @@ function diskBox(
   if (!found) return undefined;
   const half = (rowHeight * relativeRowHeight(found.row)) / 2;
   const button = addButtonOn(size);
-  const bottom = Math.min(found.y + half, input.hasField ? button.y - button.r - 2 : Infinity);
+  const bottom = Math.min(found.y + half, hasAddButton(input) ? button.y - button.r - 2 : Infinity);
   const left = sizes.right - sizes.node > type.facts * 30 ? sizes.node - sizes.master * 1.4 : sizes.left;
   return { left, right: sizes.right, top: found.y - half, bottom };
 }
@@ -206,6 +207,7 @@ function measureLayout(request: ViewLayoutRequest) {
     hasSentinels: sentinels.length > 0,
     hasRedirects: input.deployment === 'cluster',
     hasFollowedKey: Boolean(input.key),
+    hasLongStreams: input.isPlayground === true,
     stripLength: (square) => neededStripLength(square, request),
   });
   // A document's text may count the tiles of a small figure, so a phone must show as many as a laptop.
@@ -272,7 +274,18 @@ export function computeFlowLayout(request: ViewLayoutRequest): FlowLayout {
 
 const sameInput = (a: StageInput, b: StageInput): boolean =>
   (
-    ['nodes', 'cuts', 'subject', 'selection', 'texts', 'processes', 'hasField', 'only', 'isBare'] as const
+    [
+      'nodes',
+      'cuts',
+      'subject',
+      'selection',
+      'texts',
+      'processes',
+      'hasField',
+      'isPlayground',
+      'only',
+      'isBare',
+    ] as const
   ).every((part) => a[part] === b[part]) &&
   a.data?.disk?.name === b.data?.disk?.name &&
   a.data?.lostSinceFault?.join() === b.data?.lostSinceFault?.join() &&

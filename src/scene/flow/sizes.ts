@@ -59,6 +59,8 @@ export interface ColumnContents {
   readonly hasSentinels: boolean;
   readonly hasRedirects: boolean;
   readonly hasFollowedKey: boolean;
+  /** Whether even a narrow stage keeps the streams of requests long enough to show dots, crosses and arrows apart. */
+  readonly hasLongStreams: boolean;
   /** Returns the length that the strips need at most, given the length of a square tile, in px. */
   readonly stripLength: (square: number) => number;
 }
@@ -66,7 +68,7 @@ export interface ColumnContents {
 const clamp = (min: number, value: number, max: number): number => Math.max(min, Math.min(value, max));
 
 /** The breakpoints of the stage's width, in em. `most` is the widest that the picture gets. */
-const breakpoints = { client: 24, beside: 42, wide: 46, roomy: 64, most: 84 };
+const breakpoints = { client: 24, longStreams: 29, beside: 42, wide: 46, roomy: 64, most: 84 };
 
 /** The width (em) that labels, strips and captions need to stand side by side, and strips and captions alone. */
 const MIN_ROW_EM = { wide: 28, captionColumn: 26 };
@@ -91,16 +93,18 @@ export function sentinelColumnOn(width: number, { facts: em }: FontSizes): Senti
  * Returns the widths (px) of the clients' box and of its arrows. Without room for its word, the box is drawn
  * only where clients can be redirected.
  */
-function clientColumn(width: number, em: number, { word, hasSentinels, hasRedirects }: ColumnContents) {
+function clientColumn(width: number, em: number, contents: ColumnContents) {
+  const { word, hasSentinels, hasRedirects, hasLongStreams } = contents;
   if (width < (breakpoints.client + (hasSentinels ? 4.5 : 0)) * em)
     return hasRedirects ? { client: em * 2.3, arrow: em * 2.8 } : { client: 0, arrow: em * 0.65 };
   const spareEm = width / em - (hasSentinels ? 16 : 0);
+  const isLong = hasLongStreams && width >= (breakpoints.longStreams + (hasSentinels ? 2 : 0)) * em;
   const [client, arrow] =
     spareEm >= breakpoints.roomy
       ? [7.4, 7]
       : spareEm >= breakpoints.wide
         ? [6.4, 5.4]
-        : [4.6, width >= breakpoints.wide * em ? 3.8 : 2.1];
+        : [4.6, width >= breakpoints.wide * em || isLong ? 3.8 : 2.1];
   const forMessages = clamp(2, (width / em - breakpoints.client) / 3.5, 4);
   return {
     client: Math.max(word + em * 0.7, em * client),

@@ -1,7 +1,6 @@
 // Computes Flow's vertical layout: a line for the caption, then the islands with their bands and rows. It
 // tries plans from the richest down, and shows as much as the height allows. Pure.
 import { isClientName } from '../../engine/names';
-import { hasKeyFieldCorner } from '../diagram/controlCorners';
 import { addButtonOn } from '../diagram/layout';
 import type { ViewLayoutRequest } from '../stage/view';
 import { nodeGroupsOf } from '../diagram/zones';
@@ -10,14 +9,14 @@ import type { FlowBand, Island, FlowRow } from './rows';
 import { sentinelColumnHeight } from './sentinels';
 import { rowHeightRange, sentinelColumnOn } from './sizes';
 
-/** The height that the key field covers in the bottom left corner, in px. A low stage cannot spare it. */
-const KEY_FIELD_HEIGHT_PX = 58;
-const LOW_STAGE_PX = 400;
+const BOTTOM_MARGIN_PX = 4;
 /** The height of a sentinel with room to spare, relative to a server's row. */
 const SHORT_ROW_HEIGHT = 0.85;
 /** The numbers of labelled sentinels per band to try, best first. */
 const LABEL_COUNTS = [Infinity, 3, 2];
 const MIN_ROW_HEIGHT_PX = 12;
+/** How much taller rows may be on the upright stage of a phone. */
+const TALL_STAGE_ROW_SCALE = 1.25;
 
 const sum = (numbers: readonly number[]): number => numbers.reduce((all, each) => all + each, 0);
 export const relativeRowHeight = ({ kind }: Pick<FlowRow, 'kind'>): number =>
@@ -30,14 +29,13 @@ interface StackPlan {
   readonly radius: number;
 }
 
-const bottomLimit = ({ size, input }: ViewLayoutRequest): number =>
-  size.height -
-  (input.hasField && hasKeyFieldCorner(size) && size.height >= LOW_STAGE_PX ? KEY_FIELD_HEIGHT_PX + 6 : 4);
+const bottomLimit = ({ size }: ViewLayoutRequest): number => size.height - BOTTOM_MARGIN_PX;
 
-/** Returns the lowest y that sentinels may reach, which is above the page's "+" button. */
+/** Returns the lowest y that sentinels may reach, which is above a figure's "+" button. */
 function sentinelBottomLimit(request: ViewLayoutRequest): number {
   const { y, r } = addButtonOn(request.size);
-  return Math.min(bottomLimit(request), request.input.isBare || request.type.least ? Infinity : y - r);
+  const { isBare, isPlayground } = request.input;
+  return Math.min(bottomLimit(request), isBare || isPlayground || request.type.least ? Infinity : y - r);
 }
 
 function stackAt(
@@ -116,7 +114,8 @@ function* plansOf(request: ViewLayoutRequest, radius: number) {
  * height (`pitch`), and the islands with their y positions.
  */
 export function stackRows(request: ViewLayoutRequest, radius: number) {
-  const [minPitch, maxPitch] = rowHeightRange(request.type);
+  const { input, size, type } = request;
+  const [minPitch, maxPitch] = rowHeightRange(type);
   const spareAt = (plan: StackPlan, pitch: number): number => stackAt(plan, pitch, 0, request).spare;
   let best: (StackPlan & { readonly shown: readonly { readonly name: string }[] }) | null = null;
   for (const plan of plansOf(request, radius)) {
@@ -124,7 +123,7 @@ export function stackRows(request: ViewLayoutRequest, radius: number) {
     if (spareAt(best, minPitch) >= 0) break;
   }
   const plan = best ?? { shown: [], islands: [], labelled: 0, radius };
-  let pitch = maxPitch;
+  let pitch = maxPitch * (input.isPlayground && size.height > size.width ? TALL_STAGE_ROW_SCALE : 1);
   while (pitch > MIN_ROW_HEIGHT_PX && spareAt(plan, pitch) < 0)
     pitch = pitch > minPitch ? Math.max(minPitch, pitch - 1) : pitch - 1;
   const servers = plan.shown.map(({ name }) => name);

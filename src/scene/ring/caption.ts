@@ -17,22 +17,25 @@ const gapOffsets = [0, -0.3, 0.3];
 /** The number of gaps that are tried. Each is tested against every lane, and a ring can have 500 of both. */
 const MAX_GAPS = 3;
 
-/** Lists the places for the caption: in the gaps between the masters, the highest gap first. */
+/** Lists the places for the caption: in the gaps between the masters, the highest gap first, or on an upright ring the widest. */
 function captionBoxes(
   lines: readonly string[],
   masters: readonly RingNodePosition[],
-  { layout: { geometry }, type, measure }: RingContext,
+  { layout: { geometry, isUpright }, type, measure }: RingContext,
 ): Box[] {
   const width = Math.max(...lines.map((line) => measure(line, 'plain', type.facts)));
   const halfWidth = (width * CLEAR_WIDTH_SHARE) / 2;
   const halfHeight = (lines.length * type.line) / 2;
   const angles = masters.map(({ angle }) => angle).toSorted((a, b) => a - b);
-  const middles = angles.map((angle, index) => (angle + (angles[index + 1] ?? (angles[0] ?? 0) + TURN)) / 2);
+  const gaps = angles.map((angle, index) => {
+    const span = (angles[index + 1] ?? (angles[0] ?? 0) + TURN) - angle;
+    return { span, middle: angle + span / 2 };
+  });
   const radius = Math.min(geometry.ringInner * 0.62, geometry.ringInner - Math.hypot(halfWidth, halfHeight));
-  return middles
-    .toSorted((a, b) => Math.cos(b) - Math.cos(a))
+  return gaps
+    .toSorted((a, b) => (isUpright ? b.span - a.span : Math.cos(b.middle) - Math.cos(a.middle)))
     .slice(0, MAX_GAPS)
-    .flatMap((middle) =>
+    .flatMap(({ middle }) =>
       gapOffsets.map((offset) => polarPoint(geometry, middle + offset, Math.max(0, radius))),
     )
     .map(({ x, y }) => ({

@@ -1,11 +1,7 @@
 // The picture of a lab's cluster after a seventh node has been started.
 import { expect, test } from 'vitest';
 import { stage as texts } from '../../i18n/en/stage';
-import { keyFieldBox, maxKeyFieldWidth } from '../diagram/controlCorners';
-import { labelLineBoxes } from '../diagram/textBounds';
-import { overlaps } from '../diagram/geometry';
 import { inputAfter, pileAt, sceneOn } from '../testdata/afterTranscript';
-import { estimateTextWidth, fontSizesFor } from '../diagram/fontSizes';
 
 const start = (port: string): string =>
   `$ redis-server --port ${port} --cluster-enabled yes --cluster-config-file ${port}.conf &`;
@@ -57,21 +53,11 @@ test('a replica that is removed gives up the colour of its master', () => {
   expect(after(...removed).hue).toBe(3);
 });
 
-test('a master that is cut off keeps its label clear of the key field, and says what is at risk', () => {
+test('a master that is cut off says what is at risk', () => {
   const cut = [...removed.slice(0, -2), 'workload rate=20', 'run for=2s', 'cut 7001 w1 | *', 'run for=25s'];
   const input = { ...inputAfter(...cut), texts };
   for (let width = 760; width <= 1100; width += 15) {
     const scene = sceneOn(input, { width, height: 538 });
-    const { layout, nodes } = scene;
-    const letters = { type: fontSizesFor(width, 'light'), measure: estimateTextWidth };
-    const boxes = nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : []));
-    const field = keyFieldBox(layout, maxKeyFieldWidth(layout));
-    expect
-      .soft(
-        boxes.filter((box) => overlaps(box, field)),
-        `${width} px`,
-      )
-      .toEqual([]);
     expect.soft(pileAt(scene, '7001'), `${width} px`).toMatch(/at risk/);
   }
 });

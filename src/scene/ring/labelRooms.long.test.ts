@@ -110,17 +110,6 @@ test('on half a phone, no label runs across the stage', () => {
   expect(Math.max(...widths)).toBeLessThan(0.6 * 195);
 });
 
-test('a label leaves the box that the page reserves for its view switch', () => {
-  const laptop = { width: 1060, height: 670 };
-  const letters = { type: fontSizesFor(laptop.width, 'light'), measure: estimateTextWidth };
-  const input = inputAfter('cluster masters=3 replicas=1 seed=7', 'run until=1s');
-  const labelBoxes = ({ nodes }: RingScene) =>
-    nodes.flatMap(({ label }) => (label ? labelLineBoxes(label, letters) : []));
-  const viewSwitch = labelBoxes(sceneOn(input, laptop))[0] ?? expect.unreachable();
-  const moved = labelBoxes(sceneOn({ ...input, viewSwitch }, laptop));
-  expect(moved.filter((box) => overlaps(box, viewSwitch))).toEqual([]);
-});
-
 test.each([350, 390, 640])('each replica of a replica names its master, at %i px', (width) => {
   const masters = { R1: 'M', R2: 'M', R3: 'R1', R4: 'R1', R5: 'R2', R6: 'R2' };
   const replicas = Object.entries(masters).map(([name, master]) => `server ${name} master=${master}`);

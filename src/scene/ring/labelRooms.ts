@@ -21,11 +21,12 @@ export interface RoomSurroundings {
   /** All nodes, each as large as a master, so that a promotion moves no label. */
   readonly seats: readonly RingNodePosition[];
   readonly hasCrowns: boolean;
+  readonly isUpright: boolean;
   /** The ring (first), the crowns, the replication arrows and the other round things that a room must not touch. */
   readonly circles: readonly Circle[];
   /** The circles that together cover the bordered areas of the zones. */
   readonly zoneAreas: readonly Circle[];
-  /** The page's controls and the titles of zones. */
+  /** The titles of zones. */
   readonly boxes: readonly Box[];
 }
 
@@ -91,7 +92,10 @@ function labelRoomAt({ room, anchor, verticalAnchor }: RoomPlace, { facts, line 
 /** The position of each anchor within a line, as a share of its width. */
 export const anchorShares: Readonly<Record<TextAnchor, number>> = { start: 0, middle: 0.5, end: 1 };
 
-/** Lists the places of a room around its node, the best first: outside, below or above, and inside. */
+/**
+ * Lists the places of a room around its node, the best first: outside, below or above, and inside. On an
+ * upright ring, outside is above or below.
+ */
 function placesAround(
   seat: RingNodePosition,
   { width, height }: RoomSize,
@@ -119,7 +123,9 @@ function placesAround(
   };
   const isOnRight = Math.sin(angle) > -0.01;
   const lastLeft = around.width - STAGE_MARGIN_PX - width;
-  const shifts = [0, 0.2, 0.4, 0.55, ...(around.hasCrowns ? [] : [-0.25, -0.5, -0.75])];
+  const shifts = around.isUpright
+    ? [0, 0.1, 0.2, 0.3, -0.1, -0.2]
+    : [0, 0.2, 0.4, 0.55, ...(around.hasCrowns ? [] : [-0.25, -0.5, -0.75])];
   const lefts = shifts.map((shift) =>
     Math.max(STAGE_MARGIN_PX, Math.min(lastLeft, x - width / 2 + (isOnRight ? shift : -shift) * width)),
   );
@@ -131,6 +137,8 @@ function placesAround(
   const isHigh = Math.cos(angle) > 0;
   const cornerTop = isHigh ? y - r * CORNER_OFFSET - height : y + r * CORNER_OFFSET;
   const corner = place(isOnRight ? 'start' : 'end', cornerLeft, cornerTop, isHigh ? 1 : 0);
+  if (around.isUpright)
+    return [...(isHigh ? [...above, ...below] : [...below, ...above]), ...beside(isOnRight)];
   return [
     ...beside(isOnRight),
     ...below,

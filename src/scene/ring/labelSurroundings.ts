@@ -1,14 +1,13 @@
 // Lists what the rooms of the ring's labels must leave free: the ring, the nodes, their arrows and tags, the
-// titles of zones, and the page's controls. Pure.
+// titles of zones, and a figure's "+" button. Pure.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
-import { reservedKeyFieldBoxes, viewSwitchBoxes } from '../diagram/controlCorners';
 import { polarPoint } from '../diagram/geometry';
-import type { Box, Circle, RingGeometry } from '../diagram/geometry';
+import type { Circle, RingGeometry } from '../diagram/geometry';
 import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, nodeFootprint } from '../diagram/layout';
 import { pathLength, pointAt } from '../diagram/paths';
 import type { RoomSurroundings } from './labelRooms';
 import { ringNodePositions } from './nodePositions';
-import { MIN_NODE_REACH } from './ringGeometry';
+import { hasPlaceTags, MIN_NODE_REACH } from './ringGeometry';
 import type { RingLayoutRequest } from './ringGeometry';
 import { ringLinkPath } from './routes';
 import type { RingNodePosition } from './shapes';
@@ -40,17 +39,13 @@ export function arrowDots(seats: readonly RingNodePosition[], geometry: RingGeom
   });
 }
 
-/** Returns the boxes of the page's controls. A still has none. */
-const controlBoxesOf = (request: RingLayoutRequest): Box[] =>
-  request.viewSwitch ? [...viewSwitchBoxes(request, request), ...reservedKeyFieldBoxes(request)] : [];
-
 export function labelSurroundingsOf(request: RingLayoutRequest, geometry: RingGeometry): RoomSurroundings {
   const { nodes, angles, width, height, type } = request;
   const { x, y, ring, road, lane, masterRadius } = geometry;
   const hasCrowns = nodes.length < MIN_NODES_FOR_FEW_LABELS;
   const r = Math.max(masterRadius, hasCrowns ? 0 : ring * MIN_NODE_REACH);
   const seats = ringNodePositions(nodes, angles, { ...geometry, masterRadius: r, replicaRadius: r });
-  const hasTags = hasCrowns && nodes.some(({ zone, host }) => (zone ?? host) !== null);
+  const hasTags = hasCrowns && hasPlaceTags(nodes);
   const tags = hasTags
     ? seats.map(({ angle }) => ({ ...polarPoint(geometry, angle, road), r: type.mono }))
     : [];
@@ -60,15 +55,16 @@ export function labelSurroundingsOf(request: RingLayoutRequest, geometry: RingGe
     type,
     seats,
     hasCrowns,
+    isUpright: request.isUpright === true,
     zoneAreas: hasCrowns ? zoneAreaCircles(request, seats, geometry) : [],
     circles: [
       { x, y, r: hasTrack(request) ? road + lane + 2 : ring * RING_CLEARANCE + 2 },
-      ...(request.viewSwitch ? [addButtonOn(request)] : []),
+      ...(request.hasAddButton ? [addButtonOn(request)] : []),
       ...(hasCrowns ? seats.flatMap((seat) => nodeFootprint(seat, true)) : []),
       ...arrowDots(seats, geometry),
       ...tags,
     ],
-    boxes: [...controlBoxesOf(request), ...zoneTitleBoxes(request, seats, geometry).values()],
+    boxes: [...zoneTitleBoxes(request, seats, geometry).values()],
   };
 }
 

@@ -2,7 +2,6 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { stage as korean } from '../../i18n/ko/stage';
-import { keyFieldBox, maxKeyFieldWidth, coveredKeyFieldBoxes } from '../diagram/controlCorners';
 import { boxAround, distance, overlaps, touchesCircle } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
 import type { Deployment, NodeView, Segment, StageInput } from '../diagram/input';
@@ -13,7 +12,7 @@ import { ringLinkPath } from './routes';
 import type { RingLayout } from './shapes';
 
 const laid = (input: StageInput, width = 1060, height = 690): RingLayout =>
-  cachedRingLayout(createLayoutCache(), input, { width, height }, estimateTextWidth);
+  cachedRingLayout(createLayoutCache(), { ...input, hasField: true }, { width, height }, estimateTextWidth);
 
 function collisions({ seats, labels, geometry, width, height }: RingLayout): string[] {
   const all = [...seats.values()];
@@ -222,28 +221,11 @@ describe('without slots', () => {
 });
 
 test.each([
-  [760, 500],
-  [760, 760],
-  [800, 400],
-  [900, 570],
-  [986, 540],
-  [1060, 690],
-])('the field in the corner of a stage of %i × %i covers no node and no label', (width, height) => {
-  for (const masters of [1, 2, 3, 4, 5, 6, 9])
-    for (const replicas of [0, 1, 2]) {
-      const layout = laid(stageInputWith({ nodes: clusterOf({ masters, replicas }) }), width, height);
-      const field = keyFieldBox(layout, maxKeyFieldWidth(layout));
-      expect([...layout.labels.values()].filter(({ box }) => overlaps(box, field))).toEqual([]);
-      expect([...layout.seats.values()].filter((seat) => touchesCircle(field, seat))).toEqual([]);
-    }
-});
-
-test.each([
   [493, 410],
   [390, 300],
   [986, 540],
   [1060, 690],
-])('on a stage of %i × %i, no arrow between servers leaves it or runs under the field', (width, height) => {
+])('on a stage of %i × %i, no arrow between servers leaves it', (width, height) => {
   for (const count of [2, 3, 4, 5])
     for (const sentinels of [1, 2, 3, 5]) {
       const nodes = [...servers(count), ...sentinelFixtures(sentinels, count)];
@@ -253,11 +235,7 @@ test.each([
         .flatMap((from, at) =>
           seats.slice(at + 1).flatMap((to) => ringLinkPath(from, to, layout.geometry).points),
         )
-        .filter(
-          ({ x, y }) =>
-            Math.min(x, y, width - x, height - y) < 2 ||
-            coveredKeyFieldBoxes(layout).some((field) => touchesCircle(field, { x, y, r: 0.1 })),
-        );
+        .filter(({ x, y }) => Math.min(x, y, width - x, height - y) < 2);
       expect.soft(hidden.length, `${count} servers, ${sentinels} sentinels`).toBe(0);
     }
 });

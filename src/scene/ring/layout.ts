@@ -3,7 +3,6 @@
 // promotion, a failure or a selection changes the size of one node only, and moves nothing.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
 import { isLabName } from '../../engine/names';
-import { coveredKeyFieldBoxes } from '../diagram/controlCorners';
 import { boxAround, overlaps, padBox, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { RingGeometry } from '../diagram/geometry';
 import { addButtonOn, MIN_NODES_FOR_FEW_LABELS, MIN_ROOMY_STAGE_PX } from '../diagram/layout';
@@ -14,12 +13,18 @@ import { arrowDots, hasTrack, labelSurroundingsOf, withoutArrows } from './label
 import { routeOnRing, ringTrack } from './routes';
 import { ringNodePositions } from './nodePositions';
 import type { LabelRoom, LabelRooms, RingLayout, RingNodePosition } from './shapes';
-import { geometryOf, limitRingRadius } from './ringGeometry';
+import { geometryOf, limitRingRadius, uprightGeometryOf } from './ringGeometry';
 import type { RingLayoutRequest } from './ringGeometry';
+import { uprightAngles } from './uprightAngles';
 import { zoneTitleBoxes } from './zones';
 
 /** The number of nodes from which the ring paints them on a canvas, as cells of a band. */
 const MIN_NODES_FOR_BANDS = 300;
+
+/** The ring at its full size, with the angles of its nodes. */
+export interface RingArrangement extends Pick<RingLayoutRequest, 'angles' | 'isUpright'> {
+  readonly geometry: RingGeometry;
+}
 
 interface RoomOption {
   /** The minimum width of a room, em. */
@@ -161,6 +166,32 @@ export function chooseRingGeometry(request: RingLayoutRequest): RingGeometry {
   return { ...geometry, y: geometry.y + margin };
 }
 
+/** How far from the top and the bottom the nodes of an upright ring may stand, in radians, the best first. */
+const uprightReaches = [0.84, 0.95, 1.06, 1.17];
+
+/**
+ * Chooses the largest upright ring that leaves every node a room. Returns null if none has a radius of
+ * `minRadius` px, as for a cluster with many nodes.
+ */
+export function chooseUprightRing(round: RingLayoutRequest, minRadius: number): RingArrangement | null {
+  const requests = uprightReaches.flatMap((reach): RingLayoutRequest[] => {
+    const angles = uprightAngles(round.nodes, round.angles, reach);
+    return angles ? [{ ...round, angles, isUpright: true }] : [];
+  });
+  for (const option of usualRooms) {
+    const lines =
+      Math.min(option.lines, round.hasData ? 3 : 2) + (round.chipShards.length > 0 ? CHIP_LINES : 0);
+    for (let step = 0; step <= option.maxShrinkSteps; step++)
+      for (const request of requests) {
+        const geometry = uprightGeometryOf(request, lines * round.type.line, 1 - step / 50);
+        if (geometry.ring < minRadius) continue;
+        if (roomsForAll(option, request, labelSurroundingsOf(request, geometry)))
+          return { geometry, angles: request.angles, isUpright: true };
+      }
+  }
+  return null;
+}
+
 /** Moves a server that is not a member outwards from the circle with its room, if the stage has the space. */
 function moveOutsiderOut(
   seat: RingNodePosition,
@@ -209,11 +240,7 @@ function placeNodes(request: RingLayoutRequest, geometry: RingGeometry) {
     return moved;
   });
   const seatsByName = new Map(seats.map((seat) => [seat.name, seat]));
-  const field = request.viewSwitch
-    ? coveredKeyFieldBoxes({ ...request, geometry, seats: seatsByName, labels: rooms })
-    : [];
-  const boxes = [...around.boxes, ...field.map((box) => padBox(box, 2))];
-  const labels: LabelRooms = growRooms(rooms, { ...around, boxes });
+  const labels: LabelRooms = growRooms(rooms, around);
   const zoneTitles = zoneTitleBoxes(request, around.seats, geometry);
   return { seats: seatsByName, labels, labelsAll: forAll !== null, zoneTitles };
 }
@@ -231,6 +258,7 @@ export function computeRingLayout(
     width,
     height,
     geometry,
+    isUpright: request.isUpright === true,
     fullRadius: fullGeometry.ring,
     head: Math.min(13, Math.max(6.5, geometry.ring * (nodes.length > MAX_NODES_WITH_MESSAGES ? 0.06 : 0.11))),
     dotScale: geometry.ring / 220,

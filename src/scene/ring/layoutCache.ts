@@ -1,6 +1,7 @@
 // Caches the ring's layout, and recomputes it only when the stage's size or what it shows changes.
 // Boundary: no DOM.
-import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
+import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
+import { hasAddButton, MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
 import { ALWAYS_LABELLED_COUNT, isBystander } from '../diagram/bystanders';
 import { isLongName, displayName } from '../diagram/abbreviations';
 import { conditionOf, hasSlots, nonMemberNames, shardOf } from '../../story/state/servers';
@@ -8,8 +9,8 @@ import type { NodeView, StageInput } from '../diagram/input';
 import { isFailoverCandidate } from '../diagram/status';
 import { fontSizesFor } from '../diagram/fontSizes';
 import type { MeasureText } from '../diagram/fontSizes';
-import type { RingGeometry } from '../diagram/geometry';
-import { computeRingLayout, chooseRingGeometry } from './layout';
+import { computeRingLayout, chooseRingGeometry, chooseUprightRing } from './layout';
+import type { RingArrangement } from './layout';
 import type { RingLayoutRequest } from './ringGeometry';
 import { clusterAngles, slotlessAngles, largestSlotArcs, angleOutsideArc } from './nodePositions';
 import type { NodeAngles, SlotArcs } from './nodePositions';
@@ -20,7 +21,7 @@ export interface RingLayoutCache {
   nodesKey: string;
   angles: NodeAngles;
   stageKey: string;
-  fullGeometry: RingGeometry | null;
+  arrangement: RingArrangement | null;
   layoutKey: string;
   layout: RingLayout | null;
 }
@@ -35,7 +36,7 @@ export const createLayoutCache = (): RingLayoutCache => ({
   nodesKey: '',
   angles: new Map(),
   stageKey: '',
-  fullGeometry: null,
+  arrangement: null,
   layoutKey: '',
   layout: null,
 });
@@ -103,7 +104,19 @@ function updateAngles(cache: RingLayoutCache, { deployment, nodes, ring, playing
   if (isSame && [...angles].every(([name, angle]) => cache.angles.get(name) === angle)) return;
   cache.nodesKey = nodesKey;
   cache.angles = angles;
-  cache.fullGeometry = null;
+  cache.arrangement = null;
+}
+
+/** The least size of an upright ring, relative to the round one. Its labels are calmer, which is worth a little. */
+const MIN_UPRIGHT_SCALE = 0.9;
+
+/** Stands the ring upright on a playground's stage that is taller than wide. Figures and lessons keep it round. */
+function chooseArrangement(request: RingLayoutRequest, { isPlayground }: StageInput): RingArrangement {
+  const { deployment, nodes, width, height, angles } = request;
+  const round = { geometry: chooseRingGeometry(request), angles };
+  if (!isPlayground || deployment !== 'cluster' || height <= width || nodes.length > MAX_NODES_WITH_MESSAGES)
+    return round;
+  return chooseUprightRing(request, MIN_UPRIGHT_SCALE * round.geometry.ring) ?? round;
 }
 
 /** Returns the ring's layout for this input and stage size, and updates the cache if it is out of date. */
@@ -113,13 +126,13 @@ export function cachedRingLayout(
   { width, height }: StageSize,
   measure: MeasureText,
 ): RingLayout {
-  const { nodes, ring, settings, deployment, viewSwitch, largestRing = Infinity } = input;
+  const { nodes, ring, settings, deployment, largestRing = Infinity } = input;
   const before = cache.input;
   const type = fontSizesFor(width, settings.theme);
   const hasData = !input.isKeyless && !input.whatIf;
   const holders = nodes.filter(({ name }) => input.key?.chips.some(({ node }) => node === name));
   const chipShards = [...new Set(holders.map(shardOf))];
-  const stageKey = `${width}x${height} ${type.title} ${hasData} ${chipShards.join()} ${JSON.stringify(viewSwitch)}`;
+  const stageKey = `${width}x${height} ${type.title} ${hasData} ${chipShards.join()} ${input.hasField} ${input.isPlayground}`;
   const hasSameNodes = before?.nodes === nodes && before.ring === ring && before.playing === input.playing;
   if (!hasSameNodes) updateAngles(cache, input);
   cache.input = input;
@@ -130,8 +143,8 @@ export function cachedRingLayout(
   const needsDataLine = input.cuts.length > 0;
   const outsiders = [...nonMemberNames(nodes, deployment)];
   const layoutKey = `${roleCodes.join('')} ${largestRing} ${needsDataLine} ${outsiders.join()}`;
-  if (cache.stageKey !== stageKey) cache.fullGeometry = null;
-  if (cache.layout && cache.fullGeometry && cache.layoutKey === `${layoutKey} ${prioritiesKey()}`)
+  if (cache.stageKey !== stageKey) cache.arrangement = null;
+  if (cache.layout && cache.arrangement && cache.layoutKey === `${layoutKey} ${prioritiesKey()}`)
     return cache.layout;
   const longNames = nodes.map(({ name }) => name).filter(isLongName);
   const request: RingLayoutRequest = {
@@ -145,12 +158,13 @@ export function cachedRingLayout(
     hasData,
     needsDataLine,
     chipShards,
-    ...(viewSwitch && { viewSwitch }),
+    hasAddButton: hasAddButton(input),
     ...labelPriorities(input),
   };
   cache.stageKey = stageKey;
-  cache.fullGeometry ??= chooseRingGeometry(request);
-  cache.layout = computeRingLayout(request, cache.fullGeometry, largestRing);
+  cache.arrangement ??= chooseArrangement(request, input);
+  const { geometry, ...angles } = cache.arrangement;
+  cache.layout = computeRingLayout({ ...request, ...angles }, geometry, largestRing);
   cache.layoutKey = `${layoutKey} ${prioritiesKey()}`;
   return cache.layout;
 }

@@ -1,5 +1,6 @@
 // Builds the ring's node shapes, each with the label, the value chip and the sign for a loss that fit its room.
 // Boundary: pure; layout.ts reserves the rooms, and labelParts.ts has what a label may say.
+import { isServer } from '../../story/state/servers';
 import { sharedWordingIndex } from '../diagram/chipWordings';
 import { nodesWithTexts } from '../diagram/nodes';
 import type { NodeWithTexts } from '../diagram/nodes';
@@ -42,6 +43,30 @@ const isRepetitive = (
   !shape.selected &&
   !subject?.nodes.includes(shape.name);
 
+/**
+ * Leaves out what a small stage does better without: the count of keys on a tiny one, and on an upright ring
+ * the name of a replica's master, which would fit only some of the labels.
+ */
+function withoutSurplusTexts(node: NodeWithTexts, { input, layout }: RingNodesRequest): NodeWithTexts {
+  if (layout.width < TINY_STAGE_WIDTH_PX) return { ...node, keys: null };
+  if (!layout.isUpright || node.namesMaster) return node;
+  const master = input.nodes.filter(isServer).find(({ name }) => name === node.shape.name)?.master;
+  const titles = node.titles.filter((title) => !master || !title.includes(master));
+  return titles.length > 0 ? { ...node, titles } : node;
+}
+
+/** The distance from the middle of a node to the far edge of ballots beside it, in radii. */
+const BALLOTS_REACH = 2.3;
+
+/**
+ * Whether a node of an upright ring has its ballots at its right, to leave the side that faces the ring to the
+ * votes. Above the ring, only the outer node has no neighbour there.
+ */
+function hasBallotsBeside({ x, y, r }: NodeShape, { isUpright, geometry, width }: RingLayout): boolean {
+  const isFree = y > geometry.y || x > geometry.x + 0.75 * geometry.ring;
+  return isUpright && isFree && x + BALLOTS_REACH * r < width;
+}
+
 /** Returns the ring's node shapes with their labels, the followed key's chips, and the signs for losses. */
 export function ringNodes(request: RingNodesRequest) {
   const { input, layout } = request;
@@ -55,13 +80,14 @@ export function ringNodes(request: RingNodesRequest) {
   const nodes = nodesWithTexts(request, statusContext).map((node): NodeShape => {
     const { name, recedes } = node.shape;
     const room = layout.labels.get(name);
-    const parts = room ? partsOf(layout.width < TINY_STAGE_WIDTH_PX ? { ...node, keys: null } : node) : [];
+    const parts = room ? partsOf(withoutSurplusTexts(node, request)) : [];
     const isLeftOut = !statusContext.isMixed && isRepetitive(node, parts, request);
     const content = room && !isLeftOut ? fitLabelContent(parts, room, request) : null;
     if (content) chips.push(...chipShapes(content, name, input));
     if (content?.loss) losses.push(content.loss);
     return {
       ...withCrownInSight(node.shape, layout),
+      ...(hasBallotsBeside(node.shape, layout) && { ballots: 0 }),
       recedes: recedes && !voters.includes(name),
       label: content?.label ?? null,
     };

@@ -1,11 +1,12 @@
 // Fits the ring to the stage: its middle, its radius, and the radii of its track, its nodes and the client.
 import { TURN, polarPoint } from '../diagram/geometry';
-import type { Box, RingGeometry, Point } from '../diagram/geometry';
+import type { RingGeometry, Point } from '../diagram/geometry';
 import { MIN_NODES_FOR_DOTS } from '../diagram/layout';
 import { abbreviateNames, radiusForMark } from '../diagram/abbreviations';
 import { isServer } from '../../story/state/servers';
 import type { Deployment, NodeView } from '../diagram/input';
 import type { FontSizes } from '../diagram/fontSizes';
+import { CROWN_TOP } from './crowns';
 import { hasZoneRows, maxNodeScale } from './nodePositions';
 import type { NodeAngles, RelativeRadii } from './nodePositions';
 
@@ -13,6 +14,8 @@ export interface RingLayoutRequest {
   readonly deployment: Deployment;
   readonly nodes: readonly NodeView[];
   readonly angles: NodeAngles;
+  /** Whether the angles put all nodes above and below the ring, with their labels beyond them. */
+  readonly isUpright?: boolean;
   readonly width: number;
   readonly height: number;
   readonly type: FontSizes;
@@ -24,8 +27,8 @@ export interface RingLayoutRequest {
   readonly needsDataLine: boolean;
   /** The shards whose servers show the value of a followed key. */
   readonly chipShards: readonly number[];
-  /** The box of the page's view switch. Without it, the stage is a still, which has no controls. */
-  readonly viewSwitch?: Box;
+  /** Whether the "+" button stands in the stage's corner. */
+  readonly hasAddButton: boolean;
   /** The names of the nodes that get a label first when there is no room for all. */
   readonly notable: readonly string[];
   /** Those of the notable nodes whose label may even lie on the ring. */
@@ -36,6 +39,9 @@ export interface RingLayoutRequest {
 const INNER_RADIUS = 0.83;
 const trackSize = { middle: 1.19, half: 0.023 };
 const defaultSizes: RelativeRadii = { nodes: 1.484, master: 0.148, replica: 0.11 };
+/** An upright ring has no track, so its nodes stand closer, unless tags need the gap. */
+const uprightSizes: RelativeRadii = { nodes: 1.41, master: 0.17, replica: 0.135 };
+const uprightSizesWithTags: RelativeRadii = { ...uprightSizes, nodes: 1.52 };
 const NODES_TO_TRACK = defaultSizes.nodes - trackSize.middle - trackSize.half;
 const dotSizes: RelativeRadii = { ...defaultSizes, replica: 0.05 };
 /** The distance from the middle of a node to the border of its zone, in radii of a master. */
@@ -79,14 +85,18 @@ function arrowBulgeAngles({ nodes, angles }: RingLayoutRequest): number[] {
   );
 }
 
+export const hasZoneBorders = ({ nodes, angles }: RingLayoutRequest): boolean =>
+  hasZoneRows(nodes, (name) => angles.get(name));
+
 /**
  * Returns the largest ring radius (px) at which all nodes stay on the stage, each counted as a master with
  * its crown, and the middle of the drawing in ring radii.
  */
 function fitRingToStage(request: RingLayoutRequest, master: number, pad: number) {
   const { angles, width, height, deployment } = request;
-  const isFramed = hasZoneRows(request.nodes, (name) => angles.get(name));
-  const edge = isFramed ? defaultSizes.nodes + master * ZONE_MARGIN : minDrawingRadius[deployment];
+  const edge = hasZoneBorders(request)
+    ? defaultSizes.nodes + master * ZONE_MARGIN
+    : minDrawingRadius[deployment];
   const box = { left: -edge, top: -edge, right: edge, bottom: edge };
   for (const angle of angles.values()) {
     const { x, y } = polarPoint({ x: 0, y: 0 }, angle, defaultSizes.nodes);
@@ -111,8 +121,14 @@ function fitRingToStage(request: RingLayoutRequest, master: number, pad: number)
   return { ring, shift: { x: (box.left + box.right) / 2, y: (box.top + box.bottom) / 2 } };
 }
 
-const sizesOf = (nodes: readonly NodeView[]): RelativeRadii =>
-  nodes.length >= MIN_NODES_FOR_DOTS ? dotSizes : defaultSizes;
+export const hasPlaceTags = (nodes: readonly NodeView[]): boolean =>
+  nodes.some(({ zone, host }) => (zone ?? host) !== null);
+
+function sizesOf(request: RingLayoutRequest): RelativeRadii {
+  const { nodes, isUpright } = request;
+  if (isUpright) return hasPlaceTags(nodes) && !hasZoneBorders(request) ? uprightSizesWithTags : uprightSizes;
+  return nodes.length >= MIN_NODES_FOR_DOTS ? dotSizes : defaultSizes;
+}
 
 /**
  * Returns the node radius (px) that fits the longest name with some padding, or 0 if a ring of radius `ring`
@@ -134,7 +150,7 @@ function radiusForNames({ nodes, angles, type }: RingLayoutRequest, ring: number
  * enough for their names.
  */
 function nodeScaleFor(maxScale: number, master: number, request: RingLayoutRequest): number {
-  const named = radiusForNames(request, master / defaultSizes.master);
+  const named = radiusForNames(request, master / sizesOf(request).master);
   return Math.min(
     maxScale,
     Math.max(1, Math.max(MIN_MASTER_RADIUS_PX, named, (request.type.least ?? 0) * 1.4) / master),
@@ -143,7 +159,7 @@ function nodeScaleFor(maxScale: number, master: number, request: RingLayoutReque
 
 export function geometryOf(request: RingLayoutRequest, pad: number, shrunk = 1): RingGeometry {
   const { nodes, angles } = request;
-  const sizes = sizesOf(nodes);
+  const sizes = sizesOf(request);
   const maxScale = maxNodeScale(nodes, angles, sizes);
   const unscaledRadius = fitRingToStage(request, sizes.master * Math.min(1, maxScale), pad).ring;
   const nodeScale = nodeScaleFor(maxScale, unscaledRadius * shrunk * sizes.master, request);
@@ -160,8 +176,8 @@ export function geometryOf(request: RingLayoutRequest, pad: number, shrunk = 1):
  * middle of the drawing in ring radii.
  */
 function geometryAt(request: RingLayoutRequest, ring: number, nodeScale: number, shift: Point): RingGeometry {
-  const { nodes, width, height } = request;
-  const sizes = sizesOf(nodes);
+  const { width, height } = request;
+  const sizes = sizesOf(request);
   return {
     x: width / 2 - shift.x * ring,
     y: height / 2 - shift.y * ring,
@@ -169,7 +185,7 @@ function geometryAt(request: RingLayoutRequest, ring: number, nodeScale: number,
     ringInner: ring * INNER_RADIUS,
     road: ring * trackSize.middle,
     lane: Math.max(2, ring * trackSize.half),
-    nodes: ring * defaultSizes.nodes,
+    nodes: ring * sizes.nodes,
     masterRadius: ring * sizes.master * nodeScale,
     replicaRadius: Math.max(ring * sizes.replica * nodeScale, radiusForNames(request, ring)),
     client: Math.max(
@@ -178,6 +194,39 @@ function geometryAt(request: RingLayoutRequest, ring: number, nodeScale: number,
       Math.min((request.type.least ?? 0) * 4.2, ring * 0.52),
     ),
   };
+}
+
+/** The least distance between an upright ring and the sides of the stage, px. It is room for arrows and borders. */
+const UPRIGHT_SIDE_PX = 30;
+const UPRIGHT_PADDING_PX = 5;
+/** The distance from the middle of a node to a label below it, in radii. */
+const LABEL_BELOW = 1.4;
+
+/**
+ * Returns the geometry of an upright ring, whose nodes leave `labelHeight` px free above and below them.
+ * `shrunk` scales the largest ring that does.
+ */
+export function uprightGeometryOf(
+  request: RingLayoutRequest,
+  labelHeight: number,
+  shrunk: number,
+): RingGeometry {
+  const { angles, width, height } = request;
+  const { nodes, master } = sizesOf(request);
+  const points = [...angles.values()].map((angle) => polarPoint({ x: 0, y: 0 }, angle, nodes));
+  const top = Math.min(-1, ...points.map(({ y }) => y - master * CROWN_TOP));
+  const bottom = Math.max(1, ...points.map(({ y }) => y + master * LABEL_BELOW));
+  // The border of a zone may run past the side of the ring.
+  const outermost = hasZoneBorders(request) ? nodes : Math.max(...points.map(({ x }) => Math.abs(x)));
+  const side = outermost + master * ZONE_MARGIN;
+  const ring =
+    shrunk *
+    Math.min(
+      width / 2 - UPRIGHT_SIDE_PX,
+      (width / 2 - UPRIGHT_PADDING_PX) / side,
+      (height - 2 * (labelHeight + UPRIGHT_PADDING_PX)) / (bottom - top),
+    );
+  return geometryAt(request, ring, 1, { x: 0, y: (top + bottom) / 2 });
 }
 
 /** Shrinks a ring so that its radius is at most `ring` px. Nodes keep the size that their names need. */
@@ -190,8 +239,8 @@ export function limitRingRadius(
   const { x, y, ring: radius } = geometry;
   if (radius <= ring) return geometry;
   const nodeScale = nodeScaleFor(
-    maxNodeScale(nodes, angles, sizesOf(nodes)),
-    ring * sizesOf(nodes).master,
+    maxNodeScale(nodes, angles, sizesOf(request)),
+    ring * sizesOf(request).master,
     request,
   );
   const shift = { x: (width / 2 - x) / radius, y: (height / 2 - y) / radius };

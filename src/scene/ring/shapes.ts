@@ -33,6 +33,8 @@ export interface RingLayout extends Layout {
   readonly zoneTitles: ReadonlyMap<string, Box>;
   /** The radius that the ring would have without the limit `StageInput.largestRing`, px. */
   readonly fullRadius: number;
+  /** Whether all nodes stand above and below the ring. */
+  readonly isUpright: boolean;
 }
 
 /**

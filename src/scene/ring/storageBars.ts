@@ -1,6 +1,5 @@
 // Places the two bars that show the memory and the disk of a single server, to the left of that server.
 // Boundary: pure; their place and size do not depend on what they hold.
-import { viewSwitchBoxes } from '../diagram/controlCorners';
 import { storageSummariesIn } from '../diagram/dataTexts';
 import type { StageInput } from '../diagram/input';
 import type { StoreShape } from './dataShapes';
@@ -13,6 +12,7 @@ const BAR_WIDTH_EM = 14;
 const MIN_BAR_WIDTH_PX = 90;
 /** The left margin in px, which is the same as the page's. */
 const LEFT_MARGIN_PX = 16;
+const TOP_MARGIN_PX = 4;
 
 /** Returns the memory and disk bars, one above the other, ending before the server and the ring. */
 export function storageBarShapes(input: StageInput, { layout, type }: RingContext): StoreShape[] {
@@ -22,8 +22,7 @@ export function storageBarShapes(input: StageInput, { layout, type }: RingContex
   const height = 3 * type.line + 8;
   // With an append-only file the memory has no third line, so the disk moves up.
   const firstHeight = input.data?.disk?.file === 'aof' ? height - type.line : height;
-  const minTop = 4 + (viewSwitchBoxes(input, layout)[0]?.bottom ?? 0);
-  const firstTop = Math.max(minTop, seat.y - 1.5 * type.line - 4);
+  const firstTop = Math.max(TOP_MARGIN_PX, seat.y - 1.5 * type.line - 4);
   const secondTop = firstTop + firstHeight + BAR_GAP_PX / 2;
   const aboveMiddle = Math.max(0, geometry.y - (secondTop + height - type.line));
   const halfChord = Math.sqrt(Math.max(0, geometry.ring ** 2 - aboveMiddle ** 2));

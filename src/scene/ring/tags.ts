@@ -2,7 +2,6 @@
 // legend in a corner of the stage.
 // Boundary: pure. Tags say only what the labels do not, and they move nothing else.
 import { zoneName } from '../../i18n/stage';
-import { coveredKeyFieldBoxes, viewSwitchBoxes } from '../diagram/controlCorners';
 import { boxAround, overlaps, polarPoint, touchesCircle } from '../diagram/geometry';
 import type { Box, Point } from '../diagram/geometry';
 import { addButtonOn } from '../diagram/layout';
@@ -147,9 +146,7 @@ function legendOf({ text, zone, host }: TagContent, input: StageInput, context: 
       beside ? box : { ...box, left: room.left, right: room.right },
     ),
     ...[...layout.seats.values()].map(boxAround),
-    boxAround(addButtonOn(layout)),
-    ...coveredKeyFieldBoxes(layout),
-    ...viewSwitchBoxes(input, layout),
+    ...(input.isPlayground ? [] : [boxAround(addButtonOn(layout))]),
   ];
   const wordings = [
     texts.place(zone && displayName(zone), host && displayName(host)),

@@ -9,7 +9,7 @@ import type { FontSizes } from '../diagram/fontSizes';
 import type { NodeView, StageInput } from '../diagram/input';
 import type { LabelPosition } from '../diagram/labels';
 import { nodeFootprint } from '../diagram/layout';
-import { ZONE_MARGIN } from './ringGeometry';
+import { hasZoneBorders, ZONE_MARGIN } from './ringGeometry';
 import type { RingLayoutRequest } from './ringGeometry';
 import { adjacentRows } from './outline';
 import type { RingContext } from './replyPill';
@@ -67,8 +67,8 @@ function titleBoxOf(
 }
 
 /** Returns all zones if the nodes of each are adjacent, and else none. */
-const borderedZones = ({ nodes, angles }: RingLayoutRequest): string[] =>
-  hasZoneRows(nodes, (name) => angles.get(name)) ? [...new Set(nodes.flatMap(({ zone }) => zone ?? []))] : [];
+const borderedZones = (request: RingLayoutRequest): string[] =>
+  hasZoneBorders(request) ? [...new Set(request.nodes.flatMap(({ zone }) => zone ?? []))] : [];
 
 /** Returns the box of each zone's title. The map is empty unless the nodes of every zone are adjacent. */
 export function zoneTitleBoxes(

@@ -1,10 +1,9 @@
 // Computes and caches the pixel layout of the Shards view, from top to bottom: clients, pins, slot bar, and a
 // card for each node. Pure.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
-import { keyFieldBox, hasKeyFieldCorner } from '../diagram/controlCorners';
 import type { Box } from '../diagram/geometry';
 import type { LabelPosition } from '../diagram/labels';
-import { addButtonOn, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
+import { addButtonOn, hasAddButton, reuseEqualLayout, arrowAndDotSizes } from '../diagram/layout';
 import type { NodePosition } from '../diagram/layout';
 import { hasWorkload } from '../diagram/requests';
 import { isServer, shardOf } from '../../story/state/servers';
@@ -49,30 +48,21 @@ const widthsInEm = {
   label: 7.6,
 } as const;
 
-/**
- * Returns the part of the stage that the page's controls leave free, less room for the lines below the last
- * row.
- */
+/** The height below the last row for a lane and the caption, in em. A figure without controls has a mere margin. */
+const FOOT_EM = { withCaption: 2.9, margin: 1.3 };
+
+/** Returns the part of the stage that is left for the drawing, above the caption and a figure's "+" button. */
 function stageBox({ size, input, type: { facts: em } }: ViewLayoutRequest): Box {
   const side = em * (size.width < 45 * em ? 0.9 : 1.6);
   const add = addButtonOn(size);
-  const controls = hasKeyFieldCorner(size) ? keyFieldBox(size, 0).top - em / 2 : add.y - add.r - 2;
+  const foot = em * (input.hasField ? FOOT_EM.withCaption : FOOT_EM.margin);
   return {
     left: side,
     right: size.width - side,
-    top: input.hasField && input.viewSwitch && hasKeyFieldCorner(size) ? input.viewSwitch.bottom + 4 : 3,
-    bottom: input.hasField ? controls : size.height - em * 1.3,
+    top: 3,
+    bottom: hasAddButton(input) ? add.y - add.r - 2 : size.height - foot,
   };
 }
-
-/**
- * Returns the x at which the clients' line begins. On stages between a phone and a wide one, the view switch
- * shares that line.
- */
-const clientLineLeft = (stage: Box, top: number, { input, size }: ViewLayoutRequest): number =>
-  input.hasField && input.viewSwitch && size.width > 560 && top < input.viewSwitch.bottom
-    ? stage.left + input.viewSwitch.right / 3
-    : stage.left;
 
 function horizontalLayout(stage: Box, columns: number, hasZones: boolean, request: ViewLayoutRequest) {
   const em = request.type.facts;
@@ -354,8 +344,7 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     grid: { ...span, ...y.rows(0, grid.rows - 1) },
     gap: { x: x.gap, y: heights.gap * em },
     pins: bar && heights.pins >= sectionHeights.pins ? { ...stage, ...y.pins } : null,
-    client:
-      heights.client > 0 ? { ...stage, ...y.client, left: clientLineLeft(stage, y.top, request) } : null,
+    client: heights.client > 0 ? { ...stage, ...y.client } : null,
     zones: zoneBoxes(grid.zones, x, y, em),
   };
 }
@@ -372,7 +361,7 @@ function layoutDependencies({ input, size, type }: ViewLayoutRequest): readonly 
     key?.names?.length,
     only,
     hasField,
-    input.viewSwitch,
+    input.isPlayground,
     input.showsModulo,
     input.isStill && input.data?.placement,
     hasSquares(input),

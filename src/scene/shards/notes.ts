@@ -1,8 +1,7 @@
 // Computes the texts of the Shards view that belong to no node: the names of zones and hosts, and the
 // caption. Pure.
-import { coveredKeyFieldBoxes } from '../diagram/controlCorners';
 import type { Point } from '../diagram/geometry';
-import { addButtonOn } from '../diagram/layout';
+import { addButtonOn, hasAddButton } from '../diagram/layout';
 import type { TextShape } from '../diagram/shapes';
 import { truncateToWidth } from '../diagram/fontSizes';
 import type { FontSizes } from '../diagram/fontSizes';
@@ -66,7 +65,7 @@ export function shardsZoneShapes({
 }
 
 /**
- * Returns the caption below the grid, centred and clear of the page's controls. It mentions hidden nodes, the
+ * Returns the caption below the grid, centred and clear of a figure's "+" button. It mentions hidden nodes, the
  * cost of evictions, the comparison with a modulo, and the scale of the squares.
  */
 export function shardsCaption(squares: readonly SquaresShape[], request: ShardsSceneRequest): TextShape[] {
@@ -86,13 +85,12 @@ export function shardsCaption(squares: readonly SquaresShape[], request: ShardsS
   ];
   if (parts.length === 0) return [];
   const add = addButtonOn(layout);
-  const left = input.hasField ? (coveredKeyFieldBoxes(layout)[0]?.right ?? 0) : 0;
-  const right = input.hasField ? add.x - add.r : width;
+  const right = hasAddButton(input) ? add.x - add.r : width;
   const wordings = [0, 1, 2].map((at) => parts.map((part) => part[at] ?? part.at(-1)).join(' · '));
   const widthOf = (text: string): number => measure(text, 'plain', type.facts) + type.facts;
-  const text = wordings.find((each) => widthOf(each) <= right - left) ?? wordings.at(-1) ?? '';
+  const text = wordings.find((each) => widthOf(each) <= right) ?? wordings.at(-1) ?? '';
   const half = widthOf(text) / 2;
-  const x = Math.min(right - half, Math.max(left + half, (grid.left + grid.right) / 2));
+  const x = Math.min(right - half, Math.max(half, (grid.left + grid.right) / 2));
   const y = Math.min(grid.bottom + type.facts * 2.6, height - type.facts * 0.7);
   return [{ ...quietText('caption', text, { x, y }, type), anchor: 'middle' }];
 }

@@ -9,7 +9,6 @@ import { arrowMessagesIn, publishArrowsIn } from '../diagram/arrowMessages';
 import { withStreamLabels } from '../signs/streamLabels';
 import { freezeStreams, streamShapes } from '../signs/traffic';
 import type { StreamShape } from '../signs/traffic';
-import { controlBoxes } from '../diagram/controlCorners';
 import { isRedirectTheSubject, requestToDraw } from '../diagram/requestRays';
 import { isVoting } from '../diagram/flights';
 import { MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
@@ -219,7 +218,7 @@ function placeSigns<L extends Layout, S extends Scene<L>>(
   ].filter(({ from, to }) => seats.has(from) && seats.has(to));
   if (messages.length === 0) staging.arrows = [];
   else if (changed !== 'nothing' || messages.length !== staging.arrows.length) {
-    const occupied = [...view.occupied(scene, { type, measure }), ...controlBoxes(input, scene.layout)];
+    const occupied = view.occupied(scene, letters);
     const before = continuesLast ? staging.arrows : [];
     staging.arrows =
       view.arrows?.(messages, scene, input, letters) ??

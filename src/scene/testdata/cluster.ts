@@ -246,7 +246,6 @@ export function stageInputWith({
     selection: null,
     highlight: [],
     disputed: [],
-    viewSwitch: { left: 0, right: 250, top: 0, bottom: 24 },
     settings: { heartbeats: true, reducedMotion: false, theme: 'auto' },
     texts: plainTexts,
   };

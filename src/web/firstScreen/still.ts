@@ -10,7 +10,6 @@ import { estimateTextWidth } from '../../scene/diagram/fontSizes';
 import type { VirtualSvgElement } from '../../scene/draw/virtualSvg';
 import { drawVirtualSvg } from '../../scene/stage/still';
 import type { FirstScreenSpec, Size } from './screens';
-import { viewSwitchBox } from './viewSwitchBox';
 
 export function momentOfScreen(row: FirstScreenSpec): Moment {
   const run = row.run();
@@ -36,10 +35,7 @@ function serializeElement({ name, attributes, children, textContent }: VirtualSv
 }
 
 export function renderScreenStill({ view }: FirstScreenSpec, input: StageInput, size: Size) {
-  const { root, scene } = drawVirtualSvg(createStageState(size, estimateTextWidth, view), {
-    ...input,
-    viewSwitch: viewSwitchBox,
-  });
+  const { root, scene } = drawVirtualSvg(createStageState(size, estimateTextWidth, view), input);
   const inside = root.children.map(serializeElement).join('');
   return { scene, svg: `<svg viewBox="0 0 ${size.width} ${size.height}" aria-hidden="true">${inside}</svg>` };
 }

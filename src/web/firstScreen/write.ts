@@ -44,7 +44,11 @@ const killLabel = ({ offers }: Catalogue): string =>
  * positioned by its right edge, so that it keeps its distance when the picture is scaled and the button is not.
  */
 function pictureTemplate(name: keyof Moments, moment: Moment, size: Size, words: Catalogue): string {
-  const { svg, scene } = renderScreenStill(firstScreenSpecs[name], inputFrom(moment, words), size);
+  const { svg, scene } = renderScreenStill(
+    firstScreenSpecs[name],
+    { ...inputFrom(moment, words), isPlayground: true },
+    size,
+  );
   const shown = sceneObstacles(scene, { type: fontSizesFor(size.width, 'auto'), measure: estimateTextWidth });
   const label = name === 'killed' ? words.start.loading : killLabel(words);
   const width = Math.round(estimateTextWidth(label, 'plain', BUTTON_FONT_PX)) + BUTTON_PADDING_PX;

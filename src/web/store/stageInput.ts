@@ -1,7 +1,6 @@
 // Builds the stage's input from the latest frame and the store.
 // Boundary: no DOM; the panel passes in the language and the results of media queries.
 import type { StageInput } from '../../scene/diagram/input';
-import { viewSwitchBox } from '../firstScreen/viewSwitchBox';
 import type { LatestFrame, State } from './state';
 
 type ViewerOptions = Pick<StageInput, 'texts' | 'generation'> & { readonly reducedMotion: boolean };
@@ -25,7 +24,6 @@ export function stageInputOf(
     highlight: highlight?.processes ?? [],
     disputed,
     draftKeys: state.draftKeys,
-    viewSwitch: viewSwitchBox,
     // Hide the data in a belief, since no process sees another's data, and for a pasted deployment, whose
     // data is unknown.
     data: belief || verdict ? null : latest.data,

@@ -202,7 +202,11 @@ function DiagramHost({
       ...(hasMenus && { menus: stageMenus(words, () => onPress(null)) }),
     });
     const stop = subscribeToPicture(stores, (latest, generation) => {
-      const input = { ...buildStageInput(stores, latest, words, texts, generation), hasField: field.current };
+      const input = {
+        ...buildStageInput(stores, latest, words, texts, generation),
+        hasField: field.current,
+        isPlayground: looks,
+      };
       diagram.update(looks ? withoutRemovedServers(input) : input);
     });
     return () => {
