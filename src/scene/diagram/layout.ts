@@ -62,8 +62,6 @@ export interface Layout {
   readonly bar?: Box;
   /** The hit targets of nodes that are drawn as boxes. A node without one is hit at its circle. */
   readonly nodeTargets?: readonly NodeTarget[];
-  /** Whether the view leaves a row at the bottom for the page's controls, because it has no free corner. */
-  readonly hasFooter?: boolean;
   /** Whether the view draws no heartbeats, because it has no lines for them to follow. */
   readonly hidesHeartbeats?: boolean;
 }

@@ -334,7 +334,6 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     labels: new Map(positioned.map(({ card, seat }) => [seat.name, labelIn(card, seat, head, em)])),
     cards,
     nodeTargets: cards.map(({ name, box }) => ({ name, box })),
-    hasFooter: true,
     hidesHeartbeats: true,
     hidden,
     modulo: input.showsModulo ? input.nodes.filter(({ role }) => role === 'master').length : 0,
