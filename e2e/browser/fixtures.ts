@@ -185,6 +185,31 @@ export async function openTool(page: Page, name: string): Promise<void> {
   await expect(page.getByRole('heading', { level: 2, name, exact: true })).toBeVisible();
 }
 
+/** Opens a phone's drawer, if it is closed. A larger window always shows its panel. */
+export async function openDrawer(page: Page): Promise<void> {
+  await expect(page.locator('.page:not(.first)')).toBeVisible();
+  const opener = page.locator('.drawer-opener');
+  if (await opener.isVisible()) await opener.press('Enter');
+}
+
+/** Shows a tab of the side panel, at any size. */
+export async function openTab(page: Page, name: string): Promise<void> {
+  await openDrawer(page);
+  await page.getByRole('tab', { name }).click();
+}
+
+/** Sends a line from the key field. A phone shows that field between a press of Type and one of Done. */
+export async function typeInKeyField(page: Page, line: string): Promise<void> {
+  const toggle = page.locator('.type-button');
+  const isPhone = await toggle.isVisible();
+  if (isPhone) await toggle.click();
+  const field = page.locator('.key-field input');
+  await field.fill(line);
+  await field.press('Enter');
+  await expect(field).toHaveValue('');
+  if (isPhone) await toggle.click();
+}
+
 /** Unfolds one of the rare forms in the Details of the whole world. */
 export async function openForm(page: Page, name: string): Promise<void> {
   await page.getByRole('tab', { name: 'Details' }).click();

@@ -1,6 +1,6 @@
 // A calm page: whatever the window's size, the ring stands whole and still through a failover, and little else asks for attention.
 import type { Page } from '@playwright/test';
-import { expect, firstFrame, node, openPage, nightlyUnless, test } from '../fixtures';
+import { expect, firstFrame, nightlyUnless, node, openDrawer, openPage, test } from '../fixtures';
 
 interface MotionRecord {
   frames: number;
@@ -60,16 +60,20 @@ function watch(): void {
   requestAnimationFrame(look);
 }
 
-/** Kills n1 by the button beside it, and sees it replaced. */
+/** Kills n1 by the main button, and sees it replaced. */
 async function failOver(page: Page, address: string): Promise<MotionRecord> {
   await page.addInitScript(watch);
   await page.goto(`${address}?scenario=three-masters&seed=7&speed=10`);
   await firstFrame(page);
   await page.locator('.hs-layer-segments').evaluate((ring) => ring.scrollIntoView({ block: 'center' })); // a small window scrolls
   await page.evaluate(() => (window as RecordingWindow).seen?.faults.splice(0)); // from then on it stays whole
-  const kill = page.locator('.scene').getByRole('button', { name: 'Kill n1' });
-  await expect(kill).toBeInViewport({ ratio: 1 });
-  await kill.click();
+  const kill = page.getByRole('button', { name: 'Kill n1' });
+  if (await page.evaluate(() => document.documentElement.scrollHeight > innerHeight)) {
+    await kill.dispatchEvent('click'); // a click by hand would scroll the ring away
+  } else {
+    await expect(kill).toBeInViewport({ ratio: 1 });
+    await kill.click();
+  }
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'master');
   await expect(page.locator('.headline')).toContainText('n4');
   const seen = await page.evaluate(() => (window as RecordingWindow).seen);
@@ -106,13 +110,13 @@ for (const { address, size, kind } of places) {
   });
 }
 
-test('the first screen has at most 12 things to press outside the scene, and 20 with those around the diagram', async ({
+test('the first screen has at most 12 things to press outside the scene and its row, and 20 with those around the diagram', async ({
   page,
 }) => {
   await openPage(page, '?scenario=three-masters&seed=7');
   await expect(page.locator('#story')).toBeVisible(); // the last part to come
   for (const [outside, most] of [
-    ['.scene', 12],
+    ['.main', 12],
     ['.stage, .gestures', 20],
   ] as const) {
     const names = await page.evaluate(
@@ -212,6 +216,8 @@ for (const [width, height] of [
     await openPage(page, '?scenario=partition&seed=7&speed=10');
     const heal = page.getByRole('button', { name: 'Heal the network' });
     await expect(heal).toBeInViewport({ ratio: 1 });
+    await openDrawer(page);
+    await expect(page.locator('.chapter-title').first()).not.toBeInViewport();
     await page.locator('.chapter-title').first().scrollIntoViewIfNeeded();
     await heal.dispatchEvent('click'); // a click by hand would scroll there
     await expect(page.locator('.chapter', { hasText: 'n1 learns that it was replaced' })).toBeAttached();
@@ -224,6 +230,7 @@ test('the story follows from the first chapter on, also where its opening has ju
 }) => {
   await page.setViewportSize({ width: 844, height: 390 });
   await openPage(page, '?scenario=three-masters&seed=7&speed=5');
+  await openDrawer(page);
   await expect(page.locator('.chapter').first()).toContainText('A cluster at work');
   await page.getByRole('button', { name: 'Kill n1' }).first().click();
   await expect(page.getByRole('button', { name: 'Bring n1 back' })).toBeInViewport({ ratio: 1 });

@@ -1,5 +1,14 @@
 // The story follows its end, whatever kind of chapter stands there.
-import { addEmptyServer, expect, fastClock, openPage, nightlyUnless, test } from '../fixtures';
+import {
+  addEmptyServer,
+  expect,
+  fastClock,
+  nightlyUnless,
+  openDrawer,
+  openPage,
+  test,
+  typeInKeyField,
+} from '../fixtures';
 
 test.use(fastClock);
 
@@ -13,10 +22,9 @@ for (const [width, height] of [
     test.slow();
     await page.setViewportSize({ width, height });
     await openPage(page, '?scenario=three-masters&seed=7&speed=20');
-    const field = page.getByRole('textbox', { name: 'Try a key or a command' });
-    await field.fill('SET name Ada');
-    await field.press('Enter');
+    await typeInKeyField(page, 'SET name Ada');
     await addEmptyServer(page);
+    await openDrawer(page);
     const acts = page.locator('.next-steps > button');
     const done = page.getByRole('region', { name: 'Progress' }).locator('strong', { hasText: 'Done' });
     await acts.getByText('Add n7 to the cluster').click();
@@ -34,6 +42,7 @@ for (const [width, height] of [
   }) => {
     await page.setViewportSize({ width, height });
     await openPage(page, '?scenario=reshard&compare=atomic-migration&t=3.9s&speed=1');
+    await openDrawer(page);
     await expect(page.locator('#story')).toContainText('n3 answers: moved to n2');
     await expect(page.locator('#story').getByText('n2 answers').last()).toBeInViewport({ ratio: 1 });
   });

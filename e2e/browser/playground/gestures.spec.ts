@@ -1,6 +1,15 @@
 // Growing and shrinking on the stage, by mouse, keyboard and touch.
 import type { Locator, Page } from '@playwright/test';
-import { addEmptyServer, expect, node, openPage, seriousViolations, test } from '../fixtures';
+import {
+  addEmptyServer,
+  expect,
+  node,
+  openDrawer,
+  openPage,
+  seriousViolations,
+  test,
+  typeInKeyField,
+} from '../fixtures';
 
 type Place = readonly [x: number, y: number];
 
@@ -165,33 +174,22 @@ test.describe('on a phone', () => {
     await touch('touchMove', await bodyOf(page, 'n7'));
     await expect(words(page)).toHaveText('2,731 slots from n3 to n713653–16383');
     await touch('touchEnd');
+    await openDrawer(page);
     await expect(progress(page).getByRole('button', { name: 'Stop' })).toBeInViewport({ ratio: 1 });
+    await page.getByRole('button', { name: 'Close' }).tap();
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
     await expect(node(page, 'n7')).toHaveAttribute('data-slots', /^13653/);
   });
 
-  test('the red button is at its node, and a typed key leaves its chapter in the drawer @quick', async ({
-    page,
-  }) => {
+  test('a typed key leaves its chapter in the drawer @quick', async ({ page }) => {
     await openPage(page, '?t=2s&autoplay=no');
-    const [x, y] = await middleOf(page.locator('.prompt'));
-    const [left, top] = await bodyOf(page, 'n1');
-    expect(Math.hypot(x - left, y - top)).toBeLessThan(90);
-    await page.getByRole('textbox').fill('SET name Ada');
-    await page.keyboard.press('Enter');
-    await expect(page.locator('.sentence')).toContainText('n5 has a copy');
-    const [, tabs] = await middleOf(page.locator('.tabs'));
-    await expect
-      .poll(async () => (await middleOf(page.locator('.chapter').last()))[1])
-      .toBeGreaterThan(tabs + 30);
     // After a redirect, without one, and above a suggestion.
-    for (const line of ['', 'SET name Bob', 'owner']) {
-      await page.getByRole('textbox').fill(line);
-      if (line !== '') await page.keyboard.press('Enter');
+    for (const line of ['SET name Ada', 'SET name Bob', 'owner']) {
+      await typeInKeyField(page, line);
+      await openDrawer(page);
       await expect(page.locator('#story')).toContainText(line.replace('SET name ', ''));
-      const why = page.getByRole('button', { name: 'Why slot' });
-      await expect(why).toBeInViewport({ ratio: 1 });
-      await expect.poll(async () => (await middleOf(why))[1]).toBeGreaterThan(tabs + 28);
+      await expect(page.getByRole('button', { name: 'Why slot' })).toBeInViewport({ ratio: 1 });
+      await page.getByRole('button', { name: 'Close' }).click();
     }
     await expect(page.getByRole('button', { name: 'Set owner' })).toBeInViewport({ ratio: 1 });
   });

@@ -1,6 +1,15 @@
 // A low phone: what a person needs next is in sight, and words on the stage are whole and near what they name.
 import type { Locator, Page } from '@playwright/test';
-import { expect, node, openPage, openTool, nightlyUnless, test } from '../fixtures';
+import {
+  expect,
+  nightlyUnless,
+  node,
+  openDrawer,
+  openPage,
+  openTool,
+  test,
+  typeInKeyField,
+} from '../fixtures';
 
 test.use({ viewport: { width: 390, height: 720 } });
 
@@ -18,28 +27,20 @@ const gapToLabel = (page: Page, name: string): Promise<number> =>
   });
 
 for (const lang of ['en', 'ko']) {
-  test(`a long suggestion leaves room for the second button: ${lang}${nightlyUnless(lang === 'en')}`, async ({
+  test(`the main button shows a long suggestion whole: ${lang}${nightlyUnless(lang === 'en')}`, async ({
     page,
   }) => {
     await openPage(page, `?scenario=split-brain-limited&t=18s&autoplay=no&lang=${lang}`);
-    const buttons = page.locator('.next-steps button');
-    await expect(buttons.first()).toContainText('(');
-    for (const button of [buttons.nth(0), buttons.nth(1)]) await expect(button).toBeInViewport({ ratio: 1 });
+    const main = page.locator('.next-steps button');
+    await expect(main).toContainText('(');
+    await expect(main).toBeInViewport({ ratio: 1 });
+    expect(await main.evaluate((each) => each.scrollHeight - each.clientHeight)).toBeLessThan(2);
   });
 
   test(`the label of a sentinel stands near it: ${lang}${nightlyUnless(lang === 'en')}`, async ({ page }) => {
     await openPage(page, `?scenario=sentinel&view=ring&autoplay=no&lang=${lang}`);
     await expect(page.locator('.hs-label')).toHaveCount(6);
     for (const name of ['s1', 's2', 's3']) expect(await gapToLabel(page, name), name).toBeLessThan(36);
-    const kill = page.locator('.scene').getByRole('button', { name: /^(Kill n1|n1 강제 종료)$/ });
-    const covered = await kill.evaluate((button) => {
-      const { left, right, top, bottom } = button.getBoundingClientRect();
-      return [...document.querySelectorAll('.hs-label')].filter((label) => {
-        const box = label.getBoundingClientRect();
-        return box.left < right && left < box.right && box.top < bottom && top < box.bottom;
-      }).length;
-    });
-    expect(covered, 'labels under the red button').toBe(0);
   });
 
   test(`two worlds have whole words in their centres: ${lang}${nightlyUnless(lang === 'en')}`, async ({
@@ -53,16 +54,6 @@ for (const lang of ['en', 'ko']) {
   });
 }
 
-test('the open drawer is higher, and leaves Play and the nodes in reach', async ({ page }) => {
-  await openPage(page, '?autoplay=no');
-  const height = async () => (await page.locator('.panels').boundingBox())?.height ?? 0;
-  const closed = await height();
-  await page.locator('.grip').click();
-  await expect.poll(height).toBeGreaterThan(closed + 80);
-  await page.locator('.play').click({ trial: true });
-  await page.locator('[data-node="n2"]').click({ trial: true });
-});
-
 /** The chapters that are whole between the tabs and the lower edge. */
 const chaptersInSight = (page: Page): Promise<number> =>
   page.locator('.chapter').evaluateAll((chapters) => {
@@ -73,7 +64,7 @@ const chaptersInSight = (page: Page): Promise<number> =>
   });
 
 for (const more of ['', '&version=valkey&compare=redis-8.8'])
-  test(`the drawer gives its room to the story${more}`, async ({ page }) => {
+  test(`the drawer shows the end of the story, and more of it when pulled up${more}`, async ({ page }) => {
     await openPage(page, `?scenario=partition&t=25s&autoplay=no${more}`);
     const heal = page.locator('.next-steps button').first();
     const expectInSight = async (chapters: number) => {
@@ -81,36 +72,23 @@ for (const more of ['', '&version=valkey&compare=redis-8.8'])
       await expect(heal).toBeInViewport({ ratio: 1 });
     };
     await expect(heal).toContainText('Heal');
+    await openDrawer(page);
+    await expectInSight(1);
     await page.locator('.grip').click();
     await expectInSight(3);
-    await page.locator('.grip').click();
-    await expectInSight(1);
-    await expect(page.getByRole('textbox')).toBeVisible();
-    await page.getByRole('tab', { name: 'Details' }).click({ trial: true });
   });
-
-test('above an open drawer, no button covers the headline of a compared world', async ({ page }) => {
-  await openPage(page, '?scenario=three-masters&compare=valkey&t=3s&autoplay=no');
-  await expect(page.locator('.prompt')).toHaveText('Kill n1');
-  await page.locator('.grip').click();
-  await expect(page.locator('.prompt')).toBeHidden();
-  await page.locator('[data-node="n1"]').first().click();
-  await expect(page.getByText('Kill n1').filter({ visible: true })).toBeInViewport({ ratio: 1 });
-});
 
 test('"More" in the menu of a node raises the drawer', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
   await node(page, 'n2').click();
   await page.locator('.node-menu button').last().click();
   await expect(page.locator('.panels')).toHaveAttribute('data-panel', 'details');
-  await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'true');
+  await expect(page.getByRole('tabpanel')).toBeInViewport();
 });
 
 test('the loss of a followed key is told in full, also above an open drawer', async ({ page }) => {
   await openPage(page, '?scenario=alone&t=1s&speed=1');
-  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
-  await field.fill('XADD waiting:jobs:log * a 1');
-  await field.press('Enter');
+  await typeInKeyField(page, 'XADD waiting:jobs:log * a 1');
   await expect(page.locator('.headline')).toContainText('log is a stream');
   for (const name of ['Kill n1', 'Bring n1 back']) {
     await node(page, 'n1').click();
@@ -121,27 +99,13 @@ test('the loss of a followed key is told in full, also above an open drawer', as
   const cutOff = (selector: string) =>
     page.locator(selector).evaluate((element) => element.scrollHeight - element.clientHeight);
   expect(await cutOff('.sentence > .quiet')).toBeLessThanOrEqual(1);
-  await page.locator('.grip').click();
+  await page.setViewportSize({ width: 390, height: 660 });
+  await openDrawer(page);
   await expect(sentence).toMatchAriaSnapshot(
     '- text: /Your write to waiting:jobs:log is lost.*n1 acknowledged/',
   );
   expect(await cutOff('.sentence')).toBe(0);
 });
-
-/** The buttons of the drawer that show only in part, under its tabs, its counters or its lower edge. */
-const cutButtons = (page: Page): Promise<string[]> =>
-  page.locator('#panel button').evaluateAll((buttons) => {
-    const counters = document.querySelector('.counters');
-    const isAbove = counters && getComputedStyle(counters).position === 'sticky';
-    const edge = isAbove ? counters.getBoundingClientRect().top : innerHeight;
-    const edges = [document.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0, edge];
-    const isCut = ({ top, bottom }: DOMRect) => edges.some((y) => top < y - 1 && bottom > y + 1);
-    return buttons
-      .filter(
-        (each) => each.checkVisibility({ opacityProperty: true }) && isCut(each.getBoundingClientRect()),
-      )
-      .map(({ textContent }) => textContent);
-  });
 
 /** Opens the copy of a served run with these actions. */
 async function openCopy(page: Page, ...actions: readonly string[]): Promise<void> {
@@ -175,41 +139,14 @@ const expectUncovered = (part: Locator): Promise<void> =>
     )
     .toBe(true);
 
-test('the low drawer has the latest title above its buttons, also with a followed key', async ({ page }) => {
-  await openCopy(page, 'at 2s kill n1', 'at 8s restart n1');
-  const title = page.locator('.chapter-title').last();
-  const button = page.locator('.next-steps button').first();
-  for (const part of [button, title]) await expectUncovered(part);
-  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
-  await field.fill('SET name Ada');
-  await field.press('Enter');
-  await expect(page.locator('.key-why')).toBeAttached();
-  for (const part of [button, title]) await expectUncovered(part);
-});
-
-test('the low drawer cuts no button of a served run, and a tool gets room', async ({ page }) => {
+test('a served run has its main button in sight, and a tool gets room', async ({ page }) => {
   await openCopy(page, 'at 2s cut n4 | *', 'at 5s kill n1');
-  await expect(page.locator('.next-steps button').nth(1)).toContainText('may lose data');
-  await expect.poll(() => cutButtons(page)).toEqual([]);
-  await expect(page.locator('.next-steps button').nth(1)).toHaveCSS('opacity', '1');
-  // The counters now cover half of the second button.
-  await page
-    .locator('.next-steps button')
-    .nth(1)
-    .evaluate((button) => {
-      const { top, height } = button.getBoundingClientRect();
-      const edge = document.querySelector('.counters')?.getBoundingClientRect().top ?? 0;
-      button.closest('.panels')?.scrollBy(0, top + height / 2 - edge);
-    });
-  await expect(page.locator('.next-steps button').nth(1)).toHaveCSS('opacity', '0');
-  await page.locator('.panels').evaluate((drawer) => drawer.scrollTo(0, drawer.scrollHeight));
-  await expect(page.locator('.next-steps button').nth(1)).toHaveCSS('opacity', '1');
-  await expect.poll(() => cutButtons(page)).toEqual([]);
+  await expectUncovered(page.locator('.next-steps button'));
   for (const tool of ['Writes', 'Compare']) {
     await openTool(page, tool);
     await expect(page.locator('#panel button').first(), tool).toBeInViewport({ ratio: 1 });
     await page.locator('.tool-head').getByRole('button', { name: 'Close' }).click();
-    await expect(page.locator('.grip')).toHaveAttribute('aria-expanded', 'false');
+    await expect(page.locator('.panels')).toBeHidden();
   }
 });
 
@@ -236,18 +173,13 @@ test('a command in a hint goes into the terminal with one tap, and is not sent',
   await expect(page.getByRole('button', { name: 'Skip 5 s' })).not.toHaveCSS('padding-left', '0px');
 });
 
-test('after a failover, the low drawer shows the last step above the repair and the next question', async ({
+test('after a failover, the drawer shows the last step above the repair and the next question', async ({
   page,
 }) => {
   await openPage(page, '?speed=10');
   await page.getByRole('button', { name: 'Kill n1' }).click();
-  for (const name of ['Bring n1 back', /^Next:/, 'Undo'])
+  await openDrawer(page);
+  for (const name of ['Bring n1 back', 'Next question', 'Undo'])
     await expect(page.locator('.guide').getByRole('button', { name })).toBeInViewport({ ratio: 0.95 });
-  const title = page.locator('.chapter-title').last();
-  const covered = async () => {
-    const [step, guide] = await Promise.all([title.boundingBox(), page.locator('.guide').boundingBox()]);
-    return step && guide ? step.y + step.height - guide.y : Infinity;
-  };
-  await expect.poll(covered).toBeLessThan(1);
-  await expect(title).toBeInViewport();
+  await expectUncovered(page.locator('.chapter-title').last());
 });

@@ -1,5 +1,14 @@
 // Where lines break: never within a word or between counters, and no result is cut off.
-import { expect, jumpTo, openPage, openTool, nightlyUnless, test } from '../fixtures';
+import {
+  expect,
+  jumpTo,
+  nightlyUnless,
+  openDrawer,
+  openPage,
+  openTool,
+  test,
+  typeInKeyField,
+} from '../fixtures';
 
 for (const lang of ['en', 'ko'])
   test(`a term stays with its ending at any width: ${lang}${nightlyUnless(lang === 'ko')}`, async ({
@@ -26,8 +35,8 @@ for (const lang of ['en', 'ko'])
   });
 
 const outages = [
-  { rows: [3], faults: 'kill n1' },
-  { rows: [2, 2], faults: 'kill n2\nrun for=650s\nkill n1' },
+  { rows: [2], faults: 'kill n1' },
+  { rows: [2, 1], faults: 'kill n2\nrun for=650s\nkill n1' },
 ];
 
 for (const lang of ['en', 'ko'])
@@ -51,7 +60,8 @@ for (const lang of ['en', 'ko'])
         [390, 720],
       ] as const) {
         await page.setViewportSize({ width, height });
-        const counters = await page.locator('.counter').evaluateAll((all) =>
+        await expect(page.locator(width === 390 ? '.status-line .counters' : '.counters')).toBeVisible();
+        const counters = await page.locator('.counter:visible').evaluateAll((all) =>
           all.map((each) => ({
             top: each.getBoundingClientRect().top,
             name: each.querySelector('dt')?.clientHeight ?? 0,
@@ -93,8 +103,7 @@ test('two worlds on a phone show their whole sentences', async ({ page }) => {
 test('two worlds on a phone show their whole names, and no answer covers a ring', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=partition&compare=guarded&view=ring&t=3s&autoplay=no');
-  await page.getByPlaceholder(/^Try a key/).fill('SET name Ada');
-  await page.keyboard.press('Enter');
+  await typeInKeyField(page, 'SET name Ada');
   await expect(page.locator('.other-pane')).toContainText(/[GS]ET/);
   const hidden = await page
     .locator('.world-name')
@@ -128,26 +137,15 @@ test('two worlds on a laptop both have labels', async ({ page }) => {
   await expect(page.locator('.hs-label')).toHaveCount(12);
 });
 
-test('a closed drawer shows no half of a counter', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 720 });
-  await openPage(page, '?scenario=sentinel&speed=5');
-  await page.getByRole('button', { name: 'Kill n1' }).first().click();
-  await expect(page.getByRole('button', { name: 'Bring n1 back' })).toBeInViewport({ ratio: 1 });
-  const counter = page.locator('.counter').first();
-  await expect(counter).not.toBeInViewport({ ratio: 0.9 });
-  await expect(counter).toHaveCSS('opacity', '0');
-  await page.locator('.panels').evaluate((panel) => panel.scrollTo(0, panel.scrollHeight));
-  await expect(counter).toHaveCSS('opacity', '1');
-});
-
-test('a closed drawer shows no sentence without its title', async ({ page }, info) => {
+test('the drawer shows no sentence without its title', async ({ page }, info) => {
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?lang=ko&scenario=split-brain&t=20s');
   await expect(page.locator('.next-steps > button').first()).toBeInViewport({ ratio: 1 });
+  await openDrawer(page);
   await page.screenshot({ path: info.outputPath('drawer.png') });
   const halves = () =>
     page.locator('.chapter').evaluateAll((chapters) => {
-      const edge = document.querySelector('.tabs')?.getBoundingClientRect().bottom ?? 0;
+      const edge = document.querySelector('#panel')?.getBoundingClientRect().top ?? 0;
       return chapters
         .filter((chapter) => (chapter.firstElementChild ?? chapter).getBoundingClientRect().top < edge - 1)
         .flatMap((chapter) => Array.from(chapter.children))

@@ -125,7 +125,7 @@ test('where storage is forbidden, the page says so after the first action', asyn
   await expect(notice).toHaveCount(0);
 });
 
-test("the offer is one line in a phone's closed drawer", async ({ page }) => {
+test('the offer is one line on a phone', async ({ page }) => {
   await work(page, 5, 'n1');
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=split-brain&t=20s&autoplay=0');

@@ -2,7 +2,7 @@
 import type { Page } from '@playwright/test';
 import type { Config } from '../../../src/engine';
 import { RULES } from '../../../src/runs/share/rules';
-import { expect, node, openPage, seriousViolations, test } from '../fixtures';
+import { expect, node, openPage, openTab, seriousViolations, test } from '../fixtures';
 import { answer, create, parseConfig, printLink } from '../prebuilt';
 
 const told = { timeout: 40_000 };
@@ -171,7 +171,7 @@ test('a server shows only what it was sent or has answered, in letters, and its 
   await page.getByRole('button', { name: 'Share', exact: true }).click();
   const file = { name: 'run.txt', mimeType: 'text/plain', buffer: Buffer.from(lines.join('\n')) };
   await page.locator('input[type="file"]').setInputFiles(file);
-  await page.getByRole('tab', { name: 'Details' }).click();
+  await openTab(page, 'Details');
   const said = panel(page).getByRole('log');
   await expect(said).toContainText('PONG', told);
   await expect.soft(said).toContainText(/c1> GET \{b\}이름answered by n1"김철수김철수/);

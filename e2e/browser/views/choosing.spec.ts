@@ -101,7 +101,7 @@ test('each version gets its own run back, and the offer names it', async ({ page
   await expect(page.locator('.kept')).toContainText('Redis 8.8');
 });
 
-test("on a phone, the offer stays in the closed drawer, and the header's version opens the menu", async ({
+test("on a phone, the offer is above the main button, and the header's version opens the menu", async ({
   page,
 }) => {
   await page.setViewportSize(phone);

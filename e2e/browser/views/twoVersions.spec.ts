@@ -1,6 +1,6 @@
 // The same fault on two versions: finding the offer, reading the result, changing a version, and leaving.
 import type { Page } from '@playwright/test';
-import { expect, fastClock, node, openCatalogue, openPage, openTool, test } from '../fixtures';
+import { expect, fastClock, node, openCatalogue, openDrawer, openPage, openTool, test } from '../fixtures';
 
 test.use(fastClock);
 
@@ -55,7 +55,7 @@ test('the tool closes for another scenario and for the next page', async ({ page
   await expect(page.getByRole('tab', { name: 'Story' })).toBeVisible();
 });
 
-test("a phone's closed drawer shows the other versions, and then the result", async ({ page }) => {
+test("a phone's drawer shows the other versions, and then the result", async ({ page }) => {
   await page.setViewportSize(phone);
   await openPage(page, '?scenario=partition&version=valkey&autoplay=no&speed=10');
   await openTool(page, 'Compare');
@@ -74,6 +74,7 @@ test('on a phone, "Why?" opens in sight', async ({ page }) => {
   await page.setViewportSize(phone);
   await openPage(page, compared);
   await expect(page.locator('.transport .clock')).toHaveText('0:14.0');
+  await openDrawer(page);
   await page.locator('button.chapter-title').last().click();
   const why = page.locator('.why-door').last();
   await why.evaluate((door) => door.scrollIntoView({ block: 'end' }));
@@ -139,7 +140,7 @@ test('on a phone, a scenario that is under way shows its story and suggests no f
   await button(page, 'Play').click();
   await expect(page.locator('.transport .clock')).not.toHaveText('0:00.4');
   await button(page, 'Pause').click();
-  await expect(page.locator('.chapter[data-last="true"] .chapter-title')).toBeInViewport();
+  await expect(page.locator('.status-line')).toHaveText(/\w/);
   expect(await page.locator('.next-steps').allTextContents()).toEqual(['']);
   await button(page, 'More about time').click();
   await expect(page.locator('.time-menu')).toBeVisible();

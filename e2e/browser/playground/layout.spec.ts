@@ -1,0 +1,149 @@
+// The page's layout: a phone gives the picture most of its height, and every screen has at most one main button.
+import type { Page } from '@playwright/test';
+import {
+  expect,
+  menuItem,
+  nightlyUnless,
+  node,
+  openDrawer,
+  openPage,
+  openTab,
+  seriousViolations,
+  test,
+  typeInKeyField,
+} from '../fixtures';
+
+async function boxOf(page: Page, selector: string) {
+  const box = await page.locator(selector).first().boundingBox();
+  if (!box) throw new Error(`${selector} is not shown`);
+  return box;
+}
+
+const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
+
+/** Runs in the page. It keeps the largest number of main buttons that one frame has shown. */
+function countMainButtons(): void {
+  const count = () => {
+    requestAnimationFrame(count);
+    const { dataset } = document.documentElement;
+    const shown = [...document.querySelectorAll('.page button.primary:not(.first-stage *)')].filter((each) =>
+      each.checkVisibility({ visibilityProperty: true }),
+    );
+    dataset['mainButtons'] = String(Math.max(Number(dataset['mainButtons'] ?? 0), shown.length));
+  };
+  requestAnimationFrame(count);
+}
+
+for (const [width, height, share] of [
+  [390, 844, 0.6],
+  [360, 640, 0.55],
+  [320, 568, 0.5],
+  [844, 390, 0.8],
+] as const)
+  test(`at ${width} x ${height} the picture has its share of the height through a failover, clear of the main button${nightlyUnless(width !== 360)}`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await openPage(page, '?speed=10');
+    const stage = await boxOf(page, '.stage-frame');
+    expect(stage.height / height).toBeGreaterThanOrEqual(share);
+    for (const name of ['Kill n1', 'Bring n1 back']) {
+      await expect(button(page, name)).toBeInViewport({ ratio: 1 });
+      const main = await boxOf(page, '.page button.primary:visible');
+      expect(main.y >= stage.y + stage.height || main.x >= stage.x + stage.width, name).toBe(true);
+      expect(await boxOf(page, '.stage-frame')).toEqual(stage);
+      await button(page, name).click();
+    }
+    await openTab(page, 'Settings');
+    await expect.poll(async () => (await boxOf(page, '.stage-frame')).height / height).toBeGreaterThan(0.36);
+    for (const name of ['n1', 'n2', 'n3']) await node(page, name).click({ trial: true });
+  });
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test('the counters are in sight after a failover, also in the open drawer', async ({ page }) => {
+    await openPage(page, '?scenario=sentinel&speed=10');
+    await expect(page.locator('.counters')).toBeHidden();
+    await typeInKeyField(page, 'SET name Ada');
+    await button(page, 'Kill n1').click();
+    await expect(button(page, 'Bring n1 back')).toBeVisible();
+    const expectCounters = async () => {
+      for (const of of ['unserved', 'errors'])
+        await expect(page.locator(`.counter[data-figure="${of}"]`)).toBeInViewport({ ratio: 1 });
+      expect(await seriousViolations(page)).toEqual([]);
+    };
+    await expectCounters();
+    await openDrawer(page);
+    await expectCounters();
+  });
+
+  test('the drawer takes the focus, and gives it back when it closes', async ({ page }) => {
+    await openPage(page, '?autoplay=no');
+    await button(page, 'Story and tools').press('Enter');
+    await expect(page.getByRole('tabpanel')).toBeFocused();
+    await page.getByRole('tab', { name: 'Terminal' }).click();
+    await button(page, 'Close').click();
+    await expect(button(page, 'Story and tools')).toBeFocused();
+  });
+
+  test('above a keyboard, the headline, the field and its reply stay in sight', async ({ page }) => {
+    await openPage(page);
+    await button(page, 'Type').tap();
+    const field = page.getByRole('textbox');
+    await expect(field).toBeFocused();
+    await page.setViewportSize({ width: 390, height: 360 });
+    await field.fill('SET name Ada');
+    await field.press('Enter');
+    await expect(page.locator('.key-reply')).toContainText('OK');
+    for (const part of [page.locator('.headline'), field, page.locator('.key-reply')])
+      await expect(part).toBeInViewport({ ratio: 1 });
+  });
+
+  test('"+" leads to the actions on the whole world', async ({ page }) => {
+    await openPage(page, '?autoplay=no');
+    await button(page, 'Add a server').click();
+    await menuItem(page, /^Everything/).click();
+    await expect(page.locator('[data-menu="world"]')).toBeInViewport({ ratio: 1 });
+  });
+});
+
+test('a button below the picture opens the actions on the whole world', async ({ page }) => {
+  await openPage(page, '?autoplay=no');
+  await button(page, 'Everything').click();
+  await expect(page.locator('[data-menu="world"]')).toBeInViewport({ ratio: 1 });
+});
+
+for (const [width, height] of [
+  [1440, 900],
+  [390, 844],
+] as const)
+  test(`at ${width} x ${height} there is at most one main button through a failover with a followed key`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height });
+    await page.addInitScript(countMainButtons);
+    await openPage(page, '?speed=10');
+    await button(page, 'Kill n1').click();
+    await expect(button(page, 'Bring n1 back')).toBeVisible();
+    await typeInKeyField(page, 'SET name Ada');
+    await expect(page.locator('button.primary.danger')).toHaveText('Kill n2');
+    await openDrawer(page);
+    await expect(button(page, 'Bring n1 back')).toBeVisible();
+    await expect(page.locator('html')).toHaveAttribute('data-main-buttons', '1');
+  });
+
+test('the counters appear once they count, and stay in place when the suggestions come', async ({ page }) => {
+  await openPage(page, '?autoplay=no&t=2s&speed=10');
+  const counters = page.locator('.counters');
+  await expect(counters).toBeHidden();
+  await button(page, 'Kill n1').click();
+  await page.locator('.strip').press('ArrowRight');
+  await expect(counters).toBeVisible();
+  const before = await counters.boundingBox();
+  await button(page, 'Play').click();
+  await expect(button(page, /^Next question/)).toBeVisible();
+  expect(await counters.boundingBox()).toEqual(before);
+  await expect(page.locator('.counter[data-figure="lost"]')).toBeHidden();
+  await expect(page.locator('.guide button:not(.link)')).toHaveText(['Bring n1 back', 'Kill n2']);
+});
