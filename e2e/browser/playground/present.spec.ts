@@ -1,6 +1,15 @@
 // The page as a slide, by keyboard alone, as a clicker in a lecture room sends it.
 import type { Page } from '@playwright/test';
-import { addEmptyServer, expect, node, openPage, seriousViolations, test } from '../fixtures';
+import {
+  addEmptyServer,
+  catalogueButton,
+  openCatalogue,
+  expect,
+  node,
+  openPage,
+  seriousViolations,
+  test,
+} from '../fixtures';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -72,6 +81,13 @@ test('the page opens as a slide by address or key; a clicker goes from event to 
   await expect(page.locator('.present-press')).toHaveText('Next: Can a write get lost?');
   expect(await page.locator('.sentence').textContent()).toContain('without service');
   expect(await page.locator('.stage').boundingBox()).toEqual(box);
+  await expect(catalogueButton(page)).toHaveText(/^What happens when a master dies\?/);
+  const middles = await page
+    .locator('.transport, .present-totals, .present-repair, .present-press, .present-end')
+    .evaluateAll((all) =>
+      all.map((each) => each.getBoundingClientRect()).map(({ y, height }) => y + height / 2),
+    );
+  expect(Math.max(...middles) - Math.min(...middles)).toBeLessThan(4); // one row
   for (const event of ['sends the client to n4', 'n4 is the new master', 'vote has arrived']) {
     await page.keyboard.press('PageUp');
     await expect(page.locator('.sentence')).toContainText(event);
@@ -102,7 +118,7 @@ test('a teacher changes the scenario, sets a key, fails over by hand and adds a 
   await page.keyboard.type('nowhere\n');
   await expect(page.locator('.key-reply')).toContainText('nil');
   await clickThrough(page, 'Kill n1');
-  await page.getByRole('button', { name: 'Topics' }).click();
+  await openCatalogue(page);
   await expect(page.locator('.topic')).toHaveCount(12);
   expect(await page.evaluate(smallTexts)).toEqual([]);
   await page.getByRole('button', { name: 'What is a replica for?' }).click();

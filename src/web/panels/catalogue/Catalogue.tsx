@@ -131,13 +131,15 @@ export function CatalogueDialog() {
         )}
         <StartRow lessons={lessons} next={next} />
         <TopicCards lessons={lessons} />
-        <CourseOrder lessons={lessons} isOpen={Boolean(requested) || startIndex >= 0} />
-        <ul className="site-links">
-          <li>
-            <DialogButton name="class" label={learn.forTeachers} isLink />
-          </li>
-          {!isPresenting && <SiteLinks />}
-        </ul>
+        <div className="catalogue-foot">
+          <CourseOrder lessons={lessons} isOpen={Boolean(requested) || startIndex >= 0} />
+          <ul className="site-links">
+            <li>
+              <DialogButton name="class" label={learn.forTeachers} isLink />
+            </li>
+            {!isPresenting && <SiteLinks />}
+          </ul>
+        </div>
       </div>
     </ModalDialog>
   );

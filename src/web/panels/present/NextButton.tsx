@@ -46,9 +46,9 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   useClicker(press, goBackOneStep);
   const look =
     next === 'continue'
-      ? 'present-skip quiet'
+      ? 'present-skip'
       : next === 'end'
-        ? 'present-topic primary'
+        ? 'primary'
         : `present-next primary${isDestructiveOffer(next) ? ' danger' : ''}`;
   return (
     <button type="button" className={`present-press ${look}`} aria-keyshortcuts="PageDown" onClick={press}>

@@ -1,73 +1,20 @@
-// The toolbar below the picture in Present mode: topics, the key field, the add menu, the view list and the
-// large button. The row above it holds the key field or the non-zero counters.
+// The controls of Present mode. Above the picture: the topic's question, which opens the catalogue, the key
+// field, the add menu and the view list. Below it, beside the timeline: the totals and the large button.
 import { useEffect, useRef, useState } from 'react';
 import type { KeyboardEvent } from 'react';
-import { presetNamed } from '../../../runs/share/presets';
-import { topics } from '../../../runs/share/topics';
-import { beside, controls, defaultPanelOf, useLive, useStore } from '../../store';
-import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
-import { useDialogs } from '../../ui/dialogs';
+import { controls, defaultPanelOf, useStore } from '../../store';
 import { lazyComponent } from '../../ui/lazyComponent';
-import { RunStoresContext } from '../../ui/runStores';
 import { RunVersion } from '../../ui/RunVersion';
-import { useIsServed, useIsServedRunOver } from '../../ui/runStatus';
+import { useIsServedRunOver } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { toggleAddMenu } from '../../store/menu';
+import { CatalogueButton } from '../catalogue/CatalogueButton';
 import { KeyField } from '../key/KeyField';
 import { ViewSelect } from '../sequence';
-import { Counters } from '../story/Counters';
 import { NextButton } from './NextButton';
-import { RepairLink } from './RepairLink';
+import { Totals } from './Totals';
 
 const BackToLesson = lazyComponent(() => import('../learn').then((module) => module.BackToLesson), null);
-
-/**
- * Shows the question of the scenario's topic until the first press, because several scenarios begin with the
- * same picture.
- */
-function TopicQuestion() {
-  const words = useWords();
-  const preset = useStore(({ run }) => run?.preset);
-  const from = presetNamed(preset ?? '')?.from ?? 0;
-  const isAtStart = useLive(({ at }) => at <= from);
-  const topic = topics.find(({ scenario }) => scenario === preset);
-  return isAtStart && topic && <b className="present-topic">{words.topics.questions[topic.name]}</b>;
-}
-
-function CounterRow({ mayAct }: { readonly mayAct: boolean }) {
-  const isServed = useIsServed();
-  const comparing = useStore((state) => state.comparing);
-  const isHidden = useLessonStepDisplay((step) => step.isStoryHidden || step.isAsking);
-  if (isHidden) return null;
-  return (
-    <div className="present-totals" data-comparing={comparing}>
-      {!comparing && <TopicQuestion />}
-      <Counters max={comparing ? 2 : 4} />
-      {comparing ? (
-        <RunStoresContext value={beside}>
-          <Counters max={2} />
-        </RunStoresContext>
-      ) : (
-        <>
-          <RunVersion />
-          {mayAct && !isServed && <RepairLink />}
-        </>
-      )}
-    </div>
-  );
-}
-
-function TopicsButton() {
-  const { page } = useWords().labels;
-  const { open } = useDialogs();
-  const isOfLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
-  if (isOfLesson) return <BackToLesson />;
-  return (
-    <button type="button" className="quiet" aria-haspopup="dialog" onClick={() => open('worlds')}>
-      {page.topics}
-    </button>
-  );
-}
 
 const focusField = (row: HTMLElement | null): void => row?.querySelector('input')?.focus();
 
@@ -89,8 +36,25 @@ function useKeyField() {
   return [isTyping, setTyping] as const;
 }
 
+function AddButton() {
+  const { add } = useWords().gestures;
+  return (
+    <button
+      type="button"
+      className="quiet"
+      aria-label={add}
+      title={add}
+      aria-haspopup="menu"
+      onClick={toggleAddMenu}
+    >
+      +
+    </button>
+  );
+}
+
 export function PresentBar() {
-  const { labels, gestures } = useWords();
+  const { labels } = useWords();
+  const isOfLesson = useStore(({ opened }) => opened?.world.lesson !== undefined);
   const isOver = useIsServedRunOver();
   const mayAct = useStore(
     ({ opened, verdict }) => defaultPanelOf(opened?.world) === 'story' && !verdict && !isOver,
@@ -104,10 +68,22 @@ export function PresentBar() {
   };
   return (
     <>
-      <div className="present-tools">
-        <TopicsButton />
+      <div className="present-head" data-typing={isTyping && mayAct}>
+        {isOfLesson ? <BackToLesson /> : <CatalogueButton className="present-question" />}
+        <RunVersion />
+        {isTyping && mayAct && (
+          <div
+            ref={focusField}
+            className="present-key"
+            role="presentation"
+            onKeyDown={closeField}
+            onSubmit={controls.play}
+          >
+            <KeyField />
+          </div>
+        )}
         {mayAct && (
-          <>
+          <div className="present-tools">
             <button
               ref={keyButton}
               type="button"
@@ -117,33 +93,12 @@ export function PresentBar() {
             >
               {labels.page.presentBar.key}
             </button>
-            <button
-              type="button"
-              className="quiet"
-              aria-label={gestures.add}
-              title={gestures.add}
-              aria-haspopup="menu"
-              onClick={toggleAddMenu}
-            >
-              +
-            </button>
+            <AddButton />
             <ViewSelect />
-          </>
+          </div>
         )}
       </div>
-      {isTyping && mayAct ? (
-        <div
-          ref={focusField}
-          className="present-key"
-          role="presentation"
-          onKeyDown={closeField}
-          onSubmit={controls.play}
-        >
-          <KeyField />
-        </div>
-      ) : (
-        <CounterRow mayAct={mayAct} />
-      )}
+      <Totals mayAct={mayAct} />
       <NextButton mayAct={mayAct} />
     </>
   );

@@ -13,6 +13,10 @@ const WrappingCommand = ({ line }: { readonly line: string }) => (
   <code>{line.split(/(\s+)/).map((word, at) => (at % 2 === 0 ? <span key={at}>{word}</span> : word))}</code>
 );
 
+const bringIntoView = (element: HTMLElement | null): void => {
+  if (element?.closest('#story')) element.scrollIntoView({ block: 'nearest' }); // a figure must not scroll its host
+};
+
 function Announcement({ text }: { readonly text: string }) {
   const [announced, announce] = useState('');
   useEffect(() => {
@@ -56,7 +60,13 @@ function JobDetails({ job }: { readonly job: Job }) {
       </div>
       {isOpen && (
         // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard scrolls what has the focus
-        <div className="job-commands" role="group" aria-label={texts.commands} tabIndex={0}>
+        <div
+          ref={bringIntoView}
+          className="job-commands"
+          role="group"
+          aria-label={texts.commands}
+          tabIndex={0}
+        >
           {commandsIntro && <p>{commandsIntro}</p>}
           {commands.map((line, at) => (
             <WrappingCommand key={at} line={line} />

@@ -1,0 +1,55 @@
+// The totals of Present mode, with the text link that restarts the dead server or heals the network once a
+// scenario has ended.
+import { repairAfterEnd } from '../../../story/offers/nextActions';
+import { offerText } from '../../../story/offers/offerText';
+import { beside, useStore } from '../../store';
+import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
+import { useIsServed } from '../../ui/runStatus';
+import { RunStoresContext } from '../../ui/runStores';
+import { useWords } from '../../ui/words';
+import { useNextActionState } from '../act/useNextActionState';
+import { Counters } from '../story/Counters';
+import { useClickerPress } from './useClickerPress';
+import { usePressHandler } from './usePressHandler';
+
+/** The counters of one run. The link takes the room of the least important one. */
+function RunTotals({ mayAct }: { readonly mayAct: boolean }) {
+  const { offers } = useWords();
+  const state = useNextActionState();
+  const isServed = useIsServed();
+  const hasEnded = useClickerPress({ mayAct, mayEnd: mayAct && !isServed }) === 'end';
+  const press = usePressHandler();
+  const repair = hasEnded ? repairAfterEnd(state) : null;
+  return (
+    <>
+      <Counters max={repair ? 2 : 3} />
+      {repair && (
+        <button type="button" className="link present-repair" onClick={() => press(repair)}>
+          {offerText(repair, state.context, offers)}
+        </button>
+      )}
+    </>
+  );
+}
+
+const comparedTotals = (
+  <>
+    <b>A</b>
+    <Counters max={2} />
+    <b>B</b>
+    <RunStoresContext value={beside}>
+      <Counters max={2} />
+    </RunStoresContext>
+  </>
+);
+
+export function Totals({ mayAct }: { readonly mayAct: boolean }) {
+  const comparing = useStore((state) => state.comparing);
+  const isHidden = useLessonStepDisplay((step) => step.isStoryHidden || step.isAsking);
+  if (isHidden) return null;
+  return (
+    <div className="present-totals" data-comparing={comparing}>
+      {comparing ? comparedTotals : <RunTotals mayAct={mayAct} />}
+    </div>
+  );
+}
