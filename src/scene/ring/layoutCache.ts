@@ -1,7 +1,7 @@
 // Caches the ring's layout, and recomputes it only when the stage's size or what it shows changes.
 // Boundary: no DOM.
 import { MAX_NODES_WITH_MESSAGES } from '../../engine/config';
-import { hasAddButton, MIN_NODES_FOR_FEW_LABELS } from '../diagram/layout';
+import { hasAddButton, MIN_NODES_FOR_FEW_LABELS, MIN_ROOMY_STAGE_PX } from '../diagram/layout';
 import { ALWAYS_LABELLED_COUNT, isBystander } from '../diagram/bystanders';
 import { isLongName, displayName } from '../diagram/abbreviations';
 import { conditionOf, hasSlots, nonMemberNames, shardOf } from '../../story/state/servers';
@@ -110,11 +110,12 @@ function updateAngles(cache: RingLayoutCache, { deployment, nodes, ring, playing
 /** The least size of an upright ring, relative to the round one. Its labels are calmer, which is worth a little. */
 const MIN_UPRIGHT_SCALE = 0.9;
 
-/** Stands the ring upright on a playground's stage that is taller than wide. Figures and lessons keep it round. */
+/** Stands the ring upright on the playground's tall stage of a phone. Figures and lessons keep it round. */
 function chooseArrangement(request: RingLayoutRequest, { isPlayground }: StageInput): RingArrangement {
   const { deployment, nodes, width, height, angles } = request;
   const round = { geometry: chooseRingGeometry(request), angles };
-  if (!isPlayground || deployment !== 'cluster' || height <= width || nodes.length > MAX_NODES_WITH_MESSAGES)
+  const isTallAndNarrow = height > width && width < MIN_ROOMY_STAGE_PX;
+  if (!isPlayground || !isTallAndNarrow || deployment !== 'cluster' || nodes.length > MAX_NODES_WITH_MESSAGES)
     return round;
   return chooseUprightRing(request, MIN_UPRIGHT_SCALE * round.geometry.ring) ?? round;
 }

@@ -46,5 +46,6 @@ test.each([3, 4, 5, 6])(
 test('the ring stays round on a wide stage, and in a figure', () => {
   const input = clusterInput(3, 1);
   expect(layoutOf(input, { width: 1060, height: 626 }).isUpright).toBe(false);
+  expect(layoutOf(input, { width: 700, height: 800 }).isUpright).toBe(false);
   expect(layoutOf({ ...input, isPlayground: false }).isUpright).toBe(false);
 });
