@@ -59,12 +59,12 @@ function JobDetails({ job }: { readonly job: Job }) {
         </button>
       </div>
       {isOpen && (
-        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard scrolls what has the focus
         <div
           ref={bringIntoView}
           className="job-commands"
           role="group"
           aria-label={texts.commands}
+          // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard scrolls what has the focus
           tabIndex={0}
         >
           {commandsIntro && <p>{commandsIntro}</p>}
