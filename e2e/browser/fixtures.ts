@@ -168,6 +168,26 @@ export async function chooseScenario(page: Page, name: string): Promise<void> {
 export const menuItem = (page: Page, name: string | RegExp) =>
   page.getByRole('menuitem', { name, exact: true });
 
+/** Opens a node's menu, or the world's if `id` is null, and goes on to the list behind "More". */
+export async function openMore(page: Page, id: string | null): Promise<void> {
+  await (id === null ? page.locator('[data-target="world"]').press('Enter') : node(page, id).first().click());
+  await menuItem(page, 'More').click();
+  await expect(page.getByRole('searchbox', { name: 'Find an action' })).toBeVisible();
+}
+
+/** Chooses any action on a node, or on the world if `id` is null, by the filter behind "More". */
+export async function chooseAction(page: Page, id: string | null, name: string): Promise<void> {
+  await openMore(page, id);
+  await page.getByRole('searchbox', { name: 'Find an action' }).fill(name.replace(/ \(may lose.*/, ''));
+  await menuItem(page, name).click();
+}
+
+/** Opens a node's Details by its menu. */
+export async function openDetailsOf(page: Page, id: string): Promise<void> {
+  await openMore(page, id);
+  await menuItem(page, 'Details').click();
+}
+
 /** Chooses an entry of the ••• menu. */
 export async function chooseInMenu(page: Page, name: string): Promise<void> {
   await page.getByRole('button', { name: 'Menu', exact: true }).click();

@@ -7,6 +7,7 @@ import { chanceFrom } from '../../src/node/cli/swarm/faults';
 import type { Chance } from '../../src/node/cli/swarm/faults';
 import { menuOffers } from '../../src/story/menus/entries';
 import type { MenuContext } from '../../src/story/menus/entries';
+import { allOffersFor } from '../../src/story/menus/moreEntries';
 import {
   settingChoices,
   maySettingLoseData,
@@ -69,8 +70,15 @@ interface Press extends Pick<Offer, 'actions'> {
   readonly isAnnounced: boolean;
 }
 
-function drawPress(context: MenuContext, chance: Chance): Press | null {
-  const place = chance(3);
+/** Draws one kind of entry from the list behind "More", of a node or of the world, and returns its entries. */
+function drawMoreEntries(context: MenuContext, chance: Chance): readonly Offer[] {
+  const all = allOffersFor(oneOf(chance, [...context.nodes, null]), context);
+  const wanted = oneOf(chance, [...new Set(all.map(({ kind }) => kind))]);
+  return all.filter(({ kind }) => kind === wanted);
+}
+
+function drawPress(context: MenuContext, chance: Chance, usesMore: boolean): Press | null {
+  const place = usesMore && chance(2) === 0 ? 3 : chance(3);
   if (place === 0) {
     const name = oneOf(chance, settingsIn(context));
     const values = oneOf(chance, settingChoices(name, context));
@@ -80,7 +88,9 @@ function drawPress(context: MenuContext, chance: Chance): Press | null {
   const entries =
     place === 1
       ? nodeMenuOffers(oneOf(chance, context.nodes), context, null)
-      : menuOffers(oneOf(chance, targetsIn(context)), context);
+      : place === 3
+        ? drawMoreEntries(context, chance)
+        : menuOffers(oneOf(chance, targetsIn(context)), context);
   if (entries.length === 0) return null;
   const offer = oneOf(chance, entries);
   const text = offerText(offer, context, words);
@@ -100,8 +110,14 @@ function lossAfter(original: Simulation, actions: readonly Action[]): number {
   return writesLost + keysLost + writesAtRisk;
 }
 
-/** `unannounced` are the presses that lose more data than waiting, and do not say so. */
-export function menuWalk(seed: number): { readonly plan: Plan; readonly unannounced: readonly string[] } {
+/**
+ * Walks over the menus. With `usesMore`, half of the presses are behind "More". `unannounced` are the presses that
+ * lose more data than waiting, and do not say so.
+ */
+export function menuWalk(
+  seed: number,
+  usesMore = false,
+): { readonly plan: Plan; readonly unannounced: readonly string[] } {
   const config = menuWorlds[seed % menuWorlds.length] ?? {};
   const simulation = create(config, seed);
   const chance = chanceFrom(seed);
@@ -110,7 +126,7 @@ export function menuWalk(seed: number): { readonly plan: Plan; readonly unannoun
   wait(simulation, 2);
   for (let count = 0; count < PRESSES; count++) {
     const past = timeline.map(({ action }) => action);
-    const press = drawPress(menuContextOf(simulation, past), chance);
+    const press = drawPress(menuContextOf(simulation, past), chance, usesMore);
     if (!press) continue;
     const actions = press.actions.flatMap((action) => withBroadcastSettings(action, past, 'mymaster'));
     const loss = press.isAnnounced ? 0 : lossAfter(simulation, actions);

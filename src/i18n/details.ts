@@ -14,7 +14,6 @@ export type DetailsSection =
   | 'stream'
   | 'disk'
   | 'facts'
-  | 'offers'
   | 'watched'
   | 'log'
   | 'conf';

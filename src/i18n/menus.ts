@@ -1,4 +1,6 @@
 // The words of the menus on the stage, of Settings and of the guide. Boundary: types only; offers.ts has the names of actions.
+import type { OfferKind } from './offers';
+
 export type SettingName =
   | 'nodeTimeout'
   | 'coverage'
@@ -21,6 +23,21 @@ export interface MenuTexts {
   readonly dragHint: string;
   readonly cannotJoin: string;
   readonly key: Readonly<Record<'read' | 'expire' | 'delete', string>>;
+  /** The value in a key's menu. */
+  readonly value: {
+    readonly label: string;
+    /** The line above the value. `slot` is null outside a cluster. */
+    place(type: string, slot: number | null, server: string): string;
+    readonly missing: string;
+    /** The line below a value that is too large for the menu. */
+    readonly shortened: string;
+  };
+  /** Why a key's or a range's menu has no entry that moves slots. */
+  readonly cannotMove: Readonly<Record<'busy' | 'unhealthy', string>>;
+  /** Words by which the filter behind "More" finds an action, besides those of its name and commands. */
+  readonly synonyms: Readonly<Partial<Record<OfferKind, string>>>;
+  /** The entry that leads from a phone's "+" to the world's menu. */
+  readonly toWorld: string;
   readonly typeAs: string;
   readonly cancel: string;
   readonly guide: string;

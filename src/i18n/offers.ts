@@ -2,7 +2,7 @@
 // Boundary: types only. story/offers/offers.ts says which offers there are, and when.
 import type { Version } from '../engine/versions';
 
-/** The offers that only the menus of things other than servers have. */
+/** The offers that only menus have. They are never suggested. */
 export type MenuOfferKind =
   | 'slowLink'
   | 'lossyLink'
@@ -22,7 +22,9 @@ export type MenuOfferKind =
   | 'newSentinels'
   | 'makeCluster'
   | 'scaleIn'
-  | 'newClient';
+  | 'newClient'
+  | 'changeVersion'
+  | 'setPriority';
 
 export type OfferKind =
   | MenuOfferKind
@@ -119,19 +121,23 @@ export interface OfferTexts {
   readonly costly: (name: string) => string;
   /** Like `costly`, for a warning that holds in only one of two compared worlds, A or B. */
   readonly costlyIn: (name: string, world: string) => string;
-  /** The short label that tells an offer from others of its kind: "n2", "10 ms". */
-  readonly choice: (kind: OfferKind, offered: OfferValues) => string;
   readonly groups: Readonly<Record<OfferGroup, string>>;
-  /** The accessible name of the list of such choices: "Other choices: Make n4 a replica of n2". */
-  readonly others: (name: string) => string;
   /** The accessible name of a node's menu. */
   readonly menu: (node: string) => string;
   /** The notice above the offers while a requirepass keeps the page out. */
   readonly noPassword: string;
-  /** The last entry of a menu, which opens the details. */
+  /** The last entry of a menu, which opens the list of all other actions. */
   readonly more: string;
+  readonly list: {
+    readonly back: string;
+    readonly filter: string;
+    readonly noMatch: string;
+    /** The note below a list that leaves out `count` entries of a kind that has very many. */
+    readonly omitted: (count: number) => string;
+  };
   /** The offer of a write with WAIT after it. */
   readonly wait: {
+    readonly title: string;
     readonly replicas: string;
     readonly timeout: string;
     readonly range: (least: number, most: number) => string;

@@ -1,6 +1,16 @@
-// What can be done stands right at the node: the one red button, the menu by mouse, finger and keyboard; the rest in the details.
+// What can be done stands right at the node: the one red button, the menu by mouse, finger and keyboard; the rest behind "More".
 import type { Locator, Page } from '@playwright/test';
-import { expect, fastClock, menuItem, node, openPage, seriousViolations, test } from '../fixtures';
+import {
+  expect,
+  fastClock,
+  menuItem,
+  node,
+  openDetailsOf,
+  openMore,
+  openPage,
+  seriousViolations,
+  test,
+} from '../fixtures';
 
 test.use(fastClock);
 
@@ -19,25 +29,19 @@ async function boxOf(locator: Locator) {
   return { left: box.x, top: box.y, right: box.x + box.width, bottom: box.y + box.height };
 }
 
-/** Beside its node: it covers neither the circle nor the words, and stays on the stage. */
+/** Right beside its node: it does not cover the circle, and is whole on the screen. */
 async function expectBeside(page: Page, id: string): Promise<void> {
   const box = await boxOf(menu(page));
-  const stage = await boxOf(page.locator('.stage-frame'));
   const circle = await boxOf(node(page, id).locator('.hs-body'));
-  const overlaps =
-    circle.left < box.right && box.left < circle.right && circle.top < box.bottom && box.top < circle.bottom;
-  expect(overlaps, `the menu covers ${id}`).toBe(false);
-  expect(
-    Math.min(box.left - stage.left, box.top - stage.top, stage.right - box.right, stage.bottom - box.bottom),
-  ).toBeGreaterThanOrEqual(0);
-}
-
-async function openDetails(page: Page, id: string): Promise<void> {
-  await node(page, id).click();
-  await menuItem(page, 'More').click();
-  await expect(offer(page, 'unplug')).toBeAttached();
-  const closed = page.locator('.offers:not([open]) > summary');
-  while ((await closed.count()) > 0) await closed.first().click();
+  const gap = Math.max(
+    box.left - circle.right,
+    circle.left - box.right,
+    box.top - circle.bottom,
+    circle.top - box.bottom,
+  );
+  expect(gap, `the menu covers ${id}`).toBeGreaterThanOrEqual(0);
+  expect(gap, `the menu is far from ${id}`).toBeLessThan(24);
+  await expect(menu(page)).toBeInViewport({ ratio: 1 });
 }
 
 test('one red button stands at its node: it kills at once, nothing moves, and Space stops time', async ({
@@ -128,14 +132,13 @@ test('a screen reader reaches Kill with three tabs, and hears what the failover 
 test.describe('under a finger', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
 
-  test('the menu lies at the foot of the scene and moves nothing', async ({ page }) => {
+  test('the menu stands by its node, has rows for a finger, and moves nothing', async ({ page }) => {
     await openPage(page, '?scenario=three-masters&seed=7');
     const ring = await boxOf(page.locator('.hs-layer-segments'));
     await node(page, 'n1').tap();
     await expectBeside(page, 'n1');
-    expect(
-      (await boxOf(page.locator('.stage-frame'))).bottom - (await boxOf(menu(page))).bottom,
-    ).toBeLessThan(12);
+    const { top, bottom: end } = await boxOf(menuItem(page, 'Cut n1 off'));
+    expect(end - top).toBeGreaterThanOrEqual(44);
     expect(await boxOf(page.locator('.hs-layer-segments'))).toEqual(ring);
     await menu(page).getByRole('menuitem', { name: 'Kill n1' }).tap();
     await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
@@ -154,14 +157,14 @@ test('an embedded page has the same button and menu, 320 px wide too', async ({ 
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
 });
 
-test('the details have everything else, each with the command that it sends, and what was answered', async ({
-  page,
-}) => {
+test('an action is found by its command, and Details has what was answered', async ({ page }) => {
   await openPage(page, '?scenario=replicas&speed=10');
-  await openDetails(page, 'n2');
+  await openDetailsOf(page, 'n2');
+  await openMore(page, 'n2');
+  await page.keyboard.type('replicaof 7002');
   expect(await seriousViolations(page)).toEqual([]);
   await expect(offer(page, 'follow')).toContainText('n2> REPLICAOF 127.0.0.1 7002');
-  await offer(page, 'follow').getByRole('button', { name: 'Make n2 a replica of n3' }).click();
+  await menuItem(page, 'Make n2 a replica of n3').click();
   await expect(said(page).locator('[data-line="sent"]')).toContainText('n2> REPLICAOF 127.0.0.1 7002');
   await expect(said(page).locator('[data-line="answered"]')).toHaveText('OK');
   await expect(node(page, 'n2')).toHaveAttribute('aria-label', /replica of n3/, told);
@@ -171,9 +174,10 @@ test('WAIT says how many replicas have the write; numbers out of range are refus
   page,
 }) => {
   await openPage(page, '?scenario=replicas&speed=10');
-  await openDetails(page, 'n1');
+  await openDetailsOf(page, 'n1');
+  await button(page, 'Write and WAIT').click();
   const replicas = page.getByLabel('Replicas', { exact: true });
-  const write = offer(page, 'wait').getByRole('button');
+  const write = button(page, 'Write to n1 and wait for its replicas');
   await replicas.fill('100');
   await write.click();
   await expect(replicas).toHaveAttribute('aria-invalid', 'true');
@@ -189,9 +193,7 @@ test('WAIT says how many replicas have the write; numbers out of range are refus
 
 test('an interrupted reshard leaves a slot open, and the page mends it', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&speed=1/4');
-  await openDetails(page, 'n3');
-  await offer(page, 'processor').getByRole('combobox').selectOption('1 ms');
-  await expect(offer(page, 'processor')).toContainText('Run n3 at 1 ms a command');
+  await openDetailsOf(page, 'n3');
   await node(page, 'n3').click();
   await entries(page).filter({ hasText: /slots/ }).click();
   await expect(said(page)).toContainText('Moving 2731 slots');
@@ -199,7 +201,9 @@ test('an interrupted reshard leaves a slot open, and the page mends it', async (
   await expect(said(page)).toContainText('— ended with an error');
   await page.locator('main').press('Escape');
   for (let faster = 0; faster < 4; faster++) await page.locator('main').press('>');
-  await offer(page, 'repair').getByRole('button').click();
+  await openMore(page, null);
+  await page.keyboard.type('repair');
+  await offer(page, 'repair').click();
   await expect(said(page).locator('[data-line="ended"]')).toHaveCount(2, told);
   await expect(said(page)).toContainText('[OK] All 16384 slots covered.');
 });
@@ -212,8 +216,7 @@ test('behind a password, the list of actions says why some are missing', async (
     .locator('input[type="file"]')
     .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await node(page, 'n4').click();
-  await page.locator('.node-menu').getByRole('menuitem', { name: 'More' }).click();
+  await openMore(page, 'n4');
   await expect(page.getByText('does not know the password')).toBeVisible();
   await expect(page.locator('[data-offer="promote"]')).toHaveCount(0);
 });

@@ -1,11 +1,13 @@
 // Four deployments on one page: chosen from one place, each with its own layout, its own story and its own commands.
 import type { Page } from '@playwright/test';
 import {
+  chooseAction,
   expect,
   jumpTo,
   menuItem,
   node,
   openCatalogue,
+  openMore,
   openPage,
   seriousViolations,
   test,
@@ -23,20 +25,6 @@ async function kill(page: Page, id: string): Promise<void> {
   await node(page, id).click();
   await menuItem(page, `Kill ${id}`).click();
   await expect(node(page, id)).toHaveAttribute('data-process', 'dead');
-}
-
-/** Presses what a node's menu offers, or else its details. */
-async function act(page: Page, id: string, name: string): Promise<void> {
-  const menu = page.locator('.node-menu');
-  await node(page, id).click();
-  await expect(menu).toContainText('More');
-  const entry = menu.getByRole('menuitem', { name, exact: true });
-  if (await entry.isVisible()) return entry.click();
-  await menu.getByRole('menuitem', { name: 'More' }).click();
-  await expect(page.locator('[data-offer="unplug"]')).toBeAttached();
-  const closed = page.locator('.offers:not([open]) > summary');
-  while ((await closed.count()) > 0) await closed.first().click();
-  await page.locator('.offers').getByRole('button', { name, exact: true }).click();
 }
 
 test('the four are chosen from one place; only a cluster speaks of slots', async ({ page }) => {
@@ -67,7 +55,7 @@ test('standalone: what it kept on its disk comes back with its restart, and noth
   await node(page, 'n1').click();
   await page.locator('.node-menu').getByRole('menuitem', { name: 'Bring n1 back' }).click();
   await expect(sentence(page)).toContainText('n1 came back empty', told);
-  await act(page, 'n1', 'Log the writes of n1 to an append-only file');
+  await chooseAction(page, 'n1', 'Log the writes of n1 to an append-only file');
   await page.getByRole('tab', { name: 'Story' }).click();
   await expect(story(page)).toContainText('CONFIG REWRITE');
   await kill(page, 'n1');
@@ -86,12 +74,12 @@ test('replication: nobody takes over by itself; one is promoted by hand and the 
   await kill(page, 'n1');
   await expect(sentence(page)).toContainText('No replica takes over by itself', told);
   await expect(node(page, 'n2')).toHaveAttribute('data-role', 'replica');
-  await act(page, 'n2', 'Make n2 the master');
+  await chooseAction(page, 'n2', 'Make n2 the master');
   await expect(node(page, 'n2')).toHaveAttribute('data-role', 'master', told);
   await expect(sentence(page)).toContainText('Clients still use the address of n1', told);
-  await act(page, 'n2', 'Point the clients at n2');
+  await chooseAction(page, 'n2', 'Point the clients at n2');
   await expect(sentence(page)).toContainText('n2 is the new master n3 does not follow it yet', told);
-  await act(page, 'n3', 'Make n3 a replica of n2');
+  await chooseAction(page, 'n3', 'Make n3 a replica of n2');
   await expect(sentence(page)).not.toContainText('does not follow', told);
   await expect(node(page, 'n3')).toHaveAttribute('aria-label', /replica of n2/);
 });
@@ -149,12 +137,12 @@ test('sentinel: with one of two left nobody can be elected, and the page says wh
 test('cluster: a server more, it joins, and slots move to it', async ({ page }) => {
   test.slow(); // thousands of slots
   await openPage(page, '?scenario=three-masters&seed=7&speed=5');
-  await page.getByRole('tab', { name: 'Details' }).click();
-  await button(page, 'Start an empty server').click();
+  await chooseAction(page, null, 'Start an empty server');
   await node(page, 'n7').click();
   await menuItem(page, 'Add n7 to the cluster').click();
   await page.locator('body').press('Escape');
-  await page.locator('.offers').getByRole('button', { name: 'Spread the slots evenly' }).click(told);
+  await page.locator('[data-target="world"]').press('Enter');
+  await menuItem(page, 'Spread the slots evenly').click(told);
   for (let faster = 0; faster < 2; faster++) await page.locator('main').press('>');
   await expect(node(page, 'n7')).not.toHaveAttribute('data-slots', '', told);
 });
@@ -215,8 +203,7 @@ async function violations(page: Page): Promise<readonly string[]> {
 
 test('nothing keeps people out of chooser, form and commands in any theme', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
-  await node(page, 's1').click();
-  await menuItem(page, 'More').click();
+  await openMore(page, 's1');
   await expect(page.locator('[data-offer="unplug"]')).toBeAttached();
   expect(await violations(page)).toEqual([]);
   await openCatalogue(page);

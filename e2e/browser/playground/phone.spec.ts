@@ -4,6 +4,7 @@ import {
   expect,
   nightlyUnless,
   node,
+  openDetailsOf,
   openDrawer,
   openPage,
   openTool,
@@ -78,10 +79,9 @@ for (const more of ['', '&version=valkey&compare=redis-8.8'])
     await expectInSight(3);
   });
 
-test('"More" in the menu of a node raises the drawer', async ({ page }) => {
+test('"Details" in the menu of a node raises the drawer', async ({ page }) => {
   await openPage(page, '?scenario=sentinel&autoplay=no');
-  await node(page, 'n2').click();
-  await page.locator('.node-menu button').last().click();
+  await openDetailsOf(page, 'n2');
   await expect(page.locator('.panels')).toHaveAttribute('data-panel', 'details');
   await expect(page.getByRole('tabpanel')).toBeInViewport();
 });

@@ -1,5 +1,5 @@
 // The story as the page tells it, in the language that was asked for. What it says of other runs is held by src/web/panels/story.
-import { expect, openPage, test } from '../fixtures';
+import { expect, openDetailsOf, openPage, test } from '../fixtures';
 
 test('in Korean a failover is told in chapters, each with its notes', async ({ page }) => {
   await openPage(page, '?scenario=three-masters&seed=7&speed=10&lang=ko');
@@ -33,8 +33,7 @@ test('earlier steps are folded, except one that the reader has opened', async ({
 
 test('the story is back after a reload, although the details were open', async ({ page }) => {
   await openPage(page, '?autoplay=no');
-  await page.locator('[data-node="n2"]').first().click();
-  await page.getByRole('menuitem', { name: 'More' }).click();
+  await openDetailsOf(page, 'n2');
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Details');
   await page.reload();
   await expect(page.getByRole('tab', { selected: true })).toHaveText('Story');

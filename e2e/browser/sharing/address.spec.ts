@@ -4,9 +4,9 @@ import {
   chooseScenario,
   expect,
   firstFrame,
-  menuItem,
   node,
   openCatalogue,
+  openDetailsOf,
   openPage,
   test,
 } from '../fixtures';
@@ -116,8 +116,7 @@ test('the way to the story for the keyboard leaves the address as it is', async 
 
 test('a link shows the stage as the same server sees it', async ({ page }) => {
   await openPage(page, '?autoplay=no&t=1s');
-  await node(page, 'n2').click();
-  await menuItem(page, 'More').click();
+  await openDetailsOf(page, 'n2');
   await page.getByRole('button', { name: 'See as n2' }).click();
   const link = await shareLink(page);
   await page.goto('about:blank');

@@ -145,17 +145,6 @@ test('a client and a stretch of the ring are looked into as well', async ({ page
   await expect(page.locator('.eyes')).toHaveCount(0);
 });
 
-test('long commands of offers stay inside the panel, and can be read to their end', async ({ page }) => {
-  await openPage(page, '?autoplay=no');
-  await page.getByRole('tab', { name: 'Details' }).click();
-  await node(page, 'n4').click();
-  const line = page.locator('[data-offer="follow"] code span');
-  await expect(line).toContainText('CLUSTER REPLICATE');
-  const right = await line.evaluate((span) => span.getBoundingClientRect().left + span.scrollWidth);
-  const panel = await page.locator('.panels').evaluate((panels) => panels.getBoundingClientRect().right);
-  expect(right).toBeLessThanOrEqual(panel);
-});
-
 test('a server shows only what it was sent or has answered, in letters, and its keys with their sizes', async ({
   page,
 }) => {

@@ -40,6 +40,7 @@ test('a failover unfolds as a sequence diagram, and an arrow opens its message',
   await page.getByRole('button', { name: 'n2', exact: true }).click();
   await expect(page.getByRole('menu', { name: 'n2' })).toContainText('Kill n2');
   await page.getByRole('menu', { name: 'n2' }).getByRole('menuitem', { name: 'More' }).click();
+  await page.getByRole('menuitem', { name: 'Details' }).click();
   await expect(page.getByRole('heading', { level: 2, name: /^n2/ })).toBeVisible();
 
   await page.locator('.strip').press('Home');

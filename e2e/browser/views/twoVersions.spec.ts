@@ -1,6 +1,16 @@
 // The same fault on two versions: finding the offer, reading the result, changing a version, and leaving.
 import type { Page } from '@playwright/test';
-import { expect, fastClock, node, openCatalogue, openDrawer, openPage, openTool, test } from '../fixtures';
+import {
+  expect,
+  fastClock,
+  node,
+  openCatalogue,
+  openDrawer,
+  openMore,
+  openPage,
+  openTool,
+  test,
+} from '../fixtures';
 
 test.use(fastClock);
 
@@ -114,11 +124,8 @@ test('on a phone, the world that has lost its keys says so, and no button warns 
   await openPage(page, '?scenario=three-masters&compare=valkey-9.1&autoplay=no&speed=10');
   await expect(page.locator('.other-pane [data-node="n1"]')).toBeVisible();
   await button(page, 'Kill n1').first().click();
-  await node(page, 'n1').first().click();
-  await page.locator('.node-menu').getByRole('menuitem', { name: 'More' }).click();
-  await page.locator('.offers > summary', { hasText: 'Its machine' }).click();
+  await openMore(page, 'n1');
   await page.locator('[data-offer="restartEmpty"]').click();
-  await page.getByRole('tab', { name: 'Story' }).click();
   await button(page, 'Play').click();
   await expect(page.locator('.headline').first()).toHaveText(/^\d+ keys (and \d+ writes? )?are lost$/);
   await expect(button(page, 'Make n4 the master')).toBeVisible();

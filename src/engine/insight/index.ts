@@ -43,6 +43,8 @@ import { readStream } from './stream';
 import { readWire } from './wire';
 import type { Wire, WireQuestion } from './wire';
 import type { StreamQuestion, StreamTail } from './stream';
+import { readValue } from './value';
+import type { SeenValue, ValueQuestion } from './value';
 import { readWatched } from './watched';
 import type { WatchedAnswer, WatchedQuestion } from './watched';
 import { readWhy } from './why';
@@ -73,6 +75,7 @@ export type Question =
   | SettingsQuestion
   | SlotsQuestion
   | StreamQuestion
+  | ValueQuestion
   | WatchedQuestion
   | WireQuestion
   | WhyQuestion
@@ -99,6 +102,7 @@ export type Answer =
   | SettingsPage
   | SlotMap
   | StreamTail
+  | SeenValue
   | WatchedAnswer
   | Wire
   | SeenWhy
@@ -170,6 +174,8 @@ export function answer(question: Question, looked: QueriedRun): Answer | null {
       return readSettings(question, looked);
     case 'slots':
       return readSlots(question, looked);
+    case 'value':
+      return readValue(question, looked);
     case 'watched':
       return readWatched(question, looked);
     case 'wire':

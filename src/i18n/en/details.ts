@@ -68,7 +68,6 @@ export const details: DetailsTexts = {
   raw: 'What the packet says',
   change: 'Change it by hand',
   sections: {
-    offers: 'What can be done',
     beliefs: 'Who suspects whom',
     links: 'Connections',
     wire: 'On the wire',

@@ -100,6 +100,9 @@ export const offers: OfferTexts = {
     scaleIn: ({ who, amount }) =>
       `Scale in: remove ${who}${amount > 1 ? ' and its replicas' : amount > 0 ? ' and its replica' : ''}`,
     newClient: () => 'Add a client',
+    changeVersion: ({ who, whom }) => `Restart ${who} as ${whom}`,
+    setPriority: ({ who, amount }) =>
+      `Give ${who} priority ${amount}: ${amount === 0 ? 'never promoted' : amount === 1 ? 'promoted first' : 'the default'}`,
     healAll: () => 'Heal the network',
     add: () => 'Start an empty server',
     rebalance: () => 'Spread the slots evenly',
@@ -107,12 +110,6 @@ export const offers: OfferTexts = {
   },
   costly: (name) => `${name} (may lose data)`,
   costlyIn: (name, world) => `${name} (may lose data in ${world})`,
-  choice: (kind, { who, whom, amount }) => {
-    if (kind === 'memory') return size(amount);
-    if (kind === 'guard') return count(amount, 'replica', 'replicas');
-    if (kind === 'processor' || kind === 'stallDisk') return time(amount);
-    return whom || who;
-  },
   groups: {
     process: 'Its process and links',
     role: 'Master and replicas',
@@ -120,11 +117,17 @@ export const offers: OfferTexts = {
     promises: 'Safety, disk and memory',
     machine: 'Its machine',
   },
-  others: (name) => `Instead of “${name}”`,
   menu: (node) => `What can be done to ${node}`,
   noPassword: 'This page does not know the password, so actions that send a command are left out.',
   more: 'More',
+  list: {
+    back: 'Back',
+    filter: 'Find an action',
+    noMatch: 'No such action is possible now.',
+    omitted: (omitted) => `Type a server’s name to find ${omitted} more.`,
+  },
   wait: {
+    title: 'Write and WAIT',
     replicas: 'Replicas',
     timeout: 'Wait at most, ms',
     range: (least, most) => `A whole number from ${least} to ${most}`,

@@ -69,7 +69,6 @@ export const details: DetailsTexts = {
   raw: '패킷 내용',
   change: '메시지 조작',
   sections: {
-    offers: '가능한 작업',
     beliefs: '노드별 판단',
     links: '연결',
     wire: '전송 중인 메시지',

@@ -15,6 +15,18 @@ export const menus: MenuTexts = {
   dragHint: '화면을 가로질러 선을 그으면 네트워크를 차단할 수 있습니다.',
   cannotJoin: '클러스터가 정상이고 이동 중인 슬롯이 없을 때 서버를 합류시킬 수 있습니다.',
   key: { read: '읽기', expire: '5초 후 만료', delete: '삭제' },
+  value: {
+    label: '값',
+    place: (type, slot, server) => `${type} · ${slot === null ? '' : `슬롯 ${slot} · `}${server}`,
+    missing: '실행 중인 서버 어디에도 이 키가 없습니다.',
+    shortened: '앞부분만 표시했습니다. 전체는 터미널에서 읽을 수 있습니다.',
+  },
+  cannotMove: {
+    busy: '진행 중인 이동이 끝나면 슬롯을 옮길 수 있습니다.',
+    unhealthy: '모든 노드가 정상이고 구성이 일치하면 슬롯을 옮길 수 있습니다.',
+  },
+  synonyms: { changeVersion: '업그레이드', restartAs: '업그레이드', unplug: '정전', processor: 'cpu 속도' },
+  toWorld: '전체에 대한 작업',
   typeAs: '이 클라이언트로 명령 입력',
   cancel: '취소',
   guide: '안내',

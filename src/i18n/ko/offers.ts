@@ -85,13 +85,17 @@ export const offers: OfferTexts = {
     readFrom: ({ amount }) => (amount > 0 ? '레플리카에서도 읽기' : '마스터에서만 읽기'),
     valueSize: ({ amount }) => (amount > 0 ? `큰 값 쓰기(${size(amount)})` : '짧은 값 쓰기'),
     snapshot: () => '스냅샷 저장',
-    moveSlots: ({ whom, amount }) => `슬롯 ${amount}개를 ${josa(whom, '으로/로')} 이동`,
+    moveSlots: ({ whom, amount }) =>
+      `${amount > 1 ? `슬롯 ${amount}개를` : '이 슬롯을'} ${josa(whom, '으로/로')} 이동`,
     newReplica: ({ who }) => `${who}의 레플리카 추가`,
     newMaster: () => '마스터를 추가하고 슬롯 나누기',
     newSentinels: () => '센티널 3대 추가',
     makeCluster: ({ amount }) => (amount > 0 ? '클러스터 전환 계속' : '클러스터로 전환'),
     scaleIn: ({ who, amount }) => `스케일 인: ${who}${amount > 0 ? ' 및 레플리카' : ''} 제거`,
     newClient: () => '클라이언트 추가',
+    changeVersion: ({ who, whom }) => `${whom} 버전으로 ${who} 재시작`,
+    setPriority: ({ who, amount }) =>
+      `${who} 우선순위 ${amount}: ${amount === 0 ? '승격 안 함' : amount === 1 ? '가장 먼저 승격' : '기본값'}`,
     healAll: () => '네트워크 차단 모두 해제',
     add: () => '빈 서버 시작',
     rebalance: () => '슬롯 균등 분배',
@@ -99,12 +103,6 @@ export const offers: OfferTexts = {
   },
   costly: (name) => `${name}(데이터 유실 가능)`,
   costlyIn: (name, world) => `${name}(${world}에서 데이터 유실 가능)`,
-  choice: (kind, { who, whom, amount }) => {
-    if (kind === 'memory') return size(amount);
-    if (kind === 'guard') return `${amount}대`;
-    if (kind === 'processor' || kind === 'stallDisk') return time(amount);
-    return whom || who;
-  },
   groups: {
     process: '프로세스와 링크',
     role: '마스터와 레플리카',
@@ -112,11 +110,17 @@ export const offers: OfferTexts = {
     promises: '쓰기 안전, 디스크, 메모리',
     machine: '장비',
   },
-  others: (name) => `“${name}” 대신 선택`,
   menu: (node) => `${node} 제어`,
   noPassword: '이 페이지에는 비밀번호가 없어 명령을 보내는 작업은 표시하지 않습니다.',
   more: '더 보기',
+  list: {
+    back: '뒤로',
+    filter: '작업 찾기',
+    noMatch: '지금 할 수 있는 작업 중에는 없습니다.',
+    omitted: (omitted) => `나머지 ${omitted}개는 서버 이름을 입력해 찾을 수 있습니다.`,
+  },
   wait: {
+    title: '쓰고 나서 WAIT',
     replicas: '레플리카 수',
     timeout: '최대 대기 시간, ms',
     range: (least, most) => `${least}부터 ${most}까지의 정수`,

@@ -8,6 +8,7 @@ import { createLayoutCache, cachedRingLayout } from './layoutCache';
 import { buildRingScene, withRingRequest } from './scene';
 import type { RingLayout, RingScene } from './shapes';
 import { boxAround } from '../diagram/geometry';
+import { pinTargets } from './pin';
 import { ringStreamTo } from './streams';
 
 export const ring: StageView<RingLayout, RingScene> = {
@@ -25,7 +26,8 @@ export const ring: StageView<RingLayout, RingScene> = {
     ...(data?.hot ? [boxAround({ ...data.hot, r: type.mono * 2.4 })] : []),
     ...[caption, pinLabel].flatMap((words) => words?.box ?? []),
   ],
-  targets: ({ zones, data, nodes }) => [
+  targets: ({ zones, data, nodes, pin, layout }, _, input) => [
+    ...pinTargets(pin, layout.geometry, input),
     ...zones.flatMap(({ zone: name, title }) =>
       title && isZoneName(name) ? ({ kind: 'zone', name, box: title.box } as const) : [],
     ),

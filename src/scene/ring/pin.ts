@@ -1,6 +1,9 @@
-// Chooses the slot that is marked with a pin. Pure.
+// Chooses the slot that is marked with a pin, and where a press on the pin opens its key's menu. Pure.
 import { keySlot } from '../../engine/server/keyspace/slot';
+import { boxAround, polarPoint } from '../diagram/geometry';
+import type { RingGeometry } from '../diagram/geometry';
 import type { StageInput, StageKey } from '../diagram/input';
+import type { HitTarget } from '../diagram/targets';
 
 type Keys = Pick<StageInput, 'draftKeys'> & { readonly key?: Pick<StageKey, 'slot'> | null };
 
@@ -10,3 +13,17 @@ type Keys = Pick<StageInput, 'draftKeys'> & { readonly key?: Pick<StageKey, 'slo
  */
 export const pinnedSlot = ({ draftKeys: [draft] = [], key }: Keys): number | null =>
   draft === undefined ? (key?.slot ?? null) : keySlot(draft);
+
+const PIN_TARGET_RADIUS_PX = 12;
+
+/** Returns the hit target of the pin at this angle, or none if there is no pin or its key has no name. */
+export function pinTargets(
+  angle: number | null,
+  geometry: RingGeometry,
+  { draftKeys: [draft] = [], key }: Pick<StageInput, 'draftKeys' | 'key'>,
+): HitTarget[] {
+  const name = draft ?? key?.name;
+  if (angle === null || name === undefined) return [];
+  const middle = polarPoint(geometry, angle, (geometry.ringInner + geometry.ring) / 2);
+  return [{ kind: 'key', name, box: boxAround({ ...middle, r: PIN_TARGET_RADIUS_PX }) }];
+}

@@ -25,8 +25,11 @@ export const shards: StageView<ShardsLayout, ShardsScene> = {
   draw: drawShards,
   arrows: shardsMessageArrows,
   streamTo: shardsStreamTo,
-  targets: ({ texts, cards }, letters) => [
+  targets: ({ texts, cards, pins }, letters) => [
     ...zoneTargets(texts, letters),
+    ...pins.flatMap(({ key: name, box }) =>
+      name !== undefined && box ? ({ kind: 'key', name, box } as const) : [],
+    ),
     ...cards.flatMap(({ keys }) => keys.map(({ key: name, box }) => ({ kind: 'key', name, box }) as const)),
   ],
   occupied: ({ cards, texts, clients, pins, bar, losses = [] }, letters) => [

@@ -243,10 +243,11 @@ export function pinShapes(
   }
   const pins = groups.flatMap(({ slot, names }, at) => {
     let left = spans[at]?.left ?? 0;
-    const named = names.map((parts) => {
+    const slotKeys = keys.filter((key) => keySlot(key) === slot);
+    const named = names.map((parts, index) => {
       const box = { ...line, left, right: left + widthOf(parts) };
       left = box.right + gap;
-      return { ...markAt(slot), parts, box };
+      return { ...markAt(slot), key: slotKeys[index], parts, box };
     });
     return named.length > 0 ? named : markAt(slot);
   });

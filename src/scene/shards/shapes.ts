@@ -129,6 +129,8 @@ export interface AreaShape {
 export interface PinShape {
   readonly slot: number;
   readonly shard: number;
+  /** The key that the pin names, as a byte string. */
+  readonly key?: string | undefined;
   /** The key's name in three parts: before, in and after the part that is hashed. */
   readonly parts: readonly [string, string, string];
   readonly box: Box | null;

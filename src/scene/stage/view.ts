@@ -71,7 +71,7 @@ export interface StageView<L extends Layout = Layout, S extends Scene<L> = Scene
    * Returns the hit targets of the view's keys, disks and zones. The followed key's chips are not listed,
    * since they are the same in every view.
    */
-  targets?(scene: S, letters: Typography): readonly HitTarget[];
+  targets?(scene: S, letters: Typography, input: StageInput): readonly HitTarget[];
   /**
    * A fast path for the view's own shapes that move with virtual time. `scene` returns null while there are
    * none.

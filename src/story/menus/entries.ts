@@ -242,7 +242,7 @@ function addOffers(context: MenuContext): Offer[] {
     ...newServerOffers(context),
     ...deploymentOffers(context),
     ...scaleInOffers(context).slice(0, 1),
-    ...(context.blockers.length === 0
+    ...(context.servers.some(acceptsCommands)
       ? [createOffer('newClient', { who: id }, { type: 'command', id, argv })]
       : []),
     createOffer('add', {}, { type: 'add' }),

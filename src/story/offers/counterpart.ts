@@ -2,7 +2,7 @@
 import { newcomerMeetOffers } from './clusterOffers';
 import { moreLoadOffers, loadRemedyOffers } from './loadOffers';
 import type { ComparedWorld, Offer, OfferContext } from './offer';
-import { offersForNode, offersForWorld } from './offers';
+import { menuOnlyOffersForNode, offersForNode, offersForWorld } from './offers';
 import { allRepairOffers, outageRepairOffers, restartAllOffers } from './repairs';
 import { precautionOffers, urgentRescueOffers } from './rescues';
 import { withCompatibleVersion } from './translation';
@@ -13,7 +13,8 @@ import { withCompatibleVersion } from './translation';
  */
 function* counterpartCandidates({ who, whom }: Offer, context: OfferContext): Generator<Offer> {
   for (const node of context.nodes)
-    if (node.name === who || node.name === whom) yield* offersForNode(node, context);
+    if (node.name === who || node.name === whom)
+      yield* [...offersForNode(node, context), ...menuOnlyOffersForNode(node, context)];
   for (const offers of [
     offersForWorld,
     restartAllOffers,

@@ -7,18 +7,16 @@ import { isLoadOffer, isInOfferGroup } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { topOffersForNode, offersForNode } from './offers';
 
-/** How many entries a node's menu has by default, not counting those that remove the node. */
+/** How many entries a node's menu has, not counting those that remove the node. */
 export const USUAL_NODE_MENU_ENTRIES = 4;
 
 /**
- * Returns the entries of a node's menu: up to `count` repairs and common offers, then those that remove the
- * node. A `count` below the default leaves the last kind out.
+ * Returns the entries of a node's menu: repairs and common offers, then those that remove the node.
  */
 export function nodeMenuOffers(
   node: NodeView,
   context: OfferContext,
   preset: string | null,
-  count = USUAL_NODE_MENU_ENTRIES,
 ): readonly Offer[] {
   const concerns = ({ who }: Offer): boolean =>
     who === node.name || (node.role === 'replica' && who === node.master);
@@ -29,8 +27,10 @@ export function nodeMenuOffers(
     offers.filter(
       (offer) => offers.find(({ kind, who }) => kind === offer.kind && who === offer.who) === offer,
     );
-  const usual = distinct([...repairs, ...topOffersForNode(node, context, count)]).slice(0, count);
-  if (count < USUAL_NODE_MENU_ENTRIES) return usual;
+  const usual = distinct([...repairs, ...topOffersForNode(node, context, USUAL_NODE_MENU_ENTRIES)]).slice(
+    0,
+    USUAL_NODE_MENU_ENTRIES,
+  );
   const leaving = scaleInOffers(context).filter(({ who }) => who === node.name);
   if (leaving.length > 0) return [...usual, ...leaving];
   return distinct([

@@ -6,7 +6,7 @@ import type { NodeView, ServerView } from '../state/run';
 import { isServer } from '../state/servers';
 import { wholeClusterOffers, clusterRoleOffers } from './clusterOffers';
 import { offerKinds, offerRankOf } from './kinds';
-import { slotlessRoleOffers, sentinelRoleOffers } from './slotlessOffers';
+import { priorityChoiceOffers, slotlessRoleOffers, sentinelRoleOffers } from './slotlessOffers';
 import { hasReachableMaster, isReplica, micros, createOffer } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { cutOffOffers, healOffers, restoreLinkOffers } from './networkOffers';
@@ -20,7 +20,7 @@ import {
 } from './serverRepairs';
 import { scalingOffers, scalingStepsOf } from './scaling';
 import { durabilityOffers } from './durabilityOffers';
-import { versionOffers } from './versionOffers';
+import { versionChangeOffers, versionOffers } from './versionOffers';
 
 /**
  * Returns the sort key for a node's offers. For a replica whose master is gone, the offers that deal with
@@ -95,6 +95,12 @@ export function offersForNode(node: NodeView, context: OfferContext): readonly O
     ...(isServer(node) ? serverOffers(node, context) : sentinelRoleOffers(node, context)),
   ].toSorted((a, b) => rank(a) - rank(b));
 }
+
+/** Returns a node's offers that are never suggested, and that only the list behind "More" has. */
+export const menuOnlyOffersForNode = (node: NodeView, context: OfferContext): readonly Offer[] => [
+  ...versionChangeOffers(node, context),
+  ...(isServer(node) ? priorityChoiceOffers(node, context) : []),
+];
 
 /**
  * Returns up to `count` offers for a node's menu, one of each kind: repairs, its steps into or out of the

@@ -147,6 +147,10 @@ const addsEmptyServer: SafetyCheck = ({ kind, who, whom }, { servers }) =>
 const fixKeepsKeys: SafetyCheck = (_, { servers }) =>
   !servers.some(({ relations }) => relations.mayLoseKeysToFix || relations.hasLeftKeys);
 
+/** Whether all writes succeed, nothing is cut, and no sentinel is about to choose a replica. */
+const isUndisturbed = ({ blockers, cuts, sentinels }: OfferContext): boolean =>
+  blockers.length + cuts.length === 0 && sentinels.every(({ failover }) => failover === null);
+
 const alwaysSafe: SafetyCheck = () => true;
 const alwaysSafeKinds = (...kinds: readonly OfferKind[]) =>
   Object.fromEntries(kinds.map((kind) => [kind, alwaysSafe]));
@@ -196,6 +200,16 @@ const SAFETY_CHECKS: Readonly<Partial<Record<OfferKind, SafetyCheck>>> = {
   restart: isSafeToReconnect,
   restartAs: (offer, context) =>
     staysReadable(offer, context) && isSafeToReconnect({ ...offer, kind: 'restart', whom: '' }, context),
+  // A master may come back with less than it had, and its replicas would copy that.
+  changeVersion: checkForServer(
+    (node, context, offer) =>
+      isReplica(node) &&
+      node.linkUp &&
+      isUndisturbed(context) &&
+      areWritesOnMaster(node, context) &&
+      staysReadable(offer, context),
+  ),
+  setPriority: (_, context) => isUndisturbed(context),
   thaw: isSafeToReconnect,
   heal: isSafeToReconnect,
   healAll: isSafeToReconnect,

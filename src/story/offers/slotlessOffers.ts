@@ -181,6 +181,20 @@ export function preferOffers(node: ServerView, context: OfferContext): readonly 
     : [];
 }
 
+/** Offers each priority that means something to the sentinels: first choice, never, and the default. */
+export function priorityChoiceOffers(node: ServerView, context: OfferContext): readonly Offer[] {
+  if (context.deployment !== 'sentinel' || !acceptsCommands(node)) return [];
+  return ['1', '0', DEFAULT_REPLICA_PRIORITY]
+    .filter((priority) => Number(priority) !== node.relations.priority)
+    .map((priority) =>
+      createOffer(
+        'setPriority',
+        { who: node, amount: Number(priority) },
+        commandActionFor(node, 'CONFIG', 'SET', 'replica-priority', priority),
+      ),
+    );
+}
+
 /** Returns the commands that make a sentinel forget its master and watch this one. */
 function monitorCommands(sentinel: SentinelView, master: ServerView, context: OfferContext) {
   const { config } = context;

@@ -1,5 +1,5 @@
-// The offers to restart a dead process as another version, whether its data survives that, and the slot moves
-// that versions prevent. Pure.
+// The offers to restart a process as another version, whether its data survives that, and the slot moves that
+// versions prevent. Pure.
 import {
   canCopy,
   canShareCluster,
@@ -8,43 +8,55 @@ import {
   versions,
   versionsAmong,
 } from '../../engine/versions';
+import type { Version } from '../../engine/versions';
 import type { NodeView, ServerView } from '../state/run';
 import { createOffer, serverNamed } from './offer';
 import type { Offer, OfferContext } from './offer';
 
 /**
- * U2, U3. Offers to restart a dead process as each other compatible version, on the same files. A version
- * that it needs is offered as its plain restart instead.
+ * U2, U3. Returns the other versions as which a process can start. A version that it needs is left out,
+ * because its plain restart or its repair offers that.
  */
-export function versionOffers(
-  node: NodeView,
-  { deployment, servers, config }: OfferContext,
-): readonly Offer[] {
-  if (node.process !== 'dead' || config?.lab) return [];
+function otherVersionsFor(node: NodeView, { deployment, servers, config }: OfferContext): readonly Version[] {
+  if (config?.lab) return [];
   const members =
     deployment === 'cluster' ? versionsAmong(servers.filter((other) => other.name !== node.name)) : [];
-  return versions
-    .filter(
-      (version) =>
-        version !== node.version &&
-        version !== node.relations.neededVersion &&
-        !node.relations.barredVersions.includes(version) &&
-        canShareCluster([...members, version]),
-    )
-    .map((version) =>
-      createOffer(
-        'restartAs',
-        { who: node, whom: versionName(version) },
-        { type: 'restart', id: node.name, version },
-      ),
-    );
+  return versions.filter(
+    (version) =>
+      version !== node.version &&
+      version !== node.relations.neededVersion &&
+      !node.relations.barredVersions.includes(version) &&
+      canShareCluster([...members, version]),
+  );
 }
+
+/** Offers to bring a dead process back as each other compatible version, on the same files. */
+export const versionOffers = (node: NodeView, context: OfferContext): readonly Offer[] =>
+  (node.process === 'dead' ? otherVersionsFor(node, context) : []).map((version) =>
+    createOffer(
+      'restartAs',
+      { who: node, whom: versionName(version) },
+      { type: 'restart', id: node.name, version },
+    ),
+  );
+
+/** Offers to kill a running process and start it at once as each other compatible version, on the same files. */
+export const versionChangeOffers = (node: NodeView, context: OfferContext): readonly Offer[] =>
+  (node.process === 'dead' ? [] : otherVersionsFor(node, context)).map((version) =>
+    createOffer(
+      'changeVersion',
+      { who: node, whom: versionName(version) },
+      { type: 'kill', id: node.name },
+      { type: 'restart', id: node.name, version },
+    ),
+  );
 
 /**
  * R27, R28. Whether the offer's new version can start on the old one's files, and full resyncs still work to
  * it and from it.
  */
-export function staysReadable({ who, actions: [action] }: Offer, context: OfferContext): boolean {
+export function staysReadable({ who, actions }: Offer, context: OfferContext): boolean {
+  const action = actions.at(-1);
   const node = serverNamed(context, who);
   const version = action?.type === 'restart' ? action.version : undefined;
   if (!node || !version) return true;

@@ -101,7 +101,7 @@ function draw(state: DiagramState, input: StageInput): void {
   if (menus)
     drawTargets(
       surface.picture,
-      view.targets?.(scene, letters) ?? [],
+      view.targets?.(scene, letters, input) ?? [],
       { ...scene, key: input.key },
       menus.titleOf,
     );

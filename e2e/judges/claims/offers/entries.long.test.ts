@@ -68,7 +68,7 @@ test.each<[what: string, lines: string, warnings: string[]]>([
   expect(texts.filter((text) => text.endsWith(warned('')))).toEqual(warnings);
 });
 
-test.each(['act/NodeMenu', 'act/NodeActions', 'act/OfferList', 'story/NextActions'])(
+test.each(['act/NodeMenu', 'act/NodeActions', 'act/MoreList', 'story/NextActions'])(
   '%s takes the text of its buttons from offerText',
   (file) =>
     expect(readFileSync(`src/web/panels/${file}.tsx`, 'utf8')).toMatch(/[{ ]offerText\([\w.]+, context, /),

@@ -1,6 +1,7 @@
 // What the entries of the other menus promise: a test of the engine's state that must come true after one is pressed.
 import { workloadIn } from '../../../../src/engine/client/observe';
 import { pathBetween } from '../../../../src/engine/kernel/paths';
+import { versionName } from '../../../../src/engine/versions';
 import type { MenuOfferKind } from '../../../../src/i18n/offers';
 import type { Offer } from '../../../../src/story/offers/offer';
 import type { TruthAfterOffer, Outcome } from './outcomes';
@@ -41,6 +42,12 @@ export const menuOutcomes: Readonly<Record<MenuOfferKind, Outcome>> = {
     serversOf(after).some(
       ({ name, process, slots }) => name === who && process === 'dead' && slots.length === 0,
     ),
+  changeVersion: ({ who, whom }, after) =>
+    after.notes.some(({ type, process }) => type === 'restarted' && process === who) &&
+    [...serversOf(after), ...after.simulation.survey().sentinels].some(
+      ({ name, process, version }) => name === who && process === 'up' && versionName(version) === whom,
+    ),
+  setPriority: ({ who, amount }, { server }) => server(who).parameters['replica-priority'] === amount,
   newClient: ({ who }, { notes }) =>
     notes.some((note) => note.type === 'reply' && note.process === who && note.reply.type === 'simple'),
 };

@@ -8,6 +8,7 @@ import { offers as words } from '../../../../src/i18n/en/offers';
 import { chanceFrom } from '../../../../src/node/cli/swarm/faults';
 import { after } from '../../../../src/scene/flow/testdata/drawn';
 import { menuOffers } from '../../../../src/story/menus/entries';
+import { allOffersFor } from '../../../../src/story/menus/moreEntries';
 import {
   settingChoices,
   settingActions,
@@ -39,6 +40,16 @@ describe.each(menuWorlds)('in a calm $deployment', (config) => {
   test('each entry does what it says', () => {
     const entries = targetsIn(context).flatMap((target) => menuOffers(target, context));
     expect(entries.length).toBeGreaterThan(10);
+    expect(entries.flatMap((offer) => (press({ run: { simulation } }, offer) ? textOf(offer) : []))).toEqual(
+      [],
+    );
+  });
+
+  test('each entry behind "More" does what it says', () => {
+    const nodes = [null, ...new Map(context.nodes.map((node) => [node.role, node])).values()];
+    const entries = nodes.flatMap((node) => allOffersFor(node, context));
+    expect(entries.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['unplug', 'changeVersion']));
+    expect(entries.some(({ kind }) => kind === 'setPriority')).toBe(config.deployment === 'sentinel');
     expect(entries.flatMap((offer) => (press({ run: { simulation } }, offer) ? textOf(offer) : []))).toEqual(
       [],
     );
@@ -130,6 +141,25 @@ test("with two masters dead, a replica's menu begins as the story does, and its 
   );
 });
 
+test('a client can be added while a master is frozen', () => {
+  const simulation = after(...firstScreen, 'freeze n1', 'run for=1s');
+  const offer = menuOffers({ kind: 'add' }, menuContextOf(simulation)).find(
+    ({ kind }) => kind === 'newClient',
+  );
+  for (const action of offer?.actions ?? []) expect(simulation.act(action)).toBeNull();
+  expect(simulation.processes).toContain('c2');
+});
+
+test('a restart as another version warns on a master, and not on its replica', () => {
+  const context = contextOf(after(...firstScreen));
+  const texts = context.nodes
+    .flatMap((node) => allOffersFor(node, context))
+    .map((offer) => offerText(offer, context, words));
+  expect(texts).toEqual(
+    expect.arrayContaining(['Restart n1 as Redis 8.8 (may lose data)', 'Restart n4 as Redis 8.8']),
+  );
+});
+
 function endsOutage(original: Simulation, offer: Offer | undefined): boolean {
   const { simulation } = fork({ run: { simulation: original } });
   for (const action of offer?.actions ?? []) simulation.act(action);
@@ -166,10 +196,13 @@ test.each(sweep(60, 6))(
   },
 );
 
-test.each([...sweep(60, 8), 270101043, 270102021, 270102023])(
-  'in a walk over the menus, each sentence holds, and no loss is unannounced: seed %i',
-  (seed) => {
-    const { plan, unannounced } = menuWalk(seed);
+test.each([
+  ...[...sweep(60, 8), 270101043, 270102021, 270102023].map((seed) => [seed, false] as const),
+  ...sweep(40, 8).map((seed) => [seed, true] as const),
+])(
+  'in a walk over the menus, each sentence holds, and no loss is unannounced: seed %i, with More: %s',
+  (seed, usesMore) => {
+    const { plan, unannounced } = menuWalk(seed, usesMore);
     expect(unannounced).toEqual([]);
     const judges = claimJudges.filter(({ name }) => name !== 'offers'); // the walk has pressed them
     expect(checkClaims(replay(plan), judges).map(({ transcript }) => transcript)).toEqual([]);

@@ -1,11 +1,10 @@
-// The context menu of a server or sentinel: its name, its state, and its most useful actions. The Details tab
-// has the other actions.
+// The context menu of a server or sentinel: its name, its state, and its most useful actions. "More" leads to
+// all others.
 import { USUAL_NODE_MENU_ENTRIES, nodeMenuOffers } from '../../../story/offers/nodeMenu';
 import { useState } from 'react';
 import type { StageTexts } from '../../../i18n';
 import { controls, openPanelOf, useStore } from '../../store';
 import type { NodeView } from '../../store';
-import { setDrawerOpen } from '../../store/drawer';
 import type { Layout } from '../../../scene/diagram/layout';
 import { isSentinel } from '../../../story/state/servers';
 import {
@@ -18,10 +17,12 @@ import {
 } from '../../../scene/diagram/status';
 import type { StatusContext } from '../../../scene/diagram/status';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
+import { Popover } from '../../ui/menu/Popover';
 import { useStatusContext } from '../../ui/useStatusContext';
 import { useWords } from '../../ui/words';
 import { performOffer } from './performOffer';
-import { NodePopover } from './StagePopover';
+import { MoreItem, MoreList, showDetails, useMoreLevel } from './moreLevel';
+import { attachmentToNode } from './StagePopover';
 import { isDestructiveOffer } from '../../../story/offers/offer';
 import type { Offer } from '../../../story/offers/offer';
 import { newMasterOffers } from '../../../story/offers/gestures';
@@ -31,12 +32,11 @@ import { topOffersForNode, offersForNode } from '../../../story/offers/offers';
 import { offerText } from '../../../story/offers/offerText';
 import { useOfferContext } from './useOfferContext';
 
-/** The stage width below which a node's menu is a row at the bottom, with fewer entries. */
-const ROW_MENU_BELOW_PX = 560;
-const ROW_MARGIN_PX = 6;
-/** Returns how many offers a node's menu lists on a stage that is `width` px wide. */
-export const menuEntryCount = (width: number): number =>
-  width < 350 ? 2 : width < ROW_MENU_BELOW_PX ? 3 : USUAL_NODE_MENU_ENTRIES;
+/** The stage width below which a node's menu has fewer entries. "More" has the others. */
+const NARROW_STAGE_PX = 560;
+/** Returns how many offers a node's menu lists in a figure that is `width` px wide. */
+const entryCountInFigure = (width: number): number =>
+  width < 350 ? 2 : width < NARROW_STAGE_PX ? 3 : USUAL_NODE_MENU_ENTRIES;
 
 /**
  * Returns the node's state or role in the stage's words, such as "master", "dead" or "copies everything: 40
@@ -95,65 +95,73 @@ interface Props {
 function useListedOffers({ layout, node, hasStory }: Props): readonly Offer[] {
   const context = useOfferContext();
   const preset = useStore(({ run }) => run?.preset ?? null);
-  const count = menuEntryCount(layout.width);
-  return hasStory ? nodeMenuOffers(node, context, preset, count) : topOffersForNode(node, context, count);
+  if (!hasStory) return topOffersForNode(node, context, entryCountInFigure(layout.width));
+  const offers = nodeMenuOffers(node, context, preset);
+  return layout.width < NARROW_STAGE_PX ? offers.slice(0, USUAL_NODE_MENU_ENTRIES) : offers;
 }
 
-export function NodeMenu({ layout, node, close, hasStory }: Props) {
-  const { offers: texts, gestures, stage, slotless } = useWords();
+function NodeMenuTitle({ node }: Pick<Props, 'node'>) {
+  const { stage, slotless } = useWords();
+  const texts = useOfferContext().deployment === 'cluster' ? stage : slotless.stage;
+  return (
+    <p>
+      <strong>{node.name}</strong> {describeNodeState(node, useStatusContext(), texts)}
+    </p>
+  );
+}
+
+export function NodeMenu(props: Props) {
+  const { layout, node, close, hasStory } = props;
+  const { offers: texts, gestures } = useWords();
   const context = useOfferContext();
-  const stageTexts = context.deployment === 'cluster' ? stage : slotless.stage;
-  const line = describeNodeState(node, useStatusContext(), stageTexts);
-  const hasDetails = useStore((state) => !state.presenting);
-  const isRow = layout.width < ROW_MENU_BELOW_PX;
+  const hasMore = useStore((state) => !state.presenting);
+  const more = useMoreLevel();
   const [isChoosingMaster, choose] = useState(false);
   const masters = newMasterOffers(node, context);
-  const wanted = useListedOffers({ layout, node, close, hasStory });
+  const wanted = useListedOffers(props);
   const send = isChoosingMaster ? (offer: Offer) => moveReplica(offer, context) : performOffer;
+  const onChoose = (offer: Offer) => sendAndDeselect(offer, send);
   const hasChoice = masters.some(
     ({ kind, whom }) => !wanted.some((one) => one.kind === kind && one.whom === whom),
   );
   const { shown, pointer } = useFrozenOnHover({ wanted, masters, hasChoice });
-  const showAll = () => {
-    controls.showPanel('details');
-    setDrawerOpen(true);
-  };
   return (
-    <NodePopover
-      layout={layout}
-      node={node.name}
+    <Popover
+      {...attachmentToNode(layout, node.name)}
       label={texts.menu(node.name)}
+      isDialog={more.isOpen}
       onClose={close}
+      onBack={isChoosingMaster ? () => choose(false) : more.onBack}
       className="node-menu"
-      style={isRow ? { width: layout.width - 2 * ROW_MARGIN_PX } : undefined}
-      data-broad={isRow}
       data-choosing={isChoosingMaster}
       {...pointer}
     >
-      <p>
-        <strong>{node.name}</strong> {line}
-      </p>
-      <Menu key={`${isChoosingMaster}`}>
-        {(isChoosingMaster ? shown.masters : shown.wanted).map((offer) => (
-          <OfferEntry
-            key={isChoosingMaster ? offer.whom : `${offer.kind} ${offer.who}`}
-            offer={offer}
-            node={node}
-            valid={isChoosingMaster ? masters : wanted}
-            onPress={(current) => sendAndDeselect(current, send)}
-          />
-        ))}
-        {!isChoosingMaster && shown.hasChoice && (
-          <MenuItem keepsOpen onChoose={() => choose(true)}>
-            {gestures.chooseMaster(node.name)}
-          </MenuItem>
-        )}
-        {!isChoosingMaster && hasDetails && (
-          <MenuItem className="quiet" onChoose={showAll}>
-            {texts.more}
-          </MenuItem>
-        )}
-      </Menu>
-    </NodePopover>
+      <NodeMenuTitle node={node} />
+      {more.isOpen ? (
+        <MoreList
+          {...{ node, onChoose }}
+          firstLevel={wanted}
+          onBack={more.back}
+          onDetails={hasStory ? showDetails : null}
+        />
+      ) : (
+        <Menu key={`${isChoosingMaster}`}>
+          {(isChoosingMaster ? shown.masters : shown.wanted).map((offer) => (
+            <OfferEntry
+              key={isChoosingMaster ? offer.whom : `${offer.kind} ${offer.who}`}
+              {...{ offer, node }}
+              valid={isChoosingMaster ? masters : wanted}
+              onPress={onChoose}
+            />
+          ))}
+          {!isChoosingMaster && shown.hasChoice && (
+            <MenuItem keepsOpen onChoose={() => choose(true)}>
+              {gestures.chooseMaster(node.name)}
+            </MenuItem>
+          )}
+          {!isChoosingMaster && hasMore && <MoreItem {...more.item} />}
+        </Menu>
+      )}
+    </Popover>
   );
 }

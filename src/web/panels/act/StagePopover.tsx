@@ -1,4 +1,5 @@
 // The popover of a context menu on the stage. It converts the stage's coordinates to those of the viewport.
+import { boxAround, padBox } from '../../../scene/diagram/geometry';
 import type { Box } from '../../../scene/diagram/geometry';
 import type { Layout } from '../../../scene/diagram/layout';
 import { boxAt, placeBesideNode } from '../../../scene/diagram/boxPlacement';
@@ -28,12 +29,28 @@ export const diagramOpener = (focus: () => void): Opener => ({
   focus,
 });
 
+/** The room that a menu leaves around a node, for its selection ring and crown. */
+const NODE_CLEARANCE_PX = 8;
+
+/** Attaches a menu to a node's circle, on the side that faces the middle of the stage. */
+export function attachmentToNode(
+  layout: Layout,
+  node: string,
+): Pick<PopoverProps, 'anchor' | 'side' | 'opener'> {
+  const circle = layout.seats.get(node) ?? { x: layout.width / 2, y: 0, r: 0 };
+  return {
+    anchor: (popover) => stageToViewport(padBox(boxAround(circle), NODE_CLEARANCE_PX), popover),
+    side: circle.x > layout.width / 2 ? 'left' : 'right',
+    opener: diagramOpener(() => focusNode(node)),
+  };
+}
+
 interface Props extends Omit<PopoverProps, 'anchor' | 'opener' | 'side'> {
   readonly layout: Layout;
   readonly node: string;
 }
 
-/** A popover in the free room beside a node. */
+/** A popover in the free room beside a node, for a lesson's picture, which must stay readable. */
 export function NodePopover({ layout, node, ...props }: Props) {
   function freeRoom(popover: HTMLElement): Box {
     const size = { width: popover.offsetWidth, height: popover.offsetHeight };

@@ -4,7 +4,9 @@ import type { ServerView } from '../../store';
 import { useWords } from '../../ui/words';
 import { performOffer } from './performOffer';
 import { OfferCommands } from './OfferCommands';
-import { writeAndWaitActions } from '../../../story/offers/durabilityOffers';
+import { useOfferContext } from './useOfferContext';
+import { FoldableSection } from '../../ui/FoldableSection';
+import { durabilityOffers, writeAndWaitActions } from '../../../story/offers/durabilityOffers';
 import { parseTypedNumber } from '../../ui/parseTypedNumber';
 
 const ranges = { replicas: [0, 99], timeout: [0, 60_000] } as const;
@@ -17,7 +19,7 @@ function isValidField(field: Field, text: string): boolean {
   return Number.isInteger(number) && number >= min && number <= max;
 }
 
-export function WaitForm({ node }: { readonly node: ServerView }) {
+function WaitForm({ node }: { readonly node: ServerView }) {
   const { offers: texts } = useWords();
   const [values, setValues] = useState<Readonly<Record<Field, string>>>({ replicas: '1', timeout: '1000' });
   const [invalidField, setInvalidField] = useState<Field | null>(null);
@@ -40,26 +42,41 @@ export function WaitForm({ node }: { readonly node: ServerView }) {
         send();
       }}
     >
-      <button type="submit">{texts.names.wait({ who: node.name, whom: '', amount: 1 })}</button>
-      {fields.map((field) => (
-        <label key={field}>
-          {texts.wait[field]}
-          <input
-            inputMode="numeric"
-            autoComplete="off"
-            value={values[field]}
-            aria-invalid={invalidField === field}
-            aria-describedby={invalidField === field ? 'wait-refused' : undefined}
-            onChange={(event) => setValues({ ...values, [field]: event.target.value })}
-          />
-        </label>
-      ))}
+      <div className="fields">
+        {fields.map((field) => (
+          <label key={field} className="field">
+            {texts.wait[field]}
+            <input
+              inputMode="numeric"
+              autoComplete="off"
+              value={values[field]}
+              aria-invalid={invalidField === field}
+              aria-describedby={invalidField === field ? 'wait-refused' : undefined}
+              onChange={(event) => setValues({ ...values, [field]: event.target.value })}
+            />
+          </label>
+        ))}
+      </div>
       {invalidField !== null && (
         <p id="wait-refused" className="refused" role="alert">
           {texts.wait.range(ranges[invalidField][0], ranges[invalidField][1])}
         </p>
       )}
+      <button type="submit">{texts.names.wait({ who: node.name, whom: '', amount: 1 })}</button>
       <OfferCommands of={{ actions }} />
     </form>
+  );
+}
+
+/** The form's section in Details, for a master that has replicas and takes writes. */
+export function WaitSection({ node }: { readonly node: ServerView }) {
+  const { title } = useWords().offers.wait;
+  const isOffered = durabilityOffers(node, useOfferContext()).some(({ kind }) => kind === 'wait');
+  return (
+    isOffered && (
+      <FoldableSection id="inspect wait" name={title}>
+        {() => <WaitForm node={node} />}
+      </FoldableSection>
+    )
   );
 }

@@ -1,7 +1,7 @@
-// The details of a node: a sentence about its state, its main facts and its actions. Everything else is in
+// The details of a node: a sentence about its state, and its main facts. Everything else is in
 // collapsed sections.
 import type { NodeView } from '../../store';
-import { OfferList } from '../act/OfferList';
+import { WaitSection } from '../act/WaitForm';
 import { CommandLog } from '../act/CommandLog';
 import { lazyComponent } from '../../ui/lazyComponent';
 import { useStatusContext } from '../../ui/useStatusContext';
@@ -76,14 +76,12 @@ export function NodeDetails({ node }: { readonly node: NodeView }) {
         <CommandLog server={name} />
         {slotted && role === 'replica' && <ReplicaWhyNot name={name} />}
         {hasBeliefs && <SeeAsButton name={name} />}
-        <FoldedDetailsSection name="offers" open>
-          {() => <OfferList node={node} />}
-        </FoldedDetailsSection>
       </div>
       <div>
         <FoldedDetailsSection name="facts">{() => <MoreNodeFacts node={node} />}</FoldedDetailsSection>
         <FoldedDetailsSection name="log">{() => <LogSection name={name} />}</FoldedDetailsSection>
         {isSentinel ? <SentinelSections name={name} /> : <ServerSections name={name} slotted={slotted} />}
+        {node.role !== 'sentinel' && <WaitSection node={node} />}
         <FoldedDetailsSection name="links">{() => <LinksSection name={name} />}</FoldedDetailsSection>
         {hasBeliefs && <FoldedDetailsSection name="beliefs">{() => <BeliefsSection />}</FoldedDetailsSection>}
         <FoldedDetailsSection name="wire">{() => <WireSection of={[name]} />}</FoldedDetailsSection>

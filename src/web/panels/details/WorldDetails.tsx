@@ -1,9 +1,8 @@
-// The Details panel when nothing is selected: tables of all nodes and clients, and the actions for the whole
+// The Details panel when nothing is selected: tables of all nodes and clients, and the forms for the whole
 // world.
 import { WorldFormSections } from '../network/formSections';
 import { isClientName, isWorkloadName } from '../../../engine/names';
 import { controls } from '../../store';
-import { OfferList } from '../act/OfferList';
 import { CommandLog } from '../act/CommandLog';
 import { useRunState, useRunLive } from '../../ui/runStores';
 import { useHasRealClients } from '../../ui/runStatus';
@@ -62,12 +61,7 @@ export function WorldDetails() {
       <NodeTable />
       {hasPrograms && <ProgramList />}
       <ClientTable />
-      <div className="details-acting">
-        <CommandLog />
-        <FoldedDetailsSection name="offers" open>
-          {() => <OfferList />}
-        </FoldedDetailsSection>
-      </div>
+      <CommandLog />
       <div>
         <WorldFormSections />
         {hasBeliefs && <FoldedDetailsSection name="beliefs">{() => <BeliefsSection />}</FoldedDetailsSection>}

@@ -105,10 +105,10 @@ function WorldSettingRow({ name, currentValues, context }: WorldSettingRowProps)
       {pending && (
         <div ref={bringIntoView}>
           <p role="status">{texts.notApplied(textOf(current))}</p>
-          <button type="button" className="primary" onClick={() => apply(pending)}>
+          <button type="button" onClick={() => apply(pending)}>
             {maySettingLoseData(context) ? words.offers.costly(texts.fromNow) : texts.fromNow}
           </button>
-          <button type="button" className="primary" onClick={() => compareWithSetting(name, pending)}>
+          <button type="button" onClick={() => compareWithSetting(name, pending)}>
             {texts.sideBySide}
           </button>
         </div>

@@ -5,13 +5,14 @@ import type { Catalogue } from '../../../i18n';
 import { keyText } from '../../../story/key/text';
 import { menuOffers } from '../../../story/menus/entries';
 import type { MenuContext } from '../../../story/menus/entries';
+import { offerId } from '../../../story/menus/moreEntries';
+import { slotMoveRefusal } from '../../../story/offers/gestures';
 import { growthStateOf } from '../../../story/offers/growth';
 import { isDestructiveOffer, isInOfferGroup } from '../../../story/offers/offer';
 import type { Offer } from '../../../story/offers/offer';
 import { offerText } from '../../../story/offers/offerText';
 import type { MenuTarget } from '../../../story/state/targets';
 import { controls, frames, front, openPanelOf, useStore } from '../../store';
-import { setDrawerOpen } from '../../store/drawer';
 import { closeMenu, useMenu } from '../../store/menu';
 import type { OpenMenu } from '../../store/menu';
 import { continueInTerminal } from '../../store/terminalRequest';
@@ -19,12 +20,15 @@ import { focusStage } from '../../ui/focus';
 import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { Popover } from '../../ui/menu/Popover';
 import type { PopoverProps } from '../../ui/menu/Popover';
+import { useIsPhoneLayout } from '../../ui/phoneLayout';
 import { useWords } from '../../ui/words';
+import { MoreItem, MoreList, showDetails, useMoreLevel } from '../act/moreLevel';
 import { performOffer } from '../act/performOffer';
 import { diagramOpener, stageToViewport } from '../act/StagePopover';
 import { useFrozenOnHover } from '../act/useFrozenOnHover';
 import { useOfferContext } from '../act/useOfferContext';
 import { TrafficSlider } from '../traffic/TrafficSlider';
+import { KeyValue } from './KeyValue';
 
 /**
  * The horizontal distance between the click and a client's menu, so that the client's slot table stays
@@ -82,7 +86,7 @@ function focusOpener(opener: Element | null): void {
   else focusStage();
 }
 
-/** Attaches a menu to its "+" button, or to the clicked point. */
+/** Attaches a menu to its button, or to the clicked point. */
 function attachmentOf({ target, at, opener }: OpenMenu): Pick<PopoverProps, 'anchor' | 'side' | 'opener'> {
   if (!at) return { anchor: opener, opener: opener instanceof HTMLElement ? opener : null };
   const clearance = target.kind === 'client' ? CLIENT_CLEARANCE_PX : 0;
@@ -130,27 +134,43 @@ function KeyItems({ name }: { readonly name: string }) {
   );
 }
 
-/** The menu entries that open the terminal or the Details tab. Present has no side panel, and omits them. */
+function showDetailsOf(target: MenuTarget): void {
+  if ('name' in target) controls.select(target.name);
+  if (target.kind === 'world') controls.select(null);
+  showDetails();
+}
+
+/** The entry of "+" that continues with the world's menu. A phone has no room for that menu's own button. */
+function WorldItem() {
+  const { menus } = useWords();
+  return (
+    useIsPhoneLayout() && (
+      <MenuItem
+        className="more-item world-item"
+        keepsOpen
+        onChoose={() => useMenu.setState({ target: { kind: 'world' } })}
+      >
+        {menus.toWorld}
+      </MenuItem>
+    )
+  );
+}
+
+/** The menu entries that lead to the terminal, Details or the world's menu. Present omits them. */
 function PanelItems({ target }: { readonly target: MenuTarget }) {
-  const { offers, menus } = useWords();
-  function showDetails(): void {
-    if ('name' in target) controls.select(target.name);
-    controls.showPanel('details');
-    setDrawerOpen(true);
-  }
+  const { labels, menus } = useWords();
   return (
     <>
       {target.kind === 'client' && isClientName(target.name) && (
         <StageMenuItem text={menus.typeAs} onPress={() => continueInTerminal({ client: target.name })} />
       )}
-      {!['add', 'cut', 'key', 'zone'].includes(target.kind) && (
-        <StageMenuItem text={offers.more} className="quiet" onPress={showDetails} />
+      {target.kind === 'add' && <WorldItem />}
+      {['client', 'link', 'slots', 'disk'].includes(target.kind) && (
+        <StageMenuItem text={labels.tabs.details} className="quiet" onPress={() => showDetailsOf(target)} />
       )}
     </>
   );
 }
-
-const idOf = ({ kind, who, whom, amount }: Offer): string => `${kind} ${who} ${whom} ${amount}`;
 
 /**
  * Carries out an offer, and starts playback in Present or if a client or member needs time to take its steps.
@@ -165,12 +185,45 @@ function chooseOffer(offer: Offer): void {
     controls.play();
 }
 
-/** Explains why this world cannot become a cluster, if that is so. */
-function NoClusterHint({ context }: { readonly context: MenuContext }) {
-  const words = useWords();
+/** Returns the note below a menu, which says why an entry that the user may expect is missing. */
+function hintOf({ kind }: MenuTarget, offers: readonly Offer[], context: MenuContext, words: Catalogue) {
+  const lacks = (wanted: Offer['kind']): boolean =>
+    context.deployment === 'cluster' && offers.every((offer) => offer.kind !== wanted);
+  if ((kind === 'key' || kind === 'slots') && lacks('moveSlots')) {
+    const why = slotMoveRefusal([], context)?.why;
+    return why && words.menus.cannotMove[why === 'busy' || why === 'migrating' ? 'busy' : 'unhealthy'];
+  }
+  if (kind !== 'add') return undefined;
   const refusal = growthStateOf(context)?.noCluster;
-  if (!refusal || refusal.why === 'busy') return null;
-  return <p className="menu-hint">{words.growth.refused(words.trouble.actionRefused(refusal))}</p>;
+  if (refusal && refusal.why !== 'busy') return words.growth.refused(words.trouble.actionRefused(refusal));
+  return !context.config?.lab && lacks('newMaster') ? words.menus.cannotJoin : undefined;
+}
+
+interface OfferItemsProps {
+  /** The offers to list. While the pointer is on the menu, they may be older than `offers`. */
+  readonly shown: readonly Offer[];
+  readonly offers: readonly Offer[];
+  readonly context: MenuContext;
+}
+
+function OfferItems({ shown, offers, context }: OfferItemsProps) {
+  const texts = useWords().offers;
+  return shown.map((shownOffer) => {
+    const id = offerId(shownOffer);
+    const offer = offers.find((each) => offerId(each) === id);
+    return offer ? (
+      <StageMenuItem
+        key={id}
+        text={offerText(offer, context, texts)}
+        className={isDestructiveOffer(offer) ? 'danger' : ''}
+        onPress={() => chooseOffer(offer)}
+      />
+    ) : (
+      <MenuItem key={id} onChoose={null}>
+        {texts.names[shownOffer.kind](shownOffer)}
+      </MenuItem>
+    );
+  });
 }
 
 function OpenTargetMenu(menu: OpenMenu) {
@@ -178,20 +231,19 @@ function OpenTargetMenu(menu: OpenMenu) {
   const words = useWords();
   const context = useMenuContext();
   const presenting = useStore((state) => state.presenting);
+  const more = useMoreLevel();
   const offers = menuOffers(target, context);
   const { shown, pointer } = useFrozenOnHover(offers);
   const title = titleOf(target, words);
-  const cannotJoin =
-    target.kind === 'add' &&
-    context.deployment === 'cluster' &&
-    !context.config?.lab &&
-    shown.every(({ kind }) => kind !== 'newMaster');
+  const hint = hintOf(target, shown, context, words);
+  const node = context.nodes.find(({ name }) => target.kind === 'node' && name === target.name) ?? null;
   return (
     <Popover
       {...attachmentOf(menu)}
       label={title}
-      isDialog={target.kind === 'client'}
+      isDialog={target.kind === 'client' || target.kind === 'key' || more.isOpen}
       onClose={closeAndDeselect}
+      onBack={more.onBack}
       className="node-menu target-menu"
       data-menu={target.kind}
       {...pointer}
@@ -200,31 +252,30 @@ function OpenTargetMenu(menu: OpenMenu) {
         <strong>{title}</strong>
       </p>
       {target.kind === 'client' && <TrafficSlider leastCommandTime={3000} />}
-      <Menu>
-        {target.kind === 'key' && <KeyItems name={target.name} />}
-        {shown.map((shownOffer) => {
-          const offer = offers.find((each) => idOf(each) === idOf(shownOffer));
-          return offer ? (
-            <StageMenuItem
-              key={idOf(shownOffer)}
-              text={offerText(offer, context, words.offers)}
-              className={isDestructiveOffer(offer) ? 'danger' : ''}
-              onPress={() => chooseOffer(offer)}
-            />
-          ) : (
-            <MenuItem key={idOf(shownOffer)} onChoose={null}>
-              {words.offers.names[shownOffer.kind](shownOffer)}
-            </MenuItem>
-          );
-        })}
-        {target.kind === 'cut' && (
-          <StageMenuItem text={words.menus.cancel} className="quiet" onPress={closeAndDeselect} />
-        )}
-        {!presenting && <PanelItems target={target} />}
-      </Menu>
-      {target.kind === 'world' && <p className="menu-hint for-mouse">{words.menus.dragHint}</p>}
-      {target.kind === 'add' && <NoClusterHint context={context} />}
-      {cannotJoin && <p className="menu-hint">{words.menus.cannotJoin}</p>}
+      {target.kind === 'key' && <KeyValue name={target.name} hasSlots={context.deployment === 'cluster'} />}
+      {more.isOpen ? (
+        <MoreList
+          node={node}
+          firstLevel={offers}
+          onChoose={chooseOffer}
+          onBack={more.back}
+          onDetails={() => showDetailsOf(target)}
+        />
+      ) : (
+        <Menu>
+          {target.kind === 'key' && <KeyItems name={target.name} />}
+          <OfferItems {...{ shown, offers, context }} />
+          {target.kind === 'cut' && (
+            <StageMenuItem text={words.menus.cancel} className="quiet" onPress={closeAndDeselect} />
+          )}
+          {!presenting && <PanelItems target={target} />}
+          {!presenting && (node || target.kind === 'world') && <MoreItem {...more.item} />}
+        </Menu>
+      )}
+      {target.kind === 'world' && !more.isOpen && (
+        <p className="menu-hint for-mouse">{words.menus.dragHint}</p>
+      )}
+      {hint && <p className="menu-hint">{hint}</p>}
     </Popover>
   );
 }

@@ -37,6 +37,8 @@ export interface PopoverProps extends HTMLAttributes<HTMLDivElement> {
   /** Whether the popover holds more than menu entries, such as fields. Tab then goes through its controls. */
   readonly isDialog?: boolean;
   readonly onClose: () => void;
+  /** Called on Escape instead of closing, while the popover shows a second level. */
+  readonly onBack?: (() => void) | undefined;
 }
 
 type PopoverRef = RefObject<HTMLElement | null>;
@@ -51,6 +53,7 @@ function usePlacement(ref: PopoverRef, anchor: Anchor | null, side: Side): void 
     const listening = new AbortController();
     for (const type of ['resize', 'scroll'])
       addEventListener(type, () => place(), { capture: true, signal: listening.signal });
+    window.visualViewport?.addEventListener('resize', () => place(), { signal: listening.signal });
     // Placing may resize the popover, which is not allowed within the observer's callback.
     const observer = new ResizeObserver(() => requestAnimationFrame(() => place()));
     observer.observe(ref.current);
@@ -73,19 +76,14 @@ function useFocusInside(ref: PopoverRef, isOpen: boolean): void {
 }
 
 /** Listens for the popover's keys, and for clicks and focus outside it. `dismiss` also returns the focus. */
-function useListeners(
-  ref: PopoverRef,
-  opener: Opener | null,
-  onClose: () => void,
-  dismiss: () => void,
-): void {
+function useListeners(ref: PopoverRef, { opener, onClose, onBack }: PopoverProps, dismiss: () => void): void {
   const isOpenerPressed = useRef(false);
   const onKey = useEffectEvent((popover: HTMLElement, event: KeyboardEvent) => {
     isOpenerPressed.current = false;
     if (event.defaultPrevented || event.isComposing) return;
     if (event.key === 'Escape') {
       event.preventDefault(); // so that a dialog around it stays open
-      dismiss();
+      (onBack ?? dismiss)();
     } else if (event.key === 'Tab') {
       if (tabLeaves(popover, event)) dismiss(); // the browser then goes on from the opener
     } else if (popover.querySelector('[role="menu"]') && handleMenuKey(popover, event))
@@ -115,7 +113,7 @@ function useListeners(
 }
 
 export function Popover(props: PopoverProps) {
-  const { label, opener, anchor, side = 'below', isDialog, onClose, className = '', ...attributes } = props;
+  const { label, opener, anchor, side = 'below', isDialog, onClose, onBack: _, ...attributes } = props;
   const ref = useRef<HTMLDivElement>(null);
   function close(action?: () => void): void {
     opener?.focus({ preventScroll: true });
@@ -124,14 +122,14 @@ export function Popover(props: PopoverProps) {
   }
   usePlacement(ref, anchor, side);
   useFocusInside(ref, opener !== null);
-  useListeners(ref, opener, onClose, close);
+  useListeners(ref, props, close);
   return (
     <PopoverContext value={{ label, close }}>
       <div
         {...attributes}
         {...(isDialog && { role: 'dialog', 'aria-label': label })}
         ref={ref}
-        className={`popover ${className}`}
+        className={`popover ${props.className ?? ''}`}
         hidden={!opener}
         tabIndex={-1}
       />

@@ -10,9 +10,9 @@ const arrowSteps: Readonly<Record<string, number>> = {
 
 /** Returns the entries, buttons and fields of a popover that can take the focus. */
 export const controlsIn = (popover: Element): HTMLElement[] =>
-  [...popover.querySelectorAll<HTMLElement>('a[href], :is(button, input, select):enabled')].filter(
-    (control) => control.offsetParent !== null,
-  );
+  [
+    ...popover.querySelectorAll<HTMLElement>('a[href], :is(button, input, select):enabled, ul[tabindex="0"]'),
+  ].filter((control) => control.offsetParent !== null);
 
 /** Whether a field needs the key for itself. Up and Down always leave a field. */
 function belongsToField({ target, key }: KeyboardEvent): boolean {

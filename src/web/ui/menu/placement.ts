@@ -4,8 +4,11 @@ import type { Box } from '../../../scene/diagram/geometry';
 /** What a popover is attached to: an element, or a function that returns a rectangle in viewport coordinates. */
 export type Anchor = Element | ((popover: HTMLElement) => Box);
 
-/** Where a popover goes. `below` and `right` flip to the other side if they lack room. `over` covers the anchor. */
-export type Side = 'below' | 'right' | 'over';
+/**
+ * Where a popover goes. `below`, `right` and `left` flip to the other side if they lack room, and the last two
+ * go below if neither side has any. `over` covers the anchor.
+ */
+export type Side = 'below' | 'right' | 'left' | 'over';
 
 interface Size {
   readonly width: number;
@@ -15,15 +18,16 @@ interface Size {
 /** A popover's distance to its anchor, and to the edges of the viewport. */
 const GAP_PX = 6;
 /** The smallest height to which a popover shrinks. In a lower viewport, it covers its anchor instead. */
-const MIN_HEIGHT_PX = 240;
+const MIN_HEIGHT_PX = 200;
 
 function positionAt(anchor: Box, side: Side, { width, height }: Size, viewport: Size) {
   const { left, top, right, bottom } = anchor;
   if (side === 'over') return { left, top, maxHeight: Infinity };
-  if (side === 'right') {
-    const fits = right + width + 2 * GAP_PX <= viewport.width;
-    return { left: fits ? right + GAP_PX : left - GAP_PX - width, top, maxHeight: Infinity };
-  }
+  const sides = [right + GAP_PX, left - GAP_PX - width];
+  const beside = (side === 'left' ? sides.toReversed() : sides).find(
+    (start) => side !== 'below' && start >= GAP_PX && start + width + GAP_PX <= viewport.width,
+  );
+  if (beside !== undefined) return { left: beside, top, maxHeight: Infinity };
   const roomAbove = top - 2 * GAP_PX;
   const roomBelow = viewport.height - bottom - 2 * GAP_PX;
   const isAbove = height > roomBelow && roomAbove > roomBelow;
@@ -39,9 +43,17 @@ function positionAt(anchor: Box, side: Side, { width, height }: Size, viewport: 
 const clamp = (start: number, length: number, room: number): number =>
   Math.max(GAP_PX, Math.min(start, room - length - GAP_PX));
 
+/** Returns the height of the viewport, without what an on-screen keyboard covers. */
+function heightAboveKeyboard(): number {
+  const { clientHeight } = document.documentElement;
+  const visible = window.visualViewport;
+  return visible?.scale === 1 ? Math.min(clientHeight, visible.offsetTop + visible.height) : clientHeight;
+}
+
 /** Sets the position of a popover. One that is too high gets a maximum height, and scrolls. */
 export function placePopover(popover: HTMLElement, anchor: Anchor, side: Side): void {
-  const { clientWidth, clientHeight } = document.documentElement;
+  const { clientWidth } = document.documentElement;
+  const clientHeight = heightAboveKeyboard();
   const { style, offsetWidth, offsetHeight, scrollHeight } = popover;
   // Inside a CSS transform, such as a lesson's scaled picture, `position: fixed` has another origin and scale.
   const now = popover.getBoundingClientRect();

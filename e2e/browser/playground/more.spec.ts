@@ -1,0 +1,156 @@
+// An action is found on the thing that it acts on: the list behind "More", a key's menu, and the size of fields on a phone.
+import type { Page } from '@playwright/test';
+import {
+  chooseAction,
+  expect,
+  fastClock,
+  menuItem,
+  node,
+  openDetailsOf,
+  openMore,
+  openPage,
+  seriousViolations,
+  test,
+} from '../fixtures';
+
+test.use(fastClock);
+
+const PAUSED = '?autoplay=no&t=1s';
+const menu = (page: Page) => page.locator('.node-menu');
+const filter = (page: Page) => page.getByRole('searchbox', { name: 'Find an action' });
+
+async function type(page: Page, line: string): Promise<void> {
+  await page.locator('.key-field input').fill(line);
+  await page.keyboard.press('Enter');
+}
+
+test('"More" continues in the same place, and Escape goes back one level at a time', async ({ page }) => {
+  await openPage(page, PAUSED);
+  await node(page, 'n4').press('Enter');
+  await menuItem(page, 'More').press('Enter');
+  await expect(filter(page)).toBeFocused();
+  await expect(page.getByRole('tab', { selected: true })).toHaveText('Story');
+  await expect(menuItem(page, 'Cut the power to n4')).toBeInViewport();
+  await expect(menuItem(page, 'Kill n4')).toHaveCount(0);
+  expect(await seriousViolations(page)).toEqual([]);
+  const place = await filter(page).boundingBox();
+  await page.keyboard.type('kill');
+  await expect(page.getByRole('menuitem')).toHaveText(['Kill n4']);
+  await page.keyboard.type('x');
+  await expect(menu(page).getByRole('status')).toHaveText('No such action is possible now.');
+  expect(await filter(page).boundingBox()).toEqual(place);
+  await page.keyboard.press('Escape');
+  await expect(menuItem(page, 'More')).toBeFocused();
+  await page.keyboard.press('Escape');
+  await expect(menu(page)).toHaveCount(0);
+  await expect(node(page, 'n4')).toBeFocused();
+});
+
+test('a running server restarts as another version, and Enter chooses the only match', async ({ page }) => {
+  await openPage(page, '?speed=1');
+  await openMore(page, 'n4');
+  await page.keyboard.type('upgrade 8.8');
+  await expect(page.getByRole('menuitem')).toHaveText(['Restart n4 as Redis 8.8']);
+  await page.keyboard.press('Enter');
+  await expect(menu(page)).toHaveCount(0);
+  await expect(page.locator('#story')).toContainText('Redis 8.8');
+  await expect(node(page, 'n4')).toHaveAttribute('data-process', 'up');
+});
+
+test('under Sentinel, a replica with the best priority is promoted', async ({ page }) => {
+  await openPage(page, '?scenario=sentinel&speed=5');
+  await chooseAction(page, 'n3', 'Give n3 priority 1: promoted first');
+  await expect(page.locator('#story')).toContainText('replica-priority 1');
+  await chooseAction(page, 'n1', 'Cut the power to n1');
+  await expect(node(page, 'n3')).toHaveAttribute('data-role', 'master', { timeout: 40_000 });
+});
+
+for (const view of ['ring', 'shards'])
+  test(`the pin at a key's slot opens the key's menu, which moves the slot, in ${view}`, async ({ page }) => {
+    await openPage(page, `${PAUSED}&view=${view}`);
+    await type(page, 'SET name Ada');
+    await expect(page.locator('[data-key="name"]').first()).toBeAttached();
+    const pin = await page.locator('path.hs-pin, g.hs-pin rect').first().boundingBox();
+    await page.mouse.click((pin?.x ?? 0) + (pin?.width ?? 0) / 2, (pin?.y ?? 0) + (pin?.height ?? 0) / 2);
+    await expect(menu(page)).toContainText('string in slot 5798 on n2');
+    await menuItem(page, 'Move its slot to n3').click();
+    await expect(page.locator('[data-key="name"][data-on="n3"]').first()).toBeAttached({ timeout: 20_000 });
+  });
+
+test("a key's menu shows its whole value, and says why its slot cannot move", async ({ page }) => {
+  await openPage(page, PAUSED);
+  const long = 'x'.repeat(300);
+  for (const [key, line, rows] of [
+    ['board', 'ZADD board 100 철수 90 b 95 c 1 d', ['d1', 'b90', 'c95', '철수100']],
+    ['ada', `HSET ada bio ${long} born 1815`, [`bio${long}`, 'born1815']],
+  ] as const) {
+    await type(page, line);
+    await expect(page.locator(`[data-key="${key}"]`).first()).toBeAttached();
+    await page
+      .getByRole('button', { name: `key ${key}`, exact: true })
+      .last()
+      .press('Enter');
+    await expect(page.getByRole('list', { name: 'Value' }).getByRole('listitem')).toHaveText(rows);
+    expect(await seriousViolations(page)).toEqual([]);
+    await page.keyboard.press('Escape');
+  }
+  await chooseAction(page, 'n6', 'Freeze n6');
+  await page.getByRole('button', { name: 'key ada', exact: true }).last().press('Enter');
+  await expect(menu(page)).toContainText('Slots can move once all nodes are well');
+});
+
+test.describe('on a small phone', () => {
+  test.use({ viewport: { width: 320, height: 568 }, hasTouch: true, isMobile: true });
+
+  test('a tap on "More" raises no keyboard, the list is on the screen, and Back returns', async ({
+    page,
+  }) => {
+    await openPage(page, PAUSED);
+    for (const id of ['n1', 'n2']) {
+      await node(page, id).tap();
+      await menuItem(page, 'More').tap();
+      await expect(filter(page)).not.toBeFocused();
+      await expect(menu(page)).toBeInViewport({ ratio: 1 });
+      await menu(page).getByRole('button', { name: 'Back' }).tap();
+      await expect(menuItem(page, `Kill ${id}`)).toBeAttached();
+      await page.keyboard.press('Escape');
+    }
+  });
+
+  test('"+" leads to the actions on the whole world', async ({ page }) => {
+    await openPage(page, PAUSED);
+    await page.getByRole('button', { name: 'Add a server' }).tap();
+    await menuItem(page, 'Act on everything').tap();
+    await menuItem(page, 'Cut the power to all servers').tap();
+    await expect(page.locator('.hs-node[data-process="dead"]')).toHaveCount(6);
+  });
+
+  test('no field is so small that iOS would zoom in', async ({ page }) => {
+    const smallFields = () =>
+      page
+        .locator('select, input:not([type="checkbox"], [type="radio"], [type="range"])')
+        .filter({ visible: true })
+        .evaluateAll((all) =>
+          all
+            .filter((field) => parseFloat(getComputedStyle(field).fontSize) < 16)
+            .map(({ outerHTML }) => outerHTML),
+        );
+    async function unfoldAll(): Promise<void> {
+      const folds = page.locator('.fold > h3 > [aria-expanded="false"]');
+      await expect(folds.first()).toBeAttached();
+      while ((await folds.count()) > 0) await folds.first().press('Enter');
+    }
+    await openPage(page, PAUSED);
+    await openDetailsOf(page, 'n1');
+    await unfoldAll();
+    await expect(page.locator('.details-setting input').first()).toBeVisible();
+    expect(await smallFields()).toEqual([]);
+    await page.locator('.details-back').press('Enter');
+    await expect(page.locator('[data-table-node="n1"]')).toBeVisible();
+    await unfoldAll();
+    expect(await smallFields()).toEqual([]);
+    await page.getByRole('tab', { name: 'Settings' }).click();
+    await expect(page.getByLabel('Suspect a node after')).toBeVisible();
+    expect(await smallFields()).toEqual([]);
+  });
+});

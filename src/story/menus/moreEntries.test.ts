@@ -1,0 +1,36 @@
+// The list behind "More" has what the first level lacks, and its filter reaches everything.
+import { expect, test } from 'vitest';
+import { create } from '../../engine';
+import { offers as english } from '../../i18n/en/offers';
+import { offers as korean } from '../../i18n/ko/offers';
+import { offerContextOf } from '../offers/context';
+import { nodeMenuOffers } from '../offers/nodeMenu';
+import type { Offer } from '../offers/offer';
+import { allOffersFor, moreEntries } from './moreEntries';
+
+function listOf(masters: number, texts = english) {
+  const simulation = create({ masters, replicas: 1 }, 1);
+  const context = offerContextOf({ ...simulation.survey(), run: simulation });
+  const node = context.servers.find(({ role }) => role === 'replica') ?? expect.fail();
+  const all = allOffersFor(node, context);
+  const textOf = (offer: Offer): string => texts.names[offer.kind](offer);
+  const find = (filter: string) => moreEntries(all, nodeMenuOffers(node, context, null), filter, textOf);
+  return { all, textOf, find, textsFor: (filter: string) => find(filter).offers.map(textOf) };
+}
+
+test('the list begins with the power cut and the versions, and does not repeat the first level', () => {
+  const texts = listOf(3).textsFor('');
+  expect(texts.slice(0, 2)).toEqual(['Cut the power to n4', 'Restart n4 as Redis 8.8']);
+  expect(texts).not.toContain('Kill n4');
+});
+
+test('the filter takes words in any order and case, and half a Korean syllable', () => {
+  expect(listOf(3).textsFor(' N4  kill')).toEqual(['Kill n4']);
+  expect(listOf(3, korean).textsFor('전우')).toContain('n4 전원 차단');
+});
+
+test('a large cluster has a short list, and each action is still found by its name', () => {
+  const { all, textOf, find } = listOf(20);
+  expect(find('').omitted).toBeGreaterThan(0);
+  for (const offer of all) expect(find(textOf(offer)).offers).toContain(offer);
+});

@@ -1,0 +1,80 @@
+// The list behind a menu's "More": every action on a node or on the whole world, and its filter. Pure.
+import { offerGroups } from '../../i18n/offers';
+import { nodeMenuOffers } from '../offers/nodeMenu';
+import { isInOfferGroup } from '../offers/offer';
+import type { Offer, OfferContext } from '../offers/offer';
+import { menuOnlyOffersForNode, offersForNode, offersForWorld } from '../offers/offers';
+import { isRetired } from '../state/servers';
+import type { NodeView } from '../state/run';
+
+/** The most entries of one kind in the list. A large cluster has hundreds of masters to follow. */
+const MAX_ENTRIES_PER_KIND = 6;
+
+/** Returns a key that tells an offer from the others in one menu. */
+export const offerId = ({ kind, who, whom, amount }: Offer): string => `${kind} ${who} ${whom} ${amount}`;
+
+/** Returns the offers without duplicates, in the order of their groups. */
+function distinctByGroup(offers: readonly Offer[]): readonly Offer[] {
+  const distinct = [...new Map(offers.map((offer) => [offerId(offer), offer])).values()];
+  return offerGroups.flatMap((group) => distinct.filter((offer) => isInOfferGroup(group, offer)));
+}
+
+/**
+ * Returns every action on a node, or on the whole world if `node` is null. A server that was removed is not
+ * drawn, so its actions count as the world's.
+ */
+export function allOffersFor(node: NodeView | null, context: OfferContext): readonly Offer[] {
+  if (node)
+    return distinctByGroup([
+      ...nodeMenuOffers(node, context, null),
+      ...offersForNode(node, context),
+      ...menuOnlyOffersForNode(node, context),
+    ]);
+  const retired = context.servers.filter((server) => isRetired(server, context));
+  return distinctByGroup([
+    ...offersForWorld(context),
+    ...retired.flatMap((server) => offersForNode(server, context)),
+  ]);
+}
+
+/** The entries of the list, and how many more the filter would have to name. */
+export interface MoreEntries {
+  readonly offers: readonly Offer[];
+  readonly omitted: number;
+}
+
+/**
+ * Chooses the entries of the list. Without a filter they are those that the menu's first level lacks. With
+ * one, they are all whose `searchTextOf` has each of its words.
+ */
+export function moreEntries(
+  all: readonly Offer[],
+  firstLevel: readonly Offer[],
+  filter: string,
+  searchTextOf: (offer: Offer) => string,
+): MoreEntries {
+  const words = normalize(filter).split(/\s+/).filter(Boolean);
+  const shown = new Set(firstLevel.map(offerId));
+  const matches =
+    words.length === 0
+      ? all.filter((offer) => !shown.has(offerId(offer)))
+      : [...firstLevel.filter((offer) => !all.some((one) => offerId(one) === offerId(offer))), ...all].filter(
+          (offer) => hasWords(searchTextOf(offer), words),
+        );
+  const counts = new Map<string, number>();
+  const offers = matches.filter(({ kind }) => {
+    counts.set(kind, (counts.get(kind) ?? 0) + 1);
+    return (counts.get(kind) ?? 0) <= MAX_ENTRIES_PER_KIND;
+  });
+  return { offers, omitted: matches.length - offers.length };
+}
+
+/** NFKD splits a Korean syllable, so that one which is still being typed matches. */
+const normalize = (text: string): string => text.normalize('NFKD').toLowerCase();
+
+function hasWords(text: string, words: readonly string[]): boolean {
+  const normal = normalize(text);
+  const whole = normal.split(/[^a-z0-9]+/);
+  // A server's name must match as a whole, or n1 could not be told from n10 to n19.
+  return words.every((word) => (/^[ns]\d+$/.test(word) ? whole.includes(word) : normal.includes(word)));
+}

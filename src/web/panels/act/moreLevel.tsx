@@ -1,0 +1,44 @@
+// The way from a menu's first level to the list behind "More", and back.
+import { useState } from 'react';
+import { controls } from '../../store';
+import { lazyComponent } from '../../ui/lazyComponent';
+import { MenuItem } from '../../ui/menu/Menu';
+import { useWords } from '../../ui/words';
+
+export const MoreList = lazyComponent(() => import('./MoreList').then((module) => module.MoreList));
+
+/** Holds which level a menu shows. `onBack` is set only on the second, as a Popover expects it. */
+export function useMoreLevel() {
+  const [level, setLevel] = useState<'first' | 'more' | 'returned'>('first');
+  const back = () => setLevel('returned');
+  return {
+    isOpen: level === 'more',
+    back,
+    onBack: level === 'more' ? back : undefined,
+    item: { hasFocus: level === 'returned', onChoose: () => setLevel('more') },
+  };
+}
+
+/** The entry "More". It takes the focus when the user comes back from its list. */
+export function MoreItem({ hasFocus, onChoose }: ReturnType<typeof useMoreLevel>['item']) {
+  return (
+    <MenuItem
+      className="quiet more-item"
+      aria-haspopup="dialog"
+      // oxlint-disable-next-line jsx-a11y/no-autofocus -- the focus returns to where it was
+      autoFocus={hasFocus}
+      keepsOpen
+      onChoose={onChoose}
+    >
+      {useWords().offers.more}
+    </MenuItem>
+  );
+}
+
+/** Opens Details, and moves the focus to its tab. */
+export function showDetails(): void {
+  controls.showPanel('details');
+  requestAnimationFrame(() =>
+    document.querySelector<HTMLElement>('[role="tab"][aria-selected="true"]')?.focus(),
+  );
+}
