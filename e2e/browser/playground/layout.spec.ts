@@ -78,6 +78,26 @@ test.describe('on a phone', () => {
     await expectCounters();
   });
 
+  test('the prerendered Kill button, tour link and stage are where the live ones are', async ({ page }) => {
+    let release = (): void => undefined;
+    const isReleased = new Promise<void>((resolve) => (release = resolve));
+    await page.route(/\.js$/, (route) => isReleased.then(() => route.continue()));
+    await page.goto('', { waitUntil: 'commit' });
+    await expect(button(page, 'Kill n1')).toBeVisible();
+    const boxes = () =>
+      Promise.all(['button.primary', '.tour-door', '.stage-frame'].map((each) => boxOf(page, each)));
+    const prerendered = await boxes();
+    release();
+    await expect(page.locator('.first-stage')).toHaveCount(0);
+    expect(await boxes()).toEqual(prerendered);
+  });
+
+  test('a task in the playground keeps Play, since its drawer cannot be closed', async ({ page }) => {
+    await openPage(page, '?lesson=slots&step=5');
+    await button(page, 'Playground').click();
+    await expect(page.locator('.page .play')).toBeInViewport({ ratio: 1 });
+  });
+
   test('the drawer takes the focus, and gives it back when it closes', async ({ page }) => {
     await openPage(page, '?autoplay=no');
     await button(page, 'Story and tools').press('Enter');
@@ -103,14 +123,14 @@ test.describe('on a phone', () => {
   test('"+" leads to the actions on the whole world', async ({ page }) => {
     await openPage(page, '?autoplay=no');
     await button(page, 'Add a server').click();
-    await menuItem(page, /^Everything/).click();
+    await menuItem(page, 'Act on everything').click();
     await expect(page.locator('[data-menu="world"]')).toBeInViewport({ ratio: 1 });
   });
 });
 
 test('a button below the picture opens the actions on the whole world', async ({ page }) => {
   await openPage(page, '?autoplay=no');
-  await button(page, 'Everything').click();
+  await page.locator('.stage-controls').getByRole('button', { name: 'Everything' }).click();
   await expect(page.locator('[data-menu="world"]')).toBeInViewport({ ratio: 1 });
 });
 

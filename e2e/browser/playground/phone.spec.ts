@@ -1,6 +1,7 @@
 // A low phone: what a person needs next is in sight, and words on the stage are whole and near what they name.
 import type { Locator, Page } from '@playwright/test';
 import {
+  chooseInMenu,
   expect,
   nightlyUnless,
   node,
@@ -117,8 +118,7 @@ async function openCopy(page: Page, ...actions: readonly string[]): Promise<void
     'run until=15s',
   ].join('\n');
   await openPage(page, '?autoplay=no');
-  await page.getByRole('button', { name: 'Menu' }).click();
-  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  await chooseInMenu(page, 'Share');
   await page
     .locator('input[type="file"]')
     .setInputFiles({ name: 'copy.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });

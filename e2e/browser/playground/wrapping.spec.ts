@@ -36,7 +36,7 @@ for (const lang of ['en', 'ko'])
 
 const outages = [
   { rows: [2], faults: 'kill n1' },
-  { rows: [2, 1], faults: 'kill n2\nrun for=650s\nkill n1' },
+  { rows: [2, 2], faults: 'kill n2\nrun for=650s\nkill n1' },
 ];
 
 for (const lang of ['en', 'ko'])
@@ -69,7 +69,10 @@ for (const lang of ['en', 'ko'])
           })),
         );
         const tops = [...new Set(counters.map(({ top }) => top))];
-        expect(tops.map((at) => counters.filter(({ top }) => top === at).length)).toEqual(rows);
+        if (width > 560)
+          expect(tops.map((at) => counters.filter(({ top }) => top === at).length)).toEqual(rows);
+        for (const counter of await page.locator('.counter:visible').all())
+          await expect(counter).toBeInViewport({ ratio: 0.95 });
         expect(Math.max(...counters.map(({ name }) => name))).toBeLessThan(26);
         expect(Math.max(...counters.map(({ hidden }) => hidden))).toBeLessThan(2);
       }

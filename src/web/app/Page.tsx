@@ -8,7 +8,7 @@ import type { State } from '../store';
 import { DialogProvider, useDialogs } from '../ui/dialogs';
 import { toggleFullScreen } from '../ui/fullScreen';
 import { useIsPanelWide } from '../store/drawer';
-import { openDrawer, useDrawerPosition, useShownPanel } from './drawerState';
+import { openDrawer, useDrawerPosition, useHasGuide, useShownPanel } from './drawerState';
 import { PhoneBar } from './PhoneBar';
 import { useHeightAboveKeyboard } from './useKeyboardViewport';
 import { StageControls, useHasViews } from '../panels/scene/StageControls';
@@ -104,6 +104,7 @@ function usePageAttributes(isKeyFieldOpen: boolean) {
     'data-computing': useReplayProgress() !== null,
     'data-programs': useHasRealClients(),
     'data-drawer': drawer ?? undefined,
+    'data-guided': useHasGuide(),
     'data-wide': useIsPanelWide(),
     'data-presenting': useStore((state) => state.presenting),
     'data-view': useStore((state) => state.view),

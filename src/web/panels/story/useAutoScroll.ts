@@ -65,7 +65,9 @@ export function useAutoScroll(): RefObject<HTMLDivElement | null> {
     const onClick = ({ target }: Event) => {
       if (!(target instanceof Element)) return;
       if (target.closest('.chapter, .all-steps')) isFollowing = false; // an opened chapter stays in its place
-      if (target.closest('.guide')) isFollowing = true; // the reader wants to see the action's result
+      // A reader who presses a suggestion in sight wants to see its result.
+      const isInSight = target.getBoundingClientRect().top < panel.getBoundingClientRect().bottom;
+      if (isInSight && target.closest('.guide')) isFollowing = true;
     };
     const follow = () => {
       const why = current.querySelector(SLOT_BUTTON); // it moves when the user sends a command
