@@ -6,6 +6,7 @@ import { AddButton, useHasKeyField } from '../panels/scene/StageControls';
 import { useHasTourLink } from '../panels/scene/TourLink';
 import { Counters, useHasCounted } from '../panels/story/Counters';
 import { LatestStep, MainAction } from '../panels/story/Guide';
+import { JobLine } from '../panels/story/job/lazyJob';
 import { KeptRunBanner, useHasKeptRun } from '../panels/time/KeptRunBanner';
 import { useStore } from '../store';
 import { useChosenRun } from '../store/chosenRun';
@@ -25,7 +26,12 @@ function Status() {
   const hasKeptRun = useHasKeptRun();
   const hasTourLink = useHasTourLink();
   if (comparing) return <ComparedCounters />;
-  if (hasCounted) return <Counters />;
+  if (hasCounted)
+    return (
+      <JobLine>
+        <Counters />
+      </JobLine>
+    );
   if (hasKeptRun) return <KeptRunBanner />;
   return !hasTourLink && <LatestStep />;
 }
