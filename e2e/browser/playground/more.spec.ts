@@ -11,6 +11,7 @@ import {
   openPage,
   seriousViolations,
   test,
+  typeInKeyField,
 } from '../fixtures';
 
 test.use(fastClock);
@@ -18,11 +19,6 @@ test.use(fastClock);
 const PAUSED = '?autoplay=no&t=1s';
 const menu = (page: Page) => page.locator('.node-menu');
 const filter = (page: Page) => page.getByRole('searchbox', { name: 'Find an action' });
-
-async function type(page: Page, line: string): Promise<void> {
-  await page.locator('.key-field input').fill(line);
-  await page.keyboard.press('Enter');
-}
 
 test('"More" continues in the same place, and Escape goes back one level at a time', async ({ page }) => {
   await openPage(page, PAUSED);
@@ -68,7 +64,7 @@ test('under Sentinel, a replica with the best priority is promoted', async ({ pa
 for (const view of ['ring', 'shards'])
   test(`the pin at a key's slot opens the key's menu, which moves the slot, in ${view}`, async ({ page }) => {
     await openPage(page, `${PAUSED}&view=${view}`);
-    await type(page, 'SET name Ada');
+    await typeInKeyField(page, 'SET name Ada');
     await expect(page.locator('[data-key="name"]').first()).toBeAttached();
     const pin = await page.locator('path.hs-pin, g.hs-pin rect').first().boundingBox();
     await page.mouse.click((pin?.x ?? 0) + (pin?.width ?? 0) / 2, (pin?.y ?? 0) + (pin?.height ?? 0) / 2);
@@ -84,7 +80,7 @@ test("a key's menu shows its whole value, and says why its slot cannot move", as
     ['board', 'ZADD board 100 철수 90 b 95 c 1 d', ['d1', 'b90', 'c95', '철수100']],
     ['ada', `HSET ada bio ${long} born 1815`, [`bio${long}`, 'born1815']],
   ] as const) {
-    await type(page, line);
+    await typeInKeyField(page, line);
     await expect(page.locator(`[data-key="${key}"]`).first()).toBeAttached();
     await page
       .getByRole('button', { name: `key ${key}`, exact: true })

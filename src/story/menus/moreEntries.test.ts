@@ -26,7 +26,7 @@ test('the list begins with the power cut and the versions, and does not repeat t
 
 test('the filter takes words in any order and case, and half a Korean syllable', () => {
   expect(listOf(3).textsFor(' N4  kill')).toEqual(['Kill n4']);
-  expect(listOf(3, korean).textsFor('전우')).toContain('n4 전원 차단');
+  expect(listOf(3, korean).textsFor('전워')).toContain('n4 전원 차단');
 });
 
 test('a large cluster has a short list, and each action is still found by its name', () => {

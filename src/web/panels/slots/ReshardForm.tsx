@@ -168,7 +168,7 @@ export function ReshardForm({ texts, map, masters, onMove, children, after }: Pr
         {(invalidField || !isAtomic || !range) && helpOrErrorText(texts, invalidField, from, range !== null)}
       </p>
       {children}
-      <button type="submit" className="primary" disabled={to === ''}>
+      <button type="submit" disabled={to === ''}>
         {texts.move}
       </button>
       {after}
