@@ -215,7 +215,7 @@ test('behind a password, the list of actions says why some are missing', async (
   await page
     .locator('input[type="file"]')
     .setInputFiles({ name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from(text) });
-  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await expect(button(page, 'Topics: Your own')).toBeVisible();
   await openMore(page, 'n4');
   await expect(page.getByText('does not know the password')).toBeVisible();
   await expect(page.locator('[data-offer="promote"]')).toHaveCount(0);
