@@ -174,9 +174,7 @@ test.describe('on a phone', () => {
     await touch('touchMove', await bodyOf(page, 'n7'));
     await expect(words(page)).toHaveText('2,731 slots from n3 to n713653–16383');
     await touch('touchEnd');
-    await openDrawer(page);
     await expect(progress(page).getByRole('button', { name: 'Stop' })).toBeInViewport({ ratio: 1 });
-    await page.getByRole('button', { name: 'Close' }).tap();
     await page.getByRole('button', { name: 'Play', exact: true }).tap();
     await expect(node(page, 'n7')).toHaveAttribute('data-slots', /^13653/);
   });
@@ -205,7 +203,7 @@ test('a failed move is a step of the story, with the error behind Commands', asy
   await node(page, 'n2').press('Enter');
   await page.getByRole('menuitem', { name: /^Kill/ }).press('Enter');
   await expect(progress(page)).toContainText('The target, n2, went down during the move.');
-  const error = /\*\*\*|ERR|Error/;
+  const error = 'clusterManagerMoveSlot';
   await expect(progress(page)).not.toContainText(error);
   await showCommands(page);
   await expect(progress(page)).toContainText(error);

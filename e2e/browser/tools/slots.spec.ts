@@ -30,7 +30,7 @@ test('slots are moved by keyboard; an impossible number is refused in place', as
   await expect(row(page, 'n1')).toContainText('0–5460, 10923–10925', told);
   await page.getByRole('tab', { name: 'Story' }).click();
   await expect(page.locator('.progress')).toContainText('Done');
-  await openForm(page, 'Move slots');
+  await page.getByRole('tab', { name: 'Details' }).click();
   await form.getByLabel('Or which ones').fill('10-12');
   await form.getByLabel('Or which ones').press('Enter');
   await expect(pane(page)).toContainText('n2> CLUSTER SETSLOT <slot> IMPORTING <id of n1>');
