@@ -124,6 +124,7 @@ test('on a phone, the world that has lost its keys says so, and no button warns 
   await openPage(page, '?scenario=three-masters&compare=valkey-9.1&autoplay=no&speed=10');
   await expect(page.locator('.other-pane [data-node="n1"]')).toBeVisible();
   await button(page, 'Kill n1').first().click();
+  await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
   await openMore(page, 'n1');
   await page.locator('[data-offer="restartEmpty"]').click();
   await button(page, 'Play').click();
