@@ -130,7 +130,10 @@ test('on a phone, the world that has lost its keys says so, and no button warns 
   await button(page, 'Play').click();
   await expect(page.locator('.headline').first()).toHaveText(/^\d+ keys (and \d+ writes? )?are lost$/);
   await expect(button(page, 'Make n4 the master')).toBeVisible();
+  await openDrawer(page);
+  await page.locator('.grip').click();
   await expect(sentence(page)).toContainText('On Redis 7.0 the replica copied the empty server');
+  await expect(sentence(page)).toBeInViewport();
 });
 
 test('writes at risk keep a counter when others are lost', async ({ page }) => {
