@@ -40,16 +40,18 @@ export const versionOffers = (node: NodeView, context: OfferContext): readonly O
     ),
   );
 
-/** Offers to kill a running process and start it at once as each other compatible version, on the same files. */
+/** Offers to kill a running process and start it at once as each other version that can read its files. */
 export const versionChangeOffers = (node: NodeView, context: OfferContext): readonly Offer[] =>
-  (node.process === 'dead' ? [] : otherVersionsFor(node, context)).map((version) =>
-    createOffer(
-      'changeVersion',
-      { who: node, whom: versionName(version) },
-      { type: 'kill', id: node.name },
-      { type: 'restart', id: node.name, version },
-    ),
-  );
+  (node.process === 'dead' ? [] : otherVersionsFor(node, context))
+    .filter((version) => canStartOn({ reader: version, writer: node.version }))
+    .map((version) =>
+      createOffer(
+        'changeVersion',
+        { who: node, whom: versionName(version) },
+        { type: 'kill', id: node.name },
+        { type: 'restart', id: node.name, version },
+      ),
+    );
 
 /**
  * R27, R28. Whether the offer's new version can start on the old one's files, and full resyncs still work to

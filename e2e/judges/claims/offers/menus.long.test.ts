@@ -48,7 +48,9 @@ describe.each(menuWorlds)('in a calm $deployment', (config) => {
   test('each entry behind "More" does what it says', () => {
     const nodes = [null, ...new Map(context.nodes.map((node) => [node.role, node])).values()];
     const entries = nodes.flatMap((node) => allOffersFor(node, context));
-    expect(entries.map(({ kind }) => kind)).toEqual(expect.arrayContaining(['unplug', 'changeVersion']));
+    expect(entries.map(({ kind }) => kind)).toContain('unplug');
+    // No other version reads the files of Redis 8.8.
+    expect(entries.some(({ kind }) => kind === 'changeVersion')).toBe(config.version !== 'redis-8.8');
     expect(entries.some(({ kind }) => kind === 'setPriority')).toBe(config.deployment === 'sentinel');
     expect(entries.flatMap((offer) => (press({ run: { simulation } }, offer) ? textOf(offer) : []))).toEqual(
       [],
@@ -150,11 +152,14 @@ test('a client can be added while a master is frozen', () => {
   expect(simulation.processes).toContain('c2');
 });
 
-test('a restart as another version warns on a master, and not on its replica', () => {
-  const context = contextOf(after(...firstScreen));
-  const texts = context.nodes
+test('a restart as another version works in a cluster, and warns only on a master', () => {
+  const simulation = after(...firstScreen);
+  const context = contextOf(simulation);
+  const restarts = context.nodes
     .flatMap((node) => allOffersFor(node, context))
-    .map((offer) => offerText(offer, context, words));
+    .filter(({ kind }) => kind === 'changeVersion');
+  expect(restarts.filter((offer) => press({ run: { simulation } }, offer)).map(textOf)).toEqual([]);
+  const texts = restarts.map((offer) => offerText(offer, context, words));
   expect(texts).toEqual(
     expect.arrayContaining(['Restart n1 as Redis 8.8 (may lose data)', 'Restart n4 as Redis 8.8']),
   );
