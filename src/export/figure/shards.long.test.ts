@@ -50,6 +50,7 @@ function drawn(input: StageInput, stage: keyof typeof stages = 'laptop') {
   const sheet = drawVirtualSvg(staging, {
     ...input,
     hasField,
+    isPlayground: true,
     settings: { ...input.settings, theme },
   });
   return { ...sheet, streams: staging.streams };
@@ -350,6 +351,7 @@ test.each([560, 670])('under heavy traffic, a stage %i px high names a key on th
   const input = {
     ...afterFollowing('city', world, 'client c1 SET city Seoul', 'run for=1s'),
     hasField: true,
+    isPlayground: true,
   };
   const { root } = drawVirtualSvg(
     createStageState({ width: 1060, height }, estimateTextWidth, shards),
