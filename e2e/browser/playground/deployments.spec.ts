@@ -141,6 +141,7 @@ test('cluster: a server more, it joins, and slots move to it', async ({ page }) 
   await node(page, 'n7').click();
   await menuItem(page, 'Add n7 to the cluster').click();
   await page.locator('body').press('Escape');
+  await page.mouse.move(0, 0); // a menu under the pointer gets no new entries
   await page.locator('[data-target="world"]').press('Enter');
   await menuItem(page, 'Spread the slots evenly').click(told);
   for (let faster = 0; faster < 2; faster++) await page.locator('main').press('>');
