@@ -73,13 +73,15 @@ function pileClauses({ name, writes, isPartial }: UnreplicatedWrites, screen: Sc
   const sole = alone.filter(({ on }) => on.length > 0);
   const values = valuesIn(serverOf(screen, name));
   const { replid } = serverOf(screen, name);
+  // A client that hears of a new master from a sentinel sends its waiting commands at once.
+  const retryAfter = simulation.config.deployment === 'sentinel' ? 0 : RETRY_AFTER;
   const elsewhere = servers
     .filter((other) => other.name !== name)
     .map(({ server }) => ({ held: valuesIn(server), isFed: server.replid === replid }));
   const isCopied = ({ db, key, at, sentAt }: (typeof own)[number]): boolean => {
     const value = values.get(`${db} ${key}`);
     // A replaced master may run the client's first attempt. That is another write, in a history that will be discarded.
-    const mayBeResent = sentAt !== null && at - sentAt >= RETRY_AFTER;
+    const mayBeResent = sentAt !== null && at - sentAt >= retryAfter;
     return (
       typeof value === 'string' &&
       value.startsWith('write-') &&
