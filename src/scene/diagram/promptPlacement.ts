@@ -124,12 +124,13 @@ export function placePrompt(
     return others.every((other) => gapToCircle(box, other) >= ownGap);
   };
   if (!touches(boxAt(beside, size), ring) && isNearestToOwnNode(beside)) return beside;
+  const isTiny = layout.height < TINY_STAGE_HEIGHT_PX; // it has no room for gaps
   const circles = [
     ...[...seats.values()].flatMap((each) => nodeFootprint(each, seats.size < MIN_NODES_FOR_FEW_LABELS)),
-    ...(layout.arrows ?? []).map((dot) => ({ ...dot, r: dot.r + ARROW_GAP_PX })),
+    ...(layout.arrows ?? []).map((dot) => ({ ...dot, r: dot.r + (isTiny ? 0 : ARROW_GAP_PX) })),
     addButtonOn(layout),
   ];
-  const boxes = [...labels.values(), ...shown].map(({ box }) => padBox(box, GRID_STEP_PX));
+  const boxes = [...labels.values(), ...shown].map(({ box }) => (isTiny ? box : padBox(box, GRID_STEP_PX)));
   const isFree = (box: Box): boolean =>
     !touches(box, ring) &&
     !circles.some((circle) => touchesCircle(box, circle)) &&
@@ -161,7 +162,7 @@ export function placePrompt(
     findNearest(isFree) ??
     findOnRing(ringInner) ??
     findOnRing(client + GRID_STEP_PX) ??
-    (layout.height < TINY_STAGE_HEIGHT_PX ? findClosestFree() : undefined) ??
+    (isTiny ? findClosestFree() : undefined) ??
     (isNearestToOwnNode(beside) ? beside : null)
   );
 }
