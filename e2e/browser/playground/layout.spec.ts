@@ -120,8 +120,14 @@ test.describe('on a phone', () => {
       await expect(part).toBeInViewport({ ratio: 1 });
   });
 
-  test('"+" leads to the actions on the whole world', async ({ page }) => {
+  test('the actions on the whole world have a button, and on a small phone "+" leads to them', async ({
+    page,
+  }) => {
     await openPage(page, '?autoplay=no');
+    await button(page, 'Act on everything').tap();
+    await expect(page.locator('[data-menu="world"]')).toBeInViewport({ ratio: 1 });
+    await page.keyboard.press('Escape');
+    await page.setViewportSize({ width: 320, height: 568 });
     await button(page, 'Add a server').click();
     await menuItem(page, 'Act on everything').click();
     await expect(page.locator('[data-menu="world"]')).toBeInViewport({ ratio: 1 });

@@ -1,8 +1,8 @@
 // The two rows at the foot of a phone's page: one line with the counters or the latest step, which opens the
-// drawer, and a row with "+", Type and the main button. Type replaces that row with the key field.
+// drawer, and a row with "+", the world's menu, Type and the main button. Type replaces that row with the key field.
 import { flushSync } from 'react-dom';
 import { KeyField } from '../panels/key/KeyField';
-import { AddButton, useHasKeyField } from '../panels/scene/StageControls';
+import { AddButton, WorldIconButton, useHasKeyField } from '../panels/scene/StageControls';
 import { useHasTourLink } from '../panels/scene/TourLink';
 import { Counters, useHasCounted } from '../panels/story/Counters';
 import { LatestStep, MainAction } from '../panels/story/Guide';
@@ -54,6 +54,7 @@ function ActionRow({ isTyping, onTyping }: Props) {
   return (
     <div className="action-row">
       {hasField ? <KeyField hasTerminal /> : <AddButton />}
+      {!hasField && <WorldIconButton />}
       {hasKeyField && (
         <button type="button" className="large type-button" onClick={toggleField}>
           {isTyping ? field.close : field.open}

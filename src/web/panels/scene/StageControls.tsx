@@ -44,6 +44,26 @@ export function AddButton() {
   );
 }
 
+/** The phone's form of the button for the world's menu: a bolt, since its entries are faults. */
+export function WorldIconButton() {
+  const { toWorld } = useWords().menus;
+  return (
+    useMayEditWorld() && (
+      <button
+        type="button"
+        className="world-button"
+        aria-label={toWorld}
+        aria-haspopup="menu"
+        onClick={toggleWorldMenu}
+      >
+        <svg viewBox="0 0 32 32" aria-hidden="true">
+          <path d="M17.5 7 10 17.5h5.5L14.5 25 22 14.5h-5.5z" />
+        </svg>
+      </button>
+    )
+  );
+}
+
 function WorldButton() {
   const { titles } = useWords().menus;
   return (
