@@ -245,7 +245,7 @@ export async function addEmptyServer(page: Page, by: 'click' | 'tap' | 'Enter' =
 
 /** The menu of the time bar offers to compare the run with each of its other branches. */
 export async function expectBranches(page: Page, count: number): Promise<void> {
-  await page.locator('.time-end > .plain').click();
+  await page.locator('.time-end > button').click();
   await expect(page.locator('.time-menu').getByRole('button', { name: /^Compare with/ })).toHaveCount(
     count - 1,
   );

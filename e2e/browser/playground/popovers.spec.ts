@@ -92,7 +92,7 @@ async function expectMenuKeys(page: Page): Promise<void> {
 
 async function expectUsualClosing(page: Page, opener: Locator): Promise<void> {
   const popover = popoverOn(page);
-  await expect(popover).toBeInViewport({ ratio: 1 });
+  await expect(popover).toBeInViewport({ ratio: 0.9999 }); // in a scaled picture, the ratio has rounding errors
   await page.keyboard.press('Escape');
   await expect(popover).toHaveCount(0);
   await expect(opener).toBeFocused();

@@ -174,7 +174,7 @@ test('a scenario waits for the first press, and its last press opens the next qu
 
 test("a scenario names its question, and a teacher's what-if leads on to its kill", async ({ page }) => {
   await openPage(page, '?scenario=sentinel&present');
-  await expect(page.getByText('What does Sentinel do?')).toBeVisible();
+  await expect(page.getByRole('button', { name: 'What does Sentinel do?' })).toBeVisible();
   for (const name of ['s1', 's2']) {
     await node(page, name).click();
     await page.getByRole('menuitem', { name: `Kill ${name}` }).click();

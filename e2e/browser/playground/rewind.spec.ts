@@ -76,7 +76,7 @@ test('the track is dragged back, and what was done otherwise leaves the old futu
   const before = await toldAtRest(page);
   await otherVersion(page);
   await expect(node(page, 'n4')).toHaveAttribute('data-role', 'replica');
-  await page.locator('.time-end > .plain').click();
+  await page.locator('.time-end > button').click();
   await expect(button(page, /^Kill n2 at 0:0[23]\.\d, shown now$/)).toBeVisible();
   expect(await seriousViolations(page)).toEqual([]);
   await button(page, 'Switch to “The first run”').click();
@@ -97,7 +97,7 @@ test('two versions stand side by side in step, with their first difference and w
 }) => {
   await failedOver(page);
   await otherVersion(page);
-  await page.locator('.time-end > .plain').click();
+  await page.locator('.time-end > button').click();
   await button(page, 'Compare with “The first run”').click();
   const other = page.locator('.other-pane');
   await expect(other.locator('[data-node="n2"]')).toHaveAttribute('data-process', 'up');
@@ -114,7 +114,7 @@ test('two versions stand side by side in step, with their first difference and w
 test('two compared branches are still told apart after a reload', async ({ page }) => {
   await failedOver(page);
   await otherVersion(page);
-  await page.locator('.time-end > .plain').click();
+  await page.locator('.time-end > button').click();
   await button(page, 'Compare with “The first run”').click();
   await expect(page).toHaveURL(/#/);
   await page.reload();
@@ -127,7 +127,7 @@ test('everything is done by keyboard: undo, redo, events and steps both ways, te
   await page.keyboard.press('Control+z');
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
   await expect(clock(page)).toHaveText('0:02.0');
-  await page.locator('.time-end > .plain').click();
+  await page.locator('.time-end > button').click();
   await expect(page.getByRole('menuitem', { name: 'Redo Kill n1' })).toBeVisible();
   await page.keyboard.press('Escape');
   await page.keyboard.press('Control+Shift+Z');
@@ -160,7 +160,7 @@ test('everything is done by keyboard: undo, redo, events and steps both ways, te
 test('seeing it again, starting over and another seed throw nothing away', async ({ page }) => {
   await failedOver(page);
   const choose = async (name: RegExp): Promise<void> => {
-    await page.locator('.time-end > .plain').click();
+    await page.locator('.time-end > button').click();
     await menuItem(page, name).click();
   };
   await page.keyboard.press('w');

@@ -63,7 +63,7 @@ test('the pictures of the guide: kill a master, ask why, rewind and try somethin
   await expect(page.locator('.transport .clock')).toHaveText('0:04.3');
   await node(page, 'n4').click();
   await menuItem(page, 'Kill n4').click();
-  await page.locator('.time-end > .plain').click();
+  await page.locator('.time-end > button').click();
   await expect(button(page, 'Switch to “The first run”')).toBeVisible();
   await expectPicture('versions', page.locator('body'));
 });
