@@ -183,21 +183,29 @@ function diskOffers(name: string, context: OfferContext): Offer[] {
   ];
 }
 
+/** What the cut of a master and its clients depends on. */
+export type ShardCutContext = OfferContext & Pick<MenuContext, 'processes'>;
+
+/** Returns, for each master, the offer to cut it off together with the clients, which then go on writing to it. */
+export function shardCutOffers(context: ShardCutContext): Offer[] {
+  const clients = context.processes.filter(isTrafficName);
+  if (context.cuts.length > 0 || context.servers.length < 2 || clients.length === 0) return [];
+  return mastersIn(context).map((master) =>
+    createOffer('cutShard', { who: master }, cut([master.name, ...clients], ['*'])),
+  );
+}
+
 function worldOffers(context: MenuContext): Offer[] {
-  const { past, servers, processes, cuts, blockers, preset } = context;
+  const { past, servers, blockers, preset } = context;
   const last = past.findLast(({ type }) => type === 'chaos');
   const rate = last?.type === 'chaos' && last.rate > 0 ? 0 : FAULTS_A_MINUTE;
-  const [master] = cuts.length === 0 && servers.length > 1 ? mastersIn(context) : [];
-  const clients = processes.filter(isTrafficName);
   const running = servers.flatMap(({ name: id, process }): Action[] =>
     process === 'dead' ? [] : [{ type: 'unplug', id }],
   );
   return [
     ...(blockers.length > 0 ? rankOffers(context, preset).filter(({ kind }) => kind !== 'healAll') : []),
     ...pickByKind(offersForWorld(context), 'healAll', 'rebalance'),
-    ...(master && clients.length > 0
-      ? [createOffer('cutShard', { who: master }, cut([master.name, ...clients], ['*']))]
-      : []),
+    ...shardCutOffers(context).slice(0, 1),
     ...zoneOffers(context)
       .filter(({ kind }) => kind === 'kill')
       .slice(0, MAX_ENTRIES_PER_KIND),

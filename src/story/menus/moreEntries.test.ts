@@ -8,10 +8,11 @@ import { nodeMenuOffers } from '../offers/nodeMenu';
 import type { Offer } from '../offers/offer';
 import { allOffersFor, moreEntries } from './moreEntries';
 
-function listOf(masters: number, texts = english) {
-  const simulation = create({ masters, replicas: 1 }, 1);
-  const context = offerContextOf({ ...simulation.survey(), run: simulation });
-  const node = context.servers.find(({ role }) => role === 'replica') ?? expect.fail();
+function listOf(masters: number, texts = english, wanted = 'replica') {
+  const simulation = create({ masters, replicas: 1, rate: 10 }, 1);
+  const { processes } = simulation;
+  const context = { ...offerContextOf({ ...simulation.survey(), run: simulation }), processes };
+  const node = context.servers.find(({ role }) => role === wanted) ?? expect.fail();
   const all = allOffersFor(node, context);
   const textOf = (offer: Offer): string => texts.names[offer.kind](offer);
   const find = (filter: string) => moreEntries(all, nodeMenuOffers(node, context, null), filter, textOf);
@@ -22,6 +23,11 @@ test('the list begins with the power cut and the versions, and does not repeat t
   const texts = listOf(3).textsFor('');
   expect(texts.slice(0, 2)).toEqual(['Cut the power to n4', 'Restart n4 as Redis 8.8']);
   expect(texts).not.toContain('Kill n4');
+});
+
+test("a master's list has the cut that leaves it the clients", () => {
+  expect(listOf(3, english, 'master').textsFor('cut')).toContain('Cut n1 off, with the clients on its side');
+  expect(listOf(3).textsFor('clients on its side')).toEqual([]);
 });
 
 test('the filter takes words in any order and case, and half a Korean syllable', () => {

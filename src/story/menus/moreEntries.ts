@@ -2,10 +2,12 @@
 import { offerGroups } from '../../i18n/offers';
 import { nodeMenuOffers } from '../offers/nodeMenu';
 import { isInOfferGroup } from '../offers/offer';
-import type { Offer, OfferContext } from '../offers/offer';
+import type { Offer } from '../offers/offer';
 import { menuOnlyOffersForNode, offersForNode, offersForWorld } from '../offers/offers';
 import { isRetired } from '../state/servers';
 import type { NodeView } from '../state/run';
+import { shardCutOffers } from './entries';
+import type { ShardCutContext } from './entries';
 
 /** The most entries of one kind in the list. A large cluster has hundreds of masters to follow. */
 const MAX_ENTRIES_PER_KIND = 6;
@@ -23,12 +25,13 @@ function distinctByGroup(offers: readonly Offer[]): readonly Offer[] {
  * Returns every action on a node, or on the whole world if `node` is null. A server that was removed is not
  * drawn, so its actions count as the world's.
  */
-export function allOffersFor(node: NodeView | null, context: OfferContext): readonly Offer[] {
+export function allOffersFor(node: NodeView | null, context: ShardCutContext): readonly Offer[] {
   if (node)
     return distinctByGroup([
       ...nodeMenuOffers(node, context, null),
       ...offersForNode(node, context),
       ...menuOnlyOffersForNode(node, context),
+      ...shardCutOffers(context).filter(({ who }) => who === node.name),
     ]);
   const retired = context.servers.filter((server) => isRetired(server, context));
   return distinctByGroup([

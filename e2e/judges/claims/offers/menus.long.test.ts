@@ -154,7 +154,7 @@ test('a client can be added while a master is frozen', () => {
 
 test('a restart as another version works in a cluster, and warns only on a master', () => {
   const simulation = after(...firstScreen);
-  const context = contextOf(simulation);
+  const context = menuContextOf(simulation);
   const restarts = context.nodes
     .flatMap((node) => allOffersFor(node, context))
     .filter(({ kind }) => kind === 'changeVersion');

@@ -14,6 +14,7 @@ import { Menu, MenuItem } from '../../ui/menu/Menu';
 import { useWords } from '../../ui/words';
 import { commandLineOfAction } from './performOffer';
 import { useFrozenOnHover } from './useFrozenOnHover';
+import { useMenuContext } from './useMenuContext';
 import { useOfferContext } from './useOfferContext';
 
 interface Props {
@@ -81,7 +82,7 @@ function MoreEntry({ offer, current, commands, isFiltered, onChoose }: EntryProp
 /** Returns the list's entries for a filter, a function that finds an entry's current offer, and its commands. */
 function useEntries({ node, firstLevel }: Props, filter: string) {
   const { offers: texts, menus } = useWords();
-  const context = useOfferContext();
+  const context = useMenuContext();
   const all = allOffersFor(node, context);
   const { shown, pointer } = useFrozenOnHover({ all, firstLevel });
   const current = new Map([...firstLevel, ...all].map((offer) => [offerId(offer), offer]));

@@ -12,7 +12,7 @@ import { isDestructiveOffer, isInOfferGroup } from '../../../story/offers/offer'
 import type { Offer } from '../../../story/offers/offer';
 import { offerText } from '../../../story/offers/offerText';
 import type { MenuTarget } from '../../../story/state/targets';
-import { controls, frames, front, openPanelOf, useStore } from '../../store';
+import { controls, frames, openPanelOf, useStore } from '../../store';
 import { closeMenu, useMenu } from '../../store/menu';
 import type { OpenMenu } from '../../store/menu';
 import { continueInTerminal } from '../../store/terminalRequest';
@@ -26,7 +26,7 @@ import { MoreItem, MoreList, showDetails, useMoreLevel } from '../act/moreLevel'
 import { performOffer } from '../act/performOffer';
 import { diagramOpener, stageToViewport } from '../act/StagePopover';
 import { useFrozenOnHover } from '../act/useFrozenOnHover';
-import { useOfferContext } from '../act/useOfferContext';
+import { useMenuContext } from '../act/useMenuContext';
 import { TrafficSlider } from '../traffic/TrafficSlider';
 import { KeyValue } from './KeyValue';
 
@@ -63,17 +63,6 @@ function titleOf(target: MenuTarget, { menus: { titles }, stage }: Catalogue): s
 function closeAndDeselect(): void {
   closeMenu();
   if (openPanelOf(useStore.getState().settings) !== 'details') controls.select(null);
-}
-
-function useMenuContext(): MenuContext {
-  const context = useOfferContext();
-  const run = useStore((state) => state.run);
-  return {
-    ...context,
-    preset: run?.preset ?? null,
-    processes: run?.processes ?? [],
-    past: controls.pastActions(front),
-  };
 }
 
 /** Focuses the element that opened a menu. Sequence may have redrawn it meanwhile, with the same label. */
