@@ -33,11 +33,12 @@ export interface FirstScreenSpec {
 export const KILL_TARGET = 'n1';
 
 /**
- * The size of the stage on a small phone, on a large phone, in an article, on a small laptop, on a tablet and on
- * a large laptop.
+ * The size of the stage on a small, a middle and a large phone, in an article, on a small laptop, on a tablet and
+ * on a large laptop.
  */
 const stageSizes = [
   { width: 375, height: 370 },
+  { width: 390, height: 424 },
   { width: 390, height: 548 },
   { width: 720, height: 432 },
   { width: 940, height: 470 },

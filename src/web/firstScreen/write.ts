@@ -89,12 +89,16 @@ function templatesIn(words: Catalogue, page: Page, moments: Moments): string[] {
   const template = (name: string, html: string): string =>
     `<template class="first-${name}" lang="${words.language}">${html}</template>`;
   const waiting = `<p class="course-waiting">${escapeHtml(words.labels.page.loading)}</p>`;
+  // A tall picture has the upright ring, which only the playground draws.
+  const sizes = firstScreenSpecs.cluster.sizes.filter(
+    ({ width, height }) => page === 'index' || width >= height,
+  );
   return [
     template('cluster', clusterScreen(page, moments, words)),
     template('placeholder', pageSkeleton(page, { headline: words.labels.page.loading, line: '' }, '')),
     template('lesson', `<main class="course">${waiting}</main>`),
     page === 'index' ? template('tour', tourScreen(words)) : '',
-    ...firstScreenSpecs.cluster.sizes.flatMap((size) =>
+    ...sizes.flatMap((size) =>
       (['cluster', 'killed'] as const).map((name) => pictureTemplate(name, moments[name], size, words)),
     ),
   ];
