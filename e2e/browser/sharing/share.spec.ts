@@ -331,7 +331,7 @@ test('on a phone, in Korean', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   await openPage(page, '?lang=ko&scenario=three-masters&seed=7&autoplay=no');
   await page.getByRole('button', { name: '메뉴' }).click(); // the head has no room for more
-  await page.getByRole('button', { name: '공유', exact: true }).click();
+  await page.getByRole('menuitem', { name: '공유', exact: true }).click();
   await expect(dialog(page).getByRole('textbox', { name: '이 실행의 링크' })).toHaveValue(/#d1:/);
   const [scroll, client] = await dialog(page).evaluate((each) => [each.scrollWidth, each.clientWidth]);
   expect(scroll).toBe(client);

@@ -1,7 +1,7 @@
 // The playground's header: the button that opens the catalogue, the Redis version, Present, Tools, Share, and
 // a menu for everything else.
 import { controls, useStore } from '../store';
-import { CatalogueButton } from '../panels/catalogue/CatalogueButton';
+import { CatalogueButton } from '../ui/CatalogueButton';
 import { useDialogs } from '../ui/dialogs';
 import { lazyComponent } from '../ui/lazyComponent';
 import { PopoverButton } from '../ui/menu/PopoverButton';

@@ -8,7 +8,7 @@ import { RunVersion } from '../../ui/RunVersion';
 import { useIsServedRunOver } from '../../ui/runStatus';
 import { useWords } from '../../ui/words';
 import { toggleAddMenu } from '../../store/menu';
-import { CatalogueButton } from '../catalogue/CatalogueButton';
+import { CatalogueButton } from '../../ui/CatalogueButton';
 import { KeyField } from '../key/KeyField';
 import { ViewSelect } from '../sequence';
 import { NextButton } from './NextButton';

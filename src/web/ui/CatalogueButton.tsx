@@ -1,10 +1,10 @@
 // The button that opens the catalogue, in the header and in Present.
-import { presetNamed } from '../../../runs/share/presets';
-import { topics } from '../../../runs/share/topics';
-import { useStore } from '../../store';
-import { useDialogs } from '../../ui/dialogs';
-import { useIsServed } from '../../ui/runStatus';
-import { useWords } from '../../ui/words';
+import { presetNamed } from '../../runs/share/presets';
+import { topics } from '../../runs/share/topics';
+import { useStore } from '../store';
+import { useDialogs } from './dialogs';
+import { useIsServed } from './runStatus';
+import { useWords } from './words';
 
 /** Returns the question of the topic whose main scenario is open, or else the name of what runs. */
 function useRunTitle(): string {
