@@ -6,6 +6,7 @@ import {
   expect,
   node,
   openCatalogue,
+  openDrawer,
   openPage,
   openTool,
   test,
@@ -101,7 +102,7 @@ test('each version gets its own run back, and the offer names it', async ({ page
   await expect(page.locator('.kept')).toContainText('Redis 8.8');
 });
 
-test("on a phone, the offer is above the main button, and the header's version opens the menu", async ({
+test('on a phone, the offer is above the main button, and the header names an unusual version', async ({
   page,
 }) => {
   await page.setViewportSize(phone);
@@ -113,8 +114,8 @@ test("on a phone, the offer is above the main button, and the header's version o
   await expect(page.locator('.kept').getByText('Valkey 9.1')).toBeInViewport({ ratio: 1 });
   await back(page).click();
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'dead');
-  const name = (await head(page).boundingBox()) ?? { x: 0, y: 0 };
-  await page.mouse.click(name.x + 20, name.y + 6);
+  await expect(head(page)).toBeInViewport({ ratio: 1 });
+  await openCatalogue(page);
   await expect(version(page, 'Valkey 9.1')).toBeChecked();
 });
 
@@ -143,6 +144,7 @@ test('on a phone, the offer of a kept run does not cover the choice of A or B', 
   await openPage(page, '?scenario=three-masters');
   await killN1(page);
   await openPage(page, '?scenario=upgrade&compare=redis-8.8&autoplay=no&t=10s');
+  await openDrawer(page);
   await expect(page.locator('.whose')).toBeVisible();
   const offer = await back(page).boundingBox();
   const choice = await page.locator('.whose').boundingBox();

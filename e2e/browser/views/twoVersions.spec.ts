@@ -29,7 +29,7 @@ test('the menu says what it does to a comparison, and two equal worlds are calle
   await expect(sentence(page)).toContainText('the same time on both versions', { timeout: 20_000 });
   await openCatalogue(page);
   await expect(page.getByText('Choosing a scenario ends the comparison.')).toBeVisible();
-  await page.getByRole('group', { name: 'Version of world A' }).getByLabel('Redis 8.8').check();
+  await page.getByRole('radiogroup', { name: 'Version of world A' }).getByLabel('Redis 8.8').check();
   await page.keyboard.press('Escape');
   await expect(sentence(page)).toContainText('A and B are the same world'); // neither has kept the kill
 });

@@ -1,5 +1,5 @@
 // The label with the Redis or Valkey versions that a run's servers have now.
-import { versionNames } from '../../engine/versions';
+import { DEFAULT_VERSION, versionName, versionNames } from '../../engine/versions';
 import { beside, useStateOf, useStore } from '../store';
 import type { State } from '../store';
 
@@ -18,5 +18,10 @@ export function RunVersion() {
   const own = useStore(versionsOfRun);
   const other = useStateOf(beside, versionsOfRun);
   const comparing = useStore((state) => state.comparing);
-  return comparing && own !== other ? null : <span className="run-version">{own}</span>;
+  if (comparing && own !== other) return null;
+  return (
+    <span className="run-version" data-default={own === versionName(DEFAULT_VERSION)}>
+      {own}
+    </span>
+  );
 }

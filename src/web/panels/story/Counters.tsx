@@ -152,7 +152,7 @@ function useIsHiddenZero(count: (totals: Totals) => number): boolean {
 export const useHasCounted = (): boolean =>
   useRunLive(
     ({ totals: { unserved, errors, writesLost, writesAtRisk, keysLost, keysEvicted } }) =>
-      unserved + errors + writesLost + writesAtRisk + keysLost + keysEvicted > 0,
+      toWholeMs(unserved) + errors + writesLost + writesAtRisk + keysLost + keysEvicted > 0,
   );
 
 /** Renders the counters that matter in this run, at most `max` of them. */
