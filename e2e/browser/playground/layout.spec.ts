@@ -98,6 +98,28 @@ test.describe('on a phone', () => {
     await expect(page.locator('.page .play')).toBeInViewport({ ratio: 1 });
   });
 
+  test('a tap on the background closes a menu, and only the next one opens that of the world', async ({
+    page,
+  }) => {
+    await openPage(page, '?autoplay=no');
+    const { x, y } = await boxOf(page, '.stage-frame');
+    await button(page, 'Add a server').tap();
+    await expect(menuItem(page, 'Add a client')).toBeVisible();
+    await page.touchscreen.tap(x + 20, y + 20);
+    await expect(page.getByRole('menu')).toHaveCount(0);
+    await page.touchscreen.tap(x + 20, y + 20);
+    await expect(page.locator('[data-menu="world"]')).toBeVisible();
+  });
+
+  test('a comparison from Settings closes the drawer, which would hide its result', async ({ page }) => {
+    await openPage(page, '?autoplay=no');
+    await openTab(page, 'Settings');
+    await page.getByLabel('Suspect a node after').selectOption({ label: '2 s' });
+    await button(page, 'Side by side').tap();
+    await expect(page.locator('.other-pane')).toBeVisible();
+    await expect(page.getByRole('tabpanel')).toBeHidden();
+  });
+
   test('the drawer takes the focus, and gives it back when it closes', async ({ page }) => {
     await openPage(page, '?autoplay=no');
     await button(page, 'Story and tools').press('Enter');

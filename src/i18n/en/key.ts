@@ -58,7 +58,7 @@ export const key: KeyTexts = {
     name: 'Try a key or a command',
     hint: 'Try a key: SET name Ada',
     open: 'Type',
-    close: 'Done',
+    close: 'Close',
     following: (name) => `Following ${name}`,
     stop: (name) => `Stop following ${name}`,
     waiting: 'No reply yet',

@@ -62,7 +62,7 @@ export const key: KeyTexts = {
     name: '키 또는 명령 입력',
     hint: '키 입력: SET name Ada',
     open: '입력',
-    close: '완료',
+    close: '닫기',
     following: (name) => `${name} 키 추적 중`,
     stop: (name) => `${name} 키 추적 중지`,
     waiting: '응답 대기 중',

@@ -16,6 +16,7 @@ import type { OfferContext } from '../../../story/offers/offer';
 import { broadcastSettings } from '../../../story/offers/broadcastSettings';
 import { isUp } from '../../../story/state/run';
 import { controls, useStore } from '../../store';
+import { setDrawerOpen } from '../../store/drawer';
 import { useQuery } from '../../ui/useQuery';
 import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
@@ -59,6 +60,7 @@ function compareWithSetting(name: SettingName, values: SettingValues): void {
   const config = withSetting(configAtStart(run.config), name, values);
   openBeside({ ...opened, config, seed: run.seed, preset: null }, (action) => !isSame(action));
   controls.showPanel('story');
+  setDrawerOpen(false); // on a phone, it would hide the result
 }
 
 interface WorldSettingRowProps {

@@ -9,6 +9,7 @@ import { keyText } from '../../../story/key/text';
 import type { MenuTarget } from '../../../story/state/targets';
 import { controls, openPanelOf, useStore } from '../../store';
 import { closeMenu, openMenu, useMenu } from '../../store/menu';
+import { isDismissingClick } from '../../ui/menu/Popover';
 
 /**
  * Returns the callbacks with which the stage titles and opens context menus. A click on the background first
@@ -19,7 +20,8 @@ export const stageMenus = ({ menus }: Catalogue, closeNodeMenu: () => void) => (
   titleOf: ({ kind, name }: HitTarget): string => menus.titles[kind](kind === 'key' ? keyText(name) : name),
   open(target: MenuTarget, at: Point, selection: string | null): void {
     const state = useStore.getState();
-    const isEnding = target.kind === 'world' && (useMenu.getState() !== null || state.selection !== null);
+    const hasMenu = useMenu.getState() !== null || isDismissingClick();
+    const isEnding = target.kind === 'world' && (hasMenu || state.selection !== null);
     closeNodeMenu();
     if (isEnding || selection !== null || openPanelOf(state.settings) !== 'details')
       controls.select(selection);

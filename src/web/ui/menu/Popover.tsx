@@ -27,6 +27,13 @@ export const usePopover = (): PopoverControls => useContext(PopoverContext);
 /** Whether any popover is open. The page's letter and arrow shortcuts are off while one is. */
 export const isPopoverOpen = (): boolean => document.querySelector('.popover:not([hidden])') !== null;
 
+let wasOpenAtPointerDown = false;
+if (typeof addEventListener === 'function')
+  addEventListener('pointerdown', () => (wasOpenAtPointerDown = isPopoverOpen()), { capture: true });
+
+/** Whether the current click began while a popover was open. That popover has closed before the click arrives. */
+export const isDismissingClick = (): boolean => wasOpenAtPointerDown && !isLastInputKey();
+
 export interface PopoverProps extends HTMLAttributes<HTMLDivElement> {
   /** The popover's accessible name. */
   readonly label: string;
