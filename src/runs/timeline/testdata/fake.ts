@@ -42,7 +42,7 @@ const totals = {
   keysEvicted: 0,
   missRatio: 0,
 };
-const observed = { strains: { servers: new Map() } };
+const observed = { strains: { servers: new Map() }, focus: { latest: [], earlier: [] } };
 const survey: Survey = {
   nodes: [],
   sentinels: [],
