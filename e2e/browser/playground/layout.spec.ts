@@ -107,7 +107,7 @@ test.describe('on a phone', () => {
     await expect(menuItem(page, 'Add a client')).toBeVisible();
     await page.touchscreen.tap(x + 20, y + 20);
     await expect(page.getByRole('menu')).toHaveCount(0);
-    await page.touchscreen.tap(x + 20, y + 20);
+    await page.touchscreen.tap(x + 360, y + 20); // at the same spot, it would be a double tap
     await expect(page.locator('[data-menu="world"]')).toBeVisible();
   });
 
