@@ -32,6 +32,8 @@ export interface FirstScreenSpec {
 
 export const KILL_TARGET = 'n1';
 
+export const articleStageSize = { width: 720, height: 432 };
+
 /**
  * The size of the stage on a small, a middle and a large phone, in an article, on a small laptop, on a tablet and
  * on a large laptop.
@@ -40,7 +42,7 @@ const stageSizes = [
   { width: 375, height: 370 },
   { width: 390, height: 424 },
   { width: 390, height: 548 },
-  { width: 720, height: 432 },
+  articleStageSize,
   { width: 940, height: 470 },
   { width: 820, height: 520 },
   { width: 1059, height: 626 },

@@ -12,7 +12,7 @@ import { placePrompt } from '../../scene/diagram/promptPlacement';
 import { sceneObstacles } from '../../scene/diagram/boxPlacement';
 import { estimateTextWidth, fontSizesFor } from '../../scene/diagram/fontSizes';
 import type { BootOptions } from './boot';
-import { KILL_TARGET, firstScreenSpecs, sceneParameters } from './screens';
+import { articleStageSize, KILL_TARGET, firstScreenSpecs, sceneParameters } from './screens';
 import type { Size } from './screens';
 import { momentOfScreen, renderScreenStill } from './still';
 import { tourScreen } from './tour';
@@ -85,14 +85,15 @@ function clusterScreen(page: Page, { cluster, killed }: Moments, words: Catalogu
   return pageSkeleton(page, saidAt(cluster, words), stage, tourLink);
 }
 
+/** Whether a page prerenders this size. Only the playground draws a tall, upright ring, and only a figure is in an article. */
+const isSizeOf = (page: Page, size: Size): boolean =>
+  page === 'index' ? size !== articleStageSize : size.width >= size.height;
+
 function templatesIn(words: Catalogue, page: Page, moments: Moments): string[] {
   const template = (name: string, html: string): string =>
     `<template class="first-${name}" lang="${words.language}">${html}</template>`;
   const waiting = `<p class="course-waiting">${escapeHtml(words.labels.page.loading)}</p>`;
-  // A tall picture has the upright ring, which only the playground draws.
-  const sizes = firstScreenSpecs.cluster.sizes.filter(
-    ({ width, height }) => page === 'index' || width >= height,
-  );
+  const sizes = firstScreenSpecs.cluster.sizes.filter((size) => isSizeOf(page, size));
   return [
     template('cluster', clusterScreen(page, moments, words)),
     template('placeholder', pageSkeleton(page, { headline: words.labels.page.loading, line: '' }, '')),
