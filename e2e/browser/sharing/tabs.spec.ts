@@ -125,10 +125,11 @@ test('where storage is forbidden, the page says so after the first action', asyn
   await expect(notice).toHaveCount(0);
 });
 
-test('the offer is one line on a phone', async ({ page }) => {
+test('the offer is one line on a phone, and the counters do not displace it', async ({ page }) => {
   await work(page, 5, 'n1');
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=split-brain&t=20s&autoplay=0');
+  await expect(page.getByRole('heading', { name: /are masters at once/ })).toBeVisible();
   const button = await back(page).boundingBox();
   const offer = await page.locator('.kept').boundingBox();
   expect(offer?.height).toBeLessThanOrEqual((button?.height ?? 0) + 1);

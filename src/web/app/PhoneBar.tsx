@@ -26,13 +26,13 @@ function Status() {
   const hasKeptRun = useHasKeptRun();
   const hasTourLink = useHasTourLink();
   if (comparing) return <ComparedCounters />;
+  if (hasKeptRun) return <KeptRunBanner />;
   if (hasCounted)
     return (
       <JobLine>
         <Counters />
       </JobLine>
     );
-  if (hasKeptRun) return <KeptRunBanner />;
   return !hasTourLink && <LatestStep />;
 }
 
