@@ -200,18 +200,23 @@ function timeMessage(): MessageToHost {
 
 /**
  * Sends the current time whenever it changes. This is throttled to five messages a second, and the last value
- * is always sent.
+ * is always sent. The start of playback is sent at once.
  */
 function reportTime(post: PostToHost): void {
   let timer = 0;
   let postedAt = -Infinity;
+  let wasPaused = true;
   const postNow = (): void => {
+    clearTimeout(timer);
     timer = 0;
     if (!frames.current() || controls.isSeeking()) return;
     postedAt = performance.now();
+    wasPaused = !useStore.getState().playing;
     post(timeMessage());
   };
   const schedule = (): void => {
+    // A short replay may be over before the timer fires, and the host page would get no `play` event.
+    if (wasPaused && useStore.getState().playing) return postNow();
     timer ||= window.setTimeout(postNow, Math.max(0, postedAt + POST_EVERY_MS - performance.now()));
   };
   useLive.subscribe(schedule);
