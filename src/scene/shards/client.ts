@@ -15,7 +15,7 @@ import type { Exchange } from '../diagram/input';
 import { cardOf, isClearTo } from './cards';
 import { pillAfterClient, pillAtServer, refusalWidth } from './replyPill';
 import { withRoundCorners } from './routes';
-import type { PinShape, ShardsLayout, ShardsSceneRequest, ShardsScene } from './shapes';
+import type { PinShape, QueueShape, ShardsLayout, ShardsSceneRequest, ShardsScene } from './shapes';
 import { segmentAt, slotX } from './slots';
 
 /** The distance from a line to a pin that leaves room for a request and its answer side by side, px. */
@@ -158,13 +158,19 @@ function crossesPins(from: Point, to: Point, pins: readonly Box[]): boolean {
 }
 
 /**
- * Gives a ray a gap where it crosses the slot bar. Its step number goes on the longer piece, or below the bar if
- * there are texts above it.
+ * Gives a ray a gap where it crosses the slot bar and its server's queue. Its step number goes on the longer
+ * piece, or below the bar if there are texts above it.
  */
-function behindBar(ray: RayShape, { bar }: ShardsLayout, pins: readonly Box[]): RayShape {
+function behindBar(
+  ray: RayShape,
+  { bar }: ShardsLayout,
+  pins: readonly Box[],
+  queues: readonly QueueShape[],
+): RayShape {
   const { from, to, stepAt = 0.5 } = ray;
   if (!bar || Math.min(from.y, to.y) > (bar.top + bar.bottom) / 2) return ray;
-  const shares = [bar.top - 1, bar.bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
+  const queue = queues.find(({ server, dots }) => server === ray.server && dots.length > 0);
+  const shares = [bar.top - 1, (queue?.box ?? bar).bottom + 1].map((y) => (y - from.y) / (to.y - from.y));
   const enters = Math.max(0, Math.min(...shares));
   const leaves = Math.min(1, Math.max(...shares));
   if (enters >= leaves) return ray;
@@ -246,6 +252,7 @@ function placeClientCards(
 export function shardsClientShapes(
   request: ShardsSceneRequest,
   pinLine: PinLine,
+  queues: readonly QueueShape[],
 ): Pick<ShardsScene, 'clients' | 'rays' | 'pills'> {
   const { input, layout, quiet } = request;
   const isShownAsDot = layout.isHeavy && isTrafficName(request.exchange?.client ?? '');
@@ -260,7 +267,7 @@ export function shardsClientShapes(
   const arrange = (isPillInLine: boolean) =>
     placeClientCards(line, exchange, isPillInLine, request).map(({ content, shape, free }) => {
       const plain = raysFrom(shape.box, content, exchange, request, pinLine).map((ray) =>
-        behindBar(ray, layout, pinLine.boxes),
+        behindBar(ray, layout, pinLine.boxes, queues),
       );
       if (exchange && isRequestMuted(exchange, input)) {
         const rays = plain.filter(isDirect).map((ray) => ({ ...ray, step: undefined, past: true }));

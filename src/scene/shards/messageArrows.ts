@@ -95,12 +95,20 @@ function labelsOf(
   return attempts.reduce((best, next) => (countOf(next) > countOf(best) ? next : best), []);
 }
 
-/** Leaves out each failure report that would run along another arrow. The suspect's label counts them all. */
-function withoutCrowdedReports(all: readonly RoutedMessage[]): RoutedMessage[] {
+/**
+ * Leaves out each failure report that would run along another arrow. The suspect's label counts them all. Of two
+ * nodes that say the same to each other, only one gets an arrow, since both would share a lane.
+ */
+function withoutCrowdedArrows(all: readonly RoutedMessage[]): RoutedMessage[] {
   const kept: RoutedMessage[] = [];
-  for (const route of all)
-    if (route.message.kind !== 'report' || kept.every((other) => !overlaps(runBox(route), runBox(other))))
-      kept.push(route);
+  for (const route of all) {
+    const { kind, from, to } = route.message;
+    const sharesLane = kept.filter((other) => overlaps(runBox(route), runBox(other)));
+    const isMutual = sharesLane.some(
+      ({ message }) => message.kind === kind && message.from === to && message.to === from,
+    );
+    if (kind === 'report' ? sharesLane.length === 0 : !isMutual) kept.push(route);
+  }
   return kept;
 }
 
@@ -121,7 +129,7 @@ export function shardsMessageArrows(
     const route = broadcastKinds.has(kind) ? laneRoute(to, from, layout) : laneRoute(from, to, layout);
     return route ? [{ ...route, message, wordings: arrowWordings(message, texts) }] : [];
   });
-  const shown = withoutCrowdedReports(routes);
+  const shown = withoutCrowdedArrows(routes);
   const channels = [...layout.seats.values()].flatMap(({ name, front }) =>
     front && layout.bar ? [pathToCard(name, layout)] : [],
   );
@@ -142,5 +150,8 @@ export function shardsMessageArrows(
     arrows.push(...group.map((route, at) => arrowOf(route, labels[at] ?? null)));
     taken.push(...group.map(runBox), ...labels.flatMap((label) => label?.box ?? []));
   }
-  return [...arrows, ...routes.flatMap((route) => (shown.includes(route) ? [] : arrowOf(route, null)))];
+  return [
+    ...arrows,
+    ...routes.flatMap((route) => (shown.includes(route) ? [] : { ...arrowOf(route, null), isLeftOut: true })),
+  ];
 }

@@ -129,7 +129,7 @@ export function shardsScene(request: ShardsSceneRequest): ShardsScene {
   const bar = layout.bar ? barPieces(layout.bar, request) : [];
   const links = linkShapes(input, layout);
   const zones = shardsZoneShapes(request);
-  const client = shardsClientShapes(request, pinLineOf(pins, pinTexts, request));
+  const client = shardsClientShapes(request, pinLineOf(pins, pinTexts, request), queues);
   const squares = squareShapes(contents, request);
   const notes = [
     ...[...zones, ...contents].flatMap(({ texts }) => texts),

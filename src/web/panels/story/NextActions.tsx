@@ -130,8 +130,12 @@ export function useSuggestions() {
   };
 }
 
-/** The number of characters that fit into two lines of a phone's main button at its usual size. */
+/** The number of Latin letters that fit into two lines of a phone's main button at its usual size. */
 const MAX_SHORT_TEXT_LENGTH = 28;
+
+/** Whether a text needs the phone's smaller letters. A Hangul syllable is as wide as two Latin letters. */
+const isLongText = (text: string): boolean =>
+  text.replaceAll(/[가-힣]/g, '..').length > MAX_SHORT_TEXT_LENGTH;
 
 export function SuggestionButton({ of, className }: { readonly of: Suggestion; readonly className: string }) {
   return (
@@ -140,7 +144,7 @@ export function SuggestionButton({ of, className }: { readonly of: Suggestion; r
       className={`${className} ${of.emphasis ?? ''}`}
       title={of.title}
       data-suggestion={of.id}
-      data-length={of.text.length > MAX_SHORT_TEXT_LENGTH ? 'long' : undefined}
+      data-length={isLongText(of.text) ? 'long' : undefined}
       onClick={({ currentTarget }) => {
         const staysInGroup = isKeyboardFocus() && currentTarget.closest('.next-steps') !== null;
         of.press();
