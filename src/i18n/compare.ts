@@ -43,6 +43,8 @@ export interface CompareTexts {
   /** The name of that table's first column: "Metric". */
   readonly metric: string;
   readonly whose: string;
+  /** Stands in for the counters of a world in which none has counted anything. */
+  readonly nothingCounted: string;
   /** Formats µs as seconds, the one unit of all times in a comparison. */
   readonly seconds: (us: number) => string;
   /** Says that both worlds have the same settings, seed and actions. */

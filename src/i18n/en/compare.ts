@@ -73,6 +73,7 @@ export const compare: CompareTexts = {
   metrics: 'What clients saw in both worlds',
   metric: 'Metric',
   whose: 'Which story to show',
+  nothingCounted: 'no errors or losses',
   seconds,
   equal: 'A and B are the same world: same version, settings and actions.',
   sameFailover: 'The failover took about the same time on both versions.',

@@ -76,6 +76,7 @@ export const compare: CompareTexts = {
   metrics: '두 구성의 클라이언트 지표',
   metric: '항목',
   whose: '이벤트를 볼 구성',
+  nothingCounted: '오류와 유실 없음',
   seconds,
   equal: 'A와 B는 버전, 설정, 조작이 모두 같은 구성입니다.',
   sameFailover: '두 버전의 페일오버 시간은 거의 같습니다.',

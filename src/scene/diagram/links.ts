@@ -49,7 +49,9 @@ function rdbIconOn(
   if (share === null) return {};
   const size = fontSizesFor(layout.width, settings.theme).mono;
   const margin = Math.min(0.5, (2 * size) / pathLength(path));
-  return pathLength(path) < size
+  // Between crowded rows, a link bends into the clients' lane, where the icon would lie on their arrows.
+  const isCrowded = hasArrived && path.points.length > 2 && pathLength(path) < 5 * size;
+  return isCrowded || pathLength(path) < size
     ? {}
     : { file: { ...pointAt(path, margin + share * (1 - 2 * margin)), size } };
 }

@@ -180,12 +180,13 @@ export function chooseGrid(
   if (fixed && fixed.rows <= maxRows.plain) return { ...fixed, cells: withOwnersOnTop(fixed.cells, columns) };
   const names = nodesToKeepVisible(input);
   const cells = packCells(
-    columns.map(({ members }) =>
-      takePreferred(members, maxRows.plain, [
-        ...names.flatMap((name) => members.filter((node) => node.name === name)),
-        ...members.filter(({ role }) => role === 'master'),
-      ]),
-    ),
+    columns.map(({ members }) => {
+      const named = names.flatMap((name) => members.filter((node) => node.name === name));
+      // Without its owner, a column would show the slots at a replica.
+      const owners = members.filter(hasSlots);
+      const masters = members.filter(({ role }) => role === 'master');
+      return takePreferred(members, maxRows.plain, [...named.slice(0, 1), ...owners, ...named, ...masters]);
+    }),
   );
   return { cells: withOwnersOnTop(cells, columns), zones: [], rows: Math.max(1, rowsIn(cells)) };
 }

@@ -101,7 +101,7 @@ function headerCandidates({ cardWidth }: HeightConstraints): CardHeader[] {
   return [stacked(1.35), stacked(1.05), cardWidth >= 8.8 ? beside(1) : stacked(1, 1)];
 }
 
-export const sectionHeights = { pins: 2.4, arrows: 1.9, bar: 1.7, funnel: 1 } as const;
+const sectionHeights = { pins: 2.4, arrows: 1.9, bar: 1.7, funnel: 1 } as const;
 
 /** Returns the gap between two rows, with a lane of this height if arrows need one. */
 const rowGap = ({ hasLanes, hasZoneNamesAbove }: HeightConstraints, lane: number = LANE_EM.narrow): number =>
@@ -168,7 +168,7 @@ function keyLinesOf(lines: number, rows: number, constraints: HeightConstraints)
 
 /**
  * Returns the candidates with each place for the squares, best first. Names then need only one line in a row,
- * and the squares are left out only to keep the names, or if nothing else fits.
+ * and the squares are left out only to keep the names or the client that sends them, or if nothing else fits.
  */
 function withSquareRooms(
   candidates: readonly PreferredHeights[],
@@ -186,9 +186,11 @@ function withSquareRooms(
       lines: hasNames ? Math.min(candidate.lines, rows) : 0,
     })),
   );
+  const withoutNames = [...withRooms, ...candidates].filter(({ lines }) => lines === 0);
   return [
     ...[...withRooms, ...(hasNames ? candidates : [])].filter(({ lines }) => lines > 0),
-    ...[...withRooms, ...candidates].filter(({ lines }) => lines === 0),
+    ...(hasNames ? withoutNames.filter(({ client }) => client) : []),
+    ...withoutNames,
   ];
 }
 

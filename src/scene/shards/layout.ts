@@ -19,7 +19,6 @@ import {
   LABEL_LINE_EM,
   CARD_PADDING_EM,
   ZONE_NAME_EM,
-  sectionHeights,
   gaugeHeights,
   cardHeaderHeight,
   chooseHeights,
@@ -342,7 +341,7 @@ function computeShardsLayout(request: ViewLayoutRequest): ShardsLayout {
     isHeavy: isHeavy(input),
     grid: { ...span, ...y.rows(0, grid.rows - 1) },
     gap: { x: x.gap, y: heights.gap * em },
-    pins: bar && heights.pins >= sectionHeights.pins ? { ...stage, ...y.pins } : null,
+    pins: bar && heights.pins - heights.client > KEY_HEIGHT_EM ? { ...stage, ...y.pins } : null,
     client: heights.client > 0 ? { ...stage, ...y.client } : null,
     zones: zoneBoxes(grid.zones, x, y, em),
   };

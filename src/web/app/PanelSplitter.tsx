@@ -8,7 +8,7 @@ import { useWords } from '../ui/words';
 
 /** The default width of the panel. page.css makes sure that the scene keeps the room that it needs. */
 const DEFAULT_PANEL_WIDTH_PX = 380;
-const TERMINAL_PANEL_WIDTH_PX = 760; // 80 columns, the insets and a scroll bar
+const TERMINAL_PANEL_WIDTH_PX = 720; // 80 columns, the insets and a scroll bar
 const MIN_PANEL_WIDTH_PX = 320;
 const MAX_PANEL_WIDTH_PX = 900;
 const RESIZE_STEP_PX = 20;

@@ -5,7 +5,6 @@ import type { RunStores } from '../../store';
 import { chooseRun, useChosenRun } from '../../store/chosenRun';
 import { RunStoresContext } from '../../ui/runStores';
 import { Counters, useHasCounted } from '../story/Counters';
-import { LatestStep } from '../story/Guide';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
 import { ComparedMetricCell, useCostMetrics } from './ComparisonMetrics';
@@ -80,14 +79,15 @@ export function ComparisonSummary() {
 }
 
 function WorldCounters({ stores }: { readonly stores: RunStores }) {
+  const { compare: texts } = useWords();
   return (
     <div className="world-counters">
-      <WorldLetter of={stores} /> {useHasCounted() ? <Counters /> : <LatestStep />}
+      <WorldLetter of={stores} /> {useHasCounted() ? <Counters /> : texts.nothingCounted}
     </div>
   );
 }
 
-/** A line for each world with its counters or its latest step, for the foot of a phone. */
+/** A line for each world with its counters, for the foot of a phone. */
 export function ComparedCounters() {
   return (
     <div>
