@@ -30,6 +30,8 @@ export interface RoomSurroundings {
   readonly boxes: readonly Box[];
 }
 
+/** With more nodes than this, neighbours on the ring may touch. */
+const MAX_SPARSE_NODES = 12;
 const STAGE_MARGIN_PX = 4;
 const ROOM_GAP_PX = 4;
 /** The distance along each axis from the middle of a node to the corner of a diagonal room, in radii. */
@@ -112,8 +114,10 @@ function placesAround(
   const beside = (isRight: boolean): RoomPlace[] => {
     const anchor = isRight ? 'start' : 'end';
     const left = isRight ? x + r + gap : x - r - gap - width;
+    // In the lower half of a dense ring, a first line above the node's middle is nearer to the neighbour above.
+    const isUnderNeighbour = around.seats.length > MAX_SPARSE_NODES && Math.cos(angle) < 0;
     return [
-      place(anchor, left, y - Math.min(height / 2, line * 0.85)),
+      place(anchor, left, y - Math.min(height / 2, line * (isUnderNeighbour ? 0.5 : 0.85))),
       place(anchor, left, y - height / 2, 0.5),
       place(anchor, left, y - line / 2),
       place(anchor, left, y + line / 2 - height, 1),

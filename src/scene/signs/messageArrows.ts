@@ -49,7 +49,7 @@ const labelPositions = Array.from(
   (_, step) => 0.5 + Math.ceil(step / 2) * (step % 2 ? -0.04 : 0.04),
 );
 /** How far a label may be shifted sideways on its arrow, in halves of its width. */
-const labelShifts = [0, 0.7, -0.7, 0.9, -0.9];
+const labelShifts = [0, 0.7, -0.7, 0.8, -0.8];
 /** The penalties for an arrow's flaws, in the same unit as its length: px. */
 const costs = {
   noWords: 3000,
