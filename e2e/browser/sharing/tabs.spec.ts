@@ -129,7 +129,7 @@ test('the offer is one line on a phone, and the counters do not displace it', as
   await work(page, 5, 'n1');
   await page.setViewportSize({ width: 390, height: 720 });
   await openPage(page, '?scenario=split-brain&t=20s&autoplay=0');
-  await expect(page.getByRole('heading', { name: /are masters at once/ })).toBeVisible();
+  await expect(page.locator('.transport .clock')).toHaveText('0:20.0');
   const button = await back(page).boundingBox();
   const offer = await page.locator('.kept').boundingBox();
   expect(offer?.height).toBeLessThanOrEqual((button?.height ?? 0) + 1);

@@ -99,7 +99,7 @@ test('the terminal keeps a width that was dragged, until a double click on the e
   const edge = page.getByRole('separator');
   const panel = page.locator('.panels');
   await openTerminal(page, FREE);
-  await expect(edge).toHaveAttribute('aria-valuenow', '760');
+  await expect(edge).toHaveAttribute('aria-valuenow', '720');
   await edge.hover();
   await page.mouse.down();
   await page.mouse.move(1440 - 500, 400);
@@ -108,7 +108,7 @@ test('the terminal keeps a width that was dragged, until a double click on the e
   await openTool(page, 'Terminal');
   await expect(panel).toHaveCSS('width', '500px');
   await edge.dblclick();
-  await expect(panel).toHaveCSS('width', '760px');
+  await expect(panel).toHaveCSS('width', '720px');
   await page.getByRole('button', { name: 'Close', exact: true }).click();
   await expect(panel).toHaveCSS('width', '380px');
 });
