@@ -100,21 +100,27 @@ test('the judge notices a loss that is at the wrong server, miscounted or missin
 const LOOK_EVERY_US = 2_000_000;
 const END_US = 30_000_000;
 
-test.for(sweep(60, 8))('both signs are true in a random run: seed %i', (seed) => {
-  const run = randomRun(seed, { profile: seed % 3 === 0 ? 'data' : 'plain' });
-  const findings: string[] = [];
-  let isRunning = true;
-  for (let at = LOOK_EVERY_US; isRunning && at <= END_US && findings.length === 0; at += LOOK_EVERY_US) {
-    while (isRunning && run.simulation.now < at) isRunning = run.step(at);
-    const losses = [...lossesByServer(inputOf(run.simulation)).values()];
-    findings.push(
-      ...lossFindings(run, new Map(losses.map(({ name, writes, keys }) => [name, writes + keys]))),
-    );
-    for (const view of views) {
-      const scene = sceneOf(run, view, at % (2 * LOOK_EVERY_US) === 0 ? desktop : phone);
-      const found = [...lossFindings(run, lossCountsIn(scene)), ...seatFindings(run, scene.nodes)];
-      findings.push(...found.map((finding) => `${view.name}, ${at / 1e6} s: ${finding}`));
+/** In this run, a server on a phone loses both writes and initial keys. */
+const MIXED_LOSS_SEED = 270_103_008;
+
+test.for([...new Set([...sweep(60, 8), MIXED_LOSS_SEED])])(
+  'both signs are true in a random run: seed %i',
+  (seed) => {
+    const run = randomRun(seed, { profile: seed % 3 === 0 ? 'data' : 'plain' });
+    const findings: string[] = [];
+    let isRunning = true;
+    for (let at = LOOK_EVERY_US; isRunning && at <= END_US && findings.length === 0; at += LOOK_EVERY_US) {
+      while (isRunning && run.simulation.now < at) isRunning = run.step(at);
+      const losses = [...lossesByServer(inputOf(run.simulation)).values()];
+      findings.push(
+        ...lossFindings(run, new Map(losses.map(({ name, writes, keys }) => [name, writes + keys]))),
+      );
+      for (const view of views) {
+        const scene = sceneOf(run, view, at % (2 * LOOK_EVERY_US) === 0 ? desktop : phone);
+        const found = [...lossFindings(run, lossCountsIn(scene)), ...seatFindings(run, scene.nodes)];
+        findings.push(...found.map((finding) => `${view.name}, ${at / 1e6} s: ${finding}`));
+      }
     }
-  }
-  expect(findings).toEqual([]);
-});
+    expect(findings).toEqual([]);
+  },
+);

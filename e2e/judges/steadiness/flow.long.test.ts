@@ -48,7 +48,8 @@ function changesBetween(before: RecordedFrame, now: RecordedFrame): string[] {
 
 function findingsIn(run: RunToPlay): string[] {
   return playFrames(run, { view: flow, geometryOf }).flatMap(({ stage, frames }) => {
-    expect(frames.some(({ marks }) => marks.size > 0)).toBe(true);
+    const hasData = run.config.rate > 0 || run.config.preload > 0;
+    expect(!hasData || frames.some(({ marks }) => marks.size > 0)).toBe(true);
     return frames
       .flatMap((frame, at) =>
         changesBetween(frames[at - 1] ?? frame, frame).map(

@@ -48,11 +48,15 @@ const tilesIn = ({ tiles }: StripShape, wanted: WriteState): TileShape[] =>
 export const pileCaptions = (strip: StripShape, { input: { data, texts } }: FlowSceneRequest): Caption[] =>
   (data ? writePilesIn(data, texts) : [])
     .filter(({ name }) => name === strip.server)
-    .map(({ kind, wordings }) => ({
+    .map(({ kind, wordings, writes, keys }) => ({
       pile: kind,
       tone: pileStyles[kind].tone,
       tiles: tilesIn(strip, pileStyles[kind].state),
-      wordings: wordings.map((lines) => lines.join(' ')),
+      wordings: [
+        ...wordings,
+        // A narrow row has room only for the sum of lost writes and lost keys.
+        ...(kind === 'lost' && keys > 0 ? texts.data.lost(writes + keys, 0).slice(-1) : []),
+      ].map((lines) => lines.join(' ')),
     }));
 
 /** Whether a finished resync of a server is worth showing, because the headline is not about something else. */
