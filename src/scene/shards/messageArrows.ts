@@ -96,8 +96,8 @@ function labelsOf(
 }
 
 /**
- * Leaves out each failure report that would run along another arrow. The suspect's label counts them all. Of two
- * nodes that say the same to each other, only one gets an arrow, since both would share a lane.
+ * Leaves out each failure report that would run along another arrow. The suspect's label counts them all.
+ * If two nodes send each other the same message in one lane, only the first arrow is kept.
  */
 function withoutCrowdedArrows(all: readonly RoutedMessage[]): RoutedMessage[] {
   const kept: RoutedMessage[] = [];
