@@ -157,7 +157,7 @@ export function keyViewOf(
 ): KeyView {
   const { now, config } = simulation;
   const { slot, all: allCopies, master, acting } = locateKey(key, simulation, ring);
-  const own = ownKeysOf(writes, now, (each) => locateKey(each, simulation, ring).acting);
+  const own = ownKeysOf(writes, simulation, (each) => locateKey(each, simulation, ring).acting);
   const record = writes.get(key);
   const {
     write = null,
@@ -197,7 +197,7 @@ export function keyViewOf(
     write: write && writeView(write, acting, allCopies, now),
     fates,
     receipts,
-    ...(own.count > 0 && { own }),
+    ...(own.count + own.changes.length > 0 && { own }),
     ...(missingWrites && { missingWrites }),
   };
 }

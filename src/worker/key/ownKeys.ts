@@ -1,8 +1,11 @@
-// Lists the keys that the user wrote last, with their masters, split by whether the last write was lost.
+// Lists the keys that the user wrote last, with their masters, split by whether the last write was lost. Also
+// lists the moves and lost writes of all the user's keys.
 // Boundary: the ledger decides that a write is lost.
 import type { KeyCopy } from '../../engine';
-import { hasExpired, hasValue } from './keyRecord';
-import type { OwnWrites } from './keyRecord';
+import type { KeyMove } from './keyEvents';
+import { MAX_KEY_EVENTS, hasExpired, hasValue } from './keyRecord';
+import type { OwnWrites, RunReader, WriteFate } from './keyRecord';
+import { withSilentChanges } from './silentChanges';
 
 const MAX_OWN_KEYS = 8;
 
@@ -20,21 +23,43 @@ export interface LostKey extends OwnKey {
   readonly n: number;
 }
 
+/**
+ * A move of one of the user's keys to the master `node`, or the loss of a write that `node` had
+ * acknowledged.
+ */
+export type OwnKeyChange = (KeyMove | (WriteFate & { readonly type: 'lost' })) & { readonly key: string };
+
 export interface OwnKeys {
   readonly count: number;
   /** Whether the user has written more keys than are listed here. */
   readonly isPartial: boolean;
   readonly kept: readonly OwnKey[];
   readonly lost: readonly LostKey[];
+  /** The latest moves and lost writes of all the user's keys, not only of those listed, oldest first. */
+  readonly changes: readonly OwnKeyChange[];
+}
+
+function changesOf(writes: OwnWrites, run: RunReader): OwnKeyChange[] {
+  return [...writes]
+    .flatMap(([key, record]) => {
+      // A lost write may have been recovered since the last note.
+      const { fates } = record.write?.fate?.type === 'lost' ? withSilentChanges(key, record, run) : record;
+      return fates.flatMap((fate): OwnKeyChange[] => {
+        if (fate.type === 'moved') return [{ ...fate, key }];
+        return fate.type === 'lost' ? [{ ...fate, type: fate.type, key }] : [];
+      });
+    })
+    .toSorted((a, b) => a.n - b.n)
+    .slice(-2 * MAX_KEY_EVENTS);
 }
 
 export function ownKeysOf(
   writes: OwnWrites,
-  now: number,
+  run: RunReader,
   masterOf: (key: string) => KeyCopy | undefined,
 ): OwnKeys {
   const all = [...writes].flatMap(([key, { write }]) =>
-    write?.stored && write.answered && !hasExpired(write, now) ? { key, write } : [],
+    write?.stored && write.answered && !hasExpired(write, run.now) ? { key, write } : [],
   );
   const last = all.slice(-MAX_OWN_KEYS);
   const kept: OwnKey[] = [];
@@ -47,5 +72,5 @@ export function ownKeysOf(
       lost.push({ key, master, isOlder: stored !== null, n: write.fate.n });
     else if (stored) kept.push({ key, master });
   }
-  return { count: last.length, isPartial: all.length > last.length, kept, lost };
+  return { count: last.length, isPartial: all.length > last.length, kept, lost, changes: changesOf(writes, run) };
 }
