@@ -40,9 +40,17 @@ const publicFiles = [
 ];
 
 /** What is said, in import order. */
-const story = ['state', 'key', 'chapters', 'headline/subjects/subject', 'headline', 'offers', 'menus'].map(
-  (name) => `story/${name}`,
-);
+const story = [
+  'state',
+  'key',
+  'chapters',
+  'headline/subjects/subject',
+  'headline',
+  'outcome',
+  'headline/sentence',
+  'offers',
+  'menus',
+].map((name) => `story/${name}`);
 /** The drawing code that all views share, in import order. */
 const sharedScene = ['diagram', 'clients', 'signs', 'draw', 'stage'].map((name) => `scene/${name}`);
 /** The views. They do not import each other, so that each can load on its own. */

@@ -11,7 +11,11 @@ import { valueFormatterFor } from '../key/text';
 import { WHOLE_WORLD_SUBJECT } from './subjects/subject';
 import { findUserRedirect } from './cluster/operations';
 import type { RunFacts } from '../state/facts';
-import { headlineTraitsOf, headlineOf } from './headline';
+import { describeOutcome, findCurrentOutcome } from '../outcome/outcome';
+import type { Outcome } from '../outcome/outcome';
+import { isAllServed } from '../state/run';
+import { hasUrgentHeadline, headlineTraitsOf, headlineOf } from './headline';
+import type { Tone } from './situations/tone';
 import { withDataLossAsHeadline } from './lossFirst';
 import { subjectOfAuthorText } from './subjects/authored';
 import { nodesSubject, requestSubject, lookUpSubject } from './subjects/shared';
@@ -31,21 +35,25 @@ interface SentenceOptions {
   readonly isCompared?: boolean;
 }
 
+/** The sentence above the scene. It has an `outcome` if it answers the user's latest action. */
+export interface ChosenSentence extends SentenceWithSubject {
+  readonly tone?: Tone;
+  readonly outcome?: Outcome;
+}
+
 /**
  * Returns the sentence to show above the scene, with its subject. The first that applies wins: the result of
  * the user's last command, the user's lost keys, the state of the followed key, the run's situation.
  */
-export function chooseSentence(
-  facts: RunFacts,
-  words: Catalogue,
-  options: SentenceOptions,
-): SentenceWithSubject {
+export function chooseSentence(facts: RunFacts, words: Catalogue, options: SentenceOptions): ChosenSentence {
   const { keyView, stepHeadline, isScripted, isCompared } = options;
   const isLessonStep = stepHeadline !== null;
   // A command must not displace the headline of a lesson's step, unless that step follows a key.
   const showsCommandResult = !isLessonStep || keyView !== null;
   const commandResult = showsCommandResult && commandResultSentence(keyView, facts, words);
   if (commandResult) return commandResult;
+  const outcome = showsCommandResult ? findCurrentOutcome(facts, keyView) : null;
+  if (outcome) return outcomeSentence(outcome, facts, words);
 
   const listsLostKeys = !isLessonStep && !isScripted && !isCompared;
   const lostKeys = listsLostKeys && keyView && lostKeysHeadline(keyView, facts, words);
@@ -53,6 +61,18 @@ export function chooseSentence(
 
   const usual = situationSentence(facts, words, options);
   return keyView ? withFollowedKey(usual, keyView, facts, words, options) : usual;
+}
+
+/** Returns the sentence for an outcome. During an outage or a failover, its line names that. */
+function outcomeSentence(outcome: Outcome, facts: RunFacts, words: Catalogue): ChosenSentence {
+  const answer = { ...describeOutcome(outcome, facts, words), outcome };
+  if (isAllServed(facts) && !hasUrgentHeadline(facts)) return answer;
+  const trouble = headlineOf(facts, words);
+  return {
+    ...answer,
+    line: `${trouble.headline}.`,
+    subject: { ...answer.subject, ...nodesSubject(answer.subject.nodes, trouble.subject.nodes) },
+  };
 }
 
 /** Returns the sentence on how the user's last command was routed, or else on its reply. Null if neither fits. */

@@ -1,0 +1,57 @@
+// Tells whether a failure, a promotion, a recovery or a loss has happened since a note. Such an event takes
+// the headline from an action's outcome. Pure.
+import type { RunFacts } from '../state/facts';
+import type { Note, ServerView } from '../state/run';
+
+const EVENT_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
+  // Failures.
+  'killed',
+  'unplugged',
+  'exited',
+  'frozen',
+  'cut',
+  'pfail',
+  'fail',
+  'clusterDown',
+  '+sdown',
+  '+odown',
+  '+tilt',
+  // Promotions, and the steps towards them.
+  'electionStarted',
+  'electionExpired',
+  'manualFailoverTimedOut',
+  'promoted',
+  'demoted',
+  'replicaMigrated',
+  '+try-failover',
+  '+elected-leader',
+  '-failover-abort-not-elected',
+  '-failover-abort-no-good-slave',
+  '+convert-to-slave',
+  'becameMaster',
+  // Recoveries.
+  'pfailCleared',
+  'failCleared',
+  'clusterUp',
+  '-sdown',
+  'loaded',
+  // Losses.
+  'writeLost',
+] as const);
+
+/** Returns the instants (µs) at which a server began or ceased to refuse or to be overloaded, or lost keys. */
+const eventTimesOf = ({ history = [], strains = [], keyLosses = [] }: ServerView): readonly number[] => [
+  ...history.flatMap(({ from, overAt }) => [from, overAt ?? from]),
+  ...strains.flatMap(({ from, to }) => [from, to ?? from]),
+  ...keyLosses.map(({ at }) => at),
+];
+
+/** Whether a failure, a promotion, a recovery or a loss is newer than the note. */
+export function hasEventAfter({ n, at }: Pick<Note, 'n' | 'at'>, facts: RunFacts): boolean {
+  const { notes, nodes, lastOutageFrom = -1 } = facts;
+  return (
+    (notes.findLast(({ type }) => EVENT_NOTE_TYPES.has(type))?.n ?? -1) > n ||
+    lastOutageFrom > at ||
+    nodes.some((node) => eventTimesOf(node).some((time) => time > at))
+  );
+}

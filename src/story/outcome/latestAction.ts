@@ -1,0 +1,52 @@
+// Finds the user's latest action among the notes of a run. Pure.
+import { isAction } from '../../engine/actions/notes';
+import { ALL_SERVERS } from '../../engine/names';
+import { OPERATOR } from '../../i18n/wire';
+import { presetNamed } from '../../runs/share/presets';
+import { scriptedInstants } from '../chapters/scripted';
+import { withTerminalCommands } from '../key/terminalCommands';
+import type { RunFacts } from '../state/facts';
+import type { Note } from '../state/run';
+
+/**
+ * The kind of an action, which is the type of its note with these exceptions. A command to all servers, such
+ * as a setting, is a `broadcast`, and a run of redis-cli --cluster is a `job`. A terminal's line is a
+ * `command` if it goes to a server, and otherwise `typed`.
+ */
+export type ActionKind = Note['type'] | 'broadcast' | 'job';
+
+export interface UserAction {
+  readonly kind: ActionKind;
+  readonly note: Note;
+}
+
+function kindOf({ type, process }: Note): ActionKind {
+  if (type !== 'command') return type;
+  return process === OPERATOR ? 'job' : process === ALL_SERVERS ? 'broadcast' : 'command';
+}
+
+/**
+ * Whether chaos, the scenario's script or the setup of a pasted deployment made the action. A scripted
+ * command on a key of a cluster counts as the user's once the scenario has opened, since it is there to be
+ * watched.
+ */
+function isAutomatic(note: Note, run: RunFacts['run']): boolean {
+  if ('by' in note && note.by === 'chaos') return true;
+  if (!scriptedInstants(run).has(note.at)) return false;
+  const opensAt = (run.preset === null ? null : presetNamed(run.preset)?.from) ?? Infinity;
+  return note.context?.slot === undefined || note.at < opensAt;
+}
+
+/**
+ * Returns the user's latest action, or null if there is none or an automatic one has followed it. A job that
+ * ends after a later action is the latest again.
+ */
+export function findLatestAction({ notes, run }: Pick<RunFacts, 'notes' | 'run'>): UserAction | null {
+  const all = withTerminalCommands(notes);
+  const last = all.findLast((note) => (isAction(note) && note.type !== 'hungUp') || isJobEnd(note));
+  const note = last && isJobEnd(last) ? all.findLast((each) => kindOf(each) === 'job') : last;
+  return note && !isAutomatic(note, run) ? { kind: kindOf(note), note } : null;
+}
+
+const isJobEnd = (note: Note): boolean =>
+  note.type === 'operatorDone' && note.process === OPERATOR && note.ok;

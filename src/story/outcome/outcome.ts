@@ -1,0 +1,49 @@
+// The two tables by which the headline answers an action: from the kind of action to its outcome, and from
+// the kind of outcome to its sentence. Pure.
+// Boundary: headline/sentence.ts decides whether that sentence is shown.
+import type { Catalogue } from '../../i18n';
+import type { KeyView } from '../../worker/key/keyView';
+import type { Headline } from '../headline/headline';
+import type { RunFacts } from '../state/facts';
+import { describeCommandOutcome, findCommandOutcome } from './commandOutcome';
+import type { CommandOutcome } from './commandOutcome';
+import { hasEventAfter } from './laterEvents';
+import { findLatestAction } from './latestAction';
+import type { ActionKind } from './latestAction';
+import type { OutcomeBase, OutcomeFinder } from './shapes';
+
+export type Outcome = CommandOutcome;
+
+/**
+ * The finders for each kind of action. The first that returns an outcome wins. A fault, such as a kill, has
+ * no row: the situations answer it.
+ */
+const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>[]>> = {
+  command: [findCommandOutcome],
+};
+
+type OutcomeDescriber<O> = (outcome: O, facts: RunFacts, words: Catalogue) => Headline;
+
+const outcomeDescribers: {
+  readonly [K in Outcome['kind']]: OutcomeDescriber<Extract<Outcome, { readonly kind: K }>>;
+} = {
+  command: describeCommandOutcome,
+};
+
+/**
+ * Returns the outcome of the user's latest action. Null if it has none, or if a failure, a promotion, a
+ * recovery or a loss is newer.
+ */
+export function findCurrentOutcome(facts: RunFacts, keyView: KeyView | null): Outcome | null {
+  const action = findLatestAction(facts);
+  if (!action) return null;
+  for (const find of outcomeFinders[action.kind] ?? []) {
+    const outcome: (Outcome & OutcomeBase) | null = find(action, facts, keyView);
+    if (outcome) return hasEventAfter(outcome.through ?? action.note, facts) ? null : outcome;
+  }
+  return null;
+}
+
+/** Returns the sentence for an outcome, with its subject and tone. */
+export const describeOutcome = (outcome: Outcome, facts: RunFacts, words: Catalogue): Headline =>
+  (outcomeDescribers[outcome.kind] as OutcomeDescriber<Outcome>)(outcome, facts, words);
