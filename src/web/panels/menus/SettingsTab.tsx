@@ -22,7 +22,7 @@ import { useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { useOfferContext } from '../act/useOfferContext';
 import { openBeside } from '../compare/openBeside';
-import { settingText } from './settingText';
+import { settingText } from '../../../story/state/settingText';
 
 /**
  * Returns the current values of the settings, read from one server (a running master, if possible) and from

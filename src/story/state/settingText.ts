@@ -1,7 +1,7 @@
-// Formats the value of a setting in plain words, for the Settings tab. Pure.
-import type { Catalogue } from '../../../i18n';
-import type { SettingName, SettingValues } from '../../../i18n/menus';
-import { parseMemorySize } from '../../../story/state/memorySize';
+// Formats the value of a setting in plain words, for the Settings tab and the headline. Pure.
+import type { Catalogue } from '../../i18n';
+import type { SettingName, SettingValues } from '../../i18n/menus';
+import { parseMemorySize } from './memorySize';
 
 const KB = 1024;
 /** The longest time per command at which a server is described as having real speed. */
