@@ -1,5 +1,5 @@
 // The parameters in docs/reference/element.md. Source: runs/share/query.ts. The compiler asks for each new one.
-import { MAX_PRELOAD, MAX_SEED } from '../../src/engine/config';
+import { MAX_PRELOAD, MAX_SEED, keyNamings } from '../../src/engine/config';
 import { versions } from '../../src/engine/versions';
 import { optionNames } from '../../src/export/codeBlock/info';
 import { MAX_FOLLOWED_KEYS } from '../../src/runs/share/followedKeys';
@@ -29,6 +29,10 @@ const rows: Readonly<Record<Exclude<keyof Query, 'problems'>, Row>> = {
   compare: ['a second world', 'a scenario, a version, or [`guarded`](scenarios.md#two-side-by-side)', 'page'],
   seed: ['the seed', `0 to ${MAX_SEED}`],
   preload: ['keys at the start', `0 to ${MAX_PRELOAD}`],
+  'key-names': [
+    'how they are named; by default `app` in a figure or with `follow`, else `background`',
+    codes(keyNamings),
+  ],
   t: ['where it starts', 'a time, such as `12.5s`, or a mark'],
   speed: ['simulated seconds a second', `${MIN_SPEED} to ${MAX_SPEED}, or a fraction such as \`1/50\``],
   autoplay: ['whether it plays at once', FLAG],

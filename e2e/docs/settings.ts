@@ -44,6 +44,7 @@ const descriptions: Readonly<Record<Name, Description>> = {
   reads: ['clients'],
   'value-size': ['clients'],
   distribution: ['clients'],
+  'key-names': ['clients'],
   'read-from': ['clients'],
   connections: ['clients'],
   'pool-timeout': ['clients'],

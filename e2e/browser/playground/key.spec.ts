@@ -24,6 +24,20 @@ test('a key is set while paused, is in the address, and survives its master', as
   await expect(page.locator('.hs-pin')).toHaveCount(1);
 });
 
+test("a tutorial's keys are free in the playground, and its address keeps that", async ({ page }) => {
+  const field = page.getByRole('textbox', { name: 'Try a key or a command' });
+  async function expectReply(reply: RegExp): Promise<void> {
+    await field.fill('HSET user:1 name Ada');
+    await field.press('Enter');
+    await expect(page.locator('.key-reply')).toHaveText(reply);
+  }
+  await openPage(page, '?t=2s&autoplay=no');
+  await expectReply(/\(integer\) 1/);
+  await expect(page).toHaveURL(/follow=user%3A1&key-names=background/);
+  await openPage(page, '?t=2s&autoplay=no&follow=user:1');
+  await expectReply(/WRONGTYPE/);
+});
+
 test('the headline tells a refused command, and one without a key', async ({ page }) => {
   await openPage(page, '?t=2s&autoplay=no');
   const field = page.getByRole('textbox', { name: 'Try a key or a command' });

@@ -13,6 +13,7 @@ export type Quantity =
 
 /** How a workload chooses its keys. */
 export const distributions = ['uniform', 'zipf', 'hot', 'tagged', 'alphabet'] as const;
+export const keyNamings = ['app', 'background'] as const;
 /** Where a client sends its reads. */
 export const readSources = ['master', 'replica', 'any'] as const;
 export type ReadFrom = (typeof readSources)[number];

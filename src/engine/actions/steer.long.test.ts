@@ -172,7 +172,9 @@ describe('[C79] the keys of a workload', () => {
     const counts = new Map<string, number>();
     const octaves = zipfOctaves(keys);
     for (let i = 0; i < draws; i++) {
-      const key = nextKey(distribution, { keys, octaves }, (below) => drawBelow(stream, below));
+      const key = nextKey(distribution, { keys, octaves, naming: 'app' }, (below) =>
+        drawBelow(stream, below),
+      );
       counts.set(key, (counts.get(key) ?? 0) + 1);
     }
     return counts;

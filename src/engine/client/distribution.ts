@@ -1,67 +1,93 @@
 // Which key a request of the workload uses. Source: SPEC C30, C79 (ours); the names are YCSB's.
 // Boundary: numbers and names of keys; workload.ts decides when a request comes.
-import type { distributions } from '../actions/ranges';
+import type { distributions, keyNamings } from '../actions/ranges';
 
 export type Distribution = (typeof distributions)[number];
+export type KeyNaming = (typeof keyNamings)[number];
+
+/** The keys among which a workload chooses. `octaves` is zipfOctaves(keys). */
+interface KeySet {
+  readonly keys: number;
+  readonly octaves: readonly number[];
+  readonly naming: KeyNaming;
+}
 
 /** A function that draws a uniform random integer in [0, below). */
 export type Draw = (below: number) => number;
 
 const FULL = 0x1_0000_0000;
-const families = ['user', 'cart', 'order', 'page'] as const;
 const keySuffixes = ['profile', 'cart', 'orders', 'session'] as const;
 
-/** A readable name for each number: user:1, cart:1, order:1, page:1, user:2 … */
-export const keyName = (number: number): string => names[number] ?? spell(number);
+/**
+ * C79. The beginnings of key names, which take turns. A background prefix has the same CRC16 as the prefix
+ * above it, so the n-th key is in the same slot under both namings, and a scenario takes the same course.
+ */
+const prefixes: Readonly<Record<KeyNaming, readonly string[]>> = {
+  app: ['user:', 'cart:', 'order:', 'page:'],
+  background: ['bg:64769', 'bg:102241', 'bg:17346', 'bg:26758'],
+};
 
-const spell = (number: number): string =>
-  `${families[number % families.length] ?? ''}:${Math.floor(number / families.length) + 1}`;
+/** A name for each number: user:1, cart:1, order:1, page:1, user:2 …, or bg:647691 … */
+export const keyName = (number: number, naming: KeyNaming = 'app'): string =>
+  names[naming][number] ?? spell(number, prefixes[naming]);
+
+const spell = (number: number, among: readonly string[]): string =>
+  `${among[number % among.length] ?? ''}${Math.floor(number / among.length) + 1}`;
+
+const firstNames = (naming: KeyNaming): readonly string[] =>
+  Array.from({ length: 1000 }, (_, number) => spell(number, prefixes[naming]));
 
 /**
  * A cache of the names for the usual number of keys. Equal strings are compared and looked up faster if they
  * are one object.
  */
-const names: readonly string[] = Array.from({ length: 1000 }, (_, number) => spell(number));
+const names: Readonly<Record<KeyNaming, readonly string[]>> = {
+  app: firstNames('app'),
+  background: firstNames('background'),
+};
 
 /**
  * C79. Returns a key name with a hash tag. The four keys of one user share it, and so a slot:
  * {user:1}:profile, {user:1}:cart …
  */
-const taggedName = (number: number): string =>
-  `{user:${Math.floor(number / keySuffixes.length) + 1}}:${keySuffixes[number % keySuffixes.length] ?? ''}`;
+const taggedName = (number: number, naming: KeyNaming): string =>
+  `{${prefixes[naming][0] ?? ''}${Math.floor(number / keySuffixes.length) + 1}}:${keySuffixes[number % keySuffixes.length] ?? ''}`;
 
 /** C79. Returns a key name from the alphabet: a … z, a2 … z2, a3 … */
 const letterName = (number: number): string =>
   `${String.fromCharCode(97 + (number % 26))}${number < 26 ? '' : Math.floor(number / 26) + 1}`;
 
-const nameIn = (distribution: Distribution, number: number): string =>
-  (distribution === 'tagged' ? taggedName : distribution === 'alphabet' ? letterName : keyName)(number);
+const nameIn = (distribution: Distribution, number: number, naming: KeyNaming): string =>
+  (distribution === 'tagged' ? taggedName : distribution === 'alphabet' ? letterName : keyName)(
+    number,
+    naming,
+  );
 
 /** Returns the names of the first `count` keys of a workload with this distribution. */
-export const keyNames = (distribution: Distribution, count: number): readonly string[] =>
-  Array.from({ length: count }, (_, number) => nameIn(distribution, number));
+export const keyNames = (distribution: Distribution, count: number, naming: KeyNaming): readonly string[] =>
+  Array.from({ length: count }, (_, number) => nameIn(distribution, number, naming));
 
 /** C79. In a hot distribution, one request in two uses the first key. */
 const HOT_IN = 2;
 
-/** The name of the next key out of `keys`, after `sent` requests. `octaves` is zipfOctaves(keys). */
+/** The name of the next key out of `keys`, after `sent` requests. */
 export function nextKey(
   distribution: Distribution,
-  { keys, octaves }: { readonly keys: number; readonly octaves: readonly number[] },
+  { keys, octaves, naming }: KeySet,
   draw: Draw,
   sent = 0,
 ): string {
   switch (distribution) {
     case 'uniform':
-      return keyName(draw(keys));
+      return keyName(draw(keys), naming);
     case 'tagged':
-      return taggedName(draw(keys));
+      return taggedName(draw(keys), naming);
     case 'alphabet':
       return letterName(sent % keys);
     case 'hot':
-      return keyName(keys === 1 || draw(HOT_IN) === 0 ? 0 : 1 + draw(keys - 1));
+      return keyName(keys === 1 || draw(HOT_IN) === 0 ? 0 : 1 + draw(keys - 1), naming);
     case 'zipf':
-      return keyName(zipf(keys, octaves, draw));
+      return keyName(zipf(keys, octaves, draw), naming);
   }
 }
 
@@ -71,11 +97,11 @@ export function nextKey(
  */
 export function hottestKey(
   distribution: Distribution,
-  { keys, octaves }: { readonly keys: number; readonly octaves: readonly number[] },
+  { keys, octaves, naming }: KeySet,
 ): { readonly key: string; readonly share: number } | null {
-  if (keys === 1) return { key: nameIn(distribution, 0), share: 1 };
-  if (distribution === 'zipf') return { key: keyName(0), share: (octaves[0] ?? 0) / FULL };
-  return distribution === 'hot' && keys > HOT_IN ? { key: keyName(0), share: 1 / HOT_IN } : null;
+  if (keys === 1) return { key: nameIn(distribution, 0, naming), share: 1 };
+  if (distribution === 'zipf') return { key: keyName(0, naming), share: (octaves[0] ?? 0) / FULL };
+  return distribution === 'hot' && keys > HOT_IN ? { key: keyName(0, naming), share: 1 / HOT_IN } : null;
 }
 
 /**

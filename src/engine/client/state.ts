@@ -1,6 +1,6 @@
 // What a client remembers: the nodes that it knows, its slot table, and the requests that wait for a reply. Plain data.
 // Source: the design that ioredis and node-redis share (a pool of nodes, a slot table, commands in flight).
-import type { Distribution } from './distribution';
+import type { Distribution, KeyNaming } from './distribution';
 import { createGroup } from './groupState';
 import type { ClientGroup, GroupOptions } from './groupState';
 import type { ReadFrom } from '../actions/ranges';
@@ -95,6 +95,7 @@ export interface Workload {
   /** The share of the requests that are reads, 0…1. */
   reads: number;
   distribution: Distribution;
+  readonly naming: KeyNaming;
   /** The size in bytes to which shorter values are padded. */
   valueSize: number;
   /** The cached result of `zipfOctaves(keys)` for a Zipf distribution, and else empty. */
@@ -243,7 +244,7 @@ export interface ClientOptions {
   readonly replicas?: ClientState['replicas'];
   readonly pool?: Pick<Pool, 'size' | 'timeout'> | undefined;
   readonly workload?: Pick<Workload, 'rate' | 'keys' | 'reads'> &
-    Partial<Pick<Workload, 'distribution' | 'valueSize'>>;
+    Partial<Pick<Workload, 'distribution' | 'naming' | 'valueSize'>>;
 }
 
 const nameOfAddress = ({ ip, port }: Address): string => `${ip}:${port}`;
@@ -297,7 +298,16 @@ export function createClient({
     oldTable: null,
     workload:
       kind === 'workload'
-        ? { distribution: 'uniform', valueSize: 0, ...settings, octaves: [], since: ZERO, due: 0, writes: 0 }
+        ? {
+            distribution: 'uniform',
+            naming: 'app',
+            valueSize: 0,
+            ...settings,
+            octaves: [],
+            since: ZERO,
+            due: 0,
+            writes: 0,
+          }
         : null,
     why: NO_NOTE,
     requests: 0,

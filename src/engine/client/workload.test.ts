@@ -6,7 +6,7 @@ import { keySlot as slotOf } from '../server/keyspace/slot';
 import { addressOf, scripted, slotsReply } from './testdata/scripted';
 import type { Script, ScriptedRun } from './testdata/scripted';
 import { createClient } from './state';
-import { keyName } from './distribution';
+import { keyName, keyNames } from './distribution';
 import { MAX_UNANSWERED_REQUESTS } from './workload';
 
 const SECOND = 1_000_000 as Duration;
@@ -45,8 +45,21 @@ describe('a workload', () => {
     expect(new Set(writes).size).toBe(writes.length);
   });
 
+  test.each(['uniform', 'tagged'] as const)('[C79] background names keep each %s key in its slot', (kind) => {
+    const names = keyNames(kind, 50_000, 'background');
+    expect(names.filter((name) => !/^\{?bg:\d+/.test(name))).toEqual([]);
+    expect(new Set(names).size).toBe(names.length);
+    expect(names.map(slotOf)).toEqual(keyNames(kind, 50_000, 'app').map(slotOf));
+  });
+
   test('[C30] uses as many keys as configured, with readable names', () => {
-    expect([0, 1, 2, 3, 4].map(keyName)).toEqual(['user:1', 'cart:1', 'order:1', 'page:1', 'user:2']);
+    expect([0, 1, 2, 3, 4].map((i) => keyName(i))).toEqual([
+      'user:1',
+      'cart:1',
+      'order:1',
+      'page:1',
+      'user:2',
+    ]);
     expect(new Set(Array.from({ length: 1000 }, (_, i) => keyName(i))).size).toBe(1000);
     const stage = workload({ rate: 1000, keys: 7, reads: 0.5 });
     stage.until(2000);

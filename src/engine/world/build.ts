@@ -105,7 +105,14 @@ export function buildWorld(config: Config, seed: number, loopOf: (run: RunState)
       ...knownBy(run, config),
       kind: 'workload',
       pool: poolOf(config),
-      workload: { rate, keys, reads, distribution, valueSize: config['value-size'] },
+      workload: {
+        rate,
+        keys,
+        reads,
+        distribution,
+        naming: config['key-names'],
+        valueSize: config['value-size'],
+      },
     });
   }
   return run;
@@ -260,7 +267,14 @@ export function workloadFor(run: RunState, loop: Loop, config: Config): number {
     ...knownBy(run, config),
     kind: 'workload',
     pool: poolOf(config),
-    workload: { rate: 0, keys, reads, distribution, valueSize: config['value-size'] },
+    workload: {
+      rate: 0,
+      keys,
+      reads,
+      distribution,
+      naming: config['key-names'],
+      valueSize: config['value-size'],
+    },
   });
 }
 

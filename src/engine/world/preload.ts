@@ -16,7 +16,7 @@ import type { StandaloneState } from './standalone';
 type State = NodeState | StandaloneState;
 
 export function preload(states: readonly State[], config: Config): void {
-  const keys = keyNames(config.distribution, Math.min(config.preload, config.keys));
+  const keys = keyNames(config.distribution, Math.min(config.preload, config.keys), config['key-names']);
   if (keys.length === 0) return;
   const value = preloadedValue(config['value-size']);
   const keysOf = sharesOf(states, keys);

@@ -41,6 +41,8 @@ export const settings: Readonly<Record<Setting, string>> = {
   'value-size':
     'bytes to which written and preloaded values are padded; at most 300 MB in all `keys`, and 100 MB a second',
   distribution: `how it chooses keys: ${distributions.join(', ')}`,
+  'key-names':
+    'how they are named: `app` (user:1), or `background` (bg:647691) as in the playground; the slots are the same',
   'read-from': 'the servers that clients read from',
   connections:
     "size of the workload's pool for each server, with one request on each connection; 0: one pipelined connection",

@@ -126,6 +126,7 @@ export const editor: EditorTexts = {
       reads: '요청 중 읽기의 비율',
       'value-size': '값의 크기(바이트)',
       distribution: '워크로드의 키 분포',
+      'key-names': '워크로드의 키 이름, app이면 user:1, background이면 bg:647691 형식',
       'read-from': '클라이언트가 읽기를 보내는 서버',
       connections: '서버별 커넥션 풀 크기, 0이면 파이프라인 연결 1개',
       'pool-timeout': '요청이 빈 연결을 기다리는 최대 시간',

@@ -2,10 +2,10 @@
 import { describe, expect, test } from 'vitest';
 import { parseConfig } from '../../engine/config';
 import type { Config } from '../../engine/config';
-import { isSameWorld, queryOf, runOf } from './address';
+import { isSameWorld, queryOf, runOf, setKeyNamesParameter } from './address';
 import { otherWorld } from './compared';
 import type { RunStart } from './compared';
-import { comparables, presetNamed, presetNames, presets } from './presets';
+import { comparables, presetNamed, presetNames, presets, withKeyNames } from './presets';
 import type { PresetName } from './presets';
 import { parseQuery, printQuery } from './query';
 
@@ -33,6 +33,28 @@ describe('the address of a world', () => {
     expect(query).toBe(`scenario=${name}&seed=123&t=12.5s`);
     expect(opened(query)).toEqual([changed, null]);
   });
+
+  test.each([
+    ['', 'background', ''],
+    ['', 'app', 'key-names=app'],
+    ['follow=pet', 'background', 'follow=pet&key-names=background'],
+    ['follow=user&key-names=background', 'app', 'follow=user'],
+    ['key-names=app', null, ''],
+  ] as const)('“%s” with the key names %s becomes “%s”', (before, names, after) => {
+    const params = new URLSearchParams(before);
+    setKeyNamesParameter(params, names);
+    expect(params.toString()).toBe(after);
+  });
+
+  test.each(presets)(
+    'is short for $name in the playground, whose comparison has the same key names',
+    (preset) => {
+      const world = { ...withKeyNames(preset), preset: preset.name };
+      const other = otherWorld('sentinel', world);
+      expect(other?.config['key-names']).toBe('background');
+      expect(queryOf(world, other)).toMatchObject({ scenario: preset.name, compare: 'sentinel' });
+    },
+  );
 
   test('names the world beside it', () => {
     for (const choice of comparables) {

@@ -5,8 +5,8 @@ import type { Config } from '../../engine/config';
 import { DEFAULT_VERSION } from '../../engine/versions';
 import { otherWorld, versionsOfPreset } from './compared';
 import type { RunStart } from './compared';
-import { comparables, preloaded, presetNamed, versioned } from './presets';
-import { MAX_START_US } from './query';
+import { comparables, preloaded, presetNamed, versioned, withKeyNames } from './presets';
+import { MAX_START_US, defaultKeyNames, parseKey } from './query';
 import type { Query } from './query';
 import { RULES } from './rules';
 import type { SharedRun } from './run';
@@ -20,6 +20,7 @@ export const namingFields = [
   'compare',
   'seed',
   'preload',
+  'key-names',
   't',
   'lesson',
   'step',
@@ -45,15 +46,19 @@ export const isSameWorld = (a: RunStart, b: RunStart): boolean =>
 
 /**
  * Returns the URL query that opens a world and the one that it is compared with, or null if only a link can
- * name them.
+ * name them. `setKeyNamesParameter` completes it, once the rest of the address is known.
  */
 export function queryOf(world: RunStart, other: RunStart | null): Partial<Query> | null {
   const preset = presetNamed(world.preset ?? '');
-  const { preload = 0 } = world.config;
+  const { preload = 0, 'key-names': keyNames = 'app' } = world.config;
   const fitting = versionsOfPreset(world);
   const version = fitting.includes(preset?.config.version ?? DEFAULT_VERSION) ? null : fitting[0];
   const isNamed =
-    preset && isSameWorld(world, { ...versioned(preloaded(preset, preload), version), preset: preset.name });
+    preset &&
+    isSameWorld(world, {
+      ...versioned(preloaded(withKeyNames(preset, keyNames), preload), version),
+      preset: preset.name,
+    });
   if (!isNamed || world.from > MAX_START_US) return null;
   const compare = comparables.find((choice) => {
     const found = other && otherWorld(choice, world);
@@ -68,6 +73,16 @@ export function queryOf(world: RunStart, other: RunStart | null): Partial<Query>
     ...(preload !== preset.config.preload && { preload }),
     t: world.from === preset.from ? null : world.from,
   };
+}
+
+/**
+ * Makes an address of the playground open its scenario with these key names. The parameter is written only if
+ * the default, which depends on `follow`, differs. Pass null if the address does not name a scenario.
+ */
+export function setKeyNamesParameter(params: URLSearchParams, names: Config['key-names'] | null): void {
+  const usual = defaultKeyNames('playground', parseKey(params.get('follow')));
+  if (names === null || names === usual) params.delete('key-names');
+  else params.set('key-names', names);
 }
 
 /**

@@ -28,6 +28,7 @@ export const base: Readonly<Record<string, unknown>> = {
   duplicate: 0,
   rate: 0,
   distribution: 'uniform',
+  'key-names': 'app',
   keys: 1000,
   preload: 0,
   'value-size': 0,

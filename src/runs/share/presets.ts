@@ -52,6 +52,15 @@ export const preloaded = (preset: Preset, preload: number | null): Preset =>
     ? preset
     : { ...preset, config: { ...preset.config, preload, ...(preload > KEYS && { keys: preload }) } };
 
+/**
+ * Returns the preset with these names for the keys of its workload. By default they are the playground's,
+ * which leave a tutorial's keys, such as user:1, free for the person.
+ */
+export const withKeyNames = (preset: Preset, names: Config['key-names'] = 'background'): Preset => ({
+  ...preset,
+  config: { ...preset.config, 'key-names': names },
+});
+
 /** Whether a preset can run on a version. An upgrade cannot lead to 7.0, and 7.0 has no atomic migration. */
 export const runsOn = (preset: Preset | null, version: Version): boolean =>
   version !== DEFAULT_VERSION || !(preset?.isUpgrade ?? preset?.isAtomic);
@@ -92,6 +101,7 @@ const work = [
   'value-size',
   'reads',
   'distribution',
+  'key-names',
   'read-from',
   'client-timeout',
   'connections',

@@ -1,6 +1,7 @@
 // The query of the page and of the embed: ?scenario=partition&seed=7&speed=1/50&theme=dark&lang=ko&autoplay=yes&t=12.5s
 // Boundary: unknown names are ignored. An invalid value counts as not given and is reported, so that the page can say so.
-import { MAX_PRELOAD, MAX_SEED } from '../../engine/config';
+import { MAX_PRELOAD, MAX_SEED, keyNamings } from '../../engine/config';
+import type { Config } from '../../engine/config';
 import { isSimulated, isVersion, nearestVersion, parseRelease, versions } from '../../engine/versions';
 import type { Version } from '../../engine/versions';
 import { parseInteger, parseTime, printTime } from '../transcript/quantities';
@@ -55,6 +56,8 @@ export interface Query {
   readonly seed: number | null;
   /** How many keys the scenario begins with. */
   readonly preload: number | null;
+  /** The names of the scenario's keys. Without it, `defaultKeyNames` decides. */
+  readonly 'key-names': Config['key-names'] | null;
   /** The playback speed, in virtual seconds per wall second. */
   readonly speed: number | null;
   readonly theme: Theme | null;
@@ -281,6 +284,7 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
     compare: read('compare', (value) => parseCompared(value, others), others.join(', ')),
     seed: read('seed', upTo(MAX_SEED), `0 to ${MAX_SEED}`),
     preload: read('preload', upTo(MAX_PRELOAD), `0 to ${MAX_PRELOAD}`),
+    'key-names': read('key-names', oneOf(keyNamings), keyNamings.join(', ')),
     speed: read('speed', parseSpeed, `1/1000 to ${MAX_SPEED}`),
     theme: read('theme', oneOf(themes), themes.join(', ')),
     lang: read('lang', parseLanguage, languageCodes.join(', ')),
@@ -309,6 +313,13 @@ export function parseQuery(search: string, marks: readonly Mark[] = []): Query {
   };
 }
 
+/**
+ * Returns the key names of a scenario whose address does not give any. Figures and addresses with `follow`
+ * may speak of a key such as user:1, so they keep those names.
+ */
+export const defaultKeyNames = (page: 'playground' | 'figure', follow: string | null): Config['key-names'] =>
+  page === 'playground' && follow === null ? 'background' : 'app';
+
 /** Whether the hash of an address, without its #, contains a lesson. */
 export const isLessonLink = (link: string): boolean => /^l\d+(:|%(25)*3a)/i.test(link);
 
@@ -326,6 +337,7 @@ export function printQuery(query: Partial<Omit<Query, 'problems'>>): string {
   if (compare != null) params.set('compare', compare);
   if (seed != null) params.set('seed', String(seed));
   if (preload != null) params.set('preload', String(preload));
+  if (query['key-names'] != null) params.set('key-names', query['key-names']);
   if (speed != null) params.set('speed', printSpeed(speed));
   if (theme != null) params.set('theme', theme);
   if (lang != null) params.set('lang', lang);

@@ -2,7 +2,7 @@
 import { create } from '../../engine';
 import type { Action, Instant, Note } from '../../engine/record';
 import type { Cut, Outlook, NodeView, RunInfo, Segment } from '../state/run';
-import { presetNamed } from '../../runs/share/presets';
+import { presetFor, withKeyNames } from '../../runs/share/presets';
 import type { PresetName } from '../../runs/share/presets';
 import { shouldShowNote } from '../../worker/frames/noteFilter';
 
@@ -23,10 +23,9 @@ interface PresetDriver {
   look(): PresetSnapshot;
 }
 
-/** Starts a preset for a test to drive. The preset's scripted actions happen at their instants. */
+/** Starts a preset as the playground does, for a test to drive. Its scripted actions happen at their instants. */
 export function startPreset(name: PresetName): PresetDriver {
-  const preset = presetNamed(name);
-  if (!preset) throw new Error(`there is no preset ${name}`);
+  const preset = withKeyNames(presetFor(name));
   const notes: Note[] = [];
   const before = new Map<string, number>();
   const note = (heard: Note): void => void (shouldShowNote(heard, before) && notes.push(heard));

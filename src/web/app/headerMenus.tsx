@@ -4,7 +4,7 @@ import type { FormEvent, ReactNode } from 'react';
 import { MAX_SEED, configAtStart } from '../../engine/config';
 import { versionsOfPreset } from '../../runs/share/compared';
 import { languageCodes, languages } from '../../runs/share/languages';
-import { presetNamed, versioned } from '../../runs/share/presets';
+import { presetNamed, versioned, withKeyNames } from '../../runs/share/presets';
 import { parseQuery } from '../../runs/share/query';
 import { EDITOR_META } from '../../runs/share/siteFiles';
 import { metaContent } from '../offline/register';
@@ -140,7 +140,12 @@ function reopenWithSeed(seed: number): void {
   }
   const preset = presetNamed(run?.preset ?? '');
   const [version = run?.config.version] = opened ? versionsOfPreset(opened.world) : [];
-  if (preset) controls.openNewRun({ ...versioned(preset, version), seed, preset: preset.name });
+  if (preset)
+    controls.openNewRun({
+      ...versioned(withKeyNames(preset, run?.config['key-names']), version),
+      seed,
+      preset: preset.name,
+    });
   else if (run) controls.openConfig(configAtStart(run.config), seed);
 }
 

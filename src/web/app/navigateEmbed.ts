@@ -46,7 +46,9 @@ const runKeyOfUrl = ({ search, hash }: Address): string =>
   JSON.stringify([hash.slice(1), new URLSearchParams(search).getAll('setting')]);
 
 const isSameWorld = (a: Query, b: Query): boolean =>
-  (['scenario', 'deployment', 'version', 'seed', 'preload'] as const).every((field) => a[field] === b[field]);
+  (['scenario', 'deployment', 'version', 'seed', 'preload', 'key-names'] as const).every(
+    (field) => a[field] === b[field],
+  );
 
 /** Applies a new URL's speed and time to the open run. */
 function applySpeedAndTime(before: Query, { t, speed }: Query): void {

@@ -1,11 +1,12 @@
 // The control bar below an embedded figure: Play or Replay, the optional time track, and a link to the
 // playground.
 import { useEffect, useState } from 'react';
-import { namingFields } from '../../runs/share/address';
+import { namingFields, setKeyNamesParameter } from '../../runs/share/address';
 import { Track } from '../panels/time/Track';
 import { PlayButton } from '../panels/time/Transport';
 import { useFigureEnd } from '../store/figureEndStore';
 import { focusPlayButton } from '../ui/focus';
+import { isSharedRunHash } from '../ui/pageUrl';
 import { RunVersion } from '../ui/RunVersion';
 import { useRunState } from '../ui/runStores';
 import { useWords } from '../ui/words';
@@ -23,6 +24,7 @@ function PlaygroundLink() {
   const run = useRunState((state) => state.run?.number);
   const isPaused = useRunState(({ playing, isJumping }) => !playing && !isJumping);
   const actionCount = useRunState(({ branches, strip }) => filterUserActions(branches, strip.actions).length);
+  const keyNames = useRunState((state) => state.run?.config['key-names'] ?? 'app');
   const needsLink = actionCount > 0 || hasTranscript();
   const [link, setLink] = useState<string | null>(null);
   const [refreshCount, setRefreshCount] = useState(0);
@@ -38,6 +40,7 @@ function PlaygroundLink() {
   const hash = needsLink ? (link ? new URL(link).hash : '') : location.hash;
   const search = new URLSearchParams(location.search);
   if (needsLink) for (const field of [...namingFields, 'autoplay', 'until', 'setting']) search.delete(field);
+  else if (!isSharedRunHash(hash) && !search.has('lesson')) setKeyNamesParameter(search, keyNames);
   return (
     <a
       className="whole-page"

@@ -8,6 +8,7 @@ export const parameterAttributes = [
   'version',
   'seed',
   'preload',
+  'key-names',
   'speed',
   'lang',
   'theme',

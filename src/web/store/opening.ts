@@ -4,7 +4,7 @@ import { MAX_SEED, checkSeed, isConfigError, parseConfig } from '../../engine/co
 import type { Config, ConfigError } from '../../engine/config';
 import { wrongInWorld } from '../../engine/directives';
 import type { Version } from '../../engine/versions';
-import { presetNamed, versioned } from '../../runs/share/presets';
+import { presetNamed, versioned, withKeyNames } from '../../runs/share/presets';
 import { createTickLoop } from '../../worker/page/tickLoop';
 import type { TickClock } from '../../worker/page/tickLoop';
 import type { EngineConnection } from '../../worker/page/engineConnection';
@@ -213,7 +213,7 @@ export function openPreset(name: string): boolean {
   if (!preset) return false;
   resumeAfterLesson();
   userVersion = nextVersion();
-  openNewRun({ ...versioned(preset, preset.config.version ?? userVersion), preset: name });
+  openNewRun({ ...versioned(withKeyNames(preset), preset.config.version ?? userVersion), preset: name });
   return true;
 }
 

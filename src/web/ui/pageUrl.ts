@@ -1,7 +1,8 @@
 // Interprets the page's URL: which run to open, and how to show the page.
 // Boundary: opens no run.
 import { otherWorld, versionOfWorld } from '../../runs/share/compared';
-import { firstPresets, preloaded, presetFor, versioned } from '../../runs/share/presets';
+import { firstPresets, preloaded, presetFor, versioned, withKeyNames } from '../../runs/share/presets';
+import { defaultKeyNames } from '../../runs/share/query';
 import type { Query, QueryProblem } from '../../runs/share/query';
 import { LIVE } from '../../runs/timeline/feed';
 import { controls, lazyImport, loadFailureReporter, useStore } from '../store';
@@ -78,7 +79,8 @@ export async function firstRunFromUrl(query: Query, panes: 'one' | 'two'): Promi
   const served = wantsServed && (await loadServedRun());
   if (served) return { opening: served };
   const name = scenario ?? firstPresets[deployment ?? 'cluster'];
-  const preset = presetFor(name);
+  const page = panes === 'two' ? 'playground' : 'figure';
+  const preset = withKeyNames(presetFor(name), query['key-names'] ?? defaultKeyNames(page, query.follow));
   const pace = { playing: autoplay ?? !query.present, speed: speed ?? 1, director: speed === null };
   const opening = {
     ...versioned(preloaded(preset, query.preload), query.version),

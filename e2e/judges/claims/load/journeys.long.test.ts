@@ -4,7 +4,7 @@ import { create } from '../../../../src/engine';
 import type { Config, Note } from '../../../../src/engine';
 import { parseConfig } from '../../../../src/engine/config';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { presetNamed } from '../../../../src/runs/share/presets';
+import { presetNamed, withKeyNames } from '../../../../src/runs/share/presets';
 import { offerContextOf } from '../../../../src/story/offers/context';
 import { scriptEndOf } from '../../../../src/story/state/guide';
 import { rankOffers } from '../../../../src/story/offers/ranking';
@@ -25,7 +25,7 @@ import { runOf } from '../judged';
 const FRAME_MS = 100;
 
 function visit(name: string, settings: Partial<Config> = {}) {
-  const preset = presetNamed(name) ?? expect.unreachable();
+  const preset = withKeyNames(presetNamed(name) ?? expect.unreachable());
   const config = parseConfig({ ...preset.config, ...settings }) as Config;
   const opening = { ...preset, type: 'open', run: 1, config, scriptEnd: scriptEndOf(name) } as const;
   const clock = createClock(opening, { create, wall: { now: () => 0, sliceMs: 10, share: 0 } });

@@ -1,7 +1,7 @@
 // Random runs have no presets, so each preset's first paragraph is checked here, at the instant at which the page opens it.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { presets } from '../../../../src/runs/share/presets';
+import { presets, withKeyNames } from '../../../../src/runs/share/presets';
 import { copyRun } from '../../../../src/runs/transcript';
 import { create } from '../../../../src/engine';
 import type { Instant, TimedAction } from '../../../../src/engine';
@@ -22,7 +22,9 @@ const usual = {
   'three-masters': 'cluster',
 };
 
-test.each(presets)('$name opens with a true paragraph', ({ name, config, seed, timeline, from }) => {
+const inPlayground = presets.map((preset) => withKeyNames(preset));
+
+test.each(inPlayground)('$name opens with a true paragraph', ({ name, config, seed, timeline, from }) => {
   const whole = create(config, seed).config;
   const lines = copyRun(
     { config: whole, seed, timeline: timeline.filter(({ at }) => at <= from), end: from as Instant },

@@ -8,7 +8,7 @@ import type { Version } from '../../../engine/versions';
 import type { CompareTexts } from '../../../i18n';
 import { onVersion, otherWorld, pairs, versionsOfPreset } from '../../../runs/share/compared';
 import type { PairName } from '../../../runs/share/compared';
-import { presetNamed, presetNames, runsOn, versioned } from '../../../runs/share/presets';
+import { presetNamed, presetNames, runsOn, versioned, withKeyNames } from '../../../runs/share/presets';
 import type { PresetName } from '../../../runs/share/presets';
 import { varied, variantsOf } from '../../../runs/share/variants';
 import type { Variant } from '../../../runs/share/variants';
@@ -27,7 +27,7 @@ function compareSuggestedPair(pair: PairName, { seed, config }: RunInfo): void {
   const [name, choice] = pairs[pair];
   const preset = presetNamed(name);
   const first = preset && {
-    ...versioned(preset, preset.config.version ?? config.version),
+    ...versioned(withKeyNames(preset), preset.config.version ?? config.version),
     seed,
     preset: name,
   };

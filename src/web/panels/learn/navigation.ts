@@ -273,6 +273,6 @@ export async function resumeStep(place: LessonPlace): Promise<void> {
  * Redis version is not carried over.
  */
 export async function leaveLessons(query = ''): Promise<void> {
-  const { opening } = await firstRunFromUrl(parseQuery(query), 'one');
+  const { opening } = await firstRunFromUrl(parseQuery(query), 'two');
   controls.openWithPlayback({ playing: true, speed: 1, director: true }, opening);
 }

@@ -2,7 +2,8 @@
 // history entry; another seed, a comparison and the like replace the current one. Back and Forward open what
 // the URL names.
 import { returnToRun } from '../time/autosave';
-import { isSameWorld, namingFields, queryOf, runOf } from '../../../runs/share/address';
+import type { Config } from '../../../engine/config';
+import { isSameWorld, namingFields, queryOf, runOf, setKeyNamesParameter } from '../../../runs/share/address';
 import { authoredUpTo } from '../../../runs/share/authored';
 import { printLink } from '../../../runs/share/codec';
 import type { RunStart } from '../../../runs/share/compared';
@@ -150,6 +151,13 @@ const printOtherParams = (params: URLSearchParams): string =>
     .replaceAll('%2F', '/')
     .replace(new RegExp(`(^|&)(${LIVE}|${TOUR})=(?=&|$)`), '$1$2');
 
+/** Returns the key names of an opened scenario. Null for a link, a lesson or a served run, which have their own. */
+function scenarioKeyNames(opened: OpenedRuns, hash: string): Config['key-names'] | null {
+  const world = opened?.world;
+  if (!world || world.lesson || world.served || isSharedRunHash(hash)) return null;
+  return (world as RunStart).config['key-names'] ?? 'app';
+}
+
 async function updateUrl(before: State): Promise<void> {
   const { opened, presenting, view, settings, followed: followedKey, isLessonKey } = useStore.getState();
   const urlQuery = parseQuery(location.search);
@@ -172,6 +180,7 @@ async function updateUrl(before: State): Promise<void> {
     for (const field of [...namingFields, LIVE, TOUR]) params.delete(field);
     [runQuery, hash] = await runUrlParts(opened);
   }
+  setKeyNamesParameter(params, scenarioKeyNames(opened, hash));
   const search = [runQuery, printOtherParams(params)].filter((part) => part !== '').join('&');
   const address = `${location.pathname}${search && `?${search}`}${hash}`;
   if (location.href !== href || currentAuditEntry()?.yours !== currentEntry?.yours) return; // Back was pressed meanwhile

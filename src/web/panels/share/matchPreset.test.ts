@@ -13,5 +13,6 @@ test.each(presets.filter(({ timeline }) => timeline.length > 0))(
     expect(findMatchingPreset(config, [kill])).not.toBe(name);
     expect(findMatchingPreset(config, [])).not.toBe(name);
     expect(findMatchingPreset(config, [...timeline, kill])).toBe(name);
+    expect(findMatchingPreset({ ...config, 'key-names': 'background' }, timeline)).toBe(name);
   },
 );

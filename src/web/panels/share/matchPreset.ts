@@ -22,17 +22,23 @@ const beginsWith = (timeline: readonly TimedAction[], start: readonly TimedActio
 
 /**
  * Returns the name of the preset with the same configuration and first actions, or null. The run may have
- * other initial data, another version and more redis.conf directives. If several presets match, the one with
+ * other initial data, other key names, another version and more redis.conf directives. If several presets match, the one with
  * the most directives wins.
  */
 export function findMatchingPreset(config: Config, timeline: readonly TimedAction[]): string | null {
   if (config.lab) return 'lab';
-  const { parameters, preload: _, version: _version, ...fields } = config;
+  const { parameters, preload: _, version: _version, 'key-names': _names, ...fields } = config;
   const shape = JSON.stringify(fields);
   const matching = presets.filter((preset) => {
     const parsed = parseConfig(preset.config);
     if (isConfigError(parsed) || !beginsWith(timeline, preset.timeline)) return false;
-    const { parameters: presetParameters, preload: __, version: _own, ...others } = parsed;
+    const {
+      parameters: presetParameters,
+      preload: __,
+      version: _own,
+      'key-names': _ownNames,
+      ...others
+    } = parsed;
     const isSame = Object.entries(presetParameters).every(([name, value]) => parameters[name] === value);
     return isSame && JSON.stringify(others) === shape;
   });

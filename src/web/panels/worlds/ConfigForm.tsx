@@ -110,7 +110,7 @@ function useConfigForm() {
         if (value !== 0 && value !== '') parameters['maxmemory'] = `${value}mb`;
       } else config[field] = percentFields.has(field) && typeof value === 'number' ? value / 100 : value;
     }
-    return { ...config, parameters };
+    return { ...config, 'key-names': 'background', parameters };
   };
 
   const checkMasterCount = (config: Readonly<Record<string, unknown>>): FieldError | null => {
