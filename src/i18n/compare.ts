@@ -1,6 +1,7 @@
 // The shape of a language's texts for two worlds side by side.
 import type { PairName } from '../runs/share/compared';
 import type { Variant } from '../runs/share/variants';
+import type { MitigationKind } from './mitigation';
 
 /** The rule that has made two versions end differently. `has` names the version with that rule, `lacks` the other. */
 export type Difference = { readonly has: string; readonly lacks: string } &
@@ -33,6 +34,10 @@ export interface CompareTexts {
   readonly setting: string;
   readonly settingHelp: string;
   readonly variants: Readonly<Record<Variant, string>>;
+  /** The question on the button that replays the run with a mitigation. */
+  readonly wouldHelp: Readonly<Record<MitigationKind, string>>;
+  /** Names a parameter that one world leaves at its default, and the other sets. */
+  readonly byDefault: (name: string) => string;
   readonly others: string;
   readonly world: string;
   readonly start: string;

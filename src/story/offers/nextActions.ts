@@ -1,5 +1,6 @@
 // Decides what the page offers next: the buttons below the story, the button on the stage, and the press of a clicker. Pure.
 // Boundary: ranking.ts puts the offers in order, and the components only render the result.
+import type { Topic } from '../../runs/share/topics';
 import type { KeyView } from '../../worker/key/keyView';
 import { guideOf } from '../state/guide';
 import { hasConnectionPool } from '../state/run';
@@ -14,6 +15,9 @@ import {
 import type { GuideProgress } from './guideProgress';
 import { suggestKeyMove, keyPrompt, shouldSuggestSet, suggestReplicaRead, withKeyKill } from './keyOffers';
 import type { KeyMove, ReplicaRead } from './keyOffers';
+import { chooseMitigation } from './mitigation';
+import type { IncidentFacts, Mitigation } from './mitigation';
+import { nextTopic } from './nextTopic';
 import { isLoadOffer, isInOfferGroup } from './offer';
 import type { Offer, OfferContext } from './offer';
 import { rankOffers } from './ranking';
@@ -43,6 +47,12 @@ export interface StoryPlace {
   readonly hasPersonActed: boolean;
   readonly isScriptAhead: boolean;
   readonly isPlaying: boolean;
+  /** What the latest incident has cost. Only the playground passes it, so only it offers a mitigation. */
+  readonly incident?: IncidentFacts | undefined;
+  /** The mitigation that the person has tried last, which is not offered again for the same incident. */
+  readonly tried?: Mitigation | null;
+  /** Whether the page replays the run with a mitigation. An action would then change the person's run. */
+  readonly isReplaying?: boolean;
 }
 
 /** The argument with which `nextActions` is asked for the one button beside a node on the stage. */
@@ -70,13 +80,18 @@ export interface ClickerPlace {
   readonly mayEnd: boolean;
 }
 
-/** A button below the story: an offer, a suggestion for the followed key, the next topic, or a replay. */
+/**
+ * A button below the story: an offer, a suggestion for the followed key, a mitigation or the end of its
+ * comparison, the next topic, or a replay.
+ */
 export type StoryButton =
   | { readonly type: 'offer'; readonly offer: Offer; readonly isPrimary: boolean }
   | { readonly type: 'readKey'; readonly key: string; readonly read: ReplicaRead }
-  | { readonly type: 'setKey'; readonly key: string }
+  | { readonly type: 'setKey'; readonly key: string; readonly isPrimary: boolean }
   | { readonly type: 'moveKey'; readonly key: string; readonly move: KeyMove }
-  | { readonly type: 'nextTopic' }
+  | { readonly type: 'mitigation'; readonly mitigation: Mitigation; readonly isPrimary: boolean }
+  | { readonly type: 'stopComparing' }
+  | { readonly type: 'nextTopic'; readonly topic: Topic }
   | { readonly type: 'replay' };
 
 /** The one button that the stage shows beside a node, with the offer that it carries out. */
@@ -107,6 +122,7 @@ export function nextActions(state: NextActionState, at: StoryPlace | StagePlace 
 
 function storyButtons(state: NextActionState, story: StoryPlace): readonly StoryButton[] | null {
   const { context, keyView, notes } = state;
+  if (story.isReplaying) return [{ type: 'stopComparing' }];
   const hasSomethingToOffer =
     story.hasBegun || hasConnectionPool(context.config) || context.blockers.length > 0;
   if (!hasSomethingToOffer || !story.isAtRest) return null;
@@ -115,19 +131,35 @@ function storyButtons(state: NextActionState, story: StoryPlace): readonly Story
   if (state.isOver) return replay;
 
   const buttons: StoryButton[] = [];
+  const mitigation = storyMitigation(state, story);
+  const hasMainMitigation = mitigation?.isForLoss === true;
+  if (hasMainMitigation) buttons.push({ type: 'mitigation', mitigation, isPrimary: true });
   const read = keyView && suggestReplicaRead(keyView, context);
   if (read) buttons.push({ type: 'readKey', key: keyView.key, read });
   const isKeyMissing = keyView !== null && shouldSuggestSet(keyView, context, notes);
-  if (isKeyMissing) buttons.push({ type: 'setKey', key: keyView.key });
+  if (isKeyMissing) buttons.push({ type: 'setKey', key: keyView.key, isPrimary: !hasMainMitigation });
+  const hasPrimary = isKeyMissing || hasMainMitigation;
   for (const [index, offer] of storyOffers(state, story).entries()) {
-    const isPrimary = index === 0 && !isKeyMissing && !removesSettledServer(offer, context);
+    const isPrimary = index === 0 && !hasPrimary && !removesSettledServer(offer, context);
     buttons.push({ type: 'offer', offer, isPrimary });
   }
   const move = keyView && suggestKeyMove(keyView, context);
   if (move) buttons.push({ type: 'moveKey', key: keyView.key, move });
+  if (mitigation && !hasMainMitigation) buttons.push({ type: 'mitigation', mitigation, isPrimary: false });
   if (!story.isScriptAhead && !isPlayingOut && hasScenarioEnded(context, state))
-    buttons.push({ type: 'nextTopic' });
+    buttons.push({ type: 'nextTopic', topic: nextTopic(state.preset, notes) });
   return [...buttons, ...replay];
+}
+
+/** Returns the setting to try after a loss or an outage, or null. */
+function storyMitigation(
+  { context, notes, isServed }: NextActionState,
+  story: StoryPlace,
+): Mitigation | null {
+  if (!story.incident || story.isScriptAhead || isServed || context.compared) return null;
+  const mitigation = chooseMitigation(context, notes, story.incident);
+  const isTried = mitigation?.faultAt === story.tried?.faultAt && mitigation?.kind === story.tried?.kind;
+  return isTried ? null : mitigation;
 }
 
 /** Returns the best offers. If nothing needs a repair, the step to the next larger deployment follows them. */

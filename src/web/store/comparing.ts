@@ -1,13 +1,17 @@
-// Starts and stops comparing two runs side by side: another world, or another branch of the same run.
+// Starts and stops comparing two runs side by side: another world, another branch of the same run, or its
+// replay with a mitigation.
 import { configAtStart, isConfigError } from '../../engine/config';
 import type { ConfigError } from '../../engine/config';
 import type { TimedAction } from '../../engine/record';
+import type { Mitigation } from '../../story/offers/mitigation';
+import { lazyImport, reportLoadFailure } from './lazyImport';
+import { useLastMitigationReplay } from './mitigationReplay';
 import { cancelQueriesExcept } from './pendingQueries';
 import { openNewRun, openWithPlayback, openBeside, currentOpening, validateOpening } from './opening';
 import { session, sendToRun } from './session';
 import type { Opening } from './session';
-import { useStore } from './stores';
-import { play } from './time';
+import { beside, frames, useStore } from './stores';
+import { pause, pauseAt, play } from './time';
 
 /**
  * Opens another world beside the current one, and plays both from the instant at which the current one was
@@ -46,9 +50,44 @@ export function compareBranch(id: number, timeline: readonly TimedAction[], from
   play();
 }
 
+/** Replays an incident of the current run beside a copy that has the mitigation, and pauses at its result. */
+export async function compareWithMitigation(mitigation: Mitigation): Promise<void> {
+  const { front } = session;
+  const { mitigatedRun } = await lazyImport(
+    () => import('../../story/offers/mitigationReplay'),
+    () => !reportLoadFailure(), // the button is still there, and a later click elsewhere must not start it
+  );
+  const { run, strip, playing, actedAt, comparing } = useStore.getState();
+  if (!run || !front || front !== session.front || comparing) return;
+  const inputs = mitigatedRun({ config: configAtStart(run.config), timeline: strip.actions }, mitigation);
+  const scripted = new Set(front.opening.timeline.map(({ at }) => at));
+  const repeated = inputs.timeline.filter(({ at }) => !scripted.has(at));
+  const opening = { ...inputs, repeated, seed: run.seed, preset: null, from: front.opening.from };
+  const resume = { at: frames.current()?.at ?? 0, isPlaying: playing, actedAt };
+  useLastMitigationReplay.setState({ mitigation, run: run.number, opening, resume }, true);
+  sendToRun({ type: 'seek', at: mitigation.from });
+  beside.live.setState({ at: 0 }); // an earlier comparison's totals must not pass for this one's result
+  openBeside(opening);
+  pauseAt(mitigation.until);
+  play();
+}
+
+/** Takes the run back to where the replay of a mitigation interrupted it, unless the user has acted since. */
+function leaveMitigationReplay(): void {
+  const replay = useLastMitigationReplay.getState();
+  const { opened, actedAt } = useStore.getState();
+  if (!replay || opened?.other !== replay.opening) return;
+  pauseAt(Infinity);
+  if (actedAt !== replay.resume.actedAt) return;
+  sendToRun({ type: 'seek', at: replay.resume.at });
+  if (replay.resume.isPlaying) play();
+  else pause();
+}
+
 export function stopComparing(): void {
   sendToRun({ type: 'close' }, session.beside);
   session.beside = null;
+  leaveMitigationReplay();
   cancelQueriesExcept([session.front?.run]);
   const { opened } = useStore.getState();
   useStore.setState({ comparing: false, compared: null, opened: opened && { ...opened, other: null } });

@@ -3,6 +3,7 @@
 import { useEffect } from 'react';
 import type { ReactNode } from 'react';
 import { defaultPanelOf, nodeByName, useStore } from '../../store';
+import { useReplayedMitigation } from '../../store/mitigationReplay';
 import type { Layout } from '../../../scene/diagram/layout';
 import { nudgeOffLabels, placePrompt } from '../../../scene/diagram/promptPlacement';
 import { boxAt } from '../../../scene/diagram/boxPlacement';
@@ -61,7 +62,8 @@ export function useStageSuggestion(state: NextActionState, hasStory: boolean): S
     ({ opened, verdict, presenting }) =>
       defaultPanelOf(opened?.world) === 'lesson' || verdict !== null || presenting,
   );
-  return nextActions(state, { place: 'stage', hasStory, hasOtherGuide });
+  const isReplaying = useReplayedMitigation() !== null;
+  return nextActions(state, { place: 'stage', hasStory, hasOtherGuide: hasOtherGuide || isReplaying });
 }
 
 /**

@@ -3,11 +3,13 @@
 import { beside, controls, front } from '../../store';
 import type { RunStores } from '../../store';
 import { chooseRun, useChosenRun } from '../../store/chosenRun';
+import { useReplayedMitigation } from '../../store/mitigationReplay';
 import { RunStoresContext } from '../../ui/runStores';
 import { Counters, useHasCounted } from '../story/Counters';
 import { Scene } from '../scene/Scene';
 import { useWords } from '../../ui/words';
 import { ComparedMetricCell, useCostMetrics } from './ComparisonMetrics';
+import { MitigationResult } from './MitigationResult';
 import { WorldLetter, useComparedWorldName } from './worldNames';
 import { WhyDifferent } from './WhyDifferent';
 
@@ -26,13 +28,15 @@ function WorldHeading({ stores }: { readonly stores: RunStores }) {
   );
 }
 
-/** The scene of world B. It offers no actions. */
+/** The scene of world B. It offers no actions. The verdict on a mitigation follows it. */
 export function ComparedScene() {
+  const mitigation = useReplayedMitigation();
   return (
     <RunStoresContext value={beside}>
       <section className="other-pane" aria-label={useComparedWorldName(beside)}>
         <Scene fallen={[]} name={<WorldHeading stores={beside} />} acts={false} />
       </section>
+      {mitigation && <MitigationResult mitigation={mitigation} />}
     </RunStoresContext>
   );
 }
@@ -42,6 +46,7 @@ export function ComparisonSummary() {
   const { counters } = useWords().labels;
   const texts = useWords().compare;
   const shown = useCostMetrics();
+  const isStopInGuide = useReplayedMitigation() !== null;
   return (
     <div className="both">
       <table aria-label={texts.metrics}>
@@ -71,9 +76,11 @@ export function ComparisonSummary() {
         </tbody>
       </table>
       <WhyDifferent />
-      <button type="button" className="link" onClick={controls.stopComparing}>
-        {texts.stop}
-      </button>
+      {!isStopInGuide && (
+        <button type="button" className="link" onClick={controls.stopComparing}>
+          {texts.stop}
+        </button>
+      )}
     </div>
   );
 }

@@ -1,12 +1,14 @@
-// The display names of two compared worlds. A branch keeps its own name, a world with one changed setting is
-// named after that setting, and any other after its preset or size.
+// The display names of two compared worlds. A branch keeps its own name, two worlds that differ in a setting
+// are named after its values, and any other after its preset or size.
 import type { Config } from '../../../engine/config';
 import { configAtStart } from '../../../engine/config';
 import { versionName } from '../../../engine/versions';
 import { upgradeOf, versionOfWorld } from '../../../runs/share/compared';
 import { variantBetween } from '../../../runs/share/variants';
+import { parameterValue } from '../../../story/offers/parameterChanges';
 import { beside, front, useStateOf } from '../../store';
 import type { RunStores } from '../../store';
+import { useReplayedMitigation } from '../../store/mitigationReplay';
 import { versionsOfRun } from '../../ui/RunVersion';
 import { clockText } from '../../ui/clock';
 import { useWords } from '../../ui/words';
@@ -60,25 +62,49 @@ function useNameByAction(stores: RunStores): string | null {
   return missingAction ? words.time.without(actionText(words, missingAction.action)) : null;
 }
 
+/** Returns a configuration's fields and parameters at time 0, by name. */
+function flatSettings(config: Config): Readonly<Record<string, unknown>> {
+  const { parameters, connections: _, ...fields } = configAtStart(config);
+  return { ...fields, ...parameters };
+}
+
 /**
- * Returns the one or two settings in which the second configuration differs, written as in redis.conf. Null
- * if it differs in more, or in anything that the Settings tab does not have.
+ * Returns the names of the one or two settings in which the second configuration differs. Empty if it differs
+ * in more, or in anything that the Settings tab does not have.
  */
-function describeChangedSettings(first: Config, second: Config): string | null {
-  const flat = ({ parameters, connections: _, ...fields }: Config): Record<string, unknown> => ({
-    ...fields,
-    ...parameters,
-  });
-  const before = flat(configAtStart(first));
-  const changed = Object.entries(flat(configAtStart(second))).filter(
-    ([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]),
-  );
+function changedSettings(first: Config, second: Config): readonly string[] {
+  const before = flatSettings(first);
+  const changed = Object.entries(flatSettings(second))
+    .filter(([name, value]) => JSON.stringify(value) !== JSON.stringify(before[name]))
+    .map(([name]) => name);
   const isSetting = (name: string): boolean =>
     name in second.parameters || /^(?:cluster-|down-after|quorum|command-time)/.test(name);
-  if (changed.length === 0 || changed.length > 2 || !changed.every(([name]) => isSetting(name))) return null;
-  const print = (value: unknown): string =>
-    typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value) || '""';
-  return changed.map(([name, value]) => `${name} ${print(value)}`).join(', ');
+  return changed.length <= 2 && changed.every(isSetting) ? changed : [];
+}
+
+const printValue = (value: unknown): string =>
+  typeof value === 'boolean' ? (value ? 'yes' : 'no') : String(value) || '""';
+
+/**
+ * Names a world by its own values of the settings in which the two differ, written as in redis.conf. Null if
+ * they differ in more than that.
+ */
+function useNameBySettings(stores: RunStores): string | null {
+  const texts = useWords().compare;
+  const mitigation = useReplayedMitigation();
+  const runA = useStateOf(front, (state) => state.run);
+  const runB = useStateOf(beside, (state) => state.run);
+  if (mitigation)
+    return Object.entries(stores === front ? mitigation.current : mitigation.values)
+      .map((pair) => pair.join(' '))
+      .join(', ');
+  if (!runA || runB?.preset !== null) return null;
+  const { config } = stores === front ? runA : runB;
+  const describe = (name: string): string => {
+    const value = flatSettings(config)[name] ?? parameterValue(name, config, []);
+    return value === undefined ? texts.byDefault(name) : `${name} ${printValue(value)}`;
+  };
+  return changedSettings(runA.config, runB.config).map(describe).join(', ') || null;
 }
 
 function useNameWithoutVersion(stores: RunStores): string {
@@ -88,6 +114,8 @@ function useNameWithoutVersion(stores: RunStores): string {
   const runB = useStateOf(beside, (state) => state.run);
   const branch = useBranchName(stores === front ? 'own' : 'other');
   const byAction = useNameByAction(stores);
+  const bySettings = useNameBySettings(stores);
+  if (useReplayedMitigation() && bySettings) return bySettings;
   const variant = stores === beside && runA && runB ? variantBetween(runA.config, runB.config) : null;
   // A pasted deployment can have any timeout, so each side is named by its own.
   const isPasted = runA && runB && runA.config.servers.length > 0 && runB.config.servers.length > 0;
@@ -99,11 +127,7 @@ function useNameWithoutVersion(stores: RunStores): string {
     );
   const haveSameName = worldName(words, runA) === worldName(words, runB);
   const name =
-    (haveSameName ? byAction : null) ??
-    (stores === beside && runA && runB?.preset === null
-      ? describeChangedSettings(runA.config, runB.config)
-      : null) ??
-    worldName(words, stores === front ? runA : runB);
+    (haveSameName ? byAction : null) ?? bySettings ?? worldName(words, stores === front ? runA : runB);
   return branch ?? (variant ? texts.variants[variant] : name);
 }
 

@@ -1,6 +1,6 @@
 // The large Next button of Present mode, and the Page Down and Page Up keys of a presentation clicker.
 import { useLayoutEffect } from 'react';
-import { topicAfter } from '../../../runs/share/topics';
+import { nextTopic } from '../../../story/offers/nextTopic';
 import { isDestructiveOffer } from '../../../story/offers/offer';
 import { offerText } from '../../../story/offers/offerText';
 import { useStore } from '../../store';
@@ -40,7 +40,7 @@ export function NextButton({ mayAct }: { readonly mayAct: boolean }) {
   const context = useOfferContext();
   const isServed = useIsServed();
   const next = useClickerPress({ mayAct, mayEnd: mayAct && !isServed });
-  const topic = topicAfter(useStore(({ run }) => run?.preset ?? null));
+  const topic = useStore(({ run, notes }) => nextTopic(run?.preset ?? null, notes));
   const playBeat = usePressHandler(isServed);
   const press = (): void => (next === 'end' ? openNextTopic(topic.scenario) : playBeat(next));
   useClicker(press, goBackOneStep);

@@ -2,6 +2,7 @@
 // first button alone.
 import { chapterText } from '../../../story/chapters/text';
 import { controls, useStore } from '../../store';
+import { useReplayedMitigation } from '../../store/mitigationReplay';
 import { useIsKillPending } from '../../ui/earlyKill';
 import { focusStage } from '../../ui/focus';
 import { useIsServed } from '../../ui/runStatus';
@@ -17,7 +18,8 @@ function useUndoActions(): readonly Suggestion[] {
   const words = useWords();
   const { undo, redo } = useStore((state) => state.branches);
   const hasOwn = useStore(({ branches, strip }) => filterUserActions(branches, strip.actions).length > 0);
-  if (useIsServed()) return [];
+  const isReplaying = useReplayedMitigation() !== null;
+  if (useIsServed() || isReplaying) return [];
   return [
     hasOwn && undo && { text: words.time.undo, title: actionText(words, undo.action), press: controls.undo },
     redo && { text: words.time.redo, title: actionText(words, redo.action), press: controls.redo },
@@ -54,7 +56,7 @@ const MAX_BUTTONS = 2;
 /** The suggested actions, above a row of text links. With `hasStep`, the latest step comes first. */
 export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
   const { menus, topics } = useWords();
-  const { actions, replay, nextTopic } = useSuggestions();
+  const { actions, mitigationLink, replay, nextTopic } = useSuggestions();
   const hasChapters = useChapters().length > 0;
   const links = [...useUndoActions(), ...(replay ? [replay] : [])];
   return (
@@ -64,6 +66,7 @@ export function Guide({ hasStep = false }: { readonly hasStep?: boolean }) {
         {actions.map((action, index) => (
           <SuggestionButton key={action.id} of={action} className={index < MAX_BUTTONS ? 'large' : 'link'} />
         ))}
+        {mitigationLink && <SuggestionButton of={mitigationLink} className="link" />}
       </NextSteps>
       <div className="guide-links">
         {links.map((link) => (

@@ -1,20 +1,25 @@
 // The buttons that suggest what to do next. Boundary: `nextActions` decides which there are, and Guide.tsx
 // places them.
 import type { ReactNode } from 'react';
-import { topicAfter } from '../../../runs/share/topics';
+import { useShallow } from 'zustand/react/shallow';
 import type { Chapter } from '../../../story/chapters';
 import { hasStoryBegun, isAtRest } from '../../../story/chapters/forecast';
 import { keyText } from '../../../story/key/text';
 import { isScriptAhead } from '../../../story/offers/guideProgress';
 import { SUGGESTED_VALUE } from '../../../story/offers/keyOffers';
+import type { IncidentFacts } from '../../../story/offers/mitigation';
 import { nextActions } from '../../../story/offers/nextActions';
 import type { NextActionState, StoryButton } from '../../../story/offers/nextActions';
 import { offerText } from '../../../story/offers/offerText';
+import { isAllWritable } from '../../../story/state/run';
 import type { Catalogue } from '../../../i18n';
-import { controls } from '../../store';
+import { controls, useStore } from '../../store';
+import { auditHistoryEntries } from '../../store/auditHistory';
+import { setDrawerOpen } from '../../store/drawer';
+import { useReplayedMitigation, useTriedMitigation } from '../../store/mitigationReplay';
 import { focusNextSteps, focusStage, isKeyboardFocus } from '../../ui/focus';
 import { useIsPhoneLayout } from '../../ui/phoneLayout';
-import { useRunLive, useRunState } from '../../ui/runStores';
+import { useRunLive, useRunState, useRunStores } from '../../ui/runStores';
 import { useWords } from '../../ui/words';
 import { useStageSuggestion } from '../act/NodeActions';
 import { performOffer, performAndFocus } from '../act/performOffer';
@@ -36,11 +41,44 @@ export interface Suggestion {
   readonly press: () => void;
 }
 
-function suggestionOf(
-  button: StoryButton,
-  { context, preset }: NextActionState,
-  words: Catalogue,
-): Suggestion {
+type NavigationButton = Extract<
+  StoryButton,
+  { type: 'mitigation' | 'stopComparing' | 'nextTopic' | 'replay' }
+>;
+
+/** Returns the suggestion for a button that changes what the page shows, and not the run. */
+function navigationOf(button: NavigationButton, words: Catalogue): Suggestion {
+  const id = button.type;
+  switch (button.type) {
+    case 'mitigation':
+      return {
+        id,
+        emphasis: button.isPrimary ? 'primary' : undefined,
+        text: words.compare.wouldHelp[button.mitigation.kind],
+        press() {
+          void controls.compareWithMitigation(button.mitigation);
+          controls.showPanel('story');
+          setDrawerOpen(false); // on a phone, it would hide the result
+          focusStage();
+        },
+      };
+    case 'stopComparing':
+      return { id, emphasis: 'primary', text: words.compare.stop, press: controls.stopComparing };
+    case 'nextTopic':
+      return {
+        id,
+        text: words.topics.next(words.topics.questions[button.topic.name]),
+        press() {
+          openScenario(button.topic.scenario);
+          focusStage();
+        },
+      };
+    case 'replay':
+      return { id, text: words.chapters.replay, press: replay };
+  }
+}
+
+function suggestionOf(button: StoryButton, { context }: NextActionState, words: Catalogue): Suggestion {
   const id = button.type;
   switch (button.type) {
     case 'offer':
@@ -62,7 +100,7 @@ function suggestionOf(
     case 'setKey':
       return {
         id,
-        emphasis: 'primary',
+        emphasis: button.isPrimary ? 'primary' : undefined,
         text: words.key.offerSet(keyText(button.key), `"${SUGGESTED_VALUE}"`),
         press() {
           controls.sendKeyFieldCommand(['SET', button.key, SUGGESTED_VALUE]);
@@ -75,20 +113,28 @@ function suggestionOf(
         text: words.key.offerMove(button.move.slot, keyText(button.key), button.move.to),
         press: () => performAndFocus([button.move.action]),
       };
-    case 'nextTopic': {
-      const topic = topicAfter(preset);
-      return {
-        id,
-        text: words.topics.next(words.topics.questions[topic.name]),
-        press() {
-          openScenario(topic.scenario);
-          focusStage();
-        },
-      };
-    }
-    case 'replay':
-      return { id, text: words.chapters.replay, press: replay };
+    default:
+      return navigationOf(button, words);
   }
+}
+
+/** Returns the incident's cost for the choice of a mitigation, or undefined in a lesson's or an audit's run. */
+function useIncidentFacts(): IncidentFacts | undefined {
+  const stores = useRunStores();
+  const isOwnRun = useStore(
+    ({ opened }) =>
+      opened !== null && !opened.world.lesson && !auditHistoryEntries.has(opened.world.timeline),
+  );
+  // The cost grows with every frame of an outage, during which no mitigation is offered.
+  const isServed = useRunState(isAllWritable);
+  const cost = useRunLive(
+    useShallow(({ totals: { lostInIncident, unservedInIncident, outageFrom, writesAtRisk } }) =>
+      isOwnRun && isServed && writesAtRisk === 0
+        ? { lostInIncident, unservedInIncident, outageFrom, writesAtRisk }
+        : undefined,
+    ),
+  );
+  return cost && { ...cost, past: controls.pastActions(stores) };
 }
 
 function useStoryButtons(state: NextActionState): readonly StoryButton[] {
@@ -102,6 +148,9 @@ function useStoryButtons(state: NextActionState): readonly StoryButton[] {
     hasPersonActed: chapters.some(isAboutPersonsAction),
     isScriptAhead: useRunLive(({ at }) => isScriptAhead(at, timeline, state.preset)),
     isPlaying: useRunState(({ playing }) => playing),
+    incident: useIncidentFacts(),
+    tried: useTriedMitigation(),
+    isReplaying: useReplayedMitigation() !== null,
   });
   return buttons ?? [];
 }
@@ -118,13 +167,15 @@ export function useSuggestions() {
   const all = useStoryButtons(state).map((button) => suggestionOf(button, state, words));
   const kill =
     onStage && suggestionOf({ type: 'offer', offer: onStage.offer, isPrimary: true }, state, words);
+  const mitigationLink = all.find(({ id, emphasis }) => id === 'mitigation' && !emphasis);
   const offered = all
-    .filter(({ id }) => id !== 'replay' && id !== 'nextTopic' && id !== kill?.id)
+    .filter((each) => each !== mitigationLink && !['replay', 'nextTopic', kill?.id].includes(each.id))
     .toSorted((a, b) => Number(b.emphasis !== undefined) - Number(a.emphasis !== undefined));
   const actions: Suggestion[] = offered.map((each) => (kill ? { ...each, emphasis: undefined } : each));
   if (kill && isPhone) actions.unshift({ ...kill, emphasis: 'primary danger' });
   return {
     actions,
+    mitigationLink,
     replay: all.find(({ id }) => id === 'replay'),
     nextTopic: all.find(({ id }) => id === 'nextTopic'),
   };

@@ -1,0 +1,41 @@
+// English: the verdict on a mitigation.
+import type { CostMetric, MetricChange, MitigationKind, MitigationTexts } from '../mitigation';
+import { count, length, list, number } from './format';
+
+const amounts: Readonly<Record<CostMetric, (amount: number) => string>> = {
+  lost: (n) => `${count(n, 'write', 'writes')} lost`,
+  keysLost: (n) => `${count(n, 'initial key', 'initial keys')} lost`,
+  atRisk: (n) => `${count(n, 'write', 'writes')} at risk`,
+  unserved: (us) => `${length(us)} without service`,
+  errors: (n) => count(n, 'error', 'errors'),
+};
+
+const changeText = ({ metric, before, after }: MetricChange): string =>
+  `${amounts[metric](after)} instead of ${metric === 'unserved' ? length(before) : number(before)}`;
+
+/** The costs that a replay does not show. */
+const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
+  minReplicas: '',
+  maxLag: '',
+  appendOnly: 'A real server also spends time on writing the file, which is not simulated.',
+  fsyncAlways: 'On a real server, every write also waits for the disk. That delay is not simulated.',
+  shorterTimeout: 'The risk: a brief pause or a slow network can now cause a needless failover.',
+};
+
+const LAG_EXPLANATION =
+  'A master refuses writes only when its replicas fall silent. A replica that is behind but still answers counts as good.';
+
+export const mitigation: MitigationTexts = {
+  replaying: 'B repeats your actions with that setting.',
+  answer: ({ hasHelped, saved }) =>
+    hasHelped ? `It helped: ${list(saved.map(changeText))}.` : 'It did not help in this run.',
+  details: ({ kind, hasHelped, costs, refusingMaster }) =>
+    [
+      !hasHelped && (kind === 'minReplicas' || kind === 'maxLag') && LAG_EXPLANATION,
+      costs.length > 0 ? `The cost: ${list(costs.map(changeText))}.` : hasHelped && 'It cost nothing here.',
+      refusingMaster && `In B, ${refusingMaster} refuses writes until it has enough replicas.`,
+      hiddenCosts[kind],
+    ]
+      .filter(Boolean)
+      .join(' '),
+};

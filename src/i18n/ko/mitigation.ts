@@ -1,0 +1,46 @@
+// Korean: the verdict on a mitigation.
+import { josa } from '../josa';
+import type { CostMetric, MetricChange, MitigationKind, MitigationTexts } from '../mitigation';
+import { length, list, number } from './format';
+
+const names: Readonly<Record<CostMetric, string>> = {
+  lost: '유실된 쓰기',
+  keysLost: '유실된 초기 키',
+  atRisk: '유실 위험 쓰기',
+  unserved: '서비스 중단',
+  errors: '오류',
+};
+
+function changeText({ metric, before, after }: MetricChange): string {
+  const amount = (n: number): string => (metric === 'unserved' ? length(n) : `${number(n)}개`);
+  return `${names[metric]} ${amount(before)} → ${amount(after)}`;
+}
+
+/** The costs that a replay does not show. */
+const hiddenCosts: Readonly<Record<MitigationKind, string>> = {
+  minReplicas: '',
+  maxLag: '',
+  appendOnly: '실제 서버에서는 파일 기록에도 시간이 들지만, 이 시간은 시뮬레이션하지 않습니다.',
+  fsyncAlways: '실제 서버에서는 쓰기마다 디스크 동기화를 기다리지만, 이 지연은 시뮬레이션하지 않습니다.',
+  shorterTimeout: '다만 짧은 정지나 네트워크 지연에도 불필요한 페일오버가 일어날 수 있습니다.',
+};
+
+const LAG_EXPLANATION =
+  '마스터는 레플리카의 응답이 끊겼을 때만 쓰기를 거부합니다. 복제가 밀려도 응답하는 레플리카는 정상으로 칩니다.';
+
+export const mitigation: MitigationTexts = {
+  replaying: 'B에서 이 설정으로 같은 조작을 다시 실행합니다.',
+  answer: ({ hasHelped, saved }) =>
+    hasHelped ? `효과가 있었습니다. ${list(saved.map(changeText))}` : '이번 실행에서는 효과가 없었습니다.',
+  details: ({ kind, hasHelped, costs, refusingMaster }) =>
+    [
+      !hasHelped && (kind === 'minReplicas' || kind === 'maxLag') && LAG_EXPLANATION,
+      costs.length > 0
+        ? `대가: ${list(costs.map(changeText))}.`
+        : hasHelped && '이번 실행에서 나빠진 지표는 없습니다.',
+      refusingMaster && `B의 ${josa(refusingMaster, '은/는')} 레플리카가 충분해질 때까지 쓰기를 거부합니다.`,
+      hiddenCosts[kind],
+    ]
+      .filter(Boolean)
+      .join(' '),
+};

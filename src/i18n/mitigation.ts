@@ -1,0 +1,34 @@
+// The shape of a language's texts for the verdict on a mitigation. They load with the comparison.
+
+export type MitigationKind = 'minReplicas' | 'maxLag' | 'appendOnly' | 'fsyncAlways' | 'shorterTimeout';
+
+/** What a run has cost its clients. `unserved` is in µs, and the others are counts. */
+export type CostMetric = 'lost' | 'keysLost' | 'atRisk' | 'unserved' | 'errors';
+
+/** A metric in the user's run (`before`), and in its replay with the mitigation (`after`). */
+export interface MetricChange {
+  readonly metric: CostMetric;
+  readonly before: number;
+  readonly after: number;
+}
+
+export interface MitigationVerdict {
+  readonly kind: MitigationKind;
+  /** Whether the replay lost less data or, for a shorter timeout, had less time without service. */
+  readonly hasHelped: boolean;
+  /** The metrics that got better. Empty unless it has helped. */
+  readonly saved: readonly MetricChange[];
+  /** The metrics that got worse. */
+  readonly costs: readonly MetricChange[];
+  /** The master that still refuses writes in the replay for lack of replicas, or null. */
+  readonly refusingMaster: string | null;
+}
+
+export interface MitigationTexts {
+  /** Shown until the replay has reached its result. */
+  readonly replaying: string;
+  /** The answer, with what the setting saved. */
+  readonly answer: (verdict: MitigationVerdict) => string;
+  /** What the setting cost, in the replay and beyond it, and why it may fail to help. */
+  readonly details: (verdict: MitigationVerdict) => string;
+}

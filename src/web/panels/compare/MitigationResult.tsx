@@ -1,0 +1,32 @@
+// The row below two compared worlds while a mitigation is replayed: first its question, then the verdict.
+import { mitigation as en } from '../../../i18n/en/mitigation';
+import { mitigation as ko } from '../../../i18n/ko/mitigation';
+import type { Mitigation } from '../../../story/offers/mitigation';
+import { mitigationVerdict } from '../../../story/offers/mitigationVerdict';
+import type { RunResult } from '../../../story/offers/mitigationVerdict';
+import { beside, front, useLiveOf, useStateOf, useStore } from '../../store';
+import type { RunStores } from '../../store';
+import { useWords } from '../../ui/words';
+
+/** Returns a run's result, or null before the instant `until` (µs). */
+function useRunResult(stores: RunStores, until: number): RunResult | null {
+  const totals = useLiveOf(stores, (live) => (live.at >= until ? live.totals : null));
+  const ring = useStateOf(stores, (state) => state.ring);
+  return totals && ring.length > 0 ? { totals, ring } : null;
+}
+
+export function MitigationResult({ mitigation }: { readonly mitigation: Mitigation }) {
+  const { compare, language } = useWords();
+  const texts = { en, ko }[language];
+  const isPlaying = useStore((state) => state.playing);
+  const original = useRunResult(front, mitigation.until);
+  const mitigated = useRunResult(beside, mitigation.until);
+  const verdict = original && mitigated && mitigationVerdict(mitigation, original, mitigated);
+  return (
+    // While the runs play on, the figures change too often to be read aloud.
+    <div className="mitigation-result" role="status" aria-busy={isPlaying} data-helped={verdict?.hasHelped}>
+      <strong>{verdict ? texts.answer(verdict) : compare.wouldHelp[mitigation.kind]}</strong>
+      <p>{verdict ? texts.details(verdict) : texts.replaying}</p>
+    </div>
+  );
+}

@@ -1,0 +1,29 @@
+// The store for the mitigation that the user has tried last, and whether its replay is on the page.
+import { create } from 'zustand';
+import type { Mitigation } from '../../story/offers/mitigation';
+import type { Opening } from './session';
+import { useStore } from './stores';
+
+export interface MitigationReplay {
+  readonly mitigation: Mitigation;
+  /** The number of the user's run. */
+  readonly run: number;
+  /** What the run beside it was opened with. */
+  readonly opening: Opening;
+  /** The state to which the user's run returns when the comparison closes. `at` is in µs. */
+  readonly resume: { readonly at: number; readonly isPlaying: boolean; readonly actedAt: number };
+}
+
+export const useLastMitigationReplay = create<MitigationReplay | null>()(() => null);
+
+/** Returns the mitigation that the comparison on the page replays, or null. */
+export function useReplayedMitigation(): Mitigation | null {
+  const replay = useLastMitigationReplay();
+  return useStore(({ opened }) => (replay && opened?.other === replay.opening ? replay.mitigation : null));
+}
+
+/** Returns the mitigation that the user has tried last in the open run, or null. */
+export function useTriedMitigation(): Mitigation | null {
+  const replay = useLastMitigationReplay();
+  return useStore(({ run }) => (replay && run?.number === replay.run ? replay.mitigation : null));
+}
