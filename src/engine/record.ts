@@ -99,10 +99,12 @@ export interface NoteContext extends Inheritance {
   readonly isCutOff?: boolean;
   /** On `+sdown`: whether the sentinel lists the server that is down as a replica. */
   readonly isListedAsReplica?: boolean;
-  /** On `command`: whether the command names no key. */
+  /** On `command` and `answered`: whether the command names no key. */
   readonly isKeyless?: boolean;
-  /** The name of the server that has answered a terminal's command on a key. */
+  /** The name of the server that has answered a terminal's command. */
   readonly answeredBy?: string;
+  /** On `typed`: the name of the server at whose prompt of redis-cli the line was typed. */
+  readonly promptOf?: string;
   /**
    * The name of the server that has answered a terminal, if cuts separate it from a client or from all its
    * peers.

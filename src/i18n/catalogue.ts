@@ -17,6 +17,7 @@ import type { Text } from './text';
 import type { Language } from '../runs/share/languages';
 import type { ChapterTexts } from './chapters';
 import type { ClassTexts } from './class';
+import type { CommandTexts } from './commands';
 import type { CompareTexts } from './compare';
 import type { DetailsTexts } from './details';
 import type { ChartTexts } from './charts';
@@ -131,6 +132,7 @@ export interface Catalogue {
   readonly share: ShareTexts;
   readonly slots: SlotTexts;
   readonly key: KeyTexts;
+  readonly commands: CommandTexts;
   readonly terminal: TerminalTexts;
   readonly time: TimeTexts;
   readonly writes: WritesTexts;

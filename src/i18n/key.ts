@@ -93,36 +93,6 @@ export interface KeyHeadlineText extends HeadlineText {
   readonly aside?: string | undefined;
 }
 
-/**
- * The reply of `node` to the user's last command, for a headline. The type `keyless` is for a command without
- * a key, `anyNode` for the same in a cluster, and `wrote` for the error of a script that has written.
- */
-export interface QuotedReply {
-  readonly type: 'error' | 'wrote' | 'keyless' | 'anyNode' | 'published';
-  readonly node: string;
-  /** The command's name. */
-  readonly command: string;
-  readonly reply: string;
-}
-
-/**
- * The slots of the keys in the user's last command, and where that sent it, for a headline. Keys are text.
- */
-export interface CommandRouting {
-  readonly type: 'placed' | 'tagged' | 'several' | 'together' | 'crossSlot' | 'tryAgain';
-  /** The server that has answered, or else the slot's owner. */
-  readonly node: string;
-  readonly command: string;
-  /** The command's first key. */
-  readonly key: string;
-  /** The part of the first key that is hashed. */
-  readonly tag: string;
-  /** The slot of the first key. */
-  readonly slot: number;
-  /** The command's first key in another slot than `key`, or else `key` itself. */
-  readonly other: string;
-}
-
 interface KeyChapterText {
   readonly title: string;
   readonly line: string;
@@ -163,8 +133,8 @@ export interface KeyTexts {
     readonly needsTerminal: (command: string) => string;
   };
   readonly news: { readonly [K in KeyNewsType]: (news: KeyNewsFields[K]) => KeyHeadlineText };
-  readonly routing: Readonly<Record<CommandRouting['type'], (routing: CommandRouting) => HeadlineText>>;
-  readonly answers: Readonly<Record<QuotedReply['type'], (answer: QuotedReply) => HeadlineText>>;
+  /** The headline of a promotion that has cost the user's last write. */
+  readonly promotedWithoutWrite: (master: string) => string;
   readonly chapters: {
     readonly set: (of: SetChapter) => KeyChapterText;
     readonly moved: (

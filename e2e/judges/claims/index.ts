@@ -19,7 +19,7 @@ import { countdowns } from './labels/countdowns';
 import { marks } from './marks';
 import { offers } from './offers';
 import { opening } from './opening';
-import { routingJudge } from './routing';
+import { commandJudge } from './command';
 import { slotlessJudge } from './slotless';
 import { subjectJudge } from './subject';
 import { terminalJudge } from './terminal';
@@ -31,7 +31,7 @@ export const claimJudges: readonly ClaimJudge[] = [
   slotlessJudge,
   labJudge,
   growthJudge,
-  routingJudge,
+  commandJudge,
   subjectJudge,
   figureEnd,
   labels,

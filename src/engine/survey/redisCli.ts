@@ -13,6 +13,7 @@ import type { CommandLine } from '../operator/options';
 import type { Job } from '../operator/state';
 import type { Note, NoteContext } from '../record';
 import { keySlot } from '../server/keyspace/slot';
+import { isInteractive } from '../terminal/session';
 import type { RunningProgram, Session, TerminalState } from '../terminal/state';
 import { hasOpenSlots } from '../cluster/cluster';
 
@@ -52,15 +53,23 @@ function answererOf(run: RunState, note: Note): number {
 }
 
 /**
- * Returns which server has answered a terminal's command on a key of database 0, and in a cluster the key's
- * slot.
+ * Returns which server has answered a terminal's command, and in a cluster its key's slot. A key outside
+ * database 0 counts as none.
  */
 export function routeOf(run: RunState, note: Extract<Note, { type: 'answered' }>): NoteContext {
   const key = firstKey(note.argv);
   const server = run.processes[answererOf(run, note)];
-  if (key === null || !server || sessionOf(run, note)?.db !== 0) return {};
+  if (!server) return {};
+  if (key === null || sessionOf(run, note)?.db !== 0) return { answeredBy: server.name, isKeyless: true };
   const slots = server.kind === 'node' && { slot: keySlot(key), keys: keysOf(note.argv) };
   return { answeredBy: server.name, ...slots };
+}
+
+/** Returns the name of the server at whose prompt of redis-cli a line was typed. */
+export function promptOf(run: RunState, { process }: Note): string | undefined {
+  const terminal = run.processes.find(({ name }) => name === process)?.state as TerminalState | undefined;
+  const session = terminal?.programs.findLast((one) => one.kind === 'session' && isInteractive(one));
+  return session?.kind === 'session' ? run.processes[listenerAt(run, session.to)]?.name : undefined;
 }
 
 /** T15. Whether the answer is CLUSTERDOWN from a node that only waits before it serves. */

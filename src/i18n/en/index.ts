@@ -17,6 +17,7 @@ import { topics } from './topics';
 import { trouble } from './trouble';
 import { chapters } from './chapters';
 import { classTexts } from './class';
+import { commands } from './commands';
 import { compare } from './compare';
 import { details } from './details';
 import { charts } from './charts';
@@ -72,6 +73,7 @@ export const catalogue: Catalogue = {
   charts,
   traffic,
   key,
+  commands,
   learn,
   network,
   reading,

@@ -137,51 +137,7 @@ export const key: KeyTexts = {
       aside: lossOf(lacked, name),
     }),
   },
-  routing: {
-    placed: ({ key: name, slot, node }) => ({
-      headline: `${name} belongs to slot ${slot}, on ${node}`,
-      line: 'A hash of the key’s name decides its slot.',
-    }),
-    tagged: ({ key: name, slot, node }) => ({
-      headline: 'Only the part in braces is hashed',
-      line: `This hash tag puts ${name} in slot ${slot}, on ${node}.`,
-    }),
-    several: ({ command }) => ({
-      headline: `${command} uses several keys at once`,
-      line: 'They have to be in the same slot.',
-    }),
-    together: ({ tag, slot, node, command }) => ({
-      headline: `Braces keep keys together, so ${command} works`,
-      line: `Each key is hashed as ${tag}. That gives slot ${slot}, on ${node}.`,
-    }),
-    crossSlot: ({ key: name, other, node, command }) => ({
-      headline: `CROSSSLOT: ${name} and ${other} are in different slots`,
-      line: `${node} refused ${command}. Keys with the same hash tag share a slot, as {u}:a and {u}:b do.`,
-    }),
-    tryAgain: ({ slot, node, command }) => ({
-      headline: `TRYAGAIN: slot ${slot} is half moved`,
-      line: `${command} needs all its keys on one server, and ${node} did not have them all.`,
-    }),
-  },
-  answers: {
-    error: ({ node, command, reply }) => ({
-      headline: `${node} answered ${command} with an error`,
-      line: reply,
-    }),
-    wrote: ({ reply }) => ({ headline: 'The script failed, but its write stays', line: reply }),
-    keyless: ({ node, command, reply }) => ({
-      headline: `${node} answered ${command}`,
-      line: `Answer: ${reply}`,
-    }),
-    published: ({ node, reply }) => ({
-      headline: `${node} has published the message`,
-      line: `It passes it on to other nodes, but its answer counts only its own subscribers: ${reply}`,
-    }),
-    anyNode: ({ node, command, reply }) => ({
-      headline: `${node} answered ${command}`,
-      line: `No other node was asked. Answer: ${reply}`,
-    }),
-  },
+  promotedWithoutWrite: (master) => `${master} is the new master, without your last write`,
   chapters: {
     set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `You set ${name} to ${value}`,

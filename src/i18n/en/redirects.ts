@@ -15,11 +15,6 @@ export function redirected({ by, to, how, client, key }: SituationOf<'redirected
       line: `Its slot is moving to ${to}. ${asks} there for this request only.`,
     };
   }
-  if (client === 'follows')
-    return {
-      headline: `redis-cli follows a redirect from ${by} to ${to}`,
-      line: `${to} owns the key's slot. With -c, redis-cli asks there by itself.`,
-    };
   return {
     headline: `Wrong server: ${sends}`,
     line:

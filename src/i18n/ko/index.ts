@@ -18,6 +18,7 @@ import { topics } from './topics';
 import { trouble } from './trouble';
 import { chapters } from './chapters';
 import { classTexts } from './class';
+import { commands } from './commands';
 import { compare } from './compare';
 import { details } from './details';
 import { charts } from './charts';
@@ -69,6 +70,7 @@ export const catalogue: Catalogue = {
   charts,
   traffic,
   key,
+  commands,
   learn,
   network,
   reading,

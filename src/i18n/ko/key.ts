@@ -138,51 +138,7 @@ export const key: KeyTexts = {
       aside: lossOf(lacked, name),
     }),
   },
-  routing: {
-    placed: ({ key: name, slot, node }) => ({
-      headline: `${name} 키는 ${node}의 슬롯 ${slot}에 속합니다`,
-      line: '키 이름의 해시 값으로 슬롯이 정해집니다.',
-    }),
-    tagged: ({ key: name, slot, node }) => ({
-      headline: '중괄호 안의 글자만 해시합니다',
-      line: `이 해시 태그에 따라 ${name} 키는 ${node}의 슬롯 ${slot}에 속합니다.`,
-    }),
-    several: ({ command }) => ({
-      headline: `${command} 명령 하나로 여러 키를 다룹니다`,
-      line: '키가 모두 같은 슬롯에 속해야 합니다.',
-    }),
-    together: ({ tag, slot, node, command }) => ({
-      headline: `중괄호로 키를 모아 ${command} 명령이 성공했습니다`,
-      line: `모두 ${tag} 부분만 해시하므로 ${node}의 슬롯 ${slot}에 속합니다.`,
-    }),
-    crossSlot: ({ key: name, other, node, command }) => ({
-      headline: `${name} 키와 ${other} 키는 슬롯이 다릅니다(CROSSSLOT)`,
-      line: `${josa(node, '이/가')} ${command} 명령을 거부했습니다. {u}:a, {u}:b처럼 해시 태그가 같으면 슬롯도 같습니다.`,
-    }),
-    tryAgain: ({ slot, node, command }) => ({
-      headline: `슬롯 ${josa(slot, '이/가')} 아직 이동 중입니다(TRYAGAIN)`,
-      line: `${command} 명령의 키는 한 서버에 모두 있어야 하는데, ${node}에 없는 키가 있었습니다.`,
-    }),
-  },
-  answers: {
-    error: ({ node, command, reply }) => ({
-      headline: `${josa(node, '이/가')} ${command} 명령에 오류로 응답했습니다`,
-      line: reply,
-    }),
-    wrote: ({ reply }) => ({ headline: '스크립트는 실패했지만 쓴 내용은 남습니다', line: reply }),
-    keyless: ({ node, command, reply }) => ({
-      headline: `${josa(node, '이/가')} ${command} 명령에 응답했습니다`,
-      line: `응답: ${reply}`,
-    }),
-    published: ({ node, reply }) => ({
-      headline: `${josa(node, '이/가')} 메시지를 발행했습니다`,
-      line: `다른 노드에도 전달하지만 응답에는 자신의 구독자만 셉니다. 응답: ${reply}`,
-    }),
-    anyNode: ({ node, command, reply }) => ({
-      headline: `${josa(node, '이/가')} ${command} 명령에 응답했습니다`,
-      line: `이 노드에만 보낸 명령입니다. 응답: ${reply}`,
-    }),
-  },
+  promotedWithoutWrite: (master) => `${josa(master, '이/가')} 새 마스터가 됐지만 마지막 쓰기가 빠졌습니다`,
   chapters: {
     set: ({ key: name, value, node, slot, sentTo, notSentTo, otherClient, late }) => ({
       title: `${name} 키에 ${value} 값을 저장했습니다`,

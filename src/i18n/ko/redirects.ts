@@ -11,11 +11,6 @@ export function redirected({ by, to, how, client, key }: SituationOf<'redirected
         : `이 키는 ${to}에 요청해야 합니다`,
       line: `슬롯이 이동하는 중이라 ${tells} ${client === 'stops' ? '클러스터 ' : ''}클라이언트는 이번 요청만 ${to}에 보냅니다.`,
     };
-  if (client === 'follows')
-    return {
-      headline: `redis-cli가 ${by} 대신 ${to}에 다시 요청합니다`,
-      line: `${tells} -c 옵션을 주면 리다이렉트를 자동으로 따라갑니다.`,
-    };
   return {
     headline: `이 키는 ${josa(by, '이/가')} 아니라 ${to} 담당입니다`,
     line: `${tells} ${client === 'learns' ? `클라이언트는 이를 기억해 다음부터 ${to}에 바로 요청합니다.` : `클러스터 클라이언트는 ${to}에 다시 요청합니다.`}`,

@@ -5,7 +5,7 @@ import { presets } from '../../runs/share/presets';
 import { CALM_PACE } from '../../worker/director/directorState';
 import { isSentinel, isServer } from '../state/servers';
 import { firstBriefNoteNumber, firstRecentNoteNumber } from '../state/facts';
-import { headlineOf } from './headline';
+import { chooseSentence } from './sentence';
 import { startPreset, kill, say } from '../testdata/playPreset';
 import type { PresetSnapshot } from '../testdata/playPreset';
 
@@ -31,7 +31,8 @@ function headlineAt({ nodes, run, ...played }: PresetSnapshot, at: number): stri
     justFrom: firstBriefNoteNumber(played.notes, at),
     recentFrom: firstRecentNoteNumber(played.notes, at),
   };
-  return headlineOf(known, catalogue).headline.replace(/\d+ s\b/, ''); // a lag that grows makes no other sentence
+  const { headline } = chooseSentence(known, catalogue, { keyView: null, stepHeadline: null });
+  return headline.replace(/\d+ s\b/, ''); // a lag that grows makes no other sentence
 }
 
 test.each(presets)('$name keeps its first sentence, unless a fault comes', ({ name, from, timeline }) => {

@@ -14,7 +14,6 @@ import { headlineOf } from './headline';
 
 const korean = await loadCatalogue('ko');
 
-const type = (line: string): Action => ({ type: 'type', id: 't1', line });
 const cut = (from: readonly string[], ...to: readonly string[]): Action => ({
   type: 'cut',
   from,
@@ -107,14 +106,6 @@ const pages: Readonly<Record<string, SnapshotScript>> = {
   'Slots move': {
     acts: [[1, operate('reshard n1 --cluster-from n1 --cluster-to n2 --cluster-slots 50 --cluster-yes')]],
     until: 2,
-  },
-  'A command goes to the wrong server': {
-    acts: [
-      [1, say('n1', 'GET foo')],
-      [2, type('redis-cli -c -p 7000')],
-      [3, type('GET foo')],
-    ],
-    until: 4,
   },
   'A server is added': {
     acts: [

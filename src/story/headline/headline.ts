@@ -1,6 +1,6 @@
 // Puts the current situation of a run into words, for any deployment. A situation is plain data that says
 // what matters most now. Its text is a short `headline` and a `line` of detail below it.
-// Boundary: sentence.ts may replace the result with a reply to a command, or a text about the followed key.
+// Boundary: sentence.ts may replace the result with the outcome of an action, or a text about the followed key.
 import type { Catalogue, Cost, SlotlessSituation, HeadlineText, Situation } from '../../i18n';
 import type { LabSituation } from '../../i18n/lab';
 import { isIdleHeal } from '../chapters/gather';

@@ -4,15 +4,24 @@
 // A "copy" is the key on one server. A "fate" is a later event for the user's write, such as a promotion or a
 // loss.
 import { isAction, isProcessOrLinkLoss } from '../../engine/actions/notes';
-import type { Catalogue, HeadlineText } from '../../i18n';
+import type { Catalogue } from '../../i18n';
 import type { Copy, KeyNews, KeyHeadlineText, ValueHolders } from '../../i18n/key';
 import type { CopyView, KeyView } from '../../worker/key/keyView';
-import { findCommandEnd, isCommandOnKey, isSetCommand, latestCommandOnKey } from '../key/commands';
+import {
+  findCommandEnd,
+  isCommandOnKey,
+  isSetCommand,
+  latestActionOrPromotion,
+  latestCommandOnKey,
+} from '../key/commands';
 import { isAllServed } from '../state/run';
 import type { Note } from '../state/run';
 import { isPromotion } from '../state/facts';
 import type { RunFacts } from '../state/facts';
 import { headlineTraitsOf } from './headline';
+import { keySubjects } from './subjects/key';
+import { lookUpSubject } from './subjects/shared';
+import type { SentenceWithSubject } from './subjects/shared';
 import { withTerminalCommands } from '../key/terminalCommands';
 import { keyText } from '../key/text';
 import type { ValueFormatter } from '../key/text';
@@ -154,6 +163,10 @@ export function keyNewsOf(view: KeyView, notes: readonly Note[], format: ValueFo
   };
 }
 
+/** Returns the instant (µs) at which the key last expired or was evicted, or -1. */
+export const keyRemovedAt = ({ fates }: KeyView): number =>
+  fates.findLast(({ type }) => type === 'expired' || type === 'evicted')?.at ?? -1;
+
 /** The news of the followed key, and where to show it. */
 export interface KeyHeadline {
   readonly news: KeyNews;
@@ -197,10 +210,12 @@ export function keyHeadlineOf(view: KeyView, facts: RunFacts, format: ValueForma
   const phase = news && headlineTraitsOf(facts).phase;
   if (!news || !phase) return null;
   const asHeadline = { news, replacesOnlyLine: false };
-  const command = latestCommandOnKey(notes, view.key);
   const isServed = isAllServed(facts);
-  // The user's last action was a command on the key: show its result once it has ended.
-  if (command && isServed) return findCommandEnd(command, notes) ? asHeadline : null;
+  const command = latestCommandOnKey(notes, view.key);
+  if (command && !findCommandEnd(command, notes)) return null;
+  const isRemoved = news.type === 'expired' || news.type === 'evicted';
+  if (isRemoved && isServed && keyRemovedAt(view) >= (latestActionOrPromotion(notes)?.at ?? 0))
+    return asHeadline;
   // The master lacks writes of real programs.
   if ('lacked' in news && view.missingWrites) {
     if (phase === 'calm' && isServed) return asHeadline;
@@ -223,18 +238,19 @@ export const keyNewsText = (news: KeyNews, { key }: Catalogue): KeyHeadlineText 
   (key.news[news.type] as (of: KeyNews) => KeyHeadlineText)(news);
 
 /**
- * Returns the usual headline and line with the key's news in place of the line, or of both. News of a missing
- * write is also set as `essential`, the text for places that have room for only one.
+ * Returns the sentence for news of the followed key, with its subject. News of a missing write is also set as
+ * `essential`, the text for places that have room for only one. `isScripted` says that a lesson wrote the key.
  */
-export function withKeyNews(
-  usual: HeadlineText,
-  keyHeadline: KeyHeadline | null,
+export function keyNewsSentence(
+  news: KeyNews,
+  key: string,
+  facts: RunFacts,
   words: Catalogue,
-): HeadlineText {
-  if (!keyHeadline) return usual;
-  const { news, replacesOnlyLine } = keyHeadline;
-  const wording = keyNewsText(news, words);
-  const shown = replacesOnlyLine ? { headline: usual.headline, line: wording.aside ?? usual.line } : wording;
+  isScripted = false,
+): SentenceWithSubject & KeyHeadlineText {
+  // The text for `set` begins "You set", and that for `holds` only gives the value.
+  const text = keyNewsText(isScripted && news.type === 'set' ? { ...news, type: 'holds' } : news, words);
   const isMissing = 'lacked' in news || ['lost', 'missed', 'undone'].includes(news.type);
-  return isMissing ? { ...shown, essential: wording.aside } : shown;
+  const subject = { ...lookUpSubject(keySubjects, news, facts), key };
+  return { ...text, ...(isMissing && { essential: text.aside }), subject };
 }

@@ -1,33 +1,32 @@
 // Chooses the sentence above the scene, on the page and in a figure. A sentence is a short `headline` with a
 // `line` of detail below it. Its subject lists the nodes that the picture emphasises. Pure.
+import { isAction } from '../../engine/actions/notes';
 import type { Catalogue } from '../../i18n';
+import type { KeyNews } from '../../i18n/key';
+import { sentences } from '../../i18n/sentences';
 import type { KeyView } from '../../worker/key/keyView';
-import { findReplyHeadline, replyHeadlineText } from './replyHeadline';
-import { lostKeysHeadline } from './lostKeys';
-import { keyHeadlineOf, withKeyNews } from './keyNews';
-import { findRoutingHeadline } from './keyRouting';
-import { keySubjects, routingSubject } from './subjects/key';
-import { valueFormatterFor } from '../key/text';
-import { WHOLE_WORLD_SUBJECT } from './subjects/subject';
-import { findUserRedirect } from './cluster/operations';
-import type { RunFacts } from '../state/facts';
+import { withTerminalCommands } from '../key/terminalCommands';
+import { keyText, valueFormatterFor } from '../key/text';
 import { describeOutcome, findCurrentOutcome } from '../outcome/outcome';
 import type { Outcome } from '../outcome/outcome';
+import type { FollowedKeyOptions } from '../outcome/shapes';
+import { isPromotion } from '../state/facts';
+import type { RunFacts } from '../state/facts';
 import { isAllServed } from '../state/run';
-import { hasUrgentHeadline, headlineTraitsOf, headlineOf } from './headline';
-import type { Tone } from './situations/tone';
+import { hasUrgentHeadline, headlineOf, headlineTraitsOf } from './headline';
+import { keyHeadlineOf, keyNewsSentence } from './keyNews';
 import { withDataLossAsHeadline } from './lossFirst';
+import { lostKeysHeadline } from './lostKeys';
+import { dataLossSinceLastFault } from './situations/nodes';
+import type { Tone } from './situations/tone';
 import { subjectOfAuthorText } from './subjects/authored';
-import { nodesSubject, requestSubject, lookUpSubject } from './subjects/shared';
+import { nodesSubject } from './subjects/shared';
 import type { SentenceWithSubject } from './subjects/shared';
+import { WHOLE_WORLD_SUBJECT } from './subjects/subject';
 
-interface SentenceOptions {
-  /** The state of the followed key, or null if no key is followed. */
-  readonly keyView: KeyView | null;
+interface SentenceOptions extends FollowedKeyOptions {
   /** The headline of a lesson's step, which is shown while nothing else is worth reporting. */
   readonly stepHeadline: string | null;
-  /** Whether a lesson wrote the key, and the reader has done nothing yet. */
-  readonly isScripted?: boolean;
   /**
    * Whether the world is shown beside another one. There may then be no room for the line, or for the
    * picture's labels.
@@ -42,20 +41,16 @@ export interface ChosenSentence extends SentenceWithSubject {
 }
 
 /**
- * Returns the sentence to show above the scene, with its subject. The first that applies wins: the result of
- * the user's last command, the user's lost keys, the state of the followed key, the run's situation.
+ * Returns the sentence to show above the scene, with its subject. It answers the user's latest action, until
+ * a failure, a promotion, a recovery or a loss is newer. Otherwise it names the user's lost keys, or else the
+ * run's situation with what that means for the followed key.
  */
 export function chooseSentence(facts: RunFacts, words: Catalogue, options: SentenceOptions): ChosenSentence {
   const { keyView, stepHeadline, isScripted, isCompared } = options;
-  const isLessonStep = stepHeadline !== null;
-  // A command must not displace the headline of a lesson's step, unless that step follows a key.
-  const showsCommandResult = !isLessonStep || keyView !== null;
-  const commandResult = showsCommandResult && commandResultSentence(keyView, facts, words);
-  if (commandResult) return commandResult;
-  const outcome = showsCommandResult ? findCurrentOutcome(facts, keyView) : null;
-  if (outcome) return outcomeSentence(outcome, facts, words);
+  const outcome = findCurrentOutcome(facts, keyView);
+  if (outcome && hasRoomFor(outcome, facts, options)) return outcomeSentence(outcome, facts, words, options);
 
-  const listsLostKeys = !isLessonStep && !isScripted && !isCompared;
+  const listsLostKeys = stepHeadline === null && !isScripted && !isCompared;
   const lostKeys = listsLostKeys && keyView && lostKeysHeadline(keyView, facts, words);
   if (lostKeys) return lostKeys;
 
@@ -63,29 +58,41 @@ export function chooseSentence(facts: RunFacts, words: Catalogue, options: Sente
   return keyView ? withFollowedKey(usual, keyView, facts, words, options) : usual;
 }
 
-/** Returns the sentence for an outcome. During an outage or a failover, its line names that. */
-function outcomeSentence(outcome: Outcome, facts: RunFacts, words: Catalogue): ChosenSentence {
-  const answer = { ...describeOutcome(outcome, facts, words), outcome };
-  if (isAllServed(facts) && !hasUrgentHeadline(facts)) return answer;
-  const trouble = headlineOf(facts, words);
-  return {
-    ...answer,
-    line: `${trouble.headline}.`,
-    subject: { ...answer.subject, ...nodesSubject(answer.subject.nodes, trouble.subject.nodes) },
-  };
+const isInTrouble = (facts: RunFacts): boolean => !isAllServed(facts) || hasUrgentHeadline(facts);
+
+/**
+ * Whether an outcome may have the headline. A compared world may show no line, so it keeps its headline for
+ * an outage or a loss. A lesson's step yields only to a command that was redirected or, if the step follows a
+ * key, to one that names that key or comes from the reader.
+ */
+function hasRoomFor(outcome: Outcome, facts: RunFacts, options: SentenceOptions): boolean {
+  const { keyView, stepHeadline, isScripted, isCompared } = options;
+  if (stepHeadline === null && !isCompared) return true;
+  if (isInTrouble(facts) || (isCompared && dataLossSinceLastFault(facts))) return false;
+  if (stepHeadline === null) return true;
+  if (outcome.kind !== 'command') return false;
+  if (outcome.redirect) return true;
+  const concernsReader = keyView !== null && (!isScripted || outcome.keys.includes(keyText(keyView.key)));
+  return concernsReader && outcome.reason !== 'waiting';
 }
 
-/** Returns the sentence on how the user's last command was routed, or else on its reply. Null if neither fits. */
-function commandResultSentence(
-  keyView: KeyView | null,
+/** Returns the sentence for an outcome. During an outage or a failover, its line begins by naming that. */
+function outcomeSentence(
+  outcome: Outcome,
   facts: RunFacts,
   words: Catalogue,
-): SentenceWithSubject | null {
-  const routing = findRoutingHeadline(facts, keyView?.key ?? null);
-  if (routing)
-    return { ...words.key.routing[routing.type](routing), subject: routingSubject(routing, facts) };
-  const reply = findReplyHeadline(keyView, facts);
-  return reply && { ...replyHeadlineText(reply, words), subject: requestSubject(reply.node) };
+  options: SentenceOptions,
+): ChosenSentence {
+  const answer = { ...describeOutcome(outcome, facts, words, options), outcome };
+  if (!isInTrouble(facts)) return answer;
+  const trouble = headlineOf(facts, words);
+  if (trouble.headline === answer.headline) return answer;
+  return {
+    ...answer,
+    line: sentences(`${trouble.headline}.`, answer.line),
+    essential: `${answer.headline}. ${trouble.headline}.`,
+    subject: { ...answer.subject, ...nodesSubject(answer.subject.nodes, trouble.subject.nodes) },
+  };
 }
 
 /** Returns the sentence on the run's situation, or the lesson's headline if there is nothing to report. */
@@ -106,39 +113,47 @@ function situationSentence(
   return isCompared ? withDataLossAsHeadline(facts, describe, words) : describe(facts);
 }
 
-/**
- * Whether the user's command was just redirected because its key has migrated ahead of its slot. Only such a
- * redirect, an ASK, names its key.
- */
-function wasRedirectedToMigratedKey(facts: RunFacts): boolean {
-  const redirect = findUserRedirect(facts);
-  return redirect?.type === 'redirected' && redirect.key !== undefined;
+/** Whether the news only gives the key's value, which would read as the reply to an older command. */
+const isMereValue = (news: KeyNews): boolean =>
+  ['set', 'holds', 'absent'].includes(news.type) && !('lacked' in news);
+
+/** Whether the latest event is the promotion of a master that lacks what the user's last command wrote. */
+function isPromotedWithoutWrite(news: KeyNews, { write }: KeyView, { notes }: RunFacts): boolean {
+  if (news.type !== 'lost' && news.type !== 'missed') return false;
+  const latest = notes.findLast((note) => isPromotion(note) || isAction(note));
+  const command = withTerminalCommands(notes).findLast(
+    ({ type, context }) => type === 'command' && !context?.isKeyless,
+  );
+  const isNewMaster = latest !== undefined && isPromotion(latest) && latest.process === news.master;
+  return isNewMaster && command !== undefined && write?.causes.includes(command.n) === true;
 }
 
 /**
- * Returns `usual` with its line, or all of it, replaced by the followed key's "news": its value, or what
- * became of the user's write. Returns `usual` unchanged if that says more.
+ * Returns `usual` with its line, or all of it, replaced by the followed key's "news": what became of the
+ * user's write or, in a lesson, its value. Returns `usual` unchanged if that says more.
  */
 function withFollowedKey(
   usual: SentenceWithSubject,
   keyView: KeyView,
   facts: RunFacts,
   words: Catalogue,
-  { isScripted }: SentenceOptions,
+  { stepHeadline, isScripted, isCompared }: SentenceOptions,
 ): SentenceWithSubject {
   const keyHeadline = keyHeadlineOf(keyView, facts, valueFormatterFor(words));
-  if (!keyHeadline || wasRedirectedToMigratedKey(facts)) return usual;
-  // The text for `set` begins "You set", which is false if a lesson wrote the key. `holds` only gives the value.
-  const news =
-    isScripted && keyHeadline.news.type === 'set'
-      ? { ...keyHeadline.news, type: 'holds' as const }
-      : keyHeadline.news;
-  const keySubject = lookUpSubject(keySubjects, news, facts);
-  const subject = keyHeadline.replacesOnlyLine
-    ? { ...usual.subject, ...nodesSubject(usual.subject.nodes, keySubject.nodes) }
-    : keySubject;
+  const isLesson = stepHeadline !== null || isScripted;
+  if (!keyHeadline || (isMereValue(keyHeadline.news) && !isLesson)) return usual;
+  const { news, replacesOnlyLine } = keyHeadline;
+  const sentence = keyNewsSentence(news, keyView.key, facts, words, isScripted);
+  if (!replacesOnlyLine) return sentence;
+  const namesLostWrite = !isLesson && !isCompared && isPromotedWithoutWrite(news, keyView, facts);
   return {
-    ...withKeyNews(usual, { ...keyHeadline, news }, words),
-    subject: { ...subject, key: keyView.key },
+    headline: namesLostWrite ? words.key.promotedWithoutWrite(news.master) : usual.headline,
+    line: sentence.aside ?? usual.line,
+    ...(sentence.essential !== undefined && { essential: sentence.essential }),
+    subject: {
+      ...usual.subject,
+      ...nodesSubject(usual.subject.nodes, sentence.subject.nodes),
+      key: keyView.key,
+    },
   };
 }

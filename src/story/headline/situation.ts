@@ -15,7 +15,6 @@ import {
 } from './cluster/calm';
 import { findClusterFailover, findMissingCluster } from './cluster/failover';
 import {
-  findUserRedirect,
   findManualFailover,
   findAtomicMigration,
   findOpenSlots,
@@ -41,7 +40,6 @@ const mostUrgentClusterSituation = (facts: RunFacts): Situation =>
   findManualFailover(facts) ??
   findClusterFailover(facts) ??
   findClusterOutage(facts) ??
-  findUserRedirect(facts) ??
   preferLoadSituation(preferWritesAtRisk(describeServingCluster(facts), facts), facts);
 
 /**

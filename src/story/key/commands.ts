@@ -9,7 +9,10 @@ export type CommandNote = Extract<Note, { readonly type: 'command' }>;
 
 /** Whether the note is a command whose first key is `key`. Commands of redis-cli --cluster do not count. */
 export const isCommandOnKey = (note: Note, key: string): note is CommandNote =>
-  note.type === 'command' && note.process !== 'op' && guessFirstKey(note.argv) === key;
+  note.type === 'command' &&
+  note.process !== 'op' &&
+  !note.context?.isKeyless &&
+  guessFirstKey(note.argv) === key;
 
 export const isSetCommand = ({ argv: [name = ''] }: CommandNote): boolean => name.toUpperCase() === 'SET';
 

@@ -1,34 +1,157 @@
 // Finds what came of a command that the user sent from the command field, a terminal or a menu. Pure.
-import type { Catalogue } from '../../i18n';
-import { replyText } from '../../i18n/wire';
-import type { Headline } from '../headline/headline';
-import { requestSubject } from '../headline/subjects/shared';
-import { findCommandEnd } from '../key/commands';
-import { commandName } from '../key/text';
+// Boundary: commandSentence.ts puts it into words.
+import { isClientName } from '../../engine/names';
+import { keySlot } from '../../engine/server/keyspace/slot';
+import type { CommandReport, CommandTexts, PlacementReason } from '../../i18n/commands';
+import type { SituationOf } from '../../i18n/situation';
+import { printable, replyText } from '../../i18n/wire';
+import type { KeyView } from '../../worker/key/keyView';
+import { describeRedirect } from '../headline/cluster/operations';
+import { keyNewsOf, masterCopyOf } from '../headline/keyNews';
+import { commandToReadKey } from '../key/fieldInput';
+import { commandName, keyText, truncateWithEllipsis, valueText } from '../key/text';
 import type { RunFacts } from '../state/facts';
+import type { Note } from '../state/run';
+import { placementOf, reasonOfPlacement } from './commandPlacement';
+import { reasonOfReply } from './commandReason';
 import type { OutcomeFinder } from './shapes';
+import { userCommandOf } from './userCommand';
+import type { Reply, UserCommand } from './userCommand';
 
-export interface CommandOutcome {
+export interface CommandOutcome extends CommandReport {
   readonly kind: 'command';
   readonly status: 'waiting' | 'unanswered' | 'refused' | 'answered';
-  readonly node: string;
-  readonly command: string;
-  readonly reply: string;
+  /**
+   * Which sentence says it. With `redirected` it is the redirect's, and with `followedKey` the state of that
+   * key, which shows what the command wrote or read.
+   */
+  readonly reason: keyof CommandTexts['reasons'] | PlacementReason | 'redirected' | 'followedKey';
+  /** In a cluster, the slots of the command's keys. */
+  readonly slots: readonly number[];
+  /** Whether the client tries again after a refusal. */
+  readonly isRetrying: boolean;
+  /** The command's last redirect, while its target still has the slot. */
+  readonly redirect: SituationOf<'redirected'> | null;
 }
 
-export const findCommandOutcome: OutcomeFinder<CommandOutcome> = ({ note }, { notes }) => {
-  const end = note.type === 'command' && findCommandEnd(note, notes);
-  if (!end || end.type !== 'reply' || end.reply.type !== 'error') return null;
-  const command = commandName(note.argv);
-  return { kind: 'command', status: 'refused', node: end.from, command, reply: replyText(end.reply) };
-};
+const MAX_REPLY_CHARS = 90;
+const MAX_HEADLINE_REPLY_CHARS = 28;
 
-export const describeCommandOutcome = (
-  outcome: CommandOutcome,
-  _: RunFacts,
-  { key }: Catalogue,
-): Headline => ({
-  ...key.answers.error({ ...outcome, type: 'error' }),
-  subject: requestSubject(outcome.node),
-  tone: 'failed',
-});
+/** Matches the commands whose first argument is a subcommand. */
+const CONTAINER_COMMAND = /^(?:ACL|CLIENT|CLUSTER|CONFIG|DEBUG|FUNCTION|PUBSUB|SCRIPT|SENTINEL|SLOWLOG)$/;
+
+/** The notes with which a command begins to change roles or slots. The situations follow such a change. */
+const TOPOLOGY_NOTE_TYPES: ReadonlySet<Note['type']> = new Set([
+  'manualFailoverStarted',
+  'failoverStarted',
+  'becameReplica',
+  'replicates',
+  'meetStarted',
+  'nodeReset',
+  'slotsAssigned',
+  'slotsReleased',
+  'slotOpened',
+  'slotClosed',
+  'slotMigrationStarted',
+] as const);
+
+/**
+ * Whether the situation answers a command better than its reply does. That holds for a command that changes
+ * roles or slots, and for one that only names its client, which the picture shows.
+ */
+function isAnsweredBySituation({ note, name, argv, reply }: UserCommand, facts: RunFacts): boolean {
+  if (reply?.type === 'error') return false;
+  if (name === 'CLIENT') return /^setname$/i.test(argv[1] ?? '');
+  if (!/^(?:CLUSTER|REPLICAOF|SLAVEOF|FAILOVER|MIGRATE)$/.test(name)) return false;
+  if (!reply) return note.n >= facts.justFrom;
+  if (reply.type !== 'simple') return false;
+  return name !== 'CLUSTER' || facts.notes.some(({ n, type }) => n > note.n && TOPOLOGY_NOTE_TYPES.has(type));
+}
+
+/** Whether the state of the followed key shows what the command wrote or read, or what has become of that. */
+function isShownByKey(
+  { note, argv, keys, node, reply }: UserCommand,
+  view: KeyView,
+  facts: RunFacts,
+): boolean {
+  const news =
+    keys.length === 1 && keys[0] === view.key && keyNewsOf(view, facts.notes, (value) => valueText(value));
+  if (!news) return false;
+  if (view.write?.causes.includes(note.n)) return view.write.value !== null;
+  if (news.type === 'stale') return true;
+  const value = masterCopyOf(view)?.value ?? null;
+  const wholeRead = commandToReadKey(view.key, value?.type);
+  if (node !== view.master || argv.join(' ').toUpperCase() !== wholeRead.join(' ').toUpperCase())
+    return false;
+  if (reply?.type !== 'bulk') return value !== null;
+  if (reply.value === null || value === null) return reply.value === value || news.type === 'expired';
+  // A workload may have written the key since the read.
+  return reply.value.startsWith(value.elements[0]?.[0] ?? '');
+}
+
+function chooseReason(
+  command: UserCommand,
+  { placement, redirect }: Pick<CommandOutcome, 'placement' | 'redirect'>,
+  facts: RunFacts,
+  view: KeyView | null,
+): CommandOutcome['reason'] {
+  const { note, reply } = command;
+  const error = reply?.type === 'error' ? reply.text : null;
+  const general = reasonOfReply(command, facts);
+  if (error !== null && view?.write?.hasFailed && view.write.causes.includes(note.n)) return 'wrote';
+  // An ASK shows a slot that is half moved, which is worth more than the reply.
+  if (redirect && (error === null ? redirect.how === 'ASK' : /^(?:MOVED|ASK) /.test(error)))
+    return 'redirected';
+  const isPlain = ['returned', 'stored', 'deleted'].includes(general);
+  if (isPlain && view && isShownByKey(command, view, facts)) return 'followedKey';
+  const mayBePlaced = isPlain || error !== null || general === 'waiting';
+  return (mayBePlaced && placement && reasonOfPlacement(command, placement, facts, view !== null)) || general;
+}
+
+function countsOf(argv: readonly string[], reply: Reply | null): Pick<CommandReport, 'count' | 'otherCount'> {
+  if (reply?.type !== 'array')
+    return { count: reply?.type === 'integer' ? reply.value : 0, otherCount: Number(argv[1]) || 0 };
+  const items = reply.long ? [] : (reply.items ?? []);
+  return { count: items.length, otherCount: items.filter(({ type }) => type === 'error').length };
+}
+
+function reportOf(command: UserCommand, facts: RunFacts): CommandReport {
+  const { name, argv, keys, reply, node } = command;
+  const text = reply === null ? '' : reply.type === 'error' ? printable(reply.text) : replyText(reply);
+  const hasSubcommand = CONTAINER_COMMAND.test(name) && argv.length > 1;
+  return {
+    node: node ?? '',
+    command: hasSubcommand ? `${name} ${commandName(argv.slice(1))}` : commandName(argv),
+    keys: keys.map(keyText),
+    reply: truncateWithEllipsis(text, MAX_REPLY_CHARS),
+    shortReply: truncateWithEllipsis(text.replace(/^\(integer\) /, ''), MAX_HEADLINE_REPLY_CHARS),
+    ...countsOf(argv, reply),
+    placement: placementOf(command, facts),
+  };
+}
+
+/** The explanations that a scenario's scripted commands are there to show. */
+const ROUTING_REASON = /^(?:redirected|placed|tagged|several|together|crossSlot|tryAgain)$/;
+
+/** Finds what has come of a command so far. Null if the situation answers it. */
+export const findCommandOutcome: OutcomeFinder<CommandOutcome> = ({ note, isScripted }, facts, keyView) => {
+  const command = userCommandOf(note, facts);
+  if (!command || isAnsweredBySituation(command, facts)) return null;
+  const { reply, node, hasEnded, name } = command;
+  // A cluster client answers MULTI by itself. Any other reply needs its server in the picture.
+  if (reply && node === null && (name !== 'MULTI' || reply.type === 'error')) return null;
+  const report = reportOf(command, facts);
+  const redirect = command.redirect && describeRedirect(facts, command.redirect, isClientName(note.process));
+  const isRefused = reply?.type === 'error';
+  const outcome: CommandOutcome = {
+    kind: 'command',
+    ...report,
+    status: isRefused ? 'refused' : reply ? 'answered' : hasEnded ? 'unanswered' : 'waiting',
+    reason: chooseReason(command, { ...report, redirect }, facts, keyView),
+    slots: report.placement ? command.keys.map(keySlot) : [],
+    isRetrying: isRefused && !hasEnded,
+    redirect,
+  };
+  if (!isScripted || ROUTING_REASON.test(outcome.reason)) return outcome;
+  return redirect && note.n >= facts.recentFrom ? { ...outcome, reason: 'redirected' } : null;
+};

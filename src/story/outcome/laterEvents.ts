@@ -1,5 +1,7 @@
 // Tells whether a failure, a promotion, a recovery or a loss has happened since a note. Such an event takes
 // the headline from an action's outcome. Pure.
+import type { KeyView } from '../../worker/key/keyView';
+import { keyRemovedAt } from '../headline/keyNews';
 import type { RunFacts } from '../state/facts';
 import type { Note, ServerView } from '../state/run';
 
@@ -46,12 +48,17 @@ const eventTimesOf = ({ history = [], strains = [], keyLosses = [] }: ServerView
   ...keyLosses.map(({ at }) => at),
 ];
 
-/** Whether a failure, a promotion, a recovery or a loss is newer than the note. */
-export function hasEventAfter({ n, at }: Pick<Note, 'n' | 'at'>, facts: RunFacts): boolean {
+/** Whether a failure, a promotion, a recovery or a loss is newer than the note. The expiry or eviction of the followed key counts as a loss. */
+export function hasEventAfter(
+  { n, at }: Pick<Note, 'n' | 'at'>,
+  facts: RunFacts,
+  keyView: KeyView | null = null,
+): boolean {
   const { notes, nodes, lastOutageFrom = -1 } = facts;
   return (
     (notes.findLast(({ type }) => EVENT_NOTE_TYPES.has(type))?.n ?? -1) > n ||
     lastOutageFrom > at ||
+    (keyView !== null && keyRemovedAt(keyView) > at) ||
     nodes.some((node) => eventTimesOf(node).some((time) => time > at))
   );
 }

@@ -11,13 +11,15 @@ import type { Note } from '../state/run';
 /**
  * The kind of an action, which is the type of its note with these exceptions. A command to all servers, such
  * as a setting, is a `broadcast`, and a run of redis-cli --cluster is a `job`. A terminal's line is a
- * `command` if it goes to a server, and otherwise `typed`.
+ * `command` once a server has answered it, and otherwise `typed`.
  */
 export type ActionKind = Note['type'] | 'broadcast' | 'job';
 
 export interface UserAction {
   readonly kind: ActionKind;
   readonly note: Note;
+  /** Set for a scenario's scripted command, which is answered only with how it was routed. */
+  readonly isScripted?: true;
 }
 
 function kindOf({ type, process }: Note): ActionKind {
@@ -45,7 +47,8 @@ export function findLatestAction({ notes, run }: Pick<RunFacts, 'notes' | 'run'>
   const all = withTerminalCommands(notes);
   const last = all.findLast((note) => (isAction(note) && note.type !== 'hungUp') || isJobEnd(note));
   const note = last && isJobEnd(last) ? all.findLast((each) => kindOf(each) === 'job') : last;
-  return note && !isAutomatic(note, run) ? { kind: kindOf(note), note } : null;
+  if (!note || isAutomatic(note, run)) return null;
+  return { kind: kindOf(note), note, ...(scriptedInstants(run).has(note.at) && { isScripted: true }) };
 }
 
 const isJobEnd = (note: Note): boolean =>

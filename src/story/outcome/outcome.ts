@@ -5,12 +5,13 @@ import type { Catalogue } from '../../i18n';
 import type { KeyView } from '../../worker/key/keyView';
 import type { Headline } from '../headline/headline';
 import type { RunFacts } from '../state/facts';
-import { describeCommandOutcome, findCommandOutcome } from './commandOutcome';
+import { findCommandOutcome } from './commandOutcome';
 import type { CommandOutcome } from './commandOutcome';
+import { describeCommandOutcome } from './commandSentence';
 import { hasEventAfter } from './laterEvents';
 import { findLatestAction } from './latestAction';
 import type { ActionKind } from './latestAction';
-import type { OutcomeBase, OutcomeFinder } from './shapes';
+import type { FollowedKeyOptions, OutcomeBase, OutcomeFinder } from './shapes';
 
 export type Outcome = CommandOutcome;
 
@@ -20,9 +21,15 @@ export type Outcome = CommandOutcome;
  */
 const outcomeFinders: Partial<Record<ActionKind, readonly OutcomeFinder<Outcome>[]>> = {
   command: [findCommandOutcome],
+  typed: [findCommandOutcome],
 };
 
-type OutcomeDescriber<O> = (outcome: O, facts: RunFacts, words: Catalogue) => Headline;
+type OutcomeDescriber<O> = (
+  outcome: O,
+  facts: RunFacts,
+  words: Catalogue,
+  options: FollowedKeyOptions,
+) => Headline;
 
 const outcomeDescribers: {
   readonly [K in Outcome['kind']]: OutcomeDescriber<Extract<Outcome, { readonly kind: K }>>;
@@ -39,11 +46,15 @@ export function findCurrentOutcome(facts: RunFacts, keyView: KeyView | null): Ou
   if (!action) return null;
   for (const find of outcomeFinders[action.kind] ?? []) {
     const outcome: (Outcome & OutcomeBase) | null = find(action, facts, keyView);
-    if (outcome) return hasEventAfter(outcome.through ?? action.note, facts) ? null : outcome;
+    if (outcome) return hasEventAfter(outcome.through ?? action.note, facts, keyView) ? null : outcome;
   }
   return null;
 }
 
 /** Returns the sentence for an outcome, with its subject and tone. */
-export const describeOutcome = (outcome: Outcome, facts: RunFacts, words: Catalogue): Headline =>
-  (outcomeDescribers[outcome.kind] as OutcomeDescriber<Outcome>)(outcome, facts, words);
+export const describeOutcome = (
+  outcome: Outcome,
+  facts: RunFacts,
+  words: Catalogue,
+  options: FollowedKeyOptions = { keyView: null },
+): Headline => (outcomeDescribers[outcome.kind] as OutcomeDescriber<Outcome>)(outcome, facts, words, options);

@@ -15,6 +15,14 @@ export interface OutcomeBase {
   readonly through?: Pick<Note, 'n' | 'at'>;
 }
 
+/** The followed key, for sentences that show its state. */
+export interface FollowedKeyOptions {
+  /** The state of the followed key, or null if no key is followed. */
+  readonly keyView: KeyView | null;
+  /** Whether a lesson wrote the key, and the reader has done nothing yet. */
+  readonly isScripted?: boolean | undefined;
+}
+
 /** Returns what has come of an action so far, or null to leave it to the next finder or to the situation. */
 export type OutcomeFinder<O extends OutcomeBase> = (
   action: UserAction,

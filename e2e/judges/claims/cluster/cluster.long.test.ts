@@ -159,7 +159,7 @@ test('the headline of a returned master gives way to a server that joins, and to
   expect(told(`${joined}; ${move}; run for=5s`).at(-1)).toMatch(/^Four masters share all keys/);
 });
 
-// Nothing happens to the cluster of hash-tags. routing.test.ts has its headlines, and ../load those of worlds with a pool.
+// Nothing happens to the cluster of hash-tags. command.test.ts has its headlines, and ../load those of worlds with a pool.
 const small = presets.filter(
   (preset) =>
     deploymentOf(preset) === 'cluster' &&

@@ -36,8 +36,6 @@ test.each<[english: string, korean: string, lines: string]>([
     '마스터지만 클라이언트가 n1의 응답을',
     `${replicas}; cut n1 -> w1; run for=1s`,
   ],
-  ['Wrong server: n1', 'n1이 아니라', `${cluster}; node n1 GET foo; run for=4s`],
-  ['Three masters share all keys', '마스터 3대', `${cluster}; node n1 GET foo; run for=6s`],
   [
     'n1 and n4 claim the same slots / n1 still takes writes.',
     '아직 쓰기를 받습니다',

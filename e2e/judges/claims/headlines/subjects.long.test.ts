@@ -2,6 +2,7 @@
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
 import { headlineOf } from '../../../../src/story/headline/headline';
+import { chooseSentence } from '../../../../src/story/headline/sentence';
 import { subjectOfAuthorText } from '../../../../src/story/headline/subjects/authored';
 import { WHOLE_WORLD_SUBJECT } from '../../../../src/story/headline/subjects/subject';
 import { checkClaims } from '../../checkClaims';
@@ -32,7 +33,10 @@ test.each([
     { nodes: ['n1', 'n4'], link: ['n4', 'n1'] },
   ],
 ])('%s: %s', (lines, text, expected) => {
-  const { headline, subject } = headlineOf(screenAfter(lines).look, en);
+  const { headline, subject } = chooseSentence(screenAfter(lines).look, en, {
+    keyView: null,
+    stepHeadline: null,
+  });
   expect(headline).toMatch(text);
   expect(subject).toEqual(expected);
 });

@@ -24,9 +24,8 @@ import type { ClaimJudge, Statement } from '../claim';
 import { isCutFromAClient } from '../cutClients';
 import { truthOf } from '../labels/truth';
 import { isCommandUnderWay } from '../offers';
-import { routingStatements } from '../routing';
+import { commandStatements } from '../command';
 import { subjectStatement } from '../subject';
-import { answerKinds, answerStatements } from './answer';
 import { chapterStatements } from './dated';
 import {
   answered,
@@ -310,14 +309,13 @@ function statements(screen: Screen): readonly Statement[] {
     ...readStatements(view, context, truth),
     ...moveStatements(view, context, screen),
     ...fieldStatements(screen),
-    ...answerStatements(view, screen),
-    ...routingStatements(screen, view.key),
+    ...commandStatements(screen, view),
   ];
 }
 
 const others = [
   'subject',
-  'routing',
+  'command',
   'chips',
   'loss',
   'kill',
@@ -340,6 +338,6 @@ const others = [
 export const keyJudge: ClaimJudge = {
   name: 'key',
   deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
-  kinds: [...Object.keys(claims), ...others, ...fieldKinds, ...answerKinds],
+  kinds: [...Object.keys(claims), ...others, ...fieldKinds],
   statements,
 };

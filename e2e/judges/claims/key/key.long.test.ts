@@ -1,9 +1,7 @@
 // Stories of one key, judged at every screen. `npm run judge -- claims --only key` draws random ones.
 import { expect, test } from 'vitest';
 import { catalogue as en } from '../../../../src/i18n/en';
-import { keyHeadlineOf, withKeyNews } from '../../../../src/story/headline/keyNews';
-import { valueFormatterFor } from '../../../../src/story/key/text';
-import { headlineOf } from '../../../../src/story/headline/headline';
+import { chooseSentence } from '../../../../src/story/headline/sentence';
 import { checkClaims } from '../../checkClaims';
 import { following } from '../../keyRun';
 import { openPage } from '../../picture/page';
@@ -15,11 +13,7 @@ function told(...lines: string[]): string {
   const run = following(runOf(lines.join('\n')), 'owner');
   let last = '';
   const statements: typeof keyJudge.statements = (screen) => {
-    const { headline, line } = withKeyNews(
-      headlineOf(screen.look, en),
-      keyHeadlineOf(run.view(), screen.look, valueFormatterFor(en)),
-      en,
-    );
+    const { headline, line } = chooseSentence(screen.look, en, { keyView: run.view(), stepHeadline: null });
     const said = keyJudge.statements(screen);
     last = `${headline} / ${line} / ${said[0]?.text(en)}`;
     return said;

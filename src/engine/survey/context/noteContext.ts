@@ -26,6 +26,7 @@ import {
   isRefusedByReplica,
   isTooEarly,
   unevenIn,
+  promptOf,
   routeOf,
 } from '../redisCli';
 import { keysEvictedIn } from '../load/load';
@@ -180,6 +181,7 @@ const readers: { readonly [K in NoteType]?: Reader<K> } = {
   cut: census,
   unplugged: census,
   staleRead: (run) => (keysEvictedIn(run) > 0 ? { hasEvicted: true } : {}),
+  typed: (run, note) => ({ promptOf: promptOf(run, note) }),
   answered: (run, note) => ({
     cutOffServer: cutOffAnswerer(run, note),
     isTooEarly: isTooEarly(run, note),

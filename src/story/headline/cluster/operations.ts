@@ -1,9 +1,8 @@
 // Finds the situations (the data of a headline) that commands cause in a cluster: a manual failover, moving
-// slots, a reset or new node, a command to the wrong server. Each `find…` function returns null if its
+// slots, a reset or new node, a redirect. Each `find…` function returns null if its
 // situation does not hold. Pure.
-import { isAction } from '../../../engine/actions/notes';
-import { isClientName } from '../../../engine/names';
 import type { Situation } from '../../../i18n';
+import type { SituationOf } from '../../../i18n/situation';
 import { keyText } from '../../key/text';
 import { isUp } from '../../state/run';
 import type { Note, ServerView } from '../../state/run';
@@ -40,18 +39,6 @@ export function findManualFailover(facts: RunFacts): Situation | null {
   };
 }
 
-/** Finds the redirect that the user's latest command has just received. */
-export function findUserRedirect(facts: RunFacts): Situation | null {
-  const action = facts.notes.findLast((note) => isAction(note) || note.type === 'promoted');
-  if (action?.type !== 'command' && action?.type !== 'typed') return null;
-  const note = facts.notes.findLast(
-    (one): one is Redirect => one.type === 'redirected' && one.causes.includes(action.n),
-  );
-  return note && note.n >= facts.recentFrom
-    ? describeRedirect(facts, note, isClientName(action.process))
-    : null;
-}
-
 /**
  * Describes a MOVED or ASK redirect, or returns null if its target no longer has the slot. The result names
  * the key only if the redirecting node still owns the slot, which means that the key has moved ahead of it.
@@ -60,7 +47,7 @@ export function describeRedirect(
   facts: RunFacts,
   { process: by, to, how, slot, context }: Redirect,
   keepsSlotTable: boolean,
-): Situation | null {
+): SituationOf<'redirected'> | null {
   const target = findServerByName(facts, to);
   const isStillTrue =
     how === 'ASK' ? target?.relations.importing.includes(slot) : serverOwnsSlot(target, slot);

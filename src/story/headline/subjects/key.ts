@@ -1,13 +1,8 @@
-// The subject of each headline about the followed key or a command's routing: the nodes, link and kind of
-// message that the picture emphasises. The caller adds the key itself. Pure.
-import { keySlot } from '../../../engine/server/keyspace/slot';
-import type { KeyNews, CommandRouting, ValueHolders } from '../../../i18n/key';
-import { latestActionOrPromotion } from '../../key/commands';
-import { serverOwnsSlot } from '../situations/nodes';
-import type { RunFacts } from '../../state/facts';
+// The subject of each headline about the followed key: the nodes, link and kind of message that the picture
+// emphasises. The caller adds the key itself. Pure.
+import type { KeyNews, ValueHolders } from '../../../i18n/key';
 import { nodesSubject, replicationLinkSubject, requestSubject } from './shared';
 import type { SubjectTable } from './shared';
-import type { Subject } from './subject';
 
 /** Returns a subject with the key's master, a server whose value differs, and those with the same value. */
 const holdersSubject = ({ master, differingCopy, otherHolders }: ValueHolders) =>
@@ -41,18 +36,3 @@ export const keySubjects: SubjectTable<KeyNews> = {
   evicted: ({ node: evictedBy, master }) => nodesSubject(evictedBy, master),
   absent: ({ master, differingCopy }) => requestSubject(master, differingCopy?.node),
 };
-
-/**
- * Returns the subject of a headline that explains where the user's last command went: the server that
- * answered, and the servers that own or import the slots of the command's keys.
- */
-export function routingSubject({ node }: CommandRouting, { nodes, notes }: RunFacts): Subject {
-  const slots = latestActionOrPromotion(notes)?.context?.keys?.map(keySlot) ?? [];
-  const holders = nodes.filter((one) =>
-    slots.some((slot) => serverOwnsSlot(one, slot) || one.relations.importing.includes(slot)),
-  );
-  return requestSubject(
-    node,
-    holders.map(({ name }) => name),
-  );
-}

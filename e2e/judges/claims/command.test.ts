@@ -1,0 +1,133 @@
+// The headline after a command, judged at every screen on the way.
+import { expect, test } from 'vitest';
+import { catalogue as en } from '../../../src/i18n/en';
+import { catalogue as ko } from '../../../src/i18n/ko';
+import { wrongIn } from '../../../src/i18n/testdata/wrong';
+import { chooseSentence } from '../../../src/story/headline/sentence';
+import { checkClaims } from '../checkClaims';
+import { following } from '../keyRun';
+import type { ClaimJudge } from './claim';
+import { commandJudge, commandStatements } from './command';
+import { runOf } from './judged';
+import { subjectStatement } from './subject';
+
+/** Returns the headline and its line after a transcript whose lines are separated by semicolons. */
+function sentenceAfter(lines: string, followedKey?: string): string {
+  const plain = runOf(`${lines}; run for=0.3s`.replaceAll('; ', '\n'));
+  const keyRun = followedKey === undefined ? null : following(plain, followedKey);
+  let texts: readonly string[] = [];
+  const statements: ClaimJudge['statements'] = (screen) => {
+    const keyView = keyRun?.view() ?? null;
+    texts = [en, ko]
+      .map((words) => chooseSentence(screen.look, words, { keyView, stepHeadline: null }))
+      .map(({ headline, line }) => `${headline} / ${line}`);
+    return [...commandStatements(screen, keyView), subjectStatement(screen, keyView)];
+  };
+  expect(checkClaims(keyRun ?? plain, [{ ...commandJudge, statements }])).toEqual([]);
+  const [english = '', korean = ''] = texts;
+  expect([...wrongIn(english, 'en'), ...wrongIn(korean, 'ko')]).toEqual([]);
+  return english;
+}
+
+const alone = 'standalone seed=7; run for=1s';
+const pair = 'replication replicas=1 seed=7; run for=1s';
+const watched = 'sentinel replicas=1 seed=7; run for=1s';
+const calm = 'cluster replicas=0 seed=7; run for=1s';
+const busy = 'cluster replicas=1 cluster-node-timeout=1000 rate=5 seed=7; run for=1s';
+const halfMoved = [
+  calm,
+  'client c1 MSET {cart}:1 a {cart}:2 b',
+  'node n2 CLUSTER SETSLOT 15997 IMPORTING <n3>',
+  'node n3 CLUSTER SETSLOT 15997 MIGRATING <n2>',
+  'node n3 MIGRATE 127.0.0.1 7001 {cart}:1 0 1000',
+].join('; ');
+const typed = (port: number, ...lines: string[]): string =>
+  [`redis-cli -p ${port}`, ...lines].map((line) => `terminal t1 ${line}; run for=0.1s`).join('; ');
+
+test.each([
+  [`${calm}; client c1 SET name Ada`, 'name belongs to slot 5798, on n2 /'],
+  [`${calm}; client c1 GET {name}:a`, 'Only the part in braces is hashed /'],
+  [`${calm}; client c1 MSET name 1 {name}:a 2 cart 3`, 'CROSSSLOT: name and cart are in different slots /'],
+  [`${calm}; client c1 MGET name {name}:a`, 'Braces keep keys together, so MGET works /'],
+  [`${halfMoved}; client c1 GET {cart}:1`, '{cart}:1 is already on n2, but its slot is not /'],
+  [`${halfMoved}; client c1 GET {cart}:9`, 'Key on the move: n3 sends the client to n2 /'],
+  [`${halfMoved}; client c1 MGET {cart}:1 {cart}:2`, 'TRYAGAIN: slot 15997 is half moved /'],
+  [`${calm}; node n1 GET foo`, 'Wrong server: n1 sends the client to n3 /'],
+  [
+    `${calm}; terminal t1 redis-cli -c -p 7000 GET foo`,
+    'GET foo returned (nil) / n3 answered. n1 redirected the client to n3 (MOVED).',
+  ],
+])('a command is explained by its slots: %s', (lines, expected) => {
+  expect(sentenceAfter(lines)).toContain(expected);
+});
+
+test.each([
+  [`${watched}; ${typed(7001, 'SET foo bar')}`, 'n2 refused the write: a replica is read-only'],
+  [`${alone}; client c1 SET a 1; client c1 LPUSH a x`, 'n1 refused LPUSH: the key holds another type'],
+  [`${alone}; client c1 SET a x; client c1 incr a`, 'n1 refused INCR: not an integer'],
+  [`${alone}; client c1 SET a Ada Lovelace`, 'n1 refused SET: syntax error / A value with spaces'],
+  [`${alone}; client c1 SET a 1 EX`, 'n1 refused SET: syntax error / An option'],
+  [`${alone}; client c1 GET a b`, 'n1 refused GET: wrong number of arguments'],
+  [`${alone}; client c1 GTE a`, 'n1 does not know the command GTE'],
+  [`${watched}; node s1 GET a`, 's1 does not know the command GET / A sentinel stores no keys'],
+  [
+    `${alone}; node n1 CONFIG SET requirepass x; ${typed(7000, 'GET a')}`,
+    'n1 refused GET: it needs a password',
+  ],
+  [
+    `${alone}; node n1 CONFIG SET maxmemory 1; run for=1s; node n1 SET a 1`,
+    'n1 refused SET: its memory is full',
+  ],
+  [
+    `${alone}; node n1 CONFIG SET min-replicas-to-write 1; run for=1s; node n1 SET a 1`,
+    'n1 refused the write: too few replicas',
+  ],
+  [`${calm}; node n1 CLUSTER DELSLOTS 5; run for=1s; node n1 GET b`, 'n1 refused GET: the cluster is down'],
+  [`${alone}; client c1 RENAME a b`, 'n1 answered RENAME with an error / ERR no such key'],
+])('a refusal names its server: %s', (lines, expected) => {
+  expect(sentenceAfter(lines)).toContain(expected);
+});
+
+test.each([
+  [`${busy}; client c1 PING`, /^n\d answered PING \/ No other node was asked. Answer: PONG$/],
+  [`${alone}; ${typed(7000, 'DBSIZE')}`, /^n1 answered DBSIZE \/ Answer: \(integer\) \d+$/],
+  [`${alone}; client c1 MSET a 1 b 2`, /^n1 stored a and b/],
+  [`${alone}; client c1 MSET a 1 b 2; client c1 DEL a b c`, /^n1 deleted 2 of 3 keys/],
+  [`${pair}; client c1 SET a 1; run for=1s; node n2 GET a`, /^GET a returned "1" \/ n2 answered/],
+  [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 1 100')}`, /^WAIT: 1 replica of n1 confirmed/],
+  [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 100')}`, /^WAIT ended with 1 of 2 replicas/],
+  [`${pair}; ${typed(7000, 'SET a 1', 'WAIT 2 0')}`, /^WAIT is waiting for 2 replicas/],
+  [`${alone}; ${typed(7000, 'MULTI')}`, /^A transaction has begun/],
+  [`${alone}; ${typed(7000, 'MULTI', 'SET a 1')}`, /^n1 queued SET a/],
+  [`${alone}; ${typed(7000, 'MULTI', 'SET a x', 'INCR a', 'EXEC')}`, /^n1 ran .* 2 commands \/ 1 failed/],
+  [`${alone}; ${typed(7000, 'MULTI', 'SET a', 'EXEC')}`, /^n1 discarded the transaction/],
+  [`${alone}; ${typed(7000, 'WATCH a', 'SET a 1', 'MULTI', 'GET a', 'EXEC')}`, /a watched key has changed/],
+  [`${alone}; client c1 PUBLISH news hi`, /^n1 published the message to 0 subscribers/],
+  [`${calm}; node n1 PUBLISH news hi`, /^n1 has published the message \/ It passes it on/],
+  [`${calm}; client c1 SSUBSCRIBE weather; client c2 SPUBLISH weather rain`, /in its shard only/],
+  [`${alone}; freeze n1; ${typed(7000)}; client c1 GET a`, /GET a.* \/ n1 is frozen/],
+])('a reply is answered: %s', (lines, expected) => {
+  expect(sentenceAfter(lines)).toMatch(expected);
+});
+
+test.each([
+  [
+    'terminal t1 redis-cli -c -p 7000 SET name Ada',
+    /^You set name to "Ada" \/ .* redirected the client to n2 \(MOVED\)\.$/,
+  ],
+  ['client c1 SET name Ada; client c1 GET name', /^name is "Ada" on n2/],
+  ['client c1 RPUSH name a b; client c1 LPOP name', /^name is \[b\] on n2 \/ .*Answer: "a"$/],
+  ['client c1 SET name Ada; client c1 STRLEN name', /^STRLEN name returned 3/],
+  ['client c1 SET name Ada; client c1 DEL name', /^n2 deleted name/],
+  ['client c1 SET name Ada PX 900; client c1 PING; run for=2s', /^Your key "name" has expired/],
+  ['client c1 SET name Ada; terminal t1 ls; run for=2s', /^Three masters share all keys/],
+  ['client c1 SET name Ada; kill n1; client c1 PING; run for=4s', /^n4 is the new master/],
+  ['kill n1; node n2 SET name Ada', /^You set name to "Ada" \/ n1 is dead\./],
+  ['client c1 SET name Ada; node n5 CLUSTER FAILOVER', /^n5 /],
+  [
+    'cut n2 | n5; client c1 SET name Ada; kill n2; run until=promoted within=60s',
+    /^n5 is the new master, without your last write \/ Your write to name is lost/,
+  ],
+])('with a followed key: %s', (lines, expected) => {
+  expect(sentenceAfter(`${busy}; ${lines}`, 'name')).toMatch(expected);
+});

@@ -1,0 +1,141 @@
+// The claims of the headline that says what came of the user's command, checked against all notes of the run.
+import { keySlot } from '../../../src/engine/server/keyspace/slot';
+import { replyText } from '../../../src/i18n/wire';
+import type { Note } from '../../../src/engine/record';
+import { catalogue as en } from '../../../src/i18n/en';
+import { headlineOf } from '../../../src/story/headline/headline';
+import { chooseSentence } from '../../../src/story/headline/sentence';
+import type { CommandOutcome } from '../../../src/story/outcome/commandOutcome';
+import type { KeyView } from '../../../src/worker/key/keyView';
+import type { Screen } from '../screens';
+import type { ClaimJudge, Statement } from './claim';
+import { ownsSlot, running } from './cluster/nodes';
+import { firstFalse } from './headlines/truth';
+import type { Clauses } from './headlines/truth';
+
+/** The last command that was sent, and the replies to it as redis-cli prints them. */
+interface Exchange {
+  readonly argv: readonly string[];
+  readonly replies: readonly { readonly from: string | null; readonly text: string }[];
+  readonly hasGivenUp: boolean;
+}
+
+function repliesIn(note: Note): Exchange['replies'] {
+  if (note.type === 'clientError') return [{ from: note.from, text: `(error) ${note.error}` }];
+  if (note.type === 'reply') return [{ from: note.from, text: replyText(note.reply) }];
+  return note.type === 'answered' ? [{ from: null, text: replyText(note.reply) }] : [];
+}
+
+function lastExchange(notes: readonly Note[]): Exchange {
+  const sent = notes.findLast((note) => note.type === 'command' || note.type === 'typed');
+  const effects = notes.filter(({ causes }) => causes.some((n) => n === sent?.n));
+  const typed = effects.find((note) => note.type === 'answered')?.argv;
+  return {
+    argv: sent?.type === 'command' ? sent.argv : (typed ?? sent?.line.trim().split(/\s+/) ?? []),
+    replies: effects.flatMap(repliesIn),
+    hasGivenUp: effects.some(({ type }) => type === 'gaveUp'),
+  };
+}
+
+/** For each explanation that does not depend on slots, the command and reply that it stands for. */
+const explained: Partial<Record<CommandOutcome['reason'], RegExp>> = {
+  wrote: /called from script/,
+  readOnly: /: \(error\) READONLY/,
+  wrongType: /: \(error\) WRONGTYPE/,
+  clusterDown: /: \(error\) CLUSTERDOWN/,
+  outOfMemory: /: \(error\) OOM/,
+  noReplicas: /: \(error\) NOREPLICAS/,
+  noAuth: /: \(error\) NOAUTH/,
+  unknownCommand: /unknown command/,
+  sentinelCommand: /unknown command/,
+  wrongArity: /wrong number of arguments/,
+  syntax: /syntax error/,
+  unquotedValue: /^SET: .*syntax error/,
+  notInteger: /not an integer/,
+  execAbort: /: \(error\) EXECABORT/,
+  stored: /^\w*SET\w*: OK$/,
+  deleted: /^(?:DEL|UNLINK): \(integer\)/,
+  confirmed: /^WAIT: \(integer\)/,
+  unconfirmed: /^WAIT: \(integer\)/,
+  multi: /^MULTI: OK$/,
+  queued: /: QUEUED$/,
+  executed: /^EXEC: (?!\(nil\)$)/,
+  watchAbort: /^EXEC: \(nil\)$/,
+  published: /^S?PUBLISH: \(integer\)/,
+  publishedInCluster: /^PUBLISH: \(integer\)/,
+  publishedInShard: /^SPUBLISH: \(integer\)/,
+  crossSlot: /: \(error\) CROSSSLOT/,
+  tryAgain: /: \(error\) TRYAGAIN/,
+};
+
+function placementClauses(
+  { reason, placement, keys }: CommandOutcome,
+  argv: Exchange['argv'],
+  screen: Screen,
+): Clauses {
+  if (!placement) return {};
+  const { slot, owner, tag, strayKey } = placement;
+  const namesOwner = ['placed', 'tagged', 'together'].includes(reason);
+  return {
+    'that is its slot': argv.some((word) => keySlot(word) === slot),
+    'that node owns it': !namesOwner || ownsSlot(screen, owner, slot),
+    'the keys have that tag': !['tagged', 'together'].includes(reason) || argv.join().includes(`{${tag}}`),
+    'it has several keys': reason !== 'several' || keys.length > 1,
+    'the other key is elsewhere':
+      reason !== 'crossSlot' || argv.some((word) => word === strayKey && keySlot(word) !== slot),
+    'the slot is moving':
+      reason !== 'tryAgain' || running(screen).some(({ cluster }) => cluster.migrating.has(slot)),
+  };
+}
+
+function clausesOf(outcome: CommandOutcome, screen: Screen): Clauses {
+  const { status, reason, node, command, reply, count, redirect } = outcome;
+  const { argv, replies, hasGivenUp } = lastExchange(screen.run.notes);
+  const name = argv[0]?.toUpperCase() ?? '';
+  const quoted = (status === 'refused' ? '(error) ' : '') + reply.replace(/…$/, '');
+  const given = replies.findLast(
+    ({ from, text }) => [node, null, 'itself'].includes(from) && text.startsWith(quoted),
+  );
+  const hasReply = status === 'answered' || status === 'refused';
+  const isCluster = screen.run.simulation.config.deployment === 'cluster';
+  return {
+    'that was the last command': argv.join(' ').toUpperCase().startsWith(command.replace(/…$/, '')),
+    'that server gave that reply': !hasReply || given !== undefined,
+    'it has no reply yet': status !== 'waiting' || (replies.length === 0 && !hasGivenUp),
+    'the explanation fits the reply': explained[reason]?.test(`${name}: ${given?.text}`) ?? true,
+    'so many replicas confirmed':
+      !reason.endsWith('confirmed') || (reason === 'confirmed') === count >= Number(argv[1]),
+    'it is a cluster': !/^(?:anyNode|publishedIn)/.test(reason) || isCluster,
+    'it was redirected there':
+      !redirect ||
+      screen.run.notes.some(
+        (note) => note.type === 'redirected' && note.process === redirect.by && note.to === redirect.to,
+      ),
+    ...placementClauses(outcome, argv, screen),
+  };
+}
+
+export function commandStatements(screen: Screen, keyView: KeyView | null): Statement[] {
+  const { look } = screen;
+  const say = (words: typeof en) => chooseSentence(look, words, { keyView, stepHeadline: null });
+  const { outcome, headline, line, tone, subject } = say(en);
+  if (outcome?.kind !== 'command') return [];
+  const isRefused = outcome.status === 'refused';
+  const check = () =>
+    firstFalse({
+      ...clausesOf(outcome, screen),
+      'a refusal is drawn at its server': !isRefused || subject.nodes[0] === outcome.node,
+      'a refusal does not look like a success': !isRefused || tone === 'failed' || tone === 'redirected',
+      'an outage is named':
+        look.ring.every(({ blocker }) => !blocker) ||
+        `${headline} ${line}`.includes(headlineOf(look, en).headline),
+    });
+  return [{ kind: 'command', text: (words) => `${say(words).headline} / ${say(words).line}`, check }];
+}
+
+export const commandJudge: ClaimJudge = {
+  name: 'command',
+  deployments: ['standalone', 'replication', 'sentinel', 'cluster'],
+  kinds: ['command'],
+  statements: (screen) => commandStatements(screen, null),
+};

@@ -1,0 +1,90 @@
+// Texts that say what came of the user's command. Keys and replies are given as they are shown.
+import type { HeadlineText } from './situation';
+
+/** What a sentence may say about a command. */
+export interface CommandReport {
+  /** The server that has answered. Empty if none has. */
+  readonly node: string;
+  /** The command's name in upper case, with its subcommand. */
+  readonly command: string;
+  /** The command's keys, as far as they are known. */
+  readonly keys: readonly string[];
+  /** The reply on one line, or an error's text. Empty if there is none. */
+  readonly reply: string;
+  /** The reply, shortened for a headline. */
+  readonly shortReply: string;
+  /** The value of an integer reply, or the length of an array. */
+  readonly count: number;
+  /** For WAIT, the number of replicas asked for. For EXEC, the number of commands that failed. */
+  readonly otherCount: number;
+  /** In a cluster, where the keys belong. */
+  readonly placement: KeyPlacement | null;
+}
+
+export interface KeyPlacement {
+  /** The slot of the first key. */
+  readonly slot: number;
+  readonly owner: string;
+  /** The part of the first key that is hashed. */
+  readonly tag: string;
+  /** The first key in another slot, or null. */
+  readonly strayKey: string | null;
+}
+
+/** Why a server refused a command. `error` only quotes the reply, and `wrote` is a script that had written. */
+export type RefusalReason =
+  | 'error'
+  | 'wrote'
+  | 'readOnly'
+  | 'wrongType'
+  | 'clusterDown'
+  | 'outOfMemory'
+  | 'noReplicas'
+  | 'noAuth'
+  | 'unknownCommand'
+  | 'sentinelCommand'
+  | 'wrongArity'
+  | 'syntax'
+  | 'unquotedValue'
+  | 'notInteger'
+  | 'execAbort';
+
+/**
+ * The kinds of reply that are not errors. `returned` is the general one for a command on a key, `keyless` for
+ * any other, and `anyNode` for such a command through a cluster client.
+ */
+export type ReplyReason =
+  | 'returned'
+  | 'keyless'
+  | 'anyNode'
+  | 'stored'
+  | 'deleted'
+  | 'confirmed'
+  | 'unconfirmed'
+  | 'multi'
+  | 'queued'
+  | 'executed'
+  | 'watchAbort'
+  | 'published'
+  | 'publishedInCluster'
+  | 'publishedInShard';
+
+export type NoReplyReason = 'waiting' | 'awaitsReplicas' | 'unanswered';
+
+/** The explanations of a cluster command by the slots of its keys. */
+export type PlacementReason = 'placed' | 'tagged' | 'several' | 'together' | 'crossSlot' | 'tryAgain';
+
+export interface CommandTexts {
+  readonly reasons: Readonly<
+    Record<RefusalReason | ReplyReason | NoReplyReason, (report: CommandReport) => HeadlineText>
+  >;
+  readonly placements: Readonly<
+    Record<PlacementReason, (report: CommandReport & KeyPlacement) => HeadlineText>
+  >;
+  /** Quotes the reply in a line whose headline does not. */
+  readonly answer: (reply: string) => string;
+  /** Says in a line that the node `by` redirected the command. */
+  readonly redirect: (of: { readonly by: string; readonly to: string; readonly how: string }) => string;
+  /** Says in a line that the client has not given up after an error. */
+  readonly retrying: string;
+}

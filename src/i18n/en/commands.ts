@@ -1,0 +1,173 @@
+// What came of the user's command, in English.
+import type { CommandReport, CommandTexts } from '../commands';
+import { sentences } from '../sentences';
+import { count, list } from './format';
+
+const MAX_NAMED_KEYS = 3;
+
+const answer = (reply: string): string => `Answer: ${reply}`;
+const named = (keys: readonly string[]): string =>
+  keys.length > MAX_NAMED_KEYS ? `${keys.length} keys` : list(keys);
+const withKey = ({ command, keys }: CommandReport): string =>
+  keys.length === 1 ? `${command} ${keys[0]}` : command;
+const replicas = (n: number): string => count(n, 'replica', 'replicas');
+
+/** Returns the text function for an error with a fixed explanation. */
+const refusal =
+  (why: string, line: string, what?: string) =>
+  ({ node, command }: CommandReport) => ({ headline: `${node} refused ${what ?? command}: ${why}`, line });
+
+export const commands: CommandTexts = {
+  reasons: {
+    error: ({ node, command, reply }) => ({
+      headline: `${node} answered ${command} with an error`,
+      line: reply,
+    }),
+    wrote: ({ reply }) => ({ headline: 'The script failed, but its write stays', line: reply }),
+    readOnly: refusal(
+      'a replica is read-only',
+      'It answered READONLY. Send writes to the master.',
+      'the write',
+    ),
+    wrongType: refusal(
+      'the key holds another type',
+      'It answered WRONGTYPE. TYPE shows what a key holds, and DEL frees its name.',
+    ),
+    clusterDown: refusal('the cluster is down', 'It answered CLUSTERDOWN.'),
+    outOfMemory: refusal(
+      'its memory is full',
+      'It answered OOM. It is over maxmemory, and cannot evict enough.',
+    ),
+    noReplicas: refusal(
+      'too few replicas',
+      'It answered NOREPLICAS: min-replicas-to-write asks for more that are in sync.',
+      'the write',
+    ),
+    noAuth: refusal('it needs a password', 'It answered NOAUTH. Send AUTH with the password first.'),
+    unknownCommand: ({ node, command }) => ({
+      headline: `${node} does not know the command ${command}`,
+      line: 'It answered ERR unknown command. Check the spelling, and the server’s version.',
+    }),
+    sentinelCommand: ({ node, command }) => ({
+      headline: `${node} does not know the command ${command}`,
+      line: 'A sentinel stores no keys, and has only a few commands, such as SENTINEL and INFO.',
+    }),
+    wrongArity: refusal(
+      'wrong number of arguments',
+      'Spaces separate the arguments. A value with spaces needs quotes.',
+    ),
+    syntax: refusal('syntax error', 'An option is unknown, incomplete, or conflicts with another.'),
+    unquotedValue: refusal('syntax error', 'A value with spaces needs quotes: SET name "Ada Lovelace".'),
+    notInteger: refusal(
+      'not an integer',
+      'The stored value or an argument is not an integer, or is out of range.',
+    ),
+    execAbort: ({ node }) => ({
+      headline: `${node} discarded the transaction`,
+      line: 'It answered EXECABORT: a command was refused, so none of them ran.',
+    }),
+
+    returned: (report) => ({
+      headline: `${withKey(report)} returned ${report.shortReply}`,
+      line: sentences(
+        report.keys.length > 1
+          ? `${report.node} answered for ${named(report.keys)}.`
+          : `${report.node} answered.`,
+        report.shortReply.endsWith('…') && answer(report.reply),
+      ),
+    }),
+    keyless: ({ node, command, reply }) => ({ headline: `${node} answered ${command}`, line: answer(reply) }),
+    anyNode: ({ node, command, reply }) => ({
+      headline: `${node} answered ${command}`,
+      line: `No other node was asked. ${answer(reply)}`,
+    }),
+    stored: ({ node, command, keys }) => ({
+      headline: `${node} stored ${named(keys)}`,
+      line: `It answered ${command} with OK.`,
+    }),
+    deleted: ({ node, command, keys, count: deleted }) => ({
+      headline:
+        deleted === keys.length
+          ? `${node} deleted ${named(keys)}`
+          : deleted === 0
+            ? `${node} had nothing to delete`
+            : `${node} deleted ${deleted} of ${keys.length} keys`,
+      line:
+        deleted === keys.length
+          ? `${command} returned ${deleted}, the number of keys that it removed.`
+          : `${command} counts only keys that exist. You named ${named(keys)}.`,
+    }),
+    confirmed: ({ node, count: confirmed }) => ({
+      headline: `WAIT: ${replicas(confirmed)} of ${node} confirmed`,
+      line: 'That covers this connection’s earlier writes. A failover can still lose them.',
+    }),
+    unconfirmed: ({ node, count: confirmed, otherCount: wanted }) => ({
+      headline: `WAIT ended with ${confirmed} of ${replicas(wanted)}`,
+      line: `Too few confirmed in time. ${node} does not undo any write.`,
+    }),
+    multi: () => ({
+      headline: 'A transaction has begun',
+      line: 'The next commands are only queued. EXEC runs them together.',
+    }),
+    queued: (report) => ({
+      headline: `${report.node} queued ${withKey(report)}`,
+      line: 'It has not run yet. EXEC runs the queue, and DISCARD drops it.',
+    }),
+    executed: ({ node, reply, count: all, otherCount: failed }) => ({
+      headline: `${node} ran the transaction of ${count(all, 'command', 'commands')}`,
+      line: sentences(failed > 0 && `${failed} failed, and Redis does not roll back.`, answer(reply)),
+    }),
+    watchAbort: ({ node }) => ({
+      headline: `${node} aborted EXEC: a watched key has changed`,
+      line: 'It returned nil, and no command of the transaction ran. Read the key again, and retry.',
+    }),
+    published: ({ node, count: receivers }) => ({
+      headline: `${node} published the message to ${count(receivers, 'subscriber', 'subscribers')}`,
+      line: 'A message is not stored, so a later subscriber never gets it.',
+    }),
+    publishedInCluster: ({ node, reply }) => ({
+      headline: `${node} has published the message`,
+      line: `It passes it on to other nodes, but its answer counts only its own subscribers: ${reply}`,
+    }),
+    publishedInShard: ({ node, reply }) => ({
+      headline: `${node} has published the message in its shard only`,
+      line: `A shard channel belongs to a slot, so other shards get nothing. ${answer(reply)}`,
+    }),
+
+    waiting: (report) => ({ headline: `Waiting for the reply to ${withKey(report)}`, line: '' }),
+    awaitsReplicas: ({ otherCount: wanted }) => ({
+      headline: `WAIT is waiting for ${replicas(wanted)}`,
+      line: 'It returns when they have confirmed, or at its timeout. A timeout of 0 never ends.',
+    }),
+    unanswered: (report) => ({ headline: `${withKey(report)} got no result`, line: 'The client gave up.' }),
+  },
+  placements: {
+    placed: ({ keys: [key], slot, owner }) => ({
+      headline: `${key} belongs to slot ${slot}, on ${owner}`,
+      line: 'A hash of the key’s name decides its slot.',
+    }),
+    tagged: ({ keys: [key], slot, owner }) => ({
+      headline: 'Only the part in braces is hashed',
+      line: `This hash tag puts ${key} in slot ${slot}, on ${owner}.`,
+    }),
+    several: ({ command }) => ({
+      headline: `${command} uses several keys at once`,
+      line: 'They have to be in the same slot.',
+    }),
+    together: ({ tag, slot, node, command }) => ({
+      headline: `Braces keep keys together, so ${command} works`,
+      line: `Each key is hashed as ${tag}. That gives slot ${slot}, on ${node}.`,
+    }),
+    crossSlot: ({ keys: [key], strayKey, node, command }) => ({
+      headline: `CROSSSLOT: ${key} and ${strayKey} are in different slots`,
+      line: `${node} refused ${command}. Keys with the same hash tag share a slot, as {u}:a and {u}:b do.`,
+    }),
+    tryAgain: ({ slot, node, command }) => ({
+      headline: `TRYAGAIN: slot ${slot} is half moved`,
+      line: `${command} needs all its keys on one server, and ${node} did not have them all.`,
+    }),
+  },
+  answer,
+  redirect: ({ by, to, how }) => `${by} redirected the client to ${to} (${how}).`,
+  retrying: 'The client tries again.',
+};

@@ -1,0 +1,59 @@
+// Chooses the explanation for a command's reply, or for its lack of one. Only what learners often meet has
+// one; anything else gets a general sentence that quotes the reply. Pure.
+import { isClientName } from '../../engine/names';
+import type { NoReplyReason, RefusalReason, ReplyReason } from '../../i18n/commands';
+import type { RunFacts } from '../state/facts';
+import type { Reply, UserCommand } from './userCommand';
+
+const ERROR_REASONS: readonly (readonly [RegExp, RefusalReason])[] = [
+  [/^READONLY /, 'readOnly'],
+  [/^WRONGTYPE Operation against/, 'wrongType'],
+  [/^CLUSTERDOWN The cluster is down$/, 'clusterDown'],
+  [/^OOM /, 'outOfMemory'],
+  [/^NOREPLICAS /, 'noReplicas'],
+  [/^NOAUTH /, 'noAuth'],
+  [/^EXECABORT /, 'execAbort'],
+  [/^ERR unknown command /, 'unknownCommand'],
+  [/^ERR wrong number of arguments /, 'wrongArity'],
+  [/^ERR syntax error$/, 'syntax'],
+  [/^ERR (?:hash )?value is not an integer/, 'notInteger'],
+];
+
+const SET_OPTION = /^(?:[NX]X|GET|[EP]X(?:AT)?|KEEPTTL|IF\w+)$/i;
+
+function refusalReason({ name, argv, node }: UserCommand, error: string, facts: RunFacts): RefusalReason {
+  // A script may have run in part, and may return any error that it likes.
+  if (/^(?:EVAL|FCALL)/.test(name)) return 'error';
+  const [, reason = 'error'] = ERROR_REASONS.find(([pattern]) => pattern.test(error)) ?? [];
+  if (reason === 'syntax' && name === 'SET' && !SET_OPTION.test(argv[3] ?? '')) return 'unquotedValue';
+  const isSentinel = facts.sentinels.some((sentinel) => sentinel.name === node);
+  return reason === 'unknownCommand' && isSentinel ? 'sentinelCommand' : reason;
+}
+
+function replyReason({ name, argv, keys, note }: UserCommand, reply: Reply, facts: RunFacts): ReplyReason {
+  const isCluster = facts.run.config.deployment === 'cluster';
+  if (reply.type === 'simple' && reply.text === 'QUEUED') return 'queued';
+  if (name === 'MULTI') return 'multi';
+  if (name === 'EXEC') return reply.type === 'array' && reply.items ? 'executed' : 'watchAbort';
+  if (reply.type === 'simple' && /^(?:M?SET|P?SETEX)$/.test(name)) return 'stored';
+  if (reply.type === 'integer') {
+    if (name === 'WAIT') return reply.value >= Number(argv[1]) ? 'confirmed' : 'unconfirmed';
+    if (name === 'PUBLISH') return isCluster ? 'publishedInCluster' : 'published';
+    if (name === 'SPUBLISH') return isCluster ? 'publishedInShard' : 'published';
+    if (/^(?:DEL|UNLINK)$/.test(name) && keys.length > 0) return 'deleted';
+  }
+  if (keys.length > 0) return 'returned';
+  return isCluster && isClientName(note.process) ? 'anyNode' : 'keyless';
+}
+
+/** Returns the explanation that fits the command's reply, whatever its keys are. */
+export function reasonOfReply(
+  command: UserCommand,
+  facts: RunFacts,
+): RefusalReason | ReplyReason | NoReplyReason {
+  const { name, argv, reply, hasEnded } = command;
+  if (reply?.type === 'error') return refusalReason(command, reply.text, facts);
+  if (reply) return replyReason(command, reply, facts);
+  if (hasEnded) return 'unanswered';
+  return name === 'WAIT' && Number(argv[1]) > 0 ? 'awaitsReplicas' : 'waiting';
+}

@@ -1,0 +1,85 @@
+// Puts the outcome of a command into words, and gives it its subject and tone. Pure.
+import type { Catalogue, HeadlineText } from '../../i18n';
+import type { PlacementReason } from '../../i18n/commands';
+import { sentences } from '../../i18n/sentences';
+import type { Headline } from '../headline/headline';
+import { keyNewsOf, keyNewsSentence } from '../headline/keyNews';
+import { serverOwnsSlot } from '../headline/situations/nodes';
+import type { Tone } from '../headline/situations/tone';
+import { requestSubject } from '../headline/subjects/shared';
+import type { SentenceWithSubject } from '../headline/subjects/shared';
+import type { Subject } from '../headline/subjects/subject';
+import { valueFormatterFor } from '../key/text';
+import type { RunFacts } from '../state/facts';
+import type { CommandOutcome } from './commandOutcome';
+import type { FollowedKeyOptions } from './shapes';
+
+const isPlacementReason = (reason: string, { commands }: Catalogue): reason is PlacementReason =>
+  reason in commands.placements;
+
+function toneOf({ status, reason, otherCount }: CommandOutcome): Tone {
+  if (reason === 'redirected') return 'redirected';
+  if (status === 'refused' || status === 'unanswered' || reason === 'watchAbort') return 'failed';
+  return reason === 'unconfirmed' || (reason === 'executed' && otherCount > 0) ? 'suspected' : 'ink';
+}
+
+/** Returns a subject with the server that answered first, then those that own or import the keys' slots. */
+function subjectOf({ node, reason, redirect, placement, slots }: CommandOutcome, facts: RunFacts): Subject {
+  if (redirect && reason === 'redirected') return requestSubject(redirect.by, redirect.to);
+  const holders = facts.nodes.filter((server) =>
+    slots.some((slot) => serverOwnsSlot(server, slot) || server.relations.importing.includes(slot)),
+  );
+  const names = holders.map(({ name }) => name);
+  return requestSubject(node || null, placement?.owner, names, redirect?.by);
+}
+
+/** Returns the outcome's own headline and line, which may lack its redirect and its reply. */
+function textOf(outcome: CommandOutcome, words: Catalogue): HeadlineText {
+  const { reason, redirect, placement } = outcome;
+  const { reasons, placements } = words.commands;
+  if (reason === 'redirected' && redirect) return words.situations.redirected(redirect);
+  if (isPlacementReason(reason, words))
+    return placement ? placements[reason]({ ...outcome, ...placement }) : reasons.returned(outcome);
+  return reason === 'redirected' || reason === 'followedKey'
+    ? reasons.returned(outcome)
+    : reasons[reason](outcome);
+}
+
+function followedKeySentence(
+  facts: RunFacts,
+  words: Catalogue,
+  { keyView, isScripted }: FollowedKeyOptions,
+): SentenceWithSubject | null {
+  const news = keyView && keyNewsOf(keyView, facts.notes, valueFormatterFor(words));
+  return news && keyNewsSentence(news, keyView.key, facts, words, isScripted);
+}
+
+/** Whether the line must quote the reply, because the sentence is about where the key is, or what it holds. */
+function lacksReply({ status, reason, reply, command }: CommandOutcome, words: Catalogue): boolean {
+  if (status !== 'answered' || reply === 'OK') return false;
+  if (reason === 'followedKey') return !/^(?:GET|HGETALL|SMEMBERS|[LXZ]RANGE)$/.test(command);
+  return reason === 'redirected' || isPlacementReason(reason, words);
+}
+
+/** Returns the sentence for a command's outcome. The result comes first, and a redirect follows in the line. */
+export function describeCommandOutcome(
+  outcome: CommandOutcome,
+  facts: RunFacts,
+  words: Catalogue,
+  options: FollowedKeyOptions,
+): Headline {
+  const { reason, redirect, reply, isRetrying } = outcome;
+  const { commands } = words;
+  const sentence = (reason === 'followedKey' && followedKeySentence(facts, words, options)) || {
+    ...textOf(outcome, words),
+    subject: subjectOf(outcome, facts),
+  };
+  const redirectLine = redirect && reason !== 'redirected' && commands.redirect(redirect);
+  // A quoted reply has no full stop, so it comes last.
+  const endsWithReply = reply !== '' && sentence.line.endsWith(reply);
+  const notes = sentences(redirectLine, isRetrying && commands.retrying);
+  const line = endsWithReply
+    ? sentences(notes, sentence.line)
+    : sentences(sentence.line, notes, lacksReply(outcome, words) && commands.answer(reply));
+  return { ...sentence, line, tone: toneOf(outcome) };
+}

@@ -1,0 +1,79 @@
+// Collects from the notes what has happened to a command of the user: its redirect, its reply, or that its
+// client gave up. Pure.
+import { splitText } from '../../runs/transcript/words';
+import { findServerByName } from '../headline/situations/nodes';
+import { guessFirstKey } from '../key/firstKey';
+import { withTerminalCommands } from '../key/terminalCommands';
+import type { RunFacts } from '../state/facts';
+import type { Note } from '../state/run';
+
+export type Reply = Extract<Note, { readonly type: 'reply' }>['reply'];
+
+export interface UserCommand {
+  readonly note: Note;
+  readonly argv: readonly string[];
+  /** The command's name in upper case. */
+  readonly name: string;
+  /** The command's distinct keys, as byte strings. */
+  readonly keys: readonly string[];
+  /** The final reply, or the latest error while the client still tries. */
+  readonly reply: Reply | null;
+  /** The server or sentinel that gave `reply`. Null if there is none, or the client answered by itself. */
+  readonly node: string | null;
+  readonly hasEnded: boolean;
+  readonly redirect: Extract<Note, { readonly type: 'redirected' }> | null;
+}
+
+/** Matches the lines that redis-cli handles by itself, and those that begin with a repeat count. */
+const LOCAL_LINE = /^(?:help|\?|clear|quit|exit|connect|restart|:.*|\d+|)$/i;
+
+/** Returns the keys of a command. Outside a cluster the note lists none, so they are read from `argv`. */
+function keysOf({ context }: Note, name: string, argv: readonly string[]): readonly string[] {
+  if (context?.isKeyless) return [];
+  const values = argv.slice(1);
+  if (/^(?:DEL|UNLINK|MGET|EXISTS|WATCH)$/.test(name)) return [...new Set(values)];
+  if (/^MSET(?:NX)?$/.test(name)) return [...new Set(values.filter((_, at) => at % 2 === 0))];
+  return context?.keys ?? [guessFirstKey(argv) ?? []].flat();
+}
+
+/** Returns the command that was typed at redis-cli's prompt and has no answer, or null for any other line. */
+function unansweredLine(note: Note, facts: RunFacts): UserCommand | null {
+  const server = note.context?.promptOf;
+  const argv = note.type === 'typed' && server !== undefined ? splitText(note.line) : null;
+  const [first = ''] = argv ?? [];
+  if (!argv || LOCAL_LINE.test(first)) return null;
+  const hasEnded = findServerByName(facts, server)?.process === 'dead';
+  return {
+    note,
+    argv,
+    name: first.toUpperCase(),
+    keys: [],
+    reply: null,
+    node: null,
+    hasEnded,
+    redirect: null,
+  };
+}
+
+/** Returns what has happened so far to the command of a `command` or `typed` note. Null if it has none. */
+export function userCommandOf(note: Note, facts: RunFacts): UserCommand | null {
+  if (note.type !== 'command') return unansweredLine(note, facts);
+  const { argv } = note;
+  const name = argv[0]?.toUpperCase() ?? '';
+  const effects = withTerminalCommands(facts.notes).filter(({ causes }) => causes.includes(note.n));
+  const hasEnded = effects.some(({ type }) => type === 'reply' || type === 'gaveUp');
+  const answer =
+    effects.findLast((each) => each.type === 'reply') ??
+    (hasEnded ? undefined : effects.findLast((each) => each.type === 'clientError'));
+  const isOnStage = [...facts.nodes, ...facts.sentinels].some((node) => node.name === answer?.from);
+  return {
+    note,
+    argv,
+    name,
+    keys: keysOf(note, name, argv),
+    reply: answer?.type === 'clientError' ? { type: 'error', text: answer.error } : (answer?.reply ?? null),
+    node: answer && isOnStage ? answer.from : null,
+    hasEnded,
+    redirect: effects.findLast((each) => each.type === 'redirected') ?? null,
+  };
+}
