@@ -14,7 +14,7 @@ test('a restart loses writes, the append-only file is tried, and the run is back
   await button('Pause').click();
   await expect(button('Play')).toBeVisible();
   const lost = await page.locator('.counter[data-figure="lost"] dd').innerText();
-  const time = (await page.locator('.strip').getAttribute('aria-valuetext')) ?? '';
+  const time = (await page.locator('.strip').getAttribute('aria-valuenow')) ?? '';
 
   await button('Would an append-only file help?').click();
   await expect(page.locator('.world-name')).toHaveText(['A appendonly no', 'B appendonly yes']);
@@ -26,7 +26,7 @@ test('a restart loses writes, the append-only file is tried, and the run is back
 
   await button('Stop comparing').click();
   await expect(page.locator('.other-pane')).toHaveCount(0);
-  await expect(page.locator('.strip')).toHaveAttribute('aria-valuetext', time);
+  await expect(page.locator('.strip')).toHaveAttribute('aria-valuenow', time);
   await expect(page.locator('.counter[data-figure="lost"] dd')).toHaveText(lost);
   await expect(node(page, 'n1')).toHaveAttribute('data-process', 'up');
   await expect(page.locator('.guide .primary')).toHaveText(['Kill n1']);

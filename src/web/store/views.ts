@@ -9,11 +9,15 @@ export const usualView = ({ run, opened }: Pick<State, 'run' | 'opened'>): Stage
   defaultView({ config: run?.config, scenario: run?.preset, storedRules: opened?.world.storedRules });
 
 /**
- * Returns the view of the compared world. Two clusters are drawn alike, so it takes `mainView`, the main
- * world's default, unless either world uses Flow.
+ * Returns the usual view of a run that may be compared with the main one. Both are drawn alike, unless it is
+ * another scenario or deployment, and either of them uses Flow.
  */
-export const viewBeside = (mainView: StageViewName, ownView: StageViewName): StageViewName =>
-  mainView === 'flow' || ownView === 'flow' ? ownView : mainView;
+export function viewBeside(main: Pick<State, 'run' | 'opened'>, run: State['run']): StageViewName {
+  const mainView = usualView(main);
+  const ownView = usualView({ ...main, run });
+  const isVariant = run?.preset === null && run.config.deployment === main.run?.config.deployment;
+  return !isVariant && (mainView === 'flow' || ownView === 'flow') ? ownView : mainView;
+}
 
 export const shownView = (state: Pick<State, 'run' | 'opened' | 'view'>): View =>
   state.view ?? usualView(state);

@@ -23,7 +23,7 @@ import { ErrorBoundary, lazyComponent } from '../../ui/lazyComponent';
 import { SequenceView } from '../sequence';
 import { beside, defaultPanelOf, useStore } from '../../store';
 import { useLessonStepDisplay } from '../../store/lessonStepDisplay';
-import { usualView, viewBeside } from '../../store/views';
+import { viewBeside } from '../../store/views';
 import { KeyField } from '../key/KeyField';
 
 const BeliefsBanner = lazyComponent(() => import('../details').then((module) => module.BeliefsBanner), null);
@@ -87,10 +87,8 @@ function useView({ view, looks = true }: Props): ReactNode {
 function useStageView({ picture }: Props): StageViewName {
   const chosen = useStore(({ view }) => (view === 'sequence' ? null : view));
   const opened = useStore((state) => state.opened); // only the page's own store has it
-  const usual = viewBeside(
-    useStore(usualView),
-    useRunState(({ run }) => usualView({ run, opened })),
-  );
+  const mainRun = useStore((state) => state.run);
+  const usual = useRunState(({ run }) => viewBeside({ run: mainRun, opened }, run));
   return useRunState((state) => (state.verdict === null ? (picture ?? chosen ?? usual) : 'ring'));
 }
 
