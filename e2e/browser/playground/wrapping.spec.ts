@@ -114,6 +114,7 @@ test('two worlds on a phone show their whole names, and no answer covers a ring'
       all.flatMap((each) => [each.scrollWidth - each.clientWidth, each.scrollHeight - each.clientHeight]),
     );
   expect.soft(Math.max(...hidden)).toBeLessThan(2);
+  await page.setViewportSize({ width: 390, height: 620 }); // too low for one ring above the other
   await expect(page.locator('.hs-pill')).toHaveCount(0);
   await page.setViewportSize({ width: 820, height: 1180 });
   await expect(page.locator('.hs-client-reply')).toHaveCount(2);
