@@ -31,6 +31,7 @@ const restart = 'kill n1\nrestart n1\nrun for=1s';
 const incr = 'client c1 INCR owner\nrun for=1s';
 const evict =
   'node n1 CONFIG SET maxmemory 1 maxmemory-policy allkeys-lru\nnode n1 CONFIG SET maxmemory 0\nrun for=1s';
+const read = 'client c1 GET owner\nrun for=1s';
 const xadd = (id: number): string => `client c1 XADD owner ${id} f v\nrun for=1s`;
 const failing = `client c1 EVAL "redis.call('SET',KEYS[1],'Grace') redis.call('nope')" 1 owner\nrun for=1s`;
 const grown = `${cluster}\n${ada}\nadd\noperator add-node n7 n1\nrun for=3s`;
@@ -88,7 +89,7 @@ test.each([
   [
     'a stale read after a failover',
     [cluster, ada, failover, 'restart n1\nrun for=3s', 'node n1 READONLY\nnode n1 GET owner\nrun for=8s'],
-    'owner is "Ada" on n4',
+    'GET owner returned (nil) / n1 answered. / n4 owner is "Ada"; n1 owner is "Ada"',
   ],
   ['an expiry', [alone, 'client c1 SET owner Ada PX 300\nrun for=1s'], 'Your key "owner" has expired'],
   [
@@ -101,7 +102,7 @@ test.each([
     [cluster, ada, 'client c1 DEL owner\nrun for=1s', failover],
     'n4 has no key owner',
   ],
-  ['an eviction', [cluster, ada, evict], 'Your key "owner" was evicted / n1 was over maxmemory'],
+  ['an eviction', [cluster, ada, evict, read], 'Your key "owner" was evicted / n1 was over maxmemory'],
   [
     'an eviction before a failover',
     [cluster, ada, evict, failover, 'client c1 GET owner\nrun for=1s'],
@@ -109,7 +110,7 @@ test.each([
   ],
   [
     'an eviction before the time to live ends',
-    [alone, 'client c1 SET owner Ada PX 900\nrun for=0.1s', evict],
+    [alone, 'client c1 SET owner Ada PX 900\nrun for=0.1s', evict, read],
     'was evicted',
   ],
   [
@@ -168,7 +169,7 @@ test.each([
     [cluster, ada, 'cut n1 | n4', grace, 'node n4 READONLY\nnode n4 GET owner\nrun for=0.1s'],
     'A stale read from n4 / n4 has "Ada". n1 has "Grace".',
   ],
-  ['a redirected read', [cluster, ada, 'cut n1 | n4', grace, 'node n4 GET owner'], 'n1 said OK, and n4'],
+  ['a redirected read', [cluster, ada, 'cut n1 | n4', grace, 'node n4 GET owner'], 'Wrong server: n4'],
   ['two masters', [sentinel, ada, 'cut n1 | *\nrun for=8s', grace], 'disagree about owner'],
 ])('%s is told', (_, lines, expected) => {
   expect(told(...lines)).toContain(expected);
